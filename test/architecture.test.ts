@@ -20,17 +20,25 @@ interface Import {
 }
 
 const baseModules = ['cache', 'collections', 'control-flow', 'format', 'ip', 'source', 'strings']
-const boundaries = parseImportTable(readSource('ARCHITECTURE.md'))
+const boundaries = parseImportTable()
+const evaluators = parseTable('| Evaluators | Imported only by |').map(row => row.map(parseCell))
 const scripts = listSourceFiles('tasks', /\.(?:mjs|ts)$/)
 const allFiles = [...productFiles, ...listSourceFiles('test', /\.ts$/), ...scripts]
 const dataFile =
   /\/catalog\/(?:.*\/)?(?:versions|prose|data|tables)\/|-(?:table|data|prose)\.ts$|\/rules\/all-rules\.ts$|\.data\.ts$/
 
-function parseImportTable(page: string): ReadonlyMap<string, Boundary> {
-  const lines = page.slice(page.indexOf('| Module | May import | Type imports only | Packages |')).split('\n')
-  const parseCell = (cell = '') =>
-    cell.split(',').flatMap(name => (name.trim() === 'base' ? baseModules : name.trim() || []))
-  const rows = lines.slice(2, lines.indexOf('')).map(line => line.slice(1, -1).split('|'))
+function parseTable(header: string): readonly (readonly string[])[] {
+  const page = readSource('ARCHITECTURE.md')
+  const lines = page.slice(page.indexOf(header)).split('\n')
+  return lines.slice(2, lines.indexOf('')).map(line => line.slice(1, -1).split('|'))
+}
+
+function parseCell(cell = ''): readonly string[] {
+  return cell.split(',').flatMap(name => (name.trim() === 'base' ? baseModules : name.trim() || []))
+}
+
+function parseImportTable(): ReadonlyMap<string, Boundary> {
+  const rows = parseTable('| Module | May import | Type imports only | Packages |')
   return new Map(
     rows.map(([module, imports, typeImports, packages]) => [
       module!.trim(),
@@ -68,6 +76,7 @@ function checkImport(path: string, { specifier, isTypeOnly }: Import): string | 
   }
   if (!/\.(?:ts|json)$/.test(specifier)) return 'the file extension is missing'
   const target = posix.join(posix.dirname(path), specifier)
+  if (!isTypeOnly && bypassesAssessment(path, target)) return 'use assessFailure or computeTolerance instead'
   const targetModule = getModule(target)
   if (targetModule === module)
     return crossesRuleGroups(path, target) ? 'rule groups share code only through rules/shared' : undefined
@@ -76,6 +85,15 @@ function checkImport(path: string, { specifier, isTypeOnly }: Import): string | 
     boundary.imports.includes(toModulePath(target)) ||
     (isTypeOnly && boundary.typeImports.includes(targetModule))
   return isAllowed ? undefined : `module ${module} may not import module ${targetModule}`
+}
+
+function bypassesAssessment(path: string, target: string): boolean {
+  const isIn = (file: string, places: readonly string[] = []) =>
+    places.some(place => `${toModulePath(file)}/`.startsWith(`${place}/`))
+  return (
+    posix.dirname(path) !== posix.dirname(target) &&
+    evaluators.some(([files, importers]) => isIn(target, files) && !isIn(path, importers))
+  )
 }
 
 function crossesRuleGroups(path: string, target: string): boolean {
@@ -97,6 +115,11 @@ function findLines(paths: readonly string[], pattern: RegExp, read: (path: strin
       .map(line => `${path}: ${line.trim()}`),
   )
 }
+
+test('a plan cannot import an evaluator', () => {
+  const imported = { specifier: '../analysis/cut-sets/resilience-rows.ts', isTypeOnly: false }
+  expect(checkImport('server/src/core/plans/step-tolerance.ts', imported)).toContain('computeTolerance')
+})
 
 test('imports stay within the module boundaries', () => {
   const violations = productFiles.flatMap(path =>

@@ -39,6 +39,7 @@ export function compareResilience(
   const differences: Difference[] = []
   for (const request of listRequests(operation, clientDatacenter)) {
     if (isTransient(keyspace) && (request.level.endsWith('SERIAL') || operation !== 'read')) continue
+    if (isDeclared(cluster, keyspace, request) && (operation === 'read' || operation === 'write')) continue
     const row = reported.rows.find(
       candidate =>
         candidate.keyspace === keyspace.name &&
@@ -71,6 +72,17 @@ export function compareResilience(
   }
   return differences
 }
+
+/** The row of a declared request also counts its clients, which tolerances-agree.test.ts checks. */
+const isDeclared = (
+  { workloads }: ComparisonContext['cluster'],
+  { name }: KeyspaceSpec,
+  row: { level: string; clientDatacenter: string | null },
+) =>
+  workloads.some(
+    ({ keyspace, level, clients }) =>
+      keyspace === name && level === row.level && clients.includes(row.clientDatacenter ?? clients[0]!),
+  )
 
 const formatCutSets = ({ size, sets, lowerBound }: ModelCutSets) =>
   size === undefined
@@ -176,9 +188,10 @@ export function compareHover(
   if (typeof reported === 'string') return [{ kind: 'hover: no table', detail: `${keyspace.name}: ${reported}` }]
   if (isTransient(keyspace)) return []
   const differences: Difference[] = []
-  for (const row of reported)
+  for (const row of reported.filter(other => !isDeclared(cluster, keyspace, other)))
     for (const unit of units) {
-      const cell = row[unit]
+      const judged = row.judge(unit)
+      const cell = judged?.cause === 'forwarding' ? 'survives' : judged?.verdict
       if (cell === 'unknown' || cell === undefined) continue
       const clients = row.clientDatacenter === null ? models[0]!.units.datacenter : [row.clientDatacenter]
       const breaks = (model: ReferenceModel) =>

@@ -33,7 +33,7 @@ function drawCase(seed: number) {
     model.units.rack.filter(other => other.split('/')[0] === name.split('/')[0]).length > 1
   const singles = {
     node: list('node'),
-    rack: list('rack').filter(isOneOfSeveral),
+    rack: list('rack').some(isOneOfSeveral) ? list('rack') : [],
     datacenter: model.units.datacenter.length > 1 ? list('datacenter') : [],
   }
   const all = Object.values(singles).flat()
@@ -99,7 +99,12 @@ test.each(seeds)('all surfaces agree with the model for seed %i', seed => {
     if (reports('datacenter')) expect(breaks(singles.datacenter, name)).not.toEqual([])
     const lens = summarizeKeyspaceTolerance(snapshot.keyspaces.find(candidate => candidate.name === name)!)
     expect(lens?.includes('fails with one node down')).toBe(losesNode)
-    expect(compareHover({ cluster, models: [model] }, queryHoverTable(snapshot, name), keyspace)).toEqual([])
+    const workloads = requests.flatMap(({ keyspace, level, client, isAssumed }) =>
+      isAssumed ? [] : { keyspace: keyspace.name, level, clients: [client], failover: [] },
+    )
+    expect(
+      compareHover({ cluster: { ...cluster, workloads }, models: [model] }, queryHoverTable(snapshot, name), keyspace),
+    ).toEqual([])
   }
 })
 

@@ -10,7 +10,7 @@ import { buildFailureReport } from '../../server/src/core/reports/failure-report
 import { listFailureTargets } from '../../server/src/core/reports/failure-target-list.ts'
 import { summarizeKeyspaceTolerance } from '../../server/src/core/reports/keyspace-hover.ts'
 import { buildResilienceReport } from '../../server/src/core/reports/resilience-report.ts'
-import { computeSingleFailureTolerance } from '../../server/src/core/simulation/assessment/keyspace-survival.ts'
+import { computeSingleFailureTolerance } from '../../server/src/core/simulation/tolerance/keyspace-survival.ts'
 import { handleSimulate } from '../../server/src/lsp/simulate-handler.ts'
 import { buildSnapshot, getFindings } from '../check.ts'
 import { exampleMesh, exampleKeys as keys } from '../example-mesh.ts'
@@ -67,7 +67,7 @@ function queryFrontEnds(text: string, config: string, level: string, unit: Unit)
     simulate: targets.every(({ id }) => survives(id)),
     panel: targets.every(({ id }) => survivesOnPanel(id)),
     resilience: size === null ? basis === 'exact' || (atLeast ?? 0) > 1 : size > 1,
-    hover: hoverRow[unit] === 'survives',
+    hover: hoverRow.judge(unit)?.verdict === 'survives',
     promise: getFindings('assertions/failed', fixture).length === 0,
     ...(level === 'LOCAL_QUORUM'
       ? { lens: unit === 'node' ? lens!.includes('tolerates one node') : !lens!.includes(`fails with one ${unit}`) }

@@ -7,9 +7,9 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { listFailureTargets } from '../../server/src/core/reports/failure-target-list.ts'
 import { renderKeyspaceHover, summarizeKeyspaceTolerance } from '../../server/src/core/reports/keyspace-hover.ts'
-import { computeSingleFailureTolerance } from '../../server/src/core/simulation/assessment/keyspace-survival.ts'
 import { getClusterAnalysisInput } from '../../server/src/core/simulation/scenario/cluster-projection.ts'
 import { parseFailure } from '../../server/src/core/simulation/scenario/failure-targets.ts'
+import { computeSingleFailureTolerance } from '../../server/src/core/simulation/tolerance/keyspace-survival.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { simulateFailure } from '../analysis/constructors.ts'
@@ -89,7 +89,7 @@ test('the hover table agrees with the simulator', () => {
             ? snapshot.clusters[0]!.datacenters.map(datacenter => datacenter.name as string)
             : [row.clientDatacenter]
         for (const kind of ['node', 'rack', 'datacenter'] as const) {
-          const cell = row[kind]
+          const cell = row.judge(kind)?.verdict
           if (cell !== 'survives' && cell !== 'fails') continue
           for (const client of clients) {
             // The table is about replicas. It does not cover a client datacenter with no coordinator left, which fails
@@ -183,9 +183,9 @@ test('the hover table covers the gateways between datacenters', () => {
     }),
   })
   const table = renderKeyspaceHover(workspace.snapshot().keyspaces[0]!)
-  expect(table).toContain('Gateway down')
+  expect(table).toContain('| Gateway down | Tunnel down |')
   const findRow = (level: string) => table.split('\n').find(line => line.startsWith(`| ${level} `))
   // Three of four replicas must respond, and a gateway failure leaves two on each side.
-  expect(findRow('QUORUM')).toMatch(/✗ \*\*fails\*\* \|$/)
-  expect(findRow('LOCAL_QUORUM')).toMatch(/✓ ok \|$/)
+  expect(findRow('QUORUM')).toMatch(/✗ \*\*fails\*\* \|[^|]+\|$/)
+  expect(findRow('LOCAL_QUORUM')).toMatch(/✓ ok \|[^|]+\|$/)
 })

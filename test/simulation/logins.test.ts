@@ -21,7 +21,7 @@ test('there is no all-clear while some users cannot log in', async () => {
       login: true,
     },
   ])
-  expect(says.map(({ status }) => status)).toEqual(['FAIL', 'WARN'])
+  expect(says.map(({ status }) => status)).toEqual(['FAIL', 'FAIL'])
   expect(says[0]!.says).toContain('Logins fail for about 33 % of the roles')
 })
 
@@ -92,7 +92,9 @@ test('logins are checked where the clients end up, and do not fail over by thems
 
 test('resilience warns when one node blocks logins', async () => {
   const files = withAuthKeyspace({ east: 2 })
-  expect(await runText(files, 'resilience')).toContain('FAIL  Node east1: some logins fail')
+  expect(await runText(files, 'resilience')).toContain(
+    'FAIL  Node east1: requests to keyspace shop fail for some roles',
+  )
   expect((await runResilience(files)).workloads).toMatchObject([{ keyspace: 'system_auth', tolerates: { nodes: 0 } }])
 })
 

@@ -6,6 +6,7 @@
  */
 
 import type { Diagnostic, WorkspaceEdit } from 'vscode-languageserver'
+import type { FailureKind } from '../core/analysis/network/failure-kinds.ts'
 import type { ChangeGroup } from '../core/change-review/change-groups.ts'
 import type { PlanToOpen } from '../core/editor/remedy-actions.ts'
 import type { PlanPage } from '../core/plans/plan-page.ts'
@@ -47,7 +48,7 @@ export interface LspFileLocation {
 export interface FailureTargetItem {
   /** The value to pass in `lose`: `node:db1`, `rack:dc1/r1`, `dc:dc1`, `tunnel:db1/db2`. */
   readonly id: string
-  readonly kind: 'node' | 'rack' | 'zone' | 'datacenter' | 'link' | 'tunnel' | 'gateway'
+  readonly kind: FailureKind
   readonly name: string
   readonly detail: string
   readonly cluster: string

@@ -2,10 +2,12 @@
  * Tests minimal cut sets against a brute-force search that tries every combination of failure units, smallest first.
  */
 
+const failureUnitKinds = Object.values(cutSetKinds).filter(kind => kind !== undefined)
+
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { failureUnitKinds } from '../../../server/src/core/analysis/cut-sets/failure-units.ts'
 import { computeResilienceRows } from '../../../server/src/core/analysis/cut-sets/resilience-rows.ts'
+import { cutSetKinds } from '../../../server/src/core/analysis/network/failure-kinds.ts'
 import { type NetworkModel, routeCodes } from '../../../server/src/core/analysis/network/reachability.ts'
 import type { ConsistencyLevel } from '../../../server/src/core/analysis/requests/consistency-level.ts'
 import { createTopology, type RingReplication } from '../../../server/src/core/analysis/ring/cluster-topology.ts'

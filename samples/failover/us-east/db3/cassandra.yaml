@@ -26,6 +26,7 @@ max_hint_window: 3h
 authenticator: PasswordAuthenticator
 authorizer: CassandraAuthorizer
 role_manager: CassandraRoleManager
+auth_read_consistency_level: LOCAL_ONE
 phi_convict_threshold: 12
 server_encryption_options:
   internode_encryption: all

@@ -8,6 +8,7 @@ import { code } from '../format/message-template.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
 import { getWorkloads } from '../model/keyspace/workload.ts'
 import type { LocalityAssertion, SurvivalAssertion } from '../model/project-config/assertion.ts'
+import type { RequestSelection } from '../simulation/requests/select-requests.ts'
 import { selectKeyspaceRequests } from '../simulation/requests/select-requests.ts'
 import type { KeyspaceRequest } from '../simulation/requests/workload-requests.ts'
 import { requestOperationNouns } from '../simulation/wording/operation-nouns.ts'
@@ -15,14 +16,23 @@ import { requestOperationNouns } from '../simulation/wording/operation-nouns.ts'
 /** The expected requests of the keyspace, with what the assertion names in place of theirs. */
 export function listAssertedRequests(
   keyspace: Keyspace,
-  { operation, level, clientDatacenters }: SurvivalAssertion | LocalityAssertion,
+  assertion: SurvivalAssertion | LocalityAssertion,
 ): Result<readonly KeyspaceRequest[]> {
-  const requests = selectKeyspaceRequests(keyspace, {
-    ...(operation && { operations: [operation] }),
-    ...(level && { levels: [level] }),
-    ...(clientDatacenters.length > 0 && { clientDatacenters: clientDatacenters.map(({ value }) => value) }),
-  })
+  const { operation, level } = assertion
+  const requests = selectKeyspaceRequests(keyspace, toRequestSelection(assertion))
   if (requests.length > 0 && (level || getWorkloads(keyspace).length > 0)) return ok(requests)
   const operationClause = operation ? ` for ${requestOperationNouns[operation]}` : ''
   return err(`it names no consistency level, and keyspace ${code(keyspace)} has no known workload${operationClause}`)
+}
+
+export function toRequestSelection({
+  operation,
+  level,
+  clientDatacenters,
+}: SurvivalAssertion | LocalityAssertion): RequestSelection {
+  return {
+    ...(operation && { operations: [operation] }),
+    ...(level && { levels: [level] }),
+    ...(clientDatacenters.length > 0 && { clientDatacenters: clientDatacenters.map(({ value }) => value) }),
+  }
 }

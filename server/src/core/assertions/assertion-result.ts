@@ -3,13 +3,15 @@
  * whether they exist, and which facts are missing.
  */
 
-import type { FailureUnit } from '../analysis/network/reachability.ts'
+import type { FailureKind } from '../analysis/network/failure-kinds.ts'
+import { isMeshKind } from '../analysis/network/failure-kinds.ts'
 import { findSystemKeyspace } from '../catalog/cql-replication.ts'
 import { unique } from '../collections/lists.ts'
 import { formatList } from '../format/text-format.ts'
 import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
-import type { AssertedFailureUnit, ValidAssertion } from '../model/project-config/assertion.ts'
+import type { ValidAssertion } from '../model/project-config/assertion.ts'
 import { listZones } from '../simulation/assessment/single-failures.ts'
+import type { Dependency } from '../simulation/requests/dependencies.ts'
 import { type ClusterAnalysisInput, getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { formatUnitName } from '../simulation/wording/unit-names.ts'
 import type { Span } from '../source/span.ts'
@@ -27,19 +29,25 @@ export type AssertionResult =
       readonly effect?: string
       readonly help?: string
       readonly keyspace?: string
+      /** Set if the keyspace has enough replicas. */
+      readonly dependency?: Dependency['kind']
       readonly datacenters: readonly string[]
     }
-  | { readonly kind: 'undecidable'; readonly missing: string }
+  | { readonly kind: 'undecidable'; readonly missing: string; readonly help?: string }
   /** No known fact contradicts the assertion, but it cannot be proven either. */
   | { readonly kind: 'unrefuted'; readonly detail: string }
   /** The assertion names an entity that is not in this cluster. */
   | { readonly kind: 'elsewhere' }
 
 export const passedAssertionResult: AssertionResult = { kind: 'holds' }
-export const createUndecidedResult = (missing: string): AssertionResult => ({ kind: 'undecidable', missing })
+export const createUndecidedResult = (missing: string, help?: string): AssertionResult => ({
+  kind: 'undecidable',
+  missing,
+  ...(help && { help }),
+})
 
 export interface AssertedEntity {
-  readonly unit: AssertedFailureUnit | 'keyspace' | 'datacenter or node'
+  readonly unit: FailureKind | 'keyspace' | 'datacenter or node'
   readonly name: string
   readonly span: Span
 }
@@ -77,7 +85,7 @@ export function checkEntityExists(
     return cluster.keyspaces.length === 0 || findSystemKeyspace(name, cluster.version.series) ? 'unknown' : 'no'
   if (unit === 'rack' && cluster.datacenters.some(({ racksUnknown }) => racksUnknown)) return 'unknown'
   if (unit === 'zone' && getClusterAnalysisInput(cluster).topology.nodes.some(({ zone }) => !zone)) return 'unknown'
-  if ((unit === 'tunnel' || unit === 'gateway') && !cluster.mesh) return 'unknown'
+  if (isMeshKind(unit) && !cluster.mesh) return 'unknown'
   return isClusterComplete(cluster) ? 'no' : 'unknown'
 }
 
@@ -109,21 +117,8 @@ export function listAssertableNames(cluster: Cluster, unit: AssertedEntity['unit
   }
 }
 
-export function toFailureUnit(unit: AssertedFailureUnit, name: string): FailureUnit {
-  const slash = name.indexOf('/')
-  if (unit === 'rack') return { kind: 'rack', datacenter: name.slice(0, slash), rack: name.slice(slash + 1) }
-  if (unit === 'link' && slash < 0) return { kind: unit, between: [name] }
-  if (unit === 'tunnel' || unit === 'link')
-    return { kind: unit, between: [name.slice(0, slash), name.slice(slash + 1)] }
-  return { kind: unit, name }
-}
-
 /** Explains why the known counts of nodes and racks may not be the real ones. */
-export function describeMissingTopology(
-  cluster: Cluster,
-  projection: ClusterAnalysisInput,
-  unit: AssertedFailureUnit,
-): string {
+export function describeMissingTopology(cluster: Cluster, projection: ClusterAnalysisInput, unit: FailureKind): string {
   const template = cluster.templates[0]
   const [unknown] = projection.unknown.filter(({ kind }) => unit === 'rack' || kind !== 'rack')
   if (unknown) return `the files do not show the ${unknown.fact} (${unknown.why})`

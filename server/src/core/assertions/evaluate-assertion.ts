@@ -10,21 +10,27 @@ import { code } from '../format/message-template.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
 import type { SurvivalAssertion, ValidAssertion } from '../model/project-config/assertion.ts'
+import { listSingleFailures } from '../simulation/assessment/single-failures.ts'
 import { getOutageSettings } from '../simulation/recovery/failure-timeline.ts'
 import { listExpectedRequests } from '../simulation/requests/expected-requests.ts'
 import { type KeyspaceRequest, mayHaveNoClients } from '../simulation/requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
-import { listAssertedRequests } from './asserted-requests.ts'
+import { buildScenario } from '../simulation/scenario/scenario.ts'
+import { assessFailure, prepareAssessment } from '../simulation/verdict/assess-failure.ts'
+import type { WorkspaceContext } from '../simulation/verdict/doubts.ts'
+import { describeDoubts } from '../simulation/wording/doubt-messages.ts'
+import { toFailureUnit } from '../simulation/wording/unit-names.ts'
+import { listAssertedRequests, toRequestSelection } from './asserted-requests.ts'
 import {
   type AssertionResult,
   checkEntityExists,
   createUndecidedResult,
   listAssertedEntities,
   passedAssertionResult,
-  toFailureUnit,
 } from './assertion-result.ts'
 import { evaluateAssumedSettings } from './assumed-requests.ts'
 import { evaluateReachabilityAssertion } from './reachability-assertion.ts'
+import type { AssertionOptions } from './survival-assertion.ts'
 import { evaluateSurvivalAssertion } from './survival-assertion.ts'
 import {
   evaluateHintDeliveryAssertion,
@@ -35,15 +41,52 @@ import {
 const getResultCache: (cluster: Cluster) => Map<string, AssertionResult> = memoize(() => new Map())
 
 /** Evaluates an assertion. Results are cached by cluster and by the content of the assertion, ignoring its spans. */
-export function evaluateAssertion(cluster: Cluster, assertion: ValidAssertion): AssertionResult {
+export function evaluateAssertion(
+  cluster: Cluster,
+  assertion: ValidAssertion,
+  options: AssertionOptions = { samplesRings: true },
+): AssertionResult {
   const cache = getResultCache(cluster)
-  const key = JSON.stringify(assertion, (name, value) => (name === 'span' ? undefined : value))
-  const result = cache.get(key) ?? evaluateUncached(cluster, assertion)
+  const key = JSON.stringify([assertion, options], (name, value) => (name === 'span' ? undefined : value))
+  const result = cache.get(key) ?? evaluateUncached(cluster, assertion, options)
   cache.set(key, result)
   return result
 }
 
-function evaluateUncached(cluster: Cluster, assertion: ValidAssertion): AssertionResult {
+/** Like `evaluateAssertion`, but what makes the scorecard of the same requests unknown also leaves it undecided. */
+export function settleAssertion(
+  cluster: Cluster,
+  assertion: ValidAssertion,
+  workspace: WorkspaceContext,
+): AssertionResult {
+  const result = evaluateAssertion(cluster, assertion)
+  if (result.kind !== 'holds' || assertion.kind !== 'survives') return result
+  const scenario = buildScenario(cluster, { allUp: true })
+  const selection = {
+    ...toRequestSelection(assertion),
+    ...(assertion.keyspace && { keyspaces: [assertion.keyspace.value] }),
+  }
+  const subject = prepareAssessment(scenario, selection, workspace)
+  const { simulated, topology, network } = getClusterAnalysisInput(scenario.cluster)
+  const { any, named } = assertion.failure
+  // Some doubts arise only with a failure of a certain kind.
+  const units = [
+    ...named.map(({ unit, name }) => toFailureUnit(unit, name.value)),
+    ...any.flatMap(({ unit, count }) =>
+      listSingleFailures(simulated, unit, false)
+        .failures.slice(0, count)
+        .map(single => single.unit),
+    ),
+  ]
+  const { doubts } = assessFailure(subject, resolveFailureUnits(topology, network, units).failure, true)
+  // The assertion has its own proof for further nodes, and may name other clients than the files do.
+  const [doubt] = describeDoubts(
+    doubts.filter(({ reason }) => reason !== 'missing-nodes' && reason !== 'unresolved-name'),
+  )
+  return doubt ? createUndecidedResult(doubt.cause) : result
+}
+
+function evaluateUncached(cluster: Cluster, assertion: ValidAssertion, options: AssertionOptions): AssertionResult {
   const hasForeignEntity = listAssertedEntities(assertion).some(
     entity => checkEntityExists(cluster, entity.unit, entity.name) !== 'yes',
   )
@@ -58,7 +101,7 @@ function evaluateUncached(cluster: Cluster, assertion: ValidAssertion): Assertio
   return findWorstResult(
     keyspaces.map(keyspace =>
       assertion.kind === 'survives'
-        ? evaluateKeyspace(cluster, keyspace, assertion)
+        ? evaluateKeyspace(cluster, keyspace, assertion, options)
         : evaluateLocalityAssertion(cluster, keyspace, assertion),
     ),
   )
@@ -72,14 +115,18 @@ function findWorstResult(results: readonly AssertionResult[]): AssertionResult {
   return smallest ?? results.find(({ kind }) => kind === 'undecidable') ?? passedAssertionResult
 }
 
-function evaluateKeyspace(cluster: Cluster, keyspace: Keyspace, assertion: SurvivalAssertion): AssertionResult {
+function evaluateKeyspace(
+  cluster: Cluster,
+  keyspace: Keyspace,
+  assertion: SurvivalAssertion,
+  options: AssertionOptions,
+): AssertionResult {
   if (!getRingReplication(keyspace))
     return createUndecidedResult(`the replication of keyspace ${code(keyspace)} is unknown`)
   const requests = listAssertedRequests(keyspace, assertion)
   if (!requests.ok) return createUndecidedResult(requests.error)
-  const projection = getClusterAnalysisInput(cluster)
   const evaluate = (request: KeyspaceRequest): AssertionResult => {
-    const result = evaluateSurvivalAssertion({ cluster, projection, request }, assertion.failure)
+    const result = evaluateSurvivalAssertion(cluster, request, assertion.failure, options)
     return result.kind === 'failed' && mayHaveNoClients(request)
       ? createUndecidedResult(
           `foretell.yaml does not say which datacenter the clients of keyspace ${code(keyspace)} are in`,

@@ -4,6 +4,8 @@
  */
 
 import { canNodesCommunicate } from '../analysis/network/coordinator-groups.ts'
+import type { FailureKind } from '../analysis/network/failure-kinds.ts'
+import { isMeshKind } from '../analysis/network/failure-kinds.ts'
 import {
   type Failure,
   formatTunnelName,
@@ -19,18 +21,14 @@ import { getRouteBetweenNodes } from '../analysis/network/route-table.ts'
 import type { ClusterTopology } from '../analysis/ring/cluster-topology.ts'
 import { joinSentences } from '../format/message-template.ts'
 import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
-import type {
-  AssertedFailureUnit,
-  AssertedReachabilitySide,
-  ReachabilityAssertion,
-} from '../model/project-config/assertion.ts'
+import type { AssertedReachabilitySide, ReachabilityAssertion } from '../model/project-config/assertion.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
+import { toFailureUnit } from '../simulation/wording/unit-names.ts'
 import {
   type AssertionResult,
   createUndecidedResult,
   describeMissingTopology,
   passedAssertionResult,
-  toFailureUnit,
 } from './assertion-result.ts'
 
 interface ClusterNetwork {
@@ -49,7 +47,7 @@ export function evaluateReachabilityAssertion(cluster: Cluster, assertion: Reach
   if ([...any, ...named].some(({ unit }) => unit === 'link' || unit === 'zone'))
     return createUndecidedResult('links and zones are checked only by `survives`')
   if (!network) {
-    const dependsOnMesh = units.length === 0 || units.some(unit => unit === 'tunnel' || unit === 'gateway')
+    const dependsOnMesh = units.length === 0 || units.some(isMeshKind)
     return dependsOnMesh
       ? createUndecidedResult('no WireGuard files were found for the cluster')
       : passedAssertionResult
@@ -102,7 +100,7 @@ function evaluatePair(
   mesh: ClusterNetwork,
   [a, b]: NodePair,
   failure: Failure,
-  units: readonly AssertedFailureUnit[],
+  units: readonly FailureKind[],
 ): AssertionResult | undefined {
   const { topology } = mesh
   const [from, to] = [topology.nodes[a]!, topology.nodes[b]!]
@@ -127,7 +125,7 @@ function evaluatePair(
  */
 function findDisconnectingUnit(
   { topology, network }: ClusterNetwork,
-  unit: AssertedFailureUnit,
+  unit: FailureKind,
   [from, to]: NodePair,
 ): string | undefined {
   const routeId = getRouteBetweenNodes(network.routes, from, to)
@@ -146,7 +144,7 @@ function findDisconnectingUnit(
  */
 function findTransitUnit(
   topology: ClusterTopology,
-  unit: AssertedFailureUnit,
+  unit: FailureKind,
   { via }: GatewayChain,
   pair: NodePair,
 ): string | undefined {

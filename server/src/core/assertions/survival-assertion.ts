@@ -4,328 +4,127 @@
  * smallest counterexample.
  */
 
-import {
-  computeResilienceRows,
-  type FailureUnitKind,
-  type MinimalCutSets,
-  type ResilienceRow,
-} from '../analysis/cut-sets/resilience-rows.ts'
-import { findSinglePointsOfFailure } from '../analysis/failure/failure-point-search.ts'
-import { isNetworkOnlyFailure } from '../analysis/failure/failure-summary.ts'
 import { hasHiddenTimeouts } from '../analysis/failure/outcome.ts'
 import { hasScatteredEmptyReplicas, resolveClientRequest } from '../analysis/failure/resolved-request.ts'
-import type { SinglePointOfFailure } from '../analysis/failure/single-points-of-failure.ts'
-import { type FailureUnit, listGateways, resolveFailureUnits } from '../analysis/network/reachability.ts'
-import { getRequestRequirements } from '../analysis/requests/request-requirements.ts'
-import { getReplicationKey } from '../analysis/ring/cluster-topology.ts'
-import { memoize } from '../cache/memoize.ts'
-import { sumBy, unique } from '../collections/lists.ts'
+import type { FailureKind } from '../analysis/network/failure-kinds.ts'
+import { isMeshKind } from '../analysis/network/failure-kinds.ts'
+import type { FailureUnit } from '../analysis/network/reachability.ts'
+import { sumBy } from '../collections/lists.ts'
 import { code, joinSentences, msg } from '../format/message-template.ts'
 import { formatList, pluralize } from '../format/text-format.ts'
-import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
-import type { AssertedFailure, AssertedFailureUnit } from '../model/project-config/assertion.ts'
-import { assessRequest, type RequestAssessment } from '../simulation/assessment/assess-request.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import type { AssertedFailure } from '../model/project-config/assertion.ts'
+import type { RequestAssessment } from '../simulation/assessment/assess-request.ts'
 import { describeChosenNodes } from '../simulation/assessment/driver-failover.ts'
-import { distinguishesNodes, listSingleFailures } from '../simulation/assessment/single-failures.ts'
-import { buildFailureQuery } from '../simulation/assessment/workload-tolerance.ts'
+import type { Dependency } from '../simulation/requests/dependencies.ts'
 import type { ExpectedRequest } from '../simulation/requests/workload-requests.ts'
 import type { ClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
-import { holdsWithMoreNodes } from '../simulation/verdict/doubts.ts'
+import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
+import { computeTolerance } from '../simulation/tolerance/compute-tolerance.ts'
+import type { FailureSize, ToleranceOptions } from '../simulation/tolerance/tolerance.ts'
+import { areUnitsKnown } from '../simulation/tolerance/tolerance.ts'
+import {
+  adviseOnDependency,
+  describeRoleOnset,
+  explainDependency,
+  stateAuthReplication,
+} from '../simulation/wording/dependency-messages.ts'
 import { requestOperationNouns } from '../simulation/wording/operation-nouns.ts'
 import { describeReplicaShortage, explainUnavailability } from '../simulation/wording/shortage-messages.ts'
 import { describeTimeouts } from '../simulation/wording/timeout-messages.ts'
-import { describeFailureUnit, formatUnitName } from '../simulation/wording/unit-names.ts'
+import { describeFailureUnit, formatUnitName, toFailureUnit } from '../simulation/wording/unit-names.ts'
 import {
   type AssertionResult,
   createUndecidedResult,
   describeMissingRingTokens,
   describeMissingTopology,
   passedAssertionResult,
-  toFailureUnit,
 } from './assertion-result.ts'
-import { enumerateChoices, listUnits } from './failure-combinations.ts'
 
-/** A request that an assertion covers, on one keyspace. */
-export interface AssertedRequest {
-  readonly cluster: Cluster
-  readonly projection: ClusterAnalysisInput
-  readonly request: ExpectedRequest
-}
+/** What a remedy may leave out when it asks whether an assertion would hold. */
+export type AssertionOptions = Pick<ToleranceOptions, 'dependencies' | 'samplesRings'>
 
-type UnitAllowance = AssertedFailure['any'][number]
-
-export function evaluateSurvivalAssertion(context: AssertedRequest, { any, named }: AssertedFailure): AssertionResult {
-  const units = [...any, ...named].map(({ unit }) => unit)
-  if (!context.projection.network && units.some(unit => unit === 'tunnel' || unit === 'gateway'))
+export function evaluateSurvivalAssertion(
+  cluster: Cluster,
+  request: ExpectedRequest,
+  { any, named }: AssertedFailure,
+  options: AssertionOptions,
+): AssertionResult {
+  const projection = getClusterAnalysisInput(cluster)
+  const kinds = [...any, ...named].map(({ unit }) => unit)
+  if (!projection.network && kinds.some(isMeshKind))
     return createUndecidedResult('no WireGuard files were found for the cluster')
   const fixed = named.map(({ unit, name }) => toFailureUnit(unit, name.value))
-  const [only] = any
-  const kind = only && cutSetKindByUnit[only.unit]
-  if (!kind || any.length > 1 || fixed.length > 0 || context.request.failsOverWhenUnavailable) {
-    const result = evaluateByEnumeration(context, any, fixed)
-    const withoutZone = context.projection.topology.nodes.filter(({ zone }) => zone === undefined)
-    return result.kind !== 'failed' && units.includes('zone') && withoutZone.length > 0
-      ? createUndecidedResult(msg`no file states the zone of [node|nodes] ${withoutZone}`)
-      : result
-  }
-  const result = evaluateByCutSets(context, only, kind)
-  return (result.kind === 'undecidable' && findFailingUnit(context, only.unit)) || result
+  const upTo = fixed.length + sumBy(any, ({ count }) => count)
+  const failure = any.length === 1 && fixed.length === 0 ? any[0]!.unit : { any, fixed }
+  const { mayFail, fails } = computeTolerance({ cluster }, request, failure, { ...options, upTo })
+  if (fails.size <= upTo) return createFailedResult(request, fails, describeCounterexample(request, fails, kinds[0]!))
+  const withoutZone = kinds.includes('zone') ? projection.topology.nodes.filter(({ zone }) => zone === undefined) : []
+  if (withoutZone.length > 0) return createUndecidedResult(msg`no file states the zone of [node|nodes] ${withoutZone}`)
+  if (mayFail.gap === 'no-client-datacenter')
+    return createUndecidedResult(`the files include no node of datacenter ${request.client}`)
+  if (mayFail.gap === 'topology' || any.some(({ unit }) => !areUnitsKnown(cluster, unit)))
+    return createUndecidedResult(describeMissingTopology(cluster, projection, kinds.includes('rack') ? 'rack' : 'node'))
+  return mayFail.size <= upTo ? explainDoubt(projection, request, mayFail) : passedAssertionResult
 }
 
-/** Without tokens, cut sets in a mesh are often only bounded, although some single failure is certain to be one. */
-function findFailingUnit(context: AssertedRequest, unit: AssertedFailureUnit): AssertionResult | undefined {
-  const { projection, request } = context
-  if (!projection.network) return undefined
-  const { failures } = listSingleFailures(projection.simulated, unit, distinguishesNodes(request))
-  for (const units of [[], ...failures.map(failure => [failure.unit])]) {
-    const result = evaluateFailure(context, units)
-    if (result.kind === 'failed') return result
-  }
-  return undefined
-}
+const findDependency = ({ assessment, role }: FailureSize): Dependency | undefined =>
+  assessment?.unmet?.dependency ?? role
 
-// Any N units of one kind: decided by minimal cut sets
-
-const cutSetKindByUnit: { readonly [U in AssertedFailureUnit]?: FailureUnitKind } = {
-  node: 'nodes',
-  rack: 'racks',
-  datacenter: 'datacenters',
-  tunnel: 'tunnels',
-  gateway: 'gateways',
-}
-
-function evaluateByCutSets(
-  context: AssertedRequest,
-  { count, unit }: UnitAllowance,
-  kind: FailureUnitKind,
-): AssertionResult {
-  const { cluster, projection, request } = context
-  const row = findResilienceRow(context)
-  if (!row) return createUndecidedResult(`the files include no node of datacenter ${request.client}`)
-  const cutSets = row.smallestFatal[kind]
-  const isFullyKnown = areUnitsKnown(cluster, unit)
-  const clientUnits = listClientUnits(projection, request.client, unit)
-  if (isFullyKnown && cutSets.size !== null && cutSets.size <= count && cutSets.basis === 'exact') {
-    const named = cutSets.sets.length === 0 && findFailingUnit(context, unit)
-    const result = named || evaluateCutSets(context, { ...cutSets, size: cutSets.size }, unit, clientUnits)
-    return result.kind === 'holds' ? evaluateByEnumeration(context, [{ count, unit }], []) : result
-  }
-  const singleFailure = findSingleCutUnit(context, unit)
-  if (singleFailure) return reportSingleFailure(context, singleFailure)
-  if (clientUnits && clientUnits.length <= count && (isFullyKnown || unit === 'datacenter')) {
-    const rest = request.failover.length > 0 ? count - clientUnits.length : 0
-    const result = evaluateByEnumeration(context, rest > 0 ? [{ count: rest, unit }] : [], clientUnits)
-    if (result.kind !== 'holds') return result
-  }
-  if (!isFullyKnown) return createUndecidedResult(describeMissingTopology(cluster, projection, unit))
-  return evaluateSearchBounds(context, cutSets, { count, unit })
-}
-
-/**
- * Turns the minimal cut sets into a result. Returns `passed` if the clients of a failed datacenter may still be served
- * elsewhere.
- */
-function evaluateCutSets(
-  context: AssertedRequest,
-  { size, sets }: MinimalCutSets & { readonly size: number },
-  unit: AssertedFailureUnit,
-  clientUnits: readonly FailureUnit[] | undefined,
-): AssertionResult {
-  const [set] = sets
-  if (set)
-    return evaluateFailure(
-      context,
-      set.map(name => toFailureUnit(unit, name)),
+function explainDoubt(projection: ClusterAnalysisInput, request: ExpectedRequest, doubt: FailureSize): AssertionResult {
+  const { assessment, units = [], gap } = doubt
+  const dependency = findDependency(doubt)
+  if (dependency?.kind === 'role' && dependency.isAssumed)
+    return createUndecidedResult(
+      'requests need their role from system_auth, whose replication is unknown',
+      stateAuthReplication,
     )
-  const mayFailOver = context.request.failover.length > 0 && clientUnits !== undefined && clientUnits.length <= size
-  return mayFailOver ? passedAssertionResult : reportUnnamedCutSet(context, size, unit)
-}
-
-/** In larger clusters, simulating one failure takes too long to enumerate many of them. */
-const maxNodesToEnumerate = 100
-
-/**
- * Passes unless a failure of the asserted size may be a cut set, either for some token assignment or because the search
- * stopped at a smaller size.
- */
-function evaluateSearchBounds(
-  context: AssertedRequest,
-  { size, atLeast }: MinimalCutSets,
-  allowance: UnitAllowance,
-): AssertionResult {
-  const { topology } = context.projection
-  if (size !== null && size <= allowance.count) return createUndecidedResult(describeMissingFact(context))
-  if (atLeast === undefined || atLeast > allowance.count) return passedAssertionResult
-  if (topology.nodes.length <= maxNodesToEnumerate) return evaluateByEnumeration(context, [allowance], [])
+  if (dependency?.kind === 'views')
+    return createUndecidedResult(
+      `some writes may fail while ${describeOutage(units)}: ${explainDependency(dependency)}`,
+      adviseOnDependency(dependency),
+    )
+  if (gap)
+    return createUndecidedResult(
+      'there are too many combinations of failures to simulate',
+      'Assert fewer failures, or name them',
+    )
+  if (assessment?.mayLackRemoteNodes)
+    return createUndecidedResult(describeChosenNodes(assessment.outcome.clientDatacenter, request.loadBalancing))
   return createUndecidedResult(
-    `${topology.nodes.length} nodes with different sets of tunnels can fail in too many ways to simulate`,
+    assessment && hasHiddenTimeouts(assessment.outcome)
+      ? `while ${describeOutage(units)}, ${describeTimeouts('writes', [assessment.outcome])}`
+      : describeMissingFact(projection, request),
   )
 }
 
-/** Resilience rows, keyed by replication, operation, consistency levels and client datacenter. */
-const getRowCache: (cluster: Cluster) => Map<string, ResilienceRow | undefined> = memoize(() => new Map())
-
-function findResilienceRow({ cluster, projection, request }: AssertedRequest): ResilienceRow | undefined {
-  const { replication, operation, level, commitLevel, client } = request
-  const rows = getRowCache(cluster)
-  const key = `${getReplicationKey(replication)} ${operation} ${level} ${commitLevel ?? ''} ${client}`
-  if (!rows.has(key)) {
-    const [row] = computeResilienceRows(projection.simulated, [{ name: '', replication }], {
-      operations: [operation],
-      levels: [level],
-      ...(commitLevel ? { commitLevels: [commitLevel] } : {}),
-      clientDatacenters: [client],
-    })
-    rows.set(key, row)
-  }
-  return rows.get(key)
-}
-
-/** Returns true if the known counts of nodes and racks are the real ones. */
-function areUnitsKnown(cluster: Cluster, unit: AssertedFailureUnit): boolean {
-  return (
-    isClusterComplete(cluster) && (unit !== 'rack' || !cluster.datacenters.some(({ racksUnknown }) => racksUnknown))
-  )
-}
-
-/**
- * Finds a single unit whose failure breaks the request regardless of the rest of the cluster. The result is certain
- * even if the cluster is only partly known.
- */
-function findSingleCutUnit({ cluster, projection, request }: AssertedRequest, unit: AssertedFailureUnit) {
-  const { replication, operation, level, commitLevel, client } = request
-  const { paxos, version } = projection.simulated
-  const resolved = getRequestRequirements(
-    { operation, level, datacenter: client, ...(commitLevel ? { commitLevel } : {}), ...(paxos ? { paxos } : {}) },
-    replication,
-    version,
-  )
-  if (resolved.kind !== 'checks' || (unit !== 'node' && unit !== 'rack' && unit !== 'datacenter')) return undefined
-  const query = buildFailureQuery(cluster, replication, resolved.requirements, client)
-  return findSinglePointsOfFailure(query, unit).find(({ certainty }) => certainty !== 'possible')
-}
-
-function reportSingleFailure(
-  context: AssertedRequest,
-  { kind, datacenter, units, short }: SinglePointOfFailure,
-): AssertionResult {
-  const [name = ''] = units
-  const outage = {
-    node: `any node in datacenter ${datacenter} that holds the data is down`,
-    rack:
-      units.length === 1
-        ? `rack ${datacenter}/${name} is down`
-        : `one of the racks ${formatList(units)} in datacenter ${datacenter} is down`,
-    datacenter: `datacenter ${datacenter} is down`,
-    tunnel: `tunnel ${name} is down`,
-    gateway: `gateway ${name} is down`,
-  }[kind]
-  return createFailedResult(context, {
-    size: 1,
-    outage,
-    brief: `with one ${kind} down`,
-    reason: describeReplicaShortage(short),
-  })
-}
-
-function reportUnnamedCutSet(context: AssertedRequest, size: number, unit: AssertedFailureUnit): AssertionResult {
-  if (unit === 'tunnel')
-    return createFailedResult(context, {
-      size,
-      outage: msg`${size} [tunnel is|tunnels are] down`,
-      reason: 'some coordinators get no answer from enough replicas',
-    })
-  return createFailedResult(context, {
-    size,
-    outage:
-      size === 1
-        ? `a ${unit} that holds the data is down`
-        : `${size} ${unit}s that hold replicas of the same data are down`,
-    brief: `with ${pluralize(size, unit)} down`,
-    reason: 'part of the data is unavailable',
-  })
-}
-
-/**
- * Lists the units that together contain every node of the client datacenter. Returns undefined if units of this kind
- * cannot cover all of those nodes.
- */
-function listClientUnits(
-  { topology, network }: ClusterAnalysisInput,
-  client: string,
-  unit: AssertedFailureUnit,
-): FailureUnit[] | undefined {
-  const index = topology.datacenters.indexOf(client)
-  const nodes = (topology.nodesByDatacenter[index] ?? []).map(node => topology.nodes[node]!)
-  if (nodes.length === 0 || unit === 'tunnel' || unit === 'link' || unit === 'zone') return undefined
-  if (unit === 'datacenter') return [{ kind: 'datacenter', name: client }]
-  if (unit === 'rack')
-    return unique(nodes.map(({ rack }) => rack)).map(rack => ({ kind: 'rack', datacenter: client, rack }))
-  const gateways = new Set(unit === 'gateway' && network ? listGateways(network) : [])
-  const coversAllNodes = unit === 'node' || topology.nodesByDatacenter[index]!.every(node => gateways.has(node))
-  return coversAllNodes ? nodes.map(({ name }) => ({ kind: unit, name })) : undefined
-}
-
-// All other assertions: decided by enumerating failures
-
-/** The number of failures that can be simulated while the user is typing. */
-const maxEnumeratedFailures = 2000
-
-/**
- * Simulates every combination of up to N units of each kind, smallest first. The `fixed` units are down in every
- * combination.
- */
-function evaluateByEnumeration(
-  context: AssertedRequest,
-  allowances: readonly UnitAllowance[],
-  fixed: readonly FailureUnit[],
-): AssertionResult {
-  const { cluster, projection } = context
-  const unknownAllowance = allowances.find(({ unit }) => !areUnitsKnown(cluster, unit))
-  if (unknownAllowance && unknownAllowance.unit !== 'datacenter' && unknownAllowance.unit !== 'link')
-    return createUndecidedResult(describeMissingTopology(cluster, projection, unknownAllowance.unit))
-  const pools = allowances.map(({ count, unit }) => ({ number: count, units: listUnits(projection, unit) }))
-  const maxSize = sumBy(allowances, ({ count }) => count)
-  let tried = 0
-  let firstUndecided: AssertionResult | undefined
-  for (let size = 0; size <= maxSize; size++)
-    for (const chosen of enumerateChoices(pools, size)) {
-      if (++tried > maxEnumeratedFailures)
-        return createUndecidedResult(
-          `more than ${maxEnumeratedFailures} combinations of failures would have to be simulated`,
-        )
-      const result = evaluateFailure(context, [...fixed, ...chosen])
-      if (result.kind === 'failed') return result
-      if (result.kind === 'undecidable') firstUndecided ??= result
+function describeCounterexample(request: ExpectedRequest, failure: FailureSize, kind: FailureKind): Counterexample {
+  const { size, units, assessment, counted } = failure
+  const dependency = findDependency(failure)
+  const site = assessment?.outcome.clientDatacenter ?? request.client
+  const cause =
+    dependency && msg`${site !== request.client && `after a failover to ${site}, `}${explainDependency(dependency)}`
+  if (units && assessment) {
+    const isPartitioned = units.length > 0 && units.every(unit => isMeshKind(unit.kind) || unit.kind === 'link')
+    return {
+      outage: describeOutage(units),
+      reason: cause ?? describeRequestFailure(request, assessment, isPartitioned),
     }
-  return firstUndecided ?? passedAssertionResult
-}
-
-/** Evaluates the request during one specific failure. */
-function evaluateFailure(context: AssertedRequest, units: readonly FailureUnit[]): AssertionResult {
-  const { cluster, projection } = context
-  const { failure, unknownUnits } = resolveFailureUnits(projection.topology, projection.network, units)
-  // The failure of a tunnel that carries no traffic has no effect.
-  if (unknownUnits.some(({ kind }) => kind !== 'tunnel'))
-    return createUndecidedResult(describeMissingTopology(cluster, projection, 'node'))
-  const { request } = context
-  const assessment = assessRequest({ basis: { cluster }, failure, onlyCertain: true }, request)
-  if (!assessment) return createUndecidedResult(`the files include no node of datacenter ${request.client}`)
-  const { result, outcome, mayLackRemoteNodes } = assessment
-  if (!isClusterComplete(cluster) && !holdsWithMoreNodes(cluster, request.replication, failure))
-    return createUndecidedResult(describeMissingTopology(cluster, projection, 'node'))
-  if (result === 'ok') return passedAssertionResult
-  if (result === 'fails') {
-    const reason = describeRequestFailure(request, assessment, isNetworkOnlyFailure(projection.topology, failure))
-    return createFailedResult(context, { size: units.length, outage: describeOutage(units), reason })
   }
-  if (mayLackRemoteNodes)
-    return createUndecidedResult(describeChosenNodes(outcome.clientDatacenter, request.loadBalancing))
-  return createUndecidedResult(
-    hasHiddenTimeouts(outcome)
-      ? `while ${describeOutage(units)}, ${describeTimeouts('writes', [outcome])}`
-      : describeMissingFact(context),
-  )
+  if (isMeshKind(kind))
+    return {
+      outage: `${pluralize(size, kind)} ${size === 1 ? 'is' : 'are'} down`,
+      reason: cause ?? 'some coordinators get no answer from enough replicas',
+    }
+  const one =
+    kind === 'datacenter' && counted
+      ? `datacenter ${counted.datacenter}`
+      : msg`a ${kind}${counted && ` in datacenter ${counted.datacenter}`} that holds the data`
+  return {
+    outage: size === 1 ? `${one} is down` : `${size} ${kind}s that hold replicas of the same data are down`,
+    brief: `with ${size === 1 ? `one ${kind}` : pluralize(size, kind)} down`,
+    reason: cause ?? (counted ? describeReplicaShortage(counted.short) : 'part of the data is unavailable'),
+  }
 }
 
 function describeRequestFailure(
@@ -344,7 +143,7 @@ function describeRequestFailure(
 }
 
 /** Describes the unknown fact that would decide whether the request succeeds. */
-function describeMissingFact({ projection, request }: AssertedRequest): string {
+function describeMissingFact(projection: ClusterAnalysisInput, request: ExpectedRequest): string {
   const { replication, operation, level, client } = request
   const read = resolveClientRequest(projection.simulated, replication, { operation, level, datacenter: client })
   if (read?.emptyRead || (read && hasScatteredEmptyReplicas(read)))
@@ -356,7 +155,6 @@ function describeMissingFact({ projection, request }: AssertedRequest): string {
 }
 
 interface Counterexample {
-  readonly size: number
   /** A clause that names the failed units, such as `node db1 is down`. */
   readonly outage: string
   /** A shorter form for a headline, such as `with one node down`. */
@@ -365,19 +163,26 @@ interface Counterexample {
 }
 
 function createFailedResult(
-  { request }: AssertedRequest,
-  { size, outage, reason, brief }: Counterexample,
+  request: ExpectedRequest,
+  failure: FailureSize,
+  { outage, reason, brief }: Counterexample,
 ): AssertionResult {
   const { keyspace, operation, level, client } = request
+  const { size } = failure
+  const dependency = findDependency(failure)
+  const onset = dependency?.kind === 'role' ? ` ${describeRoleOnset(dependency)}` : ''
   const requests = `${requestOperationNouns[operation]} of keyspace ${code(keyspace)} at ${level}`
   const condition = size === 0 ? 'even with all nodes up' : `while ${outage}`
-  const effect = `${requests} will fail for clients in ${client} (${reason})`
+  const effect = `${requests} will fail for clients in ${client}${onset} (${reason})`
   return {
     kind: 'failed',
     size,
     reason: `${condition}, ${effect}`,
     ...(size <= 2 && (brief === undefined || size === 0 ? { outage: condition, effect } : { outage: brief })),
-    help: `See what the keyspace tolerates with \`foretell resilience --keyspace ${keyspace}\``,
+    ...(dependency && { dependency: dependency.kind }),
+    help: dependency
+      ? adviseOnDependency(dependency)
+      : `See what the keyspace tolerates with \`foretell resilience --keyspace ${keyspace}\``,
     keyspace,
     datacenters: [client],
   }

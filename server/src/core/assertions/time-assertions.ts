@@ -22,13 +22,9 @@ import { forecastRebuild } from '../simulation/estimates/streaming-forecast.ts'
 import type { ClientRequest } from '../simulation/requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { requestOperationNouns } from '../simulation/wording/operation-nouns.ts'
+import { toFailureUnit } from '../simulation/wording/unit-names.ts'
 import { listAssertedRequests } from './asserted-requests.ts'
-import {
-  type AssertionResult,
-  createUndecidedResult,
-  passedAssertionResult,
-  toFailureUnit,
-} from './assertion-result.ts'
+import { type AssertionResult, createUndecidedResult, passedAssertionResult } from './assertion-result.ts'
 import { evaluateAssumedSettings } from './assumed-requests.ts'
 
 const createFailedResult = (reason: string, datacenters: readonly string[], keyspace?: string): AssertionResult => ({

@@ -83,6 +83,7 @@ export function hasSameRingAndNetwork(a: SimulatedCluster, b: SimulatedCluster):
   const isSameNode = (left: RingNode, right: RingNode | undefined) =>
     left.datacenter === right?.datacenter &&
     left.rack === right.rack &&
+    left.zone === right.zone &&
     left.tokenCount === right.tokenCount &&
     left.coordinates === right.coordinates &&
     (left.tokens === right.tokens || String(left.tokens) === String(right.tokens))

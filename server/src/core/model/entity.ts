@@ -6,6 +6,7 @@
  * nothing about the other.
  */
 
+import type { FailureKind } from '../analysis/network/failure-kinds.ts'
 import { memoize, memoizeByKey, memoizeWithKey } from '../cache/memoize.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
@@ -39,7 +40,7 @@ export type Entity =
  */
 export interface MissingEntity {
   readonly kind: 'missing'
-  readonly expectedKind: 'datacenter' | 'rack' | 'zone' | 'node' | 'keyspace' | 'link' | 'tunnel' | 'gateway'
+  readonly expectedKind: FailureKind | 'keyspace'
   readonly name: string
   /** Undefined if the name is in a file that belongs to no known cluster. */
   readonly cluster: Cluster | undefined

@@ -81,7 +81,7 @@ function toStepJson(
           level,
           ...omitUndefined({ commitLevel }),
           clientDatacenter,
-          served: smallestFatal.nodes.size !== 0,
+          served: smallestFatal.node.size !== 0,
           tolerates,
         }),
       ),

@@ -7,7 +7,11 @@ import { formatList } from '../format/text-format.ts'
 import { listWorkloadConfigs } from '../model/client/client-workloads.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
+import { noFailoverNote } from '../reports/restart-document.ts'
+import { buildScenario } from '../simulation/scenario/scenario.ts'
+import type { InterruptedWorkload } from '../simulation/verdict/restart-plan.ts'
 import { getRestartPlan } from '../simulation/verdict/restart-plan.ts'
+import { describeRoleOnset, nameViews, stateAuthReplication } from '../simulation/wording/dependency-messages.ts'
 import { compareNaturally } from '../strings/compare-strings.ts'
 import { createPlanFileDrafts, type PlanFileDrafts } from './file-drafts.ts'
 import { sortNaturally } from './name-lists.ts'
@@ -104,35 +108,35 @@ export function listRestartPreconditions(
     ({ level, clientDatacenter }) =>
       datacenter === undefined || clientDatacenter === datacenter || !level.startsWith('LOCAL_'),
   )
-  const stated = interruptedWorkloads.filter(({ login }) => login !== 'assumed')
-  const affected = unique(
-    stated.map(({ keyspace, level, login }) => (login ? 'logins' : `keyspace ${code(keyspace)} at ${level}`)),
-  )
-  const loginCheck = {
-    description: joinSentences(
-      'Keyspace `system_auth`, which your files do not define,',
-      'has enough replicas for logins while a node is down.',
-    ),
-  }
   return [
     { description: 'Every node is up (UN).', verifyWith: nodetoolCommands.status },
-    affected.length === 0
-      ? {
-          description:
-            'Foretell predicts that client requests will succeed while any one batch of nodes is restarting.',
-          isMet: true,
-          topic: 'prediction',
-        }
-      : {
-          description: joinSentences(
-            'Client requests must succeed while any one node is down.',
-            `A restart will interrupt ${formatList(affected, 4)}.`,
-          ),
-          isMet: false,
-          topic: 'prediction',
-        },
-    ...(stated.length < interruptedWorkloads.length ? [loginCheck] : []),
+    { ...predictRestart(cluster, interruptedWorkloads), topic: 'prediction' },
   ]
+}
+
+function predictRestart(cluster: Cluster, interrupted: readonly InterruptedWorkload[]): PlanPrecondition {
+  if (interrupted.length === 0)
+    return {
+      description: 'Foretell predicts that client requests will succeed while any one batch of nodes is restarting.',
+      isMet: true,
+    }
+  const certain = interrupted.filter(({ login, views }) => login !== 'assumed' && !views)
+  const affected = unique(
+    certain.map(({ keyspace, level, login }) => (login ? 'logins' : `keyspace ${code(keyspace)} at ${level}`)),
+  )
+  const views = interrupted.find(workload => workload.views)?.views
+  const login = interrupted.find(workload => workload.login)?.login
+  const onset = login && describeRoleOnset(buildScenario(cluster).logins!)
+  const description = joinSentences(
+    'Client requests must succeed while any one node is down.',
+    affected.length > 0 && `A restart will interrupt ${formatList(affected, 4)}.`,
+    certain.some(({ needsFailover }) => needsFailover) && noFailoverNote,
+    login === 'stated' && `Requests whose role cannot be read fail ${onset}.`,
+    login === 'assumed' &&
+      `If \`system_auth\` still has its default replication, they fail ${onset}. ${stateAuthReplication}.`,
+    views && `Some writes that update ${nameViews(views)} can fail.`,
+  )
+  return affected.length > 0 ? { description, isMet: false } : { description }
 }
 
 /** The parts that vary between steps that write node settings and then restart the nodes in batches. */

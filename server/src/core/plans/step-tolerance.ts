@@ -3,11 +3,10 @@
  * `foretell resilience`.
  */
 
-import {
-  computeResilienceRows,
-  type FailureUnitKind,
-  type ResilienceRow,
-} from '../analysis/cut-sets/resilience-rows.ts'
+import type { MinimalCutSets } from '../analysis/cut-sets/failure-units.ts'
+import type { ResilienceRow } from '../analysis/cut-sets/resilience-rows.ts'
+import type { ByFailureKind, FailureKind } from '../analysis/network/failure-kinds.ts'
+import { failureKinds, mapFailureKinds } from '../analysis/network/failure-kinds.ts'
 import { noFailure } from '../analysis/network/reachability.ts'
 import { memoize } from '../cache/memoize.ts'
 import type { DataOperation } from '../changes/data-operation.ts'
@@ -16,17 +15,23 @@ import { unique } from '../collections/lists.ts'
 import { code } from '../format/message-template.ts'
 import { capitalize, formatList, pluralize } from '../format/text-format.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
-import { listRelevantFailureUnits } from '../reports/tolerance-tables.ts'
 import { toRestartWorkload } from '../simulation/assessment/down-node-impact.ts'
-import { limitRowsOfPinnedClients } from '../simulation/assessment/pinned-clients.ts'
-import { findOutcome, getOutcomeKey } from '../simulation/assessment/simulated-failure.ts'
+import { findOutcome } from '../simulation/assessment/simulated-failure.ts'
 import { listExpectedRequests } from '../simulation/requests/expected-requests.ts'
 import type { ExpectedRequest } from '../simulation/requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
+import { toCutSets } from '../simulation/tolerance/tolerance.ts'
+import {
+  computeListedTolerance,
+  getCutSize,
+  groupRequestsByRow,
+  toRowFields,
+} from '../simulation/tolerance/tolerance-rows.ts'
 import { requestOperationNouns } from '../simulation/wording/operation-nouns.ts'
 import type { StepGuarantee } from './procedure.ts'
 
-export interface ClientResilienceRow extends ResilienceRow {
+export interface ClientResilienceRow extends Omit<ResilienceRow, 'smallestFatal'> {
+  readonly smallestFatal: ByFailureKind<MinimalCutSets>
   /** With all nodes up, the request succeeds but can return no rows. */
   readonly canBeEmpty: boolean
   /** Identifies the expected request, also while the plan has the clients send it at another level. */
@@ -53,31 +58,21 @@ function restrictRequest(request: ExpectedRequest, restrictions: ReadRestriction
 }
 
 function computeClientRows(cluster: Cluster, restrictions: ReadRestrictions): readonly ClientResilienceRow[] {
-  const { simulated, keyspaces } = getClusterAnalysisInput(cluster)
-  const expected = listExpectedRequests(cluster)
-  const getKey = (request: ExpectedRequest) => getOutcomeKey(toRestartWorkload(request))
-  const sent = new Map(
-    [...expected.requests, ...expected.leftOut].map(request => [
-      getKey(request),
-      restrictRequest(request, restrictions),
-    ]),
-  )
-  const requests = [...sent.values()]
-  const bySentKey = groupBy([...sent], ([, request]) => getKey(request))
-  const rows = computeResilienceRows(simulated, keyspaces, {
-    keyspaces: distinct(requests.map(({ keyspace }) => keyspace)),
-    operations: distinct(requests.map(({ operation }) => operation)),
-    levels: distinct(requests.map(({ level }) => level)),
-  })
-  const healthy = { basis: { cluster }, failure: noFailure, onlyCertain: true }
-  const mayBeEmpty = simulated.joiningDatacenters !== undefined
-  return limitRowsOfPinnedClients(cluster, rows).flatMap(row =>
-    (bySentKey.get(getOutcomeKey(row)) ?? []).map(([requestKey, request]) => ({
-      ...row,
+  const basis = { cluster }
+  const healthy = { basis, failure: noFailure, onlyCertain: true }
+  const mayBeEmpty = getClusterAnalysisInput(cluster).simulated.joiningDatacenters !== undefined
+  return [...groupRequestsByRow(listExpectedRequests(cluster))].map(([requestKey, expected]) => {
+    const requests = expected.map(request => restrictRequest(request, restrictions))
+    const request = requests[0]!
+    const smallestFatal = mapFailureKinds(kind => toCutSets(computeListedTolerance(basis, requests, kind)))
+    return {
+      ...toRestartWorkload(request),
       requestKey,
+      smallestFatal,
+      tolerates: toRowFields(basis, request.client, kind => smallestFatal[kind]).tolerates,
       canBeEmpty: mayBeEmpty && findOutcome(healthy, request, request.client)?.freshness === 'empty',
-    })),
-  )
+    }
+  })
 }
 
 const distinct = <T>(items: readonly T[]) => unique(items)
@@ -87,7 +82,12 @@ const distinct = <T>(items: readonly T[]) => unique(items)
  * share a sentence.
  */
 export function describeClientTolerance(rows: readonly ClientResilienceRow[]): readonly string[] {
-  const units = listRelevantFailureUnits(rows)
+  // The network and the zones are named only if their failure can break a request.
+  const canBreak = (kind: FailureKind): boolean =>
+    rows.some(({ smallestFatal: { [kind]: sets } }) => (sets.size ?? sets.atLeast ?? 0) > 0)
+  const units = failureKinds.filter(kind =>
+    kind === 'datacenter' ? rows.some(({ tolerates }) => tolerates.datacenters > 0) : canBreak(kind),
+  )
   const clientCount = distinct(rows.map(({ clientDatacenter }) => clientDatacenter)).length
   const rowsByClient = groupBy(rows, getClientKey)
   // Reads and writes are named only where their results differ, as in a datacenter that is not rebuilt yet.
@@ -119,27 +119,24 @@ export function describeClientTolerance(rows: readonly ClientResilienceRow[]): r
 const getClientKey = ({ keyspace, level, clientDatacenter }: ClientResilienceRow) =>
   JSON.stringify([keyspace, level, clientDatacenter])
 
-function describeTolerance(row: ClientResilienceRow, units: readonly FailureUnitKind[]): string {
+function describeTolerance(row: ClientResilienceRow, units: readonly FailureKind[]): string {
   if (row.canBeEmpty) return 'succeed, but can return no rows until the rebuild has finished'
-  if (row.smallestFatal.nodes.size === 0) return 'fail even with all nodes up'
-  if (units.some(unit => row.smallestFatal[unit].atLeast === 0))
-    return 'may fail for part of the data even with all nodes up'
+  if (row.smallestFatal.node.size === 0) return 'fail even with all nodes up'
+  if (row.smallestFatal.node.atLeast === 0) return 'may fail for part of the data even with all nodes up'
   const phrases = units
-    .filter(unit => row.tolerates[unit] > 0 || row.smallestFatal[unit].atLeast !== undefined)
+    .filter(unit => (row.smallestFatal[unit].size ?? 2) > 1)
     // The phrase for datacenters is the longest, so it reads best at the end.
-    .toSorted((a, b) => Number(a === 'datacenters') - Number(b === 'datacenters'))
+    .toSorted((a, b) => Number(a === 'datacenter') - Number(b === 'datacenter'))
     .map(unit => countUnits(row, unit))
   if (phrases.length === 0) return 'tolerate no failures'
   return `tolerate ${phrases.length === 1 ? '' : `${phrases.slice(0, -1).join(', ')} or `}${phrases.at(-1)} down`
 }
 
-function countUnits({ smallestFatal, tolerates }: ResilienceRow, unit: FailureUnitKind): string {
+function countUnits({ smallestFatal }: ClientResilienceRow, unit: FailureKind): string {
   const { size, atLeast } = smallestFatal[unit]
-  const singular = unit === 'datacenters' ? 'remote datacenter' : unit.slice(0, -1)
-  if (atLeast === undefined) return size === null ? `all ${singular}s` : pluralize(tolerates[unit], singular)
-  return tolerates[unit] === 0
-    ? `an unknown number of ${singular}s`
-    : `at least ${pluralize(tolerates[unit], singular)}`
+  const singular = unit === 'datacenter' ? 'remote datacenter' : unit
+  if (atLeast === undefined) return size === null ? `all ${singular}s` : pluralize(size - 1, singular)
+  return atLeast <= 1 ? `an unknown number of ${singular}s` : `at least ${pluralize(atLeast - 1, singular)}`
 }
 
 /** The result of checking a step's guarantee against the simulations before and after the step. */
@@ -150,7 +147,13 @@ export interface StepGuaranteeResult {
   readonly reasons: readonly string[]
 }
 
-const unitsByGuarantee = { 'as before': ['nodes', 'racks', 'datacenters'], 'any one node': ['nodes'] } as const
+const all = Number.POSITIVE_INFINITY
+
+/** How many of the failures that are tolerated before a step each guarantee keeps. A plan sets up its own tunnels. */
+const keptByGuarantee: { readonly [G in StepGuarantee]: ByFailureKind<number | undefined> } = {
+  'as before': { node: all, rack: all, zone: 1, datacenter: all, link: 1, gateway: undefined, tunnel: undefined },
+  'any one node': mapFailureKinds(kind => (kind === 'node' ? 1 : undefined)),
+}
 
 export function evaluateStepGuarantee(
   guarantee: StepGuarantee,
@@ -160,9 +163,7 @@ export function evaluateStepGuarantee(
   const rowsAfter = new Map(after.map(row => [row.requestKey, row]))
   const regressions = before.flatMap(row => {
     const rowAfter = rowsAfter.get(row.requestKey)
-    return rowAfter
-      ? unitsByGuarantee[guarantee].flatMap(unit => findRegression(guarantee, unit, row, rowAfter) ?? [])
-      : []
+    return rowAfter ? failureKinds.flatMap(unit => findRegression(guarantee, unit, row, rowAfter) ?? []) : []
   })
   const certain = regressions.filter(({ isCertain }) => isCertain)
   if (certain.length > 0) return { isMet: false, reasons: describeRegressions(certain) }
@@ -188,27 +189,21 @@ function describeRegressions(regressions: readonly Regression[]): readonly strin
 /** Returns the regression if a request tolerates, or may tolerate, fewer failures than the step guarantees. */
 function findRegression(
   guarantee: StepGuarantee,
-  unit: FailureUnitKind,
+  unit: FailureKind,
   before: ClientResilienceRow,
   after: ClientResilienceRow,
 ): Regression | undefined {
-  const requiredSize =
-    guarantee === 'as before' ? getMinCutSize(before, unit) : Math.min(2, getMinCutSize(before, unit))
-  if (getMinCutSize(after, unit) >= requiredSize) return undefined
+  const kept = keptByGuarantee[guarantee][unit]
+  const requiredSize = kept === undefined ? 0 : Math.min(kept + 1, getCutSize(before.smallestFatal[unit]))
+  if (getCutSize(after.smallestFatal[unit]) >= requiredSize) return undefined
   const { size } = after.smallestFatal[unit]
-  const failure = `${unit.slice(0, -1)} failure`
+  const failure = `${unit} failure`
   const certain = { isCertain: true, row: after }
   if (after.canBeEmpty) return { ...certain, outcome: 'can succeed with no rows' }
   if (size === null) return { isCertain: false, row: after, outcome: `may tolerate fewer ${failure}s than before` }
   if (size === 0) return { ...certain, outcome: 'will fail even with all nodes up' }
   const [tolerated, required] = [pluralize(size - 1, failure), formatTolerance(requiredSize)]
   return { ...certain, outcome: `will tolerate ${tolerated} instead of ${required}` }
-}
-
-/** Returns the size of the smallest failure that may break the request, or infinity if there is none. */
-function getMinCutSize({ smallestFatal }: ClientResilienceRow, unit: FailureUnitKind): number {
-  const { size, atLeast } = smallestFatal[unit]
-  return size ?? atLeast ?? Number.POSITIVE_INFINITY
 }
 
 const formatTolerance = (cutSize: number) => (cutSize === Number.POSITIVE_INFINITY ? 'any number' : String(cutSize - 1))

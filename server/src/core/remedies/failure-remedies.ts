@@ -1,6 +1,6 @@
 /** The remedies for a simulated failure, and for the weakest row of a scorecard. */
 
-import type { FailureKind } from '../simulation/assessment/single-failures.ts'
+import type { FailureKind } from '../analysis/network/failure-kinds.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { parseUnit } from '../simulation/scenario/failure-targets.ts'
 import type { AssessedCluster, Assessment } from '../simulation/verdict/assess-failure.ts'
@@ -26,7 +26,7 @@ export function findFailureRemedies(
   const projection = getClusterAnalysisInput(scenario.cluster)
   const failure =
     typeof kindOrTargets === 'string' ? kindOrTargets : kindOrTargets.flatMap(text => parseUnit(text, projection) ?? [])
-  const failing = results.filter(({ result, source }) => result === 'fails' && source !== 'login')
+  const failing = results.filter(({ result, source, unmet }) => result === 'fails' && source !== 'login' && !unmet)
   return scenario.cluster.keyspaces
     .filter(({ name }) => failing.some(({ keyspace }) => keyspace === name))
     .slice(0, maxKeyspaces)

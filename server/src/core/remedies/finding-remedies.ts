@@ -1,4 +1,6 @@
 /** Gives a finding its remedies. The search takes time, so a front end asks only for the findings that it shows. */
+
+import { isMeshKind } from '../analysis/network/failure-kinds.ts'
 import { memoizeWithKey } from '../cache/memoize.ts'
 import { sanitizeMessage } from '../findings/create-finding.ts'
 import type { RawFinding } from '../findings/finding.ts'
@@ -47,7 +49,7 @@ function search(finding: Advised): FindingRemedies {
   }))
   // The help of a rule about levels states its condition, and one about the mesh offers what no remedy can.
   if (goal.kinds.length === 0 && !goal.moves.includes('raise')) return { remedies }
-  const isAboutMesh = goal.kinds.some(kind => kind === 'tunnel' || kind === 'gateway')
+  const isAboutMesh = goal.kinds.some(isMeshKind)
   // No remedy changes a serial level, which the rule may advise.
   const isSerial = finding.goal?.use?.kinds.includes('serial') && goal.kinds.includes('datacenter')
   const recommended =

@@ -3,7 +3,9 @@
  * decided by the assertion, the rule or the assessment that reported it.
  */
 
-import { type Failure, type FailureUnit, resolveFailureUnits } from '../analysis/network/reachability.ts'
+import type { FailureKind } from '../analysis/network/failure-kinds.ts'
+import { failureKinds, isMeshKind } from '../analysis/network/failure-kinds.ts'
+import type { FailureUnit } from '../analysis/network/reachability.ts'
 import { isLocalLevel } from '../analysis/requests/consistency-level.ts'
 import { listAssertedRequests } from '../assertions/asserted-requests.ts'
 import { evaluateAssertion } from '../assertions/evaluate-assertion.ts'
@@ -14,14 +16,13 @@ import type { Keyspace } from '../model/cluster/cluster.ts'
 import { getWorkloads, type Workload } from '../model/keyspace/workload.ts'
 import type { SurvivalAssertion } from '../model/project-config/assertion.ts'
 import type { MissedGoal } from '../rules/rule.ts'
-import { type FailureKind, failureKinds } from '../simulation/assessment/single-failures.ts'
 import { type RequestSelection, selectKeyspaceRequests } from '../simulation/requests/select-requests.ts'
 import { type KeyspaceRequest, listKeyspaceRequests } from '../simulation/requests/workload-requests.ts'
-import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
+import { computeTolerance } from '../simulation/tolerance/compute-tolerance.ts'
 import { runKeyspaceRules } from '../workspace/check-subjects.ts'
 import type { Move } from './candidates.ts'
 import type { ChangeTarget } from './remedy-change.ts'
-import { assess, createCandidateTest, createFailureTest, getCluster, listFailures, mayFail } from './request-checks.ts'
+import { createCandidateTest, getCluster, mayFail } from './request-checks.ts'
 
 export interface Goal extends ChangeTarget {
   /** The requests that miss the goal. */
@@ -40,7 +41,7 @@ export interface Goal extends ChangeTarget {
 
 /** Where a new node would be in the mesh is unknown, so it proves nothing about such failures. */
 function listMoves(kinds: readonly FailureKind[], canChangeLevels: boolean): readonly Move[] {
-  const canAddNodes = kinds.every(kind => kind !== 'tunnel' && kind !== 'gateway')
+  const canAddNodes = !kinds.some(isMeshKind)
   return [
     'raise',
     'lower',
@@ -54,6 +55,9 @@ function listMoves(kinds: readonly FailureKind[], canChangeLevels: boolean): rea
 const listWorkloads = (requests: readonly KeyspaceRequest[]): readonly Workload[] =>
   unique(requests.map(({ workload }) => workload))
 
+/** No change to a keyspace settles an unknown replication of `system_auth`. */
+const stated = { dependencies: 'stated' } as const
+
 function createAssertionGoal(keyspace: Keyspace, source: SurvivalAssertion): Goal {
   const narrowTo = ({ name, nameSpan }: Keyspace) => ({ ...source, keyspace: { value: name, span: nameSpan } })
   const assertion = narrowTo(keyspace)
@@ -66,17 +70,13 @@ function createAssertionGoal(keyspace: Keyspace, source: SurvivalAssertion): Goa
     return asserted.ok ? asserted.value : []
   }
   // Most candidates already fail when one unit is down, which is far cheaper to find out.
-  const failsWithOne = createFailureTest(
-    request => failure.any.flatMap(({ unit }) => listFailures(request, unit)),
-    (request, single) => assess(request, single)?.result === 'fails',
-  )
-  const misses = (request: KeyspaceRequest): boolean => {
-    const cluster = getCluster(request)
-    return (
-      evaluateSurvivalAssertion({ cluster, projection: getClusterAnalysisInput(cluster), request }, failure).kind !==
-      'holds'
+  const failsWithOne = (request: KeyspaceRequest): boolean =>
+    failure.any.some(
+      ({ unit }) =>
+        computeTolerance({ cluster: getCluster(request) }, request, unit, { ...stated, upTo: 1 }).fails.size <= 1,
     )
-  }
+  const misses = (request: KeyspaceRequest): boolean =>
+    evaluateSurvivalAssertion(getCluster(request), request, failure, stated).kind !== 'holds'
   const passes = createCandidateTest(
     request => (!isLocalLevel(request.level) && failsWithOne(request)) || misses(request),
   )
@@ -94,7 +94,7 @@ function createAssertionGoal(keyspace: Keyspace, source: SurvivalAssertion): Goa
       .filter(other => evaluateAssertion(other.cluster!, narrowTo(other)).kind === 'failed')
       .map(({ name }) => name),
     isReached: changed =>
-      passes(listRequests(changed)) && evaluateAssertion(changed.cluster!, assertion).kind === 'holds',
+      passes(listRequests(changed)) && evaluateAssertion(changed.cluster!, assertion, stated).kind === 'holds',
   }
 }
 
@@ -104,12 +104,7 @@ export function createFailureGoal(
   selection: RequestSelection,
   failure: FailureKind | readonly FailureUnit[],
 ): Goal {
-  const list = (request: KeyspaceRequest): readonly Failure[] => {
-    if (typeof failure === 'string') return listFailures(request, failure)
-    const { topology, network } = getClusterAnalysisInput(getCluster(request))
-    return [resolveFailureUnits(topology, network, failure).failure]
-  }
-  const fails = createFailureTest(list, mayFail)
+  const fails = (request: KeyspaceRequest): boolean => mayFail(request, failure, stated)
   const passes = createCandidateTest(fails)
   const requests = selectKeyspaceRequests(keyspace, selection).filter(fails)
   const kinds = typeof failure === 'string' ? [failure] : unique(failure.map(({ kind }) => kind))
@@ -161,12 +156,8 @@ export function createFindingGoal(finding: Pick<RawFinding, 'rule' | 'severity' 
   // Another workload can hide that of a client at the same level, which would then be reported instead.
   const count = (subject: Keyspace): number =>
     listReported(subject).filter(other => other.severity === severity && sharesOperation(other.goal?.use)).length
-  // Clients that have nowhere to go fail together with their datacenter, which no rule reports.
-  const fails = createFailureTest(
-    request => kinds.flatMap(kind => listFailures(request, kind)),
-    (request, failure) =>
-      mayFail(request, failure) && !(request.failover.length === 0 && assess(request, failure)?.hasNoCoordinator),
-  )
+  const fails = (request: KeyspaceRequest): boolean =>
+    kinds.some(kind => mayFail(request, kind, { units: 'avoidable', dependencies: 'none' }))
   const passes = createCandidateTest(fails)
   return {
     keyspace,

@@ -1,32 +1,24 @@
-/**
- * Puts the requests of many similar candidates to the shared assessment, in the order that refutes a candidate soonest.
- */
-import { type Failure, noFailure } from '../analysis/network/reachability.ts'
+/** Puts the requests of many similar candidates to the shared assessment, those that may refute one first. */
+
+import type { FailureKind } from '../analysis/network/failure-kinds.ts'
+import type { FailureUnit } from '../analysis/network/reachability.ts'
 import { isLocalLevel } from '../analysis/requests/consistency-level.ts'
 import { getDatacenterRf } from '../analysis/ring/cluster-topology.ts'
-import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
-import { assessRequest, type RequestAssessment } from '../simulation/assessment/assess-request.ts'
-import { distinguishesNodes, type FailureKind, listSingleFailures } from '../simulation/assessment/single-failures.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
 import type { KeyspaceRequest } from '../simulation/requests/workload-requests.ts'
-import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
-import { holdsWithMoreNodes } from '../simulation/verdict/doubts.ts'
+import { computeTolerance } from '../simulation/tolerance/compute-tolerance.ts'
+import type { ToleranceOptions } from '../simulation/tolerance/tolerance.ts'
 
 export const getCluster = ({ workload }: KeyspaceRequest): Cluster => workload.keyspace.cluster!
 
-export function listFailures(request: KeyspaceRequest, kind: FailureKind): readonly Failure[] {
-  const { simulated } = getClusterAnalysisInput(getCluster(request))
-  return listSingleFailures(simulated, kind, distinguishesNodes(request)).failures.map(({ failure }) => failure)
-}
-
-export function assess(request: KeyspaceRequest, failure: Failure): RequestAssessment | undefined {
-  return assessRequest({ basis: { cluster: getCluster(request) }, failure, onlyCertain: true }, request)
-}
-
 /** A remedy must work whatever the tokens and any missing nodes are. */
-export function mayFail(request: KeyspaceRequest, failure: Failure): boolean {
-  const cluster = getCluster(request)
-  const isCertain = isClusterComplete(cluster) || holdsWithMoreNodes(cluster, request.replication, failure)
-  return !isCertain || assess(request, failure)?.result !== 'ok'
+export function mayFail(
+  request: KeyspaceRequest,
+  failure: FailureKind | readonly FailureUnit[],
+  options: ToleranceOptions,
+): boolean {
+  const [asked, upTo] = typeof failure === 'string' ? [failure, 1] : [{ any: [], fixed: failure }, failure.length]
+  return computeTolerance({ cluster: getCluster(request) }, request, asked, { ...options, upTo }).mayFail.size <= upTo
 }
 
 type Search<T> = (items: readonly T[], isMatch: (item: T) => boolean) => boolean
@@ -39,15 +31,6 @@ function createRotatingSearch<T>(): Search<T> {
     if (offset >= 0) start = (start + offset) % items.length
     return offset >= 0
   }
-}
-
-/** Creates a test of whether a request fails with all nodes up, or during one of its failures. */
-export function createFailureTest(
-  list: (request: KeyspaceRequest) => readonly Failure[],
-  fails: (request: KeyspaceRequest, failure: Failure) => boolean,
-): (request: KeyspaceRequest) => boolean {
-  const some = createRotatingSearch<Failure>()
-  return request => some([...list(request), noFailure], failure => fails(request, failure))
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Reports every assertion in foretell.yaml with its current result. */
 
-import { evaluateAssertion } from '../assertions/evaluate-assertion.ts'
+import { settleAssertion } from '../assertions/evaluate-assertion.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { parseAssertion } from '../model/project-config/assertion.ts'
 import type { Located } from '../source/span.ts'
@@ -15,15 +15,17 @@ export interface AssertionReportEntry {
   readonly because?: string
 }
 
-export function buildAssertionReport({ clusters }: Snapshot): readonly AssertionReportEntry[] {
-  return clusters.flatMap(cluster => cluster.config.assertions.flatMap(source => buildEntry(cluster, source) ?? []))
+export function buildAssertionReport(snapshot: Snapshot): readonly AssertionReportEntry[] {
+  return snapshot.clusters.flatMap(cluster =>
+    cluster.config.assertions.flatMap(source => buildEntry(cluster, source, snapshot) ?? []),
+  )
 }
 
-function buildEntry(cluster: Cluster, source: Located<string>): AssertionReportEntry | undefined {
+function buildEntry(cluster: Cluster, source: Located<string>, snapshot: Snapshot): AssertionReportEntry | undefined {
   const assertion = parseAssertion(source)
   if (assertion.kind === 'unreadable') return undefined
   const entry = { cluster: cluster.name, promise: source.value }
-  const result = evaluateAssertion(cluster, assertion)
+  const result = settleAssertion(cluster, assertion, snapshot)
   switch (result.kind) {
     case 'elsewhere':
       return undefined

@@ -9,10 +9,12 @@ import { formatDuration } from '../format/duration.ts'
 import { formatEstimate } from '../format/estimate.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
 import { capitalize } from '../format/text-format.ts'
-import { verdictOrder } from '../simulation/assessment/assess-request.ts'
+import { needsAssumedRole, verdictOrder } from '../simulation/assessment/assess-request.ts'
 import { summarizeRecovery } from '../simulation/recovery/recovery-advice.ts'
+import { canLeaveLiveDatacenter } from '../simulation/requests/workload-requests.ts'
 import { listSnapshotNotices } from '../simulation/scenario/snapshot-state.ts'
 import { countsForVerdict, type RequestResult } from '../simulation/verdict/assess-failure.ts'
+import { stateAuthReplication } from '../simulation/wording/dependency-messages.ts'
 import { describeDoubts } from '../simulation/wording/doubt-messages.ts'
 import {
   describeHealthyResult,
@@ -73,7 +75,12 @@ function buildClusterBlocks(
 ): readonly ReportBlock[] {
   const { scenario } = page.subject
   // An unknown verdict names its first doubt, so only the help is left to say.
-  const help = !verbose && !hasGate && failure.result === 'unknown' && describeDoubts(page.assessment.doubts)[0]?.help
+  const { doubts, results } = page.assessment
+  const help =
+    !verbose &&
+    !hasGate &&
+    failure.result === 'unknown' &&
+    (describeDoubts(doubts)[0]?.help ?? (results.some(needsAssumedRole) && `${stateAuthReplication}.`))
   const verdict = { status: statusByVerdict[failure.result], text: joinSentences(failure.headline, help) }
   // The gate has already listed the problems.
   const problems = hasGate ? [] : selectFurtherProblems(page)
@@ -113,6 +120,9 @@ export function selectFurtherProblems(page: FailureTextReportData): readonly Sim
     const { status, results } = line
     if (line === doubts[0] && assessment.result === 'unknown') return false
     if (status === 'OK') return results.length === 0 || results.some(hasCaveat)
+    // The line about logins stands for these.
+    if (results.some(needsAssumedRole)) return false
+    if (results.some(result => result.unmet && canLeaveLiveDatacenter(result))) return true
     // The verdict alone would blame the outage for a problem that exists without it.
     if (isAnythingDown(failure) && results.some(describeHealthyResult)) return true
     return status !== 'NOTE' && !(results.length > 0 && results.every(isStated))

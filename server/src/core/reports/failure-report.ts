@@ -11,6 +11,7 @@ import { lazy, memoize } from '../cache/memoize.ts'
 import { unique } from '../collections/lists.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import { runToCompletion, type Task } from '../control-flow/task.ts'
+import { joinSentences } from '../format/message-template.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import type { Verdict } from '../simulation/assessment/assess-request.ts'
 import type { ExplainedOutcome } from '../simulation/assessment/simulate-failure.ts'
@@ -21,6 +22,7 @@ import { estimateLinkUtilization, type LinkUtilization } from '../simulation/est
 import { findMeshTarget, resolveMeshFailure } from '../simulation/mesh/mesh-failure.ts'
 import { buildFailureTimeline, type ReportedTimelineEntry } from '../simulation/recovery/failure-timeline.ts'
 import { adviseRecovery } from '../simulation/recovery/recovery-advice.ts'
+import type { Dependency } from '../simulation/requests/dependencies.ts'
 import { getClusterAnalysisInput, type MissingFact } from '../simulation/scenario/cluster-projection.ts'
 import {
   describeUnknownFailureTarget,
@@ -35,6 +37,7 @@ import type { Scenario } from '../simulation/scenario/scenario.ts'
 import { describeUnpairedNodes, listOutageAssumptions } from '../simulation/scenario/snapshot-state.ts'
 import { assessFailure } from '../simulation/verdict/assess-failure.ts'
 import type { GateInput } from '../simulation/verdict/outage-gate.ts'
+import { describeIndexQueries } from '../simulation/wording/dependency-messages.ts'
 import type { SimulationSummaryLine } from '../simulation/wording/summary-lines.ts'
 import { describeVerdict } from '../simulation/wording/verdict-messages.ts'
 import type { Coverage } from '../source/not-analyzed.ts'
@@ -64,7 +67,7 @@ export interface ClusterFailureReport {
   readonly cluster: string
   /** The verdict for the expected requests, under the listed assumptions. */
   readonly result: Verdict
-  /** The verdict as one sentence. */
+  /** The verdict as a sentence, and a second one if the share of the data understates it. */
   readonly headline: string
   /** Set if the results rest on saved output. */
   readonly snapshot?: ReportedSnapshot
@@ -106,6 +109,8 @@ export interface WorkloadReport {
   readonly failover: readonly string[]
   readonly before: AvailabilityVerdict
   readonly after: AvailabilityVerdict
+  /** Set if this decides `after`, and not the replicas. */
+  readonly dependency?: Dependency['kind']
   readonly failsWith: ExplainedOutcome['failsWith']
   /** The summary line, which workloads with the same result share. */
   readonly says: string
@@ -266,7 +271,10 @@ function* simulateCluster(
   const clusterFailure: ClusterFailureReport = {
     cluster: cluster.name,
     result: assessment.result,
-    headline: describeVerdict(describeSituation(request.targets, scenario, forSeconds), subject, assessment),
+    headline: joinSentences(
+      describeVerdict(describeSituation(request.targets, scenario, forSeconds), subject, assessment),
+      describeIndexQueries(assessment.results),
+    ),
     ...reportSnapshot(scenario),
     lost: {
       nodes: namedFailure.nodes,
@@ -313,6 +321,7 @@ function listWorkloads(lines: readonly SimulationSummaryLine[], scenario: Scenar
       failover,
       healthyVerdict,
       outcome,
+      unmet,
     } of results) {
       if (!isDeclared && !login) continue
       const assuming = [...scenario.notices, ...((login && scenario.logins?.assuming) || [])]
@@ -320,8 +329,9 @@ function listWorkloads(lines: readonly SimulationSummaryLine[], scenario: Scenar
       const entry = {
         ...request,
         before: healthyVerdict,
-        after: outcome.verdict,
-        failsWith: outcome.failsWith,
+        after: (unmet ?? outcome).verdict,
+        ...(unmet && { dependency: unmet.dependency.kind }),
+        failsWith: unmet && unmet.verdict !== 'unknown' ? (unmet.outcome?.failsWith ?? 'timeout') : outcome.failsWith,
         says,
         ...(login && { login: true as const }),
         assuming,

@@ -5,6 +5,7 @@ import { formatDuration } from '../format/duration.ts'
 import { msg } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
 import { superuserReadLevel } from '../model/keyspace/logins.ts'
+import { assessRequest } from '../simulation/assessment/assess-request.ts'
 import { findOutcome } from '../simulation/assessment/simulated-failure.ts'
 import { failureTargetNouns } from '../simulation/scenario/failure-targets.ts'
 import { formatReplication } from '../simulation/scenario/replication-option.ts'
@@ -29,23 +30,27 @@ export function listSummaryLines(
   const { scenario, expected } = subject
   const simulated = { basis: scenario, failure }
   const summarize = (result: RequestResult, isLeftOut: boolean): SummarizedResult => {
-    const isLocalSuccess = result.outcome.verdict === 'survives' && result.outcome.clientDatacenter === result.client
+    const isLocalSuccess = result.result === 'ok' && result.outcome.clientDatacenter === result.client
     const healthy = isLocalSuccess
       ? undefined
-      : findOutcome({ basis: scenario, failure: noFailure }, result, result.client)
+      : assessRequest(
+          { basis: scenario, failure: noFailure, dependencies: result.unmet ? 'all' : 'none' },
+          { ...result, failover: [] },
+        )
     const superuser =
       result.source === 'login' && findOutcome(simulated, { ...result, level: superuserReadLevel }, result.client)
     return {
       ...result,
       isLeftOut,
-      healthyVerdict: healthy?.verdict ?? 'survives',
+      healthyVerdict: (healthy?.unmet ?? healthy?.outcome)?.verdict ?? 'survives',
       ...(superuser && { login: { superuser: superuser.verdict } }),
     }
   }
+  // The line about logins comes before the requests that it explains.
   const results = [
     ...assessment.results.map(result => summarize(result, false)),
     ...assessRequests(subject, simulated, expected.leftOut).map(result => summarize(result, true)),
-  ]
+  ].sort((a, b) => Number(a.unmet !== undefined) - Number(b.unmet !== undefined))
   const createLine = (status: ReportStatus, says: string): SimulationSummaryLine => ({
     kind: status === 'OK' ? 'goes on' : 'unknown',
     status,

@@ -4,20 +4,19 @@
  */
 
 import type { AvailabilityVerdict } from '../analysis/failure/outcome.ts'
+import type { ByFailureKind, FailureKind } from '../analysis/network/failure-kinds.ts'
+import { failureKinds, isMeshKind } from '../analysis/network/failure-kinds.ts'
 import type { ConsistencyLevel } from '../analysis/requests/consistency-level.ts'
 import { consistencyLevelOrder, listCommonLevels } from '../analysis/requests/level-order.ts'
 import { getTotalRf } from '../analysis/ring/cluster-topology.ts'
 import { escapeMarkdownText, renderMarkdownText } from '../format/escape.ts'
 import { formatEstimate } from '../format/estimate.ts'
+import { msg } from '../format/message-template.ts'
 import { formatList, pluralize } from '../format/text-format.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
+import { findLoginWorkload } from '../model/keyspace/logins.ts'
 import { listConfiguredLevels } from '../model/keyspace/workload.ts'
-import {
-  computeSingleFailureTolerance,
-  type KeyspaceSurvival,
-  type LevelSurvival,
-} from '../simulation/assessment/keyspace-survival.ts'
 import { findWorstHourlyHintForecast } from '../simulation/estimates/hint-forecast.ts'
 import {
   computeLatencyTable,
@@ -25,6 +24,13 @@ import {
   formatMinLatency,
 } from '../simulation/estimates/keyspace-latencies.ts'
 import { selectKeyspaceRequests } from '../simulation/requests/select-requests.ts'
+import { buildScenario } from '../simulation/scenario/scenario.ts'
+import type { LevelVerdict } from '../simulation/tolerance/keyspace-survival.ts'
+import {
+  computeSingleFailureTolerance,
+  type KeyspaceSurvival,
+  type LevelSurvival,
+} from '../simulation/tolerance/keyspace-survival.ts'
 import { renderMarkdownTable } from './document.ts'
 import { renderReadAfterWrite } from './read-after-write.ts'
 import { formatAlternatives } from './table-selection.ts'
@@ -48,7 +54,7 @@ export function renderKeyspaceHoverLayers(keyspace: Keyspace): {
   if (!result.ok)
     return { markdown: `${title}\n\nIts failure tolerance is unknown, because ${renderMarkdownText(result.error)}.` }
   const survival = result.value
-  const markdown = `${title} · ${renderReplication(survival)}\n\n${renderLevelTable(survival, keyspace)}`
+  const markdown = msg`${title} · ${renderReplication(survival)}\n\n${renderLevelTable(survival, keyspace)}${hasUnknownRoles(keyspace) && `\n\n${unknownRolesNote}`}`
   const background = [
     renderLatencyTable(keyspace),
     renderReadAfterWrite(survival),
@@ -99,6 +105,7 @@ export function renderClientLevelTable(
   return [
     renderReplication(result.value),
     levels.length > 0 && renderLevelRows(levels, new Set()),
+    hasUnknownRoles(keyspace) && unknownRolesNote,
     unknown.length > 0 && `*Some results are unknown, because ${renderMarkdownText(formatList(unknown))}.*`,
   ]
     .filter(Boolean)
@@ -115,31 +122,30 @@ function renderLevelTable(survival: KeyspaceSurvival, keyspace: Keyspace): strin
   return renderLevelRows(levels, inUse)
 }
 
-const breaksWrites = (row: LevelSurvival, unit: string): boolean =>
-  row.breaksWrites?.some(name => name === unit) ?? false
+const columnNames: ByFailureKind<string> = {
+  node: 'Node down',
+  rack: 'Rack down',
+  zone: 'Zone down',
+  datacenter: 'Remote DC down',
+  link: 'Link down',
+  gateway: 'Gateway down',
+  tunnel: 'Tunnel down',
+}
+
+/** A part of the network gets a column only if that says more than the others do. */
+function needsColumn({ judge }: LevelSurvival, kind: FailureKind): boolean {
+  const breaks = (other: FailureKind): boolean =>
+    judge(other)?.verdict === 'fails' || judge(other)?.cause === 'forwarding'
+  if (kind === 'link') return breaks(kind) !== breaks('datacenter')
+  return isMeshKind(kind) ? breaks(kind) && (kind === 'gateway' || !breaks('node')) : judge(kind) !== undefined
+}
 
 function renderLevelRows(levels: readonly LevelSurvival[], inUse: ReadonlySet<ConsistencyLevel>): string {
-  const withDatacenters = levels.some(row => row.datacenter !== undefined)
-  // These columns appear only if the failure of one tunnel or gateway breaks a level.
-  const withTunnels = levels.some(
-    row => (row.tunnel === 'fails' || breaksWrites(row, 'tunnel')) && row.node !== 'fails',
-  )
-  const withGateways = levels.some(row => row.gateway === 'fails' || breaksWrites(row, 'gateway'))
-  const formatNetworkCell = (row: LevelSurvival, unit: 'tunnel' | 'gateway'): string =>
-    breaksWrites(row, unit) ? '**writes time out**' : formatVerdict(row[unit])
+  const kinds = failureKinds.filter(kind => levels.some(row => needsColumn(row, kind)))
   const clients = new Set(levels.map(row => row.clientDatacenter).filter(name => name !== null))
   const coversAllClients = (names: readonly string[]) => names.length === clients.size
-  const columns = [
-    'Consistency level',
-    'Replicas needed',
-    'Spare replicas',
-    'Node down',
-    'Rack down',
-    ...(withDatacenters ? ['Remote DC down'] : []),
-    ...(withTunnels ? ['Tunnel down'] : []),
-    ...(withGateways ? ['Gateway down'] : []),
-  ]
-  const rows = mergeLevelRows(levels).map(row => [
+  const columns = ['Consistency level', 'Replicas needed', 'Spare replicas', ...kinds.map(kind => columnNames[kind])]
+  const rows = mergeLevelRows(levels, kinds).map(row => [
     (inUse.has(row.level) ? `**${row.level}**` : row.level) +
       (row.clients.length && !coversAllClients(row.clients)
         ? ` from ${row.clients.map(escapeMarkdownText).join(', ')}`
@@ -151,11 +157,7 @@ function renderLevelRows(levels: readonly LevelSurvival[], inUse: ReadonlySet<Co
       )
       .join(', ') + (row.clients.length > 1 ? ' in local DC' : ''),
     row.tolerated < 0 ? '**too few replicas**' : String(row.tolerated),
-    formatVerdict(row.node),
-    formatVerdict(row.rack),
-    ...(withDatacenters ? [formatVerdict(row.datacenter)] : []),
-    ...(withTunnels ? [formatNetworkCell(row, 'tunnel')] : []),
-    ...(withGateways ? [formatNetworkCell(row, 'gateway')] : []),
+    ...kinds.map(kind => formatVerdict(row.judge(kind))),
   ])
   const legend = inUse.size > 0 ? '\n\nLevels in bold are used by your clients.' : ''
   return renderMarkdownTable(columns, rows) + legend
@@ -177,15 +179,12 @@ function renderLatencyTable(keyspace: Keyspace): string {
 /** Merges the rows of a local consistency level that have the same numbers in several datacenters. */
 function mergeLevelRows(
   levels: readonly LevelSurvival[],
+  kinds: readonly FailureKind[] = [],
 ): readonly (LevelSurvival & { readonly clients: readonly string[] })[] {
   const rows: (LevelSurvival & { clients: string[] })[] = []
   const isSameResult = (a: LevelSurvival, b: LevelSurvival) =>
     a.level === b.level &&
-    a.node === b.node &&
-    a.rack === b.rack &&
-    a.datacenter === b.datacenter &&
-    a.tunnel === b.tunnel &&
-    a.gateway === b.gateway &&
+    kinds.every(kind => formatVerdict(a.judge(kind)) === formatVerdict(b.judge(kind))) &&
     a.tolerated === b.tolerated &&
     a.required[0]?.needed === b.required[0]?.needed &&
     a.required[0]?.rf === b.required[0]?.rf
@@ -229,53 +228,74 @@ const verdictLabels: { readonly [V in AvailabilityVerdict]: string } = {
   unknown: '? unknown',
 }
 
-function formatVerdict(verdict: AvailabilityVerdict | undefined): string {
-  return verdict === undefined ? '–' : verdictLabels[verdict]
+function formatVerdict(result: LevelVerdict | undefined): string {
+  if (result?.cause === 'forwarding') return '**writes time out**'
+  return result ? `${verdictLabels[result.verdict]}${formatCause(result)}` : '–'
+}
+
+const causeLabels = { role: ' (roles)', views: ' (view updates)', forwarding: '' }
+const formatCause = ({ cause }: LevelVerdict): string => (cause ? causeLabels[cause] : '')
+
+const unknownRolesNote = 'Requests also need their role from `system_auth`, whose replication is unknown.'
+
+function hasUnknownRoles({ cluster }: Keyspace): boolean {
+  return (
+    cluster !== undefined &&
+    findLoginWorkload(cluster) !== undefined &&
+    buildScenario(cluster).logins?.isAssumed !== false
+  )
 }
 
 /**
- * Returns one line for a code lens about the expected requests with the fewest replicas to spare. A keyspace without a
- * cluster gets LOCAL_QUORUM, or QUORUM if no datacenter is known.
+ * Returns one line for a code lens about the weakest level of the expected requests. A keyspace without a cluster
+ * gets LOCAL_QUORUM, or QUORUM if no datacenter is known.
  */
 export function summarizeKeyspaceTolerance(keyspace: Keyspace): string | undefined {
   const result = computeSingleFailureTolerance(keyspace)
   if (!result.ok) return undefined
   const survival = result.value
   const requests = selectKeyspaceRequests(keyspace, {})
-  // Clients that switch when a request is unavailable tolerate more than the replicas of their datacenter do.
   const isExpected = ({ level, clientDatacenter }: LevelSurvival): boolean =>
-    requests.some(
-      request =>
-        request.level === level &&
-        !request.failsOverWhenUnavailable &&
-        [null, request.client].includes(clientDatacenter),
-    )
+    requests.some(request => request.level === level && [null, request.client].includes(clientDatacenter))
   const isDefault = ({ level, required }: LevelSurvival): boolean =>
     level === (survival.datacenters.length > 0 ? 'LOCAL_QUORUM' : 'QUORUM') && required.some(({ rf }) => rf > 0)
   const inUse = listRelevantLevels(survival).filter(requests.length > 0 ? isExpected : isDefault)
-  const level = inUse.toSorted((a, b) => a.tolerated - b.tolerated)[0]?.level
-  const rows = inUse.filter(row => row.level === level)
-  if (rows.length === 0) return undefined
-  const unavailable = rows.find(row => row.tolerated < 0)
+  const countTolerated = (row: LevelSurvival): number => {
+    const index = failureKinds.findIndex(kind => (row.judge(kind)?.verdict ?? 'survives') !== 'survives')
+    return index < 0 ? failureKinds.length : index
+  }
+  const level = inUse.toSorted((a, b) => countTolerated(a) - countTolerated(b) || a.tolerated - b.tolerated)[0]?.level
+  const summary = summarizeRows(
+    keyspace,
+    survival,
+    inUse.filter(row => row.level === level),
+  )
+  return level && summary && `${level} ${summary}`
+}
+
+function summarizeRows(
+  keyspace: Keyspace,
+  { datacenters }: KeyspaceSurvival,
+  rows: readonly LevelSurvival[],
+): string | undefined {
+  const find = (kind: FailureKind, verdict: AvailabilityVerdict): LevelVerdict | undefined =>
+    rows.map(row => row.judge(kind)).find(result => result?.verdict === verdict)
+  const unavailable = rows.find(row => row.tolerated < 0 && row.judge('node')?.verdict !== 'survives')
   if (unavailable)
-    return `${level} fails${unavailable.clientDatacenter ? ` in ${unavailable.clientDatacenter}` : ''} even with all nodes up`
-  if (rows.some(row => row.node === 'fails')) return `${level} fails with one node down`
-  if (rows.some(row => row.node === 'partial')) return `${level} can fail with one node down`
-  const names = { node: 'node', rack: 'rack', datacenter: 'remote datacenter', gateway: 'gateway', tunnel: 'tunnel' }
-  const tolerated = (['node', 'rack', 'datacenter'] as const).filter(unit =>
-    rows.every(row => row[unit] === 'survives'),
+    return `fails${unavailable.clientDatacenter ? ` in ${unavailable.clientDatacenter}` : ''} even with all nodes up`
+  const node = find('node', 'fails') ?? find('node', 'partial') ?? find('node', 'unknown')
+  if (node) return `${node.verdict === 'fails' ? 'fails' : 'can fail'} with one node down${formatCause(node)}`
+  const tolerated = (['node', 'rack', 'zone', 'datacenter'] as const).filter(kind =>
+    rows.every(row => row.judge(kind)?.verdict === 'survives'),
   )
-  if (tolerated.length === 0) return undefined
   // With a single rack per datacenter, a rack failure is a datacenter failure.
-  const hasRacks = survival.datacenters.every(({ rf, racks = 0 }) => rf === 0 || racks > 1)
-  const isWritten = requests.some(request => request.level === level && request.operation === 'write')
-  const criticalUnit = (['gateway', 'tunnel', 'rack'] as const).find(
-    unit =>
-      (unit !== 'rack' || hasRacks) &&
-      rows.some(row => row[unit] === 'fails' || (isWritten && breaksWrites(row, unit))),
+  const hasRacks = datacenters.every(({ rf, racks = 0 }) => rf === 0 || racks > 1)
+  const critical = (['gateway', 'tunnel', 'rack', 'zone'] as const).find(
+    kind => (kind !== 'rack' || hasRacks) && find(kind, 'fails'),
   )
-  const tolerates = `tolerates one ${formatAlternatives(tolerated.map(unit => names[unit]))} down`
-  return `${level} ${criticalUnit ? `fails with one ${names[criticalUnit]} down, but ` : ''}${tolerates}`
+  const names = formatAlternatives(tolerated.map(kind => (kind === 'datacenter' ? 'remote datacenter' : kind)))
+  const exception = critical && `fails with one ${critical} down${formatCause(find(critical, 'fails')!)}, but `
+  return msg`${exception}tolerates one ${names} down${hasUnknownRoles(keyspace) && ', if system_auth does'}`
 }
 
 /**

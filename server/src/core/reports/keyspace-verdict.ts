@@ -18,9 +18,9 @@ export interface KeyspaceVerdict {
   readonly details: readonly string[]
 }
 
-/** Returns a function that judges a keyspace by its name. Logins are left to the scorecard of the cluster. */
+/** Returns a function that judges a keyspace by its name. */
 export function createKeyspaceJudge(cluster: Cluster, snapshot: Snapshot): (keyspace: string) => KeyspaceVerdict {
-  const scenario = { ...buildScenario(cluster), logins: undefined, possibleLogins: undefined }
+  const scenario = buildScenario(cluster)
   const { coversKeyspace } = listExpectedRequests(scenario.cluster)
   const isDegraded = (scenario.snapshot?.down.length ?? 0) > 0
   return keyspace => {

@@ -11,9 +11,15 @@ import { sumBy, unique } from '../collections/lists.ts'
 import { msg } from '../format/message-template.ts'
 import { formatUnavailableShare, summarizeTimeouts } from '../format/percent.ts'
 import { capitalize } from '../format/text-format.ts'
+import type { RequestAssessment } from '../simulation/assessment/assess-request.ts'
 import { judgeOutcome } from '../simulation/assessment/assess-request.ts'
 import { findTightestReplicaRequirement } from '../simulation/assessment/tightest-requirement.ts'
+import { listDependencies } from '../simulation/requests/dependencies.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
+import type { RequestResult } from '../simulation/verdict/assess-failure.ts'
+import { assessRequests } from '../simulation/verdict/assess-failure.ts'
+import { canOverturn } from '../simulation/verdict/doubts.ts'
+import { summarizeUnmetDependency } from '../simulation/wording/dependency-messages.ts'
 import { statusByVerdict } from '../simulation/wording/summary-lines.ts'
 import { selectWorstResults } from '../simulation/wording/verdict-messages.ts'
 import type { ReportBlock, ReportStatusLine, ReportTableCell } from './document.ts'
@@ -54,11 +60,16 @@ interface OutcomeTable {
 
 function buildKeyspaceTables(
   { heading, replication, rows, isExpected }: KeyspaceReportRows<ComparedOutcome>,
-  { subject, assessment, isPartitioned, representatives }: FailureTextReportData,
+  page: FailureTextReportData,
   verbose: boolean,
 ): readonly OutcomeTable[] {
+  const { subject, assessment, isPartitioned, representatives } = page
+  const requests = assessment.results.filter(({ keyspace }) => representatives.get(keyspace) === rows[0]?.keyspace)
+  const judge = createCellJudge(page, requests)
   const buildLines = (outcomes: readonly ComparedOutcome[]) =>
-    mergeOperationRows(outcomes, isExpected, (outcome, isUsed) => formatCells(outcome, replication, isUsed))
+    mergeOperationRows(outcomes, isExpected, (outcome, isUsed) =>
+      formatCells(outcome, judge(outcome), replication, isUsed),
+    )
   const byClient = [...groupBy(rows, ({ clientDatacenter }) => clientDatacenter)]
   const groups = groupBy(byClient, ([, outcomes]) =>
     JSON.stringify(buildLines(outcomes).map(({ label, cells }) => [label, cells])),
@@ -107,6 +118,7 @@ function explainFailures(
 
 function formatCells(
   outcome: ComparedOutcome,
+  cell: CellResult,
   replication: RingReplication,
   isUsed: boolean,
 ): readonly ReportTableCell[] {
@@ -118,7 +130,7 @@ function formatCells(
   const kind = (tightest.batchlog && ' batchlog nodes') || (tightest.full && ' full') || ''
   const needed =
     amounts.length > 1 ? shown.map(count => count.needed).join(' + ') : `${amounts[0]}${isEach ? ' in each DC' : kind}`
-  const { status, text } = formatResult(outcome)
+  const [status, text] = [statusByVerdict[cell.result], cell.text]
   // Red is for what the user can and should change.
   return [drawReplicas(shown, replication), needed, { status: isUsed || status === 'OK' ? status : 'muted', text }]
 }
@@ -142,6 +154,42 @@ export function countPlacedReplicas(count: RequirementCount, replication: RingRe
   const isCluster = datacenter === null || replication.kind === 'simple'
   const rf = isCluster ? getTotalRf(replication) : getDatacenterRf(replication, datacenter)
   return full || batchlog ? alive : Math.max(alive, rf)
+}
+
+export interface CellResult extends Pick<RequestAssessment, 'result' | 'unmet'> {
+  readonly text: string
+}
+
+/**
+ * Creates a function that judges any level of some keyspaces on the coordinators of one datacenter. It has the
+ * dependencies of their `requests`, and the doubts of the verdict.
+ */
+export function createCellJudge(
+  { subject, failure }: FailureTextReportData,
+  requests: readonly RequestResult[],
+): (outcome: ComparedOutcome) => CellResult {
+  const simulated = { basis: subject.scenario, failure }
+  const hasDependencies = (request: RequestResult): boolean =>
+    listDependencies(subject.scenario, { ...request, operation: 'write' }).length > 0
+  const dependent = requests.filter(hasDependencies)
+  const senders = [...groupBy(dependent, ({ workload }) => workload).values()].map(([first]) => first!)
+  const isDoubted = requests.some(request => subject.doubts.some(doubt => canOverturn(doubt, request, simulated)))
+  return outcome => {
+    const { operation, level, commitLevel, clientDatacenter: client } = outcome
+    const sent = { operation, level, client, failover: [], ...(commitLevel && { commitLevel }) }
+    const results = assessRequests(
+      subject,
+      simulated,
+      senders.map(({ commitLevel: _, unmet: __, ...request }) => ({ ...request, ...sent })),
+    )
+    const blocked =
+      results.find(({ unmet, result }) => unmet && result === 'fails') ?? results.find(({ unmet }) => unmet)
+    if (blocked) return { ...blocked, text: summarizeUnmetDependency(blocked) }
+    const result = judgeOutcome(outcome)
+    return result === 'fails' && isDoubted
+      ? { result: 'unknown', text: 'may fail' }
+      : { result, text: formatResult(outcome).text }
+  }
 }
 
 export function formatResult(outcome: ComparedOutcome): ReportStatusLine {

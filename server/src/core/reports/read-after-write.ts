@@ -3,7 +3,7 @@
 import { type ConsistencyLevel, isStronglyConsistent } from '../analysis/requests/consistency-level.ts'
 import { escapeMarkdownText } from '../format/escape.ts'
 import { msg } from '../format/message-template.ts'
-import type { KeyspaceSurvival } from '../simulation/assessment/keyspace-survival.ts'
+import type { KeyspaceSurvival } from '../simulation/tolerance/keyspace-survival.ts'
 
 interface Statement {
   readonly write: ConsistencyLevel

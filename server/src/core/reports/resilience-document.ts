@@ -5,6 +5,7 @@ import { noFailure } from '../analysis/network/reachability.ts'
 import { sumBy } from '../collections/lists.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
 import { formatList, pluralize } from '../format/text-format.ts'
+import { listDependencies } from '../simulation/requests/dependencies.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { formatReplication } from '../simulation/scenario/replication-option.ts'
 import { listGateObstacles } from '../simulation/verdict/outage-gate.ts'
@@ -86,7 +87,11 @@ export function buildResilienceTables(page: ResilienceTextReportData, verbose: b
     isExpected: () => !logins?.isAssumed,
   }
   const hidden = tables.length > shown.length && ` ${pluralize(tables.length - shown.length, 'more table')} not shown.`
-  const legend = msg`The numbers are the failures tolerated in the worst case${hasDownNodes && ', in addition to the down nodes'}. * used by your clients, or assumed.${hidden}`
+  const isDependent = page.expected.requests.some(
+    request => listDependencies(page.scenario, request, 'stated').length > 0,
+  )
+  const scope = isDependent && ' Only these rows also count roles and views.'
+  const legend = msg`The numbers are the failures tolerated in the worst case${hasDownNodes && ', in addition to the down nodes'}. * used by your clients, or assumed.${scope}${hidden}`
   return [
     ...shown,
     ...buildToleranceTables(loginRows, cluster, verbose, hasDownNodes),

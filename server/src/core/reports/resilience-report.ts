@@ -3,9 +3,12 @@
  * nodes that can be restarted together.
  */
 
-import { computeResilienceRowsTask, type ResilienceRow } from '../analysis/cut-sets/resilience-rows.ts'
+import type { ResilienceRow } from '../analysis/cut-sets/resilience-rows.ts'
 import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
 import type { SimulatedKeyspace } from '../analysis/failure/simulated-cluster.ts'
+import type { FailureKind } from '../analysis/network/failure-kinds.ts'
+import { noFailure } from '../analysis/network/reachability.ts'
+import type { RingReplication } from '../analysis/ring/cluster-topology.ts'
 import { unknownDatacenter } from '../analysis/ring/cluster-topology.ts'
 import { lazy } from '../cache/memoize.ts'
 import { unique } from '../collections/lists.ts'
@@ -16,19 +19,15 @@ import type { Cluster } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
 import type { Verdict } from '../simulation/assessment/assess-request.ts'
-import { findDownNodeIndexes } from '../simulation/assessment/down-node-impact.ts'
-import { limitRowsOfPinnedClients } from '../simulation/assessment/pinned-clients.ts'
-import type { FailureKind } from '../simulation/assessment/single-failures.ts'
 import { toTimedRequest } from '../simulation/estimates/latency-estimates.ts'
 import { computeRequestMinLatency } from '../simulation/estimates/min-latency.ts'
 import { listLoginRequests } from '../simulation/requests/expected-requests.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
-import {
-  chooseRepresentativeKeyspaces,
-  expandToAllKeyspaces,
-  type KeyspaceRepresentatives,
-} from '../simulation/scenario/representative-keyspaces.ts'
-import type { Scenario } from '../simulation/scenario/scenario.ts'
+import { expandToAllKeyspaces, type KeyspaceRepresentatives } from '../simulation/scenario/representative-keyspaces.ts'
+import type { ToleranceTable } from '../simulation/tolerance/tolerance-rows.ts'
+import { computeToleranceTable } from '../simulation/tolerance/tolerance-rows.ts'
+import type { AssessedCluster } from '../simulation/verdict/assess-failure.ts'
+import { canOverturn } from '../simulation/verdict/doubts.ts'
 import { type ClusterRestartPlan, getRestartPlan } from '../simulation/verdict/restart-plan.ts'
 import { computeScorecard, type Scorecard } from '../simulation/verdict/scorecard.ts'
 import { formatFailureTarget } from '../simulation/wording/unit-names.ts'
@@ -113,10 +112,10 @@ export function* buildResilienceReportTask(
       const getAllRows = lazy(() => expandToAllKeyspaces(rows, representatives))
       return {
         cluster: scenario.cluster.name,
-        scorecard: scorecard.rows.map(({ kind, result, unit }) => ({
+        scorecard: scorecard.rows.map(({ kind, result, unit, assessment }) => ({
           failure: kind,
           result,
-          example: result === 'fails' ? [formatFailureTarget(unit)] : null,
+          example: assessment.result === 'fails' ? [formatFailureTarget(unit)] : null,
         })),
         ...reportSnapshot(scenario),
         get rows() {
@@ -149,19 +148,16 @@ function* analyzeCluster(selected: SelectedScenario, allUp = false): Task<Resili
   const { original, scenario, selection: filter } = selected
   const { cluster, logins, notices, hasUnplacedNodes } = scenario
   const projection = getClusterAnalysisInput(cluster)
-  const keyspaces = projection.keyspaces.filter(({ name }) => !filter.keyspaces || filter.keyspaces.includes(name))
-  const representatives = chooseRepresentativeKeyspaces(keyspaces)
-  const representativeKeyspaces = keyspaces.filter(({ name }) => representatives.get(name) === name)
-  const rows = (yield* computeScenarioRowsTask(scenario, representativeKeyspaces, filter))
+  const table = yield* computeScenarioTable(selected, projection.keyspaces, filter)
+  const { representatives } = table
+  const rows = table.rows
     .filter(({ clientDatacenter }) => !hasUnplacedNodes || clientDatacenter !== unknownDatacenter)
     .map(row => addMinLatency(cluster, row))
-  const workloads = logins
-    ? yield* computeScenarioRowsTask(scenario, [{ name: authKeyspaceName, replication: logins.replication }], {
-        operations: ['read'],
-        levels: [logins.level],
-        clientDatacenters: listLoginRequests(cluster, logins, filter).map(({ client }) => client),
-      })
-    : []
+  const workloads: ResilienceRow[] = []
+  for (const { replication, level, client } of logins ? listLoginRequests(cluster, logins, filter) : []) {
+    const login = { operations: ['read'], levels: [level], clientDatacenters: [client] } as const
+    workloads.push(...(yield* computeScenarioTable(selected, [{ name: authKeyspaceName, replication }], login)).rows)
+  }
   const assuming = [
     notices,
     projection.network?.assumptions ?? [],
@@ -181,20 +177,21 @@ function* analyzeCluster(selected: SelectedScenario, allUp = false): Task<Resili
 }
 
 /** Computes the failures that are tolerated in addition to the down nodes. A partial snapshot has no results. */
-export function computeScenarioRows(...args: Parameters<typeof computeScenarioRowsTask>): readonly ResilienceRow[] {
-  return runToCompletion(computeScenarioRowsTask(...args))
-}
-
-function* computeScenarioRowsTask(
-  scenario: Scenario,
+export function* computeScenarioTable(
+  { scenario, expected, doubts }: AssessedCluster,
   keyspaces: readonly SimulatedKeyspace[],
   filter: SimulationFilter,
-): Task<readonly ResilienceRow[]> {
-  if (scenario.snapshot?.isPartial) return []
-  const { simulated } = getClusterAnalysisInput(scenario.cluster)
-  const down = findDownNodeIndexes(scenario)
-  const rows = yield* computeResilienceRowsTask(simulated, keyspaces, filter, down)
-  return limitRowsOfPinnedClients(scenario.cluster, rows, down)
+): Task<ToleranceTable> {
+  const table = yield* computeToleranceTable(scenario, keyspaces, filter, expected)
+  // The replicas that a request lacks may be on nodes that are not known.
+  const rows = table.rows.map(row => {
+    if (row.smallestFatal.nodes.size !== 0) return row
+    const replication = keyspaces.find(({ name }) => name === row.keyspace)!.replication as RingReplication
+    if (!doubts.some(doubt => canOverturn(doubt, { replication }, { basis: scenario, failure: noFailure }))) return row
+    const open = { ...row.smallestFatal.nodes, basis: 'bounds' } as const
+    return { ...row, smallestFatal: { nodes: open, racks: open, datacenters: open, tunnels: open, gateways: open } }
+  })
+  return { ...table, rows }
 }
 
 function addMinLatency(cluster: Cluster, row: ResilienceRow): ResilienceRowWithLatency {

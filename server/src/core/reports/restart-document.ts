@@ -2,14 +2,17 @@
 
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
-import { msg } from '../format/message-template.ts'
+import { joinSentences, msg } from '../format/message-template.ts'
 import { formatList, formatTruncatedList } from '../format/text-format.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { ClusterRestartPlan, InterruptedWorkload } from '../simulation/verdict/restart-plan.ts'
+import { nameViews } from '../simulation/wording/dependency-messages.ts'
 import { describeKeyspaces } from '../simulation/wording/summary-lines.ts'
 import { buildReportListBlock, type ReportBlock } from './document.ts'
 
 const maxNodesPerBatch = 12
+
+export const noFailoverNote = 'A restart does not count on a failover to another datacenter.'
 
 /** `conditions` are further sentences about what can go wrong in any restart. */
 export function buildRestartBlocks(
@@ -45,17 +48,24 @@ export function buildRestartBlocks(
 
 /** Keyspaces that are interrupted at the same level for the same clients share a sentence. */
 function describeInterruptions(workloads: readonly InterruptedWorkload[], { datacenters }: Cluster): readonly string[] {
-  const byKeyspace = groupBy(workloads, ({ keyspace, level, login }) => `${keyspace} ${level} ${login}`)
+  const getCause = ({ level, login, views, needsFailover }: InterruptedWorkload): string =>
+    [level, login, views && nameViews(views), needsFailover].join()
+  const byKeyspace = groupBy(workloads, workload => `${workload.keyspace} ${getCause(workload)}`)
   const located = [...byKeyspace.values()].map(group => {
     const clients = unique(group.map(({ clientDatacenter }) => clientDatacenter))
     return { ...group[0]!, where: datacenters.length > 1 ? ` in ${formatList(clients, 5)}` : '' }
   })
-  return [...groupBy(located, ({ level, login, where }) => `${level} ${login} ${where}`).values()].map(group => {
-    const { level, login, where } = group[0]!
+  return [...groupBy(located, workload => `${getCause(workload)} ${workload.where}`).values()].map(group => {
+    const { level, login, where, views, needsFailover } = group[0]!
     const effect = 'can fail even if only one node is restarted at a time.'
-    if (login === 'assumed') return `If system_auth still has its default replication, logins${where} ${effect}`
-    if (login) return `Logins${where} ${effect}`
+    if (login === 'assumed')
+      return `If system_auth still has its default replication, logins and requests${where} ${effect}`
+    if (login) return `Logins and requests${where} ${effect}`
     const keyspaces = describeKeyspaces(group.map(({ keyspace }) => keyspace))
-    return `${keyspaces}${where && `, clients${where}`}: ${level} ${effect}`
+    const requests = views ? `${level} writes that update ${nameViews(views)}` : level
+    return joinSentences(
+      `${keyspaces}${where && `, clients${where}`}: ${requests} ${effect}`,
+      needsFailover && noFailoverNote,
+    )
   })
 }

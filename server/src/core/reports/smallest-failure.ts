@@ -1,10 +1,11 @@
 /** The smallest sets of nodes whose failure breaks one request, which the panel shows on the map. */
 
 import type { ClusterTopology } from '../analysis/ring/cluster-topology.ts'
+import { runToCompletion } from '../control-flow/task.ts'
 import { msg } from '../format/message-template.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import { computeScenarioRows } from './resilience-report.ts'
+import { computeScenarioTable } from './resilience-report.ts'
 import { type ScenarioRequest, selectScenarios } from './select-scenarios.ts'
 
 export interface SmallestFailure {
@@ -19,7 +20,9 @@ export function findSmallestFailure(snapshot: Snapshot, request: ScenarioRequest
   const [selected] = result.value
   const scenario = selected?.scenario
   const projection = scenario && getClusterAnalysisInput(scenario.cluster)
-  const [row] = projection ? computeScenarioRows(scenario, projection.keyspaces, selected.selection) : []
+  const [row] = projection
+    ? runToCompletion(computeScenarioTable(selected, projection.keyspaces, selected.selection)).rows
+    : []
   const hasDownNodes = Boolean(scenario?.snapshot?.down.length)
   const subject = `${request.level} on keyspace ${request.keyspace}`
   if (!projection || !row) return { sets: [], says: `There is no result for ${subject}.` }

@@ -2,7 +2,7 @@
  * The tables of `resilience`: for each keyspace and consistency level, how many failures it tolerates in the worst
  * case.
  */
-import { type FailureUnitKind, failureUnitKinds, type ResilienceRow } from '../analysis/cut-sets/resilience-rows.ts'
+import type { FailureUnitKind, ResilienceRow } from '../analysis/cut-sets/resilience-rows.ts'
 import { unknownDatacenter } from '../analysis/ring/cluster-topology.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { formatEstimate } from '../format/estimate.ts'
@@ -103,8 +103,8 @@ function chooseColumns(
 }
 
 /** Lists the failure units to report. Tunnels and gateways are included only if their failure can break a request. */
-export function listRelevantFailureUnits(rows: readonly ResilienceRow[]): readonly FailureUnitKind[] {
-  return failureUnitKinds.filter(
+function listRelevantFailureUnits(rows: readonly ResilienceRow[]): readonly FailureUnitKind[] {
+  return unitsBySize.filter(
     unit =>
       (unit !== 'tunnels' && unit !== 'gateways') ||
       rows.some(({ smallestFatal }) => (smallestFatal[unit].size ?? smallestFatal[unit].atLeast ?? 0) > 0),

@@ -133,6 +133,7 @@ import failureLostWithOneRack from './failure/lost-with-one-rack.ts'
 import failureLostWithOneTunnel from './failure/lost-with-one-tunnel.ts'
 import failureLostWithOneZone from './failure/lost-with-one-zone.ts'
 import failureNodesShareWorker from './failure/nodes-share-worker.ts'
+import failureViewWritesFail from './failure/view-writes-fail.ts'
 import hintsFullBeforeTheWindow from './hints/full-before-the-window.ts'
 import hintsGcGraceBelowWindow from './hints/gc-grace-below-window.ts'
 import hintsOffOnOneCoordinator from './hints/off-on-one-coordinator.ts'
@@ -479,6 +480,7 @@ export const allRules: readonly AnyRule[] = [
   failureLostWithOneTunnel,
   failureLostWithOneZone,
   failureNodesShareWorker,
+  failureViewWritesFail,
   hintsFullBeforeTheWindow,
   hintsGcGraceBelowWindow,
   hintsOffOnOneCoordinator,

@@ -15,6 +15,7 @@ import type { Mesh, MeshInterface } from '../model/mesh/mesh.ts'
 import type { Node } from '../model/node/node.ts'
 import type { ValidAssertion } from '../model/project-config/assertion.ts'
 import type { ProjectSubject } from '../model/project-subject.ts'
+import type { WorkspaceContext } from '../simulation/verdict/doubts.ts'
 import type { Span } from '../source/span.ts'
 import type { TextEdit } from '../source/text-edit.ts'
 import type { WireGuardPeer } from '../syntax/wireguard/syntax-tree.ts'
@@ -81,7 +82,7 @@ export interface RuleSubjects {
   readonly cluster: Cluster
   readonly keyspace: Keyspace
   readonly mesh: Mesh
-  readonly foretell: ProjectSubject
+  readonly foretell: ProjectSubject & { readonly workspace: WorkspaceContext }
   readonly change: ChangedCluster
 }
 export type RuleScope = keyof RuleSubjects

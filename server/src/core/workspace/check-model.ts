@@ -12,6 +12,7 @@ import type { Model } from '../model/build-model.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { FileSubject } from '../model/file-subject.ts'
 import type { ProjectConfig } from '../model/project-config/project-config.ts'
+import type { WorkspaceContext } from '../simulation/verdict/doubts.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import {
   runClusterRules,
@@ -44,8 +45,12 @@ export function* checkModel(
   model: Model,
   files: readonly ParsedFile[],
   options: WorkspaceOptions,
-  { subjectCache, withTexts }: { readonly subjectCache: GenerationalCache } & Pick<FixSources, 'withTexts'>,
+  {
+    subjectCache,
+    snapshot,
+  }: { readonly subjectCache: GenerationalCache; readonly snapshot: WorkspaceContext & Pick<FixSources, 'withTexts'> },
 ): Task<CheckedModel> {
+  const { withTexts } = snapshot
   const isolated = options.isolated === true
   const rawFindings: RawFinding[] = []
   let checkedCount = 0
@@ -70,7 +75,7 @@ export function* checkModel(
     for (const mesh of model.meshes) add(runMeshRules(mesh))
     // foretell.yaml may name the nodes and keyspaces that are missing because of a syntax error.
     for (const project of model.projects.filter(({ config }) => !hasMissingNodes(model, config)))
-      add(runProjectConfigRules(project))
+      add(runProjectConfigRules(project, snapshot))
   }
   const names = createEntityResolver(model)
   const { configs, renderedFiles } = model

@@ -19,6 +19,7 @@ import type { Node } from '../model/node/node.ts'
 import type { ProjectSubject } from '../model/project-subject.ts'
 import { allRules } from '../rules/all-rules.ts'
 import type { AnyRule, Rule, RuleScope, RuleSubjects, Violation } from '../rules/rule.ts'
+import type { WorkspaceContext } from '../simulation/verdict/doubts.ts'
 import { inputLimits } from '../source/limits.ts'
 import { createSpan, type Span } from '../source/span.ts'
 import { withManagedInterfaces } from '../syntax/network-config/network-config.ts'
@@ -122,7 +123,9 @@ const dropSettingsFindings = (findings: readonly RawFinding[]) =>
 const isOtherProduct = (node: Node) =>
   node.yaml !== undefined && !node.version.stated && detectOtherProduct(node.yaml) !== undefined
 export const runMeshRules = memoize((mesh: Mesh) => checkSubject('mesh', mesh, undefined))
-export const runProjectConfigRules = memoize((subject: ProjectSubject) => checkSubject('foretell', subject, undefined))
+/** Not memoized, because any file that was not analyzed can leave an assertion undecided. */
+export const runProjectConfigRules = (project: ProjectSubject, workspace: WorkspaceContext): readonly RawFinding[] =>
+  checkSubject('foretell', { ...project, workspace }, undefined)
 export const runKeyspaceRules = memoize((keyspace: Keyspace) => checkSubject('keyspace', keyspace, keyspace.version))
 export const runChangeRules = memoize((change: ChangedCluster) => checkSubject('change', change, change.after.version))
 const checkDatacenter = memoize((datacenter: Datacenter) =>

@@ -211,11 +211,9 @@ function takeSnapshot(
   const getFileFindings = (path: string) => getFindingsByPath().get(path) ?? []
   // A duplicate is not checked, but it keeps its editor features.
   const filesByPath = indexByPath([...workspaceFiles, ...duplicateFiles])
-  const withTexts: Snapshot['withTexts'] = texts =>
-    takeForkedSnapshot(files, replaceTexts(files, texts), options, caches)
   function* check(): Task<CheckedModel> {
     if (checked) return checked
-    checked = yield* checkModel(model, checkedFiles, options, { subjectCache: caches.subjects, withTexts })
+    checked = yield* checkModel(model, checkedFiles, options, { subjectCache: caches.subjects, snapshot })
     yield 'sorting findings by file'
     getFindingsByPath()
     onChecked({ model, checked, parsed: filesByPath, options, getFileFindings })
@@ -227,7 +225,7 @@ function takeSnapshot(
   const getOmitted = lazy(() => listOmittedFiles(model, workspaceFiles, subtract(recognized, included), duplicates))
   const getCoverage = lazy(() => computeCoverage(model, checkedFiles, options))
   const getAllFilesByPath = lazy(() => indexByPath([...workspaceFiles, ...model.renderedFiles]))
-  return {
+  const snapshot: Snapshot = {
     parsed: filesByPath,
     ...model,
     get omitted() {
@@ -255,13 +253,14 @@ function takeSnapshot(
       yield* after.check()
       return after
     },
-    withTexts,
+    withTexts: texts => takeForkedSnapshot(files, replaceTexts(files, texts), options, caches),
     withDeployments: reviseDeployment => takeForkedSnapshot(files, files, { ...options, reviseDeployment }, caches),
     withPaths: mapPath => takeForkedSnapshot(files, moveFiles(files, mapPath), options, caches),
     *check() {
       yield* check()
     },
   }
+  return snapshot
 }
 
 /** Revises files whose meaning depends on the files around them. */

@@ -6,6 +6,7 @@
 import { memoizeWithKey } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import { compareAscending } from '../../strings/compare-strings.ts'
+import type { cutSetKinds, FailureKind } from '../network/failure-kinds.ts'
 import { refinePartition } from '../replicas/range-states.ts'
 import { getPlacementParts, type ReplicaPlacementPart } from '../replicas/replica-placement.ts'
 import type { RequestRequirement } from '../requests/request-requirements.ts'
@@ -17,8 +18,7 @@ import { findNodeCutSets } from './node-cut-sets.ts'
 import type { CutCondition, ReplicaMatrix, UnitCutSets } from './replica-matrix.ts'
 import { findUnitCutSets } from './unit-cut-sets.ts'
 
-export const failureUnitKinds = ['nodes', 'racks', 'datacenters', 'tunnels', 'gateways'] as const
-export type FailureUnitKind = (typeof failureUnitKinds)[number]
+export type FailureUnitKind = NonNullable<(typeof cutSetKinds)[FailureKind]>
 /** The kinds of failure unit that consist of Cassandra nodes. */
 export type NodeFailureUnitKind = 'nodes' | 'racks' | 'datacenters'
 

@@ -6,6 +6,7 @@
  * the client's own datacenter is not a failure unit.
  */
 
+import { memoize } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import { runToCompletion, type Task } from '../../control-flow/task.ts'
 import type { SimulationFilter } from '../failure/failure-simulation.ts'
@@ -38,7 +39,7 @@ import {
 } from './path-cut-sets.ts'
 import { findUnitCutSets } from './unit-cut-sets.ts'
 
-export { type FailureUnitKind, failureUnitKinds, type MinimalCutSets } from './failure-units.ts'
+export type { FailureUnitKind, MinimalCutSets } from './failure-units.ts'
 
 export interface ResilienceRow {
   readonly keyspace: string
@@ -70,7 +71,7 @@ export function* computeResilienceRowsTask(
   const degraded = { cluster, down, evaluate: createRequestEvaluator(cluster) }
   const addDownNodes = createDownNodeAdjuster(degraded)
   const rows: ResilienceRow[] = []
-  const cache: CutSetCache = { byRequest: new Map(), clientIndependent: new Map() }
+  const cache = getCutSetCache(cluster)
   const paths = summarizeClusterNetwork(cluster)
   for (const { name, replication } of keyspaces) {
     if (filter.keyspaces && !filter.keyspaces.includes(name)) continue
@@ -93,7 +94,7 @@ export function* computeResilienceRowsTask(
           ...(commitLevel ? { commitLevel } : {}),
           clientDatacenter,
           smallestFatal,
-          tolerates: computeTolerances(smallestFatal, query),
+          tolerates: countToleratedUnits(smallestFatal, cluster, clientDatacenter),
         })
       }
     }
@@ -145,9 +146,11 @@ function addEmptyReads(
   return { nodes: sets, racks: sets, datacenters: sets, tunnels: sets, gateways: sets }
 }
 
-/**
- * Cache for one call. Many keyspaces have the same replication, and many consistency levels have the same requirements.
- */
+const getCutSetCache = memoize(
+  (_: SimulatedCluster): CutSetCache => ({ byRequest: new Map(), clientIndependent: new Map() }),
+)
+
+/** Many keyspaces have the same replication, and many consistency levels have the same requirements. */
 interface CutSetCache {
   readonly byRequest: Map<string, ResilienceRow['smallestFatal']>
   /**
@@ -156,10 +159,14 @@ interface CutSetCache {
   readonly clientIndependent: Map<string, MinimalCutSets>
 }
 
-function computeTolerances(
+/** Where no cut set exists, all units of the kind are tolerated. */
+export function countToleratedUnits(
   sets: ResilienceRow['smallestFatal'],
-  { cluster: { topology }, paths, clientDatacenter }: PathCutSetQuery,
+  cluster: SimulatedCluster,
+  clientDatacenter: string,
 ): ResilienceRow['tolerates'] {
+  const { topology } = cluster
+  const paths = summarizeClusterNetwork(cluster)
   const getTolerance = (kind: FailureUnitKind, unitCount: number) => {
     const { size, atLeast } = sets[kind]
     const cutSize = size ?? atLeast

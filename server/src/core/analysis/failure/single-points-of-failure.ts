@@ -1,6 +1,7 @@
 /** Types and replica counts shared by the single-failure analyses of both replication strategies. */
 
 import { sumBy } from '../../collections/lists.ts'
+import type { FailureKind } from '../network/failure-kinds.ts'
 import type { RequestRequirement } from '../requests/request-requirements.ts'
 import { countNeededReplicas, evaluateRequirements } from '../requests/request-result.ts'
 import { type ClusterTopology, getDatacenterRf, type RingReplication } from '../ring/cluster-topology.ts'
@@ -10,7 +11,7 @@ export type SingleFailureKind = 'node' | 'rack' | 'datacenter'
 
 export interface SinglePointOfFailure {
   /** Entries for tunnels and gateways are created by callers that know the network. */
-  readonly kind: SingleFailureKind | 'tunnel' | 'gateway'
+  readonly kind: Exclude<FailureKind, 'zone' | 'link'>
   /** The datacenter of the failed unit. For a tunnel or gateway, the client's datacenter. */
   readonly datacenter: string
   /**
@@ -33,6 +34,8 @@ export interface SinglePointOfFailure {
   readonly short: ReplicaShortage
   /** The share of the ring that the worst unit makes unavailable. Undefined unless it is known exactly. */
   readonly share: number | undefined
+  /** The replicas suffice, but the clients have no other node to connect to. */
+  readonly isOnlyCoordinator?: true
 }
 
 export interface ReplicaShortage {

@@ -3,7 +3,7 @@
  * assertion, evaluated in the same way as in a check.
  */
 
-import { evaluateAssertion } from '../../assertions/evaluate-assertion.ts'
+import { evaluateAssertion, settleAssertion } from '../../assertions/evaluate-assertion.ts'
 import { escapeMarkdownText, formatBold, renderMarkdownText } from '../../format/escape.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { capitalize, pluralize } from '../../format/text-format.ts'
@@ -35,7 +35,7 @@ export function getProjectConfigHover(
   const name = getNamesInProjectConfig(parsed).find(({ span }) => span.start <= offset && offset <= span.end)
   if (name?.kind === 'rule') return getRuleHover(name)
   const clusters = snapshot.clusters.filter(({ config }) => config.file === parsed.file)
-  const result = name?.kind === 'assertion' ? describeAssertion(name, clusters) : undefined
+  const result = name?.kind === 'assertion' ? describeAssertion(name, clusters, snapshot) : undefined
   if (name && result !== undefined)
     return {
       span: name.span,
@@ -86,19 +86,23 @@ function getKeyHover({ file }: ParsedForetellYaml, offset: number): Hover | unde
 /**
  * Describes the result of an assertion. Returns undefined if the text is not a valid assertion or there is no cluster.
  */
-function describeAssertion({ text, span }: NameInProjectConfig, clusters: readonly Cluster[]): string | undefined {
+function describeAssertion(
+  { text, span }: NameInProjectConfig,
+  clusters: readonly Cluster[],
+  snapshot: Snapshot,
+): string | undefined {
   const assertion = parseAssertion(located(text, span))
   if (assertion.kind === 'unreadable') return undefined
   const results = clusters.flatMap(cluster => {
-    const result = describeClusterResult(cluster, assertion)
+    const result = describeClusterResult(cluster, assertion, snapshot)
     if (result === undefined) return []
     return clusters.length === 1 ? result : `Cluster ${formatBold(formatClusterName(cluster.name))} · ${result}`
   })
   return results.length > 0 ? results.join('\n\n') : undefined
 }
 
-function describeClusterResult(cluster: Cluster, assertion: ValidAssertion): string | undefined {
-  const verdict = evaluateAssertion(cluster, assertion)
+function describeClusterResult(cluster: Cluster, assertion: ValidAssertion, snapshot: Snapshot): string | undefined {
+  const verdict = settleAssertion(cluster, assertion, snapshot)
   switch (verdict.kind) {
     case 'elsewhere':
       return undefined

@@ -109,6 +109,8 @@ export interface Client {
   readonly keyspace: ClientSetting<string>
   readonly usesTls: ClientSetting<boolean>
   readonly hasCredentials: ClientSetting<boolean>
+  /** It logs in as the default superuser `cassandra`, unless a variable replaces that name. */
+  readonly isSuperuser?: ClientSetting<boolean>
   /** What Spring Data does to the tables at every start, in upper case with underscores, such as `RECREATE`. */
   readonly schemaAction?: ClientSetting<string>
   /** Undefined if it is unknown. */

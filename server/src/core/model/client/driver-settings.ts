@@ -33,6 +33,7 @@ export const driverOptions = {
   preferredRemoteDcs: 'advanced.load-balancing-policy.dc-failover.preferred-remote-dcs',
   tls: 'advanced.ssl-engine-factory.class',
   authProvider: 'advanced.auth-provider.class',
+  username: 'advanced.auth-provider.username',
 } as const
 
 export const heartbeatOptions = {
@@ -155,7 +156,14 @@ function listItems(value: ConfigValue | undefined, option: string, problems: Set
 
 export type DriverSettings = Pick<
   Client,
-  'contactPoints' | 'hasUnknownContactPoints' | 'keyspace' | 'usesTls' | 'hasCredentials' | 'profiles' | 'heartbeat'
+  | 'contactPoints'
+  | 'hasUnknownContactPoints'
+  | 'keyspace'
+  | 'usesTls'
+  | 'hasCredentials'
+  | 'isSuperuser'
+  | 'profiles'
+  | 'heartbeat'
 >
 
 export function readDriverSettings(config: ConfigValue | undefined, problems: SettingProblems): DriverSettings {
@@ -168,6 +176,7 @@ export function readDriverSettings(config: ConfigValue | undefined, problems: Se
     convert(item, driverOptions.contactPoints, stringType, problems),
   )
   const keyspace = readString(driverOptions.keyspace)
+  const user = getOption(config, driverOptions.username)
   return {
     contactPoints: items.flatMap(item =>
       item.kind === 'known' && item.span ? parseContactPoint(item, item.span) : [],
@@ -176,6 +185,7 @@ export function readDriverSettings(config: ConfigValue | undefined, problems: Se
     keyspace: keyspace.kind === 'known' ? { ...keyspace, value: toStoredName(keyspace.value) } : keyspace,
     usesTls: isSet(driverOptions.tls),
     hasCredentials: isSet(driverOptions.authProvider),
+    ...(user?.kind === 'string' && { isSuperuser: toKnownSetting(user.text === 'cassandra', user) }),
     profiles: readProfiles(config, problems),
     heartbeat: readHeartbeat(config),
   }

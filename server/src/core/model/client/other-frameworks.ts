@@ -31,6 +31,8 @@ export function readQuarkusCassandra(environment: SpringEnvironment): FrameworkP
   const assignments = Object.entries(optionsByQuarkusName).flatMap(([name, option]) => {
     const value = getSpringValue(environment, `quarkus.cassandra.${name}`)
     if (!value || (value.kind === 'string' && value.text === '')) return []
+    if (option === driverOptions.authProvider)
+      return [option, driverOptions.username].map(name => assignDriverOption(name, value))
     return assignDriverOption(option, option === driverOptions.timeout ? convertDuration(value) : value)
   })
   if (hosts[0])

@@ -84,6 +84,7 @@ export function readSpringCassandra(
     [heartbeatOptions.interval, bind('pool.heartbeat-interval', durationType)],
     [heartbeatOptions.timeout, bind('pool.idle-timeout', durationType)],
     [heartbeatOptions.defaultTimeout, bind('connection.init-query-timeout', durationType)],
+    [driverOptions.username, getSpringValue(environment, `${prefix}.username`)],
   ]
   const [flag, enabled] = [bind('ssl', booleanType), bind('ssl.enabled', booleanType)]
   const tls = readTls({ flag, enabled, bundle: getValue('ssl.bundle') }, version, problems)
@@ -105,7 +106,6 @@ export function readSpringCassandra(
       ...settings,
       contactPoints: settings.contactPoints.map(point => (isPortless(point) ? { ...point, port: sharedPort } : point)),
       usesTls: settings.usesTls.kind === 'absent' || (tls.kind === 'known' && tls.value) ? tls : settings.usesTls,
-      // The name itself does not matter, so it need not be known.
       hasCredentials: username ? known(true, username.span) : settings.hasCredentials,
     }),
   }

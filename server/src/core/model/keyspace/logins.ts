@@ -1,6 +1,6 @@
 /**
- * Logins as a workload. With authentication enabled, every login reads its role from `system_auth`, so a cluster is
- * only as available as that keyspace (CassandraRoleManager.consistencyForRoleRead).
+ * Logins as a workload. With authentication enabled, logins and requests read their role from `system_auth`, so a
+ * cluster is only as available as that keyspace (CassandraRoleManager.consistencyForRoleRead).
  */
 
 import { type ConsistencyLevel, isConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
@@ -11,7 +11,7 @@ import { knownValue } from '../../source/fact.ts'
 import type { Cluster, Keyspace } from '../cluster/cluster.ts'
 import { getJvmFacts } from '../node/jvm-facts.ts'
 import type { Node } from '../node/node.ts'
-import { getStringSetting } from '../node/setting.ts'
+import { getClassSetting, getNumberSetting, getStringSetting } from '../node/setting.ts'
 import { isSettingsOutput } from '../observed/identity-keys.ts'
 import { findObservedSetting } from '../observed/observed-settings.ts'
 import { getNodeKeyspaceSettings } from './keyspace-settings.ts'
@@ -30,6 +30,11 @@ export interface LoginWorkload {
   readonly keyspace: Keyspace | undefined
   /** The SimpleStrategy replication factor that Cassandra creates `system_auth` with. */
   readonly defaultRf: number
+  /**
+   * How long open connections outlast a role that cannot be read. Infinite if only logins read it, and undefined if the
+   * setting is unknown.
+   */
+  readonly cacheMillis: number | undefined
 }
 
 /** Returns the login workload of a cluster, or undefined unless some node is known to have authentication enabled. */
@@ -62,7 +67,11 @@ function listObservedAuthentication({ observed }: Cluster): readonly boolean[] {
 
 function createLoginWorkload(cluster: Cluster, nodes: readonly Node[]): LoginWorkload {
   const levels = nodes.map(readAuthLevel)
+  const validities = nodes.flatMap(node =>
+    listRequestCaches(node).map(name => knownValue(getNumberSetting(node, name))),
+  )
   return {
+    cacheMillis: validities.every(millis => millis !== undefined) ? Math.min(...validities) : undefined,
     level: levelsByStrictness.find(level => levels.some(nodeLevel => nodeLevel.level === level))!,
     isLevelAssumed: levels.some(({ isAssumed }) => isAssumed),
     keyspace: cluster.keyspaces.find(
@@ -71,6 +80,22 @@ function createLoginWorkload(cluster: Cluster, nodes: readonly Node[]): LoginWor
     ),
     defaultRf: nodes.reduce((min, node) => Math.min(min, readDefaultRf(node)), Number.POSITIVE_INFINITY),
   }
+}
+
+/**
+ * Lists the caches of `system_auth` that every request uses, by the settings of their validity. Since 4.1, guardrails
+ * ask whether the caller is a superuser (ClientState.isOrdinaryUser). Before, only an authorizer reads the role.
+ */
+function listRequestCaches(node: Node): readonly string[] {
+  const mayCheck = (name: string): boolean => {
+    const setting = getClassSetting(node, name)
+    return setting.kind === 'known' ? !setting.value.startsWith('AllowAll') : setting.kind === 'unknown'
+  }
+  const authorizes = mayCheck('authorizer')
+  const readsRole =
+    !isCertainlyBefore(node.version, '4.1') ||
+    (!isCertainlyBefore(node.version, '4.0') && (authorizes || mayCheck('network_authorizer')))
+  return [...(readsRole ? ['roles_validity'] : []), ...(authorizes ? ['permissions_validity'] : [])]
 }
 
 /** If nodes differ, clients encounter the strictest level sooner or later. */

@@ -2,6 +2,9 @@
  * Building blocks of the assertion grammar. Each transition defines the tokens that it accepts, what it records in the
  * draft, and the next state.
  */
+
+import type { FailureKind } from '../../analysis/network/failure-kinds.ts'
+import { failureKinds } from '../../analysis/network/failure-kinds.ts'
 import {
   type ConsistencyLevel,
   consistencyLevels,
@@ -11,13 +14,12 @@ import {
 import { type Located, located, type Span } from '../../source/span.ts'
 import { parseConfigDuration } from './foretell-yaml-values.ts'
 
-export type AssertedFailureUnit = 'node' | 'rack' | 'zone' | 'datacenter' | 'link' | 'tunnel' | 'gateway'
 export type AssertedOperation = Exclude<RequestOperation, 'truncate'>
 
 /** The failure in an assertion: any given number of each unit, and the named targets, all at the same time. */
 export interface AssertedFailure {
-  readonly any: readonly { readonly count: number; readonly unit: AssertedFailureUnit }[]
-  readonly named: readonly { readonly unit: AssertedFailureUnit; readonly name: Located<string> }[]
+  readonly any: readonly { readonly count: number; readonly unit: FailureKind }[]
+  readonly named: readonly { readonly unit: FailureKind; readonly name: Located<string> }[]
 }
 
 /**
@@ -48,7 +50,7 @@ export interface AssertionDraft {
   withinMillis: Located<number> | undefined
   /** The count in the failure clause that is being parsed. `unit` is its unit. */
   count: number
-  unit: AssertedFailureUnit | undefined
+  unit: FailureKind | undefined
 }
 
 export const createAssertionDraft = (): AssertionDraft => ({
@@ -123,7 +125,7 @@ export interface AssertionStateDefinition {
   readonly isFinal?: true
 }
 
-const unitWords: Readonly<Record<string, AssertedFailureUnit>> = {
+const unitWords: Readonly<Record<string, FailureKind>> = {
   node: 'node',
   nodes: 'node',
   rack: 'rack',
@@ -207,7 +209,7 @@ export function acceptFailureUnit(
 ): AssertionTransition {
   return {
     keywords: Object.keys(unitWords),
-    completions: ['node', 'rack', 'zone', 'datacenter', 'link', 'tunnel', 'gateway'],
+    completions: failureKinds,
     next,
     accept: (draft, token) => {
       const value = lookUpWord(unitWords, token)

@@ -34,7 +34,6 @@ import {
 
 export type {
   AssertedFailure,
-  AssertedFailureUnit,
   AssertedOperation,
   AssertedReachabilitySide,
 } from './assertion-transitions.ts'

@@ -2,11 +2,13 @@
 
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
+import { msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { toWorkloadConfig } from '../../model/client/client-workloads.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { type Verdict, verdictOrder } from '../../simulation/assessment/assess-request.ts'
 import { isAssumedToSwitch, type RequestResult } from '../../simulation/verdict/assess-failure.ts'
+import { summarizeUnmetDependency } from '../../simulation/wording/dependency-messages.ts'
 import { formatClientName } from '../cluster-map.ts'
 import { formatResult } from '../outcome-tables.ts'
 import { formatLevelLabel } from '../table-selection.ts'
@@ -70,7 +72,8 @@ export function describeRequestResult(request: RequestResult): string {
   const { outcome, client, isDoubted, hasNoCoordinator } = request
   if (isDoubted) return 'may fail'
   if (hasNoCoordinator) return 'no node to connect to'
-  const { text } = formatResult(outcome)
-  if (outcome.clientDatacenter === client) return text
-  return `${text} ${isAssumedToSwitch(request) ? 'if they switch to' : 'after failover to'} ${outcome.clientDatacenter}`
+  const moved =
+    outcome.clientDatacenter !== client &&
+    ` ${isAssumedToSwitch(request) ? 'if they switch to' : 'after failover to'} ${outcome.clientDatacenter}`
+  return msg`${request.unmet ? summarizeUnmetDependency(request) : formatResult(outcome).text}${moved}`
 }

@@ -11,15 +11,17 @@ import { consistencyLevelOrder, listCommonLevels } from '../../analysis/requests
 import { getDatacenterRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { capitalize } from '../../format/text-format.ts'
-import { findWorstVerdict, judgeOutcome, type Verdict } from '../../simulation/assessment/assess-request.ts'
+import { findWorstVerdict, type Verdict } from '../../simulation/assessment/assess-request.ts'
 import { hasDefaultCommitLevel } from '../../simulation/requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../../simulation/scenario/cluster-projection.ts'
 import { formatReplication } from '../../simulation/scenario/replication-option.ts'
 import { assumedKeyspaceName } from '../../simulation/scenario/scenario.ts'
 import { countsForVerdict, type RequestResult } from '../../simulation/verdict/assess-failure.ts'
+import { describeUnmetDependency } from '../../simulation/wording/dependency-messages.ts'
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import type { ComparedOutcome, FailureTextReportData } from '../failure-report.ts'
-import { countPlacedReplicas, formatResult } from '../outcome-tables.ts'
+import type { CellResult } from '../outcome-tables.ts'
+import { countPlacedReplicas, createCellJudge } from '../outcome-tables.ts'
 import { formatLevelLabel } from '../table-selection.ts'
 import { type ClientAnswer, describeRequestResult, listClientAnswers, pickWorstResult } from './client-answers.ts'
 
@@ -157,6 +159,7 @@ function buildRows(context: RowContext, outcomes: readonly ComparedOutcome[]): r
 interface CellSummary {
   readonly outcome: ComparedOutcome
   readonly expected: RequestResult | undefined
+  readonly judged: Pick<CellResult, 'result' | 'unmet'>
   readonly isDown: boolean
   readonly text: string
   readonly onBase: AvailabilityVerdict | undefined
@@ -166,14 +169,22 @@ function createCellSummarizer({ page, results, onBase }: RowContext): (outcome: 
   const { topology } = getClusterAnalysisInput(page.subject.scenario.cluster)
   const down = topology.datacenters.filter(name => isDatacenterDown(topology, page.failure, name))
   const resultsByLevel = groupBy(results, ({ level }) => level)
+  const judge = createCellJudge(page, results)
   return outcome => {
     const { operation, level, clientDatacenter: client } = outcome
     const sent = resultsByLevel.get(level)?.filter(other => other.operation === operation && other.client === client)
     const expected = sent && pickWorstResult(sent)
     const isDown = down.includes(client)
-    const unexpectedText = isDown ? 'no node is up' : formatResult(outcome).text
-    const text = expected ? describeRequestResult(expected) : unexpectedText
-    return { outcome, expected, isDown, text, onBase: onBase.size > 0 ? onBase.get(getRequestKey(outcome)) : undefined }
+    const judged = expected ? { ...expected, text: describeRequestResult(expected) } : judge(outcome)
+    const text = isDown && !expected ? 'no node is up' : judged.text
+    return {
+      outcome,
+      expected,
+      judged,
+      isDown,
+      text,
+      onBase: onBase.size > 0 ? onBase.get(getRequestKey(outcome)) : undefined,
+    }
   }
 }
 
@@ -183,16 +194,18 @@ function createCellBuilder(context: RowContext): (summary: CellSummary) => Resul
   const locators = new Map(
     topology.datacenters.map(name => [name, createRangeLocator(simulated, page.failure, replication, name)]),
   )
-  return ({ outcome, expected, isDown, text, onBase }) => {
+  return ({ outcome, expected, judged, isDown, text, onBase }) => {
     const client = outcome.clientDatacenter
     const located = locators.get(client)!(outcome)
     const replicas = located?.replicas.map(node => topology.nodes[node]!.name) ?? []
     return {
       client,
-      result: expected?.result ?? judgeOutcome(outcome),
+      result: judged.result,
       isExpected: expected !== undefined,
       text,
-      because: explainResult(outcome, expected?.outcome),
+      because: judged.unmet
+        ? `These requests ${describeUnmetDependency(judged)}.`
+        : explainResult(outcome, expected?.outcome),
       onBase,
       counts: isDown ? [countDownDatacenter(replication, client)] : listCounts(context, outcome),
       range: replicas.length > 0 ? { replicas, isExample: !simulated.ring } : undefined,

@@ -53,8 +53,9 @@ assertions:
       const result = evaluateAssertion(cluster, assertion)
       if (result.kind !== 'failed') continue
       const keyspace = cluster.keyspaces.find(({ name }) => name === result.keyspace)
+      const lacking = result.dependency ? undefined : keyspace
       // The failure/* rules only report single points of failure, so only those can be duplicates of this finding.
-      const supersedesFailureRules = result.size <= 1 && result.keyspace !== undefined
+      const supersedesFailureRules = result.size <= 1 && lacking !== undefined
       const entity = result.keyspace === undefined ? undefined : keyspaceEntity(cluster, result.keyspace)
       yield {
         span: source.span,
@@ -62,10 +63,10 @@ assertions:
         detail: `${capitalize(result.effect ?? result.reason)}.`,
         help: result.help ?? 'Change the cluster so that the assertion holds, or change the assertion',
         related: keyspace ? [{ span: keyspace.statement, message: `replication of keyspace ${keyspace.name}` }] : [],
-        goal: keyspace && { keyspace, assertion },
+        goal: lacking && { keyspace: lacking, assertion },
         entities: [entity ?? cluster],
         relatedEntities: [
-          ...(supersedesFailureRules && keyspace ? [workloadEntity(keyspace)] : []),
+          ...(supersedesFailureRules ? [workloadEntity(lacking)] : []),
           ...result.datacenters.map(name => datacenterEntity(cluster, name)),
           cluster,
         ],

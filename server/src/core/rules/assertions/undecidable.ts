@@ -2,7 +2,7 @@
 
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { type AssertedEntity, checkEntityExists, listAssertedEntities } from '../../assertions/assertion-result.ts'
-import { evaluateAssertion } from '../../assertions/evaluate-assertion.ts'
+import { settleAssertion } from '../../assertions/evaluate-assertion.ts'
 import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
@@ -69,24 +69,25 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 assertions:
   - shop LOCAL_QUORUM survives any 1 rack
 `,
-  *check({ config, clusters }) {
+  *check({ config, clusters, workspace }) {
     for (const { value, span } of config.assertions) {
       const assertion = parseAssertion({ value, span })
       if (assertion.kind === 'unreadable') continue
-      const results = clusters.map(cluster => ({ cluster, result: evaluateAssertion(cluster, assertion) }))
+      const results = clusters.map(cluster => ({ cluster, result: settleAssertion(cluster, assertion, workspace) }))
       const undecided = results.flatMap(({ cluster, result }) =>
-        result.kind === 'undecidable' ? [{ cluster, reason: result.missing }] : [],
+        result.kind === 'undecidable' ? [{ cluster, reason: result.missing, help: result.help }] : [],
       )
       const noClusterReason = results.every(({ result }) => result.kind === 'elsewhere')
         ? explainNoMatchingCluster(clusters, assertion)
         : undefined
-      if (noClusterReason !== undefined) undecided.push({ cluster: clusters[0]!, reason: noClusterReason })
-      for (const { cluster, reason } of undecided)
+      if (noClusterReason !== undefined)
+        undecided.push({ cluster: clusters[0]!, reason: noClusterReason, help: undefined })
+      for (const { cluster, reason, help } of undecided)
         yield {
           span,
           headline: `Assertion "${value}" cannot be checked`,
           detail: `It is undecided because ${reason}.`,
-          help: 'Add the missing fact that `foretell check --verbose` names',
+          help: help ?? 'Add the missing fact that `foretell check --verbose` names',
           entities: [cluster],
         }
     }

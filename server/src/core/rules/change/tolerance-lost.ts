@@ -10,8 +10,6 @@ import { joinSentences, msg } from '../../format/message-template.ts'
 import { listConfiguredLevels } from '../../model/keyspace/workload.ts'
 import { defineRule } from '../rule.ts'
 
-const unitNames = { nodes: 'node', racks: 'rack', datacenters: 'datacenter', tunnels: 'tunnel', gateways: 'gateway' }
-
 export default defineRule({
   id: 'change/tolerance-lost',
   scope: 'change',
@@ -69,7 +67,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
       const affected = regressions.filter(regression => regression.keyspace === keyspace.name)
       if (affected.length === 0) continue
       const levels = unique(affected.map(({ level }) => level))
-      const units = unique(affected.map(({ unit }) => `one ${unitNames[unit]}`))
+      const units = unique(affected.map(({ unit }) => `one ${unit.slice(0, -1)}`))
       yield {
         span: keyspace.statement,
         headline: msg`${levels} on keyspace ${keyspace} will no longer tolerate ${units.join(' or ')} down`,

@@ -6,12 +6,12 @@ import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/mes
 import { listAssumedClientSettings } from '../../model/client/assumed-settings.ts'
 import { datacenterEntity, workloadEntity } from '../../model/entity.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
+import { isNonexistentDatacenter } from '../../simulation/requests/workload-requests.ts'
 import {
   evaluateWorkloadUses,
   findShortageWithAllNodesUp,
   type WorkloadUseTolerance,
-} from '../../simulation/assessment/workload-tolerance.ts'
-import { isNonexistentDatacenter } from '../../simulation/requests/workload-requests.ts'
+} from '../../simulation/tolerance/workload-tolerance.ts'
 import { defineRule } from '../rule.ts'
 import { adviseOnUnmetLevel } from '../shared/replica-advice.ts'
 import { supersededByLocationName } from '../shared/supersessions.ts'

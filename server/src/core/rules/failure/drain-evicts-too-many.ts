@@ -140,7 +140,10 @@ function canDrainBreak(cluster: Cluster, nodes: readonly Node[], request: Tolera
   return choices.map(chooseEvictions).some(evicted => {
     if (evicted.length <= toleratedNodes) return false
     const failure = createNodeFailure(cluster, evicted)
-    const result = assessRequest({ basis: { cluster }, failure, onlyCertain: true }, request)?.result
+    const result = assessRequest(
+      { basis: { cluster }, failure, onlyCertain: true, dependencies: 'none' },
+      request,
+    )?.result
     return result !== undefined && result !== 'ok'
   })
 }

@@ -4,7 +4,7 @@ import { joinSentences, msg } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
 import { listWorkloadAssumptions } from '../../model/client/assumed-settings.ts'
 import { isClusterComplete, type Keyspace } from '../../model/cluster/cluster.ts'
-import type { WorkloadUseTolerance } from '../../simulation/assessment/workload-tolerance.ts'
+import type { WorkloadUseTolerance } from '../../simulation/tolerance/workload-tolerance.ts'
 import { describeReplicaShortage } from '../../simulation/wording/shortage-messages.ts'
 import { describeAssumedLevel, formatDatacenters, formatShare } from '../shared/workload-findings.ts'
 
@@ -32,7 +32,10 @@ export function describeAffectedData(keyspace: Keyspace, failures: readonly Sing
   if (failures.every(({ share }) => share !== undefined && share <= 0.9995)) return 'Part of the data'
   // The share belongs to the worst unit, so it says nothing about any other node.
   const affectsAll = failures.every(
-    failure => isEveryNodeReplica(keyspace, failure) || (failure.kind === 'rack' && (failure.share ?? 0) > 0.9995),
+    failure =>
+      failure.isOnlyCoordinator ||
+      isEveryNodeReplica(keyspace, failure) ||
+      (failure.kind === 'rack' && (failure.share ?? 0) > 0.9995),
   )
   return affectsAll ? 'The whole keyspace' : 'At least part of the data'
 }

@@ -5,7 +5,7 @@ import { unique } from '../../collections/lists.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
-import { evaluateWorkloadUses } from '../../simulation/assessment/workload-tolerance.ts'
+import { evaluateWorkloadUses } from '../../simulation/tolerance/workload-tolerance.ts'
 import { defineRule } from '../rule.ts'
 import {
   adviseOnNodeFailure,
@@ -106,14 +106,18 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
         datacenters.length === 1 &&
         datacenters[0] !== '' &&
         ` in ${datacenters[0]}`
-      const advice = adviseOnNodeFailure(request, shortages)
+      const advice = worst.isOnlyCoordinator
+        ? { help: `Add nodes to ${worst.datacenter}, or let its clients fail over to another datacenter` }
+        : adviseOnNodeFailure(request, shortages)
       yield {
         ...locateWorkloadUse(uses[0]!),
         effect: isUncertain || isAssumed ? 'informs' : 'breaks-later',
         headline: msg`${nameWorkloadUse(workload, use)} ${isUncertain ? 'may fail' : 'fails'} when one node${where} is down`,
         detail: joinSentences(
           `${describeAffectedData(keyspace, failures)} ${modal} be unavailable${formatAffectedClientClause(uses)}.`,
-          describeShortage(request, worst.short),
+          worst.isOnlyCoordinator
+            ? `They connect only to node ${worst.units[0]}.`
+            : describeShortage(request, worst.short),
           describeAssumptions(uses),
           !workload.levelsAssumed && describeWeakerLevel(request, shortages),
           advice.detail,

@@ -5,7 +5,7 @@ import { joinParagraphs, joinSentences, msg } from '../../format/message-templat
 import { text } from '../../format/text.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
-import { evaluateWorkloadUses } from '../../simulation/assessment/workload-tolerance.ts'
+import { evaluateWorkloadUses } from '../../simulation/tolerance/workload-tolerance.ts'
 import { defineRule } from '../rule.ts'
 import { formatStrategyPlan, type ReplicaAdvice } from '../shared/replica-advice.ts'
 import { supersededByFailedAssertion, supersededByLocationName } from '../shared/supersessions.ts'

@@ -2,7 +2,7 @@
 
 import { unique } from '../../collections/lists.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
-import { evaluateWorkloadUses } from '../../simulation/assessment/workload-tolerance.ts'
+import { evaluateWorkloadUses } from '../../simulation/tolerance/workload-tolerance.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByFailedAssertion, supersededByLocationName } from '../shared/supersessions.ts'
 import {

@@ -1,11 +1,8 @@
 /** The requests that fail when several nodes go down together, for the rules about zones, workers and drains. */
 
-import { computeResilienceRows } from '../../analysis/cut-sets/resilience-rows.ts'
 import { type Failure, noFailure } from '../../analysis/network/reachability.ts'
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
-import { getReplicationKey } from '../../analysis/ring/cluster-topology.ts'
 import { memoize } from '../../cache/memoize.ts'
-import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { type Cluster, isClusterComplete } from '../../model/cluster/cluster.ts'
@@ -14,6 +11,7 @@ import { assessRequest } from '../../simulation/assessment/assess-request.ts'
 import { listExpectedRequests } from '../../simulation/requests/expected-requests.ts'
 import type { ExpectedRequest } from '../../simulation/requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../../simulation/scenario/cluster-projection.ts'
+import { computeTolerance } from '../../simulation/tolerance/compute-tolerance.ts'
 import { describeAssumedLevel } from '../shared/workload-findings.ts'
 
 export interface TolerantRequest extends ExpectedRequest {
@@ -26,21 +24,13 @@ export interface TolerantRequest extends ExpectedRequest {
  * rest, which no placement of the nodes can help.
  */
 export const listTolerantRequests: (cluster: Cluster) => readonly TolerantRequest[] = memoize(cluster => {
-  const { simulated } = getClusterAnalysisInput(cluster)
   const requests = listExpectedRequests(cluster).requests.filter(request => areReplicasKnown(cluster, request))
-  const groups = groupBy(requests, ({ replication, operation, level, commitLevel, client }) =>
-    [getReplicationKey(replication), operation, level, commitLevel, client].join(),
-  )
-  const tolerant = [...groups.values()].flatMap(group => {
-    const { replication, operation, level, commitLevel, client } = group[0]!
-    const [row] = computeResilienceRows(simulated, [{ name: '', replication }], {
-      operations: [operation],
-      levels: [level],
-      ...(commitLevel && { commitLevels: [commitLevel] }),
-      clientDatacenters: [client],
-    })
-    const toleratedNodes = row?.tolerates.nodes ?? 0
-    return toleratedNodes > 0 ? group.map(request => ({ ...request, toleratedNodes })) : []
+  const tolerant = requests.flatMap(request => {
+    const { size } = computeTolerance({ cluster }, request, 'node', {
+      dependencies: 'none',
+      knownNodesOnly: true,
+    }).mayFail
+    return size > 1 ? { ...request, toleratedNodes: size - 1 } : []
   })
   return tolerant.sort((a, b) => Number(hasAssumedLevel(a)) - Number(hasAssumedLevel(b)))
 })
@@ -69,7 +59,7 @@ export function listFailingRequests<R extends ExpectedRequest>(
   const failure = createNodeFailure(cluster, down)
   return requests.filter(request => {
     const assess = (onlyCertain: boolean) =>
-      assessRequest({ basis: { cluster }, failure, onlyCertain }, request)?.result
+      assessRequest({ basis: { cluster }, failure, onlyCertain, dependencies: 'none' }, request)?.result
     const certain = assess(true)
     return (certain === 'unknown' ? assess(false) : certain) === 'fails'
   })

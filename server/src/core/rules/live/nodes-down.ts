@@ -116,7 +116,7 @@ UN  10.1.0.13  1.22 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-00000
     const failure = { ...noFailure, hosts: findDownNodeIndexes(scenario) }
     const results = impacts.map(({ workload }) => {
       const { request } = workloads.find(candidate => candidate === workload)!
-      const assessment = assessRequest({ basis: scenario, failure, onlyCertain: true }, request)
+      const assessment = assessRequest({ basis: scenario, failure, onlyCertain: true, dependencies: 'stated' }, request)
       return assessment && countsForVerdict({ ...request, ...assessment, isDoubted: false })
         ? assessment.result
         : undefined

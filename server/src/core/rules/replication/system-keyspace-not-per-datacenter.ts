@@ -1,12 +1,12 @@
 /** Reports replication of `system_auth` that can prevent users from logging in during an outage. */
 
-import { findSinglePointsOfFailure } from '../../analysis/failure/failure-point-search.ts'
 import type { ReplicaShortage } from '../../analysis/failure/single-points-of-failure.ts'
 import { type ConsistencyLevel, isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { getDatacenterRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
 import { bulletList, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
+import { isStated } from '../../model/client/client.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { keyspaceEntity } from '../../model/entity.ts'
 import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
@@ -21,11 +21,9 @@ import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getClassSetting } from '../../model/node/setting.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
-import {
-  buildFailureQuery,
-  findShortageWithAllNodesUp,
-  listWorkloadUseRequirements,
-} from '../../simulation/assessment/workload-tolerance.ts'
+import type { ClientRequest } from '../../simulation/requests/workload-requests.ts'
+import { findShortageWithAllNodesUp, listFailurePoints } from '../../simulation/tolerance/workload-tolerance.ts'
+import { describeRoleOnset } from '../../simulation/wording/dependency-messages.ts'
 import { isDeploymentDefault } from '../../source/rendered-file.ts'
 import { createSpan, toAnchorSpan } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
@@ -58,6 +56,7 @@ export default defineRule({
   rationale: joinParagraphs(
     joinSentences(
       'With authentication enabled, a user cannot log in if too few replicas of `system_auth` are up.',
+      'From Cassandra 4.1, or with an authorizer, requests on open connections then fail too, within seconds.',
       'By default, this keyspace has RF 1, so each role is stored on only one node.',
     ),
     'A login reads its role at one of these consistency levels:',
@@ -186,7 +185,7 @@ function checkReads(request: ReplicaAdviceQuery, logins: LoginWorkload, isSetByO
     detail: joinSentences(
       dependsOnAssumption &&
         `${level} is assumed because the Cassandra version or auth_read_consistency_level is unknown.`,
-      !withAllUp && 'If one node is down, some or all logins will fail.',
+      !withAllUp && `If one node is down, the requests of some or all roles will fail ${describeRoleOnset(logins)}.`,
       weakerLevel &&
         level !== 'ALL' &&
         `One way to avoid this is to set auth_read_consistency_level to ${weakerLevel}.`,
@@ -202,7 +201,9 @@ function checkSuperuserReads({ cluster, replication }: ReplicaAdviceQuery): Prob
   if (withNodeDown.length === 0) return undefined
   const advice = adviseOnNodeFailure(request, withNodeDown)
   return {
-    effect: 'informs',
+    effect: cluster.clients.some(({ isSuperuser }) => isSuperuser && isStated(isSuperuser) && isSuperuser.value)
+      ? 'breaks-later'
+      : 'informs',
     headline: 'The default superuser cassandra may be unable to log in when one node is down',
     detail: joinSentences(
       `Its login needs QUORUM, and keyspace \`system_auth\` has ${formatFactors(replication, withNodeDown)}.`,
@@ -270,14 +271,16 @@ function findShortages({ cluster, replication, level }: ReplicaAdviceQuery): Sho
     const client = datacenter?.name
     if (client === undefined && isLocalLevel(level))
       return findShortages({ cluster, keyspace: authKeyspaceName, replication, level: toNonLocalLevel(level) })
-    const query = buildFailureQuery(
-      cluster,
+    const sites = client === undefined ? cluster.datacenters.map(({ name }) => name) : []
+    const login: ClientRequest = {
       replication,
-      listWorkloadUseRequirements(cluster, replication, use, client),
-      client,
-    )
+      operation: 'read',
+      level,
+      client: client ?? sites[0] ?? '',
+      failover: sites.slice(1),
+    }
     // When the only node of a datacenter is down, no coordinator is left there to log in to.
-    const failures = (datacenter ?? cluster).nodes.length > 1 ? findSinglePointsOfFailure(query, 'node') : []
+    const failures = (datacenter ?? cluster).nodes.length > 1 ? listFailurePoints(cluster, [login], 'node', client) : []
     return {
       withAllUp: findShortageWithAllNodesUp(cluster, replication, use, client),
       withNodeDown: failures.map(({ short }) => short),

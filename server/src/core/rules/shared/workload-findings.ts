@@ -11,7 +11,7 @@ import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { datacenterEntity, type Entity, workloadEntity } from '../../model/entity.ts'
 import type { Workload, WorkloadOperation, WorkloadUse } from '../../model/keyspace/workload.ts'
 import type { LinkConfig } from '../../model/project-config/project-config.ts'
-import type { WorkloadUseTolerance } from '../../simulation/assessment/workload-tolerance.ts'
+import type { WorkloadUseTolerance } from '../../simulation/tolerance/workload-tolerance.ts'
 import { keepsStrongReads } from '../../simulation/verdict/stale-reads.ts'
 import type { Fix, Violation } from '../rule.ts'
 

@@ -1,10 +1,20 @@
 /** Decides what becomes of one request during a failure: where its clients send it, and whether that is good enough. */
 import { isDatacenterDown } from '../../analysis/failure/failure-summary.ts'
+import type { AvailabilityVerdict } from '../../analysis/failure/outcome.ts'
+import { resolveClientRequest } from '../../analysis/failure/resolved-request.ts'
+import type { SimulatedCluster } from '../../analysis/failure/simulated-cluster.ts'
+import type { ViewFanOut } from '../../analysis/failure/view-writes.ts'
+import { judgeViewWrites } from '../../analysis/failure/view-writes.ts'
+import type { Failure } from '../../analysis/network/reachability.ts'
+import { getReplicationKey } from '../../analysis/ring/cluster-topology.ts'
+import { memoizeWithKey } from '../../cache/memoize.ts'
+import type { Dependency } from '../requests/dependencies.ts'
+import { listDependencies } from '../requests/dependencies.ts'
 import { type ClientRequest, canLeaveLiveDatacenter } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import { dependsOnChosenNodes, findCoordinatingDatacenter } from './driver-failover.ts'
 import type { ExplainedOutcome } from './simulate-failure.ts'
-import { findOutcome, type SimulatedFailure } from './simulated-failure.ts'
+import { findOutcome, getSimulatedCluster, type SimulatedFailure } from './simulated-failure.ts'
 
 /** `unknown` means that a fact which the input does not give decides. */
 export type Verdict = 'ok' | 'fails' | 'unknown'
@@ -23,6 +33,8 @@ export interface RequestAssessment {
   readonly hasNoCoordinator: boolean
   /** The failover succeeds unless the remote nodes that the driver has chosen are those that are down. */
   readonly mayLackRemoteNodes: boolean
+  /** Set if it has a worse effect than the `outcome` of the replicas, and so decides the result. */
+  readonly unmet?: UnmetDependency
 }
 
 /** Returns undefined if the request has no outcome in the clients' own datacenter. */
@@ -32,27 +44,46 @@ export function assessRequest(simulated: SimulatedFailure, request: ClientReques
   const { failure, basis } = simulated
   const { topology } = getClusterAnalysisInput(basis.cluster)
   const isLocalDown = isDatacenterDown(topology, failure, request.client)
-  const stays = {
-    result: judgeOutcome(local),
-    outcome: local,
-    hasNoCoordinator: isLocalDown,
-    mayLackRemoteNodes: false,
-  }
+  const assessOutcome = (outcome: ExplainedOutcome): RequestAssessment =>
+    combine(outcome, findUnmetDependency(simulated, request, outcome))
+  const localUnmet = isLocalDown ? undefined : findUnmetDependency(simulated, request, local)
+  const stays = { ...combine(local, localUnmet), hasNoCoordinator: isLocalDown }
   // Neither a timeout nor a read that returns no rows makes a client try elsewhere.
   const isUnavailable = local.verdict !== 'survives' && local.freshness !== 'empty' && local.failsWith !== 'timeout'
   if (!isLocalDown && !(isUnavailable && canLeaveLiveDatacenter(request))) return stays
-  const rank = (name: string): number => rankOutcome(findOutcome(simulated, request, name))
+  // Nor does Unauthorized, which comes before the replicas are counted.
+  if (localUnmet && localUnmet.verdict !== 'unknown') return { ...stays, result: 'fails', unmet: localUnmet }
+  const rank = (name: string): number => {
+    const outcome = findOutcome(simulated, request, name)
+    return outcome ? availabilityOrder.indexOf(getEffect(assessOutcome(outcome))) : -1
+  }
   const driver = request.loadBalancing && { ...request, loadBalancing: request.loadBalancing }
   const targets = driver
     ? [findCoordinatingDatacenter(driver, { topology, failure }, rank) ?? []].flat()
     : request.failover
   const [target] = targets.filter(name => !isDatacenterDown(topology, failure, name)).sort((a, b) => rank(b) - rank(a))
   const outcome = target === undefined ? undefined : findOutcome(simulated, request, target)
-  if (!outcome || (!isLocalDown && rankOutcome(outcome) <= rankOutcome(local))) return stays
+  if (!outcome || (!isLocalDown && rank(target!) <= rank(request.client))) return stays
   const mayLackRemoteNodes =
     outcome.verdict === 'survives' && driver !== undefined && dependsOnChosenNodes(driver, { topology, failure }, rank)
   const final: ExplainedOutcome = mayLackRemoteNodes ? { ...outcome, verdict: 'unknown' } : outcome
-  return { result: judgeOutcome(final), outcome: final, hasNoCoordinator: false, mayLackRemoteNodes }
+  return { ...combine(final, assessOutcome(outcome).unmet ?? localUnmet), mayLackRemoteNodes }
+}
+
+function combine(outcome: ExplainedOutcome, unmet: UnmetDependency | undefined): RequestAssessment {
+  const own = { result: judgeOutcome(outcome), outcome, hasNoCoordinator: false, mayLackRemoteNodes: false }
+  if (!unmet || availabilityOrder.indexOf(unmet.verdict) >= availabilityOrder.indexOf(getEffect(own))) return own
+  return { ...own, result: unmet.verdict === 'unknown' ? 'unknown' : 'fails', unmet }
+}
+
+/** Tells whether all, some or none of the requests succeed. */
+function getEffect({ outcome, unmet }: Pick<RequestAssessment, 'outcome' | 'unmet'>): AvailabilityVerdict {
+  const effects = {
+    ok: 'survives',
+    unknown: 'unknown',
+    fails: outcome.verdict === 'fails' ? 'fails' : 'partial',
+  } as const
+  return unmet?.verdict ?? effects[judgeOutcome(outcome)]
 }
 
 /** Any lasting error fails, even for a share of the requests on one coordinator. So does a read that can be empty. */
@@ -61,10 +92,51 @@ export function judgeOutcome({ verdict, freshness, failsWith, timeouts }: Explai
   return verdict === 'unknown' || timeouts ? 'unknown' : 'ok'
 }
 
-/** A better outcome ranks higher. */
-function rankOutcome(outcome: ExplainedOutcome | undefined): number {
-  if (!outcome) return -1
-  const result = judgeOutcome(outcome)
-  if (result === 'fails') return outcome.verdict === 'fails' ? 0 : 1
-  return result === 'ok' ? 3 : 2
+/** A dependency that is not certain to be met. */
+export interface UnmetDependency {
+  readonly dependency: Dependency
+  /** `partial` is for some roles, coordinators or writes. */
+  readonly verdict: Exclude<AvailabilityVerdict, 'survives'>
+  /** The outcome of a role read. */
+  readonly outcome?: ExplainedOutcome
 }
+
+/** Checks whether a result is unknown only because the replication of `system_auth` is. */
+export const needsAssumedRole = ({ unmet }: Pick<RequestAssessment, 'unmet'>): boolean =>
+  unmet?.dependency.kind === 'role' && unmet.dependency.isAssumed
+
+/** Worst first. */
+const availabilityOrder: readonly AvailabilityVerdict[] = ['fails', 'partial', 'unknown', 'survives']
+
+/** Finds the worst dependency of a request that the nodes of a datacenter coordinate, with the given outcome. */
+function findUnmetDependency(
+  simulated: SimulatedFailure,
+  request: ClientRequest,
+  { clientDatacenter: datacenter, verdict: ofReplicas }: ExplainedOutcome,
+): UnmetDependency | undefined {
+  const { basis, failure, dependencies } = simulated
+  const unmet = listDependencies(basis, request, dependencies).flatMap((dependency): UnmetDependency | [] => {
+    if (dependency.kind === 'views') {
+      const verdict =
+        ofReplicas === 'survives' &&
+        judgeViews(getSimulatedCluster(basis), failure, { ...request, client: datacenter }, dependency)
+      return verdict && verdict !== 'survives' ? { dependency, verdict } : []
+    }
+    const outcome = findOutcome(simulated, dependency, datacenter)!
+    const verdict = getEffect({ outcome })
+    return verdict === 'survives' ? [] : { dependency, outcome, verdict: dependency.isAssumed ? 'unknown' : verdict }
+  })
+  return unmet.sort((a, b) => availabilityOrder.indexOf(a.verdict) - availabilityOrder.indexOf(b.verdict))[0]
+}
+
+const judgeViews = memoizeWithKey(
+  (cluster: SimulatedCluster, failure: Failure, request: ClientRequest, views: ViewFanOut): AvailabilityVerdict => {
+    const resolved = resolveClientRequest(cluster, request.replication, { ...request, datacenter: request.client })!
+    return judgeViewWrites(cluster, failure, resolved, views)
+  },
+  (cluster, failure, { replication, level, commitLevel = level, client }, { perInsert, perUpdate }) => [
+    cluster,
+    failure,
+    [getReplicationKey(replication), commitLevel, client, perInsert, perUpdate].join(),
+  ],
+)

@@ -8,12 +8,16 @@ import {
 import type { RestartWorkload } from '../../analysis/cut-sets/restart-batches.ts'
 import { createRequestEvaluator } from '../../analysis/failure/request-evaluator.ts'
 import { resolveClientRequest } from '../../analysis/failure/resolved-request.ts'
+import type { Failure } from '../../analysis/network/reachability.ts'
+import { noFailure } from '../../analysis/network/reachability.ts'
 import { getReplicationKey } from '../../analysis/ring/cluster-topology.ts'
+import { memoize, memoizeWithKey } from '../../cache/memoize.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import type { Node } from '../../model/node/node.ts'
 import type { ExpectedRequest } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import type { OutcomeBasis } from './simulated-failure.ts'
 
 export interface DownNodeImpact {
   readonly workload: RestartWorkload
@@ -32,10 +36,24 @@ export function toRestartWorkload({
 }
 
 /** Returns the indexes of the nodes that are down before any simulated failure. */
-export function findDownNodeIndexes({ cluster, snapshot }: Scenario): ReadonlySet<number> {
+export const findDownNodeIndexes = memoize(({ cluster, snapshot }: OutcomeBasis): ReadonlySet<number> => {
   const down = new Set(snapshot?.down)
+  if (down.size === 0) return noFailure.hosts
   return new Set(getClusterAnalysisInput(cluster).nodes.flatMap((node, index) => (down.has(node) ? index : [])))
+})
+
+export function addDownNodes(basis: OutcomeBasis, failure: Failure): Failure {
+  return basis.snapshot?.down.length ? addHosts(failure, findDownNodeIndexes(basis)) : failure
 }
+
+/** Outcomes are cached by the identity of their failure. */
+const addHosts = memoizeWithKey(
+  (failure: Failure, hosts: ReadonlySet<number>): Failure => ({
+    ...failure,
+    hosts: new Set([...failure.hosts, ...hosts]),
+  }),
+  (failure, hosts) => [failure, hosts],
+)
 
 /** Evaluates the workloads that are certain to succeed with all nodes up. */
 export function evaluateDownNodes(

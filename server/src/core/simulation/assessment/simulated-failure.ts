@@ -6,12 +6,14 @@
 import type { SimulationFilter } from '../../analysis/failure/failure-simulation.ts'
 import { type AvailabilityVerdict, getVerdictForKeys } from '../../analysis/failure/outcome.ts'
 import { createCertainAvailability } from '../../analysis/failure/request-evaluator.ts'
-import type { SimulatedKeyspace } from '../../analysis/failure/simulated-cluster.ts'
+import type { SimulatedCluster, SimulatedKeyspace } from '../../analysis/failure/simulated-cluster.ts'
 import { type Failure, noFailure } from '../../analysis/network/reachability.ts'
 import { getReplicationKey, type Replication, unknownDatacenter } from '../../analysis/ring/cluster-topology.ts'
 import { memoizeWithKey } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import { runToCompletion, type Task } from '../../control-flow/task.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import type { DependencyScope } from '../requests/dependencies.ts'
 import type { ClientRequest } from '../requests/workload-requests.ts'
 import { downgradeForUnplacedNodes } from '../scenario/assumed-datacenter.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
@@ -25,13 +27,21 @@ export interface ScenarioSimulation extends Simulation {
 }
 
 /** What an outcome depends on. Rules and assertions pass only the cluster, so no assumption affects them. */
-export type OutcomeBasis = Pick<Scenario, 'cluster'> & Partial<Pick<Scenario, 'hasUnplacedNodes' | 'snapshot'>>
+export interface OutcomeBasis extends Partial<Pick<Scenario, 'hasUnplacedNodes' | 'snapshot' | 'logins'>> {
+  readonly cluster: Cluster
+  /** Replaces the cluster's own ring or network. It must have the same nodes. */
+  readonly simulated?: SimulatedCluster
+}
+
+export const getSimulatedCluster = ({ cluster, simulated }: OutcomeBasis): SimulatedCluster =>
+  simulated ?? getClusterAnalysisInput(cluster).simulated
 
 export interface SimulatedFailure {
   readonly basis: OutcomeBasis
   readonly failure: Failure
   /** Samples no rings, which is much faster. An outcome that only they could give is unknown. */
   readonly onlyCertain?: boolean
+  readonly dependencies?: DependencyScope | undefined
 }
 
 type Request = Pick<ClientRequest, 'replication' | 'operation' | 'level' | 'commitLevel'>
@@ -60,10 +70,10 @@ export function findOutcome(
 
 const getOutcomeCache = memoizeWithKey(
   (_basis: OutcomeBasis, _failure: Failure, _onlyCertain: boolean) => new Map<string, ExplainedOutcome>(),
-  ({ cluster, hasUnplacedNodes = false, snapshot }, failure, onlyCertain) => [
-    getClusterAnalysisInput(cluster).simulated,
+  (basis, failure, onlyCertain) => [
+    getSimulatedCluster(basis),
     failure,
-    `${hasUnplacedNodes} ${snapshot?.isPartial} ${onlyCertain}`,
+    `${basis.hasUnplacedNodes ?? false} ${basis.snapshot?.isPartial} ${onlyCertain}`,
   ],
 )
 
@@ -85,9 +95,8 @@ export function* simulateScenario(
   filter: SimulationFilter,
   keyspaces: readonly SimulatedKeyspace[] = getClusterAnalysisInput(basis.cluster).keyspaces,
 ): Task<ScenarioSimulation> {
-  const { cluster } = basis
   const cache = getOutcomeCache(basis, failure, filter.onlyCertain ?? false)
-  const { simulated } = getClusterAnalysisInput(cluster)
+  const simulated = getSimulatedCluster(basis)
   const selected = keyspaces.filter(({ name }) => !filter.keyspaces || filter.keyspaces.includes(name))
   const representatives = chooseRepresentativeKeyspaces(selected)
   const outcomes: ExplainedOutcome[] = []

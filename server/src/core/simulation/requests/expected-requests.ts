@@ -3,6 +3,7 @@
  * rules.
  */
 
+import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import { isConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import { memoize } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
@@ -12,6 +13,7 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import { isConsistencyLevelRejected } from '../../model/keyspace/workload.ts'
 import { knownValue } from '../../source/fact.ts'
+import { listRoleLevels } from './role-levels.ts'
 import { listClientDatacenters, type RequestSelection, selectKeyspaceRequests } from './select-requests.ts'
 import { type ClientRequest, type ExpectedRequest, listKeyspaceRequests } from './workload-requests.ts'
 
@@ -86,7 +88,7 @@ function listUnresolvedNames(cluster: Cluster, { levels }: RequestSelection): re
 }
 
 /**
- * Lists one login per datacenter that has clients, or that clients fail over to in `failoverTargets`. Logins never fail
+ * Lists the logins in each datacenter that has clients, or that they fail over to in `failoverTargets`. They never fail
  * over by themselves, because a driver does not switch datacenters on an authentication error. The keyspace, level and
  * operation filters do not apply, because no request succeeds without a login.
  */
@@ -96,14 +98,21 @@ export function listLoginRequests(
   { clientDatacenters }: RequestSelection = {},
   failoverTargets?: readonly string[],
 ): readonly ExpectedRequest[] {
-  const { clients, failover } = getLoginDatacenters(cluster)
+  const { clients, failover, located } = getLoginDatacenters(cluster)
   const targets = failoverTargets ?? (clientDatacenters ? [] : failover)
-  return unique([...(clientDatacenters ?? clients), ...targets]).map(client => ({
+  const listLevels = (datacenter: string): readonly ConsistencyLevel[] => {
+    const mayArrive = targets.includes(datacenter) && !clients.includes(datacenter)
+    const local = located.filter(request => (mayArrive ? request.failover : [request.client]).includes(datacenter))
+    return local.length > 0 ? unique(local.flatMap(request => listRoleLevels(request, level))) : [level]
+  }
+  const logins = unique([...(clientDatacenters ?? clients), ...targets]).flatMap(client =>
+    listLevels(client).map(level => ({ client, level })),
+  )
+  return logins.map(login => ({
+    ...login,
     keyspace: authKeyspaceName,
     replication,
     operation: 'read',
-    level,
-    client,
     failover: [],
     source: 'login',
     isDeclared: false,
@@ -119,5 +128,5 @@ const getLoginDatacenters = memoize((cluster: Cluster) => {
   )
   const clients = located.length > 0 ? located.map(({ client }) => client) : possible
   const failover = located.flatMap(request => (request.isLocationAssumed ? [] : request.failover))
-  return { clients: unique(clients), failover: unique(failover) }
+  return { clients: unique(clients), failover: unique(failover), located }
 })

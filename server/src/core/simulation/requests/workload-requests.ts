@@ -38,6 +38,8 @@ export interface ClientRequest {
   readonly failsOverWhenUnavailable?: true
   /** Set if the driver decides where the request fails over to. Otherwise the best datacenter is chosen. */
   readonly loadBalancing?: LoadBalancing
+  /** It leads to the role and the views that the request depends on. Undefined for logins. */
+  readonly workload?: Workload
 }
 
 /** A request that must keep working. */
@@ -49,8 +51,6 @@ export interface ExpectedRequest extends ClientRequest {
   readonly isDeclared: boolean
   /** Nothing says where the clients are. They are assumed to be in every datacenter with replicas. */
   readonly isLocationAssumed: boolean
-  /** Undefined for logins. */
-  readonly workload?: Workload
 }
 
 export interface KeyspaceRequest extends ExpectedRequest {
@@ -117,7 +117,7 @@ export function isNonexistentDatacenter(cluster: Cluster, datacenter: string): b
 /** Lists the requests to a keyspace. Empty if the replication is unknown. */
 export const listKeyspaceRequests: (keyspace: Keyspace) => readonly KeyspaceRequest[] = memoize(keyspace => {
   const workloads = getWorkloads(keyspace)
-  const requests = workloads.flatMap(listWorkloadRequests)
+  const requests = workloads.flatMap(workload => listWorkloadRequests(workload))
   if (keyspace.isSystem || workloads.some(workload => getSource(workload) === 'workload')) return requests
   const isCovered = (client: string): boolean => {
     const local = requests.filter(request => request.client === client)
@@ -155,9 +155,11 @@ function getSource({ config, levelsAssumed }: Workload): ExpectedRequest['source
   return levelsAssumed ? 'default' : 'workload'
 }
 
-export function listWorkloadRequests(workload: Workload): readonly KeyspaceRequest[] {
+export function listWorkloadRequests(
+  workload: Workload,
+  replication = getRingReplication(workload.keyspace),
+): readonly KeyspaceRequest[] {
   const { keyspace, config, uses } = workload
-  const replication = getRingReplication(keyspace)
   if (!keyspace.cluster || !replication) return []
   const { clients, failover, isLocationAssumed } = resolveClientDatacenters(keyspace.cluster, replication, workload)
   const loadBalancing = config?.failoverFrom?.profile.loadBalancing

@@ -4,6 +4,7 @@
  */
 
 import { formatLinkName } from '../../analysis/failure/failure-summary.ts'
+import type { FailureKind } from '../../analysis/network/failure-kinds.ts'
 import {
   type Failure,
   type FailureUnit,
@@ -32,7 +33,7 @@ export const failureTargetNouns = {
   link: 'link',
   tunnel: 'tunnel',
   gateway: 'gateway',
-} as const
+} as const satisfies { [K in FailureKind as K extends 'datacenter' ? 'dc' : K]: K }
 type TargetKind = keyof typeof failureTargetNouns
 
 export interface FailureWithNames {

@@ -9,11 +9,15 @@ import { getReplicationKey } from '../../analysis/ring/cluster-topology.ts'
 /** Maps each keyspace, in order, to the first keyspace with the same replication, whose results it shares. */
 export type KeyspaceRepresentatives = ReadonlyMap<string, string>
 
-export function chooseRepresentativeKeyspaces(keyspaces: readonly SimulatedKeyspace[]): KeyspaceRepresentatives {
+/** `getVariant` tells apart keyspaces whose results differ for another reason. */
+export function chooseRepresentativeKeyspaces(
+  keyspaces: readonly SimulatedKeyspace[],
+  getVariant: (name: string) => string = () => '',
+): KeyspaceRepresentatives {
   const firstByKey = new Map<string, string>()
   return new Map(
     keyspaces.map(({ name, replication }) => {
-      const key = getReplicationKey(replication)
+      const key = getReplicationKey(replication) + getVariant(name)
       const representative = firstByKey.get(key) ?? name
       firstByKey.set(key, representative)
       return [name, representative]

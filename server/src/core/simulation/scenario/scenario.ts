@@ -74,7 +74,7 @@ export interface Scenario {
   readonly assuming: readonly string[]
 }
 
-export interface LoginScenario {
+export interface LoginScenario extends Pick<LoginWorkload, 'cacheMillis'> {
   readonly level: ConsistencyLevel
   readonly replication: RingReplication
   /** No file states the replication, so it is Cassandra's default. */
@@ -336,12 +336,12 @@ function buildLoginScenario(
 ): LoginScenario {
   const keyspace = logins.keyspace || isReplaced ? keyspaces.find(({ name }) => name === authKeyspaceName) : undefined
   const replication = (keyspace && getRingReplication(keyspace)) ?? createSimpleStrategy(logins.defaultRf)
-  const { level, isLevelAssumed } = logins
+  const { level, isLevelAssumed, cacheMillis } = logins
   const assuming = [
     ...(keyspace ? [] : [describeDefaultAuthReplication(replication)]),
     ...(isLevelAssumed
       ? [`Logins read system_auth at ${level}, the default of Cassandra ${original.version.series}.`]
       : []),
   ]
-  return { level, replication, isAssumed: !keyspace, assuming }
+  return { level, replication, isAssumed: !keyspace, cacheMillis, assuming }
 }

@@ -90,7 +90,8 @@ export function assessRequests(
     const assessment = assessRequest(simulated, request)
     if (!assessment) return []
     const result = { ...request, ...assessment, isDoubted: false }
-    const isOpen = result.result === 'fails' && doubts.some(doubt => canOverturn(doubt, request, simulated))
+    const deciding = result.unmet?.dependency.kind === 'role' ? result.unmet.dependency : request
+    const isOpen = result.result === 'fails' && doubts.some(doubt => canOverturn(doubt, deciding, simulated))
     const mayNotExist = scenario.derived?.mayBeSystem && request.source === 'default' && !result.hasNoCoordinator
     return isOpen || mayNotExist ? castDoubt(result) : result
   })

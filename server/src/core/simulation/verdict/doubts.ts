@@ -114,7 +114,11 @@ export function listNodesWithoutZone({ nodes }: ClusterTopology, { zones, hosts 
 }
 
 /** Checks whether a doubt can overturn the result of a request, and not only hide requests that nobody knows of. */
-export function canOverturn(doubt: Doubt, request: ExpectedRequest, { basis, failure }: SimulatedFailure): boolean {
+export function canOverturn(
+  doubt: Doubt,
+  request: Pick<ExpectedRequest, 'replication' | 'workload'>,
+  { basis, failure }: SimulatedFailure,
+): boolean {
   const { cluster, snapshot } = basis
   const dependsOnNodes = (): boolean => !holdsWithMoreNodes(cluster, request.replication, failure)
   const isObserved = request.workload?.keyspace.isObserved === true

@@ -10,26 +10,38 @@ import {
   planRestartBatches,
   type RestartWorkload,
 } from '../../analysis/cut-sets/restart-batches.ts'
-import { type Failure, noFailure, resolveFailureUnits } from '../../analysis/network/reachability.ts'
+import { noFailure, resolveFailureUnits } from '../../analysis/network/reachability.ts'
 import { memoize } from '../../cache/memoize.ts'
 import { msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
+import type { KeyspaceViews } from '../../model/keyspace/views.ts'
+import { findKeyspaceViews } from '../../model/keyspace/views.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
+import type { Node } from '../../model/node/node.ts'
 import { isPartialSnapshot } from '../../model/observed/cluster-membership.ts'
 import { getRunningCluster } from '../../model/observed/running-cluster.ts'
 import { compareAscending } from '../../strings/compare-strings.ts'
 import { assessRequest } from '../assessment/assess-request.ts'
-import { evaluateDownNodes, toRestartWorkload } from '../assessment/down-node-impact.ts'
-import { listSingleFailures } from '../assessment/single-failures.ts'
+import { addDownNodes, evaluateDownNodes, toRestartWorkload } from '../assessment/down-node-impact.ts'
+import type { DependencyScope } from '../requests/dependencies.ts'
+import { listDependencies } from '../requests/dependencies.ts'
 import { listExpectedRequests, listLoginRequests } from '../requests/expected-requests.ts'
 import type { ExpectedRequest } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
+import type { Scenario } from '../scenario/scenario.ts'
 import { buildScenario } from '../scenario/scenario.ts'
+import { computeTolerance } from '../tolerance/compute-tolerance.ts'
+import { judgeTolerance } from '../tolerance/tolerance.ts'
+import { explainDependency } from '../wording/dependency-messages.ts'
 
 export interface InterruptedWorkload extends RestartWorkload {
   /** Set for logins. `assumed` means that no file states the replication of `system_auth`. */
   readonly login?: 'stated' | 'assumed'
+  /** Set if the request has enough replicas, but the partner of a view can be down. */
+  readonly views?: KeyspaceViews
+  /** Its clients would succeed in another datacenter. A restart is planned without counting on that. */
+  readonly needsFailover?: boolean
 }
 
 export interface ClusterRestartPlan {
@@ -53,6 +65,7 @@ export function getRestartPlan(cluster: Cluster, allUp = false): ClusterRestartP
   const down = scenario.snapshot?.down ?? []
   if (down.length === 0) return { ...plan, blockedNodes: [] }
   const critical = new Set(evaluateDownNodes(scenario, protectedWorkloads).flatMap(impact => impact.criticalNodes))
+  for (const node of listCriticalViewPartners(scenario)) critical.add(node)
   // If the replication or some nodes are unknown, or coordinators differ, nothing shows that more can be down.
   const isUnknown =
     describeMissingInput(getRunningCluster(cluster)) !== undefined ||
@@ -66,6 +79,19 @@ export function getRestartPlan(cluster: Cluster, allUp = false): ClusterRestartP
     sequentialReason: msg`[node|nodes] ${down} [is|are] already down`,
     blockedNodes: listNames(true),
   }
+}
+
+/** Any two nodes of a datacenter can be partners, even if they share no range. */
+function listCriticalViewPartners(scenario: Scenario): readonly Node[] {
+  const { requests, leftOut } = listExpectedRequests(scenario.cluster)
+  const writes = [...requests, ...leftOut].filter(request => listDependencies(scenario, request, 'views').length > 0)
+  if (writes.length === 0) return []
+  return getClusterAnalysisInput(scenario.cluster).nodes.filter((_, node) => {
+    const failure = addDownNodes(scenario, { ...noFailure, hosts: new Set([node]) })
+    return writes.some(
+      request => assessRequest({ basis: scenario, failure, onlyCertain: true, dependencies: 'views' }, request)?.unmet,
+    )
+  })
 }
 
 interface HealthyRestartPlan extends Omit<ClusterRestartPlan, 'blockedNodes'> {
@@ -94,17 +120,20 @@ const getHealthyRestartPlan = memoize((cluster: Cluster): HealthyRestartPlan => 
   const withAuth = logins ? [{ name: authKeyspaceName, replication: logins.replication }, ...keyspaces] : keyspaces
   const plan = planRestartBatches(simulated, withAuth, [...clientWorkloads, ...precautions, ...loginWorkloads])
   const workloads = [...clientWorkloads, ...loginWorkloads]
-  const paths = assessOnEveryCoordinator(cluster, [...clientRequests, ...loginRequests], plan.batches)
-  const interruptedWorkloads = workloads.filter(
-    (workload, index) => plan.interruptedWorkloads.includes(workload) || paths[index] === 'node',
+  const all = [...clientRequests, ...loginRequests]
+  const interruptions = all.map(request => findInterruption(cluster, request))
+  const interruptedWorkloads = workloads.flatMap((workload, index) =>
+    interruptions[index] ? { ...workload, ...interruptions[index] } : [],
   )
+  const hasSpareReplica = (_: unknown, index: number): boolean =>
+    !interruptions[index] || interruptions[index].views !== undefined
   // Workloads that a single node interrupts do not limit a batch. If there are no other workloads, nothing shows that a
   // batch is safe.
-  const isAllInterrupted = clientWorkloads.every(workload => interruptedWorkloads.includes(workload))
+  const isAllInterrupted = !clientWorkloads.some(hasSpareReplica)
   const sequentialReason =
     describeMissingInput(cluster) ??
     (isAllInterrupted ? 'each additional node that is down causes more errors' : undefined) ??
-    (paths.includes('batch') ? 'some coordinators cannot reach every replica' : undefined)
+    explainUnsafeBatch(cluster, all.filter(hasSpareReplica), plan.batches)
   const protectedWorkloads = workloads.filter(workload => !plan.interruptedWorkloads.includes(workload))
   const common = { interruptedWorkloads, protectedWorkloads, sequentialReason }
   if (sequentialReason === undefined) return { ...common, batches: plan.batches }
@@ -112,32 +141,47 @@ const getHealthyRestartPlan = memoize((cluster: Cluster): HealthyRestartPlan => 
   return { ...common, batches: names.map(name => [name]) }
 })
 
-/**
- * Batches are planned for the best coordinator. Where nodes lack a path or forward traffic, this finds the smallest
- * restart that breaks each request on any coordinator. Empty if all coordinators are alike.
- */
-function assessOnEveryCoordinator(
+/** Returns undefined if the request tolerates the restart of any node. Logins stand for the roles of all requests. */
+function findInterruption(
+  cluster: Cluster,
+  request: ExpectedRequest,
+): Pick<InterruptedWorkload, 'views' | 'needsFailover'> | undefined {
+  const tolerates = (dependencies: DependencyScope, withoutFailover: boolean): boolean =>
+    judgeTolerance(
+      computeTolerance({ cluster }, request, 'node', { upTo: 1, knownNodesOnly: true, dependencies, withoutFailover }),
+    ) === 'ok'
+  if (tolerates('views', true)) return undefined
+  if (tolerates('none', true)) return { views: findKeyspaceViews(request.workload!.keyspace)! }
+  return tolerates('views', false) ? { needsFailover: true } : {}
+}
+
+/** Batches are proposed for the replicas of the best coordinator, so paths and views can still break them. */
+function explainUnsafeBatch(
   cluster: Cluster,
   requests: readonly ExpectedRequest[],
   batches: ClusterRestartPlan['batches'],
-): readonly ('node' | 'batch' | undefined)[] {
+): string | undefined {
   const { simulated, topology, network } = getClusterAnalysisInput(cluster)
-  if (!dependsOnPaths(simulated)) return []
-  const singles = [noFailure, ...listSingleFailures(simulated, 'node', true).failures.map(({ failure }) => failure)]
-  const together = batches.map(
-    batch =>
-      resolveFailureUnits(
-        topology,
-        network,
-        batch.map(name => ({ kind: 'node', name })),
-      ).failure,
+  const basis = { cluster }
+  const exposed = requests.filter(
+    request => dependsOnPaths(simulated) || listDependencies(basis, request, 'views').length > 0,
   )
-  return requests.map(request => {
-    const breaks = (failure: Failure): boolean =>
-      assessRequest({ basis: { cluster }, failure, onlyCertain: true }, request)?.result !== 'ok'
-    if (singles.some(breaks)) return 'node'
-    return together.some(breaks) ? 'batch' : undefined
-  })
+  for (const batch of exposed.length > 0 ? batches.filter(({ length }) => length > 1) : []) {
+    const { failure } = resolveFailureUnits(
+      topology,
+      network,
+      batch.map(name => ({ kind: 'node', name })),
+    )
+    for (const request of exposed) {
+      const assessment = assessRequest(
+        { basis, failure, onlyCertain: true, dependencies: 'views' },
+        { ...request, failover: [] },
+      )
+      if (assessment?.unmet) return explainDependency(assessment.unmet.dependency)
+      if (assessment?.result !== 'ok') return 'some coordinators cannot reach every replica'
+    }
+  }
+  return undefined
 }
 
 function describeMissingInput(cluster: Cluster): string | undefined {

@@ -1,16 +1,15 @@
 /** The scorecard of a cluster: the worst verdict over all single failures of each kind. */
-import { type Failure, type FailureUnit, noFailure } from '../../analysis/network/reachability.ts'
+
+import type { FailureKind } from '../../analysis/network/failure-kinds.ts'
+import { failureKinds } from '../../analysis/network/failure-kinds.ts'
+import { type FailureUnit, noFailure } from '../../analysis/network/reachability.ts'
 import type { Task } from '../../control-flow/task.ts'
-import { findWorstVerdict, type Verdict } from '../assessment/assess-request.ts'
-import { findDownNodeIndexes } from '../assessment/down-node-impact.ts'
-import {
-  distinguishesNodes,
-  type FailureKind,
-  failureKinds,
-  listSingleFailures,
-  type UnitFailure,
-} from '../assessment/single-failures.ts'
+import { findWorstVerdict, needsAssumedRole, type Verdict } from '../assessment/assess-request.ts'
+import { addDownNodes } from '../assessment/down-node-impact.ts'
+import { distinguishesNodes, isOnlyUnit, listSingleFailures, type UnitFailure } from '../assessment/single-failures.ts'
+import { listLoginRequests } from '../requests/expected-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
+import { computeTolerance } from '../tolerance/compute-tolerance.ts'
 import { type AssessedCluster, type Assessment, assessFailure, isAssumedToSwitch } from './assess-failure.ts'
 
 export interface ScorecardRow {
@@ -34,31 +33,42 @@ export interface Scorecard {
 
 /** The failures are in addition to the nodes that saved output shows as down. */
 export function* computeScorecard(subject: AssessedCluster): Task<Scorecard> {
-  const down = findDownNodeIndexes(subject.scenario)
-  const addDownNodes = (failure: Failure): Failure =>
-    down.size === 0 ? failure : { ...failure, hosts: new Set([...failure.hosts, ...down]) }
   const { scenario, expected } = subject
   const { simulated } = getClusterAnalysisInput(scenario.cluster)
   const logins = scenario.logins ?? scenario.possibleLogins
-  const dependsOnTokens = down.size > 0 || [...expected.requests, ...(logins ? [logins] : [])].some(distinguishesNodes)
-  const current = assessFailure(subject, addDownNodes(noFailure))
+  const requests = [...expected.requests, ...(logins ? listLoginRequests(scenario.cluster, logins) : [])]
+  const dependsOnTokens = requests.some(request => distinguishesNodes(scenario, request))
+  const current = assessFailure(subject, addDownNodes(scenario, noFailure))
   // If a request fails already, the first failure is likely to show that too.
   const passes = current.result === 'fails' ? [false] : [true, false]
   const rows: ScorecardRow[] = []
   for (const kind of failureKinds) {
     const { failures, isTruncated } = listSingleFailures(simulated, kind, dependsOnTokens)
-    if (failures.length === 0) continue
+    if (failures.every(({ unit }) => isOnlyUnit(simulated.topology, unit))) continue
     const assessed = yield* assessUntilFailure(
       subject,
-      failures.map(({ unit, failure }) => ({ unit, failure: addDownNodes(failure) })),
+      failures.map(({ unit, failure }) => ({ unit, failure: addDownNodes(scenario, failure) })),
       passes,
     )
     const worst = assessed.reduce((a, b) => (rankAssessment(b) > rankAssessment(a) ? b : a))
-    const result = findWorstVerdict([worst.assessment.result, isTruncated ? 'unknown' : 'ok'])
+    const ofSingles = findWorstVerdict([worst.assessment.result, isTruncated ? 'unknown' : 'ok'])
+    const result = ofSingles === 'unknown' && mustSomeFail(subject, worst.assessment, kind) ? 'fails' : ofSingles
     const needsSwitch = assessed.some(({ assessment }) => assessment.results.some(isAssumedToSwitch))
     rows.push({ kind, result, ...worst, needsSwitch, isTruncated })
   }
   return { current, rows }
+}
+
+/** The tokens may leave open only which rack it is that holds too many replicas. */
+function mustSomeFail({ scenario }: AssessedCluster, { results, doubts }: Assessment, kind: FailureKind): boolean {
+  if (doubts.length > 0 || scenario.derived) return false
+  return results.some(
+    request =>
+      request.result === 'unknown' &&
+      request.source !== 'login' &&
+      !needsAssumedRole(request) &&
+      computeTolerance(scenario, request, kind, { upTo: 1, units: 'avoidable' }).fails.counted,
+  )
 }
 
 type AssessedUnit = Pick<ScorecardRow, 'unit' | 'assessment'>

@@ -8,9 +8,11 @@ import { formatList } from '../../format/text-format.ts'
 import { describeClient } from '../../model/client/client.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { isKeyspaceListWhole } from '../../model/observed/keyspace-evidence.ts'
+import { needsAssumedRole } from '../assessment/assess-request.ts'
 import type { Scenario, ScenarioOptions } from '../scenario/scenario.ts'
 import { countsForVerdict, type RequestResult } from '../verdict/assess-failure.ts'
 import type { GateInput, GateObstacle } from '../verdict/outage-gate.ts'
+import { describeUnmetDependency, stateAuthReplication } from './dependency-messages.ts'
 import { describeDoubts, formatDoubt } from './doubt-messages.ts'
 import { describeKeyspaces } from './summary-lines.ts'
 
@@ -22,7 +24,7 @@ export function describeGateProblems(input: GateInput, obstacles: readonly GateO
   const failing = assessment.results.filter(result => result.result !== 'ok' && countsForVerdict(result))
   const login = failing.find(({ source }) => source === 'login')
   const groups = groupBy(
-    failing.filter(({ source }) => source !== 'login'),
+    failing.filter(result => result.source !== 'login' && !needsAssumedRole(result)),
     result => `${result.level} requests${hasOneDatacenter ? '' : ` from ${result.client}`} ${describeEffect(result)}`,
   )
   return [
@@ -35,7 +37,8 @@ export function describeGateProblems(input: GateInput, obstacles: readonly GateO
   ]
 }
 
-function describeEffect({ result, outcome }: RequestResult): string {
+function describeEffect({ result, outcome, unmet }: RequestResult): string {
+  if (unmet) return describeUnmetDependency({ result, unmet })
   if (result === 'unknown') return 'may fail'
   if (outcome.freshness === 'empty') return 'can return no rows'
   if (hasHiddenTimeouts(outcome)) return `will time out through ${formatList(outcome.timeouts!.coordinators, 4)}`
@@ -50,7 +53,7 @@ export function describeObstacle(obstacle: GateObstacle, { cluster, snapshot }: 
     case 'assumed-replication':
       return describeAssumedReplication(cluster)
     case 'assumed-logins':
-      return 'Logins may fail, because the replication of system_auth is unknown.'
+      return `Logins and requests may fail, because the replication of system_auth is unknown. ${stateAuthReplication}.`
     case 'possible-logins':
       return 'Logins may fail if authentication is enabled. If it is not, add `--no-auth`.'
     case 'assumed-datacenter':
@@ -113,7 +116,7 @@ export function listPassNotes({ subject }: GateInput, { allUp }: ScenarioOptions
 /** Lists the ways to get a more exact or a narrower check. */
 export function listFailureHints({ subject, assessment }: GateInput): Sentences {
   const requests = assessment.results.filter(({ source }) => source !== 'login')
-  const failing = requests.filter(({ result }) => result !== 'ok')
+  const failing = requests.filter(({ result, unmet }) => result !== 'ok' && !unmet)
   const lacksTokens = subject.scenario.cluster.nodes.some(({ tokens }) => tokens.kind !== 'known')
   return [
     lacksTokens &&

@@ -3,8 +3,10 @@ import { unique } from '../../collections/lists.ts'
 import { msg } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
 import type { Verdict } from '../assessment/assess-request.ts'
+import { needsAssumedRole } from '../assessment/assess-request.ts'
 import type { AssessedCluster, Assessment } from '../verdict/assess-failure.ts'
 import type { Scorecard, ScorecardRow } from '../verdict/scorecard.ts'
+import { stateAuthReplication } from './dependency-messages.ts'
 import { describeDoubts, formatDoubt } from './doubt-messages.ts'
 import { describeFailureUnit, formatFailureTarget } from './unit-names.ts'
 import { describeWorstProblem, listVerdictAssumptions, selectWorstResults } from './verdict-messages.ts'
@@ -48,9 +50,11 @@ export function describeScorecard(subject: AssessedCluster, { current, rows }: S
       ...(showsCurrent ? [{ result: current.result, label, detail: currentProblem ?? '' }] : []),
       ...rows.map(row => describeRow(subject, row, current)),
     ],
-    weakestPoint: weakest && describeFailureUnit(weakest.unit),
+    weakestPoint:
+      weakest && (weakest.assessment.result === 'fails' ? describeFailureUnit(weakest.unit) : `a ${weakest.kind}`),
     notes: [
       ...new Set(doubts),
+      ...(assessments.some(({ results }) => results.some(needsAssumedRole)) ? [`${stateAuthReplication}.`] : []),
       ...(keyspaces.length > 0
         ? [msg`[Keyspace|Keyspaces] ${keyspaces} [has|have] no workload and [is|are] not counted.`]
         : []),
@@ -65,9 +69,12 @@ function describeRow(subject: AssessedCluster, row: ScorecardRow, current: Asses
   const problem = describeWorstProblem(subject, assessment)
   if (problem === undefined) {
     if (isTruncated) return { result, label, detail: `there are too many ${kind}s to simulate each` }
-    const switches = result === 'ok' && (kind === 'datacenter' || kind === 'zone') && row.needsSwitch
-    return { result, label, detail: switches ? 'if its clients switch to another' : '' }
+    const switches = result === 'ok' && row.needsSwitch
+    const other = kind === 'datacenter' || kind === 'zone' ? 'another' : 'another datacenter'
+    return { result, label, detail: switches ? `if its clients switch to ${other}` : '' }
   }
+  if (result === 'fails' && assessment.result !== 'fails')
+    return { result, label: `Some ${kind}`, detail: 'it holds too many replicas; the tokens decide which one' }
   // A problem that exists without the failure is stated once.
   if (current.result === result && selectWorstResults(current).length > 0) return { result, label, detail: '' }
   return { result, label: capitalize(describeFailureUnit(unit)), detail: problem, target: formatFailureTarget(unit) }

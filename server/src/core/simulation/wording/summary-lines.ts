@@ -13,9 +13,11 @@ import type { Verdict } from '../assessment/assess-request.ts'
 import { describeChosenNodes } from '../assessment/driver-failover.ts'
 import type { ExplainedOutcome } from '../assessment/simulate-failure.ts'
 import { findTightestReplicaRequirement } from '../assessment/tightest-requirement.ts'
+import { canLeaveLiveDatacenter } from '../requests/workload-requests.ts'
 import { formatReplication } from '../scenario/replication-option.ts'
 import { assumedKeyspaceName, type Scenario } from '../scenario/scenario.ts'
 import { countsForVerdict, isAssumedToSwitch, type RequestResult } from '../verdict/assess-failure.ts'
+import { describeUnmetDependency } from './dependency-messages.ts'
 import { requestOperationNouns } from './operation-nouns.ts'
 import { briefTimeoutText, describeTimeouts } from './timeout-messages.ts'
 
@@ -65,19 +67,13 @@ export function summarizeWorkloads(
   results: readonly SummarizedResult[],
   context: SimulationSummaryContext,
 ): readonly SimulationSummaryLine[] {
-  const lockedOut = new Set(
-    context.scenario.logins?.isAssumed === false
-      ? results.filter(({ login, outcome }) => login && outcome.verdict !== 'survives').map(({ client }) => client)
-      : [],
-  )
-  const isLockedOut = ({ login, outcome }: SummarizedResult) => !login && lockedOut.has(outcome.clientDatacenter)
   let groups = results.map(
     (result): RequestGroup => ({
       keyspaces: [result.keyspace],
       operations: [result.operation],
       levels: [result.level],
       clients: [result.client],
-      mergeKey: getMergeKey(result, context, isLockedOut(result)),
+      mergeKey: getMergeKey(result, context),
       results: [result],
     }),
   )
@@ -85,12 +81,10 @@ export function summarizeWorkloads(
     groups = mergeGroups(groups, member)
   return groups.map(group => {
     const first = group.results[0]!
-    const status = getStatus(first)
-    const isBlocked = status === 'OK' && isLockedOut(first)
     return {
       kind: getSummaryKind(first),
-      status: isBlocked ? 'WARN' : status,
-      says: first.login ? describeLogins(group, context) : describeRequests(group, context, isBlocked),
+      status: getStatus(first),
+      says: first.login ? describeLogins(group, context) : describeRequests(group, context),
       results: group.results,
     }
   })
@@ -100,10 +94,12 @@ export function summarizeWorkloads(
  * Returns the key by which results are merged. Successful requests merge even if their replica counts differ, and the
  * line then leaves the counts out.
  */
-function getMergeKey(result: SummarizedResult, context: SimulationSummaryContext, isLockedOut: boolean): string {
+function getMergeKey(result: SummarizedResult, context: SimulationSummaryContext): string {
   const { outcome, login, healthyVerdict } = result
   const common = [
     login && (outcome.verdict !== 'survives' || login.superuser),
+    login && result.level,
+    result.unmet && describeUnmetDependency(result),
     getStatus(result),
     describeFailover(result),
     outcome.failsWith,
@@ -112,7 +108,7 @@ function getMergeKey(result: SummarizedResult, context: SimulationSummaryContext
     outcome.freshness,
     result.isLeftOut,
   ]
-  if (outcome.verdict === 'survives') return JSON.stringify([common, isLockedOut])
+  if (outcome.verdict === 'survives') return JSON.stringify(common)
   const share = formatUnavailableShare(outcome.ring)
   return JSON.stringify([common, healthyVerdict, outcome.verdict, share, describeReason(result, context)])
 }
@@ -131,10 +127,9 @@ function mergeGroups(
   return [...merged.values()]
 }
 
-function getSummaryKind({
-  healthyVerdict,
-  outcome: { verdict, failsWith, timeouts },
-}: SummarizedResult): SimulationSummaryKind {
+function getSummaryKind({ healthyVerdict, outcome, unmet }: SummarizedResult): SimulationSummaryKind {
+  const { failsWith, timeouts } = outcome
+  const { verdict } = unmet ?? outcome
   if (verdict === 'survives') return (failsWith && 'partly') ?? (timeouts ? 'unknown' : 'goes on')
   if (healthyVerdict !== 'survives') return 'already'
   return ({ fails: 'stops', partial: 'partly', unknown: 'unknown' } as const)[verdict]
@@ -152,7 +147,7 @@ function getStatus(result: SummarizedResult): ReportStatus {
   return result.result === 'ok' && result.outcome.timesOutBriefly ? 'WARN' : statusByVerdict[result.result]
 }
 
-function describeRequests(group: RequestGroup, context: SimulationSummaryContext, isBlocked: boolean): string {
+function describeRequests(group: RequestGroup, context: SimulationSummaryContext): string {
   const { keyspaces, clients, results } = group
   const result = results[0]!
   const { outcome } = result
@@ -161,6 +156,15 @@ function describeRequests(group: RequestGroup, context: SimulationSummaryContext
   const failover = describeFailover(result)
   const leftOut =
     result.isLeftOut && result.result !== 'ok' && 'This does not count, because no workload names the keyspace.'
+  if (result.unmet)
+    return joinSentences(
+      `${subject}: ${requests} ${describeUnmetDependency(result)}${failover}.`,
+      result.result === 'fails' &&
+        !failover &&
+        canLeaveLiveDatacenter(result) &&
+        'Clients do not fail over on this error.',
+      leftOut,
+    )
   if (hasHiddenTimeouts(outcome)) {
     const outcomes = results.map(member => member.outcome)
     return joinSentences(`${subject}: ${describeTimeouts(requests, outcomes)}${failover}.`, leftOut)
@@ -178,7 +182,6 @@ function describeRequests(group: RequestGroup, context: SimulationSummaryContext
       leftOut,
     )
   if (outcome.timesOutBriefly) return `${subject}: ${requests} ${briefTimeoutText}.`
-  if (isBlocked) return `${subject}: ${requests} have enough replicas${failover}, but logins fail.`
   const counts = new Set(results.map(member => describeCounts(member.outcome, context)))
   const stale = outcome.freshness === 'stale' ? ', but may miss a write until the rebuild has finished' : ''
   return `${subject}: ${requests} succeed${failover}${counts.size === 1 ? ` (${[...counts][0]})` : ''}${stale}.`
@@ -208,7 +211,7 @@ function describeLogins({ clients, results }: RequestGroup, context: SimulationS
   const result = results[0]!
   const { outcome, level } = result
   const { replication, isAssumed } = context.scenario.logins!
-  const subject = `logins${describeClients(' in ', clients, context)}`
+  const subject = `logins${level === context.scenario.logins!.level ? '' : ' as `cassandra`'}${describeClients(' in ', clients, context)}`
   if (outcome.verdict === 'survives') {
     if (outcome.failsWith) return `${capitalize(subject)} fail on some coordinators. ${unreachableReplicasText}`
     if (outcome.timesOutBriefly) return `${capitalize(subject)} ${briefTimeoutText}.`
@@ -250,7 +253,7 @@ function describeFailover(result: SummarizedResult): string {
   const { client, outcome, mayLackRemoteNodes } = result
   if (outcome.clientDatacenter === client || mayLackRemoteNodes) return ''
   const target = outcome.clientDatacenter
-  if (outcome.verdict !== 'survives') return `, even after failover to ${target}`
+  if (outcome.verdict !== 'survives' || result.unmet) return `, even after failover to ${target}`
   return isAssumedToSwitch(result) ? ` if the clients switch to ${target}` : ` after failover to ${target}`
 }
 
@@ -285,7 +288,8 @@ export function describeCounts(
 
 export function describeHealthyResult(result: SummarizedResult): string | false {
   const { healthyVerdict, outcome, hasNoCoordinator, login } = result
-  const isOpen = result.isDoubted && !login
+  // The line about logins says it for a role.
+  const isOpen = (result.isDoubted && !login) || result.unmet !== undefined
   if (healthyVerdict === 'survives' || hasNoCoordinator || isOpen || outcome.freshness === 'empty') return false
   if (healthyVerdict === outcome.verdict && healthyVerdict === 'fails') return 'They fail even with all nodes up.'
   if (healthyVerdict === 'partial')

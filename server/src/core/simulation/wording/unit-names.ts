@@ -1,4 +1,6 @@
 /** Names of failure units, for people and for `simulate --lose`. */
+
+import type { FailureKind } from '../../analysis/network/failure-kinds.ts'
 import type { FailureUnit } from '../../analysis/network/reachability.ts'
 
 export function formatUnitName(unit: FailureUnit): string {
@@ -10,3 +12,13 @@ export const describeFailureUnit = (unit: FailureUnit): string => `${unit.kind} 
 
 export const formatFailureTarget = (unit: FailureUnit): string =>
   `${unit.kind === 'datacenter' ? 'dc' : unit.kind}:${formatUnitName(unit)}`
+
+/** The inverse of `formatUnitName`. */
+export function toFailureUnit(unit: FailureKind, name: string): FailureUnit {
+  const slash = name.indexOf('/')
+  if (unit === 'rack') return { kind: 'rack', datacenter: name.slice(0, slash), rack: name.slice(slash + 1) }
+  if (unit === 'link' && slash < 0) return { kind: unit, between: [name] }
+  if (unit === 'tunnel' || unit === 'link')
+    return { kind: unit, between: [name.slice(0, slash), name.slice(slash + 1)] }
+  return { kind: unit, name }
+}

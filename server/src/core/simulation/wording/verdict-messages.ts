@@ -17,6 +17,7 @@ import {
   isAssumedToSwitch,
   type RequestResult,
 } from '../verdict/assess-failure.ts'
+import { describeUnmetDependency } from './dependency-messages.ts'
 import { describeDoubts } from './doubt-messages.ts'
 import { requestOperationNouns } from './operation-nouns.ts'
 import { describeOperations } from './summary-lines.ts'
@@ -61,22 +62,25 @@ export function selectWorstResults({ results }: Assessment): readonly RequestRes
     .sort(
       (a, b) =>
         Number(a.source === 'login') - Number(b.source === 'login') ||
+        Number(b.unmet?.verdict === 'fails') - Number(a.unmet?.verdict === 'fails') ||
         Number(b.isDeclared) - Number(a.isDeclared) ||
         (a.outcome.ring.fraction ?? 0.5) - (b.outcome.ring.fraction ?? 0.5) ||
         (b.outcome.timeouts?.share ?? 1) - (a.outcome.timeouts?.share ?? 1),
     )
-  const getKey = ({ source, level, result, hasNoCoordinator, outcome }: RequestResult): string =>
-    JSON.stringify([
-      source === 'login',
-      level,
-      result,
-      hasNoCoordinator,
-      outcome.verdict,
-      outcome.freshness,
-      outcome.ring.fraction,
-      outcome.failsWith,
-      outcome.timeouts?.share,
-    ])
+  const getKey = ({ source, level, result, hasNoCoordinator, outcome, unmet }: RequestResult): string =>
+    unmet
+      ? describeUnmetDependency({ result, unmet })
+      : JSON.stringify([
+          source === 'login',
+          level,
+          result,
+          hasNoCoordinator,
+          outcome.verdict,
+          outcome.freshness,
+          outcome.ring.fraction,
+          outcome.failsWith,
+          outcome.timeouts?.share,
+        ])
   const alike = counted.filter(result => getKey(result) === getKey(first!))
   // Every keyspace that the sentence names must be affected in every datacenter that it names.
   const listClients = (keyspace: string): string =>
@@ -99,6 +103,7 @@ export function describeWorstProblem({ scenario }: AssessedCluster, assessment: 
   if (source === 'login') return `${outcome.verdict === 'fails' ? '' : 'some '}logins${where} ${may}fail`
   const keyspaces = nameKeyspaces(results)
   if (first.hasNoCoordinator) return `clients${where} ${may}have no node left for ${keyspaces}`
+  if (first.unmet) return describeBlockedRequests(first, `${keyspaces}${where && msg` from ${clients}`}`)
   const operations = distinct(results.map(({ operation }) => operation))
   // An assumed level is named among the assumptions.
   const requests =
@@ -120,6 +125,16 @@ export function describeWorstProblem({ scenario }: AssessedCluster, assessment: 
   return `${subject} ${fail} for ${formatUnavailableShare(outcome.ring) ?? 'part'} of the data`
 }
 
+function describeBlockedRequests(result: RequestResult, target: string): string {
+  const { unmet, outcome, client } = result
+  const noun = unmet!.dependency.kind === 'views' ? 'writes' : 'requests'
+  const moved =
+    result.result === 'fails' &&
+    outcome.clientDatacenter !== client &&
+    `, even after a failover to ${outcome.clientDatacenter}`
+  return msg`${noun} to ${target} ${describeUnmetDependency(result)}${moved}`
+}
+
 /** Lists, as short phrases, the assumptions without which the verdict could be another. */
 export function listVerdictAssumptions(
   { scenario, expected }: AssessedCluster,
@@ -129,7 +144,11 @@ export function listVerdictAssumptions(
   const isOk = assessment.result === 'ok'
   const deciding = assessment.result === 'fails' || assessment.doubts.length === 0 ? selectWorstResults(assessment) : []
   const requests = isOk ? assessment.results : deciding
-  const levels = distinct(requests.flatMap(({ source, level }) => (source === 'default' ? level : [])))
+  const levels = distinct(
+    requests.flatMap(({ source, level, unmet }) =>
+      source === 'default' && unmet?.dependency.kind !== 'role' ? level : [],
+    ),
+  )
   const hasStatedLevel = requests.some(({ source }) => source !== 'default' && source !== 'login')
   const { network, isNetworkKnown, unknown } = getClusterAnalysisInput(cluster)
   const replication = derived?.total === 0 ? 'no replicas' : substitute !== undefined && formatReplication(substitute)

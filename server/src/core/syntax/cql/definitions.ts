@@ -32,6 +32,7 @@ export interface ViewDefinition {
   /** Every word and quoted name in the WHERE clause. */
   readonly restrictedNames: ReadonlySet<string>
   readonly primaryKey: readonly CqlName[]
+  readonly partitionKey: readonly CqlName[]
 }
 
 function createParser({ file, start, end }: Span): CqlParserState {
@@ -89,7 +90,13 @@ export function parseViewDefinition({ name, span }: SchemaOperation): ViewDefini
   const primaryKey = [...partitionKey, ...clusteringKey]
   const isTemplated = whereClause.some(({ kind }) => kind === 'placeholder') || primaryKey.some(key => key.placeholder)
   if (primaryKey.length === 0 || isTemplated) return undefined
-  return { baseTable, selectedColumns, restrictedNames: new Set(whereClause.map(({ text }) => text)), primaryKey }
+  return {
+    baseTable,
+    selectedColumns,
+    restrictedNames: new Set(whereClause.map(({ text }) => text)),
+    primaryKey,
+    partitionKey,
+  }
 }
 
 function parseNames(parser: CqlParserState): readonly CqlName[] | undefined {

@@ -1,40 +1,41 @@
 /**
  * Computes, for each consistency level of a keyspace, the replicas that it requires and whether it survives the worst
- * single failure: any one node, rack, remote datacenter, tunnel or gateway.
- *
- * If all nodes are known, the results come from the minimal cut sets, computed on the same projection as every other
- * result. Otherwise only the replication factors are used.
+ * single failure of each kind. Unless all nodes are known, only the replication factors are used.
  */
 
-import {
-  computeResilienceRows,
-  type FailureUnitKind,
-  type MinimalCutSets,
-  type ResilienceRow,
-} from '../../analysis/cut-sets/resilience-rows.ts'
 import type { AvailabilityVerdict } from '../../analysis/failure/outcome.ts'
+import type { FailureKind } from '../../analysis/network/failure-kinds.ts'
+import { isMeshKind } from '../../analysis/network/failure-kinds.ts'
 import {
   type ConsistencyLevel,
   computeQuorum,
   getLiveReplicaConditions,
   isLocalLevel,
+  isSerialLevel,
 } from '../../analysis/requests/consistency-level.ts'
-import {
-  getDatacenterRf,
-  getReplicationKey,
-  getTotalRf,
-  type RingReplication,
-} from '../../analysis/ring/cluster-topology.ts'
-import { memoizeWithKey } from '../../cache/memoize.ts'
+import { getDatacenterRf, getTotalRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { sumBy, unique } from '../../collections/lists.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { msg } from '../../format/message-template.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
-import { listConfiguredLevels } from '../../model/keyspace/workload.ts'
+import type { WorkloadUse } from '../../model/keyspace/workload.ts'
+import { createDefaultWorkload, listConfiguredLevels } from '../../model/keyspace/workload.ts'
+import { listSingleFailures } from '../assessment/single-failures.ts'
+import type { Dependency } from '../requests/dependencies.ts'
+import type { ExpectedRequest } from '../requests/workload-requests.ts'
+import { listKeyspaceRequests, listWorkloadRequests } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput, toAnalysisReplication } from '../scenario/cluster-projection.ts'
 import { findJoiningNodes } from '../scenario/joining-nodes.ts'
+import { countShortage } from './replica-counts.ts'
+import { computeListedTolerance } from './tolerance-rows.ts'
 
-/** A verdict is `partial` if it depends on where the replicas of a key are. */
+export interface LevelVerdict {
+  /** `partial` if it depends on where the replicas of a key are. */
+  readonly verdict: AvailabilityVerdict
+  /** Set if reads have enough replicas. `forwarding` makes writes time out. */
+  readonly cause?: Dependency['kind'] | 'forwarding' | undefined
+}
+
 export interface LevelSurvival {
   readonly level: ConsistencyLevel
   /** Null if the result is the same for clients in every datacenter. */
@@ -48,14 +49,8 @@ export interface LevelSurvival {
   }[]
   /** The number of replicas of a range that may be down. Negative if the level can never be met. */
   readonly tolerated: number
-  readonly node: AvailabilityVerdict
-  readonly rack: AvailabilityVerdict
-  /** Undefined if there is no other datacenter. */
-  readonly datacenter: AvailabilityVerdict | undefined
-  readonly tunnel: AvailabilityVerdict
-  readonly gateway: AvailabilityVerdict
-  /** The units whose failure spares the reads, but makes forwarded writes time out. */
-  readonly breaksWrites?: readonly ('tunnel' | 'gateway')[]
+  /** Returns undefined for a kind of failure that the cluster does not have. */
+  readonly judge: (kind: FailureKind) => LevelVerdict | undefined
 }
 
 export interface KeyspaceSurvival {
@@ -116,10 +111,13 @@ export function computeSingleFailureTolerance(keyspace: Keyspace): Result<Keyspa
   return ok({
     replication,
     datacenters: datacenters.map(({ name, rf, nodes, racks }) => ({ name, rf, nodes, racks })),
-    levels:
-      cluster && unknown.length === 0
-        ? evaluateByCutSets(requirements, context, cluster)
-        : requirements.map(row => ({ ...row, ...evaluateByFactors(row, context) })),
+    levels: requirements.map(row => ({
+      ...row,
+      judge: kind =>
+        unknown.length === 0
+          ? judgeRequests(cluster!, listRowRequests(keyspace, replication, row), kind)
+          : judgeByFactors(row, context, kind),
+    })),
     joining: cluster ? findJoiningNodes(cluster).datacenters : new Set(),
     unknown,
   })
@@ -214,20 +212,19 @@ function toOrdinaryLevel(level: ConsistencyLevel): ConsistencyLevel {
   return level === 'LOCAL_SERIAL' ? 'LOCAL_QUORUM' : level
 }
 
-type FailureVerdicts = Pick<LevelSurvival, 'node' | 'rack' | 'datacenter' | 'tunnel' | 'gateway'>
-
 /**
  * Derives the verdicts from the replication factors alone. Unknown racks and routes could hold anything, so their
  * verdicts stay unknown.
  */
-function evaluateByFactors(
+function judgeByFactors(
   { required, tolerated, clientDatacenter }: LevelRequirements,
   { replication, datacenters }: SurvivalContext,
-): FailureVerdicts {
-  const unknown = { rack: tolerated < 0 ? 'fails' : 'unknown', tunnel: 'unknown', gateway: 'unknown' } as const
-  const node = tolerated < 1 ? 'fails' : 'survives'
-  if (datacenters.length < 2) return { ...unknown, node, datacenter: undefined }
-  if (replication.kind === 'simple') return { ...unknown, node, datacenter: 'unknown' }
+  kind: FailureKind,
+): LevelVerdict | undefined {
+  if (kind === 'node') return { verdict: tolerated < 1 ? 'fails' : 'survives' }
+  if (kind === 'rack') return { verdict: tolerated < 0 ? 'fails' : 'unknown' }
+  if (kind !== 'datacenter' || datacenters.length < 2) return undefined
+  if (replication.kind === 'simple') return { verdict: 'unknown' }
   const breaksLevel = ({ name, placed }: DatacenterInfo) =>
     required.some(
       clause =>
@@ -236,73 +233,48 @@ function evaluateByFactors(
         placed > 0,
     )
   const remote = datacenters.filter(({ name }) => name !== clientDatacenter)
-  return { ...unknown, node, datacenter: tolerated < 0 || remote.some(breaksLevel) ? 'fails' : 'survives' }
+  return { verdict: tolerated < 0 || remote.some(breaksLevel) ? 'fails' : 'survives' }
 }
 
-/** The code lenses of a schema need these rows for every keyspace, and most keyspaces have the same replication. */
-const computeLevelRows = memoizeWithKey(
-  (cluster: Cluster, replication: RingReplication, levels: readonly ConsistencyLevel[]) =>
-    computeResilienceRows(getClusterAnalysisInput(cluster).simulated, [{ name: '', replication }], {
-      operations: getClusterAnalysisInput(cluster).network ? ['read', 'write'] : ['read'],
-      levels,
-    }),
-  (cluster, replication, levels) => [cluster, getReplicationKey(replication), levels.join()],
-)
-
-/** Adds the verdicts from minimal cut sets, which match the results of `foretell resilience`. */
-function evaluateByCutSets(
-  requirements: readonly LevelRequirements[],
-  { replication, datacenters }: SurvivalContext,
-  cluster: Cluster,
-): readonly LevelSurvival[] {
-  const levels = requirements.map(({ level }) => level)
-  const rows = computeLevelRows(cluster, replication, levels)
-  return requirements.map(row => {
-    const matchingRows = rows.filter(
-      ({ level, clientDatacenter }) =>
-        level === row.level && (row.clientDatacenter === null || row.clientDatacenter === clientDatacenter),
-    )
-    // With SimpleStrategy, the token ring determines which keys are affected.
-    const failedVerdict = replication.kind === 'simple' && row.tolerated >= 0 ? 'partial' : 'fails'
-    const evaluate = (unit: FailureUnitKind, operation = 'read') =>
-      findWorstVerdict(
-        matchingRows.filter(other => other.operation === operation),
-        unit,
-        failedVerdict,
-      )
-    const breaksWrites = (['tunnel', 'gateway'] as const).filter(
-      unit => evaluate(`${unit}s`) === 'survives' && evaluate(`${unit}s`, 'write') !== 'survives',
-    )
-    return {
-      ...row,
-      ...(breaksWrites.length > 0 && { breaksWrites }),
-      node: evaluate('nodes'),
-      rack: evaluate('racks'),
-      datacenter: datacenters.length < 2 ? undefined : evaluate('datacenters'),
-      tunnel: evaluate('tunnels'),
-      gateway: evaluate('gateways'),
-    }
-  })
-}
-
-function findWorstVerdict(
-  rows: readonly ResilienceRow[],
-  unit: FailureUnitKind,
-  failedVerdict: AvailabilityVerdict,
-): AvailabilityVerdict {
-  const verdicts = rows.map(({ smallestFatal }) => evaluateSingleFailure(smallestFatal[unit], failedVerdict))
-  return (
-    verdicts.find(verdict => verdict === failedVerdict) ??
-    verdicts.find(verdict => verdict !== 'survives') ??
-    'survives'
+/** Lists the expected requests of a row. If there are none, it stands for clients that nothing is known about. */
+function listRowRequests(
+  keyspace: Keyspace,
+  replication: RingReplication,
+  { level, clientDatacenter }: LevelRequirements,
+): readonly ExpectedRequest[] {
+  const expected = listKeyspaceRequests(keyspace).filter(
+    request => request.level === level && (clientDatacenter ?? request.client) === request.client,
+  )
+  if (expected.length > 0) return expected
+  const sites = clientDatacenter === null ? keyspace.cluster!.datacenters.map(({ name }) => name) : [clientDatacenter]
+  const use: WorkloadUse = { level, kinds: isSerialLevel(level) ? ['read'] : ['read', 'write'], span: undefined }
+  return listWorkloadRequests({ ...createDefaultWorkload(keyspace), uses: [use], clients: sites }, replication).map(
+    request => ({ ...request, failover: isLocalLevel(level) ? [] : sites.filter(name => name !== request.client) }),
   )
 }
 
-function evaluateSingleFailure(
-  { size, atLeast, basis }: MinimalCutSets,
-  failedVerdict: AvailabilityVerdict,
-): AvailabilityVerdict {
-  if (size === null) return basis === 'exact' || (atLeast ?? 0) > 1 ? 'survives' : 'unknown'
-  if (size > 1) return 'survives'
-  return basis === 'exact' ? failedVerdict : 'partial'
+/** Judges the worst single failure of a kind, in a cluster whose nodes are all known. */
+function judgeRequests(
+  cluster: Cluster,
+  requests: readonly ExpectedRequest[],
+  kind: FailureKind,
+): LevelVerdict | undefined {
+  const { simulated } = getClusterAnalysisInput(cluster)
+  const count = listSingleFailures(simulated, kind, false).failures.length
+  if (kind !== 'rack' && count < (kind === 'datacenter' ? 2 : 1)) return undefined
+  const judge = (some: readonly ExpectedRequest[]): LevelVerdict => {
+    if (some.length === 0) return { verdict: 'survives' }
+    const { mayFail, fails } = computeListedTolerance({ cluster }, some, kind)
+    const { size, role, assessment, cutSets } = fails.size <= 1 ? fails : mayFail
+    if (size > 1) return { verdict: 'survives' }
+    const cause = (assessment?.unmet?.dependency ?? role)?.kind
+    if (fails.size > 1) return { verdict: typeof cutSets?.size === 'number' ? 'partial' : 'unknown', cause }
+    // With SimpleStrategy, the token ring determines which keys are affected.
+    const isPartial = some[0]!.replication.kind === 'simple' && !countShortage(cluster, some[0]!, some[0]!.client)
+    return { verdict: isPartial ? 'partial' : 'fails', cause }
+  }
+  const all = judge(requests)
+  if (all.verdict === 'survives' || all.cause || !isMeshKind(kind)) return all
+  const reads = requests.filter(({ operation }) => operation === 'read')
+  return reads.length > 0 && judge(reads).verdict === 'survives' ? { ...all, cause: 'forwarding' } : all
 }

@@ -1,0 +1,61 @@
+/** What a request needs besides its replicas and the routes to them: its role, and the partners of its views. */
+
+import type { RequestOperation } from '../../analysis/requests/consistency-level.ts'
+import { memoize } from '../../cache/memoize.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import { findLoginWorkload } from '../../model/keyspace/logins.ts'
+import type { KeyspaceViews } from '../../model/keyspace/views.ts'
+import { findKeyspaceViews } from '../../model/keyspace/views.ts'
+import { getRingReplication } from '../../model/keyspace/workload.ts'
+import type { LoginScenario, Scenario } from '../scenario/scenario.ts'
+import { buildScenario } from '../scenario/scenario.ts'
+import { listRoleLevels } from './role-levels.ts'
+import type { ClientRequest } from './workload-requests.ts'
+
+/** The read of `system_auth` behind each request. */
+export interface RoleRead extends Pick<LoginScenario, 'level' | 'replication' | 'isAssumed' | 'cacheMillis'> {
+  readonly kind: 'role'
+  readonly operation: 'read'
+  readonly isSuperuser: boolean
+}
+
+export type Dependency = RoleRead | ({ readonly kind: 'views' } & KeyspaceViews)
+
+/**
+ * Which dependencies count. `stated` leaves out a role whose replication is unknown, for advice and comparisons, which
+ * promise nothing about it. A rule selects the one cause that it reports.
+ */
+export type DependencyScope = 'all' | 'stated' | 'views' | 'none'
+
+const viewOperations: ReadonlySet<RequestOperation> = new Set(['write', 'batch', 'lwt'])
+
+export function listDependencies(
+  basis: Pick<Scenario, 'cluster'> & Partial<Pick<Scenario, 'logins'>>,
+  request: ClientRequest,
+  scope: DependencyScope = 'all',
+): readonly Dependency[] {
+  if (scope === 'none' || !request.workload) return []
+  const views = viewOperations.has(request.operation) ? findKeyspaceViews(request.workload.keyspace) : undefined
+  const logins = scope !== 'views' && ('logins' in basis ? basis.logins : findLogins(basis.cluster))
+  const roles =
+    logins && (scope === 'all' || !logins.isAssumed)
+      ? listRoleLevels(request, logins.level).map(
+          (level): RoleRead => ({
+            ...logins,
+            kind: 'role',
+            operation: 'read',
+            level,
+            isSuperuser: level !== logins.level,
+          }),
+        )
+      : []
+  return views ? [...roles, { kind: 'views', ...views }] : roles
+}
+
+/** Saved output can settle a replication that the files leave open. */
+const findLogins = memoize((cluster: Cluster): Omit<LoginScenario, 'assuming'> | undefined => {
+  const logins = findLoginWorkload(cluster)
+  const replication = logins?.keyspace && getRingReplication(logins.keyspace)
+  if (!replication) return logins && buildScenario(cluster).logins
+  return { level: logins.level, cacheMillis: logins.cacheMillis, replication, isAssumed: false }
+})

@@ -1,0 +1,72 @@
+/** Says why a request fails although it has enough replicas. */
+
+import { unique } from '../../collections/lists.ts'
+import { formatDuration } from '../../format/duration.ts'
+import { msg } from '../../format/message-template.ts'
+import { getKeyspaceSchema } from '../../model/keyspace/keyspace-schema.ts'
+import type { KeyspaceViews } from '../../model/keyspace/views.ts'
+import type { RequestAssessment } from '../assessment/assess-request.ts'
+import type { Dependency, RoleRead } from '../requests/dependencies.ts'
+import type { RequestResult } from '../verdict/assess-failure.ts'
+
+export const nameViews = ({ names }: KeyspaceViews): string =>
+  msg`materialized [view|views] ${names.map(({ value }) => value)}`
+
+/** Returns a clause that can follow "because". */
+export function explainDependency(dependency: Dependency): string {
+  if (dependency.kind === 'views')
+    return `replicas reject a write if their partner for ${nameViews(dependency)} is down`
+  if (dependency.isAssumed) return 'the replication of their roles in system_auth is unknown'
+  return `${dependency.isSuperuser ? 'the superuser `cassandra`' : 'their role'} cannot be read from system_auth at ${dependency.level}`
+}
+
+/** Returns what follows "requests fail", such as `within 2 s, also on open connections`. */
+export function describeRoleOnset({ cacheMillis }: Pick<RoleRead, 'cacheMillis'>): string {
+  if (cacheMillis === Number.POSITIVE_INFINITY) return 'on new connections'
+  const time = cacheMillis ? `within ${formatDuration(cacheMillis, 'rounded')}` : 'once no role is cached'
+  return `${time}, also on open connections`
+}
+
+type UnmetResult = Pick<RequestAssessment, 'result' | 'unmet'>
+
+/** Returns a predicate for requests with an `unmet` dependency, such as `fail for some rows, because …`. */
+export function describeUnmetDependency({ result, unmet }: UnmetResult): string {
+  const { dependency, verdict } = unmet!
+  const fail = result === 'fails' ? 'fail' : 'may fail'
+  const extent =
+    dependency.kind === 'views'
+      ? ' for some rows'
+      : !dependency.isAssumed && msg`${verdict === 'partial' && ' for some roles'} ${describeRoleOnset(dependency)}`
+  return msg`${fail}${extent}, because ${explainDependency(dependency)}`
+}
+
+/** Returns a few words for the cell of a table. */
+export function summarizeUnmetDependency({ result, unmet }: UnmetResult): string {
+  if (unmet!.dependency.kind === 'views') return result === 'fails' ? 'view updates fail' : 'view updates may fail'
+  if (result !== 'fails') return 'ok if roles can be read'
+  return `${unmet!.verdict === 'partial' ? 'some ' : ''}roles cannot be read`
+}
+
+export function adviseOnDependency(dependency: Dependency): string {
+  if (dependency.kind === 'views') return `Replace ${nameViews(dependency)} with a table that the application writes`
+  if (dependency.isSuperuser)
+    return 'Let the application log in with its own role, because `cassandra` is read at QUORUM'
+  return 'Give system_auth enough replicas for this failure, because every request needs its role; see `foretell resilience`'
+}
+
+export const stateAuthReplication =
+  'Add your `ALTER KEYSPACE system_auth` statement, or the output of `DESCRIBE FULL SCHEMA`'
+
+/** A query on an index asks every range unless it has the partition key, so one unavailable range fails it. */
+export function describeIndexQueries(results: readonly RequestResult[]): string | false {
+  const keyspaces = results.flatMap(({ operation, result, outcome, workload, unmet }) =>
+    operation === 'read' && result === 'fails' && outcome.verdict === 'partial' && !outcome.freshness && !unmet
+      ? (workload?.keyspace ?? [])
+      : [],
+  )
+  const indexes = unique(keyspaces).flatMap(keyspace => [...getKeyspaceSchema(keyspace).indexes.keys()])
+  return (
+    indexes.length > 0 &&
+    msg`All scans fail, and so do all queries on [index|indexes] ${indexes} without the partition key.`
+  )
+}

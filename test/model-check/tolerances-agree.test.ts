@@ -1,0 +1,105 @@
+/** For random applications with failover, roles, views and meshes, every surface gives the answer of the scorecard. */
+import { expect, test } from 'vitest'
+import { settleAssertion } from '../../server/src/core/assertions/evaluate-assertion.ts'
+import type { ResilienceChange } from '../../server/src/core/changes/resilience-changes.ts'
+import { parseAssertion } from '../../server/src/core/model/project-config/assertion.ts'
+import { summarizeKeyspaceTolerance } from '../../server/src/core/reports/keyspace-hover.ts'
+import { buildResilienceReport } from '../../server/src/core/reports/resilience-report.ts'
+import { computeSingleFailureTolerance } from '../../server/src/core/simulation/tolerance/keyspace-survival.ts'
+import { getRestartPlan } from '../../server/src/core/simulation/verdict/restart-plan.ts'
+import { runKeyspaceRules } from '../../server/src/core/workspace/check-subjects.ts'
+import { runCommand } from '../cli/run-command.ts'
+import { shareOfRuns } from '../test-size.ts'
+import { unwrap } from '../unwrap.ts'
+import { buildReferenceModel, type FailedUnit } from './model-failure.ts'
+import { createSnapshot } from './query-foretell.ts'
+import { type Application, generateApplication, renderApplication, succeedsInModel } from './random-application.ts'
+
+const seeds = Array.from({ length: shareOfRuns(180) }, (_, index) => Number(process.env.SEED ?? 1) * 1000 + index)
+
+function load(application: Application) {
+  const snapshot = createSnapshot(renderApplication(application))
+  const resilience = unwrap(buildResilienceReport(snapshot, {})).report.clusters[0]!
+  const assert = (failure: string) => {
+    const assertion = parseAssertion({ value: `shop survives ${failure}`, span: snapshot.nodes[0]!.span })
+    if (assertion.kind === 'unreadable') throw new Error(failure)
+    const { kind } = settleAssertion(snapshot.clusters[0]!, assertion, snapshot)
+    return { holds: 'ok', failed: 'fails', undecidable: 'unknown' }[kind as string]
+  }
+  return { snapshot, resilience, assert, node: resilience.scorecard[0]!.result }
+}
+
+async function run(command: string, revisions: Record<string, Application>) {
+  const files = Object.entries(revisions).flatMap(([folder, application]) =>
+    renderApplication(application).map(({ path, text }) => [folder + path, text] as const),
+  )
+  return JSON.parse((await runCommand([...command.split(' '), '--format', 'json'], files)).output)
+}
+
+test.each(seeds)('assertions agree with the scorecard and with brute force for seed %i', seed => {
+  const application = generateApplication(seed)
+  const { cluster, roles, hasView, level } = application
+  const { resilience, assert } = load(application)
+  for (const { failure, result } of resilience.scorecard) expect(assert(`any 1 ${failure}`), failure).toBe(result)
+  if (cluster.interfaces.length > 0) return
+  const model = buildReferenceModel(cluster)
+  const row = resilience.rows.find(
+    row => `${row.keyspace} ${row.operation} ${row.level} ${row.clientDatacenter}` === `shop write ${level} east`,
+  )!
+  for (const unit of ['node', 'rack', 'datacenter'] as const) {
+    const units = model.units[unit].map((name): FailedUnit => ({ unit, name }))
+    const pairs = units.flatMap((a, index) => units.slice(index).map(b => [a, b]))
+    for (const [count, failures] of [
+      [1, units.map(one => [one])],
+      [2, pairs],
+    ] as const) {
+      const survives = (partitions: number) =>
+        [[], ...failures].every(down => succeedsInModel(application, model, down, partitions))
+      const result = assert(`any ${count} ${unit}s`)
+      const label = `${count} ${unit}: ${result}`
+      if (result === 'ok' || (unit !== 'datacenter' && row.tolerates[`${unit}s`] >= count))
+        expect(survives(2), label).toBe(true)
+      if (result === 'fails' && cluster.tokensKnown) expect(survives(1), label).toBe(false)
+      if (cluster.tokensKnown && !hasView && (roles !== 'unknown' || !survives(1)))
+        expect(result, label).not.toBe('unknown')
+    }
+  }
+})
+
+test.each(seeds)('rules, the editor, plans and diff agree with the scorecard for seed %i', async seed => {
+  const application = generateApplication(seed)
+  const { cluster, roles, level, hasView } = application
+  const { snapshot, resilience, node } = load(application)
+  const keyspace = snapshot.keyspaces.find(({ name }) => name === 'shop')!
+  const { steps } = await run('plan rolling-restart', { '': application })
+  const hover = unwrap(computeSingleFailureTolerance(keyspace)).levels.find(
+    row => row.level === level && row.clientDatacenter !== 'west',
+  )!
+  // The others count only remote datacenters.
+  for (const { failure, result } of resilience.scorecard.filter(
+    row => row.failure !== 'datacenter' && row.result !== 'unknown',
+  ))
+    expect(hover.judge(failure)!.verdict === 'survives', failure).toBe(result === 'ok')
+  const interruptions = getRestartPlan(snapshot.clusters[0]!).interruptedWorkloads
+  if (node === 'unknown') return
+  const tolerates = node === 'ok'
+  expect(summarizeKeyspaceTolerance(keyspace)!.includes('tolerates one node')).toBe(tolerates)
+  expect(steps[0].after.rows.every((row: { tolerates: { nodes: number } }) => row.tolerates.nodes > 0)).toBe(tolerates)
+  if (!tolerates) expect(interruptions).not.toEqual([])
+  else if (roles === 'none') expect(interruptions.filter(({ needsFailover }) => !needsFailover)).toEqual([])
+
+  const isReported = runKeyspaceRules(keyspace).some(({ rule }) => rule === 'failure/lost-with-one-node')
+  const hasOneCause = roles === 'none' && !hasView && cluster.interfaces.length === 0 && cluster.nodes.length > 1
+  if (tolerates || hasOneCause) expect(isReported).toBe(!tolerates)
+
+  const [shop, ...others] = cluster.keyspaces
+  const keyspaces = [{ ...shop!, options: { ...shop!.options, east: '1' } }, ...others]
+  const edited = { ...application, cluster: { ...cluster, keyspaces } }
+  const after = load(edited).node
+  if (!tolerates || after === 'unknown') return
+  const { resilience: changes } = await run('diff new --base old', { 'old/': application, 'new/': edited })
+  const losses = (changes as ResilienceChange[]).filter(
+    change => change.isExpected && change.unit === 'nodes' && (change.after ?? 2) < 2,
+  )
+  expect(losses.length > 0).toBe(after === 'fails')
+})
