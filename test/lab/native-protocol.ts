@@ -32,6 +32,7 @@ export type Reply =
 
 export interface Connection {
   query(cql: string, level: WireLevel, serial?: WireLevel): Promise<Reply>
+  prepare(cql: string): Promise<Reply>
   close(): void
 }
 
@@ -68,7 +69,7 @@ export async function openConnection(
   socket.on('data', data => {
     received = Buffer.concat([received, data])
     if (received.length < 9 || received.length < 9 + received.readInt32BE(5)) return
-    const reply = parseReply(received[4]!, received.subarray(9, 9 + received.readInt32BE(5)))
+    const reply = parseReply(received[4]!, received.subarray(findBodyStart(received), 9 + received.readInt32BE(5)))
     received = received.subarray(9 + received.readInt32BE(5))
     socket.setTimeout(0)
     pending?.resolve(reply)
@@ -109,8 +110,17 @@ export async function openConnection(
       const flags = serial ? [0x10, 0, levelCodes[serial]] : [0]
       return send(7, Buffer.concat([encodeLongString(cql), Buffer.from([0, levelCodes[level], ...flags])]))
     },
+    prepare: cql => send(9, encodeLongString(cql)),
     close: () => socket.destroy(),
   }
+}
+
+/** Skips the header of a frame, and the list of warnings that one of its flags announces. */
+function findBodyStart(frame: Buffer): number {
+  if ((frame[1]! & 0x08) === 0) return 9
+  let offset = 11
+  for (let count = frame.readUInt16BE(9); count > 0; count--) offset += 2 + frame.readUInt16BE(offset)
+  return offset
 }
 
 function encodeLongString(text: string): Buffer {

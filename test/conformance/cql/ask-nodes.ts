@@ -16,6 +16,8 @@ const javaOptions = [
   skipGossipWaitOption,
   '-Dcassandra.test.flush_local_schema_changes=false',
   '-Dcassandra.unsafesystem=true',
+  // A string for an inet column must not cause a DNS query.
+  '-Djdk.net.hosts.file=/etc/hosts',
 ]
 
 /**
@@ -53,7 +55,8 @@ function recordResponse(
   return newestError !== undefined && results.includes('r') ? [results, script, newestError] : [results, script]
 }
 
-async function runScripts(version: string, scripts: readonly string[]): Promise<(string | undefined)[]> {
+/** Starts a node that allows views and SASI. Call it inside `withNodes`. */
+export function connectToNewNode(version: string): Promise<Connection> {
   const hasOldNames = version.startsWith('3.') || version.startsWith('4.0')
   const settings = hasOldNames
     ? ['enable_materialized_views: true', 'enable_sasi_indexes: true']
@@ -69,7 +72,11 @@ async function runScripts(version: string, scripts: readonly string[]): Promise<
     settings: [...settings, ...timeouts],
     javaOptions,
   })
-  const connection = await connectWhenReady(node.address, child)
+  return connectWhenReady(node.address, child)
+}
+
+async function runScripts(version: string, scripts: readonly string[]): Promise<(string | undefined)[]> {
+  const connection = await connectToNewNode(version)
   const errors: (string | undefined)[] = []
   for (const [i, script] of scripts.entries()) errors.push(await runScript(connection, `k${i}`, script))
   connection.close()

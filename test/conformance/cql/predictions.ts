@@ -1,10 +1,18 @@
 /** Foretell's predictions for the CQL statements that tasks/conformance-cql.mjs runs through Cassandra's own jars. */
 
+import { hasCqlConstruct } from '../../../server/src/core/catalog/cql-grammar-changes.ts'
 import type { VersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
+import { createTableCatalog } from '../../../server/src/core/model/keyspace/table-catalog.ts'
+import { createTableLookup } from '../../../server/src/core/model/keyspace/table-lookup.ts'
 import { parseCql } from '../../../server/src/core/syntax/cql/parser.ts'
 import type { CqlTableStatement } from '../../../server/src/core/syntax/cql/syntax-tree.ts'
+import {
+  findQueryRejection,
+  type QueryRejection,
+} from '../../../server/src/core/validation/cql/query/validate-query.ts'
 import { validateTableStatement } from '../../../server/src/core/validation/cql/validate-table.ts'
 import { validateCqlText } from '../../validation/validators.ts'
+import { listSchemaStatements } from './query-schema.ts'
 
 /**
  * Checks whether the parser of a version accepts a statement. Returns undefined if Foretell does not validate the
@@ -18,4 +26,14 @@ export function acceptsSyntax(statement: string, series: VersionSeries): boolean
 export function acceptsTableOptions(statement: string, series: VersionSeries): boolean {
   const table = parseCql({ path: 'a.cql', text: statement }).statements[0] as CqlTableStatement
   return acceptsSyntax(statement, series) !== false && validateTableStatement(table, series).length === 0
+}
+
+/** Validates queries against query-schema.ts. */
+export function predictRejections(
+  queries: readonly string[],
+  series: VersionSeries,
+): readonly (QueryRejection | undefined)[] {
+  const text = listSchemaStatements(hasCqlConstruct('vector-type', series)).join(';\n')
+  const findTable = createTableLookup(createTableCatalog([parseCql({ path: 'schema.cql', text })]))
+  return queries.map(query => findQueryRejection(query, { series, candidates: [series] }, findTable))
 }

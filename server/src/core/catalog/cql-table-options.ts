@@ -44,7 +44,7 @@ export const defaultIndexIntervals = { min: 128, max: 2048 } as const
 const testModePattern = /^test_(?:unsafe|unsafe_writes|interop_read)$/i
 
 /** 20 years, in seconds. */
-const maxTtlSeconds = 630_720_000
+export const maxTtlSeconds = 630_720_000
 
 export const tableOptions: Readonly<Record<string, TableOption>> = {
   additional_write_policy: { since: '4.0', value: { kind: 'speculation' } },

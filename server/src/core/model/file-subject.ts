@@ -1,9 +1,11 @@
 /** The subject of a file rule: the parsed file, and what is known about the programs that will read it. */
+
 import type { CassandraVersion } from '../catalog/cassandra-version.ts'
 import type { UndefinedVariable } from '../deployments/deployment.ts'
 import type { UnreadableDeploymentFile } from '../deployments/unreadable/unreadable-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { Client } from './client/client.ts'
+import type { TableCatalog } from './keyspace/table-catalog.ts'
 import type { ProjectConfigFileReference } from './project-config/project-config.ts'
 
 export interface FileSubject {
@@ -23,6 +25,8 @@ export interface FileSubject {
   readonly undefinedVariables?: readonly UndefinedVariable[] | undefined
   /** The clients with an ignored setting or a local contact point in this file. They need not lead to a cluster. */
   readonly clients?: readonly Client[] | undefined
+  /** For a file with queries, the tables that they can name. */
+  readonly tables?: TableCatalog | undefined
 }
 
 export interface UnreadableFile extends ProjectConfigFileReference {

@@ -90,10 +90,13 @@ import consistencyReadMayBeEmpty from './consistency/read-may-be-empty.ts'
 import consistencyReadMayMissWrite from './consistency/read-may-miss-write.ts'
 import consistencyStaleAfterFailover from './consistency/stale-after-failover.ts'
 import cqlFeatureSwitchedOff from './cql/feature-switched-off.ts'
+import cqlQueryNeedsFiltering from './cql/query-needs-filtering.ts'
+import cqlQueryRejected from './cql/query-rejected.ts'
 import cqlRiskyDataModel from './cql/risky-data-model.ts'
 import cqlRiskyTableOption from './cql/risky-table-option.ts'
 import cqlSchemaRejected from './cql/schema-rejected.ts'
 import cqlTtlOverflow from './cql/ttl-overflow.ts'
+import cqlUnknownColumn from './cql/unknown-column.ts'
 import cqlUnknownMemtable from './cql/unknown-memtable.ts'
 import deployBroadcastAddressMissing from './deploy/broadcast-address-missing.ts'
 import deployConcurrentBootstrap from './deploy/concurrent-bootstrap.ts'
@@ -437,10 +440,13 @@ export const allRules: readonly AnyRule[] = [
   consistencyReadMayMissWrite,
   consistencyStaleAfterFailover,
   cqlFeatureSwitchedOff,
+  cqlQueryNeedsFiltering,
+  cqlQueryRejected,
   cqlRiskyDataModel,
   cqlRiskyTableOption,
   cqlSchemaRejected,
   cqlTtlOverflow,
+  cqlUnknownColumn,
   cqlUnknownMemtable,
   deployBroadcastAddressMissing,
   deployConcurrentBootstrap,

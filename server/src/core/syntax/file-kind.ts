@@ -14,7 +14,7 @@ import {
   listKeysInCode,
   mayBeImportVariant,
 } from './client-mentions.ts'
-import { looksLikeCql } from './cql/detection.ts'
+import { looksLikeCql, looksLikeCqlQueries } from './cql/detection.ts'
 import { parseCql } from './cql/parser.ts'
 import {
   hasSchemaCandidateExtension,
@@ -282,7 +282,7 @@ function parseByName(file: SourceFile, blockCache: YamlBlockCache | undefined): 
       if (looksLikeWireGuard(file.path, file.text)) return parseWireGuard(file)
       break
     case 'cql':
-      if (looksLikeCql(file.text)) return parseCql(file)
+      if (looksLikeCql(file.text) || looksLikeCqlQueries(file.text)) return parseCql(file)
       break
     case undefined:
       if (isCqlScriptByContent(file)) return parseCql(file)

@@ -1,6 +1,7 @@
 /** Creates the subject that file rules receive for each file of a model. */
 
 import type { GenerationalCache } from '../cache/generational-cache.ts'
+import { lazy } from '../cache/memoize.ts'
 import type { CassandraVersion } from '../catalog/cassandra-version.ts'
 import { addToGroup, groupBy } from '../collections/group-by.ts'
 import { listSyntaxErrors } from '../deployments/deployment-paths.ts'
@@ -9,9 +10,11 @@ import { type Model, serializeVersion, unspecifiedVersion } from '../model/build
 import type { Client } from '../model/client/client.ts'
 import type { FileSubject, UnreadableFile } from '../model/file-subject.ts'
 import { hasVariantForSeries } from '../model/keyspace/schema-variants.ts'
+import { createTableCatalog, replaceCatalogFile } from '../model/keyspace/table-catalog.ts'
 import { indexNodesByFile } from '../model/node/node.ts'
 import { getProjectConfig } from '../model/project-config/foretell-yaml.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
+import { mayHaveQueries } from '../syntax/cql/query-ranges.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 
 /**
@@ -37,6 +40,7 @@ export function createFileSubjects(
     ({ span }) => resolveOrigin(span).file.path,
   )
   const clientsByPath = groupClientsByProblemPath(model)
+  const findTables = createCatalogFinder(files, isolated, cache)
   for (const parsed of files) {
     const { path } = parsed.file
     const config = model.configs.getConfig(path)
@@ -52,7 +56,9 @@ export function createFileSubjects(
     const unreadableDeployment = syntaxErrors.get(parsed.file)
     const undefinedVariables = undefinedVariablesByPath.get(path)
     const clients = clientsByPath.get(path)
+    const tables = findTables(parsed)
     const inputs = [
+      tables,
       clients,
       undefinedVariables,
       parsed,
@@ -73,11 +79,28 @@ export function createFileSubjects(
       unreadableDeployment,
       undefinedVariables,
       clients,
+      tables,
     })
     subjects.set(parsed, cache.getOrCompute(path, inputs, create))
   }
   cache.endGeneration()
   return subjects
+}
+
+/** The catalog keeps its identity while the schemas are unchanged, so editing one file of queries affects no other. */
+function createCatalogFinder(
+  files: readonly ParsedFile[],
+  isolated: boolean,
+  cache: GenerationalCache,
+): (parsed: ParsedFile) => FileSubject['tables'] {
+  const getShared = lazy(() => {
+    const catalog = createTableCatalog(files)
+    return cache.getOrCompute('\0tables', catalog.files, () => catalog)
+  })
+  return parsed => {
+    if (parsed.kind !== 'cql' || !mayHaveQueries(parsed)) return undefined
+    return isolated ? createTableCatalog([parsed]) : getShared()
+  }
 }
 
 function groupClientsByProblemPath(model: Model): ReadonlyMap<string, readonly Client[]> {
@@ -95,7 +118,7 @@ export function replaceSubjectFile(subject: FileSubject, parsed: ParsedFile): Fi
   if (subject.parsed === parsed) return subject
   return subject.unreadableFiles?.length || subject.undefinedVariables || subject.clients
     ? undefined
-    : { ...subject, parsed }
+    : { ...subject, parsed, tables: subject.tables && replaceCatalogFile(subject.tables, parsed) }
 }
 
 /** Returns the reasons why files cannot be used, by path. A baseline that cannot be parsed is as good as unreadable. */

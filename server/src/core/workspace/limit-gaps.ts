@@ -1,8 +1,10 @@
 /** Lists the parts of files that the readers skip because of a limit. A deployment reader throws instead. */
+
 import { describeLimit, type InputLimit, inputLimits } from '../source/limits.ts'
 import { type NotAnalyzed, withAspects } from '../source/not-analyzed.ts'
 import type { Span } from '../source/span.ts'
 import { tokenizeCql } from '../syntax/cql/lexer.ts'
+import { listQueryRanges } from '../syntax/cql/query-ranges.ts'
 import { countKeyspaceStatements, isSqlOrText, mentionsKeyspaceStatement } from '../syntax/cql/schema-candidates.ts'
 import { detectFileKindByName, isSchemaCandidate } from '../syntax/file-kind.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
@@ -17,14 +19,16 @@ export function listLimitGaps(parsed: ParsedFile): readonly NotAnalyzed[] {
   ]
 }
 
-function hasTooManyTokens({ file, start, end }: Span): boolean {
+function hasTooManyTokens(text: string, { start, end }: Pick<Span, 'start' | 'end'>): boolean {
   const { max } = inputLimits.cqlTokens
-  return end - start > max && tokenizeCql(file.text, start, end).length > max
+  return end - start > max && tokenizeCql(text, start, end).length > max
 }
 
 function findExceededLimit(parsed: ParsedFile): InputLimit | undefined {
-  if (parsed.kind === 'cql')
-    return parsed.statements.some(({ span }) => hasTooManyTokens(span)) ? inputLimits.cqlTokens : undefined
+  if (parsed.kind === 'cql') {
+    const ranges = [...parsed.statements.map(({ span }) => span), ...listQueryRanges(parsed)]
+    return ranges.some(range => hasTooManyTokens(parsed.file.text, range)) ? inputLimits.cqlTokens : undefined
+  }
   const { kind, file } = parsed
   const { scriptLength, embeddedStatements, schemaSearchLength } = inputLimits
   if (detectFileKindByName(file.path) === 'image-script')

@@ -90,7 +90,10 @@ export function sortSchemasByExecutionOrder(files: readonly ParsedCql[]): readon
       classifySchemaScript(file.path) === 'forward' &&
       !(hasResetName(file.path) && !statements.some(({ kind }) => kind.startsWith('create'))),
   )
-  return [...sorted.filter(({ file }) => getEmbedding(file)), ...(forwardScripts.length > 0 ? forwardScripts : scripts)]
+  return [
+    ...sorted.filter(({ file }) => getEmbedding(file)),
+    ...(forwardScripts.some(({ statements }) => statements.length > 0) ? forwardScripts : scripts),
+  ]
 }
 
 /**

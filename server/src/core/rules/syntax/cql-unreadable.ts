@@ -1,4 +1,4 @@
-/** Reports keyspace and table statements that Cassandra's CQL parser rejects. */
+/** Reports queries, and keyspace and table statements that Cassandra's CQL parser rejects. */
 
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { statementEntity } from '../../model/entity.ts'
@@ -8,6 +8,7 @@ import { findConsistencyClauses } from '../../syntax/cql/consistency-clauses.ts'
 import type { CqlStatement } from '../../syntax/cql/syntax-tree.ts'
 import { type CqlSyntaxResult, validateCqlSyntax } from '../../validation/cql/grammar/validate-syntax.ts'
 import { defineRule, type Fix } from '../rule.ts'
+import { reportQuerySyntaxErrors } from '../shared/query-violations.ts'
 import { quoteToken } from './yaml-problem-messages.ts'
 
 type CqlSyntaxError = Extract<CqlSyntaxResult, { accepted: false }>
@@ -20,7 +21,7 @@ export default defineRule({
   versions: 'all',
   title: 'CQL syntax error',
   description: joinSentences(
-    'Reports a syntax error in a CQL statement for a keyspace or table.',
+    'Reports a syntax error in a query, or in a CQL statement for a keyspace or table.',
     'Uses the CQL grammar of your Cassandra version.',
   ),
   rationale: joinSentences(
@@ -55,8 +56,10 @@ CREATE KEYSPACE logs replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 `,
-  *check({ parsed, version }) {
+  *check(subject) {
+    const { parsed, version } = subject
     if (parsed.kind !== 'cql') return
+    yield* reportQuerySyntaxErrors(subject)
     for (const statement of parsed.statements) {
       const result = validateCqlSyntax(statement, version.series)
       if (result.accepted !== false) continue

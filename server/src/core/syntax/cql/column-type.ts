@@ -11,6 +11,8 @@ export interface CqlType {
   /** Everything inside `frozen<>` or a tuple is frozen. */
   readonly isFrozen: boolean
   readonly parameters: readonly CqlType[]
+  /** Set for a vector. */
+  readonly dimensions?: number
 }
 
 const otherType: CqlType = { kind: 'other', name: '', isFrozen: true, parameters: [] }
@@ -34,6 +36,13 @@ export function parseCqlType(cursor: CqlCursor, isFrozen = false, depth = 0): Cq
   while (consumeCqlSymbol(cursor, ','))
   if (!consumeCqlSymbol(cursor, '>')) return otherType
   if (isCollection) return { kind: 'collection', name, isFrozen, parameters }
+  if (name === 'vector')
+    return {
+      ...otherType,
+      name,
+      parameters: parameters.slice(0, 1),
+      dimensions: Number(cursor.tokens[cursor.index - 2]!.text),
+    }
   if (name === 'tuple') return { kind: 'tuple', name, isFrozen: true, parameters }
   return name === 'frozen' ? parameters[0]! : otherType
 }
@@ -47,7 +56,19 @@ export function isNativeType(type: CqlType | undefined, name: string): boolean {
   return type?.kind === 'native' && type.name === name
 }
 
-/** Lists a type and all types inside it. */
+/** Lists a type and all types inside it, except for the elements of a vector. */
 export function flattenCqlType(type: CqlType): readonly CqlType[] {
-  return [type, ...type.parameters.flatMap(flattenCqlType)]
+  return type.kind === 'other' ? [type] : [type, ...type.parameters.flatMap(flattenCqlType)]
+}
+
+export function formatCqlType(
+  { kind, name, isFrozen, parameters, dimensions }: CqlType,
+  isInsideFrozen = false,
+): string {
+  const parts = [
+    ...parameters.map(parameter => formatCqlType(parameter, isFrozen)),
+    ...(dimensions ? [dimensions] : []),
+  ]
+  const text = parts.length > 0 ? `${name}<${parts.join(', ')}>` : name || 'custom'
+  return isFrozen && !isInsideFrozen && (kind === 'collection' || kind === 'user') ? `frozen<${text}>` : text
 }

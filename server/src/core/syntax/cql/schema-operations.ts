@@ -131,21 +131,21 @@ function readViewQuery({ tokens }: CqlParserState, span: Span): SchemaAttribute 
 }
 
 function listKeyAttributes(statement: CqlTableStatement, { tokens, file }: CqlParserState): readonly SchemaAttribute[] {
-  const { partitionKey, clusteringKey, clusteringOrder, span } = statement
+  const { partitionKey, clusteringKey, span } = statement
   const partition = partitionKey.map(({ text }) => text).join(', ')
   const parts = [partitionKey.length > 1 ? `(${partition})` : partition, ...clusteringKey.map(({ text }) => text)]
   const keyword = tokens.find(token => isCqlWord(token, 'primary'))
   const keySpan = keyword ? createSpan(file, keyword.start, keyword.end) : span
   const key = toStructure('primary key', `(${parts.join(', ')})`, keySpan)
-  const descending = clusteringOrder.filter(column =>
-    isCqlWord(
-      tokens.find(({ start }) => start >= column.span.end),
-      'desc',
-    ),
-  )
+  const descending = listDescendingColumns(statement)
   if (descending.length === 0) return [key]
   const order = descending.map(({ text }) => `${text} DESC`).join(', ')
   return [key, toStructure('clustering order', order, descending[0]!.span)]
+}
+
+export function listDescendingColumns({ clusteringOrder, tree }: CqlTableStatement): readonly CqlName[] {
+  const findNextToken = ({ span }: CqlName) => tree.tokens.find(({ start }) => start >= span.end)
+  return clusteringOrder.filter(column => isCqlWord(findNextToken(column), 'desc'))
 }
 
 /** Reads the ADD, DROP or RENAME that follows the name in ALTER TABLE or ALTER TYPE. */

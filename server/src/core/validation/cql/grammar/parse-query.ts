@@ -3,7 +3,8 @@
  * continues at the next clause, so that a half-written query still has its table and columns.
  */
 import { hasCqlConstruct } from '../../../catalog/cql-grammar-changes.ts'
-import type { VersionSeries } from '../../../catalog/versions/version-series.ts'
+import { classifyCqlWord } from '../../../catalog/cql-keywords.ts'
+import { latestSeries, type VersionSeries } from '../../../catalog/versions/version-series.ts'
 import { inputLimits } from '../../../source/limits.ts'
 import { findClosestName } from '../../../strings/closest-name.ts'
 import { consumeCqlSymbol, consumeCqlWord, isCqlSymbol, isCqlWord, peekCqlToken } from '../../../syntax/cql/cursor.ts'
@@ -133,6 +134,16 @@ export function parseCqlQuery(text: string, series: VersionSeries): ParsedQuery 
   }
 }
 
+/** Returns the keyword that the word at a syntax error is a misspelling of. */
+export function findIntendedKeyword(text: string, { start, end, keywords = [] }: CqlSyntaxError): string | undefined {
+  const word = text.slice(start, end).toUpperCase()
+  if (word.length < 3 || classifyCqlWord(word.toLowerCase(), latestSeries) !== 'identifier') return undefined
+  return findClosestName(
+    word,
+    keywords.map(phrase => phrase.split(' ')[0]!).filter(({ length }) => length > 2),
+  )
+}
+
 function findQueryKind(tokens: readonly CqlToken[]): CqlQueryKind | undefined {
   const [verb, second] = tokens
   if (verb?.kind !== 'word') return undefined
@@ -183,7 +194,8 @@ function parseClauses(cursor: QueryCursor, isInBatch: boolean): void {
     const allowed = requiredIndex < 0 ? remaining : remaining.slice(0, requiredIndex + 1)
     if (!allowed.some(startsHere) && (requiredIndex >= 0 || !isAtEnd(cursor, isInBatch)))
       failAfterClause(cursor, allowed, clauses.find(startsHere))
-    while (!isAtEnd(cursor, isInBatch) && !remaining.some(startsHere)) cursor.index++
+    while (!isAtEnd(cursor, true) && !isCqlWord(peekCqlToken(cursor), 'select') && !remaining.some(startsHere))
+      cursor.index++
     const index = remaining.findIndex(startsHere)
     clause = remaining[index]
     remaining = remaining.slice(index + 1)
@@ -212,6 +224,8 @@ const continuations: { readonly [Name in CqlClauseName]?: readonly string[] } = 
 function failAfterClause(cursor: QueryCursor, allowed: readonly Clause[], found: Clause | undefined): void {
   if (cursor.error) return
   const { query, clause } = cursor
+  const startsStatement = startsWrite(peekCqlToken(cursor)) || isCqlWord(peekCqlToken(cursor), 'select')
+  if (startsStatement && !allowed.at(-1)?.isRequired) failCqlSyntax(cursor, '`;` before the next statement')
   const names = allowed.map(({ name }) => (name === 'IF' && query.kind === 'insert' ? 'IF NOT EXISTS' : name))
   failAtKeywords(cursor, [...(continuations[clause] ?? []), ...names], allowed.at(-1)?.isRequired ? undefined : '`;`')
   if (!found || query.clauses[found.name]) return

@@ -1,4 +1,5 @@
 /** What the validation and classification of a query need to know about its table. */
+import { formatCqlIdentifier } from '../../../catalog/cql-keywords.ts'
 import type { Span } from '../../../source/span.ts'
 import type { ColumnDefinition, IndexDefinition } from '../../../syntax/cql/definitions.ts'
 import type { CqlTableName } from '../../../syntax/cql/query-tree.ts'
@@ -16,7 +17,10 @@ export interface QueryTable {
   readonly clusteringKey: readonly string[]
   readonly descendingColumns: readonly string[]
   readonly indexes: readonly IndexDefinition[]
+  /** The user-defined types whose fields are fully known. */
   readonly types: SchemaState['types']
+  /** Names that may be user-defined functions, which can take the name of a native one. */
+  readonly userFunctions: ReadonlySet<string>
 }
 
 /** Returns a table only if it is fully known. */
@@ -24,3 +28,11 @@ export type TableLookup = (name: CqlTableName) => QueryTable | undefined
 
 export const isKeyColumn = ({ partitionKey, clusteringKey }: QueryTable, name: string): boolean =>
   partitionKey.includes(name) || clusteringKey.includes(name)
+
+export const formatColumnTuple = (names: readonly string[]): string => `(${names.map(formatCqlIdentifier).join(', ')})`
+
+/** Formats the key as CREATE TABLE declares it, such as `((sku, region), day)`. */
+export function formatPrimaryKey({ partitionKey, clusteringKey }: QueryTable): string {
+  if (partitionKey.length === 1) return formatColumnTuple([...partitionKey, ...clusteringKey])
+  return `(${[formatColumnTuple(partitionKey), ...clusteringKey.map(formatCqlIdentifier)].join(', ')})`
+}

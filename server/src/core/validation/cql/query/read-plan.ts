@@ -38,6 +38,15 @@ export function classifyIndex({ implementation }: IndexDefinition): 'legacy' | '
   return implementation === 'sai' || implementation === 'storageattachedindex' ? 'sai' : 'custom'
 }
 
+/** SASI serves only its own column. Any other custom index may serve any column. */
+export function mayUseCustomIndex(query: CqlQuery, { indexes }: QueryTable): boolean {
+  return indexes.some(index =>
+    index.implementation === 'sasiindex'
+      ? index.targets.some(({ column }) => listRestrictions(query, column.text).length > 0)
+      : classifyIndex(index) === 'custom',
+  )
+}
+
 const typesWithoutIndexedRanges: ReadonlySet<string> = new Set(['text', 'varchar', 'ascii', 'boolean'])
 
 /** Lists the legacy and storage-attached indexes that can serve a restriction. */
@@ -74,7 +83,7 @@ export function planRead(query: CqlQuery, table: QueryTable): ReadPlan {
     query.hasIndexExpression ||
     query.orderBy.some(({ vector }) => vector) ||
     (filters.length > 0 && relations.some(relation => listServingIndexes(relation, table).length > 0))
-  const mayBeIndexed = filters.length > 0 && table.indexes.some(index => classifyIndex(index) === 'custom')
+  const mayBeIndexed = filters.length > 0 && mayUseCustomIndex(query, table)
   return {
     openPartitionColumns,
     gap: afterGap && { relation: afterGap, after: clusteringKey[firstOpen]! },

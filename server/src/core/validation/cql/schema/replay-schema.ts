@@ -2,14 +2,17 @@
  * Replays the operations of one keyspace, and validates each against the schema that the earlier ones built. What an
  * operation refers to may have been created elsewhere, so a table that is unknown or uncertain proves no error.
  */
+
 import { memoize } from '../../../cache/memoize.ts'
 import { allVersionSeries } from '../../../catalog/versions/version-series.ts'
 import {
   findRetypedColumn,
+  type IndexDefinition,
   parseColumnDefinitions,
   parseIndexDefinition,
   parseViewDefinition,
 } from '../../../syntax/cql/definitions.ts'
+import { listDescendingColumns } from '../../../syntax/cql/schema-operations.ts'
 import {
   type CqlStatement,
   type CqlTableStatement,
@@ -102,8 +105,25 @@ function createIndex(operation: ScriptOperation, state: SchemaState): readonly S
   if (!index) return []
   const table = findCertainTable(index.table.text, operation, state)
   const errors = table ? [...validateIndex(index, table, operation)] : []
-  if (errors.length === 0) state.indexes.set(operation.name.value, { ...index, creation: operation })
+  if (errors.length === 0)
+    state.indexes.set(chooseIndexName(operation, index, state), { ...index, creation: operation })
   return errors.length > 0 ? errors : [...validateIndexClass(index, operation)]
+}
+
+/** A second index without a name on one column, such as on the keys and on the values of a map, gets a suffix. */
+function chooseIndexName({ name }: ScriptOperation, index: IndexDefinition, { indexes }: SchemaState): string {
+  const isTaken = (candidate: string) => {
+    const other = indexes.get(candidate)
+    return (
+      other &&
+      (other.targets[0]?.selector !== index.targets[0]?.selector || other.implementation !== index.implementation)
+    )
+  }
+  const isUnnamed = name.span.start === index.table.span.start
+  return (
+    ['', '_1', '_2', '_3'].map(suffix => name.value + suffix).find(candidate => !isUnnamed || !isTaken(candidate)) ??
+    name.value
+  )
 }
 
 function createTable(
@@ -148,9 +168,10 @@ function createView(
 
 function addTable(
   { tables }: SchemaState,
-  { partitionKey, clusteringKey, properties, conditional }: CqlTableStatement,
-  fields: Omit<SchemaTable, 'partitionKey' | 'clusteringKey' | 'options'>,
+  statement: CqlTableStatement,
+  fields: Omit<SchemaTable, 'partitionKey' | 'clusteringKey' | 'descendingColumns' | 'options'>,
 ): void {
+  const { partitionKey, clusteringKey, properties, conditional } = statement
   const name = fields.creation.name.value
   const earlier = tables.get(name)
   if (earlier) earlier.isCertain = false
@@ -159,6 +180,7 @@ function addTable(
     ...fields,
     partitionKey: partitionKey.map(({ text }) => text),
     clusteringKey: clusteringKey.map(({ text }) => text),
+    descendingColumns: listDescendingColumns(statement).map(({ text }) => text),
     options: new Map(properties.map(property => [property.name.value, property])),
     isCertain: fields.isCertain && !earlier,
   })
@@ -199,4 +221,5 @@ function renameColumn(table: SchemaTable, from: string, to: string): void {
   if (column) table.columns.set(to, { ...column, name: to })
   table.partitionKey = table.partitionKey.map(rename)
   table.clusteringKey = table.clusteringKey.map(rename)
+  table.descendingColumns = table.descendingColumns.map(rename)
 }

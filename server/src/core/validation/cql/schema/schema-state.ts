@@ -23,6 +23,7 @@ export interface SchemaTable {
   readonly columns: Map<string, ColumnDefinition>
   partitionKey: readonly string[]
   clusteringKey: readonly string[]
+  descendingColumns: readonly string[]
   readonly options: Map<string, CqlProperty>
   /** False if the table has several definitions, or was changed by a statement that is not understood. */
   isCertain: boolean

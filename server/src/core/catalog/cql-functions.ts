@@ -1,0 +1,51 @@
+/** The native CQL functions that have a fixed result type or that only some versions have. */
+import { isSince } from './cassandra-version.ts'
+import type { VersionSeries } from './versions/version-series.ts'
+
+export interface CqlFunction {
+  readonly returns?: string
+  /** Its argument is a date, a timestamp or a timeuuid. */
+  readonly convertsTime?: true
+  readonly since?: VersionSeries
+  readonly removedIn?: VersionSeries
+  /** The function to use in the versions that lack this one. */
+  readonly replacement?: string
+}
+
+/** 5.0 added a snake case name for each of these. */
+const camelCaseFunctions: Readonly<Record<string, CqlFunction>> = {
+  minTimeuuid: { returns: 'timeuuid' },
+  maxTimeuuid: { returns: 'timeuuid' },
+  toDate: { returns: 'date', convertsTime: true },
+  toTimestamp: { returns: 'timestamp', convertsTime: true },
+  toUnixTimestamp: { returns: 'bigint', convertsTime: true },
+  toJson: {},
+  fromJson: {},
+  currentDate: { returns: 'date', since: '4.0' },
+  currentTime: { returns: 'time', since: '4.0' },
+  currentTimestamp: { returns: 'timestamp', since: '4.0' },
+  currentTimeuuid: { returns: 'timeuuid', since: '4.0' },
+}
+
+const addedIn50 =
+  'abs exp log log10 round map_keys map_values collection_count collection_min collection_max collection_sum collection_avg maxwritetime similarity_cosine similarity_euclidean similarity_dot_product'
+
+/** By lowercase name. */
+export const cqlFunctions: ReadonlyMap<string, CqlFunction> = new Map<string, CqlFunction>([
+  ['now', { returns: 'timeuuid' }],
+  ['uuid', { returns: 'uuid' }],
+  ['dateof', { returns: 'timestamp', removedIn: '5.0', replacement: 'toTimestamp' }],
+  ['unixtimestampof', { returns: 'bigint', removedIn: '5.0', replacement: 'toUnixTimestamp' }],
+  ...Object.entries(camelCaseFunctions).flatMap(([name, entry]): [string, CqlFunction][] => [
+    [name.toLowerCase(), entry],
+    [
+      name.replace(/[A-Z]/g, '_$&').toLowerCase(),
+      { ...entry, since: '5.0', ...(entry.since ? {} : { replacement: name }) },
+    ],
+  ]),
+  ...addedIn50.split(' ').map(name => [name, { since: '5.0' }] as const),
+])
+
+export function hasCqlFunction({ since, removedIn }: CqlFunction, series: VersionSeries): boolean {
+  return (!since || isSince(series, since)) && !(removedIn && isSince(series, removedIn))
+}

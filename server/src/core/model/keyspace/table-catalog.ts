@@ -1,0 +1,98 @@
+/** An index of everything in a workspace that defines or changes a table, from which queries get their tables. */
+import { memoize } from '../../cache/memoize.ts'
+import { addToGroup } from '../../collections/group-by.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import { getSpanText } from '../../source/span.ts'
+import { parseIndexDefinition } from '../../syntax/cql/definitions.ts'
+import { stripCqlCommentsAndStrings } from '../../syntax/cql/detection.ts'
+import { isNonCassandraKeyspaceCql } from '../../syntax/cql/script-detection.ts'
+import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
+import type { ParsedFile } from '../../syntax/parsed-file.ts'
+import { isForAnotherProduct } from '../../validation/cql/other-product.ts'
+import { listScriptedOperations, type ScriptedOperation } from './scripted-operations.ts'
+
+export interface TableCatalog {
+  /** The files that say something about tables. Catalogs with the same files are equal. */
+  readonly files: readonly ParsedFile[]
+}
+
+/** This is cheap, because the tables are replayed only when a query asks for them. */
+export function createTableCatalog(files: readonly ParsedFile[]): TableCatalog {
+  return { files: files.filter(saysSomethingAboutTables) }
+}
+
+/** Returns the catalog with an edited version of a file, which is the same one if the file has only queries. */
+export function replaceCatalogFile(catalog: TableCatalog, edited: ParsedFile): TableCatalog {
+  const others = catalog.files.filter(({ file }) => file.path !== edited.file.path)
+  return others.length === catalog.files.length && !saysSomethingAboutTables(edited)
+    ? catalog
+    : createTableCatalog([...others, edited])
+}
+
+function saysSomethingAboutTables(parsed: ParsedFile): boolean {
+  if (parsed.kind === 'cql' && listScriptedOperations(parsed).some(({ verb }) => verb !== 'truncate')) return true
+  return (
+    (parsed.kind === 'cql' || parsed.kind === 'unrecognised' || parsed.kind === 'image-script') &&
+    listUnreplayedNames(parsed).length > 0
+  )
+}
+
+const changePattern =
+  /\b(?:alter\s{1,99}(?:table|columnfamily|type)|create\s{1,99}(?:(?:custom\s{1,99}|search\s{1,99})?index\b[^;(]{0,200}?\son|(?:or\s{1,99}replace\s{1,99})?(?:function|aggregate)))\s/gi
+
+/** Finds the names after ALTER TABLE, ALTER TYPE, CREATE INDEX … ON and CREATE FUNCTION in any text. */
+function listChangedNames(text: string): readonly string[] {
+  return [...text.matchAll(changePattern)].flatMap(({ index, 0: keywords }) => {
+    const rest = text.slice(index + keywords.length, index + keywords.length + 200).toLowerCase()
+    // A program may assemble the name from several strings, so every word up to the next clause counts.
+    return rest.split(/[(;]|\b(?:add|drop|rename|with)\b/, 1)[0]!.match(/\w+/g) ?? []
+  })
+}
+
+const listNamesInProgram = memoize(({ text }: SourceFile) => listChangedNames(text))
+
+/** Lists the tables, types and functions that a file changes with statements that are not replayed. */
+const listUnreplayedNames = memoize((parsed: ParsedFile): readonly string[] => {
+  if (parsed.kind !== 'cql') return listNamesInProgram(parsed.file)
+  const replayed = new Set(
+    listScriptedOperations(parsed)
+      .filter(operation => operation.objectKind !== 'index' || parseIndexDefinition(operation))
+      .map(({ span }) => span.start),
+  )
+  return parsed.statements.flatMap(({ span }) => {
+    // A statement without its `;` includes the next one.
+    const text = getSpanText(span).slice(replayed.has(span.start) ? 1 : 0)
+    return listChangedNames(text).length > 0 ? listChangedNames(stripCqlCommentsAndStrings(text)) : []
+  })
+})
+
+export const isOtherProductScript = memoize(
+  (script: ParsedCql): boolean =>
+    isForAnotherProduct(script) ||
+    script.statements.some(
+      ({ kind, span }) => kind.endsWith('keyspace') && isNonCassandraKeyspaceCql(getSpanText(span)),
+    ),
+)
+
+interface CatalogIndex {
+  /** The operations on each table or view and on its indexes, by the table's name, in any keyspace. */
+  readonly operationsByTable: ReadonlyMap<string, readonly ScriptedOperation[]>
+  /** The operations that can affect any table: those on types, and the removal of indexes and keyspaces. */
+  readonly sharedOperations: readonly ScriptedOperation[]
+  /** In lowercase. */
+  readonly unreplayedNames: ReadonlySet<string>
+}
+
+export const indexTableCatalog = memoize(({ files }: TableCatalog): CatalogIndex => {
+  const operationsByTable = new Map<string, ScriptedOperation[]>()
+  const sharedOperations: ScriptedOperation[] = []
+  for (const operation of files.flatMap(parsed => (parsed.kind === 'cql' ? listScriptedOperations(parsed) : []))) {
+    const { verb, objectKind, name, role } = operation
+    if (role !== 'forward' || verb === 'truncate') continue
+    if (objectKind === 'table' || objectKind === 'view') addToGroup(operationsByTable, name.value, operation)
+    else if (objectKind === 'type' || verb === 'drop') sharedOperations.push(operation)
+    else if (objectKind === 'index')
+      addToGroup(operationsByTable, parseIndexDefinition(operation)?.table.text ?? '', operation)
+  }
+  return { operationsByTable, sharedOperations, unreplayedNames: new Set(files.flatMap(listUnreplayedNames)) }
+})

@@ -1,0 +1,86 @@
+/** Turns the errors of queries into violations, and decides which rule reports each. */
+import type { QueryErrorKind } from '../../catalog/cql-query-errors.ts'
+import { statementEntity } from '../../model/entity.ts'
+import type { FileSubject } from '../../model/file-subject.ts'
+import { listRejectedQueries } from '../../model/keyspace/script-queries.ts'
+import { createSpan, type Span } from '../../source/span.ts'
+import { findIntendedKeyword } from '../../validation/cql/grammar/parse-query.ts'
+import type { CqlSyntaxError } from '../../validation/cql/grammar/parser-primitives.ts'
+import type { QueryError } from '../../validation/cql/query/query-error.ts'
+import type { Fix, Violation } from '../rule.ts'
+import { describeQueryError } from './query-error-messages.ts'
+
+type QueryErrorGroup = 'name' | 'filtering' | 'other'
+
+const groupsByKind: { readonly [Kind in QueryErrorKind]?: QueryErrorGroup } = {
+  'unknown-column': 'name',
+  'unknown-field': 'name',
+  'filtered-partition': 'filtering',
+  'filtered-gap': 'filtering',
+  'filtered-column': 'filtering',
+  'filtered-indexes': 'filtering',
+}
+
+/** No fix is safe, because it makes a statement run that did nothing before. */
+const offerReplacement = (span: Span, newText: string | undefined): readonly Fix[] =>
+  newText === undefined ? [] : [{ title: `Replace with ${newText}`, safe: false, edits: [{ span, newText }] }]
+
+/** `span` is the range of the error in its file. */
+export function toQueryViolation(error: QueryError, span: Span): Violation {
+  return { span, ...describeQueryError(error), fixes: () => offerReplacement(span, error.replacement) }
+}
+
+export function* reportQueryErrors(subject: FileSubject, group: QueryErrorGroup): Iterable<Violation> {
+  if (subject.parsed.kind !== 'cql') return
+  for (const { span, query, errors } of listRejectedQueries(subject))
+    for (const error of errors.filter(({ kind }) => (groupsByKind[kind] ?? 'other') === group))
+      yield {
+        ...toQueryViolation(error, createSpan(span.file, span.start + error.start, span.start + error.end)),
+        entities: [
+          statementEntity(subject.parsed, `${query.kind} ${error.table.name} ${error.kind} ${error.name ?? ''}`.trim()),
+        ],
+      }
+}
+
+/** What to write in place of a word of SQL. */
+const sqlAlternatives: ReadonlyMap<string, string> = new Map([
+  ['or', 'Use IN, or send one query for each alternative: CQL has no OR'],
+  ['join', 'Query each table on its own: CQL has no joins'],
+  ['having', 'Filter the groups in the application: CQL has no HAVING'],
+  ['offset', "Use the driver's paging: CQL has no OFFSET"],
+  ['between', 'Use `>=` and `<=`: this version has no BETWEEN'],
+  ['is', 'Check for null in the application: CQL has no IS NULL'],
+])
+
+/** `text` is the statement, and `span` is the range of the error in its file. */
+export function toQuerySyntaxViolation(text: string, error: CqlSyntaxError, span: Span): Violation {
+  const token = text.slice(error.start, error.end)
+  const keyword = findIntendedKeyword(text, error)
+  // Any other token may be a value, or the rest of a string with a stray quote, and a value may be a secret.
+  const isQuotable = keyword !== undefined || sqlAlternatives.has(token.toLowerCase()) || /^[,;()*=]$/.test(token)
+  const help =
+    token.startsWith('"') && error.expected === 'a value'
+      ? 'Put text in single quotes: double quotes are for names'
+      : (sqlAlternatives.get(token.toLowerCase()) ?? `Correct the query: ${error.note ?? `expected ${error.expected}`}`)
+  return {
+    span,
+    headline: `Cassandra will reject this query because of a syntax error${isQuotable ? ` at "${token}"` : ''}`,
+    help: keyword ? `Replace it with \`${keyword}\`` : help,
+    fixes: () => offerReplacement(span, token === token.toLowerCase() ? keyword?.toLowerCase() : keyword),
+  }
+}
+
+export function* reportQuerySyntaxErrors(subject: FileSubject): Iterable<Violation> {
+  for (const {
+    span: { file, start, end },
+    query,
+    syntaxError,
+  } of listRejectedQueries(subject)) {
+    if (!syntaxError) continue
+    const span = createSpan(file, start + Math.min(syntaxError.start, syntaxError.end - 1), start + syntaxError.end)
+    yield {
+      ...toQuerySyntaxViolation(file.text.slice(start, end), syntaxError, span),
+      entities: [statementEntity(subject.parsed, `${query.kind} ${query.table?.name.text ?? ''}`.trim())],
+    }
+  }
+}

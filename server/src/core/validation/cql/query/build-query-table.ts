@@ -1,0 +1,98 @@
+/** Replays the history of a table or view into the form in which queries use it. */
+import { groupBy } from '../../../collections/group-by.ts'
+import { getSpanText } from '../../../source/span.ts'
+import { flattenCqlType } from '../../../syntax/cql/column-type.ts'
+import { type ColumnDefinition, parseColumnDefinitions, parseViewDefinition } from '../../../syntax/cql/definitions.ts'
+import { replaySchema } from '../schema/replay-schema.ts'
+import type { SchemaState, ScriptOperation } from '../schema/schema-state.ts'
+import type { QueryTable } from './query-table.ts'
+
+/** `unreplayedNames` has the tables, types and functions that other statements define or change. */
+export function buildQueryTable(
+  history: readonly ScriptOperation[],
+  { name, keyspace }: Pick<QueryTable, 'name' | 'keyspace'>,
+  unreplayedNames: ReadonlySet<string>,
+): { readonly table: QueryTable; readonly isCertain: boolean } | undefined {
+  const { tables, indexes, types, errors } = replaySchema(history)
+  const replayed = tables.get(name)
+  if (!replayed) return undefined
+  const { creation, isView, hasCounters, descendingColumns } = replayed
+  const view = isView ? parseViewDefinition(creation) : undefined
+  const base = isView ? tables.get(view?.baseTable.text ?? '') : replayed
+  if (!base) return undefined
+  const viewKey = view?.primaryKey.map(({ text }) => text) ?? []
+  const selected =
+    view && view.selectedColumns !== '*' ? [...viewKey, ...view.selectedColumns.map(({ text }) => text)] : undefined
+  const columns = new Map([...base.columns].filter(([column]) => selected?.includes(column) ?? true))
+  const table: QueryTable = {
+    name,
+    keyspace,
+    span: creation.name.span,
+    isView,
+    hasCounters,
+    columns,
+    partitionKey: view ? viewKey.slice(0, view.partitionKey.length) : replayed.partitionKey,
+    clusteringKey: view ? viewKey.slice(view.partitionKey.length) : replayed.clusteringKey,
+    descendingColumns,
+    indexes: [...indexes.values()].filter(index => index.table.text === name),
+    types: selectKnownTypes([...columns.values()], types, history, unreplayedNames),
+    userFunctions: unreplayedNames,
+  }
+  const isCertain =
+    replayed.isCertain &&
+    base.isCertain &&
+    viewKey.every(column => columns.has(column)) &&
+    errors.every(({ kind }) => kind === 'index-sai' || kind === 'index-class' || kind.startsWith('view-')) &&
+    !unreplayedNames.has(base.creation.name.value.toLowerCase()) &&
+    // Compact tables have hidden columns, and their own rules for keys.
+    !/\bcompact\s{1,99}storage\b/i.test(getSpanText(base.creation.span))
+  return { table, isCertain }
+}
+
+/** Selects the types that some columns use, if one CREATE and later additions give all their fields. */
+function selectKnownTypes(
+  columns: readonly ColumnDefinition[],
+  types: SchemaState['types'],
+  history: readonly ScriptOperation[],
+  unreplayedNames: ReadonlySet<string>,
+): SchemaState['types'] {
+  const operationsByType = groupBy(
+    history.filter(({ objectKind, verb }) => objectKind === 'type' && verb !== 'drop'),
+    ({ name }) => name.value,
+  )
+  const addsFields = (operation: ScriptOperation, i: number) =>
+    operation.verb === (i === 0 ? 'create' : 'alter') && (parseColumnDefinitions(operation)?.length ?? 0) > 0
+  const known: SchemaState['types'] = new Map()
+  const pending = new Set(columns)
+  for (const column of pending)
+    for (const { name } of flattenCqlType(column.type)) {
+      const fields = known.has(name) || unreplayedNames.has(name.toLowerCase()) ? undefined : types.get(name)
+      if (!fields || !operationsByType.get(name)?.every(addsFields)) continue
+      known.set(name, fields)
+      for (const field of fields) pending.add(field)
+    }
+  return known
+}
+
+/** Tables with the same text accept the same queries. */
+export function serializeQueryTable({
+  columns,
+  partitionKey,
+  clusteringKey,
+  descendingColumns,
+  indexes,
+  types,
+  isView,
+}: QueryTable): string {
+  const serializeAll = (items: Iterable<unknown>) =>
+    [...items]
+      .map(item => JSON.stringify(item, (key, value) => (key === 'span' || key === 'creation' ? undefined : value)))
+      .sort()
+  return JSON.stringify([
+    isView,
+    partitionKey,
+    clusteringKey,
+    descendingColumns,
+    ...[columns, indexes, types].map(serializeAll),
+  ])
+}

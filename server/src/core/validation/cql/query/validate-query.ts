@@ -1,0 +1,91 @@
+/** Finds the reasons for which Cassandra rejects a query. A query whose table is not fully known has only a syntax. */
+import type { CassandraVersion } from '../../../catalog/cassandra-version.ts'
+import { raisesQueryError } from '../../../catalog/cql-query-errors.ts'
+import type { VersionSeries } from '../../../catalog/versions/version-series.ts'
+import { type CqlQuery, listSingleQueries } from '../../../syntax/cql/query-tree.ts'
+import { hasOtherProductSyntax, parseCqlQuery } from '../grammar/parse-query.ts'
+import type { CqlSyntaxError } from '../grammar/parser-primitives.ts'
+import type { QueryCheck, QueryError } from './query-error.ts'
+import type { QueryTable, TableLookup } from './query-table.ts'
+import { validateSelect } from './validate-select.ts'
+import { suggestIdentifier } from './validate-values.ts'
+import { validateWrite } from './validate-write.ts'
+
+/** Has either a syntax error or other errors. */
+export interface QueryRejection {
+  readonly query: CqlQuery
+  readonly syntaxError: CqlSyntaxError | undefined
+  readonly errors: readonly QueryError[]
+}
+
+/** Returns why a query is rejected, if every version that may be running rejects it. */
+export function findQueryRejection(
+  text: string,
+  { series, candidates }: Pick<CassandraVersion, 'series' | 'candidates'>,
+  findTable: TableLookup,
+): QueryRejection | undefined {
+  const rejection = validateForSeries(text, series, findTable)
+  if (!rejection || hasOtherProductSyntax(text)) return undefined
+  return candidates.every(other => other === series || validateForSeries(text, other, findTable))
+    ? rejection
+    : undefined
+}
+
+function validateForSeries(text: string, series: VersionSeries, findTable: TableLookup): QueryRejection | undefined {
+  const parsed = parseCqlQuery(text, series)
+  if (!parsed || parsed.isErrorUncertain) return undefined
+  const { query, error: syntaxError } = parsed
+  const errors: QueryError[] = []
+  if (syntaxError) return { query, syntaxError, errors }
+  const checks: QueryCheck[] = []
+  for (const single of listSingleQueries(query)) {
+    const table = findTable(single.table!)
+    if (table) checks.push(createCheck(single, table, series, errors))
+  }
+  for (const check of checks) validateSingleQuery(check)
+  if (query.kind === 'batch' && errors.length === 0) validateBatch(query, checks)
+  return errors.length > 0 ? { query, syntaxError, errors } : undefined
+}
+
+/** Later errors of a statement often follow from its first, so it keeps only that one, or all its unknown columns. */
+function createCheck(query: CqlQuery, table: QueryTable, series: VersionSeries, errors: QueryError[]): QueryCheck {
+  let hasFailed = false
+  const report: QueryCheck['report'] = (kind, { start, end }, details) => {
+    if ((hasFailed && kind !== 'unknown-column') || !raisesQueryError(kind, series)) return
+    hasFailed = true
+    errors.push({ kind, start, end, table, ...details })
+  }
+  return { query, table, series, report }
+}
+
+function validateSingleQuery(check: QueryCheck): void {
+  const { query, table } = check
+  const unknown = query.mentions.filter(({ name }) => !table.columns.has(name.text))
+  for (const { name } of unknown)
+    check.report('unknown-column', name, {
+      name: name.text,
+      replacement: suggestIdentifier(name.text, table.columns.keys()),
+    })
+  if (unknown.length > 0) return
+  if (query.kind === 'select') validateSelect(check)
+  else validateWrite(check)
+}
+
+function validateBatch({ ttl, timestamp, modifier, children }: CqlQuery, checks: readonly QueryCheck[]): void {
+  const [first] = checks
+  if (!first) return
+  const counter = checks.find(({ table }) => table.hasCounters)
+  const nonCounter = checks.find(({ table }) => !table.hasCounters)
+  const isConditional = children.some(({ clauses }) => clauses.IF)
+  const otherTable = checks.find(({ table }) => table.name !== first.table.name)
+  if (ttl) first.report('batch-ttl', ttl)
+  else if (counter && !modifier) counter.report('batch-counters', counter.query.table!.name)
+  else if (nonCounter && (counter || modifier?.text === 'counter'))
+    nonCounter.report('batch-non-counters', nonCounter.query.table!.name)
+  else if (isConditional && otherTable) otherTable.report('batch-conditions', otherTable.query.table!.name)
+  else if (timestamp) {
+    if (isConditional) first.report('conditional-timestamp', timestamp)
+    if (counter) first.report('counter-option', timestamp, { keyword: 'USING TIMESTAMP' })
+    if (children.some(child => child.timestamp)) first.report('batch-timestamps', timestamp)
+  }
+}
