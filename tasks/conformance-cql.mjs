@@ -6,7 +6,8 @@
  *     npm run conformance:cql -- --seed 7 --count 5000
  *
  * asks about as many slips and options drawn at random, and says where Foretell answers otherwise. Needs a JDK 17 and Maven; the
- * jars come from Maven Central into .cache/. With `-- --nodes [VERSION…]` it runs schemas.json on a real node of each version instead.
+ * jars come from Maven Central into .cache/. With `-- --nodes [VERSION…]` it runs schemas.json on a real node of each version instead,
+ * and with `-- --queries` it runs generated queries there.
  */
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
@@ -101,8 +102,18 @@ async function askRandom(seed, count) {
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { seed: { type: 'string' }, count: { type: 'string', default: '5000' }, nodes: { type: 'boolean' } },
+  options: {
+    seed: { type: 'string' },
+    count: { type: 'string', default: '5000' },
+    nodes: { type: 'boolean' },
+    queries: { type: 'boolean' },
+  },
 })
+if (values.queries) {
+  const { askQueries } = await loadSources('test/conformance/cql/ask-queries.ts')
+  const options = { seed: Number(values.seed ?? 1), count: Number(values.count), update: Boolean(process.env.UPDATE) }
+  process.exit((await askQueries(releases, options)) ? 0 : 1)
+}
 if (values.nodes) {
   const { askNodes } = await loadSources('test/conformance/cql/ask-nodes.ts')
   const update = Boolean(process.env.UPDATE)

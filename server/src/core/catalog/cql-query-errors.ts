@@ -8,6 +8,7 @@ const liftedIn = {
   'in-with-collections': '4.0',
   'order-skips-equality': '4.0',
   'collection-metadata': '5.0',
+  'list-element': '6.0',
   'not-equal': '6.0',
   'like-without-index': '6.0',
 } as const satisfies Record<string, VersionSeries>
@@ -80,3 +81,6 @@ export function raisesQueryError(kind: QueryErrorKind, series: VersionSeries): b
   const lifting = findLiftingSeries(kind)
   return lifting === undefined || !isSince(series, lifting)
 }
+
+/** Older versions allow one filter without ALLOW FILTERING if a restricted key column has an index. */
+export const allowsFilterBesideIndex = (series: VersionSeries): boolean => !isSince(series, '5.0')

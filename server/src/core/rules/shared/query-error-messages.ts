@@ -123,6 +123,10 @@ const messages: Readonly<Record<QueryErrorKind, Describe>> = {
     `Give the TTL in seconds, from 0 (no expiry) to ${maxTtlSeconds}`,
   ],
   'limit-range': () => ['a limit must be at least 1', 'Raise the limit'],
+  'list-element': ({ name }) => [
+    `WHERE cannot test a position in list ${name}`,
+    'Check the element in the application',
+  ],
   'not-equal': () => [
     'WHERE does not support !=',
     'List the wanted values with IN, or exclude the rows in the application',

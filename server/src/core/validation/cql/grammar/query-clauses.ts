@@ -1,5 +1,7 @@
 /** Grammar of the parts of queries: tables, selectors, relations, assignments and options. */
+
 import { hasCqlConstruct } from '../../../catalog/cql-grammar-changes.ts'
+import { findClosestName } from '../../../strings/closest-name.ts'
 import {
   consumeCqlSymbol,
   consumeCqlWord,
@@ -249,7 +251,8 @@ export function parseConditions(cursor: QueryCursor): boolean {
   const isColumn = (next?.kind === 'symbol' && next.text !== ';') || isCqlWord(next, 'in', 'contains')
   if (query.kind === 'insert') {
     if (!expectKeywords(cursor, ['not', 'exists'])) return false
-  } else if (isCqlWord(peekCqlToken(cursor), 'not')) return failAtKeywords(cursor, ['EXISTS'], 'a condition')
+  } else if (isCqlWord(peekCqlToken(cursor), 'not') || (!isColumn && isCqlWord(peekCqlToken(cursor), 'exist')))
+    return failAtKeywords(cursor, ['EXISTS'], 'a condition')
   else if (isColumn || !consumeCqlWord(cursor, 'exists'))
     return parseCqlAndList(cursor, () => collect(query.conditions, parseColumnRelation(cursor)))
   query.clauses.IF = { start: query.clauses.IF!.start, end: getConsumedCqlToken(cursor).end }
@@ -281,7 +284,8 @@ export function parseInsertValues(cursor: QueryCursor): boolean {
 export function parseDeletedColumns(cursor: QueryCursor): boolean {
   const token = peekCqlToken(cursor)
   if (isCqlWord(token, 'from')) return true
-  if (!isCqlName(cursor, token)) return failAtKeywords(cursor, ['FROM'], 'a column')
+  const isBeforeTable = isCqlName(cursor, peekCqlToken(cursor, 1)) && findClosestName(token!.text, ['from'])
+  if (isBeforeTable || !isCqlName(cursor, token)) return failAtKeywords(cursor, ['FROM'], 'a column')
   return parseCommaSeparated(cursor, () => collect(cursor.query.targets, parseTarget(cursor)))
 }
 

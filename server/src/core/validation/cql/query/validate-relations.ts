@@ -27,7 +27,8 @@ function validateColumnRestriction(check: QueryCheck, relation: CqlRelation): vo
   const { column, element, operator, values } = relation
   const name = column.text
   const type = getColumnType(check, name)
-  if (element ? type.kind === 'collection' && type.name !== 'map' : isMultiCell(type) && !isContains(relation))
+  if (element && type.name === 'list') check.report('list-element', relation, { name })
+  if (element ? type.name === 'set' : isMultiCell(type) && !isContains(relation))
     check.report('unsupported-operation', relation, {
       name,
       type,

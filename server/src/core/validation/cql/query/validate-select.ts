@@ -1,4 +1,5 @@
 /** Validates a SELECT against its table: selectors, filtering, DISTINCT, GROUP BY, ORDER BY and limits. */
+import { allowsFilterBesideIndex } from '../../../catalog/cql-query-errors.ts'
 import { isMultiCell } from '../../../syntax/cql/column-type.ts'
 import type { CqlToken } from '../../../syntax/cql/lexer.ts'
 import type { CqlOrdering, CqlTerm } from '../../../syntax/cql/query-tree.ts'
@@ -163,7 +164,7 @@ function validateVectorSearch(check: QueryCheck, { column, vector }: CqlOrdering
   if (filter) report('ann-filtered', filter, { name: filter.column.text })
 }
 
-function validateFiltering({ query, table, report }: QueryCheck, plan: ReadPlan): void {
+function validateFiltering({ query, table, series, report }: QueryCheck, plan: ReadPlan): void {
   const { filters, gap, openPartitionColumns, usesIndex } = plan
   const list = filters.find(
     filter => filter.operator === 'IN' && !isEquality(filter) && !isKeyColumn(table, filter.column.text),
@@ -179,6 +180,8 @@ function validateFiltering({ query, table, report }: QueryCheck, plan: ReadPlan)
     return
   }
   const name = unserved.column.text
+  const isOnlyFilter = filters.every(({ column }) => column.text === name)
+  if (usesIndex && isOnlyFilter && allowsFilterBesideIndex(series)) return
   if (isKeyColumn(table, name) && openPartitionColumns.length > 0)
     report('filtered-partition', unserved, { others: openPartitionColumns })
   else if (gap && !usesIndex)

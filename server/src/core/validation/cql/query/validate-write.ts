@@ -2,7 +2,7 @@
 import { maxTtlSeconds } from '../../../catalog/cql-table-options.ts'
 import { containsPlaceholder } from '../../../source/placeholder.ts'
 import { type CqlType, isMultiCell, isNativeType } from '../../../syntax/cql/column-type.ts'
-import type { CqlAssignment, CqlTarget, CqlTerm } from '../../../syntax/cql/query-tree.ts'
+import type { CqlAssignment, CqlQuery, CqlTarget, CqlTerm } from '../../../syntax/cql/query-tree.ts'
 import { getColumnType, type QueryCheck } from './query-error.ts'
 import { isKeyColumn } from './query-table.ts'
 import { isEquality, isEqualityOrIn, isSlice, listRestrictions, planRead } from './read-plan.ts'
@@ -114,12 +114,19 @@ function findAssignedType({ operation }: CqlAssignment, type: CqlType): CqlType 
   return removesKeys ? { ...type, name: 'set', parameters: type.parameters.slice(0, 1) } : type
 }
 
+/** Cassandra skips a DELETE whose restrictions contradict each other before it checks them further. */
+const mayMatchNothing = ({ where }: CqlQuery) =>
+  where.some(({ form, values }) => form === 'token' || values?.length === 0) ||
+  where.filter(isSlice).flatMap(({ values }) => values ?? []).length > 1
+
 function validateWrittenRows(check: QueryCheck): void {
   const { query, table, report } = check
   const changed = [...query.assignments, ...query.targets]
   const isStaticOnly = areAllStatic(check, [...changed, ...query.conditions])
   // Only a DELETE of whole rows without a condition can cover a range of them.
-  const needsRow = !isStaticOnly && (changed.length > 0 || query.clauses.IF !== undefined)
+  const needsRow =
+    !isStaticOnly &&
+    (query.kind === 'update' || query.clauses.IF !== undefined || (changed.length > 0 && !mayMatchNothing(query)))
   const { openPartitionColumns, gap } = planRead(query, table)
   for (const relation of query.where.filter(({ form }) => form !== 'token')) {
     const name = relation.column.text
