@@ -46,8 +46,8 @@ export const languageClientOptions: LanguageClientOptions = {
     provideHover: async (document, position, token, next) => padHoverTables(await next(document, position, token)),
   },
   diagnosticCollectionName: 'foretell',
-  // Trusted Markdown is never needed, because reports contain only text and tables.
-  markdown: { isTrusted: false, supportHtml: false },
+  // The hover of a query links to this command, which only opens a simulation. No other command can run from a link.
+  markdown: { isTrusted: { enabledCommands: ['foretell.simulate'] }, supportHtml: false },
 }
 
 export function activateExtension(context: vscode.ExtensionContext, client: BaseLanguageClient): void {

@@ -42,13 +42,15 @@ export function registerLanguageFeatures(connection: Connection, runner: LspRequ
 /** Registers hover, completion and signature help. */
 function registerCursorHandlers(
   connection: Connection,
-  { withDocument, withAnalysis, getCapabilities, withFallback }: LspRequestRunner,
+  { withDocument, withAnalysis, getCapabilities, withFallback, hasClientCommands }: LspRequestRunner,
 ): void {
   const completions = createLspResolveCache<CompletionItem>()
   connection.onHover(params =>
     withAnalysis('hover', params, null, ({ snapshot, path, offset, listShownFindings }) => {
       const hover = getHover(snapshot, path, offset, listShownFindings(offset))
-      return hover ? toLspHover(hover, getCapabilities()?.textDocument?.hover?.contentFormat) : null
+      return hover
+        ? toLspHover(hover, getCapabilities()?.textDocument?.hover?.contentFormat, hasClientCommands())
+        : null
     }),
   )
   connection.onCompletion(params => {

@@ -12,6 +12,8 @@ import type { TextEdit } from '../source/text-edit.ts'
 export interface Hover {
   readonly span: Span
   readonly markdown: string
+  /** Shown below the text, in editors that can run a command from a hover. */
+  readonly link?: { readonly title: string; readonly command: EditorCommand }
 }
 
 /** A hover before the findings at its position are added. They go between `markdown` and `background`. */

@@ -42,7 +42,13 @@ export function getHover(
   const hover = findHover(snapshot, path, offset)
   const span = hover?.span ?? findings[0]?.span
   const paragraphs = [hover?.markdown, ...renderFindingHovers(findings), hover?.background]
-  return span && { span, markdown: redactMessage(paragraphs.filter(Boolean).join('\n\n')) }
+  return (
+    span && {
+      span,
+      markdown: redactMessage(paragraphs.filter(Boolean).join('\n\n')),
+      ...(hover?.link && { link: hover.link }),
+    }
+  )
 }
 
 function findHover(snapshot: Snapshot, path: string, offset: number): LayeredHover | undefined {

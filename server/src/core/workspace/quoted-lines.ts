@@ -17,6 +17,7 @@ import { findDriverUse } from '../syntax/source-code/driver-use.ts'
 import { detectProgrammingLanguage } from '../syntax/source-code/languages.ts'
 import { tokenizeSourceCode } from '../syntax/source-code/source-lexer.ts'
 import { looksLikeCassandraYaml } from '../syntax/yaml/cassandra-yaml-detection.ts'
+import { maskQueryValues } from './quoted-queries.ts'
 
 /** Offsets within a line. */
 export interface LineRange {
@@ -52,8 +53,9 @@ export function redactQuotedLine(file: SourceFile, line: number, subject?: LineR
   const redacted = redactLineInContext(index => getLineText(file, index), line)
   if (classifyFile(file) === 'output') return maskSavedSecrets(file, line, redacted)
   if (classifyFile(file) === 'code') return maskOtherLiterals(file, line, subject)
+  if (classifyFile(file) === 'cql') return maskQueryValues(file, line, redacted)
   if (classifyFile(file) !== 'variables') return redacted
-  if (subject) return maskOtherValues(redacted, subject)
+  if (subject) return maskOtherValues(maskQueryValues(file, line, redacted), subject)
   const valueStart = /^[\s-]*(?:["']?[\w.-]+["']?[:=])?/.exec(redacted)![0].length
   return redacted.slice(0, valueStart) + maskSecret(redacted.slice(valueStart))
 }

@@ -28,6 +28,7 @@ import {
   getCqlStatementPrefix,
   listCandidateDatacenters,
 } from './cursor-context.ts'
+import { suggestInQuery } from './query-completion.ts'
 import { suggestNextCqlWords } from './statement-completion.ts'
 
 /** The consistency levels of cqlsh's CONSISTENCY command, most useful first. */
@@ -59,6 +60,12 @@ export function getCqlCompletions(snapshot: Snapshot, path: string, offset: numb
   if (!parsed) return []
   const prefix = getCqlStatementPrefix(parsed, offset)
   const context: CqlCompletionContext = { snapshot, path, series: resolveSeries(snapshot, path, offset), prefix }
+  const inQuery = prefix.tokens.length > 0 ? suggestInQuery(snapshot, parsed, prefix.word, context.series) : undefined
+  return inQuery?.map(item => ({ ...item, replace: prefix.word })) ?? completeOutsideQueries(context)
+}
+
+function completeOutsideQueries(context: CqlCompletionContext): readonly CompletionItem[] {
+  const { snapshot, path, prefix } = context
   const mapContext = findMapLiteralContext(prefix.tokens)
   if (mapContext) return completeInMap(context, mapContext)
   const words = prefix.tokens.filter(({ kind }) => kind === 'word').map(({ text }) => text)
@@ -141,6 +148,10 @@ function completeStatementStart(snapshot: Snapshot, path: string, replace: Span)
     ],
     ['USE', 'select a keyspace', `USE \${1:name};$0`],
     ['CONSISTENCY', 'set the consistency level in cqlsh', `CONSISTENCY \${1:LOCAL_QUORUM}$0`],
+    ['SELECT', 'read rows', 'SELECT ${2:*} FROM $1 WHERE $0;'],
+    ['INSERT', 'write a row', 'INSERT INTO $1 ($2) VALUES ($0);'],
+    ['UPDATE', 'change a row', 'UPDATE $1 SET $2 WHERE $0;'],
+    ['DELETE', 'delete rows', 'DELETE FROM $1 WHERE $0;'],
   ]
   return snippets.map(([label, detail, insertText], rank) => ({
     label,

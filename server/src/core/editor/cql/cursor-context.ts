@@ -1,9 +1,11 @@
 /** Lookups by offset in a CQL file: the enclosing statement, its keyspace, and the tokens before the cursor. */
+
 import { unique } from '../../collections/lists.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import { type CqlToken, tokenizeCql } from '../../syntax/cql/lexer.ts'
 import { parseCql } from '../../syntax/cql/parser.ts'
+import { listQueryRanges } from '../../syntax/cql/query-ranges.ts'
 import {
   type CqlConstant,
   type CqlName,
@@ -13,6 +15,7 @@ import {
 } from '../../syntax/cql/syntax-tree.ts'
 import { detectFileKindByName } from '../../syntax/file-kind.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
+import { findQueryRange } from './query-context.ts'
 
 /** Returns the parsed file at a path, if it is CQL. */
 export function findCqlFile(snapshot: Snapshot, path: string): ParsedCql | undefined {
@@ -125,9 +128,11 @@ export interface CqlStatementPrefix {
 /** Tokenizes the text from the start of the statement to the cursor. */
 export function getCqlStatementPrefix(parsed: ParsedCql, offset: number): CqlStatementPrefix {
   const { file } = parsed
-  const statement = findCqlStatementAtOffset(parsed, offset)
-  let start = statement?.span.start ?? 0
-  if (!statement) for (const { span } of parsed.statements) if (span.end <= offset) start = Math.max(start, span.end)
+  const current = findCqlStatementAtOffset(parsed, offset)?.span ?? findQueryRange(parsed, offset)
+  let start = current?.start ?? 0
+  if (!current)
+    for (const { end } of [...parsed.statements.map(({ span }) => span), ...listQueryRanges(parsed)])
+      if (end <= offset) start = Math.max(start, end)
   const tokens = tokenizeCql(file.text, start, offset)
   const last = tokens.at(-1)
   if (last?.kind === 'refused' && /^['"]$/.test(last.text)) {

@@ -1,4 +1,5 @@
 /** Hovers for CQL other than keyspace and datacenter names, such as consistency levels and replication factors. */
+
 import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import { computeQuorum, isConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import { formatBold } from '../../format/escape.ts'
@@ -8,6 +9,7 @@ import type { CqlMapEntry, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Hover } from '../editor-types.ts'
 import { findCqlStatementAtOffset, findKeyspaceAtOffset } from './cursor-context.ts'
+import { getColumnHover, getQueryHover } from './query-hover.ts'
 import { getCqlPropertyHover, getTableHover } from './schema-hover.ts'
 
 /** Based on org.apache.cassandra.db.ConsistencyLevel. */
@@ -45,12 +47,16 @@ export function getCqlHover(snapshot: Snapshot, parsed: ParsedCql, offset: numbe
   const statement = findCqlStatementAtOffset(parsed, offset) ?? findCqlStatementAtOffset(parsed, offset - 1)
   const touchesOffset = ({ start, end }: { readonly start: number; readonly end: number }) =>
     start <= offset && offset <= end
-  if (statement?.kind === 'cqlsh') {
+  if (statement?.kind === 'cqlsh' && touchesOffset(statement.span)) {
     const { level } = statement
     if (!level || !touchesOffset(level.span) || !isConsistencyLevel(level.value)) return undefined
     return { span: level.span, markdown: renderConsistencyLevelHover(snapshot, level.value) }
   }
-  const wordHover = getTableHover(snapshot, parsed, offset) ?? (statement && getCqlPropertyHover(statement, offset))
+  const wordHover =
+    getTableHover(snapshot, parsed, offset) ??
+    getColumnHover(snapshot, parsed, offset) ??
+    getQueryHover(snapshot, parsed, offset) ??
+    (statement && getCqlPropertyHover(statement, offset))
   if (wordHover) return wordHover
   if (statement?.kind !== 'create-keyspace' && statement?.kind !== 'alter-keyspace') return undefined
   const entries = statement.properties.flatMap(({ name, value }) =>

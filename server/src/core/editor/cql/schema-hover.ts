@@ -5,15 +5,16 @@
 import { findCqlOptionDescription } from '../../catalog/cql-options-prose.ts'
 import { stripLocatorPackage } from '../../catalog/cql-replication.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { formatBold } from '../../format/escape.ts'
+import { formatBold, formatCodeSpan } from '../../format/escape.ts'
 import { pluralize } from '../../format/text-format.ts'
 import type { Table } from '../../model/cluster/cluster.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import type { CqlStatement, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
+import type { QueryTable } from '../../validation/cql/query/query-table.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Hover } from '../editor-types.ts'
-import { findTableOccurrences } from './table-occurrences.ts'
+import { findSchemaName } from './query-names.ts'
 
 const touchesOffset = ({ start, end }: Span, offset: number) => start <= offset && offset <= end
 
@@ -38,29 +39,25 @@ function createDescriptionHover(name: string, span: Span): Hover | undefined {
 }
 
 export function getTableHover(snapshot: Snapshot, parsed: ParsedCql, offset: number): Hover | undefined {
-  const occurrence = findTableOccurrences(snapshot, parsed.file.path, offset)?.current
-  if (!occurrence) return undefined
-  for (const keyspace of snapshot.keyspaces)
-    for (const table of keyspace.tables)
-      if (occurrence.tableKey === `${keyspace.name}\n${table.name.value}`)
-        return { span: occurrence.span, markdown: renderTableHover(keyspace.name, table) }
-  return undefined
+  const name = findSchemaName(snapshot, parsed.file.path, offset)
+  if (!name || name.column !== undefined) return undefined
+  const definition = name.tables[0]!
+  const table = snapshot.keyspaces
+    .flatMap(keyspace => (keyspace.name === definition.keyspace ? keyspace.tables : []))
+    .find(candidate => candidate.name.value === definition.name)
+  return { span: name.span, markdown: renderTableHover(definition, table) }
 }
 
-function renderTableHover(keyspace: string, { name, statements, gcGraceSeconds, options }: Table): string {
-  const createStatement = statements.find(({ kind }) => kind === 'create-table')
-  const formatColumns = (names: readonly { readonly text: string }[]) =>
-    names.map(({ text }) => `\`${text}\``).join(', ')
-  const graceSeconds = knownValue(gcGraceSeconds)
-  const ttlSeconds = Number(options.get('default_time_to_live')?.value ?? 0)
+function renderTableHover(definition: QueryTable, table: Table | undefined): string {
+  const { name, keyspace, isView, columns, partitionKey, clusteringKey } = definition
+  const formatColumns = (names: readonly string[]) => names.map(formatCodeSpan).join(', ')
+  const graceSeconds = table && knownValue(table.gcGraceSeconds)
+  const ttlSeconds = Number(table?.options.get('default_time_to_live')?.value ?? 0)
   return [
-    `Table ${formatBold(name.value)} in keyspace ${formatBold(keyspace)}`,
-    createStatement && createStatement.partitionKey.length > 0
-      ? `${pluralize(createStatement.columns.length, 'column')}` +
-        ` · partition key: ${formatColumns(createStatement.partitionKey)}` +
-        (createStatement.clusteringKey.length > 0
-          ? ` · clustering key: ${formatColumns(createStatement.clusteringKey)}`
-          : '')
+    `${isView ? 'View' : 'Table'} ${formatBold(name)}${keyspace === undefined ? '' : ` in keyspace ${formatBold(keyspace)}`}`,
+    partitionKey.length > 0 && columns.size > 0
+      ? `${pluralize(columns.size, 'column')} · partition key: ${formatColumns(partitionKey)}` +
+        (clusteringKey.length > 0 ? ` · clustering key: ${formatColumns(clusteringKey)}` : '')
       : '',
     graceSeconds === undefined
       ? ''

@@ -6,11 +6,14 @@
 import { formatCqlIdentifier, getCqlKeywords } from '../../catalog/cql-keywords.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { unique } from '../../collections/lists.ts'
+import { indexTableCatalog } from '../../model/keyspace/table-catalog.ts'
+import { getOperationKeyspace, resolveNamedTable } from '../../model/keyspace/table-lookup.ts'
 import type { CqlToken } from '../../syntax/cql/lexer.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CompletionItem } from '../editor-types.ts'
+import { getTableCatalog } from './query-context.ts'
 
-type Suggestion = Omit<CompletionItem, 'replace'>
+export type Suggestion = Omit<CompletionItem, 'replace'>
 
 const objectTypes = [
   'KEYSPACE',
@@ -52,22 +55,26 @@ function expectsTableName(tokens: readonly CqlToken[]): boolean {
     .slice(0, 4)
     .map(({ text }) => text)
     .join(' ')
-  if (/^(?:alter table|drop table)(?: if exists)?$/.test(start) || /^(?:truncate(?: table)?|update)$/.test(start))
-    return true
-  const last = tokens.at(-1)!
-  return last.kind === 'word' && /^(?:from|into)$/.test(last.text) && /^(?:select|delete|insert)$/.test(tokens[0]!.text)
+  return /^(?:(?:alter table|drop table)(?: if exists)?|truncate(?: table)?)$/.test(start)
 }
 
-/** Suggests the tables of one keyspace, or the qualified names of all tables if no keyspace is given. */
-function suggestTables({ keyspaces }: Snapshot, keyspace: string | undefined): readonly Suggestion[] {
-  const names = keyspaces
-    .filter(({ name }) => keyspace === undefined || name === keyspace)
-    .flatMap(({ name, tables }) =>
-      tables.map(
-        table =>
-          (keyspace === undefined ? `${formatCqlIdentifier(name)}.` : '') + formatCqlIdentifier(table.name.value),
-      ),
-    )
+/** Suggests the tables of one keyspace, or else all tables, qualified unless they are in `current`. */
+export function suggestTables(
+  snapshot: Snapshot,
+  qualifier: string | undefined,
+  current?: string,
+): readonly Suggestion[] {
+  const catalog = getTableCatalog(snapshot)
+  const names = [...indexTableCatalog(catalog).operationsByTable].flatMap(([name, operations]) =>
+    unique(operations.map(getOperationKeyspace)).flatMap(keyspace => {
+      const isLocal = keyspace === undefined || keyspace === (qualifier ?? current)
+      if (qualifier !== undefined && !isLocal) return []
+      const isDropped =
+        operations.some(({ verb }) => verb === 'drop') &&
+        resolveNamedTable(catalog, name, { keyspace }).definitions.length === 0
+      return isDropped || name === '' ? [] : (isLocal ? [name] : [keyspace, name]).map(formatCqlIdentifier).join('.')
+    }),
+  )
   return unique(names).map(label => ({ label, kind: 'name', detail: 'table', insertText: label }))
 }
 

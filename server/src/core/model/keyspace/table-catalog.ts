@@ -1,10 +1,12 @@
 /** An index of everything in a workspace that defines or changes a table, from which queries get their tables. */
+
 import { memoize } from '../../cache/memoize.ts'
 import { addToGroup } from '../../collections/group-by.ts'
-import type { SourceFile } from '../../source/source-file.ts'
+import { containsPlaceholder } from '../../source/placeholder.ts'
 import { getSpanText } from '../../source/span.ts'
 import { parseIndexDefinition } from '../../syntax/cql/definitions.ts'
 import { stripCqlCommentsAndStrings } from '../../syntax/cql/detection.ts'
+import { listQueryRanges } from '../../syntax/cql/query-ranges.ts'
 import { isNonCassandraKeyspaceCql } from '../../syntax/cql/script-detection.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
@@ -49,19 +51,19 @@ function listChangedNames(text: string): readonly string[] {
   })
 }
 
-const listNamesInProgram = memoize(({ text }: SourceFile) => listChangedNames(text))
-
 /** Lists the tables, types and functions that a file changes with statements that are not replayed. */
 const listUnreplayedNames = memoize((parsed: ParsedFile): readonly string[] => {
-  if (parsed.kind !== 'cql') return listNamesInProgram(parsed.file)
+  if (parsed.kind !== 'cql') return listChangedNames(parsed.file.text)
   const replayed = new Set(
     listScriptedOperations(parsed)
       .filter(operation => operation.objectKind !== 'index' || parseIndexDefinition(operation))
       .map(({ span }) => span.start),
   )
-  return parsed.statements.flatMap(({ span }) => {
+  const { file, statements } = parsed
+  if (listChangedNames(file.text).length === 0) return []
+  return [...statements.map(({ span }) => span), ...listQueryRanges(parsed)].flatMap(({ start, end }) => {
     // A statement without its `;` includes the next one.
-    const text = getSpanText(span).slice(replayed.has(span.start) ? 1 : 0)
+    const text = file.text.slice(replayed.has(start) ? start + 1 : start, end)
     return listChangedNames(text).length > 0 ? listChangedNames(stripCqlCommentsAndStrings(text)) : []
   })
 })
@@ -79,6 +81,8 @@ interface CatalogIndex {
   readonly operationsByTable: ReadonlyMap<string, readonly ScriptedOperation[]>
   /** The operations that can affect any table: those on types, and the removal of indexes and keyspaces. */
   readonly sharedOperations: readonly ScriptedOperation[]
+  /** A template chooses the table of some change, so it may apply to any table. */
+  readonly hasTemplatedChange: boolean
   /** In lowercase. */
   readonly unreplayedNames: ReadonlySet<string>
 }
@@ -94,5 +98,15 @@ export const indexTableCatalog = memoize(({ files }: TableCatalog): CatalogIndex
     else if (objectKind === 'index')
       addToGroup(operationsByTable, parseIndexDefinition(operation)?.table.text ?? '', operation)
   }
-  return { operationsByTable, sharedOperations, unreplayedNames: new Set(files.flatMap(listUnreplayedNames)) }
+  const hasTemplatedChange = [...operationsByTable].some(
+    ([name, operations]) =>
+      containsPlaceholder(name) &&
+      operations.every(({ verb, objectKind }) => verb === 'alter' || objectKind === 'index'),
+  )
+  return {
+    operationsByTable,
+    sharedOperations,
+    hasTemplatedChange,
+    unreplayedNames: new Set(files.flatMap(listUnreplayedNames)),
+  }
 })

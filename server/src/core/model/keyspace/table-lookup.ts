@@ -46,12 +46,14 @@ export function getQueryKeyspace({ keyspace }: CqlTableName, position: QueryPosi
 const getResolvedTables = memoize((_: TableCatalog) => new Map<string, ResolvedTable>())
 
 export function resolveTable(catalog: TableCatalog, table: CqlTableName, position: QueryPosition): ResolvedTable {
-  const keyspace = getQueryKeyspace(table, position)
-  const name = table.name.text
+  return resolveNamedTable(catalog, table.name.text, { ...position, keyspace: getQueryKeyspace(table, position) })
+}
+
+export function resolveNamedTable(catalog: TableCatalog, name: string, position: QueryPosition): ResolvedTable {
   if (!indexTableCatalog(catalog).operationsByTable.has(name)) return unknownTable
-  const key = `${keyspace}\n${name}\n${position.path}\n${position.offset}`
+  const key = `${position.keyspace}\n${name}\n${position.path}\n${position.offset}`
   const cache = getResolvedTables(catalog)
-  if (!cache.has(key)) cache.set(key, replayTable(catalog, name, { ...position, keyspace }))
+  if (!cache.has(key)) cache.set(key, replayTable(catalog, name, position))
   return cache.get(key)!
 }
 
@@ -65,13 +67,14 @@ const getPath = ({ script }: ScriptedOperation) => script.file.path
 /** Only the numbered scripts of one folder have a known order. Any other script is a sequence of its own. */
 const getSequence = (path: string) => (isNumberedScript(path) ? `${dirName(path)}/` : path)
 
-const getKeyspace = memoize(({ objectKind, name, keyspace }: ScriptedOperation) => {
+/** Returns the keyspace of an operation, unless the client or a template chooses it. */
+export const getOperationKeyspace = memoize(({ objectKind, name, keyspace }: ScriptedOperation) => {
   const text = objectKind === 'keyspace' ? name.value : keyspace
   return text === undefined || containsPlaceholder(text) ? undefined : text
 })
 
 const mayBeIn = (operation: ScriptedOperation, keyspace: string | undefined) =>
-  keyspace === undefined || (getKeyspace(operation) ?? keyspace) === keyspace
+  keyspace === undefined || (getOperationKeyspace(operation) ?? keyspace) === keyspace
 
 const isCreation = ({ verb, objectKind }: ScriptedOperation) =>
   verb === 'create' && (objectKind === 'table' || objectKind === 'view')
@@ -87,7 +90,7 @@ const hasHiddenChanges = memoize(
 )
 
 function replayTable(catalog: TableCatalog, name: string, position: QueryPosition): ResolvedTable {
-  const { operationsByTable, sharedOperations, unreplayedNames } = indexTableCatalog(catalog)
+  const { operationsByTable, sharedOperations, unreplayedNames, hasTemplatedChange } = indexTableCatalog(catalog)
   const own = operationsByTable.get(name)!
   // A schema without a keyspace does not describe `system.local`.
   if (own.length + sharedOperations.length > maxOperations || /^system(?:_|$)/.test(position.keyspace ?? ''))
@@ -99,11 +102,11 @@ function replayTable(catalog: TableCatalog, name: string, position: QueryPositio
     (a, b) => compareNaturally(getPath(a), getPath(b)) || a.span.start - b.span.start,
   )
   const origins = [
-    ...groupBy(creations, creation => `${getSequence(getPath(creation))}\n${getKeyspace(creation)}`).values(),
+    ...groupBy(creations, creation => `${getSequence(getPath(creation))}\n${getOperationKeyspace(creation)}`).values(),
   ].map(([first]) => first!)
   const local = origins.filter(origin => getSequence(getPath(origin)) === getSequence(position.path ?? ''))
   const results = (local.length > 0 ? local : origins).map(origin => {
-    const keyspace = getKeyspace(origin) ?? position.keyspace
+    const keyspace = getOperationKeyspace(origin) ?? position.keyspace
     const related = operations.filter(
       operation => mayBeIn(operation, keyspace) && followsOrigin(operation, origin, origins),
     )
@@ -116,7 +119,9 @@ function replayTable(catalog: TableCatalog, name: string, position: QueryPositio
   })
   const definitions = results.flatMap(({ table }) => table ?? [])
   const isFullyKnown =
-    results.every(({ isCertain }) => isCertain) && new Set(definitions.map(serializeQueryTable)).size === 1
+    !hasTemplatedChange &&
+    results.every(({ isCertain }) => isCertain) &&
+    new Set(definitions.map(serializeQueryTable)).size === 1
   return { definitions, isFullyKnown }
 }
 
@@ -132,7 +137,7 @@ function followsOrigin(
       ? Number.POSITIVE_INFINITY
       : countCommonFolders(getPath(other), path)
   const proximity = getProximity(origin)
-  return origins.every(other => getProximity(other) <= proximity || !mayBeIn(other, getKeyspace(origin)))
+  return origins.every(other => getProximity(other) <= proximity || !mayBeIn(other, getOperationKeyspace(origin)))
 }
 
 /** Lists the operations that run before a query: those of the sequence that creates its table, and then the others. */

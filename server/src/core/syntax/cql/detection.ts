@@ -136,18 +136,20 @@ export function looksLikeCql(text: string): boolean {
   return isCertain || (isLikely && !otherLanguagePattern.test(stripCqlCommentsAndStrings(text)))
 }
 
+/** The start of a batch, or of a SELECT with a misspelled verb. */
+const queryStartPattern = /^(?:begin\s{1,99}(?:\w{1,9}\s{1,99})?batch\b|s[elct]{4,6} [\w ,*]{1,200} from )/i
+
 /**
  * Returns whether a `.cql` file consists mostly of queries. They may still be SQL, but a mistake in a query often looks
  * like SQL too, so only the other statements can rule a file out.
  */
 export function looksLikeCqlQueries(text: string): boolean {
   const { statements, dataExtents } = splitCqlStatements(text)
-  const others = statements
-    .map(({ kind, start, end }) => ({ kind, text: text.slice(start, end) }))
-    .filter(statement => statement.kind !== 'cqlsh')
-  const nonBatches = others.filter(statement => !/^begin\s{1,99}(?:\w{1,9}\s{1,99})?batch\b/i.test(statement.text))
-  const queryCount = dataExtents.length / 3 + others.length - nonBatches.length
-  if (queryCount === 0 || queryCount < nonBatches.filter(({ kind }) => kind === 'broken' || kind === 'other').length)
-    return false
-  return !otherLanguagePattern.test(stripCqlCommentsAndStrings(nonBatches.map(statement => statement.text).join('\n')))
+  const others = statements.filter(({ start, end }) => !queryStartPattern.test(text.slice(start, end)))
+  const queryCount = dataExtents.length / 3 + statements.length - others.length
+  if (queryCount === 0 || queryCount < others.filter(({ kind }) => kind === 'broken').length) return false
+  const otherText = others
+    .flatMap(({ kind, start, end }) => (kind === 'cqlsh' ? [] : text.slice(start, end)))
+    .join('\n')
+  return !otherLanguagePattern.test(stripCqlCommentsAndStrings(otherText))
 }
