@@ -65,6 +65,7 @@ const { headComparison } = await loadSources('test/e2e/scenarios/head-comparison
 const { clientFiles, nodetoolOutput, pastedOutput } = await loadSources('test/e2e/scenarios/live-cluster.ts')
 const { remedies, writeRfTwo } = await loadSources('test/e2e/scenarios/remedies.ts')
 const { applications, writeApplications } = await loadSources('test/e2e/scenarios/applications.ts')
+const wireguard = await loadSources('test/e2e/scenarios/wireguard.ts')
 const panel = await loadSources('test/e2e/scenarios/panel.ts')
 const deployments = await loadSources('test/e2e/scenarios/deployments.ts')
 const fixtures = await loadSources('test/e2e/scenarios/deployment-workspaces.ts')
@@ -99,6 +100,8 @@ const scenarios = {
   },
   remedies: { write: writeRfTwo, run: remedies },
   'live-applications': { write: writeApplications, run: applications },
+  'wireguard-peers': { write: wireguard.writePeerlessNodes, run: wireguard.fillInMesh },
+  'wireguard-route': { write: wireguard.writeBrokenRoute, run: wireguard.repairRoute },
   'cluster-view': {
     write(folder) {
       copyOf('samples/two-datacenters')(folder)

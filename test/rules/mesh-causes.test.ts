@@ -196,12 +196,12 @@ describe('seeds', () => {
   })
 })
 
-test('matches hosts in top-level folders by address if a hook sets the key', () => {
+test('matches hosts in any folder by address if a hook sets the key', () => {
   const keyFromHook = { PrivateKey: undefined, PostUp: setKeyHook }
   const mesh = exampleMesh(2, { 2: { interface: keyFromHook, peers: { 1: undefined } } })
   expect(listFindings('mesh', mesh)).toEqual(['warning mesh/one-sided-peer'])
   const unrelatedFolders = mesh.replace('#- db2/wg0.conf', '#- vpn/other/wg0.conf')
-  expect(listFindings('mesh', unrelatedFolders)).toEqual([])
+  expect(listFindings('mesh', unrelatedFolders)).toEqual(['warning mesh/one-sided-peer'])
 })
 
 test('the fix replaces every secret key of a file with a hook', () => {

@@ -105,7 +105,9 @@ describe('pairs of peers', () => {
 
   test('allows a loopback endpoint if a comment names a local forwarder', () => {
     const forwarded = { 1: { peers: { 2: { Endpoint: '127.0.0.1:4000' } } } }
-    expect(listFindings('mesh/unusable-endpoint', exampleMesh(2, forwarded))).toEqual(['error mesh/unusable-endpoint'])
+    expect(listFindings('mesh/unusable-endpoint', exampleMesh(2, forwarded))).toEqual([
+      'warning mesh/unusable-endpoint',
+    ])
     expect(
       listFindings(
         'mesh/unusable-endpoint',

@@ -6,12 +6,14 @@
  * FILE…` asks about files. Needs Debian's wireguard-tools; without them it says so. WIREGUARD_TOOLS names a folder that
  * holds wg and wg-quick, if they are not on the path.
  */
+
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
+import { loadSources } from '../../../tasks/load-sources.mjs'
 
 const here = dirname(fileURLToPath(import.meta.url))
 const root = join(here, '../../..')
@@ -76,6 +78,11 @@ async function main() {
   console.log(`wireguard-tools ${tools}`)
   const { parseWireGuard, validateWgSetconf, containsPlaceholder } = await reader()
   const words = process.argv.slice(2)
+  if (words[0] === '--gateways') {
+    process.env.PATH = path
+    const { compareGateways } = await loadSources('test/conformance/wireguard/gateway-lab.ts')
+    return Math.min(1, await compareGateways(scratch))
+  }
   if (words[0] === '--reading') {
     let wrong = 0
     for (const file of words.slice(1)) {

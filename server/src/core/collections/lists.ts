@@ -10,3 +10,13 @@ export function sumBy<T>(items: Iterable<T>, getNumber: (item: T) => number): nu
   for (const item of items) total += getNumber(item)
   return total
 }
+
+/** Keeps the items with the highest score. Each further score only breaks the ties of those before it. */
+export function keepBest<T>(items: readonly T[], ...scorers: readonly ((item: T) => number | boolean)[]): readonly T[] {
+  return scorers.reduce((tied, getScore) => {
+    if (tied.length <= 1) return tied
+    const scores = tied.map(item => Number(getScore(item)))
+    const best = scores.reduce((a, b) => Math.max(a, b))
+    return tied.filter((_, index) => scores[index] === best)
+  }, items)
+}

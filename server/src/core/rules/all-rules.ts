@@ -51,6 +51,7 @@ import changeReplicasDropped from './change/replicas-dropped.ts'
 import changeReplicasMoved from './change/replicas-moved.ts'
 import changeRoleDropped from './change/role-dropped.ts'
 import changeRouteMoved from './change/route-moved.ts'
+import changeRouteRemoved from './change/route-removed.ts'
 import changeSchemaActionDropsTables from './change/schema-action-drops-tables.ts'
 import changeSchemaEditIgnored from './change/schema-edit-ignored.ts'
 import changeSeedsReplaced from './change/seeds-replaced.ts'
@@ -222,6 +223,7 @@ import mtuDiffers from './mtu/differs.ts'
 import mtuLeftToChance from './mtu/left-to-chance.ts'
 import mtuLosesIpv6 from './mtu/loses-ipv6.ts'
 import reachAddressNotOnNode from './reach/address-not-on-node.ts'
+import reachBrokenRoute from './reach/broken-route.ts'
 import reachBypassesTunnel from './reach/bypasses-tunnel.ts'
 import reachIpv6OnIpv4OnlyJava from './reach/ipv6-on-ipv4-only-java.ts'
 import reachMissingPath from './reach/missing-path.ts'
@@ -401,6 +403,7 @@ export const allRules: readonly AnyRule[] = [
   changeReplicasMoved,
   changeRoleDropped,
   changeRouteMoved,
+  changeRouteRemoved,
   changeSchemaActionDropsTables,
   changeSchemaEditIgnored,
   changeSeedsReplaced,
@@ -572,6 +575,7 @@ export const allRules: readonly AnyRule[] = [
   mtuLeftToChance,
   mtuLosesIpv6,
   reachAddressNotOnNode,
+  reachBrokenRoute,
   reachBypassesTunnel,
   reachIpv6OnIpv4OnlyJava,
   reachMissingPath,

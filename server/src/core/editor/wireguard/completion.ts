@@ -13,6 +13,7 @@ import {
   isLinkLocal,
   suggestPeerSection,
 } from '../../model/mesh/mesh-queries.ts'
+import { draftPeerSection } from '../../model/mesh/peer-draft.ts'
 import { formatPublicKey } from '../../model/mesh/wireguard-keys.ts'
 import { knownValue } from '../../source/fact.ts'
 import { createSpan } from '../../source/span.ts'
@@ -38,7 +39,9 @@ export function getWireGuardCompletions(snapshot: Snapshot, path: string, offset
   }
   const word = /^\s*(\[?[A-Za-z]*)$/.exec(before)?.[1]
   if (word === undefined) return []
-  const replace = createSpan(file, offset - word.length, offset)
+  // Editors close the bracket as soon as it is typed.
+  const rest = word.startsWith('[') ? /^[A-Za-z]*\]/.exec(file.text.slice(offset, offset + 20))?.[0] : undefined
+  const replace = createSpan(file, offset - word.length, offset + (rest?.length ?? 0))
   const suggestions = [
     ...suggestKeys(context, offset),
     ...suggestHeaders(context),
@@ -88,7 +91,7 @@ function suggestHeaders({ parsed }: WireGuardCursorContext): readonly Suggestion
 /** Suggests a complete [Peer] section for each host that is not listed yet. */
 function suggestPeerSections(snapshot: Snapshot, { iface }: WireGuardCursorContext): readonly Suggestion[] {
   return listUnlistedInterfaces(snapshot, iface).flatMap(({ mesh, iface: other }): readonly Suggestion[] => {
-    const block = suggestPeerSection(mesh, other)
+    const block = iface ? draftPeerSection(mesh, iface, other) : suggestPeerSection(mesh, other)
     if (!block) return []
     const name = formatInterfaceName(other)
     const source = `Inserts a complete [Peer] section for host ${name}, based on ${other.file.file.path}.`

@@ -4,7 +4,7 @@
  */
 
 import { addToGroup } from '../../collections/group-by.ts'
-import { getAddressWidth, type IpPrefix, isLoopback, parseIpAddress, prefixContains } from '../../ip/ip-network.ts'
+import { isLoopback } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { redactWireGuardKeysInName } from '../../source/redact-secrets.ts'
 import { getCommonFolder } from '../../source/source-file.ts'
@@ -13,6 +13,7 @@ import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import type { Client } from '../client/client.ts'
 import { gatherKeyspaces } from '../keyspace/gather-keyspaces.ts'
 import type { Mesh } from '../mesh/mesh.ts'
+import { findGatewayMesh } from '../mesh/site-gateways.ts'
 import type { DatacenterName, RackName } from '../names.ts'
 import type { Node } from '../node/node.ts'
 import { listObservedKeyspaces } from '../observed/observed-keyspaces.ts'
@@ -77,27 +78,6 @@ export function assembleCluster({
   const declared = new Set(keyspaces.map(keyspace => keyspace.name))
   for (const keyspace of listObservedKeyspaces(cluster)) if (!declared.has(keyspace.name)) keyspaces.push(keyspace)
   return cluster
-}
-
-/**
- * Finds the only mesh whose gateways route the nodes' addresses. Used when no node has a WireGuard interface of its
- * own.
- */
-function findGatewayMesh(meshes: readonly Mesh[], nodes: readonly Node[]): Mesh | undefined {
-  const addresses = nodes.flatMap(
-    ({ addresses }) => parseIpAddress(knownValue(addresses.effectiveBroadcast) ?? '') ?? [],
-  )
-  const routingMeshes = meshes.filter(mesh => {
-    const networks = new Map<string, IpPrefix>()
-    for (const { peers } of mesh.interfaces)
-      for (const { remote, prefixes } of peers)
-        for (const { prefix } of remote ? prefixes : [])
-          if (prefix.length > 0 && prefix.length < getAddressWidth(prefix.family))
-            networks.set(`${prefix.bits}/${prefix.length}`, prefix)
-    const routedPrefixes = [...networks.values()]
-    return addresses.some(address => routedPrefixes.some(prefix => prefixContains(prefix, address)))
-  })
-  return routingMeshes.length === 1 ? routingMeshes[0] : undefined
 }
 
 /**

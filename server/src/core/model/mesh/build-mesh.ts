@@ -4,19 +4,24 @@
  */
 
 import { addToGroup, groupBy } from '../../collections/group-by.ts'
-import { formatIpAddress, getIpPrefixMapKey, type IpPrefix } from '../../ip/ip-network.ts'
-import { getCommonFolder, isInFolder } from '../../source/source-file.ts'
+import { formatIpAddress, getIpPrefixMapKey, type IpAddress, type IpPrefix } from '../../ip/ip-network.ts'
+import { knownValue } from '../../source/fact.ts'
+import { dirName, getCommonFolder, isInFolder } from '../../source/source-file.ts'
 import type { WireGuardOutput } from '../../syntax/saved-output/saved-output.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
 import type { Node } from '../node/node.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
-import type { Mesh, MeshInterface, MeshTunnel } from './mesh.ts'
+import { findInternodeAddress } from './forwarding-tables.ts'
+import { identifyExternalPeer } from './host-graph.ts'
+import type { Mesh, MeshInterface, MeshPeer, MeshTunnel } from './mesh.ts'
 import {
   createInterfaceDrafts,
   groupInterfacesIntoHosts,
+  isInHostFolder,
   isShareableSubnet,
   type MeshInterfaceDraft,
 } from './mesh-interfaces.ts'
+import { findPeerForAddress } from './mesh-routes.ts'
 import { findMisdirectedPeers } from './misdirected-peers.ts'
 import { matchWireGuardOutputs } from './observed-interfaces.ts'
 import { areInSameCluster, type PeersByInterface, resolvePeers } from './resolve-peers.ts'
@@ -36,16 +41,17 @@ export function buildMeshes(
   for (const iface of interfaces) if (iface.publicKey !== undefined) addToGroup(interfacesByKey, iface.publicKey, iface)
 
   const peersByInterface = resolvePeers(interfaces, interfacesByKey)
-  const groups = findConnectedComponents(interfaces, peersByInterface)
+  const groups = findConnectedComponents(interfaces, peersByInterface, nodes)
   recordEndpointHosts(interfaces, peersByInterface)
 
   const observed = matchWireGuardOutputs(interfaces, outputs)
+  const lanAddresses = groups.length > 0 ? nodes.flatMap(node => findLanAddress(node) ?? []) : []
   return groups.map(group => {
     const members = new Set<MeshInterface>(group)
     const withKeys = group.filter(({ publicKey }) => publicKey !== undefined)
     const arePeers = (a: MeshInterfaceDraft, b: MeshInterfaceDraft) =>
       [...peersByInterface.get(a)!, ...peersByInterface.get(b)!].some(
-        peer => (peer.remote === a || peer.remote === b) && peer.matchedBy === 'key',
+        peer => (peer.remote === a || peer.remote === b) && (peer.matchedBy === 'key' || peer.reverse),
       )
     return {
       interfaces: group,
@@ -54,11 +60,15 @@ export function buildMeshes(
       misdirectedPeers: findMisdirectedPeers(group, peersByInterface),
       interfacesByKey: groupBy(withKeys, ({ publicKey }) => publicKey!),
       tunnelNetworks: listTunnelNetworks(group),
+      lanAddresses,
       observed: new Map([...observed].filter(([iface]) => members.has(iface))),
       config,
     }
   })
 }
+
+const findLanAddress = (node: Node): IpAddress | undefined =>
+  node.wireguard.length === 0 ? findInternodeAddress(node) : undefined
 
 /** Records an underlay address for an interface if at least two peers use that address as its endpoint. */
 function recordEndpointHosts(interfaces: readonly MeshInterfaceDraft[], peersByInterface: PeersByInterface): void {
@@ -83,11 +93,13 @@ function recordEndpointHosts(interfaces: readonly MeshInterfaceDraft[], peersByI
 function findConnectedComponents(
   interfaces: readonly MeshInterfaceDraft[],
   peersByInterface: PeersByInterface,
+  nodes: readonly Node[],
 ): (readonly MeshInterfaceDraft[])[] {
   const components = createUnionFind(interfaces)
   const peers = [...peersByInterface.values()].flat()
   for (const { iface, reverse } of peers) if (reverse) components.union(iface, reverse.iface)
   joinNodesOfClusters(interfaces, components)
+  joinGatewaysOfClusters(interfaces, nodes, components)
   const countReusedKeys = createReusedKeyCounter([...groupBy(interfaces, components.find).values()])
   for (const peer of peers) {
     if (!peer.remote || peer.reverse) continue
@@ -160,6 +172,32 @@ function joinNodesOfClusters(interfaces: readonly MeshInterfaceDraft[], componen
       )
         components.union(iface, other)
     }
+}
+
+/** Joins the interfaces that route the nodes of one cluster, if they are on one host or use one hub without a file. */
+function joinGatewaysOfClusters(
+  interfaces: readonly MeshInterfaceDraft[],
+  nodes: readonly Node[],
+  components: UnionFind,
+): void {
+  if (new Set(interfaces.map(components.find)).size <= 1) return
+  const addresses = nodes.map(findLanAddress)
+  const interfaceByLink = new Map<string, MeshInterfaceDraft>()
+  const listLinks = (iface: MeshInterface, peer: MeshPeer): readonly string[] => [
+    ...(isInHostFolder(iface) ? [`host ${dirName(iface.file.file.path)}`] : []),
+    ...(!peer.remote && identifyExternalPeer(peer) ? [`hub ${identifyExternalPeer(peer)}`] : []),
+  ]
+  for (const iface of interfaces) {
+    const nodeByPeer = new Map(
+      addresses.map((address, i) => [address && findPeerForAddress(iface, address), nodes[i]!]),
+    )
+    for (const [peer, node] of nodeByPeer)
+      for (const link of peer?.prefixes.every(({ prefix }) => prefix.length > 1) ? listLinks(iface, peer) : []) {
+        const key = `${link} ${knownValue(node.clusterName)}`
+        components.union(interfaceByLink.get(key) ?? iface, iface)
+        interfaceByLink.set(key, iface)
+      }
+  }
 }
 
 function listTunnels(interfaces: readonly MeshInterfaceDraft[], peersByInterface: PeersByInterface): MeshTunnel[] {

@@ -149,7 +149,7 @@ export function isShareableSubnet(network: IpPrefix): boolean {
 const interfaceNamePattern = /^wg(?:\d+|[-_.].*|)$/i
 
 /** Checks whether the folder of a file stands for its host, as opposed to holding one file for each host. */
-const isInHostFolder = ({ file: { managed }, interfaceName }: MeshInterface): boolean =>
+export const isInHostFolder = ({ file: { managed }, interfaceName }: MeshInterface): boolean =>
   managed ? !managed.hasNamesakes : interfaceNamePattern.test(interfaceName)
 
 /**

@@ -3,7 +3,7 @@
  *
  * Routing is static: AllowedIPs choose the peer before a failure, and nothing fails over. The address of a mesh
  * interface is reached through tunnels or not at all; only other addresses use the underlay. A node without WireGuard
- * files is behind the only gateway that routes its address, or is assumed to be reachable.
+ * files is behind the gateway of its site, or is assumed to be reachable.
  */
 
 import { type GatewayChain, getTunnelId, type NetworkModel, routeCodes } from '../../analysis/network/reachability.ts'
@@ -12,18 +12,14 @@ import {
   isolateNodes,
   type NodeRouteTable,
 } from '../../analysis/network/route-table.ts'
+import { lazy } from '../../cache/memoize.ts'
 import { addToGroup } from '../../collections/group-by.ts'
-import {
-  getAddressWidth,
-  getIpPrefixMapKey,
-  type IpAddress,
-  type IpPrefix,
-  prefixContains,
-} from '../../ip/ip-network.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { findDuplicateNodeAddresses } from '../cluster/duplicate-endpoints.ts'
 import type { Node } from '../node/node.ts'
+import { assumeUnprovenRoutes, explainBrokenRoutes, type NodeGroup } from './broken-routes.ts'
 import { type ForwardingTables, findInternodeAddress, getForwardingTables } from './forwarding-tables.ts'
+import { isExternalHost } from './host-graph.ts'
 import type { Mesh, MeshHost } from './mesh.ts'
 import { getNodeInterfaces } from './mesh-queries.ts'
 import { createNetworkNoteCollector, type NetworkNote, type NetworkNoteCollector } from './network-notes.ts'
@@ -33,12 +29,16 @@ import {
   findUnboundBroadcastAddress,
   isInterfaceRejected,
 } from './node-faults.ts'
+import type { RouteFault } from './route-faults.ts'
 import { createRouteFinder, type NodeNetworkAttachment } from './route-finder.ts'
+import { locateSiteGateways, type SitePlacement } from './site-gateways.ts'
 
 export interface MeshNetwork {
   readonly network: Omit<NetworkModel, 'assumptions'>
   /** The assumptions that were made, and the faults that are certain to cut nodes off. */
   readonly notes: readonly NetworkNote[]
+  /** Returns the causes of the routes that are broken, or that only an unknown link could complete. */
+  readonly listFaults: () => readonly RouteFault[]
 }
 
 /**
@@ -53,34 +53,54 @@ export function buildMeshNetwork(cluster: Cluster, nodes: readonly Node[]): Mesh
   const nodeSet = new Set(nodes)
   const otherHosts = mesh.hosts.filter(({ node }) => !node || !nodeSet.has(node))
   const hosts = [...nodes.map(node => hostByNode.get(node)), ...otherHosts]
-  const addresses = nodes.map(findInternodeAddress)
   const tables = getForwardingTables(cluster)
-  const findGateway = createGatewayFinder(mesh, notes)
+  const sites = locateSiteGateways(mesh, cluster.nodes)
   const attachments = nodes.map((node, i): NodeNetworkAttachment => {
-    const host = hosts[i]
-    const gateway = host ? undefined : findGateway(addresses[i], node.name)
-    return { host, gateway, addressIndex: tables.addresses.indexOf(addresses[i]) }
+    const [host, site] = [hosts[i], sites.get(node)]
+    const gateway = host ? undefined : findGateway(node, site, notes)
+    return { host, gateway, site, addressIndex: tables.addresses.indexOf(findInternodeAddress(node)) }
   })
   const chains: GatewayChain[] = []
-  const findRoute = createRouteFinder({
-    mesh,
-    tables,
-    attachments,
-    names: nodes.map(({ name }) => name),
-    hosts,
-    chains,
-    notes,
-  })
-  const allRoutes = buildClassRoutes(groupEquivalentNodes(attachments, tables), findRoute)
-  const routes = isolateNodes(allRoutes, findFaultyNodes(cluster, mesh, nodes, notes), routeCodes.none)
-  const names = [...nodes.map(({ name }) => name as string), ...otherHosts.map(({ name }) => name)]
+  const findRoute = createRouteFinder({ mesh, tables, attachments, hosts, chains, notes })
+  const traced = buildClassRoutes(groupEquivalentNodes(attachments, tables), findRoute)
+  const faultyNodes = findFaultyNodes(cluster, mesh, nodes, notes)
+  const groups = traced.groups.map(
+    (group): NodeGroup => ({
+      ...attachments[group[0]!]!,
+      nodes: group.filter(node => !faultyNodes.includes(node)).map(node => nodes[node]!),
+    }),
+  )
+  const assumed = assumeUnprovenRoutes(traced, groups, notes)
+  const routes = isolateNodes(assumed, faultyNodes, routeCodes.none)
+  const names = nameHosts(nodes, hosts)
   const hostIndexes = new Map(hosts.map((host, index) => [host, index]))
   const configuredTunnels = new Set(
     mesh.tunnels.map(({ a, b }) =>
       getTunnelId(hosts.length, hostIndexes.get(a.iface.host)!, hostIndexes.get(b.iface.host)!),
     ),
   )
-  return { network: { hosts: names, routes, chains, configuredTunnels }, notes: notes.list() }
+  return {
+    network: { hosts: names, routes, chains, configuredTunnels },
+    notes: notes.list(),
+    listFaults: lazy(() => explainBrokenRoutes(mesh, groups, traced, assumed)),
+  }
+}
+
+/** A host without files is named after a comment, which may also be the name of another host. */
+function nameHosts(nodes: readonly Node[], hosts: readonly (MeshHost | undefined)[]): readonly string[] {
+  const names: string[] = nodes.map(({ name }) => name)
+  for (const host of hosts.slice(nodes.length))
+    names.push(isExternalHost(host!) && names.includes(host!.name) ? `${host!.name}-peer${names.length}` : host!.name)
+  return names
+}
+
+/** Returns the only gateway of a site, and records what is assumed about it. */
+function findGateway(node: Node, site: SitePlacement | undefined, notes: NetworkNoteCollector): MeshHost | undefined {
+  const [gateway, other] = site?.gateways ?? []
+  if (!gateway || isExternalHost(gateway)) notes.add('no-files', node.name)
+  else if (other) notes.add('several-gateways', node.name)
+  else if (site?.isInferred) notes.add('likely-gateways', gateway.name)
+  return other ? undefined : gateway
 }
 
 /**
@@ -93,8 +113,9 @@ function groupEquivalentNodes(
 ): readonly number[][] {
   const columns = [...nextHops.values(), ...sourcePeers.values()]
   const classes = new Map<unknown, number[]>()
-  for (const [node, { host, gateway, addressIndex }] of attachments.entries()) {
-    const key = host ?? `${gateway?.name} ${addressIndex < 0 ? '' : columns.map(column => column[addressIndex]).join()}`
+  for (const [node, { host, site, addressIndex }] of attachments.entries()) {
+    const place = site && `${site.gateways.map(({ name }) => name).join()} ${site.isInferred}`
+    const key = host ?? `${place} ${addressIndex < 0 ? '' : columns.map(column => column[addressIndex]).join()}`
     addToGroup(classes, key, node)
   }
   return [...classes.values()]
@@ -132,43 +153,4 @@ function findFaultyNodes(
     faulty.push(index)
   }
   return faulty
-}
-
-interface RoutedNetwork {
-  readonly prefix: IpPrefix
-  readonly host: MeshHost
-}
-
-/**
- * Creates a function that finds the only host to which peers route a network that contains an address. If there is no
- * such host, or several, the function records a note and returns undefined.
- */
-function createGatewayFinder(
-  mesh: Mesh,
-  notes: NetworkNoteCollector,
-): (address: IpAddress | undefined, name: string) => MeshHost | undefined {
-  let networks: readonly RoutedNetwork[] | undefined
-  return (address, name) => {
-    networks ??= listRoutedNetworks(mesh)
-    const gateways = new Set(
-      networks.flatMap(({ prefix, host }) => (address && prefixContains(prefix, address) ? [host] : [])),
-    )
-    if (gateways.size === 1) return [...gateways][0]
-    notes.add(gateways.size > 1 ? 'several-gateways' : 'no-files', name)
-    return undefined
-  }
-}
-
-/** Lists the networks that peers route to a host, excluding the tunnel networks. */
-function listRoutedNetworks(mesh: Mesh): readonly RoutedNetwork[] {
-  const tunnelNetworkKeys = new Set(mesh.tunnelNetworks.map(getIpPrefixMapKey))
-  const networks = new Map<string, RoutedNetwork>()
-  for (const iface of mesh.interfaces)
-    for (const { remote, prefixes } of iface.peers)
-      for (const { prefix } of remote ? prefixes : []) {
-        const isNetwork = prefix.length > 0 && prefix.length < getAddressWidth(prefix.family)
-        if (isNetwork && !tunnelNetworkKeys.has(getIpPrefixMapKey(prefix)))
-          networks.set(`${getIpPrefixMapKey(prefix)} ${remote!.host.name}`, { prefix, host: remote!.host })
-      }
-  return [...networks.values()]
 }

@@ -6,6 +6,7 @@ import { addToGroup, groupBy } from '../../collections/group-by.ts'
 import { escapeControlCharacters } from '../../format/escape.ts'
 import {
   formatIpAddress,
+  formatIpPrefix,
   getAddressWidth,
   getIpPrefixMapKey,
   type IpAddress,
@@ -162,10 +163,23 @@ export function formatPeerSection(
   endpoint: string | undefined,
 ): readonly string[] | undefined {
   const key = findLikelyPublicKey(mesh, iface)
-  if (key === undefined) return undefined
-  const addresses = iface.addresses
-    .filter(assigned => assigned.entry && !isLinkLocal(assigned.address))
-    .map(({ address }) => `${formatIpAddress(address)}/${getAddressWidth(address.family)}`)
+  return key === undefined ? undefined : formatPeerLines(iface, { key, endpoint, routes: [] })
+}
+
+interface PeerValues {
+  readonly key: string
+  readonly endpoint: string | undefined
+  /** The networks behind the peer. */
+  readonly routes: readonly IpPrefix[]
+}
+
+export function formatPeerLines(iface: MeshInterface, { key, endpoint, routes }: PeerValues): readonly string[] {
+  const own = iface.addresses
+    .filter(
+      ({ entry, address }) => entry && !isLinkLocal(address) && !routes.some(route => prefixContains(route, address)),
+    )
+    .map(({ address }) => toHostPrefix(address))
+  const addresses = [...own, ...routes].map(formatIpPrefix)
   return [
     '',
     `# ${escapeControlCharacters(iface.host.name)}`,

@@ -99,6 +99,8 @@ export interface Mesh {
   readonly interfacesByKey: ReadonlyMap<string, readonly MeshInterface[]>
   /** The networks of all interface addresses, excluding single addresses and link-local networks. */
   readonly tunnelNetworks: readonly IpPrefix[]
+  /** The internode addresses of the nodes without WireGuard files, which may be behind a gateway. */
+  readonly lanAddresses: readonly IpAddress[]
   /** The saved output of `wg show`, for the interfaces that have one. */
   readonly observed: ReadonlyMap<MeshInterface, WireGuardOutput>
   readonly config: ProjectConfig

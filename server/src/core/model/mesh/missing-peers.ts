@@ -5,8 +5,7 @@
  * peers for others.
  */
 
-import { memoize } from '../../cache/memoize.ts'
-import { addToGroup } from '../../collections/group-by.ts'
+import { addToGroup, groupBy } from '../../collections/group-by.ts'
 import type { IpAddress } from '../../ip/ip-network.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Node } from '../node/node.ts'
@@ -20,6 +19,7 @@ import {
   isInTunnelNetwork,
   isSameAddress,
 } from './mesh-queries.ts'
+import type { RouteFault } from './route-faults.ts'
 
 export interface MeshMember {
   readonly node: Node
@@ -29,14 +29,43 @@ export interface MeshMember {
 }
 
 export interface MissingPeerGroup {
-  /** `unknown`: the others have no peer for `member`. `ignorant`: `member` has no peer for the others. */
-  readonly kind: 'unknown' | 'ignorant'
+  /**
+   * `unknown`: the others have no peer for `member`. `ignorant`: `member` has no peer for the others. `peerless`: it
+   * has no peer at all.
+   */
+  readonly kind: 'unknown' | 'ignorant' | 'peerless'
   readonly member: MeshMember
   readonly others: readonly MeshMember[]
 }
 
-export const findMissingPeerGroups: (cluster: Cluster) => readonly MissingPeerGroup[] = memoize(cluster => {
-  const missing = findMissingPeers(cluster)
+export const hasNoPeers = ({ interfaces }: Pick<MeshMember, 'interfaces'>): boolean =>
+  interfaces.every(({ peers }) => peers.length === 0)
+
+/** Leaves out the nodes that one of `faults` would reach through a gateway, because they need no peer of their own. */
+export function findMissingPeerGroups(cluster: Cluster, faults: readonly RouteFault[]): readonly MissingPeerGroup[] {
+  const faultsByNode = groupBy(
+    faults.filter(({ isDirect }) => !isDirect),
+    ({ host }) => host.node,
+  )
+  const peerless: MissingPeerGroup[] = []
+  const missing = new Map<MeshMember, readonly MeshMember[]>()
+  const all = findMissingPeers(cluster)
+  for (const [member, targets] of all) {
+    const relayed = new Set(
+      faultsByNode.get(member.node)?.flatMap(fault => [...fault.targets].flatMap(({ nodes }) => nodes)),
+    )
+    const others = targets.filter(({ node }) => !relayed.has(node))
+    if (others.length > 0 && hasNoPeers(member)) peerless.push({ kind: 'peerless', member, others })
+    else
+      missing.set(
+        member,
+        others.filter(other => !(hasNoPeers(other) && all.has(other))),
+      )
+  }
+  return [...peerless, ...groupMissingPeers(missing)]
+}
+
+function groupMissingPeers(missing: ReadonlyMap<MeshMember, readonly MeshMember[]>): readonly MissingPeerGroup[] {
   const sendersByTarget = new Map<MeshMember, MeshMember[]>()
   for (const [sender, targets] of missing) for (const target of targets) addToGroup(sendersByTarget, target, sender)
   const unlisted = [...sendersByTarget].filter(([, senders]) => senders.length > 1)
@@ -46,7 +75,7 @@ export const findMissingPeerGroups: (cluster: Cluster) => readonly MissingPeerGr
     return others.length > 0 ? [{ kind: 'ignorant', member: sender, others }] : []
   })
   return [...unlisted.map(([member, others]): MissingPeerGroup => ({ kind: 'unknown', member, others })), ...incomplete]
-})
+}
 
 /**
  * Maps each node to the nodes whose address is in none of its AllowedIPs. Skips nodes whose files cannot be read

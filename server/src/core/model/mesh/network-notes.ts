@@ -1,7 +1,14 @@
 /** Collects the assumptions and known faults of a mesh's network model, grouped by kind, with the affected hosts. */
 
 /** Assumptions. The real network may differ. */
-const assumptionKinds = ['foreign-peers', 'unread-peers', 'no-files', 'several-gateways', 'beside-tunnels'] as const
+const assumptionKinds = [
+  'foreign-peers',
+  'unread-peers',
+  'no-files',
+  'several-gateways',
+  'likely-gateways',
+  'beside-tunnels',
+] as const
 /** Inferred from the files, but not confirmed by keys. */
 const inferenceKinds = ['likely-peers'] as const
 /** Faults known from the files. No outcome may be better than they allow. */

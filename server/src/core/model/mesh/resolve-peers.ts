@@ -16,6 +16,7 @@ import {
   type IpPrefix,
   isSamePrefix,
   prefixContains,
+  prefixesOverlap,
   toIpPrefix,
 } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -23,7 +24,6 @@ import { parseKeyPlaceholder } from '../../source/placeholder.ts'
 import type { WireGuardPeer, WireGuardPrefix } from '../../syntax/wireguard/syntax-tree.ts'
 import { countCommonFolders } from '../cluster/node-layout.ts'
 import type { Node } from '../node/node.ts'
-import { getHostFolder } from '../node/node-draft.ts'
 import type { MeshInterface, MeshPeer } from './mesh.ts'
 import {
   getInterfaceHostAlias,
@@ -140,9 +140,9 @@ type PeerHeuristic = (peer: MeshPeerDraft) => readonly MeshInterfaceDraft[]
  * - the endpoint
  * - the name in the comment
  * - a section of the other interface that is already resolved to this one
+ * - the only other gateway in the tunnel network that can have the key
  *
- * A match must be unique and, except for a hub and its spoke, within one folder tree, because two VPNs in one
- * repository may both use 10.0.0.2.
+ * A match must be unique.
  */
 function resolveByHeuristics(
   interfaces: readonly MeshInterfaceDraft[],
@@ -156,7 +156,7 @@ function resolveByHeuristics(
     const key = knownValue(peer.section.publicKey)
     return !peer.remote && (key === undefined || !interfacesByKey.has(key))
   })
-  const isDistantPeer = createDistantPeerTest(keyless)
+  const couldBePeers = createPeerTest(interfaces)
   for (const heuristic of [
     matchByAddress(keyless),
     matchBySharedKey(pending),
@@ -164,17 +164,19 @@ function resolveByHeuristics(
     matchBySharedKey(pending),
     matchByName(keyless),
     matchByReverseSection(keyless),
+    matchBySharedKey(pending),
+    matchByElimination(keyless, pending),
   ])
-    applyHeuristic(pending, heuristic, isDistantPeer)
-  applyHeuristic(pending, matchBySharedKey(pending), isDistantPeer)
+    applyHeuristic(pending, heuristic, couldBePeers)
+  applyHeuristic(pending, matchBySharedKey(pending), couldBePeers)
 }
 
-function applyHeuristic(pending: readonly MeshPeerDraft[], heuristic: PeerHeuristic, isDistantPeer: PeerTest): void {
+function applyHeuristic(pending: readonly MeshPeerDraft[], heuristic: PeerHeuristic, couldBePeers: PeerTest): void {
   // Evaluate the heuristic for all peers before applying any match.
   const getResolvedKeys = memoize(indexKeysByRemote)
   const matches = pending
     .filter(peer => !peer.remote)
-    .map(peer => ({ peer, remote: pickCandidate(peer, heuristic(peer), getResolvedKeys(peer.iface), isDistantPeer) }))
+    .map(peer => ({ peer, remote: pickCandidate(peer, heuristic(peer), getResolvedKeys(peer.iface), couldBePeers) }))
   for (const { peer, remote } of matches) {
     if (!remote) continue
     peer.remote = remote
@@ -197,7 +199,7 @@ function pickCandidate(
   peer: MeshPeerDraft,
   candidates: readonly MeshInterfaceDraft[],
   resolvedKeys: KeysByInterface,
-  isDistantPeer: PeerTest,
+  couldBePeers: PeerTest,
 ): MeshInterfaceDraft | undefined {
   const { iface } = peer
   const key = knownValue(peer.section.publicKey)
@@ -207,7 +209,6 @@ function pickCandidate(
       other !== iface && (key === undefined || other.publicKey === undefined) && !isTaken(resolvedKeys.get(other)),
   )
   const plausible = available.filter(other => couldBePeers(iface, other))
-  if (available.length === 1 && isDistantPeer(iface, available[0]!)) return available[0]
   if (plausible.length <= 1) return plausible[0]
   const named = peer.section.name === undefined ? [] : createNameLookup(plausible)(peer.section.name)
   return named.length === 1 ? named[0] : undefined
@@ -254,22 +255,48 @@ function matchByName(interfaces: readonly MeshInterfaceDraft[]): PeerHeuristic {
   return ({ section: { name } }) => (name === undefined ? [] : findByName(name))
 }
 
-/**
- * Matches the hub of a spoke, whose section lists a whole network instead of the hub's address. The hub must list the
- * spoke, listen on the section's port, and not have the section's key among its own peers.
- */
+/** Matches the hub that lists a spoke, whose section has a whole network instead of the hub's address. */
 function matchByReverseSection(interfaces: readonly MeshInterfaceDraft[]): PeerHeuristic {
   const getListers = lazy(() => indexInterfaces(interfaces, ({ peers }) => peers.flatMap(({ remote }) => remote ?? [])))
-  const getPeerKeys = memoize(
-    ({ peers }: MeshInterface) => new Set(peers.map(peer => knownValue(peer.section.publicKey))),
-  )
-  return peer => {
-    const key = knownValue(peer.section.publicKey)
-    return (getListers().get(peer.iface) ?? []).filter(
+  return peer =>
+    (getListers().get(peer.iface) ?? []).filter(
       hub =>
         hub.addresses.some(({ address }) => findPeerForAddress(peer.iface, address) === peer) &&
-        (!peer.endpoint || (knownValue(hub.file.interface.listenPort) ?? peer.endpoint.port) === peer.endpoint.port) &&
-        (key === undefined || !getPeerKeys(hub).has(key)),
+        mayOwnSection(hub, peer),
+    )
+}
+
+/** Checks that an interface listens on a section's port, and does not have the section's key among its own peers. */
+function mayOwnSection(iface: MeshInterface, { section, endpoint }: MeshPeer): boolean {
+  const key = knownValue(section.publicKey)
+  return (
+    (!endpoint || (knownValue(iface.file.interface.listenPort) ?? endpoint.port) === endpoint.port) &&
+    (key === undefined || !getPeerKeys(iface).has(key))
+  )
+}
+
+/**
+ * Matches a section that lists only the networks behind a gateway. The gateway is in the same tunnel network, does not
+ * route those networks itself, and is not known by another key.
+ */
+function matchByElimination(
+  interfaces: readonly MeshInterfaceDraft[],
+  pending: readonly MeshPeerDraft[],
+): PeerHeuristic {
+  const getUnmatched = lazy(() => {
+    const matched = new Set(pending.map(({ remote }) => remote))
+    return interfaces.filter(iface => !matched.has(iface) && iface.file.interface.listenPort.kind === 'known')
+  })
+  return peer => {
+    const { iface, section, prefixes } = peer
+    const isLan = (prefix: IpPrefix) => !iface.addresses.some(({ network }) => prefixesOverlap(network, prefix))
+    if (section.publicKey.kind !== 'known' || prefixes.length === 0 || !prefixes.every(({ prefix }) => isLan(prefix)))
+      return []
+    return getUnmatched().filter(
+      other =>
+        isInNetworkOf(other, iface) &&
+        mayOwnSection(other, peer) &&
+        !prefixes.some(({ prefix }) => findPeerForAddress(other, prefix)),
     )
   }
 }
@@ -298,72 +325,52 @@ function matchBySharedKey(pending: readonly MeshPeerDraft[]): PeerHeuristic {
   }
 }
 
-/**
- * Checks whether two interfaces could be peers: they belong to nodes of one cluster, or their files are in one folder
- * tree and have a network in common.
- */
-function couldBePeers(a: MeshInterfaceDraft, b: MeshInterfaceDraft): boolean {
-  const [hostA, hostB] = [getInventoryHost(a), getInventoryHost(b)]
-  if (hostA && hostB && !(a.node && b.node && areInSameCluster(a.node, b.node)))
-    return hostA.inventory === hostB.inventory && hostA.name !== hostB.name
-  const sharesFolder = countCommonFolders(a.file.file.path, b.file.file.path) > 0
-  if (a.node && b.node) return areInSameCluster(a.node, b.node) || sharesFolder
-  const sharesNetwork = a.addresses.some(assigned =>
-    b.addresses.some(other => isShareableSubnet(assigned.network) && isSamePrefix(assigned.network, other.network)),
-  )
-  return (
-    (sharesFolder && (sharesNetwork || a.interfaceName === b.interfaceName)) ||
-    (sharesNetwork && haveParallelPaths(a, b)) ||
-    (areInTopLevelHostFolders(a, b) && allowsAddressOf(a, b) && allowsAddressOf(b, a))
-  )
-}
-
 type PeerTest = (a: MeshInterfaceDraft, b: MeshInterfaceDraft) => boolean
 
-/** An address that occurs twice suggests two VPNs, which only their folders tell apart. */
-function createDistantPeerTest(interfaces: readonly MeshInterfaceDraft[]): PeerTest {
+/**
+ * Creates a test for whether two interfaces could be peers: they belong to one cluster or inventory, or their addresses
+ * and routes fit together. An address that occurs twice suggests two VPNs, which only their folders tell apart.
+ */
+function createPeerTest(interfaces: readonly MeshInterfaceDraft[]): PeerTest {
   const listKeys = ({ addresses }: MeshInterface) => addresses.map(({ address }) => toAddressKey(address))
   const getIndex = lazy(() => indexInterfaces(interfaces, listKeys))
-  const isUnique = (iface: MeshInterface) => listKeys(iface).every(key => (getIndex().get(key)?.length ?? 0) <= 1)
-  return (a, b) => areHubAndSpoke(a, b) && isUnique(a) && isUnique(b)
+  const listTwins = memoize((iface: MeshInterface) =>
+    listKeys(iface).flatMap(key =>
+      getIndex()
+        .get(key)!
+        .filter(other => other !== iface),
+    ),
+  )
+  const countFolders = (a: MeshInterface, b: MeshInterface) => countCommonFolders(a.file.file.path, b.file.file.path)
+  const isNearest = (a: MeshInterface, b: MeshInterface) =>
+    listTwins(a).every(twin => twin === b || countFolders(twin, b) <= countFolders(a, b))
+  return (a, b) => {
+    if (a.node && b.node && areInSameCluster(a.node, b.node)) return true
+    const [hostA, hostB] = [getInventoryHost(a), getInventoryHost(b)]
+    if (hostA && hostB) return hostA.inventory === hostB.inventory && hostA.name !== hostB.name
+    const fit =
+      isInNetworkOf(a, b) ||
+      isInNetworkOf(b, a) ||
+      (allowsAddressOf(a, b) && (allowsAddressOf(b, a) || [...getPeerKeys(a)].some(key => getPeerKeys(b).has(key))))
+    return (
+      (fit || (countFolders(a, b) > 0 && a.interfaceName === b.interfaceName)) && isNearest(a, b) && isNearest(b, a)
+    )
+  }
 }
 
-/**
- * A hub and its spokes are often kept apart, as in `server.conf` and `clients/laptop/wg0.conf`. They have a network in
- * common and allow each other's addresses, and the spoke has no other peer.
- */
-function areHubAndSpoke(a: MeshInterfaceDraft, b: MeshInterfaceDraft): boolean {
-  if ([a, b].some(iface => iface.node || getInventoryHost(iface))) return false
-  const isSpokeOf = (spoke: MeshInterface, hub: MeshInterface) =>
-    spoke.peers.length === 1 &&
-    allowsAddressOf(spoke, hub) &&
-    (allowsAddressOf(hub, spoke) || isKeyOf(hub, spoke.peers[0]!)) &&
-    hub.addresses.some(({ network }) => spoke.addresses.some(({ address }) => prefixContains(network, address)))
-  return isSpokeOf(a, b) || isSpokeOf(b, a)
-}
+const getPeerKeys = memoize(
+  ({ peers }: MeshInterface): ReadonlySet<string> =>
+    new Set(peers.flatMap(peer => knownValue(peer.section.publicKey) ?? [])),
+)
 
-/** Checks whether a peer of the hub lists the hub under the key of a section. */
-function isKeyOf(hub: MeshInterface, { section }: MeshPeer): boolean {
-  const key = knownValue(section.publicKey)
-  const listsHub = (peer: MeshPeer) => peer.remote === hub && knownValue(peer.section.publicKey) === key
-  return key !== undefined && hub.peers.some(({ remote }) => remote?.peers.some(listsHub))
-}
-
-function areInTopLevelHostFolders(...interfaces: readonly MeshInterface[]): boolean {
-  return interfaces.every(({ file }) => file.managed?.hasNamesakes || /^[^/]*$/.test(getHostFolder(file.file.path)))
-}
+const isInNetworkOf = (iface: MeshInterface, other: MeshInterface): boolean =>
+  other.addresses.some(
+    ({ network }) =>
+      isShareableSubnet(network) && iface.addresses.some(({ address }) => prefixContains(network, address)),
+  )
 
 const allowsAddressOf = (iface: MeshInterface, other: MeshInterface): boolean =>
   other.addresses.some(({ address }) => findPeerForAddress(iface, address) !== undefined)
-
-/**
- * Checks whether two files are in top-level host folders with the same layout, such as `db1/etc/wg0.conf` and
- * `db2/etc/wg0.conf`.
- */
-function haveParallelPaths(a: MeshInterface, b: MeshInterface): boolean {
-  const [first, second] = [a, b].map(({ file }) => file.file.path.split('/').slice(1).join('/'))
-  return first !== '' && first === second
-}
 
 /** Checks whether two nodes have the same cluster name and a seed in common. */
 export function areInSameCluster(a: Node, b: Node): boolean {

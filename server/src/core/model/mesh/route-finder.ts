@@ -3,10 +3,12 @@
 import { type GatewayChain, routeCodes } from '../../analysis/network/reachability.ts'
 import { memoize } from '../../cache/memoize.ts'
 import { type ForwardingTables, specialNextHops } from './forwarding-tables.ts'
+import { getPeerHost, getPeersByHost, isExternalHost } from './host-graph.ts'
 import type { Mesh, MeshHost, MeshInterface, MeshPeer } from './mesh.ts'
 import { canTunnelComeUp } from './mesh-routes.ts'
 import type { NetworkNoteCollector } from './network-notes.ts'
 import { findBlockedStoragePort, isInterfaceRejected } from './node-faults.ts'
+import { overridesLan, type SitePlacement } from './site-gateways.ts'
 
 /** The default TTL of Linux. A packet is dropped after this many hops. */
 const maxHops = 64
@@ -15,39 +17,38 @@ export interface MeshRoutingContext {
   readonly mesh: Mesh
   readonly tables: ForwardingTables
   readonly attachments: readonly NodeNetworkAttachment[]
-  readonly names: readonly string[]
-  /** The hosts, by their index in the network. */
-  readonly hosts: readonly (MeshHost | undefined)[]
+  /** The hosts, by their index in the network. Gateways without files are appended when a route uses them. */
+  readonly hosts: (MeshHost | undefined)[]
   /** The multi-hop routes. Newly found ones are appended. */
   readonly chains: GatewayChain[]
   readonly notes: NetworkNoteCollector
 }
 
-/** Creates a function that returns the route between two nodes: a `route` constant, or an index into `chains`. */
+/** The route of a packet that leaves the tunnels before it is at its site. Only another link could deliver it. */
+export const strayRoute = -4
+
+/** Creates a function that returns the route between two nodes: a route code, `strayRoute` or an index into `chains`. */
 export function createRouteFinder(context: MeshRoutingContext): (from: number, to: number) => number {
   const { attachments } = context
   const internChain = createChainInterner(context)
   const nextStep = createStepFunction(context)
   return (from, to) => {
-    const source = attachments[from]!
-    if (attachments[to]!.addressIndex < 0) return routeCodes.underlay
-    const path = tracePath(source, current => nextStep(current, to, source.addressIndex))
+    const [source, target] = [attachments[from]!, attachments[to]!]
+    const first = source.host ?? source.gateway
+    if (target.addressIndex < 0 || !first || first === (target.host ?? target.gateway)) return routeCodes.underlay
+    const path = tracePath(first, !source.host, current => nextStep(current, target, source.addressIndex))
     return typeof path === 'number' ? path : internChain(path)
   }
 }
 
-function tracePath(
-  { host, gateway }: NodeNetworkAttachment,
-  nextStep: (current: MeshHost) => HopResult,
-): HostPath | number {
-  const first = host ?? gateway
-  if (!first) return routeCodes.underlay
+function tracePath(first: MeshHost, isGateway: boolean, nextStep: (current: MeshHost) => HopResult): HostPath | number {
   let current = first
-  const via = host ? [] : [first]
-  const tunnels = host ? [] : [false]
+  const via = isGateway ? [first] : []
+  const tunnels = isGateway ? [false] : []
   for (let hops = 0; hops < maxHops; hops++) {
     const step = nextStep(current)
     if (step === 'there') return { via: via.slice(0, -1), tunnels }
+    if (step === 'stray') return strayRoute
     if (step === 'outside') return current === first ? routeCodes.underlay : { via, tunnels: [...tunnels, false] }
     if (step === 'lost' || via.includes(step)) return routeCodes.none
     current = step
@@ -65,27 +66,61 @@ interface HostPath {
 
 /**
  * The next step of a packet at a host: it has arrived (`there`), is forwarded to another host, continues `outside` the
- * tunnels, or is dropped (`lost`).
+ * tunnels, leaves them too early (`stray`), or is dropped (`lost`).
  */
-type HopResult = MeshHost | 'there' | 'outside' | 'lost'
+type HopResult = MeshHost | 'there' | 'outside' | 'stray' | 'lost'
 
 function createStepFunction(
   context: MeshRoutingContext,
-): (current: MeshHost, targetIndex: number, sourceAddress: number) => HopResult {
-  const { tables, attachments, names, notes } = context
+): (current: MeshHost, target: NodeNetworkAttachment, sourceAddress: number) => HopResult {
+  const { tables, notes } = context
   const crossTunnel = createTunnelCrossing(context)
-  return (current, targetIndex, sourceAddress) => {
-    const target = attachments[targetIndex]!
+  return (current, target, sourceAddress) => {
     if (current === target.host) return 'there'
+    if (target.site?.gateways.includes(current)) return arriveAtSite(target.site)
+    if (isExternalHost(current)) return leaveExternalHost(context, current, target, sourceAddress)
     // Another host has the same address, and keeps the packets that were intended for the node.
     if (tables.hostsByAddress.get(target.addressIndex)?.includes(current)) return target.host ? 'lost' : 'there'
     const next = tables.nextHops.get(current)![target.addressIndex]!
     if (next >= 0) return crossTunnel(tables.peers[next]!, sourceAddress, target)
     if (next === specialNextHops.dropped) return 'lost'
-    if (next === specialNextHops.unknown) notes.add('unread-peers', current.name)
-    else if (target.gateway && target.gateway !== current) notes.add('beside-tunnels', names[targetIndex]!)
+    if (next === specialNextHops.underlay) return target.gateway ? 'stray' : 'outside'
+    notes.add('unread-peers', current.name)
     return 'outside'
   }
+}
+
+function arriveAtSite({ ownRoute }: SitePlacement): HopResult {
+  if (!ownRoute) return 'outside'
+  return overridesLan(ownRoute) ? 'lost' : 'stray'
+}
+
+/** A peer without files may be the target itself, unless the target is behind it or lists it too. */
+function findExternalGateway(mesh: Mesh, peer: MeshPeer, target: NodeNetworkAttachment): MeshHost | undefined {
+  const [host, last] = [getPeerHost(mesh, peer), target.host ?? target.gateway]
+  return last && (last === host || getPeersByHost(mesh, last).has(host)) ? host : undefined
+}
+
+/** A host without files is assumed to forward to the hosts that list it. Their own AllowedIPs still apply. */
+function leaveExternalHost(
+  { mesh, tables }: MeshRoutingContext,
+  current: MeshHost,
+  target: NodeNetworkAttachment,
+  sourceAddress: number,
+): HopResult {
+  const last = target.host ?? target.gateway
+  const peers = last && getPeersByHost(mesh, last).get(current)
+  if (!peers) return 'outside'
+  return peers.some(peer => acceptsSource(tables, peer, sourceAddress)) ? last : 'lost'
+}
+
+/** The receiver's AllowedIPs must map the source address back to the sending peer. */
+function acceptsSource(tables: ForwardingTables, peer: MeshPeer, sourceAddress: number): boolean {
+  return (
+    sourceAddress < 0 ||
+    peer.section.allowedIpsUnknown ||
+    tables.peers[tables.sourcePeers.get(peer.iface)![sourceAddress]!] === peer
+  )
 }
 
 /**
@@ -105,25 +140,31 @@ function createTunnelCrossing({
     if (!remote) {
       if (misdirected.has(peer)) return 'lost'
       notes.add('foreign-peers', iface.host.name)
-      return 'outside'
+      return findExternalGateway(mesh, peer, target) ?? 'outside'
     }
     if (isDown(remote) || !canTunnelComeUp(peer) || (remote.host === target.host && isBlocked(remote))) return 'lost'
     if (peer.matchedBy === 'likely') notes.add('likely-peers', iface.host.name)
-    // The receiver's AllowedIPs must map the source address back to the sending peer.
-    const isChecked = sourceAddress >= 0 && reverse && !reverse.section.allowedIpsUnknown
-    return isChecked && tables.peers[tables.sourcePeers.get(remote)![sourceAddress]!] !== reverse ? 'lost' : remote.host
+    const isAccepted = reverse
+      ? acceptsSource(tables, reverse, sourceAddress)
+      : remote.file.linesMayBeElsewhere ||
+        remote.peers.some(other => !other.remote && acceptsSource(tables, other, sourceAddress))
+    return isAccepted ? remote.host : 'lost'
   }
 }
 
 /** Creates a function that interns paths, so that chains with the same hosts and tunnels have the same index. */
-function createChainInterner({ hosts, chains }: MeshRoutingContext): (path: HostPath) => number {
+function createChainInterner({ hosts, chains, tables }: MeshRoutingContext): (path: HostPath) => number {
   const hostIndexes = new Map(hosts.map((host, index) => [host, index]))
   const chainIndexes = new Map<string | number, number>()
-  const base = 2 * hosts.length + 2
+  const base = 2 * (hosts.length + tables.peers.length) + 2
   return ({ via, tunnels }) => {
     if (via.length === 0) return tunnels[0] ? routeCodes.tunnel : routeCodes.underlay
+    for (const host of via) if (!hostIndexes.has(host)) hostIndexes.set(host, hosts.push(host) - 1)
     const steps = [...via.map((host, i) => 2 * hostIndexes.get(host)! + Number(tunnels[i])), Number(tunnels.at(-1))]
-    const key = steps.length <= 4 ? steps.reduce((sum, step) => sum * base + step + 1, 0) : steps.join()
+    const key =
+      base ** steps.length <= Number.MAX_SAFE_INTEGER
+        ? steps.reduce((sum, step) => sum * base + step + 1, 0)
+        : steps.join()
     let chainIndex = chainIndexes.get(key)
     if (chainIndex === undefined) {
       chainIndex = chains.push({ via: via.map(host => hostIndexes.get(host)!), tunnels }) - 1
@@ -138,6 +179,7 @@ export interface NodeNetworkAttachment {
   readonly host: MeshHost | undefined
   /** The host that routes for a node without WireGuard files. */
   readonly gateway: MeshHost | undefined
+  readonly site: SitePlacement | undefined
   /** The index of the address at which other nodes connect to this one, or -1 if it is unknown. */
   readonly addressIndex: number
 }

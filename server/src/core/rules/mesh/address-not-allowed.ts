@@ -9,10 +9,15 @@ import { formatIpAddress, getAddressWidth } from '../../ip/ip-network.ts'
 import { hostEntity, interfaceTunnelEntity, peerEntity } from '../../model/entity.ts'
 import type { InterfaceAddress, Mesh, MeshPeer } from '../../model/mesh/mesh.ts'
 import { findUncoveredAddresses, formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
+import { findPeerForAddress } from '../../model/mesh/mesh-routes.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { nameInterface } from '../shared/interface-messages.ts'
 import { insertLinesBelow } from '../shared/line-edits.ts'
-import { supersededByPrefixConflict, supersededByUnmatchedPeer } from '../shared/supersessions.ts'
+import {
+  supersededByBrokenRoute,
+  supersededByPrefixConflict,
+  supersededByUnmatchedPeer,
+} from '../shared/supersessions.ts'
 import { getWireGuardTerms } from '../wireguard-terms.ts'
 import { downgradeIfPeerUncertain } from './uncertain-peers.ts'
 
@@ -38,6 +43,7 @@ export default defineRule({
     'Measured with three nodes: with wrong AllowedIPs, the handshake succeeds and all data is dropped both ways',
   ],
   supersededBy: [
+    ...supersededByBrokenRoute,
     ...supersededByPrefixConflict,
     ...supersededByUnmatchedPeer,
     { rule: 'mesh/duplicate-address', sharing: 'node' },
@@ -93,11 +99,17 @@ PersistentKeepalive = 25
   *check(mesh) {
     for (const peer of listTunnelPeers(mesh)) {
       if (peer.prefixes.length === 0 || peer.prefixes.some(({ isOverridden }) => isOverridden)) continue
+      if (connectsSites(mesh, peer)) continue
       for (const uncovered of findUncoveredAddresses(peer))
         yield downgradeIfPeerUncertain(createViolation(peer, uncovered), peer, peer.reverse)
     }
   },
 })
+
+/** Site gateways forward the traffic of their nodes, which does not use the addresses of the tunnel. */
+function connectsSites({ lanAddresses }: Mesh, peer: MeshPeer): boolean {
+  return !peer.remote!.node && lanAddresses.some(address => findPeerForAddress(peer.iface, address) === peer)
+}
 
 function* listTunnelPeers({ tunnels }: Mesh): Generator<MeshPeer> {
   for (const { a, b } of tunnels) {

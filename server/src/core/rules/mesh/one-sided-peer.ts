@@ -4,18 +4,23 @@ import { joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts, renderText, text } from '../../format/text.ts'
 import { formatIpAddress } from '../../ip/ip-network.ts'
 import { hostEntity, interfaceTunnelEntity } from '../../model/entity.ts'
+import { findInternodeAddress } from '../../model/mesh/forwarding-tables.ts'
 import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
 import {
   areAllPeerKeysKnown,
   formatInterfaceName,
   hasUnknownAllowedIps,
+  isInTunnelNetwork,
   isLinkLocal,
 } from '../../model/mesh/mesh-queries.ts'
 import { findPeerForAddress } from '../../model/mesh/mesh-routes.ts'
+import { hasNoPeers } from '../../model/mesh/missing-peers.ts'
+import { areInSameCluster } from '../../model/mesh/resolve-peers.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { nameInterface } from '../shared/interface-messages.ts'
 import { missingPathSymptoms } from '../shared/missing-path-messages.ts'
 import { addReversePeer } from '../shared/peer-edits.ts'
+import { supersededByBrokenRoute } from '../shared/supersessions.ts'
 import { getWireGuardTerms } from '../wireguard-terms.ts'
 import { downgradeIfPeerUncertain } from './uncertain-peers.ts'
 
@@ -43,7 +48,7 @@ export default defineRule({
   ),
   errorMessages: ['Received invalid initiation message'],
   sources: ['Measured with three nodes: if A lists B but B does not list A, there is no handshake and no error'],
-  supersededBy: [{ rule: 'mesh/wrong-public-key', sharing: 'tunnel' }],
+  supersededBy: [...supersededByBrokenRoute, { rule: 'mesh/wrong-public-key', sharing: 'tunnel' }],
   invalid: `
 #- db1/wg0.conf
 [Interface]
@@ -110,7 +115,7 @@ PersistentKeepalive = 25
     for (const iface of mesh.interfaces) {
       if (hasDuplicateKey(mesh, iface)) continue
       for (const peer of iface.peers) {
-        if (!peer.remote || intendedRemotes.get(peer.remote)?.has(iface)) continue
+        if (!peer.remote || intendedRemotes.get(peer.remote)?.has(iface) || isOneOfManyMissing(mesh, peer)) continue
         const violation = isOneSided(mesh, peer) ? createViolation(mesh, peer, peer.remote) : checkAddresses(peer)
         if (!violation) continue
         yield downgradeIfPeerUncertain(violation, areBothKeysKnown(peer) ? undefined : { ...peer, matchedBy: 'likely' })
@@ -118,6 +123,15 @@ PersistentKeepalive = 25
     }
   },
 })
+
+/** A node without any peer gets one finding from reach/missing-path, instead of one for each node that lists it. */
+function isOneOfManyMissing(mesh: Mesh, { iface, remote }: MeshPeer): boolean {
+  if (!iface.node || !remote?.node || mesh.hosts.length <= 2 || !hasNoPeers(remote.host)) return false
+  const addresses = [iface.node, remote.node].map(findInternodeAddress)
+  return (
+    areInSameCluster(iface.node, remote.node) && addresses.every(address => address && isInTunnelNetwork(mesh, address))
+  )
+}
 
 const hasDuplicateKey = ({ interfacesByKey }: Mesh, { publicKey }: MeshInterface) =>
   publicKey !== undefined && (interfacesByKey.get(publicKey)?.length ?? 0) > 1

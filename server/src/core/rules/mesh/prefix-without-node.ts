@@ -84,6 +84,7 @@ PersistentKeepalive = 25
     const addresses = [
       ...mesh.interfaces.flatMap(iface => iface.addresses.map(({ address }) => address)),
       ...nodeAddresses,
+      ...mesh.lanAddresses,
     ]
     const addressKeys = getMeshAddressKeys(mesh)
     for (const iface of nodeInterfaces)

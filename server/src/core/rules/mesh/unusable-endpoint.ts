@@ -23,7 +23,7 @@ import { supersededByUnmatchedPeer } from '../shared/supersessions.ts'
 export default defineRule({
   id: 'mesh/unusable-endpoint',
   scope: 'mesh',
-  effects: ['never-works'],
+  effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
   title: 'unreachable WireGuard endpoint',
@@ -35,7 +35,7 @@ export default defineRule({
       'An address of the host itself.',
       'An address inside the tunnel.',
     ),
-    'A loopback address is not reported if the WireGuard file mentions a forwarder, such as udp2raw or socat.',
+    'A loopback address may have a forwarder, such as udp2raw or socat, so it is a warning. It is not reported if the WireGuard file mentions one.',
   ),
   rationale: joinSentences(
     'Packets to this Endpoint never reach the peer, but wg accepts the address without an error.',
@@ -63,18 +63,38 @@ Endpoint = 10.20.1.12:51820
 #          ^^^^^^^^^^ error[mesh/unusable-endpoint]: tunnel
 PersistentKeepalive = 25
 `,
+  moreInvalid: [
+    `
+#- mesh: 2
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 127.0.0.1:51820
+#          ^^^^^^^^^ warning[mesh/unusable-endpoint]: this host
+PersistentKeepalive = 25
+`,
+  ],
   valid: '#- mesh: 2',
   *check(mesh) {
     for (const iface of mesh.interfaces)
       for (const peer of iface.peers) {
         const problem = describeEndpointProblem(peer)
         if (problem === undefined) continue
+        const isLoopback = classifyIpAddress(peer.endpoint!.address!) === 'loopback'
         yield {
+          effect: isLoopback ? 'breaks-later' : 'never-works',
           span: peer.endpoint!.hostSpan,
           headline: text`Endpoint ${formatIpAddress(peer.endpoint!.address!)} ${problem}`,
           help: joinTexts(
             text`Use the address that ${peer.remote ? nameInterface(peer.remote) : 'the peer'}`,
-            'has outside the tunnel',
+            isLoopback ? 'has outside the tunnel, unless a forwarder listens on this port' : 'has outside the tunnel',
           ),
           entities: [peerEntity(iface.file, peer.section)],
           relatedEntities: [hostEntity(iface), ...(peer.remote ? [interfaceTunnelEntity(iface, peer.remote)] : [])],

@@ -8,10 +8,17 @@ import { joinTexts, text } from '../../format/text.ts'
 import { formatIpAddress, getAddressWidth } from '../../ip/ip-network.ts'
 import { tunnelEntity } from '../../model/entity.ts'
 import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
-import { findMissingPeerGroups, type MeshMember, type MissingPeerGroup } from '../../model/mesh/missing-peers.ts'
+import {
+  findMissingPeerGroups,
+  hasNoPeers,
+  type MeshMember,
+  type MissingPeerGroup,
+} from '../../model/mesh/missing-peers.ts'
+import { draftPeerSection } from '../../model/mesh/peer-draft.ts'
+import { listRouteFaults } from '../../simulation/scenario/cluster-projection.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import { defineRule, type Fix, type ViolationText } from '../rule.ts'
-import { insertLinesBelow } from '../shared/line-edits.ts'
+import { appendLines, insertLinesBelow } from '../shared/line-edits.ts'
 import { missingPathSymptoms } from '../shared/missing-path-messages.ts'
 import { addBothPeers, addReversePeer } from '../shared/peer-edits.ts'
 import { supersededByLoopback, supersededByUnmatchedPeer } from '../shared/supersessions.ts'
@@ -84,7 +91,7 @@ PersistentKeepalive = 25
   *check(cluster) {
     const { mesh } = cluster
     if (!mesh) return
-    for (const group of findMissingPeerGroups(cluster)) {
+    for (const group of findMissingPeerGroups(cluster, listRouteFaults(cluster))) {
       const { node, interfaces } = group.member
       const iface = interfaces[0]!
       const isUnknown = group.kind === 'unknown'
@@ -92,7 +99,7 @@ PersistentKeepalive = 25
       yield {
         span: iface.addresses[0]?.span ?? iface.span,
         ...describeGroup(group),
-        related: group.others.slice(0, 20).map(other => ({
+        related: group.others.slice(0, group.kind === 'peerless' ? 0 : 20).map(other => ({
           span: isUnknown ? (other.interfaces[0]!.addresses[0]?.span ?? other.interfaces[0]!.span) : other.node.span,
           message: isUnknown
             ? msg`this file has no tunnel to node ${node}`
@@ -104,7 +111,10 @@ PersistentKeepalive = 25
         // A node that cannot reach this many nodes lacks more than one tunnel, so no finding about a single tunnel is
         // the root cause.
         relatedEntities: group.others.length > 50 ? [] : group.others.map(other => tunnelEntity(node, other.node)),
-        fixes: () => buildFixes(mesh, group),
+        fixes: () => {
+          const fixes = group.kind === 'peerless' ? [] : buildFixes(mesh, group)
+          return fixes.length > 0 ? fixes : draftMissingPeers(mesh, group)
+        },
       }
     }
   },
@@ -115,6 +125,12 @@ function describeGroup({ kind, member, others }: MissingPeerGroup): ViolationTex
   const otherNodes = others.map(other => other.node)
   const sender = kind === 'unknown' ? others[0]! : member
   const terms = getWireGuardTerms(sender.interfaces[0]!.file)
+  if (kind === 'peerless')
+    return {
+      headline: text`Node ${node} has no WireGuard peers, so it cannot reach the other nodes`,
+      detail: missingPathSymptoms,
+      help: text`Add a ${terms.peerSection} for each other node`,
+    }
   if (kind === 'unknown')
     return {
       headline: text`[Node|Nodes] ${otherNodes} cannot reach node ${node} through WireGuard`,
@@ -151,6 +167,19 @@ function buildFixes(mesh: Mesh, { kind, member, others }: MissingPeerGroup): rea
   const files = unique(pairs.map(([{ interfaces }]) => interfaces[0]!.file.file.path))
   const title = isBothSided ? msg`Add ${added} as [a peer|peers] on both sides` : msg`Add ${added} to ${files}`
   return [{ title, safe: false, edits: edits.flat() }]
+}
+
+/** Writes the sections on both sides, except in files without peers, which have this fix themselves. */
+function draftMissingPeers(mesh: Mesh, { member, others }: MissingPeerGroup): readonly Fix[] {
+  const draft = ({ interfaces }: MeshMember, targets: readonly MeshMember[]): readonly TextEdit[] => {
+    const lines = targets
+      .filter(target => !findPeer(interfaces, target))
+      .flatMap(target => draftPeerSection(mesh, interfaces[0]!, target.interfaces[0]!))
+    return lines.length > 0 ? [appendLines(interfaces[0]!.span, ...lines)] : []
+  }
+  const counterparts = others.filter(other => others.length === 1 || !hasNoPeers(other))
+  const edits = [...draft(member, others), ...counterparts.flatMap(other => draft(other, [member]))]
+  return edits.length > 0 ? [{ title: 'Add the missing peers', safe: false, edits }] : []
 }
 
 /** Returns no edits if the tunnel would not work afterward. */

@@ -18,6 +18,12 @@ export const supersededByUnmatchedPeer: readonly Supersession[] = [
   { rule: 'mesh/one-sided-peer', sharing: 'tunnel' },
 ]
 
+/** A broken route names the nodes that are cut off, and its fix also adds the networks behind the peer. */
+export const supersededByBrokenRoute: readonly Supersession[] = [
+  { rule: 'reach/broken-route', sharing: 'tunnel' },
+  { rule: 'change/route-removed', sharing: 'tunnel' },
+]
+
 /** A prefix that a peer lacks because another peer overrides it is not a separate problem. */
 export const supersededByPrefixConflict: readonly Supersession[] = [
   { rule: 'wireguard/stolen-prefix', sharing: 'peer' },

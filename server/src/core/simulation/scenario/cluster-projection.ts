@@ -22,8 +22,9 @@ import { err, ok, type Result } from '../../control-flow/result.ts'
 import { msg } from '../../format/message-template.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
-import { buildMeshNetwork } from '../../model/mesh/mesh-network.ts'
+import { buildMeshNetwork, type MeshNetwork } from '../../model/mesh/mesh-network.ts'
 import { isNetworkFullyKnown } from '../../model/mesh/network-notes.ts'
+import type { RouteFault } from '../../model/mesh/route-faults.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNumberSetting, getStringSetting } from '../../model/node/setting.ts'
 import { type Fact, knownValue } from '../../source/fact.ts'
@@ -91,6 +92,19 @@ const getAnalysisInput = memoizeWithKey(internAnalysisInput, ({ datacenters, nod
   mesh,
 ])
 
+const getMeshNetwork = memoizeWithKey(
+  (cluster: Cluster): MeshNetwork | undefined => {
+    // The mesh refers to the nodes as the files declare them.
+    const toDeclared = (node: Node) => node.declared ?? node
+    const meshCluster = cluster.observed ? { ...cluster, nodes: cluster.nodes.map(toDeclared) } : cluster
+    return buildMeshNetwork(meshCluster, [...mapNodesToDatacenters(cluster).keys()].map(toDeclared))
+  },
+  ({ datacenters, nodes, mesh }) => [datacenters, nodes, mesh],
+)
+
+/** Lists the causes of the broken routes in the network that is simulated. */
+export const listRouteFaults = (cluster: Cluster): readonly RouteFault[] => getMeshNetwork(cluster)?.listFaults() ?? []
+
 function createAnalysisInput(cluster: Cluster): AnalysisInput {
   const datacenterByNode = mapNodesToDatacenters(cluster)
   const nodes = [...datacenterByNode.keys()]
@@ -98,10 +112,7 @@ function createAnalysisInput(cluster: Cluster): AnalysisInput {
   const topology = createTopology(
     nodes.map(node => toRingNode(node, datacenterByNode.get(node)!, joining.nodes.has(node))),
   )
-  // The mesh refers to the nodes as the files declare them.
-  const toDeclared = (node: Node) => node.declared ?? node
-  const meshCluster = cluster.observed ? { ...cluster, nodes: cluster.nodes.map(toDeclared) } : cluster
-  const mesh = buildMeshNetwork(meshCluster, nodes.map(toDeclared))
+  const mesh = getMeshNetwork(cluster)
   const network = mesh && { ...mesh.network, assumptions: mesh.notes.map(describeNetworkNote) }
   return {
     simulated: {

@@ -13,6 +13,8 @@ export function describeNetworkNote({ kind, names }: NetworkNote): string {
       return msg`${names} [has|have] no WireGuard files and [is|are] assumed to be reachable.`
     case 'several-gateways':
       return msg`Several gateways lead to ${names}, so [it is|they are] assumed to be reachable.`
+    case 'likely-gateways':
+      return msg`No route confirms which nodes are behind ${names}. They are inferred, and assumed to be reachable.`
     case 'beside-tunnels':
       return msg`Hosts without a WireGuard route to ${names} are assumed to reach [it|them] outside WireGuard.`
     case 'likely-peers':

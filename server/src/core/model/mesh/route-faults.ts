@@ -1,0 +1,187 @@
+/**
+ * Route faults: the causes of the broken routes that the route finder reports.
+ *
+ * The host that drops a packet is often not the one whose file is wrong. For each broken pair, the intended path is
+ * therefore the one that needs the fewest edits, and those edits are the faults.
+ */
+
+import { lazy, memoize, memoizeWithKey } from '../../cache/memoize.ts'
+import { keepBest, unique } from '../../collections/lists.ts'
+import { type IpAddress, prefixContains } from '../../ip/ip-network.ts'
+import type { Node } from '../node/node.ts'
+import {
+  findAllowedRoute,
+  getPeerHost,
+  getPeersByHost,
+  isExternalHost,
+  listHostPeers,
+  mayBeGateway,
+} from './host-graph.ts'
+import type { Mesh, MeshHost } from './mesh.ts'
+import { hasUnknownAllowedIps, isSameAddress } from './mesh-queries.ts'
+import { findPeerForAddress } from './mesh-routes.ts'
+import { overridesLan, type SitePlacement } from './site-gateways.ts'
+
+/** Nodes that every host treats alike. */
+export interface RouteEnd {
+  readonly nodes: readonly Node[]
+  /** The address of the first node. */
+  readonly address: IpAddress
+  /** Where their traffic enters the mesh: the node itself, or the gateway of its site. */
+  readonly host: MeshHost
+  /** Undefined for a node with its own tunnels. */
+  readonly site: SitePlacement | undefined
+}
+
+export interface RouteFault {
+  /**
+   * - `route`: the section of `host` for `next` lacks the targets.
+   * - `peer`: `host` has no section for `next`.
+   * - `tunnel`: `host` and `next` do not list each other.
+   * - `own-lan`: `host` sends the traffic for the targets, which are behind it, to `next`.
+   * - `loop`: the same, but the targets may be behind either host.
+   */
+  readonly kind: 'route' | 'peer' | 'tunnel' | 'own-lan' | 'loop'
+  /** The host whose file must change. */
+  readonly host: MeshHost
+  readonly next: MeshHost
+  /** The nodes that cannot reach the targets. */
+  readonly sources: ReadonlySet<RouteEnd>
+  readonly targets: ReadonlySet<RouteEnd>
+  /** False if the nodes may have another link, or be somewhere else. */
+  readonly isProven: boolean
+  /** No gateway is involved: `host` and `next` are the two nodes. */
+  readonly isDirect: boolean
+}
+
+export interface BrokenPair {
+  readonly a: RouteEnd
+  readonly b: RouteEnd
+  readonly isProven: boolean
+}
+
+/** One edit that a path needs. */
+interface Gap extends Pick<RouteFault, 'kind' | 'host' | 'next'> {
+  readonly source: RouteEnd
+  readonly target: RouteEnd
+}
+
+export function findRouteFaults(
+  mesh: Mesh,
+  ends: readonly RouteEnd[],
+  pairs: Iterable<BrokenPair>,
+): readonly RouteFault[] {
+  const faults: RouteFault[] = []
+  const getFault = memoizeWithKey(
+    ({ kind, host, next }: Gap) => {
+      const fault = {
+        kind,
+        host,
+        next,
+        sources: new Set<RouteEnd>(),
+        targets: new Set<RouteEnd>(),
+        isProven: false,
+        isDirect: true,
+      }
+      faults.push(fault)
+      return fault
+    },
+    ({ kind, host, next }) => [host, next, kind],
+  )
+  const findGaps = createGapFinder(mesh, ends)
+  for (const pair of pairs)
+    for (const gap of findGaps(pair)) {
+      const fault = getFault(gap)
+      fault.sources.add(gap.source)
+      fault.targets.add(gap.target)
+      fault.isProven ||= pair.isProven || isWrongAnywhere(gap)
+      fault.isDirect &&= gap.host.node === gap.source.nodes[0] && gap.next.node === gap.target.nodes[0]
+    }
+  return faults
+}
+
+/** Checks whether a gap breaks a tunnel that routes nodes, even if the place of some nodes is only inferred. */
+function isWrongAnywhere({ kind, host, next, source, target: { site } }: Gap): boolean {
+  if (kind === 'peer') return findAllowedRoute(next, source.address)?.peer.remote?.host === host
+  return kind === 'own-lan' && !site!.isInferred && overridesLan(site!.ownRoute!)
+}
+
+function createGapFinder(mesh: Mesh, ends: readonly RouteEnd[]): (pair: BrokenPair) => readonly Gap[] {
+  const getRelays = lazy(() => listRelays(mesh, ends))
+  const getHubs = lazy(() => getRelays().filter(host => !ends.some(end => end.host === host)))
+  const carriesNodes = memoize((host: MeshHost) => ends.some(({ address }) => findAllowedRoute(host, address)))
+  const isReadable = memoize(({ interfaces }: MeshHost) => interfaces.length > 0 && !hasUnknownAllowedIps(interfaces))
+  return ({ a, b }) => {
+    const ownLans = [...findOwnLanGap(mesh, a, b), ...findOwnLanGap(mesh, b, a)]
+    const isRouted = findAllowedRoute(a.host, b.address) ?? findAllowedRoute(b.host, a.address)
+    const relays = isRouted ? getRelays() : getHubs()
+    const hasSite = a.site ?? b.site
+    // Two nodes that simply do not list each other are the subject of missing-peers.ts.
+    if (!hasSite && !isRouted && relays.length === 0) return []
+    // Bastions let clients into their sites, and are not meant to connect them.
+    if (a.site && b.site && !carriesNodes(a.host) && !carriesNodes(b.host)) return []
+    const tunnel: Gap[] =
+      (hasSite || isRouted) && isReadable(b.host)
+        ? [{ kind: 'tunnel', host: a.host, next: b.host, source: a, target: b }]
+        : []
+    return [...ownLans, ...(findFewestGaps(mesh, a, b, relays) ?? tunnel).filter(({ host }) => isReadable(host))]
+  }
+}
+
+function findOwnLanGap(mesh: Mesh, source: RouteEnd, target: RouteEnd): readonly Gap[] {
+  const { site, host } = target
+  if (!site?.ownRoute) return []
+  return [{ kind: 'own-lan', host, next: getPeerHost(mesh, site.ownRoute.peer), source, target }]
+}
+
+/** Lists the hosts that are meant to forward: some host sends them the traffic for a node other than themselves. */
+function listRelays(mesh: Mesh, ends: readonly RouteEnd[]): readonly MeshHost[] {
+  const forwarding = mesh.hosts
+    .flatMap(listHostPeers)
+    .filter(({ prefixes, remote }) =>
+      prefixes.some(
+        ({ prefix }) =>
+          !remote?.addresses.some(({ address }) => isSameAddress(address, prefix)) &&
+          ends.some(({ address, host }) => !(host.node && host === remote?.host) && prefixContains(prefix, address)),
+      ),
+    )
+  return unique(forwarding.map(peer => getPeerHost(mesh, peer))).filter(
+    host => isExternalHost(host) || mayBeGateway(host),
+  )
+}
+
+/** Searches the paths over existing tunnels with Dijkstra's algorithm. Among equally wrong ones, the shortest wins. */
+function findFewestGaps(mesh: Mesh, a: RouteEnd, b: RouteEnd, relays: readonly MeshHost[]): readonly Gap[] | undefined {
+  const unvisited = new Set([b.host, ...relays])
+  const paths = new Map([[a.host, { gaps: [] as readonly Gap[], cost: 0 }]])
+  while (paths.size > 0) {
+    const [host, path] = keepBest([...paths], ([, { cost }]) => -cost)[0]!
+    if (host === b.host) return path.gaps
+    paths.delete(host)
+    unvisited.delete(host)
+    for (const next of unvisited) {
+      if (!getPeersByHost(mesh, host).has(next) && !getPeersByHost(mesh, next).has(host)) continue
+      const gaps = [
+        ...findGap(mesh, { host, next, source: a, target: b }),
+        ...findGap(mesh, { host: next, next: host, source: b, target: a }),
+      ]
+      const cost = path.cost + gaps.length * (relays.length + 1) + 1
+      if (cost < (paths.get(next)?.cost ?? Infinity)) paths.set(next, { gaps: [...path.gaps, ...gaps], cost })
+    }
+  }
+  return undefined
+}
+
+function findGap(mesh: Mesh, hop: Omit<Gap, 'kind'>): readonly Gap[] {
+  const {
+    host,
+    next,
+    target: { address },
+  } = hop
+  const peers = getPeersByHost(mesh, host).get(next)
+  if (peers)
+    return peers.some(peer => findPeerForAddress(peer.iface, address) === peer) ? [] : [{ ...hop, kind: 'route' }]
+  const route = findAllowedRoute(host, address)
+  // A section that could not be matched may be the one for the next host.
+  return isExternalHost(host) || (route && !route.peer.remote) ? [] : [{ ...hop, kind: 'peer' }]
+}

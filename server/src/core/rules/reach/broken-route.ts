@@ -1,0 +1,148 @@
+/** Reports nodes or sites that cannot reach each other because a route through a gateway or hub is wrong. */
+
+import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
+import { findAllowedRoute } from '../../model/mesh/host-graph.ts'
+import type { Mesh } from '../../model/mesh/mesh.ts'
+import { findUncoveredAddresses, isInTunnelNetwork } from '../../model/mesh/mesh-queries.ts'
+import type { RouteFault } from '../../model/mesh/route-faults.ts'
+import { listRouteFaults } from '../../simulation/scenario/cluster-projection.ts'
+import { defineRule } from '../rule.ts'
+import { findFaultyPeer } from '../shared/route-edits.ts'
+import { createRouteViolations } from '../shared/route-violations.ts'
+import { supersededByPrefixConflict } from '../shared/supersessions.ts'
+
+export default defineRule({
+  id: 'reach/broken-route',
+  scope: 'cluster',
+  effects: ['never-works', 'breaks-later'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'broken route through a WireGuard gateway or hub',
+  description: joinParagraphs(
+    'Reports nodes or sites that cannot reach each other through their gateways, on the line that must change:',
+    bulletList(
+      'A subnet in AllowedIPs is missing, mistyped, too narrow or listed for the wrong peer.',
+      'A peer is missing.',
+      'A gateway routes its own LAN into the tunnel.',
+    ),
+    'It is a warning if the sites may have another link, or if no route confirms which host is the gateway of a site.',
+  ),
+  rationale: joinSentences(
+    'WireGuard sends a packet to the peer whose AllowedIPs contain its destination, and accepts one only from the peer whose AllowedIPs contain its source.',
+    'Handshakes and LOCAL_QUORUM can keep working while the datacenters exchange no data.',
+  ),
+  remedy: joinSentences(
+    'On every host along the path, list the subnet of each remote site under the peer that leads to it.',
+    'If the sites were apart for longer than max_hint_window, run a full repair afterward.',
+  ),
+  sources: [
+    'wireguard-go: device/receive.go',
+    'Measured with wireguard-go: gateways and hubs with one wrong route each',
+  ],
+  supersededBy: [
+    ...supersededByPrefixConflict,
+    { rule: 'mesh/wrong-public-key', sharing: 'tunnel' },
+    { rule: 'mesh/duplicate-address', sharing: 'tunnel' },
+    { rule: 'change/route-removed', sharing: 'tunnel' },
+  ],
+  invalid: `
+#- cluster: 2x3
+#- dc1/gw1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.99.0.1/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.99.0.2/32, 10.20.2.8/30
+#            ^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[reach/broken-route]: gw1 has no route to 10.20.2.0/24
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- dc2/gw2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.99.0.2/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.99.0.1/32, 10.20.1.0/24
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+`,
+  moreInvalid: [
+    `
+#- cluster: 2x3
+#- dc1/gw1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.99.0.1/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.99.0.2/32
+#            ^^^^^^^^^^^^ 💡 warning[reach/broken-route]: dc1 may not reach dc2
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- dc2/gw2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.99.0.2/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.99.0.1/32, 10.20.1.0/24
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+`,
+  ],
+  valid: `
+#- cluster: 2x3
+#- dc1/gw1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.99.0.1/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.99.0.2/32, 10.20.2.0/24
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+#- dc2/gw2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.99.0.2/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.99.0.1/32, 10.20.1.0/24
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+`,
+  check: cluster =>
+    createRouteViolations(
+      cluster,
+      listRouteFaults(cluster).filter(fault => !hasOwnRule(cluster.mesh!, fault)),
+    ),
+})
+
+/** Between two nodes, a missing peer or tunnel address has a more specific rule. */
+function hasOwnRule(mesh: Mesh, fault: RouteFault): boolean {
+  if (!fault.isDirect) return false
+  const peer = findFaultyPeer(mesh, fault)
+  if (peer ? findUncoveredAddresses(peer).length > 0 : fault.kind === 'peer') return true
+  return [...fault.targets].every(
+    ({ address }) => isInTunnelNetwork(mesh, address) && !findAllowedRoute(fault.host, address),
+  )
+}
