@@ -27,6 +27,7 @@ const expectedRejections: Readonly<Record<string, readonly RegExp[]>> = {
   // Lesson 9 has two revisions of one cluster side by side.
   course: [/^Keyspace `system_auth` is a system keyspace/, /would also change node before\//],
   'lost-quorum': [/^Keyspace `system_auth` is a system keyspace/],
+  'site-gateways': [/^Keyspace `system_auth` is a system keyspace/],
   'two-datacenters': [/^Keyspace `system_auth` is a system keyspace/],
   'two-hours-apart': [/^Keyspace `system_auth` is a system keyspace/],
   'mtu-above-underlay': [/^This public key is derived from the PrivateKey in .*wg0.conf/],

@@ -16,7 +16,7 @@ import { listExpectedRequests } from '../simulation/requests/expected-requests.t
 import { type KeyspaceRequest, mayHaveNoClients } from '../simulation/requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { buildScenario } from '../simulation/scenario/scenario.ts'
-import { assessFailure, prepareAssessment } from '../simulation/verdict/assess-failure.ts'
+import { addKindDoubts, assessFailure, prepareAssessment } from '../simulation/verdict/assess-failure.ts'
 import type { WorkspaceContext } from '../simulation/verdict/doubts.ts'
 import { describeDoubts } from '../simulation/wording/doubt-messages.ts'
 import { toFailureUnit } from '../simulation/wording/unit-names.ts'
@@ -78,7 +78,12 @@ export function settleAssertion(
         .map(single => single.unit),
     ),
   ]
-  const { doubts } = assessFailure(subject, resolveFailureUnits(topology, network, units).failure, true)
+  const kinds = [...any, ...named].map(({ unit }) => unit)
+  const { doubts } = assessFailure(
+    addKindDoubts(subject, kinds),
+    resolveFailureUnits(topology, network, units).failure,
+    true,
+  )
   // The assertion has its own proof for further nodes, and may name other clients than the files do.
   const [doubt] = describeDoubts(
     doubts.filter(({ reason }) => reason !== 'missing-nodes' && reason !== 'unresolved-name'),

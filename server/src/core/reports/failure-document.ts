@@ -14,6 +14,7 @@ import { summarizeRecovery } from '../simulation/recovery/recovery-advice.ts'
 import { canLeaveLiveDatacenter } from '../simulation/requests/workload-requests.ts'
 import { listSnapshotNotices } from '../simulation/scenario/snapshot-state.ts'
 import { countsForVerdict, type RequestResult } from '../simulation/verdict/assess-failure.ts'
+import { isSplitDoubt } from '../simulation/verdict/network-doubts.ts'
 import { stateAuthReplication } from '../simulation/wording/dependency-messages.ts'
 import { describeDoubts } from '../simulation/wording/doubt-messages.ts'
 import {
@@ -118,7 +119,7 @@ export function selectFurtherProblems(page: FailureTextReportData): readonly Sim
   const doubts = lines.filter(({ status, results }) => status === 'UNKNOWN' && results.length === 0)
   return selectShownLines(lines).filter(line => {
     const { status, results } = line
-    if (line === doubts[0] && assessment.result === 'unknown') return false
+    if (line === doubts[0] && (assessment.result === 'unknown' || assessment.doubts.some(isSplitDoubt))) return false
     if (status === 'OK') return results.length === 0 || results.some(hasCaveat)
     // The line about logins stands for these.
     if (results.some(needsAssumedRole)) return false

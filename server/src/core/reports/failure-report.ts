@@ -5,6 +5,7 @@
 
 import { hasPartition } from '../analysis/failure/gossip-views.ts'
 import type { AvailabilityVerdict } from '../analysis/failure/outcome.ts'
+import { failureKinds } from '../analysis/network/failure-kinds.ts'
 import { isAnythingDown, noFailure } from '../analysis/network/reachability.ts'
 import type { ConsistencyLevel, RequestOperation } from '../analysis/requests/consistency-level.ts'
 import { lazy, memoize } from '../cache/memoize.ts'
@@ -27,6 +28,7 @@ import { getClusterAnalysisInput, type MissingFact } from '../simulation/scenari
 import {
   describeUnknownFailureTarget,
   type FailureWithNames,
+  getTargetKind,
   listFailureTargetNames,
   parseFailure,
   resolveFailureTarget,
@@ -35,7 +37,7 @@ import {
 import { expandToAllKeyspaces, type KeyspaceRepresentatives } from '../simulation/scenario/representative-keyspaces.ts'
 import type { Scenario } from '../simulation/scenario/scenario.ts'
 import { describeUnpairedNodes, listOutageAssumptions } from '../simulation/scenario/snapshot-state.ts'
-import { assessFailure } from '../simulation/verdict/assess-failure.ts'
+import { addKindDoubts, assessFailure } from '../simulation/verdict/assess-failure.ts'
 import type { GateInput } from '../simulation/verdict/outage-gate.ts'
 import { describeIndexQueries } from '../simulation/wording/dependency-messages.ts'
 import type { SimulationSummaryLine } from '../simulation/wording/summary-lines.ts'
@@ -251,7 +253,8 @@ function* simulateCluster(
   const simulation = yield* simulateScenario(scenario, failure, selection)
   const { representatives } = simulation
   const outcomes = yield* addHealthyVerdicts(scenario, simulation.outcomes)
-  const assessment = assessFailure(subject, failure)
+  const kinds = failureKinds.filter(kind => request.targets.some(target => getTargetKind(target) === kind))
+  const assessment = assessFailure(addKindDoubts(subject, kinds), failure)
   const isPartitioned = hasPartition(projection.simulated, failure)
   const lines = listSummaryLines({ subject, assessment, failure }, isPartitioned, namedFailure.idleTunnels)
   const assuming = [...scenario.notices, ...projection.assuming, ...scenario.assuming]

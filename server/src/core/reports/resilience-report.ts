@@ -115,7 +115,7 @@ export function* buildResilienceReportTask(
         scorecard: scorecard.rows.map(({ kind, result, unit, assessment }) => ({
           failure: kind,
           result,
-          example: assessment.result === 'fails' ? [formatFailureTarget(unit)] : null,
+          example: assessment.result === 'fails' && unit ? [formatFailureTarget(unit)] : null,
         })),
         ...reportSnapshot(scenario),
         get rows() {

@@ -24,7 +24,8 @@ import {
 import { findPeerForAddress } from './mesh-routes.ts'
 import { findMisdirectedPeers } from './misdirected-peers.ts'
 import { matchWireGuardOutputs } from './observed-interfaces.ts'
-import { areInSameCluster, type PeersByInterface, resolvePeers } from './resolve-peers.ts'
+import { areInSameCluster } from './plausible-peers.ts'
+import { type PeersByInterface, resolvePeers } from './resolve-peers.ts'
 
 /**
  * Builds every mesh of a workspace, ordered by the path of its first file. A file that no other file refers to is a

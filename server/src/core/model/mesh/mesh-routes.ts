@@ -4,7 +4,14 @@
  */
 
 import { memoize } from '../../cache/memoize.ts'
-import { type IpAddress, type IpPrefix, PrefixTable, parseIpPrefix } from '../../ip/ip-network.ts'
+import {
+  type IpAddress,
+  type IpPrefix,
+  PrefixTable,
+  parseIpAddress,
+  parseIpPrefix,
+  prefixContains,
+} from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { haveSamePresharedKey } from '../../syntax/wireguard/keys.ts'
 import type { MeshInterface, MeshPeer } from './mesh.ts'
@@ -58,20 +65,37 @@ export function mayBeRoutedByDaemon({ family, length }: IpPrefix): boolean {
 }
 
 /** Returns the prefixes that hooks route to the interface. */
-export const getHookRoutes: (iface: MeshInterface) => readonly IpPrefix[] = memoize(iface => {
-  const routes: IpPrefix[] = []
+export const getHookRoutes = (iface: MeshInterface): readonly IpPrefix[] => parseHookRoutes(iface).inside
+
+/** Checks whether a hook routes an address over another link. */
+export const isRoutedElsewhere = (iface: MeshInterface, address: IpAddress): boolean =>
+  parseHookRoutes(iface).outside.some(prefix => prefix.length > 0 && prefixContains(prefix, address))
+
+const parseHookRoutes = memoize((iface: MeshInterface): Readonly<Record<'inside' | 'outside', readonly IpPrefix[]>> => {
+  const routes = { inside: [] as IpPrefix[], outside: [] as IpPrefix[] }
   for (const { key, command } of iface.file.interface.hooks) {
     if (key !== 'PostUp' && key !== 'PreUp') continue
     for (const match of command.matchAll(
       /\b(?:ip\s+(?:-[46]\s+)?r(?:oute)?\s+(?:add|replace|append|change)|route\s+add(?:\s+-net|\s+-host)?)\s+(?:to\s+)?(\S{1,64})([^;&|]{0,200})/g,
     )) {
       const prefix = match[1] === 'default' ? parseIpPrefix('0.0.0.0/0') : parseIpPrefix(match[1]!)
-      const device = /\bdev\s+(\S+)/.exec(match[2]!)?.[1]
-      if (prefix && (device === undefined || device === '%i' || device === iface.interfaceName)) routes.push(prefix)
+      if (prefix) routes[leadsToInterface(iface, match[2]!) ? 'inside' : 'outside'].push(prefix)
     }
   }
   return routes
 })
+
+/** `options` is the part of a route command after the destination. */
+function leadsToInterface(iface: MeshInterface, options: string): boolean {
+  const device = /\bdev\s+(\S+)/.exec(options)?.[1]
+  if (device !== undefined) return device === '%i' || device === iface.interfaceName
+  const router = parseIpAddress(/\bvia\s+(\S+)/.exec(options)?.[1] ?? '')
+  return (
+    !router ||
+    findPeerForAddress(iface, router) !== undefined ||
+    iface.addresses.some(({ network }) => prefixContains(network, router))
+  )
+}
 
 /** Lists the prefixes that are routed to the interface: its own networks, and the routes that its files add. */
 export function listInterfaceRoutes(iface: MeshInterface): readonly IpPrefix[] {

@@ -6,7 +6,8 @@ import { knownValue } from '../../source/fact.ts'
 import { createPrivateKeyLookup } from '../../syntax/wireguard/keys.ts'
 import type { Mesh, MeshInterface, MeshPeer } from './mesh.ts'
 import type { MeshInterfaceDraft } from './mesh-interfaces.ts'
-import { areInSameCluster, type PeersByInterface } from './resolve-peers.ts'
+import { areInSameCluster } from './plausible-peers.ts'
+import type { PeersByInterface } from './resolve-peers.ts'
 
 /**
  * Finds two kinds of sections:

@@ -6,16 +6,13 @@
  */
 
 import { lazy, memoize } from '../../cache/memoize.ts'
-import { addToGroup } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import {
   formatIpAddress,
   getAddressWidth,
   getIpPrefixMapKey,
-  type IpAddress,
   type IpPrefix,
   isSamePrefix,
-  prefixContains,
   prefixesOverlap,
   toIpPrefix,
 } from '../../ip/ip-network.ts'
@@ -23,16 +20,17 @@ import { knownValue } from '../../source/fact.ts'
 import { parseKeyPlaceholder } from '../../source/placeholder.ts'
 import type { WireGuardPeer, WireGuardPrefix } from '../../syntax/wireguard/syntax-tree.ts'
 import { countCommonFolders } from '../cluster/node-layout.ts'
-import type { Node } from '../node/node.ts'
 import type { MeshInterface, MeshPeer } from './mesh.ts'
-import {
-  getInterfaceHostAlias,
-  getInventoryHost,
-  isShareableSubnet,
-  type MeshInterfaceDraft,
-} from './mesh-interfaces.ts'
-
+import { getInterfaceHostAlias, getInventoryHost, type MeshInterfaceDraft } from './mesh-interfaces.ts'
 import { findPeerForAddress } from './mesh-routes.ts'
+import {
+  createPeerTest,
+  getPeerKeys,
+  indexInterfaces,
+  isInNetworkOf,
+  type PeerTest,
+  toAddressKey,
+} from './plausible-peers.ts'
 
 export interface MeshPeerDraft extends MeshPeer {
   readonly iface: MeshInterfaceDraft
@@ -214,17 +212,6 @@ function pickCandidate(
   return named.length === 1 ? named[0] : undefined
 }
 
-function indexInterfaces<K>(
-  interfaces: readonly MeshInterfaceDraft[],
-  getKeys: (iface: MeshInterfaceDraft) => Iterable<K>,
-): ReadonlyMap<K, MeshInterfaceDraft[]> {
-  const index = new Map<K, MeshInterfaceDraft[]>()
-  for (const iface of interfaces) for (const key of getKeys(iface)) addToGroup(index, key, iface)
-  return index
-}
-
-const toAddressKey = (address: IpAddress) => getIpPrefixMapKey(toIpPrefix(address, getAddressWidth(address.family)))
-
 /**
  * Matches by interface address. This includes an entry such as `10.0.0.2/24`: `wg` reads it as the network, but it was
  * written for the host.
@@ -323,66 +310,6 @@ function matchBySharedKey(pending: readonly MeshPeerDraft[]): PeerHeuristic {
     const owners = key === undefined ? undefined : ownersByKey.get(key)
     return owners?.size === 1 ? [...owners] : []
   }
-}
-
-type PeerTest = (a: MeshInterfaceDraft, b: MeshInterfaceDraft) => boolean
-
-/**
- * Creates a test for whether two interfaces could be peers: they belong to one cluster or inventory, or their addresses
- * and routes fit together. An address that occurs twice suggests two VPNs, which only their folders tell apart.
- */
-function createPeerTest(interfaces: readonly MeshInterfaceDraft[]): PeerTest {
-  const listKeys = ({ addresses }: MeshInterface) => addresses.map(({ address }) => toAddressKey(address))
-  const getIndex = lazy(() => indexInterfaces(interfaces, listKeys))
-  const listTwins = memoize((iface: MeshInterface) =>
-    listKeys(iface).flatMap(key =>
-      getIndex()
-        .get(key)!
-        .filter(other => other !== iface),
-    ),
-  )
-  const countFolders = (a: MeshInterface, b: MeshInterface) => countCommonFolders(a.file.file.path, b.file.file.path)
-  const isNearest = (a: MeshInterface, b: MeshInterface) =>
-    listTwins(a).every(twin => twin === b || countFolders(twin, b) <= countFolders(a, b))
-  return (a, b) => {
-    if (a.node && b.node && areInSameCluster(a.node, b.node)) return true
-    const [hostA, hostB] = [getInventoryHost(a), getInventoryHost(b)]
-    if (hostA && hostB) return hostA.inventory === hostB.inventory && hostA.name !== hostB.name
-    const fit =
-      isInNetworkOf(a, b) ||
-      isInNetworkOf(b, a) ||
-      (allowsAddressOf(a, b) && (allowsAddressOf(b, a) || [...getPeerKeys(a)].some(key => getPeerKeys(b).has(key))))
-    return (
-      (fit || (countFolders(a, b) > 0 && a.interfaceName === b.interfaceName)) && isNearest(a, b) && isNearest(b, a)
-    )
-  }
-}
-
-const getPeerKeys = memoize(
-  ({ peers }: MeshInterface): ReadonlySet<string> =>
-    new Set(peers.flatMap(peer => knownValue(peer.section.publicKey) ?? [])),
-)
-
-const isInNetworkOf = (iface: MeshInterface, other: MeshInterface): boolean =>
-  other.addresses.some(
-    ({ network }) =>
-      isShareableSubnet(network) && iface.addresses.some(({ address }) => prefixContains(network, address)),
-  )
-
-const allowsAddressOf = (iface: MeshInterface, other: MeshInterface): boolean =>
-  other.addresses.some(({ address }) => findPeerForAddress(iface, address) !== undefined)
-
-/** Checks whether two nodes have the same cluster name and a seed in common. */
-export function areInSameCluster(a: Node, b: Node): boolean {
-  const [name, otherName] = [knownValue(a.clusterName), knownValue(b.clusterName)]
-  if (name === undefined || name !== otherName) return false
-  const [seeds, otherSeeds] = [knownValue(a.seeds), knownValue(b.seeds)]
-  const listsNode = (seedList: typeof seeds, node: Node) =>
-    seedList?.some(({ value }) => value.address !== undefined && node.knownAddresses.includes(value.address))
-  const sharesSeed = seeds?.some(seed =>
-    otherSeeds?.some(other => other.value.address !== undefined && other.value.address === seed.value.address),
-  )
-  return Boolean(listsNode(seeds, b) || listsNode(otherSeeds, a) || sharesSeed)
 }
 
 function linkReversePeers(interfaces: readonly MeshInterfaceDraft[], peersByInterface: PeersByInterface): void {

@@ -19,7 +19,7 @@ import {
 } from './host-graph.ts'
 import type { Mesh, MeshHost } from './mesh.ts'
 import { hasUnknownAllowedIps, isSameAddress } from './mesh-queries.ts'
-import { findPeerForAddress } from './mesh-routes.ts'
+import { findPeerForAddress, isRoutedElsewhere } from './mesh-routes.ts'
 import { overridesLan, type SitePlacement } from './site-gateways.ts'
 
 /** Nodes that every host treats alike. */
@@ -118,6 +118,7 @@ function createGapFinder(mesh: Mesh, ends: readonly RouteEnd[]): (pair: BrokenPa
     const hasSite = a.site ?? b.site
     // Two nodes that simply do not list each other are the subject of missing-peers.ts.
     if (!hasSite && !isRouted && relays.length === 0) return []
+    if (!isRouted && hasOtherLink(a, b) && hasOtherLink(b, a)) return ownLans
     // Bastions let clients into their sites, and are not meant to connect them.
     if (a.site && b.site && !carriesNodes(a.host) && !carriesNodes(b.host)) return []
     const tunnel: Gap[] =
@@ -127,6 +128,9 @@ function createGapFinder(mesh: Mesh, ends: readonly RouteEnd[]): (pair: BrokenPa
     return [...ownLans, ...(findFewestGaps(mesh, a, b, relays) ?? tunnel).filter(({ host }) => isReadable(host))]
   }
 }
+
+const hasOtherLink = ({ host }: RouteEnd, { address }: RouteEnd): boolean =>
+  host.interfaces.some(iface => isRoutedElsewhere(iface, address))
 
 function findOwnLanGap(mesh: Mesh, source: RouteEnd, target: RouteEnd): readonly Gap[] {
   const { site, host } = target

@@ -27,7 +27,7 @@ export interface MeshRoutingContext {
 /** The route of a packet that leaves the tunnels before it is at its site. Only another link could deliver it. */
 export const strayRoute = -4
 
-/** Creates a function that returns the route between two nodes: a route code, `strayRoute` or an index into `chains`. */
+/** Creates a lookup of the route between two nodes: a route code, `strayRoute` or an index into `chains`. */
 export function createRouteFinder(context: MeshRoutingContext): (from: number, to: number) => number {
   const { attachments } = context
   const internChain = createChainInterner(context)

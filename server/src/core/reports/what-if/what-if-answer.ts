@@ -125,11 +125,9 @@ export function buildWhatIfScorecard(
   const rowLines = lines.slice(lines.length - scorecard.rows.length)
   return {
     summary: `${size}${assumptions.length > 0 ? `, assuming ${formatList(assumptions, 6)}` : ''}`,
-    rows: scorecard.rows.map(({ result, unit }, index) => ({
-      result,
-      says: formatScorecardLine(rowLines[index]!),
-      target: formatFailureTarget(unit),
-    })),
+    rows: scorecard.rows.flatMap(({ result, unit }, index) =>
+      unit ? { result, says: formatScorecardLine(rowLines[index]!), target: formatFailureTarget(unit) } : [],
+    ),
     notes: [...remedies, ...notes],
   }
 }

@@ -15,7 +15,7 @@ import {
 } from '../../model/mesh/mesh-queries.ts'
 import { findPeerForAddress } from '../../model/mesh/mesh-routes.ts'
 import { hasNoPeers } from '../../model/mesh/missing-peers.ts'
-import { areInSameCluster } from '../../model/mesh/resolve-peers.ts'
+import { areInSameCluster } from '../../model/mesh/plausible-peers.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { nameInterface } from '../shared/interface-messages.ts'
 import { missingPathSymptoms } from '../shared/missing-path-messages.ts'

@@ -1,8 +1,7 @@
 /** Turns the route faults of a cluster into violations, one for each cause. */
 
 import { groupBy } from '../../collections/group-by.ts'
-import { unique } from '../../collections/lists.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { joinTexts, renderText, text, type Wording } from '../../format/text.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { type Entity, type HostEntity, peerEntity, tunnelEntity } from '../../model/entity.ts'
 import { isExternalHost } from '../../model/mesh/host-graph.ts'
@@ -28,26 +27,28 @@ export function* createRouteViolations(cluster: Cluster, faults: readonly RouteF
 
 function createViolation(cluster: Cluster, faults: readonly RouteFault[]): Violation {
   const fault = faults[0]!
-  const [first, ...rest] = faults.slice(0, 3).map(each => describeRepair(cluster, each))
-  const help = [`On ${fault.host.name}, ${first}`, ...rest].join(', and ')
+  const repairs = faults.slice(0, 3).map(each => describeRepair(cluster, each))
+  const help = text`On ${fault.host}, ${repairs.reduce((a, b) => text`${a}, and ${b}`)}`
   const entities = faults.flatMap(each => listEntities(cluster, each))
   return {
     span: locateFault(cluster, fault),
     effect: faults.some(({ isProven }) => isProven) ? 'never-works' : 'breaks-later',
     headline: describeRouteFault(cluster, fault),
-    detail: joinSentences(
+    detail: joinTexts(
       fault.isProven ? 'WireGuard will drop the traffic between them.' : describeCondition(cluster, fault),
       missingPathSymptoms,
     ),
     help,
     related: faults
       .slice(1, 20)
-      .map(other => ({ span: locateFault(cluster, other), message: describeRouteFault(cluster, other) })),
+      .map(other => ({ span: locateFault(cluster, other), message: renderText(describeRouteFault(cluster, other)) })),
     entities: [toEntity(fault.host), ...entities.slice(0, 1)],
     relatedEntities: entities.slice(1),
+    // Nodes with the same mistake for one gateway usually have it from one template.
+    cause: [fault.kind, fault.host.node ? '' : fault.host.name, fault.next.name].join(' '),
     fixes: () => {
       const edits = repairRoutes(cluster, faults)
-      return edits.length > 0 ? [{ title: help, safe: false, edits }] : []
+      return edits.length > 0 ? [{ title: renderText(help), safe: false, edits }] : []
     },
   }
 }
@@ -70,40 +71,34 @@ function locateFault(cluster: Cluster, fault: RouteFault): Span {
   return wrong?.entry.span ?? section.settings.findLast(({ key }) => key === 'AllowedIPs')?.valueSpan ?? section.header
 }
 
-function describeRepair(cluster: Cluster, fault: RouteFault): string {
+function describeRepair(cluster: Cluster, fault: RouteFault): Wording {
   const next = fault.next.name
   const allowedIps = getWireGuardTerms(fault.host.interfaces[0]!.file).key('AllowedIPs')
   const own = formatPrefixes(listOwnRoutes(fault).map(({ prefix }) => prefix))
   const { added, removed } = chooseRouteChange(cluster, fault)
   switch (fault.kind) {
     case 'own-lan':
-      return `remove ${own} from ${allowedIps}`
+      return text`remove ${own} from ${allowedIps}`
     case 'loop':
-      return `replace ${own} with the LAN of ${next} if it is the local LAN, and otherwise correct ${next}`
+      return text`replace ${own} with the LAN of ${next} if it is the local LAN, and otherwise correct ${next}`
     case 'tunnel':
-      return `add ${next} as a peer for ${formatPrefixes(added)}, and the reverse on ${next}`
+      return text`add ${next} as a peer for ${formatPrefixes(added)}, and the reverse on ${next}`
     case 'peer':
-      return `add ${next} as a peer for ${formatPrefixes(added)}`
+      return text`add ${next} as a peer for ${formatPrefixes(added)}`
     case 'route':
-      return `${removed.length > 0 ? 'move' : 'add'} ${formatPrefixes(added)} to the ${allowedIps} of peer ${next}`
+      return text`${removed.length > 0 ? 'move' : 'add'} ${formatPrefixes(added)} to the ${allowedIps} of peer ${next}`
   }
 }
 
 /** Says what the files leave open. */
-function describeCondition(cluster: Cluster, { kind, sources, targets }: RouteFault): string {
+function describeCondition(cluster: Cluster, { kind, sources, targets }: RouteFault): Wording {
   if (kind === 'own-lan' || kind === 'loop') return 'This works only if the LAN is smaller than that prefix.'
   const inferred = groupBy(
     [...sources, ...targets].filter(({ site }) => site?.isInferred),
     ({ host }) => host,
   )
-  const places = unique(
-    [...inferred].map(
-      ([host, ends]) =>
-        `No route confirms that ${host.name} is the gateway of ${nameRouteEnds(cluster, new Set(ends))}.`,
-    ),
+  const places = [...inferred].map(
+    ([host, ends]) => text`No route confirms that ${host} is the gateway of ${nameRouteEnds(cluster, new Set(ends))}.`,
   )
-  return joinSentences(
-    'They are cut off from each other unless they have a link outside WireGuard.',
-    ...places.slice(0, 2),
-  )
+  return joinTexts('They are cut off from each other unless they have a link outside WireGuard.', ...places.slice(0, 2))
 }

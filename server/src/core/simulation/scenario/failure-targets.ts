@@ -106,7 +106,7 @@ const unresolvedAddressHelp =
 
 const getTargetName = (target: string): string => target.slice(target.indexOf(':') + 1)
 
-const getTargetKind = (target: string): TargetKind => target.slice(0, target.indexOf(':')) as TargetKind
+export const getTargetKind = (target: string): TargetKind => target.slice(0, target.indexOf(':')) as TargetKind
 
 /** Lists the full name of every failure target in a cluster. */
 export function listFailureTargetNames({ topology, network }: ClusterAnalysisInput): string[] {

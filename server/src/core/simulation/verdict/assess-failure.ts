@@ -3,6 +3,7 @@
  * scorecard and plans only present it.
  */
 
+import type { FailureKind } from '../../analysis/network/failure-kinds.ts'
 import type { Failure } from '../../analysis/network/reachability.ts'
 import { isAnythingDown } from '../../analysis/network/reachability.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
@@ -15,6 +16,7 @@ import type { ExpectedRequest } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import type { LoginScenario, Scenario } from '../scenario/scenario.ts'
 import { canOverturn, type Doubt, listDoubts, listNodesWithoutZone, type WorkspaceContext } from './doubts.ts'
+import { findAssumedNetworkDoubt } from './network-doubts.ts'
 import { dependsOnRackAwareness } from './rack-awareness.ts'
 
 /** Everything that a verdict depends on, apart from the failure. */
@@ -32,6 +34,12 @@ export function prepareAssessment(
 ): AssessedCluster {
   const expected = listExpectedRequests(scenario.cluster, selection)
   return { scenario, selection, expected, doubts: listDoubts(scenario, { selection, expected }, workspace) }
+}
+
+/** Adds the doubts about failures of some kinds. They apply even if no unit of such a kind is known. */
+export function addKindDoubts(subject: AssessedCluster, kinds: readonly FailureKind[]): AssessedCluster {
+  const doubt = findAssumedNetworkDoubt(subject.scenario.cluster, kinds)
+  return doubt ? { ...subject, doubts: [...subject.doubts, doubt] } : subject
 }
 
 export interface RequestResult extends ExpectedRequest, RequestAssessment {

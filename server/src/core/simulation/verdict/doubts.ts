@@ -24,8 +24,10 @@ import type { RequestSelection } from '../requests/select-requests.ts'
 import type { ExpectedRequest } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import { listSplitDoubts, type NetworkDoubt } from './network-doubts.ts'
 
 export type Doubt =
+  | NetworkDoubt
   | ({ readonly reason: 'unresolved-name' } & UnresolvedName)
   | { readonly reason: 'skipped-keyspace'; readonly keyspace: string; readonly cause: string }
   | { readonly reason: 'unassigned-keyspace'; readonly keyspace: string; readonly file: string }
@@ -55,6 +57,7 @@ export function listDoubts(
   )
   const names = snapshot ? listMissingDatacenters(cluster) : []
   const doubts: readonly (Doubt | false)[] = [
+    ...listSplitDoubts(cluster, expected.requests),
     ...listKeyspaceDoubts(scenario, expected, workspace),
     !isClusterComplete({ ...cluster, nodesWithoutDatacenter: [] }) && {
       reason: 'missing-nodes',

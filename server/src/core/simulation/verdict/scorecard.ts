@@ -10,13 +10,20 @@ import { distinguishesNodes, isOnlyUnit, listSingleFailures, type UnitFailure } 
 import { listLoginRequests } from '../requests/expected-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import { computeTolerance } from '../tolerance/compute-tolerance.ts'
-import { type AssessedCluster, type Assessment, assessFailure, isAssumedToSwitch } from './assess-failure.ts'
+import {
+  type AssessedCluster,
+  type Assessment,
+  addKindDoubts,
+  assessFailure,
+  isAssumedToSwitch,
+} from './assess-failure.ts'
+import { isSplitDoubt } from './network-doubts.ts'
 
 export interface ScorecardRow {
   readonly kind: FailureKind
   readonly result: Verdict
-  /** The failure that decides the result. If all are tolerated, it is the first one. */
-  readonly unit: FailureUnit
+  /** The failure that decides the result, or the first if all are tolerated. An assumed network may have none. */
+  readonly unit: FailureUnit | undefined
   readonly assessment: Assessment
   /** Some failure is tolerated only if clients that no file declares switch to another datacenter. */
   readonly needsSwitch: boolean
@@ -44,9 +51,14 @@ export function* computeScorecard(subject: AssessedCluster): Task<Scorecard> {
   const rows: ScorecardRow[] = []
   for (const kind of failureKinds) {
     const { failures, isTruncated } = listSingleFailures(simulated, kind, dependsOnTokens)
+    const doubted = addKindDoubts(subject, [kind])
+    if (failures.length === 0 && doubted !== subject) {
+      const assessment = assessFailure(doubted, addDownNodes(scenario, noFailure))
+      rows.push({ kind, result: assessment.result, unit: undefined, assessment, needsSwitch: false, isTruncated })
+    }
     if (failures.every(({ unit }) => isOnlyUnit(simulated.topology, unit))) continue
     const assessed = yield* assessUntilFailure(
-      subject,
+      doubted,
       failures.map(({ unit, failure }) => ({ unit, failure: addDownNodes(scenario, failure) })),
       passes,
     )
@@ -61,7 +73,7 @@ export function* computeScorecard(subject: AssessedCluster): Task<Scorecard> {
 
 /** The tokens may leave open only which rack it is that holds too many replicas. */
 function mustSomeFail({ scenario }: AssessedCluster, { results, doubts }: Assessment, kind: FailureKind): boolean {
-  if (doubts.length > 0 || scenario.derived) return false
+  if (!doubts.every(isSplitDoubt) || scenario.derived) return false
   return results.some(
     request =>
       request.result === 'unknown' &&

@@ -3,14 +3,19 @@
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
+import { renderText } from '../../format/text.ts'
 import { capitalize } from '../../format/text-format.ts'
 import { baseName } from '../../source/source-file.ts'
 import type { UnresolvedName } from '../requests/expected-requests.ts'
 import type { Doubt } from '../verdict/doubts.ts'
+import { isSplitDoubt } from '../verdict/network-doubts.ts'
+import { describeRouteFault } from './route-messages.ts'
 
 interface DoubtText {
   /** A clause that can follow "because". */
   readonly cause: string
+  /** The first word must keep its case. */
+  readonly startsWithName?: boolean
   readonly help?: string
 }
 
@@ -25,12 +30,31 @@ export function describeDoubts(doubts: readonly Doubt[]): readonly DoubtText[] {
   )
 }
 
-export const formatDoubt = ({ cause, help }: DoubtText): string => joinSentences(`${capitalize(cause)}.`, help)
+export const formatDoubt = ({ cause, help, startsWithName }: DoubtText): string =>
+  joinSentences(`${startsWithName ? cause : capitalize(cause)}.`, help)
 
+/** Names the first split of the network. Returns undefined if there is none. */
+export const describeSplit = (doubts: readonly Doubt[]): string | undefined =>
+  describeDoubts(doubts.filter(isSplitDoubt).slice(0, 1))[0]?.cause
+
+const seeFinding = 'Replicas diverge while they are apart. `foretell check` shows what to change.'
 const addKeyspaces = 'Add the output of `nodetool describecluster` or `SELECT * FROM system_schema.keyspaces`.'
 
 function describeDoubt(doubt: Doubt, keyspaces: readonly string[]): DoubtText {
   switch (doubt.reason) {
+    case 'broken-route':
+      return {
+        cause: renderText(describeRouteFault(doubt.cluster, doubt.fault)),
+        startsWithName: true,
+        help: seeFinding,
+      }
+    case 'split-datacenters':
+      return {
+        cause: `datacenter ${doubt.names[0]} cannot reach ${doubt.names[1]} through WireGuard`,
+        help: seeFinding,
+      }
+    case 'assumed-network':
+      return { cause: 'the network is only partly known', help: doubt.assumption }
     case 'unresolved-name':
       return describeUnresolvedName(doubt)
     case 'skipped-keyspace':

@@ -1,6 +1,7 @@
 /** The sentence about a broken route, which is the headline of both its finding and the verdict. */
 
 import { unique } from '../../collections/lists.ts'
+import { type Text, text } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
 import { formatIpPrefix, type IpPrefix } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
@@ -8,44 +9,44 @@ import { getPeerHost } from '../../model/mesh/host-graph.ts'
 import type { RouteEnd, RouteFault } from '../../model/mesh/route-faults.ts'
 import { chooseRouteChange } from '../../model/mesh/route-prefixes.ts'
 
-export function describeRouteFault(cluster: Cluster, fault: RouteFault): string {
+export function describeRouteFault(cluster: Cluster, fault: RouteFault): Text {
   const [sources, targets] = [fault.sources, fault.targets].map(ends => nameRouteEnds(cluster, ends))
-  return `${sources} ${fault.isProven ? 'cannot' : 'may not'} reach ${targets}: ${describeCause(cluster, fault)}`
+  return text`${sources} ${fault.isProven ? 'cannot' : 'may not'} reach ${targets}: ${describeCause(cluster, fault)}`
 }
 
 /** Names whole datacenters where possible, and else nodes. */
-export function nameRouteEnds({ datacenters }: Cluster, ends: ReadonlySet<RouteEnd>): string {
+export function nameRouteEnds({ datacenters }: Cluster, ends: ReadonlySet<RouteEnd>): readonly string[] {
   const affected = new Set([...ends].flatMap(({ nodes }) => nodes))
   const names = datacenters.flatMap(({ name, nodes }): readonly string[] => {
     const some = nodes.filter(node => affected.has(node.declared ?? node))
     return some.length === nodes.length ? [name] : some.map(node => node.name)
   })
-  return formatList(names.sort(), 3)
+  return names.sort()
 }
 
 export const formatPrefixes = (prefixes: readonly IpPrefix[]): string =>
   formatList(unique(prefixes.map(formatIpPrefix)).sort(), 3)
 
-function describeCause(cluster: Cluster, fault: RouteFault): string {
-  const [host, next] = [fault.host.name, fault.next.name]
+function describeCause(cluster: Cluster, fault: RouteFault): Text {
+  const { host, next } = fault
   const own = formatPrefixes([...fault.targets].flatMap(({ site }) => site?.ownRoute?.prefix ?? []))
   switch (fault.kind) {
     case 'own-lan':
-      return `${host} routes its own LAN ${own} into the tunnel`
+      return text`${host} routes its own LAN ${own} into the tunnel`
     case 'loop':
-      return `${host} and ${next} route ${own} to each other`
+      return text`${host} and ${next} route ${own} to each other`
     case 'tunnel':
-      return `${host} has no tunnel to ${next}`
+      return text`${host} has no tunnel to ${next}`
     case 'peer':
-      return `${host} does not list ${next} as a peer`
+      return text`${host} does not list ${next} as a peer`
     case 'route': {
       const {
         added,
         removed: [wrong],
       } = chooseRouteChange(cluster, fault)
       return wrong
-        ? `${host} routes ${formatIpPrefix(wrong.prefix)} to ${getPeerHost(cluster.mesh!, wrong.peer).name} instead of ${next}`
-        : `${host} has no route to ${formatPrefixes(added)}`
+        ? text`${host} routes ${formatIpPrefix(wrong.prefix)} to ${getPeerHost(cluster.mesh!, wrong.peer).name} instead of ${next}`
+        : text`${host} has no route to ${formatPrefixes(added)}`
     }
   }
 }

@@ -7,7 +7,7 @@ import { needsAssumedRole } from '../assessment/assess-request.ts'
 import type { AssessedCluster, Assessment } from '../verdict/assess-failure.ts'
 import type { Scorecard, ScorecardRow } from '../verdict/scorecard.ts'
 import { stateAuthReplication } from './dependency-messages.ts'
-import { describeDoubts, formatDoubt } from './doubt-messages.ts'
+import { describeDoubts, describeSplit, formatDoubt } from './doubt-messages.ts'
 import { describeFailureUnit, formatFailureTarget } from './unit-names.ts'
 import { describeWorstProblem, listVerdictAssumptions, selectWorstResults } from './verdict-messages.ts'
 
@@ -36,22 +36,23 @@ export function describeScorecard(subject: AssessedCluster, { current, rows }: S
   const { cluster, snapshot } = subject.scenario
   const { leftOut } = subject.expected
   const down = snapshot?.down ?? []
-  const currentProblem = describeWorstProblem(subject, current)
+  const problems = [describeSplit(current.doubts), describeWorstProblem(subject, current)].filter(Boolean)
   const label = down.length > 0 ? msg`Now, with ${down} down` : 'With all nodes up'
   const weakest = current.result === 'fails' ? undefined : rows.find(({ result }) => result === 'fails')
   const assessments = [current, ...rows.map(({ assessment }) => assessment)]
   const doubts = describeDoubts(unique(assessments.flatMap(({ doubts }) => doubts))).map(formatDoubt)
   const keyspaces = unique(leftOut.map(({ keyspace }) => keyspace))
-  const showsCurrent = currentProblem !== undefined || down.length > 0
+  const showsCurrent = problems.length > 0 || down.length > 0
   return {
     size: msg`${cluster.nodes.length} [node|nodes]${cluster.datacenters.length > 1 && ` in ${cluster.datacenters.length} datacenters`}`,
     assumptions: unique(assessments.flatMap(assessment => listVerdictAssumptions(subject, assessment))),
     lines: [
-      ...(showsCurrent ? [{ result: current.result, label, detail: currentProblem ?? '' }] : []),
+      ...(showsCurrent ? [{ result: current.result, label, detail: problems.join('; ') }] : []),
       ...rows.map(row => describeRow(subject, row, current)),
     ],
     weakestPoint:
-      weakest && (weakest.assessment.result === 'fails' ? describeFailureUnit(weakest.unit) : `a ${weakest.kind}`),
+      weakest?.unit &&
+      (weakest.assessment.result === 'fails' ? describeFailureUnit(weakest.unit) : `a ${weakest.kind}`),
     notes: [
       ...new Set(doubts),
       ...(assessments.some(({ results }) => results.some(needsAssumedRole)) ? [`${stateAuthReplication}.`] : []),
@@ -67,7 +68,7 @@ function describeRow(subject: AssessedCluster, row: ScorecardRow, current: Asses
   const isMore = (subject.scenario.snapshot?.down.length ?? 0) > 0
   const label = `Any one ${kind}${isMore ? ' on top of that' : ''}`
   const problem = describeWorstProblem(subject, assessment)
-  if (problem === undefined) {
+  if (problem === undefined || !unit) {
     if (isTruncated) return { result, label, detail: `there are too many ${kind}s to simulate each` }
     const switches = result === 'ok' && row.needsSwitch
     const other = kind === 'datacenter' || kind === 'zone' ? 'another' : 'another datacenter'

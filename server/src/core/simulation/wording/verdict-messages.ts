@@ -18,7 +18,7 @@ import {
   type RequestResult,
 } from '../verdict/assess-failure.ts'
 import { describeUnmetDependency } from './dependency-messages.ts'
-import { describeDoubts } from './doubt-messages.ts'
+import { describeDoubts, describeSplit } from './doubt-messages.ts'
 import { requestOperationNouns } from './operation-nouns.ts'
 import { describeOperations } from './summary-lines.ts'
 import { describeTimeouts } from './timeout-messages.ts'
@@ -30,6 +30,8 @@ export function describeVerdict(situation: string, subject: AssessedCluster, ass
   const { result, doubts } = assessment
   const problem = describeWorstProblem(subject, assessment)
   if (result === 'ok') return `${situation}, ${describeSuccess(subject, assessment)}${assuming}.`
+  const split = describeSplit(doubts)
+  if (split && problem) return `${split}. ${situation}, ${problem}${assuming}.`
   if (result === 'fails' || doubts.length === 0)
     return `${situation}, ${problem ?? 'some requests cannot be simulated'}${assuming}.`
   const { cause } = describeDoubts(doubts)[0]!

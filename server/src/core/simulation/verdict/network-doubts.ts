@@ -1,0 +1,74 @@
+/** The doubts that come from the network: replicas that are apart before any failure, and routes that are assumed. */
+
+import { type FailureKind, isMeshKind } from '../../analysis/network/failure-kinds.ts'
+import { type NetworkModel, routeCodes } from '../../analysis/network/reachability.ts'
+import { getDistinctRoutes, getRouteBetweenNodes } from '../../analysis/network/route-table.ts'
+import type { ClusterTopology } from '../../analysis/ring/cluster-topology.ts'
+import { memoizeWithKey } from '../../cache/memoize.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import { unique } from '../../collections/lists.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import type { RouteEnd, RouteFault } from '../../model/mesh/route-faults.ts'
+import type { ExpectedRequest } from '../requests/workload-requests.ts'
+import { getClusterAnalysisInput, listRouteFaults } from '../scenario/cluster-projection.ts'
+
+export type NetworkDoubt =
+  | { readonly reason: 'broken-route'; readonly cluster: Cluster; readonly fault: RouteFault }
+  /** No route is at fault, but the tunnels do not come up. */
+  | { readonly reason: 'split-datacenters'; readonly names: readonly [string, string] }
+  | { readonly reason: 'assumed-network'; readonly assumption: string }
+
+/** Checks whether a doubt is about replicas that are apart. Answers lead with these. */
+export const isSplitDoubt = ({ reason }: { readonly reason: string }): boolean =>
+  reason === 'broken-route' || reason === 'split-datacenters'
+
+/** Local requests succeed on both sides of a split, while the replicas diverge. */
+export function listSplitDoubts(cluster: Cluster, requests: readonly ExpectedRequest[]): readonly NetworkDoubt[] {
+  const { topology, network, nodes } = getClusterAnalysisInput(cluster)
+  if (!network) return []
+  const takesPart = ({ replication, client }: ExpectedRequest, name: string): boolean =>
+    name === client || replication.kind === 'simple' || (replication.rfByDatacenter.get(name)?.total ?? 0) > 0
+  const shareData = (a: string, b: string): boolean =>
+    requests.some(request => takesPart(request, a) && takesPart(request, b))
+  const datacenterByNode = new Map(
+    nodes.map((node, index) => [node.declared ?? node, topology.nodes[index]!.datacenter]),
+  )
+  const listDatacenters = (ends: ReadonlySet<RouteEnd>): readonly string[] =>
+    unique([...ends].flatMap(end => end.nodes.map(node => datacenterByNode.get(node)!)))
+  const faults = listRouteFaults(cluster)
+    .filter(({ isDirect }) => !isDirect)
+    .map(fault => ({ fault, from: listDatacenters(fault.sources), to: listDatacenters(fault.targets) }))
+    // Within a datacenter, the requests already show the effect of a proven fault.
+    .filter(({ fault, from, to }) => from.some(a => to.some(b => (a !== b || !fault.isProven) && shareData(a, b))))
+  const unexplained = listSplitDatacenters(topology, network).filter(
+    names =>
+      shareData(...names) &&
+      !faults.some(({ from, to }) => names.every(name => from.includes(name) || to.includes(name))),
+  )
+  return [
+    ...faults.map(({ fault }) => ({ reason: 'broken-route', cluster, fault }) as const),
+    ...unexplained.map(names => ({ reason: 'split-datacenters', names }) as const),
+  ]
+}
+
+/** Lists the pairs of datacenters between which no two nodes can communicate. */
+const listSplitDatacenters = memoizeWithKey(
+  ({ datacenters, nodes }: ClusterTopology, { routes }: NetworkModel): readonly (readonly [string, string])[] => {
+    if (!getDistinctRoutes(routes).has(routeCodes.none)) return []
+    const members = groupBy(nodes.keys(), node => nodes[node]!.datacenter)
+    const isCut = (a: number, b: number): boolean =>
+      getRouteBetweenNodes(routes, a, b) === routeCodes.none || getRouteBetweenNodes(routes, b, a) === routeCodes.none
+    return datacenters
+      .flatMap((a, index) => datacenters.slice(index + 1).map(b => [a, b] as const))
+      .filter(([a, b]) => members.get(a)?.every(from => members.get(b)?.every(to => isCut(from, to))))
+  },
+  (topology, network) => [network, topology],
+)
+
+/** An assumed route may use any gateway or tunnel, so no failure of one is known to be harmless. */
+export function findAssumedNetworkDoubt(cluster: Cluster, kinds: readonly FailureKind[]): NetworkDoubt | undefined {
+  const { network, isNetworkKnown } = getClusterAnalysisInput(cluster)
+  return network && !isNetworkKnown && kinds.some(isMeshKind)
+    ? { reason: 'assumed-network', assumption: network.assumptions[0]! }
+    : undefined
+}
