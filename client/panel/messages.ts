@@ -39,6 +39,8 @@ export type MessageFromWhatIfPage =
   | { readonly kind: 'ready' | 'ask' | 'cancel' | 'text' | 'copy' | 'save' | 'keep' | 'discard' }
   | ({ readonly kind: 'lose' } & WhatIfQuestion)
   | { readonly kind: 'break'; readonly request: SmallestFailureParams }
+  /** `index` is a position in the `statements` of the answer. */
+  | { readonly kind: 'open'; readonly index: number }
   | { readonly kind: 'replace'; readonly node: string }
 
 export interface WhatIfHost {

@@ -20,6 +20,7 @@ import { renderTrialNotice } from './remedy-section.ts'
 import { createReplicationInputField } from './replication-field.ts'
 import { type ResultEvents, renderResultSection } from './result-section.ts'
 import { type ResultChoice, selectResult } from './result-selection.ts'
+import { renderStatementSection } from './statement-section.ts'
 import { renderVerdictSection } from './verdict-section.ts'
 
 const page = document.querySelector('main')!
@@ -91,6 +92,10 @@ function renderAnswer(now: WhatIfState, map: ClusterMap): void {
   verdict.replaceChildren(
     ...renderPhaseNotice(now),
     ...(answer ? renderVerdictSection(answer, map, target => ask({ lose: [target] })) : []),
+    ...renderStatementSection(
+      answer?.statements ?? [],
+      host.kind === 'editor' ? index => host.send({ kind: 'open', index }) : undefined,
+    ),
     ...renderTrialNotice(now, () => ask({ trial: undefined })),
   )
   tabs.replaceChildren(...(selected ? renderKeyspaceTabs(answer.keyspaces, selected, events) : []))

@@ -135,6 +135,12 @@ async function handlePageMessage(
       return
     case 'save':
       return saveWhatIfPage(extensionUri, state.clusters, buildHostMessage(state, 'ready', false).now)
+    case 'open': {
+      const { uri, line = 1 } = state.answer?.statements?.[message.index] ?? {}
+      const options = { selection: new vscode.Range(line - 1, 0, line - 1, 0), viewColumn: vscode.ViewColumn.One }
+      if (uri) await vscode.window.showTextDocument(vscode.Uri.parse(uri), options)
+      return
+    }
     case 'replace': {
       const plan = {
         link: { procedure: 'replace-node' },

@@ -208,3 +208,15 @@ test('round robin does not stay local', () => {
   expect(rules).toEqual(expect.arrayContaining(['assertions/failed', 'client/remote-coordinators']))
   expect(rules).not.toContain('consistency/read-may-miss-write')
 })
+
+test.each([
+  python("Cluster(['a'], auth_provider=PlainTextAuthProvider(username=os.getenv('USER', 'ROLE'), password=secret))"),
+  node("new Client({ contactPoints: ['a'], credentials: { username: 'ROLE', password } })"),
+  go('c := gocql.NewCluster("a")\nc.Authenticator = gocql.PasswordAuthenticator{Username: "ROLE"}'),
+  java('CqlSession.builder().withAuthCredentials("ROLE", secret);'),
+  java3('Cluster.builder().withCredentials("ROLE", secret);'),
+  '#- janusgraph.properties\nstorage.backend=cql\nstorage.hostname=a\nstorage.username=ROLE\n',
+])('the default superuser is recognized: %s', text => {
+  const read = (role: string) => load(twoDatacenters + text.replace('ROLE', role)).clients[0]!.isSuperuser
+  expect([read('cassandra'), read('shop')]).toMatchObject([{ value: true }, { value: false }])
+})

@@ -5,20 +5,10 @@
  */
 
 import { spawnSync } from 'node:child_process'
-import { cpSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, } from 'node:fs'
 import { join } from 'node:path'
 import { loadSources } from '../../tasks/load-sources.mjs'
-import { startEditor } from './editor.mjs'
-import { installTools } from './install-tools.mjs'
-import { brokenCluster } from './scenarios/broken-cluster.mjs'
-import { changes } from './scenarios/changes.mjs'
-import { comparison, comparisonWithFolder, editSinceMain } from './scenarios/comparison.mjs'
-import { course } from './scenarios/course.mjs'
-import { twoFolders } from './scenarios/folders.mjs'
-import { inThemes, numbersOnPage, whatIfPage } from './scenarios/scale-and-themes.mjs'
-import { webHost } from './scenarios/web-host.mjs'
-import { writeSmallPicture } from './small-picture.mjs'
-import { setStage } from './stage.mjs'
+import { editSinceMain } from './scenarios/comparison.mjs'
 
 const here = import.meta.dirname
 const root = join(here, '../..')
@@ -66,6 +56,7 @@ const { clientFiles, nodetoolOutput, pastedOutput } = await loadSources('test/e2
 const { remedies, writeRfTwo } = await loadSources('test/e2e/scenarios/remedies.ts')
 const { applications, writeApplications } = await loadSources('test/e2e/scenarios/applications.ts')
 const wireguard = await loadSources('test/e2e/scenarios/wireguard.ts')
+const { statements, writeStatements } = await loadSources('test/e2e/scenarios/statements.ts')
 const panel = await loadSources('test/e2e/scenarios/panel.ts')
 const deployments = await loadSources('test/e2e/scenarios/deployments.ts')
 const fixtures = await loadSources('test/e2e/scenarios/deployment-workspaces.ts')
@@ -102,6 +93,7 @@ const scenarios = {
   'live-applications': { write: writeApplications, run: applications },
   'wireguard-peers': { write: wireguard.writePeerlessNodes, run: wireguard.fillInMesh },
   'wireguard-route': { write: wireguard.writeBrokenRoute, run: wireguard.repairRoute },
+  statements: { write: writeStatements, run: statements },
   'cluster-view': {
     write(folder) {
       copyOf('samples/two-datacenters')(folder)

@@ -9,8 +9,8 @@ import { hostname } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { installClientJars } from '../conformance/clients/client-jars.ts'
-import { clientPort, createNodeFiles, skipVerificationOption, trackProcess, writeFiles } from './cassandra-node.ts'
-import { type FailureCluster, nodes, rangeKeys, schemaStatements } from './failure-cluster.ts'
+import { clientPort, skipVerificationOption, trackProcess, writeFiles } from './cassandra-node.ts'
+import { type FailureCluster, nodes, rangeKeys, writeClusterFiles } from './failure-cluster.ts'
 import { type Comparison, measureWithRetries, simulate, toVerdict } from './predictions.ts'
 
 interface LabClient {
@@ -62,16 +62,8 @@ datastax-java-driver {
 
 const resourcesPath = 'app/src/main/resources'
 
-/** Writes the files of the cluster and one client. Foretell would treat each loopback node as a separate cluster. */
 function writeWorkspace(folder: string, version: string, client: LabClient): void {
-  const getAddress = (index: number) => `10.20.0.${11 + index}`
-  const seeds = [getAddress(0), getAddress(3)]
-  for (const [index, node] of nodes.entries())
-    writeFiles(join(folder, node.name), createNodeFiles(version, { ...node, address: getAddress(index) }, { seeds }))
-  writeFiles(folder, {
-    'foretell.yaml': `cassandra: "${version}"\n`,
-    'schema.cql': schemaStatements.map(statement => `${statement};\n`).join(''),
-  })
+  writeClusterFiles(folder, version)
   writeFiles(join(folder, resourcesPath), { 'application.conf': formatApplicationConf(client) })
 }
 

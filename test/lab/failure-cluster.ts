@@ -1,11 +1,13 @@
 /** The cluster of the node failure lab: six real nodes in two deliberately uneven datacenters. */
 
 import type { ChildProcess } from 'node:child_process'
+import { join } from 'node:path'
 import { createTopology, type RingReplication } from '../../server/src/core/analysis/ring/cluster-topology.ts'
 import { createSplitMix64 } from '../../server/src/core/analysis/ring/sampled-rings.ts'
 import { computePartitionKeyToken } from '../analysis/constructors.ts'
 import {
   connectWhenReady,
+  createNodeFiles,
   killNode,
   type LabNode,
   runNodetool,
@@ -13,6 +15,7 @@ import {
   skipVerificationOption,
   startNode,
   waitUntil,
+  writeFiles,
 } from './cassandra-node.ts'
 import { type Connection, countPeersWithTokens, executeCql } from './native-protocol.ts'
 
@@ -57,6 +60,18 @@ export const schemaStatements: readonly string[] = keyspaces.flatMap(({ name, re
   `CREATE TABLE ${name}.l (id int PRIMARY KEY, v int)`,
   `CREATE TABLE ${name}.c (id int PRIMARY KEY, n counter)`,
 ])
+
+/** Writes a workspace. Foretell would treat each loopback node as a separate cluster, so the addresses differ. */
+export function writeClusterFiles(folder: string, version: string, moreSchema: readonly string[] = []): void {
+  const getAddress = (index: number) => `10.20.0.${11 + index}`
+  const seeds = [getAddress(0), getAddress(3)]
+  for (const [index, node] of nodes.entries())
+    writeFiles(join(folder, node.name), createNodeFiles(version, { ...node, address: getAddress(index) }, { seeds }))
+  writeFiles(folder, {
+    'foretell.yaml': `cassandra: "${version}"\n`,
+    'schema.cql': [...schemaStatements, ...moreSchema].map(statement => `${statement};\n`).join(''),
+  })
+}
 
 export function computeToken(key: number): bigint {
   const token = computePartitionKeyToken([{ type: 'int', value: String(key) }])

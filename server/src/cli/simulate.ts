@@ -50,11 +50,12 @@ export async function runSimulateCommand(argv: readonly string[], host: CliHost)
       requireComplete: values['require-complete'] || incomplete,
     }),
   )
-  if (format === 'json') host.write(`${printReportJson(result.report, path => host.formatPath(root, path))}\n`)
+  const formatPath = (path: string) => host.formatPath(root, path)
+  if (format === 'json') host.write(`${printReportJson(result.report, formatPath)}\n`)
   else {
-    const coverage = mapCoveragePaths(snapshot.coverage, path => host.formatPath(root, path))
+    const coverage = mapCoveragePaths(snapshot.coverage, formatPath)
     const document = [
-      ...buildFailureDocument(result, { verbose: values.verbose, showsTimeline: forSeconds !== undefined }),
+      ...buildFailureDocument(result, { verbose: values.verbose, showsTimeline: forSeconds !== undefined, formatPath }),
       ...buildCoverageBlocks(coverage),
     ]
     host.write(

@@ -105,6 +105,15 @@ export function registerCustomHandlers(connection: Connection, runner: LspReques
 }
 
 /** Registers the requests of the what-if panel, which may carry pasted output. */
+function addStatementUris(
+  response: SimulateResponse | WhatIfResponse,
+  toUri: (path: string) => string | undefined,
+): SimulateResponse | WhatIfResponse {
+  if (!('answer' in response) || !response.answer?.statements) return response
+  const statements = response.answer.statements.map(statement => ({ ...statement, uri: toUri(statement.file) }))
+  return { ...response, answer: { ...response.answer, statements } }
+}
+
 function registerWhatIfHandlers(connection: Connection, runner: LspRequestRunner): void {
   const { withSession } = runner
   const simulate = (
@@ -121,7 +130,10 @@ function registerWhatIfHandlers(connection: Connection, runner: LspRequestRunner
         // The base revision lacks the pasted output, so a comparison would blame the edits for the down nodes.
         const base = session.paste || findJsonStringProperty(params, 'output') !== undefined ? undefined : session.base
         const revision = base && { name: base.name, snapshot: base.workspace.snapshot() }
-        return withStaleNotice(getAnalysis(session), yield* run(snapshot.value, revision))
+        return withStaleNotice(
+          getAnalysis(session),
+          addStatementUris(yield* run(snapshot.value, revision), session.main.toUri),
+        )
       },
     })
   connection.onRequest(simulateRequest, (params: unknown, token: CancellationToken) =>

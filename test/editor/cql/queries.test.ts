@@ -78,7 +78,7 @@ test('a transaction names its serial level, and the failures that stop it', () =
   ).toMatchInlineSnapshot(`
     "**Lightweight transaction in one partition.** Its serial level is LOCAL_SERIAL.
 
-    Keyspace **shop**: LOCAL_SERIAL needs 6 of 6 replicas.
+    Keyspace **shop**: LOCAL_SERIAL needs ⌊3/2⌋ + 1 = 2 of 3 replicas in dc1, or ⌊3/2⌋ + 1 = 2 of 3 replicas in dc2. It commits at ALL.
 
     - **FAIL** Node db1: LOCAL_SERIAL lightweight transactions of keyspace shop in dc1 and dc2 fail
     - **FAIL** Rack dc1/r1: LOCAL_SERIAL lightweight transactions of keyspace shop in dc1 and dc2 fail

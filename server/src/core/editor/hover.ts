@@ -13,6 +13,7 @@ import type { Snapshot } from '../workspace/snapshot.ts'
 import { getCassandraYamlHover } from './cassandra-yaml/hover.ts'
 import { getInitialTokenHover } from './cassandra-yaml/token-hover.ts'
 import { getClientLevelHover } from './clients/hover.ts'
+import { getCodeStatementHover } from './clients/statement-hover.ts'
 import { getCqlHover } from './cql/hover.ts'
 import { getNodeDeclarationHover } from './deployments/node-declarations.ts'
 import { getDeploymentVariableHover, getImageVariableHover } from './deployments/variable-hover.ts'
@@ -81,6 +82,8 @@ function findHoverInFile(snapshot: Snapshot, parsed: ParsedFile, offset: number)
       return getInitialTokenHover(snapshot, parsed, offset) ?? getCassandraYamlHover(snapshot, parsed, offset)
     case 'cql':
       return getCqlHover(snapshot, parsed, offset)
+    case 'unrecognised':
+      return getCodeStatementHover(snapshot, parsed, offset)
     case 'network-config':
       return getNetdevHover(parsed.file, offset)
     case 'rackdc':

@@ -26,6 +26,7 @@ import {
 import { selectWorstResults } from '../simulation/wording/verdict-messages.ts'
 import { renderCoverageMarkdown } from './coverage-text.ts'
 import { buildReportListBlock, limitStatusLines, noClusterText, type ReportBlock, renderMarkdown } from './document.ts'
+import { buildFailingStatementBlocks } from './failing-statements.ts'
 import type { ClusterFailureReport, FailureReportResult, FailureTextReportData } from './failure-report.ts'
 import { selectShownLines } from './failure-summary.ts'
 import { buildOutageGateBlock } from './gate-report.ts'
@@ -37,6 +38,7 @@ export interface FailureDocumentOptions {
   readonly verbose: boolean
   /** Adds the timeline and the advice for long outages. */
   readonly showsTimeline: boolean
+  readonly formatPath?: (path: string) => string
 }
 
 /** Keeps a cluster with dozens of keyspaces on one screen. `--verbose` lifts the limit. */
@@ -71,7 +73,7 @@ export function renderFailureMarkdown(result: FailureReportResult): string {
 function buildClusterBlocks(
   failure: ClusterFailureReport,
   page: FailureTextReportData,
-  { verbose, showsTimeline }: FailureDocumentOptions,
+  { verbose, showsTimeline, formatPath }: FailureDocumentOptions,
   hasGate: boolean,
 ): readonly ReportBlock[] {
   const { scenario } = page.subject
@@ -102,6 +104,7 @@ function buildClusterBlocks(
   )
   return [
     { kind: 'statuses', lines: [verdict, ...further] },
+    ...buildFailingStatementBlocks(failure.statements ?? [], verbose, formatPath),
     ...shown,
     ...(closing === '' ? [] : [{ kind: 'paragraph', text: closing } as const]),
     ...(isLong ? buildRecoveryBlocks(page) : []),

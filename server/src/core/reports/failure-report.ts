@@ -45,6 +45,7 @@ import { describeVerdict } from '../simulation/wording/verdict-messages.ts'
 import type { Coverage } from '../source/not-analyzed.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { describeMissingCluster } from './coverage-text.ts'
+import { type FailingStatement, listFailingStatements } from './failing-statements.ts'
 import { describeSituation, listSummaryLines, selectShownLines } from './failure-summary.ts'
 import { buildOutageGate, type OutageGate } from './gate-report.ts'
 import { buildMeshFailureReport, type MeshFailureReport } from './mesh/mesh-failure-report.ts'
@@ -90,6 +91,8 @@ export interface ClusterFailureReport {
   readonly assuming: readonly string[]
   /** The workloads that foretell.yaml declares, and logins if authentication is enabled. */
   readonly workloads: readonly WorkloadReport[]
+  /** The statements in source code that do not succeed, if there are any. */
+  readonly statements?: readonly FailingStatement[]
   /** Estimates of latency, hint backlog and extra load. Empty unless foretell.yaml declares the inputs. */
   readonly numbers: readonly ClusterEstimate[]
   readonly links: readonly LinkUtilization[]
@@ -271,6 +274,7 @@ function* simulateCluster(
   const later = buildFailureTimeline(cluster, failure, selection.keyspaces, undefined).filter(
     ({ event, after }) => event !== 'hints-full' && after > (forSeconds ?? after),
   )
+  const statements = listFailingStatements(assessment)
   const clusterFailure: ClusterFailureReport = {
     cluster: cluster.name,
     result: assessment.result,
@@ -298,6 +302,7 @@ function* simulateCluster(
       ...outageAssumptions,
     ]),
     workloads,
+    ...(statements.length > 0 && { statements }),
     numbers: cost.estimates,
     links: estimateLinkUtilization(cluster, failure),
   }

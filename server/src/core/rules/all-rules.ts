@@ -74,6 +74,7 @@ import clientFragileContactPoints from './client/fragile-contact-points.ts'
 import clientInvalidValue from './client/invalid-value.ts'
 import clientLocalhostInContainer from './client/localhost-in-container.ts'
 import clientNoLocalReplicas from './client/no-local-replicas.ts'
+import clientQueryRejected from './client/query-rejected.ts'
 import clientRemoteCoordinators from './client/remote-coordinators.ts'
 import clientSettingIgnored from './client/setting-ignored.ts'
 import clientStaleReadsAfterFailover from './client/stale-reads-after-failover.ts'
@@ -426,6 +427,7 @@ export const allRules: readonly AnyRule[] = [
   clientInvalidValue,
   clientLocalhostInContainer,
   clientNoLocalReplicas,
+  clientQueryRejected,
   clientRemoteCoordinators,
   clientSettingIgnored,
   clientStaleReadsAfterFailover,

@@ -38,8 +38,8 @@ import { getOutputSearchLength, isSavedOutputCandidate, mentionsSavedOutput } fr
 import { recognizeSavedOutput } from './saved-output/recognize.ts'
 import { mayBuildCassandraImage, mayScaleWorkloads } from './scaling-commands.ts'
 import { findDriverDependency, isDependencyList, mentionsDriver } from './source-code/driver-use.ts'
-import { detectProgrammingLanguage, type ProgrammingLanguage } from './source-code/languages.ts'
-import { mayHaveRequests } from './source-code/request-mentions.ts'
+import { detectProgrammingLanguage } from './source-code/languages.ts'
+import { hasSourceKeyword, mentionsRequests } from './source-code/request-mentions.ts'
 import { isVendored } from './source-code/source-role.ts'
 import { detectUnreadForm, isUnreadFormCandidate } from './unread-forms.ts'
 import { looksLikeWireGuard } from './wireguard/detection.ts'
@@ -116,29 +116,19 @@ export function isContentCandidate(path: string): boolean {
   return (isSchemaCandidate(path) && !isBuildFile(path)) || isSearchedOnlyForOutput(path)
 }
 
-/**
- * Checks for a word that every keyspace statement, import of a driver and key of a client has. This runs on every
- * source file. One pattern for all words is slower; see `npm run bench -- source-scan`.
- */
-function hasSourceKeyword(text: string, language: ProgrammingLanguage): boolean {
-  if (/keyspace/i.test(text)) return true
-  if (language === 'go') return text.includes('ql/gocql') || text.includes('ql-driver')
-  if (language === 'java' || language === 'kotlin' || language === 'scala') return /assandra|datastax/.test(text)
-  return text.includes('dra') && text.includes('assandra')
-}
-
 /** Returns whether only saved output can make a file relevant, as with `status` or `run.log`. */
 function isSearchedOnlyForOutput(path: string): boolean {
   return isSavedOutputCandidate(path) && !hasSchemaCandidateExtension(path) && !isConfigCandidate(path)
 }
 
-/** Returns whether a schema candidate has a schema, or reads the keys of a client itself. */
+/** Returns whether a schema candidate has a schema, a driver or requests, or reads the keys of a client. */
 export function isRelevantSource(path: string, text: string): boolean {
   const language = detectProgrammingLanguage(path)
   if (!language) return isDependencyList(path) ? !!findDriverDependency({ path, text }) : mentionsCqlSchema(path, text)
   const prefix = text.slice(0, maxSchemaSearchLength)
-  if (mayHaveRequests(prefix)) return true
-  if (!hasSourceKeyword(prefix, language)) return false
+  const hasKeyword = hasSourceKeyword(prefix)
+  if (mentionsRequests(prefix, hasKeyword)) return true
+  if (!hasKeyword) return false
   const namesClientKeys = /\.(?:java|kt|scala)$/.test(path) && listKeysInCode({ text }).length > 0
   return namesClientKeys || mentionsCqlSchema(path, text) || mentionsDriver(prefix, language)
 }

@@ -8,12 +8,14 @@ import { listSyntaxErrors } from '../deployments/deployment-paths.ts'
 import { validateBaseline } from '../findings/baseline.ts'
 import { type Model, serializeVersion, unspecifiedVersion } from '../model/build-model.ts'
 import type { Client } from '../model/client/client.ts'
+import { hasApplicationStatements } from '../model/client/rejected-statements.ts'
 import type { FileSubject, UnreadableFile } from '../model/file-subject.ts'
 import { hasVariantForSeries } from '../model/keyspace/schema-variants.ts'
 import { createTableCatalog, replaceCatalogFile } from '../model/keyspace/table-catalog.ts'
 import { indexNodesByFile } from '../model/node/node.ts'
 import { getProjectConfig } from '../model/project-config/foretell-yaml.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
+import { dirName } from '../source/source-file.ts'
 import { mayHaveQueries } from '../syntax/cql/query-ranges.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 
@@ -56,7 +58,7 @@ export function createFileSubjects(
     const unreadableDeployment = syntaxErrors.get(parsed.file)
     const undefinedVariables = undefinedVariablesByPath.get(path)
     const clients = clientsByPath.get(path)
-    const tables = findTables(parsed)
+    const tables = findTables(parsed, dirName(config.file?.path ?? ''))
     const inputs = [
       tables,
       clients,
@@ -92,13 +94,14 @@ function createCatalogFinder(
   files: readonly ParsedFile[],
   isolated: boolean,
   cache: GenerationalCache,
-): (parsed: ParsedFile) => FileSubject['tables'] {
+): (parsed: ParsedFile, base: string) => FileSubject['tables'] {
   const getShared = lazy(() => {
     const catalog = createTableCatalog(files)
     return cache.getOrCompute('\0tables', catalog.files, () => catalog)
   })
-  return parsed => {
-    if (parsed.kind !== 'cql' || !mayHaveQueries(parsed)) return undefined
+  return (parsed, base) => {
+    if (!(parsed.kind === 'cql' ? mayHaveQueries(parsed) : hasApplicationStatements(parsed.file, base)))
+      return undefined
     return isolated ? createTableCatalog([parsed]) : getShared()
   }
 }

@@ -10,10 +10,11 @@ import { memoize } from '../cache/memoize.ts'
 import { getLineStarts, getLineText } from '../source/line-index.ts'
 import { maskSecret, redactLineInContext } from '../source/redact-secrets.ts'
 import type { SourceFile } from '../source/source-file.ts'
+import { getSpanText } from '../source/span.ts'
 import { mayDeclareNodes } from '../syntax/deployment-candidates.ts'
 import { detectFileKindByName, isSchemaCandidate } from '../syntax/file-kind.ts'
 import { recognizeSavedOutput } from '../syntax/saved-output/recognize.ts'
-import { findDriverUse } from '../syntax/source-code/driver-use.ts'
+import { type CodeStatement, findDriverUse } from '../syntax/source-code/driver-use.ts'
 import { detectProgrammingLanguage } from '../syntax/source-code/languages.ts'
 import { tokenizeSourceCode } from '../syntax/source-code/source-lexer.ts'
 import { looksLikeCassandraYaml } from '../syntax/yaml/cassandra-yaml-detection.ts'
@@ -69,13 +70,34 @@ function maskOtherLiterals(file: SourceFile, line: number, subject: LineRange | 
   let masked = ''
   for (const token of listTokens(file)) {
     const [start, end] = [token.start - lineStart, token.end - lineStart]
-    if (start < 0 || end > text.length) continue
+    if (end <= 0 || start >= text.length) continue
     const isSubject = subject !== undefined && start <= subject.start && subject.start < end
-    if (token.kind !== 'string' || isSubject)
-      masked += maskSecret(text.slice(masked.length, start)) + text.slice(start, end)
+    if (token.kind === 'string' && !isSubject) continue
+    const statement =
+      token.kind === 'string' &&
+      findDriverUse(file)!.statements.find(({ span }) => span.start <= token.start && token.start < span.end)
+    if (!statement && (start < 0 || end > text.length)) continue
+    const [from, to] = [Math.max(0, start), Math.min(end, text.length)]
+    const offset = statement ? lineStart - statement.span.start : 0
+    masked +=
+      maskSecret(text.slice(masked.length, from)) +
+      (statement ? maskCqlValues(statement) : text).slice(from + offset, to + offset)
   }
   return masked + maskSecret(text.slice(masked.length))
 }
+
+/** Returns the source of a statement without its text values and its expressions. */
+const maskCqlValues = memoize(({ span, string }: CodeStatement): string => {
+  const characters = getSpanText(span).split('')
+  let quote: string | undefined
+  for (const { kind, start, end } of string?.parts ?? [])
+    for (let offset = start; offset < end; offset++) {
+      const mark = ["'", '$$'].find(candidate => span.file.text.startsWith(candidate, offset))
+      if (kind === 'text' && mark !== undefined && (quote ?? mark) === mark) quote = quote ? undefined : mark
+      else if (quote || kind === 'expression') characters[offset - span.start] = '•'
+    }
+  return characters.join('')
+})
 
 function maskSavedSecrets(file: SourceFile, line: number, text: string): string {
   const lineStart = getLineStarts(file)[line] ?? 0

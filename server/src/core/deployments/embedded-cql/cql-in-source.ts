@@ -34,7 +34,7 @@ export function findCqlInSourceCode(file: SourceFile, language: ProgrammingLangu
   const statements: MappedText[] = []
   for (const expression of findSourceCodeStrings(file.text, language)) {
     if (!mayBeExecuted(expression) || !hasKeyspaceText(file, expression)) continue
-    const value = concatMappedText(expression.parts.map(part => evaluatePart(file, part)))
+    const value = evaluateString(file, expression)
     const cql = normalizeFormatPlaceholders(replaceFormatMarkers(value, markers))
     for (const start of findStatementStarts(cql.text).slice(0, maxStatementsPerFile)) {
       const statement = extractKeyspaceStatement(cql, start)
@@ -48,6 +48,10 @@ export function findCqlInSourceCode(file: SourceFile, language: ProgrammingLangu
 function hasKeyspaceText({ text }: SourceFile, { parts }: SourceCodeString): boolean {
   return parts.some(({ kind, start, end }) => kind === 'text' && mentionsKeyspaceStatement(text.slice(start, end)))
 }
+
+/** Returns the value of a string, with a placeholder for each expression in it. */
+export const evaluateString = (file: SourceFile, { parts }: SourceCodeString): MappedText =>
+  concatMappedText(parts.map(part => evaluatePart(file, part)))
 
 function evaluatePart(file: SourceFile, part: StringLiteralPart): MappedText {
   const span = createSpan(file, part.start, part.end)

@@ -5,10 +5,10 @@ import { formatBold, renderMarkdownText } from '../../format/escape.ts'
 import { capitalize } from '../../format/text-format.ts'
 import { type Client, describeClient, type ExecutionProfile } from '../../model/client/client.ts'
 import { canFailOver, hasUnknownFailover, listLocalDatacenters } from '../../model/client/client-routing.ts'
+import { listProfileKeyspaces, showsKeyspace } from '../../model/client/client-workloads.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import { renderClientLevelTable } from '../../reports/keyspace-hover.ts'
-import { knownValue } from '../../source/fact.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { renderConsistencyLevelHover } from '../cql/hover.ts'
 import type { LayeredHover } from '../editor-types.ts'
@@ -55,7 +55,7 @@ function renderDetails(
   profile: ExecutionProfile,
   level: ConsistencyLevel,
 ): readonly string[] {
-  const name = knownValue(client.keyspace)
+  const [name] = showsKeyspace(cluster, client) ? listProfileKeyspaces(cluster, { client, profile }) : []
   const keyspace = cluster.keyspaces.find(candidate => candidate.name === name)
   const datacenters = listLocalDatacenters(cluster, client, profile)
   if (name === undefined) return ['The files do not show its keyspace.']

@@ -1,4 +1,5 @@
 /** Words the shared assessment of a statement: what it asks of the cluster, and which failures it tolerates. */
+import { noFailure } from '../../analysis/network/reachability.ts'
 import { type ConsistencyLevel, computeQuorum, listAllowedLevels } from '../../analysis/requests/consistency-level.ts'
 import { getDatacenterRf, getTotalRf } from '../../analysis/ring/cluster-topology.ts'
 import { groupBy } from '../../collections/group-by.ts'
@@ -11,9 +12,18 @@ import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import { toRequestOperation } from '../../model/keyspace/query-operation.ts'
 import { describeLevelRequirements } from '../../reports/keyspace-hover.ts'
 import { listExpectedRequests } from '../../simulation/requests/expected-requests.ts'
-import type { ExpectedRequest } from '../../simulation/requests/workload-requests.ts'
+import {
+  type ExpectedRequest,
+  getDefaultCommitLevel,
+  hasDefaultCommitLevel,
+} from '../../simulation/requests/workload-requests.ts'
 import { buildScenario } from '../../simulation/scenario/scenario.ts'
-import { type AssessedCluster, prepareAssessment, type RequestResult } from '../../simulation/verdict/assess-failure.ts'
+import {
+  type AssessedCluster,
+  assessRequests,
+  prepareAssessment,
+  type RequestResult,
+} from '../../simulation/verdict/assess-failure.ts'
 import { computeScorecard } from '../../simulation/verdict/scorecard.ts'
 import { describeScorecard, formatScorecardLine } from '../../simulation/wording/scorecard-messages.ts'
 import { statusByVerdict } from '../../simulation/wording/summary-lines.ts'
@@ -113,10 +123,15 @@ function renderAssessment(subject: AssessedCluster): string {
   const scorecard = runToCompletion(computeScorecard(subject))
   const { lines, assumptions, notes } = describeScorecard(subject, scorecard)
   const results = scorecard.current.results.filter(({ source }) => source !== 'login')
-  const math = [...groupBy(results, ({ level }) => level)].flatMap(([level, group]) => {
+  // An outcome has the counts of its tightest phase, which may be the commit of a transaction.
+  const phases = results.map(request => ({ ...request, ...getDefaultCommitLevel(request.operation, request.level) }))
+  const healthy = assessRequests(subject, { basis: subject.scenario, failure: noFailure }, phases)
+  const commits = unique(results.flatMap(request => (hasDefaultCommitLevel(request) ? [] : request.commitLevel!)))
+  const math = [...groupBy(healthy, ({ level }) => level)].flatMap(([level, group]) => {
     const alternatives = unique(group.map(describeNeededReplicas)).filter(Boolean)
     return alternatives.length > 0 ? `${level} needs ${alternatives.join(', or ')}.` : []
   })
+  if (commits.length > 0) math.push(`It commits at ${commits.join(' or ')}.`)
   const caveats = [
     ...(assumptions.length > 0 ? [`Assuming ${formatList(assumptions, assumptions.length)}.`] : []),
     ...notes,

@@ -1,4 +1,5 @@
 /** Lists the clients that were not analyzed, or only in part. */
+
 import { unique } from '../../collections/lists.ts'
 import { listNotAnalyzed, type SkippedInput } from '../../deployments/skipped-input.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
@@ -9,8 +10,10 @@ import { isDevelopmentCluster } from '../cluster/single-node.ts'
 import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
 import { type Client, describeClient, hasIgnoredContactPoints, isStated } from './client.ts'
 import { hasOpenDatacenter, listLocalDatacenters } from './client-routing.ts'
-import { hasLevels, inferKeyspace } from './client-workloads.ts'
+import { isTransaction, listClientStatements } from './client-statements.ts'
+import { hasLevels, inferKeyspace, showsKeyspace } from './client-workloads.ts'
 import { isExampleFile, isLocalHost } from './contact-nodes.ts'
+import { listStatementUses } from './statement-uses.ts'
 
 interface ModelClients {
   readonly clusters: readonly Cluster[]
@@ -69,6 +72,7 @@ export function listClientGaps(model: ModelClients, isFixture: (path: string) =>
       ),
       ...model.clusters.flatMap(cluster => cluster.clients.flatMap(client => listSkippedSettings(cluster, client))),
       ...simulated.flatMap(cluster => cluster.clients.flatMap(client => listSimulationGaps(cluster, client))),
+      ...simulated.flatMap(listUnplacedTransactions),
     ].filter(entry => !isSettled(entry)),
   ).map(entry => withAspects(entry, ['clients']))
 }
@@ -104,7 +108,12 @@ function skipRequests(client: Client, { span, reason }: SkippedInput, clusters: 
     clusters.length > 0 &&
     clusters.every(({ config }) => config.workloads.some(({ read, write }) => read === level || write === level))
   const missing = unique(stated).filter(level => !isDeclared(level))
-  if (missing.length === 0) return skipClient(span, reason)
+  if (missing.length === 0) {
+    const hasTransactions = client.statements?.some(({ form }) => form === 'transaction')
+    return hasTransactions && !clusters.every(declaresSerialLevel)
+      ? skipTransactions(span, reason)
+      : skipClient(span, reason)
+  }
   const help = `Describe its requests at ${formatList(missing)} as workloads in foretell.yaml, or \`exclude\` the file.`
   return { span, reason: `${reason} ${help}` }
 }
@@ -134,6 +143,7 @@ function listSimulationGaps(cluster: Cluster, client: Client): readonly SkippedI
   })
   if (keyspace.kind === 'known' && !cluster.keyspaces.some(({ name }) => name === keyspace.value))
     gaps.push(notSimulated('no schema in these files creates its keyspace', keyspace.span))
+  if (showsKeyspace(cluster, client)) return gaps
   // Without a keyspace, the workloads of foretell.yaml may describe the client.
   const inferred = inferKeyspace(cluster, client)
   if (inferred !== undefined)
@@ -143,9 +153,29 @@ function listSimulationGaps(cluster: Cluster, client: Client): readonly SkippedI
         reason: `Keyspace \`${inferred}\` is assumed for ${describeClient(client)}, whose files ${keyspace.kind === 'absent' ? 'name none' : 'do not show its name'}.`,
       }),
     )
-  else if (keyspace.kind !== 'known' && cluster.config.workloads.length === 0)
-    gaps.push(notSimulated('the files do not show its keyspace'))
-  else if (keyspace.kind !== 'known' && (client.codeFile || client.isClusterAssumed))
+  else if (cluster.config.workloads.length === 0) gaps.push(notSimulated('the files do not show its keyspace'))
+  else if (client.codeFile || client.isClusterAssumed)
     gaps.push(notSimulated('the files do not show its keyspace', span, true))
   return gaps
+}
+
+const declaresSerialLevel = ({ config }: Cluster): boolean =>
+  config.workloads.some(({ serial }) => serial !== undefined)
+
+const skipTransactions = (span: Span, problem: string): SkippedInput => ({
+  span,
+  reason: `${problem} Describe it as a workload with \`serial\` in foretell.yaml.`,
+})
+
+/** Any other statement needs about as much as the reads and writes of its client, which are simulated or listed. */
+function listUnplacedTransactions(cluster: Cluster): readonly SkippedInput[] {
+  if (declaresSerialLevel(cluster)) return []
+  const placed = new Set(listStatementUses(cluster).map(({ statement }) => statement?.code))
+  return cluster.clients
+    .flatMap(client => listClientStatements(cluster, client))
+    .filter(statement => isTransaction(statement) && !placed.has(statement.code))
+    .map(({ span, serialProfiles }) => {
+      const missing = serialProfiles.length === 0 ? 'serial level' : 'keyspace, datacenter or level'
+      return skipTransactions(span, `A transaction is not simulated, because its ${missing} is unknown.`)
+    })
 }

@@ -1,6 +1,8 @@
 /** Turns the clients of a cluster into workloads, and combines them with those of foretell.yaml. */
+
 import { isConsistencyLevel, isSerialLevel } from '../../analysis/requests/consistency-level.ts'
 import { memoize } from '../../cache/memoize.ts'
+import { unique } from '../../collections/lists.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import type { Cluster } from '../cluster/cluster.ts'
@@ -9,10 +11,12 @@ import { type Client, type ExecutionProfile, isStated } from './client.ts'
 import {
   canFailOverAt,
   hasOpenDatacenter,
+  hasUnknownFailover,
   listFailoverDatacenters,
   listLocalDatacenters,
   usesEveryDatacenter,
 } from './client-routing.ts'
+import { listStatementKeyspaces } from './client-statements.ts'
 
 /** A workload of foretell.yaml, of a client, or of both. */
 export interface EffectiveWorkloadConfig extends WorkloadConfig {
@@ -31,15 +35,56 @@ export interface ClientProfile {
  * Lists the workloads of a cluster. Clients supply what a workload in foretell.yaml leaves open, and add the requests
  * that no such workload describes.
  */
-export const listWorkloadConfigs: (cluster: Cluster) => readonly EffectiveWorkloadConfig[] = memoize(cluster => {
+export const listWorkloadConfigs = (cluster: Cluster): readonly EffectiveWorkloadConfig[] =>
+  getWorkloadConfigs(cluster).all
+
+const getWorkloadConfigs = memoize((cluster: Cluster) => {
   // Of two equal workloads the first is kept, and that should be the certain one.
   const clients = cluster.clients.toSorted((a, b) => Number(!!a.isClusterAssumed) - Number(!!b.isClusterAssumed))
   const fromClients = clients.flatMap(client =>
-    client.profiles.flatMap(profile => toWorkloadConfig(cluster, { client, profile }) ?? []),
+    client.profiles.flatMap(profile => listProfileWorkloads(cluster, { client, profile })),
   )
   const declared = cluster.config.workloads.flatMap(config => completeWorkload(cluster, config, fromClients))
-  return [...declared, ...removeDuplicates(fromClients.flatMap(workload => selectUndescribed(workload, declared)))]
+  const added = removeDuplicates(fromClients.flatMap(workload => selectUndescribed(workload, declared)))
+  return {
+    declared,
+    addedByKey: new Map(added.map(config => [getWorkloadKey(config), config])),
+    all: [...declared, ...added],
+  }
 })
+
+/** Lists the workloads that stand for one kind of a profile's requests, each with the datacenters of the client. */
+export function listDescribingWorkloads(
+  cluster: Cluster,
+  source: ClientProfile,
+  kind: 'read' | 'write' | 'serial',
+  keyspace: string | undefined,
+): readonly { readonly config: EffectiveWorkloadConfig; readonly clients: readonly string[] }[] {
+  const { declared, addedByKey } = getWorkloadConfigs(cluster)
+  const own =
+    keyspace === undefined
+      ? listProfileWorkloads(cluster, source)
+      : [toWorkloadConfig(cluster, source, keyspace) ?? []].flat()
+  return own.flatMap(fromClient => {
+    const [undescribed] = selectUndescribed(fromClient, declared)
+    const { located, beside } = findDeclaredBeside(fromClient, declared)
+    const withKind = beside.filter(config => config[kind] !== undefined)
+    const withLevel = withKind.filter(config => config[kind] === located[kind])
+    const configs = undescribed
+      ? [addedByKey.get(getWorkloadKey(undescribed)) ?? []].flat()
+      : ([withLevel, withKind].find(list => list.length > 0) ?? beside)
+    return configs.map(config => ({ config, clients: located.clients }))
+  })
+}
+
+function findDeclaredBeside(fromClient: EffectiveWorkloadConfig, declared: readonly EffectiveWorkloadConfig[]) {
+  const ofKeyspace = declared.filter(({ keyspace }) => keyspace === fromClient.keyspace)
+  const located = ofKeyspace.reduce(relocate, fromClient)
+  const beside = ofKeyspace.filter(
+    ({ clients }) => clients.length === 0 || located.clients.every(name => clients.includes(name)),
+  )
+  return { located, beside }
+}
 
 /**
  * Returns a client's workload unless foretell.yaml describes it. A workload there can correct a level or a datacenter
@@ -49,11 +94,7 @@ function selectUndescribed(
   fromClient: EffectiveWorkloadConfig,
   declared: readonly EffectiveWorkloadConfig[],
 ): readonly EffectiveWorkloadConfig[] {
-  const ofKeyspace = declared.filter(({ keyspace }) => keyspace === fromClient.keyspace)
-  const located = ofKeyspace.reduce(relocate, fromClient)
-  const beside = ofKeyspace.filter(
-    ({ clients }) => clients.length === 0 || located.clients.every(name => clients.includes(name)),
-  )
+  const { located, beside } = findDeclaredBeside(fromClient, declared)
   const isLevelStated = isStated(located.levelsFrom!.profile.consistency)
   const hasLevel = (kind: 'read' | 'write' | 'serial'): boolean =>
     located[kind] === undefined || beside.some(config => config[kind] === located[kind])
@@ -78,19 +119,39 @@ export function hasAssumedDatacenter({ profile }: ClientProfile): boolean {
   return localDatacenter.kind === 'known' && localDatacenter.unlessVariable !== undefined
 }
 
+/** Checks whether the session or the statements of a client name a keyspace, or a table that only one has. */
+export const showsKeyspace = (cluster: Cluster, client: Client): boolean =>
+  client.keyspace.kind === 'known' || listStatementKeyspaces(cluster, client).length > 0
+
 /** A client without a known keyspace is taken to use the only one, unless foretell.yaml has workloads. */
-export function inferKeyspace({ keyspaces, config }: Cluster, client: Client): string | undefined {
+export function inferKeyspace(cluster: Cluster, client: Client): string | undefined {
+  const { keyspaces, config } = cluster
+  if (showsKeyspace(cluster, client)) return undefined
   const [only, second] = keyspaces.filter(({ isSystem }) => !isSystem)
   const isOpen = client.keyspace.kind === 'absent' || (client.keyspace.kind === 'unknown' && client.format === 'code')
   return isOpen && !second && config.workloads.length === 0 ? only?.name : undefined
 }
 
+/** Lists the keyspace of the session, and those of the statements. A level on known statements is only for theirs. */
+export function listProfileKeyspaces(cluster: Cluster, { client, profile }: ClientProfile): readonly string[] {
+  const own = listStatementKeyspaces(cluster, client, profile)
+  if (own.length > 0) return own
+  const session = knownValue(client.keyspace) ?? inferKeyspace(cluster, client)
+  return unique([session ?? [], listStatementKeyspaces(cluster, client)].flat())
+}
+
+const listProfileWorkloads = (cluster: Cluster, source: ClientProfile): readonly EffectiveWorkloadConfig[] =>
+  listProfileKeyspaces(cluster, source).flatMap(keyspace => toWorkloadConfig(cluster, source, keyspace) ?? [])
+
 /** Its `clients` are empty if the datacenter is open. */
-export function toWorkloadConfig(cluster: Cluster, source: ClientProfile): EffectiveWorkloadConfig | undefined {
+export function toWorkloadConfig(
+  cluster: Cluster,
+  source: ClientProfile,
+  keyspace = listProfileKeyspaces(cluster, source)[0],
+): EffectiveWorkloadConfig | undefined {
   const { client, profile } = source
   const { consistency, serialConsistency, loadBalancing } = profile
   const clients = listLocalDatacenters(cluster, client, profile)
-  const keyspace = knownValue(client.keyspace) ?? inferKeyspace(cluster, client)
   const isPlaced = clients.length > 0 || hasOpenDatacenter(cluster, client, profile)
   if (keyspace === undefined || consistency.kind !== 'known' || !isPlaced || client.isSetupJob) return undefined
   const level = consistency.value
@@ -125,7 +186,8 @@ export function findRoamingClient(cluster: Cluster, keyspace: string): Client | 
     client.profiles.some(
       profile =>
         usesEveryDatacenter(profile.loadBalancing) &&
-        toWorkloadConfig(cluster, { client, profile })?.keyspace === keyspace,
+        !client.isSetupJob &&
+        listProfileKeyspaces(cluster, { client, profile }).includes(keyspace),
     ),
   )
 }
@@ -184,13 +246,23 @@ function mergeWorkloads(
 /** Several services often run one application, and many profiles differ only in their timeout. */
 function removeDuplicates(configs: readonly EffectiveWorkloadConfig[]): readonly EffectiveWorkloadConfig[] {
   const seen = new Set<string>()
-  return configs.filter(({ keyspace, read, write, serial, clients, failover, failoverFrom }) => {
-    const { maxNodesPerRemoteDc, preferredRemoteDcs = [] } = failoverFrom?.profile.loadBalancing ?? {}
-    const plan = failover.length > 0 && [
-      maxNodesPerRemoteDc && knownValue(maxNodesPerRemoteDc),
-      preferredRemoteDcs.map(knownValue),
-    ]
-    const key = JSON.stringify([keyspace, read, write, serial, clients, failover, plan])
-    return !seen.has(key) && seen.add(key)
-  })
+  return configs.filter(config => !seen.has(getWorkloadKey(config)) && seen.add(getWorkloadKey(config)))
+}
+
+function getWorkloadKey({
+  keyspace,
+  read,
+  write,
+  serial,
+  clients,
+  failover,
+  failoverFrom,
+}: EffectiveWorkloadConfig): string {
+  const routing = failoverFrom?.profile.loadBalancing
+  const plan =
+    routing &&
+    (failover.length > 0
+      ? [knownValue(routing.maxNodesPerRemoteDc), routing.preferredRemoteDcs.map(knownValue)]
+      : hasUnknownFailover(routing))
+  return JSON.stringify([keyspace, read, write, serial, clients, failover, plan ?? false])
 }

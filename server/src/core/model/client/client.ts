@@ -66,13 +66,6 @@ export interface Heartbeat {
   readonly timeoutMillis: number
 }
 
-/** A statement in the source code of a client. */
-export interface ClientStatement {
-  readonly code: CodeStatement
-  /** Its file imports the driver. */
-  readonly isBesideDriver: boolean
-}
-
 export interface Client {
   /** The name of the service or workload that runs the application, or else of its folder. */
   readonly name: string
@@ -101,7 +94,7 @@ export interface Client {
   readonly dialsItself?: 'certain' | 'possible'
   /** Its hosts are unknown, and its cluster is the only one that fits. It then adds requests, and causes no errors. */
   readonly isClusterAssumed?: true
-  readonly statements?: readonly ClientStatement[]
+  readonly statements?: readonly CodeStatement[]
   /** Unknown entries are left out. */
   readonly contactPoints: readonly ContactPoint[]
   readonly hasUnknownContactPoints: boolean

@@ -23,7 +23,7 @@ import { type CodeEnvironment, listEnvironments, toSetting } from './code-enviro
 import { isExampleFile } from './contact-nodes.ts'
 import { toStoredName } from './driver-settings.ts'
 import { locateOnHost } from './local-contact-points.ts'
-import { createProfile, parseHostList, toLevel, toPort, unreadSettings } from './stated-client.ts'
+import { createProfile, parseHostList, readSuperuser, toLevel, toPort, unreadSettings } from './stated-client.ts'
 
 interface CodeSources {
   readonly files: readonly SourceFile[]
@@ -51,9 +51,9 @@ export function addCodeClients(
     const nearest = findNearestClients(use, clients)
     const owners = new Set(nearest.map(client => (client.driver ? knownValue(client.keyspace) : client.application)))
     if (owners.size === 0 && !managed.has(use.name) && !use.isIndirect) withoutClient.push(use)
-    else if (owners.size > 1 && level)
-      skipped.push(skipClient(level.span, 'It sets a consistency level for one of several clients.'))
-    else for (const client of nearest) addToGroup(added, client, use)
+    const isAmbiguous = owners.size > 1 && level !== undefined
+    if (isAmbiguous) skipped.push(skipClient(level.span, 'It sets a consistency level for one of several clients.'))
+    for (const client of nearest) addToGroup(added, client, isAmbiguous ? { ...use, values: [] } : use)
   }
   const addUse = (client: Client, use: DriverUse) => addRequests(client, use, listEnvironments(use, containers, files))
   return {
@@ -255,6 +255,8 @@ function createClient(
   const keyspace = readSetting(use, environment, 'keyspace')
   const client: Client = {
     ...unreadSettings,
+    ...(base?.isSuperuser && { isSuperuser: base.isSuperuser }),
+    ...readSuperuser(readSetting(use, environment, 'user')),
     name: baseName(file.path),
     variant,
     application: base?.application ?? file.path,
@@ -304,10 +306,9 @@ function addRequests(client: Client, use: DriverUse, environments: readonly Code
       return { ...main, name: undefined, requests: 'statements', origin, serialConsistency: absent, [setting]: level }
     }),
   )
-  const statements = use.statements.map(code => ({ code, isBesideDriver: !use.isIndirect }))
   return {
     ...client,
     profiles: [...client.profiles, ...added],
-    statements: [...(client.statements ?? []), ...statements],
+    statements: [...(client.statements ?? []), ...use.statements],
   }
 }

@@ -26,7 +26,7 @@ import { skipClient } from './client-gaps.ts'
 import { toStoredName } from './driver-settings.ts'
 import { locateInContainer } from './local-contact-points.ts'
 import { type Condition, janusGraphFile, type PackagedApplication, packagedApplications } from './packaged-table.ts'
-import { createProfile, parseHostList, toLevel, toPort, unreadSettings } from './stated-client.ts'
+import { createProfile, parseHostList, readSuperuser, toLevel, toPort, unreadSettings } from './stated-client.ts'
 
 export const mentionsPackagedApplication = memoize(
   ({ path, text }: SourceFile) =>
@@ -200,6 +200,7 @@ function createClient(installation: Installation): Client {
   const option = row.datacenter?.startsWith('--') && !values.has(row.datacenter) && row.defaults[row.datacenter]
   return {
     ...unreadSettings,
+    ...readSuperuser(read(installation, row.user)),
     name,
     variant: undefined,
     application: undefined,

@@ -23,6 +23,7 @@ export interface PackagedApplication {
   readonly defaults: Readonly<Record<string, string>>
   readonly hosts: string
   readonly port?: string
+  readonly user?: string
   readonly keyspace: string
   /** The name of the variable or property. */
   readonly datacenter?: string
@@ -51,6 +52,7 @@ const temporal: PackagedApplication = {
   defaults: { DB: 'cassandra', KEYSPACE: 'temporal', CASSANDRA_REPLICATION_FACTOR: '1' },
   hosts: '<CASSANDRA_SEEDS>',
   port: '<CASSANDRA_PORT>',
+  user: '<CASSANDRA_USER>',
   keyspace: '<KEYSPACE>',
   read: 'LOCAL_QUORUM',
   policy: 'basic',
@@ -77,6 +79,7 @@ const jaeger: PackagedApplication = {
     SPAN_STORAGE_TYPE: 'cassandra',
     '--cassandra.servers': '<CASSANDRA_SERVERS>',
     '--cassandra.port': '<CASSANDRA_PORT>',
+    '--cassandra.username': '<CASSANDRA_USERNAME>',
     '--cassandra.keyspace': '<CASSANDRA_KEYSPACE>',
     '--cassandra.local-dc': '<CASSANDRA_LOCAL_DC>',
     '--cassandra.consistency': '<CASSANDRA_CONSISTENCY>',
@@ -84,6 +87,7 @@ const jaeger: PackagedApplication = {
   },
   hosts: '<--cassandra.servers>',
   port: '<--cassandra.port>',
+  user: '<--cassandra.username>',
   keyspace: '<--cassandra.keyspace>',
   datacenter: '--cassandra.local-dc',
   read: '<--cassandra.consistency>',
@@ -130,6 +134,7 @@ const thingsBoard: PackagedApplication = {
     CASSANDRA_WRITE_CONSISTENCY_LEVEL: 'ONE',
   },
   hosts: '<CASSANDRA_URL>',
+  user: '<CASSANDRA_USERNAME>',
   keyspace: '<CASSANDRA_KEYSPACE_NAME>',
   datacenter: 'CASSANDRA_LOCAL_DATACENTER',
   read: '<CASSANDRA_READ_CONSISTENCY_LEVEL>',
@@ -156,6 +161,7 @@ export const janusGraphFile: PackagedApplication = {
   },
   hosts: '<storage.hostname>',
   port: '<storage.port>',
+  user: '<storage.username>',
   keyspace: '<storage.cql.keyspace>',
   datacenter: 'storage.cql.local-datacenter',
   read: '<storage.cql.read-consistency-level>',

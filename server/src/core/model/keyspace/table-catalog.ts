@@ -10,6 +10,7 @@ import { listQueryRanges } from '../../syntax/cql/query-ranges.ts'
 import { isNonCassandraKeyspaceCql } from '../../syntax/cql/script-detection.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
+import { findDriverUse } from '../../syntax/source-code/driver-use.ts'
 import { isForAnotherProduct } from '../../validation/cql/other-product.ts'
 import { listScriptedOperations, type ScriptedOperation } from './scripted-operations.ts'
 
@@ -43,17 +44,23 @@ const changePattern =
   /\b(?:alter\s{1,99}(?:table|columnfamily|type)|create\s{1,99}(?:(?:custom\s{1,99}|search\s{1,99})?index\b[^;(]{0,200}?\son|(?:or\s{1,99}replace\s{1,99})?(?:function|aggregate)))\s/gi
 
 /** Finds the names after ALTER TABLE, ALTER TYPE, CREATE INDEX … ON and CREATE FUNCTION in any text. */
-function listChangedNames(text: string): readonly string[] {
-  return [...text.matchAll(changePattern)].flatMap(({ index, 0: keywords }) => {
+function listChangedNames(text: string, pattern = changePattern): readonly string[] {
+  return [...text.matchAll(pattern)].flatMap(({ index, 0: keywords }) => {
     const rest = text.slice(index + keywords.length, index + keywords.length + 200).toLowerCase()
     // A program may assemble the name from several strings, so every word up to the next clause counts.
     return rest.split(/[(;]|\b(?:add|drop|rename|with)\b/, 1)[0]!.match(/\w+/g) ?? []
   })
 }
 
+/** An application that creates a table itself may define it differently. */
+const listNamesInProgram = ({ file }: ParsedFile): readonly string[] => [
+  ...listChangedNames(file.text),
+  ...(findDriverUse(file) ? listChangedNames(file.text, /\bcreate\s{1,99}table\s/gi) : []),
+]
+
 /** Lists the tables, types and functions that a file changes with statements that are not replayed. */
 const listUnreplayedNames = memoize((parsed: ParsedFile): readonly string[] => {
-  if (parsed.kind !== 'cql') return listChangedNames(parsed.file.text)
+  if (parsed.kind !== 'cql') return listNamesInProgram(parsed)
   const replayed = new Set(
     listScriptedOperations(parsed)
       .filter(operation => operation.objectKind !== 'index' || parseIndexDefinition(operation))

@@ -12,7 +12,7 @@ import { unique } from '../../collections/lists.ts'
 import type { Span } from '../../source/span.ts'
 import { getEffectiveReplicationFactors } from '../../validation/cql/replication-map.ts'
 import { isStated } from '../client/client.ts'
-import { type EffectiveWorkloadConfig, listWorkloadConfigs } from '../client/client-workloads.ts'
+import { type EffectiveWorkloadConfig, listWorkloadConfigs, showsKeyspace } from '../client/client-workloads.ts'
 import type { Cluster, Keyspace } from '../cluster/cluster.ts'
 
 export type WorkloadOperation = 'read' | 'write' | 'serial'
@@ -89,7 +89,7 @@ function createWorkload(keyspace: Keyspace, config: EffectiveWorkloadConfig): Wo
     config,
     uses: [...byLevel].map(([level, use]) => ({ level, ...use })),
     levelsAssumed: source
-      ? !isStated(source.profile.consistency) || source.client.keyspace.kind !== 'known'
+      ? !isStated(source.profile.consistency) || !showsKeyspace(keyspace.cluster!, source.client)
       : configuredLevel === undefined,
     clients: unique(config.clients),
     failover: config.failover,

@@ -14,6 +14,7 @@ import { describeDoubts } from '../../simulation/wording/doubt-messages.ts'
 import { describeScorecard, formatScorecardLine } from '../../simulation/wording/scorecard-messages.ts'
 import type { ReportStatus } from '../../simulation/wording/summary-lines.ts'
 import { formatFailureTarget } from '../../simulation/wording/unit-names.ts'
+import type { FailingStatement } from '../failing-statements.ts'
 import { describeUnaffected, selectFurtherProblems } from '../failure-document.ts'
 import type { ClusterFailureReport, ComparedOutcome, FailureTextReportData } from '../failure-report.ts'
 import type { MeshFailureReport } from '../mesh/mesh-failure-report.ts'
@@ -28,6 +29,7 @@ export interface WhatIfAnswer extends Pick<ClusterFailureReport, 'cluster' | 'ti
   readonly headline: string
   /** The problems that the headline does not state. */
   readonly lines: readonly { readonly status: ReportStatus; readonly says: string }[]
+  readonly statements?: readonly WhatIfStatement[]
   /** What is not affected, and when a repair is due. */
   readonly closing: string
   /** The nodes that are down, whatever the cause. */
@@ -42,6 +44,11 @@ export interface WhatIfAnswer extends Pick<ClusterFailureReport, 'cluster' | 'ti
   readonly compared?: string
   /** Changes with which the failing keyspaces survive this failure. */
   readonly remedies?: readonly { readonly keyspace: string; readonly title: string; readonly cost: string }[]
+}
+
+export interface WhatIfStatement extends FailingStatement {
+  /** The language server adds it. */
+  readonly uri?: string | undefined
 }
 
 export interface WhatIfScorecard {
@@ -68,6 +75,7 @@ export function buildClusterAnswer(
     result,
     headline: failure.headline,
     lines: selectFurtherProblems(page).map(({ status, says }) => ({ status, says })),
+    ...(failure.statements && { statements: failure.statements }),
     closing: joinSentences(
       help,
       describeUnaffected(page),

@@ -89,6 +89,8 @@ workloads:
     for (const uses of groupBySmallestFailure(evaluateWorkloadUses(keyspace), 'datacenter')) {
       const first = uses[0]!
       const { workload, use, isAssumed } = first
+      // Only a transaction in code adds a use, and client/default-serial-level reports it.
+      if (use.level === 'SERIAL' && !workload.uses.includes(use)) continue
       const failures = uses.flatMap(tolerance => tolerance.failures[0]!.critical)
       const { short } = failures[0]!
       yield {

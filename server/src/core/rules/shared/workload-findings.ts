@@ -7,6 +7,7 @@ import type { SinglePointOfFailure } from '../../analysis/failure/single-points-
 import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import { formatDecimal, formatList } from '../../format/text-format.ts'
 import { describeClient } from '../../model/client/client.ts'
+import { showsKeyspace } from '../../model/client/client-workloads.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { datacenterEntity, type Entity, workloadEntity } from '../../model/entity.ts'
 import type { Workload, WorkloadOperation, WorkloadUse } from '../../model/keyspace/workload.ts'
@@ -22,11 +23,11 @@ export function nameWorkloadUse({ keyspace }: Workload, { level, kinds }: Worklo
 }
 
 /** Explains where the level of a workload with `levelsAssumed` comes from. */
-export function describeAssumedLevel({ config }: Workload): string {
+export function describeAssumedLevel({ config, keyspace }: Workload): string {
   if (!config?.levelsFrom)
     return 'LOCAL_QUORUM is assumed. Your actual levels belong under `workloads` in foretell.yaml.'
   const { client, profile } = config.levelsFrom
-  if (client.keyspace.kind !== 'known')
+  if (!showsKeyspace(keyspace.cluster!, client))
     return `Foretell cannot find the keyspace of ${describeClient(client, profile)}, so this one is assumed.`
   return `${config.write} is assumed for ${describeClient(client, profile)}. The application may set another level.`
 }

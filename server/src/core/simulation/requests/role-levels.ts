@@ -4,6 +4,7 @@ import type { ConsistencyLevel } from '../../analysis/requests/consistency-level
 import { unique } from '../../collections/lists.ts'
 import type { Client } from '../../model/client/client.ts'
 import { isStated } from '../../model/client/client.ts'
+import { listStatementKeyspaces } from '../../model/client/client-statements.ts'
 import { superuserReadLevel } from '../../model/keyspace/logins.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { ClientRequest } from './workload-requests.ts'
@@ -20,7 +21,9 @@ export function listRoleLevels(
   if (!cluster?.clients.some(mayBeSuperuser)) return [ordinary]
   const { name } = workload!.keyspace
   const ofKeyspace = cluster.clients.filter(
-    client => !client.isSetupJob && (knownValue(client.keyspace) ?? name) === name,
+    client =>
+      !client.isSetupJob &&
+      ((knownValue(client.keyspace) ?? name) === name || listStatementKeyspaces(cluster, client).includes(name)),
   )
   const senders = ofKeyspace.filter(client =>
     client.profiles.some(profile => {

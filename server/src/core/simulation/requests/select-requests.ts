@@ -15,10 +15,13 @@ import { createDefaultWorkload, getWorkloads } from '../../model/keyspace/worklo
 import { findJoiningNodes } from '../scenario/joining-nodes.ts'
 import {
   getDefaultCommitLevel,
+  getRequestKey,
   type KeyspaceRequest,
   listKeyspaceRequests,
   listWorkloadRequests,
   mayBeElsewhere,
+  requestOperationByUseKind,
+  useKindByOperation,
 } from './workload-requests.ts'
 
 /** Each list replaces what it names. */
@@ -31,8 +34,9 @@ export function selectKeyspaceRequests(keyspace: Keyspace, selection: RequestSel
   if (levels) requests = levels.flatMap(level => selectLevel(requests, level, operations))
   else if (operations) requests = operations.flatMap(operation => selectOperation(requests, operation))
   const groups = groupBy(requests, ({ workload }) => workload).values()
-  const getKey = ({ operation, level, client }: KeyspaceRequest): string => `${operation} ${level} ${client}`
-  return [...groups].flatMap(group => [...groupBy(group, getKey).values()].map(([first]) => first!))
+  return [...groups].flatMap(group =>
+    [...groupBy(group, getRequestKey).values()].map(equal => equal.find(({ statements }) => statements) ?? equal[0]!),
+  )
 }
 
 /** A keyspace that names no existing datacenter fails everywhere, so it gets clients in all of them. */
@@ -74,32 +78,31 @@ function selectLevel(
     .flatMap(operation => requests.map(request => changeRequest(request, { operation, level, source: 'option' })))
 }
 
-/** The operation of a workload that supplies the consistency level of each operation. */
-const levelOperations: { readonly [O in RequestOperation]: RequestOperation } = {
-  read: 'read',
-  scan: 'read',
-  write: 'write',
-  batch: 'write',
-  counter: 'write',
-  truncate: 'write',
-  lwt: 'lwt',
-}
-
 function selectOperation(
   requests: readonly KeyspaceRequest[],
   operation: RequestOperation,
 ): readonly KeyspaceRequest[] {
-  const matching = requests.filter(
-    request => request.operation === levelOperations[operation] && listAllowedLevels(operation).includes(request.level),
+  const supplier = requestOperationByUseKind[useKindByOperation[operation]]
+  const matching = requests.flatMap(request => {
+    if (request.operation === operation) return request
+    const fits = request.operation === supplier && listAllowedLevels(operation).includes(request.level)
+    return fits ? changeRequest(request, { ...request, operation }) : []
+  })
+  if (matching.length > 0) return matching
+  // Every driver leaves the serial level at SERIAL.
+  const getSerialLevel = ({ source }: KeyspaceRequest) => (source === 'client' ? 'SERIAL' : 'LOCAL_SERIAL')
+  return requests.map(request =>
+    changeRequest(request, {
+      operation,
+      level: operation === 'lwt' ? getSerialLevel(request) : 'LOCAL_QUORUM',
+      source: 'default',
+    }),
   )
-  if (matching.length > 0) return matching.map(request => changeRequest(request, { ...request, operation }))
-  const level = operation === 'lwt' ? 'LOCAL_SERIAL' : 'LOCAL_QUORUM'
-  return requests.map(request => changeRequest(request, { operation, level, source: 'default' }))
 }
 
 /** A driver decides by the consistency level whether a request fails over. */
 export function changeRequest(
-  { commitLevel: _, ...request }: KeyspaceRequest,
+  { commitLevel: _, statements: __, ...request }: KeyspaceRequest,
   { operation, level, source }: Pick<KeyspaceRequest, 'operation' | 'level' | 'source'>,
 ): KeyspaceRequest {
   const driver = request.workload.config?.failoverFrom?.profile

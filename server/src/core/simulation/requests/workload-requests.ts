@@ -10,10 +10,12 @@ import {
 } from '../../analysis/requests/consistency-level.ts'
 import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { memoize } from '../../cache/memoize.ts'
+import { groupBy } from '../../collections/group-by.ts'
 import { listWorkloadAssumptions } from '../../model/client/assumed-settings.ts'
 import { isStated, type LoadBalancing } from '../../model/client/client.ts'
 import { hasUnknownFailover } from '../../model/client/client-routing.ts'
 import { hasAssumedDatacenter } from '../../model/client/client-workloads.ts'
+import { listStatementUses, type StatementUse } from '../../model/client/statement-uses.ts'
 import { type Cluster, isClusterComplete, type Keyspace } from '../../model/cluster/cluster.ts'
 import {
   createDefaultWorkload,
@@ -51,6 +53,8 @@ export interface ExpectedRequest extends ClientRequest {
   readonly isDeclared: boolean
   /** Nothing says where the clients are. They are assumed to be in every datacenter with replicas. */
   readonly isLocationAssumed: boolean
+  /** The places in source code that send it. */
+  readonly statements?: readonly StatementUse[]
 }
 
 export interface KeyspaceRequest extends ExpectedRequest {
@@ -117,7 +121,7 @@ export function isNonexistentDatacenter(cluster: Cluster, datacenter: string): b
 /** Lists the requests to a keyspace. Empty if the replication is unknown. */
 export const listKeyspaceRequests: (keyspace: Keyspace) => readonly KeyspaceRequest[] = memoize(keyspace => {
   const workloads = getWorkloads(keyspace)
-  const requests = workloads.flatMap(workload => listWorkloadRequests(workload))
+  const requests = workloads.flatMap(listRequestsWithStatements)
   if (keyspace.isSystem || workloads.some(workload => getSource(workload) === 'workload')) return requests
   const isCovered = (client: string): boolean => {
     const local = requests.filter(request => request.client === client)
@@ -131,6 +135,46 @@ export const listKeyspaceRequests: (keyspace: Keyspace) => readonly KeyspaceRequ
   const clients = defaults.clients.filter(client => !isCovered(client))
   return [...requests, ...listWorkloadRequests({ ...defaults, clients })]
 })
+
+/** The requests of a workload that supply the consistency level of each operation. */
+export const useKindByOperation: { readonly [O in RequestOperation]: WorkloadOperation } = {
+  read: 'read',
+  scan: 'read',
+  write: 'write',
+  batch: 'write',
+  counter: 'write',
+  truncate: 'write',
+  lwt: 'serial',
+}
+
+export const getRequestKey = ({ operation, level, commitLevel, client }: ClientRequest): string =>
+  `${operation} ${level} ${commitLevel} ${client}`
+
+const indexStatementUses = memoize((cluster: Cluster) => groupBy(listStatementUses(cluster), ({ config }) => config))
+
+/** A statement joins an equal request of its workload, and adds one if there is none. */
+function listRequestsWithStatements(workload: Workload): readonly KeyspaceRequest[] {
+  const own = listWorkloadRequests(workload)
+  const all = workload.config && indexStatementUses(workload.keyspace.cluster!).get(workload.config)
+  if (!all) return own
+  const requests = new Map(own.map(request => [getRequestKey(request), request]))
+  const uses = [...workload.uses]
+  for (const group of groupBy(all, ({ operation, level, commitLevel }) =>
+    [operation, level, commitLevel].join(),
+  ).values()) {
+    const { operation, level, commitLevel, span } = group[0]!
+    const kinds = [useKindByOperation[operation]]
+    const use = uses.find(other => other.level === level && other.kinds.includes(kinds[0]!)) ?? { level, kinds, span }
+    uses.push(use)
+    for (const base of listWorkloadRequests({ ...workload, uses: [{ ...use, kinds }] })) {
+      const request = { ...base, workload, use, operation, ...(commitLevel && { commitLevel }) }
+      const local = group.filter(({ clients }) => clients.length === 0 || clients.includes(base.client))
+      const statements = [...(requests.get(getRequestKey(request))?.statements ?? []), ...local]
+      if (local.length > 0) requests.set(getRequestKey(request), { ...request, statements })
+    }
+  }
+  return [...requests.values()]
+}
 
 /** Checks whether a variable may move the client to another datacenter, and foretell.yaml does not say where it is. */
 export function mayBeElsewhere({ workload }: KeyspaceRequest): boolean {

@@ -13,7 +13,13 @@ import { type Cluster, isClusterComplete, type Keyspace } from '../../model/clus
 import type { Workload, WorkloadUse } from '../../model/keyspace/workload.ts'
 import { findTightestReplicaRequirement } from '../assessment/tightest-requirement.ts'
 import type { ClientRequest } from '../requests/workload-requests.ts'
-import { type KeyspaceRequest, listKeyspaceRequests, mayHaveNoClients } from '../requests/workload-requests.ts'
+import {
+  getDefaultCommitLevel,
+  hasDefaultCommitLevel,
+  type KeyspaceRequest,
+  listKeyspaceRequests,
+  mayHaveNoClients,
+} from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import { formatUnitName } from '../wording/unit-names.ts'
 import { computeTolerance } from './compute-tolerance.ts'
@@ -79,8 +85,15 @@ function evaluateUse(
 ): WorkloadUseTolerance {
   const { replication, workload, use } = requests[0]!
   const healthyShortage = findShortageWithAllNodesUp(cluster, replication, use, client)
+  // The level at which a transaction commits is reported with the writes.
+  const own = requests.map(request =>
+    hasDefaultCommitLevel(request) ? request : { ...request, ...getDefaultCommitLevel('lwt', request.level) },
+  )
+  const isStated = requests.some(({ statements }) =>
+    statements?.some(({ statement, hasDefaultSerialLevel }) => statement?.keyspace && hasDefaultSerialLevel === false),
+  )
   const failures = (healthyShortage ? [] : reportedKinds).flatMap(kind => {
-    const critical = listFailurePoints(cluster, requests, kind, client)
+    const critical = listFailurePoints(cluster, own, kind, client)
     return critical.length > 0 ? [{ kind, critical }] : []
   })
   return {
@@ -89,7 +102,7 @@ function evaluateUse(
     client,
     healthyShortage,
     failures,
-    isAssumed: workload.levelsAssumed || mayHaveNoClients(requests[0]!),
+    isAssumed: (workload.levelsAssumed && !isStated) || mayHaveNoClients(requests[0]!),
   }
 }
 

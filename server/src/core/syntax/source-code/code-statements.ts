@@ -20,13 +20,13 @@ export interface StatementPlace {
 export type StatementPlaces = ReadonlyMap<number, StatementPlace>
 
 const queryPattern = /^[\s|]{0,200}(?:select|insert\s{1,99}into|update|delete|begin|use)\s/i
-const writePattern = /\b(?:insert\s{1,99}into|where)\s/i
-const conditionPattern = /[\s)?]if\s{1,99}(?:(?:not\s{1,99})?exists\b|[\w".[\]']{1,99}\s{0,9}(?:[=<>!]|in\b))/i
+const writePattern = /\binsert\s{1,99}into\s|\bwhere\s{1,99}(?:\w{1,99}\s{0,9}(?:=|\sin\b)|value|[%{$"'`(\\])/i
+const conditionPattern = /[\s)?"'`]if\s{1,99}(?:(?:not\s{1,99})?exists\b|[\w".[\]']{1,99}\s{0,9}(?:[=<>!]|in\b))/i
 /** A condition that is appended to a statement. */
 const fragmentPattern = /^ {1,9}if (?:not )?exists;?$/i
 
 /** A text search, for files and strings that are not parsed. */
-export const mentionsCondition = (text: string): boolean => conditionPattern.test(text) && writePattern.test(text)
+export const mentionsCondition = (text: string): boolean => writePattern.test(text) && conditionPattern.test(text)
 
 /** Each pattern matches a name with the two tokens after it. Names that other libraries have too need the import. */
 const mapperForms: readonly { form: StatementForm; pattern: RegExp; needsImport?: true }[] = [

@@ -13,6 +13,7 @@ export type DriverSetting =
   | 'port'
   | 'keyspace'
   | 'datacenter'
+  | 'user'
   | 'level'
   | 'statementLevel'
   | 'serialLevel'
@@ -78,6 +79,7 @@ const python: Driver = {
     statementSerialLevel: 'serial_consistency_level=',
     policy: 'load_balancing_policy= ExecutionProfile(0)',
     options: 'Cluster(execution_profiles) register_connection(cluster_options)',
+    user: 'PlainTextAuthProvider(0) PlainTextAuthProvider(username)',
     cloud: 'Cluster(cloud)',
   },
   policies: [
@@ -109,6 +111,7 @@ const node: Driver = {
     statementSerialLevel: 'serialConsistency=',
     policy: 'loadBalancing=',
     options: 'Client(0) Client(queryOptions) Client(policies) Client(profiles) Client(protocolOptions)',
+    user: 'PlainTextAuthProvider(0) credentials(username)',
     cloud: 'secureConnectBundle=',
   },
   policies: [
@@ -140,6 +143,7 @@ export const gocql: Driver = {
     statementLevel: 'Consistency(0) SetConsistency(0) Cons= Consistency=',
     serialLevel: 'cluster.SerialConsistency= ClusterConfig(SerialConsistency)',
     statementSerialLevel: 'SerialConsistency= SerialConsistency(0)',
+    user: 'PasswordAuthenticator(Username)',
     policy: 'HostSelectionPolicy= HostFilter=',
   },
   policies: [
@@ -172,6 +176,7 @@ export const java4: Driver = {
     policy: `withNodeFilter(0) withNodeDistanceEvaluator(0) withClass(LOAD_BALANCING_POLICY_CLASS)
       withString(LOAD_BALANCING_POLICY_CLASS) withInt(LOAD_BALANCING_DC_FAILOVER_MAX_NODES_PER_REMOTE_DC)`,
     options: 'withConfigLoader(0)',
+    user: 'withAuthCredentials(0) withString(AUTH_PROVIDER_USER_NAME)',
     cloud: 'withCloudSecureConnectBundle(0)',
   },
 }
@@ -189,6 +194,7 @@ const springData: Driver = {
     ...java4.places,
     session: `${java4.places.session} CqlSessionFactoryBean() .getKeyspaceName()`,
     hosts: `${java4.places.hosts} setContactPoints(0) getContactPoints()=`,
+    user: `${java4.places.user} setUsername(0)`,
     port: 'setPort(0) getPort()=',
     keyspace: `${java4.places.keyspace} setKeyspaceName(0) getKeyspaceName()=`,
     datacenter: `${java4.places.datacenter} setLocalDatacenter(0) getLocalDataCenter()=`,
@@ -214,6 +220,7 @@ const java3: Driver = {
     statementLevel: java4.places.statementLevel!,
     serialLevel: 'QueryOptions.setSerialConsistencyLevel(0)',
     statementSerialLevel: java4.places.statementSerialLevel!,
+    user: 'withCredentials(0) PlainTextAuthProvider(0)',
     policy: 'withLoadBalancingPolicy(0)',
   },
   policies: [

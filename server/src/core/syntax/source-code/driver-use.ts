@@ -30,6 +30,7 @@ import { detectProgrammingLanguage, type ProgrammingLanguage } from './languages
 import { listLooseLevels, readLevelName } from './level-names.ts'
 import { mentionsRequests } from './request-mentions.ts'
 import { tokenizeSourceCode } from './source-lexer.ts'
+import { isWholeLiteral } from './whole-literals.ts'
 
 export interface CodeValue {
   readonly setting: DriverSetting
@@ -47,6 +48,12 @@ export interface CodeStatement extends Pick<StatementPlace, 'string' | 'form'> {
   readonly span: Span
   /** The spans of the values that set its levels. */
   readonly levels: readonly Span[]
+  /** The program sends the string as it is written. */
+  readonly isWhole: boolean
+  /** Its file imports the driver. */
+  readonly isBesideDriver: boolean
+  /** Its file uses a library for SQL. */
+  readonly mayBeSql: boolean
 }
 
 export interface DriverUse {
@@ -208,6 +215,18 @@ function readLooseLevels(
   })
 }
 
+const sqlLibraryPattern =
+  /sqlalchemy|psycopg|asyncpg|mysql|sqlite|duckdb|clickhouse|postgres|pyspark|spark\.sql|django\.db|[jo]dbc|javax?\.sql|(?:javax|jakarta)\.persistence|database\/sql|\b(?:pgx?|sqlx|gorm|knex|sequelize|typeorm|mssql|oracledb|trino)\b/i
+
+const importsSqlLibrary = ({ source }: CodeFile): boolean =>
+  source
+    .split('\n')
+    .some(
+      line =>
+        /^\s{0,99}(?:import |from |\} from |(?:\w{1,30} )?"[\w./-]{1,99}"\s?$)|require\(/.test(line) &&
+        sqlLibraryPattern.test(line),
+    )
+
 function readStatements(
   code: CodeFile,
   placed: readonly PlacedValue[],
@@ -217,10 +236,18 @@ function readStatements(
   const levels = new Map<StatementPlace, Span[]>()
   for (const { value, range } of placed.filter(({ value }) => Object.values(statementSettings).includes(value.setting)))
     for (const place of findStatementsOfLevel(code, places, range.first)) addToGroup(levels, place, value.span)
+  const common = { isBesideDriver: importsDriver, mayBeSql: places.size > 0 && importsSqlLibrary(code) }
   return [...places.values()].map(place => {
     const { index, ...statement } = place
     const { start, end } = place.string ?? code.tokens[index]!
-    return { ...statement, span: createSpan(code.file, start, end), levels: levels.get(place) ?? [] }
+    const isWhole = place.string !== undefined && isWholeLiteral(code, index, place.string)
+    return {
+      ...statement,
+      ...common,
+      isWhole,
+      span: createSpan(code.file, start, end),
+      levels: levels.get(place) ?? [],
+    }
   })
 }
 

@@ -1,0 +1,134 @@
+/** The statements in a client's code: what each asks of which keyspace, and the profiles that give it its levels. */
+import { memoize } from '../../cache/memoize.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import { unique } from '../../collections/lists.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { Span } from '../../source/span.ts'
+import { type CqlTableName, listSingleQueries } from '../../syntax/cql/query-tree.ts'
+import type { CodeStatement } from '../../syntax/source-code/driver-use.ts'
+import { classifyQuery, type QueryClass } from '../../validation/cql/query/classify-query.ts'
+import type { Cluster, Keyspace } from '../cluster/cluster.ts'
+import { createTableCatalog } from '../keyspace/table-catalog.ts'
+import { createTableLookup } from '../keyspace/table-lookup.ts'
+import type { Client, ExecutionProfile } from './client.ts'
+import { getStatementText, locateInStatement, parseStatement } from './statement-text.ts'
+
+export interface ClientStatement {
+  readonly code: CodeStatement
+  readonly client: Client
+  /** The condition of a transaction, or else the first word. */
+  readonly span: Span
+  readonly queryClass: QueryClass
+  readonly table: string | undefined
+  /** Undefined if neither the statement nor its session shows it. */
+  readonly keyspace: string | undefined
+  /** The profile of each of its consistency levels. Empty if they are unknown. */
+  readonly profiles: readonly ExecutionProfile[]
+  /** The same for its serial levels. */
+  readonly serialProfiles: readonly ExecutionProfile[]
+}
+
+export const isTransaction = ({ queryClass }: ClientStatement): boolean => queryClass.writeKind === 'transaction'
+
+/** Lists the profiles whose level is set on statements that were not found. */
+export const listLooseProfiles = memoize(({ profiles, statements = [] }: Client): readonly ExecutionProfile[] => {
+  const bound = new Set(statements.flatMap(({ levels }) => levels))
+  return profiles.filter(({ origin }) => origin && !bound.has(origin.span))
+})
+
+const indexProfiles = memoize(({ profiles }: Client) => groupBy(profiles, ({ origin }) => origin?.span))
+
+function listProfiles(
+  client: Client,
+  { levels }: CodeStatement,
+  setting: 'consistency' | 'serialConsistency',
+): readonly ExecutionProfile[] {
+  const [main] = client.profiles
+  if (!levels.every(span => indexProfiles(client).has(span))) return []
+  const own = levels
+    .flatMap(span => indexProfiles(client).get(span)!)
+    .filter(({ origin }) => origin!.setting === setting)
+  if (own.length > 0) return own
+  // A LOCAL_SERIAL elsewhere in the code may be for this transaction.
+  const isLocal = ({ serialConsistency }: ExecutionProfile) => knownValue(serialConsistency) === 'LOCAL_SERIAL'
+  return setting === 'serialConsistency' && !isLocal(main) && listLooseProfiles(client).some(isLocal) ? [] : [main]
+}
+
+const hasTable = ({ tables }: Keyspace, table: CqlTableName | undefined): boolean =>
+  tables.some(({ name }) => name.value === table?.name.text)
+
+const getCatalog = memoize((scripts: Keyspace['scripts']) => createTableCatalog(scripts))
+
+const findSessionKeyspace = memoize(({ keyspace, statements = [] }: Client): string | undefined => {
+  const used = statements.flatMap(
+    code => /^\s{0,99}use (\w{1,48});?\s{0,99}$/i.exec(getStatementText(code)?.text ?? '')?.[1] ?? [],
+  )
+  return knownValue(keyspace) ?? (unique(used).length === 1 ? used[0]!.toLowerCase() : undefined)
+})
+
+function findKeyspaceName({ keyspaces }: Cluster, client: Client, table: CqlTableName | undefined): string | undefined {
+  if (table?.keyspace && table.keyspace.kind !== 'placeholder') return table.keyspace.text
+  const session = findSessionKeyspace(client)
+  const [only, second] = keyspaces.filter(keyspace => hasTable(keyspace, table))
+  const owner = second ? undefined : only?.name
+  return table?.keyspace ? (owner ?? session) : (session ?? owner)
+}
+
+const classesByForm: { readonly [F in NonNullable<CodeStatement['form']>]: QueryClass } = {
+  transaction: { operation: 'write', reach: 'partition', writeKind: 'transaction' },
+  batch: { operation: 'write', reach: undefined, writeKind: 'logged-batch' },
+}
+
+/** A batch has one entry for each of its keyspaces. */
+function readStatement(cluster: Cluster, client: Client, code: CodeStatement): readonly ClientStatement[] {
+  const { query, error, isErrorUncertain } = parseStatement(code) ?? {}
+  const parts = query ? listSingleQueries(query) : []
+  const tables = parts.length > 0 ? parts.map(({ table }) => table) : [undefined]
+  return [...groupBy(tables, table => findKeyspaceName(cluster, client, table))].flatMap(([name, [table]]) => {
+    const keyspace = cluster.keyspaces.find(candidate => candidate.name === name)
+    const findTable = keyspace && createTableLookup(getCatalog(keyspace.scripts), { keyspace: name })
+    const queryClass =
+      code.form && (!query || error) ? classesByForm[code.form] : query && classifyQuery(query, findTable)
+    const isKnown = keyspace && table && (hasTable(keyspace, table) || findTable!(table))
+    const isCql = table && (!error || isErrorUncertain) && !code.mayBeSql && (isKnown || code.isBesideDriver)
+    // No dialect of SQL has conditions in this form.
+    const isCertain = query && !error ? queryClass?.writeKind === 'transaction' : code.form !== undefined
+    if (!queryClass || !(isCql || isCertain) || /^system(?:_|$)/.test(name ?? '')) return []
+    return {
+      code,
+      client,
+      span: locateInStatement(code, parts.find(({ clauses }) => clauses.IF)?.clauses.IF ?? query?.verb),
+      queryClass,
+      table: (parts.length === 1 && table?.name.text) || undefined,
+      keyspace: name,
+      profiles: listProfiles(client, code, 'consistency'),
+      serialProfiles: listProfiles(client, code, 'serialConsistency'),
+    }
+  })
+}
+
+const indexStatements = memoize((cluster: Cluster) =>
+  memoize((client: Client) => (client.statements ?? []).flatMap(code => readStatement(cluster, client, code))),
+)
+
+export const listClientStatements = (cluster: Cluster, client: Client): readonly ClientStatement[] =>
+  indexStatements(cluster)(client)
+
+const indexKeyspaces = memoize((statements: readonly ClientStatement[]) => {
+  const byLevel = new Map<Span | 'all', Set<string | undefined>>()
+  for (const { code, keyspace } of statements)
+    for (const level of ['all' as const, ...code.levels])
+      byLevel.set(level, (byLevel.get(level) ?? new Set<string | undefined>()).add(keyspace))
+  return byLevel
+})
+
+/** Lists the cluster's keyspaces that the statements of a client use, or only those on which a profile is set. */
+export function listStatementKeyspaces(
+  cluster: Cluster,
+  client: Client,
+  profile?: ExecutionProfile,
+): readonly string[] {
+  const level = profile ? profile.origin?.span : 'all'
+  const names = level && indexKeyspaces(listClientStatements(cluster, client)).get(level)
+  return names ? cluster.keyspaces.flatMap(({ name }) => (names.has(name) ? name : [])) : []
+}

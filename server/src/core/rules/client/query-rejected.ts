@@ -1,0 +1,63 @@
+/** Reports a literal query in source code that Cassandra will reject. */
+
+import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
+import { listRejectedStatements } from '../../model/client/rejected-statements.ts'
+import { locateInStatement } from '../../model/client/statement-text.ts'
+import { statementEntity } from '../../model/entity.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { toQuerySyntaxViolation, toQueryViolation } from '../shared/query-violations.ts'
+
+export default defineRule({
+  id: 'client/query-rejected',
+  scope: 'file',
+  effects: ['breaks-later'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'query in source code that Cassandra rejects',
+  description: joinParagraphs(
+    'Reports a query in source code that has a syntax error or does not fit its table.',
+    joinSentences(
+      'The query must be a whole literal, in a file that imports a Cassandra driver and no SQL library.',
+      'The CQL scripts must define its table fully.',
+    ),
+  ),
+  rationale: 'The application gets an error each time it prepares or sends the query.',
+  remedy: joinSentences(
+    'Correct the query.',
+    'If the cluster has a newer schema than the scripts, update the scripts.',
+  ),
+  sources: ['Measured with Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2'],
+  invalid: `
+#- schema.cql
+CREATE TABLE shop.users (id text PRIMARY KEY, email text);
+#- app/users.py
+from cassandra.query import SimpleStatement
+find = SimpleStatement("SELECT emial FROM users WHERE id = %s")
+#                              ^^^^^ 💡 warning[client/query-rejected]: has no column emial
+`,
+  valid: `
+#- schema.cql
+CREATE TABLE shop.users (id text PRIMARY KEY, email text);
+#- app/users.py
+from cassandra.query import SimpleStatement
+find = SimpleStatement("SELECT email FROM users WHERE id = %s")
+`,
+  *check(subject) {
+    for (const { statement, text, query, syntaxError, errors } of listRejectedStatements(subject)) {
+      const identify = (problem: string): Pick<Violation, 'entities'> => ({
+        entities: [statementEntity(subject.parsed, `${query.kind} ${query.table?.name.text ?? ''} ${problem}`.trim())],
+      })
+      if (syntaxError) {
+        const range = { start: Math.min(syntaxError.start, syntaxError.end - 1), end: syntaxError.end }
+        yield { ...toQuerySyntaxViolation(text, syntaxError, locateInStatement(statement, range)), ...identify('') }
+      }
+      for (const error of errors)
+        yield {
+          ...toQueryViolation(error, locateInStatement(statement, error)),
+          ...identify(`${error.kind} ${error.name ?? ''}`),
+          // A quote would need the escaping of the string that it goes into.
+          ...(/\W/.test(error.replacement ?? '') && { fixes: () => [] }),
+        }
+    }
+  },
+})

@@ -1,0 +1,60 @@
+/** A transaction in Python code has a finding and a hover, and the what-if panel leads back to its line. */
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { healthyCluster } from '../../fixture.ts'
+import type { Stage } from './stage-types.ts'
+
+const schema = `CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+CREATE TABLE shop.coupons (code text PRIMARY KEY, owner text);
+`
+
+const session = `import os
+from cassandra.cluster import Cluster
+from cassandra.policies import DCAwareRoundRobinPolicy
+
+cluster = Cluster([os.environ["DB_HOST"]], load_balancing_policy=DCAwareRoundRobinPolicy("dc1"))
+session = cluster.connect("shop")
+`
+
+const coupons = `from db import session
+
+def find(code):
+    return session.execute("SELECT owner FROM coupons WHERE code = %s", [code])
+
+def claim(code):
+    session.execute("INSERT INTO coupons (code) VALUES (%s) IF NOT EXISTS", [code])
+`
+
+export function writeStatements(folder: string): void {
+  const files = healthyCluster(2, 3).set('schema.cql', schema).set('app/db.py', session).set('app/coupons.py', coupons)
+  for (const [path, text] of files) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true })
+    writeFileSync(join(folder, path), text)
+  }
+}
+
+export async function statements({ editor, step, picture, status, whatIf }: Stage): Promise<void> {
+  const { page, openFile, goTo, runCommand } = editor
+  const hover = page.locator('.monaco-hover', { hasText: '4 of 6' }).first()
+  await step('a transaction is marked, and its hover has the quorum math', async () => {
+    await status('6 nodes')
+    await openFile('coupons.py')
+    await page.locator('.squiggly-warning').first().waitFor()
+    await goTo('7:65')
+    await runCommand('Show or Focus Hover')
+    await hover.waitFor()
+    await picture('hover')
+    await page.keyboard.press('Escape')
+  })
+  await step('the panel lists the line that fails, and opens it', async () => {
+    await openFile('db.py')
+    await runCommand('Foretell: Show Cluster Map')
+    await whatIf.getByRole('button', { name: /^link dc1 – dc2/ }).click()
+    const line = whatIf.locator('.statements li')
+    await line.getByText('transaction on coupons at SERIAL').waitFor()
+    await picture('panel')
+    await line.getByRole('button').click()
+    await page.locator('.tab.active', { hasText: 'coupons.py' }).waitFor()
+    await page.locator('.statusbar', { hasText: 'Ln 7, Col 1' }).waitFor()
+  })
+}
