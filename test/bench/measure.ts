@@ -23,6 +23,7 @@ export interface Editor {
   pass(): Promise<void>
   open(path: string, text: string): Promise<void>
   edit(path: string, range: { readonly start: Position; readonly end: Position }, text: string): Promise<void>
+  diagnostics(path: string, isWanted: (diagnostics: unknown) => boolean): Promise<unknown>
   request<T>(method: string, params: object): Promise<T>
   use(): Usage
   close(): Promise<void>

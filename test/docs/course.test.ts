@@ -36,7 +36,7 @@ async function followPage(page: string, startFolder?: string): Promise<string> {
   return updatedPage
 }
 
-test('the course has twelve lessons', () => expect(lessons).toHaveLength(12))
+test('the course has thirteen lessons', () => expect(lessons).toHaveLength(13))
 
 test.each<[string, string?]>([
   ['docs/getting-started.md'],
@@ -63,6 +63,7 @@ test.each<[string, (text: string, path: string) => string]>([
   ['10', text => text.replace('86400', '864000')],
   ['11', text => text.replace(/'SimpleStrategy'[^}]*/, "'NetworkTopologyStrategy', 'east': 3, 'west': 3")],
   ['12', text => text.replace('serial: SERIAL', 'serial: LOCAL_SERIAL')],
+  ['13', text => text.replace('sku = ?', 'sku = ? AND region = ?')],
 ])('lesson %s has no warnings after the suggested fix', async (number, applyFix) => {
   const files = [...readFiles(`samples/course/${lessons.find(name => name.startsWith(number))}`)]
   const argv = ['check', '--fail-on', 'warning']

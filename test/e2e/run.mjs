@@ -53,6 +53,7 @@ const inWeb = {
 const { clusterView, emptyState, planWizard, writeDownNode } = await loadSources('test/e2e/scenarios/cluster-view.ts')
 const { headComparison } = await loadSources('test/e2e/scenarios/head-comparison.ts')
 const { clientFiles, nodetoolOutput, pastedOutput } = await loadSources('test/e2e/scenarios/live-cluster.ts')
+const { queries, writeQueryWorkspace } = await loadSources('test/e2e/scenarios/queries.ts')
 const { remedies, writeRfTwo } = await loadSources('test/e2e/scenarios/remedies.ts')
 const { applications, writeApplications } = await loadSources('test/e2e/scenarios/applications.ts')
 const wireguard = await loadSources('test/e2e/scenarios/wireguard.ts')
@@ -89,6 +90,7 @@ const scenarios = {
     settings: inLight,
     run: panel.networkFailures,
   },
+  queries: { write: writeQueryWorkspace, run: queries },
   remedies: { write: writeRfTwo, run: remedies },
   'live-applications': { write: writeApplications, run: applications },
   'wireguard-peers': { write: wireguard.writePeerlessNodes, run: wireguard.fillInMesh },

@@ -2,8 +2,11 @@
  * Generates fuzzer inputs by mutating the lines, tokens and characters of seed workspaces. The inputs stay close
  * to valid syntax, so that they also reach the code behind the first validation error.
  */
+
 import { memoize } from '../../server/src/core/cache/memoize.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
+import { listSchemaStatements } from '../conformance/cql/query-schema.ts'
+import { generateQueries } from '../conformance/cql/random-queries.ts'
 import { healthyCluster } from '../fixture.ts'
 import type { SeededRandom } from '../model-check/seeded-random.ts'
 import { availableCollections, corpus, readFolder } from '../read-corpus.ts'
@@ -50,6 +53,10 @@ export function loadSeedInputs(): readonly FuzzInput[] {
     ...['samples', 'test/cases', 'test/deployments'].flatMap(readWorkspaces).map(limitFiles),
     [...clusterFiles, { path: 'foretell.yaml', text: projectConfig }, { path: 'schema.cql', text: schema }],
     secretFiles,
+    ...Array.from({ length: 30 }, (_, seed) => [
+      { path: 'schema.cql', text: `${listSchemaStatements(true).join(';\n')};\n` },
+      { path: 'queries.cql', text: `${generateQueries(seed, 30).join(';\n')};\n` },
+    ]),
   ].filter(files => files.length > 0)
 }
 
@@ -70,6 +77,7 @@ function readWorkspaces(folder: string): readonly (readonly SourceFile[])[] {
 const dictionary =
   `{{ }} {% %} {% if x %} {% endif %} <%= %> \${A} $( ) @@A@@ <name> : ; , ' " ''' $$ -- // /* */ # ! | > & * << [ ] { } ( ) = == \\ \\u0041
  - --- ... ? ~ null true 0 -1 1e9 9223372036854775808 0x10 10ms 3h 1GiB 0.0.0.0/0 ::/0 fe80::1%eth0 10.0.0.1,,10.0.0.2 [Interface] [Peer] AND WITH replication
+ SELECT FROM WHERE IN IF USING BEGIN APPLY BATCH token(
  class SimpleStrategy org.apache.cassandra.locator.SimpleSeedProvider include: extends: &a *a !!str ENC[ sops: hosts: services: kind: foretell: %i ;`.split(
     /\s+/,
   )

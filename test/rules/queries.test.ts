@@ -74,6 +74,15 @@ test.each<[string, Record<string, string>, string[]]>([
   ['SQL', { schema: create, report: 'SELECT a.x FROM a JOIN b ON a.k = b.k; DELETE FROM c;' }, []],
   ['SQL on a table with the same name', { schema: create, 'report.sql': 'SELECT * FROM users u JOIN b;' }, []],
   ['notes', { schema: `${create}\nSelect the rows that we inserted\nSELECT * FROM shop.users;` }, []],
+  [
+    'values from a shell',
+    {
+      schema: 'CREATE TABLE a.t (d date PRIMARY KEY);',
+      queries: "INSERT INTO a.t (d) VALUES ('$1'); INSERT INTO a.t (d) VALUES (`date`);",
+    },
+    [],
+  ],
+  ['a join of a known table', { schema: create, queries: 'SELECT * FROM shop.users u JOIN b;' }, ['JOIN']],
   ['placeholders', { schema: create, queries: 'INSERT INTO shop.users (id, name) VALUES ({{ row }});' }, []],
   [
     'two indexes on one map',
@@ -131,3 +140,13 @@ test.each(["'hunter2', 'a'", "1, 'it's hunter2'", '1, "hunter2"', "1 'hunter2'",
     expect(output).not.toContain('hunter2')
   },
 )
+
+test('an index without a class may serve a range if cassandra.yaml changes its default', () => {
+  const files = {
+    schema: 'CREATE TABLE a.t (k int PRIMARY KEY, v int); CREATE INDEX ON a.t (v); SELECT k FROM a.t WHERE v > 1;',
+  }
+  expect(listMarked(files)).toEqual(['v > 1'])
+  expect(
+    listMarked(files, '#- cluster: 1x1\n#- dc1/db1/cassandra.yaml (patch)\ndefault_secondary_index: sai\n'),
+  ).toEqual([])
+})

@@ -11,6 +11,7 @@ import { isNonCassandraKeyspaceCql } from '../../syntax/cql/script-detection.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { findDriverUse } from '../../syntax/source-code/driver-use.ts'
+import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import { isForAnotherProduct } from '../../validation/cql/other-product.ts'
 import { listScriptedOperations, type ScriptedOperation } from './scripted-operations.ts'
 
@@ -32,12 +33,16 @@ export function replaceCatalogFile(catalog: TableCatalog, edited: ParsedFile): T
     : createTableCatalog([...others, edited])
 }
 
+const changesDefaultIndex = memoize((parsed: ParsedFile): boolean => {
+  const root = parsed.kind === 'cassandra-yaml' ? parsed.root : undefined
+  const value = root?.kind === 'mapping' ? findYamlEntry(root, 'default_secondary_index')?.value : undefined
+  return value !== undefined && !getSpanText(value.span).includes('legacy_local_table')
+})
+
 function saysSomethingAboutTables(parsed: ParsedFile): boolean {
+  if (parsed.kind === 'cassandra-yaml') return changesDefaultIndex(parsed)
   if (parsed.kind === 'cql' && listScriptedOperations(parsed).some(({ verb }) => verb !== 'truncate')) return true
-  return (
-    (parsed.kind === 'cql' || parsed.kind === 'unrecognised' || parsed.kind === 'image-script') &&
-    listUnreplayedNames(parsed).length > 0
-  )
+  return listUnreplayedNames(parsed).length > 0
 }
 
 const changePattern =
@@ -60,7 +65,8 @@ const listNamesInProgram = ({ file }: ParsedFile): readonly string[] => [
 
 /** Lists the tables, types and functions that a file changes with statements that are not replayed. */
 const listUnreplayedNames = memoize((parsed: ParsedFile): readonly string[] => {
-  if (parsed.kind !== 'cql') return listNamesInProgram(parsed)
+  if (parsed.kind === 'unrecognised' || parsed.kind === 'image-script') return listNamesInProgram(parsed)
+  if (parsed.kind !== 'cql') return []
   const replayed = new Set(
     listScriptedOperations(parsed)
       .filter(operation => operation.objectKind !== 'index' || parseIndexDefinition(operation))
@@ -90,6 +96,8 @@ interface CatalogIndex {
   readonly sharedOperations: readonly ScriptedOperation[]
   /** A template chooses the table of some change, so it may apply to any table. */
   readonly hasTemplatedChange: boolean
+  /** Some node gives an index without a class another class than the legacy one. */
+  readonly hasOtherDefaultIndex: boolean
   /** In lowercase. */
   readonly unreplayedNames: ReadonlySet<string>
 }
@@ -114,6 +122,7 @@ export const indexTableCatalog = memoize(({ files }: TableCatalog): CatalogIndex
     operationsByTable,
     sharedOperations,
     hasTemplatedChange,
+    hasOtherDefaultIndex: files.some(changesDefaultIndex),
     unreplayedNames: new Set(files.flatMap(listUnreplayedNames)),
   }
 })

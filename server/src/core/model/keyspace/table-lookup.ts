@@ -59,8 +59,9 @@ export function resolveNamedTable(catalog: TableCatalog, name: string, position:
 
 const unknownTable: ResolvedTable = { definitions: [], isFullyKnown: false }
 
-/** Each position in a migration replays its table, so this keeps the time linear. */
+/** Each position in a migration replays its table, once for each definition, so these keep the time linear. */
 const maxOperations = 1000
+const maxDefinitions = 30
 
 const getPath = ({ script }: ScriptedOperation) => script.file.path
 
@@ -90,7 +91,7 @@ const hasHiddenChanges = memoize(
 )
 
 function replayTable(catalog: TableCatalog, name: string, position: QueryPosition): ResolvedTable {
-  const { operationsByTable, sharedOperations, unreplayedNames, hasTemplatedChange } = indexTableCatalog(catalog)
+  const { operationsByTable, sharedOperations, hasTemplatedChange } = indexTableCatalog(catalog)
   const own = operationsByTable.get(name)!
   // A schema without a keyspace does not describe `system.local`.
   if (own.length + sharedOperations.length > maxOperations || /^system(?:_|$)/.test(position.keyspace ?? ''))
@@ -104,6 +105,7 @@ function replayTable(catalog: TableCatalog, name: string, position: QueryPositio
   const origins = [
     ...groupBy(creations, creation => `${getSequence(getPath(creation))}\n${getOperationKeyspace(creation)}`).values(),
   ].map(([first]) => first!)
+  if (origins.length > maxDefinitions) return unknownTable
   const local = origins.filter(origin => getSequence(getPath(origin)) === getSequence(position.path ?? ''))
   const results = (local.length > 0 ? local : origins).map(origin => {
     const keyspace = getOperationKeyspace(origin) ?? position.keyspace
@@ -111,7 +113,7 @@ function replayTable(catalog: TableCatalog, name: string, position: QueryPositio
       operation => mayBeIn(operation, keyspace) && followsOrigin(operation, origin, origins),
     )
     const { history, isOrderKnown } = orderHistory(related, origin, position)
-    const built = buildQueryTable(history, { name, keyspace }, unreplayedNames)
+    const built = buildQueryTable(history, { name, keyspace }, indexTableCatalog(catalog))
     return {
       table: built?.table,
       isCertain: built?.isCertain && isOrderKnown && !history.some(({ script }) => hasHiddenChanges(script)),
@@ -121,7 +123,7 @@ function replayTable(catalog: TableCatalog, name: string, position: QueryPositio
   const isFullyKnown =
     !hasTemplatedChange &&
     results.every(({ isCertain }) => isCertain) &&
-    new Set(definitions.map(serializeQueryTable)).size === 1
+    (definitions.length === 1 || new Set(definitions.map(serializeQueryTable)).size === 1)
   return { definitions, isFullyKnown }
 }
 

@@ -1,5 +1,7 @@
 /** Turns the errors of queries into violations, and decides which rule reports each. */
+import { canBeCqlIdentifier } from '../../catalog/cql-keywords.ts'
 import type { QueryErrorKind } from '../../catalog/cql-query-errors.ts'
+import { latestSeries } from '../../catalog/versions/version-series.ts'
 import { statementEntity } from '../../model/entity.ts'
 import type { FileSubject } from '../../model/file-subject.ts'
 import { listRejectedQueries } from '../../model/keyspace/script-queries.ts'
@@ -52,21 +54,28 @@ const sqlAlternatives: ReadonlyMap<string, string> = new Map([
   ['is', 'Check for null in the application: CQL has no IS NULL'],
 ])
 
+function suggestForToken(word: string, { expected, note }: CqlSyntaxError): string {
+  const isReserved = !canBeCqlIdentifier(word, latestSeries)
+  if (expected === 'a value' && word === 'select') return 'Run the inner query first: CQL has no subqueries'
+  if (expected === 'a value' && /^["a-z]/.test(word) && !isReserved) return 'Write a value, with text in single quotes'
+  if (expected === 'a column' && isReserved) return `Write a column here, in double quotes if its name is \`${word}\``
+  return `Correct the query: ${note ?? `expected ${expected}`}`
+}
+
 /** `text` is the statement, and `span` is the range of the error in its file. */
 export function toQuerySyntaxViolation(text: string, error: CqlSyntaxError, span: Span): Violation {
   const token = text.slice(error.start, error.end)
+  const word = token.toLowerCase()
   const keyword = findIntendedKeyword(text, error)
   // Any other token may be a value, or the rest of a string with a stray quote, and a value may be a secret.
-  const isQuotable = keyword !== undefined || sqlAlternatives.has(token.toLowerCase()) || /^[,;()*=]$/.test(token)
-  const help =
-    token.startsWith('"') && error.expected === 'a value'
-      ? 'Put text in single quotes: double quotes are for names'
-      : (sqlAlternatives.get(token.toLowerCase()) ?? `Correct the query: ${error.note ?? `expected ${error.expected}`}`)
+  const isQuotable =
+    keyword || sqlAlternatives.has(word) || !canBeCqlIdentifier(word, latestSeries) || /^[,;()*=]$/.test(token)
+  const help = sqlAlternatives.get(word) ?? suggestForToken(word, error)
   return {
     span,
     headline: `Cassandra will reject this query because of a syntax error${isQuotable ? ` at "${token}"` : ''}`,
     help: keyword ? `Replace it with \`${keyword}\`` : help,
-    fixes: () => offerReplacement(span, token === token.toLowerCase() ? keyword?.toLowerCase() : keyword),
+    fixes: () => offerReplacement(span, token === word ? keyword?.toLowerCase() : keyword),
   }
 }
 

@@ -2,6 +2,7 @@
  * Parses the details of a schema operation that validation needs: column types, the target of an index and the query
  * of a materialized view. A statement that does not have the expected form has no definition.
  */
+import { memoize } from '../../cache/memoize.ts'
 import type { Span } from '../../source/span.ts'
 import { parseCqlColumnDefinitions } from './column-parser.ts'
 import { type CqlType, parseCqlType } from './column-type.ts'
@@ -40,24 +41,26 @@ function createParser({ file, start, end }: Span): CqlParserState {
 }
 
 /** Lists the columns or fields that an operation declares. Returns undefined if a template fills in any of them. */
-export function parseColumnDefinitions({ attributes, span }: SchemaOperation): readonly ColumnDefinition[] | undefined {
-  const columns = attributes.filter(({ kind }) => kind === 'column')
-  if (columns.length === 0) return []
-  const parser = createParser({ ...span, start: columns[0]!.span.start })
-  const options = parser.tokens.findIndex(token => isCqlWord(token, 'with'))
-  if (parser.tokens.some(({ kind }, i) => kind === 'placeholder' && (options < 0 || i < options))) return undefined
-  return columns.map(({ name, span: nameSpan, display }) => {
-    while ((peekCqlToken(parser)?.start ?? Number.POSITIVE_INFINITY) < nameSpan.end) parser.index++
-    return { name, span: nameSpan, type: parseCqlType({ ...parser }), isStatic: display.endsWith(' static') }
-  })
-}
+export const parseColumnDefinitions = memoize(
+  ({ attributes, span }: SchemaOperation): readonly ColumnDefinition[] | undefined => {
+    const columns = attributes.filter(({ kind }) => kind === 'column')
+    if (columns.length === 0) return []
+    const parser = createParser({ ...span, start: columns[0]!.span.start })
+    const options = parser.tokens.findIndex(token => isCqlWord(token, 'with'))
+    if (parser.tokens.some(({ kind }, i) => kind === 'placeholder' && (options < 0 || i < options))) return undefined
+    return columns.map(({ name, span: nameSpan, display }) => {
+      while ((peekCqlToken(parser)?.start ?? Number.POSITIVE_INFINITY) < nameSpan.end) parser.index++
+      return { name, span: nameSpan, type: parseCqlType({ ...parser }), isStatic: display.endsWith(' static') }
+    })
+  },
+)
 
 /** Checks whether an ALTER TABLE changes the type of a column, and returns that column. */
-export function findRetypedColumn({ name, span }: SchemaOperation): CqlName | undefined {
+export const findRetypedColumn = memoize(({ name, span }: SchemaOperation): CqlName | undefined => {
   const parser = createParser({ ...span, start: name.span.end })
   const column = consumeCqlWord(parser, 'alter') ? parseCqlName(parser) : undefined
   return consumeCqlWord(parser, 'type') ? column : undefined
-}
+})
 
 export function parseIndexDefinition({ span }: SchemaOperation): IndexDefinition | undefined {
   const parser = createParser(span)

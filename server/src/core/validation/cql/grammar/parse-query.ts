@@ -125,8 +125,13 @@ export function parseCqlQuery(text: string, series: VersionSeries): ParsedQuery 
   const { error } = cursor
   if (!error) return { query, error, isErrorUncertain: false }
   const invalid = tokens.find(token => token.kind === 'refused' && token.start === error.start)
-  // `""` is the name of a column in some tables from Thrift.
-  const hasUnknownToken = tokens.some(token => token.kind === 'placeholder' || token.kind === 'empty-quoted-name')
+  // `""` is the name of a column in some tables from Thrift, and a backtick or `$` may be for a shell.
+  const hasUnknownToken = tokens.some(
+    token =>
+      token.kind === 'placeholder' ||
+      token.kind === 'empty-quoted-name' ||
+      (token.kind === 'refused' && '`$'.includes(token.text)),
+  )
   return {
     query,
     error: invalid ? { ...error, expected: describeExpectedToken(invalid) } : error,
@@ -224,6 +229,10 @@ const continuations: { readonly [Name in CqlClauseName]?: readonly string[] } = 
 function failAfterClause(cursor: QueryCursor, allowed: readonly Clause[], found: Clause | undefined): void {
   if (cursor.error) return
   const { query, clause } = cursor
+  if (clause === 'SET' && isCqlWord(peekCqlToken(cursor), 'and')) failCqlSyntax(cursor, '`,` between assignments')
+  const join =
+    clause === 'FROM' && cursor.tokens.slice(cursor.index, cursor.index + 5).find(token => isCqlWord(token, 'join'))
+  if (join) failCqlSyntax(cursor, 'one table', join)
   const startsStatement = startsWrite(peekCqlToken(cursor)) || isCqlWord(peekCqlToken(cursor), 'select')
   if (startsStatement && !allowed.at(-1)?.isRequired) failCqlSyntax(cursor, '`;` before the next statement')
   const names = allowed.map(({ name }) => (name === 'IF' && query.kind === 'insert' ? 'IF NOT EXISTS' : name))

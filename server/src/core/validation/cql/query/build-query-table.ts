@@ -11,7 +11,10 @@ import type { QueryTable } from './query-table.ts'
 export function buildQueryTable(
   history: readonly ScriptOperation[],
   { name, keyspace }: Pick<QueryTable, 'name' | 'keyspace'>,
-  unreplayedNames: ReadonlySet<string>,
+  {
+    unreplayedNames,
+    hasOtherDefaultIndex,
+  }: { readonly unreplayedNames: ReadonlySet<string>; readonly hasOtherDefaultIndex: boolean },
 ): { readonly table: QueryTable; readonly isCertain: boolean } | undefined {
   const { tables, indexes, types, errors } = replaySchema(history)
   const replayed = tables.get(name)
@@ -34,7 +37,9 @@ export function buildQueryTable(
     partitionKey: view ? viewKey.slice(0, view.partitionKey.length) : replayed.partitionKey,
     clusteringKey: view ? viewKey.slice(view.partitionKey.length) : replayed.clusteringKey,
     descendingColumns,
-    indexes: [...indexes.values()].filter(index => index.table.text === name),
+    indexes: [...indexes.values()]
+      .filter(index => index.table.text === name)
+      .map(index => (hasOtherDefaultIndex ? { ...index, implementation: index.implementation ?? 'unknown' } : index)),
     types: selectKnownTypes([...columns.values()], types, history, unreplayedNames),
     userFunctions: unreplayedNames,
   }

@@ -32,7 +32,6 @@ export function listRestrictions({ where }: CqlQuery, column: string): readonly 
   return where.filter(({ form, columns }) => form !== 'token' && columns.some(({ text }) => text === column))
 }
 
-/** Before 5.0, an index without a class is a legacy index. Since then, that is the default of a setting. */
 export function classifyIndex({ implementation }: IndexDefinition): 'legacy' | 'sai' | 'custom' {
   if (implementation === undefined || implementation === 'legacy_local_table') return 'legacy'
   return implementation === 'sai' || implementation === 'storageattachedindex' ? 'sai' : 'custom'

@@ -25,9 +25,9 @@ export function suggestIdentifier(name: string, candidates: Iterable<string>): s
   return closest && formatCqlIdentifier(closest)
 }
 
-/** A string may be a template, or a format string that an application fills in. */
+/** A template, a shell or an application may fill in a string. */
 export const isTemplatedString = (text: string): boolean =>
-  containsPlaceholder(text) || /%[\w(]|\{[\w.]{0,99}\}/.test(text)
+  containsPlaceholder(text) || /[$`]|%[\w(]|\{[\w.]{0,99}\}/.test(text)
 
 export function validateValue(check: QueryCheck, term: CqlTerm, receiver: Receiver): void {
   const { type } = receiver

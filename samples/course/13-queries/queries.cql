@@ -1,0 +1,1 @@
+SELECT day, price FROM shop.prices WHERE sku = ?;

@@ -1,0 +1,50 @@
+/** Types a query with completion, fixes a column from the light bulb, and follows the link in the statement's hover. */
+import { cpSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Stage } from './stage-types.ts'
+
+export function writeQueryWorkspace(folder: string): void {
+  cpSync('samples/course/13-queries', folder, { recursive: true })
+  writeFileSync(join(folder, 'queries.cql'), '')
+}
+
+export async function queries({ editor, step, picture, status }: Stage): Promise<void> {
+  const { page, openFile, goTo, openQuickFix, runCommand, quickInput } = editor
+  const waitForLine = (hasText: string) => page.locator('.view-line', { hasText }).waitFor()
+  const complete = async (typed: string, first: string) => {
+    await page.keyboard.insertText(typed)
+    await page.keyboard.press('Escape')
+    await page.keyboard.press('Control+Space')
+    await page.locator('.suggest-widget.visible .monaco-list-row.focused', { hasText: first }).waitFor()
+    await picture(first)
+    await page.keyboard.press('Enter')
+  }
+  await step('completion offers the table, and then each key column in turn', async () => {
+    await status('3 nodes')
+    await openFile('queries.cql')
+    await complete('SELECT prize FROM ', 'shop.prices')
+    await complete(' WHERE ', 'sku')
+    await complete(' = ? AND ', 'region')
+    await page.keyboard.insertText(' = ?;')
+    await waitForLine('SELECT prize FROM shop.prices WHERE sku = ? AND region = ?;')
+  })
+  await step('the light bulb fixes the misspelled column', async () => {
+    await goTo('1:10')
+    await openQuickFix('Replace with price')
+    await picture('light-bulb')
+    await page.locator('.action-widget .monaco-list-row.focused', { hasText: 'Replace with price' }).waitFor()
+    await page.keyboard.press('Enter')
+    await waitForLine('SELECT price FROM')
+    await page.locator('.squiggly-error').first().waitFor({ state: 'detached' })
+  })
+  await step('the hover of the statement leads to a simulation', async () => {
+    await goTo('1:3')
+    await runCommand('Show or Focus Hover')
+    const hover = page.locator('.monaco-hover', { hasText: 'Reads one partition' })
+    await hover.getByText('2 of 3 replicas in east').waitFor()
+    await picture('hover')
+    await hover.getByText('Simulate failure…').click()
+    await quickInput.locator('.monaco-list-row', { hasText: 'east1' }).first().waitFor()
+    await page.keyboard.press('Escape')
+  })
+}
