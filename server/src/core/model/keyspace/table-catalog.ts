@@ -45,10 +45,9 @@ function saysSomethingAboutTables(parsed: ParsedFile): boolean {
   return listUnreplayedNames(parsed).length > 0
 }
 
-const changePattern =
-  /\b(?:alter\s{1,99}(?:table|columnfamily|type)|create\s{1,99}(?:(?:custom\s{1,99}|search\s{1,99})?index\b[^;(]{0,200}?\son|(?:or\s{1,99}replace\s{1,99})?(?:function|aggregate)))\s/gi
+const changePattern = /\b(?:alter\s+(?:table|columnfamily|type)|(?:create|custom|search|replace)\s+(?:index|function|aggregate))\s/gi
 
-/** Finds the names after ALTER TABLE, ALTER TYPE, CREATE INDEX … ON and CREATE FUNCTION in any text. */
+/** Finds the names after ALTER TABLE, ALTER TYPE, CREATE INDEX and CREATE FUNCTION in any text. */
 function listChangedNames(text: string, pattern = changePattern): readonly string[] {
   return [...text.matchAll(pattern)].flatMap(({ index, 0: keywords }) => {
     const rest = text.slice(index + keywords.length, index + keywords.length + 200).toLowerCase()
@@ -76,7 +75,7 @@ const listUnreplayedNames = memoize((parsed: ParsedFile): readonly string[] => {
   if (listChangedNames(file.text).length === 0) return []
   return [...statements.map(({ span }) => span), ...listQueryRanges(parsed)].flatMap(({ start, end }) => {
     // A statement without its `;` includes the next one.
-    const text = file.text.slice(replayed.has(start) ? start + 1 : start, end)
+    const text = file.text.slice(replayed.has(start) ? start + 'CREATE CUSTOM'.length : start, end)
     return listChangedNames(text).length > 0 ? listChangedNames(stripCqlCommentsAndStrings(text)) : []
   })
 })

@@ -60,7 +60,7 @@ export function resolveNamedTable(catalog: TableCatalog, name: string, position:
 const unknownTable: ResolvedTable = { definitions: [], isFullyKnown: false }
 
 /** Each position in a migration replays its table, once for each definition, so these keep the time linear. */
-const maxOperations = 1000
+const maxOperations = 500
 const maxDefinitions = 30
 
 const getPath = ({ script }: ScriptedOperation) => script.file.path

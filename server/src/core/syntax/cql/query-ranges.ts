@@ -8,7 +8,7 @@ export interface ScriptSession {
   readonly keyspace?: string | undefined
   readonly level?: string
   readonly serialLevel?: string
-  /** The end of the last statement that is not a query. Queries with the same session see the same schema. */
+  /** The end of the last statement that may change the schema. */
   readonly offset: number
 }
 
@@ -35,7 +35,7 @@ export const listQueryRanges: (script: ParsedCql) => readonly QueryRange[] = mem
     const { start, end } = statement.span
     addDataBefore(start)
     if (mayBeQuery(statement)) ranges.push({ start, end, session })
-    else session = { ...session, ...readSessionChange(statement), offset: end }
+    else session = { ...session, ...readSessionChange(statement) }
   }
   addDataBefore(Number.POSITIVE_INFINITY)
   return ranges
@@ -43,6 +43,7 @@ export const listQueryRanges: (script: ParsedCql) => readonly QueryRange[] = mem
 
 function readSessionChange(statement: CqlStatement): Partial<ScriptSession> {
   if (statement.kind === 'use') return { keyspace: statement.name?.placeholder ? undefined : statement.name?.text }
-  if (statement.kind !== 'cqlsh' || !statement.level) return {}
+  if (statement.kind !== 'cqlsh') return { offset: statement.span.end }
+  if (!statement.level) return {}
   return statement.command === 'consistency' ? { level: statement.level.value } : { serialLevel: statement.level.value }
 }
