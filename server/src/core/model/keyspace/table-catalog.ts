@@ -45,7 +45,8 @@ function saysSomethingAboutTables(parsed: ParsedFile): boolean {
   return listUnreplayedNames(parsed).length > 0
 }
 
-const changePattern = /\b(?:alter\s+(?:table|columnfamily|type)|(?:create|custom|search|replace)\s+(?:index|function|aggregate))\s/gi
+const changePattern =
+  /\b(?:alter\s+(?:table|columnfamily|type)|(?:create|custom|search|replace)\s+(?:index|function|aggregate))\s/gi
 
 /** Finds the names after ALTER TABLE, ALTER TYPE, CREATE INDEX and CREATE FUNCTION in any text. */
 function listChangedNames(text: string, pattern = changePattern): readonly string[] {
