@@ -56,6 +56,7 @@ describe('a host', () => {
     python("Cluster([os.getenv('HOST')])", 'other/db.py') + compose('HOST: a'),
     node("const host = 'a'\nconst open = ({ host }) => new Client({ contactPoints: [host] })"),
     java3('private String host = "a";\nCluster.builder().addContactPoint(host);'),
+    java3('Builder builder = Cluster.builder();\nhosts.forEach(builder::addContactPoint);'),
   ])('stays unknown: %s', text => expect(readColumn(text, 0)).toEqual(['?']))
 
   test('each container with other values is a client', () => {

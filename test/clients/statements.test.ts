@@ -10,6 +10,7 @@ import { redactQuotedLine } from '../../server/src/core/workspace/quoted-lines.t
 import { parseFixture } from '../fixture.ts'
 import { unwrap } from '../unwrap.ts'
 import {
+  driverFile,
   go,
   hosts,
   java,
@@ -108,6 +109,12 @@ describe('a transaction', () => {
     )
     expect(listGaps(cluster + text)).toEqual([expect.stringContaining('its serial level is unknown')])
   })
+
+  test.each([
+    inPython(`SimpleStatement(${claim}, serial_consistency_level=level)`),
+    driverFile('profiles.local.basic.request.serial-consistency = LOCAL_SERIAL') +
+      java(`SimpleStatement.newInstance(${claim}).setExecutionProfileName(name);`),
+  ])('has an unknown serial level: %s', text => expect(getReport(text, 'dc:dc2').result).toBe('unknown'))
 
   test('commits at its ordinary level', () => {
     const text = inPython(

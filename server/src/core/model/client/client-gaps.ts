@@ -133,10 +133,13 @@ function listSimulationGaps(cluster: Cluster, client: Client): readonly SkippedI
       return localDatacenter.kind === 'known'
         ? notSimulated('no node is known to be in its local datacenter', localDatacenter.span)
         : notSimulated('the files do not show its local datacenter')
-    if (profile.consistency.kind === 'unknown' && (client.driver || profile.origin)) {
-      const problem = `A consistency level of ${describeClient(client)} is unknown, because ${profile.consistency.reason}.`
-      return skipClient(profile.consistency.span ?? span, problem)
-    }
+    const { consistency, serialConsistency: serial } = profile
+    const level = serial.kind === 'unknown' && serial.span ? serial : consistency
+    if (level.kind === 'unknown' && (client.driver || profile.origin))
+      return skipClient(
+        level.span ?? span,
+        `A consistency level of ${describeClient(client)} is unknown, because ${level.reason}.`,
+      )
     if (profile.consistency.kind !== 'known') return notSimulated('its consistency level is unknown')
     const reason = `${capitalize(describeClient(client))} has its own load balancing, so its failover is not simulated.`
     return policy === 'custom' ? skip({ span, reason }) : []

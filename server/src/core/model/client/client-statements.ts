@@ -49,10 +49,16 @@ function listProfiles(
     .flatMap(span => indexProfiles(client).get(span)!)
     .filter(({ origin }) => origin!.setting === setting)
   if (own.length > 0) return own
-  // A LOCAL_SERIAL elsewhere in the code may be for this transaction.
-  const isLocal = ({ serialConsistency }: ExecutionProfile) => knownValue(serialConsistency) === 'LOCAL_SERIAL'
-  return setting === 'serialConsistency' && !isLocal(main) && listLooseProfiles(client).some(isLocal) ? [] : [main]
+  return setting === 'serialConsistency' && mayChooseLocalSerial(client) ? [] : [main]
 }
+
+/** Checks for a serial level elsewhere in the code, or in an execution profile, that may be for any transaction. */
+const mayChooseLocalSerial = memoize((client: Client): boolean => {
+  const mayBeLocal = ({ serialConsistency: level }: ExecutionProfile) =>
+    level.kind === 'unknown' || knownValue(level) === 'LOCAL_SERIAL'
+  const others = [...listLooseProfiles(client), ...client.profiles.filter(({ name }) => name !== undefined)]
+  return !mayBeLocal(client.profiles[0]) && others.some(mayBeLocal)
+})
 
 const hasTable = ({ tables }: Keyspace, table: CqlTableName | undefined): boolean =>
   tables.some(({ name }) => name.value === table?.name.text)
@@ -79,9 +85,18 @@ const classesByForm: { readonly [F in NonNullable<CodeStatement['form']>]: Query
   batch: { operation: 'write', reach: undefined, writeKind: 'logged-batch' },
 }
 
+/** No dialect of SQL has the conditions of CQL. Any other query needs the driver's import or a known table. */
+function isForCassandra(code: CodeStatement, hasKnownTable: boolean): boolean {
+  const { query, error, isErrorUncertain } = parseStatement(code) ?? {}
+  const parts = query ? listSingleQueries(query) : []
+  if (query && !error ? parts.some(({ clauses }) => clauses.IF) : code.form) return true
+  const isValid = parts.some(({ table }) => table) && (!error || isErrorUncertain === true)
+  return isValid && !code.mayBeSql && (hasKnownTable || code.isBesideDriver)
+}
+
 /** A batch has one entry for each of its keyspaces. */
 function readStatement(cluster: Cluster, client: Client, code: CodeStatement): readonly ClientStatement[] {
-  const { query, error, isErrorUncertain } = parseStatement(code) ?? {}
+  const { query, error } = parseStatement(code) ?? {}
   const parts = query ? listSingleQueries(query) : []
   const tables = parts.length > 0 ? parts.map(({ table }) => table) : [undefined]
   return [...groupBy(tables, table => findKeyspaceName(cluster, client, table))].flatMap(([name, [table]]) => {
@@ -90,10 +105,7 @@ function readStatement(cluster: Cluster, client: Client, code: CodeStatement): r
     const queryClass =
       code.form && (!query || error) ? classesByForm[code.form] : query && classifyQuery(query, findTable)
     const isKnown = keyspace && table && (hasTable(keyspace, table) || findTable!(table))
-    const isCql = table && (!error || isErrorUncertain) && !code.mayBeSql && (isKnown || code.isBesideDriver)
-    // No dialect of SQL has conditions in this form.
-    const isCertain = query && !error ? queryClass?.writeKind === 'transaction' : code.form !== undefined
-    if (!queryClass || !(isCql || isCertain) || /^system(?:_|$)/.test(name ?? '')) return []
+    if (!queryClass || !isForCassandra(code, !!isKnown) || /^system(?:_|$)/.test(name ?? '')) return []
     return {
       code,
       client,

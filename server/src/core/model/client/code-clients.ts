@@ -300,7 +300,7 @@ function addRequests(client: Client, use: DriverUse, environments: readonly Code
   const added = use.values.filter(isLevelSetting).flatMap(value =>
     environments.map((environment): ExecutionProfile => {
       const level = readLevel(value, environment)
-      const isSerial = /serial/i.test(value.setting) && level.kind === 'known' && isSerialLevel(level.value)
+      const isSerial = /serial/i.test(value.setting) && (level.kind !== 'known' || isSerialLevel(level.value))
       const setting = isSerial ? 'serialConsistency' : 'consistency'
       const origin = { span: value.span, setting } as const
       return { ...main, name: undefined, requests: 'statements', origin, serialConsistency: absent, [setting]: level }

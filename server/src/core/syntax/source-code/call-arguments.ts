@@ -123,6 +123,8 @@ export function listCodeArguments(code: Code, places: ReadonlySet<string>): read
   for (const [index, token] of code.tokens.entries()) {
     if (token.kind === 'symbol') continue
     if (text(index + 1) === '(') addCall(index)
+    // Java's `builder::addContactPoint` passes a value that the code does not show.
+    if (text(index - 1) + text(index - 2) === '::') add([`${token.text}(0)`], index)
     const first = findAssignedValue(code, index)
     if (first === undefined) continue
     const key = readString(code, index) ?? token.text
