@@ -79,7 +79,7 @@ test.each(seeds)('rules, the editor, plans and diff agree with the scorecard for
   for (const { failure, result } of resilience.scorecard.filter(
     row => row.failure !== 'datacenter' && row.result !== 'unknown',
   ))
-    expect(hover.judge(failure)!.verdict === 'survives', failure).toBe(result === 'ok')
+    expect(hover.judge(failure)?.verdict === 'survives', failure).toBe(result === 'ok')
   const interruptions = getRestartPlan(snapshot.clusters[0]!).interruptedWorkloads
   if (node === 'unknown') return
   const tolerates = node === 'ok'

@@ -172,7 +172,9 @@ describe('undecided assertions', () => {
     const simpleSchema =
       "#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 2};\n"
     expect(
-      listMessages(`#- cluster: 1x4\n${racks}${simpleSchema}${assertions('shop ONE from dc1 survives any 1 rack')}`),
+      listMessages(
+        `#- cluster: 1x4\n#- dc1/*/cassandra.yaml (patch)\nnum_tokens: 1\n${racks}${simpleSchema}${assertions('shop ONE from dc1 survives any 1 rack')}`,
+      ),
     ).toEqual([
       'info[assertions/undecidable] Assertion "shop ONE from dc1 survives any 1 rack" cannot be checked. It is undecided because the tokens of nodes db1, db2, db3 and db4 are unknown. Save the output of `nodetool ring` in a file, and put its path under `nodes.NAME.tokens` in foretell.yaml. Alternatively, set initial_token in cassandra.yaml. Add the missing fact that `foretell check --verbose` names.',
     ])

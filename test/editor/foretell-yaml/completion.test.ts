@@ -76,9 +76,9 @@ test.each([
   ['shop LOCAL_QUORUM from ', ['dc1', 'dc2']],
   [
     'shop QUORUM from dc1 survives ',
-    ['any', '1', '2', 'node', 'rack', 'zone', 'datacenter', 'link', 'tunnel', 'gateway'],
+    ['any', '1', '2', 'node', 'rack', 'zone', 'datacenter', 'link', 'gateway', 'tunnel'],
   ],
-  ['shop survives any 2 ', ['nodes', 'racks', 'zones', 'datacenters', 'links', 'tunnels', 'gateways']],
+  ['shop survives any 2 ', ['nodes', 'racks', 'zones', 'datacenters', 'links', 'gateways', 'tunnels']],
   ['shop survives rack ', ['dc1/r1', 'dc1/r2', 'dc1/r3', 'dc2/r1', 'dc2/r2', 'dc2/r3']],
   ['shop survives datacenter dc1 ', ['and', 'for']],
   ['shop survives any 1 rack for ', ['3h', '6h', '1d']],

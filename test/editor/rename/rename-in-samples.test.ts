@@ -26,6 +26,7 @@ const expectedRejections: Readonly<Record<string, readonly RegExp[]>> = {
   'k8ssandra-two-datacenters': [/because a Kubernetes operator manages this \w+ \(cluster.yaml\)/],
   // Lesson 9 has two revisions of one cluster side by side.
   course: [/^Keyspace `system_auth` is a system keyspace/, /would also change node before\//],
+  failover: [/^Keyspace `system_auth` is a system keyspace/],
   'lost-quorum': [/^Keyspace `system_auth` is a system keyspace/],
   'site-gateways': [/^Keyspace `system_auth` is a system keyspace/],
   'two-datacenters': [/^Keyspace `system_auth` is a system keyspace/],

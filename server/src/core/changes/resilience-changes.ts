@@ -47,6 +47,8 @@ export interface ResilienceChange {
   readonly isExpected: boolean
 }
 
+const maxSearchedSize = 8
+
 export const listResilienceChanges: (change: ChangedCluster) => readonly ResilienceChange[] = memoize(change => {
   const previous = getClusterAnalysisInput(change.before)
   const simulated = toSimulatedClusterAfterChange(change)
@@ -67,9 +69,14 @@ export const listResilienceChanges: (change: ChangedCluster) => readonly Resilie
     if (!old || (!names.includes(old[0]!.keyspace) && getClientsKey(before, old) === getClientsKey(after, requests)))
       return []
     return failureKinds.flatMap(kind => {
-      const measure = (basis: OutcomeBasis, sent: readonly ExpectedRequest[]): MinimalCutSets =>
-        toCutSets(computeListedTolerance(basis, sent, kind))
-      return diffCutSize(toRestartWorkload(old[0]!), kind, [measure(before, old), measure(after, requests)], true)
+      const compare = (upTo?: number): readonly ResilienceChange[] => {
+        const measure = (basis: OutcomeBasis, sent: readonly ExpectedRequest[]): MinimalCutSets =>
+          toCutSets(computeListedTolerance(basis, sent, kind, { upTo }))
+        return diffCutSize(toRestartWorkload(old[0]!), kind, [measure(before, old), measure(after, requests)], true)
+      }
+      const changes = compare()
+      // Only a change is worth the search for its exact size.
+      return changes.every(({ isExact }) => isExact) || kind === 'tunnel' ? changes : compare(maxSearchedSize)
     })
   })
   const oldRows = listRows(before, names)

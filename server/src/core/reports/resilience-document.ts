@@ -78,7 +78,14 @@ export function buildResilienceTables(page: ResilienceTextReportData, verbose: b
     representatives: page.representatives,
     verbose,
   }).toSorted((a, b) => getMeanTolerance(a.rows) - getMeanTolerance(b.rows))
-  const tables = keyspaces.flatMap(group => buildToleranceTables(group, cluster, verbose, hasDownNodes))
+  const tables = keyspaces.flatMap(group =>
+    buildToleranceTables(
+      { ...group, mayIgnoreRacks: page.scenario.derived?.mayIgnoreRacks },
+      cluster,
+      verbose,
+      hasDownNodes,
+    ),
+  )
   const shown = verbose ? tables : tables.slice(0, maxTables)
   const replication = logins && `${logins.isAssumed ? 'assumed ' : ''}${formatReplication(logins.replication)}`
   const loginRows = {

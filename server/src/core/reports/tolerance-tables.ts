@@ -16,6 +16,8 @@ export interface ToleranceRows {
   readonly heading: string
   readonly rows: readonly ResilienceRowWithLatency[]
   readonly isExpected: (row: ResilienceRow) => boolean
+  /** The strategy may be another than the rows are for, so their racks are not shown. */
+  readonly mayIgnoreRacks?: boolean | undefined
 }
 
 interface Column {
@@ -27,12 +29,12 @@ const unitsBySize: readonly FailureUnitKind[] = ['nodes', 'tunnels', 'gateways',
 
 /** Builds the tables for one group of keyspaces. Client datacenters that have the same numbers share a table. */
 export function buildToleranceTables(
-  { heading, rows, isExpected }: ToleranceRows,
+  { heading, rows, isExpected, mayIgnoreRacks }: ToleranceRows,
   cluster: Cluster,
   verbose: boolean,
   hasDownNodes = false,
 ): readonly ReportBlock[] {
-  const columns = chooseColumns(rows, cluster, verbose)
+  const columns = chooseColumns(rows, cluster, verbose, mayIgnoreRacks)
   // A rack that is unknown, or that spans the whole datacenter, does not help to locate the failure.
   const hasRacks = cluster.datacenters.every(({ racks, racksUnknown }) => !racksUnknown && racks.length > 1)
   const units = unitsBySize.filter(unit => unit !== 'racks' || hasRacks)
@@ -77,6 +79,7 @@ function chooseColumns(
   rows: readonly ResilienceRowWithLatency[],
   { datacenters }: Cluster,
   verbose: boolean,
+  mayIgnoreRacks = false,
 ): readonly Column[] {
   const createColumn = (name: string, unit: FailureUnitKind): Column => ({
     name,
@@ -92,7 +95,7 @@ function chooseColumns(
   const units = listRelevantFailureUnits(rows)
   const columns = [
     createColumn('Nodes', 'nodes'),
-    datacenters.every(({ racksUnknown }) => !racksUnknown) && createColumn('Racks', 'racks'),
+    !mayIgnoreRacks && datacenters.every(({ racksUnknown }) => !racksUnknown) && createColumn('Racks', 'racks'),
     knownDatacenters.length === 2 && { name: 'Remote DC down', format: formatRemoteDatacenter },
     knownDatacenters.length > 2 && createColumn('Remote DCs', 'datacenters'),
     verbose && units.includes('tunnels') && createColumn('Tunnels', 'tunnels'),

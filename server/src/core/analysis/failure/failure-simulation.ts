@@ -81,7 +81,10 @@ function createCertainEvaluator(cluster: SimulatedCluster, failure: Failure): Re
     const certain = findCertainOutcome(cluster, evaluate, groups, request)
     if (certain) return certain
     const isSingleNode = failure.hosts.size === 1 && failure.tunnels.size === 0 && !failure.links
-    const clause = request.requirements.find(requirement => requirement.kind === 'replicas')?.clauses[0]
+    const { clauses = [] } = request.requirements.find(requirement => requirement.kind === 'replicas') ?? {}
+    const [host = -1] = failure.hosts
+    const clause =
+      clauses.find(({ datacenter }) => datacenter === cluster.topology.nodes[host]?.datacenter) ?? clauses[0]
     const needed = typeof clause?.needed === 'number' ? clause.needed : 1
     const ring = { fraction: null, basis: 'unknown', lower: 0, upper: 1 } as const
     return {

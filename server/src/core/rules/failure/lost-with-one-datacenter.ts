@@ -5,6 +5,7 @@ import { bulletList, joinParagraphs, joinSentences } from '../../format/message-
 import { capitalize, formatList } from '../../format/text-format.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { evaluateWorkloadUses, type WorkloadUseTolerance } from '../../simulation/tolerance/workload-tolerance.ts'
+import { keepsStrongReads } from '../../simulation/verdict/stale-reads.ts'
 import { describeReplicaShortage } from '../../simulation/wording/shortage-messages.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByFailedAssertion, supersededByLocationName } from '../shared/supersessions.ts'
@@ -136,7 +137,7 @@ function adviseOnLevel({ workload, use, failures }: WorkloadUseTolerance): strin
   if (failures[0]!.critical[0]!.short.joining)
     return 'Do not fail over to a joining datacenter until its rebuild has finished'
   const local = toLocalLevel(use.level)
-  if (local === undefined || workload.config?.strong)
+  if (local === undefined || workload.config?.strong === true || !keepsStrongReads(workload.keyspace, use, local))
     return 'Add replicas in another datacenter, and rebuild them before clients use them'
   return `If clients have local replicas and need no consistency across datacenters, use ${local}`
 }

@@ -11,6 +11,7 @@ import type { RequestAssessment } from '../assessment/assess-request.ts'
 import { assessRequest, needsAssumedRole } from '../assessment/assess-request.ts'
 import { addDownNodes } from '../assessment/down-node-impact.ts'
 import { getSimulatedCluster } from '../assessment/simulated-failure.ts'
+import type { UnitFailure } from '../assessment/single-failures.ts'
 import { distinguishesNodes, isOnlyUnit, listSingleFailures, listUnits } from '../assessment/single-failures.ts'
 import type { ClientRequest } from '../requests/workload-requests.ts'
 import { holdsWithMoreNodes } from '../verdict/doubts.ts'
@@ -34,7 +35,7 @@ export function searchFailures(query: ToleranceQuery, kind: FailureKind, bounds:
   }
   const { mayFail, fails } = judgeTrials(listTrials())
   // There are far too many tunnels to list, and never as few as were tried.
-  const isExhausted = query.upTo === undefined && kind !== 'tunnel' && getUnits().length <= last
+  const isExhausted = query.upTo !== 1 && kind !== 'tunnel' && getUnits().length <= last
   const doubt = mayFail.size === first ? { ...mayFail, cutSets: bounds.mayFail.cutSets } : mayFail
   return findWeakest([
     { mayFail: doubt, fails },
@@ -64,7 +65,10 @@ export function* trySingleFailures(query: ToleranceQuery, kind: FailureKind): Ge
   const cluster = getSimulatedCluster(basis)
   const { failures, isTruncated } = listSingleFailures(cluster, kind, distinguishesNodes(basis, request, dependencies))
   const counts = createUnitFilter(query)
-  for (const { unit, failure } of failures) if (counts(unit)) yield tryFailure(query, [unit], failure)
+  // Without their own datacenter, clients may fail at any level, so another one is the better example.
+  const isOwn = ({ unit }: UnitFailure): boolean => unit.kind === 'datacenter' && unit.name === request.client
+  for (const { unit, failure } of failures.toSorted((a, b) => Number(isOwn(a)) - Number(isOwn(b))))
+    if (counts(unit)) yield tryFailure(query, [unit], failure)
   if (isTruncated) yield { size: 1, gap: 'too-many' }
 }
 

@@ -64,22 +64,24 @@ export function* computeScorecard(subject: AssessedCluster): Task<Scorecard> {
     )
     const worst = assessed.reduce((a, b) => (rankAssessment(b) > rankAssessment(a) ? b : a))
     const ofSingles = findWorstVerdict([worst.assessment.result, isTruncated ? 'unknown' : 'ok'])
-    const result = ofSingles === 'unknown' && mustSomeFail(subject, worst.assessment, kind) ? 'fails' : ofSingles
+    const result =
+      ofSingles === 'unknown' && !isTruncated && mustSomeFail(subject, worst.assessment, kind) ? 'fails' : ofSingles
     const needsSwitch = assessed.some(({ assessment }) => assessment.results.some(isAssumedToSwitch))
     rows.push({ kind, result, ...worst, needsSwitch, isTruncated })
   }
   return { current, rows }
 }
 
-/** The tokens may leave open only which rack it is that holds too many replicas. */
+/** The tokens may leave open only which unit it is that a request cannot do without. */
 function mustSomeFail({ scenario }: AssessedCluster, { results, doubts }: Assessment, kind: FailureKind): boolean {
-  if (!doubts.every(isSplitDoubt) || scenario.derived) return false
+  if (scenario.derived || !doubts.every(doubt => isSplitDoubt(doubt) || doubt.reason === 'assumed-network'))
+    return false
   return results.some(
     request =>
       request.result === 'unknown' &&
       request.source !== 'login' &&
       !needsAssumedRole(request) &&
-      computeTolerance(scenario, request, kind, { upTo: 1, units: 'avoidable' }).fails.counted,
+      computeTolerance(scenario, request, kind, { upTo: 1, samplesRings: true }).fails.size <= 1,
   )
 }
 

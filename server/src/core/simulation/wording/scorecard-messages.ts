@@ -75,7 +75,7 @@ function describeRow(subject: AssessedCluster, row: ScorecardRow, current: Asses
     return { result, label, detail: switches ? `if its clients switch to ${other}` : '' }
   }
   if (result === 'fails' && assessment.result !== 'fails')
-    return { result, label: `Some ${kind}`, detail: 'it holds too many replicas; the tokens decide which one' }
+    return { result, label: `Some ${kind}`, detail: `requests fail, and the tokens decide which ${kind} it is` }
   // A problem that exists without the failure is stated once.
   if (current.result === result && selectWorstResults(current).length > 0) return { result, label, detail: '' }
   return { result, label: capitalize(describeFailureUnit(unit)), detail: problem, target: formatFailureTarget(unit) }

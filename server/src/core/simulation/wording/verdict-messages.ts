@@ -54,6 +54,9 @@ function describeSuccess({ expected }: AssessedCluster, { results }: Assessment)
   return msg`requests to ${nameKeyspaces(requests)}${logins} succeed${condition}${leftOut}`
 }
 
+const getAvailableShare = ({ unmet, outcome }: RequestResult): number =>
+  unmet?.verdict === 'fails' ? 0 : (outcome.ring.fraction ?? 0.5)
+
 /** Selects the requests with the worst result. Those that the clients declare come first, then the widest effect. */
 export function selectWorstResults({ results }: Assessment): readonly RequestResult[] {
   const counted = results.filter(countsForVerdict)
@@ -64,9 +67,9 @@ export function selectWorstResults({ results }: Assessment): readonly RequestRes
     .sort(
       (a, b) =>
         Number(a.source === 'login') - Number(b.source === 'login') ||
-        Number(b.unmet?.verdict === 'fails') - Number(a.unmet?.verdict === 'fails') ||
         Number(b.isDeclared) - Number(a.isDeclared) ||
-        (a.outcome.ring.fraction ?? 0.5) - (b.outcome.ring.fraction ?? 0.5) ||
+        getAvailableShare(a) - getAvailableShare(b) ||
+        Number(a.unmet !== undefined) - Number(b.unmet !== undefined) ||
         (b.outcome.timeouts?.share ?? 1) - (a.outcome.timeouts?.share ?? 1),
     )
   const getKey = ({ source, level, result, hasNoCoordinator, outcome, unmet }: RequestResult): string =>
