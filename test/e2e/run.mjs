@@ -5,10 +5,20 @@
  */
 
 import { spawnSync } from 'node:child_process'
-import { cpSync, mkdirSync, } from 'node:fs'
+import { cpSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { loadSources } from '../../tasks/load-sources.mjs'
-import { editSinceMain } from './scenarios/comparison.mjs'
+import { startEditor } from './editor.mjs'
+import { installTools } from './install-tools.mjs'
+import { brokenCluster } from './scenarios/broken-cluster.mjs'
+import { changes } from './scenarios/changes.mjs'
+import { comparison, comparisonWithFolder, editSinceMain } from './scenarios/comparison.mjs'
+import { course } from './scenarios/course.mjs'
+import { twoFolders } from './scenarios/folders.mjs'
+import { inThemes, numbersOnPage, whatIfPage } from './scenarios/scale-and-themes.mjs'
+import { webHost } from './scenarios/web-host.mjs'
+import { writeSmallPicture } from './small-picture.mjs'
+import { setStage } from './stage.mjs'
 
 const here = import.meta.dirname
 const root = join(here, '../..')
