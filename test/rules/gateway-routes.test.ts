@@ -133,6 +133,25 @@ test.each<readonly [string, Files]>([
   expect((await query(files, 'simulate', '--level', 'ALL', '--lose', 'gateway:gw-east')).result).toBe('fails')
 })
 
+test('a route to a site includes the node that is its gateway', () => {
+  const files = [...write('mesh', 2, { 'gw-east>gw-west': '10.99.0.3/32' }, 'site')]
+  const onNodes = new Map(files.map(([path, text]) => [path.replace(/gw-(\w+)/, (_, site) => `${site}1`), text]))
+  expect(listHeadlines(onNodes)).toEqual(['error: east cannot reach west: east1 has no route to 10.2.0.0/24'])
+})
+
+test('joins gateways that have one interface for each tunnel', () => {
+  const files = [...lacksSubnet].flatMap(([path, text]) => {
+    const [own, ...peers] = text.split('[Peer]')
+    if (peers.length === 0) return [[path, text] as const]
+    return peers.map((peer, index) => {
+      const link = Number(/10\.99\.0\.(\d)/.exec(own!)![1]) + Number(/10\.99\.0\.(\d)/.exec(peer)![1])
+      const single = `${own}[Peer]${peer}`.replaceAll('10.99.0', `10.99.${link}`).replaceAll('51820', `5182${link}`)
+      return [path.replace('wg0', `wg${index}`), single] as const
+    })
+  })
+  expect(listHeadlines(new Map(files))).toEqual(listHeadlines(lacksSubnet))
+})
+
 test('does not advise removing the subnet of nodes behind a gateway', () => {
   expect(analyzeFiles(write('mixed', 2)).findings.map(({ rule }) => rule)).not.toContain('mesh/prefix-without-node')
 })
@@ -209,6 +228,7 @@ describe.each([true, false])('nodes without peers (private keys: %s)', hasKeys =
       files = applyFirstFix(files, findings[0]!)
     }
     expect(listHeadlines(files)).toEqual([])
+    expect(analyzeFiles(files).findings.map(({ rule }) => rule)).toContain('wireguard/unfilled-values')
     expect(analyzeFiles(files).meshes[0]!.tunnels).toHaveLength(6)
     expect(files.get('east/east1/wg0.conf')!.includes('<public-key-of-west1>')).toBe(!hasKeys)
   })

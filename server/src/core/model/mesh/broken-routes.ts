@@ -46,7 +46,7 @@ export function explainBrokenRoutes(
   // Sorted by address, so that the result does not depend on the order of folders.
   const ends = groups
     .flatMap((group, index) => {
-      const end = findRouteEnd(mesh, group)
+      const end = findRouteEnd(mesh, group, groups)
       return end ? { ...end, index } : []
     })
     .sort((a, b) => compareAscending(a.address.bits, b.address.bits))
@@ -65,9 +65,10 @@ function toRouteEnd({ nodes, site }: NodeGroup, host: MeshHost | undefined): Rou
 }
 
 /** A node may have WireGuard for another purpose. It is an end only if the mesh carries its internode address. */
-function findRouteEnd(mesh: Mesh, group: NodeGroup): RouteEnd | undefined {
+function findRouteEnd(mesh: Mesh, group: NodeGroup, groups: readonly NodeGroup[]): RouteEnd | undefined {
   const end = toRouteEnd(group, group.host ?? group.gateway)
   if (!end || end.site || isInTunnelNetwork(mesh, end.address)) return end
+  if (groups.some(({ gateway }) => gateway === end.host)) return end
   return mesh.hosts.some(host => findAllowedRoute(host, end.address)?.peer.remote?.host === end.host) ? end : undefined
 }
 

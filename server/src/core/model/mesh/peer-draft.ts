@@ -2,6 +2,8 @@
 
 import type { IpPrefix } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
+import { getSpanText } from '../../source/span.ts'
+import type { ParsedWireGuard, WireGuardSetting } from '../../syntax/wireguard/syntax-tree.ts'
 import { chooseEndpoint } from './endpoint-choice.ts'
 import type { Mesh, MeshInterface } from './mesh.ts'
 import { findLikelyPublicKey, formatPeerLines } from './mesh-queries.ts'
@@ -22,4 +24,12 @@ export function draftPeerSection(
     ...formatPeerLines(to, { key: findLikelyPublicKey(mesh, to) ?? `<public-key-of-${name}>`, endpoint, routes }),
     ...(reverse && reverse.presharedKey.kind !== 'absent' ? [`PresharedKey = <preshared-key-of-${name}>`] : []),
   ]
+}
+
+/** Finds the placeholders of drafted sections that nobody has replaced yet. */
+export function findDraftPlaceholders({ peers }: ParsedWireGuard): readonly WireGuardSetting[] {
+  const isDraft = ({ placeholder, valueSpan }: WireGuardSetting): boolean =>
+    placeholder &&
+    ['address', 'public-key', 'preshared-key'].some(noun => getSpanText(valueSpan).startsWith(`<${noun}-of-`))
+  return peers.flatMap(({ settings }) => settings.filter(isDraft))
 }

@@ -3,6 +3,7 @@
 import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { fileEntity } from '../../model/entity.ts'
+import { findDraftPlaceholders } from '../../model/mesh/peer-draft.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
 import { findUnfilledWireGuardValues, type UnfilledWireGuardValue } from '../../validation/wireguard/unfilled-values.ts'
 import { defineRule, type Fix } from '../rule.ts'
@@ -21,6 +22,7 @@ export default defineRule({
     'Also reports placeholder text where a key, address or port should be.',
     'Template files are not reported, because their values are filled in later.',
     'A file without a real private key is an example or a cleaned copy, so it gets only an info unless a node uses it.',
+    'The placeholders that a quick fix or completion has left also get an info.',
   ),
   rationale:
     'The whole interface fails. wg rejects an empty key, and placeholder text instead of a key, address or port.',
@@ -79,7 +81,11 @@ PersistentKeepalive = 25
   *check({ parsed, belongsToNode }) {
     // A template is meant to be filled in.
     if (parsed.kind !== 'wireguard' || parsed.template) return
-    const values = findUnfilledWireGuardValues(parsed)
+    const rejected = findUnfilledWireGuardValues(parsed)
+    const values =
+      rejected.length > 0
+        ? rejected
+        : findDraftPlaceholders(parsed).map(({ key, valueSpan }) => ({ key, span: valueSpan, empty: false }))
     const [first, ...rest] = values
     if (!first) return
     const terms = getWireGuardTerms(parsed)
@@ -87,7 +93,7 @@ PersistentKeepalive = 25
     const isExample = parsed.interface.privateKey.kind === 'unknown' || values.some(({ key }) => key === 'PrivateKey')
     yield {
       span: first.span,
-      effect: belongsToNode === false && isExample ? 'informs' : 'refuses',
+      effect: rejected.length === 0 || (belongsToNode === false && isExample) ? 'informs' : 'refuses',
       headline:
         values.length === keys.length
           ? msg`${keys} [is|are] not filled in, so ${terms.program} will reject this file`
