@@ -78,6 +78,17 @@ describe('roles', () => {
     expect(await assert(files, 'shop survives any 1 node')).toMatchObject({ rule: 'assertions/undecidable' })
   })
 
+  test('no remedy is offered that leaves the roles unreadable', async () => {
+    const files = {
+      ...createCluster({ east: 'abcde' }, authentication),
+      'schema.cql': shop + createKeyspace('system_auth', { east: 3 }),
+    }
+    expect(await assert(files, 'shop survives any 2 nodes')).toMatchObject({
+      remedies: [],
+      message: expect.stringContaining('system_auth either'),
+    })
+  })
+
   test('diff shows what fewer replicas of system_auth do to other keyspaces', async () => {
     expect(await diff(create(3), create(2))).toMatch(/shop`? at LOCAL_ONE.*node failures 1 \S+ 0/)
   })
@@ -186,6 +197,7 @@ test('where nodes may be missing, nothing passes, and nothing fails with all nod
   )
   const files = { ...Object.fromEntries(known), 'schema.cql': shop + createKeyspace('logs', { west: 3 }) }
   expect(await assert(files, 'logs survives any 1 link')).toMatchObject({ rule: 'assertions/undecidable' })
+  expect(await runProse(files, 'plan rolling-restart --dc west')).toContain('the cluster may have more nodes')
   expect(await runProse(files, 'resilience --verbose --keyspace shop')).not.toContain('fails with all nodes up')
   expect(await runProse(files, 'simulate --verbose --keyspace shop')).not.toContain('always unavailable')
 })

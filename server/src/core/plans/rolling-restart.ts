@@ -1,5 +1,7 @@
 /** Rolling restarts in plans. Nodes restart in batches that can be down together without affecting clients. */
 
+import type { Failure } from '../analysis/network/reachability.ts'
+import { noFailure } from '../analysis/network/reachability.ts'
 import { unique } from '../collections/lists.ts'
 import { omitUndefined } from '../collections/omit-undefined.ts'
 import { code, joinSentences } from '../format/message-template.ts'
@@ -9,9 +11,11 @@ import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
 import { noFailoverNote } from '../reports/restart-document.ts'
 import { buildScenario } from '../simulation/scenario/scenario.ts'
+import { assessFailure, prepareAssessment } from '../simulation/verdict/assess-failure.ts'
 import type { InterruptedWorkload } from '../simulation/verdict/restart-plan.ts'
 import { getRestartPlan } from '../simulation/verdict/restart-plan.ts'
 import { describeRoleOnset, nameViews, stateAuthReplication } from '../simulation/wording/dependency-messages.ts'
+import { describeDoubts } from '../simulation/wording/doubt-messages.ts'
 import { compareNaturally } from '../strings/compare-strings.ts'
 import { createPlanFileDrafts, type PlanFileDrafts } from './file-drafts.ts'
 import { sortNaturally } from './name-lists.ts'
@@ -100,22 +104,28 @@ export function buildConfigRestartActions(
  * Lists the preconditions of a rolling restart. If only one datacenter restarts, local requests of the other
  * datacenters are not affected.
  */
-export function listRestartPreconditions(
-  { cluster }: PlanClusterState,
-  datacenter?: string,
-): readonly PlanPrecondition[] {
-  const interruptedWorkloads = getRestartPlan(cluster).interruptedWorkloads.filter(
+export function listRestartPreconditions(state: PlanClusterState, datacenter?: string): readonly PlanPrecondition[] {
+  const interruptedWorkloads = getRestartPlan(state.cluster).interruptedWorkloads.filter(
     ({ level, clientDatacenter }) =>
       datacenter === undefined || clientDatacenter === datacenter || !level.startsWith('LOCAL_'),
   )
   return [
     { description: 'Every node is up (UN).', verifyWith: nodetoolCommands.status },
-    { ...predictRestart(cluster, interruptedWorkloads), topic: 'prediction' },
+    { ...predictRestart(state, interruptedWorkloads), topic: 'prediction' },
   ]
 }
 
-function predictRestart(cluster: Cluster, interrupted: readonly InterruptedWorkload[]): PlanPrecondition {
-  if (interrupted.length === 0)
+const firstNodeDown: Failure = { ...noFailure, hosts: new Set([0]) }
+
+function predictRestart(
+  { cluster, snapshot }: PlanClusterState,
+  interrupted: readonly InterruptedWorkload[],
+): PlanPrecondition {
+  const subject = prepareAssessment(buildScenario(cluster), {}, snapshot)
+  const { doubts } = assessFailure(subject, firstNodeDown, true)
+  // The plan itself says which input was not analyzed.
+  const [doubt] = describeDoubts(doubts.filter(({ reason }) => reason !== 'not-analyzed' && reason !== 'no-request'))
+  if (interrupted.length === 0 && !doubt)
     return {
       description: 'Foretell predicts that client requests will succeed while any one batch of nodes is restarting.',
       isMet: true,
@@ -134,6 +144,7 @@ function predictRestart(cluster: Cluster, interrupted: readonly InterruptedWorkl
     login === 'stated' && `Requests whose role cannot be read fail ${onset}.`,
     login === 'assumed' &&
       `If \`system_auth\` still has its default replication, they fail ${onset}. ${stateAuthReplication}.`,
+    affected.length === 0 && doubt && `The result is unknown, because ${doubt.cause}.`,
     views && `Some writes that update ${nameViews(views)} can fail.`,
   )
   return affected.length > 0 ? { description, isMet: false } : { description }

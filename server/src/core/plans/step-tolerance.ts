@@ -15,8 +15,8 @@ import { unique } from '../collections/lists.ts'
 import { code } from '../format/message-template.ts'
 import { capitalize, formatList, pluralize } from '../format/text-format.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
+import { assessRequest } from '../simulation/assessment/assess-request.ts'
 import { toRestartWorkload } from '../simulation/assessment/down-node-impact.ts'
-import { findOutcome } from '../simulation/assessment/simulated-failure.ts'
 import { listExpectedRequests } from '../simulation/requests/expected-requests.ts'
 import type { ExpectedRequest } from '../simulation/requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
@@ -34,6 +34,8 @@ export interface ClientResilienceRow extends Omit<ResilienceRow, 'smallestFatal'
   readonly smallestFatal: ByFailureKind<MinimalCutSets>
   /** With all nodes up, the request succeeds but can return no rows. */
   readonly canBeEmpty: boolean
+  /** With all nodes up, its role is read from replicas that are still empty. */
+  readonly awaitsRoles: boolean
   /** Identifies the expected request, also while the plan has the clients send it at another level. */
   readonly requestKey: string
 }
@@ -59,18 +61,20 @@ function restrictRequest(request: ExpectedRequest, restrictions: ReadRestriction
 
 function computeClientRows(cluster: Cluster, restrictions: ReadRestrictions): readonly ClientResilienceRow[] {
   const basis = { cluster }
-  const healthy = { basis, failure: noFailure, onlyCertain: true }
+  const healthy = { basis, failure: noFailure, onlyCertain: true, dependencies: 'stated' } as const
   const mayBeEmpty = getClusterAnalysisInput(cluster).simulated.joiningDatacenters !== undefined
   return [...groupRequestsByRow(listExpectedRequests(cluster))].map(([requestKey, expected]) => {
     const requests = expected.map(request => restrictRequest(request, restrictions))
     const request = requests[0]!
+    const assessment = mayBeEmpty ? assessRequest(healthy, request) : undefined
     const smallestFatal = mapFailureKinds(kind => toCutSets(computeListedTolerance(basis, requests, kind)))
     return {
       ...toRestartWorkload(request),
       requestKey,
       smallestFatal,
       tolerates: toRowFields(basis, request.client, kind => smallestFatal[kind]).tolerates,
-      canBeEmpty: mayBeEmpty && findOutcome(healthy, request, request.client)?.freshness === 'empty',
+      canBeEmpty: assessment?.outcome.freshness === 'empty',
+      awaitsRoles: assessment?.unmet?.outcome?.freshness === 'empty',
     }
   })
 }
@@ -121,6 +125,7 @@ const getClientKey = ({ keyspace, level, clientDatacenter }: ClientResilienceRow
 
 function describeTolerance(row: ClientResilienceRow, units: readonly FailureKind[]): string {
   if (row.canBeEmpty) return 'succeed, but can return no rows until the rebuild has finished'
+  if (row.awaitsRoles) return 'may not find their role until the rebuild has finished'
   if (row.smallestFatal.node.size === 0) return 'fail even with all nodes up'
   if (row.smallestFatal.node.atLeast === 0) return 'may fail for part of the data even with all nodes up'
   const phrases = units

@@ -254,6 +254,8 @@ export function explainWhyNoRfWorks(goal: Goal, moreNodesHelp: boolean): string 
   const levels = unique(requests.map(({ level }) => level))
   if (levels.includes('ALL')) return 'No RF helps, because ALL needs every replica.'
   if (!isClusterComplete(cluster)) return undefined
+  if (goal.lacksRoles?.())
+    return 'No RF of this keyspace is enough, because roles cannot be read from system_auth either.'
   if (moreNodesHelp) return 'The present nodes are too few for an RF that works.'
   const wasSearched = candidateListers.raise(goal, {}).length + candidateListers.lower(goal, {}).length > 0
   if (!wasSearched) return undefined

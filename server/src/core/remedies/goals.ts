@@ -9,14 +9,16 @@ import type { FailureUnit } from '../analysis/network/reachability.ts'
 import { isLocalLevel } from '../analysis/requests/consistency-level.ts'
 import { listAssertedRequests } from '../assertions/asserted-requests.ts'
 import { evaluateAssertion } from '../assertions/evaluate-assertion.ts'
+import type { AssertionOptions } from '../assertions/survival-assertion.ts'
 import { evaluateSurvivalAssertion } from '../assertions/survival-assertion.ts'
 import { unique } from '../collections/lists.ts'
 import type { RawFinding } from '../findings/finding.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
+import { findLoginWorkload } from '../model/keyspace/logins.ts'
 import { getWorkloads, type Workload } from '../model/keyspace/workload.ts'
 import type { SurvivalAssertion } from '../model/project-config/assertion.ts'
 import type { MissedGoal } from '../rules/rule.ts'
-import { type RequestSelection, selectKeyspaceRequests } from '../simulation/requests/select-requests.ts'
+import { changeRequest, type RequestSelection, selectKeyspaceRequests } from '../simulation/requests/select-requests.ts'
 import { type KeyspaceRequest, listKeyspaceRequests } from '../simulation/requests/workload-requests.ts'
 import { computeTolerance } from '../simulation/tolerance/compute-tolerance.ts'
 import { runKeyspaceRules } from '../workspace/check-subjects.ts'
@@ -33,6 +35,8 @@ export interface Goal extends ChangeTarget {
   /** A remedy may lower a consistency level. */
   readonly mayWeaken: boolean
   readonly isAssertion?: true
+  /** Checks whether the roles miss the goal too, which no RF of the keyspace changes. */
+  readonly lacksRoles?: () => boolean
   /** The other keyspaces for which the same assertion fails. */
   readonly alsoFailing?: readonly string[]
   /** Takes the keyspace of the changed cluster. */
@@ -58,6 +62,17 @@ const listWorkloads = (requests: readonly KeyspaceRequest[]): readonly Workload[
 /** No change to a keyspace settles an unknown replication of `system_auth`. */
 const stated = { dependencies: 'stated' } as const
 
+/** A write at ANY needs no replica, so only its coordinator or its role can make it miss a goal. */
+function lacksRoles(
+  requests: readonly KeyspaceRequest[],
+  misses: (request: KeyspaceRequest, options: AssertionOptions) => boolean,
+): boolean {
+  return requests
+    .filter(request => findLoginWorkload(getCluster(request)))
+    .map(request => changeRequest(request, { ...request, operation: 'write', level: 'ANY' }))
+    .some(write => misses(write, stated) && !misses(write, { dependencies: 'none' }))
+}
+
 function createAssertionGoal(keyspace: Keyspace, source: SurvivalAssertion): Goal {
   const narrowTo = ({ name, nameSpan }: Keyspace) => ({ ...source, keyspace: { value: name, span: nameSpan } })
   const assertion = narrowTo(keyspace)
@@ -75,12 +90,12 @@ function createAssertionGoal(keyspace: Keyspace, source: SurvivalAssertion): Goa
       ({ unit }) =>
         computeTolerance({ cluster: getCluster(request) }, request, unit, { ...stated, upTo: 1 }).fails.size <= 1,
     )
-  const misses = (request: KeyspaceRequest): boolean =>
-    evaluateSurvivalAssertion(getCluster(request), request, failure, stated).kind !== 'holds'
+  const misses = (request: KeyspaceRequest, options: AssertionOptions = stated): boolean =>
+    evaluateSurvivalAssertion(getCluster(request), request, failure, options).kind !== 'holds'
   const passes = createCandidateTest(
     request => (!isLocalLevel(request.level) && failsWithOne(request)) || misses(request),
   )
-  const requests = listRequests(keyspace).filter(misses)
+  const requests = listRequests(keyspace).filter(request => misses(request))
   const kinds = [...failure.any, ...failure.named].map(({ unit }) => unit)
   return {
     keyspace,
@@ -90,6 +105,7 @@ function createAssertionGoal(keyspace: Keyspace, source: SurvivalAssertion): Goa
     moves: listMoves(kinds, assertion.level === undefined),
     mayWeaken: true,
     isAssertion: true,
+    lacksRoles: () => lacksRoles(requests, misses),
     alsoFailing: others
       .filter(other => evaluateAssertion(other.cluster!, narrowTo(other)).kind === 'failed')
       .map(({ name }) => name),
@@ -115,6 +131,7 @@ export function createFailureGoal(
     kinds,
     moves: listMoves(kinds, !selection.levels),
     mayWeaken: true,
+    lacksRoles: () => lacksRoles(requests, (request, options) => mayFail(request, failure, options)),
     isReached: changed => passes(selectKeyspaceRequests(changed, selection)),
   }
 }

@@ -116,12 +116,12 @@ function listRelevantFailureUnits(rows: readonly ResilienceRow[]): readonly Fail
 
 /**
  * Formats the number of tolerated failures: `2`, `6+` if the search stopped there, `any` if no number breaks the
- * request, or `?` if it may fail with all nodes up.
+ * request, or `?` if it may not tolerate any.
  */
 export function formatTolerated({ smallestFatal, tolerates }: ResilienceRow, unit: FailureUnitKind): string {
   const { size, atLeast } = smallestFatal[unit]
   if (size !== null) return String(tolerates[unit])
-  if (atLeast === 0) return '?'
+  if (atLeast !== undefined && atLeast <= 1) return '?'
   return atLeast === undefined ? 'any' : `${tolerates[unit]}+`
 }
 
