@@ -11,7 +11,14 @@ import { rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { promisify } from 'node:util'
 import { clientPort, waitUntil, withNodes, writeFiles } from './cassandra-node.ts'
-import { type FailureCluster, nodes, rangeKeys, startFailureCluster, writeClusterFiles } from './failure-cluster.ts'
+import {
+  type FailureCluster,
+  nodes,
+  rangeKeys,
+  schemaStatements,
+  startFailureCluster,
+  writeClusterFiles,
+} from './failure-cluster.ts'
 import { executeCql } from './native-protocol.ts'
 import { measureWithRetries, simulate } from './predictions.ts'
 
@@ -64,7 +71,7 @@ const packages = resolve('.cache/lab/python-driver')
 /** Returns whether the lines are the same, for the application in one datacenter. */
 async function compareLines({ version, killed }: FailureCluster, datacenter: string): Promise<boolean> {
   const folder = join(home, datacenter)
-  writeClusterFiles(folder, version, [index])
+  writeClusterFiles(folder, version, { nodes, schema: [...schemaStatements, ...[index]] })
   writeFiles(folder, { 'app.py': writeApplication(datacenter) })
   const { statements = [] } = await simulate(
     folder,

@@ -61,15 +61,25 @@ export const schemaStatements: readonly string[] = keyspaces.flatMap(({ name, re
   `CREATE TABLE ${name}.c (id int PRIMARY KEY, n counter)`,
 ])
 
+export interface ClusterDescription {
+  readonly nodes: readonly LabNode[]
+  readonly schema: readonly string[]
+  readonly settings?: readonly string[]
+}
+
 /** Writes a workspace. Foretell would treat each loopback node as a separate cluster, so the addresses differ. */
-export function writeClusterFiles(folder: string, version: string, moreSchema: readonly string[] = []): void {
+export function writeClusterFiles(folder: string, version: string, cluster: ClusterDescription): void {
+  const { schema, settings = [] } = cluster
   const getAddress = (index: number) => `10.20.0.${11 + index}`
   const seeds = [getAddress(0), getAddress(3)]
-  for (const [index, node] of nodes.entries())
-    writeFiles(join(folder, node.name), createNodeFiles(version, { ...node, address: getAddress(index) }, { seeds }))
+  for (const [index, node] of cluster.nodes.entries())
+    writeFiles(
+      join(folder, node.name),
+      createNodeFiles(version, { ...node, address: getAddress(index) }, { seeds, settings }),
+    )
   writeFiles(folder, {
     'foretell.yaml': `cassandra: "${version}"\n`,
-    'schema.cql': [...schemaStatements, ...moreSchema].map(statement => `${statement};\n`).join(''),
+    'schema.cql': schema.map(statement => `${statement};\n`).join(''),
   })
 }
 

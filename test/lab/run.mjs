@@ -4,6 +4,7 @@
  * last, on the first release, how long requests take over a slow link (`--latency`: only that, on all that are named).
  * `--failures`, `--snapshot` and `--driver` run only those parts of the first lab (lab.ts).
  * `--application`: the failing lines of a Python application instead (application-lab.ts).
+ * `--authentication` and `--views` run those parts of dependency-lab.ts instead.
  * `--small` leaves out the slow link and the slowest partition.
  * `--changes`: edits and plans instead (changes-lab.ts). Signals reach it, so that it can end its nodes.
  */
@@ -66,6 +67,8 @@ if (process.argv.includes('--changes')) process.exit(await run('changes-lab', []
 if (['--failures', '--snapshot', '--driver'].some(part => process.argv.includes(part)))
   process.exit(await run('lab', [], process.argv.slice(2)))
 if (process.argv.includes('--application')) process.exit(await run('application-lab', [], releases))
+if (['--authentication', '--views'].some(part => process.argv.includes(part)))
+  process.exit(await run('dependency-lab', [], process.argv.slice(2)))
 if (onlyLatency) process.exit(await run('latency-lab', [], releases))
 const killed = onlyTunnels ? 0 : await run('lab', [], releases)
 process.exit(
