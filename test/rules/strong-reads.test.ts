@@ -46,6 +46,12 @@ test.each<[string, string, Files, ...string[]]>([
   ['undecided', 'without a commit level', oneSite, inEast('true'), 'serial: SERIAL'],
   ['undecided', 'at the default of a driver', withClient('session-keyspace = shop'), 'strong: true'],
   ['undecided', 'beside a client without a keyspace', withClient('request.consistency = ONE'), inEast('true')],
+  [
+    'undecided',
+    'beside a client that may use another cluster',
+    withClient(`session-keyspace = shop, request.consistency = ONE, contact-points = [\${HOST}]`),
+    inEast('true'),
+  ],
   ['undecided', 'without a schema', createCluster({ east: 'abc' }), inEast('true')],
   ['undecided', 'without nodes', schema, inEast('true')],
 ])('is %s %s', async (expected, _, files, ...workloads) => {

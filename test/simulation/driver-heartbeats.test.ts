@@ -45,3 +45,16 @@ test('there is no entry unless the driver fails over', async () => {
   for (const target of ['dc:west', 'east1', 'dc:east --lose dc:west'])
     expect(await listEntries(createClient(''), target)).toEqual([])
 })
+
+test('a driver in code gets an entry without a time', async () => {
+  const source = `package main
+import "github.com/gocql/gocql"
+func main() {
+  cluster := gocql.NewCluster("10.0.0.1")
+  cluster.Keyspace = "shop"
+  cluster.PoolConfig.HostSelectionPolicy = gocql.DCAwareRoundRobinPolicy("east")
+}`
+  expect(await listEntries({ 'app/main.go': source })).toMatchObject([
+    { after: 0, text: expect.stringContaining('unknown') },
+  ])
+})

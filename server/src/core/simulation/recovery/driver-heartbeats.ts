@@ -28,9 +28,12 @@ export function listHeartbeatEvents(
   const { datacenters, nodesByDatacenter } = getClusterAnalysisInput(cluster).topology
   const down = datacenters.filter((_, index) => nodesByDatacenter[index]!.every(node => failure.hosts.has(node)))
   if (down.length === 0 || down.length === datacenters.length) return []
-  // A workload can give a client another level or datacenter than its files do.
+  // A workload can give a client another level or datacenter than its files do. An open datacenter can be any.
   const switching = listWorkloadConfigs(cluster)
-    .filter(({ clients, failover }) => failover.length > 0 && clients.some(name => down.includes(name)))
+    .filter(
+      ({ clients, failover }) =>
+        failover.length > 0 && (clients.length === 0 || clients.some(name => down.includes(name))),
+    )
     .map(({ failoverFrom }) => failoverFrom?.client)
   const failsOver = (client: Client): boolean =>
     switching.includes(client) ||

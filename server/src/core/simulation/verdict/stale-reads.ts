@@ -55,8 +55,10 @@ export function listStaleReads(workload: Workload): readonly StaleRead[] {
 }
 
 /** The level of a statement is for a read or for a write, and the code does not show which. */
-const isCertain = ({ workload }: Access): boolean =>
-  !workload.levelsAssumed && workload.config?.levelsFrom?.profile.requests !== 'statements'
+function isCertain({ workload: { levelsAssumed, config } }: Access): boolean {
+  const source = config?.levelsFrom
+  return !levelsAssumed && source?.profile.requests !== 'statements' && !source?.client.isClusterAssumed
+}
 
 function findStaleRead({ read, write }: ReadWritePair): StaleRead | undefined {
   const { keyspace } = read.workload
