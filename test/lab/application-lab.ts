@@ -71,7 +71,7 @@ const packages = resolve('.cache/lab/python-driver')
 /** Returns whether the lines are the same, for the application in one datacenter. */
 async function compareLines({ version, killed }: FailureCluster, datacenter: string): Promise<boolean> {
   const folder = join(home, datacenter)
-  writeClusterFiles(folder, version, { nodes, schema: [...schemaStatements, ...[index]] })
+  writeClusterFiles(folder, version, { nodes, schema: [...schemaStatements, index] })
   writeFiles(folder, { 'app.py': writeApplication(datacenter) })
   const { statements = [] } = await simulate(
     folder,

@@ -147,11 +147,14 @@ async function waitForFailureDetection(
   }
 }
 
-/** Each round writes new values, so that the rows move to other partitions of the view. */
+/**
+ * Each round writes new values, so that the rows move to other partitions of the view. Reads use other keys, because
+ * Foretell does not simulate read repair, which fails like a write.
+ */
 function listStatements(operation: 'read' | 'write', round: number): readonly string[] {
   return Array.from({ length: 100 }, (_, key) =>
     operation === 'read'
-      ? `SELECT v FROM t WHERE id = ${key}`
+      ? `SELECT v FROM t WHERE id = ${-1 - key}`
       : `INSERT INTO t (id, v) VALUES (${key}, ${1000 * (round + 1) + key})`,
   )
 }
