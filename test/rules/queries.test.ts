@@ -83,6 +83,17 @@ test.each<[string, Record<string, string>, string[]]>([
     [],
   ],
   ['a join of a known table', { schema: create, queries: 'SELECT * FROM shop.users u JOIN b;' }, ['JOIN']],
+  [
+    'named queries',
+    { schema: create, queries: '-- name: a\nSELECT * FROM shop.users\n-- name: b\nSELECT id FROM shop.users' },
+    [],
+  ],
+  ['a column from a template', { schema: create, queries: 'SELECT "${column}" FROM shop.users;' }, []],
+  [
+    'branches of a template',
+    { schema: create, queries: 'UPDATE shop.users SET name = ? WHERE id = 1{% if a %} AND id = 2{% endif %};' },
+    [],
+  ],
   ['placeholders', { schema: create, queries: 'INSERT INTO shop.users (id, name) VALUES ({{ row }});' }, []],
   [
     'two indexes on one map',

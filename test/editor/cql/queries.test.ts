@@ -48,6 +48,7 @@ test.each([
   ['SELECT r$0egion FROM shop.prices;', 'Partition key column 2 of 2'],
   ['SELECT * FROM shop.p$0rices;', '5 columns · partition key: `sku`, `region`'],
   ['$0SELECT * FROM shop.totals WHERE sku = ?;', 'Reads one partition'],
+  ['$0SELECT * FROM shop.totals WHERE sku IN (%s);', 'Reads several partitions'],
   ['$0SELECT * FROM shop.totals WHERE sku IN ?;', 'Reads several partitions'],
   ['$0SELECT * FROM shop.prices WHERE price = 1;', 'Searches an index'],
   ['SELECT * FROM shop.prices WHERE price > 1 $0ALLOW FILTERING;', 'Scans the whole table'],

@@ -1,7 +1,9 @@
 /** Tests the query parser's recovery, placeholders and limits, and the classification of queries without a table. */
+
 import { expect, test } from 'vitest'
 import { parseCqlQuery } from '../../../server/src/core/validation/cql/grammar/parse-query.ts'
 import { classifyQuery } from '../../../server/src/core/validation/cql/query/classify-query.ts'
+import { generateQueries } from '../../conformance/cql/random-queries.ts'
 
 const parse = (text: string) => parseCqlQuery(text, '5.0')!
 
@@ -43,4 +45,13 @@ test.each([
   ['UPDATE t SET a = ', '['],
 ])('limits the nesting of %s%s', (start, opening) => {
   expect(parse(start + opening.repeat(20_000)).error?.expected).toBe('at most 400 levels of nesting')
+})
+
+test('every prefix of a query parses, with its error inside the text', () => {
+  const prefixes = generateQueries(3, 200).flatMap(query => [...query].map((_, i) => query.slice(0, i)))
+  const isMisplaced = (text: string) => {
+    const error = parseCqlQuery(text, '5.0')?.error
+    return error !== undefined && (error.end < 1 || error.start > error.end || error.end > text.length)
+  }
+  expect(prefixes.filter(isMisplaced)).toEqual([])
 })

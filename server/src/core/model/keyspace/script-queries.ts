@@ -41,6 +41,8 @@ export const listRejectedQueries = memoize(({ parsed, version, tables }: FileSub
   return rejected.filter(rejection => {
     const { syntaxError, span } = rejection
     if (!syntaxError) return true
+    // Some libraries load named queries from a file without any semicolons.
+    if (syntaxError.mistake === 'missing-semicolon' && !text.includes(';')) return false
     if (syntaxError.start < (prosePattern.exec(text.slice(span.start, span.end))?.[0].length ?? 0)) return false
     const operations = listOperations(rejection)
     if (operations.some(({ script }) => isOtherProductScript(script))) return false

@@ -1,4 +1,5 @@
 /** The tokens of a query. Applications fill in queries with format strings, so these count as placeholders too. */
+import { containsPlaceholder } from '../../source/placeholder.ts'
 import { type CqlToken, tokenizeCql } from './lexer.ts'
 
 /** `%s`, `%(name)s`, `%NAME%`, `{name}`, `{}.table`, `?0`, `$1` and `@name`. */
@@ -6,7 +7,8 @@ const formatPattern =
   /%(?:\w{1,99}%|(?:\(\w{1,99}\)|\d\$)?[sdfvq]\b)|\{(?!(?:true|false|null)\})[a-z_][\w.]{0,99}\}|\{\d?\}(?=\.)|[?$]\d{1,3}|@\w{1,99}@?/iy
 
 function findPlaceholderEnd(text: string, token: CqlToken): number | undefined {
-  if (token.kind === 'placeholder') return token.end
+  if (token.kind === 'placeholder' || (token.kind === 'quoted-name' && containsPlaceholder(token.text)))
+    return token.end
   if (token.kind !== 'symbol' && token.kind !== 'refused') return undefined
   if (token.text === '#' && text[token.start + 1] === '{') return token.end
   if (!'%{?$@'.includes(token.text)) return undefined

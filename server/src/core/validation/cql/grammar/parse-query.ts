@@ -234,7 +234,8 @@ function failAfterClause(cursor: QueryCursor, allowed: readonly Clause[], found:
     clause === 'FROM' && cursor.tokens.slice(cursor.index, cursor.index + 5).find(token => isCqlWord(token, 'join'))
   if (join) failCqlSyntax(cursor, 'one table', join)
   const startsStatement = startsWrite(peekCqlToken(cursor)) || isCqlWord(peekCqlToken(cursor), 'select')
-  if (startsStatement && !allowed.at(-1)?.isRequired) failCqlSyntax(cursor, '`;` before the next statement')
+  if (startsStatement && !allowed.at(-1)?.isRequired)
+    failCqlSyntax(cursor, { expected: '`;` before the next statement', mistake: 'missing-semicolon' })
   const names = allowed.map(({ name }) => (name === 'IF' && query.kind === 'insert' ? 'IF NOT EXISTS' : name))
   failAtKeywords(cursor, [...(continuations[clause] ?? []), ...names], allowed.at(-1)?.isRequired ? undefined : '`;`')
   if (!found || query.clauses[found.name]) return

@@ -19,7 +19,7 @@ export interface CqlExpectation {
   /** A clause that explains the error, if its cause is known. */
   readonly note?: string | undefined
   /** Identifies a common mistake that has a fix. */
-  readonly mistake?: 'unquoted' | 'trailing-comma' | 'reserved-word' | 'missing-colon'
+  readonly mistake?: 'unquoted' | 'trailing-comma' | 'reserved-word' | 'missing-colon' | 'missing-semicolon'
   /** In a query, the keywords that could follow, in uppercase. */
   readonly keywords?: readonly string[]
 }

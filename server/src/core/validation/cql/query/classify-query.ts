@@ -1,5 +1,11 @@
 /** Classifies what a query asks of the cluster. Without its table, only what the text proves is known. */
-import { type CqlAssignment, type CqlQuery, type CqlTerm, listSingleQueries } from '../../../syntax/cql/query-tree.ts'
+import {
+  type CqlAssignment,
+  type CqlQuery,
+  type CqlRelation,
+  type CqlTerm,
+  listSingleQueries,
+} from '../../../syntax/cql/query-tree.ts'
 import type { QueryTable, TableLookup } from './query-table.ts'
 import { isEquality, listRestrictions, planRead } from './read-plan.ts'
 
@@ -33,12 +39,16 @@ export function classifyQuery(query: CqlQuery, findTable: TableLookup = () => un
 const addsInteger = ({ operation, value }: CqlAssignment) =>
   operation !== 'set' && value.kind === 'constant' && value.token.kind === 'integer'
 
+/** A placeholder after IN can stand for several values. */
+const hasOneValue = (relation: CqlRelation) =>
+  relation.operator === '=' || (isEquality(relation) && relation.values![0]!.kind !== 'placeholder')
+
 function findReach(query: CqlQuery, table: QueryTable | undefined): QueryReach | undefined {
   if (query.kind === 'insert') return 'partition'
   if (!table) return findReachFromText(query)
   const { openPartitionColumns, usesIndex } = planRead(query, table)
   if (openPartitionColumns.length === 0)
-    return table.partitionKey.every(column => listRestrictions(query, column).some(isEquality))
+    return table.partitionKey.every(column => listRestrictions(query, column).some(hasOneValue))
       ? 'partition'
       : 'partitions'
   if (query.kind !== 'select') return undefined
@@ -54,7 +64,7 @@ function findReachFromText({ kind, where, clauses, orderBy, hasIndexExpression }
 }
 
 /** Returns the value that a write gives a key column, if it gives exactly one. */
-export function findKeyValue(query: CqlQuery, name: string): CqlTerm | undefined {
+function findKeyValue(query: CqlQuery, name: string): CqlTerm | undefined {
   if (query.kind === 'insert') return query.values[query.targets.findIndex(({ column }) => column.text === name)]
   return listRestrictions(query, name).find(relation => relation.form === 'column' && isEquality(relation))?.values?.[0]
 }

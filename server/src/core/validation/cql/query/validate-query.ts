@@ -1,7 +1,9 @@
 /** Finds the reasons for which Cassandra rejects a query. A query whose table is not fully known has only a syntax. */
+
 import type { CassandraVersion } from '../../../catalog/cassandra-version.ts'
 import { raisesQueryError } from '../../../catalog/cql-query-errors.ts'
 import type { VersionSeries } from '../../../catalog/versions/version-series.ts'
+import { containsControlStructure } from '../../../source/placeholder.ts'
 import { type CqlQuery, listSingleQueries } from '../../../syntax/cql/query-tree.ts'
 import { hasOtherProductSyntax, parseCqlQuery } from '../grammar/parse-query.ts'
 import type { CqlSyntaxError } from '../grammar/parser-primitives.ts'
@@ -25,7 +27,7 @@ export function findQueryRejection(
   findTable: TableLookup,
 ): QueryRejection | undefined {
   const rejection = validateForSeries(text, series, findTable)
-  if (!rejection || hasOtherProductSyntax(text)) return undefined
+  if (!rejection || hasOtherProductSyntax(text) || containsControlStructure(text)) return undefined
   return candidates.every(other => other === series || validateForSeries(text, other, findTable))
     ? rejection
     : undefined
