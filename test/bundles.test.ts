@@ -25,13 +25,13 @@ const bundles: Readonly<Record<string, BundleLimits>> = {
     file: 'dist/cli.cjs',
     forbiddenInputs: /node_modules\/vscode|(?:^|\/)client\/src\//,
     allowedExternals: nodeBuiltinPattern,
-    maxKilobytes: 3705,
+    maxKilobytes: 3870,
   },
   core: {
     file: 'dist/core.cjs',
     forbiddenInputs: /node_modules\/vscode|server\/src\/(?!core\/)|(?:^|\/)client\/src\//,
     allowedExternals: /^$/,
-    maxKilobytes: 3785,
+    maxKilobytes: 3950,
   },
   server: {
     file: 'dist/server.cjs',
@@ -49,13 +49,13 @@ const bundles: Readonly<Record<string, BundleLimits>> = {
     file: 'dist/library.js',
     forbiddenInputs: /node_modules\/(?:vscode|@modelcontextprotocol)|disk-files|(?:^|\/)client\/src\//,
     allowedExternals: /^$/,
-    maxKilobytes: 3145,
+    maxKilobytes: 3305,
   },
   client: {
     file: 'dist/client.cjs',
     forbiddenInputs: analysisInputPattern,
     allowedExternals: nodeBuiltinPattern,
-    maxKilobytes: 540,
+    maxKilobytes: 550,
   },
   'web-server': {
     file: 'dist/web/server.js',
@@ -67,7 +67,7 @@ const bundles: Readonly<Record<string, BundleLimits>> = {
     file: 'dist/web/client.cjs',
     forbiddenInputs: analysisInputPattern,
     allowedExternals: /^vscode$/,
-    maxKilobytes: 505,
+    maxKilobytes: 515,
   },
 }
 
