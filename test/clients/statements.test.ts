@@ -101,6 +101,8 @@ describe('a transaction', () => {
     inJava('CreateKeyspaceSpecification.createKeyspace("shop")\n  .ifNotExists();'),
     `${inPython('')}#- app/test_users.py\nsession.execute(${claim})`,
     inModule('import sqlalchemy\nsession.execute("SELECT * FROM users")'),
+    inModule('run("DELETE FROM jobs WHERE id = 1; DROP TABLE IF EXISTS jobs")'),
+    inModule('run("BEGIN IF EXISTS (SELECT 1 FROM jobs WHERE id = 1) THEN RETURN; END IF; END")'),
   ])('is not: %s', text => expect(listFailing(text, 'dc:dc1')).toEqual([]))
 
   test('is listed if a LOCAL_SERIAL elsewhere may be for it', () => {

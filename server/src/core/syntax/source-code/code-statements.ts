@@ -22,6 +22,8 @@ export type StatementPlaces = ReadonlyMap<number, StatementPlace>
 const queryPattern = /^[\s|]{0,200}(?:select|insert\s{1,99}into|update|delete|begin|use)\s/i
 const writePattern = /\binsert\s{1,99}into\s|\bwhere\s{1,99}(?:\w{1,99}\s{0,9}(?:=|\sin\b)|value|[%{$"'`(\\])/i
 const conditionPattern = /[\s)?"'`]if\s{1,99}(?:(?:not\s{1,99})?exists\b|[\w".[\]']{1,99}\s{0,9}(?:[=<>!]|in\b))/i
+/** Reads, schema changes and the procedures of SQL have an IF that is no transaction. */
+const otherConditionPattern = /^[\s|]{0,200}(?:select|use)|exists ?\(|\b(?:create|drop|then)\s/i
 /** A condition that is appended to a statement. */
 const fragmentPattern = /^ {1,9}if (?:not )?exists;?$/i
 
@@ -65,7 +67,7 @@ export function findStatements(code: Code, language: ProgrammingLanguage, import
     const index = indexes.get(string.start)!
     const text = string.parts.map(part => readPart(source, part)).join('')
     if (queryPattern.test(text)) {
-      const isTransaction = !/^[\s|]{0,200}(?:select|use)/i.test(text) && mentionsCondition(text)
+      const isTransaction = !otherConditionPattern.test(text) && mentionsCondition(text)
       places.set(index, { index, string, form: isTransaction ? 'transaction' : undefined })
     } else if (
       fragmentPattern.test(text) &&
