@@ -126,8 +126,9 @@ export function isRelevantSource(path: string, text: string): boolean {
   const language = detectProgrammingLanguage(path)
   if (!language) return isDependencyList(path) ? !!findDriverDependency({ path, text }) : mentionsCqlSchema(path, text)
   const prefix = text.slice(0, maxSchemaSearchLength)
-  const hasKeyword = hasSourceKeyword(prefix)
-  if (mentionsRequests(prefix, hasKeyword)) return true
+  const hasKeyword = hasSourceKeyword(prefix, language)
+  // The requests of the C# driver are not read.
+  if (language !== 'csharp' && mentionsRequests(prefix, hasKeyword)) return true
   if (!hasKeyword) return false
   const namesClientKeys = /\.(?:java|kt|scala)$/.test(path) && listKeysInCode({ text }).length > 0
   return namesClientKeys || mentionsCqlSchema(path, text) || mentionsDriver(prefix, language)

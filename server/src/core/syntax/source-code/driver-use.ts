@@ -28,7 +28,7 @@ import {
 } from './driver-table.ts'
 import { detectProgrammingLanguage, type ProgrammingLanguage } from './languages.ts'
 import { listLooseLevels, readLevelName } from './level-names.ts'
-import { mentionsRequests } from './request-mentions.ts'
+import { hasSourceKeyword, mentionsRequests } from './request-mentions.ts'
 import { tokenizeSourceCode } from './source-lexer.ts'
 import { isWholeLiteral } from './whole-literals.ts'
 
@@ -85,7 +85,7 @@ export const findDriverUse: (file: SourceFile) => DriverUse | undefined = memoiz
   const language = detectProgrammingLanguage(file.path)
   if (!language) return findDriverDependency(file)
   const mentioned = listImported(file.text, language)
-  if (mentioned.length === 0 && !mentionsRequests(file.text)) return undefined
+  if (mentioned.length === 0 && !mentionsRequests(file.text, hasSourceKeyword(file.text, language))) return undefined
   const tokens = tokenizeSourceCode(file.text, language)
   const code = { ...createCode(file.text, tokens), file, language }
   const starts = new Set(tokens.map(({ start }) => start))

@@ -2,38 +2,57 @@
  * Text searches for the source files that may concern a cluster. They run on every source file, so each starts with a
  * word that is quick to find; see `npm run bench -- source-scan`.
  */
-import { mentionsCondition } from './code-statements.ts'
 
-/** One pattern is fastest for words that start with a common letter, and `includes` for all others. */
-const commonWordPattern = /keyspace|onsisten|session\.|ent\.exec|assandra|datastax/
-const rareWords = ['KEYSP', 'Keysp', 'KeySp', 'ql/gocql', 'ql-driver', 'NSISTEN', 'Session.']
+import { mentionsCondition } from './code-statements.ts'
+import type { ProgrammingLanguage } from './languages.ts'
+
+interface Keywords {
+  /** One pattern is fastest for a few words that start with a common letter, and `includes` for all others. */
+  readonly pattern: RegExp
+  readonly words: readonly string[]
+}
+
+const pattern = /onsisten|session\.|assandra/
+const words = ['yspace', 'YSPACE', 'KeySp', 'NSISTEN']
+const jvm: Keywords = { pattern: /onsisten|session\.|assandra|datastax/, words }
+const keywords: { readonly [L in ProgrammingLanguage]: Keywords } = {
+  python: { pattern, words: [...words, 'CL.'] },
+  javascript: { pattern, words: [...words, 'prepare: true'] },
+  go: { pattern, words: [...words, 'ql/gocql', 'ql-driver', 'Session.', 'CAS'] },
+  java: jvm,
+  kotlin: jvm,
+  scala: jvm,
+  csharp: { pattern, words },
+}
 
 /** Checks for a word that every keyspace statement, import of a driver, key of a client and call of a session has. */
-export const hasSourceKeyword = (text: string): boolean =>
-  commonWordPattern.test(text) || rareWords.some(word => text.includes(word))
+export const hasSourceKeyword = (text: string, language: ProgrammingLanguage): boolean =>
+  keywords[language].pattern.test(text) || keywords[language].words.some(word => text.includes(word))
 
-const matches = (pattern: RegExp) => (text: string) => pattern.test(text)
+const matches = (expected: RegExp) => (text: string) => expected.test(text)
 const mapperPattern = /\.if_(?:not_)?exists\(|[iI]f(?:Not)?Exists(?:\(|: true)/
 
 /** Each test runs only on a text with its word. */
 const tests: readonly (readonly [string, (text: string) => boolean])[] = [
   ['QUORUM', () => true],
   ['Quorum', matches(/(?:ocal|ach)Quorum/)],
-  ['FILTERING', matches(/ALLOW FILTERING/)],
   ['IF ', mentionsCondition],
   ['pdate ', mentionsCondition],
   ['xists', text => mapperPattern.test(text) || mentionsCondition(text)],
-  ['AS(', matches(/(?:Scan|Batch|Exec)CAS/)],
-  ['L_', matches(/LOCAL_(?:ONE|SERIAL)/)],
-  ['L.', matches(/\bCL\.[A-Z]{3}/)],
 ]
 
 const namedLevelPattern = /consistenc[^;]{1,80}\b(?:any|one|two|three|all|quorum|serial|local\w{3,7})\b/i
-const sessionCallPattern = /ession\.(?:execute|prepare|Query)|lient\.execute|assandra/
+const driverNamePattern = /(?:Scan|Batch|Exec)CAS|LOCAL_(?:ONE|SERIAL)|\bCL\.[A-Z]{3}/
+const sessionCallPattern = /ession\.(?:execute|prepare|Query)|prepare: true|assandra/
 const statementPattern = /["'`]\s{0,99}(?:select|insert|update|delete|begin|create|alter)\s|\.iff\(/i
 
 /** Checks for a level or a statement in a file that may get its session from another module. */
-export function mentionsRequests(text: string, hasKeyword = hasSourceKeyword(text)): boolean {
+export function mentionsRequests(text: string, hasKeyword: boolean): boolean {
   if (tests.some(([word, test]) => text.includes(word) && test(text))) return true
-  return hasKeyword && (namedLevelPattern.test(text) || (sessionCallPattern.test(text) && statementPattern.test(text)))
+  return (
+    hasKeyword &&
+    (namedLevelPattern.test(text) ||
+      driverNamePattern.test(text) ||
+      (sessionCallPattern.test(text) && statementPattern.test(text)))
+  )
 }
