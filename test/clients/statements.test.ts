@@ -88,6 +88,9 @@ describe('a transaction', () => {
     inJava(
       `var s = SimpleStatement.newInstance(${claim})\n  .setSerialConsistencyLevel(ConsistencyLevel.LOCAL_SERIAL);`,
     ),
+    inPython(
+      `from cassandra.query import SimpleStatement\nquery = ${claim}\nSimpleStatement(query, serial_consistency_level=CL.LOCAL_SERIAL)`,
+    ),
   ])('uses LOCAL_SERIAL: %s', text => {
     expect(getReport(text, 'dc:dc2').result).toBe('ok')
     expect(listFailing(text, 'db1', 'db2')).toEqual(['transaction on users at LOCAL_SERIAL'])

@@ -1,7 +1,7 @@
 /** Finds the statements that source code sends, as strings or through a mapper, and the levels that are set on each. */
 import { type Code, getText, joinTokens, readValue, type TokenRange } from './call-arguments.ts'
 import { isConditional } from './conditions.ts'
-import { findAssignment, listUses } from './constants.ts'
+import { findAssignment, listOwnUses, listUses } from './constants.ts'
 import type { ProgrammingLanguage } from './languages.ts'
 import { findSourceCodeStrings, mayBeExecuted, type SourceCodeString } from './string-expressions.ts'
 
@@ -125,7 +125,8 @@ function startsItem(code: Code, index: number, open: number, isBlock: boolean): 
 
 /** Returns the last value that a name was given, or its only one. */
 function findValueOfName(code: Code, index: number): TokenRange | undefined {
-  const uses = listUses(code, index)
+  const own = listOwnUses(code, index)
+  const uses = own.includes(index) ? own : listUses(code, index)
   const values = uses.flatMap(use => findAssignment(code, use) ?? [])
   const value = values.findLast(({ end }) => end <= index) ?? (values.length === 1 ? values[0] : undefined)
   // A string that is sent from several places may have another level in each.

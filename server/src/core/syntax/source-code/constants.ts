@@ -33,6 +33,10 @@ export function listUses(code: Code, index: number): readonly number[] {
   return uses.length > maxUses ? [] : uses
 }
 
+/** Like `listUses`, without the members of other objects, such as `request.query`. */
+export const listOwnUses = (code: Code, index: number): readonly number[] =>
+  listUses(code, index).filter(use => getText(code, use - 1) !== '.' || /^(?:self|this)$/.test(getText(code, use - 2)))
+
 /** Returns the tokens between the start of a line or statement and an index, with spaces between them. */
 export function readLineBefore(code: Code, index: number): string {
   let first = index
@@ -80,9 +84,7 @@ function mayGetOtherValue(code: Code, index: number): boolean {
 function resolveName(code: Code, range: TokenRange, steps: number): ResolvedValue | undefined {
   if (!/^(?:(?:self|this)\.)?[A-Za-z_]\w{0,99}$/.test(joinTokens(code, range, ' ').replace(' . ', '.')))
     return undefined
-  const uses = listUses(code, range.end - 1).filter(
-    index => getText(code, index - 1) !== '.' || /^(?:self|this)$/.test(getText(code, index - 2)),
-  )
+  const uses = listOwnUses(code, range.end - 1)
   const [value, second, third] = uses.flatMap(index => findAssignment(code, index) ?? [])
   if (!value || third || uses.some(index => mayGetOtherValue(code, index))) return undefined
   const resolved = resolveValue(code, value, steps)
