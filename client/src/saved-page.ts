@@ -20,7 +20,10 @@ export async function saveWhatIfPage(
   const [style, script] = [await readAsset('what-if.css'), await readAsset('what-if.js')]
   const today = new Date().toISOString().slice(0, 10)
   const clusters = maps.filter(({ cluster }) => cluster === now.cluster)
-  const saved: SavedWhatIfPage = { clusters, now: { ...now, savedOn: today }, answers: now.answer ? [now.answer] : [] }
+  // The page is for others, and a URI shows the folders of this machine.
+  const statements = now.answer?.statements?.map(({ uri: _, ...statement }) => statement)
+  const answer = now.answer && { ...now.answer, ...(statements && { statements }) }
+  const saved: SavedWhatIfPage = { clusters, now: { ...now, answer, savedOn: today }, answers: answer ? [answer] : [] }
   const data = packJson(saved)
   await vscode.workspace.fs.writeFile(target, new TextEncoder().encode(renderStandaloneHtml(style, script, data)))
   const openAction = 'Open'
