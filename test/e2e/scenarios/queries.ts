@@ -12,7 +12,7 @@ export async function queries({ editor, step, picture, status }: Stage): Promise
   const { page, openFile, goTo, openQuickFix, runCommand, quickInput } = editor
   const waitForLine = (hasText: string) => page.locator('.view-line', { hasText }).waitFor()
   const complete = async (typed: string, first: string) => {
-    await page.keyboard.insertText(typed)
+    await page.keyboard.type(typed)
     await page.keyboard.press('Escape')
     await page.keyboard.press('Control+Space')
     await page.locator('.suggest-widget.visible .monaco-list-row.focused', { hasText: first }).waitFor()
@@ -22,10 +22,11 @@ export async function queries({ editor, step, picture, status }: Stage): Promise
   await step('completion offers the table, and then each key column in turn', async () => {
     await status('3 nodes')
     await openFile('queries.cql')
+    await page.locator('.editor-group-container.active .monaco-editor.focused').waitFor()
     await complete('SELECT prize FROM ', 'shop.prices')
     await complete(' WHERE ', 'sku')
     await complete(' = ? AND ', 'region')
-    await page.keyboard.insertText(' = ?;')
+    await page.keyboard.type(' = ?;')
     await waitForLine('SELECT prize FROM shop.prices WHERE sku = ? AND region = ?;')
   })
   await step('the light bulb fixes the misspelled column', async () => {
