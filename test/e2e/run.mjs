@@ -101,6 +101,7 @@ const scenarios = {
     run: panel.networkFailures,
   },
   queries: { write: writeQueryWorkspace, run: queries },
+  dependencies: { ...(await loadSources('test/e2e/scenarios/dependencies.ts')) },
   remedies: { write: writeRfTwo, run: remedies },
   'live-applications': { write: writeApplications, run: applications },
   'wireguard-peers': { write: wireguard.writePeerlessNodes, run: wireguard.fillInMesh },
