@@ -39,7 +39,7 @@ export function compareResilience(
   const differences: Difference[] = []
   for (const request of listRequests(operation, clientDatacenter)) {
     if (isTransient(keyspace) && (request.level.endsWith('SERIAL') || operation !== 'read')) continue
-    if (isDeclared(cluster, keyspace, request) && (operation === 'read' || operation === 'write')) continue
+    if (isDeclared(cluster, keyspace, request, operation === 'lwt' ? ['LOCAL_SERIAL'] : [])) continue
     const row = reported.rows.find(
       candidate =>
         candidate.keyspace === keyspace.name &&
@@ -78,10 +78,13 @@ const isDeclared = (
   { workloads }: ComparisonContext['cluster'],
   { name }: KeyspaceSpec,
   row: { level: string; clientDatacenter: string | null },
+  fallbacks: readonly string[] = [],
 ) =>
   workloads.some(
     ({ keyspace, level, clients }) =>
-      keyspace === name && level === row.level && clients.includes(row.clientDatacenter ?? clients[0]!),
+      keyspace === name &&
+      [level, ...fallbacks].includes(row.level) &&
+      clients.includes(row.clientDatacenter ?? clients[0]!),
   )
 
 const formatCutSets = ({ size, sets, lowerBound }: ModelCutSets) =>
@@ -191,7 +194,8 @@ export function compareHover(
   for (const row of reported.filter(other => !isDeclared(cluster, keyspace, other)))
     for (const unit of units) {
       const judged = row.judge(unit)
-      const cell = judged?.cause === 'forwarding' ? 'survives' : judged?.verdict
+      // The model judges the reads of clients that stay in their datacenter.
+      const cell = { forwarding: 'survives', failover: 'fails' }[judged?.cause as string] ?? judged?.verdict
       if (cell === 'unknown' || cell === undefined) continue
       const clients = row.clientDatacenter === null ? models[0]!.units.datacenter : [row.clientDatacenter]
       const breaks = (model: ReferenceModel) =>

@@ -233,7 +233,7 @@ function formatVerdict(result: LevelVerdict | undefined): string {
   return result ? `${verdictLabels[result.verdict]}${formatCause(result)}` : '–'
 }
 
-const causeLabels = { role: ' (roles)', views: ' (view updates)', forwarding: '' }
+const causeLabels = { role: ' (roles)', views: ' (view updates)', forwarding: '', failover: ' (with a failover)' }
 const formatCause = ({ cause }: LevelVerdict): string => (cause ? causeLabels[cause] : '')
 
 const unknownRolesNote = 'Requests also need their role from `system_auth`, whose replication is unknown.'
@@ -295,7 +295,9 @@ function summarizeRows(
   )
   const names = formatAlternatives(tolerated.map(kind => (kind === 'datacenter' ? 'remote datacenter' : kind)))
   const exception = critical && `fails with one ${critical} down${formatCause(find(critical, 'fails')!)}, but `
-  return msg`${exception}tolerates one ${names} down${hasUnknownRoles(keyspace) && ', if system_auth does'}`
+  const failover =
+    tolerated.some(kind => rows.some(row => row.judge(kind)?.cause === 'failover')) && causeLabels.failover
+  return msg`${exception}tolerates one ${names} down${failover}${hasUnknownRoles(keyspace) && ', if system_auth does'}`
 }
 
 /**

@@ -32,8 +32,8 @@ import { computeListedTolerance } from './tolerance-rows.ts'
 export interface LevelVerdict {
   /** `partial` if it depends on where the replicas of a key are. */
   readonly verdict: AvailabilityVerdict
-  /** Set if reads have enough replicas. `forwarding` makes writes time out. */
-  readonly cause?: Dependency['kind'] | 'forwarding' | undefined
+  /** What decides, if not the replicas. `forwarding` makes writes time out. */
+  readonly cause?: Dependency['kind'] | 'forwarding' | 'failover' | undefined
 }
 
 export interface LevelSurvival {
@@ -274,6 +274,8 @@ function judgeRequests(
     return { verdict: isPartial ? 'partial' : 'fails', cause }
   }
   const all = judge(requests)
+  const staying = requests.flatMap(request => (isLocalLevel(request.level) ? { ...request, failover: [] } : []))
+  if (all.verdict === 'survives' && judge(staying).verdict !== 'survives') return { ...all, cause: 'failover' }
   if (all.verdict === 'survives' || all.cause || !isMeshKind(kind)) return all
   const reads = requests.filter(({ operation }) => operation === 'read')
   return reads.length > 0 && judge(reads).verdict === 'survives' ? { ...all, cause: 'forwarding' } : all
