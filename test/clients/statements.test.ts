@@ -69,6 +69,8 @@ describe('a transaction', () => {
     inNode('users.insert(user, { ifNotExists: true })'),
     inGo(`s.Query(${claim}, id).\nScanCAS(&old)`),
     inGo('s.Query(text, id).MapScanCAS(old)'),
+    inNode('users.update(user, { when: { name } })'),
+    inJava('@Version\nprivate Long revision;'),
     inJava(`@Query(${claim}) boolean claim(String id);`),
     inJava('template.insert(user, InsertOptions.builder().withIfNotExists().build());'),
     `${inPython(`session.execute(${claim})`)}#- foretell.yaml\nworkloads: [{ keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM }]`,

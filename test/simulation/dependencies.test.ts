@@ -153,6 +153,14 @@ WHERE ${key
     expect(await assert(files, 'shop survives any 1 rack')).toBeUndefined()
   })
 
+  test('an unknown role does not hide a view', async () => {
+    const files = {
+      ...create('abcabc', [byBuyer]),
+      ...createCluster({ east: 'abcabc' }, 'authenticator: PasswordAuthenticator'),
+    }
+    expect(await runProse(files, 'simulate --lose east1')).toMatch(/ok if roles can be read.*view updates may fail/)
+  })
+
   test('plans and diff name the effect', async () => {
     const files = create('abcabc', [byBuyer])
     expect(await runProse(files, 'plan rolling-restart')).toContain(
@@ -168,7 +176,21 @@ test('a share of the data fails all queries on an index', async () => {
   expect((await simulate(files, '--lose east1')).headline).toContain(
     'all queries on index by_buyer without the partition key',
   )
+  expect((await simulate(files, '--lose east1 --operation scan')).result).toBe('fails')
   expect((await simulate(files, '--lose east1 --level ONE')).headline).not.toContain('index')
+})
+
+test('a transaction in code is not advised to give one datacenter the majority', async () => {
+  const files = {
+    ...createCluster({ east: 'abc', west: 'abc' }),
+    'schema.cql': createKeyspace('shop', { east: 3, west: 3 }) + orders,
+    'app/orders.py': `from cassandra.cluster import Cluster
+session = Cluster(["10.0.0.1"]).connect("shop")
+session.execute("INSERT INTO orders (id, line) VALUES (1, 1) IF NOT EXISTS")`,
+  }
+  const output = await runProse(files, 'resilience --verbose')
+  expect(output).toContain('LOCAL_SERIAL does not')
+  expect(output).not.toContain('foretell plan')
 })
 
 test('diff covers zones and links', async () => {

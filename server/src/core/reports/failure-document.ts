@@ -15,15 +15,13 @@ import { canLeaveLiveDatacenter } from '../simulation/requests/workload-requests
 import { listSnapshotNotices } from '../simulation/scenario/snapshot-state.ts'
 import { countsForVerdict, type RequestResult } from '../simulation/verdict/assess-failure.ts'
 import { isSplitDoubt } from '../simulation/verdict/network-doubts.ts'
-import { stateAuthReplication } from '../simulation/wording/dependency-messages.ts'
-import { describeDoubts } from '../simulation/wording/doubt-messages.ts'
 import {
   describeHealthyResult,
   type SimulationSummaryLine,
   type SummarizedResult,
   statusByVerdict,
 } from '../simulation/wording/summary-lines.ts'
-import { selectWorstResults } from '../simulation/wording/verdict-messages.ts'
+import { describeHowToSettle, selectWorstResults } from '../simulation/wording/verdict-messages.ts'
 import { renderCoverageMarkdown } from './coverage-text.ts'
 import { buildReportListBlock, limitStatusLines, noClusterText, type ReportBlock, renderMarkdown } from './document.ts'
 import { buildFailingStatementBlocks } from './failing-statements.ts'
@@ -77,13 +75,7 @@ function buildClusterBlocks(
   hasGate: boolean,
 ): readonly ReportBlock[] {
   const { scenario } = page.subject
-  // An unknown verdict names its first doubt, so only the help is left to say.
-  const { doubts, results } = page.assessment
-  const help =
-    !verbose &&
-    !hasGate &&
-    failure.result === 'unknown' &&
-    (describeDoubts(doubts)[0]?.help ?? (results.some(needsAssumedRole) && `${stateAuthReplication}.`))
+  const help = !verbose && !hasGate && describeHowToSettle(page.assessment)
   const verdict = { status: statusByVerdict[failure.result], text: joinSentences(failure.headline, help) }
   // The gate has already listed the problems.
   const problems = hasGate ? [] : selectFurtherProblems(page)

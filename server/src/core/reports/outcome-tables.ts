@@ -12,7 +12,7 @@ import { msg } from '../format/message-template.ts'
 import { formatUnavailableShare, summarizeTimeouts } from '../format/percent.ts'
 import { capitalize } from '../format/text-format.ts'
 import type { RequestAssessment } from '../simulation/assessment/assess-request.ts'
-import { judgeOutcome } from '../simulation/assessment/assess-request.ts'
+import { judgeOutcome, needsAssumedRole } from '../simulation/assessment/assess-request.ts'
 import { findTightestReplicaRequirement } from '../simulation/assessment/tightest-requirement.ts'
 import { listDependencies } from '../simulation/requests/dependencies.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
@@ -183,7 +183,9 @@ export function createCellJudge(
       senders.map(({ commitLevel: _, unmet: __, ...request }) => ({ ...request, ...sent })),
     )
     const blocked =
-      results.find(({ unmet, result }) => unmet && result === 'fails') ?? results.find(({ unmet }) => unmet)
+      results.find(({ unmet, result }) => unmet && result === 'fails') ??
+      results.find(other => other.unmet && !needsAssumedRole(other)) ??
+      results.find(needsAssumedRole)
     if (blocked) return { ...blocked, text: summarizeUnmetDependency(blocked) }
     const result = judgeOutcome(outcome)
     return result === 'fails' && isDoubted

@@ -10,10 +10,10 @@ import type { Verdict } from '../../simulation/assessment/assess-request.ts'
 import { summarizeRecovery } from '../../simulation/recovery/recovery-advice.ts'
 import type { AssessedCluster } from '../../simulation/verdict/assess-failure.ts'
 import type { Scorecard } from '../../simulation/verdict/scorecard.ts'
-import { describeDoubts } from '../../simulation/wording/doubt-messages.ts'
 import { describeScorecard, formatScorecardLine } from '../../simulation/wording/scorecard-messages.ts'
 import type { ReportStatus } from '../../simulation/wording/summary-lines.ts'
 import { formatFailureTarget } from '../../simulation/wording/unit-names.ts'
+import { describeHowToSettle } from '../../simulation/wording/verdict-messages.ts'
 import type { FailingStatement } from '../failing-statements.ts'
 import { describeUnaffected, selectFurtherProblems } from '../failure-document.ts'
 import type { ClusterFailureReport, ComparedOutcome, FailureTextReportData } from '../failure-report.ts'
@@ -67,7 +67,7 @@ export function buildClusterAnswer(
 ): WhatIfAnswer {
   const { cluster, result, timeline, numbers, links } = failure
   const { scenario, selection } = page.subject
-  const help = result === 'unknown' && describeDoubts(page.assessment.doubts)[0]?.help
+  const help = describeHowToSettle(page.assessment)
   const notices = page.lines.filter(({ status, isSnapshotSource }) => status === 'NOTE' && !isSnapshotSource)
   return {
     cluster,

@@ -126,7 +126,10 @@ function findUnmetDependency(
     const verdict = getEffect({ outcome })
     return verdict === 'survives' ? [] : { dependency, outcome, verdict: dependency.isAssumed ? 'unknown' : verdict }
   })
-  return unmet.sort((a, b) => availabilityOrder.indexOf(a.verdict) - availabilityOrder.indexOf(b.verdict))[0]
+  // A role that is only unknown must not hide a view.
+  const rank = (other: UnmetDependency): number =>
+    2 * availabilityOrder.indexOf(other.verdict) + Number(needsAssumedRole({ unmet: other }))
+  return unmet.sort((a, b) => rank(a) - rank(b))[0]
 }
 
 const judgeViews = memoizeWithKey(

@@ -6,7 +6,7 @@ import { msg } from '../../format/message-template.ts'
 import { formatUnavailableShare } from '../../format/percent.ts'
 import { formatList } from '../../format/text-format.ts'
 import { listAssumedClientSettings } from '../../model/client/assumed-settings.ts'
-import { findWorstVerdict } from '../assessment/assess-request.ts'
+import { findWorstVerdict, needsAssumedRole } from '../assessment/assess-request.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import { formatReplication } from '../scenario/replication-option.ts'
 import { assumedKeyspaceName } from '../scenario/scenario.ts'
@@ -17,7 +17,7 @@ import {
   isAssumedToSwitch,
   type RequestResult,
 } from '../verdict/assess-failure.ts'
-import { describeUnmetDependency } from './dependency-messages.ts'
+import { describeUnmetDependency, stateAuthReplication } from './dependency-messages.ts'
 import { describeDoubts, describeSplit } from './doubt-messages.ts'
 import { requestOperationNouns } from './operation-nouns.ts'
 import { describeOperations } from './summary-lines.ts'
@@ -187,4 +187,10 @@ function listAssumedPlaces(requests: Assessment['results']): readonly (string | 
     tied.length > 0 && msg`that ${tied} [uses|use] this cluster`,
     tried.length > 0 && msg`that ${tried} [runs|run] in each datacenter`,
   ]
+}
+
+/** An unknown verdict names its first doubt, so only how to settle it is left to say. */
+export function describeHowToSettle({ result, doubts, results }: Assessment): string | false {
+  if (result !== 'unknown') return false
+  return describeDoubts(doubts)[0]?.help ?? (results.some(needsAssumedRole) && `${stateAuthReplication}.`)
 }

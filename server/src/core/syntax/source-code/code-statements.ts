@@ -40,6 +40,12 @@ const mapperForms: readonly { form: StatementForm; pattern: RegExp; needsImport?
     pattern: /^(?:ifExists|ifColumn|ifCondition|ifRaw|if_|onlyIf)\(|^customIfClause=/,
     needsImport: true,
   },
+  // Optimistic locking in Spring Data, and a condition of the Node.js mapper.
+  {
+    form: 'transaction',
+    pattern: /^@Version(?!ed|s)|^when:\{/,
+    needsImport: true,
+  },
   {
     form: 'batch',
     pattern: /^(?:BatchStatement|BatchQuery|batch|batchOps)\(|^(?:LoggedBatch|LOGGED)[,)]/,
@@ -86,7 +92,7 @@ export function findStatements(code: Code, language: ProgrammingLanguage, import
 }
 
 function findMapperForm(code: Code, index: number, importsDriver: boolean): StatementForm | undefined {
-  if (!/if|CAS|batch|logged/i.test(getText(code, index))) return undefined
+  if (!/if|CAS|batch|logged|@|when/i.test(getText(code, index))) return undefined
   const text = joinTokens(code, { first: index, end: index + 3 })
   const { form } =
     mapperForms.find(({ pattern, needsImport }) => pattern.test(text) && (importsDriver || !needsImport)) ?? {}
