@@ -15,14 +15,14 @@ import { listFindingsInFolder, moveIntoFolder } from './side-by-side.ts'
 /** The same as `#- cluster: 1x3`, with different addresses and names. */
 const healthy: readonly SourceFile[] = [...healthyCluster(1, 3)].map(([path, text]) => ({
   path: path.replace(/\bdb(\d)/, 'n$1'),
-  text: text.replaceAll('10.20.', '10.99.').replaceAll('cluster_name: prod', 'cluster_name: staging'),
+  text: text.replaceAll('10.20.', '10.77.').replaceAll('cluster_name: prod', 'cluster_name: staging'),
 }))
 
 /** A misconfigured cluster with commonly used names: two nodes whose snitch ignores their rackdc files. */
 const broken: readonly SourceFile[] = [1, 2].flatMap(n => [
   {
     path: `n${n}/cassandra.yaml`,
-    text: `cluster_name: staging\nnum_tokens: 16\nlisten_address: 10.99.0.${n}\nrpc_address: 10.99.0.${n}\nendpoint_snitch: SimpleSnitch\nseed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n    parameters:\n      - seeds: "10.99.0.1"\n`,
+    text: `cluster_name: staging\nnum_tokens: 16\nlisten_address: 10.77.0.${n}\nrpc_address: 10.77.0.${n}\nendpoint_snitch: SimpleSnitch\nseed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n    parameters:\n      - seeds: "10.77.0.1"\n`,
   },
   { path: `n${n}/cassandra-rackdc.properties`, text: `dc=dc${n}\nrack=r1\n` },
 ])

@@ -67,7 +67,10 @@ function expectRoundTrip(before: Snapshot, target: RenameTarget, newName: string
   const after = runToCompletion(before.withEdits(edits))
   expect(listFindings(after), label).toEqual(listFindings(before))
   // The earliest edit keeps its offset, because no other edit precedes it in its file.
-  const first = edits.reduce((a, b) => (a.span.start <= b.span.start ? a : b))
+  // A rename changes the keyspace of a query, but cannot start there.
+  const first = edits
+    .filter(({ span }) => !span.file.path.endsWith('/queries.cql'))
+    .reduce((a, b) => (a.span.start <= b.span.start ? a : b))
   const offset = first.span.start + (first.newText.startsWith('"') ? 1 : 0)
   const reverted = runToCompletion(computeRename(after, first.span.file.path, offset, target.name))!
   if (!reverted.ok) throw new Error(`${label} and back: ${reverted.error}`)

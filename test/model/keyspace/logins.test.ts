@@ -16,11 +16,17 @@ test('there are no logins without authentication', () => {
 })
 
 test.each([
-  ['4.0', 'LOCAL_ONE'],
-  ['4.1', 'LOCAL_QUORUM'],
-  ['5.0', 'LOCAL_QUORUM'],
-])('Cassandra %s reads roles at %s', (version, level) => {
-  expect(analyzeLogins(version)).toEqual({ level, isLevelAssumed: false, keyspace: undefined, defaultRf: 1 })
+  ['4.0', 'LOCAL_ONE', Number.POSITIVE_INFINITY],
+  ['4.1', 'LOCAL_QUORUM', 2000],
+  ['5.0', 'LOCAL_QUORUM', 2000],
+])('Cassandra %s reads roles at %s', (version, level, cacheMillis) => {
+  expect(analyzeLogins(version)).toEqual({
+    level,
+    isLevelAssumed: false,
+    keyspace: undefined,
+    defaultRf: 1,
+    cacheMillis,
+  })
 })
 
 test('auth_read_consistency_level and default_keyspace_rf are applied', () => {

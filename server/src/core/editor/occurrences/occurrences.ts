@@ -4,6 +4,7 @@
  */
 
 import { memoize, memoizeByKey } from '../../cache/memoize.ts'
+import { keepBest } from '../../collections/lists.ts'
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { createHostNameResolver } from '../../model/cluster/seed-targets.ts'
@@ -14,6 +15,7 @@ import type { Fact } from '../../source/fact.ts'
 import { knownValue } from '../../source/fact.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
+import { dirName } from '../../source/source-file.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { findPropertyEntry } from '../../syntax/properties/properties.ts'
@@ -65,7 +67,7 @@ export const getNameOccurrences = memoize((snapshot: Snapshot): readonly NameOcc
 
 /**
  * Creates a resolver for the names in a schema file. Names resolve in the cluster whose keyspaces the file defines, or
- * else in the only cluster, or else in no cluster.
+ * else in the only cluster or the only one with a schema in its folder, or else in no cluster.
  */
 export function createSchemaNameResolver(
   snapshot: Snapshot,
@@ -74,7 +76,12 @@ export function createSchemaNameResolver(
   const definedKeyspace = snapshot.keyspaces.find(
     keyspace => keyspace.cluster && keyspace.statements.some(({ statement }) => statement.span.file === parsed.file),
   )
-  const cluster = definedKeyspace?.cluster ?? (snapshot.clusters.length === 1 ? snapshot.clusters[0] : undefined)
+  const [nearest, tied] = keepBest(snapshot.clusters, ({ schemas }) =>
+    schemas.some(({ file }) => dirName(file.path) === dirName(parsed.file.path)),
+  )
+  const isUnassigned =
+    snapshot.clusters.length > 1 && snapshot.unassignedKeyspaces.some(({ file }) => file === parsed.file.path)
+  const cluster = definedKeyspace?.cluster ?? (tied || isUnassigned ? undefined : nearest)
   if (cluster)
     return (kind, name) => (kind === 'keyspace' ? keyspaceEntity(cluster, name) : datacenterEntity(cluster, name))
   return (kind, name) => {

@@ -36,30 +36,21 @@ export default defineRule({
     bulletList(
       'The configuration files of a node',
       'The tokens of a node',
+      'The replication of `system_auth`',
       'The datacenter of the clients (`clients` under `workloads` in foretell.yaml)',
     ),
   ),
   sources: ['Foretell: unknown facts are never guessed'],
   invalid: `
-#- cluster: 1x6
-#- dc1/db4/cassandra-rackdc.properties
-dc=dc1
-rack=r1
-#- dc1/db5/cassandra-rackdc.properties
-dc=dc1
-rack=r2
-#- dc1/db6/cassandra-rackdc.properties
-dc=dc1
-rack=r2
-#- dc1/db3/cassandra-rackdc.properties
-dc=dc1
-rack=r1
+#- cluster: 1x3
+#- dc1/*/cassandra.yaml (patch)
+authenticator: PasswordAuthenticator
 #- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 #- foretell.yaml
 assertions:
   - shop QUORUM survives any 1 rack
-#   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info[assertions/undecidable]: tokens
+#   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info[assertions/undecidable]: system_auth
 `,
   valid: `
 #- cluster: 1x3

@@ -17,7 +17,6 @@ import { knownValue } from '../../source/fact.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
 import { nameInterface } from '../shared/interface-messages.ts'
 import { replaceSpan } from '../shared/line-edits.ts'
-import { supersededByUnmatchedPeer } from '../shared/supersessions.ts'
 
 export default defineRule({
   id: 'mesh/duplicate-address',
@@ -37,7 +36,7 @@ export default defineRule({
   ),
   remedy: 'Give each host a unique Address.',
   sources: ['Measured with three nodes: if two nodes have the same Address, packets from the second are dropped'],
-  supersededBy: supersededByUnmatchedPeer,
+  supersededBy: [{ rule: 'mesh/wrong-public-key', sharing: 'tunnel' }],
   invalid: `
 #- db1/wg0.conf
 [Interface]
