@@ -49,7 +49,8 @@ export function findRemedies(goal: Goal): RemedySearch {
   if (goal.workloads.length === 0 || !getRingReplication(goal.keyspace)) return { remedies: [] }
   const found: FoundRemedy[] = []
   const reaching = new Set<string>()
-  for (const moves of remedyKinds) {
+  const mayHelpRoles = (moves: readonly Move[]): boolean => needsMachines(moves) || moves.includes('failover')
+  for (const moves of goal.lacksRoles?.() ? remedyKinds.filter(mayHelpRoles) : remedyKinds) {
     if (!moves.every(move => goal.moves.includes(move)) || found.some(other => makesNeedless(other, moves))) continue
     const keepsQuorum = found.some(({ remedy }) => remedy.isLastResort)
     const remedy = findSmallest(goal, moves, keepsQuorum, () => reaching.add(moves.join()))

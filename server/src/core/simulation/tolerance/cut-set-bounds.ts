@@ -33,7 +33,8 @@ export function boundByCutSets(query: ToleranceQuery, kind: FailureKind): Tolera
   if (!knownNodesOnly && !areUnitsKnown(basis.cluster, kind)) return doubtFrom({ size: 0 })
   const own = listSiteUnits(query, [request.client], kind)
   const parts = boundParts(query, request.client, kind).map(part => confirmFailure(query, kind, part, own))
-  return findWeakest(own ? [...parts, boundWithoutOwnNodes(query, kind, own)] : parts)
+  const local = findWeakest(parts)
+  return own && own.length < local.fails.size ? findWeakest([local, boundWithoutOwnNodes(query, kind, own)]) : local
 }
 
 /** Bounds the replicas and each dependency, for the coordinators of one datacenter. */
