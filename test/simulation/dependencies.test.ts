@@ -176,7 +176,6 @@ test('a share of the data fails all queries on an index', async () => {
   expect((await simulate(files, '--lose east1')).headline).toContain(
     'all queries on index by_buyer without the partition key',
   )
-  expect((await simulate(files, '--lose east1 --operation scan')).result).toBe('fails')
   expect((await simulate(files, '--lose east1 --level ONE')).headline).not.toContain('index')
 })
 

@@ -165,12 +165,7 @@ function evaluateWithoutRing(
   )
   const isSymmetric = canonicalizeCoordinators(topology, groups) !== undefined
   const mean = isSymmetric ? computeExpectedAvailability(topology, groups[0]!, request) : undefined
-  const evaluations = evaluateSampledRings(topology, rings, groups, request)
-  const outcome = summarizeSamples(evaluations, partitioner !== 'other', mean)
-  // A ring that is partly unavailable fails every scan. `fails` is kept for what holds on any ring.
-  const failsScans =
-    request.operation === 'scan' && evaluations.every(({ evaluation }) => evaluation.verdict === 'fails')
-  return failsScans ? { ...outcome, verdict: 'partial' } : outcome
+  return summarizeSamples(evaluateSampledRings(topology, rings, groups, request), partitioner !== 'other', mean)
 }
 
 /**
