@@ -7,6 +7,7 @@ import { pluralize } from '../format/text-format.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import { getResolvedSeedMap } from '../model/cluster/seed-map.ts'
+import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
 import { getReplicationFactors } from '../model/keyspace/replication-factors.ts'
 import type { Node } from '../model/node/node.ts'
 import { summarizeKeyspaceTimes, summarizeKeyspaceTolerance } from '../reports/keyspace-hover.ts'
@@ -47,6 +48,7 @@ export function getCodeLenses(snapshot: Snapshot, path: string): readonly CodeLe
 
 function createKeyspaceLenses(keyspace: Keyspace, prefix: string): readonly CodeLens[] {
   const { cluster, name } = keyspace
+  if (cluster && isSingleNodeWithoutGoal(cluster)) return []
   const span = resolveOrigin(keyspace.nameSpan)
   const lenses: CodeLens[] = []
   if (cluster)

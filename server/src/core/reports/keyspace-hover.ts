@@ -9,12 +9,14 @@ import { failureKinds, isMeshKind } from '../analysis/network/failure-kinds.ts'
 import type { ConsistencyLevel } from '../analysis/requests/consistency-level.ts'
 import { consistencyLevelOrder, listCommonLevels } from '../analysis/requests/level-order.ts'
 import { getTotalRf } from '../analysis/ring/cluster-topology.ts'
+import { unique } from '../collections/lists.ts'
 import { escapeMarkdownText, renderMarkdownText } from '../format/escape.ts'
 import { formatEstimate } from '../format/estimate.ts'
 import { msg } from '../format/message-template.ts'
 import { formatList, pluralize } from '../format/text-format.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
+import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
 import { findLoginWorkload } from '../model/keyspace/logins.ts'
 import { listConfiguredLevels } from '../model/keyspace/workload.ts'
 import { findWorstHourlyHintForecast } from '../simulation/estimates/hint-forecast.ts'
@@ -54,6 +56,8 @@ export function renderKeyspaceHoverLayers(keyspace: Keyspace): {
   if (!result.ok)
     return { markdown: `${title}\n\nIts failure tolerance is unknown, because ${renderMarkdownText(result.error)}.` }
   const survival = result.value
+  if (isOnSingleNode(keyspace))
+    return { markdown: `${title} · ${renderReplication(survival)}\n\n${describeSingleNode(survival.levels)}` }
   const markdown = msg`${title} · ${renderReplication(survival)}\n\n${renderLevelTable(survival, keyspace)}${hasUnknownRoles(keyspace) && `\n\n${unknownRolesNote}`}`
   const background = [
     renderLatencyTable(keyspace),
@@ -68,6 +72,17 @@ export function renderKeyspaceHoverLayers(keyspace: Keyspace): {
     .filter(Boolean)
     .join('\n\n')
   return { markdown, background }
+}
+
+const isOnSingleNode = ({ cluster }: Keyspace): boolean => cluster !== undefined && isSingleNodeWithoutGoal(cluster)
+
+/** Replaces the outage table where the only question is whether one node has enough replicas. */
+function describeSingleNode(levels: readonly LevelSurvival[]): string {
+  const shown = levels.filter(({ level }) => levels.length === 1 || listCommonLevels(1).includes(level))
+  const failing = unique(shown.flatMap(({ level, tolerated }) => (tolerated < 0 ? level : [])))
+  return failing.length === 0
+    ? 'The cluster has one node.'
+    : `The cluster has one node, so requests at ${formatAlternatives(failing)} **fail**: there are too few replicas.`
 }
 
 function renderReplication({ replication, datacenters, joining }: KeyspaceSurvival): string {
@@ -102,6 +117,7 @@ export function renderClientLevelTable(
   const levels = listRelevantLevels(result.value).filter(
     row => row.level === level && (row.clientDatacenter === null || clients.includes(row.clientDatacenter)),
   )
+  if (isOnSingleNode(keyspace)) return `${renderReplication(result.value)}\n\n${describeSingleNode(levels)}`
   return [
     renderReplication(result.value),
     levels.length > 0 && renderLevelRows(levels, new Set()),

@@ -9,6 +9,7 @@ import { escapeMarkdownText, formatBold, renderMarkdownText } from '../../format
 import { formatList, pluralize } from '../../format/text-format.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { formatClusterName } from '../../model/cluster/cluster-name.ts'
+import { isSingleNodeWithoutGoal } from '../../model/cluster/single-node.ts'
 import { toRequestOperation } from '../../model/keyspace/query-operation.ts'
 import { describeLevelRequirements } from '../../reports/keyspace-hover.ts'
 import { listExpectedRequests } from '../../simulation/requests/expected-requests.ts'
@@ -76,7 +77,7 @@ export function describeStatement(snapshot: Snapshot, statement: DescribedStatem
   if (rejected) return { markdown: `${summary}\n\nCassandra does not support ${rejected} for this statement.` }
   if (!keyspace) return { markdown: summary }
   const { cluster, name } = keyspace
-  if (!cluster) {
+  if (!cluster || isSingleNodeWithoutGoal(cluster)) {
     const [level = 'LOCAL_QUORUM'] = levels
     const label = levels.length > 0 ? level : `${level} (assumed)`
     return {

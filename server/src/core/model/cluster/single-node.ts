@@ -25,6 +25,15 @@ export function isSingleNodeCluster(cluster: Cluster): boolean {
 }
 
 /**
+ * Checks whether the cluster has one node, and foretell.yaml asks nothing of it. Its owner knows that nothing works while
+ * that node is down, so outage results and advice to add machines are left out unless they are asked for.
+ */
+export function isSingleNodeWithoutGoal(cluster: Cluster): boolean {
+  const { assertions, workloads, longestOutageMillis } = cluster.config
+  return isSingleNodeCluster(cluster) && assertions.length + workloads.length === 0 && !longestOutageMillis
+}
+
+/**
  * Checks whether the cluster is a single node in a container or on a loopback address. A single host with a network
  * address may be a small production server, so it is not included.
  */
