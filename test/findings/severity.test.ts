@@ -37,6 +37,15 @@ describe('a lab on one Compose host', () => {
     expect(listSeverities('replication/single-copy', cluster + keyspace(1))).toEqual(['warning'])
   })
 
+  test('gets RF 2 without a workload as an info, and other clusters get a warning', () => {
+    const rule = 'failure/lost-with-one-node'
+    const workload = (levels: string) => `#- foretell.yaml\nworkloads:\n  - { keyspace: shop${levels} }`
+    expect(listSeverities(rule, lab() + keyspace(2))).toEqual(['info'])
+    expect(listSeverities(rule, `#- cluster: 1x3${keyspace(2)}`)).toEqual(['warning'])
+    expect(listSeverities(rule, `#- cluster: 1x3${keyspace(2)}${workload('')}`)).toEqual(['warning'])
+    expect(listSeverities(rule, `#- cluster: 1x3${keyspace(2)}${workload(', read: ONE, write: ONE')}`)).toEqual([])
+  })
+
   test('keeps the warning about lost data', () => {
     expect(listSerious(lab({ volumes: ['./data:/var/lib/casandra'] }))).toEqual(['deploy/data-not-persistent'])
   })

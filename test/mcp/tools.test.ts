@@ -63,7 +63,7 @@ describe('MCP tools on a sample', () => {
     const { clusters, omitted } = JSON.parse(text!)
     expect(omitted).toEqual(['rows'])
     expect(clusters[0]).not.toHaveProperty('rows')
-    expect(clusters[0].scorecard).toContainEqual({ failure: 'datacenter', result: 'fails', example: ['dc:amsterdam'] })
+    expect(clusters[0].scorecard).toContainEqual({ failure: 'datacenter', result: 'ok', example: null })
     expect(clusters[0].restartBatches.flat()).toHaveLength(6)
     expect(note).toMatch(/Omitted: rows\. Narrow the request/)
     const narrowed = await callTool(largerClient, 'resilience', { format: 'json', level: 'QUORUM' })

@@ -94,7 +94,7 @@ describe('failure of one node', () => {
   test('treats every SimpleStrategy replica as local in a single datacenter', () => {
     expect(listMessages(`#- cluster: 1x3\n${simpleSchema(2)}`)).toEqual([
       expect.stringMatching(
-        /^info\[failure\/lost-with-one-node\] .*With RF 2, the requests need 2 replicas in dc1, but only 1 would be up/,
+        /^warning\[failure\/lost-with-one-node\] .*With RF 2, the requests need 2 replicas in dc1, but only 1 would be up/,
       ),
     ])
     expect(listMessages(`#- cluster: 1x3\n${simpleSchema(3)}`)).toEqual([])

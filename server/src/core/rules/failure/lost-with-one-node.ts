@@ -4,7 +4,9 @@ import type { ReplicaShortage } from '../../analysis/failure/single-points-of-fa
 import { unique } from '../../collections/lists.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
-import { getRingReplication } from '../../model/keyspace/workload.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { isLabCluster } from '../../model/cluster/single-node.ts'
+import { getRingReplication, getWorkloads } from '../../model/keyspace/workload.ts'
 import { evaluateWorkloadUses } from '../../simulation/tolerance/workload-tolerance.ts'
 import { defineRule } from '../rule.ts'
 import {
@@ -13,6 +15,7 @@ import {
   getCurrentRf,
   type ReplicaAdviceQuery,
 } from '../shared/replica-advice.ts'
+import { listClientFacingDatacenters } from '../shared/replication-maps.ts'
 import { supersededByFailedAssertion, supersededByLocationName } from '../shared/supersessions.ts'
 import {
   getFailureEntities,
@@ -38,6 +41,7 @@ export default defineRule({
   description: joinParagraphs(
     'Reports client requests that fail for some or all of the data when a single node is down.',
     'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
+    'Without them, LOCAL_QUORUM is assumed. RF 2 is then a warning, except in a lab or in a datacenter for analytics or search.',
   ),
   rationale: joinParagraphs(
     'Even a restart of one node causes errors at the following consistency levels, because they need every replica:',
@@ -76,8 +80,18 @@ workloads:
 #- cluster: 1x3
 #- schema.cql
 CREATE KEYSPACE shop
---^^^^^^^^^^^^^^^^^^ info[failure/lost-with-one-node]: LOCAL_QUORUM is assumed
+--^^^^^^^^^^^^^^^^^^ warning[failure/lost-with-one-node]: LOCAL_QUORUM is assumed
 WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2};
+`,
+    `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop
+--^^^^^^^^^^^^^^^^^^ info[failure/lost-with-one-node]: in dc2
+WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 2};
+#- foretell.yaml
+datacenters:
+  dc2: { role: analytics }
 `,
   ],
   valid: `
@@ -111,7 +125,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
         : adviseOnNodeFailure(request, shortages)
       yield {
         ...locateWorkloadUse(uses[0]!),
-        effect: isUncertain || isAssumed ? 'informs' : 'breaks-later',
+        effect: isUncertain || (isAssumed && !isUnexplainedRfTwo(keyspace, datacenters)) ? 'informs' : 'breaks-later',
         headline: msg`${nameWorkloadUse(workload, use)} ${isUncertain ? 'may fail' : 'fails'} when one node${where} is down`,
         detail: joinSentences(
           `${describeAffectedData(keyspace, failures)} ${modal} be unavailable${formatAffectedClientClause(uses)}.`,
@@ -128,6 +142,17 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
     }
   },
 })
+
+/** RF 2 is rarely a choice, so it is a warning until a file says how the keyspace is used. */
+function isUnexplainedRfTwo(keyspace: Keyspace, failingDatacenters: readonly string[]): boolean {
+  const cluster = keyspace.cluster!
+  const replication = getRingReplication(keyspace)!
+  const hasLevels = getWorkloads(keyspace).some(({ config, levelsAssumed }) => config?.levelsFrom || !levelsAssumed)
+  if (hasLevels || isLabCluster(cluster)) return false
+  return listClientFacingDatacenters(cluster).some(
+    ({ name }) => failingDatacenters.includes(name) && getCurrentRf(replication, name) === 2,
+  )
+}
 
 function describeShortage({ replication }: ReplicaAdviceQuery, shortage: ReplicaShortage): string {
   const prediction = predictReplicaShortage(shortage)
