@@ -38,7 +38,7 @@ async function run(inputs: (string | typeof back)[], preset: WizardAnswers = {})
 test('offers the keyspaces and datacenters of the cluster, and gives the same plan as the flags', async () => {
   lsp = await startLspSession(createTwoDcFiles())
   const { prompts, result } = await run(['change-factor', 'shop', 'dc2', '2'])
-  expect(prompts.slice(1).map(listValues)).toEqual([['shop'], ['dc1', 'dc2'], undefined])
+  expect(prompts.slice(1).map(listValues)).toEqual([['shop'], ['dc1', 'dc2', 'dc1,dc2'], undefined])
   const withFlags = await request({ name: 'change-factor', options: '--keyspace shop --dc dc2 --to 2' })
   expect(result?.response.markdown).toBe(withFlags.markdown)
 })

@@ -105,6 +105,37 @@ describe('change-factor', () => {
     ])
   })
 
+  test('changes several datacenters in turn, adds replicas first, and skips what is done', () => {
+    const sketch = { nodes: [3, 3, 3], keyspaces: { shop: [3, 2, 2] } }
+    const repair = 'repair -full -pr shop'
+    const raise = ['ALTER shop dc1: 3, dc2: 3, dc3: 2', repair, 'ALTER shop dc1: 3, dc2: 3, dc3: 3', repair]
+    expect(listCommands(plan('change-factor --keyspace shop --dc dc1,dc2,dc3 --to 3', sketch))).toEqual(raise)
+    expect(listCommands(plan('change-factor --keyspace shop --dc dc1,dc2,dc3 --to 2,3,3', sketch))).toEqual([
+      ...raise,
+      repair,
+      'ALTER shop dc1: 2, dc2: 3, dc3: 3',
+      'cleanup shop',
+    ])
+  })
+
+  test('changes several keyspaces', () => {
+    const sketch = { nodes: [3], keyspaces: { shop: [2], events: [3], carts: [2] } }
+    expect(listCommands(plan('change-factor --keyspace shop,events,carts --to 3', sketch))).toEqual(
+      ['shop', 'carts'].flatMap(name => [`ALTER ${name} dc1: 3`, `repair -full -pr ${name}`]),
+    )
+  })
+
+  test.each([
+    ['--dc dc1,dc1 --to 3', 'Datacenter dc1 is named twice.'],
+    ['--dc dc1,dc2 --to 3,3,3', 'one for each datacenter'],
+    ['--dc dc1,dc9 --to 3', 'dc9'],
+    ['--dc dc1,dc2 --to 2', 'already has RF 2 in datacenter dc1 and RF 2 in datacenter dc2'],
+  ])('rejects %s', (options, error) => {
+    expect(() =>
+      plan(`change-factor --keyspace shop ${options}`, { nodes: [3, 3], keyspaces: { shop: [2, 2] } }),
+    ).toThrow(error)
+  })
+
   test('moves reads away from LOCAL_ONE while a replica is empty', () => {
     const workloads = ['{keyspace: shop, read: LOCAL_ONE, write: LOCAL_QUORUM}']
     expect(

@@ -26,7 +26,12 @@ test.each([
   ['THREE', '1x4', "'dc1': 3", `QUORUM would still work. ${repair} Raise ${raiseTo(4)}.`],
   ['THREE', '1x3', "'dc1': 3", `Add nodes until the cluster has at least 4, then raise ${raiseTo(4)}`],
   ['TWO', '1x3', "'dc1': 2", ` ONE ${ifStale} ${repair} Raise ${raiseTo(3)}.`],
-  ['QUORUM', '2x3', "'dc1': 1, 'dc2': 1", 'Raise the total RF to 3 with `foretell plan change-factor --keyspace shop`'],
+  [
+    'QUORUM',
+    '2x3',
+    "'dc1': 1, 'dc2': 1",
+    'Raise RF in dc1 and dc2 to 3 with `foretell plan change-factor --keyspace shop --dc dc1,dc2 --to 3`',
+  ],
   ['LOCAL_QUORUM', '1x3', "'dc1': 2", `LOCAL_ONE ${ifStale} ${repair} Raise ${raiseTo(3)}.`],
   ['LOCAL_QUORUM', '1x2', "'dc1': 2", `Add nodes until dc1 has at least 3, then raise ${raiseTo(3)}`],
   ['LOCAL_ONE', '2x3', "'dc1': 1, 'dc2': 3", `Raise ${raiseTo(2)}`],

@@ -3,7 +3,7 @@
 import { calculationNames, describeCalculations } from '../core/calculator/run-calculation.ts'
 import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
 import { listRuleEntries } from '../core/help/rule-list.ts'
-import { allProcedures } from '../core/plans/all-procedures.ts'
+import { allProcedures, describeProcedure } from '../core/plans/all-procedures.ts'
 import type { CliOptionSpecs, CommandSpec, HelpSection } from './command-spec.ts'
 
 /** Severities from most to least severe, then `never`. */
@@ -81,7 +81,7 @@ const checkSections: readonly HelpSection[] = [
 ]
 
 function listProcedures(): readonly HelpSection[] {
-  const rows = allProcedures.map(({ name, summary, usage }) => [name, `${summary}\n${usage}`.trimEnd()] as const)
+  const rows = allProcedures.map(item => [item.name, `${describeProcedure(item)}\n${item.usage}`.trimEnd()] as const)
   return [{ title: 'Procedures', rows }]
 }
 

@@ -4,7 +4,7 @@ import type { CreateFile, DeleteFile, TextDocumentEdit, WorkspaceEdit } from 'vs
 import { LruCache } from '../core/cache/lru-cache.ts'
 import { escapeControlCharacters, renderMarkdownText } from '../core/format/escape.ts'
 import type { Cluster } from '../core/model/cluster/cluster.ts'
-import { allProcedures } from '../core/plans/all-procedures.ts'
+import { allProcedures, describeProcedure } from '../core/plans/all-procedures.ts'
 import { generatePlan } from '../core/plans/generate-plan.ts'
 import type { Plan, PlannedFileChange, PlannedStep } from '../core/plans/plan.ts'
 import { describePlanError } from '../core/plans/plan-error.ts'
@@ -115,9 +115,9 @@ function toProcedureItem(procedure: Procedure, cluster: Cluster | undefined): Pr
   const { name, summary, usage, keywords, options, needsMesh } = procedure
   return {
     name,
-    summary,
+    summary: describeProcedure(procedure),
     usage,
-    title: summary.split('. ')[0]!,
+    title: summary,
     keywords,
     selects: options.flatMap(option =>
       option.key !== 'new' && option.listChoices && !option.isMultiple ? option.key : [],

@@ -47,7 +47,7 @@ export function getRemedyActions(snapshot: Snapshot, findings: readonly Finding[
         const edits = listRemedyEdits(remedy)
         return edits.length > 0 ? [{ title, edits, rule, span, preferred: false, purpose: 'fix' }] : []
       }),
-      ...(link && procedure ? [toAction(procedure.summary.split('. ')[0]!, link)] : []),
+      ...(link && procedure ? [toAction(procedure.summary, link)] : []),
     ]
   })
   return actions.filter((action, index) => actions.findIndex(({ title }) => title === action.title) === index)

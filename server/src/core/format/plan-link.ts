@@ -17,3 +17,10 @@ export function formatPlanCommand({ procedure, options }: PlanLink): string {
   const flags = Object.entries(options).map(([key, value]) => ` --${key} ${quoteShellWord(value)}`)
   return `foretell plan ${procedure}${flags.join('')}`
 }
+
+/** Links to the plan that gives a keyspace these RFs, in one datacenter after the other. */
+export function linkFactorPlan(keyspace: string, factors: readonly (readonly [string, number])[]): PlanLink {
+  const rfs = factors.map(([, rf]) => rf)
+  const to = rfs.every(rf => rf === rfs[0]) ? String(rfs[0]) : rfs.join()
+  return { procedure: 'change-factor', options: { keyspace, dc: factors.map(([name]) => name).join(), to } }
+}

@@ -45,3 +45,6 @@ export const allProcedures: readonly Procedure[] = [
   rotateKeyProcedure,
   changeMtuProcedure,
 ]
+
+export const describeProcedure = ({ summary, optionHint }: Procedure): string =>
+  optionHint === undefined ? summary : `${summary}. ${optionHint}`

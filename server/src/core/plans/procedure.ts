@@ -190,8 +190,10 @@ export interface HostsOption {
 export interface Procedure {
   /** The name on the command line, such as `add-datacenter`. */
   readonly name: string
-  /** A short description for the list of procedures. */
+  /** A short description for the list of procedures, and the title in the editor. */
   readonly summary: string
+  /** What a flag does. It follows the summary where the user types flags. */
+  readonly optionHint?: string
   /** Example options, such as `--dc madrid --new db7=10.20.3.11,r1`. */
   readonly usage: string
   /** Other terms that users search for, separated by commas. */

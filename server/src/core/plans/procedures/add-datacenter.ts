@@ -57,7 +57,8 @@ import { listStrategySteps } from './change-strategy.ts'
 
 export const addDatacenterProcedure: Procedure = {
   name: 'add-datacenter',
-  summary: 'Add a datacenter and stream the existing data to it. --keyspace selects the keyspaces',
+  summary: 'Add a datacenter and stream the existing data to it',
+  optionHint: '--keyspace selects the keyspaces',
   usage: '--dc madrid --new db7=10.20.3.11,r1 --new db8=10.20.3.12,r2 …',
   keywords: 'expand, region, rebuild, multi-DC, disaster recovery',
   options: [

@@ -1,20 +1,22 @@
 /**
- * Procedure: changes the replication factor of a keyspace. It is raised by one replica at a time, with a repair after
- * each. It is lowered in one statement, after a repair and before a cleanup.
+ * Procedure: changes the replication factor of keyspaces, one datacenter after the other. It is raised by one replica
+ * at a time, with a repair after each. It is lowered in one statement, after a repair and before a cleanup.
  */
 
 import { getReplicaLayout } from '../../changes/replica-layout.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import { unique } from '../../collections/lists.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
-import { code, joinSentences } from '../../format/message-template.ts'
-import { pluralize } from '../../format/text-format.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { formatList, pluralize } from '../../format/text-format.ts'
 import { createUnknownNameError, formatUnknownName } from '../../help/unknown-name.ts'
-import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
 import { findJoiningNodes } from '../../simulation/scenario/joining-nodes.ts'
 import { stableRingPrecondition } from '../cluster-checks.ts'
 import { buildCleanupAction, buildRebuildAction, buildRepairAction, listDatacenterNodes } from '../data-commands.ts'
 import { noRepairPrecondition } from '../data-preconditions.ts'
 import { createValueError, type PlanError } from '../plan-error.ts'
-import type { PlanClusterState, PlanOutline, PlanRequest, PlanStep, Procedure } from '../procedure.ts'
+import type { OptionChoice, PlanClusterState, PlanRequest, PlanStep, Procedure } from '../procedure.ts'
 import { findReadSafeguard, withRestrictedReads } from '../read-restrictions.ts'
 import { findKeyspace, findRfByDatacenter, getRfIn, type RfByDatacenter } from '../replication-edits.ts'
 import {
@@ -25,16 +27,20 @@ import {
 } from '../replication-steps.ts'
 import { listForgetRangesActions } from '../streamed-ranges.ts'
 
-interface PlanParameters {
-  /** The keyspace before the plan. */
-  readonly keyspace: Keyspace
+/** One ALTER KEYSPACE statement. */
+interface FactorChange {
+  readonly keyspace: string
   readonly datacenter: string
+  readonly from: number
   readonly rf: number
+  /** The replication right before the statement. */
+  readonly before: RfByDatacenter
 }
 
 export const changeRfProcedure: Procedure = {
   name: 'change-factor',
   summary: 'Raise or lower the replication factor of a keyspace, also from 0',
+  optionHint: 'Each option takes a list, such as --dc amsterdam,frankfurt --to 5,3',
   usage: '--keyspace shop --dc amsterdam --to 5',
   keywords: 'RF, replicas, ALTER KEYSPACE, increase, decrease',
   options: [
@@ -51,28 +57,67 @@ export const changeRfProcedure: Procedure = {
     {
       key: 'dc',
       prompt: 'Select the datacenter',
-      listChoices: (cluster, { keyspace = '' }) =>
-        [...listFactorsOfAllDatacenters(cluster, keyspace)].map(([value, rf]) => ({
-          value,
-          description: rf === 0 ? 'no replicas' : `RF ${rf}`,
-        })),
+      listChoices: (cluster, { keyspace = '' }) => listDatacenterChoices(cluster, keyspace),
     },
     { key: 'to', prompt: 'Enter the new replication factor', example: '3' },
   ],
-  plan(request, state) {
-    const result = resolveParameters(request, state)
+  plan(request, { cluster }) {
+    const result = resolveChanges(request, cluster)
     if (!result.ok) return result
-    const { keyspace, datacenter, rf } = result.value
-    const currentRf = getRfIn(keyspace, datacenter)
-    const source = currentRf === 0 ? findRebuildSource(keyspace, state.cluster) : undefined
-    if (source !== undefined) return ok(planFirstReplicas(result.value, source, state.cluster))
-    if (currentRf === 0)
-      return err(`No datacenter has data of keyspace ${code(keyspace.name)} to copy to ${datacenter}.`)
+    const changes = result.value
+    const filled = changes.filter(({ from }) => from === 0)
+    const sourceless = filled.find(change => findRebuildSource(change, cluster) === undefined)
+    if (sourceless)
+      return err(`No datacenter has data of keyspace ${code(sourceless.keyspace)} to copy to ${sourceless.datacenter}.`)
+    const raised = changes.filter(({ from, rf }) => rf > from)
+    const lowered = changes.filter(({ from, rf }) => rf < from)
+    const raisedByKeyspace = [...groupBy(raised, ({ keyspace }) => keyspace).values()]
     return ok({
-      title: `Change the RF of keyspace ${keyspace.name} in datacenter ${datacenter} from ${currentRf} to ${rf}`,
-      ...(rf < currentRf ? planLowering(result.value) : planRaising(result.value, state.cluster)),
+      title: describeChanges(changes),
+      rationale: joinSentences(
+        raised.length > filled.length && raisingRationale,
+        filled[0] &&
+          joinSentences(
+            `The new replicas are empty until \`nodetool rebuild\` has copied the data from datacenter ${findRebuildSource(filled[0], cluster)}.`,
+            msg`Until then, clients must not read the keyspace in [datacenter|datacenters] ${listDatacenters(filled)}.`,
+          ),
+        lowered.length > 0 && 'Some writes may exist only on the replicas that you remove, so repair first.',
+      ),
+      steps: [
+        ...raisedByKeyspace.flatMap(group => listRaisingSteps(group, cluster, raisedByKeyspace.length > 1)),
+        ...lowered.flatMap(change => listLoweringSteps(change, changes.length > 1)),
+      ],
     })
   },
+}
+
+const listDatacenters = (changes: readonly FactorChange[]): readonly string[] =>
+  unique(changes.map(({ datacenter }) => datacenter))
+
+const raisingRationale = joinSentences(
+  'New replicas are empty until you run a repair.',
+  'Raise the replication factor (RF) by 1 at a time, so that every quorum includes a replica with data.',
+)
+
+function listDatacenterChoices(cluster: Cluster, keyspace: string): readonly OptionChoice[] {
+  const factors = [...listFactorsOfAllDatacenters(cluster, keyspace)]
+  const withReplicas = factors.flatMap(([name, rf]) => (rf > 0 ? name : []))
+  return [
+    ...factors.map(([value, rf]) => ({ value, description: rf === 0 ? 'no replicas' : `RF ${rf}` })),
+    ...(withReplicas.length > 1 ? [{ value: withReplicas.join(), label: 'All datacenters with replicas' }] : []),
+  ]
+}
+
+function describeChanges(changes: readonly FactorChange[]): string {
+  const { keyspace, datacenter, from, rf } = changes[0]!
+  if (changes.length === 1 && from === 0)
+    return `Add ${pluralize(rf, 'replica')} of keyspace ${keyspace} in datacenter ${datacenter}`
+  const keyspaces = unique(changes.map(change => change.keyspace))
+  if (keyspaces.length > 1) return msg`Change the RF of keyspaces ${keyspaces} in ${listDatacenters(changes)}`
+  const parts = [...groupBy(changes, change => `from ${change.from} to ${change.rf}`)].map(
+    ([range, group]) => msg`in [datacenter|datacenters] ${listDatacenters(group)} ${range}`,
+  )
+  return `Change the RF of keyspace ${keyspace} ${formatList(parts, parts.length)}`
 }
 
 /** Includes the datacenters that have no replicas of the keyspace yet. */
@@ -82,11 +127,39 @@ function listFactorsOfAllDatacenters(cluster: Cluster, keyspace: string): RfByDa
   return new Map([...factors, ...cluster.datacenters.map(({ name }) => [name, factors.get(name) ?? 0] as const)])
 }
 
-function resolveParameters(
-  { keyspace: name, datacenter, to }: PlanRequest,
-  { cluster }: PlanClusterState,
-): Result<PlanParameters, PlanError> {
-  if (name === undefined || to === undefined) return err('change-factor needs --keyspace NAME and --to RF.')
+const splitList = (list: string): readonly string[] => list.split(',').map(item => item.trim())
+
+/** Skips a datacenter that has its RF, so that the same command continues a plan. */
+function resolveChanges(
+  { keyspace, datacenter, to }: PlanRequest,
+  cluster: Cluster,
+): Result<readonly FactorChange[], PlanError> {
+  if (keyspace === undefined || to === undefined) return err('change-factor needs --keyspace NAME and --to RF.')
+  const names = unique(splitList(keyspace))
+  const changes: FactorChange[] = []
+  for (const name of names) {
+    const result = resolveKeyspaceChanges(name, datacenter, to, cluster)
+    if (!result.ok) return result
+    changes.push(...result.value)
+  }
+  const pending = changes.filter(({ from, rf }) => from !== rf)
+  if (pending.length > 0) return ok(pending)
+  const present = unique(changes.map(({ datacenter, rf }) => `RF ${rf} in datacenter ${datacenter}`))
+  return err(
+    joinSentences(
+      msg`[Keyspace|Keyspaces] ${names.map(code)} already [has|have] ${present}.`,
+      'If you have just raised it, make sure that you have also repaired the keyspace.',
+    ),
+  )
+}
+
+/** Replicas are added before any are removed. */
+function resolveKeyspaceChanges(
+  name: string,
+  datacenter: string | undefined,
+  to: string,
+  cluster: Cluster,
+): Result<readonly FactorChange[], PlanError> {
   const keyspace = findKeyspace(cluster, name)
   if (!keyspace) return createUnknownNameError('keyspace', name, cluster.keyspaces)
   const factors = findRfByDatacenter(keyspace)
@@ -99,85 +172,107 @@ function resolveParameters(
     return err(keyspace.replication.kind === 'simple' ? { kind: 'other-plan', reason, plan, when: 'first' } : reason)
   }
   const chosen = datacenter ?? (factors.size === 1 ? [...factors.keys()][0] : undefined)
-  if (chosen === undefined) return err(`change-factor needs --dc NAME. Choose from: ${[...factors.keys()].join(', ')}`)
-  const choices = listFactorsOfAllDatacenters(cluster, name)
-  const currentRf = choices.get(chosen)
-  if (currentRf === undefined) return err(formatUnknownName('datacenter', chosen, choices.keys()))
-  if (currentRf === 0 && findJoiningNodes(cluster).datacenters.has(chosen))
-    return err(`Datacenter ${chosen} is still joining. Use ${code('foretell plan add-datacenter')} to replicate to it.`)
-  if (!/^[1-9]\d{0,2}$/.test(to)) return err(createValueError(to, 'Expected a replication factor from 1 to 999.'))
-  if (Number(to) === currentRf)
+  if (chosen === undefined)
+    return err(`change-factor needs --dc NAME[,NAME]. Choose from: ${[...factors.keys()].join(', ')}`)
+  const targets = parseTargets(chosen, to, listFactorsOfAllDatacenters(cluster, name))
+  if (!targets.ok) return targets
+  const changes = [...targets.value]
+    .map(([datacenter, rf]) => ({ keyspace: name, datacenter, from: factors.get(datacenter) ?? 0, rf }))
+    .sort((a, b) => Number(a.rf < a.from) - Number(b.rf < b.from))
+  const joining = changes.find(
+    ({ datacenter, from }) => from === 0 && findJoiningNodes(cluster).datacenters.has(datacenter),
+  )?.datacenter
+  if (joining !== undefined)
     return err(
-      joinSentences(
-        `Keyspace ${code(name)} already has RF ${currentRf} in datacenter ${chosen}.`,
-        'If you have just raised it, make sure that you have also repaired the keyspace.',
-      ),
+      `Datacenter ${joining} is still joining. Use ${code('foretell plan add-datacenter')} to replicate to it.`,
     )
-  return ok({ keyspace, datacenter: chosen, rf: Number(to) })
+  const applyEarlier = (count: number): RfByDatacenter =>
+    new Map([...factors, ...changes.slice(0, count).map(({ datacenter, rf }) => [datacenter, rf] as const)])
+  return ok(changes.map((change, index) => ({ ...change, before: applyEarlier(index) })))
 }
 
-const getNewFactors = ({ keyspace, datacenter, rf }: PlanParameters, current = keyspace): RfByDatacenter =>
-  new Map([...(findRfByDatacenter(current) ?? []), [datacenter, rf]])
-
-function editReplication(params: PlanParameters, state: PlanClusterState) {
-  const { keyspace, datacenter, rf } = params
-  const current = findKeyspace(state.cluster, keyspace.name)
-  if (!findRfByDatacenter(current) || getRfIn(current, datacenter) === rf) return new Map()
-  return draftReplication(state, new Map([[keyspace.name, getNewFactors(params, current)]]))
+/** `to` has one RF for all datacenters, or one for each. */
+function parseTargets(datacenters: string, to: string, choices: RfByDatacenter): Result<RfByDatacenter, PlanError> {
+  const [names, rfs] = [choices.has(datacenters) ? [datacenters] : splitList(datacenters), splitList(to)]
+  const unknown = names.find(name => !choices.has(name))
+  if (unknown !== undefined) return err(formatUnknownName('datacenter', unknown, choices.keys()))
+  const repeated = names.find((name, index) => names.indexOf(name) < index)
+  if (repeated !== undefined) return err(`Datacenter ${repeated} is named twice.`)
+  if (!rfs.every(rf => /^[1-9]\d{0,2}$/.test(rf)))
+    return err(createValueError(to, 'Expected a replication factor from 1 to 999.'))
+  if (rfs.length > 1 && rfs.length !== names.length)
+    return err(createValueError(to, 'Expected one replication factor, or one for each datacenter.'))
+  return ok(new Map(names.map((name, index) => [name, Number(rfs[index] ?? rfs[0])])))
 }
 
-function planRaising(params: PlanParameters, cluster: Cluster): Omit<PlanOutline, 'title'> {
-  const { keyspace, datacenter, rf } = params
-  const currentRf = getRfIn(keyspace, datacenter)
-  const stages = Array.from({ length: rf - currentRf }, (_, index) => ({ ...params, rf: currentRf + index + 1 }))
-  const safeguard = findReadSafeguard(
-    getReplicaLayout(cluster),
-    keyspace.name,
-    stages.map(stage => getNewFactors(stage)),
-  )
-  return {
-    rationale: joinSentences(
-      'New replicas are empty until you run a repair.',
-      'Raise the replication factor (RF) by 1 at a time, so that every quorum includes a replica with data.',
+const getNewFactors = ({ before, datacenter, rf }: FactorChange): RfByDatacenter =>
+  new Map([...before, [datacenter, rf]])
+
+function editReplication(change: FactorChange, state: PlanClusterState) {
+  const current = findKeyspace(state.cluster, change.keyspace)
+  const before = findRfByDatacenter(current)
+  if (!before || getRfIn(current, change.datacenter) === change.rf) return new Map()
+  return draftReplication(state, new Map([[change.keyspace, getNewFactors({ ...change, before })]]))
+}
+
+/** The first replicas of a datacenter are all empty whatever their number is, so one statement adds them. */
+function splitIntoStages(change: FactorChange): readonly FactorChange[] {
+  if (change.from === 0) return [change]
+  return Array.from({ length: change.rf - change.from }, (_, index) => {
+    const from = change.from + index
+    return { ...change, from, rf: from + 1, before: getNewFactors({ ...change, rf: from }) }
+  })
+}
+
+function listRaisingSteps(
+  changes: readonly FactorChange[],
+  cluster: Cluster,
+  isOneOfSeveral: boolean,
+): readonly PlanStep[] {
+  const { keyspace } = changes[0]!
+  const stages = changes.flatMap(splitIntoStages)
+  const safeguard = findReadSafeguard(getReplicaLayout(cluster), keyspace, stages.map(getNewFactors))
+  const rebuilds = changes.filter(({ from }) => from === 0).length
+  return [
+    ...listRepairSteps(
+      safeguard.needsRepairFirst || rebuilds > 0 ? [keyspace] : [],
+      `Repair keyspace ${keyspace}`,
+      rebuilds > 0
+        ? 'A rebuild copies each token range from only one replica, which may have missed writes.'
+        : joinSentences(
+            'Some writes may have reached only some of the old replicas.',
+            'Without this repair, a read that uses a new replica may miss those writes.',
+          ),
     ),
-    steps: [
-      ...listRepairSteps(
-        safeguard.needsRepairFirst ? [keyspace.name] : [],
-        `Repair keyspace ${keyspace.name}`,
-        joinSentences(
-          'Some writes may have reached only some of the old replicas.',
-          'Without this repair, a read that uses a new replica may miss those writes.',
-        ),
+    ...withRestrictedReads(
+      [safeguard],
+      msg`${rebuilds === changes.length ? 'the rebuild' : 'the RF change'}${isOneOfSeveral && ` of ${keyspace}`}`,
+      stages.map(stage =>
+        stage.from === 0 ? createRebuildStep(stage, findRebuildSource(stage, cluster)!) : createRaiseStep(stage),
       ),
-      ...withRestrictedReads([safeguard], 'the RF change', stages.map(createRaiseStep)),
-    ],
-  }
+    ),
+  ]
 }
 
-const createRaiseStep = (params: PlanParameters): PlanStep => ({
-  title: `Raise the RF of keyspace ${params.keyspace.name} in datacenter ${params.datacenter} to ${params.rf}`,
+const createRaiseStep = (change: FactorChange): PlanStep => ({
+  title: `Raise the RF of keyspace ${change.keyspace} in datacenter ${change.datacenter} to ${change.rf}`,
   guarantee: 'any one node',
   preconditions({ cluster }) {
-    const nodeCount = listDatacenterNodes(cluster, params.datacenter).length
+    const nodeCount = listDatacenterNodes(cluster, change.datacenter).length
     return [
       {
-        description: `Datacenter ${params.datacenter} must have at least ${params.rf} nodes. It has ${nodeCount}.`,
-        isMet: nodeCount >= params.rf,
+        description: `Datacenter ${change.datacenter} must have at least ${change.rf} nodes. It has ${nodeCount}.`,
+        isMet: nodeCount >= change.rf,
       },
       stableRingPrecondition,
       noRepairPrecondition,
-      ...listAssumedReadPreconditions(cluster, [params.keyspace.name]),
+      ...listAssumedReadPreconditions(cluster, [change.keyspace]),
     ]
   },
-  edit: state => editReplication(params, state),
+  edit: state => editReplication(change, state),
   actions: ({ cluster }) => [
-    buildAlterAction(
-      cluster,
-      params.keyspace.name,
-      getNewFactors(params),
-      getNewFactors({ ...params, rf: params.rf - 1 }),
-    ),
-    buildRepairAction(cluster, params.keyspace.name),
+    buildAlterAction(cluster, change.keyspace, getNewFactors(change), change.before),
+    buildRepairAction(cluster, change.keyspace),
   ],
   outOfOrder: joinSentences(
     'Until the repair is done, reads may miss data that only the old replicas have.',
@@ -185,79 +280,57 @@ const createRaiseStep = (params: PlanParameters): PlanStep => ({
   ),
 })
 
-function findRebuildSource(keyspace: Keyspace, cluster: Cluster): string | undefined {
+function findRebuildSource({ keyspace }: FactorChange, cluster: Cluster): string | undefined {
   const joining = findJoiningNodes(cluster).datacenters
-  return cluster.datacenters.find(({ name }) => getRfIn(keyspace, name) > 0 && !joining.has(name))?.name
+  return cluster.datacenters.find(
+    ({ name }) => getRfIn(findKeyspace(cluster, keyspace), name) > 0 && !joining.has(name),
+  )?.name
 }
 
-/** All replicas of the datacenter are empty whatever their number is, so one statement adds them all. */
-function planFirstReplicas(params: PlanParameters, source: string, cluster: Cluster): PlanOutline {
-  const { keyspace, datacenter, rf } = params
-  const { name } = keyspace
-  const factors = getNewFactors(params)
-  const step: PlanStep = {
-    ...createRaiseStep(params),
-    title: `Replicate keyspace ${name} to datacenter ${datacenter}, and rebuild it there`,
-    actions: after => [
-      buildAlterAction(after.cluster, name, factors, findRfByDatacenter(keyspace)),
-      ...listForgetRangesActions(after.cluster.version.series),
-      buildRebuildAction(after.cluster, datacenter, source, name),
+function createRebuildStep(change: FactorChange, source: string): PlanStep {
+  const { keyspace, datacenter, before } = change
+  return {
+    ...createRaiseStep(change),
+    title: `Replicate keyspace ${keyspace} to datacenter ${datacenter}, and rebuild it there`,
+    actions: ({ cluster }) => [
+      buildAlterAction(cluster, keyspace, getNewFactors(change), before),
+      ...listForgetRangesActions(cluster.version.series),
+      buildRebuildAction(cluster, datacenter, source, keyspace),
     ],
     outOfOrder: `Until the rebuild is done, reads that use the replicas in datacenter ${datacenter} miss existing data.`,
   }
-  return {
-    title: `Add ${pluralize(rf, 'replica')} of keyspace ${name} in datacenter ${datacenter}`,
-    rationale: joinSentences(
-      `The new replicas are empty until \`nodetool rebuild\` has copied the data from datacenter ${source}.`,
-      `Until then, clients must not read the keyspace in datacenter ${datacenter}.`,
-    ),
-    steps: [
-      ...listRepairSteps(
-        [name],
-        `Repair keyspace ${name}`,
-        'A rebuild copies each token range from only one replica, which may have missed writes.',
-      ),
-      ...withRestrictedReads([findReadSafeguard(getReplicaLayout(cluster), name, [factors])], 'the rebuild', [step]),
-    ],
-  }
 }
 
-function planLowering(params: PlanParameters): Omit<PlanOutline, 'title'> {
-  const { keyspace, datacenter, rf } = params
-  const { name } = keyspace
-  return {
-    rationale: 'Some writes may exist only on the replicas that you remove, so repair first.',
-    steps: [
-      ...listRepairSteps(
-        [name],
-        `Repair keyspace ${name}`,
-        'Without the repair, a write will be lost if only the removed replicas have it.',
-      ),
-      {
-        title: `Lower the RF of keyspace ${name} in datacenter ${datacenter} to ${rf}`,
-        guarantee: 'any one node',
-        preconditions: () => [
-          stableRingPrecondition,
-          { description: 'The repair has just finished, and no node has been down since the repair started.' },
-        ],
-        edit: state => editReplication(params, state),
-        actions: ({ cluster }) => [
-          buildAlterAction(cluster, name, getNewFactors(params), findRfByDatacenter(keyspace)),
-        ],
-        outOfOrder: 'If you lower the RF before the repair, reads can miss writes that only the removed replicas have.',
-      },
-      {
-        title: `Clean up keyspace ${name} in datacenter ${datacenter}`,
-        guarantee: 'as before',
-        preconditions: () => [
-          { description: 'Client requests succeed with the new RF, and you have decided to keep that RF.' },
-        ],
-        actions: ({ cluster }) => [
-          buildCleanupAction(listDatacenterNodes(cluster, datacenter), `each node of datacenter ${datacenter}`, name),
-        ],
-        outOfOrder:
-          'Without the cleanup, no disk space is freed, and deleted data can come back if you raise the RF later.',
-      },
-    ],
-  }
+function listLoweringSteps(change: FactorChange, isOneOfSeveral: boolean): readonly PlanStep[] {
+  const { keyspace: name, datacenter, rf, before } = change
+  return [
+    ...listRepairSteps(
+      [name],
+      msg`Repair keyspace ${name}${isOneOfSeveral && ` before lowering its RF in datacenter ${datacenter}`}`,
+      'Without the repair, a write will be lost if only the removed replicas have it.',
+    ),
+    {
+      title: `Lower the RF of keyspace ${name} in datacenter ${datacenter} to ${rf}`,
+      guarantee: 'any one node',
+      preconditions: () => [
+        stableRingPrecondition,
+        { description: 'The repair has just finished, and no node has been down since the repair started.' },
+      ],
+      edit: state => editReplication(change, state),
+      actions: ({ cluster }) => [buildAlterAction(cluster, name, getNewFactors(change), before)],
+      outOfOrder: 'If you lower the RF before the repair, reads can miss writes that only the removed replicas have.',
+    },
+    {
+      title: `Clean up keyspace ${name} in datacenter ${datacenter}`,
+      guarantee: 'as before',
+      preconditions: () => [
+        { description: 'Client requests succeed with the new RF, and you have decided to keep that RF.' },
+      ],
+      actions: ({ cluster }) => [
+        buildCleanupAction(listDatacenterNodes(cluster, datacenter), `each node of datacenter ${datacenter}`, name),
+      ],
+      outOfOrder:
+        'Without the cleanup, no disk space is freed, and deleted data can come back if you raise the RF later.',
+    },
+  ]
 }

@@ -28,7 +28,8 @@ import {
 
 export const changeStrategyProcedure: Procedure = {
   name: 'change-strategy',
-  summary: 'Move keyspaces from SimpleStrategy to NetworkTopologyStrategy. --to sets the RF per datacenter',
+  summary: 'Move keyspaces from SimpleStrategy to NetworkTopologyStrategy',
+  optionHint: '--to sets the RF per datacenter',
   usage: '[--keyspace shop] [--to 3]',
   keywords: 'replication strategy, ALTER KEYSPACE, NTS, system_auth',
   options: [

@@ -43,7 +43,8 @@ import { planDeadDatacenterRemoval } from './remove-dead-datacenter.ts'
 
 export const removeDatacenterProcedure: Procedure = {
   name: 'remove-datacenter',
-  summary: 'Move the clients of a datacenter away, and remove it. Add --dead if its nodes are permanently down',
+  summary: 'Move the clients of a datacenter away, and remove it',
+  optionHint: 'Add --dead if its nodes are permanently down',
   usage: '--dc frankfurt [--to amsterdam] [--dead]',
   keywords: 'decommission, retire, region, shrink, lost datacenter',
   options: [

@@ -44,7 +44,8 @@ const getNewName = ({ node, oldAddress, newAddress }: Replacement): string =>
 
 export const replaceNodeProcedure: Procedure = {
   name: 'replace-node',
-  summary: 'Replace a dead node with an empty one. Add --to if the new node has another address',
+  summary: 'Replace a dead node with an empty one',
+  optionHint: 'Add --to if the new node has another address',
   usage: '--node db3 [--to 10.20.1.33]',
   keywords: 'replace_address, bootstrap, failed disk, hardware failure, down',
   options: [

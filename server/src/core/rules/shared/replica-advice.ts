@@ -10,7 +10,9 @@ import {
 import { getDatacenterRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { sumBy, unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
+import { linkFactorPlan } from '../../format/plan-link.ts'
 import { namePlan, text, type Wording } from '../../format/text.ts'
+import { formatList } from '../../format/text-format.ts'
 import { type Cluster, isClusterComplete } from '../../model/cluster/cluster.ts'
 
 /** The smallest replication factor whose quorum tolerates one replica down. */
@@ -127,11 +129,16 @@ function describeRaise(
       ? text`RF to ${targetRf} with ${formatStrategyPlan(keyspace, targetRf)}`
       : describeManualRaise(targetRf)
   const named = datacenters.filter(name => name !== null)
-  const names = named.length > 0 ? named : [...replication.rfByDatacenter.keys()]
-  const to = String(targetRf)
-  if (names.length === 1) return text`RF to ${to} with ${namePlan('change-factor', { keyspace, dc: names[0]!, to })}`
-  const subject = named.length > 0 ? msg`RF in ${named}` : 'the total RF'
-  return text`${subject} to ${to} with ${namePlan('change-factor', { keyspace })}`
+  const withReplicas = [...replication.rfByDatacenter.keys()].filter(name => getCurrentRf(replication, name) > 0)
+  // Where the total counts, each datacenter takes as many replicas as it has nodes for.
+  const isLimited = named.length === 0 && withReplicas.length > 1 && isClusterComplete(cluster)
+  const factors = (named.length > 0 ? named : withReplicas)
+    .map(name => [name, isLimited ? Math.min(targetRf, countNodes(cluster, name)) : targetRf] as const)
+    .filter(([name, rf]) => rf > getCurrentRf(replication, name))
+  if (factors.length === 0) return describeManualRaise(targetRf)
+  const { procedure, options } = linkFactorPlan(keyspace, factors)
+  const where = factors.length > 1 ? msg` in ${factors.map(([name]) => name)}` : ''
+  return text`RF${where} to ${formatList(unique(factors.map(([, rf]) => String(rf))))} with ${namePlan(procedure, options)}`
 }
 
 /** Lists the datacenters that have replicas but certainly no nodes. Other advice must wait until they are corrected. */
