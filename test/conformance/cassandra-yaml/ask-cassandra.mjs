@@ -1,6 +1,7 @@
 /**
  * `npm run conformance:settings`: runs every recorded case through Cassandra's jars again and compares the results.
- * `-- --files` runs only the complete files. UPDATE=1 records the new results, but never writes to the corpus.
+ * `-- --files` runs only the complete files, and `-- --errors` only the cases of startup-errors.jsonl. UPDATE=1 records
+ * the new results, but never writes to the corpus.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
@@ -17,6 +18,7 @@ const grids = [
 ]
 const strategies = JSON.parse(read('retry-strategies.json'))
 const onlyFiles = process.argv.includes('--files')
+const onlyErrors = process.argv.includes('--errors')
 const parseRows = text =>
   text
     .trim()
@@ -52,7 +54,8 @@ async function ask(questions, line, version) {
   const answers = await run('Verdicts', [jarsOf(version), folderBeforeJars(), join(here, `base-${line}.yaml`)], input)
   const verdicts = []
   for (const answer of answers.trim().split('\n')) {
-    const [id, verdict] = answer.split('\t')
+    const [id, verdict, message = ''] = answer.split('\t')
+    questions[Number(id)].error = Buffer.from(message, 'base64').toString()
     verdicts[Number(id)] = questions[Number(id)].row && verdict !== 'A' ? 'R' : verdict
   }
   return verdicts
@@ -66,6 +69,7 @@ function gridQuestions({ values }, verdicts, base) {
       if (letters === 'unknown' ? i > 0 : letters[i] === '-') return
       questions.push({
         name: `${key}: ${JSON.stringify(value)}`,
+        setting: { key, value },
         yaml: `${withoutKey(base, key)}\n${key}: ${value}\n`,
         committed: letters === 'unknown' ? 'L' : letters[i],
         note: given => {
@@ -104,19 +108,37 @@ function strategyQuestions(base) {
   )
 }
 
+/** Takes 40 refusals of each stage, evenly spread. Those that make Cassandra look up a host name are left out. */
+function sampleRefusals(questions) {
+  const settings = questions.filter(({ setting }) => setting && !/address|interface|seed/.test(setting.key))
+  return ['L', 'S'].flatMap(stage => {
+    const refused = settings.filter(({ committed }) => committed === stage)
+    return refused.filter((_, index) => index % Math.ceil(refused.length / 40) === 0)
+  })
+}
+
+/** Replaces what differs between runs: the path of the file, and the hashes of objects. */
+const formatError = error =>
+  error
+    .replace(/file:\S*verdict\d+\.yaml/g, 'file:/etc/cassandra/cassandra.yaml')
+    .replace(/@[0-9a-f]{5,8}\b/g, '@1f2e3d4c')
+
 const onLines = items => items.map(item => JSON.stringify(item)).join(',\n')
 
 compile('Verdicts')
 let different = 0
+const errors = []
 for (const { line, version } of releases) {
   const base = read(`base-${line}.yaml`)
   const verdicts = grids.map(grid => JSON.parse(read(grid.verdicts(line))))
-  const questions = [
+  const all = [
     ...(onlyFiles ? [] : grids.flatMap((grid, i) => gridQuestions(grid, verdicts[i], base))),
     ...files.flatMap(({ rows }) => fileQuestions(rows, line)),
     ...fileQuestions(corpusRows, line),
     ...(line === '6.0' && !onlyFiles ? strategyQuestions(base) : []),
   ]
+  const refusals = sampleRefusals(all)
+  const questions = onlyErrors ? refusals : all
   const given = await ask(questions, line, version)
   // One process answers thousands of questions: where it differs, a fresh one has the last word.
   const doubted = questions.filter((question, id) => given[id] !== question.committed)
@@ -129,6 +151,7 @@ for (const { line, version } of releases) {
   }
   console.log(`${line} (${version}): ${questions.length} asked, ${others.length} different`)
   different += others.length
+  errors.push(...refusals.map(({ setting, error }) => ({ series: line, ...setting, error: formatError(error) })))
   if (update)
     for (const [i, grid] of grids.entries()) {
       const rows = Object.entries(verdicts[i]).map(
@@ -138,7 +161,11 @@ for (const { line, version } of releases) {
     }
 }
 if (update) {
-  for (const { name, rows } of files)
+  const recorded = [
+    ...(onlyErrors ? [] : files),
+    ...(onlyFiles ? [] : [{ name: 'startup-errors.jsonl', rows: errors }]),
+  ]
+  for (const { name, rows } of recorded)
     writeFileSync(join(here, name), rows.map(row => `${JSON.stringify(row)}\n`).join(''))
   const { accepted, refused } = strategies
   writeFileSync(
