@@ -136,8 +136,13 @@ async function simulateFailure(
   })
 }
 
+/** Without a list of locations, opens the position itself. */
 async function showLocations(client: BaseLanguageClient, uri: string, position: Position, locations: Location[]) {
   const { asUri, asPosition, asLocation } = client.protocol2CodeConverter
+  if (locations.length === 0) {
+    const selection = new vscode.Selection(asPosition(position), asPosition(position))
+    return void (await vscode.window.showTextDocument(asUri(uri), { selection, viewColumn: vscode.ViewColumn.Beside }))
+  }
   const editorLocations = locations.map(location => asLocation(location))
   await vscode.commands.executeCommand(
     'editor.action.showReferences',
@@ -157,7 +162,7 @@ async function showMenu(): Promise<void> {
     [
       { label: '$(warning) Show problems', command: 'workbench.actions.view.problems' },
       { label: '$(flame) Simulate failure…', command: 'foretell.simulate' },
-      { label: '$(clippy) Analyze nodetool output', command: 'foretell.analyzeNodetoolOutput' },
+      { label: '$(clippy) Diagnose error or nodetool output…', command: 'foretell.analyzeNodetoolOutput' },
       { label: '$(database) Show keyspace failure tolerance…', command: 'foretell.showKeyspace' },
       { label: '$(type-hierarchy) Show cluster map', command: 'foretell.showClusterMap' },
       { label: '$(debug-restart) Plan rolling restart', command: 'foretell.planRollingRestart' },

@@ -49,6 +49,7 @@ function createReportPanel(title: string, extensionUri: vscode.Uri): vscode.Webv
   const styles = findStyleFolder()
   const panel = vscode.window.createWebviewPanel('foretell.report', title, vscode.ViewColumn.Active, {
     enableFindWidget: true,
+    enableCommandUris: ['foretell.showPlaces'],
     localResourceRoots: styles ? [styles] : [],
   })
   panel.iconPath = vscode.Uri.joinPath(extensionUri, 'docs/images/icon.png')

@@ -21,6 +21,8 @@ export interface WhatIfSelection {
 export interface WhatIfPanel extends vscode.Disposable {
   /** Opens the page with the given selection, or with the previous one if it is omitted. */
   show(selection?: WhatIfSelection): void
+  /** Returns the replication that the user has entered on the page. */
+  getReplication(): string | undefined
 }
 
 /** The content of the page and its pending request. */
@@ -85,6 +87,7 @@ export function createWhatIfPanel(
       panel.iconPath = vscode.Uri.joinPath(extensionUri, 'docs/images/icon.png')
       attachPanel(panel)
     },
+    getReplication: () => state.selection.replication,
     dispose() {
       subscriptions.dispose()
       serializer.dispose()

@@ -24,7 +24,7 @@ export async function emptyState({ editor, folder, step, picture, status }: Stag
     assert.equal(await findIcon(page).count(), 0)
     await runCommand('Foretell: Get Started')
     await page.locator('.getting-started-step', { hasText: 'Open a cluster' }).waitFor()
-    for (const name of ['Open a Sample Cluster', 'Analyze nodetool Output', 'Create foretell.yaml'])
+    for (const name of ['Open a Sample Cluster', 'Diagnose Error or nodetool Output…', 'Create foretell.yaml'])
       await findButton(name).waitFor()
     assert.equal(await page.locator('.statusbar-item', { hasText: 'Foretell' }).count(), 0)
     await picture('walkthrough')

@@ -41,7 +41,7 @@ export async function nodetoolOutput({ editor, folder, step, picture, whatIf, st
     await page.locator('.view-line', { hasText: 'Datacenter:' }).first().click()
     await page.keyboard.press('Control+A')
     await status('selected')
-    await runCommand('Foretell: Analyze nodetool Output')
+    await runCommand('Foretell: Diagnose Error or nodetool Output')
     await whatIf
       .getByRole('button', { name: /^node / })
       .first()
@@ -61,7 +61,7 @@ export async function pastedOutput({ editor, folder, step, picture, whatIf, stat
   const output = formatStatus(createRunningNodes(['UN', 'DN', 'UN']))
   const analyzeClipboard = async (text: string) => {
     await page.evaluate(`navigator.clipboard.writeText(${JSON.stringify(text)})`)
-    await page.locator('.part.sidebar').getByRole('button', { name: 'Analyze nodetool Output' }).click()
+    await page.locator('.part.sidebar').getByRole('button', { name: 'Diagnose Error or nodetool Output' }).click()
   }
   await step('an empty folder has the icon, and other text gets a message that says what to paste', async () => {
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
