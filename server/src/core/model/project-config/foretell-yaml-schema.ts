@@ -13,6 +13,9 @@ import { validatePathPattern } from './path-pattern.ts'
 
 const describe = (text: string) => z.describe(text)
 
+const optional = <T extends z.ZodMiniType>(type: T, ...description: readonly string[]) =>
+  z.optional(type.check(describe(joinSentences(...description))))
+
 /** Marks a key that stays valid, but that completion does not offer. */
 const withoutEffect = z.meta({ deprecated: true, description: 'Has no effect.' })
 
@@ -73,31 +76,23 @@ const recordByName = <T extends z.ZodMiniType>(value: T) =>
 
 const node = z.strictObject(
   {
-    files: z.optional(
-      patterns().check(describe('Glob patterns for the files that belong to this node, relative to this file.')),
+    files: optional(patterns(), 'Glob patterns for the files that belong to this node, relative to this file.'),
+    address: optional(text, 'The address that other nodes use to connect to this node.'),
+    datacenter: optional(text, 'The datacenter of this node, if no configuration file sets it.'),
+    rack: optional(text, 'The rack of this node, if no configuration file sets it.'),
+    zone: optional(text, 'The availability zone of this node, if no manifest sets it.'),
+    cluster: optional(text, 'The name of the cluster that this node belongs to.'),
+    memory: optional(size, 'The memory (RAM) of the machine.'),
+    cores: optional(positiveInteger, 'The number of CPU cores of the machine.'),
+    java: optional(positiveInteger, 'The major version of Java, such as 11.'),
+    volumes: optional(
+      z.record(z.string(), z.string('a volume name'), 'a mapping from directories to volumes'),
+      'Maps each directory to the disk volume that it is on.',
     ),
-    address: z.optional(text.check(describe('The address that other nodes use to connect to this node.'))),
-    datacenter: z.optional(text.check(describe('The datacenter of this node, if no configuration file sets it.'))),
-    rack: z.optional(text.check(describe('The rack of this node, if no configuration file sets it.'))),
-    zone: z.optional(text.check(describe('The availability zone of this node, if no manifest sets it.'))),
-    cluster: z.optional(text.check(describe('The name of the cluster that this node belongs to.'))),
-    memory: z.optional(size.check(describe('The memory (RAM) of the machine.'))),
-    cores: z.optional(positiveInteger.check(describe('The number of CPU cores of the machine.'))),
-    java: z.optional(positiveInteger.check(describe('The major version of Java, such as 11.'))),
-    volumes: z.optional(
-      z
-        .record(z.string(), z.string('a volume name'), 'a mapping from directories to volumes')
-        .check(describe('Maps each directory to the disk volume that it is on.')),
-    ),
-    tokens: z.optional(
-      projectPath.check(
-        describe(
-          joinSentences(
-            'A file with the tokens of this node, or with the output of `nodetool ring` or `nodetool info -T`.',
-            'The path is relative to this file.',
-          ),
-        ),
-      ),
+    tokens: optional(
+      projectPath,
+      'A file with the tokens of this node, or with the output of `nodetool ring` or `nodetool info -T`.',
+      'The path is relative to this file.',
     ),
     gateway: z.optional(booleanValue.check(withoutEffect)),
     state: z.optional(state),
@@ -109,53 +104,37 @@ const node = z.strictObject(
 
 const datacenter = z.strictObject(
   {
-    role: z.optional(
-      z
-        .enum(['operational', 'analytics', 'search'], 'operational, analytics or search')
-        .check(describe('The kind of workload that this datacenter serves.')),
+    role: optional(
+      z.enum(['operational', 'analytics', 'search'], 'operational, analytics or search'),
+      'The kind of workload that this datacenter serves.',
     ),
     state: z.optional(state),
     cassandra: z.optional(cassandraVersion.check(withoutEffect)),
-    load: z.optional(
-      size.check(
-        describe(
-          joinSentences(
-            'The compressed size of the data on one node, as in the Load column of `nodetool status`.',
-            'It is used to estimate streaming times.',
-          ),
-        ),
+    load: optional(
+      size,
+      'The compressed size of the data on one node, as in the Load column of `nodetool status`.',
+      'It is used to estimate streaming times.',
+    ),
+    capacity: optional(
+      z.strictObject(
+        {
+          readsPerSecond: optional(perSecond, 'The reads per second that one node can sustain.'),
+          writesPerSecond: z.optional(perSecond.check(withoutEffect)),
+        },
+        'a mapping with readsPerSecond',
       ),
+      'The request rate that one node can serve within your latency goal. No file or metric shows it,',
+      'so measure it with a load test, such as cassandra-easy-stress.',
     ),
-    capacity: z.optional(
-      z
-        .strictObject(
-          {
-            readsPerSecond: z.optional(perSecond.check(describe('The reads per second that one node can sustain.'))),
-            writesPerSecond: z.optional(perSecond.check(withoutEffect)),
-          },
-          'a mapping with readsPerSecond',
-        )
-        .check(
-          describe(
-            joinSentences(
-              'The request rate that one node can serve within your latency goal. No file or metric shows it,',
-              'so measure it with a load test, such as cassandra-easy-stress.',
-            ),
-          ),
-        ),
-    ),
-    windows: z.optional(
-      z
-        .strictObject(
-          {
-            rebuild: z.optional(
-              duration.check(describe('The time limit for `nodetool rebuild` of all nodes in this datacenter.')),
-            ),
-            replace: z.optional(duration.check(describe('The time limit for replacing a dead node.'))),
-          },
-          'a mapping with rebuild or replace',
-        )
-        .check(describe('Time limits for maintenance in this datacenter.')),
+    windows: optional(
+      z.strictObject(
+        {
+          rebuild: optional(duration, 'The time limit for `nodetool rebuild` of all nodes in this datacenter.'),
+          replace: optional(duration, 'The time limit for replacing a dead node.'),
+        },
+        'a mapping with rebuild or replace',
+      ),
+      'Time limits for maintenance in this datacenter.',
     ),
   },
   'a mapping of datacenter settings',
@@ -166,13 +145,9 @@ const link = z.strictObject(
     between: z
       .tuple([text, text], 'two datacenters, such as [dc1, dc2]')
       .check(describe('The two datacenters that this link connects.')),
-    roundTrip: z.optional(
-      duration.check(describe('The round-trip time of this link. Measure it with `ping` between nodes.')),
-    ),
-    rate: z.optional(
-      rate.check(describe('The bandwidth in one direction. Measure it with `iperf3` outside the tunnel.')),
-    ),
-    mtu: z.optional(mtu.check(describe('The MTU of this link, in bytes.'))),
+    roundTrip: optional(duration, 'The round-trip time of this link. Measure it with `ping` between nodes.'),
+    rate: optional(rate, 'The bandwidth in one direction. Measure it with `iperf3` outside the tunnel.'),
+    mtu: optional(mtu, 'The MTU of this link, in bytes.'),
   },
   'a mapping of link settings',
 )
@@ -181,64 +156,36 @@ const workload = z.strictObject(
   {
     keyspace: text.check(describe('The keyspace that this workload reads and writes.')),
     // Levels that the server rejects for reads or writes are accepted here, and reported by rules.
-    read: z.optional(levelEnum(levels).check(describe('The consistency level of reads.'))),
-    write: z.optional(levelEnum(levels).check(describe('The consistency level of writes.'))),
-    serial: z.optional(
-      levelEnum(['SERIAL', 'LOCAL_SERIAL']).check(
-        describe('The serial consistency level of lightweight transactions (`IF …`).'),
-      ),
+    read: optional(levelEnum(levels), 'The consistency level of reads.'),
+    write: optional(levelEnum(levels), 'The consistency level of writes.'),
+    serial: optional(
+      levelEnum(['SERIAL', 'LOCAL_SERIAL']),
+      'The serial consistency level of lightweight transactions (`IF …`).',
     ),
-    strong: z.optional(
-      z
-        .literal([true, 'local', false], 'true, local or false')
-        .check(
-          describe(
-            'Whether reads must see the latest write to the keyspace: from anywhere (`true`), or from their own datacenter (`local`).',
-          ),
-        ),
+    strong: optional(
+      z.literal([true, 'local', false], 'true, local or false'),
+      'Whether reads must see the latest write to the keyspace: from anywhere (`true`), or from their own datacenter (`local`).',
     ),
-    clients: z.optional(stringList.check(describe('The datacenters that the clients are in.'))),
-    failover: z.optional(
-      stringList.check(describe('The datacenters that clients fail over to when their local datacenter is down.')),
+    clients: optional(stringList, 'The datacenters that the clients are in.'),
+    failover: optional(stringList, 'The datacenters that clients fail over to when their local datacenter is down.'),
+    failoverWhen: optional(
+      z.enum(['down', 'unavailable']),
+      'When clients fail over: if their datacenter has no live node (`down`, the default), or also if a request is `unavailable` there.',
     ),
-    failoverWhen: z.optional(
-      z
-        .enum(['down', 'unavailable'])
-        .check(
-          describe(
-            'When clients fail over: if their datacenter has no live node (`down`, the default), or also if a request is `unavailable` there.',
-          ),
-        ),
+    writesPerSecond: optional(
+      perSecond,
+      'The total writes per second of all clients of this workload.',
+      'Sum OneMinuteRate of the ClientRequest metric Latency, scope Write, over all nodes.',
     ),
-    writesPerSecond: z.optional(
-      perSecond.check(
-        describe(
-          joinSentences(
-            'The total writes per second of all clients of this workload.',
-            'Sum OneMinuteRate of the ClientRequest metric Latency, scope Write, over all nodes.',
-          ),
-        ),
-      ),
+    readsPerSecond: optional(
+      perSecond,
+      'The total reads per second of all clients of this workload.',
+      'Sum OneMinuteRate of the ClientRequest metric Latency, scope Read, over all nodes.',
     ),
-    readsPerSecond: z.optional(
-      perSecond.check(
-        describe(
-          joinSentences(
-            'The total reads per second of all clients of this workload.',
-            'Sum OneMinuteRate of the ClientRequest metric Latency, scope Read, over all nodes.',
-          ),
-        ),
-      ),
-    ),
-    meanWriteSize: z.optional(
-      size.check(
-        describe(
-          joinSentences(
-            'The mean serialized size of one write, such as 400B.',
-            'Since Cassandra 4.0, use the mean of the ClientRequest metric MutationSizeHistogram, scope Write.',
-          ),
-        ),
-      ),
+    meanWriteSize: optional(
+      size,
+      'The mean serialized size of one write, such as 400B.',
+      'Since Cassandra 4.0, use the mean of the ClientRequest metric MutationSizeHistogram, scope Write.',
     ),
   },
   'a mapping of workload settings',
@@ -247,10 +194,9 @@ const workload = z.strictObject(
 const suppression = z.strictObject(
   {
     rule: text.check(describe('A rule id, or a group of rules such as `seeds/*`.')),
-    entity: z.optional(
-      text.check(
-        describe('Limits the suppression to one node, datacenter, keyspace, setting or other entity, by name.'),
-      ),
+    entity: optional(
+      text,
+      'Limits the suppression to one node, datacenter, keyspace, setting or other entity, by name.',
     ),
     until: z.optional(
       z
@@ -260,7 +206,7 @@ const suppression = z.strictObject(
           describe('The last day on which the suppression applies.'),
         ),
     ),
-    reason: z.optional(text.check(describe('Why the finding is acceptable.'))),
+    reason: optional(text, 'Why the finding is acceptable.'),
   },
   'a mapping of suppression settings',
 )
@@ -268,111 +214,80 @@ const suppression = z.strictObject(
 export const foretellYamlSchema = z.strictObject(
   {
     cassandra: z.optional(cassandraVersion),
-    upgradeTo: z.optional(cassandraVersion.check(describe('The Cassandra version that you plan to upgrade to.'))),
-    java: z.optional(positiveInteger.check(describe('The major version of Java, such as 11.'))),
+    upgradeTo: optional(cassandraVersion, 'The Cassandra version that you plan to upgrade to.'),
+    java: optional(positiveInteger, 'The major version of Java, such as 11.'),
     wireguardTools: z.optional(toolsVersion),
-    clusters: z.optional(
-      recordByName(z.strictObject({ cassandra: z.optional(cassandraVersion) }, 'a mapping of cluster settings')).check(
-        describe('Facts about each cluster that its configuration files do not contain, by cluster_name.'),
+    clusters: optional(
+      recordByName(z.strictObject({ cassandra: z.optional(cassandraVersion) }, 'a mapping of cluster settings')),
+      'Facts about each cluster that its configuration files do not contain, by cluster_name.',
+    ),
+    datacenters: optional(
+      recordByName(datacenter),
+      'Facts about each datacenter that the configuration files do not contain, by name.',
+    ),
+    nodes: optional(recordByName(node), 'Facts about each node that its configuration files do not contain, by name.'),
+    layout: optional(
+      patterns('datacenter', 'node'),
+      'Path patterns that give the datacenter and node of a file, such as `{datacenter}/{node}/**`.',
+    ),
+    exclude: optional(patterns(), 'Glob patterns for files to ignore, relative to this file.'),
+    network: optional(
+      z.strictObject(
+        {
+          underlayMtu: optional(mtu, 'The MTU of the network that carries the tunnels, in bytes.'),
+          links: optional(z.array(link, 'a list of links'), 'The network links between datacenters.'),
+          localRoundTrip: optional(
+            duration,
+            'The round-trip time within a datacenter. Measure it with `ping` between nodes.',
+          ),
+        },
+        'a mapping of network settings',
       ),
+      'The underlying network that connects the nodes and carries any tunnels.',
     ),
-    datacenters: z.optional(
-      recordByName(datacenter).check(
-        describe('Facts about each datacenter that the configuration files do not contain, by name.'),
+    workloads: optional(
+      z.array(workload, 'a list of workloads'),
+      'How clients use each keyspace: their datacenters, consistency levels and request rates.',
+    ),
+    longestOutage: optional(duration, 'The longest outage that the cluster must survive without needing a repair.'),
+    repair: optional(
+      z.strictObject(
+        {
+          interval: optional(duration, 'The interval in which every table is repaired once.'),
+          windows: optional(
+            z.record(z.string(), z.string('a window such as Sat 02:00-06:00'), 'a mapping from datacenters to windows'),
+            'The repair window of each datacenter, such as `Sat 02:00-06:00`.',
+          ),
+          throughput: optional(
+            rate,
+            'The rate at which one node validates data. Divide its load by the time that a full repair',
+            'spends in validation (see Validation in `nodetool compactionstats`).',
+          ),
+        },
+        'a mapping of repair settings',
       ),
-    ),
-    nodes: z.optional(
-      recordByName(node).check(describe('Facts about each node that its configuration files do not contain, by name.')),
-    ),
-    layout: z.optional(
-      patterns('datacenter', 'node').check(
-        describe('Path patterns that give the datacenter and node of a file, such as `{datacenter}/{node}/**`.'),
-      ),
-    ),
-    exclude: z.optional(patterns().check(describe('Glob patterns for files to ignore, relative to this file.'))),
-    network: z.optional(
-      z
-        .strictObject(
-          {
-            underlayMtu: z.optional(mtu.check(describe('The MTU of the network that carries the tunnels, in bytes.'))),
-            links: z.optional(
-              z.array(link, 'a list of links').check(describe('The network links between datacenters.')),
-            ),
-            localRoundTrip: z.optional(
-              duration.check(
-                describe('The round-trip time within a datacenter. Measure it with `ping` between nodes.'),
-              ),
-            ),
-          },
-          'a mapping of network settings',
-        )
-        .check(describe('The underlying network that connects the nodes and carries any tunnels.')),
-    ),
-    workloads: z.optional(
-      z
-        .array(workload, 'a list of workloads')
-        .check(describe('How clients use each keyspace: their datacenters, consistency levels and request rates.')),
-    ),
-    longestOutage: z.optional(
-      duration.check(describe('The longest outage that the cluster must survive without needing a repair.')),
-    ),
-    repair: z.optional(
-      z
-        .strictObject(
-          {
-            interval: z.optional(duration.check(describe('The interval in which every table is repaired once.'))),
-            windows: z.optional(
-              z
-                .record(
-                  z.string(),
-                  z.string('a window such as Sat 02:00-06:00'),
-                  'a mapping from datacenters to windows',
-                )
-                .check(describe('The repair window of each datacenter, such as `Sat 02:00-06:00`.')),
-            ),
-            throughput: z.optional(
-              rate.check(
-                describe(
-                  joinSentences(
-                    'The rate at which one node validates data. Divide its load by the time that a full repair',
-                    'spends in validation (see Validation in `nodetool compactionstats`).',
-                  ),
-                ),
-              ),
-            ),
-          },
-          'a mapping of repair settings',
-        )
-        .check(describe('The repair schedule.')),
+      'The repair schedule.',
     ),
     clockSkew: z.optional(duration.check(withoutEffect)),
-    assertions: z.optional(
-      stringList.check(
-        describe(
-          joinSentences(
-            'Assertions that are checked in the editor and in CI. Examples:',
-            '`shop LOCAL_QUORUM from dc1 survives any 1 rack`, `shop survives any 1 datacenter for 6h`,',
-            '`every keyspace survives any 1 rack and any 1 gateway`,',
-            '`every datacenter reaches every other without any 1 gateway`, `shop LOCAL_QUORUM from dc1 stays local`,',
-            '`hints of a 2h loss of dc2 are delivered within 6h`, `dc3 rebuilds within 1d`.',
-            'The declared values can show that the last two fail, but never prove that they pass.',
-          ),
-        ),
+    assertions: optional(
+      stringList,
+      'Assertions that are checked in the editor and in CI. Examples:',
+      '`shop LOCAL_QUORUM from dc1 survives any 1 rack`, `shop survives any 1 datacenter for 6h`,',
+      '`every keyspace survives any 1 rack and any 1 gateway`,',
+      '`every datacenter reaches every other without any 1 gateway`, `shop LOCAL_QUORUM from dc1 stays local`,',
+      '`hints of a 2h loss of dc2 are delivered within 6h`, `dc3 rebuilds within 1d`.',
+      'The declared values can show that the last two fail, but never prove that they pass.',
+    ),
+    rules: optional(
+      z.record(
+        z.string(),
+        z.enum(['off', 'error', 'warning', 'info', 'hint'], '"off", error, warning, info or hint'),
+        'a mapping from rule ids to severities',
       ),
+      'Sets the severity of a rule, or disables the rule with "off".',
     ),
-    rules: z.optional(
-      z
-        .record(
-          z.string(),
-          z.enum(['off', 'error', 'warning', 'info', 'hint'], '"off", error, warning, info or hint'),
-          'a mapping from rule ids to severities',
-        )
-        .check(describe('Sets the severity of a rule, or disables the rule with "off".')),
-    ),
-    suppress: z.optional(
-      z.array(suppression, 'a list of suppressions').check(describe('Known findings to hide, by rule and entity.')),
-    ),
-    baseline: z.optional(repositoryPath.check(describe('The baseline file, which lists known findings to hide.'))),
+    suppress: optional(z.array(suppression, 'a list of suppressions'), 'Known findings to hide, by rule and entity.'),
+    baseline: optional(repositoryPath, 'The baseline file, which lists known findings to hide.'),
   },
   'a mapping',
 )
