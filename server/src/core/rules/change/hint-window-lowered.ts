@@ -26,7 +26,10 @@ export default defineRule({
     'Keep the old max_hint_window, or repair each node that is down for longer than the new value. ' +
     '`nodetool setmaxhintwindow` changes the value without a restart.',
   sources: ['Cassandra: StorageProxy.shouldHint', 'cassandra.yaml: max_hint_window'],
-  supersededBy: [{ rule: 'hints/outlived-by-outage', sharing: 'setting' }],
+  supersededBy: [
+    { rule: 'hints/outlived-by-outage', sharing: 'setting' },
+    { rule: 'settings/duration-too-short', sharing: 'setting' },
+  ],
   invalid: `
 #- cluster: 1x3
 #- edit

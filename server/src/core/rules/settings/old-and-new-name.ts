@@ -11,7 +11,7 @@ import { getNodeSettingLoadErrors, validateNodeSettings } from '../../model/node
 import { defineRule, type Fix } from '../rule.ts'
 import { deleteYamlEntry, replaceSpan } from '../shared/line-edits.ts'
 import { findLegacyNameEntries, findYamlEntryByPath } from './entry-lookup.ts'
-import { suggestQuantityCorrection } from './quantity-suggestions.ts'
+import { suggestQuantityCorrections } from './quantity-suggestions.ts'
 
 export default defineRule({
   id: 'settings/old-and-new-name',
@@ -117,7 +117,7 @@ function buildRemoveLegacyFix({ yaml, version }: Node, legacyName: string, name:
   const parsed = type && value?.kind === 'scalar' && !value.placeholder ? parseQuantity(value.text, type) : undefined
   const edits = [deleteYamlEntry(entry)]
   if (type && value?.kind === 'scalar' && parsed?.ok === false) {
-    const amount = suggestQuantityCorrection(value.text, type, name, parsed.error)
+    const [amount] = suggestQuantityCorrections(value.text, { name, series: version.series, type }, parsed.error)
     if (amount === undefined) return []
     edits.push(replaceSpan(value.span, amount))
   }

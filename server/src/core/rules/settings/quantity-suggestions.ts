@@ -3,37 +3,82 @@
  *
  * Bits and bytes are kept apart. If a unit could be either, there is no suggestion.
  */
-import { formatQuantity, type QuantityError, type QuantityType } from '../../catalog/quantity.ts'
+import {
+  formatQuantity,
+  listQuantityUnits,
+  parseQuantity,
+  type QuantityError,
+  type QuantityType,
+  toBaseAmount,
+} from '../../catalog/quantity.ts'
 import { listSettingAliases } from '../../catalog/settings-catalog.ts'
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import { unique } from '../../collections/lists.ts'
+import { knownValue } from '../../source/fact.ts'
 import { findLegacyUnit } from '../../validation/cassandra-yaml/load/legacy-converters.ts'
+import { getDefaultSetting } from '../../validation/cassandra-yaml/settings/effective-setting.ts'
 
-/**
- * Suggests valid text for a quantity, or returns undefined if the intent is unclear. A bare number is read in the unit
- * of the legacy name of `setting`.
- */
-export function suggestQuantityCorrection(
-  text: string,
-  type: QuantityType,
-  setting: string,
-  error: QuantityError,
-): string | undefined {
-  const match = /^(\d{1,15})\s*([a-zA-Zµ]*)(\/s(?:ec)?)?$/.exec(text.trim())
-  if (!match) return undefined
-  const [, digits = '', unit = '', perSecond = ''] = match
-  const number = Number(digits)
-  if (unit === '') return suggestForBareNumber(number, type, setting)
-  if (type.kind === 'duration') return perSecond === '' ? suggestDuration(number, unit, type, error) : undefined
-  if (error !== 'grammar') return undefined
-  if (type.kind === 'rate') return suggestRate(number, unit, type)
-  const storageUnit = storageUnits[unit.toLowerCase()]
-  return storageUnit === undefined || perSecond !== '' ? undefined : `${digits}${storageUnit}`
+interface QuantitySetting {
+  readonly name: string
+  readonly series: VersionSeries
+  readonly type: QuantityType
 }
 
-function suggestForBareNumber(number: number, type: QuantityType, setting: string): string | undefined {
-  const legacyUnitSize = listSettingAliases(setting)
-    .map(name => findLegacyUnit(name)?.amount)
-    .find(size => size !== undefined)
-  return legacyUnitSize === undefined ? undefined : formatQuantity(number * legacyUnitSize, type)
+/** Lists valid texts for a quantity, the most likely first. The list is empty if the intent is unclear. */
+export function suggestQuantityCorrections(text: string, setting: QuantitySetting, error: QuantityError): string[] {
+  const match = /^(\d{1,15})\s*([a-zA-Zµ]*)(\/s(?:ec)?)?$/.exec(text.trim())
+  if (!match) return []
+  const [, digits = '', unit = '', perSecond = ''] = match
+  const [number, { type }] = [Number(digits), setting]
+  if (unit === '') return suggestForBareNumber(number, setting)
+  if (type.kind === 'duration') return [(perSecond === '' && suggestDuration(number, unit, type, error)) || []].flat()
+  if (error !== 'grammar') return []
+  if (type.kind === 'rate') return [suggestRate(number, unit, type) ?? []].flat()
+  const storageUnit = storageUnits[unit.toLowerCase()]
+  return storageUnit === undefined || perSecond !== '' ? [] : [`${digits}${storageUnit}`]
+}
+
+/** Returns the default in milliseconds, bytes or bytes per second, unless it is 0 or calculated at startup. */
+export function findDefaultAmount(series: VersionSeries, name: string): number | undefined {
+  const amount = knownValue(getDefaultSetting(series, name))
+  return typeof amount === 'number' && amount > 0 ? amount : undefined
+}
+
+/** A value this many times below its default is taken for a mistake in the unit. */
+export const implausibleFactor = 100
+
+const getDistance = (amount: number, usual: number): number => Math.max(amount / usual, usual / amount)
+
+/** Lists the amounts that a number gives in some unit and that are near the default, the closest first. */
+export function listAmountsNearDefault(number: number, kind: QuantityType['kind'], usual: number): readonly number[] {
+  return listQuantityUnits(kind)
+    .map(unit => toBaseAmount(BigInt(number), unit, kind))
+    .filter(amount => getDistance(amount, usual) < 30)
+    .sort((a, b) => getDistance(a, usual) - getDistance(b, usual))
+}
+
+/** The number is in a unit that lands near the default, or else in the unit of the setting's legacy name. */
+function suggestForBareNumber(number: number, { name, series, type }: QuantitySetting): string[] {
+  const legacy = listSettingAliases(name)
+    .flatMap(alias => findLegacyUnit(alias)?.amount ?? [])
+    .slice(0, 1)
+    .map(size => number * size)
+  const usual = number === 0 ? undefined : findDefaultAmount(series, name)
+  const amounts =
+    usual === undefined ? legacy : chooseAmounts(listAmountsNearDefault(number, type.kind, usual), legacy[0], usual)
+  return unique(
+    amounts.flatMap(amount => {
+      const text = formatQuantity(amount, type)
+      const parsed = parseQuantity(text, type)
+      return parsed.ok && (parsed.value.amount > 0 || number === 0) ? text : []
+    }),
+  )
+}
+
+/** Limits are often raised far above their default, so such a legacy value stands, unless a whole unit is too much. */
+function chooseAmounts(near: readonly number[], legacy: number | undefined, usual: number): readonly number[] {
+  if (legacy === undefined || legacy * implausibleFactor <= usual || legacy >= usual * 1000) return near
+  return legacy >= usual ? [legacy] : [...near, legacy]
 }
 
 const durationUnits: { [unit: string]: { readonly symbol: string; readonly millis: number } } = {}

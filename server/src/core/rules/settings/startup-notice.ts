@@ -138,7 +138,7 @@ function* checkRaisedTimeouts(context: NoticeContext): Iterable<Violation> {
     yield createNotice(context, name, 'informs', {
       headline: `The value of ${getStartupSettingName(config, name)} is below the minimum timeout`,
       detail: 'Cassandra will use the minimum of 10 ms instead.',
-      help: 'Set the timeout to at least 10 ms, or remove the line to use the default',
+      help: 'Remove the line to use the default, or set a timeout near it',
     })
   }
 }

@@ -22,7 +22,7 @@ import {
   suggestSettingKeys,
 } from './key-suggestions.ts'
 import { findUnknownSettingAdvice, type UnknownSettingAdvice } from './mistaken-keys-table.ts'
-import { suggestQuantityCorrection } from './quantity-suggestions.ts'
+import { suggestQuantityCorrections } from './quantity-suggestions.ts'
 
 export default defineRule({
   id: 'settings/unknown-key',
@@ -140,6 +140,6 @@ function buildRenameEdits(
   if (!type || value?.kind !== 'scalar' || value.placeholder) return [edit]
   const parsed = parseQuantity(value.text, type)
   if (parsed.ok) return [edit]
-  const amount = suggestQuantityCorrection(value.text, type, name, parsed.error)
+  const [amount] = suggestQuantityCorrections(value.text, { name, series, type }, parsed.error)
   return amount === undefined ? undefined : [edit, replaceSpan(value.span, amount)]
 }

@@ -5,11 +5,10 @@ import { findQuantityType, type QuantityError } from '../../catalog/quantity.ts'
 import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNodeSettingLoadErrors } from '../../model/node/settings-validation.ts'
-import type { SettingLoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
 import { defineRule } from '../rule.ts'
 import { replaceSpan } from '../shared/line-edits.ts'
 import { describeExpectedType, formatSettingValue } from '../shared/setting-values.ts'
-import { suggestQuantityCorrection } from './quantity-suggestions.ts'
+import { suggestQuantityCorrections } from './quantity-suggestions.ts'
 
 export default defineRule({
   id: 'settings/wrong-unit',
@@ -69,17 +68,20 @@ seed_provider:
     for (const error of getNodeSettingLoadErrors(node)) {
       if (error.kind !== 'wrong-unit') continue
       const { text = '', path, span, versionNote, quantityProblem: problem = 'grammar' } = error
-      const suggestion = suggestValue(error, problem)
+      const [{ series }, type] = [node.version, findQuantityType(error.type ?? '')]
+      const suggestions = type ? suggestQuantityCorrections(text, { name: path, series, type }, problem) : []
       yield {
         span,
         headline: `Cassandra will not start because the value ${formatSettingValue(path, text)} of ${path} ${quantityErrorMessages[problem]}`,
         detail: versionNote,
-        help: `Use ${suggestion ? code(suggestion) : describeExpectedType(node.version.series, error.type)}`,
+        help: `Use ${suggestions.length > 0 ? suggestions.map(code).join(' or ') : describeExpectedType(series, error.type)}`,
         entities: [nodeSettingEntity(node, path)],
         fixes: () =>
-          suggestion === undefined
-            ? []
-            : [{ title: `Replace with ${suggestion}`, safe: false, edits: [replaceSpan(span, suggestion)] }],
+          suggestions.map(value => ({
+            title: `Replace with ${value}`,
+            safe: false,
+            edits: [replaceSpan(span, value)],
+          })),
       }
     }
   },
@@ -90,9 +92,4 @@ const quantityErrorMessages: { readonly [P in QuantityError]: string } = {
   'unit-too-small': 'has a unit that is too small',
   'too-large': 'is too large',
   negative: 'is negative',
-}
-
-function suggestValue({ text, type, path }: SettingLoadError, problem: QuantityError): string | undefined {
-  const expectedType = findQuantityType(type ?? '')
-  return expectedType && suggestQuantityCorrection(text ?? '', expectedType, path, problem)
 }
