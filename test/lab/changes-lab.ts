@@ -4,10 +4,11 @@
  *
  * `--restarts`, `--plans` and `--data` select parts of the lab. `--small` runs every eighth edit, and runs the plans
  * only on the first version. `--skip=repair` and `--skip=rebuild` leave those commands out of the plans of `--data`, to
- * show that the lab then finds missing rows.
+ * show that the lab then finds missing rows. `--disk` runs only the last part of `--data`, which predicts a load.
  */
 import { withNodes } from './cassandra-node.ts'
 import { runDataLab } from './data-lab.ts'
+import { runDiskLab } from './disk-lab.ts'
 import { runPlanLab } from './plan-lab.ts'
 import { type ExperimentReporter, runRestartLab } from './restart-lab.ts'
 
@@ -15,7 +16,7 @@ const args = process.argv.slice(2)
 const versions = args.filter(arg => !arg.startsWith('--'))
 const isSmall = args.includes('--small')
 const skippedOperation = args.find(arg => arg.startsWith('--skip='))?.slice('--skip='.length)
-const allParts = ['--restarts', '--plans', '--data']
+const allParts = ['--restarts', '--plans', '--data', '--disk']
 const parts = allParts.some(part => args.includes(part)) ? args : allParts
 let [observed, mismatches] = [0, 0]
 
@@ -30,6 +31,7 @@ for (const version of versions) {
   if (isSmall && version !== versions[0]) continue
   if (parts.includes('--plans')) await withNodes(() => runPlanLab(version, observe))
   if (parts.includes('--data')) await withNodes(() => runDataLab(version, observe, { isSmall, skippedOperation }))
+  if (parts.includes('--data') || parts.includes('--disk')) await withNodes(() => runDiskLab(version, observe))
 }
 console.log(`${observed - mismatches} of ${observed} restarts and steps went as predicted`)
 process.exit(mismatches === 0 && observed > 0 ? 0 : 1)

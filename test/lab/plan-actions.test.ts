@@ -8,14 +8,17 @@ import { parseAction } from './plan-actions.ts'
 import {
   createGrowingWorkspace,
   createShrinkingWorkspace,
+  createUnevenWorkspace,
   growingPlans,
   type LabPlan,
   shrinkingPlans,
+  unevenPlans,
 } from './plan-workspaces.ts'
 
 test.each([
   ['growing', createGrowingWorkspace, growingPlans],
   ['shrinking', createShrinkingWorkspace, shrinkingPlans],
+  ['uneven', createUnevenWorkspace, unevenPlans],
 ])('the lab understands every action of the plans for the %s cluster', (_, createWorkspace, plans) => {
   let state = createWorkspace('5.0.9')
   for (const [procedure, request] of Object.values<LabPlan>(plans)) {

@@ -16,7 +16,12 @@ const formatKeyspace = (verb: 'CREATE' | 'ALTER', name: string, factors: string)
 const clientTable = 'CREATE TABLE shop.t (bucket int, id int, PRIMARY KEY (bucket, id));'
 
 /** Creates the nodes db1, db2 and so on, one for each entry of `datacenters`. All of them are seeds. */
-function createWorkspace(version: string, datacenters: readonly string[], schema: readonly string[]): PlanClusterState {
+function createWorkspace(
+  version: string,
+  datacenters: readonly string[],
+  schema: readonly string[],
+  config = '',
+): PlanClusterState {
   const seeds = datacenters.map((_, index) => getWorkspaceAddress(index + 1))
   const nodeFiles = datacenters.flatMap((datacenter, index) => {
     const name = `db${index + 1}`
@@ -34,7 +39,7 @@ function createWorkspace(version: string, datacenters: readonly string[], schema
   return createClusterState([
     ...nodeFiles,
     { path: schemaPath, text: `${schema.join('\n')}\n` },
-    { path: 'foretell.yaml', text: `cassandra: "${version}"\n` },
+    { path: 'foretell.yaml', text: `cassandra: "${version}"\n${config}` },
   ])
 }
 
@@ -68,6 +73,20 @@ export const createShrinkingWorkspace = (version: string): PlanClusterState =>
     ],
   )
 
+/** Three nodes in dc1, at RF 2. Node db3 replicates only an eighth of the ring, and has the smallest disk. */
+export const createUnevenWorkspace = (version: string): PlanClusterState =>
+  createWorkspace(
+    version,
+    ['dc1', 'dc1', 'dc1'],
+    [
+      formatKeyspace('CREATE', 'shop', "'dc1': 2"),
+      formatKeyspace('ALTER', 'system_distributed', "'dc1': 2"),
+      clientTable,
+      'CREATE TABLE shop.files (id int PRIMARY KEY, content blob);',
+    ],
+    'nodes: { db1: { disk: 1GiB }, db3: { disk: 100MiB } }\n',
+  )
+
 export type LabPlan = readonly [procedure: string, request: Partial<PlanRequest>]
 
 /** The plans for `createGrowingWorkspace`, in order. */
@@ -75,6 +94,11 @@ export const growingPlans = {
   encryption: ['internode-encryption', { to: 'all' }],
   addDatacenter: ['add-datacenter', { datacenter: 'dc2', hosts: [{ name: 'db3', address: getWorkspaceAddress(3) }] }],
   login: ['login', {}],
+} as const satisfies Record<string, LabPlan>
+
+/** The plan for `createUnevenWorkspace`. */
+export const unevenPlans = {
+  decommission: ['decommission', { node: 'db2' }],
 } as const satisfies Record<string, LabPlan>
 
 /** The plans for `createShrinkingWorkspace`, in order. */

@@ -129,6 +129,8 @@ export interface MountedVolume {
   readonly name: string
   /** Compose prefixes `name` with the project name, which the files do not state. */
   readonly hasUnknownPrefix?: boolean
+  /** The size that a claim template requests. */
+  readonly claimedBytes?: number | undefined
   /** The folder within the volume that is mounted. */
   readonly subPath?: string
   /** The mount, followed by the other declarations that determine which storage it refers to. */

@@ -4,6 +4,7 @@
  * step is computed from that step's files.
  */
 
+import { collectNodeLoads, type NodeLoads } from '../changes/disk-facts.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import type { Finding } from '../findings/finding.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
@@ -16,6 +17,7 @@ import type { PlanError } from './plan-error.ts'
 import type { NewHost, PlanClusterState, PlanRequest, PlanStep, Procedure } from './procedure.ts'
 import { listRestartPreconditions } from './rolling-restart.ts'
 import { generateSnapshotPlan } from './snapshot/snapshot-plan.ts'
+import { checkDiskSpace } from './step-disk-space.ts'
 import { checkNodesCanStart, listJoinBlockers } from './step-startup.ts'
 import { describeClientTolerance, evaluateStepGuarantee, getClientResilienceRows } from './step-tolerance.ts'
 import { endTemporaryStates, pauseRepairsForRestarts } from './temporary-states.ts'
@@ -27,14 +29,19 @@ export function generatePlan(
   request: PlanRequest,
   initial: PlanClusterState,
 ): Result<Plan, PlanError> {
-  if (!initial.cluster.observed) return generateFromFiles(procedure, request, initial)
-  return generateSnapshotPlan(procedure.name, request, initial, (...input) => generateFromFiles(procedure, ...input))
+  // The files that stand in for saved output do not have its loads.
+  const loads = collectNodeLoads(initial.cluster)
+  const generate = (...input: [PlanRequest, PlanClusterState]) => generateFromFiles(procedure, ...input, loads)
+  return initial.cluster.observed
+    ? generateSnapshotPlan(procedure.name, request, initial, generate)
+    : generate(request, initial)
 }
 
 function generateFromFiles(
   procedure: Procedure,
   request: PlanRequest,
   initial: PlanClusterState,
+  loads: NodeLoads,
 ): Result<Plan, PlanError> {
   const start = enableOverrides(initial)
   const adapted = adaptRequestToDeployment(procedure.name, request, start)
@@ -44,7 +51,7 @@ function generateFromFiles(
   const outline = result.value
   const steps: PlannedStep[] = []
   for (const step of outline.steps) {
-    const planned = applyStep(step, steps, start, adapted.value.hosts)
+    const planned = applyStep(step, steps, start, { hosts: adapted.value.hosts, loads })
     if (!planned.ok) return planned
     steps.push(planned.value)
   }
@@ -83,7 +90,7 @@ function applyStep(
   step: PlanStep,
   earlier: readonly PlannedStep[],
   start: PlanClusterState,
-  hosts: readonly NewHost[],
+  { hosts, loads }: { readonly hosts: readonly NewHost[]; readonly loads: NodeLoads },
 ): Result<PlannedStep> {
   const before = earlier.at(-1)?.after ?? start
   const applied = applyStepEdit(before, step.edit?.(before) ?? new Map(), hosts)
@@ -103,6 +110,7 @@ function applyStep(
     purpose: step.purpose,
     preconditions: [
       ...(step.preconditions?.(before) ?? []),
+      ...checkDiskSpace(actions, { start: start.cluster, before: before.cluster, after: cluster }, loads),
       ...(step.restartsNodes ? listRestartPreconditions(before) : []),
       ...checkNodesCanStart(actions, start, after),
       ...blockers.map(({ message }) => ({ description: message, isMet: false })),

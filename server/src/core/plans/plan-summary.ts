@@ -61,6 +61,12 @@ const stepProblems: readonly StepProblem[] = [
   },
   {
     kind: 'unknown',
+    describe: steps => `${steps} may run out of disk space.`,
+    listDetails: ({ preconditions }) =>
+      preconditions.flatMap(({ topic, description }) => (topic === 'low-disk-space' ? description : [])),
+  },
+  {
+    kind: 'unknown',
     describe: steps => `${steps} may reduce availability.`,
     listDetails: ({ result: { guarantee } }) => (guarantee.isMet === undefined ? guarantee.reasons : []),
   },

@@ -47,8 +47,9 @@ export interface PlanPrecondition {
    * - `prediction`: clients are served while the step has nodes down.
    * - `paused-repairs` and `manual-rollout`: a temporary state that the last step must end.
    * - `new-host`: about a host or its files, which an operator provides by itself.
+   * - `low-disk-space`: a forecast that the summary warns about.
    */
-  readonly topic?: 'prediction' | 'paused-repairs' | 'manual-rollout' | 'new-host'
+  readonly topic?: 'prediction' | 'paused-repairs' | 'manual-rollout' | 'new-host' | 'low-disk-space'
 }
 
 export type PlanStepAction = PlanActionContent & {

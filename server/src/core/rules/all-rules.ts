@@ -26,6 +26,7 @@ import changeDatacenterDropped from './change/datacenter-dropped.ts'
 import changeDatacenterStopped from './change/datacenter-stopped.ts'
 import changeDetectionFaster from './change/detection-faster.ts'
 import changeDirectoryMoved from './change/directory-moved.ts'
+import changeDiskOverfilled from './change/disk-overfilled.ts'
 import changeEncryptionAtOnce from './change/encryption-at-once.ts'
 import changeFloatingImageTag from './change/floating-image-tag.ts'
 import changeGcGraceLowered from './change/gc-grace-lowered.ts'
@@ -274,6 +275,7 @@ import seedsTooFew from './seeds/too-few.ts'
 import seedsWrongSeparator from './seeds/wrong-separator.ts'
 import settingsCostlyValue from './settings/costly-value.ts'
 import settingsDeprecatedKey from './settings/deprecated-key.ts'
+import settingsDurationTooShort from './settings/duration-too-short.ts'
 import settingsKeyFromAnotherVersion from './settings/key-from-another-version.ts'
 import settingsMissingKey from './settings/missing-key.ts'
 import settingsNullValue from './settings/null-value.ts'
@@ -379,6 +381,7 @@ export const allRules: readonly AnyRule[] = [
   changeDatacenterStopped,
   changeDetectionFaster,
   changeDirectoryMoved,
+  changeDiskOverfilled,
   changeEncryptionAtOnce,
   changeFloatingImageTag,
   changeGcGraceLowered,
@@ -626,6 +629,7 @@ export const allRules: readonly AnyRule[] = [
   seedsWrongSeparator,
   settingsCostlyValue,
   settingsDeprecatedKey,
+  settingsDurationTooShort,
   settingsKeyFromAnotherVersion,
   settingsMissingKey,
   settingsNullValue,

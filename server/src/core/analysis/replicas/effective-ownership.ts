@@ -11,7 +11,7 @@ import { computeEffectiveOwnership, placeReplicas } from './replica-placement.ts
  * spread evenly over its nodes.
  */
 export function estimateEffectiveOwnership(
-  { topology, ring }: SimulatedCluster,
+  { topology, ring }: Pick<SimulatedCluster, 'topology' | 'ring'>,
   replication: RingReplication,
 ): Float64Array {
   const ownership = ring && computeEffectiveOwnership(placeReplicas(ring, replication))

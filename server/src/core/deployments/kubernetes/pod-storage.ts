@@ -9,6 +9,7 @@ import type { ContainerFacts, MountedVolume, StatefulSetFacts } from '../runtime
 import { type FlatField, flattenManifestFields, locateFields } from './flatten-fields.ts'
 import type { KubernetesObject } from './objects.ts'
 import type { PodInstance } from './pod-variables.ts'
+import { parseKubernetesQuantity } from './quantities.ts'
 import { findManifestField, readKubernetesListField, readManifestString } from './resource-fields.ts'
 
 export function readPodContainerFacts(pod: PodInstance, container: YamlNode, declared: Container): ContainerFacts {
@@ -34,15 +35,17 @@ function readMount(pod: PodInstance, mount: YamlNode): MountedVolume | undefined
   }
 }
 
-type VolumeSource = Pick<MountedVolume, 'kind' | 'name' | 'spans'>
+type VolumeSource = Pick<MountedVolume, 'kind' | 'name' | 'claimedBytes' | 'spans'>
 
 /** Finds the storage behind a volume name. A claim template takes precedence over a volume of the same name. */
 function resolveSource({ object, template, name: podName }: PodInstance, name: Located<string>): VolumeSource {
-  const claimTemplate = readKubernetesListField(object.root, 'spec', 'volumeClaimTemplates')
-    .map(item => readManifestString(item, 'metadata', 'name'))
-    .find(candidate => candidate?.value === name.value)
-  if (claimTemplate)
-    return { kind: 'claim', name: `${name.value}-${podName}`, spans: [claimTemplate.span, object.name.span] }
+  for (const item of readKubernetesListField(object.root, 'spec', 'volumeClaimTemplates')) {
+    const claimName = readManifestString(item, 'metadata', 'name')
+    if (claimName?.value !== name.value) continue
+    const size = readManifestString(item, 'spec', 'resources', 'requests', 'storage')
+    const claimedBytes = size && parseKubernetesQuantity(size.value)
+    return { kind: 'claim', name: `${name.value}-${podName}`, claimedBytes, spans: [claimName.span, object.name.span] }
+  }
   const volume = readKubernetesListField(template, 'spec', 'volumes').find(
     item => readManifestString(item, 'name')?.value === name.value,
   )

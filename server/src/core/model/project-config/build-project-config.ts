@@ -108,6 +108,7 @@ function readDatacenters(
         ...optionalField('role', datacenter.role),
         ...optionalField('state', datacenter.state),
         ...optionalField('loadBytes', parseOptional(datacenter.load, parseConfigSize)),
+        ...optionalField('diskBytes', parseOptional(datacenter.disk, parseConfigSize)),
         ...optionalField('readsPerSecond', datacenter.capacity?.readsPerSecond),
         ...optionalField(
           'rebuildMillis',
@@ -138,6 +139,7 @@ function readNodes({ nodes = {} }: ForetellYaml, { getKeySpan, getValueSpan }: S
         ...optionalField('zone', node.zone && located(node.zone, getValueSpan('nodes', name, 'zone'))),
         ...optionalField('cluster', node.cluster),
         ...optionalField('memoryBytes', node.memory && parseConfigSize(node.memory)),
+        ...optionalField('diskBytes', parseOptional(node.disk, parseConfigSize)),
         ...optionalField('cores', node.cores),
         ...optionalField('java', node.java),
         ...optionalField('volumes', node.volumes),

@@ -83,6 +83,7 @@ const node = z.strictObject(
     zone: optional(text, 'The availability zone of this node, if no manifest sets it.'),
     cluster: optional(text, 'The name of the cluster that this node belongs to.'),
     memory: optional(size, 'The memory (RAM) of the machine.'),
+    disk: optional(size, 'The size of the data volume of this node, if it differs from the rest of its datacenter.'),
     cores: optional(positiveInteger, 'The number of CPU cores of the machine.'),
     java: optional(positiveInteger, 'The major version of Java, such as 11.'),
     volumes: optional(
@@ -113,7 +114,12 @@ const datacenter = z.strictObject(
     load: optional(
       size,
       'The compressed size of the data on one node, as in the Load column of `nodetool status`.',
-      'It is used to estimate streaming times.',
+      'It is used to estimate streaming times and disk space.',
+    ),
+    disk: optional(
+      size,
+      'The size of the data volume of one node. It takes precedence over a volume claim.',
+      'With the load, it shows whether the data fits after a decommission or with a higher replication factor.',
     ),
     capacity: optional(
       z.strictObject(

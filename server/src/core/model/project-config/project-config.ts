@@ -13,6 +13,8 @@ export interface NodeConfig {
   readonly files?: readonly string[]
   readonly address?: Located<string>
   readonly memoryBytes?: number
+  /** The size of the data volume. */
+  readonly diskBytes?: number
   readonly cores?: number
   readonly java?: number
   readonly volumes?: Readonly<Record<string, string>>
@@ -33,6 +35,8 @@ export interface DatacenterProjectConfig {
   readonly state?: 'new' | 'joining'
   /** The size of the data on the disks of one node. */
   readonly loadBytes?: number
+  /** The size of the data volume of one node. */
+  readonly diskBytes?: number
   /** The capacity of one node. */
   readonly readsPerSecond?: number
   /** The maximum time for a rebuild of the datacenter. `replaceMillis` is the maximum for the replacement of a node. */

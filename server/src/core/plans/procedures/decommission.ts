@@ -26,7 +26,6 @@ import {
   listRetireActions,
   listSeedRemovalSteps,
 } from '../leaving-steps.ts'
-import { nodetoolCommands } from '../operator-commands.ts'
 import type { PlanError } from '../plan-error.ts'
 import type { PlanPrecondition, PlanStep, Procedure } from '../procedure.ts'
 import { createNodeOption } from '../procedure-options.ts'
@@ -125,10 +124,6 @@ const createDecommissionStep = (node: Node): PlanStep => ({
     ...checkRemainingNodes(state.cluster, findCurrentNodes(state, [node])),
     ...checkSimpleKeyspaces(state.cluster),
     ...listCmsPreconditions(state.cluster, node.name),
-    {
-      description: 'The remaining nodes have enough disk space for the data that they take over.',
-      verifyWith: nodetoolCommands.status,
-    },
   ],
   edit: state => draftNodeRemoval(state, [node]).contents,
   actions: after => [buildDecommissionAction([node], false), ...listRetireActions(after, [node], false)],

@@ -174,7 +174,6 @@ function listCopySteps(removal: DatacenterRemoval): readonly PlanStep[] {
     preconditions: () => [
       stableRingPrecondition,
       checkAllKeyspacesKnown(removal),
-      { description: `The nodes of datacenter ${successor} have enough disk space for the data.` },
       {
         description: joinSentences(
           msg`No client in datacenter ${successor} reads [keyspace|keyspaces] ${names.map(code)}`,

@@ -62,7 +62,6 @@ const createRemoveStep = (node: Node, { hostIds }: PlanRequest): PlanStep => ({
     ...checkRemainingNodes(state.cluster, findCurrentNodes(state, [node]), true),
     ...listAssumedAuthPreconditions(state.cluster),
     ...listCmsPreconditions(state.cluster, node.name),
-    { description: 'The remaining nodes have enough disk space for the data that they take over.' },
   ],
   edit: state => draftNodeRemoval(state, [node]).contents,
   actions: after => [

@@ -1,0 +1,60 @@
+/** The precondition on disk space, for the steps after which existing nodes hold more data. */
+
+import type { NodeLoads } from '../changes/disk-facts.ts'
+import { type DiskForecast, describeDiskUse, forecastDiskUse, type RingChange } from '../changes/disk-forecast.ts'
+import { matchByKeys } from '../changes/match-by-keys.ts'
+import { msg } from '../format/message-template.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import { nodetoolCommands } from './operator-commands.ts'
+import type { PlanPrecondition, PlanStepAction } from './procedure.ts'
+
+interface StepClusters {
+  /** The cluster before the plan, to which the loads belong. */
+  readonly start: Cluster
+  readonly before: Cluster
+  readonly after: Cluster
+}
+
+export function checkDiskSpace(
+  actions: readonly PlanStepAction[],
+  { start, before, after }: StepClusters,
+  loads: NodeLoads,
+): readonly PlanPrecondition[] {
+  const removesNodes = actions.some(({ data }) => data?.kind === 'decommission' || data?.kind === 'remove-node')
+  if (!removesNodes && !actions.some(action => action.kind === 'cql' && action.alters)) return []
+  const growing = forecastDiskUse(matchNodesByName(before, after), loads).map(({ datacenter }) => datacenter)
+  const forecasts = forecastDiskUse(matchNodesByName(start, after), loads).filter(({ datacenter }) =>
+    growing.includes(datacenter),
+  )
+  const unchecked = forecasts.flatMap(({ datacenter, use }) => (use ? [] : datacenter.name))
+  const description = removesNodes
+    ? 'The remaining nodes have enough disk space for the data that they take over.'
+    : msg`The nodes of [datacenter|datacenters] ${unchecked} have enough disk space for the data.`
+  return [
+    ...forecasts.flatMap(toPrecondition),
+    ...(unchecked.length > 0 ? [{ description, verifyWith: nodetoolCommands.status }] : []),
+  ]
+}
+
+export function matchNodesByName(before: Cluster, after: Cluster): RingChange {
+  const { pairs, added, removed } = matchByKeys(before.nodes, after.nodes, [({ name }) => name])
+  return { before, after, nodes: pairs, added, removed }
+}
+
+function toPrecondition(forecast: DiskForecast): readonly PlanPrecondition[] {
+  const { verdict, use } = forecast
+  if (!use) return []
+  const description = describeDiskUse(forecast, use)
+  switch (verdict) {
+    case 'overfull':
+      return [{ description: `${description} Enlarge the volumes or add nodes first.`, isMet: false }]
+    case 'tight':
+    case 'refused':
+    case 'may-overfill':
+      return [{ description, topic: 'low-disk-space' }]
+    case 'open':
+      return [{ description }]
+    case 'fits':
+      return [{ description, isMet: true }]
+  }
+}
