@@ -118,6 +118,15 @@ describe('resilience', () => {
     expect([allUp!.rows[0]!.tolerates.nodes, allUp!.restartBatches.length]).toEqual([1, 3])
   })
 
+  test('without a schema, an entered replication decides which nodes can be restarted', async () => {
+    const files = { 'status.txt': formatStatus(oneDown) }
+    expect((await runJson<ResilienceReport>(files, 'resilience')).clusters[0]!.restartBatches).toEqual([])
+    expect((await run(files, 'resilience')).output).toContain('enter it with `--replication`')
+    const [entered] = (await runJson<ResilienceReport>(files, 'resilience --replication 3')).clusters
+    expect(entered!.restartBatches).toEqual([['10.1.0.5']])
+    expect(entered!.unsafeToRestart).toEqual(['10.1.0.1', '10.1.0.3', '10.1.0.4', '10.1.0.6'])
+  })
+
   test.each([
     ['with tokens', true],
     ['without tokens', false],

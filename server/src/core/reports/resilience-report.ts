@@ -36,7 +36,7 @@ import type { Snapshot } from '../workspace/snapshot.ts'
 import { buildMeshResilience, type MeshResilience } from './mesh/mesh-resilience-report.ts'
 import { selectMeshes } from './mesh/select-meshes.ts'
 import { type ReportedSnapshot, reportSnapshot } from './scenario-lines.ts'
-import { type ScenarioRequest, type SelectedScenario, selectScenarios } from './select-scenarios.ts'
+import { type ScenarioRequest, type SelectedScenario, selectScenarios, toScenarioOptions } from './select-scenarios.ts'
 
 export interface ResilienceRowWithLatency extends ResilienceRow {
   /** The minimum latency from cross-datacenter round trips, if foretell.yaml declares them. */
@@ -62,7 +62,7 @@ export interface ClusterResilience {
   readonly sameReplicationAs?: Readonly<Record<string, string>>
   /** With authentication enabled, the read of `system_auth` behind a login, for each datacenter that has clients. */
   readonly workloads: readonly ResilienceRow[]
-  /** Always for the keyspaces in the files, never for an assumed or requested replication. */
+  /** Never for an assumed replication. A requested one counts only where the input states none. */
   readonly restartBatches: readonly (readonly string[])[]
   /** With `snapshot`: the nodes that must not be restarted until the down nodes are back. They are in no batch. */
   readonly unsafeToRestart?: readonly string[]
@@ -105,7 +105,7 @@ export function* buildResilienceReportTask(
   const selection = selectScenarios(snapshot, request)
   if (!selection.ok) return selection
   const pages: ResilienceTextReportData[] = []
-  for (const selected of selection.value) pages.push(yield* analyzeCluster(selected, request.allUp))
+  for (const selected of selection.value) pages.push(yield* analyzeCluster(selected, request))
   const clusters = pages.map(
     ({ scenario, scorecard, rows, representatives, workloads, restartPlan, assuming }): ClusterResilience => {
       // The rows of every keyspace are expanded lazily, because only programs read them.
@@ -144,7 +144,7 @@ export function limitResilienceRows({ report, pages }: ResilienceReportResult, m
   return { ...report, clusters }
 }
 
-function* analyzeCluster(selected: SelectedScenario, allUp = false): Task<ResilienceTextReportData> {
+function* analyzeCluster(selected: SelectedScenario, request: ResilienceRequest): Task<ResilienceTextReportData> {
   const { original, scenario, selection: filter } = selected
   const { cluster, logins, notices, hasUnplacedNodes } = scenario
   const projection = getClusterAnalysisInput(cluster)
@@ -171,7 +171,7 @@ function* analyzeCluster(selected: SelectedScenario, allUp = false): Task<Resili
     rows,
     representatives,
     workloads,
-    restartPlan: getRestartPlan(original, allUp),
+    restartPlan: getRestartPlan(original, toScenarioOptions(request)),
     assuming: unique(assuming),
   }
 }

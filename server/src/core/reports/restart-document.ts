@@ -5,6 +5,7 @@ import { unique } from '../collections/lists.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
 import { formatList, formatTruncatedList } from '../format/text-format.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
+import { assumedKeyspaceName } from '../simulation/scenario/scenario.ts'
 import type { ClusterRestartPlan, InterruptedWorkload } from '../simulation/verdict/restart-plan.ts'
 import { nameViews } from '../simulation/wording/dependency-messages.ts'
 import { describeKeyspaces } from '../simulation/wording/summary-lines.ts'
@@ -12,25 +13,32 @@ import { buildReportListBlock, type ReportBlock } from './document.ts'
 
 const maxNodesPerBatch = 12
 
+const replicationHint = 'If you know the replication, enter it with `--replication`. If keyspaces differ, try each.'
+
 export const noFailoverNote = 'A restart does not count on a failover to another datacenter.'
 
 /** `conditions` are further sentences about what can go wrong in any restart. */
 export function buildRestartBlocks(
   cluster: Cluster,
-  { batches, sequentialReason, blockedNodes, interruptedWorkloads }: ClusterRestartPlan,
+  plan: ClusterRestartPlan,
   conditions: readonly string[],
   verbose: boolean,
 ): readonly ReportBlock[] {
   const { nodes } = cluster
+  const { batches, sequentialReason, blockedNodes, interruptedWorkloads } = plan
   if (nodes.length < 2) return []
-  const heading = 'Rolling restart'
+  const heading = `Rolling restart${plan.isReplicationEntered ? ', with the replication that you entered' : ''}`
   const notes = [...describeInterruptions(interruptedWorkloads, cluster), ...conditions]
   if (blockedNodes.length > 0) {
     const maxNames = verbose ? nodes.length : maxNodesPerBatch
     const blocked = batches.length === 0 ? 'any node' : formatList(blockedNodes, maxNames).replace(' and ', ' or ')
+    const asksForReplication =
+      !plan.isReplicationEntered && cluster.keyspaces.some(({ name }) => name === assumedKeyspaceName)
     const offer = `${notes.length > 0 ? 'If you accept that, you' : 'You'} can restart ${batches.length > 1 ? 'one at a time: ' : ''}`
     return buildReportListBlock(heading, [
       `Do not restart ${blocked} now, because ${sequentialReason}.`,
+      ...describeUnprovenNodes(plan, maxNames),
+      ...(asksForReplication ? [replicationHint] : []),
       ...(batches.length === 0 ? [] : [...notes, `${offer}${formatList(batches.flat(), maxNames)}.`]),
     ])
   }
@@ -44,6 +52,18 @@ export function buildRestartBlocks(
     formatTruncatedList(batch, verbose ? batch.length : maxNodesPerBatch),
   ])
   return [{ kind: 'table', heading, columns: ['Batch', 'Nodes that can be down together'], rows, notes }]
+}
+
+function describeUnprovenNodes(
+  { blockedNodes, criticalNodes, unprovenReason }: ClusterRestartPlan,
+  maxNames: number,
+): readonly string[] {
+  if (unprovenReason === undefined || criticalNodes.length === blockedNodes.length) return []
+  if (criticalNodes.length === 0) return [`No restart is known to be safe, because ${unprovenReason}.`]
+  return [
+    `A restart of ${formatList(criticalNodes, maxNames).replace(' and ', ' or ')} can break a quorum.`,
+    `The other nodes are not known to be safe, because ${unprovenReason}.`,
+  ]
 }
 
 /** Keyspaces that are interrupted at the same level for the same clients share a sentence. */

@@ -1,7 +1,7 @@
 /**
  * The batches of a rolling restart: sets of nodes that can be down together while every workload, logins included,
- * stays available. Batches are computed only from replication that the files state. If that is not enough, nodes
- * restart one at a time.
+ * stays available. Batches are computed only from replication that the files state, or that the user enters where they
+ * state none. If that is not enough, nodes restart one at a time.
  */
 
 import { dependsOnPaths } from '../../analysis/cut-sets/degraded-cut-sets.ts'
@@ -11,6 +11,7 @@ import {
   type RestartWorkload,
 } from '../../analysis/cut-sets/restart-batches.ts'
 import { noFailure, resolveFailureUnits } from '../../analysis/network/reachability.ts'
+import { getDatacenterRf, getTotalRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { memoize } from '../../cache/memoize.ts'
 import { msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
@@ -29,7 +30,7 @@ import { listDependencies } from '../requests/dependencies.ts'
 import { listExpectedRequests, listLoginRequests } from '../requests/expected-requests.ts'
 import type { ExpectedRequest } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
-import type { Scenario } from '../scenario/scenario.ts'
+import type { Scenario, ScenarioOptions } from '../scenario/scenario.ts'
 import { buildScenario } from '../scenario/scenario.ts'
 import { computeTolerance } from '../tolerance/compute-tolerance.ts'
 import { judgeTolerance } from '../tolerance/tolerance.ts'
@@ -52,6 +53,12 @@ export interface ClusterRestartPlan {
   readonly sequentialReason: string | undefined
   /** Nodes whose restart is unsafe until the down nodes are back. Neither they nor the down nodes are in a batch. */
   readonly blockedNodes: readonly string[]
+  /** Nodes whose restart, on top of the down nodes, can break a request. This may rest on an assumed replication. */
+  readonly criticalNodes: readonly string[]
+  /** The reason that the other blocked nodes are not known to be safe, as a clause. */
+  readonly unprovenReason?: string
+  /** The plan rests on a replication that the user entered. */
+  readonly isReplicationEntered: boolean
 }
 
 /**
@@ -59,26 +66,66 @@ export interface ClusterRestartPlan {
  * LOCAL_QUORUM and QUORUM on keyspaces whose levels foretell.yaml does not declare, because code can raise the level of
  * a client and other applications may use the keyspace.
  */
-export function getRestartPlan(cluster: Cluster, allUp = false): ClusterRestartPlan {
-  const scenario = buildScenario(cluster, { allUp })
-  const { protectedWorkloads, ...plan } = getHealthyRestartPlan(getRunningCluster(cluster))
+export function getRestartPlan(original: Cluster, options: ScenarioOptions = {}): ClusterRestartPlan {
+  const running = getRunningCluster(original)
+  const entered = enterMissingReplication(running, options)
+  const isContradicted = entered !== undefined && contradictsOwnership(running, entered.substitute!)
+  const cluster = entered && !isContradicted ? entered.cluster : running
+  const scenario = buildScenario(cluster, { allUp: options.allUp })
+  const { protectedWorkloads: _, ...healthy } = getHealthyRestartPlan(cluster)
+  const plan = { ...healthy, isReplicationEntered: cluster !== running }
   const down = scenario.snapshot?.down ?? []
-  if (down.length === 0) return { ...plan, blockedNodes: [] }
-  const critical = new Set(evaluateDownNodes(scenario, protectedWorkloads).flatMap(impact => impact.criticalNodes))
-  for (const node of listCriticalViewPartners(scenario)) critical.add(node)
+  if (down.length === 0) return { ...plan, blockedNodes: [], criticalNodes: [] }
+  const { protectedWorkloads, interruptedWorkloads } = getHealthyRestartPlan(scenario.cluster)
+  const listCritical = (workloads: readonly RestartWorkload[]) =>
+    evaluateDownNodes(scenario, workloads).flatMap(impact => impact.criticalNodes)
+  const unsafe = new Set([...listCritical(protectedWorkloads), ...listCriticalViewPartners(scenario)])
+  const interrupting = new Set(listCritical(interruptedWorkloads.filter(({ login }) => login !== 'assumed')))
   // If the replication or some nodes are unknown, or coordinators differ, nothing shows that more can be down.
-  const isUnknown =
-    describeMissingInput(getRunningCluster(cluster)) !== undefined ||
-    dependsOnPaths(getClusterAnalysisInput(scenario.cluster).simulated)
-  const up = scenario.cluster.nodes.filter(node => !down.includes(node))
-  const listNames = (isBlocked: boolean) =>
-    up.flatMap(node => ((isUnknown || critical.has(node)) === isBlocked ? node.name : [])).sort(compareAscending)
+  const unprovenReason =
+    (isContradicted ? 'the Owns column shows another replication than you entered' : describeMissingInput(cluster)) ??
+    (dependsOnPaths(getClusterAnalysisInput(scenario.cluster).simulated) ? unreachableReplicasReason : undefined)
+  const isBlocked = (node: Node) => unprovenReason !== undefined || unsafe.has(node)
+  const listNames = (isListed: (node: Node) => boolean) =>
+    scenario.cluster.nodes
+      .flatMap(node => (!down.includes(node) && isListed(node) ? node.name : []))
+      .sort(compareAscending)
   return {
-    batches: listNames(false).map(name => [name]),
-    interruptedWorkloads: plan.interruptedWorkloads,
+    ...plan,
+    batches: listNames(node => !isBlocked(node)).map(name => [name]),
     sequentialReason: msg`[node|nodes] ${down} [is|are] already down`,
-    blockedNodes: listNames(true),
+    blockedNodes: listNames(isBlocked),
+    criticalNodes: listNames(node => unsafe.has(node) || interrupting.has(node)),
+    ...(unprovenReason && { unprovenReason }),
   }
+}
+
+const unreachableReplicasReason = 'some coordinators cannot reach every replica'
+
+/**
+ * Returns the scenario in which the entered replication fills in what the input leaves open. Real nodes are restarted,
+ * so it replaces no replication that is stated.
+ */
+function enterMissingReplication(cluster: Cluster, { replication, keyspaces }: ScenarioOptions): Scenario | undefined {
+  if (replication === undefined) return undefined
+  const stated = listUserKeyspaces(cluster)
+  const unknown = stated.filter(keyspace => !getRingReplication(keyspace)).map(({ name }): string => name)
+  const open = stated.length === 0 ? keyspaces : unknown.filter(name => keyspaces?.includes(name) ?? true)
+  const scenario = buildScenario(cluster, { replication, keyspaces: open?.filter(name => name !== authKeyspaceName) })
+  return scenario.substitute && scenario
+}
+
+/** Checks whether the `Owns` column of saved output proves that the cluster has another replication. */
+function contradictsOwnership(cluster: Cluster, entered: RingReplication): boolean {
+  const { derived } = buildScenario(cluster)
+  if (!derived || derived.mayBeSystem) return false
+  const differences =
+    entered.kind === 'simple' || derived.replication.kind === 'simple'
+      ? [getTotalRf(entered) - derived.total]
+      : cluster.datacenters.map(
+          ({ name }) => getDatacenterRf(entered, name) - getDatacenterRf(derived.replication, name),
+        )
+  return differences.some(difference => difference < 0 || (difference > 0 && !derived.isLowerBound))
 }
 
 /** Any two nodes of a datacenter can be partners, even if they share no range. */
@@ -94,7 +141,7 @@ function listCriticalViewPartners(scenario: Scenario): readonly Node[] {
   })
 }
 
-interface HealthyRestartPlan extends Omit<ClusterRestartPlan, 'blockedNodes'> {
+interface HealthyRestartPlan extends Pick<ClusterRestartPlan, 'batches' | 'interruptedWorkloads' | 'sequentialReason'> {
   /** The workloads of clients that tolerate the restart of any one node. */
   readonly protectedWorkloads: readonly RestartWorkload[]
 }
@@ -178,16 +225,19 @@ function explainUnsafeBatch(
         { ...request, failover: [] },
       )
       if (assessment?.unmet) return explainDependency(assessment.unmet.dependency)
-      if (assessment?.result !== 'ok') return 'some coordinators cannot reach every replica'
+      if (assessment?.result !== 'ok') return unreachableReplicasReason
     }
   }
   return undefined
 }
 
+const listUserKeyspaces = ({ keyspaces }: Cluster): Cluster['keyspaces'] =>
+  keyspaces.filter(({ isSystem, replication }) => !isSystem && replication.kind !== 'local')
+
 function describeMissingInput(cluster: Cluster): string | undefined {
   if (isPartialSnapshot(cluster)) return 'the saved nodetool output does not list every node'
-  const { keyspaces, nodesWithoutDatacenter } = cluster
-  const userKeyspaces = keyspaces.filter(({ isSystem, replication }) => !isSystem && replication.kind !== 'local')
+  const { nodesWithoutDatacenter } = cluster
+  const userKeyspaces = listUserKeyspaces(cluster)
   if (userKeyspaces.length === 0) return 'the real replication of your keyspaces is unknown'
   const unknown = userKeyspaces.filter(keyspace => !getRingReplication(keyspace))
   if (unknown.length > 0) return msg`the replication of [keyspace|keyspaces] ${unknown} is unknown`
