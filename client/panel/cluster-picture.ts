@@ -32,24 +32,28 @@ export interface PictureEvents {
   readonly planReplacement: ((node: string) => void) | undefined
 }
 
+/** Small nodes are labeled rack by rack, because the rack already shows what their names share. */
 const nodeSizes = [
-  { name: 'card', maxNodes: 30, maxLabelLength: 24 },
-  { name: 'compact', maxNodes: 200, maxLabelLength: 12 },
-  { name: 'dot', maxNodes: Number.POSITIVE_INFINITY, maxLabelLength: 12 },
+  { name: 'card', maxNodes: 24, maxLabelLength: 24 },
+  { name: 'compact', maxNodes: 200, maxLabelLength: 7 },
+  { name: 'dot', maxNodes: Number.POSITIVE_INFINITY, maxLabelLength: 7 },
 ] as const
 
 export function createClusterPicture(map: ClusterMap, events: PictureEvents): ClusterPicture {
-  const names = map.sites.map(({ racks }) => racks.flatMap(({ nodes }) => nodes.map(node => node.name)))
-  const size = nodeSizes.find(({ maxNodes }) => names.flat().length <= maxNodes)!
-  const labels = abbreviateNodeNames(names, size.maxLabelLength)
+  const names = map.sites.map(({ racks }) => racks.map(({ nodes }) => nodes.map(node => node.name)))
+  const size = nodeSizes.find(({ maxNodes }) => names.flat(2).length <= maxNodes)!
+  const groups = size.name === 'card' ? names.map(racks => racks.flat()) : names.flat()
+  const labels = abbreviateNodeNames(groups, size.maxLabelLength)
   let lose: readonly string[] = []
   const toggle = (ids: readonly string[]) => events.setFailure(toggleTargets(lose, ids))
   const stage = createElement('div', { class: `stage ${size.name}` })
+  stage.style.setProperty('--label', `${Math.max(...[...labels.values()].map(({ length }) => length))}ch`)
+  stage.style.setProperty('--sites', String(map.sites.length))
   const network = createNetworkPicture(map, stage, toggle)
   const sites = map.sites.map(site => renderSite(site, { map, labels, tunnels: network.inside(site.name), events }))
   const [first, ...others] = sites
   stage.append(
-    createElement('div', { class: `sites${network.between ? ' pair' : ''}` }, first, network.between, ...others),
+    createElement('div', { class: `sites ${network.layout}` }, first, network.between, ...others),
     ...network.below,
   )
   stage.addEventListener('click', ({ target }) => {
@@ -98,6 +102,9 @@ function renderSite(site: ClusterMapDatacenter, context: SiteContext): HTMLEleme
     map.isMesh || site.name === '' || nodes.length === 0
       ? createElement('strong', { class: 'datacenter' }, name)
       : renderTargetButton(`dc:${name}`, 'datacenter', name, label)
+  const mixedZones = new Set(
+    site.racks.flatMap(rack => (findRackZone(rack) === undefined ? rack.nodes.flatMap(({ zone }) => zone ?? []) : [])),
+  )
   const dead = nodes.filter(node => map.snapshot?.down.includes(node.name))
   return createElement(
     'div',
@@ -105,8 +112,13 @@ function renderSite(site: ClusterMapDatacenter, context: SiteContext): HTMLEleme
     createElement('div', { class: 'head' }, title, tunnels),
     createElement('div', { class: 'quorum' }),
     createElement('div', { class: 'racks' }, ...site.racks.map(rack => renderRack(rack, site, context))),
-    ...site.gateways.map(host => renderTargetButton(`gateway:${host}`, 'gateway', `⇄ ${host}`, `gateway ${host}`)),
-    ...(dead.length < nodes.length ? dead : []).map(node => renderDeadNode(node.name, events)),
+    createElement(
+      'div',
+      { class: 'foot' },
+      ...[...mixedZones].sort().map(zone => renderZone(zone, `zone ${zone}`)),
+      ...site.gateways.map(host => renderTargetButton(`gateway:${host}`, 'gateway', `⇄ ${host}`, `gateway ${host}`)),
+      ...(dead.length < nodes.length ? dead : []).map(node => renderDeadNode(node.name, events)),
+    ),
   )
 }
 
@@ -114,7 +126,7 @@ function renderDeadNode(name: string, { planReplacement }: PictureEvents): HTMLE
   const attributes = { type: 'button', class: 'plain', 'aria-label': `Plan replacement of ${name}` }
   return createElement(
     'p',
-    { class: 'dead' },
+    { class: 'down-now' },
     `${name} is down now. `,
     planReplacement &&
       createElement('button', { ...attributes, onclick: () => planReplacement(name) }, 'Plan replacement'),
@@ -125,25 +137,34 @@ function renderRack(rack: ClusterMapRack, site: ClusterMapDatacenter, context: S
   const nodes = createElement('div', { class: 'nodes' }, ...rack.nodes.map(node => renderNode(node, context)))
   if (context.map.isMesh) return nodes
   const name = rack.name || 'unknown rack'
-  const [zone, otherZone] = new Set(rack.nodes.map(node => node.zone))
-  const text = zone !== undefined && otherZone === undefined && zone !== name ? `${name} · ${zone}` : name
+  const zone = findRackZone(rack)
   const title =
     rack.name !== '' && site.name !== '' && site.racks.length > 1
-      ? renderTargetButton(`rack:${site.name}/${name}`, 'rack-name', text, `rack ${text} of ${site.name}`)
-      : createElement('span', { class: 'rack-name' }, text)
-  return createElement('div', { class: 'rack', role: 'group', 'aria-label': `rack ${name}` }, title, nodes)
+      ? renderTargetButton(`rack:${site.name}/${name}`, 'rack-name', name, `rack ${name} of ${site.name}`)
+      : createElement('span', { class: 'rack-name' }, name)
+  const head = createElement(
+    'div',
+    { class: 'rack-head' },
+    title,
+    zone && renderZone(zone, zone === name ? 'zone' : zone),
+  )
+  return createElement('div', { class: 'rack', role: 'group', 'aria-label': `rack ${name}` }, head, nodes)
 }
+
+/** Returns the zone that all nodes of the rack are in. */
+function findRackZone({ nodes }: ClusterMapRack): string | undefined {
+  return nodes.every(({ zone }) => zone === nodes[0]!.zone) ? nodes[0]?.zone : undefined
+}
+
+/** A zone has a button wherever it has nodes. */
+const renderZone = (zone: string, text: string): HTMLElement =>
+  renderTargetButton(`zone:${zone}`, 'zone', text, `zone ${zone}`)
 
 /** A node that saved output shows as down is no failure target, but can still be focused. */
 function renderNode({ name, address, isGateway }: ClusterMapNode, { map, labels }: SiteContext): HTMLElement {
   const isDead = map.snapshot?.down.includes(name) ?? false
-  const label = [
-    `${map.isMesh ? 'host' : 'node'} ${name}`,
-    isGateway && 'a gateway',
-    address !== name && address,
-    isDead && 'already down in the saved output',
-  ]
-  const kind = `node${isGateway ? ' passes-on' : ''}${isDead ? ' lost' : ''}`
+  const label = [`${map.isMesh ? 'host' : 'node'} ${name}`, isGateway && 'a gateway', address !== name && address]
+  const kind = `node${isGateway ? ' passes-on' : ''}`
   const button = renderTargetButton(`node:${name}`, kind, labels.get(name) ?? name, label.filter(Boolean).join(', '))
   Object.assign(button.dataset, { node: name, search: `${name} ${address}`.toLowerCase() })
   if (isDead) {

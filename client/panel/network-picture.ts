@@ -1,4 +1,4 @@
-/** The network in the cluster picture: the links between datacenters, their tunnels, and the zones. */
+/** The network in the cluster picture: the links between datacenters, and their tunnels. */
 import { pluralize } from '../../server/src/core/format/text-format.ts'
 import type { ClusterMap, ClusterMapLink } from '../../server/src/core/reports/cluster-map.ts'
 import { renderButton, renderCollapsed } from './controls.ts'
@@ -9,7 +9,11 @@ import type { PictureState } from './picture-marks.ts'
 /** More would be unreadable. The user finds further tunnels by searching. */
 const [maxListedTunnels, maxDrawnPaths, maxOpenLinks] = [60, 12, 10]
 
+/** This many datacenters fit in one row, with their links drawn below them. */
+const maxSitesInRow = 4
+
 export interface NetworkPicture {
+  readonly layout: 'pair' | 'row' | 'grid'
   /** The link that stands between the sites, if there are exactly two. */
   readonly between: HTMLElement | undefined
   readonly below: readonly Element[]
@@ -52,13 +56,14 @@ export function createNetworkPicture(map: ClusterMap, stage: HTMLElement, toggle
   const isPair = map.sites.length === 2 && links.length === 1
   const linkRow = createElement('div', { class: 'links' }, ...(isPair ? [] : links))
   const lines = createSvgElement('svg', { class: 'lines', 'aria-hidden': 'true' })
-  const drawLines = () => lines.replaceChildren(...drawFailedPaths(stage, lose, !isPair))
+  const drawLines = () => lines.replaceChildren(...drawFailedPaths(stage, lose))
   new ResizeObserver(drawLines).observe(stage)
+  const layout = links.length > 0 && map.sites.length <= maxSitesInRow ? 'row' : 'grid'
   return {
+    layout: isPair ? 'pair' : layout,
     between: isPair ? links[0] : undefined,
     below: [
       links.length > maxOpenLinks ? renderCollapsed('links', [pluralize(links.length, 'link')], linkRow) : linkRow,
-      renderZones(map),
       lines,
     ],
     tray,
@@ -88,9 +93,10 @@ function renderLink(
   const canFail = !map.isMesh && isDatacenter(a) && isDatacenter(b)
   if (!canFail && !tunnels) return undefined
   const name = map.sites.length === 2 ? 'link' : `${map.isMesh ? '' : 'link '}${a} – ${b}`
+  const [from, to] = [a, b].map(end => map.sites.findIndex(site => site.name === end)) as [number, number]
   return createElement(
     'div',
-    { class: 'link', 'data-one': a, 'data-other': b },
+    { class: 'link', 'data-one': a, 'data-other': b, style: `--from: ${from}; --span: ${to - from}` },
     canFail
       ? renderTargetButton(`link:${a}/${b}`, 'wire', name, `link ${a} – ${b}`)
       : createElement('span', { class: 'wire' }, name),
@@ -126,29 +132,17 @@ function markTunnels(
   button.classList.toggle('lost', downCount > 0)
 }
 
-function renderZones({ sites }: ClusterMap): HTMLElement {
-  const zones = new Set(
-    sites.flatMap(({ racks }) => racks.flatMap(({ nodes }) => nodes.flatMap(({ zone }) => zone ?? []))),
-  )
-  const buttons = [...zones]
-    .sort()
-    .map(zone => renderTargetButton(`zone:${zone}`, 'zone', `zone ${zone}`, `zone ${zone}`))
-  return createElement('div', { class: 'zones' }, ...buttons)
-}
-
-/** Draws a line between the ends of each failed tunnel or link. A click on the line restores it. */
-function drawFailedPaths(stage: HTMLElement, lose: readonly string[], drawsLinks: boolean): readonly SVGElement[] {
+/** Draws a line between the ends of each failed tunnel. A click on the line restores it. */
+function drawFailedPaths(stage: HTMLElement, lose: readonly string[]): readonly SVGElement[] {
   for (const end of stage.querySelectorAll('.cut-end')) end.classList.remove('cut-end')
   const origin = stage.getBoundingClientRect()
   const findTarget = (id: string) => stage.querySelector(`button[data-lose="${CSS.escape(id)}"]`)
   const findHost = (name: string) =>
     stage.querySelector(`[data-node="${CSS.escape(name)}"]`) ?? findTarget(`gateway:${name}`)
-  const failed = lose.filter(id => id.startsWith('tunnel:') || (drawsLinks && id.startsWith('link:')))
+  const failed = lose.filter(id => id.startsWith('tunnel:'))
   return failed.slice(0, maxDrawnPaths).flatMap(id => {
     const names = id.slice(id.indexOf(':') + 1).split('/')
-    const ends = names.flatMap(
-      name => (id.startsWith('link:') ? findTarget(`dc:${name}`)?.closest('.site') : findHost(name)) ?? [],
-    )
+    const ends = names.flatMap(name => findHost(name) ?? [])
     if (ends.length !== 2) return []
     const [from, to] = ends.map(end => {
       end.classList.add('cut-end')
@@ -156,7 +150,7 @@ function drawFailedPaths(stage: HTMLElement, lose: readonly string[], drawsLinks
       return { x: x + width / 2 - origin.x, y: bottom - origin.y }
     }) as [{ x: number; y: number }, { x: number; y: number }]
     // The line sags below the nodes, so that it covers no name.
-    const sag = id.startsWith('link:') ? 18 : 34
+    const sag = 34
     const d = `M${from.x} ${from.y}C${from.x} ${from.y + sag} ${to.x} ${to.y + sag} ${to.x} ${to.y}`
     const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 + 0.75 * sag }
     return createSvgElement(

@@ -7,8 +7,8 @@
 const splitName = (name: string): readonly string[] => name.split(/(?=[-._/:])/)
 
 /**
- * Returns a label of at most `maxLength` characters for each name. `sites` has the names of each datacenter. The part
- * that all nodes share is dropped first, and then the part that the nodes of one datacenter share.
+ * Returns a label of at most `maxLength` characters for each name. `sites` has the names of each datacenter or rack.
+ * The part that all nodes share is dropped first, and then the part that the nodes of one of them share.
  */
 export function abbreviateNodeNames(
   sites: readonly (readonly string[])[],
@@ -26,8 +26,9 @@ export function abbreviateNodeNames(
 }
 
 /**
- * Drops the leading and trailing parts that all names have. An ellipsis stands for the leading ones. A suffix other
- * than a domain stays if it fits, because the label `…r1` for pod `shop-dc1-r1-sts-0` would read as its rack's name.
+ * Drops the leading and trailing parts that all names have. An ellipsis stands for the leading ones, unless only a
+ * number is left. A suffix other than a domain stays if it fits, because the label `…r1` for pod `shop-dc1-r1-sts-0`
+ * would read as its rack's name.
  */
 function dropSharedParts(names: readonly string[], maxLength: number): readonly string[] {
   if (names.length < 2) return names
@@ -40,7 +41,8 @@ function dropSharedParts(names: readonly string[], maxLength: number): readonly 
   const buildLabels = (droppedCount: number) =>
     partLists.map(parts => {
       const rest = parts.slice(leading, parts.length - droppedCount).join('')
-      return leading > 0 ? `…${rest.slice(1)}` : rest
+      if (leading === 0) return rest
+      return [...rest.slice(1)].every(digit => digit >= '0' && digit <= '9') ? rest.slice(1) : `…${rest.slice(1)}`
     })
   const withSuffix = buildLabels(0)
   const keepsSuffix = withSuffix.every(label => label.length <= maxLength && !label.includes('.'))

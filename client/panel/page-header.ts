@@ -6,7 +6,7 @@ import { renderButton } from './controls.ts'
 import { createElement } from './create-element.ts'
 import type { WhatIfHost, WhatIfState } from './messages.ts'
 
-const editorCommands = { copy: 'Copy as Markdown', save: 'Save as HTML…', text: 'Open as text' }
+const exportCommands = { copy: 'Copy as Markdown', save: 'Save as HTML…', text: 'Open as text' }
 
 export function renderHeader(
   { cluster, lose, answer, savedOn }: WhatIfState,
@@ -22,9 +22,6 @@ export function renderHeader(
     clusters.length > 1
       ? createElement('select', { 'aria-label': 'Cluster', 'data-id': 'cluster', onchange }, ...options)
       : formatClusterName(cluster)
-  const commands = Object.entries(host.kind === 'editor' ? editorCommands : {}).map(([kind, label]) =>
-    renderButton(label, () => host.send({ kind: kind as keyof typeof editorCommands }), { disabled: !answer }),
-  )
   const { snapshot } = clusters.find(map => map.cluster === cluster)!
   const isPasted = snapshot?.isPasted && host.kind === 'editor'
   return [
@@ -34,7 +31,7 @@ export function renderHeader(
       'div',
       { class: 'actions' },
       renderButton('Reset failures', () => ask({ lose: [] }), { disabled: lose.length === 0 }),
-      ...commands,
+      host.kind === 'editor' && answer ? renderExportMenu(host) : undefined,
     ),
     createElement(
       'p',
@@ -45,4 +42,31 @@ export function renderHeader(
       isPasted ? renderButton('Discard pasted text', () => host.send({ kind: 'discard' })) : undefined,
     ),
   ]
+}
+
+function renderExportMenu(host: WhatIfHost): HTMLElement {
+  const summary = createElement('summary', { class: 'plain', 'data-id': 'export' }, 'Export')
+  const close = () => {
+    menu.open = false
+    summary.focus()
+  }
+  const items = Object.entries(exportCommands).map(([kind, label]) =>
+    renderButton(label, () => {
+      close()
+      host.send({ kind: kind as keyof typeof exportCommands })
+    }),
+  )
+  const menu: HTMLDetailsElement = createElement(
+    'details',
+    {
+      class: 'menu',
+      onkeydown: event => (event as KeyboardEvent).key === 'Escape' && close(),
+      onfocusout: event => {
+        if (!menu.contains((event as FocusEvent).relatedTarget as Node | null)) menu.open = false
+      },
+    },
+    summary,
+    createElement('div', {}, ...items),
+  )
+  return menu
 }

@@ -15,12 +15,17 @@ export interface PictureState {
 }
 
 /** The classes of a node, and what each adds to its name for screen readers. */
-const markNames = { lost: 'down', replica: 'a replica of the selected range', unsafe: 'do not restart now' }
+const markNames = {
+  dead: 'already down in the saved output',
+  lost: 'down',
+  replica: 'a replica of the selected range',
+  unsafe: 'do not restart now, because that can break a quorum',
+  unproven: 'not known to be safe to restart',
+}
 
 export function markTargets(stage: HTMLElement, map: ClusterMap, { lose, answer, range }: PictureState): void {
-  const down = new Set([...(answer?.down ?? []), ...(map.snapshot?.down ?? [])])
-  // A simulated failure would make the marks for the real state misleading.
-  const unsafe = new Set(lose.length === 0 ? map.snapshot?.unsafeToRestart : [])
+  const [dead, down] = [new Set(map.snapshot?.down), new Set(answer?.down)]
+  const [unsafe, unproven] = [new Set(answer?.restart?.critical), new Set(answer?.restart?.unproven)]
   // With several workloads, a node shows the one whose load grows most.
   const loads = (answer?.numbers ?? []).filter(({ nodes }) => nodes).sort((a, b) => a.value - b.value)
   const loadByNode = new Map(loads.flatMap(load => load.nodes!.map(name => [name, load])))
@@ -28,9 +33,11 @@ export function markTargets(stage: HTMLElement, map: ClusterMap, { lose, answer,
     const { lose: id, node = '', label } = button.dataset
     const isPressed = id !== undefined && isTargetDown(lose, id)
     const marks = {
-      lost: isPressed || down.has(node),
+      dead: dead.has(node),
+      lost: isPressed || (down.has(node) && !dead.has(node)),
       replica: range?.replicas.includes(node) ?? false,
       unsafe: unsafe.has(node),
+      unproven: unproven.has(node),
     }
     const names = Object.entries(markNames).flatMap(([mark, name]) =>
       button.classList.toggle(mark, marks[mark as keyof typeof marks]) ? name : [],
@@ -46,11 +53,13 @@ export function markTargets(stage: HTMLElement, map: ClusterMap, { lose, answer,
   }
 }
 
-export function renderLegend(stage: HTMLElement, map: ClusterMap, { range }: PictureState): readonly Node[] {
+export function renderLegend(stage: HTMLElement, map: ClusterMap, { answer, range }: PictureState): readonly Node[] {
   const texts = {
-    replica: range?.isExample ? 'an example of their nodes (tokens are unknown)' : 'the nodes of one such range',
-    lost: 'down',
-    unsafe: `do not restart now${map.keyspaces.length === 0 ? ', because the real replication is unknown' : ''}`,
+    replica: range?.isExample ? 'nodes that could hold it' : 'nodes that hold it',
+    dead: 'down now',
+    lost: map.snapshot ? 'down in this simulation' : 'down',
+    unsafe: 'do not restart: it can break a quorum',
+    unproven: `not known to be safe, because ${answer?.restart?.unprovenReason}`,
   }
   const entries = Object.entries(texts).filter(([mark]) => stage.querySelector(`.node.${mark}`))
   const hint = `Click a ${map.isMesh ? 'host or tunnel' : 'node, rack or datacenter'} to take it down.`

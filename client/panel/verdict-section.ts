@@ -18,9 +18,8 @@ export function renderVerdictSection(
 ): readonly HTMLElement[] {
   const { scorecard, result, down } = answer
   if (!scorecard) return [renderVerdict(answer, map)]
-  const title = down.length > 0 ? 'One more failure: ' : 'One failure at a time: '
   const hasProblem = result !== 'ok' || down.length > 0
-  return [...(hasProblem ? [renderVerdict(answer, map)] : []), renderScorecard(scorecard, title, play)]
+  return [...(hasProblem ? [renderVerdict(answer, map)] : []), renderScorecard(scorecard, play)]
 }
 
 function renderVerdict({ result, headline, lines, closing, lose }: WhatIfAnswer, { isMesh }: ClusterMap): HTMLElement {
@@ -64,21 +63,22 @@ function renderLines(lines: WhatIfAnswer['lines']): HTMLElement {
   )
 }
 
-function renderScorecard(
-  { summary, rows, notes }: WhatIfScorecard,
-  title: string,
-  play: (target: string) => void,
-): HTMLElement {
+function renderScorecard({ summary, rows, notes }: WhatIfScorecard, play: (target: string) => void): HTMLElement {
   return createElement(
     'div',
     { class: 'scorecard' },
-    createElement('h2', {}, title, createElement('span', { class: 'quiet' }, summary)),
+    createElement(
+      'h2',
+      {},
+      'What this cluster survives: ',
+      createElement('span', { class: 'quiet' }, ...renderInlineCode(summary)),
+    ),
     ...rows.map(({ result, says, target }) =>
       createElement(
         'button',
         { type: 'button', class: 'row', 'data-id': target, onclick: () => play(target) },
         renderMark(result),
-        createElement('span', {}, says),
+        createElement('span', {}, ...renderInlineCode(says)),
         createElement('span', { class: 'play' }, 'Show'),
       ),
     ),

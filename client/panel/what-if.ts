@@ -37,7 +37,7 @@ let choice: ResultChoice | undefined
 let picture: ClusterPicture | undefined
 
 const host = connectToHost(({ clusters: maps = clusters, now }) => {
-  if (now.keyspace !== undefined && now.keyspace !== state?.keyspace)
+  if (now.keyspace !== undefined && (now.keyspace !== state?.keyspace || String(now.lose) !== String(state.lose)))
     choice = { keyspace: now.keyspace, lose: now.lose }
   clusters = maps
   state = now

@@ -22,7 +22,7 @@ describe('node labels', () => {
         ['payments-newyork-a-sts-0', 'payments-newyork-b-sts-0'],
       ],
       12,
-      ['…0', '…1', '…a-sts-0', '…b-sts-0'],
+      ['0', '1', '…a-sts-0', '…b-sts-0'],
     ],
     [
       'one name that is unlike the others',

@@ -10,6 +10,7 @@ import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { buildSnapshot } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
 import { readFolder } from '../read-corpus.ts'
+import { createRunningNodes, formatStatus } from '../saved-outputs.ts'
 import { createCluster, createKeyspace } from './simulation-fixtures.ts'
 
 const loadFiles = (files: readonly { path: string; text: string }[]) => buildSnapshot({ ...parseFixture(''), files })
@@ -139,6 +140,82 @@ test('keyspaces share an answer only if their replication, their clients and the
 test('the map of saved output names the nodes that must not be restarted', () => {
   const [map] = buildClusterMaps(loadSample('running-cluster'))
   expect(map!.snapshot).toMatchObject({ down: ['10.1.0.12'], unsafeToRestart: expect.arrayContaining(['10.1.0.13']) })
+})
+
+test('a weaker level fails over as the level in use does', () => {
+  const { rows } = select(twoKeyspaces, ['dc:east']).keyspace
+  const fromEast = Object.fromEntries(rows.map(({ label, cells }) => [label, `${cells[0]!.result}: ${cells[0]!.text}`]))
+  expect(fromEast).toMatchObject({
+    LOCAL_QUORUM: 'ok: ok if they switch to west',
+    LOCAL_ONE: 'ok: ok if they switch to west',
+    QUORUM: 'fails: unavailable even if they switch to west',
+  })
+  const pinned = select(atQuorum, ['dc:east']).keyspace.rows.find(({ level }) => level === 'LOCAL_ONE')!
+  expect(pinned.cells[0]).toMatchObject({ result: 'fails', text: 'no node is up' })
+})
+
+test('only the headline states its share, and another result states its own when selected', () => {
+  const answer = ask(twoKeyspaces, ['node:east1'])
+  const { keyspace, cell } = selectResult(answer, undefined)!
+  const cells = keyspace.rows.flatMap(row => row.cells)
+  expect(answer.headline).toContain('67 %')
+  expect([cell.because, ...[...cells, ...keyspace.clients].map(({ text }) => text)].join()).not.toContain('%')
+  expect(keyspace.rows.find(({ level }) => level === 'ALL')!.cells[0]!.because).toContain('67 %')
+})
+
+describe('the weakest failure', () => {
+  const findWeakest = (factors: Record<string, number>, lose: readonly string[], keyspace = 'shop') => {
+    const snapshot = load({ ...nodes, 'schema.cql': schema + createKeyspace('shop', factors) })
+    const question = { cluster: snapshot.clusters[0]!.name, lose, weakest: { keyspace } }
+    return runToCompletion(askWhatIf(snapshot, question)).answer!.lose
+  }
+
+  test('is that of the keyspace, and not of the cluster', () => {
+    expect(findWeakest({ east: 3, west: 2 }, [])).toEqual(['node:west1'])
+    expect(findWeakest({ east: 3, west: 2 }, [], 'sessions')).toEqual(['node:east1'])
+  })
+
+  test('moves on after an edit that fixes only one datacenter, and stays once all are fixed', () => {
+    expect(findWeakest({ east: 3, west: 2 }, ['node:east1'])).toEqual(['node:west1'])
+    expect(findWeakest({ east: 3, west: 3 }, ['node:west1'])).toEqual(['node:west1'])
+  })
+
+  test('is none if requests fail with all nodes up', () => {
+    expect(findWeakest({ east: 7, west: 3 }, [])).toEqual([])
+  })
+})
+
+describe('restarts in pasted output', () => {
+  const status = formatStatus(createRunningNodes(['UN', 'DN', 'UN', 'UN', 'UN', 'UN']))
+    .replaceAll('Owns', 'Owns (effective)')
+    .replaceAll('?', '50.0%')
+    .split('Note:')[0]!
+  const askRestart = (replication?: string, files: Record<string, string> = {}) => {
+    const snapshot = load({ 'status.txt': status, ...files })
+    return runToCompletion(askWhatIf(snapshot, { cluster: snapshot.clusters[0]!.name, lose: [], replication })).answer!
+      .restart!
+  }
+  const critical = ['10.1.0.1', '10.1.0.3', '10.1.0.4', '10.1.0.6']
+
+  test('that break a quorum differ from those that are unproven, and an entered replication settles it', () => {
+    expect(askRestart()).toMatchObject({ critical, unproven: ['10.1.0.5'] })
+    expect(askRestart('3')).toEqual({ critical, unproven: [] })
+  })
+
+  test.each(['2', '5', 'SimpleStrategy:6'])(
+    'are not settled by replication %s, which Owns contradicts',
+    replication => {
+      expect(askRestart(replication)).toMatchObject({
+        critical,
+        unproven: ['10.1.0.5'],
+        unprovenReason: expect.stringContaining('Owns'),
+      })
+    },
+  )
+
+  test('keep to the schema while another replication is tried', () => {
+    expect(askRestart('5', { 'schema.cql': createKeyspace('shop', { dc1: 3 }) })).toEqual({ critical, unproven: [] })
+  })
 })
 
 describe("the user's choice", () => {

@@ -51,7 +51,14 @@ export function parseWhatIfParams(value: unknown): WhatIfParams {
   const { cluster = '', lose, replication } = parseSimulateParams(value)
   const trial = isRecord(value) ? value.trial : undefined
   const title = findJsonStringProperty(trial, 'title')
-  return { cluster, lose, replication, ...(title && { trial: { title, lose: parseSimulateParams(trial).lose } }) }
+  const weakest = isRecord(value) ? value.weakest : undefined
+  return {
+    cluster,
+    lose,
+    replication,
+    ...(title && { trial: { title, lose: parseSimulateParams(trial).lose } }),
+    ...(isRecord(weakest) && { weakest: { keyspace: findJsonStringProperty(weakest, 'keyspace') } }),
+  }
 }
 
 export function parsePlanToOpen(value: unknown): Omit<PlanToOpen, 'answers'> {

@@ -22,6 +22,7 @@ import { listMeshFailureTargets } from './mesh/mesh-map.ts'
 import {
   buildClusterAnswer,
   buildMeshAnswer,
+  buildRestartField,
   type WhatIfAnswer,
   type WhatIfScorecard,
 } from './what-if/what-if-answer.ts'
@@ -51,7 +52,8 @@ export function* precomputeSimulations(
       const result = buildFailureReport(snapshot, { lose, cluster: cluster.name })
       const [failure, page] = result.ok ? [result.value.report.clusters[0], result.value.pages[0]] : []
       if (!failure || !page) return undefined
-      answers.push({ ...buildClusterAnswer(failure, page), lose, ...(lose.length === 0 && scorecard && { scorecard }) })
+      const current = lose.length === 0 && { ...(scorecard && { scorecard }), ...buildRestartField(cluster) }
+      answers.push({ ...buildClusterAnswer(failure, page), lose, ...current })
       return summarizeClusterFailure(target, page.lines)
     }
     overviews.push(yield* simulateTargets({ name: cluster.name, isMesh: false, targets }, maxTargets, simulate))

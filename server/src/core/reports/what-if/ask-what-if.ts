@@ -5,12 +5,21 @@ import { escapeMarkdownText } from '../../format/escape.ts'
 import type { Remedy } from '../../remedies/describe-remedy.ts'
 import { findFailureRemedies } from '../../remedies/failure-remedies.ts'
 import { applyChange } from '../../remedies/remedy-change.ts'
+import { verdictOrder } from '../../simulation/assessment/assess-request.ts'
 import { computeScorecard } from '../../simulation/verdict/scorecard.ts'
+import { formatFailureTarget } from '../../simulation/wording/unit-names.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { compareFailureWithBase, type NamedRevision } from '../failure-comparison.ts'
 import { renderFailureMarkdown } from '../failure-document.ts'
 import { buildFailureReportTask, type FailureTextReportData } from '../failure-report.ts'
-import { buildClusterAnswer, buildMeshAnswer, buildWhatIfScorecard, type WhatIfAnswer } from './what-if-answer.ts'
+import { selectScenarios } from '../select-scenarios.ts'
+import {
+  buildClusterAnswer,
+  buildMeshAnswer,
+  buildRestartField,
+  buildWhatIfScorecard,
+  type WhatIfAnswer,
+} from './what-if-answer.ts'
 
 export interface WhatIfQuestion {
   readonly cluster: string
@@ -20,6 +29,8 @@ export interface WhatIfQuestion {
   readonly replication?: string | undefined
   /** A remedy to apply to the simulation: its title, and the failure for which it was offered. */
   readonly trial?: { readonly title: string; readonly lose: readonly string[] } | undefined
+  /** Asks for the single failure that is worst for a keyspace, or for all. `lose` is then the previous such failure. */
+  readonly weakest?: { readonly keyspace?: string | undefined } | undefined
 }
 
 /** Either an answer or, in `problem`, an error message for the user. */
@@ -34,7 +45,8 @@ export interface WhatIfResponse {
   readonly isTrial?: true
 }
 
-export function* askWhatIf(snapshot: Snapshot, question: WhatIfQuestion, base?: NamedRevision): Task<WhatIfResponse> {
+export function* askWhatIf(snapshot: Snapshot, asked: WhatIfQuestion, base?: NamedRevision): Task<WhatIfResponse> {
+  const question = asked.weakest ? { ...asked, lose: yield* findWeakestFailure(snapshot, asked) } : asked
   const { cluster, lose, replication, trial } = question
   const tried = yield* applyTrial(snapshot, question)
   const result = yield* buildFailureReportTask(tried ?? snapshot, { cluster, lose, replication })
@@ -50,6 +62,8 @@ export function* askWhatIf(snapshot: Snapshot, question: WhatIfQuestion, base?: 
     ...buildClusterAnswer(failure, page, changed),
     lose,
     ...(scorecard && { scorecard: buildWhatIfScorecard(page.subject, scorecard) }),
+    // Real nodes are restarted, so a remedy that is only being tried does not count.
+    ...(scorecard && buildRestartField(snapshot.clusters.find(({ name }) => name === failure.cluster)!, replication)),
     ...(comparison && { compared: comparison.note }),
   }
   if (tried) {
@@ -62,6 +76,26 @@ export function* askWhatIf(snapshot: Snapshot, question: WhatIfQuestion, base?: 
     cost,
   }))
   return { answer: { ...answer, remedies }, markdown }
+}
+
+/**
+ * Returns the smallest failure that has the worst result. After an edit, it stays with the kind of the previous one, so
+ * that the user sees it turn green, but only once every failure of that kind is tolerated.
+ */
+function* findWeakestFailure(
+  snapshot: Snapshot,
+  { cluster, lose, replication, weakest }: WhatIfQuestion,
+): Task<readonly string[]> {
+  const selected = selectScenarios(snapshot, { cluster, replication, keyspace: weakest?.keyspace })
+  if (!selected.ok || !selected.value[0]) return lose
+  const { current, rows } = yield* computeScorecard(selected.value[0])
+  if (current.result === 'fails') return lose
+  const getKind = (target: string) => target.split(':')[0]
+  const [worst] = rows
+    .flatMap(({ result, unit }) => (unit ? { result, target: formatFailureTarget(unit) } : []))
+    .filter(({ target }) => lose.every(previous => getKind(previous) === getKind(target)))
+    .sort((a, b) => verdictOrder.indexOf(a.result) - verdictOrder.indexOf(b.result))
+  return !worst || (worst.result === 'ok' && lose.length > 0) ? lose : [worst.target]
 }
 
 function listRemedies({ subject, assessment, targets }: FailureTextReportData): readonly Remedy[] {

@@ -27,7 +27,7 @@ export function listClientAnswers(cluster: Cluster, results: readonly RequestRes
   const entries = results.map(request => {
     const { client, level, result, source } = request
     const applications = listApplications(cluster, request)
-    const text = describeRequestResult(request)
+    const text = describeRequestResult({ ...request, outcome: omitShare(request.outcome) })
     return { request, applications, text, key: JSON.stringify([client, level, source, applications, result, text]) }
   })
   return [...groupBy(entries, ({ key }) => key).values()].map(group => {
@@ -67,6 +67,10 @@ function listApplications(cluster: Cluster, request: RequestResult): readonly st
 export const pickWorstResult = (results: readonly RequestResult[]): RequestResult | undefined =>
   results.toSorted((a, b) => verdictOrder.indexOf(a.result) - verdictOrder.indexOf(b.result))[0]
 
+/** Turns `about 67 % unavailable` into `partly unavailable`, for the many places that would repeat the share. */
+export const omitShare = <T extends RequestResult['outcome']>(outcome: T): T =>
+  outcome.verdict === 'partial' ? { ...outcome, ring: { ...outcome.ring, fraction: null } } : outcome
+
 /** Describes the result in a few words, after any failover. */
 export function describeRequestResult(request: RequestResult): string {
   const { outcome, client, isDoubted, hasNoCoordinator } = request
@@ -74,6 +78,6 @@ export function describeRequestResult(request: RequestResult): string {
   if (hasNoCoordinator) return 'no node to connect to'
   const moved =
     outcome.clientDatacenter !== client &&
-    ` ${isAssumedToSwitch(request) ? 'if they switch to' : 'after failover to'} ${outcome.clientDatacenter}`
+    ` ${isAssumedToSwitch(request) ? `${request.result === 'fails' ? 'even ' : ''}if they switch to` : 'after failover to'} ${outcome.clientDatacenter}`
   return msg`${request.unmet ? summarizeUnmetDependency(request) : formatResult(outcome).text}${moved}`
 }

@@ -10,20 +10,29 @@ import type { ConsistencyLevel, RequestOperation } from '../../analysis/requests
 import { consistencyLevelOrder, listCommonLevels } from '../../analysis/requests/level-order.ts'
 import { getDatacenterRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { groupBy } from '../../collections/group-by.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatUnavailableShare } from '../../format/percent.ts'
 import { capitalize } from '../../format/text-format.ts'
 import { findWorstVerdict, type Verdict } from '../../simulation/assessment/assess-request.ts'
+import { findTightestReplicaRequirement } from '../../simulation/assessment/tightest-requirement.ts'
 import { hasDefaultCommitLevel } from '../../simulation/requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../../simulation/scenario/cluster-projection.ts'
 import { formatReplication } from '../../simulation/scenario/replication-option.ts'
 import { assumedKeyspaceName } from '../../simulation/scenario/scenario.ts'
-import { countsForVerdict, type RequestResult } from '../../simulation/verdict/assess-failure.ts'
+import { assessRequests, countsForVerdict, type RequestResult } from '../../simulation/verdict/assess-failure.ts'
 import { describeUnmetDependency } from '../../simulation/wording/dependency-messages.ts'
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import type { ComparedOutcome, FailureTextReportData } from '../failure-report.ts'
 import type { CellResult } from '../outcome-tables.ts'
 import { countPlacedReplicas, createCellJudge } from '../outcome-tables.ts'
 import { formatLevelLabel } from '../table-selection.ts'
-import { type ClientAnswer, describeRequestResult, listClientAnswers, pickWorstResult } from './client-answers.ts'
+import {
+  type ClientAnswer,
+  describeRequestResult,
+  listClientAnswers,
+  omitShare,
+  pickWorstResult,
+} from './client-answers.ts'
 
 /** Keyspaces share an answer if they have the same replication and the same clients. */
 export interface KeyspaceAnswer {
@@ -55,6 +64,7 @@ export interface ResultCell {
   readonly result: Verdict
   /** The clients send this request. Any other failure is not for the user to fix. */
   readonly isExpected: boolean
+  /** Without the share of the data, which the headline or `because` states. */
   readonly text: string
   readonly because: string
   readonly onBase?: AvailabilityVerdict | undefined
@@ -136,7 +146,9 @@ function buildRows(context: RowContext, outcomes: readonly ComparedOutcome[]): r
     )
     const variants = groupBy(byOperation, ({ cells }) =>
       cells
-        .map(({ outcome, text, expected, onBase }) => `${outcome.clientDatacenter} ${text} ${!expected} ${onBase}`)
+        .map(({ outcome, final, text, expected, onBase }) =>
+          [outcome.clientDatacenter, text, formatUnavailableShare(final.ring), !expected, onBase].join(),
+        )
         .join('\n'),
     )
     return [...variants.values()].map((variant): LevelRow => {
@@ -158,6 +170,8 @@ function buildRows(context: RowContext, outcomes: readonly ComparedOutcome[]): r
 /** What decides whether two operations share a row. Only the first of them gets a whole cell. */
 interface CellSummary {
   readonly outcome: ComparedOutcome
+  /** The outcome after any failover. */
+  readonly final: ComparedOutcome
   readonly expected: RequestResult | undefined
   readonly judged: Pick<CellResult, 'result' | 'unmet'>
   readonly isDown: boolean
@@ -170,15 +184,28 @@ function createCellSummarizer({ page, results, onBase }: RowContext): (outcome: 
   const down = topology.datacenters.filter(name => isDatacenterDown(topology, page.failure, name))
   const resultsByLevel = groupBy(results, ({ level }) => level)
   const judge = createCellJudge(page, results)
+  const moved = results.filter(({ client, outcome }) => outcome.clientDatacenter !== client)
+  // Clients that fail over at their own level are asked what they would do at this one.
+  const assessFailover = ({ operation, level, clientDatacenter }: ComparedOutcome) => {
+    const requests = moved
+      .filter(({ client }) => client === clientDatacenter)
+      .map(({ commitLevel: _, unmet: __, ...request }) => ({ ...request, operation, level }))
+    const assessed = assessRequests(page.subject, { basis: page.subject.scenario, failure: page.failure }, requests)
+    return pickWorstResult(assessed.filter(({ outcome }) => outcome.clientDatacenter !== clientDatacenter))
+  }
   return outcome => {
     const { operation, level, clientDatacenter: client } = outcome
     const sent = resultsByLevel.get(level)?.filter(other => other.operation === operation && other.client === client)
     const expected = sent && pickWorstResult(sent)
     const isDown = down.includes(client)
-    const judged = expected ? { ...expected, text: describeRequestResult(expected) } : judge(outcome)
-    const text = isDown && !expected ? 'no node is up' : judged.text
+    const request = expected ?? assessFailover(outcome)
+    const judged = request
+      ? { ...request, text: describeRequestResult({ ...request, outcome: omitShare(request.outcome) }) }
+      : judge(omitShare(outcome))
+    const text = isDown && !request ? 'no node is up' : judged.text
     return {
       outcome,
+      final: request?.outcome ?? outcome,
       expected,
       judged,
       isDown,
@@ -194,7 +221,9 @@ function createCellBuilder(context: RowContext): (summary: CellSummary) => Resul
   const locators = new Map(
     topology.datacenters.map(name => [name, createRangeLocator(simulated, page.failure, replication, name)]),
   )
-  return ({ outcome, expected, judged, isDown, text, onBase }) => {
+  const [deciding] = selectWorstResults(page.assessment)
+  const statedShare = deciding && !deciding.unmet ? formatUnavailableShare(deciding.outcome.ring) : undefined
+  return ({ outcome, final, expected, judged, isDown, text, onBase }) => {
     const client = outcome.clientDatacenter
     const located = locators.get(client)!(outcome)
     const replicas = located?.replicas.map(node => topology.nodes[node]!.name) ?? []
@@ -205,7 +234,7 @@ function createCellBuilder(context: RowContext): (summary: CellSummary) => Resul
       text,
       because: judged.unmet
         ? `These requests ${describeUnmetDependency(judged)}.`
-        : explainResult(outcome, expected?.outcome),
+        : explainResult(client, final, expected && statedShare),
       onBase,
       counts: isDown ? [countDownDatacenter(replication, client)] : listCounts(context, outcome),
       range: replicas.length > 0 ? { replicas, isExample: !simulated.ring } : undefined,
@@ -214,12 +243,23 @@ function createCellBuilder(context: RowContext): (summary: CellSummary) => Resul
   }
 }
 
-/** After a failover, the reason is that of the datacenter in which the clients end up. */
-function explainResult(local: ComparedOutcome, final: ComparedOutcome = local): string {
-  const { clientDatacenter, because } = final
-  return clientDatacenter === local.clientDatacenter
-    ? `${capitalize(local.because)}.`
-    : `In ${clientDatacenter}, ${because}.`
+/**
+ * After a failover, the reason is that of the datacenter in which the clients end up. The text gives the share of the
+ * data, unless the headline has it as `statedShare`.
+ */
+function explainResult(client: string, outcome: ComparedOutcome, statedShare: string | undefined): string {
+  const { clientDatacenter, level, verdict, ring, required } = outcome
+  const share = verdict === 'partial' ? formatUnavailableShare(ring) : undefined
+  const isAverage = ring.basis === 'expected'
+  const { needed, alive } = findTightestReplicaRequirement(required)
+  const because =
+    share && share === statedShare && isAverage && alive < needed
+      ? msg`${level} needs ${needed} live [replica|replicas], but some ranges have ${alive || 'none'}. The share is an average, because the tokens are unknown`
+      : outcome.because
+  return joinSentences(
+    clientDatacenter === client ? `${capitalize(because)}.` : `In ${clientDatacenter}, ${because}.`,
+    share !== undefined && share !== statedShare && !isAverage && `This affects ${share} of the data.`,
+  )
 }
 
 function countDownDatacenter(replication: RingReplication, datacenter: string): ReplicaCount {

@@ -6,9 +6,12 @@
 import { isAnythingDown } from '../../analysis/network/reachability.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Verdict } from '../../simulation/assessment/assess-request.ts'
 import { summarizeRecovery } from '../../simulation/recovery/recovery-advice.ts'
+import { buildScenario } from '../../simulation/scenario/scenario.ts'
 import type { AssessedCluster } from '../../simulation/verdict/assess-failure.ts'
+import { getRestartPlan } from '../../simulation/verdict/restart-plan.ts'
 import type { Scorecard } from '../../simulation/verdict/scorecard.ts'
 import { describeScorecard, formatScorecardLine } from '../../simulation/wording/scorecard-messages.ts'
 import type { ReportStatus } from '../../simulation/wording/summary-lines.ts'
@@ -40,10 +43,21 @@ export interface WhatIfAnswer extends Pick<ClusterFailureReport, 'cluster' | 'ti
   readonly assumptions: readonly string[]
   /** Set if `lose` is empty. */
   readonly scorecard?: WhatIfScorecard
+  /** Set if `lose` is empty, and saved output shows that nodes are down. */
+  readonly restart?: WhatIfRestart
   /** During a comparison with a revision, explains `onBase` of the results. */
   readonly compared?: string
   /** Changes with which the failing keyspaces survive this failure. */
   readonly remedies?: readonly { readonly keyspace: string; readonly title: string; readonly cost: string }[]
+}
+
+/** The nodes that must stay up until the down nodes are back. */
+export interface WhatIfRestart {
+  /** Their restart can break a request. */
+  readonly critical: readonly string[]
+  /** Nothing shows that their restart is safe. */
+  readonly unproven: readonly string[]
+  readonly unprovenReason?: string | undefined
 }
 
 export interface WhatIfStatement extends FailingStatement {
@@ -93,6 +107,12 @@ export function buildClusterAnswer(
       ...describeUnknownFacts(failure.unknown),
     ],
   }
+}
+
+export function buildRestartField(cluster: Cluster, replication?: string): Pick<WhatIfAnswer, 'restart'> {
+  if (!buildScenario(cluster).snapshot?.down.length) return {}
+  const { blockedNodes, criticalNodes: critical, unprovenReason } = getRestartPlan(cluster, { replication })
+  return { restart: { critical, unproven: blockedNodes.filter(name => !critical.includes(name)), unprovenReason } }
 }
 
 const verdictByStatus: { readonly [S in ReportStatus]: Verdict } = {
