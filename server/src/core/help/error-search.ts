@@ -1,6 +1,7 @@
 /** Finds the rules for an error message that the user copied from a log, in whole or in part. */
 import { allRules } from '../rules/all-rules.ts'
 import type { AnyRule } from '../rules/rule.ts'
+import { findPhraseEnd, parsePhrase, splitWords } from './errors/phrases.ts'
 
 type SearchedRule = Pick<AnyRule, 'id' | 'title' | 'errorMessages'>
 
@@ -13,7 +14,7 @@ export interface ErrorMatch {
 
 /**
  * Lists the rules with an error message that contains the text or is contained in it. In a message, `…` matches any
- * text. Case and the amount of white space are ignored.
+ * text. Case, punctuation and white space are ignored.
  */
 export function findRulesByError(text: string, rules: readonly SearchedRule[] = allRules): readonly ErrorMatch[] {
   const query = normalize(text)
@@ -24,7 +25,11 @@ export function findRulesByError(text: string, rules: readonly SearchedRule[] = 
   })
 }
 
-const normalize = (text: string): string => text.toLowerCase().replace(/\s+/g, ' ').trim()
+/** Puts one space around each word, so that only whole words match. */
+function normalize(text: string): string {
+  const words = splitWords(text)
+  return words.length === 0 ? '' : ` ${words.join(' ')} `
+}
 
 /** A wildcard alone would match any query, so a partial match needs this many literal characters. */
 const minLiteralLength = 12
@@ -32,19 +37,10 @@ const minLiteralLength = 12
 function matchesMessage(query: string, message: string): boolean {
   const literals = message.split('…').flatMap(part => normalize(part) || [])
   if (literals.length === 0) return false
-  if (literals.some(literal => literal.includes(query)) || containsInOrder(query, literals)) return true
+  if (literals.some(literal => literal.includes(query))) return true
+  if (findPhraseEnd(splitWords(query), parsePhrase(message)) !== undefined) return true
   const requiredLength = Math.max(minLiteralLength, query.length / 2)
   return literals.some((_, first) => countLiteralOverlap(query, literals.slice(first)) >= requiredLength)
-}
-
-export function containsInOrder(query: string, literals: readonly string[]): boolean {
-  let position = 0
-  for (const literal of literals) {
-    const index = query.indexOf(literal, position)
-    if (index < 0) return false
-    position = index + literal.length
-  }
-  return true
 }
 
 /**

@@ -1,21 +1,54 @@
 /** Reads the values in an error message, in the spellings of Cassandra, cqlsh and the drivers. */
+import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import { unique } from '../../collections/lists.ts'
 import { parseIpAddress } from '../../ip/ip-network.ts'
+import { redactLine } from '../../source/redact-secrets.ts'
+import { containsAnyPhrase, isRunAt, splitWords } from './phrases.ts'
 
 export interface ErrorFacts {
-  readonly level: string | undefined
+  readonly level: ConsistencyLevel | undefined
   /** The number of replicas that the request needed. */
   readonly required: number | undefined
-  /** The number of replicas that were alive or, after a timeout, that answered. */
+  /** The number of replicas that were alive or, after a timeout or a failure, that answered. */
   readonly available: number | undefined
+  readonly operation: 'read' | 'write' | undefined
+  /** The native protocol's name for the kind of write, such as `CAS` or `BATCH_LOG`. */
+  readonly writeType: string | undefined
   readonly keyspace: string | undefined
+  readonly table: string | undefined
+  readonly role: string | undefined
+  /** The datacenter that the request or the client named, which may not exist. */
   readonly datacenter: string | undefined
+  /** The datacenters that the message says the nodes are in. */
+  readonly actualDatacenters: readonly string[]
   readonly addresses: readonly string[]
   /** The message names a loopback address or `localhost`. */
   readonly isLoopback: boolean
+  /** The line that `wg` rejects, without its spaces and secrets. */
+  readonly quotedLine: string | undefined
+  /** The last line number in an error of SnakeYAML, counted from 1. */
+  readonly line: number | undefined
+  /** The path of a configuration file. */
+  readonly file: string | undefined
+  readonly driver: keyof typeof driverPhrases | undefined
 }
 
-const levels = new Set('ANY ONE TWO THREE QUORUM ALL LOCAL_ONE LOCAL_QUORUM EACH_QUORUM SERIAL LOCAL_SERIAL'.split(' '))
+/** By their names without underscores, because some drivers print `LocalQuorum`. */
+const levels: Readonly<Record<string, ConsistencyLevel>> = {
+  ANY: 'ANY',
+  ONE: 'ONE',
+  TWO: 'TWO',
+  THREE: 'THREE',
+  QUORUM: 'QUORUM',
+  ALL: 'ALL',
+  LOCALONE: 'LOCAL_ONE',
+  LOCALQUORUM: 'LOCAL_QUORUM',
+  EACHQUORUM: 'EACH_QUORUM',
+  SERIAL: 'SERIAL',
+  LOCALSERIAL: 'LOCAL_SERIAL',
+}
+
+const writeTypes = new Set(['SIMPLE', 'BATCH', 'UNLOGGED_BATCH', 'COUNTER', 'BATCH_LOG', 'CAS', 'VIEW', 'CDC'])
 
 /** The words around each value, in lower case and without punctuation. `*` is the value. */
 const contexts = {
@@ -25,41 +58,122 @@ const contexts = {
     'required_responses *',
     '* required but',
     '* responses were required',
+    '* response s were required',
     '* replica were required',
     '* replica s required',
+    'over * required',
+    'of * required responses',
     'required *',
   ],
-  available: ['alive_replicas *', 'received_responses *', 'but only *', 'received only *', '* acknowledged', 'alive *'],
-  keyspace: ['in keyspace *', 'for keyspace *', 'keyspace * does not', 'keyspace * doesn t'],
+  available: [
+    'alive_replicas *',
+    'received_responses *',
+    'but only *',
+    'received only *',
+    '* peer s acknowledged',
+    '* replica s acknowledged',
+    '* replica s responded',
+    'received * responses',
+    'received * of',
+    'alive *',
+    'available *',
+  ],
+  writeType: ['during * write query', 'write_type *', 'writetype *'],
+  keyspace: [
+    'in keyspace *',
+    'for keyspace *',
+    'using keyspace *',
+    'invalid keyspace *',
+    'unknown keyspace *',
+    'keyspace * does not',
+    'keyspace * doesn t',
+  ],
+  table: [
+    'unconfigured table *',
+    'unconfigured columnfamily *',
+    'table * does not',
+    'table * doesn t',
+    'update materializedview *',
+    'permission on table *',
+    'in table *',
+  ],
+  role: ['provided username * and', 'user * has no', 'authentication of user *', '* is not permitted to log'],
   datacenter: [
     'in dc *',
     'specified * as the local',
     'strategy option * passed',
     'localdatacenter was configured as *',
+    'datacenter * was not found',
+    'provided datacenter * is not',
+    'center local dc *',
   ],
+  line: ['line * column'],
 } as const
 
-export function readErrorFacts(line: string): ErrorFacts {
-  const words = line.split(/[^\w.-]/).flatMap(word => (word.endsWith('.') ? word.slice(0, -1) : word) || [])
-  const read = (name: keyof typeof contexts) => contexts[name].flatMap(context => findValues(words, context))
-  const readCount = (name: keyof typeof contexts) => read(name).map(Number).find(Number.isSafeInteger)
+const driverPhrases = {
+  cqlsh: ['cqlsh', 'Connection error: Unable to connect to any servers'],
+  go: ['gocql'],
+  java: ['com.datastax', 'AllNodesFailedException', 'NoNodeAvailableException', 'DriverTimeoutException'],
+  python: ['cassandra.cluster', 'Error from server: code', 'Unable to connect to any servers', 'NoHostAvailable'],
+  node: ['NoHostAvailableError', 'ResponseError', 'localDataCenter was', 'localDataCenter is', 'node_modules'],
+  csharp: ['at Cassandra.Connections', 'at Cassandra.Requests', 'Cassandra.NoHostAvailableException'],
+} as const
+
+const datacenterListPattern = /(?:in data centers|DCs are|in this cluster are|available datacenters are): \[?([\w, -]+)/
+/** The Java drivers follow each contact point with its datacenter: `Node(…)=east`, `/10.0.0.1:9042 (east)`. */
+const contactPointPattern = /(?:\)=|:\d{4,5}=|:\d{4,5} \()([\w-]+)/g
+const filePattern = /\.(?:yaml|yml|conf|properties|options)$/
+
+/** `messages` has no stack frames. `fullText` has them, and shows the driver. */
+export function readErrorFacts(messages: string, fullText: string): ErrorFacts {
+  const words = messages.split(/[^\w.-]/).flatMap(word => (word.endsWith('.') ? word.slice(0, -1) : word) || [])
+  const lowerCased = words.map(word => word.toLowerCase())
+  const read = (name: keyof typeof contexts): readonly string[] =>
+    contexts[name].flatMap(context => {
+      const run = context.split(' ')
+      return words.flatMap((_, start) => (isRunAt(lowerCased, run, start) ? words[start + run.indexOf('*')]! : []))
+    })
+  const readCounts = (name: keyof typeof contexts) => read(name).map(Number).filter(Number.isSafeInteger)
   const addresses = unique(words.filter(word => parseIpAddress(word)))
+  const [table, tableKeyspace] = read('table')[0]?.split('.').reverse() ?? []
+  const writeType = read('writeType').find(word => writeTypes.has(word))
+  const quotedLine = /Line unrecognized: [`'"]?([^'"`]+)/.exec(messages)?.[1]
+  const allWords = splitWords(fullText)
   return {
-    level: read('level')
-      .map(word => word.toUpperCase())
-      .find(word => levels.has(word)),
-    required: readCount('required'),
-    available: readCount('available'),
-    keyspace: read('keyspace')[0],
+    level: read('level').flatMap(word => levels[word.toUpperCase().replace('_', '')] ?? [])[0],
+    required: readCounts('required')[0],
+    available: readCounts('available')[0],
+    operation: writeType ? 'write' : readOperation(splitWords(messages)),
+    writeType,
+    keyspace: read('keyspace')[0] ?? tableKeyspace,
+    table,
+    role: read('role')[0],
     datacenter: read('datacenter')[0],
+    actualDatacenters: readActualDatacenters(messages),
     addresses,
-    isLoopback: addresses.some(address => address.startsWith('127.')) || words.includes('localhost'),
+    isLoopback: addresses.some(address => address.startsWith('127.')) || lowerCased.includes('localhost'),
+    quotedLine: quotedLine && redactLine(quotedLine),
+    line: readCounts('line').at(-1),
+    file: messages.split(/[^\w./-]/).find(word => filePattern.test(word) && !word.startsWith('org.')),
+    driver: (Object.keys(driverPhrases) as (keyof typeof driverPhrases)[]).find(name =>
+      containsAnyPhrase(allWords, driverPhrases[name]),
+    ),
   }
 }
 
-function findValues(words: readonly string[], context: string): readonly string[] {
-  const parts = context.split(' ')
-  const matchesAt = (start: number) =>
-    parts.every((part, index) => part === '*' || words[start + index]?.toLowerCase() === part)
-  return words.flatMap((_, start) => (matchesAt(start) ? (words[start + parts.indexOf('*')] ?? []) : []))
+function readOperation(words: readonly string[]): ErrorFacts['operation'] {
+  return (['write', 'read'] as const).find(name =>
+    containsAnyPhrase(words, [
+      `${name} query`,
+      `execute ${name}`,
+      ...['Timeout', 'Failure'].flatMap(outcome => [`${name}${outcome}`, `${name}${outcome}Exception`]),
+    ]),
+  )
+}
+
+function readActualDatacenters(messages: string): readonly string[] {
+  const list = datacenterListPattern.exec(messages)?.[1]
+  if (list !== undefined) return list.split(',').flatMap(name => name.trim().split(' ', 1)[0] || [])
+  if (!/from a different DC|Non-conforming contact points/.test(messages)) return []
+  return unique([...messages.matchAll(contactPointPattern)].map(match => match[1]!))
 }

@@ -1,24 +1,84 @@
 /** The rows of the tables of error messages. */
 import type { ErrorFacts } from './error-facts.ts'
 
+/** What failed. It decides which part of a workspace can explain the error. */
+export type ErrorKind =
+  /** A node, its JVM or its container does not start. */
+  | 'startup'
+  | 'unavailable'
+  | 'timeout'
+  | 'replica-failure'
+  /** A login or a permission check could not read keyspace `system_auth`. */
+  | 'auth-unavailable'
+  /** A client cannot connect or log in, or has no node to send to. */
+  | 'client'
+  | 'query'
+  /** A repair, a change of topology or another command of nodetool. */
+  | 'operation'
+  /** A running node. */
+  | 'node'
+  | 'wireguard'
+  | 'unknown'
+
+/** The causes that a workspace can prove or disprove. */
+export type CauseTag =
+  | 'nodes-down'
+  | 'no-local-replicas'
+  | 'factor-exceeds-nodes'
+  | 'simple-strategy'
+  | 'single-replica'
+  | 'factor-too-low'
+  | 'level-needs-all'
+  | 'level-spans-datacenters'
+  | 'serial-spans-datacenters'
+  | 'auth-replication'
+  | 'default-superuser'
+  | 'view-replica-down'
+  | 'wrong-local-datacenter'
+  | 'missing-keyspace'
+  | 'missing-table'
+  | 'tls-mismatch'
+  | 'wrong-port'
+  | 'mixed-versions'
+
 export interface KnownCause {
-  /** The cause, and then how to confirm or remove it. */
   readonly text: string
+  /** How to confirm or remove the cause. If a step can lose data, it says so. */
+  readonly next: string
   /** The rules that report the cause, with the most typical one first. */
-  readonly rules?: readonly string[]
+  readonly rules: readonly string[]
+  readonly tag?: CauseTag
   /** Returns false if the values in the message rule the cause out. */
   readonly when?: (facts: ErrorFacts) => boolean
-  /** The rules see this cause in any workspace with nodes and keyspaces. It comes last if they report nothing there. */
-  readonly showsInSchema?: boolean
 }
 
+/** Which row explains an entry that several rows match, from the strongest to the weakest. */
+export const precedences = [
+  /** The message says more than the errors that it wraps, as a failed login does. */
+  'outer',
+  'normal',
+  /** The message has many causes, and a normal row may tell which. */
+  'broad',
+  /** The message only carries another error. If that one is unknown, the row's causes do not apply. */
+  'wrapper',
+  /** Nothing has failed. */
+  'notice',
+] as const
+
 export interface KnownError {
-  /** The texts as the programs print them. `…` stands for other text. */
+  readonly kind: ErrorKind
+  /** The texts as the programs print them, as phrases of `phrases.ts`. */
   readonly messages: readonly string[]
-  /** One sentence. */
+  /** For messages that many programs print: the entry must also contain one of these phrases. */
+  readonly within?: readonly string[]
+  readonly precedence?: (typeof precedences)[number]
   readonly meaning: string | ((facts: ErrorFacts) => string)
-  /** The most likely cause comes first. */
+  /** The most frequent cause comes first. */
   readonly causes: readonly KnownCause[]
 }
 
-export const cause = (text: string, ...rules: readonly string[]): KnownCause => ({ text, rules })
+export const cause = (text: string, next: string, ...rules: readonly string[]): KnownCause => ({ text, next, rules })
+
+/** Formats `keyspace shop`, or `the keyspace` if the message does not name it. */
+export const nameOrThe = (noun: string, name: string | undefined): string =>
+  name === undefined ? `the ${noun}` : `${noun} \`${name}\``

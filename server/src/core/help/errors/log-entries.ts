@@ -1,0 +1,136 @@
+/** Splits a log, a stack trace or a single message into entries, each with its chain of causes. */
+
+export interface LogEntry {
+  /** Undefined for text without a level, such as the output of a command. */
+  readonly severity: 'error' | 'warning' | 'info' | undefined
+  /** The message and its causes, the innermost last. Each is on one line, without stack frames. */
+  readonly messages: readonly string[]
+  /** All lines, with the stack frames, which show the program that printed them. */
+  readonly text: string
+}
+
+interface OpenEntry {
+  readonly severity: LogEntry['severity']
+  readonly messages: string[][]
+  readonly lines: string[]
+  /** The message that further lines continue. A stack frame of Java ends it. */
+  open: string[] | undefined
+}
+
+const severities: Readonly<Record<string, LogEntry['severity']>> = {
+  trace: 'info',
+  debug: 'info',
+  info: 'info',
+  warn: 'warning',
+  warning: 'warning',
+  error: 'error',
+  fatal: 'error',
+  severe: 'error',
+  critical: 'error',
+}
+
+/** What Compose, journald and `kubectl logs --timestamps` put before every line. */
+const linePrefixPattern =
+  /^(?:[\w.-]{1,80} {1,40}\| ?|[A-Z][a-z]{2} [ \d]\d [\d:]{8} \S{1,80} [^\s:]{1,80}: |[\d-]{10}T[\d:]{8}\.\d{9}Z )/
+const severityPattern = /\b(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL|SEVERE|CRITICAL)\b/
+const severityFieldPattern = /\blevel"?[=:] ?"?([a-z]{4,8})\b/
+/** The warnings of Java and wg-quick, which have no further lines. */
+const toolWarningPattern = /^Warning: |VM warning: (?!INFO)/
+const maxHeaderLength = 120
+
+const framePattern = /^(?:at [\w$./<>@-]{1,300} ?\(|at (?:async|new|\/)|\.\.\. \d{1,5} (?:more|common frames))/
+const pythonFramePattern = /^File "[^"]{1,400}", line \d/
+/** The rest of a stack frame that was wrapped. */
+const frameRestPattern = /^\S*$|\.java:\d|\.jar:/
+const causePattern = /Caused by:|Suppressed:|nested exception is/
+const pythonChainPattern = /^(?:During handling of the above exception|The above exception was the direct cause)/
+/** Lines that report a failure without a level, and so do not belong to a warning before them. */
+const failurePattern =
+  /^(?:Error\b|Exception (?:in thread|\(|encountered)|Killed$|#|java\.lang\.OutOfMemoryError|nodetool: )|exited with code/
+export const exceptionNamePattern = /\b[A-Z]\w{1,80}(?:Exception|Error)\b/g
+
+export function splitLogEntries(lines: readonly string[]): readonly LogEntry[] {
+  const entries: OpenEntry[] = []
+  let previous = ''
+  for (const prefixed of lines) {
+    const indented = prefixed.replace(linePrefixPattern, '')
+    const line = indented.trim()
+    if (line === '') continue
+    const isPythonCode = pythonFramePattern.test(previous) && indented.startsWith('    ')
+    const entry = entries.at(-1)
+    if (entry && (isPythonCode || continueEntry(entry, line, previous))) entry.lines.push(line)
+    else {
+      const open = isStackFrame(line) ? [] : [line]
+      entries.push({ severity: readSeverity(line), messages: [open], lines: [line], open })
+    }
+    previous = line
+  }
+  return entries.map(({ severity, messages, lines }) => ({
+    severity,
+    messages: messages
+      .flatMap(parts => parts.join(' ').split(causePattern))
+      .flatMap(message => message.replace(/\s+/g, ' ').trim() || []),
+    text: lines.join('\n'),
+  }))
+}
+
+const isStackFrame = (line: string): boolean =>
+  framePattern.test(line) || pythonFramePattern.test(line) || line.startsWith('Traceback (most recent call last)')
+
+/** Adds a line to the messages of an entry. Returns false if the line starts another entry. */
+function continueEntry(entry: OpenEntry, line: string, previous: string): boolean {
+  if (framePattern.test(line)) {
+    entry.open = undefined
+    return true
+  }
+  if (line.search(causePattern) === 0) {
+    entry.open = [line]
+    entry.messages.push(entry.open)
+    return true
+  }
+  // Python prints the innermost exception first.
+  if (pythonChainPattern.test(line)) {
+    entry.open = []
+    entry.messages.unshift(entry.open)
+    return true
+  }
+  if (line.startsWith('Traceback')) return entry.severity === 'error' || pythonChainPattern.test(previous)
+  if (pythonFramePattern.test(line)) return true
+  if (readSeverity(line) !== undefined || toolWarningPattern.test(previous)) return false
+  const isFailure = failurePattern.test(line)
+  if (entry.open === undefined) return !isFailure && !namesException(line) && frameRestPattern.test(line)
+  if (entry.severity === 'warning' && isFailure) return false
+  if (entry.severity === 'info' && (isFailure || namesException(line.split(' ', 1)[0]!))) return false
+  entry.open.push(line)
+  return true
+}
+
+export const namesException = (text: string): boolean => text.search(exceptionNamePattern) >= 0
+
+function readSeverity(line: string): LogEntry['severity'] {
+  const header = line.slice(0, maxHeaderLength)
+  if (toolWarningPattern.test(header)) return 'warning'
+  if (header.includes('VM warning: ')) return undefined
+  const name = severityPattern.exec(header)?.[0] ?? severityFieldPattern.exec(header)?.[1] ?? ''
+  return severities[name.toLowerCase()]
+}
+
+export interface UnwrappedLines {
+  readonly lines: readonly string[]
+  /** All lines but the last have one length, which rarely happens by chance. */
+  readonly isLikely: boolean
+}
+
+const minTerminalWidth = 40
+
+/** Joins the lines that a terminal may have broken in the middle of a word: the longest ones. */
+export function unwrapLines(lines: readonly string[]): UnwrappedLines | undefined {
+  const width = lines.reduce((longest, line) => Math.max(longest, line.length), minTerminalWidth)
+  const joined: string[] = []
+  for (const [index, line] of lines.entries()) {
+    const isRest = lines[index - 1]?.length === width && readSeverity(line) === undefined && !isStackFrame(line.trim())
+    joined.push(isRest ? joined.pop() + line : line)
+  }
+  if (joined.length === lines.length) return undefined
+  return { lines: joined, isLikely: joined.length === 1 && (lines.length > 2 || width === 80) }
+}

@@ -1,0 +1,198 @@
+/** Reads an error message, a log or a stack trace: which entry matters, what it means, and what can cause it. */
+import { groupBy } from '../../collections/group-by.ts'
+import { redactLine } from '../../source/redact-secrets.ts'
+import { findRulesByError } from '../error-search.ts'
+import { type ErrorFacts, readErrorFacts } from './error-facts.ts'
+import type { ErrorKind, KnownCause, KnownError } from './known-error.ts'
+import { type LogEntry, namesException, splitLogEntries, unwrapLines } from './log-entries.ts'
+import { matchLogEntry, type RowMatch } from './match-error.ts'
+import { containsAnyPhrase, splitWords } from './phrases.ts'
+
+export interface ErrorReading {
+  /**
+   * What knows the error: a row of the tables, or the error messages of rules. With `log`, it comes from Cassandra, a
+   * driver or WireGuard, and its cause is not known. With `none`, nothing shows that it comes from one of them.
+   */
+  readonly source: 'table' | 'rules' | 'log' | 'none'
+  readonly kind: ErrorKind
+  /** Empty if the source is `none`. */
+  readonly meaning: string
+  /** The chosen entry on one line, without stack frames. It may contain secrets. */
+  readonly entry: string
+  /** The innermost cause, redacted and shortened. Undefined if a row explains it and the text has nothing else. */
+  readonly quote: string | undefined
+  readonly facts: ErrorFacts
+  /** The causes that the message does not rule out, in order. */
+  readonly causes: readonly KnownCause[]
+  /** Without a row, the rules that list a similar message. They are not causes. */
+  readonly relatedRules: readonly { readonly id: string; readonly title: string }[]
+  /** The other warnings and errors of a log, the latest first. */
+  readonly warnings: readonly LogWarning[]
+}
+
+export interface LogWarning {
+  readonly quote: string
+  readonly meaning: string | undefined
+  readonly count: number
+}
+
+interface MatchedEntry extends LogEntry {
+  readonly match: RowMatch | undefined
+  readonly isForeign: boolean
+}
+
+/** Only the end of a longer log, and the start of a longer line, is read. */
+const maxTextLength = 200_000
+const maxLineLength = 4000
+const maxQuoteLength = 300
+const maxWarnings = 3
+
+const ownProgramPattern =
+  /cassandra|scylla|datastax|cql|nodetool|keyspace|sstable|commit ?log|gossip|consistency|contact point|no(?:host|node)available|node was available|local dc|tried for query|wireguard|\b(?:dse|wg\d{0,3}|9042|7199)\b|\.java:\d{1,5} - /i
+const otherProgramPattern =
+  /kafka|zookeeper|postgres|mysql|mariadb|redis|mongo|elasticsearch|opensearch|rabbitmq|hadoop|hbase|neo4j|jdbc|sqlite|nginx|servlet|catalina|gradle|maven|jenkins|minecraft|openvpn|grpc|\bgax\b|\bhttp/i
+
+/** What a node logs after the error that stops it. */
+const aftermath = ['Stopping gossiper', 'Stopping native transport', 'Stopping RPC server', 'Stopping transports as']
+const startupPhrases = [
+  'encountered during startup',
+  'Fatal configuration error',
+  'Fatal exception during initialization',
+  'ERROR [main] … CassandraDaemon.java',
+  'Could not create the Java Virtual Machine',
+]
+
+/** Returns the reading of a text that is an error of Cassandra, a driver or WireGuard. */
+export function recognizeError(text: string): ErrorReading | undefined {
+  const reading = readError(text)
+  return reading.source === 'none' ? undefined : reading
+}
+
+/** Explains the last fatal entry of a text by its innermost cause. */
+export function readError(text: string): ErrorReading {
+  const lines = text
+    .slice(-maxTextLength)
+    .replaceAll('\u001b', '\0')
+    .replace(/\0\[[\d;]{0,20}m/g, '')
+    .trim()
+    .split(/\r?\n/)
+    .map(line => line.slice(0, maxLineLength))
+  const asWritten = readLines(lines)
+  const unwrapped = unwrapLines(lines)
+  if (!unwrapped) return asWritten
+  const joined = readLines(unwrapped.lines)
+  const gain = countKnown(joined) - countKnown(asWritten)
+  return gain > 0 || (gain === 0 && unwrapped.isLikely) ? joined : asWritten
+}
+
+const countKnown = ({ source, facts }: ErrorReading): number =>
+  Number(source === 'table') + Object.values(facts).filter(value => value !== undefined).length
+
+function readLines(lines: readonly string[]): ErrorReading {
+  const entries = splitLogEntries(lines).map((entry): MatchedEntry => {
+    const isForeign = otherProgramPattern.test(entry.text) && !ownProgramPattern.test(entry.text)
+    return { ...entry, isForeign, match: isForeign ? undefined : matchLogEntry(entry) }
+  })
+  const chosen = chooseEntry(entries) ?? {
+    severity: undefined,
+    messages: [],
+    text: '',
+    match: undefined,
+    isForeign: true,
+  }
+  const { match, messages } = chosen
+  const entry = messages.join(' ')
+  const facts = readErrorFacts(entry, chosen.text)
+  const common = {
+    kind: findKind(chosen, facts),
+    entry,
+    quote: quoteEntry(chosen),
+    facts,
+    causes: [],
+    relatedRules: [],
+    warnings: listWarnings(entries, chosen),
+  }
+  if (match && !match.hasUnknownCause)
+    return {
+      ...common,
+      source: 'table',
+      meaning: formatMeaning(match.row, facts),
+      quote: entries.length > 1 || messages.length > 1 ? common.quote : undefined,
+      causes: match.row.causes.filter(({ when }) => when?.(facts) ?? true),
+    }
+  const unknown = 'Foretell does not know the cause of this error.'
+  if (match) return { ...common, source: 'log', meaning: `${formatMeaning(match.row, facts)} ${unknown}` }
+  if (chosen.isForeign) return { ...common, source: 'none', kind: 'unknown', meaning: '' }
+  const relatedRules = findRelatedRules(entry)
+  if (relatedRules.length > 0) return { ...common, source: 'rules', meaning: unknown, relatedRules }
+  const isProblem = isFailure(chosen) || chosen.severity === 'warning'
+  return isProblem && lines.some(line => ownProgramPattern.test(line))
+    ? { ...common, source: 'log', meaning: unknown }
+    : { ...common, source: 'none', meaning: '' }
+}
+
+const isNotice = ({ match }: MatchedEntry): boolean => match?.row.precedence === 'notice'
+
+function isFailure(entry: MatchedEntry): boolean {
+  if (isNotice(entry)) return false
+  if (entry.severity !== undefined) return entry.severity === 'error'
+  return entry.match !== undefined || namesException(entry.text) || /\berror: /i.test(entry.text)
+}
+
+function chooseEntry(entries: readonly MatchedEntry[]): MatchedEntry | undefined {
+  const preferences: readonly ((entry: MatchedEntry) => boolean)[] = [
+    entry => isFailure(entry) && !entry.isForeign && !isAftermath(entry),
+    isFailure,
+    entry => entry.match !== undefined && !isNotice(entry),
+    entry => entry.severity === 'warning',
+    isNotice,
+  ]
+  return preferences.map(isPreferred => entries.findLast(isPreferred)).find(Boolean) ?? entries.at(-1)
+}
+
+const isAftermath = ({ text }: LogEntry): boolean => containsAnyPhrase(splitWords(text), aftermath)
+
+function findKind({ match, text }: MatchedEntry, { driver }: ErrorFacts): ErrorKind {
+  const kind = match?.row.kind ?? 'unknown'
+  if (kind !== 'unknown' && kind !== 'node') return kind
+  const words = splitWords(text)
+  if (containsAnyPhrase(words, startupPhrases)) return 'startup'
+  if (match) return kind
+  if (driver) return 'client'
+  return containsAnyPhrase(words, ['wg', 'wireguard']) ? 'wireguard' : 'unknown'
+}
+
+const formatMeaning = ({ meaning }: KnownError, facts: ErrorFacts): string =>
+  typeof meaning === 'string' ? meaning : meaning(facts)
+
+function findRelatedRules(entry: string): ErrorReading['relatedRules'] {
+  // The rules of `diff` describe an edit, which the user may not have made.
+  const isChange = (id: string) => Number(id.startsWith('change/'))
+  return [...findRulesByError(entry.slice(0, maxLineLength))]
+    .sort((a, b) => isChange(a.id) - isChange(b.id) || b.message.length - a.message.length)
+    .map(({ id, title }) => ({ id, title }))
+}
+
+/** Quotes the innermost cause without the header of Cassandra's log. A long one keeps both of its ends. */
+function quoteEntry({ messages }: LogEntry): string {
+  const message = messages.at(-1) ?? ''
+  const header = /\.java:\d{1,5} - /.exec(message.slice(0, maxQuoteLength))
+  const quote = redactLine(message.slice(header ? header.index + header[0].length : 0))
+  const half = maxQuoteLength / 2
+  return quote.length > maxQuoteLength ? `${quote.slice(0, half)}…${quote.slice(-half)}` : quote
+}
+
+function listWarnings(entries: readonly MatchedEntry[], chosen: MatchedEntry): readonly LogWarning[] {
+  // Entries are the same if they have the same row, or differ only in numbers.
+  const identify = (entry: MatchedEntry) => entry.match?.row ?? quoteEntry(entry).replace(/\d+/g, '')
+  const others = entries
+    .filter(entry => (entry.severity === 'warning' || isFailure(entry)) && !isNotice(entry) && !isAftermath(entry))
+    .reverse()
+  const groups = new Map(groupBy(others, identify))
+  groups.delete(identify(chosen))
+  return [...groups.values()].slice(0, maxWarnings).map(group => {
+    const entry = group[0]!
+    const meaning = entry.match && formatMeaning(entry.match.row, readErrorFacts(entry.messages.join(' '), entry.text))
+    return { quote: quoteEntry(entry), meaning, count: group.length }
+  })
+}

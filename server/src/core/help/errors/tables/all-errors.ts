@@ -1,0 +1,35 @@
+/** All rows. Their order only breaks ties: see `match-error.ts`. */
+import type { KnownError } from '../known-error.ts'
+import { connectionErrors } from './connections.ts'
+import { diskErrors } from './disks.ts'
+import { driverErrors } from './drivers.ts'
+import { javaErrors } from './java.ts'
+import { loginErrors } from './logins.ts'
+import { nodetoolErrors } from './nodetool.ts'
+import { queryErrors } from './queries.ts'
+import { repairErrors } from './repair.ts'
+import { requestErrors } from './requests.ts'
+import { runningNodeErrors } from './running-node.ts'
+import { schemaErrors } from './schema.ts'
+import { startupErrors } from './startup.ts'
+import { tlsErrors } from './tls.ts'
+import { topologyErrors } from './topology.ts'
+import { wireGuardErrors } from './wireguard.ts'
+
+export const knownErrors: readonly KnownError[] = [
+  ...loginErrors,
+  ...requestErrors,
+  ...startupErrors,
+  ...topologyErrors,
+  ...repairErrors,
+  ...diskErrors,
+  ...javaErrors,
+  ...tlsErrors,
+  ...schemaErrors,
+  ...queryErrors,
+  ...nodetoolErrors,
+  ...wireGuardErrors,
+  ...driverErrors,
+  ...connectionErrors,
+  ...runningNodeErrors,
+]

@@ -1,0 +1,389 @@
+/** A node does not start because of its configuration, or because that differs from its data. */
+import { cause, type KnownError } from '../known-error.ts'
+import { storagePortBlocked } from './shared-causes.ts'
+
+const wrongValue = ['settings/wrong-type', 'settings/wrong-unit', 'settings/out-of-range']
+
+export const startupErrors: readonly KnownError[] = [
+  {
+    kind: 'startup',
+    messages: ['Saved cluster name … != configured name'],
+    meaning: 'The node will not start, because its data belongs to a cluster with another name.',
+    causes: [
+      cause(
+        '`cluster_name` changed after the first start, or the volume comes from another cluster.',
+        'Set the saved name again. Emptying the data directory also works, and deletes all data of the node.',
+        'live/drift-identity',
+        'identity/cluster-name-differs',
+      ),
+    ],
+  },
+  {
+    kind: 'startup',
+    messages: ["Cannot start node if snitch's"],
+    meaning: 'The node will not start, because its datacenter or rack differs from the one in its data.',
+    causes: [
+      cause(
+        'The snitch, the datacenter or the rack changed after the first start.',
+        'Set the previous value from the message again. The override flag moves replicas without their data.',
+        'live/drift-identity',
+        'snitch/file-ignored',
+      ),
+      cause(
+        'The data directory comes from another node.',
+        'Give each node its own volume.',
+        'deploy/data-directory-shared',
+      ),
+    ],
+  },
+  {
+    kind: 'startup',
+    messages: ['Cannot change the number of tokens from'],
+    meaning: 'The node will not start, because `num_tokens` differs from the number of tokens in its data.',
+    causes: [
+      cause(
+        '`num_tokens` changed after the first start. The shipped file has 256 in 3.11, and 16 since 4.0.',
+        'Set it to the first number in the message.',
+        'live/drift-identity',
+      ),
+    ],
+  },
+  {
+    kind: 'startup',
+    messages: ['does not match system partitioner', 'Partitioner mismatch from'],
+    meaning: "The node's partitioner differs from that of its data or its peers.",
+    causes: [
+      cause(
+        '`partitioner` cannot change once a cluster has data.',
+        'Set the original one again.',
+        'identity/partitioner-differs',
+      ),
+    ],
+  },
+  {
+    kind: 'node',
+    messages: ['ClusterName mismatch from'],
+    meaning: 'The node ignores gossip from a node with another `cluster_name`.',
+    causes: [
+      cause(
+        'The nodes of one cluster have different names for it.',
+        'Give the new node the name that `nodetool describecluster` shows on the others.',
+        'identity/cluster-name-differs',
+      ),
+      cause(
+        'A seed or a reused address belongs to another cluster.',
+        'Find out which node has the address in the message.',
+        'deploy/names-collide',
+      ),
+    ],
+  },
+  {
+    kind: 'startup',
+    messages: ["Seed provider couldn't lookup host"],
+    meaning: 'A name in the seed list does not resolve. The node goes on if another seed does.',
+    causes: [
+      cause(
+        'The name is wrong, or its container or pod is not up yet.',
+        'Try `getent hosts NAME` on the node.',
+        'deploy/seed-unresolvable',
+      ),
+      cause(
+        'The list is not separated by commas.',
+        'Write it as one string, such as `"a,b"`.',
+        'seeds/wrong-separator',
+      ),
+    ],
+  },
+  {
+    kind: 'startup',
+    messages: ['The seed provider lists no seeds'],
+    meaning: 'The node will not start, because no entry of its seed list gives an address.',
+    causes: [
+      cause(
+        'No seed name resolves, or none does yet.',
+        'Try `getent hosts NAME` on the node. In Kubernetes, the headless service needs `publishNotReadyAddresses`.',
+        'deploy/seed-unresolvable',
+      ),
+      cause(
+        'The list is empty, or is not separated by commas.',
+        'Write it as one string, such as `"a,b"`.',
+        'seeds/wrong-separator',
+        'settings/missing-key',
+      ),
+    ],
+  },
+  {
+    kind: 'startup',
+    messages: ['Unable to gossip with any peers', 'Unable to gossip with any seeds', 'Unable to contact any seeds'],
+    meaning: 'The node stopped at startup, because no seed answered.',
+    causes: [
+      cause(
+        'The seed list does not have the broadcast address of a running node.',
+        'List a node that is up, by its `broadcast_address` or else its `listen_address`. The first node must list itself.',
+        'seeds/seed-is-no-node',
+        'seeds/not-the-broadcast-address',
+        'identity/loopback-in-cluster',
+        'seeds/port-mismatch',
+      ),
+      storagePortBlocked,
+      cause(
+        'The seeds have another cluster name, partitioner or encryption setting.',
+        'Look for a warning about this node in the log of a seed.',
+        'identity/cluster-name-differs',
+        'identity/partitioner-differs',
+        'security/internode-encryption-differs',
+        'deploy/names-collide',
+      ),
+    ],
+  },
+  {
+    kind: 'startup',
+    precedence: 'outer',
+    messages: ['Unable to bind to address', 'Failed to bind port … Cannot assign requested address'],
+    meaning: 'The node cannot listen on its configured address.',
+    causes: [
+      cause(
+        '`listen_address` or `rpc_address` is not an address of this host or container.',
+        'Use one from `ip address`. A public address belongs in `broadcast_address` and `broadcast_rpc_address`.',
+        'reach/address-not-on-node',
+      ),
+      cause('The interface that has the address is not up yet.', 'Start Cassandra after it.'),
+    ],
+  },
+  {
+    kind: 'startup',
+    messages: [
+      'is in use by another process. Change listen_address',
+      'Port already in use',
+      'Failed to bind port … Address already in use',
+      'BindException: Address already in use',
+    ],
+    meaning: 'The node will not start, because another process has one of its ports.',
+    causes: [
+      cause('Cassandra is already running, often as a service.', 'Find the process with `ss -ltnp`.'),
+      cause(
+        'Two nodes on one host have the same address and port.',
+        'Give each its own address and JMX port.',
+        'identity/port-collision',
+        'deploy/host-network-shared',
+      ),
+    ],
+  },
+  {
+    kind: 'startup',
+    precedence: 'broad',
+    messages: ['Failed to bind port * on'],
+    meaning: 'The node cannot listen for clients.',
+    causes: [
+      cause(
+        '`rpc_address` is not an address of this host or container.',
+        'Use one from `ip address`.',
+        'reach/address-not-on-node',
+      ),
+      cause('Another process has the port.', 'Find it with `ss -ltnp`.', 'identity/port-collision'),
+    ],
+  },
+  {
+    kind: 'startup',
+    messages: [
+      'Unknown listen_address',
+      'Unknown broadcast_address',
+      'Unknown host in rpc_address',
+      'Unknown broadcast_rpc_address',
+      'Local host name unknown',
+    ],
+    meaning: 'The node will not start, because it cannot resolve its own name.',
+    causes: [cause('The name is in neither DNS nor /etc/hosts.', 'Add it there, or configure an IP address.')],
+  },
+  {
+    kind: 'startup',
+    messages: ['cannot be a wildcard address', 'If rpc_address is set to a wildcard address'],
+    meaning: 'The node will not start, because it would tell others to reach it at 0.0.0.0.',
+    causes: [
+      cause(
+        'Only `rpc_address` may be 0.0.0.0, and it then needs `broadcast_rpc_address`.',
+        'Set the setting that the message asks for to an address of the node.',
+        'settings/startup-conflict',
+      ),
+    ],
+  },
+  {
+    kind: 'startup',
+    messages: ['Invalid yaml. Please remove properties', 'Unable to find property … org.apache.cassandra.config'],
+    meaning: 'The node will not start, because its version does not know a setting.',
+    causes: [
+      cause(
+        'cassandra.yaml was written for another version.',
+        'Remove or rename the listed settings. `foretell check --cassandra VERSION` gives their replacements.',
+        'settings/key-from-another-version',
+        'migration/version-contradicted',
+        'migration/refused-after-upgrade',
+      ),
+      cause(
+        'A setting is misspelled or wrongly indented.',
+        '`foretell check` names the closest setting.',
+        'settings/unknown-key',
+      ),
+    ],
+  },
+  {
+    kind: 'startup',
+    messages: ['Config contains both old and new keys'],
+    meaning: 'The node will not start, because a setting is there under both of its names.',
+    causes: [
+      cause(
+        'An image or a script added the old name to a newer file.',
+        'Keep only the new name.',
+        'settings/old-and-new-name',
+      ),
+    ],
+  },
+  {
+    kind: 'startup',
+    messages: ['Invalid yaml. Those properties … are not valid'],
+    meaning: 'The node will not start, because a setting has no value.',
+    causes: [
+      cause(
+        'The value was left out, or a variable was empty.',
+        'Give the listed settings a value, or remove them.',
+        'settings/null-value',
+      ),
+    ],
+  },
+  {
+    kind: 'startup',
+    precedence: 'broad',
+    messages: [
+      'Cannot create property … org.apache.cassandra.config',
+      'Unable to find enum value',
+      'Invalid duration … Accepted units',
+      'Invalid data storage',
+      'Invalid data rate',
+    ],
+    meaning: 'The node will not start, because it cannot read the value of a setting.',
+    causes: [
+      cause(
+        'The value has the wrong type, spelling or unit.',
+        '`foretell check` shows the line and what it accepts.',
+        ...wrongValue,
+      ),
+    ],
+  },
+  {
+    kind: 'startup',
+    precedence: 'broad',
+    messages: [
+      'while parsing a block',
+      'while parsing a flow',
+      'while scanning a simple key',
+      'while scanning for the next token',
+      'while scanning a quoted scalar',
+      'mapping values are not allowed here',
+    ],
+    within: ['Invalid yaml', 'cassandra.yaml', "in 'reader', line"],
+    meaning: 'The node will not start, because cassandra.yaml is not valid YAML.',
+    causes: [
+      cause(
+        'A line has the wrong indentation, a tab, or no space after its colon.',
+        'Look at the line in the message and the one before it, or run `foretell check`.',
+        'syntax/yaml-unreadable',
+        'syntax/merge-conflict',
+      ),
+    ],
+  },
+  {
+    kind: 'startup',
+    precedence: 'wrapper',
+    messages: ['Invalid yaml: file'],
+    meaning: 'The node will not start, because it cannot load cassandra.yaml.',
+    causes: [
+      cause(
+        'The file has a syntax error or a value of the wrong type.',
+        '`foretell check` shows the line.',
+        'syntax/yaml-unreadable',
+        ...wrongValue,
+      ),
+    ],
+  },
+  {
+    kind: 'startup',
+    messages: ['Expecting URI in variable: [cassandra.config]', 'Cannot locate … If this is a local file'],
+    meaning: 'Cassandra cannot find cassandra.yaml.',
+    causes: [
+      cause(
+        'The file is not on the class path, or `cassandra.config` is no URL.',
+        'Check `CASSANDRA_CONF`, or pass `-Dcassandra.config=file:///PATH`.',
+      ),
+    ],
+  },
+  {
+    kind: 'startup',
+    messages: [
+      'Missing required directive',
+      'Missing directive: partitioner',
+      'Missing endpoint_snitch directive',
+      'seeds configuration is missing',
+    ],
+    meaning: 'The node will not start, because cassandra.yaml lacks a required setting.',
+    causes: [
+      cause(
+        'The file replaces the shipped one, and is not merged with it.',
+        'Start from the complete file of your version.',
+        'settings/missing-key',
+      ),
+    ],
+  },
+  {
+    kind: 'startup',
+    messages: ['DC or rack not found in snitch properties', 'Unable to read cassandra-rackdc.properties'],
+    meaning: 'The node will not start, because its snitch finds no datacenter and rack.',
+    causes: [
+      cause(
+        'cassandra-rackdc.properties is missing, or lacks `dc` or `rack`.',
+        'Put it beside cassandra.yaml, with both.',
+        'snitch/missing-dc-or-rack',
+        'syntax/unsupported-encoding',
+      ),
+    ],
+  },
+  {
+    kind: 'startup',
+    precedence: 'outer',
+    messages: ['snitch', 'authenticator', 'authorizer', 'role manager', 'partitioner'].map(
+      role => `Unable to find ${role} class`,
+    ),
+    meaning: 'The node will not start, because it has no class with the configured name.',
+    causes: [
+      cause(
+        'The name is misspelled, or the class belongs to another product or a missing plugin.',
+        'Correct it, including case, or put its jar in `lib`.',
+        'settings/wrong-type',
+      ),
+    ],
+  },
+  {
+    kind: 'startup',
+    messages: ['Token allocation failed: the number of racks'],
+    meaning:
+      'The node cannot choose tokens, because its datacenter has more than one rack but fewer than the replication factor.',
+    causes: [
+      cause(
+        'The racks are too few, or the first nodes started in an unlucky order.',
+        'Use one rack, or start one node in each of at least as many racks as the factor.',
+        'tokens/allocation-refused',
+        'tokens/allocation-order',
+      ),
+    ],
+  },
+  {
+    kind: 'startup',
+    messages: ['Running Cassandra as root user or group is not recommended'],
+    meaning: 'The start script refuses to run as root.',
+    causes: [
+      cause(
+        'It was started by root or with sudo.',
+        'Start it as the user `cassandra`. `-R` forces it, and leaves files that only root can write.',
+      ),
+    ],
+  },
+]

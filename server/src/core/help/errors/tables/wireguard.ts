@@ -1,0 +1,416 @@
+/** The errors of wg, wg-quick, WireGuard's kernel module and wireguard-go, and of programs that send through a tunnel. */
+import { cause, type KnownError } from '../known-error.ts'
+
+const wrongKey = cause(
+  "A `PublicKey` does not match the other host's private key, or the other host does not list this one.",
+  'Compare `wg show` on both.',
+  'mesh/wrong-public-key',
+  'mesh/one-sided-peer',
+)
+
+const noModule = cause(
+  'The running kernel has no WireGuard module, as before Linux 5.6 or after an update without a reboot.',
+  'Run `modprobe wireguard` on the host. If that fails, reboot into the installed kernel, or install the module.',
+)
+
+/** Shows that an error of the system comes from WireGuard's tools. wg-quick prints each command that it runs. */
+const tools = ['wg', 'wg0', 'wg1', 'wireguard', 'Configuration parsing error', 'ip link delete dev']
+const wgQuickKeys = ['Address', 'DNS', 'MTU', 'Table', 'PreUp', 'PostUp', 'PreDown', 'PostDown', 'SaveConfig']
+const amneziaKeys = ['Jc', 'Jmin', 'Jmax', 'S1', 'S2', 'H1', 'H2', 'H3', 'H4']
+
+export const wireGuardErrors: readonly KnownError[] = [
+  {
+    kind: 'wireguard',
+    messages: wgQuickKeys.map(key => `Line unrecognized: \`${key}=`),
+    meaning: '`wg` rejected a key that only wg-quick understands, and only in `[Interface]`.',
+    causes: [
+      cause(
+        'A file for wg-quick was given to `wg setconf` or `wg syncconf`.',
+        'Use `wg-quick up`, or `wg syncconf wg0 <(wg-quick strip wg0)`.',
+      ),
+      cause('The line is below a `[Peer]` heading.', 'Move it into `[Interface]`.', 'wireguard/refused-line'),
+    ],
+  },
+  {
+    kind: 'wireguard',
+    messages: amneziaKeys.map(key => `Line unrecognized: \`${key}=`),
+    meaning: '`wg` rejected a key of AmneziaWG.',
+    causes: [
+      cause(
+        'The file was made for AmneziaWG.',
+        'Use `awg-quick`, or ask for a file for plain WireGuard.',
+        'wireguard/other-implementation',
+      ),
+    ],
+  },
+  {
+    kind: 'wireguard',
+    messages: ['Line unrecognized'],
+    meaning: '`wg` rejected a line of the file.',
+    causes: [
+      cause(
+        'The key is misspelled, has no value, or is outside its section.',
+        'Correct the quoted line, which `wg` prints without its spaces.',
+        'wireguard/refused-line',
+        'wireguard/unfilled-values',
+      ),
+      cause(
+        'The file is UTF-16, or has a byte order mark or other invisible characters.',
+        'Save it as plain UTF-8.',
+        'syntax/unsupported-encoding',
+      ),
+    ],
+  },
+  {
+    kind: 'wireguard',
+    messages: ['Key is not the correct length or format', 'Trailing characters found after key'],
+    meaning: 'A key is not 44 characters of base64.',
+    causes: [
+      cause(
+        'It is a placeholder or a file name, or lost a character such as the final `=`.',
+        'Paste the whole output of `wg genkey` or `wg pubkey`.',
+        'wireguard/refused-value',
+        'wireguard/unfilled-values',
+      ),
+    ],
+  },
+  {
+    kind: 'wireguard',
+    messages: [
+      'Unable to parse IP address',
+      'AllowedIP is not in the correct format',
+      'Unable to find port of endpoint',
+      'Unable to find matching brace of endpoint',
+      'Servname not supported for ai_socktype',
+      'A peer is missing a public key',
+      'is neither 0/off nor',
+    ],
+    meaning: '`wg` rejected a value of the file.',
+    causes: [
+      cause(
+        'The value is incomplete or malformed.',
+        '`foretell check` shows the line. Separate ranges by commas, and write an endpoint as `host:port`.',
+        'wireguard/refused-value',
+        'wireguard/refused-line',
+        'wireguard/unfilled-values',
+      ),
+    ],
+  },
+  {
+    kind: 'wireguard',
+    messages: [
+      'Name or service not known',
+      'Name does not resolve',
+      'Temporary failure in name resolution',
+      'No address associated with hostname',
+      'Try again',
+    ].flatMap(reason => [`${reason} … Configuration parsing error`, `${reason} … Trying again in`]),
+    meaning: '`wg` cannot resolve the host name of an `Endpoint`.',
+    causes: [
+      cause(
+        'DNS does not work yet, or works only through the tunnel.',
+        'Try `getent hosts NAME` with the tunnel down. Start the tunnel after the network, or use an IP address.',
+        'wireguard/named-endpoint',
+      ),
+      cause('The name is wrong.', 'Write it as `host:port`, without a scheme.', 'wireguard/refused-value'),
+    ],
+  },
+  {
+    kind: 'wireguard',
+    precedence: 'wrapper',
+    messages: ['Configuration parsing error'],
+    meaning: '`wg` rejected the file.',
+    causes: [
+      cause(
+        'The line before this message has the reason.',
+        'Run `foretell check` on the file.',
+        'wireguard/refused-line',
+        'wireguard/refused-value',
+      ),
+    ],
+  },
+  {
+    kind: 'wireguard',
+    messages: [
+      'Unable to access interface: Protocol not supported',
+      'type wireguard … Operation not supported',
+      'Error: Unknown device type',
+      'Module wireguard not found',
+    ],
+    meaning: 'The kernel cannot create a WireGuard interface.',
+    causes: [noModule],
+  },
+  {
+    kind: 'wireguard',
+    precedence: 'broad',
+    messages: ['RTNETLINK answers: Operation not supported', 'RTNETLINK answers: Not supported'],
+    meaning: 'The kernel lacks a feature that the command needs.',
+    causes: [
+      noModule,
+      cause(
+        'It has no policy routing or no IPv6, which a default route needs.',
+        'Look at the command before the message, and list narrower `AllowedIPs`.',
+      ),
+    ],
+  },
+  {
+    kind: 'wireguard',
+    messages: [
+      'RTNETLINK answers: Operation not permitted',
+      'Unable to access interface: Operation not permitted',
+      'Unable to modify interface: Operation not permitted',
+    ],
+    meaning: 'The process may not configure the network.',
+    causes: [cause('It is not root, or its container lacks `NET_ADMIN`.', 'Use sudo, or add that capability.')],
+  },
+  {
+    kind: 'wireguard',
+    messages: ['RTNETLINK answers: Permission denied', 'IPv6 is disabled on'],
+    meaning: 'The kernel refused an address or a route.',
+    causes: [
+      cause(
+        'The file has IPv6 addresses, and IPv6 is disabled.',
+        'Remove them, or set `net.ipv6.conf.all.disable_ipv6` and `net.ipv6.conf.default.disable_ipv6` to 0.',
+      ),
+    ],
+  },
+  {
+    kind: 'wireguard',
+    messages: ['RTNETLINK answers: File exists'],
+    meaning: 'A route or an address that was to be added already exists.',
+    causes: [
+      cause(
+        'A range in `AllowedIPs` is already routed through another interface, such as the LAN.',
+        'Compare it with `ip route`, and remove or narrow it.',
+        'mesh/two-interfaces-one-prefix',
+      ),
+    ],
+  },
+  {
+    kind: 'wireguard',
+    messages: [
+      'RTNETLINK answers: Address already in use',
+      'RTNETLINK answers: Address in use',
+      'Unable to modify interface: Address already in use',
+    ],
+    meaning: 'The UDP port of the interface is taken.',
+    causes: [
+      cause(
+        'Another interface or program has the same `ListenPort`.',
+        'Find it with `wg show all listen-port` or `ss -lunp`.',
+      ),
+    ],
+  },
+  {
+    kind: 'wireguard',
+    messages: ['wg-quick: * already exists', 'wg-quick: *-* already exists'],
+    meaning: 'An interface with this name is already there.',
+    causes: [
+      cause(
+        'It was started by hand, or by another service.',
+        'Run `wg-quick down` and start it once. That interrupts the tunnel, so do not do it over the tunnel.',
+      ),
+    ],
+  },
+  {
+    kind: 'wireguard',
+    messages: [
+      'is not a WireGuard interface',
+      'Unable to access interface: No such device',
+      'Unable to modify interface: No such device',
+    ],
+    meaning: 'No WireGuard interface with this name is up.',
+    causes: [
+      cause(
+        'It was never started, or its start failed.',
+        'Check `wg show interfaces`, and read the output of `wg-quick up`.',
+      ),
+    ],
+  },
+  {
+    kind: 'wireguard',
+    messages: ['The config file must be a valid interface name', 'wg-quick: … conf does not exist'],
+    meaning: 'wg-quick finds no usable file under this name.',
+    causes: [
+      cause(
+        'The file is elsewhere, or its name is no interface name.',
+        'Save it as /etc/wireguard/NAME.conf, with a name of at most 15 letters, digits or hyphens.',
+        'wireguard/refused-value',
+      ),
+    ],
+  },
+  {
+    kind: 'wireguard',
+    messages: ['resolvconf: command not found'],
+    meaning: 'wg-quick stopped, because it needs resolvconf to apply `DNS`.',
+    causes: [
+      cause('resolvconf is not installed.', 'Install it, or remove the `DNS` line.', 'wireguard/needs-resolvconf'),
+    ],
+  },
+  {
+    kind: 'wireguard',
+    messages: [
+      'resolvconf: signature mismatch',
+      'Failed to set DNS configuration',
+      'could not detect a useable init system',
+    ],
+    meaning: 'wg-quick stopped, because resolvconf could not apply `DNS`.',
+    causes: [
+      cause(
+        'This resolvconf does not fit the program that manages /etc/resolv.conf.',
+        'Enable systemd-resolved, or run `resolvconf -u` for openresolv, or remove the `DNS` line.',
+      ),
+    ],
+  },
+  {
+    kind: 'wireguard',
+    precedence: 'broad',
+    messages: ['wg-quick … status=127', 'wg-quick … command not found'],
+    meaning: 'wg-quick stopped, because a command that it runs is not installed.',
+    causes: [
+      cause(
+        'iptables, resolvconf or a command of a hook is missing.',
+        'Install the one that the output or the journal of the unit names.',
+        'wireguard/needs-resolvconf',
+      ),
+    ],
+  },
+  {
+    kind: 'wireguard',
+    messages: [
+      "can't initialize * table",
+      'unable to initialize table',
+      'Could not fetch rule set generation id',
+      "Couldn't load match",
+      'revision 0 not supported, missing kernel module',
+    ],
+    within: tools,
+    meaning: 'iptables failed in wg-quick or in one of its hooks.',
+    causes: [
+      cause(
+        "The host's kernel lacks the module, or has nftables where the image uses legacy iptables.",
+        'Load the module on the host, such as `iptable_nat` or `iptable_raw`, or use the same variant of iptables as the host.',
+      ),
+    ],
+  },
+  {
+    kind: 'wireguard',
+    messages: [
+      'sysctl: … src_valid_mark … Read-only file system',
+      'sysctl: permission denied on key net.ipv4.conf.all.src_valid_mark',
+    ],
+    precedence: 'outer',
+    meaning: 'wg-quick must set `src_valid_mark` for a default route, and the container may not.',
+    causes: [
+      cause(
+        '`AllowedIPs` has 0.0.0.0/0 in an unprivileged container.',
+        "Set `net.ipv4.conf.all.src_valid_mark=1` in the container's `sysctls`. An old wg-quick still tries, and needs an update.",
+        'wireguard/default-route',
+      ),
+    ],
+  },
+  {
+    kind: 'wireguard',
+    messages: ['Required key not available'],
+    meaning: 'A packet was routed into the tunnel, but no peer has its destination in `AllowedIPs`.',
+    causes: [
+      cause(
+        '`AllowedIPs` lacks the address.',
+        'Check `wg show all allowed-ips`, and add it to the peer that leads there.',
+        'mesh/address-not-allowed',
+        'wireguard/peer-without-prefix',
+      ),
+      cause(
+        "The peer is missing, has this host's own key, or has lost its range to another peer.",
+        'Compare `wg show` with the file.',
+        'wireguard/stolen-prefix',
+        'wireguard/peer-is-self',
+        'mesh/missing-pair',
+      ),
+    ],
+  },
+  {
+    kind: 'wireguard',
+    messages: ['Packet has unallowed src IP', 'packet with disallowed source address'],
+    meaning: "WireGuard dropped a packet, because its source address is not in the sending peer's `AllowedIPs`.",
+    causes: [
+      cause(
+        "`AllowedIPs` on the receiving host lacks the sender's address.",
+        'Add it to that peer, or make the sender use its tunnel address.',
+        'mesh/address-not-allowed',
+      ),
+      cause(
+        'Another peer has the same range, and the last one wins.',
+        'Check `wg show all allowed-ips`.',
+        'wireguard/stolen-prefix',
+      ),
+    ],
+  },
+  {
+    kind: 'wireguard',
+    messages: ['Destination address required', 'No valid endpoint has been configured', 'no known endpoint for peer'],
+    meaning: 'WireGuard does not know where to send the packets for a peer.',
+    causes: [
+      cause(
+        'The peer has no `Endpoint` here, and has not connected from its side.',
+        'Set `Endpoint`, or give the other side one and `PersistentKeepalive`.',
+        'mesh/endpoint-on-neither-side',
+        'mesh/passive-side-cut-off',
+      ),
+    ],
+  },
+  {
+    kind: 'wireguard',
+    messages: [
+      'Invalid handshake initiation from',
+      'Invalid MAC of handshake',
+      'Received packet with invalid mac1',
+      'Received invalid initiation message',
+    ],
+    meaning: 'A handshake arrived, and WireGuard rejected it.',
+    causes: [
+      wrongKey,
+      cause("The sender's clock has gone backward.", 'Correct it, and restart the interface on the receiver.'),
+    ],
+  },
+  {
+    kind: 'wireguard',
+    messages: ['Invalid handshake response from', 'Received invalid response message'],
+    meaning: 'The peer answered a handshake, and WireGuard rejected the answer.',
+    causes: [
+      cause(
+        'The preshared keys differ, or only one side has one.',
+        'Give both the same `PresharedKey`.',
+        'mesh/preshared-key-mismatch',
+      ),
+    ],
+  },
+  {
+    kind: 'wireguard',
+    precedence: 'broad',
+    messages: [
+      'Handshake for peer … did not complete after',
+      'Handshake did not complete after',
+      'Retrying handshake … because we stopped hearing back',
+    ],
+    meaning: 'WireGuard sent packets to a peer and got no valid answer.',
+    causes: [
+      cause(
+        'UDP packets do not reach the peer or do not come back.',
+        'Watch `tcpdump -n udp port PORT` on the peer, and check `Endpoint`, the firewall and port forwarding.',
+        'mesh/wrong-endpoint-port',
+        'mesh/unusable-endpoint',
+        'mesh/endpoint-out-of-reach',
+      ),
+      wrongKey,
+      cause('The preshared keys differ.', 'Give both the same `PresharedKey`.', 'mesh/preshared-key-mismatch'),
+    ],
+  },
+  {
+    kind: 'wireguard',
+    precedence: 'notice',
+    messages: ['is world accessible'],
+    meaning: 'Every user of the host can read the private key. The tunnel still starts.',
+    causes: [cause('The file has the default permissions.', 'Run `chmod 600` on it.')],
+  },
+]
