@@ -50,8 +50,11 @@ export function registerCommands(
 
   return [
     command('foretell.simulate', async (argument?: Partial<SimulateParams> | ClusterTreeNode) =>
-      simulateFailure(client, whatIf, toSimulateParams(argument)),
+      isFromEditor(argument)
+        ? simulateBesideEditor(whatIf, argument)
+        : simulateFailure(client, whatIf, toSimulateParams(argument)),
     ),
+    command('foretell.saveReport', whatIf.save),
     command('foretell.showKeyspace', async (argument?: Partial<SimulateParams> | ClusterTreeNode) =>
       showKeyspace(client, reports, toSimulateParams(argument)),
     ),
@@ -112,6 +115,14 @@ function toSimulateParams(argument: Partial<SimulateParams> | ClusterTreeNode | 
   }
 }
 
+/** Code lenses and hovers name their cluster. */
+const isFromEditor = (argument?: Partial<SimulateParams> | ClusterTreeNode): argument is Partial<SimulateParams> =>
+  argument?.cluster !== undefined && !('kind' in argument)
+
+function simulateBesideEditor(whatIf: WhatIfPanel, { cluster, keyspace, lose = [] }: Partial<SimulateParams>): void {
+  whatIf.show({ cluster, keyspace, lose, ...(lose.length === 0 && { weakest: { keyspace } }) }, true)
+}
+
 async function simulateFailure(
   client: BaseLanguageClient,
   whatIf: WhatIfPanel,
@@ -163,7 +174,7 @@ async function showMenu(): Promise<void> {
       { label: '$(warning) Show problems', command: 'workbench.actions.view.problems' },
       { label: '$(flame) Simulate failure…', command: 'foretell.simulate' },
       { label: '$(clippy) Diagnose error or nodetool output…', command: 'foretell.analyzeNodetoolOutput' },
-      { label: '$(database) Show keyspace failure tolerance…', command: 'foretell.showKeyspace' },
+      { label: '$(database) Show keyspace quorum and failure tolerance…', command: 'foretell.showKeyspace' },
       { label: '$(type-hierarchy) Show cluster map', command: 'foretell.showClusterMap' },
       { label: '$(debug-restart) Plan rolling restart', command: 'foretell.planRollingRestart' },
       { label: '$(checklist) Plan a change…', command: 'foretell.planChange' },

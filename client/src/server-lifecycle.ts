@@ -27,7 +27,10 @@ export function createLanguageServerController(
     changed.event(newState => {
       state = newState
     }),
-    onStatus(status => changed.fire({ kind: 'ready', status })),
+    onStatus(status => {
+      setPaletteContext(status)
+      changed.fire({ kind: 'ready', status })
+    }),
     client.onDidChangeState(({ newState }) => {
       if (newState === State.Starting) changed.fire({ kind: 'starting' })
       else if (newState !== State.Running) changed.fire({ kind: 'failed' })
@@ -73,4 +76,10 @@ export function createLanguageServerController(
       changed.dispose()
     },
   }
+}
+
+/** The Command Palette offers only the commands that have something to work on. */
+function setPaletteContext({ files, nodes, keyspaces }: WorkspaceStatus): void {
+  for (const [name, count] of Object.entries({ hasFiles: files + nodes, hasNodes: nodes, hasKeyspaces: keyspaces }))
+    void vscode.commands.executeCommand('setContext', `foretell.${name}`, count > 0)
 }

@@ -11,16 +11,23 @@ import { requestClusterMaps, requestSmallestFailure, requestWhatIf } from './ser
 const viewType = 'foretell.whatIf'
 
 export interface WhatIfSelection {
-  readonly cluster?: string
+  readonly cluster?: string | undefined
   readonly lose: readonly string[]
-  readonly keyspace?: string
+  readonly keyspace?: string | undefined
   readonly replication?: string | undefined
   readonly trial?: WhatIfState['trial']
+  /** The page follows the weakest failure through the edits, until the user selects another. */
+  readonly weakest?: WhatIfState['weakest']
 }
 
 export interface WhatIfPanel extends vscode.Disposable {
-  /** Opens the page with the given selection, or with the previous one if it is omitted. */
-  show(selection?: WhatIfSelection): void
+  /**
+   * Opens the page with the given selection, or with the previous one if it is omitted. With `isBeside`, the active
+   * editor stays in view and keeps the focus.
+   */
+  show(selection?: WhatIfSelection, isBeside?: boolean): void
+  /** Saves the page as a file, whether or not it is open. */
+  save(): Promise<void>
   /** Returns the replication that the user has entered on the page. */
   getReplication(): string | undefined
 }
@@ -74,18 +81,28 @@ export function createWhatIfPanel(
     },
   })
   return {
-    show(selection) {
+    show(selection, isBeside = false) {
       if (selection) state.selection = selection
       if (state.panel) {
-        state.panel.reveal()
+        const coversEditor = isBeside && state.panel.viewColumn === vscode.window.tabGroups.activeTabGroup.viewColumn
+        state.panel.reveal(coversEditor ? vscode.ViewColumn.Beside : state.panel.viewColumn, isBeside)
         void refreshPanel(server, state, true)
         return
       }
-      const panel = vscode.window.createWebviewPanel(viewType, 'What if…', vscode.ViewColumn.Active, {
-        enableFindWidget: true,
-      })
+      const viewColumn = isBeside ? vscode.ViewColumn.Beside : vscode.ViewColumn.Active
+      const panel = vscode.window.createWebviewPanel(
+        viewType,
+        'What if…',
+        { viewColumn, preserveFocus: isBeside },
+        { enableFindWidget: true },
+      )
       panel.iconPath = vscode.Uri.joinPath(extensionUri, 'docs/images/icon.png')
       attachPanel(panel)
+    },
+    async save() {
+      await refreshPanel(server, state, true)
+      if (state.answer && state.clusters.length > 0) await savePage(extensionUri, state)
+      else void vscode.window.showWarningMessage('There is no simulation to save.')
     },
     getReplication: () => state.selection.replication,
     dispose() {
@@ -125,7 +142,7 @@ async function handlePageMessage(
       return
     case 'break':
       // The search is for the cluster in the files.
-      state.selection = { ...state.selection, trial: undefined }
+      state.selection = { ...state.selection, trial: undefined, weakest: undefined }
       state.smallestFailure = await requestSmallestFailure(server.client, message.request)
       if (state.smallestFailure.sets[0])
         state.selection = { ...state.selection, lose: state.smallestFailure.sets[0].map(name => `node:${name}`) }
@@ -137,7 +154,7 @@ async function handlePageMessage(
       void vscode.window.setStatusBarMessage('$(check) Copied as Markdown', 3000)
       return
     case 'save':
-      return saveWhatIfPage(extensionUri, state.clusters, buildHostMessage(state, 'ready', false).now)
+      return savePage(extensionUri, state)
     case 'open': {
       const { uri, line = 1 } = state.answer?.statements?.[message.index] ?? {}
       const options = { selection: new vscode.Range(line - 1, 0, line - 1, 0), viewColumn: vscode.ViewColumn.One }
@@ -183,10 +200,11 @@ async function refreshPanel(server: LanguageServerController, state: PanelState,
     const { cluster } = map
     state.selection = { ...state.selection, cluster, lose: keepExistingTargets(state.selection.lose, map) }
     postState('asking', needsMaps)
-    const { lose, replication, trial } = state.selection
-    const response = await requestWhatIf(server.client, { lose, cluster, replication, trial }, request.token)
+    const { lose, replication, trial, weakest } = state.selection
+    const response = await requestWhatIf(server.client, { lose, cluster, replication, trial, weakest }, request.token)
     if (state.pendingRequest !== request) return
     if (!response.isTrial) state.selection = { ...state.selection, trial: undefined }
+    if (weakest && response.answer) state.selection = { ...state.selection, lose: response.answer.lose }
     // The previous answer must not stand in for that of a request that was rejected.
     state.answer = response.answer
     state.markdown = response.markdown
@@ -199,6 +217,9 @@ async function refreshPanel(server: LanguageServerController, state: PanelState,
     }
   }
 }
+
+const savePage = (extensionUri: vscode.Uri, state: PanelState): Promise<void> =>
+  saveWhatIfPage(extensionUri, state.clusters, buildHostMessage(state, 'ready', false).now)
 
 function buildHostMessage(
   state: PanelState,

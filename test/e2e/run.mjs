@@ -92,6 +92,21 @@ const scenarios = {
     },
   },
   'panel-quorum': { write: copyOf('samples/lost-quorum'), run: panel.lostQuorum },
+  'panel-beside': {
+    write: copyOf('samples/lost-quorum'),
+    async run(stage) {
+      await panel.editBesidePanel(stage)
+      await inThemes(stage, { modules: tools.modules, nodes: 6, in: ['dark', 'light', 'contrast'] })
+    },
+  },
+  'panel-paste': {
+    write: () => undefined,
+    async run(stage) {
+      await panel.pasteWithDownNode(stage)
+      await inThemes(stage, { modules: tools.modules, nodes: 6, in: ['dark', 'light', 'contrast'] })
+      await panel.enterReplication(stage)
+    },
+  },
   'panel-network': {
     write(folder) {
       copyOf('samples/two-datacenters')(folder)

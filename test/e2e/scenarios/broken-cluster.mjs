@@ -76,8 +76,8 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
     await picture('hover')
     await page.keyboard.press('Escape')
     await page.locator('.codelens-decoration a', { hasText: 'Simulate failure…' }).first().click()
-    await quickInput.locator('.monaco-list-row', { hasText: 'amsterdam/rack1' }).first().waitFor()
-    await page.keyboard.press('Escape')
+    await whatIf.locator('.sentence').waitFor()
+    await runCommand('View: Close Editors in Other Groups')
   })
 
   await step('a rule is explained on a page with its own title', async () => {

@@ -1,6 +1,8 @@
-/** The what-if panel: its scorecard, and the failure of a link and of a tunnel, by mouse and by keyboard. */
+/** The what-if panel: its scorecard, failures by mouse and by keyboard, edits beside it, and pasted output. */
+import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { createRunningNodes, formatStatus } from '../../saved-outputs.ts'
 import type { Stage } from './stage-types.ts'
 
 /** Gives a copy of samples/two-datacenters clients that need both datacenters. */
@@ -98,4 +100,89 @@ export async function lostQuorum({ editor, step, picture, status, whatIf }: Stag
       await page.setViewportSize(viewport)
     },
   )
+}
+
+/** Runs in samples/lost-quorum. */
+export async function editBesidePanel({ editor, step, picture, status, whatIf }: Stage): Promise<void> {
+  const { page, runCommand, openFile, goTo, quickInput, typeInPalette } = editor
+  const raiseFactor = async (column: number) => {
+    await goTo(`5:${column}`)
+    await page.keyboard.press('Delete')
+    await page.keyboard.type('3')
+  }
+  await step('the palette finds commands by the words that users try', async () => {
+    await status('6 nodes in 2 datacenters')
+    await page.keyboard.press('F1')
+    for (const word of ['simulate', 'quorum', 'error', 'report', 'wireguard']) {
+      await typeInPalette(`>${word}`)
+      await quickInput.locator('.monaco-list-row', { hasText: 'Foretell:' }).filter({ hasText: word }).first().waitFor()
+    }
+    await page.keyboard.press('Escape')
+  })
+  await step('the lens opens the weakest failure beside the file', async () => {
+    await runCommand('View: Toggle Primary Side Bar Visibility')
+    await openFile('schema.cql')
+    const lenses = page.locator('.codelens-decoration', { hasText: 'one node down' })
+    await lenses.locator('a', { hasText: 'Simulate failure' }).click()
+    await whatIf.locator('.sentence.fail', { hasText: 'With node db1 down' }).waitFor()
+    assert.equal(await page.locator('.editor-group-container').count(), 2)
+    await page.locator('.editor-group-container.active .tab.active', { hasText: 'schema.cql' }).waitFor()
+    await picture('beside')
+  })
+  await step('the panel follows the edits, and is green once both datacenters are fixed', async () => {
+    await raiseFactor(87)
+    await whatIf.locator('.sentence.fail', { hasText: 'With node db4 down' }).waitFor()
+    await raiseFactor(98)
+    await whatIf.locator('.sentence.ok', { hasText: 'With node db4 down' }).waitFor()
+    await page.keyboard.press('Control+S')
+    await page.locator('.tab.dirty').waitFor({ state: 'detached' })
+  })
+  await step('the export commands are in one menu', async () => {
+    await whatIf.locator('summary', { hasText: 'Export' }).click()
+    await picture('menu')
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+    await whatIf.getByRole('button', { name: 'Copy as Markdown' }).click()
+    await status('Copied as Markdown')
+    await whatIf.getByRole('button', { name: 'Copy as Markdown' }).waitFor({ state: 'hidden' })
+  })
+}
+
+/** Runs in an empty folder. */
+export async function pasteWithDownNode({ editor, step, whatIf }: Stage): Promise<void> {
+  const { page, runCommand, quickInput, typeInPalette } = editor
+  const output = formatStatus(createRunningNodes(['UN', 'DN', 'UN', 'UN', 'UN', 'UN']))
+  await step('without a cluster, the palette offers no simulation', async () => {
+    await page.keyboard.press('F1')
+    await typeInPalette('>Foretell: S')
+    await quickInput.locator('.monaco-list-row', { hasText: 'Foretell: Show Log' }).waitFor()
+    assert.equal(await quickInput.locator('.monaco-list-row', { hasText: 'Simulate Failure' }).count(), 0)
+    await page.keyboard.press('Escape')
+  })
+  await step('nodes whose restart breaks a quorum differ from those that are unproven', async () => {
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+    await page.evaluate(`navigator.clipboard.writeText(${JSON.stringify(output)})`)
+    await runCommand('Foretell: Diagnose Error or nodetool Output')
+    await whatIf.getByRole('button', { name: /^node 10\.1\.0\.5.*not known to be safe/ }).waitFor()
+    assert.equal(await whatIf.locator('.node.unsafe').count(), 4)
+  })
+}
+
+/** Continues `pasteWithDownNode`. */
+export async function enterReplication({ editor, folder, step, picture, whatIf }: Stage): Promise<void> {
+  await step('an entered replication settles the restarts', async () => {
+    const field = whatIf.getByLabel('Try replication')
+    await field.fill('3')
+    await field.press('Enter')
+    await whatIf.locator('.node.unproven').waitFor({ state: 'detached' })
+    assert.equal(await whatIf.locator('.node.unsafe').count(), 4)
+    await picture('settled')
+  })
+  await step('the palette saves the report', async () => {
+    await editor.runCommand('View: Close All Editors')
+    await editor.runCommand('Foretell: Save Report as HTML')
+    await editor.quickInput.locator('.monaco-list-row', { hasText: '..' }).first().waitFor()
+    await editor.quickInput.getByRole('button', { name: 'OK' }).click()
+    await editor.page.locator('.notification-list-item', { hasText: 'was saved' }).waitFor()
+    assert.match(readFileSync(join(folder, 'what-if.html'), 'utf8'), /10\.1\.0\.2 down now/)
+  })
 }

@@ -8,8 +8,8 @@ export function writeQueryWorkspace(folder: string): void {
   writeFileSync(join(folder, 'queries.cql'), '')
 }
 
-export async function queries({ editor, step, picture, status }: Stage): Promise<void> {
-  const { page, openFile, goTo, openQuickFix, runCommand, quickInput } = editor
+export async function queries({ editor, step, picture, status, whatIf }: Stage): Promise<void> {
+  const { page, openFile, goTo, openQuickFix, runCommand } = editor
   const waitForLine = (hasText: string) => page.locator('.view-line', { hasText }).waitFor()
   const complete = async (typed: string, first: string) => {
     await page.keyboard.type(typed)
@@ -45,7 +45,6 @@ export async function queries({ editor, step, picture, status }: Stage): Promise
     await hover.getByText('2 of 3 replicas in east').waitFor()
     await picture('hover')
     await hover.getByText('Simulate failure…').click()
-    await quickInput.locator('.monaco-list-row', { hasText: 'east1' }).first().waitFor()
-    await page.keyboard.press('Escape')
+    await whatIf.locator('.sentence', { hasText: 'With node east1 down' }).waitFor()
   })
 }

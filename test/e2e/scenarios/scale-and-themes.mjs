@@ -37,6 +37,9 @@ export async function whatIfPage(stage, asked) {
     console.log(
       `    ms: judged ${judged - start}, map ${shown - judged}, first answer ${answered - shown}, press ${Date.now() - answered}`,
     )
+    const frame = await (await whatIf.locator('main').elementHandle()).ownerFrame()
+    const isInView = () => document.querySelector('.levels').getBoundingClientRect().bottom <= innerHeight
+    assert.ok(nodes > 60 || (await frame.evaluate(isInView)), 'the results are visible without scrolling')
   })
   await inThemes(stage, asked)
   await step(`${nodes} nodes: the panel fits a side column`, async () => {
