@@ -3,11 +3,11 @@
  * Keys are generated on the hosts, so the files contain placeholders to fill in.
  */
 
-import { escapeControlCharacters, quoteShellWord } from '../format/escape.ts'
+import { quoteShellWord } from '../format/escape.ts'
 import { code, joinSentences } from '../format/message-template.ts'
-import { formatIpAddress, getAddressWidth, parseIpAddress, prefixContains } from '../ip/ip-network.ts'
+import { formatIpAddress, type IpPrefix, parseIpAddress, parseIpPrefix, prefixContains } from '../ip/ip-network.ts'
 import type { Mesh, MeshInterface } from '../model/mesh/mesh.ts'
-import { suggestPeerSection } from '../model/mesh/mesh-queries.ts'
+import { formatNamedPeer, suggestPeerSection } from '../model/mesh/mesh-queries.ts'
 import type { Node } from '../model/node/node.ts'
 import { knownValue } from '../source/fact.ts'
 import type { PlanFileDrafts } from './file-drafts.ts'
@@ -56,7 +56,7 @@ export function draftNewNodeTunnels(
   const iface = interfaces.find(({ node }) => node?.name === reference.name)
   if (!iface || hosts.length === 0) return
   const port = knownValue(iface.file.interface.listenPort)
-  const peerSections = new Map(hosts.map(host => [host, buildPeerSection(host, port)]))
+  const peerSections = new Map(hosts.map(host => [host, buildPeerSection(host, { port })]))
   for (const host of hosts) {
     const peerLines = [
       ...interfaces.flatMap(other => suggestPeerSection(mesh, other) ?? []),
@@ -74,18 +74,24 @@ export function draftNewNodeTunnels(
   }
 }
 
-function buildPeerSection({ name, address, endpoint }: NewNode, port: number | undefined): readonly string[] {
-  const family = parseIpAddress(address)?.family ?? 4
+export const defaultListenPort = 51820
+
+interface PeerOptions {
+  readonly port?: number | undefined
+  readonly key?: string
+  /** The networks behind the host. */
+  readonly routes?: readonly IpPrefix[]
+}
+
+/** Builds the [Peer] section for a new host, with placeholders for the values that are not known yet. */
+export function buildPeerSection({ name, address, endpoint }: NewHost, options: PeerOptions): readonly string[] {
+  const { port, key = formatHostPlaceholder(name, 'PUBLIC_KEY'), routes = [] } = options
   const endpointHost = endpoint ?? formatHostPlaceholder(name, 'ENDPOINT')
-  return [
-    '',
-    `# ${escapeControlCharacters(name)}`,
-    '[Peer]',
-    `PublicKey = ${formatHostPlaceholder(name, 'PUBLIC_KEY')}`,
-    `AllowedIPs = ${address}/${getAddressWidth(family)}`,
-    `Endpoint = ${endpointHost.includes(':') ? `[${endpointHost}]` : endpointHost}:${port || 51820}`,
-    'PersistentKeepalive = 25',
-  ]
+  return formatNamedPeer(name, {
+    key,
+    endpoint: `${endpointHost.includes(':') ? `[${endpointHost}]` : endpointHost}:${port || defaultListenPort}`,
+    routes: [parseIpPrefix(address) ?? [], routes].flat(),
+  })
 }
 
 /**
@@ -99,9 +105,10 @@ function buildInterfaceSection({ file, addresses }: MeshInterface, reference: No
   const referenceName = reference.name.slice(reference.name.lastIndexOf('/') + 1)
   const written = addresses.flatMap(({ entry }) => (entry ? [entry.text.replace(/\/\d+$/, '')] : []))
   const datacenter = knownValue(reference.location.datacenter)
-  return `${text
-    .slice(start, end)
-    .split('\n')
+  const lines = text.slice(start, end).split('\n')
+  // The comments at the end are about the first peer.
+  return `${lines
+    .slice(0, lines.findLastIndex(line => !/^\s*(?:#|$)/.test(line)) + 1)
     .map(line => {
       if (/^\s*PrivateKey\s*=/i.test(line)) return `PrivateKey = ${formatHostPlaceholder(host.name, 'PRIVATE_KEY')}`
       const replacements = new Map([

@@ -53,7 +53,7 @@ export function writeReplicationMigration(
     const anchor = findAnchorPath(state, keyspace ?? state.cluster.keyspaces.at(-1))
     const path = findNextMigrationPath(anchor, paths)
     const text = drafts.read(path) || findMigrationHeader(drafts.read(anchor))
-    drafts.write(path, `${text}${formatAlterKeyspace(name, formatFactors(factors))}\n`)
+    drafts.write(path, `${text}${formatAlterKeyspace(name, formatReplicationMap(factors))}\n`)
   }
 }
 
@@ -65,9 +65,13 @@ function findAnchorPath({ snapshot, cluster }: PlanClusterState, keyspace: Keysp
   return joinPath(dirName(resolveOrigin(keyspace.statement).file.path), 'schema.cql')
 }
 
-const formatFactors = (factors: RfByDatacenter) => formatNetworkTopologyMap([...factors].filter(([, rf]) => rf > 0))
+/** A number is the RF of SimpleStrategy. */
+export const formatReplicationMap = (factors: RfByDatacenter | number): string =>
+  typeof factors === 'number'
+    ? `{'class': 'SimpleStrategy', 'replication_factor': ${factors}}`
+    : formatNetworkTopologyMap([...factors].filter(([, rf]) => rf > 0))
 
-const formatAlterKeyspace = (name: string, map: string) =>
+export const formatAlterKeyspace = (name: string, map: string): string =>
   `ALTER KEYSPACE ${quoteCqlName(name)} WITH replication = ${map};`
 
 export function toRingReplication(factors: RfByDatacenter): RingReplication {
@@ -77,12 +81,8 @@ export function toRingReplication(factors: RfByDatacenter): RingReplication {
 
 /** Builds the statement that sets a keyspace's replication. A number is the RF of SimpleStrategy. */
 export function buildAlterStatement(keyspace: string, factors: RfByDatacenter | number): PlanStepAction {
-  const [map, replication] =
-    typeof factors === 'number'
-      ? [
-          `{'class': 'SimpleStrategy', 'replication_factor': ${factors}}`,
-          { kind: 'simple', rf: { total: factors, transient: 0 } } as const,
-        ]
-      : [formatFactors(factors), toRingReplication(factors)]
-  return { kind: 'cql', statement: formatAlterKeyspace(keyspace, map), alters: { keyspace, replication } }
+  const replication: RingReplication =
+    typeof factors === 'number' ? { kind: 'simple', rf: { total: factors, transient: 0 } } : toRingReplication(factors)
+  const statement = formatAlterKeyspace(keyspace, formatReplicationMap(factors))
+  return { kind: 'cql', statement, alters: { keyspace, replication } }
 }

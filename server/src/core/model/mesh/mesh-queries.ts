@@ -179,10 +179,15 @@ export function formatPeerLines(iface: MeshInterface, { key, endpoint, routes }:
       ({ entry, address }) => entry && !isLinkLocal(address) && !routes.some(route => prefixContains(route, address)),
     )
     .map(({ address }) => toHostPrefix(address))
-  const addresses = [...own, ...routes].map(formatIpPrefix)
+  return formatNamedPeer(iface.host.name, { key, endpoint, routes: [...own, ...routes] })
+}
+
+/** Formats a [Peer] section below an empty line and the name of its host. `routes` are all of its AllowedIPs. */
+export function formatNamedPeer(name: string, { key, endpoint, routes }: PeerValues): readonly string[] {
+  const addresses = routes.map(formatIpPrefix)
   return [
     '',
-    `# ${escapeControlCharacters(iface.host.name)}`,
+    `# ${escapeControlCharacters(name)}`,
     '[Peer]',
     `PublicKey = ${key}`,
     ...(addresses.length > 0 ? [`AllowedIPs = ${addresses.join(', ')}`] : []),
