@@ -2,6 +2,7 @@
 import { parseArgs } from 'node:util'
 import { type CassandraVersion, parseCassandraVersion } from '../core/catalog/cassandra-version.ts'
 import { allVersionSeries, latestVersionBySeries } from '../core/catalog/versions/version-series.ts'
+import { sketchScenario } from '../core/new-cluster/sketch.ts'
 import type { ScenarioRequest } from '../core/reports/select-scenarios.ts'
 import { findClosestName } from '../core/strings/closest-name.ts'
 import type { CliOptionSpec, CliOptionValues, CliValueOptionSpec, CommandSpec } from './command-spec.ts'
@@ -93,6 +94,7 @@ export function toScenarioRequest(values: CliCommandOptions<'resilience'>): Scen
     clientDatacenter: values['client-dc'],
     allUp: values['all-up'],
     noAuth: values['no-auth'],
+    ...(values.sketch !== undefined && sketchScenario),
   }
 }
 

@@ -1,8 +1,9 @@
 /** Every command and its options. Argument parsing, `--help` and shell completion are all derived from this table. */
 
 import { calculationNames, describeCalculations } from '../core/calculator/run-calculation.ts'
-import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
+import { allVersionSeries, latestStableSeries } from '../core/catalog/versions/version-series.ts'
 import { listRuleEntries } from '../core/help/rule-list.ts'
+import { defaultNames, networkKinds } from '../core/new-cluster/design.ts'
 import { allProcedures, describeProcedure } from '../core/plans/all-procedures.ts'
 import type { CliOptionSpecs, CommandSpec, HelpSection } from './command-spec.ts'
 
@@ -39,7 +40,14 @@ const coverageOptions = {
   'require-complete': flag('Exit with status 1 if Foretell could not analyze something that may affect a cluster'),
 } as const satisfies CliOptionSpecs
 
+const sketchOption = value(
+  'SPEC',
+  'Instead of reading files, analyze a cluster with these nodes per datacenter, such as "east:3,west:3". ' +
+    'Each datacenter has three racks and RF 3, if it has enough nodes',
+)
+
 export const scenarioOptions = {
+  sketch: sketchOption,
   replication: value(
     'SPEC',
     'Use this replication instead of the one in the schema. Examples: "dc1:3,dc2:2", ' +
@@ -188,6 +196,7 @@ export const commandTable = {
       'foretell simulate --lose db1',
       'foretell simulate cluster.txt --lose node:10.1.0.13 --fail-on-outage',
       'foretell simulate --lose rack:east/r1 --lose tunnel:db1/db4 --for 4h',
+      'foretell simulate --sketch east:3,west:3 --lose dc:east',
       'foretell simulate --lose dc:east --replication east:3,west:2',
     ],
   },
@@ -200,7 +209,10 @@ export const commandTable = {
       'For a WireGuard mesh without Cassandra, this command shows the single points of failure.',
     maxPositionals: 1,
     options: scenarioOptions,
-    examples: ['foretell resilience --keyspace shop --replication east:3,west:3'],
+    examples: [
+      'foretell resilience --keyspace shop --replication east:3,west:3',
+      'foretell resilience --sketch east:3,west:3,north:3 --level QUORUM',
+    ],
   },
   replicas: {
     synopsis: '[PATH]',
@@ -327,6 +339,8 @@ export const commandTable = {
     options: {
       output: { ...value('FILE', 'File to write'), short: 'o', required: true },
       base: value('REF|DIR', 'Also compare your files with this revision or directory, like foretell diff'),
+      sketch: sketchOption,
+      replication: value('SPEC', 'Replication of the sketch, such as "east:3,west:2"'),
       cassandra: workspaceOptions.cassandra,
       config: workspaceOptions.config,
       ...coverageOptions,
@@ -379,6 +393,44 @@ export const commandTable = {
       cassandra: workspaceOptions.cassandra,
     },
     examples: [],
+  },
+  new: {
+    synopsis: 'DIR --datacenters SPEC',
+    summary: 'Write the files of a new cluster',
+    description:
+      'Writes the Cassandra and WireGuard files of each host, a schema, a foretell.yaml, and a README with the steps ' +
+      'of the first start. Then shows which failures the cluster survives. DIR must be new or empty.\n\n' +
+      'The nodes are named db1, db2 and so on, and the gateway of east is gw-east. ' +
+      'Addresses that you do not give come from the ranges for private use and documentation. ' +
+      'Private keys go into separate files, which only you can read and Git ignores.',
+    maxPositionals: 1,
+    options: {
+      datacenters: { ...value('SPEC', 'Nodes per datacenter, such as "east:3,west:3"'), required: true },
+      network: choice(
+        'KIND',
+        'WireGuard between all nodes, between one gateway per datacenter, or not at all',
+        networkKinds,
+      ),
+      cassandra: {
+        ...value('VERSION', 'Cassandra version'),
+        suggestions: allVersionSeries,
+        defaultValue: latestStableSeries,
+      },
+      cluster: { ...value('NAME', 'Name of the cluster'), defaultValue: defaultNames.cluster },
+      keyspace: { ...value('NAME', 'Name of the keyspace'), defaultValue: defaultNames.keyspace },
+      subnet: { ...value('DC=CIDR', "IPv4 network of a datacenter's nodes, such as east=10.1.0.0/24"), multiple: true },
+      endpoint: {
+        ...value(
+          'HOST=ADDRESS',
+          'IP address or host name that the WireGuard peers of a host connect to, without a port',
+        ),
+        multiple: true,
+      },
+    },
+    examples: [
+      'foretell new orders --datacenters east:3,west:3',
+      'foretell new orders --datacenters east:6,west:6 --network gateways',
+    ],
   },
   completion: {
     synopsis: 'SHELL',

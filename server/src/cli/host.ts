@@ -3,6 +3,7 @@
  * Node.js implementation, and tests provide their own.
  */
 import type { Result } from '../core/control-flow/result.ts'
+import type { ClusterWriter } from '../core/new-cluster/create-cluster.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 
 /** A path that could not be read or written, with a reason for the user. */
@@ -78,6 +79,8 @@ export interface CliHost {
   validateEditable(root: string, path: string): string | undefined
   /** Writes a file atomically. If `expectedText` is given, writes only if the file still contains that text. */
   writeFile(root: string, path: string, text: string, expectedText?: string): FileAccessError | undefined
+  /** Resolves folders against the working directory. A read-only host has none. */
+  readonly clusterWriter?: ClusterWriter | undefined
   /**
    * Returns the workspace that a path is analyzed in, relative to the working directory. That is the nearest parent
    * directory with a foretell.yaml, or else the working directory if it contains the path, or else the path itself or

@@ -11,6 +11,7 @@ import { formatCliHelpOverview, formatCommandHelp } from './help.ts'
 import type { CliHost } from './host.ts'
 import { stdinPath } from './host.ts'
 import { runInitCommand } from './init.ts'
+import { runNewCommand } from './new.ts'
 import { runNodesCommand } from './nodes.ts'
 import { attachPipedInput } from './piped-input.ts'
 import { runPlanCommand } from './plan.ts'
@@ -40,6 +41,7 @@ const commandHandlers: { readonly [C in CliCommandName]: (argv: readonly string[
     rules: runRulesCommand,
     schema: runSchemaCommand,
     init: runInitCommand,
+    new: runNewCommand,
     completion: runCompletionCommand,
     // Editors append arguments of their own, such as --clientProcessId, so these are not validated.
     lsp: async (_, host) => {

@@ -28,7 +28,7 @@ import { severityThresholds } from './command-table.ts'
 import { getCoverageStatus } from './coverage.ts'
 import { compareDirectoryWithBase } from './diff.ts'
 import type { CliHost } from './host.ts'
-import { loadClusters } from './load-clusters.ts'
+import { loadSketchOrClusters } from './load-sketch.ts'
 import { changeReportToJson } from './print-changes-json.ts'
 import { printFailureOverviews, printScorecard } from './print-failure-overview.ts'
 import { buildCheckReport, type CheckReport } from './print-json.ts'
@@ -43,7 +43,9 @@ const maxResilienceRows = 1500
 
 export async function runReportCommand(argv: readonly string[], host: CliHost): Promise<number> {
   const { values, positionals } = parseCliArguments('report', argv)
-  const workspace = loadClusters({ paths: positionals, cassandra: values.cassandra, config: values.config }, host)
+  if (values.replication !== undefined && values.sketch === undefined)
+    throw new UsageError('In a report, option --replication needs --sketch.')
+  const workspace = loadSketchOrClusters(positionals, values, host)
   const { snapshot, incomplete, root } = workspace
   runWithProgress(workspace.workspace.check(), 'Running rules', host)
   const check = buildCheckReport(snapshot.findings, summarizeCheckScope(snapshot), host.version, path =>

@@ -9,7 +9,7 @@ import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { parseCliArguments, toScenarioRequest } from './arguments.ts'
 import { getCoverageStatus } from './coverage.ts'
 import type { CliHost } from './host.ts'
-import { loadClusters } from './load-clusters.ts'
+import { loadSketchOrClusters } from './load-sketch.ts'
 import { printReportJson } from './load-workspace.ts'
 import { renderTerminalDocument } from './print-document.ts'
 import { runWithProgress } from './progress.ts'
@@ -19,10 +19,7 @@ import { requireOk } from './usage.ts'
 export async function runResilienceCommand(argv: readonly string[], host: CliHost): Promise<number> {
   const { values, positionals } = parseCliArguments('resilience', argv)
   const { format } = values
-  const { snapshot, incomplete, root } = loadClusters(
-    { paths: positionals, cassandra: values.cassandra, config: values.config },
-    host,
-  )
+  const { snapshot, incomplete, root } = loadSketchOrClusters(positionals, values, host)
   const task = buildResilienceReportTask(snapshot, toScenarioRequest(values))
   const { report, pages } = requireOk(runWithProgress(task, 'Finding the smallest failing sets', host))
   if (format === 'json') host.write(`${printReportJson(report, path => host.formatPath(root, path))}\n`)

@@ -15,7 +15,7 @@ import {
 import { scenarioOptions } from './command-table.ts'
 import { getCoverageStatus } from './coverage.ts'
 import type { CliHost } from './host.ts'
-import { loadClusters } from './load-clusters.ts'
+import { loadSketchOrClusters } from './load-sketch.ts'
 import { printReportJson } from './load-workspace.ts'
 import { renderTerminalDocument } from './print-document.ts'
 import { createTerminalLayout } from './terminal-text.ts'
@@ -37,10 +37,7 @@ export async function runSimulateCommand(argv: readonly string[], host: CliHost)
   const lose = [...values.lose, ...moreTargets]
   const paths = positionals.filter(argument => !moreTargets.includes(argument))
   rejectExtraPositionals('simulate', paths, 1)
-  const { snapshot, incomplete, root } = loadClusters(
-    { paths, cassandra: values.cassandra, config: values.config },
-    host,
-  )
+  const { snapshot, incomplete, root } = loadSketchOrClusters(paths, values, host)
   const result = requireOk(
     buildFailureReport(snapshot, {
       ...toScenarioRequest(values),

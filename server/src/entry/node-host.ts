@@ -5,6 +5,7 @@ import { basename, dirname, join, resolve } from 'node:path'
 import type { CliHost } from '../cli/host.ts'
 import { toolVersion } from '../cli/tool-version.ts'
 import { err, ok } from '../core/control-flow/result.ts'
+import { createClusterWriter } from './cluster-writer.ts'
 import { readFilesAtPaths, readSourceFile, relativePath } from './disk-files.ts'
 import { findCommit } from './git-base.ts'
 import { getFileId, replaceDiskFile, validateEditable } from './replace-file.ts'
@@ -44,6 +45,7 @@ export function createNodeJsCliHost(workingFolder: string, io: ProcessIo): CliHo
       const reason = replaceDiskFile(resolve(workingFolder, root, path), text, expectedText)
       return reason === undefined ? undefined : { path, reason }
     },
+    clusterWriter: createClusterWriter(workingFolder),
     getFileId: (root, path) => getFileId(resolve(workingFolder, root, path)),
     validateEditable: (root, path) => validateEditable(resolve(workingFolder, root, path)),
     findRepositoryRoot: (root, directory) => {

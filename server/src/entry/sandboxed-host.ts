@@ -52,6 +52,7 @@ function createSandboxedHost(root: string, streams: Pick<CliHost, 'write' | 'wri
       return error ? err(error) : host.readFile(base, path)
     },
     writeFile: (_, path) => ({ path, reason: 'the MCP server is read-only' }),
+    clusterWriter: undefined,
     resolveWorkspaceRoot: path => {
       const folder = host.resolveWorkspaceRoot(path)
       return validatePath('', folder) ? '' : folder

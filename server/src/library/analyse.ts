@@ -11,6 +11,7 @@ import { lazy } from '../core/cache/memoize.ts'
 import { parseCassandraVersion } from '../core/catalog/cassandra-version.ts'
 import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
 import type { Result } from '../core/control-flow/result.ts'
+import { sketchCluster, sketchScenario } from '../core/new-cluster/sketch.ts'
 import { buildFailureReport, type FailureReport, type FailureRequest } from '../core/reports/failure-report.ts'
 import { selectMeshes } from '../core/reports/mesh/select-meshes.ts'
 import { buildNodesReport, type NodesReport, prepareNodesReportForOutput } from '../core/reports/nodes-report.ts'
@@ -20,7 +21,7 @@ import {
   type ResilienceRequest,
 } from '../core/reports/resilience-report.ts'
 import { removeByteOrderMark } from '../core/source/file-encoding.ts'
-import { summarizeCheckScope } from '../core/workspace/snapshot.ts'
+import { type Snapshot, summarizeCheckScope } from '../core/workspace/snapshot.ts'
 import { createWorkspace } from '../core/workspace/workspace.ts'
 import { today } from '../entry/today.ts'
 
@@ -46,6 +47,14 @@ export interface Options {
 
 export type { CheckReport, FailureReport, FailureRequest, NodesReport, ResilienceReport, ResilienceRequest }
 
+export interface SketchOption {
+  /**
+   * Analyzes a cluster with these nodes per datacenter instead of the files: `east:3,west:3`. `replication` sets its
+   * replication.
+   */
+  readonly sketch?: string | undefined
+}
+
 export interface Analysis {
   readonly check: CheckReport
   /**
@@ -54,9 +63,9 @@ export interface Analysis {
    */
   nodes(settings?: readonly string[]): NodesReport
   /** Reports which requests succeed during a failure. Throws a RangeError for an unknown name. */
-  simulate(request: FailureRequest): FailureReport
+  simulate(request: FailureRequest & SketchOption): FailureReport
   /** Reports the smallest failures that make each keyspace unavailable. Throws a RangeError for an unknown name. */
-  resilience(request?: ResilienceRequest): ResilienceReport
+  resilience(request?: ResilienceRequest & SketchOption): ResilienceReport
 }
 
 /**
@@ -70,12 +79,21 @@ export function analyse(files: Iterable<File>, options: Options = {}): Analysis 
       `Unknown Cassandra version "${options.cassandra}". ` +
         `Expected one of ${allVersionSeries.join(', ')}, with an optional patch number.`,
     )
-  const workspace = createWorkspace({
-    today: options.today ?? today(),
-    ...(version ? { versionOverride: version } : {}),
-  })
-  workspace.apply({ set: [...files].map(removeByteOrderMark) })
-  const snapshot = workspace.snapshot()
+  const createSnapshot = (set: readonly File[]) => {
+    const workspace = createWorkspace({
+      today: options.today ?? today(),
+      ...(version ? { versionOverride: version } : {}),
+    })
+    workspace.apply({ set })
+    return workspace.snapshot()
+  }
+  const snapshot = createSnapshot([...files].map(removeByteOrderMark))
+  const selectInput = <R extends ResilienceRequest & SketchOption>(request: R): readonly [Snapshot, R] => {
+    const { sketch } = request
+    if (sketch === undefined) return [snapshot, request]
+    const sketched = unwrap(sketchCluster({ ...request, sketch, cassandra: options.cassandra }))
+    return [createSnapshot(sketched), { ...request, ...sketchScenario }]
+  }
   const { clusters, findings } = snapshot
   const getCheck = lazy(() => buildCheckReport(findings, summarizeCheckScope(snapshot), toolVersion, path => path))
   return {
@@ -88,12 +106,12 @@ export function analyse(files: Iterable<File>, options: Options = {}): Analysis 
         buildNodesReport(snapshot, clusters, settings, selectMeshes(snapshot, {})),
         path => path,
       ),
-    simulate: request => unwrapReport(buildFailureReport(snapshot, request)),
-    resilience: (request = {}) => unwrapReport(buildResilienceReport(snapshot, request)),
+    simulate: request => unwrap(buildFailureReport(...selectInput(request))).report,
+    resilience: (request = {}) => unwrap(buildResilienceReport(...selectInput(request))).report,
   }
 }
 
-function unwrapReport<R>(result: Result<{ readonly report: R }>): R {
+function unwrap<T>(result: Result<T>): T {
   if (!result.ok) throw new RangeError(result.error)
-  return result.value.report
+  return result.value
 }

@@ -34,6 +34,7 @@ const workspaceInputs = {
   cluster: optionalString('Only this cluster.'),
 }
 const scenarioInputs = {
+  sketch: optionalString('Analyze a cluster without files instead, with these nodes per datacenter: east:3,west:3.'),
   keyspace: optionalString('Only this keyspace.'),
   level: optionalString('Only this consistency level, such as LOCAL_QUORUM.'),
   operation: z.optional(z.enum(['read', 'write', 'lwt', 'counter', 'batch', 'scan'])),
@@ -54,6 +55,7 @@ const optionInputKeys: readonly (readonly [option: string, key: string])[] = [
   ['--operation', 'operation'],
   ['--client-dc', 'clientDatacenter'],
   ['--replication', 'replication'],
+  ['--sketch', 'sketch'],
   ['--for', 'for'],
   ['--lose', 'lose'],
   ['--select', 'select'],

@@ -26,6 +26,10 @@ export const inputLimits = {
   // Deployments of any kind
   declaredNodes: { max: 10_000, counted: 'declared nodes' },
 
+  // Sketches and new clusters
+  designDatacenters: { max: 10, counted: 'datacenters in a sketch or a new cluster' },
+  designNodes: { max: 200, counted: 'nodes in a sketch or a new cluster' },
+
   // YAML
   yamlDepth: { max: 100, counted: 'levels of nesting in a YAML document' },
   yamlAliasExpansion: { max: 1_000_000, counted: 'values that the aliases of a YAML document expand to' },

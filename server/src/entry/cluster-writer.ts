@@ -1,0 +1,67 @@
+/** Generates the keys of a new cluster, and writes its folder completely or not at all. */
+
+import { generateKeyPairSync, randomUUID } from 'node:crypto'
+import { lstatSync, mkdirSync, readdirSync, renameSync, rmdirSync, rmSync, writeFileSync } from 'node:fs'
+import { dirname, join, resolve } from 'node:path'
+import type { ClusterWriter, NewFile } from '../core/new-cluster/create-cluster.ts'
+import { describeFileError } from './file-errors.ts'
+import { isFolder } from './workspace-boundary.ts'
+
+export const createClusterWriter = (workingFolder: string): ClusterWriter => ({
+  createKeyPair() {
+    const { privateKey, publicKey } = generateKeyPairSync('x25519', {
+      privateKeyEncoding: { type: 'pkcs8', format: 'der' },
+      publicKeyEncoding: { type: 'spki', format: 'der' },
+    })
+    // Both encodings end with the 32 bytes of the key.
+    return {
+      privateKey: privateKey.subarray(-32).toString('base64'),
+      publicKey: publicKey.subarray(-32).toString('base64'),
+    }
+  },
+  writeFolder: (folder, files) => writeFolder(resolve(workingFolder, folder), files),
+})
+
+/**
+ * The files go to a staging folder first. It becomes a new folder with one rename. An existing folder may be a mount
+ * point or the working directory of a shell, so it is kept, and the entries are moved into it.
+ */
+function writeFolder(folder: string, files: readonly NewFile[]): string | undefined {
+  const undoSteps: (() => void)[] = []
+  const removeOnFailure = (path: string) => undoSteps.unshift(() => rmSync(path, { recursive: true, force: true }))
+  const makeFolder = (path: string) => {
+    if (isFolder(path)) return
+    if (dirname(path) !== path) makeFolder(dirname(path))
+    mkdirSync(path)
+    undoSteps.unshift(() => rmdirSync(path))
+  }
+  try {
+    const exists = lstatSync(folder, { throwIfNoEntry: false }) !== undefined
+    if (exists && !isFolder(folder)) return 'it is not a folder'
+    if (exists && readdirSync(folder).length > 0) return 'it is not empty. Choose a new or empty folder'
+    const staging = join(exists ? folder : dirname(folder), `.foretell-${randomUUID()}`)
+    makeFolder(dirname(staging))
+    mkdirSync(staging)
+    removeOnFailure(staging)
+    for (const { path, text, isSecret } of files) {
+      mkdirSync(dirname(join(staging, path)), { recursive: true })
+      writeFileSync(join(staging, path), text, { flag: 'wx', mode: isSecret ? 0o600 : 0o666 })
+    }
+    if (!exists) renameSync(staging, folder)
+    else {
+      for (const name of readdirSync(staging).sort()) {
+        renameSync(join(staging, name), join(folder, name))
+        removeOnFailure(join(folder, name))
+      }
+      rmdirSync(staging)
+    }
+    return undefined
+  } catch (error) {
+    try {
+      for (const undo of undoSteps) undo()
+    } catch {
+      // Another process has put something into a parent folder, which therefore stays.
+    }
+    return describeFileError(error)
+  }
+}
