@@ -18,9 +18,9 @@ export interface LabHosts {
 /**
  * Returns the name of a namespace. run.mjs creates and deletes the namespaces, and this process runs in the first one.
  */
-const getNamespaceName = (index: number) => `foretell-lab${index}`
+export const getNamespaceName = (index: number) => `foretell-lab${index}`
 
-function run(argv: readonly string[]): void {
+export function run(argv: readonly string[]): void {
   const { status, stderr } = spawnSync(argv[0]!, argv.slice(1), { encoding: 'utf8' })
   if (status !== 0) throw new Error(`${argv.join(' ')}: ${stderr}`)
 }

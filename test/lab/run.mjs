@@ -5,6 +5,7 @@
  * `--failures`, `--snapshot` and `--driver` run only those parts of the first lab (lab.ts).
  * `--application`: the failing lines of a Python application instead (application-lab.ts).
  * `--authentication` and `--views` run those parts of dependency-lab.ts instead.
+ * `--new`: the files of `foretell new` behind real gateways instead (new-cluster-lab.ts).
  * `--small` leaves out the slow link and the slowest partition.
  * `--changes`: edits and plans instead (changes-lab.ts). Signals reach it, so that it can end its nodes.
  */
@@ -43,7 +44,7 @@ async function run(name, before, words) {
 const namespaces = Array.from({ length: 8 }, (_, i) => `foretell-lab${i}`)
 const succeeds = (program, ...words) => spawnSync(program, words, { stdio: 'ignore' }).status === 0
 
-async function runTunnels() {
+async function runTunnels(lab = 'tunnel-lab') {
   const hasTools = succeeds('wg', '--version') && succeeds('wireguard-go', '--version')
   if (process.getuid?.() !== 0 || !hasTools || !namespaces.every(name => succeeds('ip', 'netns', 'add', name))) {
     for (const name of namespaces) succeeds('ip', 'netns', 'del', name)
@@ -51,11 +52,7 @@ async function runTunnels() {
     return 0
   }
   try {
-    return await run(
-      'tunnel-lab',
-      ['ip', 'netns', 'exec', namespaces[0]],
-      [releases[0] ?? '5.0.9', ...process.argv.slice(2)],
-    )
+    return await run(lab, ['ip', 'netns', 'exec', namespaces[0]], [releases[0] ?? '5.0.9', ...process.argv.slice(2)])
   } finally {
     // Deleting its interface ends a wireguard-go.
     for (const [i, name] of namespaces.entries()) succeeds('ip', '-n', name, 'link', 'del', `lab${i}`)
@@ -69,6 +66,7 @@ if (['--failures', '--snapshot', '--driver'].some(part => process.argv.includes(
 if (process.argv.includes('--application')) process.exit(await run('application-lab', [], releases))
 if (['--authentication', '--views'].some(part => process.argv.includes(part)))
   process.exit(await run('dependency-lab', [], process.argv.slice(2)))
+if (process.argv.includes('--new')) process.exit(await runTunnels('new-cluster-lab'))
 if (onlyLatency) process.exit(await run('latency-lab', [], releases))
 const killed = onlyTunnels ? 0 : await run('lab', [], releases)
 process.exit(

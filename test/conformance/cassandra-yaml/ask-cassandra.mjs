@@ -6,6 +6,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { compile, folderBeforeJars, jarsOf, releases, run } from '../../../tasks/catalogue/jars.mjs'
+import { loadSources } from '../../../tasks/load-sources.mjs'
 import { namesCloudClass } from './cloud-classes.mjs'
 
 const here = import.meta.dirname
@@ -125,6 +126,8 @@ const formatError = error =>
 
 const onLines = items => items.map(item => JSON.stringify(item)).join(',\n')
 
+const { listNewClusterFiles } = await loadSources('test/conformance/cassandra-yaml/new-cluster-files.ts')
+
 compile('Verdicts')
 let different = 0
 const errors = []
@@ -135,6 +138,7 @@ for (const { line, version } of releases) {
     ...(onlyFiles ? [] : grids.flatMap((grid, i) => gridQuestions(grid, verdicts[i], base))),
     ...files.flatMap(({ rows }) => fileQuestions(rows, line)),
     ...fileQuestions(corpusRows, line),
+    ...listNewClusterFiles(line).map(file => ({ ...file, committed: 'A', note: () => undefined })),
     ...(line === '6.0' && !onlyFiles ? strategyQuestions(base) : []),
   ]
   const refusals = sampleRefusals(all)
