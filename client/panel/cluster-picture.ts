@@ -34,7 +34,8 @@ export interface PictureEvents {
 
 /** Small nodes are labeled rack by rack, because the rack already shows what their names share. */
 const nodeSizes = [
-  { name: 'card', maxNodes: 24, maxLabelLength: 24 },
+  { name: 'card', maxNodes: 4, maxLabelLength: 24 },
+  { name: 'card', maxNodes: 24, maxLabelLength: 14 },
   { name: 'compact', maxNodes: 200, maxLabelLength: 7 },
   { name: 'dot', maxNodes: Number.POSITIVE_INFINITY, maxLabelLength: 7 },
 ] as const
