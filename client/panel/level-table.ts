@@ -4,6 +4,7 @@
  */
 
 import type { KeyspaceAnswer, LevelRow, ResultCell } from '../../server/src/core/reports/what-if/keyspace-answers.ts'
+import type { WhatIfAnswer } from '../../server/src/core/reports/what-if/what-if-answer.ts'
 import { enableArrowKeyNavigation } from './arrow-keys.ts'
 import { classByVerdict, renderButton, renderMark } from './controls.ts'
 import { createElement } from './create-element.ts'
@@ -31,12 +32,17 @@ function renderToggle(key: keyof typeof shows, labels: readonly [string, string]
 
 /** The order is by name, so that a keyspace keeps its place when the failure changes. */
 export function renderKeyspaceTabs(
-  keyspaces: readonly KeyspaceAnswer[],
+  { keyspaces, scorecard }: Pick<WhatIfAnswer, 'keyspaces' | 'scorecard'>,
   { keyspace: selected }: SelectedResult,
   events: TableEvents,
 ): readonly HTMLElement[] {
+  const wouldFail = ({ result, names }: KeyspaceAnswer) =>
+    result === 'ok' && names.some(name => scorecard?.weakKeyspaces.includes(name))
   const isImportant = (keyspace: KeyspaceAnswer, index: number) =>
-    keyspace === selected || (keyspace.result ?? 'ok') !== 'ok' || (!keyspace.isSystem && index < maxKeyspaces)
+    keyspace === selected ||
+    wouldFail(keyspace) ||
+    (keyspace.result ?? 'ok') !== 'ok' ||
+    (!keyspace.isSystem && index < maxKeyspaces)
   const hidden = keyspaces.filter((keyspace, index) => !isImportant(keyspace, index))
   const tabs = keyspaces
     .filter(keyspace => shows.allKeyspaces || !hidden.includes(keyspace))
@@ -52,7 +58,9 @@ export function renderKeyspaceTabs(
           'aria-pressed': String(keyspace === selected),
           onclick: () => events.choose({ keyspace: keyspace.names[0]! }),
         },
-        keyspace.result && renderMark(keyspace.result),
+        wouldFail(keyspace)
+          ? createElement('span', { class: 'mark warn', role: 'img', 'aria-label': 'would fail:' })
+          : keyspace.result && renderMark(keyspace.result),
         keyspace.label,
         keyspace === selected ? createElement('span', { class: 'quiet' }, ` ${keyspace.replication}`) : undefined,
       ),

@@ -20,12 +20,16 @@ export interface SelectedResult {
 
 const severities = { fails: 2, unknown: 1, ok: 0 }
 
-/** The user's choice stays, unless another failure has broken something else. The answer lists that first. */
+/**
+ * The user's choice stays, unless another failure has broken something else. The answer lists that first. While nothing
+ * is broken, the default is the keyspace of the weakest point.
+ */
 export function selectResult(
-  { keyspaces, lose }: Pick<WhatIfAnswer, 'keyspaces' | 'lose'>,
+  { keyspaces, lose, scorecard }: Pick<WhatIfAnswer, 'keyspaces' | 'lose' | 'scorecard'>,
   choice: ResultChoice | undefined,
 ): SelectedResult | undefined {
-  const [first] = keyspaces
+  const weakest = keyspaces.find(({ names }) => names.some(name => name === scorecard?.weakKeyspaces[0]))
+  const first = (keyspaces[0]?.result !== 'fails' && weakest) || keyspaces[0]
   if (!first) return undefined
   const isCurrent = String(choice?.lose) === String(lose)
   const getSeverity = ({ result = 'ok' }: KeyspaceAnswer) => severities[result]

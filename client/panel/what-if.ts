@@ -98,7 +98,7 @@ function renderAnswer(now: WhatIfState, map: ClusterMap): void {
     ),
     ...renderTrialNotice(now, () => ask({ trial: undefined })),
   )
-  tabs.replaceChildren(...(selected ? renderKeyspaceTabs(answer.keyspaces, selected, events) : []))
+  tabs.replaceChildren(...(selected ? renderKeyspaceTabs(answer, selected, events) : []))
   const datacenters = map.sites.filter(({ name, racks }) => name !== '' && racks.length > 0)
   replicationInput.form.hidden = map.isMesh === true || host.kind === 'saved'
   replicationInput.show(now.replication ?? '', datacenters.map(({ name }) => `${name}:3`).join(',') || '3')

@@ -22,7 +22,10 @@ const icons: { readonly [K in ClusterTreeNode['kind']]: string } = {
   scorecard: 'question',
 }
 
-export function createClusterTree({ client, onDidChangeState }: LanguageServerController): vscode.Disposable {
+export function createClusterTree(
+  { client, onDidChangeState }: LanguageServerController,
+  onDidChangeComparison: vscode.Event<unknown>,
+): vscode.Disposable {
   const changed = new vscode.EventEmitter<undefined>()
   let isReady = false
   const provider: vscode.TreeDataProvider<ClusterTreeNode> = {
@@ -45,24 +48,30 @@ export function createClusterTree({ client, onDidChangeState }: LanguageServerCo
       void vscode.commands.executeCommand('setContext', 'foretell.serverState', kind)
       changed.fire(undefined)
     }),
+    onDidChangeComparison(() => changed.fire(undefined)),
     changed,
   )
 }
 
-/** Nodes start collapsed. So do large racks without a down node, which would push the keyspaces out of sight. */
+/** Nodes start collapsed. So do large racks of healthy nodes, which would push the keyspaces out of sight. */
 function getCollapsibleState({ kind, children, result }: ClusterTreeNode): vscode.TreeItemCollapsibleState {
   const { None, Collapsed, Expanded } = vscode.TreeItemCollapsibleState
   if (children.length === 0) return None
   if (kind === 'scorecard') return result === 'ok' ? Collapsed : Expanded
-  if (kind === 'rack') return children.length <= 2 || children.some(({ isDown }) => isDown) ? Expanded : Collapsed
+  if (kind === 'rack')
+    return children.length <= 2 || children.some(({ isDown, hasErrors }) => isDown || hasErrors) ? Expanded : Collapsed
   return kind === 'node' || kind === 'host' || (kind === 'gap' && children.length > 3) ? Collapsed : Expanded
 }
 
-function getIcon({ kind, isDown, result }: ClusterTreeNode): vscode.ThemeIcon {
+/** Red is for what is wrong now. What would fail is amber, so that a node named there does not look down. */
+function getIcon({ kind, isDown, isCurrent, hasErrors, result }: ClusterTreeNode): vscode.ThemeIcon {
+  const red = new vscode.ThemeColor('problemsErrorIcon.foreground')
+  if (isDown || (isCurrent && result === 'fails')) return new vscode.ThemeIcon('error', red)
+  if (isCurrent) return new vscode.ThemeIcon('pulse', result === 'ok' ? red : undefined)
+  if (hasErrors) return new vscode.ThemeIcon(icons[kind], red)
   if (result === 'ok') return new vscode.ThemeIcon('pass', new vscode.ThemeColor('testing.iconPassed'))
-  // A node that the scorecard names must not look as if it were down.
-  if (isDown || result === 'fails')
-    return new vscode.ThemeIcon(isDown ? 'error' : 'flame', new vscode.ThemeColor('problemsErrorIcon.foreground'))
+  if (result === 'fails')
+    return new vscode.ThemeIcon('warning', new vscode.ThemeColor('problemsWarningIcon.foreground'))
   if (result === 'unknown') return new vscode.ThemeIcon('question')
   const color = kind === 'gap' ? new vscode.ThemeColor('problemsWarningIcon.foreground') : undefined
   return new vscode.ThemeIcon(icons[kind], color)
@@ -81,8 +90,7 @@ function toTreeItem(node: ClusterTreeNode): vscode.TreeItem {
   if (at) {
     // With a resource URI, the editor colors the item by its problems, as in the Explorer.
     const uri = vscode.Uri.parse(at.uri)
-    // Pasted nodes share one document, whose problems would color them all.
-    if ((kind === 'file' || kind === 'node') && uri.scheme !== pasteScheme) item.resourceUri = uri
+    if (kind === 'file' && uri.scheme !== pasteScheme) item.resourceUri = uri
     item.command = createOpenCommand(at)
   }
   return item

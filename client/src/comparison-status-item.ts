@@ -1,5 +1,6 @@
-/** Status bar item that shows the base of the comparison. Clicking it selects another base. */
+/** Status bar item that shows the base of the comparison, and why it is red. Clicking it selects another base. */
 import * as vscode from 'vscode'
+import { pluralize } from '../../server/src/core/format/text-format.ts'
 import type { CompareResponse } from './server-requests.ts'
 
 export function createComparisonStatusItem() {
@@ -9,10 +10,11 @@ export function createComparisonStatusItem() {
   return {
     show(base: string | undefined, { problem, verdict, groups }: CompareResponse) {
       if (base === undefined) return item.hide()
-      const isHarmful = groups.some(({ kind }) => kind === 'refused' || kind === 'loses-data')
-      const text = `${problem === undefined ? 'Comparing' : 'Cannot compare'} with ${base}`
+      const harm = groups.find(({ kind }) => kind === 'refused' || kind === 'loses-data')
+      const comparing = `${problem === undefined ? 'Comparing' : 'Cannot compare'} with ${base}`
+      const text = harm ? `${harm.title}: ${pluralize(harm.rows.length, 'edit')} since ${base}` : comparing
       const summary = (problem ?? verdict).replaceAll('`', '')
-      const color = isHarmful ? 'error' : problem !== undefined && 'warning'
+      const color = harm ? 'error' : problem !== undefined && 'warning'
       item.text = `$(${color || 'git-compare'}) ${text}`
       item.tooltip = `${summary}\n\nClick to select another base, or to stop comparing.`
       item.accessibilityInformation = { label: `Foretell: ${text}. ${summary}` }

@@ -46,8 +46,8 @@ export const languageClientOptions: LanguageClientOptions = {
     provideHover: async (document, position, token, next) => padHoverTables(await next(document, position, token)),
   },
   diagnosticCollectionName: 'foretell',
-  // The hover of a query links to this command, which only opens a simulation. No other command can run from a link.
-  markdown: { isTrusted: { enabledCommands: ['foretell.simulate'] }, supportHtml: false },
+  // Hovers link to these commands, which only open a page. No other command can run from a link.
+  markdown: { isTrusted: { enabledCommands: ['foretell.simulate', 'foretell.openPlan'] }, supportHtml: false },
 }
 
 export function activateExtension(context: vscode.ExtensionContext, client: BaseLanguageClient): void {
@@ -69,7 +69,7 @@ export function activateExtension(context: vscode.ExtensionContext, client: Base
     statusSubscription,
     server,
     createStatusItem(server),
-    createClusterTree(server),
+    createClusterTree(server, comparison.onDidChange),
     plans,
     registerFileRequestHandlers(client),
     registerRuleDocuments(server),

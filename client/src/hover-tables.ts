@@ -1,4 +1,4 @@
-/** Pads the tables in a hover. VS Code leaves no space between their columns, so that the cells run together. */
+/** Pads the tables in a hover. VS Code leaves no space between their columns, and wraps cells that would fit. */
 import * as vscode from 'vscode'
 
 export function padHoverTables(hover: vscode.Hover | null | undefined): vscode.Hover | null | undefined {
@@ -8,4 +8,6 @@ export function padHoverTables(hover: vscode.Hover | null | undefined): vscode.H
 }
 
 const padRow = (line: string): string =>
-  line.startsWith('| ') && !line.startsWith('| ---') ? line.replaceAll(' | ', '&emsp;| ') : line
+  line.startsWith('| ') && !line.startsWith('| ---')
+    ? line.replace(/(?<![|,]) (?!\|)/g, '&nbsp;').replaceAll(' | ', '&emsp;| ')
+    : line

@@ -27,7 +27,7 @@ ${config}
 `),
   )
   const hover = (path: string, word: string) =>
-    getHover(snapshot, path, snapshot.parsed.get(path)!.file.text.indexOf(word) + 1)!
+    getHover(snapshot, path, snapshot.parsed.get(path)!.file.text.indexOf(word) + 1, { toUri: ({ name }) => name })!
   return {
     lenses: getCodeLenses(snapshot, 'schema.cql'),
     keyspace: hover('schema.cql', 'shop').markdown,
@@ -40,7 +40,7 @@ describe('a single node', () => {
   test('has no outage lens, table or link', () => {
     const { lenses, keyspace, statement, level } = openProject()
     expect(lenses).toEqual([])
-    expect(statement.link).toBeUndefined()
+    expect(statement.markdown).not.toContain('foretell.simulate')
     expect(statement.markdown).not.toContain('FAIL')
     for (const markdown of [keyspace, level]) {
       expect(markdown).toContain('The cluster has one node.')
@@ -59,7 +59,7 @@ describe('a single node', () => {
     config => {
       const { lenses, keyspace, statement } = openProject({ config })
       expect(lenses).not.toEqual([])
-      expect(statement.link).toBeDefined()
+      expect(statement.markdown).toContain('foretell.simulate')
       expect(keyspace).toContain('|')
     },
   )

@@ -37,10 +37,10 @@ describe('tree of two datacenters', () => {
     expect(lines.slice(0, 12)).toEqual([
       'cluster prod · Cassandra 5.0 (inferred from settings) · 6 nodes',
       '  scorecard Tolerates any single failure · Assuming LOCAL_QUORUM.',
-      '    scorecard Any one node · ',
-      '    scorecard Any one rack · ',
-      '    scorecard Any one datacenter · if its clients switch to another',
-      '    scorecard Any one link · ',
+      '    scorecard If any node fails · requests succeed',
+      '    scorecard If any rack fails · requests succeed',
+      '    scorecard If any datacenter fails · requests succeed once its clients switch to another',
+      '    scorecard If any link fails · requests succeed',
       '  datacenter dc1 · 3 nodes, 3 racks',
       '    rack r1 · 1 node',
       '      node db11 · dc1/r1 · 10.20.1.1',
@@ -120,9 +120,23 @@ test('gives each keyspace its own verdict, and none to a keyspace that does not 
   expect(keyspaces.map(({ name, result, detail }) => `${name} ${result}: ${detail}`).toSorted()).toEqual([
     'safe ok: tolerates 1 failure',
     'unused undefined: no workload',
-    'weak fails: fails with 1 node down',
+    'weak fails: would fail with 1 node down',
   ])
-  expect(keyspaces.find(({ name }) => name === 'weak')!.tooltip).toMatch(/^FAIL: Node db1.*LOCAL_QUORUM/)
+  expect(keyspaces.find(({ name }) => name === 'weak')!.tooltip).toMatch(
+    /^FAIL: If any node in dc1 fails, LOCAL_QUORUM/,
+  )
+})
+test('marks each node that has an error, in whichever of its files', async () => {
+  const files: Record<string, string> = { ...createTwoDcFiles() }
+  const find = (node: string, name: string) => Object.keys(files).find(path => path.endsWith(`${node}/${name}`))!
+  files[find('db11', 'cassandra.yaml')] += 'max_hint_window: 6\n'
+  files[find('db22', 'cassandra-rackdc.properties')] = 'dc=dc2\n'
+  const marked = flattenTree(await requestTree(files)).filter(({ hasErrors }) => hasErrors)
+  expect(marked.map(({ name }) => name)).toEqual(['db11', 'db22'])
+  expect(marked[0]).toMatchObject({
+    detail: expect.stringMatching(/^1 error/),
+    tooltip: expect.stringContaining('will not start'),
+  })
 })
 test('has no clusters if there are no nodes', async () => {
   expect(await requestTree({ 'schema.cql': 'USE shop;\n' })).toEqual([])
@@ -160,7 +174,12 @@ DN  10.0.0.2  1.2 GiB  16      100.0%            22222222-2222-4222-8222-2222222
       'schema.cql': "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2};",
     }),
   )
-  expect(items.at(-1)).toMatchObject({ result: 'fails', detail: 'fails already' })
+  expect(items.at(-1)).toMatchObject({ result: 'fails', detail: 'fails already', isCurrent: true })
+  expect(items[0]!.detail).toContain('(assumed)')
+  expect(items.filter(({ kind, isCurrent }) => kind === 'scorecard' && isCurrent).map(({ name }) => name)).toEqual([
+    'Requests fail now',
+    'Now, with 10.0.0.2 down',
+  ])
   expect(items.filter(({ isDown }) => isDown)).toMatchObject([
     { name: '10.0.0.2', at: { range: { start: { line: 6 } } } },
   ])

@@ -169,7 +169,7 @@ describe('a split between replicas', () => {
     })
     expect((await runCommand(['simulate', '--all-up', '--fail-on-outage'], files)).status).toBe(1)
     const { output } = await runCommand(['resilience'], files)
-    expect(output).toMatch(/^UNKNOWN +With all nodes up: /m)
+    expect(output).toMatch(/^UNKNOWN +Now, with all nodes up, /m)
     expect(output).not.toMatch(/^OK/m)
   })
 

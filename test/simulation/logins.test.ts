@@ -93,7 +93,7 @@ test('logins are checked where the clients end up, and do not fail over by thems
 test('resilience warns when one node blocks logins', async () => {
   const files = withAuthKeyspace({ east: 2 })
   expect(await runText(files, 'resilience')).toContain(
-    'FAIL  Node east1: requests to keyspace shop fail for some roles',
+    'FAIL  If any node fails, requests to keyspace shop fail for some roles',
   )
   expect((await runResilience(files)).workloads).toMatchObject([{ keyspace: 'system_auth', tolerates: { nodes: 0 } }])
 })

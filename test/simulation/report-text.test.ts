@@ -47,7 +47,7 @@ const meshFiles = Object.fromEntries(parseFixture(exampleMesh(4, {}, true)).file
 test('rows that differ for one consistency level are labeled as reads and writes', async () => {
   const sample = Object.fromEntries(readFolder('samples/two-datacenters').map(({ path, text }) => [path, text]))
   const output = await runText(sample, 'resilience --level QUORUM --verbose')
-  expect(output).toMatch(/QUORUM \(reads\) \* +1 +1 +fails +1 .*\n +QUORUM \(writes\) \* +1 +1 +fails +none /)
+  expect(output).toMatch(/QUORUM \(reads\) \* +1 +1 +fails +1 .*\n +QUORUM \(writes\) \* +1 +1 +fails +0 /)
 })
 
 test.each(['counter', 'scan', 'batch', 'write'])(

@@ -36,7 +36,7 @@ export function printFailureOverviews(overviews: readonly FailureOverview[]): st
 
 function printOverview({ name, isMesh, baseline, rows, notSimulated }: FailureOverview): string {
   const printTable = (tableRows: readonly FailureOverviewRow[]) =>
-    `<table data-cluster="${escapeHtml(name)}"><thead><tr><th scope="col">Down</th><th scope="col">What breaks</th></tr></thead><tbody>${tableRows.map(row => printRow(row, isMesh)).join('')}</tbody></table>`
+    `<table data-cluster="${escapeHtml(name)}"><thead><tr><th scope="col">If this fails</th><th scope="col">Then</th></tr></thead><tbody>${tableRows.map(row => printRow(row, isMesh)).join('')}</tbody></table>`
   const problems = baseline.filter(({ status }) => status !== 'NOTE')
   const moreRows = rows.slice(maxRows)
   const moreFailures = moreRows.filter(({ status }) => status === 'FAIL').length

@@ -3,7 +3,8 @@
  * clients under their cluster. A WireGuard mesh without Cassandra is mesh › host › files.
  */
 
-import type { CassandraVersion } from '../core/catalog/cassandra-version.ts'
+import type { RawFinding } from '../core/findings/finding.ts'
+import { indexNodeErrors } from '../core/findings/node-errors.ts'
 import { joinSentences } from '../core/format/message-template.ts'
 import { formatList, pluralize } from '../core/format/text-format.ts'
 import type { Client } from '../core/model/client/client.ts'
@@ -20,6 +21,7 @@ import { describeMeshHost } from '../core/reports/mesh/mesh-map.ts'
 import { selectMeshes } from '../core/reports/mesh/select-meshes.ts'
 import { buildClusterScorecard, type ClusterScorecard } from '../core/reports/scorecard-report.ts'
 import { getSnapshotState } from '../core/simulation/scenario/snapshot-state.ts'
+import type { ScorecardLine } from '../core/simulation/wording/scorecard-messages.ts'
 import { knownValue } from '../core/source/fact.ts'
 import type { NotAnalyzed } from '../core/source/not-analyzed.ts'
 import { resolveOrigin } from '../core/source/rendered-file.ts'
@@ -29,10 +31,19 @@ import { listSnapshotPaths, type Snapshot } from '../core/workspace/snapshot.ts'
 import type { ClusterTreeNode, ClusterTreeResponse, LspFileLocation } from './custom-requests.ts'
 import { toLspLocation, type UriResolver } from './to-lsp.ts'
 
-export function buildClusterTree(snapshot: Snapshot, toUri: UriResolver): ClusterTreeResponse {
+/** `changeFindings` are those of the comparison with a revision, which the snapshot does not have. */
+export function buildClusterTree(
+  snapshot: Snapshot,
+  toUri: UriResolver,
+  changeFindings: readonly RawFinding[] = [],
+): ClusterTreeResponse {
+  const listErrors = indexNodeErrors([
+    ...snapshot.findings.flatMap(({ occurrences }) => occurrences),
+    ...changeFindings,
+  ])
   const clusters = snapshot.clusters.map((cluster): ClusterTreeNode => {
     const scorecard = buildClusterScorecard(cluster, snapshot)
-    const item = buildClusterItem(cluster, snapshot, toUri)
+    const item = buildClusterItem(cluster, snapshot, { toUri, listErrors })
     return { ...item, children: [buildScorecardItem(scorecard, cluster.name), ...item.children] }
   })
   const meshes = selectMeshes(snapshot, {}).map(mesh => buildMeshItem(mesh, toUri))
@@ -43,28 +54,34 @@ export function buildClusterTree(snapshot: Snapshot, toUri: UriResolver): Cluste
 }
 
 function buildScorecardItem(
-  { result, lines, weakestPoint, assumptions, notes }: ClusterScorecard,
+  { result, now, lines, weakestPoint, assumptions, notes }: ClusterScorecard,
   cluster: string,
 ): ClusterTreeNode {
-  const children = lines.map(
-    ({ result, label, detail, target }): ClusterTreeNode => ({
-      kind: 'scorecard',
-      name: label,
-      detail,
-      result,
-      ...(target && { loseId: target }),
-      cluster,
-      children: [],
-    }),
-  )
+  const buildRow = ({ result, condition, effect, target }: ScorecardLine): ClusterTreeNode => ({
+    kind: 'scorecard',
+    name: condition,
+    detail: effect.replaceAll('`', ''),
+    result,
+    ...(target && { loseId: target }),
+    cluster,
+    children: [],
+  })
+  const children = [...(now ? [{ ...buildRow(now), isCurrent: true }] : []), ...lines.map(buildRow)]
   const names = {
     ok: 'Tolerates any single failure',
     unknown: 'Failure tolerance unknown',
-    fails: 'Requests fail already',
+    fails: 'Requests fail now',
   }
   const detail = joinSentences(assumptions.length > 0 && `Assuming ${formatList(assumptions)}.`, ...notes)
-  const name = weakestPoint ? `Weakest point: ${weakestPoint}` : names[result]
-  return { kind: 'scorecard', name, detail: detail.replaceAll('`', ''), result, cluster, children }
+  return {
+    kind: 'scorecard',
+    name: weakestPoint ? `Weakest point: ${weakestPoint}` : names[result],
+    detail: detail.replaceAll('`', ''),
+    result,
+    ...(now?.result === 'fails' && { isCurrent: true }),
+    cluster,
+    children,
+  }
 }
 
 function buildGapItem({ file, line, reason }: NotAnalyzed, toUri: UriResolver): ClusterTreeNode {
@@ -100,15 +117,20 @@ interface ClusterContext {
   readonly toUri: UriResolver
   /** The nodes that saved output shows as down. */
   readonly down: ReadonlySet<Node>
+  readonly listErrors: (node: Node) => readonly string[]
 }
 
 const notObserved = 'not in the saved output'
 
 /** Shows the running cluster, as simulations see it, followed by the nodes and keyspaces that only the files have. */
-function buildClusterItem(declared: Cluster, snapshot: Snapshot, toUri: UriResolver): ClusterTreeNode {
+function buildClusterItem(
+  declared: Cluster,
+  snapshot: Snapshot,
+  common: Pick<ClusterContext, 'toUri' | 'listErrors'>,
+): ClusterTreeNode {
   const running = getRunningCluster(declared)
   const { name: cluster, nodes, keyspaces } = running
-  const context = { cluster, toUri, down: new Set(getSnapshotState(running, false)?.down) }
+  const context = { ...common, cluster, down: new Set(getSnapshotState(running, false)?.down) }
   const listMissing = <T extends { readonly name: string }>(all: readonly T[], present: readonly T[]) => {
     const names = new Set(present.map(({ name }) => name))
     return all.filter(({ name }) => !names.has(name))
@@ -120,7 +142,7 @@ function buildClusterItem(declared: Cluster, snapshot: Snapshot, toUri: UriResol
   return {
     kind: 'cluster',
     name: formatClusterName(cluster),
-    detail: `${isPasted ? 'pasted · ' : ''}${countDown(nodes, context)}${describeVersion(declared.version)} · ${pluralize(nodes.length, 'node')}`,
+    detail: `${isPasted ? 'pasted · ' : ''}${countDown(nodes, context)}${describeVersion(declared)} · ${pluralize(nodes.length, 'node')}`,
     ...(isPasted && { isPasted }),
     cluster,
     children: [
@@ -142,7 +164,7 @@ function buildClusterItem(declared: Cluster, snapshot: Snapshot, toUri: UriResol
 
 function buildKeyspaceItem(
   { name, nameSpan }: Keyspace,
-  { result, summary, details }: KeyspaceVerdict,
+  { result, failsNow, summary, details }: KeyspaceVerdict,
   { cluster, toUri }: ClusterContext,
 ): ClusterTreeNode {
   return {
@@ -151,6 +173,7 @@ function buildKeyspaceItem(
     detail: summary,
     ...(details.length > 0 && { tooltip: details.join('\n').replaceAll('`', '') }),
     ...(result && { result }),
+    ...(failsNow && { isCurrent: true }),
     cluster,
     ...toLocationField(nameSpan, toUri),
     children: [],
@@ -189,16 +212,24 @@ function buildDatacenterItem({ name, nodes, racks, span }: Datacenter, context: 
   }
 }
 
-function describeVersion({ series, stated }: CassandraVersion): string {
-  return `Cassandra ${series}${stated ? '' : ' (inferred from settings)'}`
+function describeVersion({ version: { series, stated }, nodes }: Cluster): string {
+  const hasSettings = nodes.some(({ yaml }) => yaml?.root)
+  return `Cassandra ${series}${stated ? '' : ` (${hasSettings ? 'inferred from settings' : 'assumed'})`}`
 }
 
-function buildNodeItem(node: Node, { cluster, toUri, down }: ClusterContext): ClusterTreeNode {
+function buildNodeItem(node: Node, { cluster, toUri, down, listErrors }: ClusterContext): ClusterTreeNode {
+  const errors = listErrors(node)
   const mode = node.observed?.mode === 'normal' ? undefined : node.observed?.mode
   return {
     kind: 'node',
     name: node.name,
-    detail: joinDetails(down.has(node) ? 'down' : undefined, mode, describeNodeLocation(node)),
+    detail: joinDetails(
+      down.has(node) ? 'down' : undefined,
+      errors.length > 0 ? pluralize(errors.length, 'error') : undefined,
+      mode,
+      describeNodeLocation(node),
+    ),
+    ...(errors.length > 0 && { hasErrors: true, tooltip: errors.join('\n') }),
     loseId: `node:${node.name}`,
     ...(down.has(node) ? { isDown: true } : {}),
     cluster,

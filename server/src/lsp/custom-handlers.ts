@@ -77,7 +77,7 @@ export function registerCustomHandlers(connection: Connection, runner: LspReques
     (): ClusterTreeResponse =>
       withSession<ClusterTreeResponse>('cluster tree', { clusters: [] }, session => {
         const [analysis, { toUri }] = [getAnalysis(session), session.main]
-        return shiftLspPositions(analysis, toUri, buildClusterTree(analysis.snapshot, toUri))
+        return shiftLspPositions(analysis, toUri, buildClusterTree(analysis.snapshot, toUri, session.changeFindings))
       }),
   )
   connection.onRequest(

@@ -279,6 +279,10 @@ export interface ClusterTreeNode {
   readonly loseId?: string
   /** Saved output shows this node as down. */
   readonly isDown?: boolean
+  /** `result` is about the cluster as it is, and not about a failure that might happen. */
+  readonly isCurrent?: boolean
+  /** The files of this node have errors, which `tooltip` lists. */
+  readonly hasErrors?: boolean
   readonly cluster: string
   readonly at?: LspFileLocation
   readonly children: readonly ClusterTreeNode[]

@@ -29,7 +29,7 @@ import { registerRenameHandlers } from './rename-handlers.ts'
 import { type DocumentParams, type LspRequestRunner, logError } from './request-runner.ts'
 import { createLspResolveCache } from './resolve-cache.ts'
 import { shiftLspPositions } from './stale-files.ts'
-import { toLocations, toLspHover, toLspRange, toSignatureHelp, toWorkspaceSymbol } from './to-lsp.ts'
+import { toCommandUri, toLocations, toLspHover, toLspRange, toSignatureHelp, toWorkspaceSymbol } from './to-lsp.ts'
 
 export function registerLanguageFeatures(connection: Connection, runner: LspRequestRunner): void {
   registerCursorHandlers(connection, runner)
@@ -47,10 +47,9 @@ function registerCursorHandlers(
   const completions = createLspResolveCache<CompletionItem>()
   connection.onHover(params =>
     withAnalysis('hover', params, null, ({ snapshot, path, offset, listShownFindings }) => {
-      const hover = getHover(snapshot, path, offset, listShownFindings(offset))
-      return hover
-        ? toLspHover(hover, getCapabilities()?.textDocument?.hover?.contentFormat, hasClientCommands())
-        : null
+      const toUri = hasClientCommands() ? toCommandUri : undefined
+      const hover = getHover(snapshot, path, offset, { findings: listShownFindings(offset), toUri })
+      return hover ? toLspHover(hover, getCapabilities()?.textDocument?.hover?.contentFormat) : null
     }),
   )
   connection.onCompletion(params => {

@@ -121,16 +121,11 @@ function getDiagnosticTags({ rule, effect }: Finding): DiagnosticTag[] {
   return []
 }
 
-export function toLspHover(
-  hover: editor.Hover,
-  formats: readonly MarkupKind[] | undefined,
-  hasClientCommands: boolean,
-): Hover {
-  const link = hover.link && hasClientCommands ? `\n\n[${hover.link.title}](<${toCommandUri(hover.link.command)}>)` : ''
-  return { contents: toSupportedMarkup(hover.markdown + link, formats), range: toLspRange(hover.span) }
+export function toLspHover(hover: editor.Hover, formats: readonly MarkupKind[] | undefined): Hover {
+  return { contents: toSupportedMarkup(hover.markdown, formats), range: toLspRange(hover.span) }
 }
 
-const toCommandUri = (command: editor.EditorCommand) =>
+export const toCommandUri = (command: editor.EditorCommand): string =>
   `command:${command.name}?${encodeURIComponent(JSON.stringify(command.arguments))}`
 
 const completionKinds: { readonly [K in editor.CompletionKind]: CompletionItemKind } = {

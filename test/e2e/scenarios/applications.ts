@@ -41,7 +41,7 @@ export async function applications({ editor, step, picture, status }: Stage): Pr
     await page.locator('.squiggly-error').waitFor({ state: 'detached' })
     await goTo('7:44')
     await runCommand('Show or Focus Hover')
-    await page.locator('.monaco-hover', { hasText: 'Replicas needed' }).first().waitFor()
+    await page.locator('.monaco-hover', { hasText: 'Node down' }).first().waitFor()
     await picture('hover')
   })
   await step('a repair that nodetool rejects is marked in its crontab', async () => {

@@ -1,6 +1,7 @@
 /** The comparison with HEAD, which needs trust but no command. The Git extension is disabled. */
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
+import { findIcon } from './cluster-view.ts'
 import type { Stage } from './stage-types.ts'
 
 /** Runs in a copy of samples/two-datacenters that is not a repository yet. */
@@ -10,7 +11,7 @@ export async function headComparison({ editor, folder, step, picture, status }: 
     execFileSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.org', ...args], { cwd: folder })
   const commit = () => git('commit', '--quiet', '--no-gpg-sign', '--all', '--message=Deploy')
   const lens = page.locator('.codelens-decoration a', { hasText: 'Node db3 will not start' })
-  const statusItem = page.locator('.statusbar-item', { hasText: 'Comparing with' })
+  const statusItem = page.locator('.statusbar-item', { hasText: 'HEAD' })
   const rackdc = 'amsterdam/db3/cassandra-rackdc.properties'
   const appendToRack = async (text: string) => {
     await page.locator('.view-line', { hasText: /^rack=/ }).click()
@@ -38,6 +39,9 @@ export async function headComparison({ editor, folder, step, picture, status }: 
     await page.locator('.codelens-decoration').first().waitFor()
     await appendToRack('x')
     await lens.waitFor()
+    await status('Rejected at the next start: 1 edit since HEAD')
+    await findIcon(page).click()
+    await page.locator('.part.sidebar .monaco-list-row[aria-label^="node db3, 1 error"]').waitFor()
     await picture('typed')
   })
   await step('the base follows a commit and a checkout', async () => {

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createRunningNodes, formatStatus } from '../../saved-outputs.ts'
+import { findVisibleLink } from './remedies.ts'
 import type { Stage } from './stage-types.ts'
 
 /** Gives a copy of samples/two-datacenters clients that need both datacenters. */
@@ -27,7 +28,7 @@ export async function networkFailures({ editor, step, picture, status, whatIf }:
     await status('6 nodes in 2 datacenters')
     await runCommand('View: Toggle Primary Side Bar Visibility')
     await runCommand('Foretell: Show Cluster Map')
-    const row = whatIf.locator('.scorecard').getByRole('button', { name: /Link amsterdam\/frankfurt/ })
+    const row = whatIf.locator('.scorecard').getByRole('button', { name: /If link amsterdam\/frankfurt/ })
     await row.waitFor()
     await picture('scorecard')
     await row.click()
@@ -77,7 +78,7 @@ export async function lostQuorum({ editor, step, picture, status, whatIf }: Stag
     await goTo('5:19')
     await runCommand('Show or Focus Hover')
     const hover = page.locator('.monaco-hover', { hasText: 'LOCAL_QUORUM' }).first()
-    await hover.waitFor()
+    await findVisibleLink(hover, 'Raise the RF of carts')
     await picture('keyspace-hover', [
       hover,
       page.locator('.codelens-decoration', { hasText: 'one node down' }),

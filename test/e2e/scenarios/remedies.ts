@@ -1,7 +1,8 @@
-/** From the warning about RF 2 to its plan through the light bulb, and a trial of the same remedy in the panel. */
+/** From the warning about RF 2 to its plan through the light bulb and the hover, and a trial of the same remedy in the panel. */
 import assert from 'node:assert/strict'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import type { Locator } from 'playwright-core'
 import { healthyCluster } from '../../fixture.ts'
 import type { Stage } from './stage-types.ts'
 
@@ -15,6 +16,15 @@ export function writeRfTwo(folder: string): void {
     mkdirSync(dirname(join(folder, path)), { recursive: true })
     writeFileSync(join(folder, path), text)
   }
+}
+
+/** Finds a link that is within the hover's height. */
+export async function findVisibleLink(hover: Locator, text: string): Promise<Locator> {
+  const link = hover.locator('a', { hasText: text })
+  await link.waitFor()
+  const [outer, inner] = [(await hover.boundingBox())!, (await link.boundingBox())!]
+  assert.ok(inner.y + inner.height <= outer.y + outer.height, 'the link is below the visible part of the hover')
+  return link
 }
 
 export async function remedies({ editor, folder, step, picture, status, whatIf: view }: Stage): Promise<void> {
@@ -31,6 +41,17 @@ export async function remedies({ editor, folder, step, picture, status, whatIf: 
     await view.getByRole('heading', { name: /RF of keyspace shop in datacenter dc1 from 2 to 3/ }).waitFor()
     await view.locator('.command', { hasText: 'nodetool repair' }).first().waitFor({ state: 'attached' })
     await picture('plan')
+  })
+  await step('the hover starts with the calculation, and its link to the plan needs no scrolling', async () => {
+    await runCommand('View: Close All Editors')
+    await openFile('schema.cql')
+    await goTo('1:19')
+    await runCommand('Show or Focus Hover')
+    const hover = page.locator('.monaco-hover', { hasText: 'QUORUM: ⌊2/2⌋ + 1 = 2 of 2 replicas' }).first()
+    const link = await findVisibleLink(hover, 'Raise the RF of shop to 3')
+    await picture('hover')
+    await link.click()
+    await view.getByRole('heading', { name: /RF of keyspace shop.* to 3/ }).waitFor()
   })
   await step('the panel tries the remedy, and no file changes', async () => {
     await runCommand('View: Close All Editors')

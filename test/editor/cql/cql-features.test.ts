@@ -114,7 +114,7 @@ test('signature help highlights the map entry at the cursor', () => {
 test('inlay hints summarize the final replication', () => {
   const { snapshot, path, file } = openSchema(createShop.trim())
   const hints = getInlayHints(snapshot, path, { file, start: 0, end: file.text.length })
-  expect(hints.map(({ text }) => text)).toEqual(['RF 6 = 3 + 3, quorum 4'])
+  expect(hints.map(({ text }) => text)).toEqual(['LOCAL_QUORUM needs 2 of 3'])
 })
 
 test('the definition of a datacenter is in the rackdc files', () => {

@@ -4,7 +4,7 @@ import { getCompletions } from '../../../server/src/core/editor/completion.ts'
 import { findDefinition, findReferences } from '../../../server/src/core/editor/definition.ts'
 import { getHover } from '../../../server/src/core/editor/hover.ts'
 import { getSpanText, type Span } from '../../../server/src/core/source/span.ts'
-import { toLspHover } from '../../../server/src/lsp/to-lsp.ts'
+import { toCommandUri } from '../../../server/src/lsp/to-lsp.ts'
 import { buildSnapshot } from '../../check.ts'
 import { parseFixture } from '../../fixture.ts'
 
@@ -66,13 +66,13 @@ test('a transaction names its serial level, and the failures that stop it', () =
 
     Keyspace **shop**: SERIAL needs ⌊6/2⌋ + 1 = 4 of 6 replicas.
 
-    - **OK** Any one node
-    - **OK** Any one rack
-    - **FAIL** Datacenter dc1: SERIAL lightweight transactions of keyspace shop in dc1 and dc2 fail
-    - **FAIL** Link dc1/dc2: SERIAL lightweight transactions of keyspace shop in dc1 and dc2 fail"
+    - **OK** If any node fails, requests succeed
+    - **OK** If any rack fails, requests succeed
+    - **FAIL** If any datacenter fails, SERIAL lightweight transactions of keyspace shop in dc1 and dc2 fail
+    - **FAIL** If link dc1/dc2 fails, SERIAL lightweight transactions of keyspace shop in dc1 and dc2 fail"
   `)
-  expect(JSON.stringify(toLspHover(hover, undefined, true))).toContain('command:foretell.simulate?')
-  expect(JSON.stringify(toLspHover(hover, undefined, false))).not.toContain('command:')
+  const linked = getHover(...open(`${insert} IF NOT EX$0ISTS;`, cluster), { toUri: toCommandUri })!
+  expect(linked.markdown).toContain('[Simulate failure…](<command:foretell.simulate?')
   expect(
     getHover(...open(`SERIAL CONSISTENCY LOCAL_SERIAL\nCONSISTENCY ALL\n$0${insert} IF NOT EXISTS;`, cluster))!
       .markdown,
@@ -81,10 +81,10 @@ test('a transaction names its serial level, and the failures that stop it', () =
 
     Keyspace **shop**: LOCAL_SERIAL needs ⌊3/2⌋ + 1 = 2 of 3 replicas in dc1, or ⌊3/2⌋ + 1 = 2 of 3 replicas in dc2. It commits at ALL.
 
-    - **FAIL** Node db1: LOCAL_SERIAL lightweight transactions of keyspace shop in dc1 and dc2 fail
-    - **FAIL** Rack dc1/r1: LOCAL_SERIAL lightweight transactions of keyspace shop in dc1 and dc2 fail
-    - **FAIL** Datacenter dc1: LOCAL_SERIAL lightweight transactions of keyspace shop in dc1 and dc2 fail
-    - **FAIL** Link dc1/dc2: LOCAL_SERIAL lightweight transactions of keyspace shop in dc1 and dc2 fail"
+    - **FAIL** If any node fails, LOCAL_SERIAL lightweight transactions of keyspace shop in dc1 and dc2 fail
+    - **FAIL** If any rack fails, LOCAL_SERIAL lightweight transactions of keyspace shop in dc1 and dc2 fail
+    - **FAIL** If any datacenter fails, LOCAL_SERIAL lightweight transactions of keyspace shop in dc1 and dc2 fail
+    - **FAIL** If link dc1/dc2 fails, LOCAL_SERIAL lightweight transactions of keyspace shop in dc1 and dc2 fail"
   `)
 })
 
@@ -95,20 +95,20 @@ test('a statement uses the level of the workload, or says what it assumes', () =
 
     Keyspace **shop**: EACH_QUORUM needs ⌊3/2⌋ + 1 = 2 of 3 replicas in dc1 and ⌊3/2⌋ + 1 = 2 of 3 replicas in dc2.
 
-    - **OK** Any one node
-    - **OK** Any one rack
-    - **FAIL** Datacenter dc1: clients in dc1 have no node left for keyspace shop
-    - **FAIL** Link dc1/dc2: EACH_QUORUM writes of keyspace shop in dc1 fail"
+    - **OK** If any node fails, requests succeed
+    - **OK** If any rack fails, requests succeed
+    - **FAIL** If a datacenter such as dc1 fails, clients in dc1 have no node left for keyspace shop
+    - **FAIL** If link dc1/dc2 fails, EACH_QUORUM writes of keyspace shop in dc1 fail"
   `)
   expect(getHover(...open('$0SELECT * FROM shop.totals;', cluster))!.markdown).toMatchInlineSnapshot(`
     "**Scans the whole table.** It may need replicas in every token range.
 
     Keyspace **shop**: LOCAL_QUORUM needs ⌊3/2⌋ + 1 = 2 of 3 replicas in dc1, or ⌊3/2⌋ + 1 = 2 of 3 replicas in dc2.
 
-    - **OK** Any one node
-    - **OK** Any one rack
-    - **OK** Any one datacenter, if its clients switch to another
-    - **OK** Any one link
+    - **OK** If any node fails, requests succeed
+    - **OK** If any rack fails, requests succeed
+    - **OK** If any datacenter fails, requests succeed once its clients switch to another
+    - **OK** If any link fails, requests succeed
 
     Assuming LOCAL_QUORUM."
   `)

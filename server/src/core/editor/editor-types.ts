@@ -5,6 +5,7 @@
  * Every feature is a function `(snapshot or parsed file, path, offset) → result` that is defined for every input. When
  * there is no result, it returns `undefined` or `[]`.
  */
+import type { Keyspace } from '../model/cluster/cluster.ts'
 import type { Span } from '../source/span.ts'
 import type { TextEdit } from '../source/text-edit.ts'
 
@@ -12,13 +13,15 @@ import type { TextEdit } from '../source/text-edit.ts'
 export interface Hover {
   readonly span: Span
   readonly markdown: string
-  /** Shown below the text, in editors that can run a command from a hover. */
-  readonly link?: { readonly title: string; readonly command: EditorCommand }
 }
 
 /** A hover before the findings at its position are added. They go between `markdown` and `background`. */
 export interface LayeredHover extends Hover {
   readonly background?: string
+  /** Shown below `markdown`, in editors that can run a command from a hover. */
+  readonly link?: { readonly title: string; readonly command: EditorCommand }
+  /** The keyspace that the hover is about. Its remedy is shown even if the finding is elsewhere. */
+  readonly keyspace?: Keyspace
 }
 
 export type CompletionKind = 'key' | 'value' | 'unit' | 'keyword' | 'name' | 'snippet'
@@ -48,7 +51,7 @@ export interface CompletionItem {
  * `foretell.simulate`), and the arguments are JSON.
  */
 export interface EditorCommand {
-  readonly name: 'foretell.simulate' | 'foretell.explainRule' | 'foretell.showKeyspace'
+  readonly name: 'foretell.simulate' | 'foretell.explainRule' | 'foretell.showKeyspace' | 'foretell.openPlan'
   readonly arguments: readonly unknown[]
 }
 

@@ -4,25 +4,67 @@
  */
 
 import type { Finding } from '../findings/finding.ts'
-import { formatBold, renderMarkdownText } from '../format/escape.ts'
+import { renderMarkdownText } from '../format/escape.ts'
 import { msg } from '../format/message-template.ts'
+import type { Keyspace } from '../model/cluster/cluster.ts'
+import type { Remedy } from '../remedies/describe-remedy.ts'
 import { addRemedies } from '../remedies/finding-remedies.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
+import type { EditorCommand } from './editor-types.ts'
+import { getRemedyActions, type PlanAction } from './remedy-actions.ts'
+
+export type LinkRenderer = (title: string, command: EditorCommand) => string
 
 const maxListedFindings = 5
 
-/** Renders one paragraph per finding. Several findings are told apart by their headlines. */
-export function renderFindingHovers(findings: readonly Finding[]): readonly string[] {
-  return findings.slice(0, maxListedFindings).map(finding => {
-    const { headline, detail, help, occurrences, recommended, alternatives = [] } = addRemedies(finding)
-    const elsewhere =
+/**
+ * Renders one paragraph per finding. Several are told apart by their rules, which the editor shows beside the headlines.
+ * The hover of a keyspace also gets the help for its requests, whose finding may be in the file of their client.
+ */
+export function renderFindingHovers(
+  snapshot: Snapshot,
+  findings: readonly Finding[],
+  keyspace: Keyspace | undefined,
+  renderLink: LinkRenderer | undefined,
+): readonly string[] {
+  const isMissedGoal = ({ goal, severity }: Finding): boolean =>
+    goal !== undefined && goal.keyspace === keyspace && (severity === 'error' || severity === 'warning')
+  const elsewhere = keyspace && !findings.some(isMissedGoal) ? snapshot.findings.find(isMissedGoal) : undefined
+  const own = findings.slice(0, maxListedFindings).map(finding => {
+    const { rule, detail, occurrences } = addRemedies(finding)
+    const others =
       occurrences.length > 1 && msg`The same problem is in ${occurrences.length - 1} more [location|locations].`
+    const label = findings.length > 1 || elsewhere ? `**Help** (${rule}):` : '**Help:**'
     return [
-      findings.length > 1 && formatBold(headline),
-      `**Help:** ${renderMarkdownText(recommended ? `${help}. ${recommended.cost}` : help)}`,
-      ...alternatives.map(remedy => `**Or:** ${renderMarkdownText(`${remedy.help}. ${remedy.cost}`)}`),
-      [renderMarkdownText(detail), elsewhere].filter(Boolean).join(' '),
+      ...renderAdvice(snapshot, finding, label, renderLink),
+      [renderMarkdownText(detail), others].filter(Boolean).join(' '),
     ]
-      .filter(Boolean)
-      .join('  \n')
   })
+  const added = elsewhere && [
+    ...renderAdvice(snapshot, elsewhere, '**Help:**', renderLink).slice(0, 1),
+    `${renderMarkdownText(elsewhere.headline)}.`,
+  ]
+  return [...(added ? [added] : []), ...own].map(lines => lines.filter(Boolean).join('  \n'))
+}
+
+/** Renders the help and its alternatives. Where a plan can be opened, a link replaces the command that prints it. */
+function renderAdvice(
+  snapshot: Snapshot,
+  finding: Finding,
+  label: string,
+  renderLink: LinkRenderer | undefined,
+): readonly string[] {
+  const { help, plan, recommended, alternatives = [] } = addRemedies(finding)
+  const actions = getRemedyActions(snapshot, [finding]).filter((action): action is PlanAction => 'plan' in action)
+  const linkTo = (title: string, link: Finding['plan']): string | undefined => {
+    const action = link && actions.find(({ plan }) => plan.link === link)
+    return action && renderLink?.(title, { name: 'foretell.openPlan', arguments: [action.plan] })
+  }
+  const renderRemedy = (remedy: Remedy): string =>
+    `${linkTo(remedy.title, remedy.plan) ?? renderMarkdownText(remedy.help)}. ${renderMarkdownText(remedy.cost)}`
+  const link = linkTo('Open the plan', plan)
+  return [
+    `${label} ${recommended ? renderRemedy(recommended) : msg`${renderMarkdownText(help)}${link && `. ${link}`}`}`,
+    ...alternatives.map(remedy => `**Or:** ${renderRemedy(remedy)}`),
+  ]
 }

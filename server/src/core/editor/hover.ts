@@ -4,6 +4,7 @@
  */
 
 import type { Finding } from '../findings/finding.ts'
+import { escapeMarkdownText } from '../format/escape.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
 import { renderKeyspaceHoverLayers } from '../reports/keyspace-hover.ts'
 import { redactMessage } from '../source/redact-secrets.ts'
@@ -17,8 +18,8 @@ import { getCodeStatementHover } from './clients/statement-hover.ts'
 import { getCqlHover } from './cql/hover.ts'
 import { getNodeDeclarationHover } from './deployments/node-declarations.ts'
 import { getDeploymentVariableHover, getImageVariableHover } from './deployments/variable-hover.ts'
-import type { Hover, LayeredHover } from './editor-types.ts'
-import { renderFindingHovers } from './finding-hover.ts'
+import type { EditorCommand, Hover, LayeredHover } from './editor-types.ts'
+import { type LinkRenderer, renderFindingHovers } from './finding-hover.ts'
 import { getProjectConfigHover } from './foretell-yaml/hover.ts'
 import { getJavaOptionHover } from './jvm/java-options.ts'
 import { renderEntityHover } from './occurrences/entity-hover.ts'
@@ -30,26 +31,35 @@ import { getSuppressedRuleHover } from './suppression-comments.ts'
 import { getWireGuardHover } from './wireguard/hover.ts'
 import { getNetdevHover } from './wireguard/netdev-keys.ts'
 
+export interface HoverOptions {
+  /** The findings at the offset. */
+  readonly findings?: readonly Finding[]
+  /** Without it, the editor cannot run commands, and the hover has no links. */
+  readonly toUri?: ((command: EditorCommand) => string) | undefined
+}
+
 /**
- * Returns the hover at an offset: the most important facts, then `findings`, which are those at the offset, then the
- * background. The text is redacted, because it may quote a secret that was put in the wrong field.
+ * Returns the hover at an offset: the most important facts, then the findings, then the background. The text is
+ * redacted, because it may quote a secret that was put in the wrong field.
  */
 export function getHover(
   snapshot: Snapshot,
   path: string,
   offset: number,
-  findings: readonly Finding[] = [],
+  { findings = [], toUri }: HoverOptions = {},
 ): Hover | undefined {
   const hover = findHover(snapshot, path, offset)
   const span = hover?.span ?? findings[0]?.span
-  const paragraphs = [hover?.markdown, ...renderFindingHovers(findings), hover?.background]
-  return (
-    span && {
-      span,
-      markdown: redactMessage(paragraphs.filter(Boolean).join('\n\n')),
-      ...(hover?.link && { link: hover.link }),
-    }
-  )
+  if (!span) return undefined
+  const renderLink: LinkRenderer | undefined =
+    toUri && ((title, command) => `[${escapeMarkdownText(title)}](<${toUri(command)}>)`)
+  const paragraphs = [
+    hover?.markdown,
+    hover?.link && renderLink?.(hover.link.title, hover.link.command),
+    ...renderFindingHovers(snapshot, findings, hover?.keyspace, renderLink),
+    hover?.background,
+  ]
+  return { span, markdown: redactMessage(paragraphs.filter(Boolean).join('\n\n')) }
 }
 
 function findHover(snapshot: Snapshot, path: string, offset: number): LayeredHover | undefined {
@@ -100,7 +110,7 @@ function findHoverInFile(snapshot: Snapshot, parsed: ParsedFile, offset: number)
 function getOccurrenceHover(snapshot: Snapshot, occurrence: NameOccurrence): LayeredHover | undefined {
   const { span } = occurrence
   const keyspace = findKeyspace(snapshot, occurrence)
-  if (keyspace) return { span, ...renderKeyspaceHoverLayers(keyspace) }
+  if (keyspace) return { span, keyspace, ...renderKeyspaceHoverLayers(keyspace) }
   const markdown = renderEntityHover(occurrence)
   return markdown === undefined ? undefined : { span, markdown }
 }

@@ -137,9 +137,7 @@ export function describeUnaffected({
 }: FailureTextReportData): string | false {
   if (result === 'ok' || doubts.length > 0) return false
   const logins = results.filter(request => request.source === 'login' && countsForVerdict(request))
-  const clients = [...groupBy(results, ({ client }) => client)].flatMap(([client, requests]) =>
-    requests.every(request => request.result === 'ok' && request.outcome.clientDatacenter === client) ? client : [],
-  )
+  const clients = listUnaffected(results, 'client')
   const parts = [
     clients.length > 0 && msg`clients in ${clients}`,
     logins.length > 0 &&
@@ -148,7 +146,21 @@ export function describeUnaffected({
       !lines.some(line => line.results.some(request => request.login && hasCaveat(request))) &&
       'logins',
   ].filter(part => part !== false)
-  return parts.length > 0 && `${capitalize(parts.join(' and '))} are not affected.`
+  const keyspaces = listUnaffected(
+    results.filter(({ source }) => source !== 'login'),
+    'keyspace',
+  )
+  return joinSentences(
+    keyspaces.length > 0 && msg`[Keyspace|Keyspaces] ${keyspaces} [is|are] not affected.`,
+    parts.length > 0 && `${capitalize(parts.join(' and '))} are not affected.`,
+  )
+}
+
+/** Lists the clients or keyspaces whose requests all succeed without a failover. */
+function listUnaffected(results: readonly RequestResult[], by: 'client' | 'keyspace'): readonly string[] {
+  return [...groupBy(results, request => request[by])].flatMap(([name, requests]) =>
+    requests.every(({ result, outcome, client }) => result === 'ok' && outcome.clientDatacenter === client) ? name : [],
+  )
 }
 
 function buildRecoveryBlocks({ advice, costNotes, timeline }: FailureTextReportData): readonly ReportBlock[] {

@@ -17,7 +17,6 @@ import { formatList, pluralize } from '../format/text-format.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
-import { findLoginWorkload } from '../model/keyspace/logins.ts'
 import { listConfiguredLevels } from '../model/keyspace/workload.ts'
 import { findWorstHourlyHintForecast } from '../simulation/estimates/hint-forecast.ts'
 import {
@@ -25,8 +24,7 @@ import {
   findHighestMinLatency,
   formatMinLatency,
 } from '../simulation/estimates/keyspace-latencies.ts'
-import { selectKeyspaceRequests } from '../simulation/requests/select-requests.ts'
-import { buildScenario } from '../simulation/scenario/scenario.ts'
+import { hasUnknownRoles } from '../simulation/requests/dependencies.ts'
 import type { LevelVerdict } from '../simulation/tolerance/keyspace-survival.ts'
 import {
   computeSingleFailureTolerance,
@@ -34,6 +32,7 @@ import {
   type LevelSurvival,
 } from '../simulation/tolerance/keyspace-survival.ts'
 import { renderMarkdownTable } from './document.ts'
+import { findLevelInUse, listRelevantLevels, renderLevelMath } from './level-in-use.ts'
 import { renderReadAfterWrite } from './read-after-write.ts'
 import { formatAlternatives } from './table-selection.ts'
 
@@ -43,7 +42,7 @@ export function renderKeyspaceHover(keyspace: Keyspace): string {
   return [markdown, background].filter(Boolean).join('\n\n')
 }
 
-/** Renders the hover of a keyspace in two parts: up to its quorum table, and the rest. */
+/** Renders the hover of a keyspace in two parts: the calculation and the quorum table, and the rest. */
 export function renderKeyspaceHoverLayers(keyspace: Keyspace): {
   readonly markdown: string
   readonly background?: string
@@ -58,8 +57,12 @@ export function renderKeyspaceHoverLayers(keyspace: Keyspace): {
   const survival = result.value
   if (isOnSingleNode(keyspace))
     return { markdown: `${title} · ${renderReplication(survival)}\n\n${describeSingleNode(survival.levels)}` }
-  const markdown = msg`${title} · ${renderReplication(survival)}\n\n${renderLevelTable(survival, keyspace)}${hasUnknownRoles(keyspace) && `\n\n${unknownRolesNote}`}`
+  const inUse = findLevelInUse(keyspace, survival)
+  const markdown = msg`${inUse && `${renderLevelMath(inUse, survival)}\n\n`}${renderLevelTable(survival, keyspace)}`
   const background = [
+    hasUnknownRoles(keyspace.cluster) && unknownRolesNote,
+    `${title} · ${renderReplication(survival)}`,
+    listConfiguredLevels(keyspace).length > 0 && 'Levels in bold are used by your clients.',
     renderLatencyTable(keyspace),
     renderReadAfterWrite(survival),
     survival.unknown.length
@@ -100,11 +103,6 @@ function renderReplication({ replication, datacenters, joining }: KeyspaceSurviv
   return parts.join(' · ')
 }
 
-/** Lists the levels to show. A joining datacenter has no clients yet, so its rows are omitted. */
-function listRelevantLevels({ levels, joining }: KeyspaceSurvival): readonly LevelSurvival[] {
-  return levels.filter(({ clientDatacenter }) => clientDatacenter === null || !joining.has(clientDatacenter))
-}
-
 /** Renders the replication of a keyspace, and the rows of its level table for one level and some client datacenters. */
 export function renderClientLevelTable(
   keyspace: Keyspace,
@@ -121,7 +119,7 @@ export function renderClientLevelTable(
   return [
     renderReplication(result.value),
     levels.length > 0 && renderLevelRows(levels, new Set()),
-    hasUnknownRoles(keyspace) && unknownRolesNote,
+    hasUnknownRoles(keyspace.cluster) && unknownRolesNote,
     unknown.length > 0 && `*Some results are unknown, because ${renderMarkdownText(formatList(unknown))}.*`,
   ]
     .filter(Boolean)
@@ -160,23 +158,29 @@ function renderLevelRows(levels: readonly LevelSurvival[], inUse: ReadonlySet<Co
   const kinds = failureKinds.filter(kind => levels.some(row => needsColumn(row, kind)))
   const clients = new Set(levels.map(row => row.clientDatacenter).filter(name => name !== null))
   const coversAllClients = (names: readonly string[]) => names.length === clients.size
-  const columns = ['Consistency level', 'Replicas needed', 'Spare replicas', ...kinds.map(kind => columnNames[kind])]
+  const columns = ['Level', 'Needs', 'Spare', ...kinds.map(kind => columnNames[kind])]
   const rows = mergeLevelRows(levels, kinds).map(row => [
     (inUse.has(row.level) ? `**${row.level}**` : row.level) +
       (row.clients.length && !coversAllClients(row.clients)
         ? ` from ${row.clients.map(escapeMarkdownText).join(', ')}`
         : ''),
-    row.required
-      .map(
-        ({ needed, rf, datacenter }) =>
-          `${needed} of ${rf}${datacenter === null ? '' : ` in ${escapeMarkdownText(datacenter)}`}`,
-      )
-      .join(', ') + (row.clients.length > 1 ? ' in local DC' : ''),
+    formatRequired(row.required) + (row.clients.length > 1 ? ' in local DC' : ''),
     row.tolerated < 0 ? '**too few replicas**' : String(row.tolerated),
     ...kinds.map(kind => formatVerdict(row.judge(kind))),
   ])
-  const legend = inUse.size > 0 ? '\n\nLevels in bold are used by your clients.' : ''
-  return renderMarkdownTable(columns, rows) + legend
+  return renderMarkdownTable(columns, rows)
+}
+
+function formatRequired(required: LevelSurvival['required']): string {
+  const counts = required.map(({ needed, rf }) => `${needed} of ${rf}`)
+  if (required.length > 1 && unique(counts).length === 1 && required.every(({ datacenter }) => datacenter !== null))
+    return `${counts[0]} in each DC`
+  return required
+    .map(
+      ({ datacenter }, index) =>
+        `${counts[index]}${datacenter === null ? '' : ` in ${escapeMarkdownText(datacenter)}`}`,
+    )
+    .join(', ')
 }
 
 /** Renders the table of minimum latencies. It is empty if foretell.yaml declares no round-trip times. */
@@ -254,39 +258,13 @@ const formatCause = ({ cause }: LevelVerdict): string => (cause ? causeLabels[ca
 
 const unknownRolesNote = 'Requests also need their role from `system_auth`, whose replication is unknown.'
 
-function hasUnknownRoles({ cluster }: Keyspace): boolean {
-  return (
-    cluster !== undefined &&
-    findLoginWorkload(cluster) !== undefined &&
-    buildScenario(cluster).logins?.isAssumed !== false
-  )
-}
-
-/**
- * Returns one line for a code lens about the weakest level of the expected requests. A keyspace without a cluster
- * gets LOCAL_QUORUM, or QUORUM if no datacenter is known.
- */
+/** Returns one line for a code lens about the level in use. */
 export function summarizeKeyspaceTolerance(keyspace: Keyspace): string | undefined {
   const result = computeSingleFailureTolerance(keyspace)
   if (!result.ok) return undefined
-  const survival = result.value
-  const requests = selectKeyspaceRequests(keyspace, {})
-  const isExpected = ({ level, clientDatacenter }: LevelSurvival): boolean =>
-    requests.some(request => request.level === level && [null, request.client].includes(clientDatacenter))
-  const isDefault = ({ level, required }: LevelSurvival): boolean =>
-    level === (survival.datacenters.length > 0 ? 'LOCAL_QUORUM' : 'QUORUM') && required.some(({ rf }) => rf > 0)
-  const inUse = listRelevantLevels(survival).filter(requests.length > 0 ? isExpected : isDefault)
-  const countTolerated = (row: LevelSurvival): number => {
-    const index = failureKinds.findIndex(kind => (row.judge(kind)?.verdict ?? 'survives') !== 'survives')
-    return index < 0 ? failureKinds.length : index
-  }
-  const level = inUse.toSorted((a, b) => countTolerated(a) - countTolerated(b) || a.tolerated - b.tolerated)[0]?.level
-  const summary = summarizeRows(
-    keyspace,
-    survival,
-    inUse.filter(row => row.level === level),
-  )
-  return level && summary && `${level} ${summary}`
+  const inUse = findLevelInUse(keyspace, result.value)
+  const summary = inUse && summarizeRows(keyspace, result.value, inUse.rows)
+  return summary && `${inUse.level} ${summary}`
 }
 
 function summarizeRows(
@@ -313,7 +291,7 @@ function summarizeRows(
   const exception = critical && `fails with one ${critical} down${formatCause(find(critical, 'fails')!)}, but `
   const failover =
     tolerated.some(kind => rows.some(row => row.judge(kind)?.cause === 'failover')) && causeLabels.failover
-  return msg`${exception}tolerates one ${names} down${failover}${hasUnknownRoles(keyspace) && ', if system_auth does'}`
+  return msg`${exception}tolerates one ${names} down${failover}${hasUnknownRoles(keyspace.cluster) && ', if system_auth does'}`
 }
 
 /**

@@ -6,14 +6,16 @@ import { listExpectedRequests } from '../simulation/requests/expected-requests.t
 import { buildScenario } from '../simulation/scenario/scenario.ts'
 import { prepareAssessment } from '../simulation/verdict/assess-failure.ts'
 import { computeScorecard } from '../simulation/verdict/scorecard.ts'
-import { describeScorecard, formatScorecardLine } from '../simulation/wording/scorecard-messages.ts'
+import { describeScorecard, formatScorecardLine, listScorecardLines } from '../simulation/wording/scorecard-messages.ts'
 import { statusByVerdict } from '../simulation/wording/summary-lines.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
 export interface KeyspaceVerdict {
   /** Not set for a keyspace that the verdict of its cluster leaves out. */
   readonly result?: Verdict
-  /** A few words, such as `fails with 1 rack down`. */
+  /** Its requests fail without any further failure. */
+  readonly failsNow?: boolean
+  /** A few words, such as `would fail with 1 rack down`. */
   readonly summary: string
   readonly details: readonly string[]
 }
@@ -36,15 +38,15 @@ export function createKeyspaceJudge(cluster: Cluster, snapshot: Snapshot): (keys
       unknown: 'tolerance unknown',
       fails:
         weakest && current.result !== 'fails'
-          ? `fails with 1 ${isDegraded ? 'more ' : ''}${weakest.kind} down`
+          ? `would fail with 1 ${isDegraded ? 'more ' : ''}${weakest.kind} down`
           : 'fails already',
     }
-    const { lines, assumptions, notes } = describeScorecard(subject, scorecard)
+    const text = describeScorecard(subject, scorecard)
     const details = [
-      ...lines.map(line => `${statusByVerdict[line.result]}: ${formatScorecardLine(line)}`),
-      ...assumptions.map(assumption => `Assuming ${assumption}.`),
-      ...notes,
+      ...listScorecardLines(text).map(line => `${statusByVerdict[line.result]}: ${formatScorecardLine(line)}`),
+      ...text.assumptions.map(assumption => `Assuming ${assumption}.`),
+      ...text.notes,
     ]
-    return { result, summary: summaries[result], details }
+    return { result, failsNow: current.result === 'fails', summary: summaries[result], details }
   }
 }

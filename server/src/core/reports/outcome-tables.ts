@@ -50,6 +50,8 @@ export function buildOutcomeTables(page: FailureTextReportData, verbose: boolean
 
 const maxSides = 3
 
+const halfDotNote = 'A half dot is a replica that some requests do not reach.'
+
 interface OutcomeTable {
   readonly keyspace: string
   readonly block: ReportBlock
@@ -93,7 +95,10 @@ function buildKeyspaceTables(
         heading: `${heading}${hasSeveralDatacenters ? `, coordinator in ${formatAlternatives(clients)}` : ''}`,
         columns: ['Consistency level', `Replicas ${isPartitioned ? 'reachable' : 'up'}`, 'Needed', 'Result'],
         rows: lines.map(({ label, cells }) => [label, ...cells]),
-        notes: explainFailures(explained, clients.length > 1),
+        notes: [
+          ...(outcomes.some(hasHiddenTimeouts) ? [halfDotNote] : []),
+          ...explainFailures(explained, clients.length > 1),
+        ],
       },
       explainsVerdict:
         worst !== undefined &&
@@ -132,20 +137,39 @@ function formatCells(
     amounts.length > 1 ? shown.map(count => count.needed).join(' + ') : `${amounts[0]}${isEach ? ' in each DC' : kind}`
   const [status, text] = [statusByVerdict[cell.result], cell.text]
   // Red is for what the user can and should change.
-  return [drawReplicas(shown, replication), needed, { status: isUsed || status === 'OK' ? status : 'muted', text }]
+  return [
+    drawReplicas(shown, replication, hasHiddenTimeouts(outcome)),
+    needed,
+    { status: isUsed || status === 'OK' ? status : 'muted', text },
+  ]
 }
 
 /** More replicas than this are counted, because nobody can read the number from a row of dots. */
 const maxDrawnReplicas = 12
 
-/** Draws the replicas of the worst range, such as `●●○`, with one group for each requirement. */
-function drawReplicas(counts: readonly RequirementCount[], replication: RingReplication): ReportTableCell {
-  const groups = counts.map(count => ({ alive: count.alive, total: countPlacedReplicas(count, replication) }))
-  const ascii = groups.map(({ alive, total }) => `${alive} of ${total}`).join(', ')
+/**
+ * Draws the replicas of the worst range, such as `●●○`, with one group for each requirement. The counts are those of
+ * the best coordinator. If requests time out, another coordinator misses the spare replicas and one more.
+ */
+function drawReplicas(
+  counts: readonly RequirementCount[],
+  replication: RingReplication,
+  timesOut: boolean,
+): ReportTableCell {
+  const spare = Math.min(...counts.map(({ alive, needed }) => alive - needed))
+  const groups = counts.map(count => ({
+    alive: count.alive,
+    silent: timesOut && spare >= 0 && count.alive - count.needed === spare ? Math.min(count.alive, spare + 1) : 0,
+    total: countPlacedReplicas(count, replication),
+  }))
+  const ascii = `${timesOut ? 'at best ' : ''}${groups.map(({ alive, total }) => `${alive} of ${total}`).join(', ')}`
   const size = sumBy(groups, ({ total }) => total)
-  if (size === 0) return 'none'
+  if (size === 0) return '0'
   if (size > maxDrawnReplicas) return ascii
-  return { text: groups.map(({ alive, total }) => '●'.repeat(alive) + '○'.repeat(total - alive)).join(' '), ascii }
+  const dots = groups.map(
+    ({ alive, silent, total }) => '●'.repeat(alive - silent) + '◐'.repeat(silent) + '○'.repeat(total - alive),
+  )
+  return { text: dots.join(' '), ascii }
 }
 
 /** Counts the replicas, live or not, that a requirement is about. */

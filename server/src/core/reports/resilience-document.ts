@@ -10,7 +10,7 @@ import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projecti
 import { formatReplication } from '../simulation/scenario/replication-option.ts'
 import { listGateObstacles } from '../simulation/verdict/outage-gate.ts'
 import { describeObstacle } from '../simulation/wording/gate-messages.ts'
-import { describeScorecard, formatScorecardLine } from '../simulation/wording/scorecard-messages.ts'
+import { describeScorecard, formatScorecardLine, type ScorecardLine } from '../simulation/wording/scorecard-messages.ts'
 import { statusByVerdict } from '../simulation/wording/summary-lines.ts'
 import { noClusterText, type ReportBlock } from './document.ts'
 import type { ResilienceTextReportData } from './resilience-report.ts'
@@ -31,7 +31,7 @@ export function buildResilienceDocument(
   return sortLargestClusterFirst(pages, ({ scenario }) => scenario).flatMap(page => {
     const { scenario, restartPlan } = page
     const { cluster } = scenario
-    const { size, assumptions, lines, weakestPoint, notes } = describeScorecard(page, page.scorecard)
+    const { size, assumptions, now, lines, weakestPoint, notes } = describeScorecard(page, page.scorecard)
     const assuming = assumptions.length > 0 && `, assuming ${formatList(assumptions, 6)}`
     const closing = joinSentences(weakestPoint && `Weakest point: ${weakestPoint}.`, ...notes)
     const footnote = joinSentences(
@@ -41,10 +41,8 @@ export function buildResilienceDocument(
     )
     return [
       { kind: 'title', text: msg`${describeCluster(cluster)}: ${size}${assuming}` },
-      {
-        kind: 'statuses',
-        lines: lines.map(line => ({ status: statusByVerdict[line.result], text: formatScorecardLine(line) })),
-      },
+      ...(now ? [buildScorecardBlock([now])] : []),
+      buildScorecardBlock(lines),
       ...(closing === '' ? [] : [{ kind: 'paragraph', text: closing } as const]),
       ...describeRemedies(page, page.scorecard, verbose).map(text => ({ kind: 'paragraph', text }) as const),
       ...buildResilienceTables(page, verbose),
@@ -54,6 +52,11 @@ export function buildResilienceDocument(
     ]
   })
 }
+
+const buildScorecardBlock = (lines: readonly ScorecardLine[]): ReportBlock => ({
+  kind: 'statuses',
+  lines: lines.map(line => ({ status: statusByVerdict[line.result], text: formatScorecardLine(line) })),
+})
 
 /** Lists what makes the gate reject a restart in a running cluster, whichever node it is. */
 function listRestartConditions(subject: ResilienceTextReportData): readonly string[] {

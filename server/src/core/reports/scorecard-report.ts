@@ -6,7 +6,12 @@ import { findWorstVerdict, type Verdict } from '../simulation/assessment/assess-
 import { buildScenario } from '../simulation/scenario/scenario.ts'
 import { prepareAssessment } from '../simulation/verdict/assess-failure.ts'
 import { computeScorecard } from '../simulation/verdict/scorecard.ts'
-import { describeScorecard, formatScorecardLine, type ScorecardText } from '../simulation/wording/scorecard-messages.ts'
+import {
+  describeScorecard,
+  formatScorecardLine,
+  listScorecardLines,
+  type ScorecardText,
+} from '../simulation/wording/scorecard-messages.ts'
 import { statusByVerdict } from '../simulation/wording/summary-lines.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import type { FailureOverviewLine } from './failure-overview.ts'
@@ -20,15 +25,18 @@ export interface ClusterScorecard extends ScorecardText {
 export function buildClusterScorecard(cluster: Cluster, snapshot: Snapshot): ClusterScorecard {
   const subject = prepareAssessment(buildScenario(cluster), {}, snapshot)
   const text = describeScorecard(subject, runToCompletion(computeScorecard(subject)))
-  return { ...text, result: findWorstVerdict(text.lines.map(({ result }) => result)) }
+  return { ...text, result: findWorstVerdict(listScorecardLines(text).map(({ result }) => result)) }
 }
 
-interface ReportScorecard extends Omit<ScorecardText, 'lines'> {
+interface ReportScorecard extends Omit<ScorecardText, 'lines' | 'now'> {
   readonly lines: readonly Pick<FailureOverviewLine, 'status' | 'says'>[]
 }
 
 export function describeReportScorecard(page: ResilienceTextReportData): ReportScorecard {
   const text = describeScorecard(page, page.scorecard)
-  const lines = text.lines.map(line => ({ status: statusByVerdict[line.result], says: formatScorecardLine(line) }))
+  const lines = listScorecardLines(text).map(line => ({
+    status: statusByVerdict[line.result],
+    says: formatScorecardLine(line),
+  }))
   return { ...text, lines }
 }

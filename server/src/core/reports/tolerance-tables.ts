@@ -88,7 +88,7 @@ function chooseColumns(
       // The only rack of a datacenter is that datacenter.
       const isOnlyRack = unit === 'racks' && datacenters.some(({ racks }) => racks.length < 2)
       const fallsShort = size !== null && size <= 1 && basis === 'exact' && !isOnlyRack
-      return fallsShort ? { status: 'FAIL', text: 'none' } : formatTolerated(row, unit)
+      return fallsShort ? { status: 'FAIL', text: '0' } : formatTolerated(row, unit)
     },
   })
   const knownDatacenters = datacenters.filter(({ name }) => name !== unknownDatacenter)

@@ -1,11 +1,8 @@
-/**
- * Inlay hints for CQL: the total replication factor and the quorum after a replication map, such as `RF 6 = 3 + 3,
- * quorum 4`.
- */
+/** Inlay hints for CQL: what the level in use needs, after a replication map, such as `LOCAL_QUORUM needs 2 of 3`. */
 
 import type { Keyspace } from '../../model/cluster/cluster.ts'
-import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
-import { knownValue } from '../../source/fact.ts'
+import { findLevelInUse, renderLevelMath, summarizeLevelNeeds } from '../../reports/level-in-use.ts'
+import { computeSingleFailureTolerance } from '../../simulation/tolerance/keyspace-survival.ts'
 import { findCqlProperty } from '../../validation/cql/replication-map.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { InlayHint } from '../editor-types.ts'
@@ -20,32 +17,17 @@ export function getCqlInlayHints(snapshot: Snapshot, path: string): readonly Inl
       ({ statement }) => statement.span === keyspace.statement && statement.span.file.path === path,
     )
     const map = definition && findCqlProperty(definition.statement.properties, 'replication')?.value
-    const text = formatReplicationSummary(keyspace)
-    if (!map || !text || hints.some(({ span }) => span.end === map.span.end)) continue
-    const span = { file: map.span.file, start: map.span.end, end: map.span.end }
-    hints.push({
-      span,
-      side: 'after',
-      text,
-      tooltip: `Total replication factor (RF) of keyspace \`${keyspace.name}\`, and how many replicas QUORUM needs.`,
-    })
+    if (!map || hints.some(({ span }) => span.end === map.span.end)) continue
+    const needs = describeNeeds(keyspace)
+    if (needs)
+      hints.push({ span: { file: map.span.file, start: map.span.end, end: map.span.end }, side: 'after', ...needs })
   }
   return hints
 }
 
-/** Formats a summary such as `RF 6 = 3 + 3, quorum 4`. Returns undefined if a replication factor is unknown. */
-export function formatReplicationSummary(keyspace: Keyspace): string | undefined {
-  const { replication } = keyspace
-  const factors =
-    replication.kind === 'simple'
-      ? [knownValue(replication.rf)?.total]
-      : [...(getReplicationFactors(keyspace)?.values() ?? [])].map(({ total }) => total)
-  if (factors.length === 0) return undefined
-  let sum = 0
-  for (const rf of factors) {
-    if (rf === undefined) return undefined
-    sum += rf
-  }
-  const breakdown = factors.length > 1 ? ` = ${factors.join(' + ')}` : ''
-  return `RF ${sum}${breakdown}, quorum ${Math.floor(sum / 2) + 1}`
+function describeNeeds(keyspace: Keyspace): Pick<InlayHint, 'text' | 'tooltip'> | undefined {
+  const survival = computeSingleFailureTolerance(keyspace)
+  if (!survival.ok) return undefined
+  const inUse = findLevelInUse(keyspace, survival.value)
+  return inUse && { text: summarizeLevelNeeds(inUse), tooltip: renderLevelMath(inUse, survival.value) }
 }

@@ -1,17 +1,18 @@
 /** Words the shared assessment of a statement: what it asks of the cluster, and which failures it tolerates. */
 import { noFailure } from '../../analysis/network/reachability.ts'
-import { type ConsistencyLevel, computeQuorum, listAllowedLevels } from '../../analysis/requests/consistency-level.ts'
+import { type ConsistencyLevel, listAllowedLevels } from '../../analysis/requests/consistency-level.ts'
 import { getDatacenterRf, getTotalRf } from '../../analysis/ring/cluster-topology.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { runToCompletion } from '../../control-flow/task.ts'
 import { escapeMarkdownText, formatBold, renderMarkdownText } from '../../format/escape.ts'
-import { formatList, pluralize } from '../../format/text-format.ts'
+import { formatList } from '../../format/text-format.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import { isSingleNodeWithoutGoal } from '../../model/cluster/single-node.ts'
 import { toRequestOperation } from '../../model/keyspace/query-operation.ts'
 import { describeLevelRequirements } from '../../reports/keyspace-hover.ts'
+import { formatNeededReplicas } from '../../reports/level-in-use.ts'
 import { listExpectedRequests } from '../../simulation/requests/expected-requests.ts'
 import {
   type ExpectedRequest,
@@ -26,11 +27,15 @@ import {
   type RequestResult,
 } from '../../simulation/verdict/assess-failure.ts'
 import { computeScorecard } from '../../simulation/verdict/scorecard.ts'
-import { describeScorecard, formatScorecardLine } from '../../simulation/wording/scorecard-messages.ts'
+import {
+  describeScorecard,
+  formatScorecardLine,
+  listScorecardLines,
+} from '../../simulation/wording/scorecard-messages.ts'
 import { statusByVerdict } from '../../simulation/wording/summary-lines.ts'
 import type { QueryClass, QueryReach } from '../../validation/cql/query/classify-query.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import type { Hover } from '../editor-types.ts'
+import type { LayeredHover } from '../editor-types.ts'
 
 export interface DescribedStatement {
   readonly queryClass: QueryClass
@@ -65,7 +70,7 @@ function summarizeClass({ reach, writeKind }: QueryClass): string {
   return summaries[writeKind]
 }
 
-export function describeStatement(snapshot: Snapshot, statement: DescribedStatement): Omit<Hover, 'span'> {
+export function describeStatement(snapshot: Snapshot, statement: DescribedStatement): Omit<LayeredHover, 'span'> {
   const { queryClass, keyspace } = statement
   const isTransaction = queryClass.writeKind === 'transaction'
   const stated = isTransaction ? listSerialLevels(statement) : [statement.level ?? []].flat()
@@ -122,7 +127,8 @@ function prepareStatement(
 
 function renderAssessment(subject: AssessedCluster): string {
   const scorecard = runToCompletion(computeScorecard(subject))
-  const { lines, assumptions, notes } = describeScorecard(subject, scorecard)
+  const text = describeScorecard(subject, scorecard)
+  const { assumptions, notes } = text
   const results = scorecard.current.results.filter(({ source }) => source !== 'login')
   // An outcome has the counts of its tightest phase, which may be the commit of a transaction.
   const phases = results.map(request => ({ ...request, ...getDefaultCommitLevel(request.operation, request.level) }))
@@ -139,7 +145,7 @@ function renderAssessment(subject: AssessedCluster): string {
   ]
   return [
     math.join(' ') || 'its replicas are unknown.',
-    lines
+    listScorecardLines(text)
       .map(line => `- **${statusByVerdict[line.result]}** ${renderMarkdownText(formatScorecardLine(line))}`)
       .join('\n'),
     renderMarkdownText(caveats.join(' ')),
@@ -152,8 +158,7 @@ function describeNeededReplicas({ outcome, replication, level }: RequestResult):
   const clauses = outcome.required.flatMap(({ datacenter, needed, batchlog, full }) => {
     if (batchlog || full) return []
     const rf = datacenter === null ? getTotalRf(replication) : getDatacenterRf(replication, datacenter)
-    const formula = /QUORUM|SERIAL/.test(level) && needed === computeQuorum(rf) ? `⌊${rf}/2⌋ + 1 = ` : ''
-    return `${formula}${needed} of ${pluralize(rf, 'replica')}${datacenter === null ? '' : ` in ${escapeMarkdownText(datacenter)}`}`
+    return `${formatNeededReplicas(level, needed, rf)}${datacenter === null ? '' : ` in ${escapeMarkdownText(datacenter)}`}`
   })
   return unique(clauses).join(' and ')
 }

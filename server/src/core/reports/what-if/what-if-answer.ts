@@ -4,19 +4,20 @@
  */
 
 import { isAnythingDown } from '../../analysis/network/reachability.ts'
+import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Verdict } from '../../simulation/assessment/assess-request.ts'
 import { summarizeRecovery } from '../../simulation/recovery/recovery-advice.ts'
 import { buildScenario } from '../../simulation/scenario/scenario.ts'
-import type { AssessedCluster } from '../../simulation/verdict/assess-failure.ts'
+import { type AssessedCluster, countsForVerdict } from '../../simulation/verdict/assess-failure.ts'
 import { getRestartPlan } from '../../simulation/verdict/restart-plan.ts'
 import type { Scorecard } from '../../simulation/verdict/scorecard.ts'
 import { describeScorecard, formatScorecardLine } from '../../simulation/wording/scorecard-messages.ts'
 import type { ReportStatus } from '../../simulation/wording/summary-lines.ts'
 import { formatFailureTarget } from '../../simulation/wording/unit-names.ts'
-import { describeHowToSettle } from '../../simulation/wording/verdict-messages.ts'
+import { describeHowToSettle, selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import type { FailingStatement } from '../failing-statements.ts'
 import { describeUnaffected, selectFurtherProblems } from '../failure-document.ts'
 import type { ClusterFailureReport, ComparedOutcome, FailureTextReportData } from '../failure-report.ts'
@@ -71,6 +72,8 @@ export interface WhatIfScorecard {
   /** `target` is the failure that decides the row. */
   readonly rows: readonly { readonly result: Verdict; readonly says: string; readonly target: string }[]
   readonly notes: readonly string[]
+  /** The keyspaces that a row breaks, starting with that of the weakest point. */
+  readonly weakKeyspaces: readonly string[]
 }
 
 /** `changed` has the outcomes that differ in the base revision. */
@@ -149,13 +152,18 @@ export function buildWhatIfScorecard(
   scorecard: Scorecard,
   remedies: readonly string[] = [],
 ): WhatIfScorecard {
-  const { size, assumptions, lines, notes } = describeScorecard(subject, scorecard)
-  const rowLines = lines.slice(lines.length - scorecard.rows.length)
+  const { size, assumptions, lines, weakestPoint, notes } = describeScorecard(subject, scorecard)
+  const broken = scorecard.rows.flatMap(({ assessment }) =>
+    [...selectWorstResults(assessment), ...assessment.results].filter(
+      request => request.result === 'fails' && countsForVerdict(request),
+    ),
+  )
   return {
     summary: `${size}${assumptions.length > 0 ? `, assuming ${formatList(assumptions, 6)}` : ''}`,
     rows: scorecard.rows.flatMap(({ result, unit }, index) =>
-      unit ? { result, says: formatScorecardLine(rowLines[index]!), target: formatFailureTarget(unit) } : [],
+      unit ? { result, says: formatScorecardLine(lines[index]!), target: formatFailureTarget(unit) } : [],
     ),
-    notes: [...remedies, ...notes],
+    notes: [...(weakestPoint ? [`Weakest point: ${weakestPoint}.`] : []), ...remedies, ...notes],
+    weakKeyspaces: unique(broken.map(({ keyspace }) => keyspace)),
   }
 }

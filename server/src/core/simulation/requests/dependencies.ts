@@ -52,6 +52,10 @@ export function listDependencies(
   return views ? [...roles, { kind: 'views', ...views }] : roles
 }
 
+/** Checks whether requests need a role, and the replication of `system_auth` is unknown. */
+export const hasUnknownRoles = (cluster: Cluster | undefined): boolean =>
+  cluster !== undefined && findLogins(cluster)?.isAssumed === true
+
 /** Saved output can settle a replication that the files leave open. */
 const findLogins = memoize((cluster: Cluster): Omit<LoginScenario, 'assuming'> | undefined => {
   const logins = findLoginWorkload(cluster)

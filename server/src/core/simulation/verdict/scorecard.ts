@@ -24,6 +24,8 @@ export interface ScorecardRow {
   readonly result: Verdict
   /** The failure that decides the result, or the first if all are tolerated. An assumed network may have none. */
   readonly unit: FailureUnit | undefined
+  /** One unit for each group whose failures are certain to have the same effect. */
+  readonly distinctUnits: readonly FailureUnit[]
   readonly assessment: Assessment
   /** Some failure is tolerated only if clients that no file declares switch to another datacenter. */
   readonly needsSwitch: boolean
@@ -51,10 +53,11 @@ export function* computeScorecard(subject: AssessedCluster): Task<Scorecard> {
   const rows: ScorecardRow[] = []
   for (const kind of failureKinds) {
     const { failures, isTruncated } = listSingleFailures(simulated, kind, dependsOnTokens)
+    const common = { kind, distinctUnits: failures.map(({ unit }) => unit), isTruncated }
     const doubted = addKindDoubts(subject, [kind])
     if (failures.length === 0 && doubted !== subject) {
       const assessment = assessFailure(doubted, addDownNodes(scenario, noFailure))
-      rows.push({ kind, result: assessment.result, unit: undefined, assessment, needsSwitch: false, isTruncated })
+      rows.push({ ...common, result: assessment.result, unit: undefined, assessment, needsSwitch: false })
     }
     if (failures.every(({ unit }) => isOnlyUnit(simulated.topology, unit))) continue
     const assessed = yield* assessUntilFailure(
@@ -67,7 +70,7 @@ export function* computeScorecard(subject: AssessedCluster): Task<Scorecard> {
     const result =
       ofSingles === 'unknown' && !isTruncated && mustSomeFail(subject, worst.assessment, kind) ? 'fails' : ofSingles
     const needsSwitch = assessed.some(({ assessment }) => assessment.results.some(isAssumedToSwitch))
-    rows.push({ kind, result, ...worst, needsSwitch, isTruncated })
+    rows.push({ ...common, result, ...worst, needsSwitch })
   }
   return { current, rows }
 }

@@ -1,22 +1,24 @@
-/** The lines of a scorecard, which the terminal, the HTML report and the cluster tree share. */
+/** The lines of a scorecard, each of the form "if this fails, then that". Every front end shows these. */
+import type { FailureUnit } from '../../analysis/network/reachability.ts'
 import { unique } from '../../collections/lists.ts'
 import { msg } from '../../format/message-template.ts'
-import { capitalize } from '../../format/text-format.ts'
 import type { Verdict } from '../assessment/assess-request.ts'
 import { needsAssumedRole } from '../assessment/assess-request.ts'
 import type { AssessedCluster, Assessment } from '../verdict/assess-failure.ts'
+import { type FailureSpread, findFailureSpread } from '../verdict/failure-spread.ts'
 import type { Scorecard, ScorecardRow } from '../verdict/scorecard.ts'
 import { stateAuthReplication } from './dependency-messages.ts'
 import { describeDoubts, describeSplit, formatDoubt } from './doubt-messages.ts'
-import { describeFailureUnit, formatFailureTarget } from './unit-names.ts'
+import { describeFailureUnit, formatFailureTarget, formatUnitName } from './unit-names.ts'
 import { describeWorstProblem, listVerdictAssumptions, selectWorstResults } from './verdict-messages.ts'
+import { describeWeakestPoint } from './weakest-point.ts'
 
 export interface ScorecardLine {
   readonly result: Verdict
-  /** Such as `Any one node` or `Rack west/a`. */
-  readonly label: string
-  /** What fails, or the condition of a success. Empty if the label says it all. */
-  readonly detail: string
+  /** Such as `If any node fails` or `Now, with db2 down`. */
+  readonly condition: string
+  /** What becomes of the requests. */
+  readonly effect: string
   /** The argument of `simulate --lose` that shows the problem. */
   readonly target?: string
 }
@@ -25,8 +27,11 @@ export interface ScorecardText {
   /** The size of the cluster. */
   readonly size: string
   readonly assumptions: readonly string[]
+  /** The state without a further failure. It is left out if all nodes are up and all requests succeed. */
+  readonly now: ScorecardLine | undefined
+  /** What would happen, for each row. */
   readonly lines: readonly ScorecardLine[]
-  /** The smallest failure that breaks a request, such as `rack west/a`. */
+  /** Why the smallest failure that breaks a request does so, such as `RF 2 of keyspace sessions`. */
   readonly weakestPoint: string | undefined
   /** Full sentences about what the lines leave open or leave out. */
   readonly notes: readonly string[]
@@ -37,7 +42,7 @@ export function describeScorecard(subject: AssessedCluster, { current, rows }: S
   const { leftOut } = subject.expected
   const down = snapshot?.down ?? []
   const problems = [describeSplit(current.doubts), describeWorstProblem(subject, current)].filter(Boolean)
-  const label = down.length > 0 ? msg`Now, with ${down} down` : 'With all nodes up'
+  const condition = down.length > 0 ? msg`Now, with ${down} down` : 'Now, with all nodes up'
   const weakest = current.result === 'fails' ? undefined : rows.find(({ result }) => result === 'fails')
   const assessments = [current, ...rows.map(({ assessment }) => assessment)]
   const doubts = describeDoubts(unique(assessments.flatMap(({ doubts }) => doubts))).map(formatDoubt)
@@ -46,13 +51,15 @@ export function describeScorecard(subject: AssessedCluster, { current, rows }: S
   return {
     size: msg`${cluster.nodes.length} [node|nodes]${cluster.datacenters.length > 1 && ` in ${cluster.datacenters.length} datacenters`}`,
     assumptions: unique(assessments.flatMap(assessment => listVerdictAssumptions(subject, assessment))),
-    lines: [
-      ...(showsCurrent ? [{ result: current.result, label, detail: problems.join('; ') }] : []),
-      ...rows.map(row => describeRow(subject, row, current)),
-    ],
+    now: showsCurrent
+      ? { result: current.result, condition, effect: problems.join('; ') || effectByVerdict[current.result] }
+      : undefined,
+    lines: rows.map(row => describeRow(subject, row, current)),
     weakestPoint:
       weakest?.unit &&
-      (weakest.assessment.result === 'fails' ? describeFailureUnit(weakest.unit) : `a ${weakest.kind}`),
+      (weakest.assessment.result === 'fails'
+        ? describeWeakestPoint(subject.scenario, weakest.unit, weakest.assessment)
+        : `a ${weakest.kind} that the tokens decide`),
     notes: [
       ...new Set(doubts),
       ...(assessments.some(({ results }) => results.some(needsAssumedRole)) ? [`${stateAuthReplication}.`] : []),
@@ -63,24 +70,69 @@ export function describeScorecard(subject: AssessedCluster, { current, rows }: S
   }
 }
 
-function describeRow(subject: AssessedCluster, row: ScorecardRow, current: Assessment): ScorecardLine {
-  const { kind, result, unit, assessment, isTruncated } = row
-  const isMore = (subject.scenario.snapshot?.down.length ?? 0) > 0
-  const label = `Any one ${kind}${isMore ? ' on top of that' : ''}`
-  const problem = describeWorstProblem(subject, assessment)
-  if (problem === undefined || !unit) {
-    if (isTruncated) return { result, label, detail: `there are too many ${kind}s to simulate each` }
-    const switches = result === 'ok' && row.needsSwitch
-    const other = kind === 'datacenter' || kind === 'zone' ? 'another' : 'another datacenter'
-    return { result, label, detail: switches ? `if its clients switch to ${other}` : '' }
-  }
-  if (result === 'fails' && assessment.result !== 'fails')
-    return { result, label: `Some ${kind}`, detail: `requests fail, and the tokens decide which ${kind} it is` }
-  // A problem that exists without the failure is stated once.
-  if (current.result === result && selectWorstResults(current).length > 0) return { result, label, detail: '' }
-  return { result, label: capitalize(describeFailureUnit(unit)), detail: problem, target: formatFailureTarget(unit) }
+const effectByVerdict: { readonly [V in Verdict]: string } = {
+  ok: 'requests succeed',
+  fails: 'requests fail',
+  unknown: 'the result is unknown',
 }
 
-export function formatScorecardLine({ label, detail, result }: ScorecardLine): string {
-  return detail === '' ? label : `${label}${result === 'ok' ? ',' : ':'} ${detail}`
+function describeRow(subject: AssessedCluster, row: ScorecardRow, current: Assessment): ScorecardLine {
+  const { units, ...rest } = describeRowParts(subject, row, current)
+  const isMore = (subject.scenario.snapshot?.down.length ?? 0) > 0
+  return { result: row.result, condition: `If ${units} ${isMore ? 'also ' : ''}fails`, ...rest }
 }
+
+interface RowParts extends Pick<ScorecardLine, 'effect' | 'target'> {
+  /** The subject of the condition, such as `any node`. */
+  readonly units: string
+}
+
+function describeRowParts(subject: AssessedCluster, row: ScorecardRow, current: Assessment): RowParts {
+  const { kind, result, unit, assessment } = row
+  const affected = selectWorstResults(assessment)
+  if (affected.length === 0 || !unit) return describeRowWithoutProblem(row)
+  if (result === 'fails' && assessment.result !== 'fails')
+    return { units: `a certain ${kind}`, effect: `requests fail, and the tokens decide which ${kind} that is` }
+  // A problem that exists without the failure is stated once.
+  if (current.result === result && selectWorstResults(current).length > 0)
+    return { units: `a ${kind}`, effect: result === 'fails' ? 'requests still fail' : 'the result is still unknown' }
+  const spread = findFailureSpread(subject.scenario, { ...row, unit }, affected)
+  const place = kind === 'datacenter' ? 'that datacenter' : 'its datacenter'
+  const isGeneral = spread.units === 'all' || spread.units === 'datacenter'
+  const general = { place: spread.units === 'all' && spread.isLocal ? place : undefined }
+  return {
+    units: describeUnits(unit, spread),
+    effect: describeWorstProblem(subject, assessment, isGeneral ? general : undefined)!,
+    target: formatFailureTarget(unit),
+  }
+}
+
+function describeRowWithoutProblem({ kind, result, isTruncated, needsSwitch }: ScorecardRow): RowParts {
+  const effect = effectByVerdict[result]
+  if (result !== 'ok')
+    return {
+      units: `a ${kind}`,
+      effect: msg`${effect}${isTruncated && `: there are too many ${kind}s to simulate each`}`,
+    }
+  const other = kind === 'datacenter' || kind === 'zone' ? 'another' : 'another datacenter'
+  return { units: `any ${kind}`, effect: msg`${effect}${needsSwitch && ` once its clients switch to ${other}`}` }
+}
+
+function describeUnits(unit: FailureUnit, spread: FailureSpread): string {
+  switch (spread.units) {
+    case 'all':
+      return `any ${unit.kind}`
+    case 'datacenter':
+      return `any ${unit.kind} in ${spread.datacenter}`
+    case 'some':
+      return `a ${unit.kind} such as ${formatUnitName(unit)}`
+    case 'one':
+      return describeFailureUnit(unit)
+  }
+}
+
+export const formatScorecardLine = ({ condition, effect }: ScorecardLine): string => `${condition}, ${effect}`
+
+/** Lists the line about the present, if there is one, and then the others. */
+export const listScorecardLines = ({ now, lines }: ScorecardText): readonly ScorecardLine[] =>
+  now ? [now, ...lines] : lines

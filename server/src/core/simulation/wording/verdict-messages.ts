@@ -40,7 +40,7 @@ export function describeVerdict(situation: string, subject: AssessedCluster, ass
 
 const distinct = <T>(items: readonly T[]): readonly T[] => unique(items)
 
-function nameKeyspaces(results: readonly Pick<RequestResult, 'keyspace'>[]): string {
+export function nameKeyspaces(results: readonly Pick<RequestResult, 'keyspace'>[]): string {
   const names = distinct(results.map(({ keyspace }) => keyspace))
   return names.includes(assumedKeyspaceName) ? 'the assumed keyspace' : msg`[keyspace|keyspaces] ${names}`
 }
@@ -96,13 +96,23 @@ export function selectWorstResults({ results }: Assessment): readonly RequestRes
   return alike.filter(({ keyspace }) => keyspaces.includes(keyspace))
 }
 
+/** Makes the description of one failure true of several. */
+export interface Generalization {
+  /** Replaces the names of the clients' datacenters. */
+  readonly place?: string | undefined
+}
+
 /** Describes the worst effect in a clause. Returns undefined if all requests succeed. */
-export function describeWorstProblem({ scenario }: AssessedCluster, assessment: Assessment): string | undefined {
+export function describeWorstProblem(
+  { scenario }: AssessedCluster,
+  assessment: Assessment,
+  general?: Generalization,
+): string | undefined {
   const results = selectWorstResults(assessment)
   const [first] = results
   if (!first) return undefined
   const { outcome, result, level, source } = first
-  const clients = distinct(results.map(({ client }) => client))
+  const clients = general?.place ?? distinct(results.map(({ client }) => client))
   const where = scenario.cluster.datacenters.length > 1 ? msg` in ${clients}` : ''
   const may = result === 'unknown' ? 'may ' : ''
   if (source === 'login') return `${outcome.verdict === 'fails' ? '' : 'some '}logins${where} ${may}fail`
@@ -127,8 +137,11 @@ export function describeWorstProblem({ scenario }: AssessedCluster, assessment: 
     return `${subject} may fail, depending on the tokens`
   const fail = outcome.failsWith === 'timeout' ? 'time out' : 'fail'
   if (result === 'unknown' || outcome.verdict === 'fails') return `${subject} ${may}${fail}`
-  return `${subject} ${fail} for ${formatUnavailableShare(outcome.ring) ?? 'part'} of the data`
+  return `${subject} ${fail} for ${describeShare(outcome, general)} of the data`
 }
+
+const describeShare = ({ ring }: RequestResult['outcome'], general: Generalization | undefined): string =>
+  general ? 'some or all' : (formatUnavailableShare(ring) ?? 'part')
 
 function describeBlockedRequests(result: RequestResult, target: string): string {
   const { unmet, outcome, client } = result
