@@ -37,6 +37,50 @@ test.each([
   expect(output).not.toContain(secret)
 })
 
+const cronJob = (container: string) => `apiVersion: batch/v1
+kind: CronJob
+metadata: { name: repair }
+spec:
+  schedule: "0 2 * * 0"
+  jobTemplate:
+    spec:
+      template:
+        spec:
+          containers:
+            - name: repair
+              ${container.replaceAll('\n', '\n              ')}
+`
+const node = ['db1/cassandra.yaml', 'cluster_name: shop\nlisten_address: 10.0.0.1\nnum_tokens: 16\n'] as const
+
+test.each(
+  [
+    ['job.yaml', cronJob('command: [nodetool, -u, ops, -pw, «», repair, -par]')],
+    ['job.yaml', cronJob('command: ["nodetool", "-pw", "«»", "repair", "-par"]')],
+    ['job.yaml', cronJob('command: ["nodetool", "-pw",\n  "«»", "repair", "-par"]')],
+    ['job.yaml', cronJob("command: [nodetool]\nargs: ['--password' , '«»', repair, -par]")],
+    ['job.yaml', cronJob('command: [nodetool]\nargs:\n- -pw\n- «»\n- repair\n- -par')],
+    ['job.yaml', cronJob('command:\n- sh\n- -c\n- |\n  nodetool -pw \\\n    «» repair -par')],
+    ['job.yaml', cronJob('command:\n- sh\n- -c\n- >\n  nodetool -pw\n  «» repair -par')],
+    ['job.yaml', cronJob('command: [sh, -c, "login «»; nodetool repair -par"]')],
+    ['crontab', '@daily nodetool -pw «» repair -par'],
+    ['crontab', '@daily with-login ops «» nodetool repair -par'],
+    ['cron.weekly/repair', 'nodetool -u ops -pw \\\n  «» repair -par\n'],
+    ['repair.yml', '- hosts: db\n  tasks:\n    - cron:\n        job: nodetool -pw\n          «» repair -par'],
+  ].flatMap(([path, text]) => [secret, 'hunter', '-hunter', '48151'].map(password => [path!, text!, password])),
+)('the excerpt of a job in %s hides its password, case %#', async (path, text, password) => {
+  const files = [node, [path, text.replace('«»', password)] as const]
+  const { output } = await runCommand(['check', '--select', 'repair/command-rejected'], files, { columns: 160 })
+  expect(output).toMatch(/│.* "?repair\b/)
+  expect(output).not.toContain(password)
+})
+
+test('the excerpt of a command shows the statement that the finding is about', async () => {
+  const loader = `  init:\n    image: cassandra:4.1\n    command:\n      - sh\n      - -c\n      - |\n        run ${secret} && cqlsh db -e "${keyspace}"\n`
+  const { output } = await runCommand(['check'], [['compose.yaml', compose(' {}') + loader]], { columns: 160 })
+  expect(output).toContain(keyspace.slice(16))
+  expect(output).not.toContain(secret)
+})
+
 test('the context of a patch stops before the value of a variable', () => {
   const [path, text] = ['group_vars/all.yml', `admin: ${secret}\nport: 7000\nold: 1\n`]
   const change = { before: { path, text }, after: { path, text: text.replace('old', 'new') } }

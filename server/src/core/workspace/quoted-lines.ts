@@ -18,6 +18,7 @@ import { type CodeStatement, findDriverUse } from '../syntax/source-code/driver-
 import { detectProgrammingLanguage } from '../syntax/source-code/languages.ts'
 import { tokenizeSourceCode } from '../syntax/source-code/source-lexer.ts'
 import { looksLikeCassandraYaml } from '../syntax/yaml/cassandra-yaml-detection.ts'
+import { maskOtherArguments } from './quoted-commands.ts'
 import { maskQueryValues } from './quoted-queries.ts'
 
 /** Offsets within a line. */
@@ -56,7 +57,8 @@ export function redactQuotedLine(file: SourceFile, line: number, subject?: LineR
   if (classifyFile(file) === 'code') return maskOtherLiterals(file, line, subject)
   if (classifyFile(file) === 'cql') return maskQueryValues(file, line, redacted)
   if (classifyFile(file) !== 'variables') return redacted
-  if (subject) return maskOtherValues(maskQueryValues(file, line, redacted), subject)
+  if (subject)
+    return maskOtherArguments(file, line, maskOtherValues(maskQueryValues(file, line, redacted), subject), subject)
   const valueStart = /^[\s-]*(?:["']?[\w.-]+["']?[:=])?/.exec(redacted)![0].length
   return redacted.slice(0, valueStart) + maskSecret(redacted.slice(valueStart))
 }
