@@ -107,12 +107,17 @@ describe('CI formats', () => {
     expect(run.invocations).toMatchObject([{ executionSuccessful: true }])
     expect(run.tool.driver.rules[0].help.text).toContain('foretell explain ')
     expect(run.tool.driver.rules[0].defaultConfiguration.level).toMatch(/^(?:error|warning|note)$/)
-    const unusedResult = run.results.find(({ ruleId }: { ruleId: string }) => ruleId === 'suppressions/needless')
-    expect(unusedResult.locations).toHaveLength(2)
+    const [unusedResult, second] = run.results.filter(
+      ({ ruleId }: { ruleId: string }) => ruleId === 'suppressions/needless',
+    )
+    expect(second.locations).toHaveLength(1)
+    expect(second.fixes[0].artifactChanges).toMatchObject([
+      { artifactLocation: second.locations[0].physicalLocation.artifactLocation },
+    ])
     expect(unusedResult.partialFingerprints).toEqual({
       'foretellId/v1': 'suppressions/needless file:*/cassandra-rackdc.properties',
     })
-    expect(unusedResult.fixes[0].artifactChanges).toHaveLength(2)
+    expect(unusedResult.fixes[0].artifactChanges).toHaveLength(1)
     const suppressed = run.results.filter((result: { suppressions?: unknown }) => result.suppressions)
     expect(suppressed).toHaveLength(1)
     expect(suppressed[0].suppressions).toEqual([{ kind: 'inSource', justification: 'later' }])
@@ -121,11 +126,13 @@ describe('CI formats', () => {
     expect(defaultRun.results).toHaveLength(run.results.length - 1)
     expect(JSON.stringify(defaultRun.results)).not.toContain('"suppressions":')
   })
-  test('sarif lists at most 100 locations of a finding', async () => {
+  test('sarif has one result for each place, with its own fingerprint', async () => {
     const yaml = (index: number) => `cluster_name: shop\nlisten_address: 10.0.0.${index + 1}\nconcurrent_reeds: 32\n`
     const files = new Map(Array.from({ length: 120 }, (_, index) => [`db${index}/cassandra.yaml`, yaml(index)]))
     const { output } = await runCommand(['check', '--format', 'sarif', '--select', 'settings/unknown-key'], files)
-    expect(JSON.parse(output).runs[0].results).toMatchObject([{ locations: { length: 100 } }])
+    const { results } = JSON.parse(output).runs[0]
+    expect(results).toMatchObject(Array.from({ length: 120 }, () => ({ locations: { length: 1 } })))
+    expect(new Set(output.match(/"foretellId\/v1": ?".*?"/g)).size).toBe(120)
   })
   test('junit gives each finding of one rule in one file its own name', async () => {
     const files = new Map([['cassandra.yaml', 'cluster_name: shop\nconcurrent_reeds: 32\nconcurrent_rites: 32\n']])

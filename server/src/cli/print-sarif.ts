@@ -2,7 +2,7 @@
 
 import type { Log, MultiformatMessageString, Notification, ReportingDescriptor, Result } from 'sarif'
 import { unique } from '../core/collections/lists.ts'
-import type { Finding } from '../core/findings/finding.ts'
+import { expandOccurrences, type Finding } from '../core/findings/finding.ts'
 import type { SuppressedFinding } from '../core/findings/suppressions.ts'
 import { encodePathAsUri, stringifyCiSafeJson } from '../core/format/escape.ts'
 import { formatExplainCommand, getOnlineUrl, getRuleDocsUrl } from '../core/help/documentation-url.ts'
@@ -24,7 +24,7 @@ const sarifLevels: { readonly [S in Severity]: 'error' | 'warning' | 'note' } = 
 
 /** GitHub rejects a file with more results in a run. */
 const maxResults = 25_000
-/** GitHub shows this many locations of a result, and rejects a file with more than 1,000. */
+/** GitHub shows this many related locations of a result, and rejects a file with more than 1,000. */
 const maxLocations = 100
 
 export interface SarifReport {
@@ -41,7 +41,8 @@ export interface SarifReport {
 
 export function printSarif(report: SarifReport): string {
   const { version, isComplete } = report
-  const findings = keepMostSevere(report.findings)
+  const places = report.findings.flatMap(splitByPlace)
+  const findings = keepMostSevere(places)
   const suppressed = report.suppressed.slice(0, maxResults - findings.length)
   const ruleIds = unique([...findings, ...suppressed.map(({ finding }) => finding)].map(({ rule }) => rule)).sort()
   const toIndexedResult = (finding: Finding): Result => ({
@@ -61,7 +62,12 @@ export function printSarif(report: SarifReport): string {
     runs: [
       {
         tool: { driver },
-        invocations: [{ executionSuccessful: isComplete, toolExecutionNotifications: toSarifNotifications(report) }],
+        invocations: [
+          {
+            executionSuccessful: isComplete,
+            toolExecutionNotifications: toSarifNotifications({ ...report, findings: places }),
+          },
+        ],
         columnKind: 'utf16CodeUnits',
         results: [
           ...findings.map(toIndexedResult),
@@ -78,6 +84,20 @@ export function printSarif(report: SarifReport): string {
     ],
   }
   return `${stringifyCiSafeJson(log)}\n`
+}
+
+/**
+ * SARIF allows several locations in a result only if they must be corrected together. The first place keeps the id of
+ * the finding, and the others add their file to it, so that each has its own fingerprint.
+ */
+function splitByPlace(finding: Finding): readonly Finding[] {
+  const counts = new Map<string, number>()
+  return expandOccurrences(finding).map(place => {
+    if (place.occurrenceIndex === 0) return place
+    const { path } = place.span.file
+    counts.set(path, (counts.get(path) ?? 0) + 1)
+    return { ...place, id: `${finding.id} at ${path}#${counts.get(path)}` }
+  })
 }
 
 function keepMostSevere(findings: readonly Finding[]): readonly Finding[] {
@@ -126,9 +146,6 @@ function toSarifHelp(rule: AnyRule): MultiformatMessageString {
   return { text: paragraphs.filter(Boolean).join('\n\n'), markdown: renderRulePage(rule) }
 }
 
-/**
- * Converts a finding to a SARIF result. Code scanning shows the first location, and the other occurrences follow it.
- */
 function toSarifResult(finding: Finding, { formatPath }: SarifReport): Result {
   const toUri = (path: string) => encodePathAsUri(formatPath(path))
   const toLocation = (span: Span) => ({
@@ -144,7 +161,7 @@ function toSarifResult(finding: Finding, { formatPath }: SarifReport): Result {
     ruleId: finding.rule,
     level: sarifLevels[finding.severity],
     message: { text: finding.message },
-    locations: finding.occurrences.slice(0, maxLocations).map(({ span }) => toLocation(span)),
+    locations: [toLocation(finding.span)],
     partialFingerprints: { 'foretellId/v1': finding.id },
     ...(related.length > 0 ? { relatedLocations: related } : {}),
     ...(fixes.length > 0 ? { fixes: fixes.map(fix => toSarifFix(fix, toUri)) } : {}),
