@@ -206,6 +206,16 @@ spec: { ${limit}, selector: { ${selector} } }
     expect(check(datacenter(6, racks('a', 'b', 'c'), 'maxUnavailable: 100%'))).toEqual(warning)
   })
 
+  test.each([
+    ['cassandra.datastax.com/datacenter: dc1', ['db-budget.yaml']],
+    ['app.kubernetes.io/name: cassandra', ['db-budget.yaml']],
+    ['app.kubernetes.io/name: cassandra-reaper', []],
+  ])("for an operator's pods with %s is listed as not analyzed", (label, expected) => {
+    const own = budget('maxUnavailable: 3', { selector: `matchLabels: { ${label} }` })
+    const { coverage } = buildSnapshot(parseFixture(datacenter(6) + own))
+    expect(coverage.notAnalyzed.map(({ file }) => file)).toEqual(expected)
+  })
+
   test("of Bitnami's chart follows `pdb`", () => {
     expect(check(chart(''))).toEqual([])
     expect(check(chart('pdb: { minAvailable: 1 }'))).toEqual(warning)

@@ -11,6 +11,7 @@ import { containsPlaceholder } from '../../source/placeholder.ts'
 import { getCommonFolder } from '../../source/source-file.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { DisruptionBudget } from '../runtime-facts.ts'
+import type { SkippedInput } from '../skipped-input.ts'
 import { type LabelRequirement, readLabelExpressions, readRequiredLabels } from './label-selectors.ts'
 import type { KubernetesObject } from './objects.ts'
 import { listOperatorRacks, type OperatorDatacenter } from './operator-datacenter.ts'
@@ -30,6 +31,27 @@ export function readOperatorBudget(datacenter: OperatorDatacenter): DisruptionBu
   const evictions = scaleLimit(limit.value, rackSize)
   if (evictions === undefined) return undefined
   return { name: `${objectName.value}-pdb`, evictions: Math.min(evictions, rackSize), span: limit.span }
+}
+
+/** Lists the user's own budgets that select pods by the labels that the operators give to Cassandra nodes. */
+export function skipOperatorBudgets(budgets: readonly KubernetesObject[]): readonly SkippedInput[] {
+  const selectsNodes = ({ key, values }: LabelRequirement): boolean =>
+    key.startsWith('cassandra.datastax.com/') ||
+    (key.startsWith('app.kubernetes.io/') && values.some(({ value }) => nodeLabelPattern.test(`${key}=${value}`)))
+  const reason =
+    "This disruption budget selects an operator's pods, and was not compared with what the requests tolerate."
+  return budgets
+    .filter(budget => listRequirements(budget).some(selectsNodes))
+    .map(({ name }) => ({ span: name.span, reason, affects: ['settings'] }))
+}
+
+const nodeLabelPattern = /\/(?:name=cassandra$|instance=cassandra-|managed-by=cass-operator$)/
+
+function listRequirements({ root }: KubernetesObject): readonly LabelRequirement[] {
+  const selector = findManifestMapping(root, 'spec', 'selector')
+  return selector
+    ? [...readRequiredLabels(findManifestField(selector, 'matchLabels')), ...readLabelExpressions(selector)]
+    : []
 }
 
 /** Finds the budget of each workload. Kubernetes evicts no pod that has several, so such a workload gets none. */
@@ -64,13 +86,10 @@ function selectWorkloads(
   return groups.filter((_, index) => closeness[index] === closest)
 }
 
-function selectsPods({ root }: KubernetesObject, workload: KubernetesObject): boolean {
-  const selector = findManifestMapping(root, 'spec', 'selector')
-  if (!selector) return false
-  const requirements = [
-    ...readRequiredLabels(findManifestField(selector, 'matchLabels')),
-    ...readLabelExpressions(selector),
-  ]
+function selectsPods(budget: KubernetesObject, workload: KubernetesObject): boolean {
+  const { root } = budget
+  if (!findManifestMapping(root, 'spec', 'selector')) return false
+  const requirements = listRequirements(budget)
   // An empty selector matches every pod in policy/v1, and none in policy/v1beta1.
   if (requirements.length === 0) return readManifestString(root, 'apiVersion')?.value === 'policy/v1'
   const labels = findManifestField(findPodTemplate(workload), 'metadata', 'labels')

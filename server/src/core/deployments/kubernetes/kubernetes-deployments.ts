@@ -11,6 +11,7 @@ import type { Deployment, DeploymentSources } from '../deployment.ts'
 import { readDeploymentsWithinNodeLimit } from '../node-limit.ts'
 import { createSkippedDeployments } from '../skipped-input.ts'
 import { readCasskopDeployment } from './casskop.ts'
+import { budgetKinds, skipOperatorBudgets } from './disruption-budgets.ts'
 import { addHelmOutput } from './helm/helm-nodes.ts'
 import { buildHelmReleases } from './helm/helm-releases.ts'
 import { readInstaclustrDeployment } from './instaclustr.ts'
@@ -19,6 +20,7 @@ import { readManifestDeployments } from './manifest-clusters.ts'
 import { extractCqlFromManifests } from './manifest-schemas.ts'
 import {
   databasePattern,
+  findKubernetesObjectsByKind,
   isKubernetesListKind,
   type KubernetesManifest,
   listManifests,
@@ -65,8 +67,17 @@ export function readKubernetesDeployments(sources: DeploymentSources): readonly 
   const instaclustr = supported.filter(({ kind }) => kind === 'CassandraDataCenter')
   const casskop = supported.filter(({ group }) => group.endsWith('db.orange.com'))
   const workloads = objects.filter(({ kind }) => kubernetesWorkloadKinds.has(kind))
+  const operators = readOperatorDeployments(supported, sources)
+  const listBudgets = () => [
+    ...findKubernetesObjectsByKind(
+      scans.flatMap(scan => scan.manifests),
+      budgetKinds,
+    ).filter(({ file }) => !kustomized.usedPaths.has(file.path)),
+    ...kustomized.objects.filter(({ kind }) => budgetKinds.has(kind)),
+  ]
   const deployments = [
-    ...readOperatorDeployments(supported, sources),
+    ...operators,
+    ...createSkippedDeployments('kubernetes', operators.length > 0 ? skipOperatorBudgets(listBudgets()) : []),
     ...readDeploymentsWithinNodeLimit(instaclustr, readInstaclustrDeployment),
     ...readDeploymentsWithinNodeLimit(casskop, readCasskopDeployment),
     ...resources.filter(resource => !isSupportedResource(resource)).flatMap(readUnsupportedResource),
