@@ -86,6 +86,22 @@ it.each<[Files, string]>([
   [cronJob('kubectl exec -n prod db2 -- nodetool repair -pr', '@daily'), 'nodes db1 and db3 are never'],
   [{ crontab: '@daily nodetool repair --pr' }, 'no option --pr'],
   [{ 'db1/crontab': '@daily nodetool repair -dc west' }, "node's own datacenter"],
+  [{ crontab: '@daily nodetool repair -dc east -dc west' }, 'no node is in datacenter west'],
+  [{ crontab: '@daily nodetool repair -pr shops' }, 'no file creates keyspace shops'],
+  [{ crontab: '@daily nodetool repair -pr system_auth' }, 'No scheduled repair covers keyspace shop'],
+  [{ crontab: '@daily nodetool repair -pl' }, 'two hosts'],
+  [{ crontab: '@daily nodetool repair --force', 'foretell.yaml': 'cassandra: "3.11"' }, 'no option --force before 4.0'],
+  [{ crontab: '@daily nodetool repair -pr >> repair-$(date +%F).log' }, 'cron ends'],
+  [{ crontab: '@daily nodetool repair -pr >> "repair-`date +%F`.log"' }, 'cron ends'],
+  [{ crontab: '@daily (nodetool repair -pr; date +%F) >> out' }, 'cron ends'],
+  [{ crontab: '@daily date +%F; nodetool repair -pr' }, 'cron ends'],
+  [{ crontab: `${weekly}\n@daily /opt/repair.sh > out-$(date +%F)` }, 'every 7 d'],
+  [{ 'repair.yml': '- hosts: db\n  tasks:\n    - cron:\n        job: nodetool repair > $(date +%F)' }, 'cron ends'],
+  [{ crontab: `${weekly}\n@daily find /var/log -name 'repair*' -delete` }, 'every 7 d'],
+  [{ crontab: `${weekly}\n@daily root /bin/gzip /srv/repair.out` }, 'every 7 d'],
+  [{ crontab: `${weekly}\n@daily upload /var/log/cassandra/repair.txt` }, 'every 7 d'],
+  [{ crontab: `${weekly}\n@daily /opt/rotate-repair-logs.sh` }, 'every 7 d'],
+  [{ crontab: '@daily ssh -J db1 db2 nodetool repair -pr' }, 'nodes db1 and db3 are never'],
 ])('reports %j', (files, headline) => {
   expect(describeRepairs({ ...cluster(), ...files })).toContain(headline)
 })
@@ -105,7 +121,14 @@ it.each<Files>([
   { crontab: '@monthly /opt/repair-permissions.sh' },
   { crontab: '@monthly nodetool repair_admin list' },
   { crontab: `${weekly}\n@daily nodetool repair $KEYSPACE` },
-  { crontab: '@daily for h in db1 db2 db3; do ssh $h nodetool repair -pr; done' },
+  { crontab: '@daily nodetool repair -pr >> repair-$(date +\\%F).log' },
+  { crontab: '@daily nodetool repair -pr; date +%F' },
+  { crontab: '@daily nodetool repair -pr # 100% of the ring' },
+  { 'cron.daily/repair': 'nodetool repair -pr >> repair-$(date +%F).log' },
+  cronJob('nodetool repair -pr > $(date +%F)', '@daily'),
+  { crontab: '@daily nodetool repair --force' },
+  { crontab: '@daily nodetool repair -pr shop\n@daily nodetool repair -pr shop2' },
+  { crontab: '@daily nodetool -h db1 repair' },
   { crontab: weekly, ...reaper('') },
   { crontab: '@daily nodetool repair -p 7199 -pr' },
   { crontab: `# ${weekly} -dc east` },
@@ -126,6 +149,36 @@ it.each([
 ])('decides whether `repair %s` keeps two datacenters apart', (options, isApart) => {
   const headlines = describeRepairs({ ...cluster(5), crontab: `@daily nodetool repair ${options}` })
   expect(headlines).toBe(isApart ? 'No repair compares all datacenters of keyspace shop' : '')
+})
+
+it.each(['for h in db1 db2 db3; do ssh $h nodetool repair -pr; done', 'pssh -H db1 -H db2 nodetool repair -pr'])(
+  'says that the hosts of `%s` are not understood',
+  command => {
+    const headlines = describeRepairs({ ...cluster(), crontab: `@daily ${command}` })
+    expect(headlines).toBe('Foretell cannot tell on which nodes this repair runs')
+  },
+)
+
+it.each([
+  [['db1'], /^Part of keyspace shop is never repaired, because repairs run only on node db1$/],
+  [['db1', 'db3'], /^$/],
+])('decides whether repairs without -pr on %j cover a ring with RF 2', (hosts, expected) => {
+  const crontab = hosts.map(host => `@daily nodetool -h ${host} repair`).join('\n')
+  expect(describeRepairs({ ...cluster(), 'schema.cql': schema("'east': 2"), crontab })).toMatch(expected)
+})
+
+it.each([
+  ['-Xss256k', /will repair nothing because.*every 7 d/s],
+  ['-Dcassandra.autorepair.enable=false', /will repair nothing because.*every 7 d/s],
+  ['-Dcassandra.autorepair.enable=true', /^$/],
+])('counts auto_repair in 5.0 with %s only if it runs', (option, expected) => {
+  const headlines = describeRepairs({
+    ...cluster(3, 'auto_repair: { enabled: true, repair_type_overrides: { full: { enabled: true } } }'),
+    ...Object.fromEntries([1, 2, 3].map(number => [`db${number}/jvm-server.options`, option])),
+    'foretell.yaml': 'cassandra: "5.0"',
+    crontab: weekly,
+  })
+  expect(headlines).toMatch(expected)
 })
 
 it('reads auto_repair only if it is enabled', () => {

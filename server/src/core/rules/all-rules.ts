@@ -132,6 +132,7 @@ import driftDiffersInDatacenter from './drift/differs-in-datacenter.ts'
 import driftFileMissing from './drift/file-missing.ts'
 import failureDataInOneRack from './failure/data-in-one-rack.ts'
 import failureDrainEvictsTooMany from './failure/drain-evicts-too-many.ts'
+import failureFailsWithAllNodesUp from './failure/fails-with-all-nodes-up.ts'
 import failureLostWithOneDatacenter from './failure/lost-with-one-datacenter.ts'
 import failureLostWithOneGateway from './failure/lost-with-one-gateway.ts'
 import failureLostWithOneNode from './failure/lost-with-one-node.ts'
@@ -163,6 +164,7 @@ import jvmLargeHeap from './jvm/large-heap.ts'
 import jvmReplaceAddressLeft from './jvm/replace-address-left.ts'
 import jvmSizeWithoutUnit from './jvm/size-without-unit.ts'
 import jvmStartupRefused from './jvm/startup-refused.ts'
+import jvmYoungGenerationFillsHeap from './jvm/young-generation-fills-heap.ts'
 import liveDriftIdentity from './live/drift-identity.ts'
 import liveDriftKeyspace from './live/drift-keyspace.ts'
 import liveDriftMemberCount from './live/drift-member-count.ts'
@@ -232,6 +234,7 @@ import reachMissingPath from './reach/missing-path.ts'
 import reachNobodyListens from './reach/nobody-listens.ts'
 import reachSeedNotCovered from './reach/seed-not-covered.ts'
 import reachStoragePortBlocked from './reach/storage-port-blocked.ts'
+import repairAutoRepairNotStarted from './repair/auto-repair-not-started.ts'
 import repairCommandRejected from './repair/command-rejected.ts'
 import repairCycleBeyondGcGrace from './repair/cycle-beyond-gc-grace.ts'
 import repairIntervalBeyondGcGrace from './repair/interval-beyond-gc-grace.ts'
@@ -487,6 +490,7 @@ export const allRules: readonly AnyRule[] = [
   driftFileMissing,
   failureDataInOneRack,
   failureDrainEvictsTooMany,
+  failureFailsWithAllNodesUp,
   failureLostWithOneDatacenter,
   failureLostWithOneGateway,
   failureLostWithOneNode,
@@ -518,6 +522,7 @@ export const allRules: readonly AnyRule[] = [
   jvmReplaceAddressLeft,
   jvmSizeWithoutUnit,
   jvmStartupRefused,
+  jvmYoungGenerationFillsHeap,
   liveDriftIdentity,
   liveDriftKeyspace,
   liveDriftMemberCount,
@@ -587,6 +592,7 @@ export const allRules: readonly AnyRule[] = [
   reachNobodyListens,
   reachSeedNotCovered,
   reachStoragePortBlocked,
+  repairAutoRepairNotStarted,
   repairCommandRejected,
   repairCycleBeyondGcGrace,
   repairIntervalBeyondGcGrace,

@@ -52,7 +52,7 @@ const listArguments = memoize((file: SourceFile): readonly (Range & { readonly i
 
 const listPhrases = memoize(({ text }: SourceFile) => listMatches(text, phrasePattern))
 
-/** Masks the arguments in a line, except for those that `subject`, a range within the line, is about, and its options. */
+/** Masks the arguments in a line, except for those at `subject`, a range within it, and the options that follow. */
 export function maskOtherArguments(file: SourceFile, line: number, text: string, subject: Range): string {
   const lineStart = getLineStarts(file)[line] ?? 0
   const marked = { start: lineStart + subject.start, end: lineStart + subject.end }

@@ -6,7 +6,7 @@ import { listRepairSchedulers, mayRunRepair } from '../../deployments/jobs/repai
 import { findMappedSpan, type MappedText } from '../../source/mapped-text.ts'
 import { baseName, dirName } from '../../source/source-file.ts'
 import { getSpanText } from '../../source/span.ts'
-import { isCrontabPath, parseCrontab } from '../../syntax/crontab.ts'
+import { cutAtPercentSign, isCrontabPath, parseCrontab } from '../../syntax/crontab.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { parseShellCommands } from '../../syntax/shell/shell-commands.ts'
 import { findNearestClusterIndexes } from '../cluster/assemble-cluster.ts'
@@ -16,14 +16,24 @@ import type { RepairJob } from './repair-job.ts'
 
 type JobContext = Pick<RepairJob, 'schedule' | 'place'>
 
-const mentionsRepair = (text: string): boolean => /repair/i.test(text.replaceAll('read_repair', ''))
+/** A table option, and the logs of repairs, as in `repair-*.log` or `/var/log/repairs`. */
+const otherMentionPattern = /read_repair|repair[\w*-]{0,40}[._-]logs?\b|\/logs?\/[\w./*-]{0,200}/gi
+const mentionsRepair = (text: string): boolean => /repair/i.test(text.replaceAll(otherMentionPattern, ''))
+
+/** Programs that only print text or handle files. */
+const passiveProgramPattern =
+  /^(?:echo|printf|logger|mailx?|find|rm|mv|cp|cat|tail|grep|gzip|bzip2|xz|zstd|tar|logrotate|truncate|touch|mkdir)$/
+const remoteProgramPattern = /^(?:ssh|kubectl|oc|docker|podman)$/
+const fanOutProgramPattern = /^(?:ansible|pssh|parallel-ssh|pdsh|clush|parallel|xargs)$/
 
 /** Lists the jobs that a file shows without evaluating it. */
 export const listRepairJobs = memoize(({ kind, file }: ParsedFile): readonly RepairJob[] => {
   if (kind !== 'unrecognised' || !(mentionsRepair(file.text) || /reaper/i.test(file.text))) return []
   if (isCrontabPath(file.path)) {
     const place = { folder: dirName(file.path) }
-    return parseCrontab(file).flatMap(({ schedule, command }) => readScript(command, { schedule, place }))
+    return parseCrontab(file).flatMap(({ schedule, command, isScript }) =>
+      (isScript ? readScript : readCronLine)(command, { schedule, place }),
+    )
   }
   const reapers = listRepairSchedulers(file, /^reaper:/m.test(file.text)).flatMap(
     ({ job, disabledBy, span, automatic }): RepairJob | [] =>
@@ -33,7 +43,7 @@ export const listRepairJobs = memoize(({ kind, file }: ParsedFile): readonly Rep
     if (schedule === undefined || (isTask && disabledBy)) return []
     // A suspended CronJob is often a template for jobs that something else starts.
     const context = { schedule: disabledBy ? undefined : schedule }
-    const jobs = isTask ? words.flatMap(word => readScript(word, context)) : readCommand(words, context)
+    const jobs = isTask ? words.flatMap(word => readCronLine(word, context)) : readCommand(words, context)
     const isNamed = !isTask && mentionsRepair(`${program} ${getSpanText(span)}`)
     return jobs.length === 0 && isNamed ? { ...context, span, isGuessed: true } : jobs
   })
@@ -41,12 +51,12 @@ export const listRepairJobs = memoize(({ kind, file }: ParsedFile): readonly Rep
 })
 
 const readHostEntry = memoize(({ host, schedule, command }: HostCronEntry): readonly RepairJob[] =>
-  readScript(command, { schedule, place: host === undefined ? undefined : { names: [host] } }),
+  readCronLine(command, { schedule, place: host === undefined ? undefined : { names: [host] } }),
 )
 
 /** A file that is equally close to several clusters may repair any of them, at any time. */
 const listSharedJobs = memoize((parsed: ParsedFile): readonly RepairJob[] =>
-  listRepairJobs(parsed).map(({ span, command }) => ({ span, command: command?.rejection && command })),
+  listRepairJobs(parsed).map(({ span, command, cutAt }) => ({ span, cutAt, command: command?.rejection && command })),
 )
 
 /** Selects the jobs of one cluster. What Ansible writes to the hosts replaces the tasks as they are written. */
@@ -70,6 +80,15 @@ export function selectRepairJobs(
   return [...written.filter(job => !isEvaluated(job)), ...evaluated]
 }
 
+function readCronLine(line: MappedText, context: JobContext): readonly RepairJob[] {
+  const jobs = readScript(line, context)
+  const cut = jobs.length > 0 ? cutAtPercentSign(line) : undefined
+  if (!cut) return jobs
+  const executed = readScript(cut.executed, context)
+  const cutAt = findMappedSpan(cut.percentSign)
+  return [...executed, ...jobs.slice(executed.length).map(job => ({ ...job, cutAt }))]
+}
+
 function readScript(script: MappedText, context: JobContext): readonly RepairJob[] {
   return mentionsRepair(script.text)
     ? parseShellCommands(script).flatMap(({ words }) => readCommand(words, context))
@@ -83,12 +102,11 @@ function readCommand(words: readonly MappedText[], context: JobContext): readonl
   )
   const scriptIndex = texts.findIndex(text => text.includes(' ') && mentionsRepair(text))
   const prefix = texts.slice(0, Math.max(start < 0 ? scriptIndex : start, 0))
-  const isOutput = texts.slice(0, start < 0 ? 2 : start).some(text => /^(?:echo|printf|logger|mail)$/.test(text))
-  if (isOutput || !texts.some(mentionsRepair)) return []
-  const isRemote = prefix.some(text =>
-    /^(?:ssh|kubectl|oc|docker|podman|ansible|pssh|pdsh|xargs)$/.test(baseName(text)),
-  )
-  const place = isRemote ? { names: prefix.map(text => text.split(/[@/]/).at(-1)!) } : context.place
+  // The first word of a system crontab is a user.
+  const programs = start < 0 ? texts.slice(0, 2).map(baseName) : prefix.filter(text => text !== 'find')
+  const isPassive = programs.some(text => passiveProgramPattern.test(text))
+  if (isPassive || !texts.some(mentionsRepair)) return []
+  const place = findRemotePlace(prefix) ?? context.place
   // The argument of `sh -c` or `ssh`.
   if (start < 0 && scriptIndex > 0) return readScript(words[scriptIndex]!, { ...context, place })
   // The span leaves out the arguments before `repair`, which may hold a password.
@@ -97,4 +115,11 @@ function readCommand(words: readonly MappedText[], context: JobContext): readonl
   // Other commands of nodetool mention repair too, such as `repair_admin`.
   if (!span || (start >= 0 && !texts.includes('repair'))) return []
   return [{ span, schedule: context.schedule, place, command, isGuessed: start < 0 && !mayRunRepair(texts.join(' ')) }]
+}
+
+/** Reads the words before nodetool. The hosts of a program that runs a command on several are not read. */
+function findRemotePlace(prefix: readonly string[]): RepairJob['place'] {
+  if (prefix.some(text => fanOutProgramPattern.test(baseName(text)))) return { names: [] }
+  if (!prefix.some(text => remoteProgramPattern.test(baseName(text)))) return undefined
+  return { names: prefix.flatMap((text, index) => (prefix[index - 1] === '-J' ? [] : text.split(/[@/]/).at(-1)!)) }
 }

@@ -1,7 +1,7 @@
 /** Decides on which nodes a scheduled repair runs. */
 import { memoize } from '../../cache/memoize.ts'
 import { addToGroup } from '../../collections/group-by.ts'
-import { knownValue } from '../../source/fact.ts'
+import { unique } from '../../collections/lists.ts'
 import { dirName } from '../../source/source-file.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { getNodeCassandraYamlPath } from '../cluster/node-layout.ts'
@@ -23,26 +23,26 @@ const indexNodes = memoize(({ nodes }: Cluster) => {
   return { byName, byFolder }
 })
 
-/** Returns `any-one` for a name that several nodes share, and undefined if the job may run on every node. */
-export function findJobNodes({ command, place }: RepairJob, cluster: Cluster): readonly Node[] | 'any-one' | undefined {
+/**
+ * Returns `any-one` for a name that several nodes share, `unclear` for hosts that are named but not understood, and
+ * undefined if the job may run on every node.
+ */
+export function findJobNodes(
+  { command, place }: RepairJob,
+  cluster: Cluster,
+): readonly Node[] | 'any-one' | 'unclear' | undefined {
   const { byName, byFolder } = indexNodes(cluster)
   const resolve = (name: string) => byName.get(name.toLowerCase()) ?? byName.get(name.split('.')[0]!.toLowerCase())
   if (command?.host !== undefined && !/^(?:localhost|127\.0\.0\.1|::1)$/.test(command.host)) {
     const nodes = resolve(command.host)
-    return nodes && nodes.length > 1 ? 'any-one' : nodes
+    return nodes && nodes.length > 1 ? 'any-one' : (nodes ?? 'unclear')
   }
   if (!place) return undefined
-  if ('names' in place) return place.names.map(resolve).find(nodes => nodes?.length === 1)
+  if ('names' in place) {
+    const named = unique(place.names.map(resolve).flatMap(nodes => (nodes?.length === 1 ? nodes : [])))
+    return named.length === 1 ? named : 'unclear'
+  }
   let { folder } = place
   while (folder !== '' && !byFolder.has(folder)) folder = dirName(folder)
   return byFolder.get(folder)
-}
-
-/** Checks whether `-dc` leaves out the datacenter of every node that runs the job, so that Cassandra rejects it. */
-export function omitsLocalDatacenter(job: RepairJob, cluster: Cluster): boolean {
-  const datacenters = job.command?.datacenters
-  if (datacenters === undefined || datacenters === 'local') return false
-  const nodes = findJobNodes(job, cluster)
-  const isOmitted = ({ location }: Node) => !datacenters.includes(knownValue(location.datacenter) ?? datacenters[0]!)
-  return typeof nodes === 'object' && nodes.every(isOmitted)
 }

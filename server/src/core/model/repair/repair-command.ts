@@ -1,7 +1,8 @@
 /** Reads the arguments of `nodetool repair`, and decides whether nodetool or the node rejects them. */
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 
 export type RepairRejection =
-  | { readonly kind: 'primary-range-with-subset' | 'datacenters-with-hosts' | 'too-many-threads' }
+  | { readonly kind: 'primary-range-with-subset' | 'datacenters-with-hosts' | 'too-many-threads' | 'incomplete-pull' }
   | { readonly kind: 'unknown-option'; readonly option: string }
 
 export interface RepairCommand {
@@ -16,6 +17,8 @@ export interface RepairCommand {
   readonly host: string | undefined
   /** The command only compares data, or repairs something other than tables. */
   readonly isIdle: boolean
+  /** The options that older versions do not have. */
+  readonly newerOptions: readonly { readonly option: string; readonly since: VersionSeries }[]
   readonly rejection: RepairRejection | undefined
 }
 
@@ -33,6 +36,12 @@ const flags = indexOptions(`-pr --partitioner-range, -local --in-local-dc, -full
 -skip-paxos --skip-paxos, -skip-accord --skip-accord, -permit-no-quorum --permit-no-quorum, -pl --pull,
 --include-gcgs-expired-tombstones`)
 const idleFlags = indexOptions('-prv --preview, -vd --validate, -paxos-only --paxos-only, -accord-only --accord-only')
+
+const optionsByFirstVersion: readonly (readonly [VersionSeries, readonly string[]])[] = [
+  ['4.0', ['-pp', '-force', '-os', '-prv', '-vd']],
+  ['4.1', ['-skip-paxos', '-paxos-only']],
+  ['6.0', ['-skip-accord', '-accord-only', '-permit-no-quorum', '--include-gcgs-expired-tombstones']],
+]
 
 /** Returns undefined if a word is neither a name nor clearly an option, such as a variable. */
 function splitArguments(words: readonly string[]) {
@@ -68,6 +77,10 @@ export function parseRepairCommand(words: readonly string[]): RepairCommand | un
     datacenters: datacenters !== 'local' && datacenters?.some(name => /[${`]/.test(name)) ? undefined : datacenters,
     host: options.get('-h')?.[0],
     isIdle: [...idleFlags.values()].some(flag => options.has(flag)),
+    newerOptions: words.flatMap(option => {
+      const name = [flags, idleFlags, connectionFlags].map(table => table.get(option)).find(Boolean) ?? ''
+      return optionsByFirstVersion.flatMap(([since, added]) => (added.includes(name) ? { option, since } : []))
+    }),
     rejection: unknownOption ? { kind: 'unknown-option', option: unknownOption } : findRejection(options),
   }
 }
@@ -75,6 +88,7 @@ export function parseRepairCommand(words: readonly string[]): RepairCommand | un
 function findRejection(options: ReadonlyMap<string, readonly string[]>): RepairRejection | undefined {
   if (options.has('-pr') && (options.has('-dc') || options.has('-hosts'))) return { kind: 'primary-range-with-subset' }
   if (Number(options.get('-j')?.[0]) > 4) return { kind: 'too-many-threads' }
+  if (options.has('-pl') && !(options.has('-hosts') && options.has('-st'))) return { kind: 'incomplete-pull' }
   const isLimitedTwice = options.has('-hosts') && (options.has('-dc') || options.has('-local'))
   return isLimitedTwice ? { kind: 'datacenters-with-hosts' } : undefined
 }

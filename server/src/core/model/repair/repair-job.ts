@@ -11,6 +11,8 @@ export interface RepairJob {
   readonly command?: RepairCommand | undefined
   /** Only its name suggests that the job repairs Cassandra. It can prevent a finding, but not cause one. */
   readonly isGuessed?: boolean
+  /** The `%` at which cron ends the command, so that the repair never starts. */
+  readonly cutAt?: Span | undefined
   readonly place?: RepairPlace | undefined
   readonly reaper?: RepairScheduler['automatic'] | 'manual'
 }

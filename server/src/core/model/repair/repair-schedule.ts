@@ -9,15 +9,14 @@ import type { Cluster, Keyspace, Table } from '../cluster/cluster.ts'
 import type { Node } from '../node/node.ts'
 import { listAutoRepairIntervals } from './auto-repair.ts'
 import { computeLongestGap, listCronTimes } from './cron-times.ts'
-import { findJobNodes, omitsLocalDatacenter } from './job-nodes.ts'
+import { findRepairFailure } from './job-failures.ts'
+import { findJobNodes } from './job-nodes.ts'
 import type { RepairJob } from './repair-job.ts'
 
 const dayMillis = 86_400_000
 
 const listWorkingJobs = memoize((cluster: Cluster): readonly RepairJob[] => {
-  const jobs = (cluster.repairJobs ?? []).filter(
-    job => !job.command?.rejection && !job.command?.isIdle && !omitsLocalDatacenter(job, cluster),
-  )
+  const jobs = (cluster.repairJobs ?? []).filter(job => !job.command?.isIdle && !findRepairFailure(job, cluster))
   // Reaper is found once as a program, and again with its automatic schedule.
   return jobs.some(({ reaper }) => typeof reaper === 'object') ? jobs.filter(({ reaper }) => reaper !== 'manual') : jobs
 })

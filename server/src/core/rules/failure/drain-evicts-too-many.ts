@@ -8,14 +8,10 @@ import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { assessRequest } from '../../simulation/assessment/assess-request.ts'
+import { createNodeFailure } from '../../simulation/scenario/cluster-projection.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import {
-  createNodeFailure,
-  describeOtherRequests,
-  listTolerantRequests,
-  type TolerantRequest,
-} from './node-group-failures.ts'
+import { describeOtherRequests, listTolerantRequests, type TolerantRequest } from './node-group-failures.ts'
 
 export default defineRule({
   id: 'failure/drain-evicts-too-many',

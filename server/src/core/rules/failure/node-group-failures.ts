@@ -1,6 +1,5 @@
 /** The requests that fail when several nodes go down together, for the rules about zones, workers and drains. */
 
-import { type Failure, noFailure } from '../../analysis/network/reachability.ts'
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { memoize } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
@@ -10,7 +9,7 @@ import type { Node } from '../../model/node/node.ts'
 import { assessRequest } from '../../simulation/assessment/assess-request.ts'
 import { listExpectedRequests } from '../../simulation/requests/expected-requests.ts'
 import type { ExpectedRequest } from '../../simulation/requests/workload-requests.ts'
-import { getClusterAnalysisInput } from '../../simulation/scenario/cluster-projection.ts'
+import { createNodeFailure } from '../../simulation/scenario/cluster-projection.ts'
 import { computeTolerance } from '../../simulation/tolerance/compute-tolerance.ts'
 import { describeAssumedLevel } from '../shared/workload-findings.ts'
 
@@ -43,12 +42,6 @@ function areReplicasKnown(cluster: Cluster, { level, replication, client }: Expe
 }
 
 export const hasAssumedLevel = ({ workload }: ExpectedRequest): boolean => workload?.levelsAssumed ?? false
-
-export function createNodeFailure(cluster: Cluster, down: readonly Node[]): Failure {
-  const isDown = new Set(down)
-  const { nodes } = getClusterAnalysisInput(cluster)
-  return { ...noFailure, hosts: new Set(nodes.flatMap((node, index) => (isDown.has(node) ? index : []))) }
-}
 
 /** Rings are sampled only for the requests that counting leaves open. */
 export function listFailingRequests<R extends ExpectedRequest>(

@@ -1,5 +1,5 @@
 /** Combinations of heap sizes and garbage collectors that the startup script or the JVM rejects. */
-import { isSeriesBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
+import { isCertainlyBefore, isSeriesBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { type GarbageCollector, getJvmFacts, type JvmFlag, parseJvmSize } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -113,16 +113,18 @@ function* checkHeapVariables({ deployed, version }: Node): Generator<HeapConflic
   }
 }
 
+export function usesCms(node: Node): boolean {
+  const { gc } = getJvmFacts(node)
+  const hasImageCollector =
+    gc.kind === 'absent' && node.deployed?.container !== undefined && node.jvmOptions.length === 0
+  return hasImageCollector ? isCertainlyBefore(node.version, '5.0') : knownValue(gc) === 'CMS'
+}
+
 /** Checks the sizes that cassandra-env.sh passes to Java unless a flag sets them. Only CMS gets HEAP_NEWSIZE. */
 function* checkHeapUnits(node: Node, flags: readonly JvmFlag[]): Generator<HeapConflict> {
-  const { deployed, environmentScript, jvmOptions, version } = node
+  const { deployed, environmentScript } = node
   if (deployed?.isAssumed) return
-  const gc = getJvmFacts(node).gc
-  const hasImageCollector = gc.kind === 'absent' && deployed?.container !== undefined && jvmOptions.length === 0
-  const usesCms = hasImageCollector
-    ? version.candidates.every(series => isSeriesBefore(series, '5.0'))
-    : knownValue(gc) === 'CMS'
-  const variables = { MAX_HEAP_SIZE: '-Xmx', ...(usesCms && { HEAP_NEWSIZE: '-Xmn' }) }
+  const variables = { MAX_HEAP_SIZE: '-Xmx', ...(usesCms(node) && { HEAP_NEWSIZE: '-Xmn' }) }
   const rejected = Object.entries(variables).flatMap(([variable, option]) => {
     if (flags.some(flag => flag.text.startsWith(option) && (flag.unconditional || !flag.fromScript))) return []
     const last = environmentScript?.assignments.findLast(

@@ -19,7 +19,7 @@ import { nameNode } from '../shared/node-messages.ts'
 export default defineRule({
   id: 'jvm/heap-beyond-memory',
   scope: 'node',
-  effects: ['breaks-later'],
+  effects: ['breaks-later', 'costs'],
   certainty: 'advice',
   versions: 'all',
   title: "heap larger than half of the node's memory",
@@ -30,7 +30,7 @@ export default defineRule({
     ),
     joinSentences(
       'Also reports containers with no heap size set, if the heap that Cassandra calculates may reach the memory limit,',
-      'or if their heaps together take all the memory of one Compose host.',
+      'or if their heaps together take all the memory of one Compose host. Three quarters are an info.',
     ),
   ),
   rationale: joinParagraphs(
@@ -65,6 +65,14 @@ services:
     mem_limit: 2g
 #              ^^ warning[jvm/heap-beyond-memory]: on a host with 4 GiB
 `,
+    `
+#- compose.yaml
+services:
+  db1: { image: cassandra:4.1 }
+# ^^^ info[jvm/heap-beyond-memory]: 75 %
+  db2: { image: cassandra:4.1, environment: [CASSANDRA_SEEDS=db1] }
+  db3: { image: cassandra:4.1, environment: [CASSANDRA_SEEDS=db1] }
+`,
   ],
   valid: `
 #- cluster: 1x1
@@ -89,6 +97,7 @@ nodes:
     const memorySpan = isLimited ? limit.span : node.config.span
     yield {
       span: maxHeapBytes.span ?? node.span,
+      effect: 'breaks-later',
       ...(isLimited ? describeContainerHeap(node, heap, memory) : describeHostHeap(node, heap, memory)),
       related: memorySpan ? [{ span: memorySpan, message: isLimited ? 'memory limit' : 'memory of the node' }] : [],
       entities: [node],
@@ -172,13 +181,14 @@ function* checkSharedHost(nodes: readonly Node[]): Generator<Violation> {
   const heaps = nodes.map(getDefaultHeap)
   const share = sumBy(heaps, heap => heap.share)
   const maxBytes = sumBy(heaps, heap => heap.maxBytes)
-  if (share < 1 || (first.config.memoryBytes ?? 0) > maxBytes) return
+  if (share < 3 / 4 || (first.config.memoryBytes ?? 0) > maxBytes) return
   yield {
     span: first.span,
+    effect: share < 1 ? 'costs' : 'breaks-later',
     headline: `Without a heap size, ${nodes.length} containers on one host will take ${share * 100} % of its memory`,
     detail: joinSentences(
       'Each sizes its heap from the memory of the whole host.',
-      `Unless the host has well over ${formatBytes(maxBytes)}, it will swap or kill a container with exit status 137.`,
+      `Unless the host has well over ${formatBytes(maxBytes)}, it ${share < 1 ? 'may' : 'will'} swap or kill a container with exit status 137.`,
     ),
     help: nodes.every(({ version }) => isVersionCertainlySince(version, '5.0'))
       ? 'Set MAX_HEAP_SIZE for each container, such as 1G for a test cluster'
@@ -199,6 +209,7 @@ function* checkCalculatedHeap(node: Node, limit: Located<number>): Generator<Vio
   const help = `Set MAX_HEAP_SIZE to ${formatBytes(limit.value / 2)} or less`
   yield {
     span: limit.span,
+    effect: 'breaks-later',
     appliesTo: limit.value <= smallLimitBytes ? 'all' : 'production',
     headline: `Without a heap size, the container will be killed on a host with ${formatBytes(limit.value / share)} or more`,
     detail: joinTexts(

@@ -72,7 +72,7 @@ CREATE KEYSPACE shop WITH replication =
         span,
         headline: `Keyspace ${name} has RF ${rf}, but ${scope} has only ${pluralize(nodeCount, 'node')}`,
         detail: `${level} needs ${computeQuorum(rf)} replicas${describeOutcome(computeQuorum(rf), nodeCount)}.`,
-        help: `Add nodes, or lower the replication factor to ${nodeCount}`,
+        help: `${keyspace.cluster?.nodes.length === 1 ? 'Lower' : 'Add nodes, or lower'} the replication factor to ${nodeCount}`,
         entities: [keyspace, ...(datacenter ? keyspaceDatacenterEntities(keyspace, datacenter) : [])],
         relatedEntities: datacenter ? [] : (keyspace.cluster?.datacenters ?? []),
         fixes: () =>

@@ -5,6 +5,7 @@
 
 import type { SimulatedCluster, SimulatedKeyspace } from '../../analysis/failure/simulated-cluster.ts'
 import type { NetworkModel } from '../../analysis/network/reachability.ts'
+import { type Failure, noFailure } from '../../analysis/network/reachability.ts'
 import {
   type ClusterTopology,
   createTopology,
@@ -309,4 +310,10 @@ const getAllocationFactor: (node: Node) => number | undefined = memoize(node =>
 function findTokenAllocation(nodes: readonly Node[]): RingAllocation | undefined {
   const factor = nodes.map(getAllocationFactor).find(value => value !== undefined)
   return factor === undefined || factor < 1 ? undefined : { kind: 'replicationAware', localReplicationFactor: factor }
+}
+
+export function createNodeFailure(cluster: Cluster, down: readonly Node[]): Failure {
+  const isDown = new Set(down)
+  const { nodes } = getClusterAnalysisInput(cluster)
+  return { ...noFailure, hosts: new Set(nodes.flatMap((node, index) => (isDown.has(node) ? index : []))) }
 }
