@@ -21,6 +21,25 @@ export function findClosestName(name: string, candidates: Iterable<string>): str
 }
 
 /**
+ * Finds the one candidate that `name` stands for: the same name in other case or with other separators, else a longer
+ * or shorter form of it (`hel` for `helsinki`), else a misspelling. Returns undefined if several fit equally well.
+ */
+export function findIntendedName(name: string, candidates: readonly string[]): string | undefined {
+  const normalize = (text: string) => [...text.toLowerCase()].filter(letter => !' \t_-.'.includes(letter)).join('')
+  const written = normalize(name)
+  const contains = (long: string, short: string) => short.length >= 3 && long.includes(short)
+  const closest = findClosestName(name, candidates)
+  const getDistance = (other: string) => computeEditDistance(name.toLowerCase(), other.toLowerCase())
+  const tests: readonly ((candidate: string) => boolean)[] = [
+    candidate => normalize(candidate) === written,
+    candidate => contains(written, normalize(candidate)) || contains(normalize(candidate), written),
+    candidate => closest !== undefined && getDistance(candidate) === getDistance(closest),
+  ]
+  const matches = tests.map(test => candidates.filter(test)).find(({ length }) => length > 0)
+  return matches?.length === 1 ? matches[0] : undefined
+}
+
+/**
  * Computes the optimal string alignment distance, which counts substitutions, insertions, deletions and transpositions
  * of adjacent characters. The result is capped at `limit`, which most pairs of names reach within their first few
  * characters.

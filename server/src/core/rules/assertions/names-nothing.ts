@@ -13,7 +13,7 @@ import { missingEntity } from '../../model/entity.ts'
 import { parseAssertion } from '../../model/project-config/assertion.ts'
 import type { ProjectConfig } from '../../model/project-config/project-config.ts'
 import { getSpanText } from '../../source/span.ts'
-import { findClosestName } from '../../strings/closest-name.ts'
+import { findClosestName, findIntendedName } from '../../strings/closest-name.ts'
 import { removeDigits } from '../../strings/trim.ts'
 import { defineRule, type Fix } from '../rule.ts'
 
@@ -85,7 +85,7 @@ assertions:
       if (!isNonexistent || reported.has(`${span.start} ${name}`)) continue
       reported.add(`${span.start} ${name}`)
       const names = unique(clusters.flatMap(cluster => listAssertableNames(cluster, unit)))
-      const suggestion = findClosestName(
+      const suggestion = (unit === 'datacenter' ? findIntendedName : findClosestName)(
         name,
         names.filter(candidate => !differsOnlyInNumbers(name, candidate)),
       )

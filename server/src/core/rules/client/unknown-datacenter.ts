@@ -7,7 +7,7 @@ import { type Client, getDriver, isStated } from '../../model/client/client.ts'
 import { canFailOver, listContactDatacenters } from '../../model/client/client-routing.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
 import { datacenterEntity } from '../../model/entity.ts'
-import { findClosestName } from '../../strings/closest-name.ts'
+import { findIntendedName } from '../../strings/closest-name.ts'
 import { defineRule, type Fix } from '../rule.ts'
 import {
   type ClientViolation,
@@ -130,7 +130,7 @@ function* checkLocalDatacenter(subject: ProfileSubject): Generator<ClientViolati
   if (!isComplete && (cluster.nodesWithoutDatacenter.length > 0 || (!sameLetters && value !== 'datacenter1'))) return
   const suggestion =
     sameLetters ??
-    (contacted.length === 1 ? contacted[0] : findClosestName(value, names)) ??
+    (contacted.length === 1 ? contacted[0] : findIntendedName(value, names)) ??
     (client.isClusterAssumed && names.length === 1 ? names[0] : undefined)
   const failsOver = canFailOver(profile)
   const target = client.format === 'packaged' ? code(getOption(client)) : 'the local datacenter'

@@ -5,7 +5,7 @@ import { formatList } from '../../format/text-format.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
 import { datacenterEntity, nodeSettingEntity } from '../../model/entity.ts'
 import { getHintDisabledDatacenters } from '../../model/node/hint-settings.ts'
-import { findClosestName } from '../../strings/closest-name.ts'
+import { findIntendedName } from '../../strings/closest-name.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByLocationName } from '../shared/supersessions.ts'
 
@@ -41,7 +41,7 @@ hinted_handoff_disabled_datacenters:
       checkedFiles.add(node.yaml)
       for (const { value, span } of getHintDisabledDatacenters(node)) {
         if (datacenterNames.has(value)) continue
-        const suggestion = findClosestName(value, datacenterNames)
+        const suggestion = findIntendedName(value, [...datacenterNames])
         yield {
           span,
           headline: `There is no datacenter "${value}", so this entry in hinted_handoff_disabled_datacenters has no effect`,

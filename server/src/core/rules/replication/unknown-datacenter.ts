@@ -6,7 +6,7 @@ import { formatList } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { keyspaceDatacenterEntities } from '../../model/entity.ts'
 import { countNodesByDatacenter } from '../../model/keyspace/keyspace-validation.ts'
-import { findClosestName } from '../../strings/closest-name.ts'
+import { findIntendedName } from '../../strings/closest-name.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByLocationName } from '../shared/supersessions.ts'
 
@@ -79,12 +79,13 @@ CREATE KEYSPACE shop WITH replication =
     const listedNames = new Set(replication.factors.map(({ datacenter }) => datacenter.value))
     const unlistedNames = [...nodeCounts.keys()].filter(name => !listedNames.has(name))
     const [consequence, furtherEffect] = describeEffect(keyspace, isRejected)
-    for (const { datacenter, rf } of replication.factors) {
+    const unknown = replication.factors.filter(
+      ({ datacenter, rf }) => !nodeCounts.has(datacenter.value) && rf.kind === 'known' && rf.value.total > 0,
+    )
+    const onlyChoice = unknown.length === 1 && unlistedNames.length === 1 ? unlistedNames[0] : undefined
+    for (const { datacenter } of unknown) {
       const name = datacenter.value
-      if (nodeCounts.has(name) || rf.kind !== 'known' || rf.value.total === 0) continue
-      const suggestion =
-        findClosestName(name, unlistedNames) ??
-        unlistedNames.find(candidate => candidate.toLowerCase().trim() === name.toLowerCase().trim())
+      const suggestion = onlyChoice ?? findIntendedName(name, unlistedNames)
       yield {
         span: datacenter.span,
         effect: isRejected ? 'refuses' : 'never-works',
