@@ -158,7 +158,7 @@ function formatTunnelPath(
 function createRemoteFinder(meshes: Model['meshes'] = []): FixContext['findRemoteInterface'] {
   const getRemotes = lazy(() => {
     const peers = meshes.flatMap(({ interfaces }) => interfaces.flatMap(iface => iface.peers))
-    return new Map(peers.map(({ section, remote, matchedBy }) => [section, matchedBy === 'key' ? remote : undefined]))
+    return new Map(peers.map(({ section, remote }) => [section, remote]))
   })
   return section => getRemotes().get(section)
 }

@@ -137,6 +137,7 @@ type PeerHeuristic = (peer: MeshPeerDraft) => readonly MeshInterfaceDraft[]
  * - other sections with the same key that are already resolved
  * - the endpoint
  * - the name in the comment
+ * - an address that several sections of the file list
  * - a section of the other interface that is already resolved to this one
  * - the only other gateway in the tunnel network that can have the key
  *
@@ -156,11 +157,12 @@ function resolveByHeuristics(
   })
   const couldBePeers = createPeerTest(interfaces)
   for (const heuristic of [
-    matchByAddress(keyless),
+    matchByAddress(keyless, false),
     matchBySharedKey(pending),
     matchByEndpoint(keyless),
     matchBySharedKey(pending),
     matchByName(keyless),
+    matchByAddress(keyless, true),
     matchByReverseSection(keyless),
     matchBySharedKey(pending),
     matchByElimination(keyless, pending),
@@ -214,13 +216,24 @@ function pickCandidate(
 
 /**
  * Matches by interface address. This includes an entry such as `10.0.0.2/24`: `wg` reads it as the network, but it was
- * written for the host.
+ * written for the host. An address that several sections list is wrong in all but one, as after copying a section.
  */
-function matchByAddress(interfaces: readonly MeshInterfaceDraft[]): PeerHeuristic {
+function matchByAddress(interfaces: readonly MeshInterfaceDraft[], trustsDuplicates: boolean): PeerHeuristic {
   const index = indexInterfaces(interfaces, iface => iface.addresses.map(({ address }) => toAddressKey(address)))
-  return ({ prefixes }) =>
+  const getDuplicates = memoize(
+    ({ peers }: MeshInterface) =>
+      new Set(
+        peers.flatMap(({ prefixes }) =>
+          prefixes.flatMap(({ entry, isOverridden }) =>
+            isOverridden && entry.length === getAddressWidth(entry.family) ? [toAddressKey(entry)] : [],
+          ),
+        ),
+      ),
+  )
+  return ({ iface, prefixes }) =>
     prefixes.flatMap(({ prefix, entry }) =>
-      entry.length === getAddressWidth(entry.family) || !isSamePrefix(prefix, entry)
+      (entry.length === getAddressWidth(entry.family) || !isSamePrefix(prefix, entry)) &&
+      (trustsDuplicates || !getDuplicates(iface).has(toAddressKey(entry)))
         ? (index.get(toAddressKey(entry)) ?? [])
         : [],
     )

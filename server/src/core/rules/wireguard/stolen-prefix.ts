@@ -11,10 +11,11 @@ import {
 } from '../../ip/ip-network.ts'
 import { ipPrefixEntity, peerEntity } from '../../model/entity.ts'
 import { formatPublicKey } from '../../model/mesh/wireguard-keys.ts'
+import { createSpan } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import type { ParsedWireGuard, WireGuardPeer, WireGuardPrefix } from '../../syntax/wireguard/syntax-tree.ts'
 import { defineRule, type Fix, type FixContext, type Violation } from '../rule.ts'
-import { replaceSpan } from '../shared/line-edits.ts'
+import { deleteLines, replaceSpan } from '../shared/line-edits.ts'
 import { getWireGuardTerms, type WireGuardTerms } from '../wireguard-terms.ts'
 
 export default defineRule({
@@ -140,7 +141,7 @@ function reportConflict(parsed: ParsedWireGuard, claims: readonly PrefixClaim[])
     help:
       hostClaims.length > 0
         ? `For a single host, use \`/${getAddressWidth(first.prefix.family)}\``
-        : 'Give each peer its own range',
+        : `Keep ${prefix} only for the peer that it belongs to, and give each peer its own range`,
     related: claims
       .filter(claim => claim.prefix.span !== span)
       .slice(0, 20)
@@ -155,7 +156,7 @@ function reportConflict(parsed: ParsedWireGuard, claims: readonly PrefixClaim[])
     fixes: context =>
       hostClaims.length >= losers.length
         ? [buildSingleAddressFix(hostClaims, terms)]
-        : buildOwnAddressFixes(claims, context, terms),
+        : [...buildOwnAddressFixes(claims, context, terms), ...buildRemovalFixes(claims, context, terms)],
   }
 }
 
@@ -199,4 +200,34 @@ function buildOwnAddressFixes(
       ? `Use the peer's own address, ${edits[0]!.newText}, in ${terms.key('AllowedIPs')}`
       : `Use each peer's own address in ${terms.key('AllowedIPs')}`
   return [{ title, safe: false, edits }]
+}
+
+/** Offers to keep the range for one peer, if the others have further ranges. A host's own address stays with it. */
+function buildRemovalFixes(
+  claims: readonly PrefixClaim[],
+  { findRemoteInterface }: FixContext,
+  terms: WireGuardTerms,
+): readonly Fix[] {
+  const isOwn = ({ peer, prefix }: PrefixClaim) =>
+    findRemoteInterface(peer)?.addresses.some(({ address }) => formatIpAddress(address) === formatIpAddress(prefix))
+  const owners = claims.filter(isOwn)
+  return (owners.length > 0 ? owners : claims).slice(0, maxRemovalFixes).flatMap(kept => {
+    const edits = claims.filter(claim => claim !== kept).map(removeListItem)
+    const title = `Keep ${kept.prefix.text} only in the ${terms.key('AllowedIPs')} of ${formatPeerName(kept.peer)}`
+    return edits.every(edit => edit !== undefined) ? { title, safe: false, edits } : []
+  })
+}
+
+const maxRemovalFixes = 4
+
+/** Removes an entry with its comma, or else with its line. Returns undefined for the only entry of a peer. */
+function removeListItem({ peer, prefix }: PrefixClaim): TextEdit | undefined {
+  if (peer.allowedIps.length === 1) return undefined
+  const { file, start, end } = prefix.span
+  const index = peer.allowedIps.indexOf(prefix)
+  const [previous, next] = [peer.allowedIps[index - 1], peer.allowedIps[index + 1]]
+  const isComma = (from: number, to: number) => file.text.slice(from, to).trim() === ','
+  if (next && isComma(end, next.span.start)) return replaceSpan(createSpan(file, start, next.span.start), '')
+  if (previous && isComma(previous.span.end, start)) return replaceSpan(createSpan(file, previous.span.end, end), '')
+  return deleteLines(prefix.span)
 }
