@@ -4,6 +4,8 @@ import { isLocalLevel } from '../analysis/requests/consistency-level.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import { code, joinSentences, msg } from '../format/message-template.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import { authKeyspaceName, findLoginWorkload, findPossibleLoginWorkload } from '../model/keyspace/logins.ts'
 import type { ClientAccess } from './replica-layout.ts'
 
 export interface DataRisk {
@@ -31,6 +33,15 @@ const kindsBySeverity: readonly DataRisk['kind'][] = [
   'stale-read',
   'left-empty',
 ]
+
+/** Checks whether a keyspace holds roles that clients need, or may need because the authenticator is unknown. */
+export const holdsRoles = (keyspace: string, cluster: Cluster | undefined): boolean =>
+  keyspace === authKeyspaceName &&
+  (!cluster || (findLoginWorkload(cluster) ?? findPossibleLoginWorkload(cluster)) !== undefined)
+
+/** What new replicas of `system_auth` mean for clients, until the operation that fills them has finished. */
+export const describeEmptyRoleReplicas = (operation: 'repair' | 'rebuild'): string =>
+  `Logins and requests can fail until the ${operation} ends, because the new replicas do not have the roles yet.`
 
 /** Describes the risks, the worst first. Risks that differ only in the datacenter share a message. */
 export function describeDataRisks(risks: readonly DataRisk[]): readonly string[] {

@@ -83,7 +83,7 @@ const stepProblems: readonly StepProblem[] = [
     describe: steps => `After ${steps},`,
     listDetails: step =>
       listPausedKeyspaces(step).includes(authKeyspaceName)
-        ? ['logins and permission checks can fail until the new replicas of `system_auth` have their data.']
+        ? ['logins and requests can fail until the new replicas of `system_auth` have their data.']
         : [],
   },
 ]

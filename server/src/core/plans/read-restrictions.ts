@@ -85,7 +85,7 @@ export function withRestrictedReads(
       actions: () =>
         restricted.map(safeguard => ({ ...buildRestrictAction(safeguard), undo: [buildRestoreAction(safeguard)] })),
       outOfOrder: isLoginOnly
-        ? 'Without this step, logins and permission checks can fail until the new replicas have their data.'
+        ? 'Without this step, logins and requests can fail until the new replicas have their data.'
         : 'Without this step, empty replicas may answer reads, so existing data will seem to be missing.',
     },
     ...steps,

@@ -3,6 +3,7 @@
  * at a time, with a repair after each. It is lowered in one statement, after a repair and before a cleanup.
  */
 
+import { describeEmptyRoleReplicas, holdsRoles } from '../../changes/data-risks.ts'
 import { getReplicaLayout } from '../../changes/replica-layout.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
@@ -247,11 +248,16 @@ function listRaisingSteps(
     ...withRestrictedReads(
       [safeguard],
       msg`${rebuilds === changes.length ? 'the rebuild' : 'the RF change'}${isOneOfSeveral && ` of ${keyspace}`}`,
-      stages.map(stage =>
-        stage.from === 0 ? createRebuildStep(stage, findRebuildSource(stage, cluster)!) : createRaiseStep(stage),
-      ),
+      stages.map(stage => createStageStep(stage, cluster)),
     ),
   ]
+}
+
+function createStageStep(stage: FactorChange, cluster: Cluster): PlanStep {
+  const isFirst = stage.from === 0
+  const step = isFirst ? createRebuildStep(stage, findRebuildSource(stage, cluster)!) : createRaiseStep(stage)
+  if (!holdsRoles(stage.keyspace, cluster)) return step
+  return { ...step, outOfOrder: describeEmptyRoleReplicas(isFirst ? 'rebuild' : 'repair'), hasCaution: true }
 }
 
 const createRaiseStep = (change: FactorChange): PlanStep => ({

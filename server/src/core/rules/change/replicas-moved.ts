@@ -6,16 +6,18 @@
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
 import { listAnyFactorChanges } from '../../changes/changed-factors.ts'
 import type { ChangedCluster } from '../../changes/comparison.ts'
-import { describeDataRisks } from '../../changes/data-risks.ts'
+import { describeDataRisks, describeEmptyRoleReplicas, holdsRoles } from '../../changes/data-risks.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { computeMovedData } from '../../changes/moved-data.ts'
 import { listReplicationRisks } from '../../changes/replication-risks.ts'
 import { findSavedStateConflicts } from '../../changes/saved-state.ts'
+import { sumBy } from '../../collections/lists.ts'
 import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { datacenterEntity } from '../../model/entity.ts'
+import { authKeyspaceName, findLoginWorkload } from '../../model/keyspace/logins.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { defineRule, type Violation, type ViolationText } from '../rule.ts'
 import { createRevertFixes, referToPlan } from './change-advice.ts'
@@ -31,14 +33,14 @@ export default defineRule({
     'Reports an edit that makes nodes responsible for data that they do not have yet. This happens in three cases:',
     bulletList(
       'The replication factor is raised.',
-      'The replication strategy changes.',
+      'The replication strategy changes, as it does in the first `ALTER KEYSPACE system_auth`.',
       'A node changes its rack, and the rack check at startup is disabled.',
     ),
   ),
   rationale:
     'Reads may miss existing rows until you run a full repair. The new replicas answer reads immediately, but ' +
     'Cassandra streams no data to them. If the new replicas alone can form a quorum, even quorum reads may miss ' +
-    'data.',
+    'data. If the keyspace is `system_auth`, logins and requests can fail.',
   remedy: joinParagraphs(
     'The fix depends on the change:',
     bulletList(
@@ -77,6 +79,7 @@ CREATE KEYSPACE shop WITH replication =
   *check(change) {
     const moved = computeMovedData(change).flatMap(({ keyspace, copies }) => (copies === 0 ? [] : keyspace))
     yield* checkKeyspaces(change.keyspaces.pairs.filter(({ after }) => moved.includes(after.name)))
+    yield* checkFirstAuthReplication(change)
     yield* checkRackChanges(change)
   },
   checkOutsideClusters: ({ keyspaces }) => checkKeyspaces(keyspaces.pairs),
@@ -88,10 +91,37 @@ function* checkKeyspaces(pairs: readonly BeforeAfter<Keyspace>[]): Iterable<Viol
     if (problem === undefined) continue
     yield {
       span: pair.after.replication.span,
-      ...problem,
+      ...(holdsRoles(pair.after.name, pair.after.cluster) ? warnAboutRoles(problem) : problem),
       entities: [pair.after],
       fixes: () => createRevertFixes('the replication', pair.after.replication.span, pair.before.replication.span),
     }
+  }
+}
+
+const roleHeadline = `Keyspace ${authKeyspaceName} gets empty replicas, so requests can fail until the repair ends`
+
+const warnAboutRoles = ({ headline, help }: ViolationText): ViolationText => ({
+  headline: roleHeadline,
+  detail: text`${headline}. ${describeEmptyRoleReplicas('repair')}`,
+  help,
+})
+
+/** Until a file alters it, the keyspace has Cassandra's default replication, so it is not among the pairs. */
+function* checkFirstAuthReplication({ before, keyspaces }: ChangedCluster): Iterable<Violation> {
+  const keyspace = keyspaces.added.find(({ name }) => name === authKeyspaceName)
+  const [logins, replication] = [findLoginWorkload(before), keyspace && getRingReplication(keyspace)]
+  if (!keyspace || !logins || !replication || before.nodes.length <= logins.defaultRf) return
+  const factors = replication.kind === 'simple' ? [replication.rf] : [...replication.rfByDatacenter.values()]
+  if (sumBy(factors, ({ total }) => total) <= logins.defaultRf) return
+  yield {
+    span: keyspace.replication.span,
+    headline: roleHeadline,
+    detail: joinSentences(
+      describeEmptyRoleReplicas('repair'),
+      'This does not apply if the cluster already has this replication.',
+    ),
+    help: `Right after this change, run \`nodetool repair --full ${authKeyspaceName}\` on each node`,
+    entities: [keyspace],
   }
 }
 
