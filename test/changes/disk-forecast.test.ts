@@ -1,3 +1,5 @@
+/** Whether the data fits after a decommission, a removal or a higher RF, in plans and in a diff. */
+
 import { describe, expect, test } from 'vitest'
 import { buildPlanReport } from '../../server/src/core/plans/plan-report.ts'
 import type { PlanRequest } from '../../server/src/core/plans/procedure.ts'

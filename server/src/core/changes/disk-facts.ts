@@ -12,7 +12,7 @@ export type NodeLoads = ReadonlyMap<string, number>
 const findObservedLoad = ({ observed }: Node): number | undefined =>
   observed?.views.find(({ record }) => record.loadBytes !== undefined)?.record.loadBytes
 
-/** A node has its own load in saved output, or else the mean of its datacenter there, or else `load` of foretell.yaml. */
+/** Takes a node's own load in saved output, or the mean of its datacenter there, or `load` of foretell.yaml. */
 export function collectNodeLoads(cluster: Cluster): NodeLoads {
   const loads = new Map<string, number>()
   for (const { name, nodes, config } of cluster.datacenters) {

@@ -89,7 +89,7 @@ function judgeDiskUse({ load, low, high, disk }: DiskUse, leavingLoad: number): 
   return high > disk * safeShare ? 'open' : 'fits'
 }
 
-/** cass-operator requires every pod to have room for all data of the one that leaves (EnsurePodsCanAbsorbDecommData). */
+/** cass-operator needs room on every pod for all data of the one that leaves (EnsurePodsCanAbsorbDecommData). */
 function findLoadToAbsorb({ removed }: RingChange, { name }: Datacenter, loads: NodeLoads): number {
   const leaving = removed.filter(({ deployed }) => deployed?.operator?.datacenter === name)
   return Math.max(0, ...leaving.map(node => loads.get(node.name) ?? 0))
