@@ -66,7 +66,7 @@ test('a schema without a cluster gets advice as an info', () => {
 
 describe('an ignored variable', () => {
   test.each([
-    ['CASSANDRA_PASSWORD_SEEDER', 'yes', 'info'],
+    ['CASSANDRA_PASSWORD_SEEDER', 'yes', 'warning'],
     ['CASSANDRA_DATACENTER', 'datacenter1', 'info'],
     ['CASSANDRA_AUTHENTICATOR', 'AllowAllAuthenticator', 'info'],
     ['CASSANDRA_SEED', 'db1', 'info'],

@@ -3,13 +3,14 @@
  * name for the same purpose or has no equivalent.
  */
 import { memoizeByText } from '../../cache/lru-cache.ts'
+import { findNamedProtection } from '../../catalog/protection-names.ts'
 import { computeEditDistance } from '../../strings/closest-name.ts'
 import type { DeploymentFault } from '../deployment.ts'
 import type { Container } from './container.ts'
 import type { CassandraImage } from './image-name.ts'
 import { listImageVariables } from './image-variables.ts'
 
-type Alternatives = { readonly [variable: string]: string | undefined }
+type Alternatives = { readonly [variable: string]: string }
 
 const alternativesByImage: { readonly [image in 'official' | 'bitnami']: Alternatives } = {
   official: {
@@ -23,9 +24,6 @@ const alternativesByImage: { readonly [image in 'official' | 'bitnami']: Alterna
     CASSANDRA_CLUSTER: 'CASSANDRA_CLUSTER_NAME',
     CASSANDRA_CLUSTERNAME: 'CASSANDRA_CLUSTER_NAME',
     CASSANDRA_TOKENS: 'CASSANDRA_NUM_TOKENS',
-    CASSANDRA_AUTHENTICATOR: undefined,
-    CASSANDRA_AUTHORIZER: undefined,
-    CASSANDRA_PASSWORD_SEEDER: undefined,
   },
   bitnami: {
     CASSANDRA_DC: 'CASSANDRA_DATACENTER',
@@ -36,6 +34,7 @@ const alternativesByImage: { readonly [image in 'official' | 'bitnami']: Alterna
     CASSANDRA_CLUSTERNAME: 'CASSANDRA_CLUSTER_NAME',
     CASSANDRA_TOKENS: 'CASSANDRA_NUM_TOKENS',
     CASSANDRA_LISTEN_ADDRESS: 'CASSANDRA_HOST',
+    CASSANDRA_USERNAME: 'CASSANDRA_USER',
   },
 }
 
@@ -51,7 +50,7 @@ export function findIgnoredImageVariables(
   const { variables, command = [], entryPoint: entryPointArgv = [] } = container
   const commandLine = [...[...entryPointArgv, ...command].map(({ text }) => text), shellCode].join(' ')
   return [...variables].flatMap(([variable, { name: span, value }]): DeploymentFault[] => {
-    const fault = { kind: 'variable-without-effect', span, variable, value: value.text } as const
+    const fault = { kind: 'variable-without-effect', span, variable, value: reduceValue(variable, value.text) } as const
     if (/^\w+ +$/.test(variable)) return [{ ...fault, alternative: variable.trimEnd() }]
     // The rest of such a name is the value, which may be a secret.
     const beforeColon = /^(CASSANDRA_\w+|MAX_HEAP_SIZE|HEAP_NEWSIZE):/.exec(variable)?.[1]
@@ -61,9 +60,21 @@ export function findIgnoredImageVariables(
     const alternatives = alternativesByImage[entryPoint]
     const isListed = Object.hasOwn(alternatives, variable)
     const alternative = isListed ? alternatives[variable] : findIntendedVariable(`${entryPoint} ${variable}`)
-    if (alternative === undefined) return isListed ? [{ ...fault, alternative }] : []
-    return variables.has(alternative) ? [] : [{ ...fault, alternative }]
+    if (alternative !== undefined) return variables.has(alternative) ? [] : [{ ...fault, alternative }]
+    return isUnreadProtection(entryPoint, variable) ? [{ ...fault, alternative }] : []
   })
+}
+
+/** The official image has no variable for authentication or TLS. */
+const isUnreadProtection = (entryPoint: CassandraImage['entryPoint'], variable: string): boolean =>
+  entryPoint === 'official' && variable.startsWith('CASSANDRA_') && findNamedProtection(variable) !== undefined
+
+const offValues: ReadonlySet<string> = new Set(['false', 'no', 'off', 'none', '0'])
+
+/** The value of a variable for a protection may be a secret, so a fault keeps only `on` or `off`. */
+function reduceValue(variable: string, value: string): string {
+  if (findNamedProtection(variable) === undefined) return value
+  return offValues.has(value.toLowerCase()) || value.includes('AllowAll') ? 'off' : 'on'
 }
 
 /** Finds the variable of an image that a name is a misspelling of. The key is the image and the name. */

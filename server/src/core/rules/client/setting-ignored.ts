@@ -1,5 +1,6 @@
 /** Reports a key that neither Spring Boot nor the driver reads. */
 
+import { findNamedProtection } from '../../catalog/protection-names.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { hasIgnoredContactPoints, type IgnoredSetting } from '../../model/client/client.ts'
@@ -97,13 +98,15 @@ spring.cassandra.local-datacenter=dc1
 })
 
 function describeSetting({ name, reader, replacement, wrongPrefix }: IgnoredSetting): ViolationText {
-  if (!wrongPrefix)
+  if (!wrongPrefix) {
+    const withoutReplacement = findNamedProtection(name)
+      ? 'Use the setting that this version reads, or the client will connect without this protection'
+      : 'Remove it, unless the application reads it in its code'
     return {
       headline: `${reader} will ignore ${name}`,
-      help: replacement
-        ? `Rename it to ${code(replacement)}`
-        : 'Remove it, unless the application reads it in its code',
+      help: replacement ? `Rename it to ${code(replacement)}` : withoutReplacement,
     }
+  }
   const [written, expected] = [wrongPrefix.written, wrongPrefix.expected].map(prefix =>
     name.startsWith('SPRING_') ? `${prefix.toUpperCase().replaceAll('.', '_')}_*` : `${prefix}.*`,
   )

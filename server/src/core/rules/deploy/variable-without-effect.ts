@@ -1,4 +1,5 @@
 /** Reports an environment variable that the image does not read, or does not write to a mounted file. */
+import { findNamedProtection } from '../../catalog/protection-names.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
@@ -6,13 +7,15 @@ import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import { defineRule, type FindingEffect, type Fix, type ViolationText } from '../rule.ts'
+import { describeDanger, describeEnabling, getProtectionState } from '../shared/protection-messages.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'
 import { identityLabels } from './identity-variables-table.ts'
+import { checkProtectionVariables, isSingleNode } from './protection-variables.ts'
 
 export default defineRule({
   id: 'deploy/variable-without-effect',
   scope: 'node',
-  effects: ['never-works', 'breaks-later', 'informs'],
+  effects: ['never-works', 'breaks-later', 'exposes', 'informs'],
   certainty: 'proven',
   versions: 'all',
   title: 'environment variable without effect',
@@ -22,6 +25,7 @@ export default defineRule({
       'The variable name is misspelled.',
       'There is a space between the name and `=`.',
       'The variable works only with a different Cassandra image.',
+      'The variable is for authentication or TLS, such as CASSANDRA_PASSWORD. The official image has no such variables.',
       'You mount your own configuration file, and the image does not write the value into it.',
     ),
   ),
@@ -38,6 +42,10 @@ export default defineRule({
   ),
   remedy: joinParagraphs(
     'Use the variable name that your image reads, or set the value in the mounted configuration file.',
+    joinSentences(
+      'If the variable is for authentication or TLS, removing it leaves the node unprotected.',
+      'Turn the protection on in a mounted cassandra.yaml. The first user is `cassandra`, with the password `cassandra`.',
+    ),
     joinSentences(
       'With the Bitnami image, you can instead remove the mount.',
       'Then pass each setting in a variable whose name starts with CASSANDRA_CFG_YAML_.',
@@ -65,6 +73,15 @@ services:
   db1:
     image: cassandra:4.1
     environment:
+      CASSANDRA_AUTHENTICATOR: PasswordAuthenticator
+#     ^^^^^^^^^^^^^^^^^^^^^^^ warning[deploy/variable-without-effect]: without a password
+`,
+    `
+#- compose.yaml
+services:
+  db1:
+    image: cassandra:4.1
+    environment:
       - CASSANDRA_NUM_TOKENS = 8
 #       ^^^^^^^^^^^^^^^^^^^^^ 💡 error[deploy/variable-without-effect]: space
 `,
@@ -74,8 +91,8 @@ services:
   db1:
     image: cassandra:4.1
     environment:
-      CASSANDRA_PASSWORD_SEEDER: "yes"
-#     ^^^^^^^^^^^^^^^^^^^^^^^^^ info[deploy/variable-without-effect]: does not read
+      CASSANDRA_AUTHORIZER: AllowAllAuthorizer
+#     ^^^^^^^^^^^^^^^^^^^^ info[deploy/variable-without-effect]: does not read
 `,
     `
 #- rackdc.properties
@@ -102,34 +119,37 @@ services:
       CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch
 `,
   *check(node) {
-    for (const { span, variable, value, alternative } of listDeploymentFaults(node, 'variable-without-effect'))
+    yield* checkProtectionVariables(node)
+    for (const { span, variable, value, alternative } of listDeploymentFaults(node, 'variable-without-effect')) {
+      if (alternative === undefined) continue
       yield {
         span,
         effect: getEffect(node, variable, value, alternative),
         ...warnAboutIdentity(describeIgnoredVariable(variable, alternative, node.deployment?.kind === 'compose'), [
-          alternative ?? '',
+          alternative,
         ]),
         cause: variable,
         relatedEntities: alternative === 'CASSANDRA_SEEDS' ? [nodeSettingEntity(node, 'seed_provider')] : [],
-        fixes: () => (alternative === undefined ? [] : createRenameFixes(span, variable, alternative)),
+        fixes: () => createRenameFixes(span, variable, alternative),
       }
+    }
     const unwritten = listDeploymentFaults(node, 'variable-not-written')
     for (const [cause, faults] of groupBy(unwritten, ({ path, missingLine }) => `${path} ${missingLine}`)) {
       const variables = faults.map(({ variable }) => variable)
-      const wording = warnAboutIdentity(describeUnwrittenVariables(variables, faults[0]!), variables)
+      const wording = warnAboutIdentity(describeUnwrittenVariables(node, variables, faults[0]!), variables)
       for (const { span } of faults) yield { span, effect: 'breaks-later', ...wording, cause }
     }
   },
 })
 
 /** An ignored variable is an error only if Compose rejects it or the node misses its seeds. */
-function getEffect(node: Node, variable: string, value: string, alternative: string | undefined): FindingEffect {
+function getEffect(node: Node, variable: string, value: string, alternative: string): FindingEffect {
   if (variable.endsWith(' ') && node.deployment?.kind === 'compose') return 'never-works'
   if (alternative === 'CASSANDRA_SEEDS') {
     const ownNames = [node.name, 'localhost', '127.0.0.1', ...(node.deployed?.hostNames ?? [])]
     return ownNames.includes(value.trim()) ? 'informs' : 'never-works'
   }
-  if (variable === 'CASSANDRA_PASSWORD_SEEDER' || value.includes('AllowAll')) return 'informs'
+  if (value === 'off') return 'informs'
   const { datacenter, rack } = node.location
   const actual = {
     'datacenter name': datacenter,
@@ -137,14 +157,24 @@ function getEffect(node: Node, variable: string, value: string, alternative: str
     'cluster name': node.clusterName,
     snitch: node.snitch,
   }
-  const fact = Object.entries(actual).find(([label]) => label === identityLabels.get(alternative ?? ''))?.[1]
+  const fact = Object.entries(actual).find(([label]) => label === identityLabels.get(alternative))?.[1]
   return fact?.kind === 'known' && fact.value === value ? 'informs' : 'breaks-later'
 }
 
 function describeUnwrittenVariables(
+  node: Node,
   variables: readonly string[],
   { path, missingLine }: { readonly path: string; readonly missingLine: string | undefined },
 ): ViolationText {
+  const [missing] = variables
+    .flatMap(variable => findNamedProtection(variable) ?? [])
+    .filter(protection => getProtectionState(node, protection) === 'off')
+  if (missing)
+    return {
+      headline: msg`${variables} [has|have] no effect, so ${describeDanger(missing)}`,
+      detail: `The Bitnami image does not edit the mounted file ${path}.`,
+      help: text`Set ${describeEnabling(missing, path, isSingleNode(node))}`,
+    }
   if (missingLine === undefined)
     return {
       headline: msg`${variables} [has|have] no effect, because the Bitnami image does not edit the mounted file ${path}`,
@@ -170,7 +200,7 @@ function warnAboutIdentity({ headline, detail, help }: ViolationText, variables:
   }
 }
 
-function describeIgnoredVariable(variable: string, alternative: string | undefined, isCompose: boolean): ViolationText {
+function describeIgnoredVariable(variable: string, alternative: string, isCompose: boolean): ViolationText {
   if (variable.endsWith(':'))
     return {
       headline: `${alternative} is not set, because a list item needs "=" instead of a colon`,
@@ -186,7 +216,7 @@ function describeIgnoredVariable(variable: string, alternative: string | undefin
     }
   return {
     headline: `This image does not read ${variable}, so the variable has no effect`,
-    help: alternative === undefined ? 'Remove the variable' : `Use ${alternative} instead`,
+    help: `Use ${alternative} instead`,
   }
 }
 

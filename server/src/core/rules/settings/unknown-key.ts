@@ -1,10 +1,12 @@
 /** Reports a key that no Cassandra version has, which makes Cassandra reject the whole file. */
 
 import { isSince } from '../../catalog/cassandra-version.ts'
+import { findNamedProtection } from '../../catalog/protection-names.ts'
 import { findQuantityType, parseQuantity } from '../../catalog/quantity.ts'
 import { acceptsSetting, findConfigClassProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
+import { text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNodeSettingLoadErrors } from '../../model/node/settings-validation.ts'
@@ -14,6 +16,7 @@ import type { SettingLoadError } from '../../validation/cassandra-yaml/load/load
 import { findOtherProductBySetting } from '../../validation/cassandra-yaml/other-products.ts'
 import { defineRule, type Fix } from '../rule.ts'
 import { deleteYamlEntry, replaceSpan } from '../shared/line-edits.ts'
+import { describeDanger, describeEnabling, getProtectionState } from '../shared/protection-messages.ts'
 import { findYamlEntryByPath } from './entry-lookup.ts'
 import {
   getRejectedSettingKey,
@@ -76,7 +79,7 @@ server_encryption_options:
       const mistakenKey =
         error.owner === rootConfigClass ? findUnknownSettingAdvice(getRejectedSettingKey(error)) : undefined
       const suggestions = suggestSettingKeys(error, series)
-      const { detail, help } = mistakenKey ?? adviseOnKey(error, suggestions, series)
+      const { detail, help } = mistakenKey ?? adviseOnKey(error, suggestions, node)
       yield {
         span: error.span,
         headline: `Cassandra will not start because there is no setting ${error.path}`,
@@ -90,15 +93,17 @@ server_encryption_options:
   },
 })
 
-function adviseOnKey(
-  error: SettingLoadError,
-  { names }: SettingNameSuggestions,
-  series: VersionSeries,
-): UnknownSettingAdvice {
+function adviseOnKey(error: SettingLoadError, { names }: SettingNameSuggestions, node: Node): UnknownSettingAdvice {
   if (names.length > 0) return { help: `If you meant ${names.map(code).join(' or ')}, correct the name` }
+  const protection = error.owner === rootConfigClass ? findNamedProtection(error.path) : undefined
+  if (protection && getProtectionState(node, protection) === 'off')
+    return {
+      detail: `If you only remove the line, the node starts, but ${describeDanger(protection)}.`,
+      help: text`Instead of this line, set ${describeEnabling(protection, 'this file', false)}`,
+    }
   const product = error.owner === rootConfigClass ? findOtherProductBySetting(error.path) : undefined
   if (product) return { help: `Remove the line, because it is a setting of ${product}` }
-  const isDotted = error.owner === rootConfigClass && error.path.includes('.') && !isSince(series, '4.1')
+  const isDotted = error.owner === rootConfigClass && error.path.includes('.') && !isSince(node.version.series, '4.1')
   return isDotted
     ? { detail: 'Dotted keys require Cassandra 4.1 or later.', help: 'Use nested keys, or remove the line' }
     : { help: 'Remove the line' }

@@ -70,7 +70,7 @@ const formattersByCheck: { readonly [check: string]: ConflictFormatter } = {
   ],
   'tls-port-without-tls': a => [
     `${a} requires client TLS, but client_encryption_options disables it`,
-    text`Remove ${a}, or enable TLS with ${namePlan('client-encryption', { to: 'on' })}`,
+    text`Enable TLS with ${namePlan('client-encryption', { to: 'on' })}, or remove ${a} and leave client traffic unencrypted`,
   ],
   'legacy-tls-port-without-tls': () => [
     'internode_encryption is none, but the legacy TLS storage port is enabled',
