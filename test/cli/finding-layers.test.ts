@@ -81,6 +81,13 @@ describe('diff', () => {
     expect(output).toContain('use --verbose')
   })
 
+  test('has one line for each new finding in the concise format', async () => {
+    expect(await diff('--format', 'concise')).toMatch(
+      /^after\/dc1\/db1\/cassandra\.yaml:\d+:\d+: warning disk\/auto-snapshot-off /m,
+    )
+    expect(await diff('--format', 'concise')).not.toContain(help)
+  })
+
   test('has the detail with --verbose and in Markdown', async () => {
     expect(await diff('--verbose')).toContain(detail)
     expect(await diff('--format', 'markdown')).toContain(detail)

@@ -143,11 +143,11 @@ test('contains no secrets', async () => {
   expect(findLeaks(await generatePage(files), secrets)).toEqual([])
 })
 
-test('requires an output file', async () => {
-  expect(await runCommand(['report', '.'], cluster)).toMatchObject({
-    status: 2,
-    errorOutput: expect.stringContaining('--output FILE'),
-  })
+test('has a default file name', async () => {
+  const { status, errorOutput, files } = await runCommand(['report', '.'], cluster)
+  expect(status).toBe(0)
+  expect(errorOutput).toContain('Wrote foretell-report.html')
+  expect(files.get('foretell-report.html')).toMatch(/^<!doctype html>/i)
 })
 
 test('describes the changes when --base is given', async () => {

@@ -5,6 +5,7 @@ import { runToCompletion } from '../../server/src/core/control-flow/task.ts'
 import { buildClusterScorecard } from '../../server/src/core/reports/scorecard-report.ts'
 import { askWhatIf } from '../../server/src/core/reports/what-if/ask-what-if.ts'
 import { buildSnapshot } from '../check.ts'
+import { runCommand } from '../cli/run-command.ts'
 import { parseFixture } from '../fixture.ts'
 
 const keyspace = (name: string, factors: string): string =>
@@ -65,4 +66,15 @@ test('the panel and the report open on the keyspace that would fail', () => {
   expect(answer!.keyspaces[0]!.names).toEqual(['shop'])
   expect(selectResult(answer!, undefined)!.keyspace.names).toEqual(['tokens'])
   expect(selectResult(answer!, { keyspace: 'shop', lose: [] })!.keyspace.names).toEqual(['shop'])
+})
+
+test('simulate names the keyspaces that a failure leaves alone', async () => {
+  const { files } = parseFixture(
+    `#- cluster: 1x3\n#- schema.cql\n${keyspace('shop', "'dc1': 3")}${keyspace('tokens', "'dc1': 2")}`,
+  )
+  const { output } = await runCommand(
+    ['simulate', '--lose', 'db1'],
+    files.map(({ path, text }) => [path, text] as const),
+  )
+  expect(output).toContain('Keyspace shop is not affected.')
 })

@@ -295,7 +295,7 @@ export const commandTable = {
     options: {
       base: value('REF|DIR', 'Compare PATH with this branch, tag, commit or directory. The default is HEAD'),
       verbose: flag('Also show the details of each finding'),
-      format: format('pretty', 'json', 'markdown', 'sarif', 'github'),
+      format: format('pretty', 'concise', 'json', 'markdown', 'sarif', 'github'),
       'output-file': outputFile,
       'fail-on': choice(
         'SEVERITY',
@@ -329,7 +329,7 @@ export const commandTable = {
     examples: [`echo '{"phi": 12}' | foretell calculate notice --input -`],
   },
   report: {
-    synopsis: '-o FILE.html [PATH]',
+    synopsis: '[-o FILE.html] [PATH]',
     summary: 'Write a self-contained HTML report',
     description:
       'Writes an HTML page that works offline. It shows the cluster map, the effect of each single failure, ' +
@@ -337,7 +337,7 @@ export const commandTable = {
       'The page also contains the same data as JSON.',
     maxPositionals: 1,
     options: {
-      output: { ...value('FILE', 'File to write'), short: 'o', required: true },
+      output: { ...value('FILE', 'File to write'), short: 'o', defaultValue: 'foretell-report.html' },
       base: value('REF|DIR', 'Also compare your files with this revision or directory, like foretell diff'),
       sketch: sketchOption,
       replication: value('SPEC', 'Replication of the sketch, such as "east:3,west:2"'),
@@ -345,7 +345,7 @@ export const commandTable = {
       config: workspaceOptions.config,
       ...coverageOptions,
     },
-    examples: ['foretell report -o cluster.html'],
+    examples: ['foretell report', 'foretell report -o cluster.html'],
   },
   explain: {
     synopsis: 'RULE|"ERROR TEXT"',

@@ -6,13 +6,15 @@ import { isEmptyChangeReport, summarizeChangeReport } from '../core/change-revie
 import { renderChangeMarkdown } from '../core/change-review/change-markdown.ts'
 import { buildChangeReport, type ChangeReport } from '../core/change-review/change-report.ts'
 import { escapeCiCommands, stringifyCiSafeJson } from '../core/format/escape.ts'
+import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { type CliCommandOptions, parseCliArguments } from './arguments.ts'
 import { meetsSeverityThreshold } from './check-request.ts'
-import { getCoverageStatus } from './coverage.ts'
+import { getCoverageStatus, warnAboutCoverage } from './coverage.ts'
 import type { CliHost } from './host.ts'
 import { loadWorkspace } from './load-workspace.ts'
 import { printChanges } from './print-changes.ts'
 import { changeReportToJson, type DiffOutputContext } from './print-changes-json.ts'
+import { printConciseFindings } from './print-ci-formats.ts'
 import { printGithub } from './print-review-formats.ts'
 import { printSarif } from './print-sarif.ts'
 import { createTerminalLayout, replaceControlCharacters } from './terminal-text.ts'
@@ -34,7 +36,9 @@ export async function runDiffCommand(argv: readonly string[], host: CliHost): Pr
   // Empty output means no pull request comment, so the summary goes to standard error, which programs do not read.
   const isSilent =
     isEmptyChangeReport(report) && report.coverage.complete && (format === 'pretty' || format === 'markdown')
-  if (isSilent) host.writeStderr(`${summarizeChangeReport(report)}\n`)
+  // The concise format lists only new findings, and an edit can be harmful without one.
+  if (isSilent || format === 'concise') host.writeStderr(`${summarizeChangeReport(report)}\n`)
+  if (format === 'concise') warnAboutCoverage(mapCoveragePaths(report.coverage, formatPath), host)
   // In a fresh checkout, a job without --base would otherwise pass without a sign that it compared nothing.
   if (values.base === undefined && isEmptyChangeReport(report))
     host.writeStderr('Only the edits since HEAD were compared. To review commits, use --base.\n')
@@ -105,6 +109,8 @@ function printInFormat(
         snapshots: report.snapshots,
         formatPath,
       })
+    case 'concise':
+      return printConciseFindings(findings, formatPath)
     case 'github':
       return printGithub(findings, report, formatPath)
     case 'pretty':

@@ -4,6 +4,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { Locator } from 'playwright-core'
 import { healthyCluster } from '../../fixture.ts'
+import { findIcon } from './cluster-view.ts'
 import type { Stage } from './stage-types.ts'
 
 const schema = "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2};\n"
@@ -52,6 +53,12 @@ export async function remedies({ editor, folder, step, picture, status, whatIf: 
     await picture('hover')
     await link.click()
     await view.getByRole('heading', { name: /RF of keyspace shop.* to 3/ }).waitFor()
+  })
+  await step('the view says what would fail, and why', async () => {
+    await findIcon(page).click()
+    for (const hasText of ['Weakest point: RF 2 of keyspace shop', 'If any node fails'])
+      await page.locator('.part.sidebar .monaco-list-row', { hasText }).waitFor()
+    await picture('tree')
   })
   await step('the panel tries the remedy, and no file changes', async () => {
     await runCommand('View: Close All Editors')
