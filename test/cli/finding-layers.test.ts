@@ -83,7 +83,7 @@ describe('diff', () => {
 
   test('has one line for each new finding in the concise format', async () => {
     expect(await diff('--format', 'concise')).toMatch(
-      /^after\/dc1\/db1\/cassandra\.yaml:\d+:\d+: warning disk\/auto-snapshot-off /m,
+      /^dc1\/db1\/cassandra\.yaml:\d+:\d+: warning disk\/auto-snapshot-off /m,
     )
     expect(await diff('--format', 'concise')).not.toContain(help)
   })

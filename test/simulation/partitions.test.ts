@@ -111,7 +111,9 @@ test.each([
 })
 
 test('one tunnel breaks QUORUM writes in the scorecard and in an assertion', async () => {
-  expect(await runText(mesh, `resilience ${quorumWrites}`)).toMatch(/^FAIL +Tunnel db1\/db4: about 33 %/m)
+  expect(await runText(mesh, `resilience ${quorumWrites}`)).toMatch(
+    /^FAIL +If a tunnel such as db1\/db4 fails, about 33 %/m,
+  )
   const assert = (request: string) =>
     runText(
       configure(mesh, `assertions:\n  - shop QUORUM ${request} survives any 1 tunnel\n`),

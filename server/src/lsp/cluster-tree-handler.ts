@@ -21,7 +21,6 @@ import { describeMeshHost } from '../core/reports/mesh/mesh-map.ts'
 import { selectMeshes } from '../core/reports/mesh/select-meshes.ts'
 import { buildClusterScorecard, type ClusterScorecard } from '../core/reports/scorecard-report.ts'
 import { getSnapshotState } from '../core/simulation/scenario/snapshot-state.ts'
-import type { ScorecardLine } from '../core/simulation/wording/scorecard-messages.ts'
 import { knownValue } from '../core/source/fact.ts'
 import type { NotAnalyzed } from '../core/source/not-analyzed.ts'
 import { resolveOrigin } from '../core/source/rendered-file.ts'
@@ -57,7 +56,7 @@ function buildScorecardItem(
   { result, now, lines, weakestPoint, assumptions, notes }: ClusterScorecard,
   cluster: string,
 ): ClusterTreeNode {
-  const buildRow = ({ result, condition, effect, target }: ScorecardLine): ClusterTreeNode => ({
+  const buildRow = ({ result, condition, effect, target }: (typeof lines)[number]): ClusterTreeNode => ({
     kind: 'scorecard',
     name: condition,
     detail: effect.replaceAll('`', ''),

@@ -18,7 +18,7 @@ export type LinkRenderer = (title: string, command: EditorCommand) => string
 const maxListedFindings = 5
 
 /**
- * Renders one paragraph per finding. Several are told apart by their rules, which the editor shows beside the headlines.
+ * Renders one paragraph per finding. Several are told apart by their rules, which the editor also shows.
  * The hover of a keyspace also gets the help for its requests, whose finding may be in the file of their client.
  */
 export function renderFindingHovers(
