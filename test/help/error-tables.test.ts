@@ -90,7 +90,7 @@ test.each([
   ["nodetool: Failed to connect to '10.0.0.2:7199' - ConnectException: 'Connection refused'.", 'only local'],
   ["nodetool: Failed to connect to '127.0.0.1:7199' - ConnectException: 'Connection refused'.", 'still starting'],
   ['Failed to initialize SSL\nCaused by: java.io.IOException: keystore password was incorrect', 'password is wrong'],
-  ['Stream failed\nCaused by: java.io.IOException: No space left on device', 'snapshots fill it'],
+  ['StreamException: Stream failed\nCaused by: java.io.IOException: No space left on device', 'snapshots fill it'],
   [
     'Exiting due to error while processing commit log during initialization.\nAccessDeniedException: /var/lib/cassandra/commitlog',
     'may not write',

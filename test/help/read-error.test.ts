@@ -124,6 +124,15 @@ describe('a log', () => {
   })
 })
 
+test('an unknown reason for a failed start is quoted', () => {
+  expect(readError('Exception encountered during startup: odd')).toMatchObject({ source: 'log', kind: 'startup' })
+})
+
+test('a log in JSON is read with its escaped line breaks, and without the last words of the application', () => {
+  const json = JSON.stringify({ level: 'error', message: `failed\n${frame}\nCaused by: ${bindError}` })
+  expect(read(json, frame, 'Error: giving up').meaning).toContain('cannot listen')
+})
+
 test('a wrapper offers no cause for an exception that no row knows', () => {
   expect(readError("nodetool: Failed to connect to '127.0.0.1:7199' - OddException: 'odd'.")).toMatchObject({
     source: 'log',
@@ -148,6 +157,9 @@ test.each([
   'org.apache.kafka.common.errors.SslAuthenticationException\nCaused by: PKIX path building failed',
   'elasticsearch-1 exited with code 137',
   'HTTP 401: this endpoint requires authentication',
+  'Error: chart not found',
+  "ERROR 1146 (42S02): Table 'shop.carts' doesn't exist",
+  'java.net.BindException: Address already in use',
   'ERROR the kettle is on fire',
   '',
 ])('nothing is said about %j', text => {

@@ -81,7 +81,7 @@ test.each([
   ['nodetool status output', undefined],
   ['nodetool status on every node', undefined],
 ])('the keyspace of `%s` is %s', (line, keyspace) => {
-  expect(findKeyspaceArgument(line)).toBe(keyspace)
+  expect(findKeyspaceArgument(line, 'status')).toBe(keyspace)
 })
 
 test('three rings are not called two', async () => {

@@ -32,7 +32,7 @@ function normalize(text: string): string {
 }
 
 /** A wildcard alone would match any query, so a partial match needs this many literal characters. */
-const minLiteralLength = 12
+const minLiteralLength = 16
 
 function matchesMessage(query: string, message: string): boolean {
   const literals = message.split('…').flatMap(part => normalize(part) || [])

@@ -1,12 +1,11 @@
 /** Reads the values in an error message, in the spellings of Cassandra, cqlsh and the drivers. */
-import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import { unique } from '../../collections/lists.ts'
 import { parseIpAddress } from '../../ip/ip-network.ts'
 import { redactLine } from '../../source/redact-secrets.ts'
 import { containsAnyPhrase, isRunAt, splitWords } from './phrases.ts'
 
 export interface ErrorFacts {
-  readonly level: ConsistencyLevel | undefined
+  readonly level: (typeof levels)[number] | undefined
   /** The number of replicas that the request needed. */
   readonly required: number | undefined
   /** The number of replicas that were alive or, after a timeout or a failure, that answered. */
@@ -33,20 +32,22 @@ export interface ErrorFacts {
   readonly driver: keyof typeof driverPhrases | undefined
 }
 
-/** By their names without underscores, because some drivers print `LocalQuorum`. */
-const levels: Readonly<Record<string, ConsistencyLevel>> = {
-  ANY: 'ANY',
-  ONE: 'ONE',
-  TWO: 'TWO',
-  THREE: 'THREE',
-  QUORUM: 'QUORUM',
-  ALL: 'ALL',
-  LOCALONE: 'LOCAL_ONE',
-  LOCALQUORUM: 'LOCAL_QUORUM',
-  EACHQUORUM: 'EACH_QUORUM',
-  SERIAL: 'SERIAL',
-  LOCALSERIAL: 'LOCAL_SERIAL',
-}
+const levels = [
+  'ANY',
+  'ONE',
+  'TWO',
+  'THREE',
+  'QUORUM',
+  'ALL',
+  'LOCAL_ONE',
+  'LOCAL_QUORUM',
+  'EACH_QUORUM',
+  'SERIAL',
+  'LOCAL_SERIAL',
+] as const
+
+/** Some drivers print `LocalQuorum`. */
+const findLevel = (word: string) => levels.find(level => level.replace('_', '') === word.toUpperCase().replace('_', ''))
 
 const writeTypes = new Set(['SIMPLE', 'BATCH', 'UNLOGGED_BATCH', 'COUNTER', 'BATCH_LOG', 'CAS', 'VIEW', 'CDC'])
 
@@ -140,12 +141,12 @@ export function readErrorFacts(messages: string, fullText: string): ErrorFacts {
   const quotedLine = /Line unrecognized: [`'"]?([^'"`]+)/.exec(messages)?.[1]
   const allWords = splitWords(fullText)
   return {
-    level: read('level').flatMap(word => levels[word.toUpperCase().replace('_', '')] ?? [])[0],
+    level: read('level').flatMap(word => findLevel(word) ?? [])[0],
     required: readCounts('required')[0],
     available: readCounts('available')[0],
     operation: writeType ? 'write' : readOperation(splitWords(messages)),
     writeType,
-    keyspace: read('keyspace')[0] ?? tableKeyspace,
+    keyspace: read('keyspace').find(word => word !== 'name' && word !== 'cf') ?? tableKeyspace,
     table,
     role: read('role')[0],
     datacenter: read('datacenter')[0],

@@ -29,9 +29,9 @@ const severities: Readonly<Record<string, LogEntry['severity']>> = {
   critical: 'error',
 }
 
-/** What Compose, journald and `kubectl logs --timestamps` put before every line. */
+/** What Compose, journald, a quotation and `kubectl logs --timestamps` put before every line. */
 const linePrefixPattern =
-  /^(?:[\w.-]{1,80} {1,40}\| ?|[A-Z][a-z]{2} [ \d]\d [\d:]{8} \S{1,80} [^\s:]{1,80}: |[\d-]{10}T[\d:]{8}\.\d{9}Z )/
+  /^(?:[\w.-]{1,80} {1,40}\| ?|[A-Z][a-z]{2} [ \d]\d [\d:]{8} (?:[\w.-]{1,80} )?[^\s:]{1,80}: |> |[\d-]{10}T[\d:]{8}\.\d{9}Z )/
 const severityPattern = /\b(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL|SEVERE|CRITICAL)\b/
 const severityFieldPattern = /\blevel"?[=:] ?"?([a-z]{4,8})\b/
 /** The warnings of Java and wg-quick, which have no further lines. */

@@ -43,14 +43,14 @@ interface MatchedEntry extends LogEntry {
 
 /** Only the end of a longer log, and the start of a longer line, is read. */
 const maxTextLength = 200_000
-const maxLineLength = 4000
+const maxLineLength = 20_000
 const maxQuoteLength = 300
 const maxWarnings = 3
 
 const ownProgramPattern =
   /cassandra|scylla|datastax|cql|nodetool|keyspace|sstable|commit ?log|gossip|consistency|contact point|no(?:host|node)available|node was available|local dc|tried for query|wireguard|\b(?:dse|wg\d{0,3}|9042|7199)\b|\.java:\d{1,5} - /i
 const otherProgramPattern =
-  /kafka|zookeeper|postgres|mysql|mariadb|redis|mongo|elasticsearch|opensearch|rabbitmq|hadoop|hbase|neo4j|jdbc|sqlite|nginx|servlet|catalina|gradle|maven|jenkins|minecraft|openvpn|grpc|\bgax\b|\bhttp/i
+  /kafka|zookeeper|postgres|mysql|mariadb|redis|mongo|elasticsearch|opensearch|rabbitmq|hadoop|hbase|neo4j|jdbc|sqlite|nginx|servlet|catalina|gradle|maven|jenkins|minecraft|openvpn|grpc|spark|trino|presto|clickhouse|\b(?:gax|hive|npm|pip|dpkg|ssh|smtp|ldap)\b|\b(?:http|sql)|\bERROR \d{4} \(/i
 
 /** What a node logs after the error that stops it. */
 const aftermath = ['Stopping gossiper', 'Stopping native transport', 'Stopping RPC server', 'Stopping transports as']
@@ -70,12 +70,13 @@ export function recognizeError(text: string): ErrorReading | undefined {
 
 /** Explains the last fatal entry of a text by its innermost cause. */
 export function readError(text: string): ErrorReading {
+  // Terminals add colors, and logs in JSON escape their line breaks.
   const lines = text
     .slice(-maxTextLength)
     .replaceAll('\u001b', '\0')
     .replace(/\0\[[\d;]{0,20}m/g, '')
     .trim()
-    .split(/\r?\n/)
+    .split(/\r?\n|\\n(?:\\t)?/)
     .map(line => line.slice(0, maxLineLength))
   const asWritten = readLines(lines)
   const unwrapped = unwrapLines(lines)
@@ -126,7 +127,7 @@ function readLines(lines: readonly string[]): ErrorReading {
   const relatedRules = findRelatedRules(entry)
   if (relatedRules.length > 0) return { ...common, source: 'rules', meaning: unknown, relatedRules }
   const isProblem = isFailure(chosen) || chosen.severity === 'warning'
-  return isProblem && lines.some(line => ownProgramPattern.test(line))
+  return common.kind === 'startup' || (isProblem && lines.some(line => ownProgramPattern.test(line)))
     ? { ...common, source: 'log', meaning: unknown }
     : { ...common, source: 'none', meaning: '' }
 }
@@ -141,7 +142,7 @@ function isFailure(entry: MatchedEntry): boolean {
 
 function chooseEntry(entries: readonly MatchedEntry[]): MatchedEntry | undefined {
   const preferences: readonly ((entry: MatchedEntry) => boolean)[] = [
-    entry => isFailure(entry) && !entry.isForeign && !isAftermath(entry),
+    entry => isFailure(entry) && isOwn(entry) && !isAftermath(entry),
     isFailure,
     entry => entry.match !== undefined && !isNotice(entry),
     entry => entry.severity === 'warning',
@@ -149,6 +150,10 @@ function chooseEntry(entries: readonly MatchedEntry[]): MatchedEntry | undefined
   ]
   return preferences.map(isPreferred => entries.findLast(isPreferred)).find(Boolean) ?? entries.at(-1)
 }
+
+/** A line without a level may come from a script or an application that gives up after the error. */
+const isOwn = ({ severity, match, text, isForeign }: MatchedEntry): boolean =>
+  severity === undefined ? match !== undefined || ownProgramPattern.test(text) : !isForeign
 
 const isAftermath = ({ text }: LogEntry): boolean => containsAnyPhrase(splitWords(text), aftermath)
 

@@ -1,4 +1,4 @@
-/** The replication that the `Owns (effective)` column of `nodetool status` implies. */
+/** The replication that the `Owns` column of `nodetool status` or `ring` implies. */
 
 import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { findSystemKeyspace } from '../../catalog/cql-replication.ts'

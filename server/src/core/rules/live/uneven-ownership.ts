@@ -1,4 +1,4 @@
-/** Reports a node whose ownership in `nodetool status` is far above the average of its datacenter. */
+/** Reports a node whose ownership in `nodetool status` or `ring` is far above the average of its datacenter. */
 
 import { sumBy } from '../../collections/lists.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
@@ -20,13 +20,14 @@ export default defineRule({
   title: 'node that owns much more data than the others',
   description: joinSentences(
     'Reports a node that owns over 30% more data than the average node of its datacenter, or under a quarter as much.',
-    'The rule reads the `Owns (effective)` column of saved nodetool output.',
+    'The rule reads the `Owns` column in saved output of `nodetool status` or `nodetool ring`.',
   ),
   rationale: joinParagraphs(
     'The node reaches its limits first, because it stores more data and serves more requests. The usual causes are:',
     bulletList(
       'Racks have different numbers of nodes.',
       'Nodes have different numbers of tokens.',
+      'Each node has one token, and the racks do not alternate around the ring.',
       'Each node has only a few tokens, chosen at random.',
     ),
   ),
@@ -51,6 +52,20 @@ UN  10.20.1.11  30 GiB  4       60.0%             ...      r1
 UN  10.20.1.12  10 GiB  4       20.0%             ...      r1
 UN  10.20.1.13  10 GiB  4       20.0%             ...      r1
 `,
+  moreInvalid: [
+    `
+#- ring.txt
+Datacenter: dc1
+==========
+Address     Rack  Status State   Load    Owns    Token
+                                                 4611686018427387904
+10.20.1.11  r1    Up     Normal  60 GiB  75.00%  -9223372036854775808
+#                                        ^^^^^^ info[live/uneven-ownership]: 75 %
+10.20.1.12  r1    Up     Normal  20 GiB  25.00%  -4611686018427387904
+10.20.1.13  r2    Up     Normal  60 GiB  75.00%  0
+10.20.1.14  r2    Up     Normal  20 GiB  25.00%  4611686018427387904
+`,
+  ],
   valid: `
 #- status.txt
 Datacenter: dc1

@@ -25,11 +25,11 @@ export function findCommandLine(textAbove: string): string | undefined {
   )
 }
 
-/** Finds KEYSPACE in `nodetool status KEYSPACE`. */
-export function findKeyspaceArgument(line: string): string | undefined {
+/** Finds KEYSPACE in `nodetool status KEYSPACE` or `nodetool ring KEYSPACE`. */
+export function findKeyspaceArgument(line: string, command: 'status' | 'ring'): string | undefined {
   const words = line.replaceAll('"', '').replaceAll("'", '').split(' ')
   const index = words.indexOf(
-    'status',
+    command,
     words.findIndex(word => word.endsWith('nodetool')),
   )
   const [name = '', next = '|'] = words.slice(index + 1).filter(word => word !== '' && !word.startsWith('-'))

@@ -98,8 +98,8 @@ export const parseSavedOutput: (file: SourceFile) => ParsedSavedOutput | undefin
 
 function addCommandLine(output: SavedOutput, command = ''): SavedOutput {
   const host = findPrintingHost(command)
-  return output.kind === 'status'
-    ? { ...output, host, keyspaceArgument: findKeyspaceArgument(command) }
+  return output.kind === 'status' || output.kind === 'ring'
+    ? { ...output, host, keyspaceArgument: findKeyspaceArgument(command, output.kind) }
     : { ...output, host }
 }
 

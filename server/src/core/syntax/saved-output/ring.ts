@@ -61,6 +61,8 @@ export function readRing(reader: LineReader): ClusterOutput | undefined {
     isIncomplete,
     mayBeIncomplete,
     hasMixedReplication,
+    // Where `status` falls back to the share of tokens, `ring` prints `?`.
+    isOwnershipEffective: nodes.some(({ ownership }) => ownership),
     nodes,
     keyspaces: [],
   }

@@ -80,9 +80,9 @@ export interface ClusterOutput extends OutputBase {
   readonly snitch?: Located<string> | undefined
   /** A simple class name. */
   readonly partitioner?: Located<string> | undefined
-  /** The column is `Owns (effective)`, which counts replicas, and not the share of tokens. */
+  /** The `Owns` column counts replicas, and is not the share of tokens. */
   readonly isOwnershipEffective?: boolean
-  /** The keyspace that the command line of `nodetool status` names. */
+  /** The keyspace that the command line of `nodetool status` or `ring` names. */
   readonly keyspaceArgument?: string | undefined
   /** The closing note says that the user keyspaces differ in replication. */
   readonly hasMixedReplication?: boolean

@@ -144,6 +144,9 @@ export const connectionErrors: readonly KnownError[] = [
       'ECONNRESET',
       'ConnectionShutdown',
       'Connection has been closed',
+      'connection closed waiting for response',
+      'ClosedConnectionException',
+      'Channel has been closed',
       'unable to discover protocol version: EOF',
     ],
     within: cqlClient,
@@ -207,5 +210,29 @@ export const connectionErrors: readonly KnownError[] = [
     meaning: ({ addresses }) =>
       `The client could not use any node that it tried${addresses.length > 0 ? `: ${formatList(addresses)}` : ''}.`,
     causes: [ownContainer, notListening, otherAddress, wrongLocalDatacenter, clientTlsMismatch],
+  },
+  {
+    kind: 'client',
+    messages: ['Found invalid row in system.peers', 'Found invalid peer', 'Found an invalid row for peer'],
+    meaning: 'The driver ignores an incomplete row of `system.peers`.',
+    causes: [
+      cause(
+        'The row is left from a removed node, or its node is still joining.',
+        'Compare its address with `nodetool status`. It is harmless if that does not list it.',
+      ),
+    ],
+  },
+  {
+    kind: 'client',
+    messages: ['TTransportException', 'Connection refused', 'Could not connect to'],
+    within: ['9160'],
+    meaning: 'The client cannot use port 9160, which is for Thrift.',
+    causes: [
+      cause(
+        'Thrift is off by default in Cassandra 3, and 4.0 removed it.',
+        'Use CQL on port 9042, or set `start_rpc` before 4.0.',
+        'client/wrong-port',
+      ),
+    ],
   },
 ]

@@ -133,7 +133,7 @@ export const diskErrors: readonly KnownError[] = [
     causes: [
       cause(
         'The data comes from a newer version, or from one that is too old, as after a change of the image tag.',
-        'Start the version that wrote it. `foretell plan upgrade` gives the steps to a newer one.',
+        'Start the version that wrote it. `foretell plan upgrade --to VERSION` gives the steps to a newer one.',
         'migration/path-not-supported',
       ),
     ],
@@ -142,7 +142,6 @@ export const diskErrors: readonly KnownError[] = [
     kind: 'startup',
     messages: [
       'Unexpected disk state: failed to read transaction log',
-      'Inconsistent disk state found',
       'Failed to remove unfinished compaction leftovers',
       'Cannot remove temporary or obsoleted files for',
     ],
@@ -150,7 +149,7 @@ export const diskErrors: readonly KnownError[] = [
     causes: [
       cause(
         'A crash damaged files, or some were removed or restored by hand.',
-        'If other replicas have the data, use `foretell plan replace-node`. Deleting the files in the message can lose data or bring back deleted rows.',
+        'If other replicas have the data, use `foretell plan replace-node --node NODE`. Deleting the files in the message can lose data or bring back deleted rows.',
       ),
     ],
   },
@@ -189,6 +188,37 @@ export const diskErrors: readonly KnownError[] = [
       cause(
         'A file is damaged, or the disk is full, failing or not writable.',
         'Explain the exception beside this line in the log, and check `df -h` and `dmesg`.',
+      ),
+    ],
+  },
+  {
+    kind: 'node',
+    precedence: 'broad',
+    messages: ['Unable to create directory', 'Cannot create directory', 'Failed to mkdirs'],
+    within: nodeFiles,
+    meaning: 'The node cannot create one of its directories.',
+    causes: [wrongOwner],
+  },
+  {
+    kind: 'node',
+    messages: ['Failed to sync directory descriptor', 'FSWriteError: com.sun.jna.LastErrorException: [22]'],
+    meaning: 'The file system refused to sync a directory.',
+    causes: [
+      cause(
+        'The data is on a folder that is shared from Windows or over the network.',
+        'Use a named volume or a local disk.',
+      ),
+    ],
+  },
+  {
+    kind: 'node',
+    messages: ['Input/output error', 'Stale file handle', 'a fault occurred in a recent unsafe memory access'],
+    within: nodeFiles,
+    meaning: 'The disk or the file system failed a read or a write.',
+    causes: [
+      cause(
+        'The disk is failing or full, or the volume was detached.',
+        'Check `dmesg` and `df -h`. For a failed disk, use `foretell plan replace-node --node NODE`.',
       ),
     ],
   },

@@ -222,4 +222,45 @@ export const javaErrors: readonly KnownError[] = [
       ),
     ],
   },
+  {
+    kind: 'node',
+    messages: ['A fatal error has been detected by the Java Runtime Environment'],
+    meaning: 'Java crashed in native code.',
+    causes: [
+      { ...wrongJava, text: 'A native library or this version of Java does not fit Cassandra or the processor.' },
+      cause('The disk or the memory is faulty.', 'Read "Problematic frame" in the hs_err file, and check `dmesg`.'),
+    ],
+  },
+  {
+    kind: 'unknown',
+    messages: [
+      'NoSuchMethodError',
+      'NoClassDefFoundError',
+      'ClassNotFoundException',
+      'NoSuchFieldError',
+      'AbstractMethodError',
+      'Detected incompatible version of Guava',
+      'Detected Guava issue',
+    ],
+    within: ['cassandra', 'datastax', 'Guava'],
+    precedence: 'broad',
+    meaning: 'Java does not find a class or a member that the code was compiled against.',
+    causes: [
+      cause(
+        'A jar is missing, or two libraries or a plugin need different versions of it.',
+        'Find the jar of the class in the message, for example with `mvn dependency:tree`, and align the versions.',
+      ),
+    ],
+  },
+  {
+    kind: 'startup',
+    messages: ['Could not find or load main class org.apache.cassandra'],
+    meaning: "Java does not find Cassandra's jar.",
+    causes: [
+      cause(
+        'This is the source archive, or `CASSANDRA_HOME` or cassandra.in.sh points elsewhere.',
+        'Use the binary archive, and check that `lib` has apache-cassandra-VERSION.jar.',
+      ),
+    ],
+  },
 ]

@@ -48,6 +48,8 @@ export const queryErrors: readonly KnownError[] = [
     messages: [
       'Cannot execute this query as it might involve data filtering',
       'cannot be restricted as preceding column',
+      'No secondary indexes on the restricted columns support',
+      'Predicates on non-primary-key columns',
       'Only EQ and IN relation are supported on the partition key',
     ],
     meaning: 'The WHERE clause does not follow the primary key of the table.',
@@ -112,6 +114,12 @@ export const queryErrors: readonly KnownError[] = [
       'Expected * or 0 byte',
       'Expected 8 or 0 byte long',
       'Invalid * constant … of type',
+      'Unable to coerce … to a formatted date',
+      'UUID should be 16 or 0 bytes',
+      'Not enough bytes to read',
+      'can not marshal … into',
+      'can not unmarshal … into',
+      'Received an argument of invalid type for column',
       "String didn't validate",
     ],
     meaning: 'A value does not have the type of its column.',
@@ -178,6 +186,64 @@ export const queryErrors: readonly KnownError[] = [
     meaning: 'The request is beyond a guardrail of the node.',
     causes: [
       cause('cassandra.yaml limits what the message names.', 'Change the request, or that guardrail on every node.'),
+    ],
+  },
+  {
+    kind: 'query',
+    messages: ['Non PRIMARY KEY columns found in where clause', 'PRIMARY KEY part * found in SET part'],
+    meaning: 'UPDATE and DELETE select rows by their primary key only, and cannot change it.',
+    causes: [
+      cause(
+        'The statement has another column in WHERE, or a key column in SET.',
+        'Read the keys first, or use `IF` for a condition. To change a key, insert a new row.',
+        'cql/query-rejected',
+      ),
+    ],
+  },
+  {
+    kind: 'query',
+    messages: ['Batch with conditions cannot span multiple'],
+    meaning: 'A batch with `IF` must stay within one partition of one table.',
+    causes: [
+      cause(
+        'It also writes elsewhere.',
+        'Run the conditional statement first, and the others if it was applied.',
+        'cql/query-rejected',
+      ),
+    ],
+  },
+  {
+    kind: 'query',
+    messages: ['Aggregation query used without partition key', 'Aggregation query used on multiple partition keys'],
+    precedence: 'notice',
+    meaning: 'The query aggregates over many partitions, which may time out on a large table.',
+    causes: [
+      cause(
+        'It has a function such as `count(*)`, and no single partition key.',
+        'Restrict it to one partition. `nodetool tablestats` estimates the number of partitions.',
+      ),
+    ],
+  },
+  {
+    kind: 'query',
+    messages: ['field larger than field limit'],
+    meaning: 'A value is larger than the limit of `COPY` in cqlsh.',
+    causes: [
+      cause(
+        'The value is large, or a quote is not closed.',
+        'Raise `field_size_limit` in the `[csv]` section of cqlshrc.',
+      ),
+    ],
+  },
+  {
+    kind: 'query',
+    messages: ['Failed to import * rows: ParseError'],
+    meaning: '`COPY` cannot read some rows of the file.',
+    causes: [
+      cause(
+        'The columns, the header, the delimiter or a format differ from what it expects.',
+        'List the columns in the order of the file, and set `HEADER`, `DELIMITER` or `DATETIMEFORMAT`.',
+      ),
     ],
   },
 ]

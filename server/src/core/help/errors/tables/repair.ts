@@ -1,4 +1,4 @@
-/** Repairs. */
+/** The errors of `nodetool repair`, and of the replicas that take part in it. */
 import { cause, type KnownError } from '../known-error.ts'
 import { mixedVersions, nodesDown, overloaded, storagePortBlocked } from './shared-causes.ts'
 
@@ -46,7 +46,12 @@ export const repairErrors: readonly KnownError[] = [
   {
     kind: 'operation',
     precedence: 'broad',
-    messages: ['Validation failed in'],
+    messages: [
+      'repair … Validation failed in',
+      'RepairException: Validation failed in',
+      'error Validation failed in',
+      'Failed creating a merkle tree for',
+    ],
     meaning: 'A replica could not compute its Merkle tree for the repair.',
     causes: [
       cause(
@@ -170,6 +175,17 @@ export const repairErrors: readonly KnownError[] = [
       cause(
         'The reason is in the log of one of the replicas.',
         'Search their logs for the id of the repair, and explain the first error.',
+      ),
+    ],
+  },
+  {
+    kind: 'operation',
+    messages: ['Terminate session is called'],
+    meaning: 'The repair was canceled through JMX.',
+    causes: [
+      cause(
+        'Reaper cancels a segment that outlasts its timeout, or a repair that it did not start.',
+        'Check its log. Use more segments or a longer timeout, and run no other repairs beside it.',
       ),
     ],
   },

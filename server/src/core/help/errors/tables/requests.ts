@@ -93,7 +93,7 @@ const unavailableCauses: readonly KnownCause[] = [
   {
     ...cause(
       'The keyspace has a single replica, and its node is down.',
-      'Start that node, and then use `foretell plan change-factor`.',
+      'Start that node, and then use `foretell plan change-factor --keyspace KEYSPACE --dc DATACENTER --to RF`.',
       'replication/single-copy',
     ),
     tag: 'single-replica',
@@ -291,7 +291,12 @@ export const requestErrors: readonly KnownError[] = [
     precedence: 'wrapper',
     messages: ['Operation failed - received * responses'],
     meaning: 'A replica answered with an error.',
-    causes: [cause('Only the log of that replica has the reason.', 'Run `foretell explain` on its system.log.')],
+    causes: [
+      cause(
+        'Usually a read met too many tombstones, or a write was too large.',
+        'Only the system.log of that replica tells. Run `foretell explain` on it.',
+      ),
+    ],
   },
   {
     kind: 'replica-failure',
@@ -337,6 +342,18 @@ export const requestErrors: readonly KnownError[] = [
     causes: [
       cause('Clients send more than its limits allow.', 'Limit the requests in flight, and retry after a pause.'),
       overloaded,
+    ],
+  },
+  {
+    kind: 'replica-failure',
+    messages: ['Cannot read from a bootstrapping node', 'Coordinator node is bootstrapping'],
+    meaning: 'The request went to a node that has not finished joining.',
+    causes: [
+      cause(
+        'The node still streams its data, or its join has failed.',
+        'Check `nodetool netstats` there.',
+        'live/topology-changing',
+      ),
     ],
   },
 ]

@@ -88,7 +88,7 @@ export const runningNodeErrors: readonly KnownError[] = [
   },
   {
     kind: 'node',
-    messages: ['InvalidLegacyProtocolMagic', 'invalid protocol header'],
+    messages: ['InvalidLegacyProtocolMagic', 'Read * Expected -900387334', 'invalid protocol header'],
     meaning: 'Something connected to the storage port and did not speak the protocol between nodes.',
     causes: [
       cause(

@@ -84,6 +84,11 @@ export const schemaErrors: readonly KnownError[] = [
       'Keyspace * already exists',
       'Table *.* already exists',
       'Object *.* already exists',
+      'Index * already exists',
+      'Column with name * already exists',
+      'conflicts with an existing column',
+      'A user type with name * already exists',
+      'A user type of name * already exists',
     ],
     meaning: 'The statement creates something that already exists.',
     causes: [
@@ -212,6 +217,87 @@ export const schemaErrors: readonly KnownError[] = [
         'The schema was written for an older version.',
         'Remove both `read_repair_chance` options.',
         'repair/removed-table-option',
+      ),
+    ],
+  },
+  {
+    kind: 'query',
+    messages: ['Unable to find compaction strategy class'],
+    meaning: 'The node has no compaction strategy with this name.',
+    causes: [
+      cause(
+        'The name is misspelled, or belongs to another version. 5.0 removed DateTieredCompactionStrategy.',
+        'Use a strategy of this version, such as TimeWindowCompactionStrategy for time series.',
+        'migration/refused-after-upgrade',
+        'cql/schema-rejected',
+      ),
+    ],
+  },
+  {
+    kind: 'query',
+    messages: [
+      'Cannot mix counter and non counter columns',
+      'Cannot add a non counter column',
+      'Cannot add a counter column',
+      'INSERT statements are not allowed on counter tables',
+      'Cannot set the value of counter column',
+      'Cannot include a counter statement in a logged batch',
+      'Counter and non-counter mutations cannot exist in the same batch',
+    ],
+    meaning: 'The statement treats a counter like an ordinary column.',
+    causes: [
+      cause(
+        'Counters need their own table and batch, and can only be increased or decreased.',
+        'Use `UPDATE … SET c = c + 1`, alone or in a `COUNTER BATCH`.',
+        'cql/schema-rejected',
+        'cql/query-rejected',
+      ),
+    ],
+  },
+  {
+    kind: 'query',
+    messages: [
+      'Non-frozen collections are not allowed inside collections',
+      'Non-frozen UDTs are not allowed inside collections',
+      'Non-frozen User-Defined types are not supported',
+      'Invalid non-frozen * type … for PRIMARY KEY',
+      'A user type cannot contain non-frozen UDTs',
+    ],
+    meaning: 'A nested type, or one in the primary key, must be frozen.',
+    causes: [cause('The type lacks `frozen`.', 'Write it as `frozen<…>`.', 'cql/schema-rejected')],
+  },
+  {
+    kind: 'query',
+    messages: [
+      'Altering column types is no longer supported',
+      'Altering of types is not allowed',
+      'Cannot re-add previously dropped column',
+      'Cannot drop PRIMARY KEY',
+      'Cannot rename non PRIMARY KEY',
+    ],
+    meaning: 'Cassandra cannot make this change to an existing table.',
+    causes: [
+      cause(
+        'The type of a column and the primary key are fixed, and only key columns can be renamed.',
+        'Add a column with a new name, or a new table, and copy the data.',
+        'cql/schema-rejected',
+      ),
+    ],
+  },
+  {
+    kind: 'query',
+    messages: [
+      'Only clustering key columns can be defined in CLUSTERING ORDER',
+      'Missing CLUSTERING ORDER for column',
+      'Clustering key columns must exactly match columns in CLUSTERING ORDER BY',
+      'The order of columns in the CLUSTERING ORDER directive must',
+    ],
+    meaning: '`CLUSTERING ORDER BY` does not match the primary key.',
+    causes: [
+      cause(
+        'It names other columns than the clustering columns, or has another order.',
+        'List exactly those, without the partition key.',
+        'cql/schema-rejected',
       ),
     ],
   },

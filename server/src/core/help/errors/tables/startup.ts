@@ -1,8 +1,6 @@
-/** A node does not start because of its configuration, or because that differs from its data. */
+/** A node does not start because its configuration does not fit its data, its host or its seeds. */
 import { cause, type KnownError } from '../known-error.ts'
 import { storagePortBlocked } from './shared-causes.ts'
-
-const wrongValue = ['settings/wrong-type', 'settings/wrong-unit', 'settings/out-of-range']
 
 export const startupErrors: readonly KnownError[] = [
   {
@@ -154,9 +152,11 @@ export const startupErrors: readonly KnownError[] = [
     kind: 'startup',
     messages: [
       'is in use by another process. Change listen_address',
-      'Port already in use',
+      'ExportException: Port already in use',
+      'Port already in use: 7199',
       'Failed to bind port … Address already in use',
-      'BindException: Address already in use',
+      'encountered during startup … Address already in use',
+      'Error starting local jmx server … Address already in use',
     ],
     meaning: 'The node will not start, because another process has one of its ports.',
     causes: [
@@ -197,145 +197,7 @@ export const startupErrors: readonly KnownError[] = [
   },
   {
     kind: 'startup',
-    messages: ['cannot be a wildcard address', 'If rpc_address is set to a wildcard address'],
-    meaning: 'The node will not start, because it would tell others to reach it at 0.0.0.0.',
-    causes: [
-      cause(
-        'Only `rpc_address` may be 0.0.0.0, and it then needs `broadcast_rpc_address`.',
-        'Set the setting that the message asks for to an address of the node.',
-        'settings/startup-conflict',
-      ),
-    ],
-  },
-  {
-    kind: 'startup',
-    messages: ['Invalid yaml. Please remove properties', 'Unable to find property … org.apache.cassandra.config'],
-    meaning: 'The node will not start, because its version does not know a setting.',
-    causes: [
-      cause(
-        'cassandra.yaml was written for another version.',
-        'Remove or rename the listed settings. `foretell check --cassandra VERSION` gives their replacements.',
-        'settings/key-from-another-version',
-        'migration/version-contradicted',
-        'migration/refused-after-upgrade',
-      ),
-      cause(
-        'A setting is misspelled or wrongly indented.',
-        '`foretell check` names the closest setting.',
-        'settings/unknown-key',
-      ),
-    ],
-  },
-  {
-    kind: 'startup',
-    messages: ['Config contains both old and new keys'],
-    meaning: 'The node will not start, because a setting is there under both of its names.',
-    causes: [
-      cause(
-        'An image or a script added the old name to a newer file.',
-        'Keep only the new name.',
-        'settings/old-and-new-name',
-      ),
-    ],
-  },
-  {
-    kind: 'startup',
-    messages: ['Invalid yaml. Those properties … are not valid'],
-    meaning: 'The node will not start, because a setting has no value.',
-    causes: [
-      cause(
-        'The value was left out, or a variable was empty.',
-        'Give the listed settings a value, or remove them.',
-        'settings/null-value',
-      ),
-    ],
-  },
-  {
-    kind: 'startup',
-    precedence: 'broad',
-    messages: [
-      'Cannot create property … org.apache.cassandra.config',
-      'Unable to find enum value',
-      'Invalid duration … Accepted units',
-      'Invalid data storage',
-      'Invalid data rate',
-    ],
-    meaning: 'The node will not start, because it cannot read the value of a setting.',
-    causes: [
-      cause(
-        'The value has the wrong type, spelling or unit.',
-        '`foretell check` shows the line and what it accepts.',
-        ...wrongValue,
-      ),
-    ],
-  },
-  {
-    kind: 'startup',
-    precedence: 'broad',
-    messages: [
-      'while parsing a block',
-      'while parsing a flow',
-      'while scanning a simple key',
-      'while scanning for the next token',
-      'while scanning a quoted scalar',
-      'mapping values are not allowed here',
-    ],
-    within: ['Invalid yaml', 'cassandra.yaml', "in 'reader', line"],
-    meaning: 'The node will not start, because cassandra.yaml is not valid YAML.',
-    causes: [
-      cause(
-        'A line has the wrong indentation, a tab, or no space after its colon.',
-        'Look at the line in the message and the one before it, or run `foretell check`.',
-        'syntax/yaml-unreadable',
-        'syntax/merge-conflict',
-      ),
-    ],
-  },
-  {
-    kind: 'startup',
-    precedence: 'wrapper',
-    messages: ['Invalid yaml: file'],
-    meaning: 'The node will not start, because it cannot load cassandra.yaml.',
-    causes: [
-      cause(
-        'The file has a syntax error or a value of the wrong type.',
-        '`foretell check` shows the line.',
-        'syntax/yaml-unreadable',
-        ...wrongValue,
-      ),
-    ],
-  },
-  {
-    kind: 'startup',
-    messages: ['Expecting URI in variable: [cassandra.config]', 'Cannot locate … If this is a local file'],
-    meaning: 'Cassandra cannot find cassandra.yaml.',
-    causes: [
-      cause(
-        'The file is not on the class path, or `cassandra.config` is no URL.',
-        'Check `CASSANDRA_CONF`, or pass `-Dcassandra.config=file:///PATH`.',
-      ),
-    ],
-  },
-  {
-    kind: 'startup',
-    messages: [
-      'Missing required directive',
-      'Missing directive: partitioner',
-      'Missing endpoint_snitch directive',
-      'seeds configuration is missing',
-    ],
-    meaning: 'The node will not start, because cassandra.yaml lacks a required setting.',
-    causes: [
-      cause(
-        'The file replaces the shipped one, and is not merged with it.',
-        'Start from the complete file of your version.',
-        'settings/missing-key',
-      ),
-    ],
-  },
-  {
-    kind: 'startup',
-    messages: ['DC or rack not found in snitch properties', 'Unable to read cassandra-rackdc.properties'],
+    messages: ['DC or rack not found in snitch properties'],
     meaning: 'The node will not start, because its snitch finds no datacenter and rack.',
     causes: [
       cause(
@@ -343,21 +205,6 @@ export const startupErrors: readonly KnownError[] = [
         'Put it beside cassandra.yaml, with both.',
         'snitch/missing-dc-or-rack',
         'syntax/unsupported-encoding',
-      ),
-    ],
-  },
-  {
-    kind: 'startup',
-    precedence: 'outer',
-    messages: ['snitch', 'authenticator', 'authorizer', 'role manager', 'partitioner'].map(
-      role => `Unable to find ${role} class`,
-    ),
-    meaning: 'The node will not start, because it has no class with the configured name.',
-    causes: [
-      cause(
-        'The name is misspelled, or the class belongs to another product or a missing plugin.',
-        'Correct it, including case, or put its jar in `lib`.',
-        'settings/wrong-type',
       ),
     ],
   },
@@ -383,6 +230,49 @@ export const startupErrors: readonly KnownError[] = [
       cause(
         'It was started by root or with sudo.',
         'Start it as the user `cassandra`. `-R` forces it, and leaves files that only root can write.',
+      ),
+    ],
+  },
+  {
+    kind: 'startup',
+    messages: [
+      'Configured listen_interface … could not be found',
+      'Configured rpc_interface … could not be found',
+      'was found, but had no addresses',
+    ],
+    meaning: 'The node will not start, because its network interface is missing or has no address.',
+    causes: [
+      cause(
+        'The interface has another name, or comes up after Cassandra.',
+        'Check `ip address`, and start Cassandra after the interface.',
+      ),
+    ],
+  },
+  {
+    kind: 'startup',
+    precedence: 'outer',
+    messages: [
+      'Ec2Snitch was unable to execute the API call',
+      'GoogleCloudSnitch was unable to execute the API call',
+      'Error instantiating snitch class … Ec2Snitch',
+      'Error instantiating snitch class … Ec2MultiRegionSnitch',
+    ],
+    meaning: "The snitch cannot read the node's location from the metadata service of its cloud.",
+    causes: [
+      cause(
+        'The node runs elsewhere, or the service requires IMDSv2 or is out of reach of containers.',
+        'Allow the access, or use `foretell plan change-snitch --to GossipingPropertyFileSnitch`, which keeps the datacenter and rack.',
+      ),
+    ],
+  },
+  {
+    kind: 'startup',
+    messages: ['snitch appears to be using the … naming scheme'],
+    meaning: 'The node would name its EC2 datacenter and rack differently from the cluster.',
+    causes: [
+      cause(
+        'Cassandra 4.0 changed the default of `ec2_naming_scheme`.',
+        'Set it in cassandra-rackdc.properties as on the other nodes: `legacy` for a cluster from 3.11.',
       ),
     ],
   },

@@ -4,7 +4,7 @@ import { clientTlsMismatch } from './shared-causes.ts'
 
 const internodeMismatch = cause(
   'The nodes differ in `server_encryption_options`.',
-  'Compare them. `foretell plan internode-encryption` changes them without an outage.',
+  'Compare them. `foretell plan internode-encryption --to all` changes them without an outage.',
   'security/internode-encryption-differs',
 )
 

@@ -24,7 +24,7 @@ export const topologyErrors: readonly KnownError[] = [
     causes: [
       cause(
         'The node lost its data and kept its address.',
-        'Restore the volume, or use `foretell plan replace-node`.',
+        'Restore the volume, or use `foretell plan replace-node --node NODE`.',
         'deploy/data-not-persistent',
       ),
       cause(
@@ -45,7 +45,7 @@ export const topologyErrors: readonly KnownError[] = [
       nodesDown,
       cause(
         'A node that is gone for good is still a member.',
-        'Use `foretell plan replace-node` instead of adding a node.',
+        'Use `foretell plan replace-node --node NODE` instead of adding a node.',
       ),
     ],
   },
@@ -96,7 +96,7 @@ export const topologyErrors: readonly KnownError[] = [
       ),
       cause(
         '`initial_token` was copied from another node.',
-        'Remove it, or use `foretell plan replace-node` if that node is dead.',
+        'Remove it, or use `foretell plan replace-node --node NODE` if that node is dead.',
         'tokens/repeated-token',
       ),
     ],
@@ -113,7 +113,7 @@ export const topologyErrors: readonly KnownError[] = [
       ),
       cause(
         'The new node has data from an earlier start.',
-        'Follow `foretell plan replace-node`, which needs an empty node.',
+        'Follow `foretell plan replace-node --node NODE`, which needs an empty node.',
       ),
     ],
   },
@@ -202,7 +202,7 @@ export const topologyErrors: readonly KnownError[] = [
     causes: [
       cause(
         'The replication factor is too high for the remaining nodes. `system_distributed` has 3 by default.',
-        'Add a node first, or lower it with `foretell plan change-factor`. `--force` leaves fewer copies of the data.',
+        'Add a node first, or lower it with `foretell plan change-factor --keyspace KEYSPACE --dc DATACENTER --to RF`. `--force` leaves fewer copies of the data.',
       ),
     ],
   },
@@ -225,7 +225,7 @@ export const topologyErrors: readonly KnownError[] = [
     causes: [
       cause(
         'The node runs, or the host ID is that of another node.',
-        'Check the ID in `nodetool status`. For a live node, use `foretell plan decommission`.',
+        'Check the ID in `nodetool status`. For a live node, use `foretell plan decommission --node NODE`.',
       ),
     ],
   },
@@ -287,7 +287,7 @@ export const topologyErrors: readonly KnownError[] = [
     kind: 'operation',
     precedence: 'broad',
     messages: [
-      'Stream failed',
+      ...['Stream # …', 'StreamException:', 'node:', 'bootstrap:', 'error:'].map(start => `${start} Stream failed`),
       'Streaming error occurred',
       'failed stream session',
       'Socket closed before session completion',

@@ -1,12 +1,5 @@
-/** The errors of wg, wg-quick, WireGuard's kernel module and wireguard-go, and of programs that send through a tunnel. */
+/** The errors of wg and wg-quick, and of the commands that wg-quick runs. */
 import { cause, type KnownError } from '../known-error.ts'
-
-const wrongKey = cause(
-  "A `PublicKey` does not match the other host's private key, or the other host does not list this one.",
-  'Compare `wg show` on both.',
-  'mesh/wrong-public-key',
-  'mesh/one-sided-peer',
-)
 
 const noModule = cause(
   'The running kernel has no WireGuard module, as before Linux 5.6 or after an update without a reboot.',
@@ -131,8 +124,11 @@ export const wireGuardErrors: readonly KnownError[] = [
   },
   {
     kind: 'wireguard',
+    // wg-quick also prints these beside a later or more specific error.
+    precedence: 'broad',
     messages: [
       'Unable to access interface: Protocol not supported',
+      'Unable to modify interface: Protocol not supported',
       'type wireguard … Operation not supported',
       'Error: Unknown device type',
       'Module wireguard not found',
@@ -311,106 +307,54 @@ export const wireGuardErrors: readonly KnownError[] = [
   },
   {
     kind: 'wireguard',
-    messages: ['Required key not available'],
-    meaning: 'A packet was routed into the tunnel, but no peer has its destination in `AllowedIPs`.',
-    causes: [
-      cause(
-        '`AllowedIPs` lacks the address.',
-        'Check `wg show all allowed-ips`, and add it to the peer that leads there.',
-        'mesh/address-not-allowed',
-        'wireguard/peer-without-prefix',
-      ),
-      cause(
-        "The peer is missing, has this host's own key, or has lost its range to another peer.",
-        'Compare `wg show` with the file.',
-        'wireguard/stolen-prefix',
-        'wireguard/peer-is-self',
-        'mesh/missing-pair',
-      ),
-    ],
-  },
-  {
-    kind: 'wireguard',
-    messages: ['Packet has unallowed src IP', 'packet with disallowed source address'],
-    meaning: "WireGuard dropped a packet, because its source address is not in the sending peer's `AllowedIPs`.",
-    causes: [
-      cause(
-        "`AllowedIPs` on the receiving host lacks the sender's address.",
-        'Add it to that peer, or make the sender use its tunnel address.',
-        'mesh/address-not-allowed',
-      ),
-      cause(
-        'Another peer has the same range, and the last one wins.',
-        'Check `wg show all allowed-ips`.',
-        'wireguard/stolen-prefix',
-      ),
-    ],
-  },
-  {
-    kind: 'wireguard',
-    messages: ['Destination address required', 'No valid endpoint has been configured', 'no known endpoint for peer'],
-    meaning: 'WireGuard does not know where to send the packets for a peer.',
-    causes: [
-      cause(
-        'The peer has no `Endpoint` here, and has not connected from its side.',
-        'Set `Endpoint`, or give the other side one and `PersistentKeepalive`.',
-        'mesh/endpoint-on-neither-side',
-        'mesh/passive-side-cut-off',
-      ),
-    ],
-  },
-  {
-    kind: 'wireguard',
-    messages: [
-      'Invalid handshake initiation from',
-      'Invalid MAC of handshake',
-      'Received packet with invalid mac1',
-      'Received invalid initiation message',
-    ],
-    meaning: 'A handshake arrived, and WireGuard rejected it.',
-    causes: [
-      wrongKey,
-      cause("The sender's clock has gone backward.", 'Correct it, and restart the interface on the receiver.'),
-    ],
-  },
-  {
-    kind: 'wireguard',
-    messages: ['Invalid handshake response from', 'Received invalid response message'],
-    meaning: 'The peer answered a handshake, and WireGuard rejected the answer.',
-    causes: [
-      cause(
-        'The preshared keys differ, or only one side has one.',
-        'Give both the same `PresharedKey`.',
-        'mesh/preshared-key-mismatch',
-      ),
-    ],
-  },
-  {
-    kind: 'wireguard',
-    precedence: 'broad',
-    messages: [
-      'Handshake for peer … did not complete after',
-      'Handshake did not complete after',
-      'Retrying handshake … because we stopped hearing back',
-    ],
-    meaning: 'WireGuard sent packets to a peer and got no valid answer.',
-    causes: [
-      cause(
-        'UDP packets do not reach the peer or do not come back.',
-        'Watch `tcpdump -n udp port PORT` on the peer, and check `Endpoint`, the firewall and port forwarding.',
-        'mesh/wrong-endpoint-port',
-        'mesh/unusable-endpoint',
-        'mesh/endpoint-out-of-reach',
-      ),
-      wrongKey,
-      cause('The preshared keys differ.', 'Give both the same `PresharedKey`.', 'mesh/preshared-key-mismatch'),
-    ],
-  },
-  {
-    kind: 'wireguard',
     precedence: 'notice',
     messages: ['is world accessible'],
     meaning: 'Every user of the host can read the private key. The tunnel still starts.',
     causes: [cause('The file has the default permissions.', 'Run `chmod 600` on it.')],
+  },
+  {
+    kind: 'wireguard',
+    messages: ['dev/net/tun does not exist', 'Failed to create TUN device'],
+    meaning: 'wireguard-go cannot create its interface.',
+    causes: [cause('The container lacks /dev/net/tun or `NET_ADMIN`.', 'Pass it the device and that capability.')],
+  },
+  {
+    kind: 'wireguard',
+    messages: ['Error: ipv4: Address already assigned', 'Error: ipv6: address already assigned'],
+    meaning: 'The interface already has this address.',
+    causes: [
+      cause('`Address` lists it twice, or a hook adds it again.', 'Remove one of them.', 'wireguard/refused-value'),
+    ],
+  },
+  {
+    kind: 'wireguard',
+    precedence: 'wrapper',
+    messages: [
+      'wg setconf … ip link delete dev',
+      'Failed to start WireGuard via wg-quick',
+      'Job for wg-quick … failed',
+      'wg-quick … Failed with result',
+    ],
+    meaning: 'wg-quick undid its start, because one of its commands failed.',
+    causes: [
+      cause(
+        'The reason is the line before `ip link delete`.',
+        'Run `wg-quick up` by hand, or read `journalctl -u wg-quick@NAME`.',
+      ),
+    ],
+  },
+  {
+    kind: 'wireguard',
+    messages: [
+      'could not insert * Required key not available',
+      'could not insert wireguard: Key was rejected by service',
+    ],
+    meaning: 'The kernel refuses to load a module that is not signed.',
+    causes: [
+      cause(
+        'Secure Boot is on, and the module was built on this host.',
+        'Sign it, or use Linux 5.6 or later, which includes WireGuard.',
+      ),
+    ],
   },
 ]
