@@ -64,3 +64,19 @@ describe('a single node', () => {
     },
   )
 })
+
+test.each([
+  ['SimpleSnitch', true],
+  ['GossipingPropertyFileSnitch', false],
+])('the hover of CASSANDRA_DC says whether %s ignores it', (snitch, isIgnored) => {
+  const fixture = parseFixture(`#- compose.yaml
+services:
+  db:
+    image: cassandra:5.0
+    environment:
+      CASSANDRA_$0DC: east
+      CASSANDRA_ENDPOINT_SNITCH: ${snitch}
+`)
+  const { markdown } = getHover(buildSnapshot(fixture), 'compose.yaml', fixture.cursor!.offset)!
+  expect(markdown.includes(`**${snitch} ignores it** on db. The datacenter is always \`datacenter1\``)).toBe(isIgnored)
+})

@@ -5,7 +5,8 @@ import type { Finding } from '../core/findings/finding.ts'
 import { escapeCiCommands, escapeControlCharacters } from '../core/format/escape.ts'
 import { addRemedies } from '../core/remedies/finding-remedies.ts'
 import { formatSnapshotNotes } from '../core/reports/coverage-text.ts'
-import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
+import { type Coverage, mapCoveragePaths } from '../core/source/not-analyzed.ts'
+import { omitClientNotices } from '../core/workspace/coverage.ts'
 import { listConfigurationPaths, listSnapshotPaths } from '../core/workspace/snapshot.ts'
 import type { CheckRun } from './check-run.ts'
 import { warnAboutCoverage } from './coverage.ts'
@@ -19,7 +20,7 @@ import { printSarif } from './print-sarif.ts'
 export function printFindings(findings: readonly Finding[], run: CheckRun): string {
   const { format, quiet } = run.request
   const omitsCoverage = ['concise', 'gitlab', 'junit'].includes(format) || (format === 'pretty' && quiet)
-  if (omitsCoverage) warnAboutCoverage(mapCoveragePaths(run.snapshot.coverage, run.formatPath), run.host)
+  if (omitsCoverage) warnAboutCoverage(mapCoveragePaths(selectCoverage(run), run.formatPath), run.host)
   if (format === 'concise' || format === 'gitlab')
     for (const note of formatSnapshotNotes(buildSummary(run).snapshots, run.formatPath))
       run.host.writeStderr(`foretell: ${escapeControlCharacters(note)}\n`)
@@ -73,7 +74,14 @@ function printInFormat(findings: readonly Finding[], run: CheckRun): string {
   }
 }
 
-function buildSummary({ snapshot, request, workspace }: CheckRun): CheckSummary {
+/** Programs get the whole coverage, and so does a user who asks for details or for a complete analysis. */
+function selectCoverage({ snapshot, request: { format, verbose, requireComplete } }: CheckRun): Coverage {
+  const listsAll = format === 'json' || format === 'sarif' || verbose || requireComplete
+  return listsAll ? snapshot.coverage : omitClientNotices(snapshot)
+}
+
+function buildSummary(run: CheckRun): CheckSummary {
+  const { snapshot, request, workspace } = run
   const clusters = selectClusters(snapshot, request.cluster)
   const checkedPaths = listConfigurationPaths(snapshot)
   return {
@@ -81,7 +89,7 @@ function buildSummary({ snapshot, request, workspace }: CheckRun): CheckSummary 
     requestedFiles: checkedPaths.filter(path => workspace.isRequested(path)).length,
     nodes: request.isolated ? 0 : sumBy(clusters, cluster => cluster.nodes.length),
     clusters: request.isolated ? 0 : clusters.length,
-    coverage: snapshot.coverage,
+    coverage: selectCoverage(run),
     snapshots: listSnapshotPaths(clusters),
   }
 }

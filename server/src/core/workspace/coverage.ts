@@ -6,6 +6,7 @@ import type { Deployment } from '../deployments/deployment.ts'
 import { hasHosts, listDeploymentPaths } from '../deployments/deployment-paths.ts'
 import type { Model } from '../model/build-model.ts'
 import { listClientGaps } from '../model/client/client-gaps.ts'
+import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
 import { listUnmatchedWireGuardOutputs } from '../model/mesh/observed-interfaces.ts'
 import { isTestResource } from '../model/node/node-role.ts'
 import { listOmittedConfigParts } from '../model/project-config/omitted-config-parts.ts'
@@ -64,6 +65,27 @@ export function computeCoverage(model: Model, files: readonly ParsedFile[], opti
     ...model.configs.all.flatMap(listOmittedConfigParts),
     ...listClientGaps(model, isFixture),
   ])
+}
+
+/**
+ * Leaves out what is unknown about clients if every cluster is a single node without a goal. Only an outage result
+ * would depend on it. A client's file that could not be read at all stays listed.
+ */
+export function omitClientNotices({
+  coverage,
+  clusters,
+  parsed,
+}: Pick<Model, 'clusters'> & {
+  readonly coverage: Coverage
+  readonly parsed: ReadonlyMap<string, ParsedFile>
+}): Coverage {
+  if (clusters.length === 0 || !clusters.every(isSingleNodeWithoutGoal)) return coverage
+  const isUnread = (file: ParsedFile | undefined) => !file || listWholeFileGaps(file).length > 0
+  return createCoverage(
+    coverage.notAnalyzed.filter(
+      ({ file, affects, kind }) => affects?.join() !== 'clients' || kind === 'limit' || isUnread(parsed.get(file)),
+    ),
+  )
 }
 
 /** A fixture is a test resource that the user did not ask to check, and that no real deployment uses. */

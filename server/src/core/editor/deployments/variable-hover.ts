@@ -3,11 +3,14 @@
  * the nodes.
  */
 
-import { addToGroup } from '../../collections/group-by.ts'
+import { addToGroup, groupBy } from '../../collections/group-by.ts'
+import { unique } from '../../collections/lists.ts'
 import { listImageVariables } from '../../deployments/image/image-variables.ts'
 import { escapeMarkdownText, formatCodeSpan } from '../../format/escape.ts'
 import { formatList } from '../../format/text-format.ts'
+import { locationSourceBySnitch } from '../../model/node/location.ts'
 import { getNodeFilePaths, type Node } from '../../model/node/node.ts'
+import { knownValue } from '../../source/fact.ts'
 import { getLineText, offsetToPosition } from '../../source/line-index.ts'
 import { redactLine } from '../../source/redact-secrets.ts'
 import { findDerivedOffsets, isRendered, isRenderedFrom, type RenderedFile } from '../../source/rendered-file.ts'
@@ -43,8 +46,22 @@ export function getDeploymentVariableHover(snapshot: Snapshot, file: SourceFile,
     markdown: [
       `Variable ${formatCodeSpan(assignment.name)} produces this configuration:`,
       [...items.slice(0, maxListedLines), ...(omittedCount > 0 ? [`- and ${omittedCount} more`] : [])].join('\n'),
+      ...describeIgnoredLocation(
+        [...nodesByLine].flatMap(([line, owners]) => (/^(?:dc|rack) ?=/.test(line) ? owners : [])),
+      ),
     ].join('\n\n'),
   }
+}
+
+/** Says which of the nodes that get a datacenter or rack from the variable have a snitch that does not read it. */
+function describeIgnoredLocation(nodes: readonly Node[]): readonly string[] {
+  const bySnitch = groupBy(unique(nodes), ({ snitch }) => knownValue(snitch) ?? '')
+  return [...bySnitch].flatMap(([snitch, ignoring]) => {
+    const source = locationSourceBySnitch[snitch]
+    if (source === undefined || source === 'rackdc') return []
+    const location = source === 'simple' ? ' The datacenter is always `datacenter1`, and the rack `rack1`.' : ''
+    return `**${snitch} ignores it** on ${formatNodeNames(ignoring, nodes)}.${location} GossipingPropertyFileSnitch reads it, but a node that has data must keep its datacenter and rack.`
+  })
 }
 
 /** Returns what a variable of a Cassandra image is for, where its value is unknown or reaches no rendered file. */

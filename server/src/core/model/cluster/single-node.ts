@@ -25,8 +25,8 @@ export function isSingleNodeCluster(cluster: Cluster): boolean {
 }
 
 /**
- * Checks whether the cluster has one node, and foretell.yaml asks nothing of it. Its owner knows that nothing works while
- * that node is down, so outage results and advice to add machines are left out unless they are asked for.
+ * Checks whether the cluster has one node, and foretell.yaml asks nothing of it. Its owner knows that nothing works
+ * while that node is down, so outage results and advice to add machines are left out unless they are asked for.
  */
 export function isSingleNodeWithoutGoal(cluster: Cluster): boolean {
   const { assertions, workloads, longestOutageMillis } = cluster.config
