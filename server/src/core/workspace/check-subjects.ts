@@ -57,7 +57,7 @@ export const runFileRules = memoize((subject: FileSubject) =>
 )
 export const runNodeRules = memoize((node: Node) => {
   const findings = checkSubject('node', node, node.version)
-  return isOtherProduct(node) ? dropSettingsFindings(findings) : findings
+  return dropFindingsOfOtherProducts(findings, [node])
 })
 export const runNodeTemplateRules = memoize((template: Node) =>
   (template.role === 'template' ? (allRules as readonly AnyRule[]) : []).flatMap(rule =>
@@ -118,10 +118,14 @@ export function runRevisionRules(comparison: ModelComparison): readonly RawFindi
  * `migration/unsupported-distribution`).
  */
 const settingsRulePattern = /^(?:settings|disk|hints|timeouts|compaction|streaming|detection)\//
-const dropSettingsFindings = (findings: readonly RawFinding[]) =>
-  findings.filter(({ rule }) => !settingsRulePattern.test(rule))
-const isOtherProduct = (node: Node) =>
-  node.yaml !== undefined && !node.version.stated && detectOtherProduct(node.yaml) !== undefined
+/** Stating the closest Cassandra version turns the settings rules on, but not those for the JVM files, which differ. */
+function dropFindingsOfOtherProducts(findings: readonly RawFinding[], nodes: readonly Node[]): readonly RawFinding[] {
+  const products = nodes.map(({ yaml }) => yaml && detectOtherProduct(yaml))
+  if (products.includes(undefined)) return findings
+  const hasVersion = nodes.some(({ version }) => version.stated)
+  if (hasVersion && products[0]?.name !== 'DataStax Enterprise') return findings
+  return findings.filter(({ rule }) => !rule.startsWith('jvm/') && (hasVersion || !settingsRulePattern.test(rule)))
+}
 export const runMeshRules = memoize((mesh: Mesh) => checkSubject('mesh', mesh, undefined))
 /** Not memoized, because any file that was not analyzed can leave an assertion undecided. */
 export const runProjectConfigRules = (project: ProjectSubject, workspace: WorkspaceContext): readonly RawFinding[] =>
@@ -156,7 +160,7 @@ export const runClusterRules = memoizeGenerator(function* (cluster: Cluster): Ta
     findings.push(...runKeyspaceRules(keyspace))
     yield `checking keyspace ${keyspace.name}`
   }
-  return cluster.nodes.every(isOtherProduct) ? dropSettingsFindings(findings) : findings
+  return dropFindingsOfOtherProducts(findings, cluster.nodes)
 })
 
 /** Runs only the cluster rules of some groups, for a cluster that differs from a checked one in what they look at. */

@@ -29,6 +29,7 @@ export default defineRule({
     'Reports a datacenter with fewer racks than the value of allocate_tokens_for_local_replication_factor, such as 2',
     'racks for a value of 3.',
     'A datacenter with one rack is not affected.',
+    'In a lab, a problem that only a future node will have is an info.',
   ),
   rationale: joinSentences(
     'A new node in an existing rack will fail to join',
@@ -97,6 +98,7 @@ allocate_tokens_for_local_replication_factor: 3
     yield {
       span: (rfSetting.kind === 'known' && rfSetting.span) || first.span,
       effect: rejected ? 'never-works' : 'breaks-later',
+      appliesTo: 'multi-node',
       headline: text`${describeJoinFailure(rejected, nodes)} because datacenter ${name} has only ${racks.length} racks`,
       detail: `The setting ${tokenAllocationRfSetting} is ${rf}, which needs ${rf} racks.`,
       help: joinSentences(
