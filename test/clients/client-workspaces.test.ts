@@ -151,6 +151,8 @@ services:
     image: cassandra:5.0
     ports: [${port}]
     environment: { CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch, CASSANDRA_DC: east }
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1};
 `
   const wrong = withHosts(springFile('datacenter1'), 'localhost')
   const production =

@@ -149,7 +149,9 @@ describe('contact points on the own machine', () => {
   const compose = (...lines: readonly string[]) => `#- compose.yaml
 services:
   db: { image: "cassandra:5.0", ports: ["9042:9042"] }
-${lines.map(line => `  ${line}\n`).join('')}`
+${lines.map(line => `  ${line}\n`).join('')}#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1};
+`
   const dial = (host: string) => springFile('east').replace('10.20.1.11, 10.20.1.12', host)
   const wrongDatacenter = 'error client/unknown-datacenter application.yml'
 

@@ -25,7 +25,7 @@ const readers = [
  */
 export function collectDeployments(files: readonly SourceFile[], cache: GenerationalCache): readonly Deployment[] {
   const sources = createDeploymentSources(files, cache)
-  return readers.flatMap(({ kind, scope, read }): readonly Deployment[] => {
+  const deployments = readers.flatMap(({ kind, scope, read }): readonly Deployment[] => {
     try {
       return readIntactDeployments(kind, read, sources)
     } catch (error) {
@@ -33,6 +33,10 @@ export function collectDeployments(files: readonly SourceFile[], cache: Generati
       return [{ kind, scope, nodes: [], nonNodes: [], schemas: [], usedPaths: new Set(), readError: { error, span } }]
     }
   })
+  // The pods that run an image list what is unknown about it.
+  const isRun = ({ kind, scope }: Deployment) =>
+    kind === 'image' && deployments.some(other => other.kind === 'kubernetes' && other.usedPaths.has(scope))
+  return deployments.map(deployment => (isRun(deployment) ? { ...deployment, notAnalyzed: [] } : deployment))
 }
 
 export function createDeploymentSources(files: readonly SourceFile[], cache: GenerationalCache): DeploymentSources {

@@ -11,6 +11,7 @@ import type { RenderedFile } from '../source/rendered-file.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import type { Located, Span } from '../source/span.ts'
 import type { CronEntry } from '../syntax/crontab.ts'
+import type { InitFolder } from './image/container-mount.ts'
 import type {
   ContainerFacts,
   DisruptionBudget,
@@ -96,6 +97,7 @@ export interface DeployedNode {
   /** Set for a Compose service or a pod of a plain manifest. */
   readonly container?: ContainerFacts
   readonly startup?: StartupFacts
+  readonly initFolder?: InitFolder | undefined
   /** Set for a pod of a plain manifest. */
   readonly pod?: PodFacts
   /** Undefined if the pod has none, or if its timing is unknown. */
@@ -210,6 +212,18 @@ export interface NonCassandraService {
   readonly span: Span
   /** A short phrase, such as `runs only cqlsh`. */
   readonly reason: string
+  /** The program of a Cassandra image that it runs. */
+  readonly tool?: string | undefined
+  readonly replacedServer?: ReplacedServer | undefined
+}
+
+/** The command of a container that is set up as a node, but does not start Cassandra. */
+export interface ReplacedServer {
+  readonly span: Span
+  /** Set if the command runs this tool, and certainly nothing that could start the server. */
+  readonly tool: string | undefined
+  /** Other nodes name the container as a seed, or it has a fixed host port for clients. */
+  readonly isExpected: boolean
 }
 
 /** A host that gets WireGuard files but is not a Cassandra node. */

@@ -286,7 +286,7 @@ function buildProvisionalPart(part: ProjectPart, getOverride: VersionOverride, c
   const toNode = (draft: NodeDraft) =>
     getOrCreateNode(draft, resolveDraftVersion(draft, part.config, getOverride), caches)
   const initialNodes = part.drafts.map(toNode)
-  const nonNodeRoles = findNonNodeConfigRoles(initialNodes)
+  const nonNodeRoles = findNonNodeConfigRoles(initialNodes, part.files)
   const nodes = initialNodes.map((node, i) => {
     const draft = part.drafts[i]!
     const role = nonNodeRoles.get(node)

@@ -7,6 +7,7 @@ import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { Client } from './client/client.ts'
 import type { TableCatalog } from './keyspace/table-catalog.ts'
 import type { ProjectConfigFileReference } from './project-config/project-config.ts'
+import type { SetupProblem } from './setup/setup-problem.ts'
 
 export interface FileSubject {
   readonly parsed: ParsedFile
@@ -25,6 +26,7 @@ export interface FileSubject {
   readonly undefinedVariables?: readonly UndefinedVariable[] | undefined
   /** The clients with an ignored setting or a local contact point in this file. They need not lead to a cluster. */
   readonly clients?: readonly Client[] | undefined
+  readonly setupProblems?: readonly SetupProblem[] | undefined
   /** For a file with queries, the tables that they can name. */
   readonly tables?: TableCatalog | undefined
 }

@@ -73,6 +73,7 @@ import clientDriverFileIgnored from './client/driver-file-ignored.ts'
 import clientFailoverWithoutEffect from './client/failover-without-effect.ts'
 import clientFragileContactPoints from './client/fragile-contact-points.ts'
 import clientInvalidValue from './client/invalid-value.ts'
+import clientKeyspaceNotCreated from './client/keyspace-not-created.ts'
 import clientLocalhostInContainer from './client/localhost-in-container.ts'
 import clientNoLocalReplicas from './client/no-local-replicas.ts'
 import clientQueryRejected from './client/query-rejected.ts'
@@ -110,6 +111,7 @@ import deployFewerNodesThanRacks from './deploy/fewer-nodes-than-racks.ts'
 import deployFieldRefused from './deploy/field-refused.ts'
 import deployHostNetworkShared from './deploy/host-network-shared.ts'
 import deployImageMoved from './deploy/image-moved.ts'
+import deployInitScriptsIgnored from './deploy/init-scripts-ignored.ts'
 import deployJavaOptionIgnored from './deploy/java-option-ignored.ts'
 import deployNameRefused from './deploy/name-refused.ts'
 import deployNamesCollide from './deploy/names-collide.ts'
@@ -118,6 +120,7 @@ import deployPasswordNotSeeded from './deploy/password-not-seeded.ts'
 import deployReadOnlyMount from './deploy/read-only-mount.ts'
 import deploySectionRefused from './deploy/section-refused.ts'
 import deploySeedUnresolvable from './deploy/seed-unresolvable.ts'
+import deployServerNotStarted from './deploy/server-not-started.ts'
 import deploySettingOverwritten from './deploy/setting-overwritten.ts'
 import deployUndefinedVariable from './deploy/undefined-variable.ts'
 import deployValueMangled from './deploy/value-mangled.ts'
@@ -431,6 +434,7 @@ export const allRules: readonly AnyRule[] = [
   clientFailoverWithoutEffect,
   clientFragileContactPoints,
   clientInvalidValue,
+  clientKeyspaceNotCreated,
   clientLocalhostInContainer,
   clientNoLocalReplicas,
   clientQueryRejected,
@@ -468,6 +472,7 @@ export const allRules: readonly AnyRule[] = [
   deployFieldRefused,
   deployHostNetworkShared,
   deployImageMoved,
+  deployInitScriptsIgnored,
   deployJavaOptionIgnored,
   deployNameRefused,
   deployNamesCollide,
@@ -476,6 +481,7 @@ export const allRules: readonly AnyRule[] = [
   deployReadOnlyMount,
   deploySectionRefused,
   deploySeedUnresolvable,
+  deployServerNotStarted,
   deploySettingOverwritten,
   deployUndefinedVariable,
   deployValueMangled,

@@ -38,6 +38,8 @@ export interface RenderedFile extends SourceFile {
   readonly embeddedSegments?: readonly RenderedFileSegment[]
   /** Set for a WireGuard file that is rendered for a host of an inventory. */
   readonly host?: RenderedFileHost
+  /** It replaces the file of the package or image, so a setting that it lacks is set nowhere else. */
+  readonly isWhole?: true
 }
 
 export interface RenderedFileHost {
@@ -325,3 +327,5 @@ const listSegmentOrigins = memoize((rendered: RenderedFile) =>
 function isExcerpt(file: SourceFile): boolean {
   return 'isExcerpt' in file
 }
+
+export const isWholeFile = (file: SourceFile): boolean => isRendered(file) && file.isWhole === true

@@ -92,3 +92,10 @@ export function getCommonFolder(paths: readonly string[]): string {
   for (const path of paths) while (common !== '' && !path.startsWith(`${common}/`)) common = dirName(common)
   return common
 }
+
+/** Lists the folders that contain a path, from its own to the root of the workspace. */
+export function listAncestorFolders(path: string): readonly string[] {
+  const folders = [dirName(path)]
+  while (folders.at(-1) !== '') folders.push(dirName(folders.at(-1)!))
+  return folders
+}

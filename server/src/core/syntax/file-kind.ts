@@ -23,6 +23,7 @@ import {
   mentionsCqlSchema,
 } from './cql/schema-candidates.ts'
 import { isCqlScript } from './cql/script-detection.ts'
+import { maySetUpSchema } from './cql/script-mentions.ts'
 import { isCrontabPath } from './crontab.ts'
 import { mayConcernClusterOrMesh, mayDeclareNodes } from './deployment-candidates.ts'
 import { detectFileEncryption, type FileEncryption, isFileKindCertainFromName } from './encrypted-file.ts'
@@ -131,7 +132,7 @@ export function isRelevantSource(path: string, text: string): boolean {
   if (language !== 'csharp' && mentionsRequests(prefix, hasKeyword)) return true
   if (!hasKeyword) return false
   const namesClientKeys = /\.(?:java|kt|scala)$/.test(path) && listKeysInCode({ text }).length > 0
-  return namesClientKeys || mentionsCqlSchema(path, text) || mentionsDriver(prefix, language)
+  return namesClientKeys || mentionsCqlSchema(path, text) || mentionsDriver(prefix, language) || maySetUpSchema(prefix)
 }
 
 /** A Spring file without Cassandra settings may still select a profile or define a placeholder. */
@@ -152,10 +153,15 @@ export function isIrrelevantFile(file: SourceFile): boolean {
   // The path decides first, so that a thousand cassandra.yaml files are not searched for other tools.
   if (!isUndecided && !isOnlySearched) return false
   if (detectUnreadForm(file) || detectNetworkTool(file) || passesExtraVariables(file.text)) return false
-  if (mayScaleWorkloads(file) || mayBuildCassandraImage(file)) return false
+  if (hasRelevantCommand(file)) return false
   if (listClientMentions(file).length > 0) return false
   return isOnlySearched || !mayConcernClusterOrMesh(path, file.text)
 }
+
+const hasRelevantCommand = (file: SourceFile): boolean =>
+  mayScaleWorkloads(file) ||
+  mayBuildCassandraImage(file) ||
+  (mayDocumentAnsibleCommand(file.path) && maySetUpSchema(file.text))
 
 const wellKnownKinds: ReadonlySet<FileKind | undefined> = new Set<FileKind>([
   'foretell-yaml',

@@ -85,6 +85,7 @@ const foreignDetectors: readonly FormDetector[] = [
 const sharedDetectors: readonly FormDetector[] = [
   { path: yamlPath, reason: `${doesNotRead('a Helm template')} ${helmAdvice}`, find: findHelmWorkload },
   { path: yamlPath, reason: `${doesNotRead('a tool for Helm')} ${helmAdvice}`, find: findHelmRelease },
+  { path: yamlPath, reason: `${doesNotRead('a Helm task of Ansible')} ${helmAdvice}`, find: findHelmTask },
   {
     path: yamlPath,
     reason: `${doesNotRead('values for the Helm chart incubator/cassandra')} ${helmAdvice}`,
@@ -174,6 +175,24 @@ function findHelmRelease({ text }: SourceFile): number {
     const document = text.slice(start, end)
     const offset = /^kind:[ \t]*["']?(?:Application|HelmRelease)\b/m.test(document) ? -1 : findDatabaseChart(document)
     if (offset >= 0) return start + offset
+  }
+  return -1
+}
+
+const databaseChartPattern = /(?:^|\/)(?:cassandra|k8ssandra|scylla)(?:-[\d.]{1,20}tgz|[:@/][\d.]{0,20})?$/
+
+/** Finds the `chart_ref` of a database, or a variable that holds one. For an unknown chart, the task's names decide. */
+function findHelmTask({ path, text }: SourceFile): number {
+  const pattern = /\b(chart_ref|[a-z]\w{0,40}_chart(?:_ref|_name)?)[:=] {0,9}["']?([^\s"',]{1,300})/g
+  const isAboutDatabase = () =>
+    databasePattern.test(path) || /\b(?:name|release_name)[:=] {0,9}["']?(?:cassandra|k8ssandra)["']?\s/.test(text)
+  for (const { 1: key, 2: chart = '', index } of text.matchAll(pattern)) {
+    if (!chart.startsWith('{{')) {
+      if (databaseChartPattern.test(chart)) return index
+    } else if (key === 'chart_ref') {
+      const expression = text.slice(index, index + 300).split('\n', 1)[0]!
+      if (databasePattern.test(expression) || isAboutDatabase()) return index
+    }
   }
   return -1
 }

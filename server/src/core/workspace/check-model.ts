@@ -12,6 +12,7 @@ import type { Model } from '../model/build-model.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { FileSubject } from '../model/file-subject.ts'
 import type { ProjectConfig } from '../model/project-config/project-config.ts'
+import { createUnrunScriptTest } from '../model/setup/unrun-scripts.ts'
 import type { WorkspaceContext } from '../simulation/verdict/doubts.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import {
@@ -33,6 +34,7 @@ import type { WorkspaceOptions } from './workspace-options.ts'
 export interface CheckedModel extends CheckResult {
   readonly names: EntityResolver
   readonly subjects: ReadonlyMap<ParsedFile, FileSubject>
+  readonly isUnrunScript: (path: string) => boolean
   /** The raw findings that involve more than one file or node. */
   readonly crossNodeFindings: readonly RawFinding[]
 }
@@ -88,12 +90,14 @@ export function* checkModel(
     sources: { nodes: model.nodes, renderedFiles, withTexts },
     hasMissingNodes: (config: ProjectConfig) => hasMissingNodes(model, config),
     isFixture: createFixtureTest(model, options),
+    isUnrunScript: createUnrunScriptTest(model, files),
     assumedPaths: collectAssumedPaths(model),
   }
   return {
     ...finalizeFindings(rawFindings, context),
     names,
     subjects,
+    isUnrunScript: context.isUnrunScript,
     crossNodeFindings: rawFindings.slice(localCount),
   }
 }

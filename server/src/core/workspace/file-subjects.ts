@@ -14,8 +14,10 @@ import { hasVariantForSeries } from '../model/keyspace/schema-variants.ts'
 import { createTableCatalog, replaceCatalogFile } from '../model/keyspace/table-catalog.ts'
 import { indexNodesByFile } from '../model/node/node.ts'
 import { getProjectConfig } from '../model/project-config/foretell-yaml.ts'
+import { findSetupProblems } from '../model/setup/find-setup-problems.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import { dirName } from '../source/source-file.ts'
+import type { Span } from '../source/span.ts'
 import { mayHaveQueries } from '../syntax/cql/query-ranges.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 
@@ -37,11 +39,9 @@ export function createFileSubjects(
   const schemas = files.filter(parsed => parsed.kind === 'cql')
   const readErrors = collectReadErrors(model, files)
   const syntaxErrors = new Map(listSyntaxErrors(model.deployments).map(error => [error.problem.span.file, error]))
-  const undefinedVariablesByPath = groupBy(
-    model.deployments.flatMap(deployment => deployment.undefinedVariables ?? []),
-    ({ span }) => resolveOrigin(span).file.path,
-  )
+  const variablesByPath = groupByPath(model.deployments.flatMap(({ undefinedVariables = [] }) => undefinedVariables))
   const clientsByPath = groupClientsByProblemPath(model)
+  const problemsByPath = groupByPath(isolated ? [] : findSetupProblems(model, files))
   const findTables = createCatalogFinder(files, isolated, cache)
   for (const parsed of files) {
     const { path } = parsed.file
@@ -56,12 +56,14 @@ export function createFileSubjects(
     const belongsToNode = isolated ? undefined : owner !== undefined
     const reasons = unreadableFiles.map(({ reason }) => reason).join()
     const unreadableDeployment = syntaxErrors.get(parsed.file)
-    const undefinedVariables = undefinedVariablesByPath.get(path)
+    const undefinedVariables = variablesByPath.get(path)
     const clients = clientsByPath.get(path)
+    const setupProblems = problemsByPath.get(path)
     const tables = findTables(parsed, dirName(config.file?.path ?? ''))
     const inputs = [
       tables,
       clients,
+      setupProblems,
       undefinedVariables,
       parsed,
       serializeVersion(version),
@@ -81,6 +83,7 @@ export function createFileSubjects(
       unreadableDeployment,
       undefinedVariables,
       clients,
+      setupProblems,
       tables,
     })
     subjects.set(parsed, cache.getOrCompute(path, inputs, create))
@@ -88,6 +91,9 @@ export function createFileSubjects(
   cache.endGeneration()
   return subjects
 }
+
+const groupByPath = <T extends { readonly span: Span }>(items: readonly T[]) =>
+  groupBy(items, ({ span }) => resolveOrigin(span).file.path)
 
 /** The catalog keeps its identity while the schemas are unchanged, so editing one file of queries affects no other. */
 function createCatalogFinder(

@@ -21,9 +21,10 @@ import { isTestResource } from '../model/node/node-role.ts'
 import type { ProjectConfig } from '../model/project-config/project-config.ts'
 import type { ProjectConfigIndex } from '../model/project-config/project-config-index.ts'
 import { allRules } from '../rules/all-rules.ts'
-import { type Fix, severityByEffect } from '../rules/rule.ts'
+import { type Fix, type Severity, severityByEffect } from '../rules/rule.ts'
 import { getEmbedding } from '../source/rendered-file.ts'
 import { dirName } from '../source/source-file.ts'
+import { hasCqlExtension } from '../syntax/cql/script-mentions.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { compareByLocation } from './finding-order.ts'
 import { deduplicateInternalErrors } from './internal-error-findings.ts'
@@ -54,6 +55,8 @@ export interface FinalizeFindingsContext {
   readonly assumedPaths: ReadonlySet<string>
   /** Whether a file is a test resource that nothing real uses. */
   readonly isFixture: (path: string) => boolean
+  /** Whether a file is a CQL script that nothing runs, although a deployment runs others. */
+  readonly isUnrunScript: (path: string) => boolean
   /** Whether a syntax error hides nodes of a project. Its suppressions and baseline may then only seem unused. */
   readonly hasMissingNodes?: (config: ProjectConfig) => boolean
 }
@@ -106,25 +109,48 @@ export function finalizeFindings(
 }
 
 /**
- * Lowers advice for labs and errors in test fixtures to info, and removes superseded findings. A lowered finding does
- * not hide a warning or error that it would otherwise explain.
+ * Lowers findings that matter less where they are, and removes superseded findings. A lowered finding does not hide a
+ * more severe one that it would otherwise explain.
  */
-function lowerAndSupersede(
-  findings: readonly RawFinding[],
-  { names, isFixture, isolated }: FinalizeFindingsContext,
-): readonly RawFinding[] {
-  const isLowered = (finding: RawFinding) =>
-    finding.severity === 'error' ? isFixture(finding.span.file.path) : !isolated && isAdviceForLab(finding, names)
-  const lowered = new Set(findings.filter(isLowered))
+function lowerAndSupersede(findings: readonly RawFinding[], context: FinalizeFindingsContext): readonly RawFinding[] {
+  const { names } = context
+  const lowered = new Map(
+    findings.flatMap(finding => {
+      const severity = findLowerSeverity(finding, context)
+      return severity ? [[finding, severity] as const] : []
+    }),
+  )
   const shown = removeSupersededFindings(findings, names)
   if (lowered.size === 0) return shown
-  const others = findings.filter(finding => !lowered.has(finding))
-  const serious = removeSupersededFindings(others, names).filter(
-    ({ severity }) => severity === 'error' || severity === 'warning',
-  )
-  return unique([...shown, ...serious]).map(finding =>
-    lowered.has(finding) ? { ...finding, severity: 'info' } : finding,
-  )
+  const listUnsuperseded = (severity: Severity, isKept: (finding: RawFinding) => boolean) =>
+    removeSupersededFindings(findings.filter(isKept), names).filter(
+      finding => (lowered.get(finding) ?? finding.severity) === severity,
+    )
+  return unique([
+    ...shown,
+    ...listUnsuperseded('error', finding => !lowered.has(finding)),
+    ...listUnsuperseded('warning', finding => lowered.get(finding) !== 'info'),
+  ]).map(finding => (lowered.has(finding) ? { ...finding, severity: lowered.get(finding)! } : finding))
+}
+
+/** Advice for a lab and an error in a test fixture are infos. An error that needs an unrun script is a warning. */
+function findLowerSeverity(finding: RawFinding, context: FinalizeFindingsContext): Severity | undefined {
+  const { names, isFixture, isolated } = context
+  if (finding.severity !== 'error') return !isolated && isAdviceForLab(finding, names) ? 'info' : undefined
+  if (isFixture(finding.span.file.path)) return 'info'
+  return !isolated && restsOnUnrunScripts(finding, context) ? 'warning' : undefined
+}
+
+/** A finding in another file rests on the scripts that it cites, unless it is about a goal of foretell.yaml. */
+function restsOnUnrunScripts(
+  { span, related }: RawFinding,
+  { isUnrunScript, configs }: FinalizeFindingsContext,
+): boolean {
+  const { path } = span.file
+  if (isUnrunScript(path)) return true
+  if (hasCqlExtension(path) || configs.getConfig(path).file?.path === path) return false
+  const cited = related.map(location => location.span.file.path).filter(hasCqlExtension)
+  return cited.length > 0 && cited.every(isUnrunScript)
 }
 
 /**

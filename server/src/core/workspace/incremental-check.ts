@@ -92,7 +92,7 @@ export function checkIncrementally(
     ...selectCrossNodeFindings(lastPass.checked, paths, localFindings).map(finding => moveFinding(finding, mapSpan)),
   ]
   const { configs } = lastPass.model
-  const { names } = lastPass.checked
+  const { names, isUnrunScript } = lastPass.checked
   const { today, isolated = false } = lastPass.options
   const { findings } = finalizeFindings(rawFindings, {
     files,
@@ -101,6 +101,7 @@ export function checkIncrementally(
     today,
     isolated,
     isFixture: createFixtureTest(lastPass.model, lastPass.options),
+    isUnrunScript,
     assumedPaths: new Set(),
   })
   const occurrences = findings.flatMap(expandOccurrences)

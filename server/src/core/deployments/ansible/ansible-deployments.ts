@@ -28,7 +28,7 @@ import {
   readInventory,
 } from './inventory/inventory-sources.ts'
 import { followsVaultConvention, listVaultUserFolders } from './inventory/vault-convention.ts'
-import { type ProbedPlaybook, probePlaybooks, runPlaybooksOnInventory } from './inventory-runs.ts'
+import { type PlaybookSurvey, type ProbedPlaybook, probePlaybooks, runPlaybooksOnInventory } from './inventory-runs.ts'
 import type { JinjaValue } from './jinja/value.ts'
 import type { PlaybookRun } from './plays/playbook-run.ts'
 import type { AnsibleRepository } from './plays/repository.ts'
@@ -98,30 +98,48 @@ function readDeployments(
   /** The encrypted files that are assumed to follow the convention. */
   readonly vaults: readonly SourceFile[]
 } {
-  const playbooks = probePlaybooks(repository)
+  const survey = probePlaybooks(repository)
+  const { playbooks } = survey
   const hasWritingPlay = playbooks.some(({ probe }) => probe.writingPlays.size > 0)
   if (playbooks.length === 0 && !repository.templates.some(isNodeConfigTemplate))
-    return { deployments: [], results: [], vaults: [] }
+    return { deployments: listUnusedRoleFiles(survey, repository), results: [], vaults: [] }
   const sources = listInventorySources(
     repository.inventories,
     repository.configs.map(file => listConfiguredInventory(file, repository)),
   )
   const results = mapOrThrowAtNodeLimit(
     sources,
-    source => readInventoryNodes(source, playbooks, repository),
+    source => readInventoryNodes(source, survey, repository),
     ({ nodes }) => nodes,
   )
   const vaults = unique([...repository.variableFiles, ...listReadFiles()]).filter(file =>
     followsVaultConvention(file, repository),
   )
-  const deployments = results.flatMap(result =>
-    hasHosts(result) || result.gaps.length > 0 ? [createDeployment(result, vaults, repository)] : [],
-  )
+  const deployments = [
+    ...results.flatMap(result =>
+      hasHosts(result) || result.gaps.length > 0 ? [createDeployment(result, vaults, repository)] : [],
+    ),
+    ...listUnusedRoleFiles(survey, repository),
+  ]
   const hasCassandraTemplate = repository.templates.some(({ path }) => /cassandra\.ya?ml/.test(path))
   if (!hasWritingPlay && !hasCassandraTemplate) return { deployments, results, vaults }
   const inventoryGaps = [...results.flatMap(result => result.inventoryGaps), ...listDynamicInventories(repository)]
   const gaps = inventoryGaps.length > 0 ? inventoryGaps : listPlaysWithoutHosts(playbooks, results)
   return { deployments: [...deployments, ...createSkippedDeployments('ansible', gaps)], results, vaults }
+}
+
+/** A cassandra.yaml without placeholders would count as a node by itself. */
+function listUnusedRoleFiles({ unusedRoles }: PlaybookSurvey, { roles }: AnsibleRepository): readonly Deployment[] {
+  return [...unusedRoles].flatMap((folder): readonly Deployment[] => {
+    const files = roles
+      .get(folder)!
+      .filter(({ path, text }) => /cassandra[\w.-]{0,40}\.ya?ml$/.test(path) && /^cluster_name:/m.test(text))
+      .filter(({ path, text }) => /^\/(?:files|templates)\//.test(path.slice(folder.length)) && !/\{[{%]/.test(text))
+    const reason = 'is in a role that no play uses'
+    const nonNodes = files.map(file => ({ name: baseName(file.path), span: createSpan(file, 0, 0), reason }))
+    const usedPaths = new Set(files.map(({ path }) => path))
+    return files.length === 0 ? [] : [{ kind: 'ansible', scope: folder, nodes: [], nonNodes, schemas: [], usedPaths }]
+  })
 }
 
 /** Lists the static inventory files that an ansible.cfg names, directly or by their folder. */
@@ -169,14 +187,14 @@ const isEmptyGroup = (hosts: JinjaValue, { inventory, files }: PlaybookRun): boo
 
 function readInventoryNodes(
   source: InventorySource,
-  playbooks: readonly ProbedPlaybook[],
+  survey: PlaybookSurvey,
   repository: AnsibleRepository,
 ): InventoryResult {
   const { cache } = repository
   const { entries, gaps: inventoryGaps } = readInventory(source, cache)
   const inventory = assembleInventory(entries)
   const runs =
-    inventory.hosts.size === 0 ? [] : runPlaybooksOnInventory({ repository, source, entries, inventory }, playbooks)
+    inventory.hosts.size === 0 ? [] : runPlaybooksOnInventory({ repository, source, entries, inventory }, survey)
   const installation = findUntouchedInstallation(runs)
   const hosts = [...inventory.hosts.values()].map(host => {
     const files = runs.flatMap(run => [...(run.files.get(host.name)?.values() ?? [])])

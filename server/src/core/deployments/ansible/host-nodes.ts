@@ -126,13 +126,16 @@ function fillUnknownFile(hostFile: AnsibleHostFile, host: InventoryHost, invento
   if (target.kind === 'jvm-options' || target.kind === 'environment') return hostFile
   const location = { path: `${inventoryPath}/${host.name}/${target.name}`, declaration: host.span }
   const content = file ?? createUnknownFile(target.kind, span, location)
-  if (target.kind !== 'yaml' || !`\n${content.text}`.includes(`\n${unknownLines}`))
-    return { ...hostFile, file: content }
+  if (target.kind !== 'yaml') return { ...hostFile, file: content }
+  if (!`\n${content.text}`.includes(`\n${unknownLines}`))
+    return { ...hostFile, file: hostFile.origin === 'written' ? markWhole(content) : content }
   // A file needs two settings to be recognized as a cassandra.yaml.
   const missing = ['cluster_name', 'endpoint_snitch'].filter(key => !`\n${content.text}`.includes(`\n${key}:`))
   const parts = missing.map(key => createJinjaString(`${key}: ${unknownLines}`))
   return { ...hostFile, file: spliceFile(content, [{ start: 0, end: 0, parts }], span) }
 }
+
+const markWhole = memoize((file: RenderedFile): RenderedFile => ({ ...file, isWhole: true }))
 
 /** Labels a WireGuard file with its host, which the model needs to name the host and to match its peers. */
 function assignToHost(hostFile: AnsibleHostFile, { name }: InventoryHost, inventory: string): AnsibleHostFile {

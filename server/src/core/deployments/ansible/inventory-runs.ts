@@ -1,7 +1,7 @@
 /** Selects the playbooks that apply to an inventory and runs them on it. */
 
 import { groupBy } from '../../collections/group-by.ts'
-import { dirName, isInFolder, type SourceFile } from '../../source/source-file.ts'
+import { baseName, dirName, isInFolder, type SourceFile } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
 import { findAnsibleConfig } from './inventory/ansible-config.ts'
 import { assembleInventory } from './inventory/inventory.ts'
@@ -19,11 +19,17 @@ export interface ProbedPlaybook {
   readonly probe: PlaybookRun
 }
 
-/** Finds the playbooks that may affect a node and that no other playbook imports. */
-export function probePlaybooks(repository: AnsibleRepository): readonly ProbedPlaybook[] {
+export interface PlaybookSurvey {
+  /** The playbooks that may affect a node and that no other playbook imports. */
+  readonly playbooks: readonly ProbedPlaybook[]
+  /** The folders under `roles` that no play uses. Empty if there are no plays, because those may be elsewhere. */
+  readonly unusedRoles: ReadonlySet<string>
+}
+
+export function probePlaybooks(repository: AnsibleRepository): PlaybookSurvey {
   const imports = repository.playbooks.flatMap(parsePlaybook).filter(entry => entry.kind === 'import')
   const imported = new Set(imports.map(entry => findImportedPlaybook(entry, repository)))
-  return repository.playbooks.flatMap(playbook => {
+  const probed = repository.playbooks.flatMap(playbook => {
     if (imported.has(playbook)) return []
     const { path } = playbook
     const span = repository.cache.getOrCompute(`probe host of ${path}`, [playbook], () => createSpan(playbook, 0, 0))
@@ -40,9 +46,18 @@ export function probePlaybooks(repository: AnsibleRepository): readonly ProbedPl
       inventory: assembleInventory(entries),
     })
     runPlaybook(playbook, probe)
-    const effectCount = probe.writingPlays.size + probe.gaps.length + probe.cronTasks.length
-    return probe.mayWriteFiles || effectCount > 0 ? [{ playbook, probe }] : []
+    return [{ playbook, probe }]
   })
+  const isUnused = (folder: string) =>
+    probed.length > 0 &&
+    baseName(dirName(folder)) === 'roles' &&
+    !probed.some(({ probe }) => probe.usedRoles.has(folder))
+  return {
+    playbooks: probed.filter(
+      ({ probe }) => probe.mayWriteFiles || probe.writingPlays.size + probe.gaps.length + probe.cronTasks.length > 0,
+    ),
+    unusedRoles: new Set([...repository.roles.keys()].filter(isUnused)),
+  }
 }
 
 /** The number of leading folders that two folders share, plus one if they are the same folder. */
@@ -61,7 +76,7 @@ export type InventoryRunInput = Pick<PlaybookRun, 'repository' | 'source' | 'ent
  */
 export function runPlaybooksOnInventory(
   input: InventoryRunInput,
-  playbooks: readonly ProbedPlaybook[],
+  { playbooks, unusedRoles }: PlaybookSurvey,
 ): readonly PlaybookRun[] {
   const { source } = input
   const getProximity = (folder: string) => scoreProximity(folder, source.folders[0] ?? '')
@@ -87,7 +102,9 @@ export function runPlaybooksOnInventory(
     if (isCovered.includes(true)) return runs
   }
   // Inferred tasks would lack the variables of a play that could not be followed.
-  return runs.some(({ gaps }) => gaps.length > 0) ? runs : [...runInferredTasks(input, getProximity), ...runs]
+  return runs.some(({ gaps }) => gaps.length > 0)
+    ? runs
+    : [...runInferredTasks(input, getProximity, unusedRoles), ...runs]
 }
 
 /** Checks whether a playbook and an inventory are in separate folders that each have their own counterpart. */
@@ -106,9 +123,13 @@ function belongsToOtherProject(playbook: SourceFile, { repository, source }: Inv
 const writesCassandraYaml = ({ files }: PlaybookRun): boolean =>
   [...files.values()].some(hostFiles => hostFiles.get('cassandra.yaml')?.origin === 'written')
 
-function runInferredTasks(input: InventoryRunInput, getProximity: (folder: string) => number): readonly PlaybookRun[] {
+function runInferredTasks(
+  input: InventoryRunInput,
+  getProximity: (folder: string) => number,
+  unusedRoles: ReadonlySet<string>,
+): readonly PlaybookRun[] {
   const { repository, source, inventory } = input
-  const inferred = inferAnsibleFileTasks(repository, getProximity)
+  const inferred = inferAnsibleFileTasks(repository, getProximity, unusedRoles)
   if (!inferred) return []
   const config = findAnsibleConfig(repository.configs, inferred.projectFolder)
   const hosts = guessCassandraInventoryHosts(inventory, inferred.templates)

@@ -4,7 +4,8 @@ import { findMappedSpan, type MappedText, sliceMappedText } from '../../source/m
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
-import type { ContainerMount, ContainerVariable } from '../image/container.ts'
+import type { ContainerVariable } from '../image/container.ts'
+import type { ContainerMount } from '../image/container-mount.ts'
 
 /** A variable, system property or program argument. Unknown parts of its text are placeholders. */
 export interface LaunchValue {

@@ -1,7 +1,7 @@
 /** Resolves the COPY and ADD instructions of a Dockerfile to the layers that they add. */
 import { findMappedSpan, type MappedText } from '../../source/mapped-text.ts'
 import { baseName, dirName, joinPath } from '../../source/source-file.ts'
-import type { ContainerMount } from '../image/container.ts'
+import type { ContainerMount } from '../image/container-mount.ts'
 import { parseExecForm, splitShellForm } from './dockerfile.ts'
 import { type ComposeWorkspaceFiles, readFolderFiles } from './tracked-sources.ts'
 

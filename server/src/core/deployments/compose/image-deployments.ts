@@ -3,8 +3,10 @@
  * or what its scripts write into the files at startup, so the files belong to the image and do not count as a node.
  */
 
-import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
+import { baseName, listAncestorFolders } from '../../source/source-file.ts'
+import { getSpanText } from '../../source/span.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
+import { listMountedFiles } from '../image/container-mount.ts'
 import { identifyOtherDatabase } from '../image/image-name.ts'
 import { analyzeScriptEffects } from '../image/script-effects.ts'
 import { analyzeStartCommand } from '../image/start-command.ts'
@@ -35,17 +37,19 @@ export function readDockerfileDeployments(
 
 function readImage(sources: ComposeWorkspaceFiles, path: string, isBuilt: boolean): Deployment | undefined {
   const dockerfile = sources.byPath.get(path)!
-  const built = simulateImageBuild(sources, { dockerfile, context: dirName(path), buildArgs: new Map() })
+  // The context is often the root of the repository, or another folder above the Dockerfile.
+  const builds = listAncestorFolders(path).flatMap(
+    context => simulateImageBuild(sources, { dockerfile, context, buildArgs: new Map() }) ?? [],
+  )
+  const copiesByName = (build: BuiltImage) =>
+    listConfigPaths({ mounts: build.mounts.filter(({ span }) => /^[./]*\w/.test(getSpanText(span))) }).length > 0
+  const built = builds.find(copiesByName) ?? builds[0]
   if (!built) return undefined
   const { value, span } = built.image
   const product = isBuilt ? undefined : identifyOtherDatabase(value)
   if (product) return createSkippedDeployments('image', [skipOtherDatabase(span, product)])[0]
   if (startsUnmodified(built, path)) return undefined
-  const files = built.mounts.flatMap(({ content }) => {
-    if (typeof content === 'string') return []
-    return content instanceof Map ? [...content.values()] : [content as SourceFile]
-  })
-  const usedPaths = new Set(files.map(file => file.path).filter(filePath => configFilePattern.test(filePath)))
+  const usedPaths = new Set(listConfigPaths(built))
   const reason =
     'The image contains Cassandra configuration, but no Compose file builds it. The nodes that run it were not checked.'
   const notAnalyzed = listNotAnalyzed(isBuilt ? [] : [{ span, reason }])
@@ -54,9 +58,12 @@ function readImage(sources: ComposeWorkspaceFiles, path: string, isBuilt: boolea
     : { kind: 'image', scope: path, nodes: [], nonNodes: [], schemas: [], usedPaths, notAnalyzed }
 }
 
+const listConfigPaths = ({ mounts }: Pick<BuiltImage, 'mounts'>): readonly string[] =>
+  mounts.flatMap(listMountedFiles).flatMap(({ path }) => (configFilePattern.test(path) ? path : []))
+
 /**
- * Checks whether the image starts Cassandra directly, without modifying its files first. The files then count as an
- * ordinary node.
+ * Checks whether the image starts Cassandra directly, without modifying its files first. Their settings are then
+ * checked like those of a node.
  */
 function startsUnmodified(built: BuiltImage, path: string): boolean {
   const { span: declaration } = built.image

@@ -1,14 +1,15 @@
-/** Finds the images that a script builds with `docker build -t`, for the services that only name them. */
+/** Finds the images that a script builds with `docker build -t`, for the services and pods that only name them. */
 
 import { memoize } from '../../cache/memoize.ts'
 import { type MappedText, mapWholeFile, sliceMappedText } from '../../source/mapped-text.ts'
-import { dirName, joinPath, type SourceFile } from '../../source/source-file.ts'
+import { joinPath, listAncestorFolders, type SourceFile } from '../../source/source-file.ts'
 import { mayBuildCassandraImage } from '../../syntax/scaling-commands.ts'
 import { parseShellCommands } from '../../syntax/shell/shell-commands.ts'
 import type { DeploymentSources } from '../deployment.ts'
 import { expandShellConstants } from '../embedded-cql/shell-constants.ts'
+import { officialImagePattern, stripTag } from '../image/image-name.ts'
 import { keepReadable } from '../skipped-input.ts'
-import type { ImageBuildOptions } from './image-build.ts'
+import { type BuiltImage, type ImageBuildOptions, simulateImageBuild } from './image-build.ts'
 import type { ComposeWorkspaceFiles } from './tracked-sources.ts'
 
 export interface ScriptedBuild extends Pick<ImageBuildOptions, 'buildArgs' | 'target'> {
@@ -19,11 +20,23 @@ export interface ScriptedBuild extends Pick<ImageBuildOptions, 'buildArgs' | 'ta
   readonly dockerfile: string
 }
 
-export const listScriptedBuilds = ({ byPath }: DeploymentSources): readonly ScriptedBuild[] =>
-  [...byPath.values()].flatMap(readBuilds)
+export const listScriptedBuilds = memoize(({ byPath }: DeploymentSources): readonly ScriptedBuild[] =>
+  [...byPath.values()].flatMap(readBuilds),
+)
+
+/** Only a machine that has run the script has its build under the name of the official image. */
+export function findScriptedImage(
+  sources: ComposeWorkspaceFiles,
+  builds: readonly ScriptedBuild[],
+  image: string,
+): (BuiltImage & { readonly dockerfilePath: string }) | undefined {
+  const options = officialImagePattern.test(stripTag(image)) ? undefined : findScriptedBuild(sources, builds, image)
+  const built = options && simulateImageBuild(sources, options)
+  return built && { ...built, dockerfilePath: options.dockerfile.path }
+}
 
 /** Returns how an image is built, unless scripts build it from different Dockerfiles. */
-export function findScriptedBuild(
+function findScriptedBuild(
   { byPath }: ComposeWorkspaceFiles,
   builds: readonly ScriptedBuild[],
   image: string,
@@ -47,8 +60,7 @@ const toRelativePath = (path: string): string => path.replace(/^\$[^/]*/, '.')
 
 const readBuilds = memoize((file: SourceFile): readonly ScriptedBuild[] => {
   if (!mayBuildCassandraImage(file)) return []
-  const parts = dirName(file.path).split('/')
-  const ancestors = [...parts.map((_, i) => parts.slice(0, parts.length - i).join('/')), '']
+  const ancestors = listAncestorFolders(file.path)
   let [lastFolder, currentFolder] = ['.', '.']
   return parseShellCommands(expandShellConstants(mapWholeFile(file), new Map())).flatMap(({ words }) => {
     const argv = words.map(({ text }) => text)

@@ -1,14 +1,14 @@
 /** Resolves the image of a Compose service: the one that its `build` or a script produces, or the one it names. */
 import { findMappedSpan, type MappedText, toRenderedFile } from '../../source/mapped-text.ts'
 import { baseName, dirName, joinPath, type SourceFile } from '../../source/source-file.ts'
-import { identifyCassandraImage, officialImagePattern, stripTag } from '../image/image-name.ts'
+import { identifyCassandraImage } from '../image/image-name.ts'
 import { keepReadable, skipUnknownKeys } from '../skipped-input.ts'
 import { resolveComposePath } from './compose-files.ts'
 import { composeBuildKeys } from './compose-keys.ts'
 import { readComposeScalar } from './compose-scalar.ts'
 import { type ComposeService, getComposeLayerValues, getServiceScalar } from './compose-service.ts'
 import { type BuiltImage, simulateImageBuild } from './image-build.ts'
-import { findScriptedBuild, type ScriptedBuild } from './scripted-builds.ts'
+import { findScriptedImage } from './scripted-builds.ts'
 import type { ServiceInProject } from './service-in-project.ts'
 import { parseComposeVariableEntries } from './service-variables.ts'
 import type { ComposeWorkspaceFiles } from './tracked-sources.ts'
@@ -64,17 +64,6 @@ function buildImage(sources: ComposeWorkspaceFiles, service: ComposeService): Se
   const target = getServiceScalar(service, 'build', 'target')?.text.toLowerCase()
   const built = simulateImageBuild(sources, { dockerfile, context, buildArgs, ...(target ? { target } : {}) })
   return built && { ...built, dockerfilePath: path }
-}
-
-/** Only a machine that has run the script has its build under the name of the official image. */
-function findScriptedImage(
-  sources: ComposeWorkspaceFiles,
-  builds: readonly ScriptedBuild[],
-  image: string,
-): ServiceImage | undefined {
-  const options = officialImagePattern.test(stripTag(image)) ? undefined : findScriptedBuild(sources, builds, image)
-  const built = options && simulateImageBuild(sources, options)
-  return built && { ...built, dockerfilePath: options.dockerfile.path }
 }
 
 /** An image without a registry that is named like a folder with a Dockerfile is usually built from that folder. */

@@ -9,7 +9,7 @@ import { joinShellWordSegments, scanShellWord } from '../../syntax/shell/shell-w
 import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import type { DeployedNode, NonCassandraService } from '../deployment.ts'
 import { findCqlInArgv } from '../embedded-cql/cql-in-shell.ts'
-import type { CassandraContainer, Container } from '../image/container.ts'
+import type { CassandraContainer, Container, NonNodeContainer } from '../image/container.ts'
 import { createContainerFacts } from '../image/container-facts.ts'
 import { toShellCode } from '../image/script-effects.ts'
 import { simulateContainerStart } from '../image/start-container.ts'
@@ -67,7 +67,7 @@ export function readComposeServiceNodes(
     return {
       ...result,
       isNode: hasHiddenNodes(skipped),
-      ...(first && { nonNode: { name, span, reason: first.reason } }),
+      ...(first && { nonNode: createNonNode(projectService, first) }),
     }
   const buildNodes = () =>
     Array.from({ length: count.value }, (_, i) => {
@@ -84,6 +84,22 @@ export function readComposeServiceNodes(
     getNodes: lazy(buildNodes),
     usedPaths: first.usedPaths,
     skipped: 'value' in replicas ? skipped : [...skipped, replicas],
+  }
+}
+
+function createNonNode(
+  projectService: ServiceInProject,
+  { reason, tool, replacedServer }: NonNodeContainer,
+): NonCassandraService {
+  const { name, span } = projectService.service
+  const hasHostPort =
+    replacedServer && [...readComposeServiceFacts(projectService).containerPortsByHostPort.values()].includes(9042)
+  return {
+    name,
+    span,
+    reason,
+    tool,
+    replacedServer: hasHostPort ? { ...replacedServer, isExpected: true } : replacedServer,
   }
 }
 

@@ -16,7 +16,8 @@ import {
 } from '../../source/mapped-text.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
-import type { Container, ContainerMount } from './container.ts'
+import type { Container } from './container.ts'
+import type { ContainerMount } from './container-mount.ts'
 import type { CassandraImage } from './image-name.ts'
 
 interface ContainerFile {

@@ -7,9 +7,10 @@ import type { MappedText } from '../../source/mapped-text.ts'
 import type { RenderedFile } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Located, Span } from '../../source/span.ts'
-import type { DeploymentFault, SettingInsertionTarget } from '../deployment.ts'
+import type { DeploymentFault, NonCassandraService, SettingInsertionTarget } from '../deployment.ts'
 import type { StartupFacts } from '../runtime-facts.ts'
 import type { SkippedInput } from '../skipped-input.ts'
+import type { ContainerMount, InitFolder } from './container-mount.ts'
 
 /** The placeholder for a value that the platform supplies when the container starts, such as the pod's address. */
 export const runTimeValue = '${value of the machine}'
@@ -22,26 +23,6 @@ export interface ContainerVariable {
   readonly value: MappedText
   /** The span of the variable's name. Findings about the variable itself are reported here. */
   readonly name: Span
-}
-
-/** A mount or image layer that covers the base image's own files. */
-export interface ContainerMount {
-  /** The absolute path of a file or folder in the container, without a trailing slash. */
-  readonly target: string
-  /**
-   * A file, or the files of a folder by relative path. `unknown`: the content only exists on the machine. `as-image`: a
-   * new volume, which is populated with the image's own files.
-   */
-  readonly content: SourceFile | ReadonlyMap<string, SourceFile> | 'unknown' | 'as-image'
-  /** The content is copied into an image layer, so other files in the target folder remain. */
-  readonly isLayer?: boolean
-  /** `always` means a ConfigMap or Compose config, which cannot be mounted as writable. */
-  readonly isReadOnly: boolean | 'always'
-  /** An init container may write configuration files into the volume. */
-  readonly isWrittenByInit?: boolean
-  /** The source is outside the workspace or has a variable, and `content` is assumed from the end of its path. */
-  readonly isAssumed?: boolean
-  readonly span: Span
 }
 
 export interface Container {
@@ -98,15 +79,14 @@ export interface CassandraContainer {
   readonly environmentScript?: RenderedFile
   readonly faults: readonly DeploymentFault[]
   readonly startup: StartupFacts
+  readonly initFolder: InitFolder | undefined
   /** The paths of the workspace files that the node is built from. */
   readonly usedPaths: readonly string[]
   readonly skipped: readonly SkippedInput[]
 }
 
-export interface NonNodeContainer {
+export interface NonNodeContainer extends Pick<NonCassandraService, 'reason' | 'tool' | 'replacedServer'> {
   readonly kind: 'no-node'
-  /** A short phrase, such as `runs only cqlsh`. */
-  readonly reason: string
   readonly skipped?: readonly SkippedInput[]
 }
 

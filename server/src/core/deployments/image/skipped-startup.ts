@@ -7,6 +7,7 @@ import { listFileAspects, listJvmOptionAspects, listSettingAspects } from '../se
 import { type SkippedInput, skipUnknownDefaults } from '../skipped-input.ts'
 import { type Container, runTimeValue } from './container.ts'
 import { listImageVariables } from './image-variables.ts'
+import { initFolderPath } from './init-folder.ts'
 import { listEditedSettings } from './rewritten-settings.ts'
 import type { ConfigEdit } from './script-effects.ts'
 import type { ContainerStartCommand } from './start-command.ts'
@@ -73,7 +74,7 @@ function listUnreadMounts(files: readonly StartupFile[]): readonly SkippedInput[
 function listUnreadInitScripts({ container, image }: Startup): readonly SkippedInput[] {
   const reason = 'The ConfigMap with the init scripts was not found in the workspace. It may contain a schema.'
   return (image.entryPoint === 'bitnami' ? container.mounts : [])
-    .filter(({ target }) => target.startsWith('/docker-entrypoint-initdb.d'))
+    .filter(({ target }) => target.startsWith(initFolderPath))
     .filter(({ content, isReadOnly }) => content === 'unknown' && isReadOnly === 'always')
     .map(({ span }) => ({ span, reason, affects: ['replication', 'authentication', 'settings'] }))
 }

@@ -26,6 +26,7 @@ import type { CassandraContainer, Container, ContainerStartResult } from './cont
 import { findIgnoredImageVariables } from './ignored-variables.ts'
 import { identifyContainerImage, identifyOtherDatabase } from './image-name.ts'
 import { getSettingsWithImageVariables } from './image-variables.ts'
+import { readInitFolder } from './init-folder.ts'
 import type { EntrypointEditedFile } from './line-substitution.ts'
 import { runOfficialEntryPoint, writeExplicitImageVariables } from './official-entry-point.ts'
 import {
@@ -34,6 +35,7 @@ import {
   translateGoogleSampleImage,
   translateUnknownImageVariables,
 } from './other-entry-points.ts'
+import { findReplacedServer } from './replaced-server.ts'
 import { listEditedSettings, markSettingsUnknown } from './rewritten-settings.ts'
 import { mayRunCassandraInUnknownImage, runsNonCassandraApplication } from './server-evidence.ts'
 import { listSkippedStartupInput, listUnreadScripts } from './skipped-startup.ts'
@@ -51,11 +53,13 @@ export function simulateContainerStart(container: Container): ContainerStartResu
     image.entryPoint === 'bitnami' ? /^(?:entrypoint|run|setup)\.sh$/ : officialEntryPointPattern
   const command = analyzeStartCommand(container, image.version?.value, entryPointPattern)
   const skipped = listUnreadScripts(command)
-  if (command.kind === 'helper') return { kind: 'no-node', reason: `runs only ${command.program}`, skipped }
+  const createHelper = (reason: string) =>
+    ({ kind: 'no-node', reason, skipped, replacedServer: findReplacedServer(container, command) }) as const
+  if (command.kind === 'helper') return { ...createHelper(`runs only ${command.program}`), tool: command.program }
   if (image.entryPoint === 'other' && command.kind !== 'bypassed' && runsNonCassandraApplication(container))
     return { kind: 'no-node', reason: 'runs an application, although its image has "cassandra" in its name' }
   if (command.kind === 'unknown' && !looksLikeServer(container))
-    return { kind: 'no-node', reason: 'starts a program that is not in the workspace', skipped }
+    return createHelper('starts a program that is not in the workspace')
   return renderNodeFiles(resolveStartup(container, image, command))
 }
 
@@ -106,7 +110,10 @@ function renderNodeFiles(startup: Startup): CassandraContainer {
     ...(image.version ? { version: image.version } : {}),
     isAssumed: hasUnknownEntryPoint(startup),
     settingsLocation: getSettingsLocation(startup),
-    cassandraYaml: toRenderedFile(yamlText, `${path}/cassandra.yaml`, declaration),
+    cassandraYaml: {
+      ...toRenderedFile(yamlText, `${path}/cassandra.yaml`, declaration),
+      ...(startsWithMountedYaml(startup) && { isWhole: true }),
+    },
     ...(isFromImage && hasStandardFiles(image) && !image.version ? { omitsImageDefaults: true } : {}),
     rackdc: toRenderedFile(rackdcText, `${path}/cassandra-rackdc.properties`, declaration),
     ...(topology ? { topology } : {}),
@@ -114,6 +121,7 @@ function renderNodeFiles(startup: Startup): CassandraContainer {
     jvmOptions: startup.jvmOptions.flatMap(file => getUneditedFile(file) ?? []),
     faults,
     startup: readStartupFacts(startup, joinShellCode(command)),
+    initFolder: readInitFolder(startup),
     usedPaths: [...files.flatMap(({ lookup }) => getMountedFile(lookup) ?? []), ...command.scripts].map(
       file => file.path,
     ),
@@ -137,6 +145,9 @@ function getUneditedFile({ lookup, edits }: StartupFile): SourceFile | undefined
 /** Checks whether something that was not read may replace any file. */
 const hasUnknownFiles = ({ container, command }: Startup): boolean =>
   container.hasUnknownFiles === true || (command.kind !== 'unknown' && command.unreadScripts.length > 0)
+
+const startsWithMountedYaml = (startup: Startup): boolean =>
+  getUneditedFile(startup.yaml) !== undefined && !hasUnknownEntryPoint(startup) && !hasUnknownFiles(startup)
 
 /** Returns cassandra.yaml as the entrypoint finds it. Settings written by scripts that run earlier are unknown. */
 function getInitialYaml(startup: Startup): { readonly text: MappedText; readonly isFromImage: boolean } {

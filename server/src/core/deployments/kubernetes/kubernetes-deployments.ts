@@ -4,8 +4,10 @@
  */
 
 import { memoize } from '../../cache/memoize.ts'
+import { unique } from '../../collections/lists.ts'
 import type { RenderedFile } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
+import { listScriptedBuilds } from '../compose/scripted-builds.ts'
 import { listDeclarationCandidates } from '../declaration-candidates.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
 import { readDeploymentsWithinNodeLimit } from '../node-limit.ts'
@@ -55,8 +57,7 @@ export function readKubernetesDeployments(sources: DeploymentSources): readonly 
   const helm = buildHelmReleases(sources, overlays)
   const kustomized = { ...overlays, objects: [...overlays.objects, ...helm.objects] }
   const mayDeclareNodes = (kind: string) => kubernetesWorkloadKinds.has(kind) || databaseKindPattern.test(kind)
-  const plainObjects = scans
-    .flatMap(scan => scan.manifests)
+  const plainObjects = unique([...scans.flatMap(scan => scan.manifests), ...listManifestsWithBuiltImages(sources)])
     .filter(
       ({ kind, file }) => (mayDeclareNodes(kind) || isKubernetesListKind(kind)) && !kustomized.usedPaths.has(file.path),
     )
@@ -86,6 +87,16 @@ export function readKubernetesDeployments(sources: DeploymentSources): readonly 
     ...scans.flatMap(({ schemas }) => (schemas.length > 0 ? [createSchemaDeployment(schemas)] : [])),
   ]
   return addHelmOutput(deployments, helm)
+}
+
+/** Only the Dockerfile of an image that a script builds may show that it runs Cassandra. */
+function listManifestsWithBuiltImages(sources: DeploymentSources): readonly KubernetesManifest[] {
+  const tags = listScriptedBuilds(sources).flatMap(build => build.tags)
+  const namesImage = (text: string) => tags.some(tag => text.includes(tag))
+  return (tags.length === 0 ? [] : listDeclarationCandidates(sources.byPath))
+    .filter(({ text }) => namesImage(text))
+    .flatMap(listManifests)
+    .filter(({ file, part }) => namesImage(file.text.slice(part.start, part.end)))
 }
 
 /** Creates a deployment for CQL without nodes. Like a CQL file, it belongs to the closest cluster. */

@@ -6,6 +6,8 @@
 import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import type { SourceFile } from '../../source/source-file.ts'
+import { findScriptedImage, listScriptedBuilds } from '../compose/scripted-builds.ts'
+import { cacheWithFileReads } from '../compose/tracked-sources.ts'
 import { listDeclarationCandidates } from '../declaration-candidates.ts'
 import type { DeployedNode, Deployment, DeploymentSources } from '../deployment.ts'
 import { separateIsolatedNodes } from '../isolated-nodes.ts'
@@ -206,10 +208,13 @@ function getCachedWorkload(
     manifests,
     built,
   }: { readonly manifests: readonly KubernetesManifest[]; readonly built: readonly KubernetesObject[] },
-  { cache }: DeploymentSources,
+  sources: DeploymentSources,
 ): KubernetesWorkloadPods {
   const key = `workload:${object.file.path}:${object.namespace ?? ''}:${object.kind}/${object.name.value}`
   const findMaps = () => resolveConfigMaps(object, manifests, built)
-  const configMaps = cache.getOrCompute(`maps of ${key}`, [object, manifests, ...built], findMaps)
-  return cache.getOrCompute(key, [object, ...configMaps.values()], () => readWorkloadPods(object, configMaps))
+  const configMaps = sources.cache.getOrCompute(`maps of ${key}`, [object, manifests, ...built], findMaps)
+  const builds = listScriptedBuilds(sources)
+  return cacheWithFileReads(sources, { key, inputs: [object, ...configMaps.values(), ...builds] }, files =>
+    readWorkloadPods(object, configMaps, image => findScriptedImage(files, builds, image)),
+  )
 }

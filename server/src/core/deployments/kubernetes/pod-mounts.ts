@@ -6,7 +6,7 @@
 import type { SourceFile } from '../../source/source-file.ts'
 import { trimEndChars } from '../../strings/trim.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
-import type { ContainerMount } from '../image/container.ts'
+import type { ContainerMount } from '../image/container-mount.ts'
 import { type ConfigMaps, findConfigMapData, toConfigMapFile } from './config-maps.ts'
 import { findManifestField, readKubernetesListField, readManifestString } from './resource-fields.ts'
 

@@ -4,11 +4,13 @@
  */
 
 import { lazy } from '../../cache/memoize.ts'
+import { omitUndefined } from '../../collections/omit-undefined.ts'
 import { listOriginFiles } from '../../source/rendered-file.ts'
 import { joinPath } from '../../source/source-file.ts'
 import type { Located } from '../../source/span.ts'
 import { toMappedScalar } from '../../syntax/yaml/mapped-scalar.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
+import type { ServiceImage } from '../compose/service-image.ts'
 import type { DeployedNode, NonCassandraService } from '../deployment.ts'
 import type { CassandraContainer, Container } from '../image/container.ts'
 import { toShellCode } from '../image/script-effects.ts'
@@ -64,15 +66,22 @@ export function findPodTemplate({ root, kind }: KubernetesObject): YamlNode | un
   return findManifestField(root, ...(podTemplatePaths[kind] ?? []))
 }
 
-export function readWorkloadPods(object: KubernetesObject, configMaps: ConfigMaps): KubernetesWorkloadPods {
+/** `findImage` returns the build of an image that a script of the workspace builds. */
+export function readWorkloadPods(
+  object: KubernetesObject,
+  configMaps: ConfigMaps,
+  findImage: (name: string) => ServiceImage | undefined,
+): KubernetesWorkloadPods {
   const { value: name, span } = object.name
   const template = findPodTemplate(object) ?? object.root
   const replicas = readReplicaCount(object)
   const count = 'value' in replicas ? replicas : { value: 1, span }
   const start = (container: YamlNode, index: number) => {
     const pod: PodInstance = { name: getPodName(object, count.value, index), object, template }
-    const declared = createContainer(pod, container, configMaps)
-    return { pod, container, declared, result: simulateContainerStart(declared) }
+    const own = createContainer(pod, container, configMaps)
+    const built = findImage(own.image.value)
+    const declared = built ? applyBuiltImage(own, built) : own
+    return { pod, container, declared, built, result: simulateContainerStart(declared) }
   }
   const started = readKubernetesListField(template, 'spec', 'containers').map(container => start(container, 0))
   const servers = isJob(object) ? [] : started.filter(({ result }) => result?.kind === 'node')
@@ -105,12 +114,33 @@ export function readWorkloadPods(object: KubernetesObject, configMaps: ConfigMap
     getPods: lazy(buildPods),
     nonNodes: started.flatMap(({ result }) => {
       if (!result || (result.kind === 'node' && !isJob(object))) return []
-      return [{ name, span, reason: result.kind === 'no-node' ? result.reason : 'is a job, not a long-running node' }]
+      if (result.kind === 'node') return [{ name, span, reason: 'is a job, not a long-running node' }]
+      return [{ name, span, reason: result.reason, replacedServer: isJob(object) ? undefined : result.replacedServer }]
     }),
-    usedPaths: servers.flatMap(({ result }) =>
-      result?.kind === 'node' ? [...result.usedPaths, ...listMountedPaths(result)] : [],
+    usedPaths: servers.flatMap(({ result, built }) =>
+      result?.kind === 'node'
+        ? [...result.usedPaths, ...listMountedPaths(result), ...[built?.dockerfilePath ?? []].flat()]
+        : [],
     ),
     skipped: [...containerInput, ...(isNode ? [...objectInput, ...('value' in replicas ? [] : [replicas])] : [])],
+  }
+}
+
+/** As in Compose, `command` replaces both the entrypoint and the command of the image. */
+function applyBuiltImage(container: Container, built: ServiceImage): Container {
+  const { entryPoint = built.entryPoint, command = container.entryPoint ? undefined : built.command } = container
+  // A source of variables that was not read may override those of the image.
+  const inherited = container.mayHaveMoreVariables ? [] : built.variables
+  return {
+    ...container,
+    ...omitUndefined({ entryPoint, command, buildScripts: built.buildScripts }),
+    image: built.image,
+    variables: new Map([...inherited, ...container.variables]),
+    mayHaveMoreVariables: container.mayHaveMoreVariables || built.hasUnknownFiles === true,
+    hasUnknownFiles: container.hasUnknownFiles === true || built.hasUnknownFiles === true,
+    workingDir: container.workingDir ?? built.workingDir,
+    mounts: [...built.mounts, ...container.mounts],
+    skipped: [...(built.skipped ?? []), ...(container.skipped ?? [])],
   }
 }
 

@@ -3,13 +3,13 @@
 import { addToGroup } from '../../collections/group-by.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
-import { dirName } from '../../source/source-file.ts'
-import { getSeedHost } from '../node/loopback-seeds.ts'
+import { listAncestorFolders } from '../../source/source-file.ts'
+import { broadcastsLoopback, getSeedHost } from '../node/loopback-seeds.ts'
 import type { Node } from '../node/node.ts'
 import { findCustomClusterName } from './cluster-name.ts'
 import { findServiceOrPodIdentity, type NodeUnionFind, setsIntersect } from './node-groups.ts'
-import { getDeclaringPath, type NodeFolderPosition, splitNameIntoWords } from './node-layout.ts'
-import { listNodeHostNames } from './seed-targets.ts'
+import { countCommonFolders, getDeclaringPath, type NodeFolderPosition, splitNameIntoWords } from './node-layout.ts'
+import { createEndpointLookup, listNodeHostNames } from './seed-targets.ts'
 
 export interface NodeClusteringState {
   readonly nodes: readonly Node[]
@@ -33,6 +33,7 @@ const maxCandidates = 32
 export function mergeBySeeds(grouping: NodeClusteringState): ReadonlyMap<Node, readonly string[]> {
   const { nodes, groups } = grouping
   const index = buildSeedIndex(grouping)
+  const findByEndpoint = createEndpointLookup(nodes.filter(({ deployed }) => !deployed))
   const unresolved = new Map<Node, string[]>()
   const merged = new Set<readonly Node[]>()
   const mergeWith = (node: Node, targets: readonly Node[]) => {
@@ -41,17 +42,29 @@ export function mergeBySeeds(grouping: NodeClusteringState): ReadonlyMap<Node, r
     if (targets.length > maxCandidates) merged.add(targets)
   }
   for (const node of nodes) {
-    const folders = listAncestorFolders(node)
+    const folders = listAncestorFolders(getDeclaringPath(node))
     for (const { value: seed } of knownValue(node.seeds) ?? []) {
       const host = getSeedHost(seed)
       const targets = isLoopback(host)
-        ? []
+        ? findOnSameHost(node, findByEndpoint(seed))
         : findTargets(node, { host, isAddress: seed.address !== undefined }, folders, index)
       if (targets.length === 0 && host !== '') addToGroup(unresolved, node, host)
       mergeWith(node, targets)
     }
   }
   return unresolved
+}
+
+/** A loopback seed with another port than the node's own is the nearest file of that port and cluster name. */
+function findOnSameHost(node: Node, candidates: readonly Node[]): readonly Node[] {
+  if (node.deployed || !broadcastsLoopback(node)) return []
+  const getProximity = (other: Node) => countCommonFolders(getDeclaringPath(node), getDeclaringPath(other))
+  return candidates
+    .slice(0, maxCandidates)
+    .filter(other => knownValue(other.storagePort) !== knownValue(node.storagePort))
+    .filter(other => knownValue(other.clusterName) === knownValue(node.clusterName))
+    .sort((a, b) => getProximity(b) - getProximity(a))
+    .slice(0, 1)
 }
 
 function buildSeedIndex({ nodes, getPosition }: NodeClusteringState): SeedIndex {
@@ -65,7 +78,7 @@ function buildSeedIndex({ nodes, getPosition }: NodeClusteringState): SeedIndex 
       const byFolder = belowFolder.get(host)
       if (!byFolder) continue
       if (scope !== undefined) addToGroup(inScope, `${scope}\n${host}`, node)
-      for (const folder of listAncestorFolders(node)) addToGroup(byFolder, folder, node)
+      for (const folder of listAncestorFolders(getDeclaringPath(node))) addToGroup(byFolder, folder, node)
     }
     if (scope !== undefined)
       servicesByScope.set(
@@ -74,13 +87,6 @@ function buildSeedIndex({ nodes, getPosition }: NodeClusteringState): SeedIndex 
       )
   }
   return { getPosition, inScope, belowFolder, servicesByScope }
-}
-
-/** Lists the folders that contain the node, innermost first. */
-function listAncestorFolders(node: Node): readonly string[] {
-  const folders = [dirName(getDeclaringPath(node))]
-  while (folders.at(-1) !== '') folders.push(dirName(folders.at(-1)!))
-  return folders
 }
 
 /**

@@ -12,7 +12,7 @@ import type { Located } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import type { Node, SeedEntry } from '../node/node.ts'
 import type { Cluster, Datacenter } from './cluster.ts'
-import { createHostNameResolver, indexNodesByAddress } from './seed-targets.ts'
+import { createEndpointLookup, createHostNameResolver, indexNodesByAddress } from './seed-targets.ts'
 
 export interface ResolvedSeed {
   readonly entry: Located<SeedEntry>
@@ -42,6 +42,7 @@ export const getResolvedSeedMap: (cluster: Cluster) => SeedMap = memoize(cluster
   const allLists = new Map<Node, readonly ResolvedSeed[]>()
   let isComplete = true
   const resolveHostName = createHostNameResolver(cluster.nodes)
+  const findByEndpoint = createEndpointLookup(cluster.nodes)
   const resolve = (node: Node, seeds: readonly Located<SeedEntry>[]) => {
     const seedList: ResolvedSeed[] = []
     for (const entry of seeds) {
@@ -54,6 +55,8 @@ export const getResolvedSeedMap: (cluster: Cluster) => SeedMap = memoize(cluster
   }
   const resolveTarget = (node: Node, { value }: Located<SeedEntry>): ResolvedSeed['target'] => {
     if (value.text === '') return 'empty'
+    const [atEndpoint, second] = findByEndpoint(value)
+    if (atEndpoint && !second && !atEndpoint.deployed?.container) return atEndpoint
     if (value.host === 'localhost') return node
     if (value.address === undefined) return 'name'
     if (isLoopback(value.address)) {

@@ -1,12 +1,26 @@
 /** Indexes that map the entries of a seed list to the nodes that they refer to. */
-import { addToGroup } from '../../collections/group-by.ts'
-import type { Node } from '../node/node.ts'
+import { lazy } from '../../cache/memoize.ts'
+import { addToGroup, groupBy } from '../../collections/group-by.ts'
+import { knownValue } from '../../source/fact.ts'
+import { getSeedHost } from '../node/loopback-seeds.ts'
+import type { Node, SeedEntry } from '../node/node.ts'
 
 /** Indexes nodes by their addresses. Loopback addresses are not indexed. */
 export function indexNodesByAddress(nodes: readonly Node[]): ReadonlyMap<string, readonly Node[]> {
   const byAddress = new Map<string, Node[]>()
   for (const node of nodes) for (const address of node.knownAddresses) addToGroup(byAddress, address, node)
   return byAddress
+}
+
+/** Creates a lookup for the nodes that broadcast the address of a seed and have its port, as on a shared host. */
+export function createEndpointLookup(nodes: readonly Node[]): (seed: SeedEntry) => readonly Node[] {
+  const getIndex = lazy(() =>
+    groupBy(
+      nodes,
+      ({ addresses, storagePort }) => `${knownValue(addresses.effectiveBroadcast)} ${knownValue(storagePort)}`,
+    ),
+  )
+  return seed => (seed.port === undefined ? noNodes : (getIndex().get(`${getSeedHost(seed)} ${seed.port}`) ?? noNodes))
 }
 
 /** Lists the lowercase names of a node: its service, pod or inventory host, and the host name that it broadcasts. */

@@ -7,9 +7,10 @@
  * - `fragment`: a part of another file.
  * - `base`: the file that the files of the nodes below it were derived from.
  * - `shipped`: one of a collection of default files, as Cassandra versions ship them.
+ * - `image`: a file that a container image starts with as it is.
  * - `test`: a test resource.
  */
-export type NodeConfigRole = 'node' | 'template' | 'alternative' | 'fragment' | 'base' | 'shipped' | 'test'
+export type NodeConfigRole = 'node' | 'template' | 'alternative' | 'fragment' | 'base' | 'shipped' | 'image' | 'test'
 
 /**
  * Checks whether a path is a test resource. Only folders below `configFolder`, the folder of the governing
@@ -40,6 +41,8 @@ export function describeNonNodeRole(role: Exclude<NodeConfigRole, 'node' | 'temp
       return 'is the base for the node files in its subfolders'
     case 'shipped':
       return 'is one of several default files from Cassandra distributions'
+    case 'image':
+      return 'goes into a container image, which can start any number of nodes'
     case 'test':
       return 'is a test resource'
   }

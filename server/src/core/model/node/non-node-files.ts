@@ -1,35 +1,54 @@
 /**
- * Finds cassandra.yaml files that look like nodes in isolation, but are copies of the default file or the base of other
- * files.
+ * Finds cassandra.yaml files that look like nodes in isolation, but are copies of the default file, the base of other
+ * files, or part of an image.
  */
 
 import { addToGroup } from '../../collections/group-by.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
+import { knownValue } from '../../source/fact.ts'
 import { dirName, isInFolder } from '../../source/source-file.ts'
+import { copiesIntoImage } from '../../syntax/image-script.ts'
+import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { defaultClusterName } from '../cluster/cluster-name.ts'
+import { hasReachableAddress } from './loopback-seeds.ts'
 import type { Node } from './node.ts'
 import type { NodeConfigRole } from './node-role.ts'
 
 /** Finds the nodes that turn out not to be nodes once all files are known, with their actual roles. */
-export function findNonNodeConfigRoles(nodes: readonly Node[]): ReadonlyMap<Node, NodeConfigRole> {
+export function findNonNodeConfigRoles(
+  nodes: readonly Node[],
+  files: readonly ParsedFile[],
+): ReadonlyMap<Node, NodeConfigRole> {
   const roles = new Map<Node, NodeConfigRole>()
   for (const node of findDefaultFiles(nodes)) roles.set(node, 'shipped')
   for (const node of findBaseFiles(nodes)) roles.set(node, 'base')
+  for (const node of findImageFiles(nodes, files)) roles.set(node, 'image')
   return roles
+}
+
+/** A file with an address of its own fits only one container, so it stays a node. */
+function findImageFiles(nodes: readonly Node[], files: readonly ParsedFile[]): readonly Node[] {
+  const scripts = files.filter(parsed => parsed.kind === 'image-script')
+  return nodes.filter(node => {
+    const { counted, deployed, yaml, yamlIsShared, config } = node
+    if (!counted || deployed || !yaml || yamlIsShared || config.span || hasReachableAddress(node)) return false
+    return scripts.some(script => copiesIntoImage(script, yaml.file.path))
+  })
 }
 
 /** One default file may be the node on this machine, and two may run on two of its addresses. */
 const minCollectionSize = 3
 
-/** Finds files without a location or cluster name of their own that all broadcast the same loopback address. */
+/** Finds files without a location or cluster name of their own that all have the same loopback address and port. */
 function findDefaultFiles(nodes: readonly Node[]): readonly Node[] {
   const byAddress = new Map<string, Node[]>()
   for (const node of nodes) {
-    const { counted, deployed, yamlIsShared, rackdc, clusterName, addresses, config } = node
+    const { counted, deployed, yamlIsShared, rackdc, clusterName, addresses, storagePort, config } = node
     const address = addresses.effectiveBroadcast
     if (!counted || deployed || yamlIsShared || rackdc || config.files || config.address) continue
     if (clusterName.kind !== 'known' || clusterName.value !== defaultClusterName) continue
-    if (address.kind === 'known' && isLoopback(address.value)) addToGroup(byAddress, address.value, node)
+    if (address.kind === 'known' && isLoopback(address.value))
+      addToGroup(byAddress, `${address.value} ${knownValue(storagePort) ?? 7000}`, node)
   }
   return [...byAddress.values()].filter(group => group.length >= minCollectionSize).flat()
 }

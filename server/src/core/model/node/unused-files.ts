@@ -1,8 +1,10 @@
 /** Finds cassandra.yaml files that look like nodes but that no node reads. */
 
 import { addToGroup } from '../../collections/group-by.ts'
+import { parseIpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { baseName, dirName, getCommonFolder } from '../../source/source-file.ts'
+import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import { findCustomClusterName } from '../cluster/cluster-name.ts'
 import {
   createPositionLookup,
@@ -46,6 +48,7 @@ function isCandidate({ deployed, yaml, yamlIsShared, config }: Node): boolean {
 
 const detectorFactories = [
   detectEmptyFiles,
+  detectWordTemplates,
   detectUnmountedCopies,
   detectContainerCopies,
   detectLeftovers,
@@ -73,6 +76,34 @@ function detectEmptyFiles(nodes: readonly Node[]): Detector {
 
 function isEmpty({ yaml }: Node): boolean {
   return yaml !== undefined && !yaml.root && yaml.problems.length === 0 && !yaml.keysMayBeElsewhere
+}
+
+/** Matches `THIS_NODE_IP`, `my-ip`, `CHANGEME`, `<host>` and `x.x.x.x`, but not `DB3` or `ip-10-0-0-1`. */
+const placeholderWordPattern =
+  /^[^a-z\d.]+$|(?:^|[_-])(?:ip|addr|address)(?:[_-]here)?$|^[A-Z\d]{1,40}_[A-Z\d_]+$|[^\w.:-]|^x{1,3}\.x/
+
+function hasPlaceholderAddress({ yaml }: Node): boolean {
+  return ['listen_address', 'broadcast_address'].some(key => {
+    const value = findYamlEntry(yaml?.root, key)?.value
+    return value?.kind === 'scalar' && !value.placeholder && isPlaceholderWord(value.text)
+  })
+}
+
+const isPlaceholderWord = (text: string): boolean => !parseIpAddress(text) && placeholderWordPattern.test(text)
+
+/** Detects a file with a word in place of its address, if other files of its cluster have that word filled in. */
+function detectWordTemplates(nodes: readonly Node[]): Detector {
+  const results = nodes.filter(node => !hasPlaceholderAddress(node))
+  if (results.length === nodes.length) return detectNothing
+  const seeds = new Set(results.flatMap(listSeeds))
+  return node => {
+    if (!hasPlaceholderAddress(node) || listEndpoints(node).some(host => seeds.has(host.toLowerCase())))
+      return undefined
+    const name = knownValue(node.clusterName) ?? ''
+    const result = results.find(other => knownValue(other.clusterName) === name || /^[A-Z]+(?:_[A-Z]+)+$/.test(name))
+    const why = 'has a placeholder for its address, so it is treated as the template of the other nodes'
+    return result && { name: baseName(getNodeCassandraYamlPath(node)), why }
+  }
 }
 
 /**

@@ -7,6 +7,7 @@ import { fileEntity, nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNodeStartupErrors, type WithVersionNote } from '../../model/node/settings-validation.ts'
 import { knownValue } from '../../source/fact.ts'
+import { isWholeFile } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import type { StartupError } from '../../validation/cassandra-yaml/startup/startup-error.ts'
@@ -73,7 +74,7 @@ seed_provider:
 `,
   valid: '#- cluster: 1x1',
   *check(node) {
-    if (node.yaml?.template) return
+    if (node.yaml?.template && !isWholeFile(node.yaml.file)) return
     if (node.yaml && isEmptyConfig(node.yaml)) yield reportEmptyFile(node.yaml.file)
     const missing = getNodeStartupErrors(node).filter(({ kind }) => kind === 'missing')
     const misspelled = getMisspelledSettings(node)

@@ -1,5 +1,6 @@
 /** Parser for cassandra.yaml, which may also be a template. */
 import { hasTemplateSuffix, stripTemplateSuffix } from '../../source/placeholder.ts'
+import { isWholeFile } from '../../source/rendered-file.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
 import { findMergeConflict } from '../merge-conflict.ts'
@@ -66,7 +67,7 @@ function parseUncached(file: SourceFile): ParsedCassandraYaml {
   const rootProblems = checkRootIsMapping(file, root, problems)
   const isFragment = isFragmentFile(file, mapping)
   // Even when rendered, the template would lack required settings, so the rest of the configuration must be elsewhere.
-  const isExcerpt = template && requiredSettings.some(key => !findYamlEntry(mapping, key))
+  const isExcerpt = template && !isWholeFile(file) && requiredSettings.some(key => !findYamlEntry(mapping, key))
   return {
     kind: 'cassandra-yaml',
     file,

@@ -39,10 +39,12 @@ const getTargetKind = ({ path }: SourceFile) => matchAnsibleTargetFile(baseName(
 export function inferAnsibleFileTasks(
   repository: AnsibleRepository,
   getProximity: (folder: string) => number,
+  unusedRoles: ReadonlySet<string>,
 ): InferredTasks | undefined {
   const templatesByRoot = new Map<string, SourceFile[]>()
   for (const file of repository.templates)
     if (getTargetKind(file)) addToGroup(templatesByRoot, getAnsibleTemplateRoot(file.path), file)
+  for (const folder of unusedRoles) templatesByRoot.delete(folder)
   const cassandraRoots = [...templatesByRoot].filter(([, files]) => files.some(file => getTargetKind(file) === 'yaml'))
   const maxProximity = Math.max(...cassandraRoots.map(([root]) => getProximity(root)))
   const [first, ...ties] = cassandraRoots.filter(([root]) => getProximity(root) === maxProximity)

@@ -54,6 +54,8 @@ export interface PlaybookRun {
   readonly matchedPlays: Set<Play>
   /** The plays that write or may write a node's files. */
   readonly writingPlays: Set<Play>
+  /** The folders of the roles that have run. */
+  readonly usedRoles: Set<string>
   /** A task writes a file whose name may depend on the inventory. */
   mayWriteFiles: boolean
   /** Something that was not read, such as a missing role, may define any variable. */
@@ -77,6 +79,7 @@ export function createPlaybookRun(
     hostGaps: [],
     matchedPlays: new Set(),
     writingPlays: new Set(),
+    usedRoles: new Set(),
     mayWriteFiles: false,
     mayDefineVariables: false,
     taskCount: 0,

@@ -265,6 +265,7 @@ export function runRole(use: RoleUse, scope: TaskScope, targets: readonly TaskTa
     skipMissingRole(use, role !== undefined, scope, targets)
     return
   }
+  run.usedRoles.add(role.folder)
   const roles = listWithDependencies(role, scope)
   const { inherited } = scope.roleVariables
   const roleScope: TaskScope = {

@@ -1,0 +1,95 @@
+/**
+ * Finds the CQL scripts that nothing runs, such as notes and superseded schemas. That is only known in a project whose
+ * deployment runs other scripts. Elsewhere, someone may run any of them by hand.
+ */
+
+import { lazy } from '../../cache/memoize.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import { stripTemplateSuffix } from '../../source/placeholder.ts'
+import {
+  baseName,
+  dirName,
+  isInFolder,
+  joinPath,
+  listAncestorFolders,
+  type SourceFile,
+} from '../../source/source-file.ts'
+import { hasCqlExtension, isDocumentation, listPathWords } from '../../syntax/cql/script-mentions.ts'
+import type { ParsedFile } from '../../syntax/parsed-file.ts'
+import type { Model } from '../build-model.ts'
+import { isTestResource } from '../node/node-role.ts'
+
+/** Creates a test for the path of such a script. The files are searched when it is first asked about a script. */
+export function createUnrunScriptTest(
+  { configs }: Pick<Model, 'configs'>,
+  files: readonly ParsedFile[],
+): (path: string) => boolean {
+  const scripts = new Set(files.flatMap(({ kind, file }) => (kind === 'cql' ? file.path : [])))
+  const getUnrun = lazy(() => {
+    const projects = groupBy(files, ({ file }) => dirName(configs.getConfig(file.path).file?.path ?? ''))
+    return new Set(
+      [...projects].flatMap(([base, own]) =>
+        listUnrunScripts(own.filter(({ file }) => !isTestResource(file.path, base))),
+      ),
+    )
+  })
+  return path => scripts.has(path) && getUnrun().has(path)
+}
+
+function listUnrunScripts(files: readonly ParsedFile[]): readonly string[] {
+  const scripts = files.flatMap(({ kind, file }) => (kind === 'cql' ? file : []))
+  const paths = scripts.map(({ path }) => path)
+  const users = files.flatMap(({ kind, file }) =>
+    /^(?:unrecognised|image-script|client-config)$/.test(kind) && !isDocumentation(file.path) ? file : [],
+  )
+  const runsScripts = (file: SourceFile) =>
+    listPathWords(file).some(hasCqlExtension) || listNamedScripts(file, paths).length > 0
+  if (!listDeploymentFiles(files).some(runsScripts)) return []
+  const run = new Set(users.flatMap(file => listNamedScripts(file, paths)))
+  const byPath = new Map(scripts.map(file => [file.path, file]))
+  // The loop also visits the scripts that it adds.
+  for (const path of run)
+    if (/\bsource '/i.test(byPath.get(path)!.text))
+      for (const included of listNamedScripts(byPath.get(path)!, paths)) run.add(included)
+  return paths.filter(path => !run.has(path))
+}
+
+/** Lists the Compose files, manifests, Ansible files and Dockerfiles, and the shell scripts that they name. */
+function listDeploymentFiles(files: readonly ParsedFile[]): readonly SourceFile[] {
+  const candidates = files.flatMap(({ kind, file }) => (kind === 'unrecognised' || kind === 'image-script' ? file : []))
+  // Hidden files configure pipelines and tools.
+  const declarations = candidates.filter(({ path }) => /\.ya?ml$|dockerfile/i.test(path) && !/(?:^|\/)\.\w/.test(path))
+  const names = new Set(declarations.flatMap(listPathWords).map(baseName))
+  return [...declarations, ...candidates.filter(({ path }) => path.endsWith('.sh') && names.has(baseName(path)))]
+}
+
+/** Lists the scripts that a file names, and those in a folder that it names without picking any of them. */
+function listNamedScripts(file: SourceFile, scripts: readonly string[]): readonly string[] {
+  const words = listPathWords(file)
+  const bases = listAncestorFolders(file.path).flatMap(folder => [folder, joinPath(folder, 'files')])
+  const resolve = (word: string, folders = bases) => folders.map(base => joinPath(base, word.replace(/^\*\//, '')))
+  const folders = new Set(words.flatMap(word => (/^[./]+$/.test(word) ? [] : resolve(word))))
+  const byName = groupBy(scripts, path => baseName(stripTemplateSuffix(path)))
+  const named = words.flatMap(word => {
+    const name = baseName(word)
+    const matches = name.includes('*') ? scripts.filter(path => matchesGlob(path, name)) : (byName.get(name) ?? [])
+    if (matches.length === 0) return []
+    // A path in a container or on a host ends like that of its script, which usually comes from a named folder.
+    const end = word.slice(word.lastIndexOf('/', word.lastIndexOf('/') - 1) + 1)
+    const preferences = [
+      (path: string) => word.includes('/') && resolve(dirName(word) || '/').includes(dirName(path)),
+      (path: string) => folders.has(path),
+      (path: string) => word.includes('/') && `/${path}`.endsWith(`/${end}`),
+      (path: string) => listAncestorFolders(path).some(folder => folder !== '' && folders.has(folder)),
+      (path: string) => isInFolder(path, dirName(file.path)),
+    ]
+    return preferences.map(test => matches.filter(test)).find(list => list.length > 0) ?? matches
+  })
+  const pickedFrom = new Set(named.map(dirName))
+  return [...named, ...scripts.filter(path => folders.has(dirName(path)) && !pickedFrom.has(dirName(path)))]
+}
+
+function matchesGlob(path: string, glob: string): boolean {
+  const name = baseName(stripTemplateSuffix(path))
+  return hasCqlExtension(glob) && name.startsWith(glob.split('*', 1)[0]!) && name.endsWith(glob.split('*').at(-1)!)
+}

@@ -1,0 +1,80 @@
+/** Reports a client whose keyspace nothing in its Compose project creates. */
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { findClosestName } from '../../strings/closest-name.ts'
+import { defineRule } from '../rule.ts'
+
+export default defineRule({
+  id: 'client/keyspace-not-created',
+  scope: 'file',
+  effects: ['breaks-later'],
+  certainty: 'proven',
+  versions: 'all',
+  title: 'client keyspace that nothing creates',
+  description: joinParagraphs(
+    'Reports a client of a local Compose cluster whose keyspace no script, program or README creates.',
+    joinSentences(
+      'The rule is silent if anything that Foretell cannot read may create the keyspace.',
+      'Examples are an unknown image, a missing script, a migration library and an external volume.',
+    ),
+  ),
+  rationale: joinSentences(
+    'A new node has only the system keyspaces, and a driver cannot open a session for a keyspace that does not exist.',
+    'The `schema-action` of Spring Data creates tables, but not the keyspace.',
+  ),
+  remedy: joinSentences(
+    'Correct the name, or create the keyspace before the client starts.',
+    'In Compose, run `cqlsh HOST -f FILE` in a service that the client waits for with `condition: service_completed_successfully`.',
+  ),
+  sources: ['Java driver: InvalidKeyspaceException'],
+  invalid: `
+#- compose.yaml
+services:
+  db:
+    image: cassandra:5.0
+  shop:
+    build: .
+#- src/main/resources/application.properties
+spring.cassandra.contact-points=db
+spring.cassandra.local-datacenter=datacenter1
+spring.cassandra.keyspace-name=shop
+#                              ^^^^ warning[client/keyspace-not-created]: keyspace shop
+`,
+  valid: `
+#- compose.yaml
+services:
+  db:
+    image: cassandra:5.0
+  schema:
+    image: cassandra:5.0
+    restart: on-failure
+    volumes:
+      - ./schema.cql:/schema.cql
+    command: cqlsh db -f /schema.cql
+  shop:
+    build: .
+    depends_on:
+      schema: { condition: service_completed_successfully }
+#- schema.cql
+CREATE KEYSPACE IF NOT EXISTS shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1};
+#- src/main/resources/application.properties
+spring.cassandra.contact-points=db
+spring.cassandra.local-datacenter=datacenter1
+spring.cassandra.keyspace-name=shop
+`,
+  *check({ setupProblems = [] }) {
+    for (const { span, keyspace, others } of setupProblems.filter(problem => problem.kind === 'keyspace-not-created')) {
+      const similar = findClosestName(keyspace, others)
+      yield {
+        span,
+        headline: `Nothing creates keyspace ${keyspace}, so this client will fail to connect`,
+        detail: joinSentences(
+          'On a new volume, Cassandra has only the system keyspaces.',
+          others.length > 0 && msg`The files create only ${others}.`,
+        ),
+        help: similar
+          ? `Use keyspace \`${similar}\`, or create \`${keyspace}\` before the client starts`
+          : `Run \`CREATE KEYSPACE\` with cqlsh in a service that the client waits for`,
+      }
+    }
+  },
+})
