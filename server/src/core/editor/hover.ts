@@ -110,7 +110,11 @@ function findHoverInFile(snapshot: Snapshot, parsed: ParsedFile, offset: number)
 function getOccurrenceHover(snapshot: Snapshot, occurrence: NameOccurrence): LayeredHover | undefined {
   const { span } = occurrence
   const keyspace = findKeyspace(snapshot, occurrence)
-  if (keyspace) return { span, keyspace, ...renderKeyspaceHoverLayers(keyspace) }
+  if (keyspace) {
+    const { isWeak, ...layers } = renderKeyspaceHoverLayers(keyspace)
+    // Looking for a remedy runs the rules, which the hover of a healthy keyspace should not wait for.
+    return { span, ...layers, ...(isWeak && { keyspace }) }
+  }
   const markdown = renderEntityHover(occurrence)
   return markdown === undefined ? undefined : { span, markdown }
 }

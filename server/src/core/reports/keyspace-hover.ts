@@ -46,6 +46,8 @@ export function renderKeyspaceHover(keyspace: Keyspace): string {
 export function renderKeyspaceHoverLayers(keyspace: Keyspace): {
   readonly markdown: string
   readonly background?: string
+  /** Some single failure breaks the level in use. */
+  readonly isWeak?: boolean
 } {
   const result = computeSingleFailureTolerance(keyspace)
   const inCluster = keyspace.cluster
@@ -74,7 +76,10 @@ export function renderKeyspaceHoverLayers(keyspace: Keyspace): {
   ]
     .filter(Boolean)
     .join('\n\n')
-  return { markdown, background }
+  const isWeak = (inUse?.rows ?? []).some(row =>
+    failureKinds.some(kind => (row.judge(kind)?.verdict ?? 'survives') !== 'survives'),
+  )
+  return { markdown, background, isWeak }
 }
 
 const isOnSingleNode = ({ cluster }: Keyspace): boolean => cluster !== undefined && isSingleNodeWithoutGoal(cluster)

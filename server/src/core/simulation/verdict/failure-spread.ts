@@ -1,6 +1,7 @@
 /** Tells how many units are like the one that decides a row of the scorecard, so that the row blames none by chance. */
 
 import { type FailureUnit, resolveFailureUnits } from '../../analysis/network/reachability.ts'
+import { memoize } from '../../cache/memoize.ts'
 import { assessRequest, type RequestAssessment } from '../assessment/assess-request.ts'
 import { addDownNodes } from '../assessment/down-node-impact.ts'
 import { listUnits } from '../assessment/single-failures.ts'
@@ -29,7 +30,7 @@ export function findFailureSpread(
   const { kind, unit, assessment, isTruncated } = row
   const down = new Set(scenario.snapshot?.down.map(({ name }) => name as string))
   const triesEachNode = kind === 'node' && down.size > 0
-  // The effect of a tunnel or gateway is worded with the nodes that it cuts off.
+  // The effect of a tunnel is worded with the nodes that it cuts off.
   if (kind === 'tunnel' || isTruncated || (triesEachNode && topology.nodes.length > maxNodesTried))
     return { units: 'some' }
   const units = triesEachNode
@@ -41,8 +42,12 @@ export function findFailureSpread(
     const node = other.kind === 'node' && topology.nodes.find(({ name }) => name === other.name)
     return node ? node.datacenter : undefined
   }
+  // Outcomes are cached by the identity of their failure.
+  const getFailure = memoize((other: FailureUnit) =>
+    addDownNodes(scenario, resolveFailureUnits(topology, simulated.network, [other]).failure),
+  )
   const assess = (other: FailureUnit, request: RequestResult): RequestAssessment | undefined => {
-    const failure = addDownNodes(scenario, resolveFailureUnits(topology, simulated.network, [other]).failure)
+    const failure = getFailure(other)
     const certain = assessRequest({ basis: scenario, failure, onlyCertain: true }, request)
     return certain?.result === 'unknown' ? assessRequest({ basis: scenario, failure }, request) : certain
   }
@@ -63,13 +68,15 @@ export function findFailureSpread(
     group.every(other => hasSameEffect(other, followsUnit ? locate(other) : undefined))
   if (isAlike(units, false)) return { units: 'all', isLocal: false }
   if (isLocal && isAlike(units, true)) return { units: 'all', isLocal }
-  const neighbors = units.filter(other => home !== undefined && locate(other) === home)
-  if (home && isAlike(neighbors, false)) return { units: 'datacenter', datacenter: home }
   const breaksAny = (other: FailureUnit): boolean =>
     formatUnitName(other) !== formatUnitName(unit) &&
     assessment.results.some(
       request => isSameRequest(request, affected[0]!) && assess(other, request)?.result === 'fails',
     )
+  const neighbors = units.filter(other => locate(other) === home)
+  // Naming one datacenter must not suggest that the others are safe.
+  if (home && isAlike(neighbors, false) && !units.some(other => locate(other) !== home && breaksAny(other)))
+    return { units: 'datacenter', datacenter: home }
   // A node stands for others in its rack.
   return { units: kind === 'node' || units.some(breaksAny) ? 'some' : 'one' }
 }
