@@ -14,7 +14,10 @@ const pasteUri = vscode.Uri.from({ scheme: pasteScheme, path: '/Pasted output' }
 const captureCommand = 'nodetool status; nodetool describecluster; nodetool ring'
 
 export interface PastedOutput extends vscode.Disposable {
-  /** Analyzes the selected text or the clipboard in place of the previous paste, and opens the what-if panel. */
+  /**
+   * Analyzes the selected text or the clipboard. Output of nodetool replaces the previous paste and opens the what-if
+   * panel. An error message is diagnosed with that paste.
+   */
   analyze(): Promise<void>
   save(): Promise<void>
   discard(): Promise<void>
@@ -27,7 +30,8 @@ export function createPastedOutput(
 ): PastedOutput {
   let text: string | undefined
   const changed = new vscode.EventEmitter<vscode.Uri>()
-  const send = (output: string) => requestPaste(client, { output, uri: pasteUri.toString() })
+  const send = (output: string) =>
+    requestPaste(client, { output, uri: pasteUri.toString(), replication: whatIf.getReplication() })
   const setText = async (output: string | undefined) => {
     text = output
     changed.fire(pasteUri)
@@ -48,11 +52,14 @@ export function createPastedOutput(
   return {
     async analyze() {
       const selected = getSelectedText()
-      const output = selected ?? (await vscode.env.clipboard.readText())
-      const { problem, clusters, explanation } = await send(output)
-      if (explanation !== undefined) return reports.show('Error Message', explanation)
+      const isWhole = selected.includes('\n')
+      // A selection within one line is a leftover, unless it is an error message.
+      const ofLine = !isWhole && selected.trim().includes(' ') ? await send(selected) : undefined
+      const output = isWhole ? selected : await vscode.env.clipboard.readText()
+      const { problem, clusters, explanation } = ofLine?.explanation ? ofLine : await send(output)
+      if (explanation !== undefined) return reports.show('Diagnosis', explanation)
       if (problem !== undefined)
-        return showProblem(`Cannot analyze the ${selected === undefined ? 'clipboard' : 'selection'}. ${problem}`)
+        return showProblem(`Cannot analyze the ${isWhole ? 'selection' : 'clipboard'}. ${problem}`)
       await setText(output)
       whatIf.show({ cluster: clusters[0]!, lose: [] })
     },
@@ -69,10 +76,9 @@ export function createPastedOutput(
   }
 }
 
-/** A selection within one line is usually a leftover, and cannot be a whole output. */
-function getSelectedText(): string | undefined {
+function getSelectedText(): string {
   const editor = vscode.window.activeTextEditor
-  return editor && !editor.selection.isSingleLine ? editor.document.getText(editor.selection) : undefined
+  return editor?.document.getText(editor.selection) ?? ''
 }
 
 function showProblem(message: string): void {

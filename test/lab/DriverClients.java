@@ -2,6 +2,8 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.loadbalancing.NodeDistance;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -29,21 +31,25 @@ public class DriverClients {
       }
       var session = sessions.get(request.folder);
       var results = new ArrayList<String>();
-      for (var statement : request.statements) results.add(execute(session, statement));
+      var errors = new HashMap<String, String>();
+      for (var statement : request.statements) results.add(execute(session, statement, errors));
       var remoteNodes = new ArrayList<String>();
       for (var node : session.getMetadata().getNodes().values())
         if (node.getDistance() == NodeDistance.REMOTE)
           remoteNodes.add(node.getBroadcastRpcAddress().orElseThrow().getAddress().getHostAddress());
-      System.out.println(mapper.writeValueAsString(Map.of("results", results, "remoteNodes", remoteNodes)));
+      System.out.println(mapper.writeValueAsString(Map.of("results", results, "errors", errors, "remoteNodes", remoteNodes)));
     }
     System.exit(0);
   }
 
-  private static String execute(CqlSession session, String statement) {
+  private static String execute(CqlSession session, String statement, Map<String, String> errors) {
     try {
       session.execute(statement);
       return "ok";
     } catch (DriverException error) {
+      var trace = new StringWriter();
+      error.printStackTrace(new PrintWriter(trace));
+      errors.putIfAbsent(error.getClass().getSimpleName(), trace.toString());
       return error.getClass().getSimpleName();
     }
   }

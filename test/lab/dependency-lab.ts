@@ -19,8 +19,9 @@ import {
   waitUntil,
   withNodes,
 } from './cassandra-node.ts'
+import { findWrongDiagnosis } from './driver-errors.ts'
 import type { ClusterDescription } from './failure-cluster.ts'
-import { type LabClient, startDriver, writeWorkspace } from './java-driver.ts'
+import { type DriverResponse, type LabClient, startDriver, writeWorkspace } from './java-driver.ts'
 import { type Connection, countPeersWithTokens, executeCql, type Login, openConnection } from './native-protocol.ts'
 import { measureWithRetries, simulate } from './predictions.ts'
 
@@ -30,6 +31,8 @@ interface Experiment extends ClusterDescription {
   readonly failures: readonly string[]
   /** Any other exception does not confirm a predicted failure. */
   readonly exceptions: readonly string[]
+  /** What the first cause of `explain` must say about the first of the `exceptions`. */
+  readonly trueCause: RegExp
   /** With this many nodes down, it depends on the statements whether requests fail, so the verdict is unknown. */
   readonly undecidedAt?: number
   /** Runs once the schema exists. */
@@ -74,6 +77,7 @@ const authentication: Experiment = {
   },
   failures: ['node3', 'node2'],
   exceptions: ['UnauthorizedException'],
+  trueCause: /system_auth` has too few live replicas|`cassandra` is read at QUORUM/,
   async prepare(connection) {
     for (const statement of [
       `CREATE ROLE IF NOT EXISTS ${ordinary.name} WITH PASSWORD = '${ordinary.password}' AND LOGIN = true`,
@@ -100,6 +104,7 @@ const views: Experiment = {
   failures: ['node6', 'node5'],
   undecidedAt: 1,
   exceptions: ['WriteFailureException', 'WriteTimeoutException'],
+  trueCause: /materialized view/,
 }
 
 const experiments: Readonly<Record<string, Experiment>> = { authentication, views }
@@ -131,20 +136,22 @@ async function startCluster(version: string, home: string, experiment: Experimen
   return processes
 }
 
-/** Asks nodetool, because CQL needs the role that may have become unreadable. */
+/** Asks nodetool, because CQL needs the role that may have become unreadable. Returns its last output. */
 async function waitForFailureDetection(
   version: string,
   nodes: readonly LabNode[],
   down: readonly string[],
-): Promise<void> {
+): Promise<string> {
+  let status = ''
   for (const [index, { name }] of nodes.entries()) {
     if (down.includes(name)) continue
     await waitUntil(`${name} sees ${down.length} nodes as down`, async () => {
-      const status = await runNodetool(version, { jmxPort: getJmxPort(index) }, ['status'])
+      status = await runNodetool(version, { jmxPort: getJmxPort(index) }, ['status'])
       if (status.match(/^UN /gm)?.length === nodes.length - down.length) return true
       return pause(3000, false)
     })
   }
+  return status
 }
 
 /**
@@ -170,7 +177,7 @@ async function runExperiment(version: string, home: string, experiment: Experime
     const down = failures.slice(0, round)
     const failingVerdict = down.length === experiment.undecidedAt ? 'unknown' : 'fails'
     for (const name of down) await killNode(processes.get(name)!)
-    await waitForFailureDetection(version, nodes, down)
+    const status = await waitForFailureDetection(version, nodes, down)
     for (const [name, { keyspace, datacenter = 'dc1' }] of Object.entries(clients))
       for (const operation of ['read', 'write'] as const) {
         const selection = ['--keyspace', keyspace, '--client-dc', datacenter, '--operation', operation]
@@ -178,9 +185,16 @@ async function runExperiment(version: string, home: string, experiment: Experime
         const statements = listStatements(operation, round)
         const matches = (errors: readonly string[]): boolean =>
           errors.every(error => exceptions.includes(error)) && result === (errors.length > 0 ? failingVerdict : 'ok')
-        const listErrors = async () => (await execute(name, statements)).results.filter(text => text !== 'ok')
-        const errors = await measureWithRetries(listErrors, matches)
-        if (!matches(errors)) mismatchCount++
+        const listErrors = ({ results }: DriverResponse) => results.filter(text => text !== 'ok')
+        const response = await measureWithRetries(
+          () => execute(name, statements),
+          measured => matches(listErrors(measured)),
+        )
+        const errors = listErrors(response)
+        const trace = response.errors[exceptions[0]!]
+        const wrong = trace && (await findWrongDiagnosis(join(home, name), status, trace, experiment.trueCause))
+        if (trace) console.log(wrong ? `WRONG first cause for ${wrong}` : `explain names the cause of ${exceptions[0]}`)
+        if (!matches(errors) || wrong) mismatchCount++
         const real = [`${errors.length} of ${statements.length} ${operation}s failed`, ...new Set(errors)].join(', ')
         console.log(
           `${matches(errors) ? 'same   ' : 'DIFFERS'} ${down.join(', ') || 'no node'} down, ${name}: ${real}; verdict ${result}`,

@@ -5,6 +5,7 @@
 
 import { appendFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { findWrongDiagnosis } from './driver-errors.ts'
 import { type FailureCluster, nodes, rangeKeys, schemaStatements } from './failure-cluster.ts'
 import { type DriverResponse, type LabClient, startDriver, writeWorkspace } from './java-driver.ts'
 import { type Comparison, measureWithRetries, simulate, toVerdict } from './predictions.ts'
@@ -36,8 +37,14 @@ const statementsByOperation = {
 /** Any other result, such as a timeout, does not confirm a predicted failure. */
 const conclusiveResults = ['ok', 'UnavailableException', 'AllNodesFailedException', 'NoNodeAvailableException']
 
+/** Every error in this lab comes from the nodes that were killed. */
+const trueCause = /nodes are down/i
+
 export interface DriverLab {
-  /** Reads and writes every token range as each client, and compares the results with the simulated workloads. */
+  /**
+   * Reads and writes every token range as each client. Compares the results with the simulated workloads, and the
+   * diagnosis of each error with its true cause.
+   */
   compareWorkloads(): Promise<Comparison>
   /** Kills the only remote node of a client unless it is already down, and compares that client's workloads. */
   compareWithoutRemoteNode(): Promise<Comparison>
@@ -54,6 +61,8 @@ export async function startDriverLab(cluster: FailureCluster, home: string): Pro
   }
   const compare = async (selected: readonly LabClient[]): Promise<Comparison> => {
     const mismatches: string[] = []
+    let diagnosisCount = 0
+    const status = await cluster.runNodetool('status')
     const args = cluster.killed.flatMap(({ name }) => ['--lose', `node:${name}`])
     for (const client of selected) {
       const { workloads } = await simulate(join(home, getClientName(client)), [...args, '--keyspace', client.keyspace])
@@ -68,9 +77,14 @@ export async function startDriverLab(cluster: FailureCluster, home: string): Pro
         const line = `${getClientName(client)} ${operation}: real ${real}, predicted ${predicted}`
         appendFileSync(join(home, 'results.txt'), `${cluster.killed.map(({ name }) => name)} down: ${line}\n`)
         if (!matches(response)) mismatches.push(line)
+        for (const error of matches(response) && operation === 'write' ? Object.values(response.errors) : []) {
+          const wrong = await findWrongDiagnosis(join(home, getClientName(client)), status, error, trueCause)
+          diagnosisCount++
+          if (wrong) mismatches.push(`${getClientName(client)}: wrong first cause for ${wrong}`)
+        }
       }
     }
-    return { total: selected.length * Object.keys(statementsByOperation).length, mismatches }
+    return { total: selected.length * Object.keys(statementsByOperation).length + diagnosisCount, mismatches }
   }
   return {
     compareWorkloads: () => compare(allClients),

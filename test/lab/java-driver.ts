@@ -59,6 +59,8 @@ export function writeWorkspace(folder: string, version: string, cluster: Cluster
 export interface DriverResponse {
   /** For each statement, `ok` or the class of the exception. */
   readonly results: readonly string[]
+  /** The first stack trace of each class of exception. */
+  readonly errors: Readonly<Record<string, string>>
   /** The addresses of the nodes that the driver has chosen for failover. */
   readonly remoteNodes: readonly string[]
 }

@@ -179,5 +179,18 @@ test('a pasted error message is explained with the findings of the workspace', a
   lsp = await startLspSession({ ...createFiles(), 'schema.cql': schema })
   const params = { output: 'Cannot achieve consistency level ALL', uri: 'foretell-paste:/Pasted' }
   const { explanation } = await lsp.request<PasteResponse>('foretell/paste', params)
-  expect(explanation).toMatch(/^A request at ALL failed[\s\S]*schema\.cql:1: [\s\S]*Likely causes/)
+  expect(explanation).toMatch(/^ALL on keyspace shop needs 5 of 5[\s\S]*\[schema\.cql:1\]\(<command:.*schema\.cql/)
+})
+
+test('an error message is diagnosed with the previous paste and the entered replication', async () => {
+  lsp = await startLspSession({})
+  const status = formatStatus(createRunningNodes(['UN', 'DN', 'UN']))
+  await lsp.request('foretell/paste', { output: status, uri: 'foretell-paste:/Pasted' })
+  const diagnose = async (replication: string) => {
+    const params = { output: 'Cannot achieve consistency level QUORUM', uri: 'foretell-paste:/Pasted', replication }
+    return (await lsp.request<PasteResponse>('foretell/paste', params)).explanation
+  }
+  expect(await diagnose('dc1:2')).toContain('because 10.1.0.2 is down (Pasted output)')
+  expect(await diagnose('dc1:3')).toContain('does not show that')
+  expect(await diagnose('gone:3')).not.toContain('you entered')
 })

@@ -17,6 +17,7 @@ import { readBaseline, updateBaseline } from './baseline-file.ts'
 import { type CheckRequest, matchesRuleSelector, meetsSeverityThreshold, parseCheckRequest } from './check-request.ts'
 import type { CheckRun } from './check-run.ts'
 import { getCoverageStatus } from './coverage.ts'
+import { createLogInputError } from './explain.ts'
 import { applySafeFixes, type FixResult, summarizeFixes } from './fix-files.ts'
 import type { CliHost } from './host.ts'
 import { stdinPath } from './host.ts'
@@ -29,6 +30,7 @@ import { listInputFileIds, requireSafeOutput, writeReport } from './write-report
 export async function runCheckCommand(argv: readonly string[], host: CliHost): Promise<number> {
   const request = parseCheckRequest(argv)
   const workspace = await loadCheckWorkspace(request, host)
+  rejectLogFile(request, workspace, host)
   const baselineId = request.baseline === undefined ? undefined : host.getFileId('', request.baseline)
   requireSafeOutput(
     request.outputFile,
@@ -77,6 +79,15 @@ async function loadCheckWorkspace(request: CheckRequest, host: CliHost): Promise
     },
     host,
   )
+}
+
+/** Throws a UsageError with the diagnosis if the only path is a log. */
+function rejectLogFile({ paths, allowEmpty }: CheckRequest, workspace: LoadedWorkspace, host: CliHost): void {
+  const { snapshot, root } = workspace
+  if (paths.length !== 1 || allowEmpty || listConfigurationPaths(snapshot).some(workspace.isRequested)) return
+  const file = snapshot.parsed.get(host.toRootRelativePath(root, paths[0]!))?.file
+  const error = file && createLogInputError(paths[0]!, file.text, host)
+  if (error) throw error
 }
 
 /** Returns a predicate for the findings that the paths, `--cluster`, `--select` and `--ignore` select. */

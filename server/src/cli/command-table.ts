@@ -348,19 +348,21 @@ export const commandTable = {
     examples: ['foretell report', 'foretell report -o cluster.html'],
   },
   explain: {
-    synopsis: 'RULE|"ERROR TEXT"',
-    summary: 'Explain a rule or an error message',
+    synopsis: 'RULE|"ERROR TEXT"|LOG_FILE|-',
+    summary: 'Explain a rule, or diagnose an error message or a log',
     description:
       'Shows what a rule checks, why the problem matters and how to fix it. Includes an example and sources.\n\n' +
-      'Given an error message or a log line in quotes, says what it means and lists up to three likely causes. ' +
-      'Findings in the working directory that can cause it come first. Other text searches the rule ids and titles. ' +
-      'The exit status is 0 for a rule id or a matching error message, and 2 otherwise.',
+      'Given an error message in quotes, a log file, or "-" for standard input, says what the error means and lists ' +
+      'up to three likely causes. The files and saved nodetool output in the working directory show the findings ' +
+      'and the failures behind it, and rule out other causes. Other text searches the rule ids and titles. ' +
+      'The exit status is 0 for a rule id or a recognized error, and 2 otherwise.',
     maxPositionals: 1,
     listFirstArguments: () => listRuleEntries().map(({ id }) => id),
-    options: { format: format('pretty', 'markdown') },
+    options: { replication: scenarioOptions.replication, format: format('pretty', 'markdown') },
     examples: [
       'foretell explain seeds/too-few',
       'foretell explain "Unable to gossip with any peers"',
+      'foretell explain system.log',
       'foretell explain keepalive',
     ],
   },

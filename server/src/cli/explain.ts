@@ -1,12 +1,13 @@
-/** `foretell explain RULE`: prints the documentation of a rule, or explains an error message. */
-import { type RecognizedError, recognizeError } from '../core/help/errors/explain-error.ts'
+/** `foretell explain`: prints the documentation of a rule, or diagnoses an error message or a log. */
+import { type ErrorReading, readError, recognizeError } from '../core/help/errors/recognize-error.ts'
 import { buildRulePage, findRuleById, listRuleTitles, renderRulePage } from '../core/help/rule-page.ts'
+import { buildDiagnosisDocument } from '../core/reports/diagnosis/diagnosis-document.ts'
 import { buildReportListBlock, type ReportBlock, renderMarkdown } from '../core/reports/document.ts'
-import { buildErrorDocument } from '../core/reports/error-report.ts'
+import { selectScenarios } from '../core/reports/select-scenarios.ts'
 import { findClosestName } from '../core/strings/closest-name.ts'
 import { parseCliArguments } from './arguments.ts'
-import type { CliHost } from './host.ts'
-import { loadWorkspace } from './load-workspace.ts'
+import { type CliHost, stdinPath } from './host.ts'
+import { type LoadedWorkspace, loadWorkspace } from './load-workspace.ts'
 import { renderTerminalDocument } from './print-document.ts'
 import { printRulePage } from './print-rule-page.ts'
 import { createTerminalLayout } from './terminal-text.ts'
@@ -15,7 +16,7 @@ import { UsageError } from './usage.ts'
 export async function runExplainCommand(argv: readonly string[], host: CliHost): Promise<number> {
   const { values, positionals } = parseCliArguments('explain', argv)
   const [query] = positionals
-  if (query === undefined) throw new UsageError('Missing rule. Example: foretell explain seeds/too-few')
+  if (query === undefined) throw new UsageError('Missing rule or error. Example: foretell explain seeds/too-few')
   const isMarkdown = values.format === 'markdown'
   const layout = createTerminalLayout(host.terminal)
   const rule = findRuleById(query)
@@ -25,31 +26,80 @@ export async function runExplainCommand(argv: readonly string[], host: CliHost):
     )
     return 0
   }
-  const error = recognizeError(query)
-  if (!error) throw createUnknownRuleError(query)
-  // A word such as "keepalive" is a search, even if an error message also contains it.
-  const matches = findRulesByName(query).map(({ id, title }) => `${id}: ${title}`)
-  const document =
-    matches.length > 0
-      ? buildReportListBlock('Rules with a matching id or title', matches)
-      : explainWithWorkspace(error, host)
+  const document = await explainText(query, values.replication, host)
   host.write(isMarkdown ? renderMarkdown(document) : renderTerminalDocument(document, layout))
   return 0
 }
 
-/** Explains an error with the workspace of the working directory. Problems with its files are left to `check`. */
-export function explainWithWorkspace(error: RecognizedError, host: CliHost): readonly ReportBlock[] {
+async function explainText(
+  query: string,
+  replication: string | undefined,
+  host: CliHost,
+): Promise<readonly ReportBlock[]> {
+  const log = await readLog(query, host)
+  const error = readError(log ?? query)
+  // A word such as "keepalive" is a search, even if an error message also contains it.
+  const matches = log === undefined ? findRulesByName(query) : []
+  if (matches.length > 0 && error.source !== 'none')
+    return buildReportListBlock(
+      'Rules with a matching id or title',
+      matches.map(({ id, title }) => `${id}: ${title}`),
+    )
+  const isSearch = matches.length > 0 || (error.source === 'none' && !error.entry.includes(' '))
+  const document = isSearch ? undefined : diagnoseInWorkspace(error, host, replication)
+  if (document) return document
+  if (log === undefined) throw createUnknownRuleError(query)
+  const source = query === stdinPath ? 'standard input' : query
+  throw new UsageError(`No error or warning of Cassandra, a driver or WireGuard was found in ${source}.`)
+}
+
+/** Returns the text of standard input or of a file, or undefined if the argument names neither. */
+async function readLog(query: string, host: CliHost): Promise<string | undefined> {
+  const isStdin = query === stdinPath
+  const looksLikeLog = /^\S{1,1000}\.(?:log|txt|out)(?:\.\d{1,3})?$/.test(query)
+  const file = isStdin ? { ok: true as const, value: await host.readStdin() } : host.readFile('', query)
+  if (!file.ok && !looksLikeLog) return undefined
+  const reason = file.ok ? file.value.readError : file.error.reason
+  if (file.ok && reason === undefined) return file.value.text
+  throw new UsageError(`Cannot read ${isStdin ? 'standard input' : query}: ${reason}`)
+}
+
+/** Returns the error for a command that got a log instead of configuration, or undefined for any other text. */
+export function createLogInputError(source: string, text: string, host: CliHost): UsageError | undefined {
+  const error = recognizeError(text)
+  const document = error && diagnoseInWorkspace(error, host)
+  if (!document) return undefined
+  const answer = renderTerminalDocument(document, createTerminalLayout({ ...host.terminal, colors: false }))
+  return new UsageError(
+    `${source} looks like a log or an error message, so nothing was checked.`,
+    '',
+    ...answer.trimEnd().split('\n'),
+  )
+}
+
+function diagnoseInWorkspace(
+  error: ErrorReading,
+  host: CliHost,
+  replication?: string,
+): readonly ReportBlock[] | undefined {
+  const workspace = loadWorkingDirectory(host)
+  const selected = workspace && replication !== undefined && selectScenarios(workspace.snapshot, { replication })
+  if (selected && !selected.ok) throw new UsageError(selected.error)
+  const formatPath = (path: string) => host.formatPath(workspace!.root, path)
+  return buildDiagnosisDocument(error, workspace?.snapshot, { replication, formatPath })
+}
+
+/** Problems with the files are left to `check`. */
+function loadWorkingDirectory(host: CliHost): LoadedWorkspace | undefined {
   const folder = host.resolveWorkspaceRoot('.') || '.'
-  if (!host.isSharedFolder?.(folder) || host.findForetellFileAbove(folder)) {
-    try {
-      const request = { paths: [folder], cassandra: undefined, config: undefined }
-      const { snapshot, root } = loadWorkspace(request, { ...host, writeStderr: () => undefined })
-      return buildErrorDocument(error, snapshot, path => host.formatPath(root, path))
-    } catch (failure) {
-      if (!(failure instanceof UsageError)) throw failure
-    }
+  if (host.isSharedFolder?.(folder) && !host.findForetellFileAbove(folder)) return undefined
+  try {
+    const request = { paths: [folder], cassandra: undefined, config: undefined }
+    return loadWorkspace(request, { ...host, writeStderr: () => undefined })
+  } catch (failure) {
+    if (failure instanceof UsageError) return undefined
+    throw failure
   }
-  return buildErrorDocument(error, undefined, path => path)
 }
 
 /** Lists the rules whose id contains the text or, if there are none, the rules whose title contains it. */

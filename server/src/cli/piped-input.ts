@@ -1,7 +1,6 @@
 /** Standard input as the path `-`, for the output of tools such as `helm template` and `docker compose config`. */
 
 import { unique } from '../core/collections/lists.ts'
-import { recognizeError } from '../core/help/errors/explain-error.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 import {
   detectableFormats,
@@ -9,10 +8,8 @@ import {
   stdinComposePath,
   stdinName,
 } from '../core/syntax/content-detection.ts'
-import { explainWithWorkspace } from './explain.ts'
+import { createLogInputError } from './explain.ts'
 import type { CliHost, PipedInput } from './host.ts'
-import { renderTerminalDocument } from './print-document.ts'
-import { createTerminalLayout } from './terminal-text.ts'
 import { UsageError } from './usage.ts'
 
 /** Reads standard input, and returns a host that provides it. Throws a UsageError if the text cannot be analyzed. */
@@ -22,22 +19,13 @@ export async function attachPipedInput(host: CliHost): Promise<CliHost> {
   if (input.text.trim() === '')
     throw new UsageError('Standard input is empty. Check whether the command before the pipe failed.')
   const path = detectPathByContent(input.text)
-  const error = path === undefined ? recognizeError(input.text) : undefined
-  if (error)
-    throw new UsageError(
-      'Standard input looks like a log or an error message, so nothing was checked.',
-      '',
-      ...renderTerminalDocument(
-        explainWithWorkspace(error, host),
-        createTerminalLayout({ ...host.terminal, colors: false }),
-      )
-        .trimEnd()
-        .split('\n'),
-    )
   if (path === undefined)
-    throw new UsageError(
-      `The format of standard input was not recognized. Expected ${detectableFormats}.`,
-      'For another format, use "foretell check --stdin --stdin-filename NAME".',
+    throw (
+      createLogInputError('Standard input', input.text, host) ??
+      new UsageError(
+        `The format of standard input was not recognized. Expected ${detectableFormats}.`,
+        'For another format, use "foretell check --stdin --stdin-filename NAME".',
+      )
     )
   const file = { ...input, path }
   return {

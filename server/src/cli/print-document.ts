@@ -54,6 +54,10 @@ function printBlock(block: ReportBlock, layout: TerminalLayout): readonly string
       return wrapText(block.text, width)
     case 'list':
       return [...printHeading(block.heading), ...printItems(block.items, width)]
+    case 'places': {
+      const items = block.items.map(({ location, text }) => `${location}: ${text}`)
+      return [...printHeading(block.heading), ...printItems(items, width)]
+    }
     case 'footnote':
       return wrapText(block.text, width).map(paint.faint)
     case 'table':

@@ -2,7 +2,7 @@
  * Library entry point: `import { analyse } from 'foretell'`.
  *
  * Takes files and returns findings and reports, in any JavaScript runtime. It does not access the disk or the network.
- * Every result is what the command line prints with `--format json`.
+ * Every report is what the command line prints with `--format json`.
  */
 
 import { buildCheckReport, type CheckReport } from '../cli/print-json.ts'
@@ -11,7 +11,10 @@ import { lazy } from '../core/cache/memoize.ts'
 import { parseCassandraVersion } from '../core/catalog/cassandra-version.ts'
 import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
 import type { Result } from '../core/control-flow/result.ts'
+import { readError } from '../core/help/errors/recognize-error.ts'
 import { sketchCluster, sketchScenario } from '../core/new-cluster/sketch.ts'
+import { buildDiagnosisDocument } from '../core/reports/diagnosis/diagnosis-document.ts'
+import { renderMarkdown } from '../core/reports/document.ts'
 import { buildFailureReport, type FailureReport, type FailureRequest } from '../core/reports/failure-report.ts'
 import { selectMeshes } from '../core/reports/mesh/select-meshes.ts'
 import { buildNodesReport, type NodesReport, prepareNodesReportForOutput } from '../core/reports/nodes-report.ts'
@@ -20,6 +23,7 @@ import {
   type ResilienceReport,
   type ResilienceRequest,
 } from '../core/reports/resilience-report.ts'
+import { selectScenarios } from '../core/reports/select-scenarios.ts'
 import { removeByteOrderMark } from '../core/source/file-encoding.ts'
 import { type Snapshot, summarizeCheckScope } from '../core/workspace/snapshot.ts'
 import { createWorkspace } from '../core/workspace/workspace.ts'
@@ -66,6 +70,11 @@ export interface Analysis {
   simulate(request: FailureRequest & SketchOption): FailureReport
   /** Reports the smallest failures that make each keyspace unavailable. Throws a RangeError for an unknown name. */
   resilience(request?: ResilienceRequest & SketchOption): ResilienceReport
+  /**
+   * Diagnoses an error message or a log, as `foretell explain --format markdown` does. Returns undefined if the text is
+   * not recognized. Throws a RangeError for an invalid replication.
+   */
+  explain(text: string, options?: { readonly replication?: string }): string | undefined
 }
 
 /**
@@ -108,6 +117,11 @@ export function analyse(files: Iterable<File>, options: Options = {}): Analysis 
       ),
     simulate: request => unwrap(buildFailureReport(...selectInput(request))).report,
     resilience: (request = {}) => unwrap(buildResilienceReport(...selectInput(request))).report,
+    explain(text, { replication } = {}) {
+      unwrap(selectScenarios(snapshot, { replication }))
+      const document = buildDiagnosisDocument(readError(text), snapshot, { replication })
+      return document && renderMarkdown(document)
+    },
   }
 }
 

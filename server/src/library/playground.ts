@@ -3,10 +3,10 @@
 import { buildCheckReport, type CheckReport } from '../cli/print-json.ts'
 import { toolVersion } from '../cli/tool-version.ts'
 import { runToCompletion } from '../core/control-flow/task.ts'
-import { recognizeError } from '../core/help/errors/explain-error.ts'
+import { recognizeError } from '../core/help/errors/recognize-error.ts'
 import { buildClusterMaps, type ClusterMap } from '../core/reports/cluster-map.ts'
+import { buildDiagnosisDocument } from '../core/reports/diagnosis/diagnosis-document.ts'
 import { renderMarkdown } from '../core/reports/document.ts'
-import { buildErrorDocument } from '../core/reports/error-report.ts'
 import { findSmallestFailure, type SmallestFailure } from '../core/reports/smallest-failure.ts'
 import { askWhatIf, type WhatIfQuestion } from '../core/reports/what-if/ask-what-if.ts'
 import { removeByteOrderMark } from '../core/source/file-encoding.ts'
@@ -55,7 +55,8 @@ self.onmessage = ({ data: request }) => {
 /** Returns the meaning and causes of a pasted error message, as Markdown. */
 function explainPaste(files: readonly File[], current: Snapshot): string | undefined {
   const error = files.length === 1 && current.clusters.length === 0 && recognizeError(files[0]!.text)
-  return error ? renderMarkdown(buildErrorDocument(error, undefined, path => path).slice(0, -1)) : undefined
+  const document = error && buildDiagnosisDocument(error, undefined)
+  return document ? renderMarkdown(document.slice(0, -1)) : undefined
 }
 
 /** After an edit, `clusters` has the new maps. A target that the edit has removed gives an error, and can be reset. */

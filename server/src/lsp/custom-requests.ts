@@ -67,9 +67,11 @@ export interface PasteParams {
   readonly output?: string
   /** The read-only document in which the client shows the output. Diagnostics and locations refer to it. */
   readonly uri?: string
+  /** The replication with which to diagnose an error message, as in `SimulateParams`. */
+  readonly replication?: string | undefined
 }
 export interface PasteResponse {
-  /** Set beside `problem` if the text is a known error message: its meaning and causes, as Markdown. */
+  /** Set beside `problem` if the text is an error message or a log: its diagnosis, as Markdown. */
   readonly explanation?: string
   /** The names of the clusters that the output describes. */
   readonly clusters: readonly string[]

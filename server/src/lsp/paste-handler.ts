@@ -1,13 +1,21 @@
-/** Handler for `foretell/paste`, which adds output of nodetool to the session as if it were a file, or removes it. */
+/**
+ * Handler for `foretell/paste`, which adds output of nodetool to the session as if it were a file, or removes it. It
+ * diagnoses any other text as an error message.
+ */
 import { addPastedOutput } from '../core/editor/pasted-output.ts'
-import { recognizeError } from '../core/help/errors/explain-error.ts'
+import { readError } from '../core/help/errors/recognize-error.ts'
+import { buildDiagnosisDocument } from '../core/reports/diagnosis/diagnosis-document.ts'
 import { renderMarkdown } from '../core/reports/document.ts'
-import { buildErrorDocument } from '../core/reports/error-report.ts'
-import { getLastGoodAnalysis } from './analysis.ts'
+import { selectScenarios } from '../core/reports/select-scenarios.ts'
+import { baseName, pastedFileName } from '../core/source/source-file.ts'
+import type { Span } from '../core/source/span.ts'
+import { getAnalysis, getLastGoodAnalysis } from './analysis.ts'
 import type { PasteResponse } from './custom-requests.ts'
 import { findJsonStringProperty } from './from-lsp.ts'
 import { setPaste } from './session.ts'
 import type { LanguageServerSession } from './session-state.ts'
+import { shiftLspPositions, withStaleNotice } from './stale-files.ts'
+import { toCommandUri, toLspLocation } from './to-lsp.ts'
 
 export const failedPasteResponse: PasteResponse = {
   clusters: [],
@@ -16,7 +24,7 @@ export const failedPasteResponse: PasteResponse = {
 
 /** A text that describes no cluster leaves the previous paste in place. */
 export function handlePaste(session: LanguageServerSession, params: unknown): PasteResponse {
-  const [text, uri] = ['output', 'uri'].map(name => findJsonStringProperty(params, name))
+  const [text, uri, replication] = ['output', 'uri', 'replication'].map(name => findJsonStringProperty(params, name))
   if (text === undefined) {
     setPaste(session, undefined)
     return { clusters: [] }
@@ -25,10 +33,28 @@ export function handlePaste(session: LanguageServerSession, params: unknown): Pa
   const { snapshot } = getLastGoodAnalysis(session)
   const result = addPastedOutput(snapshot, text)
   if (!result.ok) {
-    const error = recognizeError(text)
-    const explanation = error && renderMarkdown(buildErrorDocument(error, snapshot, path => path))
+    const explanation = diagnose(session, text, replication)
     return { clusters: [], problem: result.error, ...(explanation && { explanation }) }
   }
   setPaste(session, { uri, text })
   return { clusters: result.value.clusters.map(({ name }) => name) }
+}
+
+/** The replication may have been entered for a cluster that is gone, and is then ignored. */
+function diagnose(session: LanguageServerSession, text: string, entered: string | undefined): string | undefined {
+  const analysis = getAnalysis(session)
+  const { snapshot } = analysis
+  const { toUri } = session.main
+  const toLink = (span: Span) => {
+    const location = shiftLspPositions(analysis, toUri, toLspLocation(span, toUri))
+    return (
+      location && toCommandUri({ name: 'foretell.showPlaces', arguments: [location.uri, location.range.start, []] })
+    )
+  }
+  const document = buildDiagnosisDocument(readError(text), snapshot, {
+    replication: entered && selectScenarios(snapshot, { replication: entered }).ok ? entered : undefined,
+    formatPath: path => (baseName(path) === pastedFileName ? 'Pasted output' : path),
+    toLink,
+  })
+  return document && withStaleNotice(analysis, { markdown: renderMarkdown(document) }).markdown
 }

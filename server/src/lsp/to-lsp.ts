@@ -125,7 +125,7 @@ export function toLspHover(hover: editor.Hover, formats: readonly MarkupKind[] |
   return { contents: toSupportedMarkup(hover.markdown, formats), range: toLspRange(hover.span) }
 }
 
-export const toCommandUri = (command: editor.EditorCommand): string =>
+export const toCommandUri = (command: { readonly name: string; readonly arguments: readonly unknown[] }): string =>
   `command:${command.name}?${encodeURIComponent(JSON.stringify(command.arguments))}`
 
 const completionKinds: { readonly [K in editor.CompletionKind]: CompletionItemKind } = {

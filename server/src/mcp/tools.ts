@@ -158,13 +158,23 @@ export const mcpTools: readonly ToolDefinition[] = [
   },
   {
     name: 'explain',
-    title: 'Explain a rule',
+    title: 'Explain a rule or diagnose an error',
     description:
       'Shows what a rule checks, why it matters, how to fix it, an example and its sources. ' +
-      'Given an error message from Cassandra, Java or WireGuard, says what it means and lists its likely causes.',
+      'Given an error message or a log from Cassandra, a driver or WireGuard, says what it means, which findings ' +
+      'or failures in the workspace are behind it, and its likely causes.',
     input: {
-      rule: z.string().check(z.describe('A rule id from a finding, an error message, or a word to search for.')),
+      rule: z
+        .string()
+        .check(z.describe('A rule id from a finding, an error message, the path of a log, or a word to search for.')),
+      replication: scenarioInputs.replication,
     },
-    toArgv: args => ['explain', '--format=markdown', '--', String(args.rule)],
+    toArgv: ({ rule, replication }) => [
+      'explain',
+      '--format=markdown',
+      ...(replication ? [`--replication=${replication}`] : []),
+      '--',
+      String(rule),
+    ],
   },
 ]

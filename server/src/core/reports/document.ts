@@ -3,7 +3,7 @@
  * command or a setting; everything else is plain text that may come from the user's files.
  */
 
-import { renderMarkdownText } from '../format/escape.ts'
+import { escapeMarkdownText, renderMarkdownText } from '../format/escape.ts'
 import { type ReportStatus, summaryLineStatuses } from '../simulation/wording/summary-lines.ts'
 
 export type { ReportStatus }
@@ -20,6 +20,14 @@ export interface ReportStatusLine {
 export type ReportTableCell =
   string | { readonly text: string; readonly status?: ReportStatus | 'muted'; readonly ascii?: string }
 
+export interface ReportPlace {
+  /** A path and a line, such as `db1/cassandra.yaml:12`. */
+  readonly location: string
+  /** The URI that opens the location. It comes from a front end, and never from the user's files. */
+  readonly link: string | undefined
+  readonly text: string
+}
+
 export type ReportBlock =
   | { readonly kind: 'title'; readonly text: string }
   | { readonly kind: 'statuses'; readonly lines: readonly ReportStatusLine[]; readonly items?: readonly string[] }
@@ -34,6 +42,7 @@ export type ReportBlock =
       readonly notes?: readonly string[]
     }
   | { readonly kind: 'list'; readonly heading: string; readonly items: readonly string[] }
+  | { readonly kind: 'places'; readonly heading: string; readonly items: readonly ReportPlace[] }
   | { readonly kind: 'footnote'; readonly text: string }
 
 export const getCellText = (cell: ReportTableCell): string => (typeof cell === 'string' ? cell : cell.text)
@@ -82,6 +91,8 @@ function renderBlock(block: ReportBlock): string {
       ].join('\n')
     case 'list':
       return `### ${renderMarkdownText(block.heading)}\n\n${renderBullets(block.items)}`
+    case 'places':
+      return `### ${renderMarkdownText(block.heading)}\n\n${block.items.map(renderPlace).join('\n')}`
     case 'paragraph':
     case 'footnote':
       return renderMarkdownText(block.text)
@@ -95,6 +106,11 @@ function renderBlock(block: ReportBlock): string {
         .join('\n\n')
     }
   }
+}
+
+function renderPlace({ location, link, text }: ReportPlace): string {
+  const label = escapeMarkdownText(location)
+  return `- ${link === undefined ? label : `[${label}](<${link}>)`}: ${renderMarkdownText(text)}`
 }
 
 function renderCell(cell: ReportTableCell): string {

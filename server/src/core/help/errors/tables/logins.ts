@@ -55,12 +55,15 @@ export const loginErrors: readonly KnownError[] = [
         tag: 'default-superuser',
         when: ({ level = 'QUORUM', role = 'cassandra' }) => level === 'QUORUM' && role === 'cassandra',
       },
-      cause(
-        'Keyspace `system_auth` names a datacenter that does not exist, or more replicas than there are nodes.',
-        'Compare `DESCRIBE KEYSPACE system_auth` with `nodetool status`.',
-        'replication/unknown-datacenter',
-        'replication/factor-exceeds-nodes',
-      ),
+      {
+        ...cause(
+          'Keyspace `system_auth` names a datacenter that does not exist, or more replicas than there are nodes.',
+          'Compare `DESCRIBE KEYSPACE system_auth` with `nodetool status`.',
+          'replication/unknown-datacenter',
+          'replication/factor-exceeds-nodes',
+        ),
+        tag: 'factor-exceeds-nodes',
+      },
     ],
   },
   {

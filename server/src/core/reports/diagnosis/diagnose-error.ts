@@ -1,0 +1,61 @@
+/** Joins an error message to a workspace: the failure behind its numbers, its findings and lines, and its causes. */
+import type { KnownCause } from '../../help/errors/known-error.ts'
+import type { ErrorReading } from '../../help/errors/recognize-error.ts'
+import type { Span } from '../../source/span.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import { judgeCause } from './cause-evidence.ts'
+import { type MatchingFindings, matchFindings } from './matching-findings.ts'
+import { createLineScorer, findNamedLines } from './message-words.ts'
+import { diagnoseRequest, type RequestDiagnosis } from './request-shortages.ts'
+
+export interface Diagnosis {
+  readonly error: ErrorReading
+  readonly request: RequestDiagnosis | undefined
+  readonly findings: MatchingFindings
+  /** The lines that the message names. Empty if a finding or the replicas explain it. */
+  readonly lines: readonly Span[]
+  /** The causes that the workspace does not disprove, the most likely one first. */
+  readonly causes: readonly KnownCause[]
+  /** The workspace proves all of them. */
+  readonly isProven: boolean
+}
+
+/** `replication` replaces that of the schema, as in a simulation. */
+export function diagnoseError(error: ErrorReading, snapshot: Snapshot | undefined, replication?: string): Diagnosis {
+  const { facts } = error
+  if (!snapshot)
+    return {
+      error,
+      request: undefined,
+      findings: { causing: [], ofKind: [], named: [] },
+      lines: [],
+      causes: error.causes,
+      isProven: false,
+    }
+  const request = diagnoseRequest(snapshot, error, replication)
+  const shortages = request?.shortages ?? []
+  // A timeout can have other causes beside the nodes that are down.
+  const isSettled = request?.isShown && error.kind !== 'timeout'
+  const judged = error.causes
+    .map(cause => ({ cause, evidence: judgeCause(cause.tag, { snapshot, facts, request }) }))
+    .filter(({ evidence }) => evidence !== 'disproved')
+  const proven = judged.filter(({ evidence }) => evidence === 'proven')
+  const remaining = isSettled && proven.length > 0 ? proven : judged
+  const score = createLineScorer(error)
+  const isStated = shortages.length > 0 && shortages.every(({ isAssumed }) => !isAssumed)
+  const keyspaces = isStated ? shortages.map(({ request }) => request.keyspace) : [facts.keyspace ?? []].flat()
+  // The simulation has shown whether the nodes that are down matter to this request.
+  const areDownNodesHarmless =
+    shortages.length > 0 && shortages.every(({ state, hasClients }) => state === 'unknown' || !hasClients)
+  const rules = remaining
+    .flatMap(({ cause }) => cause.rules)
+    .filter(id => !areDownNodesHarmless || id !== 'live/nodes-down')
+  const findings = matchFindings(snapshot, { error, causeRules: rules, keyspaces, score })
+  const rank = ({ cause, evidence }: (typeof judged)[number]): number =>
+    2 * Number(evidence === 'proven') + Number(findings.causing.some(({ rule }) => cause.rules.includes(rule)))
+  const causes = remaining.toSorted((a, b) => rank(b) - rank(a)).map(({ cause }) => cause)
+  const common = { error, request, causes, isProven: remaining === proven }
+  // The words of a failed request, such as its level, are on many lines that have nothing to do with it.
+  if (facts.level !== undefined || request) return { ...common, findings: { ...findings, named: [] }, lines: [] }
+  return { ...common, findings, lines: findings.causing.length > 0 ? [] : findNamedLines(snapshot, score) }
+}

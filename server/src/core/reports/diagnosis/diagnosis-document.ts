@@ -1,0 +1,174 @@
+/** The answer to an error message, as a document. Every front end shows this one. */
+import { groupBy } from '../../collections/group-by.ts'
+import type { FindingOccurrence } from '../../findings/finding.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import type { ErrorKind } from '../../help/errors/known-error.ts'
+import type { ErrorReading, LogWarning } from '../../help/errors/recognize-error.ts'
+import { offsetToPosition } from '../../source/line-index.ts'
+import { redactMessage } from '../../source/redact-secrets.ts'
+import type { Span } from '../../source/span.ts'
+import { redactQuotedLine } from '../../workspace/quoted-lines.ts'
+import { listConfigurationPaths, type Snapshot } from '../../workspace/snapshot.ts'
+import { buildReportListBlock, type ReportBlock } from '../document.ts'
+import { type Diagnosis, diagnoseError } from './diagnose-error.ts'
+import { describeShortages } from './shortage-messages.ts'
+
+export interface DiagnosisOptions {
+  /** Replaces the replication of the schema, in the syntax of `simulate --replication`. */
+  readonly replication?: string | undefined
+  readonly formatPath?: (path: string) => string
+  /** Returns the target of a link to a line. */
+  readonly toLink?: (span: Span) => string | undefined
+}
+
+const maxItems = 3
+const maxQuotedLength = 120
+
+/** Returns undefined if neither the tables, the rules nor the workspace know anything about the text. */
+export function buildDiagnosisDocument(
+  error: ErrorReading,
+  snapshot: Snapshot | undefined,
+  options: DiagnosisOptions = {},
+): readonly ReportBlock[] | undefined {
+  const diagnosis = diagnoseError(error, snapshot, options.replication)
+  const { findings, request } = diagnosis
+  // A single word is a search, and a line alone does not make a text an error.
+  if (error.source === 'none' && (findings.causing.length === 0 || !error.entry.includes(' '))) return undefined
+  const otherFindings = kindHeadings[error.kind]
+  return [
+    ...listParagraphs(diagnosis, snapshot, options).map((text): ReportBlock => ({ kind: 'paragraph', text })),
+    ...buildPlacesBlock('Findings in your files that can cause it', findings.causing.map(toFindingPlace), options),
+    ...buildPlacesBlock(
+      `${findings.causing.length > 0 ? 'Other findings' : 'Findings'} ${otherFindings}`,
+      findings.ofKind.map(toFindingPlace),
+      options,
+    ),
+    ...buildPlacesBlock('Named in the message', listNamedPlaces(diagnosis), options),
+    ...buildPlacesBlock('Where the level is set', listLevelPlaces(diagnosis), options),
+    ...buildCausesBlock(diagnosis),
+    ...buildReportListBlock(
+      'Related rules',
+      findings.causing.length > 0
+        ? []
+        : error.relatedRules.slice(0, maxItems).map(({ id, title }) => `${id}: ${title}`),
+    ),
+    ...buildReportListBlock('Also in the log', error.warnings.map(describeWarning)),
+    {
+      kind: 'footnote',
+      text: describeNextStep(
+        snapshot,
+        request?.shortages.some(({ isAssumed }) => isAssumed),
+      ),
+    },
+  ]
+}
+
+const kindHeadings: { readonly [K in ErrorKind]?: string } = {
+  startup: 'that stop a node',
+  client: 'about clients',
+  query: 'about statements',
+  wireguard: 'about WireGuard',
+}
+
+const quote = (text: string): string => `\`${text.replaceAll('`', "'")}\``
+
+function listParagraphs(
+  { error, request, findings, causes }: Diagnosis,
+  snapshot: Snapshot | undefined,
+  { formatPath = path => path, replication }: DiagnosisOptions,
+): readonly string[] {
+  const context = {
+    isTimeout: error.kind === 'timeout',
+    namesClusters: (snapshot?.clusters.length ?? 0) > 1,
+    formatPath,
+  }
+  const shortages = describeShortages(request?.shortages ?? [], context)
+  const isFound = error.source !== 'table' && findings.causing.length > 0
+  const meaning = isFound ? 'Your files have a problem that fits this error.' : error.meaning
+  return [
+    !(error.kind === 'unavailable' && request?.isShown) && redactMessage(meaning),
+    error.quote && `The error is ${quote(error.quote)}`,
+    ...shortages,
+    replication && request && `This uses the replication that you entered (${replication}).`,
+    request?.shortages.length === 0 &&
+      'No keyspace in your files fits this message. The running cluster may have another replication, or a node may be joining or leaving.',
+    error.causes.length > 0 &&
+      causes.length === 0 &&
+      shortages.length === 0 &&
+      'Your files rule out the usual causes. Check that the running cluster and its clients use these files.',
+  ].flatMap(text => text || [])
+}
+
+interface Place {
+  readonly span: Span
+  readonly text: string
+}
+
+const getLine = ({ file, start }: Span): number => offsetToPosition(file, start).line
+
+const toFindingPlace = ({ span, headline, help, rule }: FindingOccurrence): Place => ({
+  span,
+  text: `${headline}. ${help}. (${rule})`,
+})
+
+/** No part of the line is the subject of a finding, so a value that may be a secret stays masked. */
+const quoteLine = (span: Span): string =>
+  quote(redactQuotedLine(span.file, getLine(span), { start: 0, end: 0 }).trim().slice(0, maxQuotedLength))
+
+function listNamedPlaces({ findings, lines }: Diagnosis): readonly Place[] {
+  const isReported = (span: Span): boolean =>
+    findings.named.some(other => other.span.file.path === span.file.path && getLine(other.span) === getLine(span))
+  const quoted = lines.filter(span => !isReported(span)).map(span => ({ span, text: quoteLine(span) }))
+  const distinct = [...groupBy(quoted, ({ text }) => text).values()].map(([first, ...rest]) => {
+    const count = new Set(rest.map(({ span }) => span.file.path).filter(path => path !== first!.span.file.path)).size
+    return { ...first!, text: joinSentences(first!.text, count > 0 && msg`(and ${count} more [file|files])`) }
+  })
+  return [...findings.named.map(toFindingPlace), ...distinct]
+}
+
+function listLevelPlaces({ request }: Diagnosis): readonly Place[] {
+  const uses = (request?.shortages ?? []).flatMap(({ levelSpans, request }) =>
+    levelSpans.map(span => ({ span, request })),
+  )
+  return [...groupBy(uses, ({ span }) => `${getLine(span)} ${span.file.path}`).values()].map(group => {
+    const keyspaces = [...new Set(group.map(({ request }) => request.keyspace))]
+    return { span: group[0]!.span, text: msg`${group[0]!.request.level} for [keyspace|keyspaces] ${keyspaces}` }
+  })
+}
+
+function buildPlacesBlock(
+  heading: string,
+  places: readonly Place[],
+  { formatPath = path => path, toLink }: DiagnosisOptions,
+): readonly ReportBlock[] {
+  const items = places.slice(0, maxItems).map(({ span, text }) => ({
+    location: `${formatPath(span.file.path)}:${getLine(span) + 1}`,
+    link: toLink?.(span),
+    text,
+  }))
+  const total = places.length > maxItems ? ` (${maxItems} of ${places.length})` : ''
+  return items.length > 0 ? [{ kind: 'places', heading: heading + total, items }] : []
+}
+
+function buildCausesBlock({ causes, findings, isProven }: Diagnosis): readonly ReportBlock[] {
+  const headings = isProven ? ['Cause', 'Causes'] : ['Likely cause', 'Likely causes, in order']
+  const items = causes.slice(0, maxItems).map(({ text, next, rules }) => {
+    const shown = rules.find(id => findings.causing.slice(0, maxItems).some(({ rule }) => rule === id))
+    const rule = shown ?? rules[0]
+    // A proven cause needs no confirmation, and its finding has the next step.
+    return joinSentences(text, !(isProven && shown) && next, rule && `(${rule})`)
+  })
+  return buildReportListBlock(headings[Number(items.length > 1)]!, items)
+}
+
+const describeWarning = ({ quote: text, meaning, count }: LogWarning): string =>
+  joinSentences(quote(text), count > 1 && `(${count} times)`, meaning && redactMessage(meaning))
+
+function describeNextStep(snapshot: Snapshot | undefined, isAssumed: boolean | undefined): string {
+  if (!snapshot || (listConfigurationPaths(snapshot).length === 0 && snapshot.clients.length === 0))
+    return 'No configuration was found. In the folder of your files, Foretell also looks for the cause there.'
+  return joinSentences(
+    isAssumed && 'Add the output of `DESCRIBE FULL SCHEMA` to use the real replication.',
+    'Use `foretell explain RULE` for details.',
+  )
+}
