@@ -101,6 +101,17 @@ describe('a duplicate AllowedIPs entry', () => {
     expect(listResults(mesh('10.0.0.2/32', '10.0.0.3/32, 10.0.0.2/32'))).toEqual(['10.0.0.2/32 | 10.0.0.3/32'])
   })
 
+  test('is removed from a list with spaces, as systemd-networkd allows', () => {
+    const peers = [2, 3].map(
+      peer => `[WireGuardPeer]\nPublicKey = ${keys[peer - 1]}\nAllowedIPs = 10.0.${peer}.0/24 10.0.8.0/24`,
+    )
+    const fixture = ['#- wg0.netdev\n[NetDev]\nName=wg0\nKind=wireguard\n[WireGuard]', ...peers].join('\n')
+    expect(listResults(fixture).toSorted()).toEqual([
+      '10.0.2.0/24 10.0.8.0/24 | 10.0.3.0/24',
+      '10.0.2.0/24 | 10.0.3.0/24 10.0.8.0/24',
+    ])
+  })
+
   test('of a network can stay with either peer', () => {
     expect(listResults(mesh('10.0.8.0/24, 10.0.0.2/32', '10.0.0.3/32\nAllowedIPs = 10.0.8.0/24'))).toEqual([
       '10.0.8.0/24, 10.0.0.2/32 | 10.0.0.3/32',

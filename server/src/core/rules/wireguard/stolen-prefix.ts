@@ -11,11 +11,11 @@ import {
 } from '../../ip/ip-network.ts'
 import { ipPrefixEntity, peerEntity } from '../../model/entity.ts'
 import { formatPublicKey } from '../../model/mesh/wireguard-keys.ts'
-import { createSpan } from '../../source/span.ts'
+import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import type { ParsedWireGuard, WireGuardPeer, WireGuardPrefix } from '../../syntax/wireguard/syntax-tree.ts'
 import { defineRule, type Fix, type FixContext, type Violation } from '../rule.ts'
-import { deleteLines, replaceSpan } from '../shared/line-edits.ts'
+import { deleteLines, getLineNumber, replaceSpan } from '../shared/line-edits.ts'
 import { getWireGuardTerms, type WireGuardTerms } from '../wireguard-terms.ts'
 
 export default defineRule({
@@ -220,14 +220,18 @@ function buildRemovalFixes(
 
 const maxRemovalFixes = 4
 
-/** Removes an entry with its comma, or else with its line. Returns undefined for the only entry of a peer. */
+/** Removes an entry with its separator, or with its line. A peer's only entry and quoted entries in a line stay. */
 function removeListItem({ peer, prefix }: PrefixClaim): TextEdit | undefined {
   if (peer.allowedIps.length === 1) return undefined
   const { file, start, end } = prefix.span
   const index = peer.allowedIps.indexOf(prefix)
-  const [previous, next] = [peer.allowedIps[index - 1], peer.allowedIps[index + 1]]
-  const isComma = (from: number, to: number) => file.text.slice(from, to).trim() === ','
-  if (next && isComma(end, next.span.start)) return replaceSpan(createSpan(file, start, next.span.start), '')
-  if (previous && isComma(previous.span.end, start)) return replaceSpan(createSpan(file, previous.span.end, end), '')
-  return deleteLines(prefix.span)
+  const [previous, next] = [peer.allowedIps[index - 1]?.span, peer.allowedIps[index + 1]?.span]
+  const isOnSameLine = (other: Span | undefined): other is Span =>
+    other !== undefined && getLineNumber(other) === getLineNumber(prefix.span)
+  const remove = (from: number, to: number, separator: string) =>
+    ['', ','].includes(separator.trim()) ? replaceSpan(createSpan(file, from, to), '') : undefined
+  if (isOnSameLine(next)) return remove(start, next.start, file.text.slice(end, next.start))
+  if (isOnSameLine(previous)) return remove(previous.end, end, file.text.slice(previous.end, start))
+  const edit = deleteLines(prefix.span)
+  return ['[', ']'].some(bracket => getSpanText(edit.span).includes(bracket)) ? undefined : edit
 }
