@@ -1,6 +1,6 @@
 /** The remedies for the selected failure. *Try it* applies one to the simulation, and changes no file. */
 import { renderButton } from './controls.ts'
-import { createElement } from './create-element.ts'
+import { createElement, renderInlineCode } from './create-element.ts'
 import type { WhatIfState } from './messages.ts'
 
 export function renderRemedySection(
@@ -17,14 +17,31 @@ export function renderRemedySection(
         : undefined,
     ),
   )
-  if (rows.length === 0) return undefined
-  return createElement('div', { class: 'remedies' }, createElement('h2', {}, 'To survive this failure'), ...rows)
+  const limits = (answer?.remedyLimits ?? []).map(text =>
+    createElement('p', {}, createElement('span', {}, ...renderInlineCode(text))),
+  )
+  if (rows.length + limits.length === 0) return undefined
+  return createElement(
+    'div',
+    { class: 'remedies' },
+    createElement('h2', {}, 'To survive this failure'),
+    ...rows,
+    ...limits,
+  )
 }
 
-/** Renders the notice that the answer is not for the files. */
-export function renderTrialNotice({ trial, savedOn }: WhatIfState, stop: () => void): readonly HTMLElement[] {
+/** Renders the notice that the answer is not for the files. Without `openPlan`, it gives the command of the plan. */
+export function renderTrialNotice(
+  { trial, savedOn, answer }: WhatIfState,
+  stop: () => void,
+  openPlan?: () => void,
+): readonly HTMLElement[] {
   if (!trial) return []
   const button = savedOn === undefined ? renderButton('Stop trying', stop, { id: `remedy ${trial.title}` }) : undefined
   const text = [createElement('strong', {}, `Trying: ${trial.title}. `), 'Your files are unchanged. ']
-  return [createElement('p', { class: 'trial' }, ...text, button)]
+  const plan = answer?.trialPlan
+  const toPlan = openPlan
+    ? [renderButton('Open the plan', openPlan)]
+    : renderInlineCode(`Start with \`${plan?.command}\`.`)
+  return [createElement('p', { class: 'trial' }, ...text, ...(plan ? [...toPlan, ' '] : []), button)]
 }

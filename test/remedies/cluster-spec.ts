@@ -3,26 +3,49 @@ import { expect } from 'vitest'
 import type { RemedyChange } from '../../server/src/core/remedies/remedy-change.ts'
 import { runCommand } from '../cli/run-command.ts'
 
+export interface WorkloadSpec {
+  readonly read: string
+  readonly write: string
+  readonly serial?: string
+  readonly clients: readonly string[]
+  readonly failover?: readonly string[]
+  readonly strong?: boolean
+}
+
+/** A number stands for SimpleStrategy. */
+type ReplicationSpec = Readonly<Record<string, number>> | number
+
 export interface ClusterSpec {
   /** The rack of each node, by datacenter. */
   readonly nodes: Readonly<Record<string, readonly string[]>>
-  /** The replication of keyspace `shop`. A number stands for SimpleStrategy. */
-  readonly replication: Readonly<Record<string, number>> | number
-  readonly workload?:
-    | {
-        readonly read: string
-        readonly write: string
-        readonly clients: readonly string[]
-        readonly failover?: readonly string[]
-        readonly strong?: boolean
-      }
-    | undefined
+  /** The replication of keyspace `shop`. */
+  readonly replication: ReplicationSpec
+  readonly workload?: WorkloadSpec | undefined
+  readonly moreWorkloads?: readonly WorkloadSpec[]
+  /** The replication of `system_auth`, which turns authentication on. */
+  readonly authReplication?: ReplicationSpec | undefined
+  readonly authRead?: string
+  /** The round trip between the first two datacenters. */
+  readonly rtt?: string | undefined
   readonly assertions?: readonly string[]
+}
+
+export const listWorkloads = ({ workload, moreWorkloads = [] }: ClusterSpec): readonly WorkloadSpec[] =>
+  workload ? [workload, ...moreWorkloads] : moreWorkloads
+
+function formatReplication(replication: ReplicationSpec): string {
+  const map =
+    typeof replication === 'number'
+      ? { class: 'SimpleStrategy', replication_factor: replication }
+      : { class: 'NetworkTopologyStrategy', ...replication }
+  return JSON.stringify(map).replaceAll('"', "'")
 }
 
 export const threeRacks = ['r1', 'r2', 'r3']
 
-export function writeCluster({ nodes, replication, workload, assertions = [] }: ClusterSpec): Map<string, string> {
+export function writeCluster(spec: ClusterSpec): Map<string, string> {
+  const { nodes, replication, authReplication, authRead, rtt, assertions = [] } = spec
+  const authLevel = authRead ? `auth_read_consistency_level: ${authRead}\n` : ''
   const files = new Map<string, string>()
   const seeds = Object.values(nodes).flatMap((racks, dc) => racks.slice(0, 2).map((_, i) => `10.0.${dc}.${i + 1}`))
   for (const [dc, [datacenter, racks]] of Object.entries(nodes).entries())
@@ -37,7 +60,7 @@ listen_address: 10.0.${dc}.${index + 1}
 rpc_address: 10.0.${dc}.${index + 1}
 endpoint_snitch: GossipingPropertyFileSnitch
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner
-commitlog_sync: periodic
+${authReplication ? `${authLevel}authenticator: PasswordAuthenticator\n` : ''}commitlog_sync: periodic
 commitlog_sync_period: 10s
 seed_provider:
   - class_name: org.apache.cassandra.locator.SimpleSeedProvider
@@ -46,23 +69,43 @@ seed_provider:
 `,
       )
     }
-  const map =
-    typeof replication === 'number'
-      ? { class: 'SimpleStrategy', replication_factor: replication }
-      : { class: 'NetworkTopologyStrategy', ...replication }
-  files.set('schema.cql', `CREATE KEYSPACE shop WITH replication = ${JSON.stringify(map).replaceAll('"', "'")};\n`)
-  const entries = Object.entries(workload ?? {}).map(
-    ([key, value]) => `    ${key}: ${Array.isArray(value) ? `[${value.join(', ')}]` : value}\n`,
-  )
-  const workloads = workload ? `workloads:\n  - keyspace: shop\n${entries.join('')}` : ''
-  return files.set('foretell.yaml', `cassandra: "4.1"\n${workloads}assertions: ${JSON.stringify(assertions)}\n`)
+  const roles = authReplication
+    ? `ALTER KEYSPACE system_auth WITH replication = ${formatReplication(authReplication)};\n`
+    : ''
+  files.set('schema.cql', `CREATE KEYSPACE shop WITH replication = ${formatReplication(replication)};\n${roles}`)
+  const entries = listWorkloads(spec).flatMap(workload => [
+    '  - keyspace: shop\n',
+    ...Object.entries(workload).map(
+      ([key, value]) => `    ${key}: ${Array.isArray(value) ? `[${value.join(', ')}]` : value}\n`,
+    ),
+  ])
+  const workloads = entries.length > 0 ? `workloads:\n${entries.join('')}` : ''
+  const [first, second] = Object.keys(nodes)
+  const links = rtt && second ? `links: [{ between: [${first}, ${second}], rtt: ${rtt} }]\n` : ''
+  return files.set('foretell.yaml', `cassandra: "4.1"\n${links}${workloads}assertions: ${JSON.stringify(assertions)}\n`)
 }
 
-export function applyRemedy(spec: ClusterSpec, change: RemedyChange): ClusterSpec {
-  const { replication = spec.replication, addNodes = [], ...settings } = change
+/** `switching` has the positions of the workloads that get the failover. By default, all do. */
+export function applyRemedy(spec: ClusterSpec, change: RemedyChange, switching?: readonly number[]): ClusterSpec {
+  const { addNodes = [], read, write, serial, replaces, failover, ...rest } = change
   const nodes = { ...spec.nodes }
   for (const { datacenter, rack } of addNodes) nodes[datacenter] = [...(nodes[datacenter] ?? []), rack]
-  return { ...spec, nodes, replication, workload: spec.workload && { ...spec.workload, ...settings } }
+  const replace = (level: string, to: string | undefined, only: readonly string[] | undefined): string =>
+    to && (only?.includes(level) ?? true) ? to : level
+  const [workload, ...moreWorkloads] = listWorkloads(spec).map((old, index) => ({
+    ...old,
+    read: replace(old.read, read, replaces?.read),
+    write: replace(old.write, write, replaces?.write),
+    ...(serial && old.serial && { serial }),
+    ...(failover &&
+      (switching?.includes(index) ?? true) && { failover: failover.filter(name => name !== old.clients.join()) }),
+  }))
+  const added = Object.keys(nodes).filter(name => !(name in spec.nodes))
+  const authReplication = spec.authReplication && {
+    ...Object(spec.authReplication),
+    ...Object.fromEntries(added.map(name => [name, Math.max(...Object.values(spec.authReplication!))])),
+  }
+  return { ...spec, authReplication, ...rest, nodes, workload, moreWorkloads }
 }
 
 export interface ReportedFinding {

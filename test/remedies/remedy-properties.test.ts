@@ -1,31 +1,51 @@
-/** Draws clusters that miss a goal, writes each remedy to the files, and checks them again from scratch. */
+/**
+ * Draws clusters that miss a goal, writes each first remedy to the files, and checks them again from scratch. The advice
+ * must be what an operator would follow, and following it must come to an end.
+ */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import '../properties.ts'
+import { groupBy } from '../../server/src/core/collections/group-by.ts'
+import { runToCompletion } from '../../server/src/core/control-flow/task.ts'
 import type { Finding } from '../../server/src/core/findings/finding.ts'
 import { listPlanArguments } from '../../server/src/core/format/plan-link.ts'
+import { getWorkloads } from '../../server/src/core/model/keyspace/workload.ts'
 import type { Remedy } from '../../server/src/core/remedies/describe-remedy.ts'
-import { addRemedies } from '../../server/src/core/remedies/finding-remedies.ts'
-import type { RemedyChange } from '../../server/src/core/remedies/remedy-change.ts'
+import { addRemedies, type FindingRemedies } from '../../server/src/core/remedies/finding-remedies.ts'
 import { listRemedyEdits } from '../../server/src/core/remedies/remedy-edits.ts'
+import { buildScenario } from '../../server/src/core/simulation/scenario/scenario.ts'
+import { prepareAssessment } from '../../server/src/core/simulation/verdict/assess-failure.ts'
+import { computeScorecard } from '../../server/src/core/simulation/verdict/scorecard.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
+import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { runCommand } from '../cli/run-command.ts'
-import { applyRemedy, type ClusterSpec, threeRacks, writeCluster } from './cluster-spec.ts'
+import { shareOfRuns } from '../test-size.ts'
+import { applyRemedy, type ClusterSpec, listWorkloads, threeRacks, writeCluster } from './cluster-spec.ts'
 
 const layouts = [
-  ['r1', 'r1'],
   ['r1', 'r2'],
   ['r1', 'r1', 'r1'],
-  ['r1', 'r2', 'r3'],
+  threeRacks,
+  threeRacks,
   ['r1', 'r2', 'r1', 'r2'],
-  ['r1', 'r2', 'r3', 'r4'],
+  [...threeRacks, 'r4', 'r5'],
 ]
-const level = fc.constantFrom('QUORUM', 'QUORUM', 'LOCAL_QUORUM', 'LOCAL_QUORUM', 'ALL', 'ONE', 'TWO')
-const datacenter = fc.record({ racks: fc.constantFrom(...layouts), rf: fc.constantFrom(1, 2, 2, 3, 3) })
+const levels = ['QUORUM', 'QUORUM', 'LOCAL_QUORUM', 'LOCAL_QUORUM', 'LOCAL_QUORUM', 'ALL', 'ONE', 'LOCAL_ONE', 'TWO']
+const datacenter = fc.record({
+  racks: fc.constantFrom(...layouts),
+  rf: fc.constantFrom(0, 1, 2, 2, 3, 3),
+  authRf: fc.constantFrom(1, 2, 3, 3),
+})
+const workload = fc.record({
+  read: fc.constantFrom(...levels),
+  write: fc.constantFrom(...levels, 'EACH_QUORUM'),
+  strong: fc.constantFrom(false, false, false, true),
+  place: fc.constantFrom('first', 'last', 'all'),
+})
 const assertion = fc
   .tuple(
-    fc.constantFrom('', '', ' QUORUM', ' LOCAL_QUORUM'),
+    fc.constantFrom('', '', '', ' QUORUM', ' LOCAL_QUORUM'),
     fc.constantFrom('1 node', '2 nodes', '1 rack', '1 datacenter', '1 link'),
   )
   .map(([stated, failure]) => `shop${stated} survives any ${failure}`)
@@ -33,186 +53,250 @@ const assertion = fc
 const clusterSpec: fc.Arbitrary<ClusterSpec> = fc
   .record({
     datacenters: fc.array(datacenter, { minLength: 1, maxLength: 2 }),
-    read: level,
-    write: level,
-    strong: fc.constantFrom(false, false, true),
-    isEverywhere: fc.boolean(),
+    workloads: fc.array(workload, { minLength: 1, maxLength: 2 }),
+    hasAuth: fc.constantFrom(false, false, true),
+    rtt: fc.constantFrom(undefined, '80ms'),
     assertions: fc.uniqueArray(assertion, { maxLength: 2 }),
   })
-  .map(({ datacenters, isEverywhere, assertions, ...levels }) => {
+  .map(({ datacenters, workloads, hasAuth, ...rest }) => {
     const named = datacenters.map((entry, index) => ({ ...entry, name: `dc${index + 1}` }))
+    const withReplicas = named.filter(({ rf }, index) => rf > 0 || index === 0)
+    const names = withReplicas.map(({ name }) => name)
+    const [first, ...moreWorkloads] = workloads.map(({ place, ...settings }) => ({
+      ...settings,
+      clients: { first: names.slice(0, 1), last: names.slice(-1), all: names }[place],
+    }))
+    const toFactors = (entries: typeof named, key: 'rf' | 'authRf') =>
+      Object.fromEntries(entries.map(entry => [entry.name, Math.min(entry[key] || 3, entry.racks.length)]))
     return {
+      ...rest,
       nodes: Object.fromEntries(named.map(({ name, racks }) => [name, racks])),
-      replication: Object.fromEntries(named.map(({ name, racks, rf }) => [name, Math.min(rf, racks.length)])),
-      workload: { ...levels, clients: isEverywhere ? named.map(({ name }) => name) : ['dc1'] },
-      assertions,
+      replication: toFactors(withReplicas, 'rf'),
+      authReplication: hasAuth ? toFactors(named, 'authRf') : undefined,
+      workload: first,
+      moreWorkloads,
     }
   })
 
-/** A short run may draw no cluster that needs a failover. */
-const needsFailover: ClusterSpec = {
-  nodes: { dc1: threeRacks, dc2: threeRacks },
-  replication: { dc1: 3, dc2: 3 },
-  workload: { read: 'LOCAL_QUORUM', write: 'LOCAL_QUORUM', clients: ['dc1'] },
-  assertions: ['shop survives any 1 datacenter'],
-}
+/** A short run may draw none of these. */
+const examples: readonly ClusterSpec[] = [
+  {
+    nodes: { dc1: threeRacks, dc2: threeRacks },
+    replication: { dc1: 3 },
+    workload: { read: 'ONE', write: 'ALL', clients: ['dc1'] },
+    assertions: ['shop survives any 1 datacenter'],
+  },
+  {
+    nodes: { dc1: ['r1', 'r2'] },
+    replication: { dc1: 2 },
+    authReplication: { dc1: 2 },
+    workload: { read: 'QUORUM', write: 'QUORUM', clients: ['dc1'] },
+  },
+]
 
 /** One workspace for all runs, so that files which do not change are not analyzed again. */
 const workspace = createWorkspace({ today: '2026-06-01' })
 let loaded = new Map<string, string>()
 
-function check(spec: ClusterSpec): readonly Finding[] {
+function load(spec: ClusterSpec): Snapshot {
   const files = writeCluster(spec)
   const set = [...files].flatMap(([path, text]) => (loaded.get(path) === text ? [] : { path, text }))
   workspace.apply({ set, remove: [...loaded.keys()].filter(path => !files.has(path)) })
   loaded = files
-  return workspace.snapshot().findings
+  return workspace.snapshot()
 }
 
-const getAssertion = ({ span }: Finding): string => span.file.text.slice(span.start, span.end)
+type Advised = Finding & FindingRemedies
 
-/** Checks the changed files. Nothing may hide the finding: not an assertion, nor a failure of a smaller unit. */
-function resolves(spec: ClusterSpec, finding: Finding, change: RemedyChange): boolean {
-  const changed = applyRemedy(spec, change)
-  if (Object.entries(changed.replication).some(([name, rf]) => rf > changed.nodes[name]!.length)) return false
-  const [before, after] = [check(spec), check(changed)]
-  const listBroken = (findings: readonly Finding[]) =>
-    findings.flatMap(other => {
-      if (other.rule.startsWith('assertions/')) return other.occurrences.map(at => getAssertion({ ...other, ...at }))
-      return other.severity === 'error' ? other.rule : []
-    })
-  // A change of levels must leave `strong: true` intact, even if it was broken before.
-  if ((change.read ?? change.write) && listBroken(after).includes('consistency/read-may-miss-write')) return false
-  const wasBroken = listBroken(before)
-  if (listBroken(after).some(name => !wasBroken.includes(name))) return false
-  if (finding.rule === 'assertions/failed') return !listBroken(after).includes(getAssertion(finding))
-  const kinds = finding.goal!.use?.kinds ?? ['read']
-  if (finding.rule === 'failure/lost-with-one-datacenter') {
-    const remote = (client: string) => Object.keys(changed.nodes).filter(name => name !== client)
-    const assertions = spec.workload!.clients.flatMap(client =>
-      remote(client).flatMap(name => kinds.map(kind => `shop ${kind} from ${client} survives datacenter ${name}`)),
-    )
-    return !check({ ...changed, assertions }).some(
-      ({ rule }) => rule.startsWith('assertions/') || rule.endsWith('unreadable'),
-    )
-  }
-  const rules = [finding.rule, 'failure/lost-with-one-node', 'consistency/level-never-met']
-  return !check({ ...changed, assertions: [] })
+const listAdvised = (spec: ClusterSpec): readonly Advised[] =>
+  load(spec)
+    .findings.map(addRemedies)
+    .filter(({ remedies }) => remedies?.length)
+
+function follow(spec: ClusterSpec, { target, change }: Remedy): ClusterSpec {
+  const switching = target.workloads.map(entry => getWorkloads(target.keyspace).indexOf(entry))
+  return applyRemedy(spec, change, switching)
+}
+
+function listRows(spec: ClusterSpec, result: 'ok' | 'fails'): readonly string[] {
+  const snapshot = load(spec)
+  const { rows } = runToCompletion(
+    computeScorecard(prepareAssessment(buildScenario(snapshot.clusters[0]!), {}, snapshot)),
+  )
+  return rows.flatMap(row => (row.result === result ? row.kind : []))
+}
+
+/** Names each occurrence of a finding by its rule and operation, or by its assertion. */
+const listProblems = (findings: readonly Finding[]): readonly string[] =>
+  findings
     .flatMap(({ occurrences }) => occurrences)
-    .filter(({ rule }) => (finding.rule.startsWith('failure/lost') ? rules.includes(rule) : rule === finding.rule))
-    .some(({ goal }) => !goal?.use || goal.use.kinds.some(kind => kinds.includes(kind)))
-}
+    .flatMap(({ rule, span, goal }) =>
+      rule.startsWith('assertions/')
+        ? span.file.text.slice(span.start, span.end)
+        : (goal?.use?.kinds ?? ['']).map(kind => `${rule} ${kind} ${goal?.workload?.clients}`),
+    )
+
+const listErrors = (spec: ClusterSpec): readonly string[] =>
+  load(spec)
+    .findings.filter(({ severity }) => severity === 'error')
+    .flatMap(finding => (finding.rule.startsWith('assertions/') ? listProblems([finding]) : finding.rule))
 
 const sum = (factors: ClusterSpec['replication']): number => Object.values(factors).reduce((a, b) => a + b, 0)
+const toQuorum = (rf: number): number => Math.floor(rf / 2) + 1
 
-function listRaises({ nodes, replication }: ClusterSpec): readonly Record<string, number>[] {
-  return Object.entries(replication)
-    .reduce<Record<string, number>[]>(
-      (maps, [name, rf]) =>
-        maps.flatMap(map =>
-          [1, 2, 3, 4, 5].filter(to => to >= rf && to <= nodes[name]!.length).map(to => ({ ...map, [name]: to })),
-        ),
-      [{}],
-    )
-    .filter(map => sum(map) > sum(replication))
-}
-
-/** Lists the change without one of its settings, one failover target, one new rack or datacenter, or one step of RF. */
-function listSmallerChanges(spec: ClusterSpec, change: RemedyChange): readonly RemedyChange[] {
-  const { addNodes = [], failover = [], replication } = change
-  const isNew = (name: string) => !(name in spec.nodes)
-  const withoutPlace = addNodes.map(({ datacenter, rack }): RemedyChange => {
-    const rest = addNodes.filter(node => node.datacenter !== datacenter || (!isNew(datacenter) && node.rack !== rack))
-    const kept = Object.entries(replication ?? {}).filter(([name]) => name !== datacenter || !isNew(name))
-    return { ...change, addNodes: rest, ...(replication && { replication: Object.fromEntries(kept) }) }
+/** Lists the sets of replicas that satisfy a level, each as a bit mask. */
+function listReplicaSets({ replication }: ClusterSpec, level: string, client: string): readonly number[] {
+  const owners = Object.entries(replication).flatMap(([name, rf]) => Array.from({ length: rf }, () => name))
+  const rfOf = (name: string): number => Object(replication)[name] ?? 0
+  return Array.from({ length: 2 ** owners.length }, (_, mask) => mask).filter(mask => {
+    const count = (name?: string) =>
+      owners.filter((owner, bit) => mask & (1 << bit) && (name ?? owner) === owner).length
+    const needs: Record<string, boolean> = {
+      ONE: count() === 1,
+      TWO: count() === 2,
+      LOCAL_ONE: count(client) === 1 && count() === 1,
+      QUORUM: count() === toQuorum(owners.length),
+      LOCAL_QUORUM: count(client) === toQuorum(rfOf(client)) && count() === count(client),
+      EACH_QUORUM: Object.keys(replication).every(name => count(name) === toQuorum(rfOf(name))),
+      ALL: count() === owners.length,
+    }
+    return needs[level]
   })
-  const withLowerRf = Object.entries(spec.replication).flatMap(([name, rf]) => {
-    const to = replication?.[name] ?? rf
-    return to === rf ? [] : { ...change, replication: { ...replication, [name]: to + Math.sign(rf - to) } }
-  })
-  const withoutSetting = (['read', 'write'] as const).flatMap(key =>
-    change[key] ? Object.fromEntries(Object.entries(change).filter(([other]) => other !== key)) : [],
-  )
-  const withoutTarget = failover.map(name => ({ ...change, failover: failover.filter(other => other !== name) }))
-  const all = [...withoutPlace, ...withLowerRf, ...withoutSetting, ...withoutTarget]
-  return [...new Map(all.map(smaller => [JSON.stringify(smaller), smaller])).values()]
 }
 
-function listNewWarnings(spec: ClusterSpec, change: RemedyChange): readonly string[] {
-  const listWarnings = (checked: ClusterSpec) =>
-    check(checked)
-      .flatMap(({ occurrences }) => occurrences)
-      .filter(({ severity }) => severity === 'warning')
-      .flatMap(({ rule, goal }) => (goal?.use?.kinds ?? ['']).map(operation => `${rule} ${operation}`))
-  const before = listWarnings(spec)
-  return listWarnings(applyRemedy(spec, change)).filter(key => !before.includes(key))
-}
-
-async function checkProcedure(spec: ClusterSpec, remedy: Remedy): Promise<void> {
-  const { plan, change } = remedy
-  if (!plan) {
-    const edits = listRemedyEdits(remedy)
-    const lines = (text: string) => text.split('\n').sort()
-    expect(lines(applyEdits(edits[0]!.span.file, edits))).toEqual(
-      lines(writeCluster(applyRemedy(spec, change)).get('foretell.yaml')!),
+/** Lists the reads that see the latest write, each by the two workloads and their datacenters. */
+function listFreshReads(spec: ClusterSpec, scope: 'local' | 'remote'): readonly string[] {
+  const list = (kind: 'read' | 'write') =>
+    listWorkloads(spec).flatMap((entry, index) =>
+      entry.clients.map(client => ({ index, client, sets: listReplicaSets(spec, entry[kind], client) })),
     )
-    expect(listNewWarnings(spec, change)).toEqual([])
-    return
-  }
-  const hosts = (change.addNodes ?? [])
-    .filter(({ datacenter }) => datacenter === plan.options.dc)
-    .flatMap(({ rack }, index) => ['--new', `new${index}=10.9.0.${index + 1},${rack}`])
-  const { status, errorOutput } = await runCommand(['plan', ...listPlanArguments(plan), ...hosts], writeCluster(spec))
-  expect({ status, errorOutput }).toEqual({ status: 0, errorOutput: '' })
+  const writes = list('write')
+  return list('read').flatMap(read =>
+    writes
+      .filter(({ client }) => (client === read.client) === (scope === 'local'))
+      .filter(({ sets }) => sets.length * read.sets.length > 0 && sets.every(a => read.sets.every(b => a & b)))
+      .map(({ index, client }) => `${read.index} ${read.client} ${index} ${client}`),
+  )
 }
 
-async function checkRemedies(spec: ClusterSpec, finding: Finding, remedies: readonly Remedy[]): Promise<void> {
-  expect(remedies.length).toBeLessThanOrEqual(remedies[0]?.isWeakening ? 1 : 3)
-  for (const remedy of remedies) {
-    const { title, change, cost } = remedy
-    expect(resolves(spec, finding, change), title).toBe(true)
-    expect(cost, title).not.toBe('')
-    await checkProcedure(spec, remedy)
-    // A change of the clients is also rejected for a warning, even one that another finding hides.
-    const isStrict =
-      !remedy.plan ||
-      Boolean(change.read ?? change.write) ||
-      Object.entries(change.replication ?? {}).some(([name, rf]) => rf < (Object(spec.replication)[name] ?? 0))
-    const plain = { ...spec, assertions: [] }
-    const smaller = listSmallerChanges(spec, change).filter(
-      other =>
-        resolves(spec, finding, other) &&
-        !(isStrict && [spec, plain].some(base => listNewWarnings(base, other).length > 0)),
-    )
-    expect(smaller, title).toEqual([])
-  }
-  if (finding.rule.startsWith('consistency/') || finding.rule === 'failure/data-in-one-rack') return
-  const enough = listRaises(spec).filter(replication => resolves(spec, finding, { replication }))
-  const raises = remedies.filter(
-    ({ change, isWeakening }) => !isWeakening && Object.keys(change).join() === 'replication',
-  )
+const listMissing = (items: readonly string[], from: readonly string[]) => items.filter(item => !from.includes(item))
+
+function checkHarm(spec: ClusterSpec, changed: ClusterSpec, { title }: Remedy): void {
+  const [wasOk, errors] = [listRows(spec, 'ok'), listErrors(spec)]
   expect(
-    raises.map(({ change }) => sum(change.replication!)),
-    finding.headline,
-  ).toEqual(enough.length > 0 ? [Math.min(...enough.map(sum))] : [])
+    listRows(changed, 'fails').filter(kind => wasOk.includes(kind)),
+    title,
+  ).toEqual([])
+  expect(listMissing(listErrors(changed), errors), title).toEqual([])
+  expect(listMissing(listFreshReads(spec, 'local'), listFreshReads(changed, 'local')), title).toEqual([])
+  if (listMissing(listFreshReads(spec, 'remote'), listFreshReads(changed, 'remote')).length > 0)
+    expect(title).toContain('reads in another datacenter may be stale')
 }
 
-test('every remedy reaches its goal, has a procedure, and is minimal', { timeout: 600_000 }, async () => {
+function checkDesign(spec: ClusterSpec, changed: ClusterSpec, { title, change }: Remedy): void {
+  for (const key of ['replication', 'authReplication'] as const)
+    for (const [name, rf] of Object.entries(change[key] ?? {})) {
+      if (rf !== Object(spec[key])[name]) expect([3, 5], title).toContain(rf)
+      expect(rf, title).toBeLessThanOrEqual(changed.nodes[name]!.length)
+    }
+  const findMajority = ({ replication }: ClusterSpec) =>
+    Object.entries(replication).find(([, rf]) => rf >= toQuorum(sum(replication)))?.[0]
+  const [majority, workloads] = [findMajority(changed), listWorkloads(changed)]
+  if (
+    majority &&
+    majority !== findMajority(spec) &&
+    workloads.some(({ read, write }) => [read, write].includes('QUORUM'))
+  )
+    expect(
+      listMissing(
+        workloads.flatMap(({ clients }) => clients),
+        [majority],
+      ),
+      title,
+    ).toEqual([])
+}
+
+function checkEdits(spec: ClusterSpec, changed: ClusterSpec, remedy: Remedy): void {
+  const edits = listRemedyEdits(remedy)
+  const files = writeCluster(spec)
+  for (const [file, own] of groupBy(edits, ({ span }) => span.file)) files.set(file.path, applyEdits(file, own))
+  const sortLines = (texts: Map<string, string>) => [...texts.values()].map(text => text.split('\n').sort())
+  expect(sortLines(files), remedy.title).toEqual(sortLines(writeCluster(changed)))
+}
+
+async function checkPlan(spec: ClusterSpec, { plan, change, title }: Remedy): Promise<void> {
+  const hosts = (plan!.racks ?? []).flatMap((rack, index) => ['--new', `new${index}=10.9.0.${index + 1},${rack}`])
+  const args = ['plan', ...listPlanArguments(plan!), ...hosts, '--format', 'json']
+  const { status, output, errorOutput } = await runCommand(args, writeCluster(spec))
+  expect({ status, errorOutput }, title).toEqual({ status: 0, errorOutput: '' })
+  if (!change.replication) return
+  const statements = JSON.stringify(
+    JSON.parse(output).steps.flatMap((step: { actions: object[] }) =>
+      step.actions.map(action => ({ ...action, undo: '' })),
+    ),
+  )
+  const last = [...statements.matchAll(/ALTER KEYSPACE shop WITH replication = (\{[^}]*\})/g)].at(-1)
+  const { class: _, ...reached } = last ? JSON.parse(last[1]!.replaceAll("'", '"')) : Object(spec.replication)
+  // Nodes come first, and their plan leads on to the replication.
+  if (change.addNodes && sum(reached) !== sum(change.replication)) expect(output, title).toContain('Next: ')
+  else expect(reached, title).toEqual(change.replication)
+}
+
+async function checkFirstRemedies(spec: ClusterSpec, findings: readonly Advised[]): Promise<void> {
+  const byChange = groupBy(findings, ({ remedies }) => JSON.stringify(remedies![0]!.change))
+  for (const group of byChange.values()) {
+    const remedy = group[0]!.remedies![0]!
+    const changed = follow(spec, remedy)
+    const remaining = listProblems(load(changed).findings)
+    expect(
+      listProblems(group).filter(problem => remaining.includes(problem)),
+      remedy.title,
+    ).toEqual([])
+    expect(remedy.cost, remedy.title).not.toBe('')
+    checkHarm(spec, changed, remedy)
+    checkDesign(spec, changed, remedy)
+    if (remedy.plan) await checkPlan(spec, remedy)
+    else checkEdits(spec, changed, remedy)
+  }
+  for (const { remedies } of findings) {
+    const buys = remedies!.map(({ change }) => change.addNodes !== undefined)
+    expect(buys, 'free before bought').toEqual(buys.toSorted())
+  }
+  // Only a goal that the remedy of the keyspace cannot reach has another, which changes other things.
+  const serious = findings.filter(({ severity }) => severity !== 'info').map(({ remedies }) => remedies![0]!.change)
+  const plans = new Set(serious.flatMap(({ replication }) => (replication ? JSON.stringify(replication) : [])))
+  expect(plans.size, 'replications advised for one keyspace').toBeLessThanOrEqual(1)
+}
+
+function checkRounds(start: ClusterSpec): void {
+  const states: string[] = []
+  for (let spec = start; ; ) {
+    const state = JSON.stringify([...writeCluster(spec)])
+    expect(states).not.toContain(state)
+    const remedy = listAdvised(spec)[0]?.remedies?.[0]
+    if (!remedy) return
+    expect(states.push(state), remedy.title).toBeLessThanOrEqual(3)
+    spec = follow(spec, remedy)
+  }
+}
+
+test('every first remedy is sound advice, and following it ends within three rounds', {
+  timeout: 600_000,
+}, async () => {
   const changedKeys = new Set<string>()
   const property = fc.asyncProperty(clusterSpec, async spec => {
-    const findings = check(spec)
-      .map(addRemedies)
-      .filter(({ remedies }) => remedies)
+    const findings = listAdvised(spec)
     fc.pre(findings.length > 0)
-    for (const finding of findings) {
-      await checkRemedies(spec, finding, finding.remedies!)
-      for (const key of finding.remedies!.flatMap(({ change }) => Object.keys(change))) changedKeys.add(key)
-    }
+    await checkFirstRemedies(spec, findings)
+    checkRounds(spec)
+    for (const key of findings.flatMap(({ remedies }) => Object.keys(remedies![0]!.change))) changedKeys.add(key)
   })
   await fc.assert(property, {
-    examples: [[needsFailover]],
-    numRuns: Number(process.env.RUNS ?? 10),
+    examples: examples.map(spec => [spec]),
+    numRuns: examples.length + Number(process.env.RUNS ?? shareOfRuns(12)),
     endOnFailure: true,
   })
-  expect([...changedKeys].sort()).toEqual(['addNodes', 'failover', 'read', 'replication', 'write'])
+  expect([...changedKeys]).toEqual(
+    expect.arrayContaining(['addNodes', 'authReplication', 'failover', 'replication', 'write']),
+  )
 })

@@ -23,8 +23,8 @@ const raiseTo = (rf: number, datacenter = 'dc1') =>
 test.each([
   ['ALL', '1x3', "'dc1': 3", 'ALL needs every replica, so no replication factor helps. Use QUORUM instead of ALL.'],
   ['ALL', '1x3', "'dc1': 2", `${warning} Raise ${raiseTo(3)}, and use QUORUM.`],
-  ['THREE', '1x4', "'dc1': 3", `QUORUM would still work. ${repair} Raise ${raiseTo(4)}.`],
-  ['THREE', '1x3', "'dc1': 3", `Add nodes until the cluster has at least 4, then raise ${raiseTo(4)}`],
+  ['THREE', '1x4', "'dc1': 3", `QUORUM would still work. ${repair} Add nodes until the cluster has at least 5`],
+  ['THREE', '1x3', "'dc1': 3", `Add nodes until the cluster has at least 5, then raise ${raiseTo(5)}`],
   ['TWO', '1x3', "'dc1': 2", ` ONE ${ifStale} ${repair} Raise ${raiseTo(3)}.`],
   [
     'QUORUM',
@@ -34,7 +34,7 @@ test.each([
   ],
   ['LOCAL_QUORUM', '1x3', "'dc1': 2", `LOCAL_ONE ${ifStale} ${repair} Raise ${raiseTo(3)}.`],
   ['LOCAL_QUORUM', '1x2', "'dc1': 2", `Add nodes until dc1 has at least 3, then raise ${raiseTo(3)}`],
-  ['LOCAL_ONE', '2x3', "'dc1': 1, 'dc2': 3", `Raise ${raiseTo(2)}`],
+  ['LOCAL_ONE', '2x3', "'dc1': 1, 'dc2': 3", `Raise ${raiseTo(3)}`],
   ['EACH_QUORUM', '2x3', "'dc1': 3, 'dc2': 2", `Raise ${raiseTo(3, 'dc2')}`],
   ['EACH_QUORUM', '2x2', "'dc1': 2, 'dc2': 2", 'Add nodes until dc1 and dc2 each have at least 3'],
 ])('gives advice for one node down at %s on %s nodes with %s', (level, shape, factors, advice) => {

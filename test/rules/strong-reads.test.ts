@@ -69,8 +69,8 @@ test('`strong: local` is offered only where it would hold', async () => {
 })
 
 test('no remedy lowers a level while `strong` is undecided', async () => {
-  const files = { ...oneSite, 'schema.cql': createKeyspace('shop', { east: 2 }) }
-  const check = (strong: boolean) => runText(declare(files, [`read: QUORUM, strong: ${strong}`]), 'check --format json')
+  const files = { ...oneSite, 'schema.cql': createKeyspace('shop', { east: 3 }) }
+  const check = (strong: boolean) => runText(declare(files, [`read: ALL, strong: ${strong}`]), 'check --format json')
   expect(await check(false)).toContain('weaker consistency')
   expect(await check(true)).not.toContain('weaker consistency')
 })

@@ -78,14 +78,13 @@ describe('roles', () => {
     expect(await assert(files, 'shop survives any 1 node')).toMatchObject({ rule: 'assertions/undecidable' })
   })
 
-  test('no remedy is offered that leaves the roles unreadable', async () => {
+  test('a remedy also lets the roles be read', async () => {
     const files = {
       ...createCluster({ east: 'abcde' }, authentication),
       'schema.cql': shop + createKeyspace('system_auth', { east: 3 }),
     }
     expect(await assert(files, 'shop survives any 2 nodes')).toMatchObject({
-      remedies: [],
-      message: expect.stringContaining('system_auth either'),
+      remedies: [{ change: { replication: { east: 5 }, authReplication: { east: 5 } } }],
     })
   })
 
@@ -188,8 +187,8 @@ session = Cluster(["10.0.0.1"]).connect("shop")
 session.execute("INSERT INTO orders (id, line) VALUES (1, 1) IF NOT EXISTS")`,
   }
   const output = await runProse(files, 'resilience --verbose')
-  expect(output).toContain('LOCAL_SERIAL does not')
-  expect(output).not.toContain('foretell plan')
+  expect(output).toContain('any one link: Use LOCAL_SERIAL for transactions')
+  expect(output).not.toMatch(/raise the RF/i)
 })
 
 test('diff covers zones and links', async () => {

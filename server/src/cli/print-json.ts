@@ -96,7 +96,7 @@ export function findingToJson(reported: Finding, formatPath: PathFormatter) {
         title,
         cost,
         change,
-        ...(plan && { plan: listPlanArguments(plan) }),
+        ...(plan && { plan: [...listPlanArguments(plan), ...(plan.cluster ? ['--cluster', plan.cluster] : [])] }),
       })),
     }),
   }

@@ -52,7 +52,7 @@ export async function remedies({ editor, folder, step, picture, status, whatIf: 
     const link = await findVisibleLink(hover, 'Raise the RF of shop to 3')
     await picture('hover')
     await link.click()
-    await view.getByRole('heading', { name: /RF of keyspace shop.* to 3/ }).waitFor()
+    await view.getByRole('heading', { level: 1, name: /RF of keyspace shop.* to 3/ }).waitFor()
   })
   await step('the view says what would fail, and why', async () => {
     await findIcon(page).click()

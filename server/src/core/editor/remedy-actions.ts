@@ -1,9 +1,8 @@
 /** Code actions that lead from a finding to its remedies, or to the plan that its help names. */
 import type { Finding } from '../findings/finding.ts'
-import type { PlanLink } from '../format/plan-link.ts'
+import { type PlanLink, toPlanAnswers } from '../format/plan-link.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { allProcedures } from '../plans/all-procedures.ts'
-import { toPlanAnswers } from '../plans/plan-questions.ts'
 import type { PlanAnswers } from '../plans/procedure.ts'
 import { addRemedies } from '../remedies/finding-remedies.ts'
 import { listRemedyEdits } from '../remedies/remedy-edits.ts'
@@ -31,19 +30,16 @@ export function getRemedyActions(snapshot: Snapshot, findings: readonly Finding[
   const actions = findings.slice(0, maxFindings).flatMap(finding => {
     const { rule, span, remedies = [], plan: link } = addRemedies(finding)
     const cluster = findCluster(snapshot, finding)?.name
-    const toAction = (title: string, link: PlanLink, racks: readonly string[] = []): PlanAction => ({
+    const toAction = (title: string, link: PlanLink): PlanAction => ({
       title: `Plan: ${title}…`,
       rule,
-      plan: { link, answers: toPlanAnswers(link, racks), ...(cluster !== undefined && { cluster }) },
+      plan: { link, answers: toPlanAnswers(link), ...(cluster !== undefined && { cluster }) },
     })
     const procedure = snapshot.clusters.length > 0 && allProcedures.find(({ name }) => name === link?.procedure)
     return [
       ...remedies.flatMap((remedy): readonly (QuickFix | PlanAction)[] => {
-        const { title, plan, change } = remedy
-        const racks = change.addNodes
-          ?.filter(({ datacenter }) => datacenter === plan?.options.dc)
-          .map(({ rack }) => rack)
-        if (plan) return [toAction(title, plan, racks)]
+        const { title, plan } = remedy
+        if (plan) return [toAction(title, plan)]
         const edits = listRemedyEdits(remedy)
         return edits.length > 0 ? [{ title, edits, rule, span, preferred: false, purpose: 'fix' }] : []
       }),

@@ -236,7 +236,7 @@ const matchesChangeRule = (id: string) =>
 const suggestRuleId = (id: string) => findClosestName(id, ruleById.keys())
 
 /** Returns the severity that foretell.yaml sets for the finding's rule or group, or else the finding's own severity. */
-function resolveSeverity(config: ProjectConfig, finding: RawFinding): Severity | 'off' {
+export function resolveSeverity(config: ProjectConfig, finding: RawFinding): Severity | 'off' {
   if (config.rules.size === 0) return finding.severity
   const group = finding.rule.slice(0, finding.rule.indexOf('/'))
   const configured = config.rules.get(finding.rule) ?? config.rules.get(group) ?? config.rules.get(`${group}/*`)

@@ -6,6 +6,10 @@ export interface PlanLink {
   readonly procedure: string
   /** The options that are known. The user supplies the others. */
   readonly options: { readonly [K in 'keyspace' | 'dc' | 'node' | 'to']?: string }
+  /** The rack of each node to add. */
+  readonly racks?: readonly string[]
+  /** Set if the workspace has several clusters. */
+  readonly cluster?: string
 }
 
 /** Lists the arguments of `foretell plan`. */
@@ -13,9 +17,41 @@ export function listPlanArguments({ procedure, options }: PlanLink): readonly st
   return [procedure, ...Object.entries(options).flatMap(([key, value]) => [`--${key}`, value])]
 }
 
-export function formatPlanCommand({ procedure, options }: PlanLink): string {
-  const flags = Object.entries(options).map(([key, value]) => ` --${key} ${quoteShellWord(value)}`)
-  return `foretell plan ${procedure}${flags.join('')}`
+type Placeholders = PlanLink['options'] & { readonly new?: true }
+
+const anyNode: Placeholders = { node: 'NODE' }
+const newNodes: Placeholders = { dc: 'DATACENTER', new: true }
+
+/** The options that a procedure needs. Words in capitals are for the user to replace. */
+const placeholdersByProcedure: Readonly<Record<string, Placeholders>> = {
+  'add-datacenter': newNodes,
+  'add-node': newNodes,
+  'add-site': newNodes,
+  'change-address': { ...anyNode, to: 'ADDRESS' },
+  'change-factor': { keyspace: 'KEYSPACE', dc: 'DATACENTER', to: 'RF' },
+  'change-seeds': { to: 'ADDRESS' },
+  decommission: anyNode,
+  'remove-datacenter': { dc: 'DATACENTER' },
+  'remove-node': anyNode,
+  'replace-node': anyNode,
+  'rotate-key': anyNode,
+  'switch-clients': { dc: 'DATACENTER', to: 'OTHER_DATACENTER' },
+  upgrade: { to: 'VERSION' },
+}
+
+export const formatPlanCommand = (link: PlanLink): string => `foretell plan ${formatPlanArguments(link)}`
+
+/** Formats the arguments with a placeholder for each option that the plan needs, and that the link leaves open. */
+export function formatPlanArguments({ procedure, options, racks, cluster }: PlanLink): string {
+  const { new: addsNodes, ...placeholders } = placeholdersByProcedure[procedure] ?? {}
+  const hosts = (racks ?? (addsNodes ? ['RACK'] : [])).map((rack, index, { length }) => {
+    const number = length > 1 ? index + 1 : ''
+    return ` --new NAME${number}=ADDRESS${number},${quoteShellWord(rack)}`
+  })
+  const flags = Object.entries({ ...placeholders, ...options, ...(cluster !== undefined && { cluster }) }).map(
+    ([key, value]) => ` --${key} ${quoteShellWord(value)}`,
+  )
+  return `${procedure}${flags.join('')}${hosts.join('')}`
 }
 
 /** Links to the plan that gives a keyspace these RFs, in one datacenter after the other. */
@@ -23,4 +59,10 @@ export function linkFactorPlan(keyspace: string, factors: readonly (readonly [st
   const rfs = factors.map(([, rf]) => rf)
   const to = rfs.every(rf => rf === rfs[0]) ? String(rfs[0]) : rfs.join()
   return { procedure: 'change-factor', options: { keyspace, dc: factors.map(([name]) => name).join(), to } }
+}
+
+/** Answers the questions of the editor that a link decides. */
+export function toPlanAnswers({ options, racks = [] }: PlanLink): Readonly<Record<string, string>> {
+  const rackAnswers = racks.map((rack, index) => [`rack ${index + 1}`, rack])
+  return { ...options, ...(racks.length > 0 && { count: String(racks.length) }), ...Object.fromEntries(rackAnswers) }
 }

@@ -5,7 +5,6 @@
 
 import { omitUndefined } from '../collections/omit-undefined.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
-import type { PlanLink } from '../format/plan-link.ts'
 import { pluralize } from '../format/text-format.ts'
 import { normalizeIpAddress } from '../ip/ip-network.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
@@ -89,12 +88,6 @@ function* askValue(option: ValueOption, cluster: Cluster, answers: PlanAnswers):
     ...omitUndefined({ example }),
   }
   return answer === '' && ifOmitted === undefined ? err('Enter a value.') : ok(answer)
-}
-
-/** Answers the questions that a link decides. `racks` has the rack of each new node. */
-export function toPlanAnswers({ options }: PlanLink, racks: readonly string[]): PlanAnswers {
-  const rackAnswers = racks.map((rack, index) => [`rack ${index + 1}`, rack])
-  return { ...options, ...(racks.length > 0 && { count: String(racks.length) }), ...Object.fromEntries(rackAnswers) }
 }
 
 const maxNewHosts = 100

@@ -12,6 +12,7 @@ import { formatAllClear, formatCoverageWarning } from '../reports/coverage-text.
 import { listGapsAffecting, outageAspects } from '../source/not-analyzed.ts'
 import type { EditChange, EditDescription } from './edit-description.ts'
 import { formatNames, formatNodes } from './name-lists.ts'
+import { listNextSteps } from './next-steps.ts'
 import { findRecoveryStep, type Plan, type PlannedStep } from './plan.ts'
 import { hasIrreversibleAction, listRestartedNodes } from './step-actions.ts'
 
@@ -135,6 +136,7 @@ export function summarizePlan(plan: Plan, edits: readonly (readonly EditDescript
     ...listReadLevelChanges(plan),
     ...listDeadNodeWarnings(plan),
     ...(placeholders.length > 0 ? [{ kind: 'to do' as const, text: toDo }] : []),
+    ...listNextSteps(plan).map(text => ({ kind: 'to do' as const, text })),
   ]
 }
 

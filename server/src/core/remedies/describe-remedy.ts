@@ -1,16 +1,25 @@
 /** Words a verified change for the user: what to do, what it costs, and the plan that does it safely. */
 
-import { type ConsistencyLevel, isLocalLevel } from '../analysis/requests/consistency-level.ts'
+import { isLocalLevel } from '../analysis/requests/consistency-level.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
-import type { RawFinding } from '../findings/finding.ts'
 import { code, joinSentences, msg } from '../format/message-template.ts'
-import { formatPlanCommand, type PlanLink } from '../format/plan-link.ts'
+import { formatPlanCommand, linkFactorPlan, type PlanLink } from '../format/plan-link.ts'
 import { capitalize, formatList } from '../format/text-format.ts'
-import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
-import { candidateListers, findStatedLevel, levelStrengths, maxRf } from './candidates.ts'
+import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
+import { compareLevels } from './client-candidates.ts'
 import type { Goal } from './goals.ts'
-import { type AddedNode, type ChangeTarget, findFactors, type RemedyChange } from './remedy-change.ts'
+import {
+  type AddedNode,
+  type ChangeTarget,
+  type Factors,
+  findFactors,
+  type LevelChange,
+  listLevelChanges,
+  type RemedyChange,
+} from './remedy-change.ts'
+import { authReadSetting, findRoleKeyspace } from './role-candidates.ts'
+import type { SideEffects } from './side-effects.ts'
 
 export interface Remedy {
   /** An imperative phrase. */
@@ -21,89 +30,112 @@ export interface Remedy {
   readonly cost: string
   readonly target: ChangeTarget
   readonly change: RemedyChange
-  /** The first plan to follow. Undefined if the remedy only concerns clients. */
+  /** The plan that changes the replication, or that adds the nodes for it. Undefined if no data moves. */
   readonly plan: PlanLink | undefined
   /** It lowers a consistency level or an RF. */
   readonly isWeakening: boolean
-  /** It lowers a consistency level to a single replica. */
-  readonly isLastResort: boolean
   /** The cost names a problem that the cluster still has afterward. */
   readonly leavesProblem: boolean
 }
 
-/** `findings` are those that the change brings. */
-export function describeRemedy(goal: Goal, change: RemedyChange, findings: readonly RawFinding[]): Remedy {
+export function describeRemedy(goal: Goal, change: RemedyChange, effects: SideEffects): Remedy {
   const { keyspace, workloads } = goal
-  const { failover, addNodes = [] } = change
-  const factors = listFactorChanges(goal, change)
-  const steps = [
-    addNodes.length > 0 && describeNewNodes(keyspace.cluster!, addNodes),
-    describeFactors(goal, change),
-    describeLevels(goal, change),
-    failover && `make the application fail over to ${formatList(failover, 5)}`,
-  ].filter(step => typeof step === 'string')
+  const { replication, authReplication, addNodes, ...settings } = change
+  const weaker = listLevelChanges(keyspace, change).filter(isWeaker)
   const isStrong = workloads.some(({ config }) => config?.strong)
   const losses = [
-    listLevelChanges(goal, change).some(isWeaker) && 'weaker consistency',
-    factors.some(({ from, to }) => to < from) && 'fewer copies',
-    isStrong && failover !== undefined && usesLocalLevel(goal, change) && 'reads may then be stale',
+    effects.losesRemoteWrites
+      ? 'reads in another datacenter may be stale'
+      : weaker.some(({ kind }) => kind !== 'serial') && 'weaker consistency',
+    change.serial !== undefined && 'transactions must then come from one datacenter at a time',
+    change.authRead !== undefined && 'nodes may see changes of roles late',
+    listFactorChanges(keyspace, replication).some(isLowering) && 'fewer copies',
+    isStrong && change.failover !== undefined && usesLocalLevel(goal, change) && 'reads may then be stale',
   ].filter(loss => loss !== false)
-  const action = capitalize(steps.join(', then '))
-  const caveat = losses.length > 0 ? ` (${losses.join(', ')})` : ''
-  const plan = choosePlan(goal, change)
-  const isOnlyPlan = steps.length === 1 && new Set([...factors, ...addNodes].map(item => item.datacenter)).size === 1
-  const command = plan && `${isOnlyPlan ? ' with' : ', starting with'} ${code(formatPlanCommand(plan))}`
+  const title = capitalize(describeAction(goal, change)) + (losses.length > 0 ? ` (${losses.join(', ')})` : '')
+  const { isOnlyCluster, name: cluster } = keyspace.cluster!
+  const [plan, next] = listPlans(goal, change).map(link => (isOnlyCluster ? link : { ...link, cluster }))
+  const isWhole = !next && Object.keys(settings).length === 0
   return {
-    title: action + caveat,
-    help: action + caveat + (command ?? ''),
-    cost: describeCost(goal, change, findings),
+    title,
+    help: plan ? `${title}${isWhole ? ' with' : ', starting with'} ${code(formatPlanCommand(plan))}` : title,
+    cost: describeCost(goal, change, effects),
     target: { keyspace, workloads },
     change,
     plan,
     isWeakening: isWeakening(goal, change),
-    isLastResort: fallsToOneReplica(goal, change),
-    leavesProblem: Boolean(goal.alsoFailing?.length) || findings.some(({ severity }) => severity === 'warning'),
+    leavesProblem: effects.findings.some(({ severity }) => severity === 'warning'),
   }
 }
 
-export function isWeakening(target: ChangeTarget, change: RemedyChange): boolean {
+/** Lists the steps of a change in the order in which the user takes them, as an imperative phrase in lower case. */
+export function describeAction(goal: Goal, change: RemedyChange): string {
+  const { addNodes, authRead, serial, failover } = change
+  const phrases = listReplications(goal, change).flatMap(entry => describeFactors(entry) ?? [])
+  const steps = [
+    addNodes && describeNewNodes(goal.keyspace.cluster!, addNodes),
+    ...[...groupBy(phrases, ({ verb, rest }) => verb + rest).values()].map(
+      group => msg`${group[0]!.verb} ${group.map(({ name }) => name)} ${group[0]!.rest}`,
+    ),
+    authRead && `set ${authReadSetting} to ${authRead}`,
+    [describeLevels(goal, change), serial && `use ${serial} for transactions on ${goal.keyspace.name}`]
+      .filter(Boolean)
+      .join(' and '),
+    failover && describeFailover(goal, failover),
+  ]
+  return steps.filter(Boolean).join(', then ')
+}
+
+export function isWeakening({ keyspace }: ChangeTarget, change: RemedyChange): boolean {
   return (
-    listLevelChanges(target, change).some(isWeaker) ||
-    listFactorChanges(target, change).some(({ from, to }) => to < from)
+    change.authRead !== undefined ||
+    listLevelChanges(keyspace, change).some(isWeaker) ||
+    listFactorChanges(keyspace, change.replication).some(isLowering)
   )
 }
 
-export function fallsToOneReplica(target: ChangeTarget, change: RemedyChange): boolean {
-  return listLevelChanges(target, change).some(level => isWeaker(level) && ['ONE', 'LOCAL_ONE'].includes(level.to))
+const isWeaker = (change: LevelChange): boolean => compareLevels(change) < 0
+
+interface FactorChange {
+  readonly datacenter: string
+  readonly from: number
+  readonly to: number
 }
 
-interface LevelChange {
-  readonly kind: 'read' | 'write'
-  readonly from: ConsistencyLevel
-  readonly to: ConsistencyLevel
-}
-
-const isWeaker = ({ from, to }: LevelChange): boolean => levelStrengths[to]! < levelStrengths[from]!
-
-function listLevelChanges({ workloads }: ChangeTarget, change: RemedyChange): readonly LevelChange[] {
-  return (['read', 'write'] as const).flatMap(kind => {
-    const to = change[kind]
-    return to ? { kind, from: findStatedLevel(workloads, kind)!, to } : []
-  })
-}
+const isLowering = ({ from, to }: FactorChange): boolean => to < from
 
 /** Empty for a change of strategy, where the old factors say nothing about a datacenter. */
-function listFactorChanges({ keyspace }: ChangeTarget, { replication = {} }: RemedyChange) {
+function listFactorChanges(keyspace: Keyspace, replication: Factors = {}): readonly FactorChange[] {
   const factors = findFactors(keyspace)
   return Object.entries(factors ? replication : {})
     .map(([datacenter, to]) => ({ datacenter, from: factors!.get(datacenter) ?? 0, to }))
     .filter(({ from, to }) => from !== to)
 }
 
-const hasDatacenter = ({ datacenters }: Cluster, name: string): boolean => datacenters.some(item => item.name === name)
+interface NewReplication {
+  readonly keyspace: Keyspace
+  readonly factors: Factors
+  /** In the datacenters that exist today. */
+  readonly changes: readonly FactorChange[]
+  /** The RF per datacenter, if the keyspace leaves SimpleStrategy. */
+  readonly strategyRf: number | undefined
+}
 
-const changesStrategy = ({ keyspace }: ChangeTarget, { replication }: RemedyChange): boolean =>
-  replication !== undefined && !findFactors(keyspace)
+function listReplications({ keyspace }: ChangeTarget, change: RemedyChange): readonly NewReplication[] {
+  const cluster = keyspace.cluster!
+  const toEntry = (subject: Keyspace, factors: Factors): NewReplication => ({
+    keyspace: subject,
+    factors,
+    changes: listFactorChanges(subject, factors).filter(({ datacenter }) => hasDatacenter(cluster, datacenter)),
+    strategyRf: findFactors(subject) ? undefined : Math.max(...Object.values(factors)),
+  })
+  return [
+    ...(change.replication ? [toEntry(keyspace, change.replication)] : []),
+    ...(change.authReplication ? [toEntry(findRoleKeyspace(cluster)!, change.authReplication)] : []),
+  ]
+}
+
+const hasDatacenter = ({ datacenters }: Cluster, name: string): boolean => datacenters.some(item => item.name === name)
 
 function describeNewNodes(cluster: Cluster, addNodes: readonly AddedNode[]): string {
   const groups = [...groupBy(addNodes, ({ datacenter }) => datacenter)]
@@ -134,88 +166,110 @@ function listNewRacks({ datacenters }: Cluster, nodes: readonly AddedNode[]): re
   return unique(nodes.filter(isNew).map(({ datacenter, rack }) => `${datacenter}/${rack}`))
 }
 
-function describeFactors(target: ChangeTarget, change: RemedyChange): string | undefined {
-  const { name, cluster } = target.keyspace
-  const isAlone = cluster!.datacenters.length === 1
-  if (changesStrategy(target, change))
-    return `move keyspace ${name} to NetworkTopologyStrategy and RF ${Math.max(...Object.values(change.replication!))}`
-  const changes = listFactorChanges(target, change).filter(({ datacenter }) => hasDatacenter(cluster!, datacenter))
+/** The name of the keyspace stands between `verb` and `rest`, so that equal changes can share a phrase. */
+function describeFactors({ keyspace: { name, cluster }, changes, strategyRf }: NewReplication) {
+  if (strategyRf) return { verb: 'move keyspace', name, rest: `to NetworkTopologyStrategy and RF ${strategyRf}` }
   if (changes.length === 0) return undefined
-  const targets = [...groupBy(changes, ({ to }) => to)].map(
-    ([rf, group]) =>
-      `to ${rf}${
-        isAlone
-          ? ''
-          : ` in ${formatList(
-              group.map(item => item.datacenter),
-              5,
-            )}`
-      }`,
+  const isFirst = changes.every(({ from }) => from === 0)
+  const targets = [...groupBy(changes, ({ to }) => to)].map(([rf, group]) => {
+    const where = cluster!.datacenters.length > 1 ? ` in ${formatDatacenters(group)}` : ''
+    return `${isFirst ? 'RF' : 'to'} ${rf}${where}`
+  })
+  const verb = isFirst ? 'give' : `${changes.some(isLowering) ? 'lower' : 'raise'} the RF of`
+  return { verb, name, rest: formatList(targets, 5) }
+}
+
+const formatDatacenters = (changes: readonly FactorChange[]): string =>
+  formatList(
+    changes.map(({ datacenter }) => datacenter),
+    5,
   )
-  if (changes.every(({ from }) => from === 0))
-    return `give ${name} ${formatList(
-      changes.map(({ to, datacenter }) => `RF ${to} in ${datacenter}`),
-      5,
-    )}`
-  return `${changes[0]!.to < changes[0]!.from ? 'lower' : 'raise'} the RF of ${name} ${formatList(targets, 5)}`
+
+function describeLevels({ keyspace: { name } }: ChangeTarget, change: RemedyChange): string | undefined {
+  const [read, write] = (['read', 'write'] as const).map(kind => {
+    const replaced = change.replaces?.[kind]
+    return change[kind] && msg`${change[kind]}${replaced && msg` instead of ${replaced}`}`
+  })
+  if (read && read === write) return `use ${read} for ${name}`
+  if (read && write) return `use ${read} for reads from ${name} and ${write} for writes`
+  if (read) return `use ${read} for reads from ${name}`
+  return write && `use ${write} for writes to ${name}`
 }
 
-function describeLevels({ keyspace }: ChangeTarget, { read, write }: RemedyChange): string | undefined {
-  if (read && read === write) return `use ${read} for ${keyspace.name}`
-  if (read && write) return `use ${read} for reads from ${keyspace.name} and ${write} for writes`
-  if (read) return `use ${read} for reads from ${keyspace.name}`
-  return write && `use ${write} for writes to ${keyspace.name}`
+/** Names the target of each datacenter that has clients. */
+function describeFailover({ workloads, requests }: Goal, targets: readonly string[]): string {
+  const clients = unique([...workloads.flatMap(({ clients }) => clients), ...requests.map(({ client }) => client)])
+  const routes = clients
+    .map(from => ({ from, to: targets.filter(name => name !== from).join(' or ') }))
+    .filter(({ to }) => to !== '')
+    .map(({ from, to }) => (clients.length === 1 ? `to ${to}` : `from ${from} to ${to}`))
+  return `make the application fail over ${formatList(routes, 5)}`
 }
 
-function choosePlan(target: ChangeTarget, change: RemedyChange): PlanLink | undefined {
+/** Lists the plans in order. Nodes come before the replicas that need them. */
+function listPlans(target: ChangeTarget, change: RemedyChange): readonly PlanLink[] {
   const { name: keyspace, cluster } = target.keyspace
-  const dc = change.addNodes?.[0]?.datacenter
-  if (dc !== undefined)
+  const ofNodes = [...groupBy(change.addNodes ?? [], ({ datacenter }) => datacenter)].map(([dc, nodes]): PlanLink => {
+    const racks = nodes.map(({ rack }) => rack)
     return hasDatacenter(cluster!, dc)
-      ? { procedure: 'add-node', options: { dc } }
-      : { procedure: 'add-datacenter', options: { dc, keyspace } }
-  if (changesStrategy(target, change)) {
-    const to = String(Math.max(...Object.values(change.replication!)))
-    return { procedure: 'change-strategy', options: { keyspace, to } }
-  }
-  const [first] = listFactorChanges(target, change)
-  return first && { procedure: 'change-factor', options: { keyspace, dc: first.datacenter, to: String(first.to) } }
+      ? { procedure: 'add-node', options: { dc }, racks }
+      : { procedure: 'add-datacenter', options: { dc, keyspace }, racks }
+  })
+  const replications = listReplications(target, change).filter(({ changes, strategyRf }) => strategyRf ?? changes[0])
+  const listTargets = ({ changes }: NewReplication) => changes.map(({ datacenter, to }) => [datacenter, to] as const)
+  const targets = [...new Map(replications.flatMap(listTargets))]
+  const isOnePlan =
+    replications.length > 1 &&
+    replications.every(({ factors, strategyRf }) => !strategyRf && targets.every(([name, rf]) => factors[name] === rf))
+  if (isOnePlan) return [...ofNodes, linkFactorPlan(replications.map(entry => entry.keyspace.name).join(), targets)]
+  const ofReplicas = replications.map((entry): PlanLink => {
+    const { name } = entry.keyspace
+    return entry.strategyRf
+      ? { procedure: 'change-strategy', options: { keyspace: name, to: String(entry.strategyRf) } }
+      : linkFactorPlan(name, listTargets(entry))
+  })
+  return [...ofNodes, ...ofReplicas]
 }
 
-function describeCost(goal: Goal, change: RemedyChange, findings: readonly RawFinding[]): string {
+function describeCost(goal: Goal, change: RemedyChange, { findings, losesRemoteWrites }: SideEffects): string {
+  const { keyspace } = goal
   const { addNodes = [], failover } = change
-  const factors = listFactorChanges(goal, change)
+  const factors = listFactorChanges(keyspace, change.replication)
   const raised = factors.filter(({ from, to }) => from > 0 && to > from)
   const filled = factors.filter(({ from }) => from === 0).map(({ datacenter }) => datacenter)
-  const levels = listLevelChanges(goal, change)
-  const isSpread = Object.keys(change.replication ?? {}).length > 1 || findFactors(goal.keyspace)?.size !== 1
+  const levels = listLevelChanges(keyspace, change)
+  const isSpread = Object.keys(change.replication ?? {}).length > 1 || findFactors(keyspace)?.size !== 1
   const usesRemoteLevel = goal.requests.some(({ level }) => !isLocalLevel(level))
-  const leavesDatacenter = levels.some(({ from, to }) => !isLocalLevel(to) && (isLocalLevel(from) || from === 'ONE'))
+  const leavesDatacenter = levels.some(({ level, to }) => !isLocalLevel(to) && (isLocalLevel(level) || level === 'ONE'))
   const warning = findings.find(({ severity }) => severity === 'warning')
   const growth = [...groupBy(raised, ({ from, to }) => Math.round((100 * (to - from)) / from))].map(
     ([percent, group]) =>
-      `${percent} % more data ${addNodes.length > 0 ? 'in' : 'per node in'} ${formatList(
-        group.map(item => item.datacenter),
-        5,
-      )}`,
+      `${percent} % more data ${addNodes.length > 0 ? 'in' : 'per node in'} ${formatDatacenters(group)}`,
   )
   return joinSentences(
     addNodes.length > 0 &&
       msg`Needs ${addNodes.length} new [machine|machines]${needsZones(goal, addNodes) && ', and a new zone for each new rack'}.`,
-    listNewRacks(goal.keyspace.cluster!, addNodes).length > 0 &&
+    listNewRacks(keyspace.cluster!, addNodes).length > 0 &&
       'The first node of a new rack can receive a full copy of the data.',
     growth.length > 0 && `The keyspace has ${formatList(growth, 5)}, and needs a full repair.`,
     filled.length > 0 &&
       msg`[Datacenter|Datacenters] ${filled} [gets|get] a copy of the keyspace, which needs a rebuild.`,
-    changesStrategy(goal, change) && 'Replicas can move to other nodes, which needs a full repair and a cleanup.',
-    factors.some(({ from, to }) => to < from) && 'The data has fewer copies. The change needs a repair and a cleanup.',
-    goal.keyspace.cluster!.datacenters.length > 1 &&
+    change.replication &&
+      !findFactors(keyspace) &&
+      'Replicas can move to other nodes, which needs a full repair and a cleanup.',
+    factors.some(isLowering) && 'The data has fewer copies. The change needs a repair and a cleanup.',
+    change.authReplication && 'Requests can fail until the repair of system_auth ends.',
+    change.authRead && 'The setting needs a rolling restart. A node may miss a changed password until a repair.',
+    keyspace.cluster!.datacenters.length > 1 &&
       isSpread &&
       (leavesDatacenter || (filled.length > 0 && usesRemoteLevel && levels.length === 0)) &&
       'Requests can wait for a round trip to another datacenter.',
-    describeLevelCost(levels),
+    describeLevelCost(
+      levels.filter(({ kind }) => kind !== 'serial'),
+      losesRemoteWrites,
+    ),
+    change.serial && 'Transactions from two datacenters can both succeed, even if they conflict.',
     failover && describeFailoverCost(goal, change),
-    Boolean(goal.alsoFailing?.length) && msg`The assertion also fails for [keyspace|keyspaces] ${goal.alsoFailing}.`,
     warning && `A warning remains: ${warning.headline}.`,
   )
 }
@@ -234,53 +288,18 @@ function needsZones({ keyspace: { cluster } }: ChangeTarget, addNodes: readonly 
   return hasNewRack && cluster!.nodes.some(({ zone }) => zone.kind === 'known')
 }
 
-function describeLevelCost(levels: readonly LevelChange[]): string | false {
+/** Reads that see the latest write from their own datacenter still do, or the change would be no remedy. */
+function describeLevelCost(levels: readonly LevelChange[], isInTitle: boolean): string | false {
+  if (levels.length === 0) return false
   const weaker = levels.filter(isWeaker)
-  if (weaker.some(({ to }) => to === 'ONE' || to === 'LOCAL_ONE')) return 'Reads may be stale.'
-  if (weaker.some(({ to }) => isLocalLevel(to))) return 'Reads in another datacenter may be stale.'
-  if (weaker.length > 0) return 'Reads may be stale unless both reads and writes use a quorum.'
-  if (levels.some(({ from, to }) => levelStrengths[to]! > levelStrengths[from]!)) return 'Requests need more replicas.'
-  return (
-    levels.length > 0 &&
-    (isLocalLevel(levels[0]!.to) ? 'Only local replicas can answer.' : 'Any datacenter can answer.')
+  const isStronger = levels.some(level => compareLevels(level) > 0)
+  if (weaker.length === 0 && !isStronger)
+    return isLocalLevel(levels[0]!.to) ? 'Only local replicas can answer.' : 'Any datacenter can answer.'
+  const weakerKinds = unique(weaker.map(({ kind }) => `${kind}s`))
+  const isLocal = weaker.some(({ level, to }) => isLocalLevel(to) && !isLocalLevel(level))
+  return joinSentences(
+    weaker.length > 0 && msg`${isLocal ? 'Only local' : 'Fewer'} replicas confirm ${weakerKinds}.`,
+    isLocal && !isInTitle && 'Reads in another datacenter may be stale.',
+    isStronger && `${weaker.length > 0 ? 'Other requests' : 'Requests'} need more replicas.`,
   )
-}
-
-/** Gives the reason after the search has found that no RF reaches the goal on the present nodes. */
-export function explainWhyNoRfWorks(goal: Goal, moreNodesHelp: boolean): string | undefined {
-  const { keyspace, requests, kinds } = goal
-  const cluster = keyspace.cluster!
-  const { datacenters } = cluster
-  const levels = unique(requests.map(({ level }) => level))
-  if (levels.includes('ALL')) return 'No RF helps, because ALL needs every replica.'
-  if (!isClusterComplete(cluster)) return undefined
-  if (goal.lacksRoles?.())
-    return 'No RF of this keyspace is enough, because roles cannot be read from system_auth either.'
-  if (moreNodesHelp) return 'The present nodes are too few for an RF that works.'
-  const wasSearched = candidateListers.raise(goal, {}).length + candidateListers.lower(goal, {}).length > 0
-  if (!wasSearched) return undefined
-  const [kind, otherKind] = kinds
-  const reason = !otherKind && ['datacenter', 'link'].includes(kind!) && explainDatacenterLimit(goal, levels)
-  if (reason) return reason
-  const cramped = datacenters.find(({ name, racks }) => racks.length < 3 && requests.some(r => r.client === name))
-  if (!otherKind && kind === 'rack' && cramped && levels.every(isLocalLevel))
-    return msg`With ${cramped.racks.length} [rack|racks] in ${cramped}, no RF lets ${levels} survive the loss of a rack.`
-  return `No RF up to ${maxRf} is enough on the present nodes.`
-}
-
-function explainDatacenterLimit(
-  { keyspace, requests, kinds }: Goal,
-  levels: readonly ConsistencyLevel[],
-): string | false {
-  const { length } = keyspace.cluster!.datacenters
-  const isOutage = kinds[0] === 'datacenter'
-  const global = levels.find(level => level === 'QUORUM' || level === 'SERIAL')
-  if (length === 1) return 'No RF helps, because the cluster has only one datacenter.'
-  if (levels.includes('EACH_QUORUM')) return 'No RF helps, because EACH_QUORUM needs every datacenter with replicas.'
-  if (global && length === 2)
-    return isOutage
-      ? `With two datacenters, no RF lets ${global} survive the loss of either.`
-      : `With two datacenters, no RF gives ${global} a majority on both sides of the link.`
-  const cannotLeave = isOutage && requests.every(({ failover }) => failover.length === 0)
-  return cannotLeave && 'No RF helps clients whose own datacenter is down.'
 }

@@ -1,119 +1,128 @@
-/** Searches for the smallest changes that reach a goal, by trying candidates on a copy of the model. */
-import { isIrregular } from '../analysis/failure/gossip-views.ts'
-import { noFailure } from '../analysis/network/reachability.ts'
-import { isLocalLevel } from '../analysis/requests/consistency-level.ts'
+/**
+ * Chooses the remedies for a goal. A keyspace gets one remedy for all its findings, so that no advice undoes another,
+ * and every front end shows the same.
+ */
+import { isMeshKind } from '../analysis/network/failure-kinds.ts'
+import { evaluateAssertion } from '../assertions/evaluate-assertion.ts'
+import { memoize } from '../cache/memoize.ts'
+import type { RawFinding } from '../findings/finding.ts'
+import { resolveSeverity } from '../findings/suppressions.ts'
+import type { Keyspace } from '../model/cluster/cluster.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
-import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
-import { candidateListers, type Move, type SearchTarget } from './candidates.ts'
-import { describeRemedy, explainWhyNoRfWorks, fallsToOneReplica, isWeakening, type Remedy } from './describe-remedy.ts'
-import type { Goal } from './goals.ts'
-import { applyChange, type RemedyChange } from './remedy-change.ts'
-import { checkSideEffects } from './side-effects.ts'
+import { type Dependency, listDependencies } from '../simulation/requests/dependencies.ts'
+import { adviseOnDependency } from '../simulation/wording/dependency-messages.ts'
+import { runKeyspaceRules } from '../workspace/check-subjects.ts'
+import { findBlocker } from './blockers.ts'
+import type { Remedy } from './describe-remedy.ts'
+import { combineGoals, createAssertionGoal, createFindingGoal, type Goal } from './goals.ts'
+import { explainWhyNoRfWorks } from './obstacles.ts'
+import { applyChange, listLevelChanges } from './remedy-change.ts'
+import { countMachines, searchRemedies } from './search-remedies.ts'
+import { listAssertions } from './side-effects.ts'
 
 export interface RemedySearch {
   /** At most three, the recommended one first. */
   readonly remedies: readonly Remedy[]
-  /** A sentence that says why no RF reaches the goal, if none does. */
+  /** Sentences that say why no RF reaches the goal, or why nothing is offered. */
   readonly obstacle?: string
+  /** What must be corrected first, as an imperative phrase. Nothing else is offered then. */
+  readonly firstStep?: string
 }
 
-/** The kinds of remedies, cheapest first. Each has its moves in the order in which the user makes them. */
-const remedyKinds: readonly (readonly Move[])[] = [
-  ['raise'],
-  ['levels'],
-  ['failover'],
-  ['lower'],
-  ['nodes'],
-  ['racks'],
-  ['datacenter'],
-  ['raise', 'failover'],
-  ['levels', 'failover'],
-  ['raise', 'levels'],
-  ['datacenter', 'failover'],
-  ['nodes', 'levels'],
-  ['racks', 'levels'],
-  ['raise', 'levels', 'failover'],
-]
-
-const maxRemedies = 3
-
-const needsMachines = (moves: readonly Move[]): boolean =>
-  moves.some(move => move === 'nodes' || move === 'racks' || move === 'datacenter')
-
-interface FoundRemedy {
-  readonly moves: readonly Move[]
-  readonly remedy: Remedy
-}
-
-export function findRemedies(goal: Goal): RemedySearch {
+/** `isHypothetical` is for a goal about other requests than those in the files. */
+export function findRemedies(goal: Goal, isHypothetical = false): RemedySearch {
   if (goal.workloads.length === 0 || !getRingReplication(goal.keyspace)) return { remedies: [] }
-  const found: FoundRemedy[] = []
-  const reaching = new Set<string>()
-  const mayHelpRoles = (moves: readonly Move[]): boolean => needsMachines(moves) || moves.includes('failover')
-  for (const moves of goal.lacksRoles?.() ? remedyKinds.filter(mayHelpRoles) : remedyKinds) {
-    if (!moves.every(move => goal.moves.includes(move)) || found.some(other => makesNeedless(other, moves))) continue
-    const keepsQuorum = found.some(({ remedy }) => remedy.isLastResort)
-    const remedy = findSmallest(goal, moves, keepsQuorum, () => reaching.add(moves.join()))
-    if (remedy) found.push({ moves, remedy })
+  const blocker = findBlocker(goal)
+  if (blocker) return deferTo(blocker.finding, goal)
+  const { remedies, rejection } = isHypothetical ? searchRemedies(goal) : searchWithKeyspace(goal)
+  const superuser = (!remedies[0] || countMachines(remedies[0]) > 0) && findSuperuserRead(goal)
+  if (superuser) return { remedies: [], firstStep: adviseOnDependency(superuser) }
+  const isRfEnough = remedies[0] && Object.keys(remedies[0].change).every(key => key.endsWith('eplication'))
+  const limit = goal.kinds.length > 0 && !isRfEnough && explainWhyNoRfWorks(goal, remedies.length > 0)
+  const obstacle = [limit, remedies.length === 0 && rejection].filter(Boolean).join(' ')
+  return { remedies, ...(obstacle !== '' && { obstacle }) }
+}
+
+/** Another role costs nothing, so it comes before machines. */
+function findSuperuserRead({ keyspace, requests, lacksRoles }: Goal): Dependency | undefined {
+  const read = requests
+    .flatMap(request => listDependencies({ cluster: keyspace.cluster! }, request, 'stated'))
+    .find(dependency => dependency.kind === 'role' && dependency.isSuperuser)
+  return read && lacksRoles?.() ? read : undefined
+}
+
+function reaches(goal: Goal, { target, change }: Remedy): boolean {
+  return !(change.addNodes && goal.kinds.some(isMeshKind)) && goal.isReached(applyChange(target, change))
+}
+
+/** The finding may have remedies itself. They are those of the goal too, if they reach it. */
+function deferTo(finding: RawFinding | undefined, goal: Goal): RemedySearch {
+  if (!finding) return { remedies: [], firstStep: 'First let all nodes reach each other; see `foretell check`' }
+  const own = createFindingGoal(finding)
+  const { remedies } = own ? searchRemedies(own) : noGoals
+  if (own?.key === goal.key || (remedies[0] && reaches(goal, remedies[0])))
+    return { remedies: remedies.filter(remedy => reaches(goal, remedy)) }
+  return {
+    remedies: [],
+    firstStep: `First fix ${finding.rule}: ${finding.headline}. ${remedies[0]?.help ?? finding.help}`,
   }
-  const rank = ({ isWeakening, isLastResort }: Remedy): number => Number(isWeakening) + Number(isLastResort)
-  const remedies = found.map(({ remedy }) => remedy).sort((a, b) => rank(a) - rank(b))
-  const isRfUseless = goal.kinds.length > 0 && !reaching.has('raise') && !reaching.has('lower')
-  const obstacle = isRfUseless && explainWhyNoRfWorks(goal, reaching.has('nodes'))
-  return { remedies: remedies.slice(0, remedies[0]?.isWeakening ? 1 : maxRemedies), ...(obstacle && { obstacle }) }
 }
 
-/** Nobody buys machines, drops replicas or combines changes for what a cheaper remedy achieves without a loss. */
-function makesNeedless({ moves: made, remedy }: FoundRemedy, moves: readonly Move[]): boolean {
-  if (made.every(move => moves.includes(move))) return !remedy.isLastResort
-  const isDear = moves.length > 1 || needsMachines(moves) || moves[0] === 'lower'
-  return isDear && !remedy.isWeakening && !made.includes('levels')
+/** A goal that the remedy of the keyspace does not reach gets one that includes it, or at least leaves it alone. */
+function searchWithKeyspace(goal: Goal): ReturnType<typeof searchRemedies> {
+  const { goals, remedies } = solveKeyspace(goal.keyspace)
+  const [first] = remedies
+  if (!first) return searchRemedies(goal)
+  if (reaches(goal, first)) return { remedies: remedies.filter(other => reaches(goal, other)), rejection: undefined }
+  const joint = searchRemedies(combineGoals([...goals, goal]))
+  if (joint.remedies.length > 0) return joint
+  const alone = searchRemedies(goal)
+  const apart = alone.remedies.filter(({ change }) => Object.keys(change).every(key => !(key in first.change)))
+  const isPostponed = apart.length < alone.remedies.length
+  return { remedies: apart, rejection: isPostponed ? `Another remedy comes first: ${first.title}.` : alone.rejection }
 }
 
-function findSmallest(
-  goal: Goal,
-  moves: readonly Move[],
-  keepsQuorum: boolean,
-  onReached: () => void,
-): Remedy | undefined {
-  let budget = getBudget(goal, moves)
-  const local =
-    moves.length > 1 ? [] : goal.requests.filter(({ level, failover }) => isLocalLevel(level) && failover.length === 0)
-  for (const change of listCandidates({ ...goal, mustChange: local.map(({ client }) => client) }, moves, {})) {
-    const weakens = isWeakening(goal, change)
-    if ((weakens && !goal.mayWeaken) || (keepsQuorum && fallsToOneReplica(goal, change))) continue
-    if (budget-- === 0) break
-    const changed = applyChange(goal, change)
-    if (!goal.isReached(changed)) continue
-    onReached()
-    if (moves.length > 1 && reachesWithClientsAlone(goal, change)) continue
-    // More replicas or nodes can uncover the next weakest point. An edit or a loss of replicas must not create one.
-    const isStrict = weakens || moves.includes('levels') || !(change.replication ?? change.addNodes)
-    const findings = checkSideEffects(goal, change, changed, isStrict)
-    if (findings) return describeRemedy(goal, change, findings)
+interface Solution {
+  /** The goals that the first remedy reaches. */
+  readonly goals: readonly Goal[]
+  readonly remedies: readonly Remedy[]
+}
+
+const noGoals: Solution = { goals: [], remedies: [] }
+
+const solveKeyspace = memoize((keyspace: Keyspace): Solution => {
+  const cluster = keyspace.cluster!
+  const asserted = listAssertions(cluster, [keyspace.name]).flatMap(assertion =>
+    assertion.kind === 'survives' && evaluateAssertion(cluster, assertion).kind === 'failed'
+      ? createAssertionGoal(keyspace, assertion)
+      : [],
+  )
+  const listGoals = (...severities: readonly string[]): readonly Goal[] =>
+    runKeyspaceRules(keyspace)
+      .filter(finding => severities.includes(resolveSeverity(cluster.config, finding)))
+      .flatMap(finding => createFindingGoal(finding) ?? [])
+  return joinGoals([...asserted, ...listGoals('error', 'warning')], listGoals('info'))
+})
+
+/** Takes the goals in order, and leaves out those that conflict. An optional one must not add machines or levels. */
+function joinGoals(required: readonly Goal[], optional: readonly Goal[] = []): Solution {
+  let solution = noGoals
+  for (const goal of [...required, ...optional]) {
+    if (goal.workloads.length === 0) continue
+    const [first] = solution.remedies
+    const goals = [...solution.goals, goal]
+    if (first && reaches(goal, first)) {
+      solution = { goals, remedies: solution.remedies }
+      continue
+    }
+    const { remedies } = searchRemedies(combineGoals(goals))
+    if (remedies[0] && !(first && optional.includes(goal) && isDearer(remedies[0], first)))
+      solution = { goals, remedies }
   }
-  return undefined
+  return solution
 }
 
-/** Where the change of the clients was rejected by itself, more replicas must not be added just to get it accepted. */
-function reachesWithClientsAlone(goal: Goal, { replication, addNodes, ...rest }: RemedyChange): boolean {
-  return (replication ?? addNodes) !== undefined && goal.isReached(applyChange(goal, rest))
-}
+const isDearer = (remedy: Remedy, other: Remedy): boolean =>
+  countMachines(remedy) > countMachines(other) || countLevels(remedy) > countLevels(other)
 
-/** The number of candidates to try. Each takes time in proportion to the cluster, and much more with a new ring. */
-function getBudget({ keyspace }: Goal, moves: readonly Move[]): number {
-  const { length } = keyspace.cluster!.nodes
-  // A new node would need all routes of a mesh to be computed again, and where most nodes differ that takes seconds.
-  if (needsMachines(moves) && isIrregular(getClusterAnalysisInput(keyspace.cluster!).simulated, noFailure)) return 0
-  if (needsMachines(moves)) return Math.max(4, Math.min(60, Math.floor(600 / length)))
-  return moves.length === 1 ? Math.max(40, Math.floor(50_000 / length)) : Math.min(100, Math.ceil(6000 / length))
-}
-
-function* listCandidates(
-  target: SearchTarget,
-  [move, ...rest]: readonly Move[],
-  base: RemedyChange,
-): Generator<RemedyChange> {
-  if (!move) return yield base
-  for (const change of candidateListers[move](target, base)) yield* listCandidates(target, rest, { ...base, ...change })
-}
+const countLevels = ({ target, change }: Remedy): number => listLevelChanges(target.keyspace, change).length

@@ -4,7 +4,7 @@ import { isMeshKind } from '../analysis/network/failure-kinds.ts'
 import { memoizeWithKey } from '../cache/memoize.ts'
 import { sanitizeMessage } from '../findings/create-finding.ts'
 import type { RawFinding } from '../findings/finding.ts'
-import { joinSentences } from '../format/message-template.ts'
+import { joinSentences, msg } from '../format/message-template.ts'
 import { renderText } from '../format/text.ts'
 import { composeMessage } from '../rules/compose-message.ts'
 import type { Remedy } from './describe-remedy.ts'
@@ -19,6 +19,8 @@ export interface FindingRemedies {
   /** The other remedies that are worth a line beside the help. */
   readonly alternatives?: readonly Remedy[]
   readonly obstacle?: string | undefined
+  /** What must be corrected before any remedy. */
+  readonly firstStep?: string
 }
 
 type Advised = Pick<RawFinding, 'rule' | 'severity' | 'goal' | 'plan' | 'headline' | 'detail' | 'help' | 'message'>
@@ -30,10 +32,11 @@ export function addRemedies<F extends Advised>(finding: F): F & FindingRemedies 
   const { goal, headline } = finding
   if (!goal) return finding
   const result = searchOnce(finding)
-  const { recommended, obstacle } = result
-  if (!recommended && !obstacle) return { ...finding, ...result }
-  const text = { headline, detail: joinSentences(finding.detail, obstacle), help: recommended?.help ?? finding.help }
-  const plan = recommended ? undefined : finding.plan
+  const { recommended, obstacle, firstStep } = result
+  const help = recommended?.help ?? firstStep
+  if (!help && !obstacle) return { ...finding, ...result }
+  const text = { headline, detail: joinSentences(finding.detail, obstacle), help: help ?? finding.help }
+  const plan = help ? undefined : finding.plan
   return { ...finding, ...result, ...text, plan, message: renderText(composeMessage(text)) }
 }
 
@@ -41,19 +44,19 @@ function search(finding: Advised): FindingRemedies {
   const goal = createFindingGoal(finding)
   if (!goal) return {}
   const found = findRemedies(goal)
+  const { alsoFailing = [] } = goal
+  const others = alsoFailing.length > 0 && msg`The assertion also fails for [keyspace|keyspaces] ${alsoFailing}.`
   const remedies = found.remedies.map(remedy => ({
     ...remedy,
     title: sanitizeMessage(remedy.title),
     help: sanitizeMessage(remedy.help),
-    cost: sanitizeMessage(remedy.cost),
+    cost: sanitizeMessage(joinSentences(remedy.cost, others)),
+    leavesProblem: remedy.leavesProblem || others !== false,
   }))
   // The help of a rule about levels states its condition, and one about the mesh offers what no remedy can.
   if (goal.kinds.length === 0 && !goal.moves.includes('raise')) return { remedies }
-  const isAboutMesh = goal.kinds.some(isMeshKind)
-  // No remedy changes a serial level, which the rule may advise.
-  const isSerial = finding.goal?.use?.kinds.includes('serial') && goal.kinds.includes('datacenter')
-  const recommended =
-    goal.isAssertion || !(isAboutMesh || isSerial || remedies[0]?.isLastResort) ? remedies[0] : undefined
-  const alternatives = remedies.filter(remedy => remedy !== recommended && !remedy.isLastResort)
+  if (found.firstStep) return { remedies, firstStep: sanitizeMessage(found.firstStep) }
+  const recommended = goal.isAssertion || !goal.kinds.some(isMeshKind) ? remedies[0] : undefined
+  const alternatives = remedies.filter(remedy => remedy !== recommended)
   return { remedies, recommended, alternatives, obstacle: found.obstacle && sanitizeMessage(found.obstacle) }
 }

@@ -15,18 +15,24 @@ import { unique } from '../collections/lists.ts'
 import type { RawFinding } from '../findings/finding.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
 import { findLoginWorkload } from '../model/keyspace/logins.ts'
+import { findKeyspaceViews } from '../model/keyspace/views.ts'
 import { getWorkloads, type Workload } from '../model/keyspace/workload.ts'
 import type { SurvivalAssertion } from '../model/project-config/assertion.ts'
 import type { MissedGoal } from '../rules/rule.ts'
 import { changeRequest, type RequestSelection, selectKeyspaceRequests } from '../simulation/requests/select-requests.ts'
 import { type KeyspaceRequest, listKeyspaceRequests } from '../simulation/requests/workload-requests.ts'
 import { computeTolerance } from '../simulation/tolerance/compute-tolerance.ts'
+import type { ToleranceOptions } from '../simulation/tolerance/tolerance.ts'
 import { runKeyspaceRules } from '../workspace/check-subjects.ts'
-import type { Move } from './candidates.ts'
+import type { LayoutMove } from './layout-candidates.ts'
 import type { ChangeTarget } from './remedy-change.ts'
 import { createCandidateTest, getCluster, mayFail } from './request-checks.ts'
 
+export type Move = LayoutMove | 'levels' | 'failover'
+
 export interface Goal extends ChangeTarget {
+  /** Tells the goals of a keyspace apart. */
+  readonly key: string
   /** The requests that miss the goal. */
   readonly requests: readonly KeyspaceRequest[]
   /** The kinds of failures that they must survive. Empty if the goal is not about failures. */
@@ -43,24 +49,27 @@ export interface Goal extends ChangeTarget {
   isReached(keyspace: Keyspace): boolean
 }
 
-/** Where a new node would be in the mesh is unknown, so it proves nothing about such failures. */
+/** The failures that each move can make up for. Where a new node would be in the mesh is unknown. */
+const kindsByPurchase: { readonly [M in Move]?: readonly FailureKind[] } = {
+  nodes: ['node', 'rack', 'zone', 'datacenter', 'link'],
+  racks: ['rack', 'zone'],
+  datacenter: ['datacenter', 'link'],
+}
+
 function listMoves(kinds: readonly FailureKind[], canChangeLevels: boolean): readonly Move[] {
-  const canAddNodes = !kinds.some(isMeshKind)
-  return [
-    'raise',
-    'lower',
-    'failover',
-    ...(canChangeLevels ? (['levels'] as const) : []),
-    ...(canAddNodes ? (['nodes', 'racks'] as const) : []),
-    ...(canAddNodes && kinds.some(kind => kind === 'datacenter' || kind === 'link') ? (['datacenter'] as const) : []),
-  ]
+  const purchases = (['nodes', 'racks', 'datacenter'] as const).filter(move =>
+    kinds.some(kind => kindsByPurchase[move]!.includes(kind)),
+  )
+  const levels = canChangeLevels ? (['levels'] as const) : []
+  return ['raise', 'lower', 'failover', ...levels, ...(kinds.some(isMeshKind) ? [] : purchases)]
 }
 
 const listWorkloads = (requests: readonly KeyspaceRequest[]): readonly Workload[] =>
   unique(requests.map(({ workload }) => workload))
 
-/** No change to a keyspace settles an unknown replication of `system_auth`. */
+/** No remedy settles an unknown replication of `system_auth`. */
 const stated = { dependencies: 'stated' } as const
+const alone = { dependencies: 'none' } as const
 
 /** A write at ANY needs no replica, so only its coordinator or its role can make it miss a goal. */
 function lacksRoles(
@@ -70,10 +79,10 @@ function lacksRoles(
   return requests
     .filter(request => findLoginWorkload(getCluster(request)))
     .map(request => changeRequest(request, { ...request, operation: 'write', level: 'ANY' }))
-    .some(write => misses(write, stated) && !misses(write, { dependencies: 'none' }))
+    .some(write => misses(write, stated) && !misses(write, alone))
 }
 
-function createAssertionGoal(keyspace: Keyspace, source: SurvivalAssertion): Goal {
+export function createAssertionGoal(keyspace: Keyspace, source: SurvivalAssertion): Goal {
   const narrowTo = ({ name, nameSpan }: Keyspace) => ({ ...source, keyspace: { value: name, span: nameSpan } })
   const assertion = narrowTo(keyspace)
   const others = source.keyspace
@@ -98,6 +107,7 @@ function createAssertionGoal(keyspace: Keyspace, source: SurvivalAssertion): Goa
   const requests = listRequests(keyspace).filter(request => misses(request))
   const kinds = [...failure.any, ...failure.named].map(({ unit }) => unit)
   return {
+    key: JSON.stringify({ ...assertion, keyspace: undefined }, (key, value) => (key === 'span' ? undefined : value)),
     keyspace,
     requests,
     workloads: listWorkloads(requests),
@@ -125,6 +135,7 @@ export function createFailureGoal(
   const requests = selectKeyspaceRequests(keyspace, selection).filter(fails)
   const kinds = typeof failure === 'string' ? [failure] : unique(failure.map(({ kind }) => kind))
   return {
+    key: JSON.stringify([selection, failure]),
     keyspace,
     requests,
     workloads: listWorkloads(requests),
@@ -173,12 +184,18 @@ export function createFindingGoal(finding: Pick<RawFinding, 'rule' | 'severity' 
   // Another workload can hide that of a client at the same level, which would then be reported instead.
   const count = (subject: Keyspace): number =>
     listReported(subject).filter(other => other.severity === severity && sharesOperation(other.goal?.use)).length
-  const fails = (request: KeyspaceRequest): boolean =>
-    kinds.some(kind => mayFail(request, kind, { units: 'avoidable', dependencies: 'none' }))
-  const passes = createCandidateTest(fails)
+  const fails = (request: KeyspaceRequest, options: ToleranceOptions): boolean =>
+    kinds.some(kind => mayFail(request, kind, { units: 'avoidable', ...options }))
+  // A remedy must also let the roles be read. Views have a rule of their own.
+  const passes = createCandidateTest(request =>
+    fails(request, request.operation !== 'read' && findKeyspaceViews(keyspace) ? alone : stated),
+  )
+  const requests = listKeyspaceRequests(keyspace).filter(request => isMeant(request) && fails(request, alone))
   return {
+    key: JSON.stringify([rule, severity, workload && getWorkloads(keyspace).indexOf(workload), use?.level, use?.kinds]),
     keyspace,
-    requests: listKeyspaceRequests(keyspace).filter(request => isMeant(request) && fails(request)),
+    requests,
+    lacksRoles: () => lacksRoles(requests, fails),
     workloads: workload ? [workload] : getWorkloads(keyspace),
     kinds,
     ...means,
@@ -186,5 +203,23 @@ export function createFindingGoal(finding: Pick<RawFinding, 'rule' | 'severity' 
       passes(listKeyspaceRequests(changed).filter(isMeant)) &&
       !listReported(changed).some(other => other.goal && isMeant(other.goal)) &&
       count(changed) < Math.max(1, count(keyspace)),
+  }
+}
+
+/** The goal of reaching all of these, which belong to one keyspace. */
+export function combineGoals(goals: readonly Goal[]): Goal {
+  if (goals.length === 1) return goals[0]!
+  const kinds = unique(goals.flatMap(goal => goal.kinds))
+  return {
+    key: goals.map(({ key }) => key).join(),
+    keyspace: goals[0]!.keyspace,
+    requests: unique(goals.flatMap(({ requests }) => requests)),
+    workloads: unique(goals.flatMap(({ moves, workloads }) => (moves.includes('failover') ? workloads : []))),
+    kinds,
+    moves: unique(goals.flatMap(({ moves }) => moves)).filter(
+      move => !(move in kindsByPurchase && kinds.some(isMeshKind)),
+    ),
+    mayWeaken: goals.some(({ mayWeaken }) => mayWeaken),
+    isReached: changed => goals.every(goal => goal.isReached(changed)),
   }
 }

@@ -1,13 +1,19 @@
 /** What a remedy changes, and the model of a cluster after that change. No file is touched. */
 import type { ConsistencyLevel } from '../analysis/requests/consistency-level.ts'
-import type { Client, ClientSetting } from '../model/client/client.ts'
+import { memoize } from '../cache/memoize.ts'
+import { type Client, type ClientSetting, isStated } from '../model/client/client.ts'
+import type { StatementUse } from '../model/client/statement-uses.ts'
 import { buildDatacenters } from '../model/cluster/assemble-cluster.ts'
 import type { Cluster, Datacenter, Keyspace } from '../model/cluster/cluster.ts'
-import { getRingReplication, type Workload } from '../model/keyspace/workload.ts'
+import { authKeyspaceName } from '../model/keyspace/logins.ts'
+import { getRingReplication, getWorkloads, type Workload, type WorkloadOperation } from '../model/keyspace/workload.ts'
 import { toDatacenterName, toNodeName, toRackName } from '../model/names.ts'
 import type { Node } from '../model/node/node.ts'
 import type { WorkloadConfig } from '../model/project-config/project-config.ts'
+import { recommendedRf } from '../rules/shared/replica-advice.ts'
+import { listKeyspaceRequests } from '../simulation/requests/workload-requests.ts'
 import { absent, known } from '../source/fact.ts'
+import { isDeploymentDefault } from '../source/rendered-file.ts'
 import { located, type Span } from '../source/span.ts'
 
 export interface AddedNode {
@@ -15,11 +21,23 @@ export interface AddedNode {
   readonly rack: string
 }
 
+export type Factors = Readonly<Record<string, number>>
+
+export const levelKinds: readonly WorkloadOperation[] = ['read', 'write', 'serial']
+
 export interface RemedyChange {
   /** The whole new replication of the keyspace, with NetworkTopologyStrategy. */
-  readonly replication?: Readonly<Record<string, number>>
+  readonly replication?: Factors
+  /** The same for `system_auth`. */
+  readonly authReplication?: Factors
+  /** The new `auth_read_consistency_level` of every node. */
+  readonly authRead?: ConsistencyLevel
   readonly read?: ConsistencyLevel
   readonly write?: ConsistencyLevel
+  readonly serial?: ConsistencyLevel
+  /** The levels that `read` and `write` replace. By default, they replace all that are stated for the keyspace. */
+  readonly replaces?: { readonly [K in WorkloadOperation]?: readonly ConsistencyLevel[] }
+  /** The clients of each datacenter fail over to the others in this list. */
   readonly failover?: readonly string[]
   /** May name a new rack or datacenter. */
   readonly addNodes?: readonly AddedNode[]
@@ -28,7 +46,7 @@ export interface RemedyChange {
 /** What a change applies to. The keyspace belongs to a cluster. */
 export interface ChangeTarget {
   readonly keyspace: Keyspace
-  /** The workloads that get the new levels and failover. */
+  /** The workloads that get the failover. */
   readonly workloads: readonly Workload[]
 }
 
@@ -42,12 +60,13 @@ export function findFactors(keyspace: Keyspace): ReadonlyMap<string, number> | u
 /** Returns the keyspace of the target in a copy of its cluster that has the change. */
 export function applyChange(target: ChangeTarget, change: RemedyChange): Keyspace {
   const original = target.keyspace.cluster!
-  const { replication, addNodes = [] } = change
+  const { replication, authReplication, authRead, addNodes = [] } = change
   const datacenters: Datacenter[] = []
   const keyspaces: Keyspace[] = []
   const cluster: Cluster = {
     ...original,
     ...changeWorkloads(target, change),
+    ...(authRead && { authReadLevel: authRead }),
     ...(addNodes.length > 0 && {
       nodes: [...original.nodes, ...addNodes.map((added, index) => createAddedNode(original, added, index))],
       datacenters,
@@ -56,7 +75,8 @@ export function applyChange(target: ChangeTarget, change: RemedyChange): Keyspac
   }
   if (addNodes.length > 0) datacenters.push(...buildDatacenters(cluster))
   for (const keyspace of original.keyspaces) {
-    const factors = keyspace.name === target.keyspace.name ? replication : undefined
+    const ofRoles = keyspace.name === authKeyspaceName ? authReplication : undefined
+    const factors = ofRoles ?? (keyspace.name === target.keyspace.name ? replication : undefined)
     const entries = factors ? Object.entries(factors) : listFactorsAfterGrowth(keyspace, cluster)
     keyspaces.push({ ...keyspace, cluster, ...(entries && { replication: toReplication(keyspace, entries) }) })
   }
@@ -65,8 +85,14 @@ export function applyChange(target: ChangeTarget, change: RemedyChange): Keyspac
 
 type FactorEntries = readonly (readonly [string, number])[]
 
+/** A Kubernetes operator keeps the RF of the system keyspaces at the number of nodes, up to 3. */
+export const isSetByOperator = ({ isSystem, replication }: Keyspace): boolean =>
+  isSystem && isDeploymentDefault(replication.span)
+
 /** As in the plan, a new datacenter gets the system keyspaces. A bare `replication_factor` does not spread to it. */
 function listFactorsAfterGrowth(keyspace: Keyspace, { datacenters }: Cluster): FactorEntries | undefined {
+  if (datacenters !== keyspace.cluster!.datacenters && isSetByOperator(keyspace))
+    return datacenters.map(({ name, nodes }) => [name, Math.min(recommendedRf, nodes.length)])
   const added = datacenters.slice(keyspace.cluster!.datacenters.length)
   const factors = added.length > 0 ? findFactors(keyspace) : undefined
   if (!factors) return undefined
@@ -104,59 +130,98 @@ function createAddedNode({ nodes, datacenters }: Cluster, { datacenter, rack }: 
   }
 }
 
-/** Lists where the files state the levels that the change replaces. A client has one level for reads and writes. */
-export function listLevelEdits(
-  { workloads }: ChangeTarget,
-  change: RemedyChange,
-): readonly { readonly span: Span; readonly newText: ConsistencyLevel }[] {
-  const edits = workloads.flatMap(({ config }) =>
-    (['read', 'write'] as const).flatMap(kind => {
-      const [span, newText] = [config?.spans.get(kind), change[kind]]
-      return span && newText ? [{ span, newText }] : []
-    }),
-  )
-  return edits.filter(({ span }, index) => edits.findIndex(other => isSameSpan(other.span, span)) === index)
+/** A level that a file states, or that a transaction has by default. */
+export interface StatedLevel {
+  readonly kind: WorkloadOperation
+  readonly level: ConsistencyLevel
+  readonly span: Span | undefined
 }
 
-const isSameSpan = (a: Span, b: Span | undefined): boolean => a.file === b?.file && a.start === b.start
+/** Lists the levels of a keyspace that a remedy can replace. A client has one span for reads and writes. */
+export const listStatedLevels = memoize((keyspace: Keyspace): readonly StatedLevel[] => [
+  ...getWorkloads(keyspace).flatMap(({ config, uses }) =>
+    uses.flatMap(({ level, kinds }) =>
+      kinds.flatMap(kind => (config?.spans.has(kind) ? { kind, level, span: config.spans.get(kind) } : [])),
+    ),
+  ),
+  ...listTransactions(keyspace).map(
+    ({ level, profile: { serialConsistency } }): StatedLevel => ({
+      kind: 'serial',
+      level,
+      span: isStated(serialConsistency) ? serialConsistency.span : undefined,
+    }),
+  ),
+])
+
+/** Lists the transactions in code that do not take their level from foretell.yaml. */
+const listTransactions = (keyspace: Keyspace): readonly StatementUse[] =>
+  listKeyspaceRequests(keyspace)
+    .flatMap(({ operation, statements = [] }) => (operation === 'lwt' ? statements : []))
+    .filter(({ hasDefaultSerialLevel, profile }) => hasDefaultSerialLevel || isStated(profile.serialConsistency))
+
+export interface LevelChange extends StatedLevel {
+  readonly to: ConsistencyLevel
+}
+
+export function listLevelChanges(keyspace: Keyspace, change: RemedyChange): readonly LevelChange[] {
+  return listStatedLevels(keyspace).flatMap(stated => {
+    const { kind, level } = stated
+    const to = change[kind]
+    return to && to !== level && (change.replaces?.[kind]?.includes(level) ?? true) ? { ...stated, to } : []
+  })
+}
+
+export const isSameSpan = (a: Span | undefined, b: Span | undefined): boolean =>
+  a !== undefined && a.file === b?.file && a.start === b.start
 
 /** Finds the entry of foretell.yaml that a workload comes from. */
 export function findDeclaration({ keyspace, config }: Workload): WorkloadConfig | undefined {
   return keyspace.cluster!.config.workloads.find(({ span }) => isSameSpan(span, config?.span))
 }
 
+/** Clients that are in one datacenter do not list it as a target. */
+export const chooseFailover = (clients: readonly string[], targets: readonly string[]): readonly string[] =>
+  targets.filter(name => clients.length !== 1 || name !== clients[0])
+
 function changeWorkloads(target: ChangeTarget, change: RemedyChange): Partial<Pick<Cluster, 'config' | 'clients'>> {
   const { keyspace, workloads } = target
   const { config, clients } = keyspace.cluster!
-  const { failover } = change
-  const edits = listLevelEdits(target, change)
-  if (edits.length === 0 && !failover) return {}
-  const findLevel = (span: Span | undefined) => edits.find(edit => isSameSpan(edit.span, span))?.newText
+  const { failover, serial } = change
+  const levels = listLevelChanges(keyspace, change)
+  if (levels.length === 0 && !failover) return {}
+  const findLevel = (span: Span | undefined) => levels.find(level => isSameSpan(level.span, span))?.to
   const switching = workloads.map(findDeclaration)
   const withFailover = (entry: WorkloadConfig): WorkloadConfig =>
-    failover ? { ...entry, failover, spans: new Map([...entry.spans, ['failover', entry.span]]) } : entry
-  const entries = config.workloads.map((entry): WorkloadConfig => {
-    const [read, write] = [findLevel(entry.spans.get('read')), findLevel(entry.spans.get('write'))]
-    return {
+    failover
+      ? {
+          ...entry,
+          failover: chooseFailover(entry.clients, failover),
+          spans: new Map([...entry.spans, ['failover', entry.span]]),
+        }
+      : entry
+  const entries = config.workloads.map(
+    (entry): WorkloadConfig => ({
       ...(switching.includes(entry) ? withFailover(entry) : entry),
-      ...(read && { read }),
-      ...(write && { write }),
-    }
-  })
+      ...Object.fromEntries(levelKinds.map(kind => [kind, findLevel(entry.spans.get(kind))]).filter(([, to]) => to)),
+    }),
+  )
   if (failover && workloads.every(workload => !workload.config)) {
     const { name, statement: span } = keyspace
     entries.push(withFailover({ keyspace: name, strong: false, clients: [], failover, span, spans: new Map() }))
   }
-  return { config: { ...config, workloads: entries }, clients: clients.map(client => changeLevels(client, findLevel)) }
-}
-
-function changeLevels(client: Client, findLevel: (span: Span | undefined) => ConsistencyLevel | undefined): Client {
+  const withDefault = serial ? listTransactions(keyspace).filter(use => use.hasDefaultSerialLevel) : []
   const replace = (level: ClientSetting<ConsistencyLevel>): ClientSetting<ConsistencyLevel> =>
     level.kind === 'known' ? { ...level, value: findLevel(level.span) ?? level.value } : level
-  const [first, ...others] = client.profiles.map(profile => ({
-    ...profile,
-    consistency: replace(profile.consistency),
-    loadBalancing: { ...profile.loadBalancing, consistency: replace(profile.loadBalancing.consistency) },
-  }))
-  return { ...client, profiles: [first!, ...others] }
+  const changeClient = (client: Client): Client => {
+    const [first, ...others] = client.profiles.map(profile => ({
+      ...profile,
+      consistency: replace(profile.consistency),
+      serialConsistency: withDefault.some(use => use.profile === profile)
+        ? known(serial!, client.span)
+        : replace(profile.serialConsistency),
+      loadBalancing: { ...profile.loadBalancing, consistency: replace(profile.loadBalancing.consistency) },
+    }))
+    return { ...client, profiles: [first!, ...others] }
+  }
+  return { config: { ...config, workloads: entries }, clients: clients.map(changeClient) }
 }

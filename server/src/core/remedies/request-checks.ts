@@ -5,6 +5,7 @@ import type { FailureUnit } from '../analysis/network/reachability.ts'
 import { isLocalLevel } from '../analysis/requests/consistency-level.ts'
 import { getDatacenterRf } from '../analysis/ring/cluster-topology.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
+import { listDependencies } from '../simulation/requests/dependencies.ts'
 import type { KeyspaceRequest } from '../simulation/requests/workload-requests.ts'
 import { computeTolerance } from '../simulation/tolerance/compute-tolerance.ts'
 import type { ToleranceOptions } from '../simulation/tolerance/tolerance.ts'
@@ -59,10 +60,16 @@ export function createCandidateTest(
 
 /** What a request depends on if it is answered within one datacenter. */
 function getLocalKey(request: KeyspaceRequest): string | undefined {
-  const { operation, level, client, replication, failover } = request
-  if (!isLocalLevel(level) || replication.kind === 'simple') return undefined
-  const layouts = getCluster(request)
-    .datacenters.filter(({ name }) => name === client || failover.includes(name))
-    .map(({ name, racks }) => [name, getDatacenterRf(replication, name), racks.map(({ nodes }) => nodes.length)])
-  return JSON.stringify([operation, level, client, layouts])
+  const { operation, client, failover } = request
+  const cluster = getCluster(request)
+  const reads = [request, ...listDependencies({ cluster }, request, 'stated').filter(other => other.kind === 'role')]
+  if (reads.some(read => !isLocalLevel(read.level) || read.replication.kind === 'simple')) return undefined
+  const layouts = cluster.datacenters
+    .filter(({ name }) => name === client || failover.includes(name))
+    .map(({ name, racks }) => [
+      name,
+      reads.map(({ replication }) => getDatacenterRf(replication, name)),
+      racks.map(({ nodes }) => nodes.length),
+    ])
+  return JSON.stringify([operation, request.commitLevel, reads.map(({ level }) => level), client, layouts])
 }

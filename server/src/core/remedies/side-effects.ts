@@ -1,88 +1,155 @@
-/** Checks what else a change does, with the assertions and the rules themselves. */
+/** Checks that a change breaks nothing that works, with the assessment, the assertions and the rules themselves. */
 
+import { failureKinds, isMeshKind } from '../analysis/network/failure-kinds.ts'
+import { computeQuorum, isStronglyConsistent } from '../analysis/requests/consistency-level.ts'
 import { evaluateAssertion } from '../assertions/evaluate-assertion.ts'
-import { lazy, memoize } from '../cache/memoize.ts'
+import { memoize } from '../cache/memoize.ts'
 import { groupBy } from '../collections/group-by.ts'
+import { sumBy, unique } from '../collections/lists.ts'
+import { err, ok, type Result } from '../control-flow/result.ts'
 import type { RawFinding } from '../findings/finding.ts'
-import { ruleById } from '../findings/rule-by-id.ts'
+import { resolveSeverity } from '../findings/suppressions.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { getWorkloads } from '../model/keyspace/workload.ts'
 import { parseAssertion, type ValidAssertion } from '../model/project-config/assertion.ts'
-import type { Supersession } from '../rules/rule.ts'
-import { findStrongReadGap } from '../simulation/verdict/stale-reads.ts'
+import { type KeyspaceRequest, listKeyspaceRequests } from '../simulation/requests/workload-requests.ts'
+import { computeTolerance } from '../simulation/tolerance/compute-tolerance.ts'
+import { findStrongReadGap, listStaleReads } from '../simulation/verdict/stale-reads.ts'
 import { runClusterRulesOfGroups, runKeyspaceRules } from '../workspace/check-subjects.ts'
 import type { Goal } from './goals.ts'
-import type { RemedyChange } from './remedy-change.ts'
+import { findFactors, listLevelChanges, type RemedyChange } from './remedy-change.ts'
 
-/**
- * Lists the findings that the change brings. Returns undefined if it is no remedy: it breaks an assertion or
- * `strong`, or brings an error. With `isStrict`, a warning or a new way to fail is enough.
- */
-export function checkSideEffects(
-  goal: Goal,
-  change: RemedyChange,
-  changed: Keyspace,
-  isStrict: boolean,
-): readonly RawFinding[] | undefined {
+export interface SideEffects {
+  /** The findings that the change brings. */
+  readonly findings: readonly RawFinding[]
+  /** A local level lets reads miss the latest write from another datacenter. */
+  readonly losesRemoteWrites: boolean
+  /** Requests that count all replicas come to depend on one datacenter. */
+  readonly givesMajority: boolean
+}
+
+/** If the change is no remedy, the error is a clause about what it would break. */
+export function checkSideEffects(goal: Goal, change: RemedyChange, changed: Keyspace): Result<SideEffects> {
   const [before, after] = [goal.keyspace.cluster!, changed.cluster!]
-  const names = listAffectedKeyspaces(goal, change)
-  const findings = listFindings(after, names)
-  const breaksStrong = ({ rule, severity }: RawFinding) =>
-    rule === 'consistency/read-may-miss-write' && severity === 'error'
-  const mayBreakStrong = (): boolean => findings.some(breaksStrong) || getWorkloads(changed).some(findStrongReadGap)
-  if (goal.mayWeaken && (change.read ?? change.write) && mayBreakStrong()) return undefined
-  const added = subtractFindings(findings, dropUncovered(goal, listFindings(before, names), findings, changed))
-  const isUnacceptable = ({ rule, severity }: RawFinding): boolean => {
-    if (severity === 'error' || before.config.rules.get(rule)?.value === 'error') return true
-    if (!goal.mayWeaken && rule === 'consistency/read-may-miss-write') return true
-    return isStrict && severity === 'warning'
-  }
-  if (added.some(isUnacceptable)) return undefined
-  const keepsAssertions = listAssertions(before, change.addNodes ? undefined : names).every(assertion => {
-    const { kind } = evaluateAssertion(before, assertion)
-    if (kind === 'failed') return true
-    const result = evaluateAssertion(after, assertion).kind
-    return kind === 'holds' ? result === 'holds' : result !== 'failed'
-  })
-  return keepsAssertions ? added : undefined
+  const changesLevels = listLevelChanges(goal.keyspace, change).length > 0
+  const names = listAffectedKeyspaces(goal.keyspace, changesLevels)
+  const pairs = names.map(name => [findKeyspace(before, name), findKeyspace(after, name)] as const)
+  const stale = pairs.flatMap(([old, now]) => listLostWrites(old, now))
+  if (stale.some(scope => scope === 'local' || !changesLevels)) return err('reads could then miss the latest write')
+  if (changesLevels && goal.mayWeaken && pairs.some(([, now]) => mayBreakStrong(now)))
+    return err('reads with `strong` could then miss the latest write')
+  if (change.serial && pairs.some(([, now]) => listClients(now, 'lwt').length > 1))
+    return err('two datacenters could then apply conflicting transactions')
+  const majority = findNewMajority(goal, changed)
+  const outvoted = majority === undefined ? undefined : listClients(changed).find(name => name !== majority)
+  if (outvoted !== undefined) return err(`the clients in ${outvoted} would then depend on ${majority}`)
+  // Where a new node would be in the mesh is unknown.
+  const lost = failureKinds
+    .filter(kind => !(change.addNodes && isMeshKind(kind)))
+    .find(kind => pairs.some(([old, now]) => failsWithOne(now, kind) && !failsWithOne(old, kind)))
+  if (lost) return err(`requests would then fail when one ${lost} is down`)
+  const findings = subtractFindings(listFindings(after, names), listFindings(before, names))
+  const unacceptable = findings.find(finding => isUnacceptable(finding, before, changesLevels))
+  if (unacceptable) return err(`it would bring a finding of ${unacceptable.rule}`)
+  if (!listAssertions(before, change.addNodes ? undefined : names).every(other => keeps(other, before, after)))
+    return err('it would break another assertion')
+  return ok({ findings, losesRemoteWrites: stale.length > 0, givesMajority: majority !== undefined })
 }
 
-/** Drops the findings that are superseded only before the change, because the user sees them as new. */
-function dropUncovered(
-  goal: Goal,
-  before: readonly RawFinding[],
-  after: readonly RawFinding[],
-  changed: Keyspace,
-): readonly RawFinding[] {
-  const failsAnAssertion = lazy(() =>
-    listAssertions(changed.cluster!, [changed.name]).some(assertion => {
-      const result = evaluateAssertion(changed.cluster!, assertion)
-      return result.kind === 'failed' && result.size <= 1 && result.keyspace === changed.name
-    }),
-  )
-  const has = (findings: readonly RawFinding[], id: string): boolean =>
-    findings.some(({ rule, severity }) => rule === id && severity !== 'info')
-  const isLifted = ({ rule, maxOwnSeverity }: Supersession): boolean =>
-    rule === 'assertions/failed'
-      ? goal.isAssertion === true && !failsAnAssertion()
-      : !maxOwnSeverity && has(before, rule) && !has(after, rule)
-  return before.filter(
-    ({ rule, severity }) =>
-      severity !== 'warning' || !has(after, rule) || !ruleById.get(rule)?.supersededBy?.some(isLifted),
-  )
-}
+const findKeyspace = ({ keyspaces }: Cluster, name: string): Keyspace => keyspaces.find(other => other.name === name)!
 
 /** The level in the file of a client can also apply to other keyspaces. */
-function listAffectedKeyspaces({ keyspace, workloads }: Goal, { read, write }: RemedyChange): readonly string[] {
-  const editsClient = (read ?? write) !== undefined && workloads.some(({ config }) => config?.levelsFrom)
-  const isAffected = (other: Keyspace): boolean =>
-    other === keyspace || (editsClient && getWorkloads(other).some(({ config }) => config?.levelsFrom))
-  return keyspace.cluster!.keyspaces.filter(isAffected).map(({ name }) => name)
+function listAffectedKeyspaces(keyspace: Keyspace, changesLevels: boolean): readonly string[] {
+  const hasClient = (subject: Keyspace): boolean => getWorkloads(subject).some(({ config }) => config?.levelsFrom)
+  return keyspace
+    .cluster!.keyspaces.filter(
+      other => other === keyspace || (changesLevels && hasClient(keyspace) && hasClient(other)),
+    )
+    .map(({ name }) => name)
+}
+
+const listClients = (keyspace: Keyspace, operation?: KeyspaceRequest['operation']): readonly string[] =>
+  unique(
+    listKeyspaceRequests(keyspace).flatMap(request =>
+      (operation ?? request.operation) === request.operation ? request.client : [],
+    ),
+  )
+
+/** Tells for each read that would no longer see a write whether that write is from its own datacenter. */
+function listLostWrites(before: Keyspace, after: Keyspace): readonly ('local' | 'remote')[] {
+  const now = indexFreshness(after)
+  return [...indexFreshness(before)].flatMap(([key, { isFresh, scope }]) =>
+    isFresh && now.get(key)?.isFresh === false ? scope : [],
+  )
+}
+
+/** Pairs each read with each write. A change can merge or split workloads, so they are identified by their location. */
+const indexFreshness = memoize((keyspace: Keyspace) => {
+  const list = (kind: 'read' | 'write') =>
+    listKeyspaceRequests(keyspace)
+      .filter(({ operation }) => operation === kind)
+      .map(({ workload: { config }, level, client, replication }) => ({
+        id: [config?.span.file.path, config?.span.start, config?.levelsFrom?.profile.name, client].join(),
+        access: { level, datacenter: client },
+        replication,
+      }))
+  const writes = list('write')
+  const pairs = list('read').flatMap(read => writes.map(write => ({ read, write })))
+  return new Map(
+    [...groupBy(pairs, ({ read, write }) => `${read.id} ${write.id}`)].map(([key, group]) => {
+      const { read, write } = group[0]!
+      const isFresh = group.every(pair => isStronglyConsistent(read.replication, pair.read.access, pair.write.access))
+      const scope = read.access.datacenter === write.access.datacenter ? 'local' : 'remote'
+      return [key, { isFresh, scope }] as const
+    }),
+  )
+})
+
+const mayBreakStrong = (keyspace: Keyspace): boolean =>
+  getWorkloads(keyspace).some(
+    workload => workload.config?.strong && (listStaleReads(workload).length > 0 || findStrongReadGap(workload)),
+  )
+
+/** A majority matters only to the levels that count the replicas of all datacenters. */
+function findNewMajority({ keyspace, requests }: Goal, changed: Keyspace): string | undefined {
+  const findMajority = (subject: Keyspace): string | undefined => {
+    const factors = [...(findFactors(subject) ?? [])]
+    const quorum = computeQuorum(sumBy(factors, ([, rf]) => rf))
+    return factors.find(([, rf]) => rf >= quorum)?.[0]
+  }
+  const all = [...listKeyspaceRequests(changed), ...requests.filter(({ source }) => source === 'option')]
+  const isCounted = all.some(({ level }) => level === 'QUORUM' || level === 'SERIAL')
+  const majority = findMajority(changed)
+  return isCounted && findFactors(changed)?.size !== 1 && majority !== findMajority(keyspace) ? majority : undefined
+}
+
+/** As in the row of the scorecard, the roles count too. */
+function failsWithOne(keyspace: Keyspace, kind: (typeof failureKinds)[number]): boolean {
+  const options = { upTo: 1, dependencies: 'stated', samplesRings: true } as const
+  return listKeyspaceRequests(keyspace).some(
+    request => computeTolerance({ cluster: keyspace.cluster! }, request, kind, options).fails.size <= 1,
+  )
+}
+
+/** A change can uncover the next weakest point, which the rules report only now. */
+function isUnacceptable(finding: RawFinding, { config }: Cluster, changesLevels: boolean): boolean {
+  const { rule, severity } = finding
+  if (severity === 'error' || resolveSeverity(config, finding) === 'error') return true
+  const isUncovered = rule.startsWith('failure/') || rule.endsWith('-after-failover')
+  return changesLevels && severity === 'warning' && !isUncovered
+}
+
+function keeps(assertion: ValidAssertion, before: Cluster, after: Cluster): boolean {
+  const { kind } = evaluateAssertion(before, assertion)
+  if (kind === 'failed') return true
+  const result = evaluateAssertion(after, assertion).kind
+  return kind === 'holds' ? result === 'holds' : result !== 'failed'
 }
 
 const checkCluster = memoize((cluster: Cluster) => runClusterRulesOfGroups(cluster, ['client', 'replication']))
 
-function listFindings(cluster: Cluster, names: readonly string[]): readonly RawFinding[] {
+/** Lists the findings about the replication and the clients of these keyspaces. */
+export function listFindings(cluster: Cluster, names: readonly string[]): readonly RawFinding[] {
   const keyspaces = cluster.keyspaces.filter(({ name }) => names.includes(name))
   return [...keyspaces.flatMap(runKeyspaceRules), ...checkCluster(cluster)]
 }
@@ -103,7 +170,7 @@ function subtractFindings(after: readonly RawFinding[], before: readonly RawFind
 const parseAssertions = memoize(({ assertions }: Cluster['config']) => assertions.map(parseAssertion))
 
 /** Lists the assertions about these keyspaces, one for each keyspace. Without names, lists all assertions. */
-function listAssertions(
+export function listAssertions(
   { config, keyspaces }: Cluster,
   names: readonly string[] | undefined,
 ): readonly ValidAssertion[] {

@@ -12,24 +12,26 @@ export function describeRemedies(subject: AssessedCluster, { rows }: Scorecard, 
     .flatMap(({ kind, assessment }) =>
       findFailureRemedies(subject, assessment, kind, verbose ? 10 : 1).map(search => ({ ...search, kind })),
     )
-    .filter(({ remedies, obstacle }) => remedies.length > 0 || obstacle)
-  const groups = groupBy(entries, ({ keyspace, remedies }) => JSON.stringify([keyspace, remedies[0]?.change]))
+    .filter(({ remedies, obstacle, firstStep }) => remedies.length > 0 || obstacle || firstStep)
+  const groups = groupBy(
+    entries,
+    ({ keyspace, remedies, obstacle, firstStep }) =>
+      firstStep ?? JSON.stringify([keyspace, remedies[0]?.change ?? obstacle]),
+  )
   return [...groups.values()].map((group, index) => {
-    const { keyspace, remedies, obstacle } = group.at(-1)!
+    const { keyspace, remedies, obstacle, firstStep } = group.at(-1)!
+    if (firstStep) return `${firstStep}.`
     const kinds = group.map(({ kind }) => kind).join(' or ')
     // An alternative is verified only for its own row.
-    const [first, ...others] = remedies
-    const recommended = first?.isLastResort ? undefined : first
+    const [recommended, ...others] = remedies
     const isBrief = !verbose && index > 0
-    const alternatives =
-      group.length > 1 || isBrief ? [] : others.filter(({ isLastResort }) => verbose || !isLastResort)
+    const alternatives = group.length > 1 || isBrief ? [] : others
     return joinSentences(
       recommended
         ? `To let ${keyspace} survive any one ${kinds}: ${recommended.help}.`
         : `Keyspace ${keyspace} does not survive every ${kinds} failure.`,
       (!isBrief || recommended?.isWeakening) && recommended?.cost,
       obstacle,
-      first?.isLastResort && `As a last resort: ${first.help}. ${first.cost}`,
       ...alternatives.map(({ help, cost }) => joinSentences(`Or: ${help}.`, verbose && cost)),
     )
   })

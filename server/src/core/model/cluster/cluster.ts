@@ -1,5 +1,6 @@
 /** The cluster and its datacenters, racks and keyspaces. They refer to each other, so they are declared together. */
 
+import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import type { Fact } from '../../source/fact.ts'
 import type { Located, Span } from '../../source/span.ts'
@@ -42,6 +43,8 @@ export interface Cluster {
   readonly mesh: Mesh | undefined
   readonly version: CassandraVersion
   readonly config: ProjectConfig
+  /** Replaces `auth_read_consistency_level` on every node, in the copy that a remedy is tried on. */
+  readonly authReadLevel?: ConsistencyLevel
   /** What saved output says about the running cluster. Undefined if no output belongs to it. */
   readonly observed?: ObservedCluster | undefined
   /**

@@ -72,7 +72,8 @@ function createLoginWorkload(cluster: Cluster, nodes: readonly Node[]): LoginWor
   )
   return {
     cacheMillis: validities.every(millis => millis !== undefined) ? Math.min(...validities) : undefined,
-    level: levelsByStrictness.find(level => levels.some(nodeLevel => nodeLevel.level === level))!,
+    level:
+      cluster.authReadLevel ?? levelsByStrictness.find(level => levels.some(nodeLevel => nodeLevel.level === level))!,
     isLevelAssumed: levels.some(({ isAssumed }) => isAssumed),
     keyspace: cluster.keyspaces.find(
       ({ name, statements, isObserved }) =>

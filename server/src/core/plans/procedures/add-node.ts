@@ -73,7 +73,7 @@ export const addNodeProcedure: Procedure = {
           ),
         ),
         ...(mesh ? [createTunnelStep(state, formatNodes(hosts), { hosts: newHosts, reference })] : []),
-        ...joining.map(host => createJoinStep(host, reference)),
+        ...joining.map(host => createJoinStep(host, reference, joining)),
         createCleanupStep(name, hosts.at(-1)!.name),
       ],
     })
@@ -104,7 +104,7 @@ function listUnderReplicatedKeyspaces(cluster: Cluster, datacenter: string): rea
   ]
 }
 
-const createJoinStep = (host: NewNode, { name: referenceName, version }: Node): PlanStep => ({
+const createJoinStep = (host: NewNode, { name: referenceName, version }: Node, all: readonly NewNode[]): PlanStep => ({
   title: `Bootstrap node ${host.name}`,
   guarantee: 'any one node',
   isCombinable: true,
@@ -118,7 +118,7 @@ const createJoinStep = (host: NewNode, { name: referenceName, version }: Node): 
       ),
       topic: 'new-host',
     },
-    checkRackBalance(cluster, host),
+    checkRackBalance(cluster, host, all),
     ...cluster.nodes.flatMap(node => (node.name === referenceName ? listTokenPreconditions(cluster, node) : [])),
   ],
   edit(state) {
@@ -163,7 +163,11 @@ function listLeaveActions(cluster: Cluster, { name, datacenter }: NewNode): read
 }
 
 /** Checks that the racks stay balanced. Each rack holds one replica, so the nodes of a smaller rack store more data. */
-function checkRackBalance({ datacenters }: Cluster, { name: added, datacenter, rack }: NewNode): PlanPrecondition {
+function checkRackBalance(
+  { datacenters }: Cluster,
+  { name: added, datacenter, rack }: NewNode,
+  all: readonly NewNode[],
+): PlanPrecondition {
   const racks = datacenters.find(({ name }) => name === datacenter)?.racks ?? []
   const sizes = new Map(
     racks.map(({ name, nodes }) => [name as string, nodes.filter(node => node.name !== added).length]),
@@ -178,6 +182,12 @@ function checkRackBalance({ datacenters }: Cluster, { name: added, datacenter, r
         `After node ${added} joins, rack ${rack} and any other rack will differ in size by at most 1 node.`,
       ),
       isMet: true,
+    }
+  const planned = all.flatMap(host => (host.rack === rack ? host.name : []))
+  const isNew = planned.indexOf(added) === newSize - 1
+  if (isNew && planned.length === Math.max(...otherRacks.map(([, size]) => size)))
+    return {
+      description: `Node ${added} must have disk space for a full copy of the data, because rack ${rack} is new.`,
     }
   return {
     description: joinSentences(

@@ -1,9 +1,12 @@
 /** Answers a question of the what-if panel, for any host that has a snapshot: the language server or the playground. */
 
+import { unique } from '../../collections/lists.ts'
 import type { Task } from '../../control-flow/task.ts'
-import { escapeMarkdownText } from '../../format/escape.ts'
+import { escapeMarkdownText, renderMarkdownText } from '../../format/escape.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import { formatPlanCommand, toPlanAnswers } from '../../format/plan-link.ts'
 import type { Remedy } from '../../remedies/describe-remedy.ts'
-import { findFailureRemedies } from '../../remedies/failure-remedies.ts'
+import { findFailureRemedies, type KeyspaceRemedies } from '../../remedies/failure-remedies.ts'
 import { applyChange } from '../../remedies/remedy-change.ts'
 import { verdictOrder } from '../../simulation/assessment/assess-request.ts'
 import { computeScorecard } from '../../simulation/verdict/scorecard.ts'
@@ -47,9 +50,9 @@ export interface WhatIfResponse {
 
 export function* askWhatIf(snapshot: Snapshot, asked: WhatIfQuestion, base?: NamedRevision): Task<WhatIfResponse> {
   const question = asked.weakest ? { ...asked, lose: yield* findWeakestFailure(snapshot, asked) } : asked
-  const { cluster, lose, replication, trial } = question
+  const { cluster, lose, replication } = question
   const tried = yield* applyTrial(snapshot, question)
-  const result = yield* buildFailureReportTask(tried ?? snapshot, { cluster, lose, replication })
+  const result = yield* buildFailureReportTask(tried?.snapshot ?? snapshot, { cluster, lose, replication })
   if (!result.ok) return { problem: result.error, markdown: '' }
   const markdown = renderFailureMarkdown(result.value)
   const { report, pages } = result.value
@@ -67,15 +70,30 @@ export function* askWhatIf(snapshot: Snapshot, asked: WhatIfQuestion, base?: Nam
     ...(comparison && { compared: comparison.note }),
   }
   if (tried) {
-    const note = `**Trying:** ${escapeMarkdownText(trial!.title)}. The files do not have this change.`
-    return { answer, markdown: `${note}\n\n${markdown}`, isTrial: true }
+    const { title, plan: link } = tried.remedy
+    const trialPlan = link && { command: formatPlanCommand(link), link, answers: toPlanAnswers(link) }
+    const note = joinSentences(
+      `**Trying:** ${escapeMarkdownText(title)}. The files do not have this change.`,
+      trialPlan && `Start with ${renderMarkdownText(code(trialPlan.command))}.`,
+    )
+    return { answer: { ...answer, ...(trialPlan && { trialPlan }) }, markdown: `${note}\n\n${markdown}`, isTrial: true }
   }
-  const remedies = listRemedies(page).map(({ target, title, cost }) => ({
-    keyspace: target.keyspace.name,
-    title,
-    cost,
-  }))
-  return { answer: { ...answer, remedies }, markdown }
+  return { answer: { ...answer, ...describeRemedies(searchRemedies(page)) }, markdown }
+}
+
+/** Keyspaces that only lack their roles have the same remedy. */
+function describeRemedies(searches: readonly KeyspaceRemedies[]): Pick<WhatIfAnswer, 'remedies' | 'remedyLimits'> {
+  const all = searches.flatMap(({ keyspace, remedies }) =>
+    remedies.map(({ title, cost }) => ({ keyspace, title, cost })),
+  )
+  const limits = searches.flatMap(({ remedies, firstStep, obstacle = [] }) => {
+    if (firstStep) return `${firstStep}.`
+    return remedies.length > 0 ? [] : obstacle
+  })
+  return {
+    remedies: all.filter(({ title }, index) => all.findIndex(other => other.title === title) === index),
+    ...(limits.length > 0 && { remedyLimits: unique(limits) }),
+  }
 }
 
 /**
@@ -98,19 +116,26 @@ function* findWeakestFailure(
   return !worst || (worst.result === 'ok' && lose.length > 0) ? lose : [worst.target]
 }
 
-function listRemedies({ subject, assessment, targets }: FailureTextReportData): readonly Remedy[] {
-  return targets.length > 0 ? findFailureRemedies(subject, assessment, targets).flatMap(({ remedies }) => remedies) : []
+function searchRemedies({ subject, assessment, targets }: FailureTextReportData): readonly KeyspaceRemedies[] {
+  return targets.length > 0 ? findFailureRemedies(subject, assessment, targets) : []
 }
 
 /** Returns the snapshot in which the cluster has the change of a remedy. */
-function* applyTrial(snapshot: Snapshot, { trial, cluster, replication }: WhatIfQuestion): Task<Snapshot | undefined> {
+function* applyTrial(
+  snapshot: Snapshot,
+  { trial, cluster, replication }: WhatIfQuestion,
+): Task<{ readonly snapshot: Snapshot; readonly remedy: Remedy } | undefined> {
   if (!trial) return undefined
   const offered = yield* buildFailureReportTask(snapshot, { cluster, replication, lose: trial.lose })
   const page = offered.ok ? offered.value.pages[0] : undefined
-  const remedy = page && listRemedies(page).find(({ title }) => title === trial.title)
+  const remedy =
+    page &&
+    searchRemedies(page)
+      .flatMap(({ remedies }) => remedies)
+      .find(({ title }) => title === trial.title)
   if (!remedy) return undefined
   const changed = applyChange(remedy.target, remedy.change).cluster!
   const clusters = snapshot.clusters.map(other => (other.name === changed.name ? changed : other))
   // A spread would run the rules, because the findings are a getter.
-  return Object.create(snapshot, { clusters: { value: clusters } })
+  return { snapshot: Object.create(snapshot, { clusters: { value: clusters } }), remedy }
 }

@@ -6,6 +6,7 @@
 import { isAnythingDown } from '../../analysis/network/reachability.ts'
 import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
+import type { PlanLink } from '../../format/plan-link.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Verdict } from '../../simulation/assessment/assess-request.ts'
@@ -50,6 +51,10 @@ export interface WhatIfAnswer extends Pick<ClusterFailureReport, 'cluster' | 'ti
   readonly compared?: string
   /** Changes with which the failing keyspaces survive this failure. */
   readonly remedies?: readonly { readonly keyspace: string; readonly title: string; readonly cost: string }[]
+  /** Sentences on what must be fixed first, or on why a keyspace has no remedy. */
+  readonly remedyLimits?: readonly string[]
+  /** The plan of the remedy that is being tried, with the answers that it decides. */
+  readonly trialPlan?: { readonly command: string; readonly link: PlanLink; readonly answers: object }
 }
 
 /** The nodes that must stay up until the down nodes are back. */

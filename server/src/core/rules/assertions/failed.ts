@@ -5,7 +5,7 @@ import { joinSentences } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
 import { datacenterEntity, keyspaceEntity, workloadEntity } from '../../model/entity.ts'
 import { parseAssertion } from '../../model/project-config/assertion.ts'
-import { defineRule } from '../rule.ts'
+import { defineRule, type MissedGoal } from '../rule.ts'
 
 export default defineRule({
   id: 'assertions/failed',
@@ -63,7 +63,7 @@ assertions:
         detail: `${capitalize(result.effect ?? result.reason)}.`,
         help: result.help ?? 'Change the cluster so that the assertion holds, or change the assertion',
         related: keyspace ? [{ span: keyspace.statement, message: `replication of keyspace ${keyspace.name}` }] : [],
-        goal: lacking && { keyspace: lacking, assertion },
+        goal: keyspace && toGoal({ keyspace, assertion }, result.dependency),
         entities: [entity ?? cluster],
         relatedEntities: [
           ...(supersedesFailureRules ? [workloadEntity(lacking)] : []),
@@ -74,3 +74,7 @@ assertions:
     }
   },
 })
+
+/** No remedy replaces a view. */
+const toGoal = (goal: MissedGoal, dependency: string | undefined): MissedGoal | undefined =>
+  dependency === 'views' ? undefined : goal

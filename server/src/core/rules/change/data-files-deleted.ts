@@ -21,7 +21,7 @@ export default defineRule({
     'A task runs on every host of its play, so it can delete all replicas at once.',
   ),
   remedy: joinSentences(
-    'Remove the task. To empty one node, follow `foretell plan replace-node`.',
+    'Remove the task. To empty one node, follow `foretell plan replace-node --node NODE`.',
     'If the task runs only on new hosts, confirm it with the comment `# foretell: ignore change/data-files-deleted REASON`.',
   ),
   sources: ['cassandra.yaml: data_file_directories, commitlog_directory'],

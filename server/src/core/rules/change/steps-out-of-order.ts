@@ -1,5 +1,6 @@
 /** Reports an edit that skips or combines steps of a procedure, unless a more specific rule reports the harm. */
 import { joinParagraphs, numberedList } from '../../format/message-template.ts'
+import { formatPlanArguments } from '../../format/plan-link.ts'
 import { defineRule } from '../rule.ts'
 import { referToPlan } from './change-advice.ts'
 
@@ -49,7 +50,7 @@ client_encryption_options: { enabled: true, optional: true, keystore: /etc/cassa
         span,
         headline: `This edit skips or combines steps of the procedure ${name}`,
         detail: `Procedure "${title}": ${explanation}`,
-        help: referToPlan(name),
+        help: referToPlan(formatPlanArguments({ procedure: name, options: {} })),
         entities: [cluster],
         relatedEntities: [...cluster.nodes, ...removed, ...cluster.keyspaces],
         cause: name,

@@ -92,7 +92,7 @@ spec:
         span: zone.span,
         headline: `${owner} moves from zone ${zone.before} to ${zone.after}, where zonal volumes cannot follow`,
         detail: msg`If the volumes are bound to ${zone.before}, a recreated pod will stay Pending, and its node will be down.`,
-        help: 'Restore the old zone, and move the data to a new datacenter with `foretell plan add-datacenter`',
+        help: 'Restore the old zone, and move the data to a new datacenter with `foretell plan add-datacenter --dc DATACENTER --new NAME=ADDRESS,RACK`',
         entities: [node],
         relatedEntities: [change.after],
       }

@@ -32,7 +32,7 @@ export default defineRule({
   remedy: joinParagraphs(
     'If the running cluster is right, copy its replication into the CQL file.',
     joinSentences(
-      'If the CQL file is right, follow the steps of `foretell plan change-factor` or `foretell plan change-strategy`.',
+      'If the CQL file is right, follow the steps of `foretell plan change-factor --keyspace KEYSPACE --dc DATACENTER --to RF` or `foretell plan change-strategy`.',
       'Changing the replication is not enough, because new replicas are empty until you repair them.',
     ),
   ),

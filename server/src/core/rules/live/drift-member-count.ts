@@ -34,7 +34,7 @@ export default defineRule({
     'A pod that is missing from the ring has not started, or has formed a cluster of its own.',
   ),
   remedy: bulletList(
-    'If a down member is gone for good, remove it with `foretell plan remove-node`. Check first that its volume is gone too.',
+    'If a down member is gone for good, remove it with `foretell plan remove-node --node NODE`. Check first that its volume is gone too.',
     'If a pod is missing, save `nodetool status` from every pod, and compare the outputs.',
   ),
   sources: ['Measured: nodetool status lists every member, up or down, 3.11.19 to 6.0-alpha2'],

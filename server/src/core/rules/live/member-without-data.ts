@@ -39,8 +39,8 @@ export default defineRule({
     bulletList(
       'If a volume is missing, stop the node and mount it.',
       'If the node replaced or lost its own data, run a full repair on it.',
-      'If it is an additional node, decommission it, and add it again with `foretell plan add-node`.',
-      'If the datacenter is new, finish `foretell plan add-datacenter`.',
+      'If it is an additional node, decommission it, and add it again with `foretell plan add-node --dc DATACENTER --new NAME=ADDRESS,RACK`.',
+      'If the datacenter is new, finish `foretell plan add-datacenter --dc DATACENTER --new NAME=ADDRESS,RACK`.',
     ),
   ),
   sources: ['Cassandra: StorageService.shouldBootstrap'],

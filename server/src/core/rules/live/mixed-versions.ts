@@ -23,7 +23,7 @@ export default defineRule({
     'Repairs, schema changes and topology changes are not safe between major versions.',
     'A cluster should run mixed versions only during a rolling upgrade.',
   ),
-  remedy: 'Finish the upgrade. `foretell plan upgrade` lists the steps.',
+  remedy: 'Finish the upgrade. `foretell plan upgrade --to VERSION` lists the steps.',
   sources: ['Measured: nodetool describecluster with one node of 5.0.9 among nodes of 4.1.10'],
   invalid: `
 #- peers.txt

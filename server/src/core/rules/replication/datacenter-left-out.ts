@@ -33,7 +33,7 @@ export default defineRule({
   ),
   remedy: joinParagraphs(
     joinSentences(
-      'If the datacenter serves clients, give it replicas with `foretell plan change-factor`.',
+      'If the datacenter serves clients, give it replicas with `foretell plan change-factor --keyspace KEYSPACE --dc DATACENTER --to RF`.',
       'Reads can miss existing data until step 2 has finished.',
     ),
     numberedList(

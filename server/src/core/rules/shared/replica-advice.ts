@@ -18,6 +18,9 @@ import { type Cluster, isClusterComplete } from '../../model/cluster/cluster.ts'
 /** The smallest replication factor whose quorum tolerates one replica down. */
 export const recommendedRf = 3
 
+/** An even RF has a quorum that tolerates no more than that of the RF below it. */
+const toCommonRf = (least: number): number => Math.max(recommendedRf, least + 1 - (least % 2))
+
 /** Follows any advice to add or move replicas, because the new replicas start empty. */
 export const unrepairedReadsWarning = 'Until the repair has finished, reads can miss existing data.'
 
@@ -59,7 +62,7 @@ export function adviseOnNodeFailure(request: ReplicaAdviceQuery, shortages: read
     }
   const fixedCount = fixedReplicaCounts[level]
   const datacenters = unique(shortages.map(({ datacenter }) => datacenter))
-  return adviseOnRf(request, datacenters, fixedCount === undefined ? recommendedRf : fixedCount + 1)
+  return adviseOnRf(request, datacenters, toCommonRf((fixedCount ?? 1) + 1))
 }
 
 /** Finds the strongest consistency level that succeeds with the same replicas while one node is down. */
@@ -85,7 +88,7 @@ export function adviseOnUnmetLevel(
     return {
       help: msg`Add replicas${datacenter !== null && ` in datacenter ${datacenter}`}, and rebuild or repair them before clients read from them`,
     }
-  if (fixedReplicaCounts[request.level] !== undefined) return adviseOnRf(request, [datacenter], needed)
+  if (fixedReplicaCounts[request.level] !== undefined) return adviseOnRf(request, [datacenter], toCommonRf(needed))
   return { help: 'Add nodes, or lower the replication factor to the number of nodes' }
 }
 

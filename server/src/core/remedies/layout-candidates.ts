@@ -1,40 +1,36 @@
-/** The moves that a remedy is made of. Each lists the changes to try, smallest first. */
+/**
+ * The changes of replicas and nodes that a remedy can have, smallest first. They are common designs only: an RF that
+ * they set is 3 or 5. RF 1 has no spare copy, and an even RF tolerates no more than the one below it.
+ */
 
-import { type ConsistencyLevel, isLocalLevel } from '../analysis/requests/consistency-level.ts'
-import { unique } from '../collections/lists.ts'
 import { type Datacenter, isClusterComplete } from '../model/cluster/cluster.ts'
-import { getRingReplication, type Workload } from '../model/keyspace/workload.ts'
+import { getRingReplication } from '../model/keyspace/workload.ts'
 import { findJoiningNodes } from '../simulation/scenario/joining-nodes.ts'
-import { type ChangeTarget, findDeclaration, findFactors, type RemedyChange } from './remedy-change.ts'
+import { type ChangeTarget, findFactors, type RemedyChange } from './remedy-change.ts'
 
-export const maxRf = 5
+export const commonRfs: readonly number[] = [3, 5]
 /** Limits the search among the combinations of many datacenters. */
 const maxCandidates = 250
 
-export type Move = 'raise' | 'lower' | 'levels' | 'failover' | 'nodes' | 'racks' | 'datacenter'
+export type LayoutMove = 'raise' | 'lower' | 'nodes' | 'racks' | 'datacenter'
 
-export interface SearchTarget extends ChangeTarget {
+export interface LayoutTarget extends ChangeTarget {
   /** The datacenters in which local requests fail, so that a change elsewhere cannot help. */
   readonly mustChange?: readonly string[]
 }
 
-/** `base` is what the earlier moves of a combination change. */
-type CandidateLister = (target: SearchTarget, base: RemedyChange) => readonly RemedyChange[]
-
-export const candidateListers: { readonly [M in Move]: CandidateLister } = {
+export const layoutListers: { readonly [M in LayoutMove]: (target: LayoutTarget) => readonly RemedyChange[] } = {
   raise: target =>
     findFactors(target.keyspace)
-      ? combineLayouts(target, (datacenter, rf) => listRange(rf, getRfLimit(datacenter, rf)).map(keepNodes))
-      : listStrategyChanges(target, 'on the present nodes'),
-  lower: target => combineLayouts(target, (_, rf) => listRange(Math.min(1, rf), rf).map(keepNodes)),
+      ? combineLayouts(target, listOnPresentNodes)
+      : listStrategyChanges(target).filter(({ addNodes }) => !addNodes),
+  lower: target => combineLayouts(target, (_, rf) => [rf, ...commonRfs.filter(to => to < rf)].map(keepNodes)),
   nodes: target =>
-    findFactors(target.keyspace)
-      ? combineLayouts(target, listWithMoreNodes).filter(({ addNodes }) => addNodes)
-      : listStrategyChanges(target, 'with more nodes'),
+    (findFactors(target.keyspace) ? combineLayouts(target, listWithMoreNodes) : listStrategyChanges(target)).filter(
+      ({ addNodes }) => addNodes,
+    ),
   racks: target => combineLayouts(target, listWithMoreRacks).filter(({ addNodes }) => addNodes),
   datacenter: listNewDatacenters,
-  levels: listLevelChanges,
-  failover: listFailovers,
 }
 
 const listRange = (from: number, to: number): readonly number[] =>
@@ -48,14 +44,25 @@ interface Layout {
 
 const keepNodes = (rf: number): Layout => ({ rf, racks: [] })
 
+/** Lists an RF and the common ones above it. */
+const listRfsFrom = (rf: number): readonly number[] => [rf, ...commonRfs.filter(to => to > rf)]
+
 /** A datacenter for analytics or search gets no replicas that it does not have. */
-function getRfLimit({ nodes, config }: Datacenter, rf: number): number {
-  const isSetAside = rf === 0 && (config?.role ?? 'operational') !== 'operational'
-  return isSetAside ? 0 : Math.max(rf, Math.min(maxRf, nodes.length))
+const isSetAside = ({ config }: Datacenter): boolean => (config?.role ?? 'operational') !== 'operational'
+
+/** A datacenter that gets a keyspace gets the RF of the others, as far as it has nodes. */
+const chooseFirstRf = (highest: number, nodes: number): number =>
+  commonRfs.findLast(rf => rf <= Math.min(highest, nodes)) ?? commonRfs[0]!
+
+function listOnPresentNodes(datacenter: Datacenter, current: number, highest: number): readonly Layout[] {
+  const { length } = datacenter.nodes
+  const lowest = current > 0 ? current : chooseFirstRf(highest, length)
+  const higher = current === 0 && isSetAside(datacenter) ? [] : listRfsFrom(lowest).filter(rf => rf > current)
+  return [current, ...higher.filter(rf => rf <= length)].map(keepNodes)
 }
 
 /** Replicas and nodes must not change while a datacenter is joining, or while a name in the replication is wrong. */
-function canChangeReplicas({ keyspace }: ChangeTarget): boolean {
+export function canChangeReplicas({ keyspace }: Pick<ChangeTarget, 'keyspace'>): boolean {
   const cluster = keyspace.cluster!
   const replication = getRingReplication(keyspace)!
   const factors = replication.kind === 'simple' ? [replication.rf] : [...replication.rfByDatacenter.values()]
@@ -69,15 +76,15 @@ function canChangeReplicas({ keyspace }: ChangeTarget): boolean {
 
 /** Combines the layouts of all datacenters: fewest new nodes first, and then the smallest change of RF. */
 function combineLayouts(
-  target: SearchTarget,
-  listLayouts: (datacenter: Datacenter, rf: number) => readonly Layout[],
+  target: LayoutTarget,
+  listLayouts: (datacenter: Datacenter, rf: number, highest: number) => readonly Layout[],
 ): readonly RemedyChange[] {
   const factors = findFactors(target.keyspace)
   if (!factors || !canChangeReplicas(target)) return []
   const { datacenters } = target.keyspace.cluster!
   const current = datacenters.map(({ name }) => factors.get(name) ?? 0)
   const options = datacenters.map((datacenter, index) =>
-    listLayouts(datacenter, current[index]!).filter(
+    listLayouts(datacenter, current[index]!, Math.max(...current)).filter(
       ({ rf, racks }) => rf !== current[index] || racks.length > 0 || !target.mustChange?.includes(datacenter.name),
     ),
   )
@@ -97,7 +104,7 @@ function combineLayouts(
     [[]],
   )
   // With many datacenters, the same RF in each of them can be beyond the limit.
-  const uniform = listRange(2, smallest.length < maxCandidates ? 0 : maxRf).map(rf =>
+  const uniform = (smallest.length < maxCandidates ? [] : commonRfs).map(rf =>
     options.map((layouts, index) => (current[index]! > 0 && layouts.find(layout => layout.rf >= rf)) || layouts[0]!),
   )
   return [...smallest, ...uniform]
@@ -119,24 +126,25 @@ function toChange(datacenters: readonly Datacenter[], layouts: readonly Layout[]
 }
 
 /** A keyspace with SimpleStrategy gets what `change-strategy` gives it: the same RF in every datacenter. */
-function listStrategyChanges(
-  target: ChangeTarget,
-  where: 'on the present nodes' | 'with more nodes',
-): readonly RemedyChange[] {
+function listStrategyChanges(target: ChangeTarget): readonly RemedyChange[] {
   const replication = getRingReplication(target.keyspace)
   const cluster = target.keyspace.cluster!
   if (replication?.kind !== 'simple' || !canChangeReplicas(target) || !isClusterComplete(cluster)) return []
   const { datacenters } = cluster
-  const largest = Math.max(...datacenters.map(({ nodes }) => nodes.length))
-  const listLayouts = (rf: number): readonly Layout[] =>
-    datacenters.map(datacenter =>
-      where === 'with more nodes' && canGrow(datacenter)
-        ? { rf, racks: chooseRacks(datacenter, rf - datacenter.nodes.length) }
-        : keepNodes(Math.min(rf, datacenter.nodes.length)),
+  const grow = (datacenter: Datacenter, rf: number): Layout => ({
+    rf,
+    racks: chooseRacks(datacenter, rf - datacenter.nodes.length),
+  })
+  return commonRfs
+    .filter(rf => rf * datacenters.length >= replication.rf.total)
+    .filter(rf => datacenters.every(datacenter => datacenter.nodes.length >= rf || canGrow(datacenter)))
+    .map(rf =>
+      toChange(
+        datacenters,
+        datacenters.map(datacenter => grow(datacenter, rf)),
+        true,
+      ),
     )
-  return listRange(replication.rf.total, where === 'with more nodes' ? maxRf : Math.min(maxRf, largest))
-    .map(rf => toChange(datacenters, listLayouts(rf), true))
-    .filter(({ addNodes }) => where !== 'with more nodes' || addNodes)
 }
 
 const canGrow = ({ cluster, racksUnknown }: Datacenter): boolean => isClusterComplete(cluster) && !racksUnknown
@@ -147,15 +155,15 @@ const canNameLocations = ({ nodes }: Datacenter): boolean => nodes[0]!.location.
 const canAddRacks = (datacenter: Datacenter): boolean =>
   canNameLocations(datacenter) && !datacenter.nodes[0]!.deployed?.operator
 
-function listWithMoreNodes(datacenter: Datacenter, current: number): readonly Layout[] {
-  if (current === 0 || !canGrow(datacenter)) return listRange(current, getRfLimit(datacenter, current)).map(keepNodes)
-  // A node beyond the RF helps where a failure would leave the clients without a coordinator.
+function listWithMoreNodes(datacenter: Datacenter, current: number, highest: number): readonly Layout[] {
   const { length } = datacenter.nodes
-  return listRange(current, Math.max(current, maxRf)).flatMap(rf =>
-    listRange(Math.max(rf, length), Math.max(rf, length, 3)).map(size => ({
-      rf,
-      racks: chooseRacks(datacenter, size - length),
-    })),
+  if (!canGrow(datacenter) || (current === 0 && isSetAside(datacenter)))
+    return listOnPresentNodes(datacenter, current, highest)
+  const grow = (rf: number, size: number): Layout => ({ rf, racks: chooseRacks(datacenter, size - length) })
+  if (current === 0) return [keepNodes(0), grow(chooseFirstRf(highest, length), Math.max(length, commonRfs[0]!))]
+  // A node beyond the RF helps where a failure would leave the clients without a coordinator.
+  return listRfsFrom(current).flatMap(rf =>
+    listRange(Math.max(rf, length), Math.max(rf, length, commonRfs[0]!)).map(size => grow(rf, size)),
   )
 }
 
@@ -173,11 +181,12 @@ function chooseRacks(datacenter: Datacenter, count: number): readonly string[] {
 }
 
 /** A rack stores a whole replica, so a new one is as large as the largest. */
-function listWithMoreRacks(datacenter: Datacenter, current: number): readonly Layout[] {
-  if (current === 0 || !canGrow(datacenter) || !canAddRacks(datacenter)) return [keepNodes(current)]
+function listWithMoreRacks(datacenter: Datacenter, current: number, highest: number): readonly Layout[] {
+  if (current === 0 || !canGrow(datacenter) || !canAddRacks(datacenter))
+    return listOnPresentNodes(datacenter, current, highest)
   const { racks, nodes } = datacenter
   const size = Math.max(...racks.map(rack => rack.nodes.length))
-  return listRange(current, Math.max(current, maxRf))
+  return listRfsFrom(current)
     .flatMap(rf =>
       listRange(0, Math.max(0, Math.max(rf, 2) - racks.length)).map(count => ({
         rf,
@@ -208,7 +217,7 @@ function listNewDatacenters(target: ChangeTarget): readonly RemedyChange[] {
   const [model] = datacenters
     .filter(({ name, nodes }) => factors.get(name) === rf && nodes.length >= rf)
     .sort((a, b) => a.nodes.length - b.nodes.length)
-  if (!model || !canGrow(model)) return []
+  if (!model || !canGrow(model) || !commonRfs.includes(rf)) return []
   const missing = model.racks.length > 1 ? inventNames(model.racks, rf - model.racks.length, 'rack') : []
   const racks = [...model.racks.map(({ name }) => name as string), ...missing]
   const rackByNode = racks.flatMap(rack => listRange(1, Math.ceil(model.nodes.length / racks.length)).map(() => rack))
@@ -219,70 +228,4 @@ function listNewDatacenters(target: ChangeTarget): readonly RemedyChange[] {
       addNodes: names.flatMap(datacenter => rackByNode.map(rack => ({ datacenter, rack }))),
     }
   })
-}
-
-/** Roughly how many replicas a level waits for. */
-export const levelStrengths: { readonly [L in ConsistencyLevel]?: number } = {
-  ANY: 0,
-  LOCAL_ONE: 1,
-  ONE: 1,
-  TWO: 3,
-  THREE: 4,
-  LOCAL_QUORUM: 5,
-  QUORUM: 6,
-  EACH_QUORUM: 7,
-  ALL: 8,
-}
-
-/** Returns the level of an operation if the files state it, and if it is the same in all the workloads. */
-export function findStatedLevel(workloads: readonly Workload[], kind: 'read' | 'write'): ConsistencyLevel | undefined {
-  const levels = workloads.map(({ config, uses }) =>
-    config?.spans.has(kind) ? uses.find(({ kinds }) => kinds.includes(kind))?.level : undefined,
-  )
-  const [level] = levels
-  return level && level in levelStrengths && levels.every(other => other === level) ? level : undefined
-}
-
-function listLevelChanges({ keyspace, workloads }: ChangeTarget): readonly RemedyChange[] {
-  const listOptions = (kind: 'read' | 'write') => {
-    const current = findStatedLevel(workloads, kind)
-    const unchanged = { level: current, distance: 0 }
-    if (!current) return [unchanged]
-    const staysLocal = isLocalLevel(current) || keyspace.cluster!.datacenters.length > 1
-    const levels = (['QUORUM', 'LOCAL_QUORUM', 'ONE', 'LOCAL_ONE'] as const).filter(level => level !== current)
-    const measure = (level: ConsistencyLevel): number =>
-      1 + Math.abs(levelStrengths[level]! - levelStrengths[current]!) + (isLocalLevel(level) === staysLocal ? 0 : 0.5)
-    // In a single datacenter, a local level and its counterpart are the same.
-    const useful = levels.filter(
-      level => keyspace.cluster!.datacenters.length > 1 || isLocalLevel(level) === staysLocal,
-    )
-    return [unchanged, ...useful.map(level => ({ level, distance: measure(level) }))]
-  }
-  const hasOneLevel = workloads.some(({ config }) => config?.levelsFrom)
-  return listOptions('read')
-    .flatMap(read => listOptions('write').map(write => ({ read, write, distance: read.distance + write.distance })))
-    .filter(({ read, write, distance }) => distance > 0 && (!hasOneLevel || read.level === write.level))
-    .sort((a, b) => a.distance - b.distance)
-    .map(({ read, write }) => ({
-      ...(read.distance > 0 && { read: read.level! }),
-      ...(write.distance > 0 && { write: write.level! }),
-    }))
-}
-
-/** Only foretell.yaml can declare a failover. That of a driver has further conditions, which its own rules explain. */
-function listFailovers({ keyspace, workloads }: ChangeTarget, { replication }: RemedyChange): readonly RemedyChange[] {
-  if (workloads.some(workload => workload.config && (!findDeclaration(workload) || workload.config.failoverFrom)))
-    return []
-  const joining = findJoiningNodes(keyspace.cluster!).datacenters
-  const isSetAside = (name: string): boolean =>
-    joining.has(name) || (keyspace.cluster!.config.datacenters.get(name)?.role ?? 'operational') !== 'operational'
-  const [only, second] = new Set(workloads.flatMap(({ clients }) => clients))
-  const existing = unique(workloads.flatMap(({ failover }) => failover))
-  const names = (replication ? Object.keys(replication) : [...(findFactors(keyspace)?.keys() ?? [])]).filter(
-    name => !isSetAside(name) && !existing.includes(name) && (name !== only || second !== undefined),
-  )
-  const pairs = names.flatMap((name, index) => names.slice(index + 1).map(other => [name, other]))
-  return [...names.map(name => [name]), ...pairs, ...(names.length > 2 ? [names] : [])].map(added => ({
-    failover: [...existing, ...added],
-  }))
 }

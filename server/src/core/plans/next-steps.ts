@@ -1,0 +1,31 @@
+/** What remains to do after a plan that is part of a remedy: one that changes replication or adds nodes. */
+
+import { unique } from '../collections/lists.ts'
+import { authKeyspaceName } from '../model/keyspace/logins.ts'
+import { addRemedies } from '../remedies/finding-remedies.ts'
+import type { Plan } from './plan.ts'
+
+const maxNextSteps = 2
+
+/** Lists the findings about the availability of the affected keyspaces that the plan leaves, each with its help. */
+export function listNextSteps({ name, steps }: Plan): readonly string[] {
+  const addsNodes = name === 'add-node' || name === 'add-datacenter'
+  if (!addsNodes && name !== 'change-factor' && name !== 'change-strategy') return []
+  const altered = steps.flatMap(({ actions }) =>
+    actions.flatMap(action => (action.kind === 'cql' && action.alters ? action.alters.keyspace : [])),
+  )
+  const { snapshot, cluster } = steps.at(-1)!.after
+  const remaining = snapshot.findings.filter(({ severity, goal, entities }) => {
+    const isOfCluster = goal?.keyspace.cluster?.name === cluster.name
+    const isOfRoles = entities.some(
+      entity => entity.kind === 'keyspace' && entity.name === authKeyspaceName && entity.cluster?.name === cluster.name,
+    )
+    const isAffected = isOfCluster ? addsNodes || altered.includes(goal.keyspace.name) : isOfRoles
+    return isAffected && (severity === 'error' || severity === 'warning')
+  })
+  const advised = remaining.slice(0, maxNextSteps).map(addRemedies)
+  return unique(advised.map(({ help }) => help)).map(
+    help =>
+      `After this plan, a finding remains: ${advised.find(other => other.help === help)!.headline}. Next: ${help}.`,
+  )
+}

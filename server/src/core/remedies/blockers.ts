@@ -1,0 +1,86 @@
+/** Finds the fault that must be corrected before more replicas, machines or other levels are worth a thought. */
+
+import { isMeshKind } from '../analysis/network/failure-kinds.ts'
+import { routeCodes } from '../analysis/network/reachability.ts'
+import { getDistinctRoutes } from '../analysis/network/route-table.ts'
+import { memoize } from '../cache/memoize.ts'
+import type { RawFinding } from '../findings/finding.ts'
+import { ruleById } from '../findings/rule-by-id.ts'
+import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
+import { authKeyspaceName } from '../model/keyspace/logins.ts'
+import type { DependencyScope } from '../simulation/requests/dependencies.ts'
+import { selectKeyspaceRequests } from '../simulation/requests/select-requests.ts'
+import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
+import { computeTolerance } from '../simulation/tolerance/compute-tolerance.ts'
+import { runClusterRulesOfGroups, runMeshRules } from '../workspace/check-subjects.ts'
+import type { Goal } from './goals.ts'
+import { listFindings } from './side-effects.ts'
+
+export interface Blocker {
+  /** Undefined for a fault of the network that no rule about the mesh names. */
+  readonly finding: RawFinding | undefined
+}
+
+/** The rules that explain why requests lack replicas with all nodes up, the root causes first. */
+const replicaRules: readonly string[] = [
+  'replication/unknown-datacenter',
+  'replication/zero-factor',
+  'consistency/level-never-met',
+  'client/no-local-replicas',
+  'replication/factor-exceeds-nodes',
+]
+
+export function findBlocker(goal: Goal): Blocker | undefined {
+  const { keyspace, kinds } = goal
+  const cluster = keyspace.cluster!
+  const connected = hasMissingRoutes(cluster) ? connect(keyspace) : keyspace
+  if (connected !== keyspace) {
+    const finding = findRouteFinding(cluster)
+    if (failsWithAllUp(keyspace, 'stated') && !failsWithAllUp(connected, 'stated')) return { finding }
+    if (finding && kinds.length > 0 && !kinds.some(isMeshKind) && goal.isReached(connected)) return { finding }
+  }
+  if (!failsWithAllUp(connected, 'stated')) return undefined
+  const isOfReplicas = failsWithAllUp(connected, 'none')
+  const name = isOfReplicas ? keyspace.name : authKeyspaceName
+  const findings = listFindings(cluster, [name]).filter(
+    ({ goal, entities, relatedEntities }) =>
+      goal?.keyspace.name === name ||
+      [...entities, ...relatedEntities].some(entity => entity.kind === 'keyspace' && entity.name === name),
+  )
+  const rules = isOfReplicas ? replicaRules : ['replication/system-keyspace-not-per-datacenter']
+  const [finding] = rules.flatMap(rule => findings.filter(other => other.rule === rule))
+  return finding && { finding }
+}
+
+function failsWithAllUp(keyspace: Keyspace, dependencies: DependencyScope): boolean {
+  return selectKeyspaceRequests(keyspace, {}).some(
+    request =>
+      computeTolerance({ cluster: keyspace.cluster! }, request, 'node', { upTo: 1, dependencies }).fails.size === 0,
+  )
+}
+
+function hasMissingRoutes(cluster: Cluster): boolean {
+  const { network } = getClusterAnalysisInput(cluster)
+  return network !== undefined && getDistinctRoutes(network.routes).has(routeCodes.none)
+}
+
+/** Returns the keyspace in a copy of its cluster in which all nodes reach each other. */
+const connect = ({ cluster, name }: Keyspace): Keyspace =>
+  dropMesh(cluster!).keyspaces.find(other => other.name === name)!
+
+const dropMesh = memoize((original: Cluster): Cluster => {
+  const keyspaces: Keyspace[] = []
+  const cluster = { ...original, mesh: undefined, keyspaces }
+  keyspaces.push(...original.keyspaces.map(keyspace => ({ ...keyspace, cluster })))
+  return cluster
+})
+
+/** A fault that keeps traffic from ever passing is an error, or a warning where it is not confirmed. */
+const findRouteFinding = memoize((cluster: Cluster): RawFinding | undefined => {
+  const findings = [...runMeshRules(cluster.mesh!), ...runClusterRulesOfGroups(cluster, ['reach'])].filter(({ rule }) =>
+    ruleById.get(rule)?.effects.includes('never-works'),
+  )
+  return (
+    findings.find(({ severity }) => severity === 'error') ?? findings.find(({ severity }) => severity === 'warning')
+  )
+})

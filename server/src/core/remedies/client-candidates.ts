@@ -1,0 +1,121 @@
+/** The changes of consistency levels and of the failover that a remedy can have, smallest first. */
+
+import { isMeshKind } from '../analysis/network/failure-kinds.ts'
+import { type ConsistencyLevel, isLocalLevel } from '../analysis/requests/consistency-level.ts'
+import { unique } from '../collections/lists.ts'
+import type { WorkloadOperation } from '../model/keyspace/workload.ts'
+import { recommendedRf } from '../rules/shared/replica-advice.ts'
+import { useKindByOperation } from '../simulation/requests/workload-requests.ts'
+import { findJoiningNodes } from '../simulation/scenario/joining-nodes.ts'
+import type { Goal } from './goals.ts'
+import {
+  findDeclaration,
+  findFactors,
+  isSameSpan,
+  type LevelChange,
+  listLevelChanges,
+  listStatedLevels,
+  type RemedyChange,
+} from './remedy-change.ts'
+
+/** Roughly how many replicas a level waits for. */
+const levelStrengths: { readonly [L in ConsistencyLevel]: number } = {
+  ANY: 0,
+  LOCAL_ONE: 1,
+  ONE: 1,
+  TWO: 3,
+  THREE: 4,
+  LOCAL_QUORUM: 5,
+  LOCAL_SERIAL: 5,
+  QUORUM: 6,
+  SERIAL: 6,
+  EACH_QUORUM: 7,
+  ALL: 8,
+}
+
+/** Negative if the new level is weaker. */
+export const compareLevels = ({ level, to }: Pick<LevelChange, 'level' | 'to'>): number =>
+  levelStrengths[to] - levelStrengths[level]
+
+/** All new levels of a change are local, or none is. No level falls to a single replica. */
+export function listLevelCandidates(goal: Goal): readonly RemedyChange[] {
+  const { keyspace } = goal
+  const stated = listStatedLevels(keyspace)
+  // In a single datacenter, a local level and its counterpart are the same.
+  const scopes =
+    keyspace.cluster!.datacenters.length > 1 ? [true, false] : [stated.some(({ level }) => isLocalLevel(level))]
+  const changes = scopes.flatMap(isLocal => {
+    const serial: readonly RemedyChange[] =
+      isLocal && stated.some(({ level }) => level === 'SERIAL') ? [{}, { serial: 'LOCAL_SERIAL' }] : [{}]
+    const writes = listOptions(goal, 'write', isLocal)
+    return listOptions(goal, 'read', isLocal).flatMap(read =>
+      writes.flatMap(write => {
+        const replaces = { ...read.replaces, ...write.replaces }
+        const both = { ...read, ...write, ...(Object.keys(replaces).length > 0 && { replaces }) }
+        return serial.map(other => ({ ...both, ...other }))
+      }),
+    )
+  })
+  const setsSharedLevels = (levels: readonly LevelChange[]): boolean =>
+    levels.every(({ span, to }) =>
+      stated.every(
+        other =>
+          !isSameSpan(other.span, span) ||
+          levels.some(level => level.kind === other.kind && level.to === to && isSameSpan(level.span, span)),
+      ),
+    )
+  const measure = (levels: readonly LevelChange[]): number =>
+    levels.reduce((sum, level) => sum + 1 + Math.abs(compareLevels(level)), 0)
+  return changes
+    .map(change => ({ change, levels: listLevelChanges(keyspace, change) }))
+    .filter(({ levels }) => levels.length > 0 && setsSharedLevels(levels))
+    .sort((a, b) => measure(a.levels) - measure(b.levels))
+    .map(({ change }) => change)
+}
+
+/** Replaces the levels that miss the goal, or all levels of the operation, which may be needed to keep reads fresh. */
+function listOptions(goal: Goal, kind: WorkloadOperation, isLocal: boolean): readonly RemedyChange[] {
+  const { keyspace, requests, workloads } = goal
+  const stated = unique(listStatedLevels(keyspace).flatMap(other => (other.kind === kind ? other.level : [])))
+  const missing = (level: ConsistencyLevel): boolean =>
+    requests.length > 0
+      ? requests.some(request => useKindByOperation[request.operation] === kind && request.level === level)
+      : workloads.some(({ uses }) => uses.some(use => use.kinds.includes(kind) && use.level === level))
+  const options = (isLocal ? (['LOCAL_QUORUM', 'LOCAL_ONE'] as const) : (['QUORUM', 'ONE'] as const)).flatMap(to => {
+    const others = stated.filter(level => level !== to)
+    const possible = others.filter(level => levelStrengths[to] > 1 || levelStrengths[level] <= 1)
+    const failing = possible.filter(missing)
+    return (failing.length < possible.length ? [failing, possible] : [possible])
+      .filter(({ length }) => length > 0)
+      .map(levels => ({ [kind]: to, ...(levels.length < others.length && { replaces: { [kind]: levels } }) }))
+  })
+  return [{}, ...options]
+}
+
+/** Only foretell.yaml can declare a failover. That of a driver has further conditions, which its own rules explain. */
+export function listFailovers(
+  { keyspace, workloads, kinds }: Goal,
+  { replication }: RemedyChange,
+): readonly RemedyChange[] {
+  // Clients stay in a datacenter whose nodes are up, unless they leave on an error.
+  const areNodesUp = kinds.every(kind => kind === 'link' || isMeshKind(kind))
+  if (areNodesUp && workloads.every(({ config }) => config?.failoverWhen !== 'unavailable')) return []
+  if (workloads.some(workload => workload.config && (!findDeclaration(workload) || workload.config.failoverFrom)))
+    return []
+  const joining = findJoiningNodes(keyspace.cluster!).datacenters
+  const isSetAside = (name: string): boolean =>
+    joining.has(name) || (keyspace.cluster!.config.datacenters.get(name)?.role ?? 'operational') !== 'operational'
+  const [only, second] = new Set(workloads.flatMap(({ clients }) => clients))
+  const existing = unique(workloads.flatMap(({ failover }) => failover))
+  // Nobody fails over to a single copy, or to fewer than the nodes there allow.
+  const isReady = (name: string, rf: number): boolean =>
+    rf >= recommendedRf ||
+    (rf > 1 && keyspace.cluster!.datacenters.some(dc => dc.name === name && dc.nodes.length <= rf))
+  const names = (replication ? Object.entries(replication) : [...(findFactors(keyspace) ?? [])])
+    .flatMap(([name, rf]) => (isReady(name, rf) ? name : []))
+    .filter(name => !isSetAside(name) && !existing.includes(name) && (name !== only || second !== undefined))
+  const pairs = names.flatMap((name, index) => names.slice(index + 1).map(other => [name, other]))
+  return [...names.map(name => [name]), ...pairs, ...(names.length > 2 ? [names] : [])].map(added => ({
+    failover: [...existing, ...added],
+  }))
+}

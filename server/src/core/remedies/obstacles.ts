@@ -1,0 +1,48 @@
+/** Says why the replication factor alone cannot reach a goal. */
+
+import { type ConsistencyLevel, isLocalLevel } from '../analysis/requests/consistency-level.ts'
+import { unique } from '../collections/lists.ts'
+import { msg } from '../format/message-template.ts'
+import { isClusterComplete } from '../model/cluster/cluster.ts'
+import type { Goal } from './goals.ts'
+import { canChangeReplicas, commonRfs } from './layout-candidates.ts'
+import { canReachWith } from './search-remedies.ts'
+
+/** Returns undefined if some RF reaches the goal on the present nodes, or if none was tried. */
+export function explainWhyNoRfWorks(goal: Goal, hasRemedy: boolean): string | undefined {
+  const { keyspace, requests, kinds } = goal
+  const cluster = keyspace.cluster!
+  const { datacenters } = cluster
+  const levels = unique(requests.map(({ level }) => level))
+  if (canReachWith(goal, 'raise') || canReachWith(goal, 'lower')) return undefined
+  if (levels.includes('ALL')) return 'No RF helps, because ALL needs every replica.'
+  if (!isClusterComplete(cluster)) return undefined
+  if (!hasRemedy && goal.lacksRoles?.())
+    return 'No RF of this keyspace is enough, because roles cannot be read from system_auth either.'
+  if (!canChangeReplicas(goal)) return undefined
+  const [kind, otherKind] = kinds
+  const reason = !otherKind && ['datacenter', 'link'].includes(kind!) && explainDatacenterLimit(goal, levels)
+  if (reason) return reason
+  const cramped = datacenters.find(({ name, racks }) => racks.length < 3 && requests.some(r => r.client === name))
+  if (!otherKind && kind === 'rack' && cramped && levels.every(isLocalLevel))
+    return msg`With ${cramped.racks.length} [rack|racks] in ${cramped}, no RF lets ${levels} survive the loss of a rack.`
+  if (canReachWith(goal, 'nodes')) return 'The present nodes are too few for an RF that works.'
+  return `No RF of ${commonRfs.join(' or ')} is enough on the present nodes.`
+}
+
+function explainDatacenterLimit(
+  { keyspace, requests, kinds }: Goal,
+  levels: readonly ConsistencyLevel[],
+): string | false {
+  const { length } = keyspace.cluster!.datacenters
+  const isOutage = kinds[0] === 'datacenter'
+  const global = levels.find(level => level === 'QUORUM' || level === 'SERIAL')
+  if (length === 1) return 'No RF helps, because the cluster has only one datacenter.'
+  if (levels.includes('EACH_QUORUM')) return 'No RF helps, because EACH_QUORUM needs every datacenter with replicas.'
+  if (global && length === 2)
+    return isOutage
+      ? `With two datacenters, no RF lets ${global} survive the loss of either.`
+      : `With two datacenters, no RF gives ${global} a majority on both sides of the link.`
+  const cannotLeave = isOutage && requests.every(({ failover }) => failover.length === 0)
+  return cannotLeave && 'No RF helps clients whose own datacenter is down.'
+}

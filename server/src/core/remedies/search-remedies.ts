@@ -1,0 +1,140 @@
+/** Searches for the changes that reach a goal, by trying candidates on a copy of the model, and ranks them. */
+import { isIrregular } from '../analysis/failure/gossip-views.ts'
+import { noFailure } from '../analysis/network/reachability.ts'
+import { isLocalLevel } from '../analysis/requests/consistency-level.ts'
+import { memoizeWithKey } from '../cache/memoize.ts'
+import type { Keyspace } from '../model/cluster/cluster.ts'
+import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
+import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
+import { listFailovers, listLevelCandidates } from './client-candidates.ts'
+import { describeAction, describeRemedy, isWeakening, type Remedy } from './describe-remedy.ts'
+import type { Goal, Move } from './goals.ts'
+import { type LayoutMove, layoutListers } from './layout-candidates.ts'
+import { applyChange, type RemedyChange } from './remedy-change.ts'
+import { listRoleCandidates } from './role-candidates.ts'
+import { checkSideEffects } from './side-effects.ts'
+
+export interface SearchResult {
+  /** At most three, the recommended one first. */
+  readonly remedies: readonly Remedy[]
+  /** A sentence about the first change that reaches the goal, but breaks something else. */
+  readonly rejection: string | undefined
+}
+
+/** What a remedy may change. Any kind also changes how roles are read, if the goal needs that. */
+interface RemedyKind {
+  readonly layout?: LayoutMove
+  readonly clients: readonly Move[]
+}
+
+const clientMoves: readonly (readonly Move[])[] = [[], ['levels'], ['failover'], ['levels', 'failover']]
+
+const needsMachines = ({ layout }: RemedyKind): boolean =>
+  layout === 'nodes' || layout === 'racks' || layout === 'datacenter'
+
+const listMoves = ({ layout, clients }: RemedyKind): readonly Move[] => (layout ? [layout, ...clients] : clients)
+
+/** Free before bought, and few moves before many. */
+const remedyKinds: readonly RemedyKind[] = (['raise', undefined, 'lower', 'nodes', 'racks', 'datacenter'] as const)
+  .flatMap(layout => clientMoves.map((clients): RemedyKind => (layout ? { layout, clients } : { clients })))
+  .sort((a, b) => Number(needsMachines(a)) - Number(needsMachines(b)) || listMoves(a).length - listMoves(b).length)
+
+const maxRemedies = 3
+
+interface FoundRemedy {
+  readonly kind: RemedyKind
+  readonly remedy: Remedy
+  readonly givesMajority: boolean
+}
+
+export const countMachines = ({ change }: Remedy): number => change.addNodes?.length ?? 0
+
+export const searchRemedies = memoizeWithKey(search, ({ keyspace, key }) => [keyspace, key])
+
+function search(goal: Goal): SearchResult {
+  const found: FoundRemedy[] = []
+  let rejection: string | undefined
+  for (const kind of remedyKinds) {
+    if (!listMoves(kind).every(move => goal.moves.includes(move)) || found.some(other => makesNeedless(other, kind)))
+      continue
+    for (const [change, changed] of listReachingChanges(goal, kind)) {
+      const effects = checkSideEffects(goal, change, changed)
+      if (!effects.ok) {
+        rejection ??= `It would help to ${describeAction(goal, change)}, but ${effects.error}.`
+        continue
+      }
+      const { givesMajority } = effects.value
+      found.push({ kind, remedy: describeRemedy(goal, change, effects.value), givesMajority })
+      break
+    }
+  }
+  const ranked = found.toSorted(
+    (a, b) =>
+      Math.sign(countMachines(a.remedy)) - Math.sign(countMachines(b.remedy)) ||
+      Number(a.givesMajority) - Number(b.givesMajority) ||
+      countMachines(a.remedy) - countMachines(b.remedy) ||
+      Number(a.remedy.isWeakening) - Number(b.remedy.isWeakening),
+  )
+  // A bought majority is not worth a mention beside anything else.
+  const offered = ranked.filter(
+    ({ remedy, givesMajority }, index) => index === 0 || !givesMajority || !countMachines(remedy),
+  )
+  return { remedies: offered.slice(0, maxRemedies).map(({ remedy }) => remedy), rejection }
+}
+
+/** Nobody buys machines, drops replicas or combines changes for what a cheaper remedy achieves with no more loss. */
+function makesNeedless({ kind: made, remedy, givesMajority }: FoundRemedy, kind: RemedyKind): boolean {
+  const moves = listMoves(kind)
+  if (listMoves(made).every(move => moves.includes(move))) return true
+  const isDear = moves.length > 1 || needsMachines(kind) || kind.layout === 'lower'
+  const hasSameLoss = made.clients.includes('levels') && kind.clients.includes('levels')
+  return isDear && (!remedy.isWeakening || hasSameLoss) && !givesMajority
+}
+
+/** Checks whether a change of the replicas or nodes alone reaches the goal, whatever else it does. */
+export const canReachWith = (goal: Goal, layout: LayoutMove): boolean =>
+  !listReachingChanges(goal, { layout, clients: [] }).next().done
+
+function* listReachingChanges(goal: Goal, kind: RemedyKind): Generator<readonly [RemedyChange, Keyspace]> {
+  let budget = getBudget(goal, kind)
+  for (const change of budget > 0 ? listCandidates(goal, kind) : []) {
+    if (!goal.mayWeaken && isWeakening(goal, change)) continue
+    if (budget-- === 0) return
+    const changed = applyChange(goal, change)
+    if (listMoves(kind).length > 0 && goal.isReached(changed)) yield [change, changed]
+    else if (goal.kinds.length > 0)
+      for (const ofRoles of listRoleCandidates(changed.cluster!, change.replication)) {
+        const whole = { ...change, ...ofRoles }
+        const withRoles = applyChange(goal, whole)
+        if (goal.isReached(withRoles)) yield [whole, withRoles]
+      }
+  }
+}
+
+/** The number of candidates to try. Each takes time in proportion to the cluster, and much more with a new ring. */
+function getBudget({ keyspace }: Goal, kind: RemedyKind): number {
+  const cluster = keyspace.cluster!
+  const { length } = cluster.nodes
+  if (!needsMachines(kind))
+    return listMoves(kind).length > 1
+      ? Math.min(100, Math.ceil(6000 / length))
+      : Math.max(40, Math.floor(50_000 / length))
+  if (isSingleNodeWithoutGoal(cluster)) return 0
+  // A new node would need all routes of a mesh to be computed again, and where most nodes differ that takes seconds.
+  if (isIrregular(getClusterAnalysisInput(cluster).simulated, noFailure)) return 0
+  return Math.max(4, Math.min(60, Math.floor(600 / length)))
+}
+
+function* listCandidates(goal: Goal, { layout, clients }: RemedyKind): Generator<RemedyChange> {
+  // A datacenter in which only the roles fail needs no more replicas of the keyspace.
+  const local =
+    clients.length > 0 || goal.lacksRoles?.() !== false
+      ? []
+      : goal.requests.filter(({ level, failover }) => isLocalLevel(level) && failover.length === 0)
+  const layouts = layout ? layoutListers[layout]({ ...goal, mustChange: local.map(({ client }) => client) }) : [{}]
+  const levels = clients.includes('levels') ? listLevelCandidates(goal) : [{}]
+  for (const base of layouts)
+    for (const level of levels)
+      for (const failover of clients.includes('failover') ? listFailovers(goal, base) : [{}])
+        yield { ...base, ...level, ...failover }
+}
