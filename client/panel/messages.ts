@@ -25,6 +25,8 @@ export interface WhatIfState extends WhatIfQuestion {
   readonly problem?: string | undefined
   /** The smallest failing sets that the user asked for last. */
   readonly smallest?: SmallestFailure | undefined
+  /** The nodes per datacenter, if the editor shows a cluster that has no files. */
+  readonly sketch?: string | undefined
   /** The date on which the page was saved as a file. */
   readonly savedOn?: string
 }
@@ -37,6 +39,7 @@ export interface SavedWhatIfPage extends Required<MessageToWhatIfPage> {
 /** A message from the page to the host. */
 export type MessageFromWhatIfPage =
   | { readonly kind: 'ready' | 'ask' | 'cancel' | 'text' | 'copy' | 'save' | 'keep' | 'discard' }
+  | { readonly kind: 'edit-sketch' | 'write-sketch' }
   | ({ readonly kind: 'lose' } & WhatIfQuestion)
   | { readonly kind: 'break'; readonly request: SmallestFailureParams }
   /** `index` is a position in the `statements` of the answer. */

@@ -9,7 +9,7 @@ import type { WhatIfHost, WhatIfState } from './messages.ts'
 const exportCommands = { copy: 'Copy as Markdown', save: 'Save as HTML…', text: 'Open as text' }
 
 export function renderHeader(
-  { cluster, lose, answer, savedOn }: WhatIfState,
+  { cluster, lose, answer, savedOn, sketch }: WhatIfState,
   clusters: readonly ClusterMap[],
   host: WhatIfHost,
   ask: (change: Partial<Pick<WhatIfState, 'cluster' | 'lose'>>) => void,
@@ -41,7 +41,19 @@ export function renderHeader(
       ' ',
       isPasted ? renderButton('Discard pasted text', () => host.send({ kind: 'discard' })) : undefined,
     ),
+    ...(sketch !== undefined && host.kind === 'editor' ? [renderSketchNotice(host)] : []),
   ]
+}
+
+function renderSketchNotice(host: WhatIfHost): HTMLElement {
+  return createElement(
+    'p',
+    { class: 'snapshot quiet' },
+    'This cluster is a sketch, and has no files yet. ',
+    renderButton('Write the files…', () => host.send({ kind: 'write-sketch' })),
+    ' ',
+    renderButton('Change datacenters…', () => host.send({ kind: 'edit-sketch' })),
+  )
 }
 
 function renderExportMenu(host: WhatIfHost): HTMLElement {

@@ -7,6 +7,7 @@ import { openTreeItemFiles } from './cluster-tree.ts'
 import type { ComparisonController } from './comparison.ts'
 import { openLesson, openSample } from './example-picker.ts'
 import { pickFailureTargets } from './failure-target-picker.ts'
+import { runNewClusterCommand, type ShownSketch } from './new-cluster.ts'
 import type { PastedOutput } from './nodetool-output.ts'
 import type { PlanPanels } from './plan-panel.ts'
 import { runPlanChangeCommand, toWizardPreset } from './plan-picker.ts'
@@ -79,6 +80,7 @@ export function registerCommands(
     command('foretell.decommissionNode', async (item?: ClusterTreeNode) => plan(item, 'decommission')),
     command('foretell.openFiles', openTreeItemFiles),
     command('foretell.createConfig', async () => createProjectConfig(server)),
+    command('foretell.newCluster', async (shown?: ShownSketch) => runNewClusterCommand(client, whatIf, shown)),
     command('foretell.openSample', async () => openSample(extensionUri)),
     command('foretell.getStarted', openWalkthrough),
     command('foretell.showPlaces', async (uri: string, position: Position, locations: Location[]) =>
@@ -184,6 +186,7 @@ async function showMenu(): Promise<void> {
       { label: '$(book) Explain a rule…', command: 'foretell.explainRule' },
       { label: '$(list-tree) Show clusters', command: 'foretell.clusters.focus' },
       { label: '$(new-file) Create foretell.yaml', command: 'foretell.createConfig' },
+      { label: '$(new-folder) New cluster…', command: 'foretell.newCluster' },
       { label: '$(rocket) Get started', command: 'foretell.getStarted' },
       { label: '$(refresh) Restart server', command: 'foretell.restartServer' },
       { label: '$(output) Show log', command: 'foretell.showLog' },

@@ -3,6 +3,12 @@ import type { CancellationToken } from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
 import type { WhatIfResponse } from '../../server/src/core/reports/what-if/ask-what-if.ts'
 import type * as requests from '../../server/src/lsp/custom-requests.ts'
+import type {
+  NewClusterParams,
+  NewClusterResponse,
+  newClusterRequest,
+  SketchParams,
+} from '../../server/src/lsp/new-cluster-requests.ts'
 
 export type {
   ChangeGroupItem,
@@ -31,6 +37,7 @@ const migrateMethod: typeof requests.migrateToVersionRequest = 'foretell/migrate
 const planMethod: typeof requests.planRequest = 'foretell/plan'
 const compareMethod: typeof requests.compareRequest = 'foretell/compare'
 const initialConfigMethod: typeof requests.initialConfigRequest = 'foretell/initialConfig'
+const newClusterMethod: typeof newClusterRequest = 'foretell/newCluster'
 const clusterTreeMethod: typeof requests.clusterTreeRequest = 'foretell/clusterTree'
 export const listFilesMethod: typeof requests.listFilesRequest = 'foretell/listFiles'
 export const readFileMethod: typeof requests.readFileRequest = 'foretell/readFile'
@@ -50,19 +57,22 @@ export function requestSimulation(
 
 export function requestWhatIf(
   client: BaseLanguageClient,
-  params: requests.WhatIfParams,
+  params: requests.WhatIfParams & SketchParams,
   token: CancellationToken,
 ): Promise<WhatIfResponse> {
   return client.sendRequest(whatIfMethod, params, token)
 }
 
-export function requestClusterMaps(client: BaseLanguageClient): Promise<requests.ClusterMapsResponse> {
-  return client.sendRequest(clusterMapsMethod, {})
+export function requestClusterMaps(
+  client: BaseLanguageClient,
+  params: SketchParams = {},
+): Promise<requests.ClusterMapsResponse> {
+  return client.sendRequest(clusterMapsMethod, params)
 }
 
 export function requestSmallestFailure(
   client: BaseLanguageClient,
-  params: requests.SmallestFailureParams,
+  params: requests.SmallestFailureParams & SketchParams,
 ): Promise<requests.SmallestFailureResponse> {
   return client.sendRequest(smallestFailureMethod, params)
 }
@@ -98,6 +108,10 @@ export function requestVersionMigration(
 
 export function requestPlan(client: BaseLanguageClient, params: requests.PlanParams): Promise<requests.PlanResponse> {
   return client.sendRequest(planMethod, params)
+}
+
+export function requestNewCluster(client: BaseLanguageClient, params: NewClusterParams): Promise<NewClusterResponse> {
+  return client.sendRequest(newClusterMethod, params)
 }
 
 export function requestInitialConfig(

@@ -16,14 +16,15 @@ export interface WhatIfSelection {
   readonly keyspace?: string | undefined
   readonly replication?: string | undefined
   readonly trial?: WhatIfState['trial']
+  readonly sketch?: WhatIfState['sketch']
   /** The page follows the weakest failure through the edits, until the user selects another. */
   readonly weakest?: WhatIfState['weakest']
 }
 
 export interface WhatIfPanel extends vscode.Disposable {
   /**
-   * Opens the page with the given selection, or with the previous one if it is omitted. With `isBeside`, the active
-   * editor stays in view and keeps the focus.
+   * Opens the page with the given selection, or with the previous one if it is omitted and was no sketch. With
+   * `isBeside`, the active editor stays in view and keeps the focus.
    */
   show(selection?: WhatIfSelection, isBeside?: boolean): void
   /** Saves the page as a file, whether or not it is open. */
@@ -82,6 +83,11 @@ export function createWhatIfPanel(
   })
   return {
     show(selection, isBeside = false) {
+      if (selection?.sketch !== state.selection.sketch) {
+        state.selection = { lose: [] }
+        state.answer = undefined
+        state.smallestFailure = undefined
+      }
       if (selection) state.selection = selection
       if (state.panel) {
         const coversEditor = isBeside && state.panel.viewColumn === vscode.window.tabGroups.activeTabGroup.viewColumn
@@ -130,20 +136,29 @@ async function handlePageMessage(
       return refreshPanel(server, state, true)
     case 'lose': {
       const { kind: _, ...selection } = message
-      state.selection = selection
+      state.selection = { ...selection, sketch: state.selection.sketch }
       return refreshPanel(server, state, false)
     }
     case 'keep':
       return vscode.commands.executeCommand('foretell.savePastedOutput')
     case 'discard':
       return vscode.commands.executeCommand('foretell.discardPastedOutput')
+    case 'edit-sketch':
+    case 'write-sketch':
+      return vscode.commands.executeCommand('foretell.newCluster', {
+        sketch: state.selection.sketch,
+        write: message.kind === 'write-sketch',
+      })
     case 'cancel':
       state.pendingRequest?.cancel()
       return
     case 'break':
       // The search is for the cluster in the files.
       state.selection = { ...state.selection, trial: undefined, weakest: undefined }
-      state.smallestFailure = await requestSmallestFailure(server.client, message.request)
+      state.smallestFailure = await requestSmallestFailure(server.client, {
+        ...message.request,
+        sketch: state.selection.sketch,
+      })
       if (state.smallestFailure.sets[0])
         state.selection = { ...state.selection, lose: state.smallestFailure.sets[0].map(name => `node:${name}`) }
       return refreshPanel(server, state, false)
@@ -162,6 +177,8 @@ async function handlePageMessage(
       return
     }
     case 'replace': {
+      if (state.selection.sketch !== undefined)
+        return void vscode.window.showInformationMessage('A plan needs files. Write those of the sketch first.')
       const plan = {
         link: { procedure: 'replace-node' },
         answers: { node: message.node },
@@ -188,7 +205,7 @@ async function refreshPanel(server: LanguageServerController, state: PanelState,
     if (needsMaps) {
       if (state.clusters.length === 0) postState('loading', true)
       await server.ensureStarted()
-      const { clusters } = await requestClusterMaps(server.client)
+      const { clusters } = await requestClusterMaps(server.client, { sketch: state.selection.sketch })
       if (state.pendingRequest !== request) return
       state.clusters = clusters
     }
@@ -200,8 +217,9 @@ async function refreshPanel(server: LanguageServerController, state: PanelState,
     const { cluster } = map
     state.selection = { ...state.selection, cluster, lose: keepExistingTargets(state.selection.lose, map) }
     postState('asking', needsMaps)
-    const { lose, replication, trial, weakest } = state.selection
-    const response = await requestWhatIf(server.client, { lose, cluster, replication, trial, weakest }, request.token)
+    const { lose, replication, trial, weakest, sketch } = state.selection
+    const question = { lose, cluster, replication, trial, weakest, sketch }
+    const response = await requestWhatIf(server.client, question, request.token)
     if (state.pendingRequest !== request) return
     if (!response.isTrial) state.selection = { ...state.selection, trial: undefined }
     if (weakest && response.answer) state.selection = { ...state.selection, lose: response.answer.lose }

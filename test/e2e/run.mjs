@@ -117,6 +117,7 @@ const scenarios = {
   },
   queries: { write: writeQueryWorkspace, run: queries },
   dependencies: { ...(await loadSources('test/e2e/scenarios/dependencies.ts')) },
+  'new-cluster': { ...(await loadSources('test/e2e/scenarios/new-cluster.ts')) },
   remedies: { write: writeRfTwo, run: remedies },
   'live-applications': { write: writeApplications, run: applications },
   'wireguard-peers': { write: wireguard.writePeerlessNodes, run: wireguard.fillInMesh },

@@ -188,6 +188,23 @@ await step('the playground simulates pasted output', async () => {
   await page.screenshot({ path: join(pictures, 'playground-pasted.png') })
 })
 
+await step('the playground simulates a sketch', async () => {
+  await open('/playground')
+  await page.locator('.playground section[data-sample]').waitFor()
+  await page.getByLabel('Sample').selectOption('sketch')
+  await page.locator('.playground section[data-sample="sketch"]', { hasText: '6 nodes' }).waitFor()
+  const box = page.getByLabel('Nodes per datacenter')
+  await box.fill('east')
+  await box.press('Enter')
+  await page.getByRole('alert').getByText('NAME:NODES').waitFor()
+  await box.fill('east:3,west:2')
+  await box.press('Enter')
+  await page.locator('.playground section', { hasText: '5 nodes' }).waitFor()
+  await panel.getByRole('button', { name: /^node db4/ }).click()
+  await panel.locator('.sentence.fail').waitFor()
+  await page.screenshot({ path: join(pictures, 'playground-sketch.png') })
+})
+
 await step('foretell report works offline and has no serious accessibility violations', async () => {
   const file = join(pictures, 'report.html')
   const asked = spawnSync(

@@ -16,6 +16,7 @@ import { dropCancelledRequests } from '../lsp/cancellation.ts'
 import type { LanguageServerHost, RevisionFiles } from '../lsp/host.ts'
 import { serveLsp } from '../lsp/serve.ts'
 import { createClientFileAccess } from './client-files.ts'
+import { createClusterWriter } from './cluster-writer.ts'
 import { listFiles, readWorkspaceFile } from './disk-files.ts'
 import { describeFileError } from './file-errors.ts'
 import { decodeFileText, readBytes } from './file-text.ts'
@@ -130,6 +131,8 @@ serveLsp(connect(), (connection, client) => {
     resolveRevision,
     savePage,
     findPackageFile,
+    toDiskPath: uri => (uri.startsWith('file:') ? fileURLToPath(uri) : undefined),
+    clusterWriter: createClusterWriter(process.cwd()),
     today,
   }
 })

@@ -2,8 +2,10 @@
 
 import { buildCheckReport, type CheckReport } from '../cli/print-json.ts'
 import { toolVersion } from '../cli/tool-version.ts'
+import type { Result } from '../core/control-flow/result.ts'
 import { runToCompletion } from '../core/control-flow/task.ts'
 import { recognizeError } from '../core/help/errors/recognize-error.ts'
+import { sketchCluster } from '../core/new-cluster/sketch.ts'
 import { buildClusterMaps, type ClusterMap } from '../core/reports/cluster-map.ts'
 import { buildDiagnosisDocument } from '../core/reports/diagnosis/diagnosis-document.ts'
 import { renderMarkdown } from '../core/reports/document.ts'
@@ -18,12 +20,14 @@ import type { File } from './analyse.ts'
 /** `lose` and `break` come from the what-if page. With `files`, `lose` replaces the selected failure. */
 type Request =
   | { readonly kind: 'files'; readonly files: readonly File[]; readonly sample: string; readonly lose?: string[] }
+  | { readonly kind: 'sketch'; readonly sketch: string }
   | ({ readonly kind: 'lose' } & WhatIfQuestion)
   | { readonly kind: 'break'; readonly request: Parameters<typeof findSmallestFailure>[1] }
 
 /** `page` is a message for the what-if page. */
 type Response =
   | { readonly sample: string; readonly check: CheckReport; readonly explanation: string | undefined }
+  | { readonly sketched: Result<readonly File[]> }
   | { readonly page: unknown }
 
 declare const self: { onmessage: (event: { data: Request }) => void; postMessage(response: Response): void }
@@ -33,6 +37,7 @@ let question: WhatIfQuestion = { cluster: '', lose: [] }
 let smallest: SmallestFailure | undefined
 
 self.onmessage = ({ data: request }) => {
+  if (request.kind === 'sketch') return self.postMessage({ sketched: sketchCluster(request) })
   if (request.kind === 'files') {
     const workspace = createWorkspace({ today: today() })
     workspace.apply({ set: request.files.map(removeByteOrderMark) })

@@ -52,6 +52,8 @@ import {
 } from './from-lsp.ts'
 import { handleInitialConfig } from './initial-config-handler.ts'
 import { failedMigrateResponse, handleMigrate } from './migrate-handler.ts'
+import { getSketchSnapshot, handleNewCluster } from './new-cluster-handler.ts'
+import { type NewClusterResponse, newClusterRequest } from './new-cluster-requests.ts'
 import { failedPasteResponse, handlePaste } from './paste-handler.ts'
 import { failedPlanResponse, handlePlanRequest, type RecentPlans, renderRestartPlans } from './plan-handler.ts'
 import type { LspRequestRunner } from './request-runner.ts'
@@ -65,6 +67,8 @@ const failedSimulateResponse: SimulateResponse = {
   problem: 'The simulation failed. See the Foretell log for details.',
   markdown: '',
 }
+
+const failedNewClusterResponse = { problem: 'The cluster was not created. See the Foretell log for details.' }
 
 export function registerCustomHandlers(connection: Connection, runner: LspRequestRunner): void {
   const { withSession } = runner
@@ -98,6 +102,11 @@ export function registerCustomHandlers(connection: Connection, runner: LspReques
     migrateToVersionRequest,
     (params: unknown): MigrateResponse => runMigrateRequest(runner, findJsonStringProperty(params, 'release') ?? ''),
   )
+  connection.onRequest(newClusterRequest, (params: unknown) =>
+    withSession<NewClusterResponse>('new cluster', failedNewClusterResponse, ({ host }) =>
+      handleNewCluster(host, params),
+    ),
+  )
   registerPlanHandler(connection, runner)
   registerCompareHandler(connection, runner)
   registerInitialConfigHandler(connection, runner)
@@ -127,6 +136,7 @@ function registerWhatIfHandlers(connection: Connection, runner: LspRequestRunner
       *handler(session) {
         const snapshot = getRequestedSnapshot(session, params)
         if (!snapshot.ok) return { problem: snapshot.error, markdown: '' }
+        if (findJsonStringProperty(params, 'sketch') !== undefined) return yield* run(snapshot.value, undefined)
         // The base revision lacks the pasted output, so a comparison would blame the edits for the down nodes.
         const base = session.paste || findJsonStringProperty(params, 'output') !== undefined ? undefined : session.base
         const revision = base && { name: base.name, snapshot: base.workspace.snapshot() }
@@ -165,8 +175,10 @@ function registerWhatIfHandlers(connection: Connection, runner: LspRequestRunner
   )
 }
 
-/** Returns the current snapshot, with the pasted output of the request if it has any. */
+/** Returns the sketch of the request, or else the current snapshot with the pasted output of the request. */
 function getRequestedSnapshot(session: LanguageServerSession, params: unknown): Result<Snapshot> {
+  const sketch = findJsonStringProperty(params, 'sketch')
+  if (sketch !== undefined) return getSketchSnapshot(sketch)
   const output = findJsonStringProperty(params, 'output')
   if (output === undefined) return ok(getCurrentSnapshot(session))
   return addPastedOutput(getLastGoodAnalysis(session).snapshot, output)

@@ -4,6 +4,7 @@
  */
 
 import type { Result } from '../core/control-flow/result.ts'
+import type { ClusterWriter } from '../core/new-cluster/create-cluster.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 
 export type FileText = Omit<SourceFile, 'path'>
@@ -52,6 +53,9 @@ export interface LanguageServerHost {
    * system.
    */
   findPackageFile?(path: string): string | undefined
+  /** Returns the path of a `file:` URI, for `clusterWriter`. Neither is available without a file system. */
+  toDiskPath?(uri: string): string | undefined
+  readonly clusterWriter?: ClusterWriter
   /** Calls `run` once after a delay. Returns a function that cancels the call. */
   schedule(milliseconds: number, run: () => void): () => void
   /** Returns the date in the user's time zone, as `YYYY-MM-DD`. It determines which suppressions have expired. */

@@ -1,4 +1,4 @@
-<!-- Runs Foretell in the browser on pasted nodetool output, a sample or the user's files. Nothing is uploaded. -->
+<!-- Runs Foretell in the browser on pasted nodetool output, a sketch, a sample or the user's files. Nothing is uploaded. -->
 <script setup lang="ts">
 import { useData, withBase } from 'vitepress'
 import { computed, nextTick, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue'
@@ -29,7 +29,10 @@ interface Result {
   }
 }
 
+type Sketched = { ok: true; value: File[] } | { ok: false; error: string }
+
 const pasteChoice = 'paste'
+const sketchChoice = 'sketch'
 /** Foretell calls the file with this name "the pasted text". */
 const pastedPath = '<pasted>'
 
@@ -39,6 +42,8 @@ const opening = { sample: 'lost-quorum', lose: ['node:db1'], path: 'foretell.yam
 const samples = shallowRef<{ name: string; files: File[] }[]>([])
 const sample = ref(opening.sample)
 const isPasting = computed(() => sample.value === pasteChoice)
+const sketch = ref('east:3,west:3')
+const sketchProblem = ref('')
 const files = ref<File[]>([])
 const openPath = ref('')
 const result = shallowRef<Result>()
@@ -78,6 +83,12 @@ function loadFiles(newFiles: readonly File[]) {
   openPath.value = (first ?? files.value[0])?.path ?? ''
   result.value = undefined
   analyze(isOpening ? opening.lose : [])
+}
+
+function loadSketch(sketched: Sketched) {
+  if (sample.value !== sketchChoice) return
+  sketchProblem.value = sketched.ok ? '' : sketched.error
+  if (sketched.ok) loadFiles(sketched.value)
 }
 
 function edit(text: string) {
@@ -149,6 +160,9 @@ watch(sample, name => {
   if (chosen) loadFiles(chosen.files)
   else if (name === pasteChoice) loadFiles([{ path: pastedPath, text: '' }])
 })
+watch([sample, sketch], ([name, text]) => {
+  if (name === sketchChoice) worker?.postMessage({ kind: 'sketch', sketch: text })
+})
 watch(current, file => {
   if (file) editor?.open(file, isPasting.value ? 'Output of nodetool' : file.path)
   markFindings()
@@ -158,7 +172,8 @@ watch(isDark, () => updatePanel({}))
 onMounted(async () => {
   window.addEventListener('message', forwardQuestion)
   worker = new Worker(withBase('/worker.js'), { type: 'module' })
-  worker.onmessage = ({ data }: MessageEvent<Result | { page: { clusters?: unknown; now: unknown } }>) => {
+  worker.onmessage = ({ data }: MessageEvent<Result | { sketched: Sketched } | { page: { clusters?: unknown; now: unknown } }>) => {
+    if ('sketched' in data) return loadSketch(data.sketched)
     if ('page' in data) {
       const { clusters, now } = data.page
       pageMessage = { ...pageMessage, ...(clusters ? { clusters } : {}), now }
@@ -190,14 +205,19 @@ onUnmounted(() => {
       <label>Input or sample
         <select v-model="sample">
           <option :value="pasteChoice">paste nodetool output or an error</option>
+          <option :value="sketchChoice">sketch a new cluster</option>
           <option v-if="sample === ''" value="">Your files</option>
           <option v-for="{ name } in samples" :key="name" :value="name">{{ name.replaceAll('-', ' ') }}</option>
         </select>
+      </label>
+      <label v-if="sample === sketchChoice">Nodes per datacenter
+        <input v-model.lazy="sketch" class="sketch" spellcheck="false" :aria-invalid="sketchProblem !== ''" />
       </label>
       <label class="own">or drop a folder here, or <span>choose one</span>
         <input type="file" webkitdirectory multiple @change="choose" />
       </label>
       <p>Your text and files stay in the browser and are not uploaded.</p>
+      <p v-if="sample === sketchChoice && sketchProblem" role="alert">{{ sketchProblem }}</p>
       <p v-if="errorMessage" role="alert">{{ errorMessage }}</p>
     </header>
     <label v-if="!isPasting" class="file">File
@@ -270,7 +290,8 @@ header { grid-area: header; display: flex; flex-wrap: wrap; gap: 0.5rem 1.25rem;
 h1 { font-size: 1.3rem; font-weight: 600; }
 h2 { font-size: 1rem; font-weight: 600; margin: 0.75rem 0 0.25rem; }
 header p, .quiet { color: var(--vp-c-text-2); font-size: 0.85rem; }
-select { max-width: 80%; appearance: auto; border: 1px solid var(--vp-c-border); border-radius: 4px; padding: 0.15rem 0.4rem; margin-left: 0.3rem; background: var(--vp-c-bg); color: var(--vp-c-text-1); }
+header [role="alert"] { color: var(--vp-c-danger-1); }
+select, .sketch { max-width: 80%; appearance: auto; border: 1px solid var(--vp-c-border); border-radius: 4px; padding: 0.15rem 0.4rem; margin-left: 0.3rem; background: var(--vp-c-bg); color: var(--vp-c-text-1); }
 .own span { text-decoration: underline; cursor: pointer; }
 .own input { position: absolute; width: 1px; height: 1px; opacity: 0; }
 .own:focus-within span { outline: 2px solid var(--vp-c-brand-1); }

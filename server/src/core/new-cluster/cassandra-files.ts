@@ -81,7 +81,7 @@ function getKeyspaceRf({ replication }: ClusterDesign, site: Site): number {
 }
 
 /** Roles get at least as many replicas as the data, so that logins are never the first thing to fail. */
-export function computeSystemFactors(design: ClusterDesign): RfByDatacenter {
+function computeSystemFactors(design: ClusterDesign): RfByDatacenter {
   const getRf = (site: Site) => Math.min(site.nodes.length, Math.max(recommendedRf, getKeyspaceRf(design, site)))
   return new Map(design.sites.map(site => [site.name, getRf(site)]))
 }

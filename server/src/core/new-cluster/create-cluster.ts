@@ -5,10 +5,10 @@ import { joinSentences } from '../format/message-template.ts'
 import { pluralize } from '../format/text-format.ts'
 import { buildAssertionReport } from '../reports/assertion-report.ts'
 import { buildReportListBlock, type ReportBlock } from '../reports/document.ts'
+import { buildScorecardBlock } from '../reports/resilience-document.ts'
 import { describeCluster } from '../reports/scenario-lines.ts'
 import { buildClusterScorecard } from '../reports/scorecard-report.ts'
-import { formatScorecardLine } from '../simulation/wording/scorecard-messages.ts'
-import { statusByVerdict } from '../simulation/wording/summary-lines.ts'
+import { formatScorecardLine, listScorecardLines } from '../simulation/wording/scorecard-messages.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import { createWorkspace } from '../workspace/workspace.ts'
 import { generateConfiguration, getHostFilePath } from './configuration.ts'
@@ -49,12 +49,13 @@ export function createCluster(
   if (unmet.length > 0) workspace.apply({ set: configuration })
   const snapshot = workspace.snapshot()
   const cluster = snapshot.clusters[0]!
-  const { size, lines } = buildClusterScorecard(cluster, snapshot)
+  const scorecard = buildClusterScorecard(cluster, snapshot)
+  const lines = listScorecardLines(scorecard)
   const weaknesses = lines.filter(({ result }) => result !== 'ok').map(line => `${formatScorecardLine(line)}.`)
   const warnings = snapshot.findings.filter(({ severity }) => severity === 'error' || severity === 'warning')
   const files: readonly NewFile[] = [
     { path: '.gitignore', text: '# Private keys must never be committed.\n*.key\n' },
-    { path: 'README.md', text: formatReadme(design, weaknesses) },
+    { path: 'README.md', text: formatReadme(design, cluster, weaknesses) },
     ...configuration,
     ...keys.map(({ host, privateKey }) => ({
       path: getHostFilePath(host, 'wg0.key'),
@@ -73,11 +74,8 @@ export function createCluster(
     'README.md has the next steps.',
   )
   return ok([
-    { kind: 'title', text: `${describeCluster(cluster)}: ${size}` },
-    {
-      kind: 'statuses',
-      lines: lines.map(line => ({ status: statusByVerdict[line.result], text: formatScorecardLine(line) })),
-    },
+    { kind: 'title', text: `${describeCluster(cluster)}: ${scorecard.size}` },
+    buildScorecardBlock(lines),
     ...buildReportListBlock(
       'Findings of `foretell check`',
       warnings.map(({ headline }) => headline),

@@ -5,22 +5,24 @@ import { formatCqlIdentifier } from '../catalog/cql-keywords.ts'
 import { code, joinSentences, msg, numberedList } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
 import { formatIpPrefix } from '../ip/ip-network.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import type { NewNode } from '../plans/new-node-files.ts'
 import { defaultListenPort } from '../plans/new-tunnels.ts'
 import { nodetoolCommands } from '../plans/operator-commands.ts'
 import { renderMarkdownTable } from '../reports/document.ts'
-import { computeSystemFactors, dataFolder } from './cassandra-files.ts'
+import { listCmsReplicationFactors } from '../rules/shared/upgrade-requirements.ts'
+import { dataFolder } from './cassandra-files.ts'
 import { type ClusterDesign, getGatewayName } from './design.ts'
 
 /** Seeds come first, and then one node of each rack before a rack gets its second, as token allocation requires. */
-export function listStartOrder({ sites }: ClusterDesign): readonly NewNode[] {
+function listStartOrder({ sites }: ClusterDesign): readonly NewNode[] {
   const seeds = sites.flatMap(site => site.seeds)
   return [...seeds, ...sites.flatMap(({ nodes }) => nodes.filter(node => !seeds.includes(node)))]
 }
 
 /** `weaknesses` are the failures that the cluster does not survive. */
-export function formatReadme(design: ClusterDesign, weaknesses: readonly string[]): string {
+export function formatReadme(design: ClusterDesign, cluster: Cluster, weaknesses: readonly string[]): string {
   const formatBullets = (items: readonly (string | false)[]) =>
     items.flatMap(item => (item ? `* ${item}` : [])).join('\n')
   return `${[
@@ -31,7 +33,7 @@ export function formatReadme(design: ClusterDesign, weaknesses: readonly string[
     '## What to replace',
     formatBullets(listReplacements(design)),
     '## First start',
-    numberedList(...listFirstSteps(design).filter(step => step !== false)),
+    numberedList(...listFirstSteps(design, cluster).filter(step => step !== false)),
     '## Next steps',
     formatBullets(listNextSteps(design)),
   ].join('\n\n')}\n`
@@ -66,11 +68,11 @@ function listReplacements({ network, tunnelHosts }: ClusterDesign): readonly (st
   ]
 }
 
-function listFirstSteps(design: ClusterDesign): readonly (string | false)[] {
+function listFirstSteps(design: ClusterDesign, cluster: Cluster): readonly (string | false)[] {
   const { network, sites, series } = design
   const order = listStartOrder(design)
   const keyspace = formatCqlIdentifier(design.keyspace)
-  const cmsFactors = [...computeSystemFactors(design)].map(([name, rf]) => `${name}:${rf}`)
+  const cmsFactors = listCmsReplicationFactors(cluster)
   const describeRoutes = ({ name }: (typeof sites)[number]) => {
     const others = sites.filter(site => site.name !== name).map(({ subnet }) => formatIpPrefix(subnet))
     return `In ${name}, route ${formatList(others, others.length)} through ${getGatewayName(name)}.`

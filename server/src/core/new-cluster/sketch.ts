@@ -13,7 +13,7 @@ export interface SketchRequest extends Pick<ScenarioRequest, 'cluster' | 'keyspa
   readonly cassandra?: string | undefined
 }
 
-/** Overrides for a simulation of a sketch. Its schema already has the replication, and none of its nodes can be down. */
+/** The options for simulating a sketch. Its schema already has the replication, and all its nodes start up. */
 export const sketchScenario = { replication: undefined, allUp: true } as const satisfies ScenarioRequest
 
 export function sketchCluster(request: SketchRequest): Result<readonly SourceFile[]> {

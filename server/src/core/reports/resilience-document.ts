@@ -53,7 +53,7 @@ export function buildResilienceDocument(
   })
 }
 
-const buildScorecardBlock = (lines: readonly ScorecardLine[]): ReportBlock => ({
+export const buildScorecardBlock = (lines: readonly ScorecardLine[]): ReportBlock => ({
   kind: 'statuses',
   lines: lines.map(line => ({ status: statusByVerdict[line.result], text: formatScorecardLine(line) })),
 })
