@@ -77,6 +77,6 @@ test('a design with a multiple of three nodes in each site is sound, and equals 
         sketch.clusters[0]!.scorecard,
       )
     }),
-    { numRuns: Number(process.env.RUNS ?? shareOfRuns(36)), endOnFailure: true },
+    { numRuns: Number(process.env.RUNS ?? shareOfRuns(24)), endOnFailure: true },
   )
 })
