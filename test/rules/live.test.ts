@@ -194,3 +194,28 @@ describe('keyspaces that only saved output knows', () => {
     expect(getMessages('live/drift-keyspace', schema + save({ shop: 'dc1=3' }))).toHaveLength(2)
   })
 })
+
+describe('live/member-without-data, for a whole datacenter', () => {
+  const block = (name: string, address: string, row: string) =>
+    `Datacenter: ${name}\n--  Address  Load  Tokens  Owns  Host ID  Rack\nUN  ${address}  ${row}  ?  ...  r1\n\n`
+  const keyspace = (factors: string) =>
+    `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${factors}};\n`
+  const check = (west: string, schema = '') =>
+    getMessages(
+      'live/member-without-data',
+      `#- status.txt\n${block('east', '10.0.0.1', '400 GiB  4')}${block('west', '10.0.1.1', west)}${schema}`,
+    )
+
+  test('is reported without ownership, as certain only if the schema gives it replicas', () => {
+    expect(check('90 KiB  4')).toEqual([expect.stringContaining('Either it was never rebuilt')])
+    expect(check('2 GiB  4', keyspace("'east': 1, 'west': 1"))).toEqual([expect.stringContaining('probably never')])
+  })
+
+  test.each([
+    ['more tokens', '400 GiB  256', keyspace("'east': 1, 'west': 1")],
+    ['a small keyspace of its own', '2 GiB  4', ''],
+    ['no replicas in the schema', '90 KiB  4', keyspace("'east': 1")],
+  ])('is not reported with %s', (_, west, schema) => {
+    expect(check(west, schema)).toEqual([])
+  })
+})

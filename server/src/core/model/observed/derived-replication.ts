@@ -24,7 +24,7 @@ export interface DerivedReplication {
 }
 
 /** Nodes without user data stay well below this load. */
-const maxSystemBytes = 50 * 2 ** 20
+export const maxSystemBytes = 50 * 2 ** 20
 
 /** Lists the whole outputs whose ownership counts the replicas of user keyspaces. */
 export function listOwnershipOutputs({ observed, version }: Cluster): readonly ClusterOutput[] {

@@ -1,10 +1,14 @@
 /** Reports members whose `Load` in `nodetool status` is a tiny part of what their share of the ring should hold. */
 import { groupBy } from '../../collections/group-by.ts'
+import { sumBy } from '../../collections/lists.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatBytes } from '../../format/text-format.ts'
-import { listOwnershipOutputs } from '../../model/observed/derived-replication.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import { getRingReplication } from '../../model/keyspace/workload.ts'
+import { listOwnershipOutputs, maxSystemBytes, sumOwnership } from '../../model/observed/derived-replication.ts'
 import { isSettingsOutput } from '../../model/observed/identity-keys.ts'
-import type { NodeRecord } from '../../syntax/saved-output/saved-output.ts'
+import { findKeyspaceListProblem } from '../../model/observed/keyspace-evidence.ts'
+import type { ClusterOutput, NodeRecord } from '../../syntax/saved-output/saved-output.ts'
 import { defineRule } from '../rule.ts'
 
 /** Below this expected load, memtables and system tables decide the numbers. */
@@ -21,8 +25,8 @@ export default defineRule({
   title: 'member that holds almost none of its data',
   description: joinParagraphs(
     joinSentences(
-      'Reports nodes that are up in saved `nodetool status` output, with under 2 % of the load that their peers suggest.',
-      'A whole datacenter is compared with the others only if all keyspaces have the same replication.',
+      'Reports nodes that are up in saved output of `nodetool status` or `ring`, with under 2 % of the load that their peers suggest.',
+      'A whole datacenter is compared with the others, unless a known keyspace has no replicas there.',
     ),
     'The rule is silent where a node should hold less than 1 GiB.',
   ),
@@ -76,39 +80,68 @@ UN  10.20.1.13  41 MiB   16      100.0%            ...      r3
 UJ  10.20.1.14  70 KiB   16      ?                 ...      r3
 `,
   *check(cluster) {
-    const output = cluster.observed?.outputs.find(({ kind }) => kind === 'status')
+    const outputs = cluster.observed?.outputs ?? []
+    const output = outputs.find(({ kind }) => kind === 'status') ?? outputs.find(({ kind }) => kind === 'ring')
     if (!output || isSettingsOutput(output)) return
     const members = output.nodes.filter(
       node =>
         node.mode === 'normal' && node.state?.value === 'up' && node.loadBytes !== undefined && getShare(node) > 0,
     )
-    const datacenters = [...groupBy(members, ({ datacenter }) => datacenter?.value ?? '')]
-    // Ownership compares datacenters only if it is about all keyspaces.
-    const isShared = output.keyspaceArgument === undefined && listOwnershipOutputs(cluster).includes(output)
-    const highest = Math.max(...datacenters.map(([, nodes]) => findMedianDensity(nodes)))
-    for (const [name, nodes] of datacenters) {
-      const isWhole = isShared && nodes.every(node => lacksData(node, highest))
-      const density = isWhole ? highest : findMedianDensity(nodes)
+    const datacenters = [...groupBy(members, getDatacenter)].map(([name, nodes]) => {
+      const all = output.nodes.filter(node => getDatacenter(node) === name)
+      // Without ownership, the number of replicas is unknown, and taken to be the same everywhere.
+      const replicas = output.isOwnershipEffective && all.every(node => node.ownership) ? sumOwnership(all) : 1
+      return { name, nodes, shareOfReplica: sumBy(all, getShare) / replicas }
+    })
+    const replicaBytes = Math.max(...datacenters.map(dc => findMedianDensity(dc.nodes) * dc.shareOfReplica))
+    for (const { name, nodes, shareOfReplica } of datacenters) {
+      const isWhole = nodes.every(node => lacksData(node, replicaBytes / shareOfReplica))
+      const density = isWhole ? replicaBytes / shareOfReplica : findMedianDensity(nodes)
       const empty = nodes.filter(node => lacksData(node, density))
       const [first] = empty
       if (!first) continue
+      const span = first.address?.span ?? first.span
+      const entities = [cluster.datacenters.find(datacenter => datacenter.name === name) ?? cluster]
       const addresses = empty.map(({ address }) => address?.value ?? '?')
-      const subject = isWhole ? `Datacenter ${name} holds` : msg`[Node|Nodes] ${addresses} [holds|hold]`
-      yield {
-        span: first.address?.span ?? first.span,
-        headline: `${subject} almost no data, so reads can miss rows`,
-        detail: joinSentences(
-          `The load of ${addresses[0]} is ${formatBytes(first.loadBytes!)}, where its peers suggest ${formatBytes(density * getShare(first))}.`,
-          isWhole
-            ? 'The datacenter was probably never rebuilt.'
-            : 'It probably joined as a seed or with `auto_bootstrap: false`, or lost its data directory.',
-        ),
-        help: 'Run no cleanup; restore the data as `foretell explain live/member-without-data` describes',
-        entities: [cluster.datacenters.find(datacenter => datacenter.name === name) ?? cluster],
-      }
+      const load = `The load of ${addresses[0]} is ${formatBytes(first.loadBytes!)}, where its peers suggest ${formatBytes(density * getShare(first))}.`
+      const replicated = isWhole ? findReplicatedKeyspaces(cluster, output, name) : 'all'
+      if (replicated === 'all')
+        yield {
+          span,
+          headline: `${isWhole ? `Datacenter ${name} holds` : msg`[Node|Nodes] ${addresses} [holds|hold]`} almost no data, so reads can miss rows`,
+          detail: joinSentences(
+            load,
+            isWhole
+              ? 'The datacenter was probably never rebuilt.'
+              : 'It probably joined as a seed or with `auto_bootstrap: false`, or lost its data directory.',
+          ),
+          help: 'Run no cleanup; restore the data as `foretell explain live/member-without-data` describes',
+          entities,
+        }
+      // More than system tables suggests a datacenter that holds only small keyspaces on purpose.
+      else if (replicated === 'unknown' && nodes.every(({ loadBytes }) => loadBytes! < maxSystemBytes))
+        yield {
+          span,
+          headline: `Datacenter ${name} holds almost no data, so reads there may fail or miss rows`,
+          detail: joinSentences(load, 'Either it was never rebuilt, or the large keyspaces have no replicas there.'),
+          help: 'Check with `DESCRIBE KEYSPACE` which keyspaces it should hold, and send it no reads until it has them',
+          entities,
+        }
     }
   },
 })
+
+/** Tells which user keyspaces have replicas in a datacenter. With `some`, the others may explain its small load. */
+function findReplicatedKeyspaces(cluster: Cluster, output: ClusterOutput, name: string): 'all' | 'some' | 'unknown' {
+  // Ownership without a keyspace is about all of them.
+  if (output.keyspaceArgument === undefined && listOwnershipOutputs(cluster).includes(output)) return 'all'
+  const replications = cluster.keyspaces.filter(({ isSystem }) => !isSystem).map(getRingReplication)
+  const isLeftOut = replications.some(each => each?.kind === 'networkTopology' && !each.rfByDatacenter.get(name)?.total)
+  if (isLeftOut) return 'some'
+  return replications.length > 0 && replications.every(Boolean) && !findKeyspaceListProblem(cluster) ? 'all' : 'unknown'
+}
+
+const getDatacenter = ({ datacenter }: NodeRecord): string => datacenter?.value ?? ''
 
 const getShare = ({ ownership, tokenCount }: NodeRecord): number => ownership?.value ?? tokenCount?.value ?? 0
 
