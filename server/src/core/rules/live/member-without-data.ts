@@ -83,23 +83,8 @@ UJ  10.20.1.14  70 KiB   16      ?                 ...      r3
     const outputs = cluster.observed?.outputs ?? []
     const output = outputs.find(({ kind }) => kind === 'status') ?? outputs.find(({ kind }) => kind === 'ring')
     if (!output || isSettingsOutput(output)) return
-    const members = output.nodes.filter(
-      node =>
-        node.mode === 'normal' && node.state?.value === 'up' && node.loadBytes !== undefined && getShare(node) > 0,
-    )
-    const datacenters = [...groupBy(members, getDatacenter)].map(([name, nodes]) => {
-      const all = output.nodes.filter(node => getDatacenter(node) === name)
-      // Without ownership, the number of replicas is unknown, and taken to be the same everywhere.
-      const replicas = output.isOwnershipEffective && all.every(node => node.ownership) ? sumOwnership(all) : 1
-      return { name, nodes, shareOfReplica: sumBy(all, getShare) / replicas }
-    })
-    const replicaBytes = Math.max(...datacenters.map(dc => findMedianDensity(dc.nodes) * dc.shareOfReplica))
-    for (const { name, nodes, shareOfReplica } of datacenters) {
-      const isWhole = nodes.every(node => lacksData(node, replicaBytes / shareOfReplica))
-      const density = isWhole ? replicaBytes / shareOfReplica : findMedianDensity(nodes)
-      const empty = nodes.filter(node => lacksData(node, density))
-      const [first] = empty
-      if (!first) continue
+    for (const { name, empty, isWhole, density } of listEmptyMembers(output)) {
+      const first = empty[0]!
       const span = first.address?.span ?? first.span
       const entities = [cluster.datacenters.find(datacenter => datacenter.name === name) ?? cluster]
       const addresses = empty.map(({ address }) => address?.value ?? '?')
@@ -119,7 +104,7 @@ UJ  10.20.1.14  70 KiB   16      ?                 ...      r3
           entities,
         }
       // More than system tables suggests a datacenter that holds only small keyspaces on purpose.
-      else if (replicated === 'unknown' && nodes.every(({ loadBytes }) => loadBytes! < maxSystemBytes))
+      else if (replicated === 'unknown' && empty.every(({ loadBytes }) => loadBytes! < maxSystemBytes))
         yield {
           span,
           headline: `Datacenter ${name} holds almost no data, so reads there may fail or miss rows`,
@@ -130,6 +115,34 @@ UJ  10.20.1.14  70 KiB   16      ?                 ...      r3
     }
   },
 })
+
+interface EmptyMembers {
+  /** The datacenter. */
+  readonly name: string
+  readonly empty: readonly NodeRecord[]
+  readonly isWhole: boolean
+  /** The expected load for each unit of `getShare`. */
+  readonly density: number
+}
+
+function listEmptyMembers(output: ClusterOutput): readonly EmptyMembers[] {
+  const members = output.nodes.filter(
+    node => node.mode === 'normal' && node.state?.value === 'up' && node.loadBytes !== undefined && getShare(node) > 0,
+  )
+  const datacenters = [...groupBy(members, getDatacenter)].map(([name, nodes]) => {
+    const all = output.nodes.filter(node => getDatacenter(node) === name)
+    // Without ownership, the number of replicas is unknown, and taken to be the same everywhere.
+    const replicas = output.isOwnershipEffective && all.every(node => node.ownership) ? sumOwnership(all) : 1
+    return { name, nodes, shareOfReplica: sumBy(all, getShare) / replicas }
+  })
+  const replicaBytes = Math.max(...datacenters.map(dc => findMedianDensity(dc.nodes) * dc.shareOfReplica))
+  return datacenters.flatMap(({ name, nodes, shareOfReplica }) => {
+    const isWhole = nodes.every(node => lacksData(node, replicaBytes / shareOfReplica))
+    const density = isWhole ? replicaBytes / shareOfReplica : findMedianDensity(nodes)
+    const empty = nodes.filter(node => lacksData(node, density))
+    return empty.length > 0 ? { name, empty, isWhole, density } : []
+  })
+}
 
 /** Tells which user keyspaces have replicas in a datacenter. With `some`, the others may explain its small load. */
 function findReplicatedKeyspaces(cluster: Cluster, output: ClusterOutput, name: string): 'all' | 'some' | 'unknown' {
