@@ -108,6 +108,11 @@ export async function pastedOutput({ editor, folder, step, picture, whatIf, stat
     await page.keyboard.press('Enter')
     await whatIf.getByText('replication you entered').first().waitFor({ state: 'attached' })
     await runCommand('View: Close All Editors')
+    // The focus went away with the panel, and the clipboard needs it.
+    await page
+      .locator('.editor-group-container')
+      .first()
+      .click({ position: { x: 20, y: 60 } })
     await page.evaluate(`navigator.clipboard.writeText(${JSON.stringify(error)})`)
     await runCommand('Foretell: Diagnose Error or nodetool Output')
     await whatIf.getByText('because 10.1.0.2 is down').waitFor()
