@@ -38,7 +38,7 @@ export interface SavedWhatIfPage extends Required<MessageToWhatIfPage> {
 
 /** A message from the page to the host. */
 export type MessageFromWhatIfPage =
-  | { readonly kind: 'ready' | 'ask' | 'cancel' | 'text' | 'copy' | 'save' | 'keep' | 'discard' }
+  | { readonly kind: 'ready' | 'ask' | 'cancel' | 'text' | 'copy' | 'save' | 'keep' | 'discard' | 'plan' }
   | { readonly kind: 'edit-sketch' | 'write-sketch' }
   | ({ readonly kind: 'lose' } & WhatIfQuestion)
   | { readonly kind: 'break'; readonly request: SmallestFailureParams }

@@ -96,7 +96,11 @@ function renderAnswer(now: WhatIfState, map: ClusterMap): void {
       answer?.statements ?? [],
       host.kind === 'editor' ? index => host.send({ kind: 'open', index }) : undefined,
     ),
-    ...renderTrialNotice(now, () => ask({ trial: undefined })),
+    ...renderTrialNotice(
+      now,
+      () => ask({ trial: undefined }),
+      host.kind === 'editor' ? () => host.send({ kind: 'plan' }) : undefined,
+    ),
   )
   tabs.replaceChildren(...(selected ? renderKeyspaceTabs(answer, selected, events) : []))
   const datacenters = map.sites.filter(({ name, racks }) => name !== '' && racks.length > 0)

@@ -176,6 +176,11 @@ async function handlePageMessage(
       if (uri) await vscode.window.showTextDocument(vscode.Uri.parse(uri), options)
       return
     }
+    case 'plan':
+      return vscode.commands.executeCommand('foretell.openPlan', {
+        ...state.answer?.trialPlan,
+        cluster: state.selection.cluster,
+      })
     case 'replace': {
       if (state.selection.sketch !== undefined)
         return void vscode.window.showInformationMessage('A plan needs files. Write those of the sketch first.')
