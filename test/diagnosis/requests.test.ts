@@ -60,6 +60,12 @@ test.each([
   )
 })
 
+test('an error can come from the datacenter that the clients fail over to', async () => {
+  const workloads = 'workloads:\n  - { keyspace: shop, read: LOCAL_QUORUM, clients: [east], failover: [west] }\n'
+  const files = { ...twoSites, 'foretell.yaml': workloads, ...createStatus('east', 'west1', 'west2') }
+  expect(await explain(formatUnavailable('LOCAL_QUORUM', 2, 1), files)).toMatch(/^LOCAL_QUORUM .* in west\. Only 1 is/)
+})
+
 test('the numbers choose the keyspace', async () => {
   const files = {
     ...twoSites,

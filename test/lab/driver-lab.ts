@@ -38,7 +38,7 @@ const statementsByOperation = {
 const conclusiveResults = ['ok', 'UnavailableException', 'AllNodesFailedException', 'NoNodeAvailableException']
 
 /** Every error in this lab comes from the nodes that were killed. */
-const trueCause = /nodes are down/i
+const trueCause = /nodes (?:are|were) down/i
 
 export interface DriverLab {
   /**

@@ -53,7 +53,7 @@ export function listRequestCandidates(subject: AssessedCluster, error: ErrorRead
     const counts = (healthy?.required ?? []).filter(count => fitsRequirement(count, request.level, facts))
     if (counts.length === 0) return []
     const sent = request.source === 'login' ? expected.requests : (sentByKeyspace.get(request.keyspace) ?? [])
-    const local = sent.filter(({ client }) => client === request.client)
+    const local = sent.filter(({ client, failover }) => [client, ...failover].includes(request.client))
     return {
       subject,
       request,
