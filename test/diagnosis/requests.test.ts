@@ -66,6 +66,13 @@ test('an error can come from the datacenter that the clients fail over to', asyn
   expect(await explain(formatUnavailable('LOCAL_QUORUM', 2, 1), files)).toMatch(/^LOCAL_QUORUM .* in west\. Only 1 is/)
 })
 
+test('a factor that exceeds the nodes of another datacenter is no cause at a local level', async () => {
+  const schema = createKeyspace('shop', { east: 3, west: 5 })
+  const files = { ...twoSites, 'schema.cql': schema, ...createStatus('east1', 'east2') }
+  const answer = await explain(formatUnavailable('LOCAL_QUORUM', 2, 1), files)
+  expect(listCauses(answer)).toEqual([expect.stringContaining('Nodes are down')])
+})
+
 test('the numbers choose the keyspace', async () => {
   const files = {
     ...twoSites,

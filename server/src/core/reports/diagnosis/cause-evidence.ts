@@ -67,7 +67,8 @@ function exceedsNodes(shortage: Shortage): boolean {
   if (request.replication.kind === 'simple') return request.replication.rf.total > subject.scenario.cluster.nodes.length
   // For roles, one cause stands for both mistakes.
   if (lacksDatacenter(shortage)) return isRoleRead(shortage)
-  return listFactors(shortage).some(([name, rf]) => rf > countNodes(shortage, name))
+  const counted = listFactors(shortage).filter(([name]) => name === (shortage.count.datacenter ?? name))
+  return counted.some(([name, rf]) => rf > countNodes(shortage, name))
 }
 
 /** In a known state, the level is at fault only if a local one would work. */
