@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createRunningNodes, formatStatus } from '../../saved-outputs.ts'
+import { findIcon } from './cluster-view.ts'
 import { findVisibleLink } from './remedies.ts'
 import type { Stage } from './stage-types.ts'
 
@@ -152,6 +153,8 @@ export async function pasteWithDownNode({ editor, step, whatIf }: Stage): Promis
   const { page, runCommand, quickInput, typeInPalette } = editor
   const output = formatStatus(createRunningNodes(['UN', 'DN', 'UN', 'UN', 'UN', 'UN']))
   await step('without a cluster, the palette offers no simulation', async () => {
+    // An open palette does not list commands that are registered later.
+    await findIcon(page).waitFor()
     await page.keyboard.press('F1')
     await typeInPalette('>Foretell: S')
     await quickInput.locator('.monaco-list-row', { hasText: 'Foretell: Show Log' }).waitFor()
