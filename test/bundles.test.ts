@@ -25,13 +25,13 @@ const bundles: Readonly<Record<string, BundleLimits>> = {
     file: 'dist/cli.cjs',
     forbiddenInputs: /node_modules\/vscode|(?:^|\/)client\/src\//,
     allowedExternals: nodeBuiltinPattern,
-    maxKilobytes: 3870,
+    maxKilobytes: 4110,
   },
   core: {
     file: 'dist/core.cjs',
     forbiddenInputs: /node_modules\/vscode|server\/src\/(?!core\/)|(?:^|\/)client\/src\//,
     allowedExternals: /^$/,
-    maxKilobytes: 3950,
+    maxKilobytes: 4195,
   },
   server: {
     file: 'dist/server.cjs',
@@ -49,13 +49,13 @@ const bundles: Readonly<Record<string, BundleLimits>> = {
     file: 'dist/library.js',
     forbiddenInputs: /node_modules\/(?:vscode|@modelcontextprotocol)|disk-files|(?:^|\/)client\/src\//,
     allowedExternals: /^$/,
-    maxKilobytes: 3305,
+    maxKilobytes: 3545,
   },
   client: {
     file: 'dist/client.cjs',
     forbiddenInputs: analysisInputPattern,
     allowedExternals: nodeBuiltinPattern,
-    maxKilobytes: 550,
+    maxKilobytes: 560,
   },
   'web-server': {
     file: 'dist/web/server.js',
@@ -67,7 +67,7 @@ const bundles: Readonly<Record<string, BundleLimits>> = {
     file: 'dist/web/client.cjs',
     forbiddenInputs: analysisInputPattern,
     allowedExternals: /^vscode$/,
-    maxKilobytes: 515,
+    maxKilobytes: 525,
   },
 }
 

@@ -83,7 +83,7 @@ options of each procedure:
 ${allProcedures.map(({ name }) => `\`${name}\``).join(', ')}.
 
 A plan starts with the worst result of any step. It gets a ✓ only if every file was analyzed, and no step risks data,
-reduces availability, brings an error or has an unmet precondition. If it changes replication or adds nodes, and a
+runs short of disk space, reduces availability, brings an error or has an unmet precondition. If it changes replication or adds nodes, and a
 finding about those keyspaces remains, it also says what comes next. Each step has these parts:
 
 | Label | Meaning |

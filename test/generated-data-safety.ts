@@ -30,4 +30,20 @@ The procedures add what they need to pass the check:
 | Dead nodes had the only replica of some data | It stops with an error. With \`--accept-data-loss\`, it prints the steps and reports the loss |
 
 A plan never edits a CQL script, because the script has already run. It adds the next migration in your naming scheme:
-\`V8__alter_replication.cql\` after \`V7__orders.cql\`, or \`schema_001_alter_replication.cql\` next to \`schema.cql\`.`
+\`V8__alter_replication.cql\` after \`V7__orders.cql\`, or \`schema_001_alter_replication.cql\` next to \`schema.cql\`.
+
+### Disk space
+
+If nodes leave or a keyspace gets more replicas, plans and \`diff\` forecast the load of the fullest node in each datacenter.
+They need its load, from saved \`nodetool status\` output or \`load\` in [foretell.yaml](configuration.md), and the size of its
+volume, from \`disk\` or the volume claim. Without both, the step has a ☐.
+
+| Forecast | Plan | \`diff\` |
+|---|---|---|
+| The data does not fit | ✗ | Error |
+| It fills over 70 %, or cass-operator would refuse the scale-down | ? | Warning |
+| It may not fit, depending on the size of each keyspace | ? | Info |
+| It may fill over 50 %, which can be too much for size-tiered compaction | ☐ | |
+
+The forecast assumes that your files define every keyspace. Without tokens, it spreads the data evenly, over each rack if there
+are as many racks as replicas. Snapshots and the commit log are not counted.`
