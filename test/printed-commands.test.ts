@@ -47,6 +47,8 @@ function toArguments(command: string, cluster: Cluster | undefined): readonly st
     VERSION: '5.0',
     ADDRESS: '10.99.0.1',
     NAME: datacenters[0],
+    MTU: '1380',
+    PORT: '9142',
     DURATION: '1h',
   }
   return command
