@@ -98,7 +98,8 @@ describe('on the examples of the rules', () => {
         .map(addRemedies)
         .flatMap(({ help, remedies = [] }) => [help, ...remedies.map(remedy => remedy.help)])
       // A plan starts from the files before the edit.
-      const files = new Map((fixture.before ?? fixture.files).map(({ path, text }) => [path, text]))
+      const readable = (fixture.before ?? fixture.files).filter(({ readError }) => !readError)
+      const files = new Map(readable.map(({ path, text }) => [path, text]))
       const options = fixture.version ? ['--cassandra', fixture.version.series] : []
       expect(await listRejected(listCommands(helps.join('\n')), files, options)).toEqual([])
     }

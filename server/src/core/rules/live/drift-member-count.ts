@@ -34,7 +34,7 @@ export default defineRule({
     'A pod that is missing from the ring has not started, or has formed a cluster of its own.',
   ),
   remedy: bulletList(
-    'If a down member is gone for good, remove it with `foretell plan remove-node --node NODE`. Check first that its volume is gone too.',
+    'If a down member is gone for good, remove it with `nodetool removenode HOST_ID`, and run a full repair. Check first that its volume is gone too.',
     'If a pod is missing, save `nodetool status` from every pod, and compare the outputs.',
   ),
   sources: ['Measured: nodetool status lists every member, up or down, 3.11.19 to 6.0-alpha2'],
@@ -42,7 +42,7 @@ export default defineRule({
 UN  172.18.0.2  12 GiB  16      100.0%            ...      rack1
 UN  172.18.0.3  12 GiB  16      100.0%            ...      rack1
 DN  172.18.0.9  12 GiB  16      100.0%            ...      rack1
-#   ^^^^^^^^^^ warning[live/drift-member-count]: remove-node
+#   ^^^^^^^^^^ warning[live/drift-member-count]: removenode
 `,
   moreInvalid: [
     `${compose}
@@ -75,7 +75,8 @@ DN  172.18.0.3  12 GiB  16      100.0%            ...      rack1
           ...common,
           headline: text`Down [member|members] ${leftovers} [is|are] probably left over from earlier pods or containers`,
           detail: `${place} has ${counts}, and as many are up. The others still own ranges, which lack a replica.`,
-          help: `If their data is gone for good, remove each with \`foretell plan remove-node --node ${leftovers[0]!.name}\``,
+          // A plan needs every member to match a node of the files.
+          help: 'If their data is gone for good, remove each with `nodetool removenode HOST_ID`, then run a full repair',
         }
       else if (members.length > declared.length)
         yield {

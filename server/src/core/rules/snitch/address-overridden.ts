@@ -6,7 +6,6 @@ import { nodeSettingEntity } from '../../model/entity.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { changeSnitchHelp } from './container-variables.ts'
 
 export default defineRule({
   id: 'snitch/address-overridden',
@@ -55,7 +54,8 @@ broadcast_address: 10.20.1.11
         tunnel && 'Traffic to the node will bypass its WireGuard tunnel.',
         'If the node has data, a new snitch must give it its current datacenter and rack.',
       ),
-      help: changeSnitchHelp,
+      // No plan is possible, because the files do not show what this snitch gets from AWS.
+      help: 'Switch to GossipingPropertyFileSnitch, with the datacenter and rack that `nodetool status` shows',
       related: tunnel
         ? [{ span: { file: tunnel.file, start: 0, end: 0 }, message: 'WireGuard interface of the node' }]
         : [],
