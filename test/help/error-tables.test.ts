@@ -49,6 +49,8 @@ test.each([
   ['All host(s) tried for query failed. 127.0.0.1:9042: Authentication provider not set', 'no credentials'],
   ["NoHostAvailable: ('Unable to connect to any servers', ['10.0.0.1'])", 'local datacenter'],
   ["NoHostAvailable: ('Unable to complete the operation against any hosts', {})", 'local datacenter'],
+  ["Failed to connect to '10.0.0.5:7199': Connection refused", 'JMX'],
+  ['ConfigurationException: Unable to check disk space available to /srv/commitlog.', 'may not write there'],
   ['NoHostAvailable: ', 'no replicas in this datacenter'],
   [
     `${noContact}[DriverTimeoutException: [s0|control|id: 0x1] Protocol initialization request, step 1 (OPTIONS): timed out after 500 ms]`,

@@ -15,6 +15,7 @@ export const diskErrors: readonly KnownError[] = [
     messages: [
       'Has no permission to create',
       'Insufficient permissions on directory',
+      'Unable to check disk space',
       "Doesn't have * permissions for … directory",
     ],
     meaning: 'The node will not start, because it cannot use one of its directories.',

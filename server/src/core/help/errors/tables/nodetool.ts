@@ -64,7 +64,10 @@ export const nodetoolErrors: readonly KnownError[] = [
   {
     kind: 'operation',
     precedence: 'broad',
-    messages: ['nodetool: Failed to connect to … Connection refused'],
+    messages: [
+      'nodetool: Failed to connect to … Connection refused',
+      'Failed to connect to … 7199 … Connection refused',
+    ],
     meaning: 'Nothing listens on the JMX address and port that nodetool tried.',
     causes: [
       { ...onlyLocal, when: ({ isLoopback, addresses }) => addresses.length > 0 && !isLoopback },

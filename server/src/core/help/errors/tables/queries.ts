@@ -50,6 +50,7 @@ export const queryErrors: readonly KnownError[] = [
       'cannot be restricted as preceding column',
       'No secondary indexes on the restricted columns support',
       'Predicates on non-primary-key columns',
+      'cannot be restricted by IN relation',
       'Only EQ and IN relation are supported on the partition key',
     ],
     meaning: 'The WHERE clause does not follow the primary key of the table.',
