@@ -68,6 +68,12 @@ test('reports a command that bypasses the entry point', () => {
   ).toEqual([])
 })
 
+test('a script that reads variables by computed names may apply them', () => {
+  const start = (code: string) => `environment: [CASSANDRA_SEEDS=db]\nentrypoint: [bash, -c, '${code}; cassandra -f']\n`
+  expect(listFaults('cassandra:4.1', start('for name in A B; do apply $${!name}; done'))).toEqual([])
+  expect(listFaults('cassandra:4.1', start('for name in A B; do apply $${name}; done'))).toHaveLength(1)
+})
+
 test('reports the 3.x path of the entry point on a 4.1 image', () => {
   const command = 'command: sh -c "/docker-entrypoint.sh cassandra -f"\n'
   expect(listFaults('cassandra:4.1', command)).toEqual(['entry-point-bypassed: /docker-entrypoint.sh'])

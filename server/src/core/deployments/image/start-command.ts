@@ -64,7 +64,12 @@ export function analyzeStartCommand(
   // Without an entrypoint override, the command is passed to the image's entrypoint.
   const program =
     entryPoint && argv.length > 0 ? analyzeArgv(context, argv, 0) : analyzeEntryPointArgs(context, command, {}, 0)
-  return { ...program, ...scripts }
+  // A copy of the entrypoint reads variables by computed names, so it may apply any of them.
+  const mayApplyVariables =
+    program.kind === 'bypassed' &&
+    scripts.shellCode.some(({ text }) => text.includes('${!')) &&
+    [...container.variables.keys()].some(name => name.startsWith('CASSANDRA_'))
+  return { ...(mayApplyVariables ? { kind: 'unknown', span: program.span } : program), ...scripts }
 }
 
 /**
