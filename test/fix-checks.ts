@@ -84,6 +84,8 @@ function listNewProblems(fixed: Finding, before: readonly Finding[], after: read
 const successorRules: Readonly<Record<string, string>> = {
   // An assertion cannot fail until it can be decided.
   'assertions/undecidable': 'assertions/failed',
+  // The running cluster already has the weakness that its replication brings into the file.
+  'live/drift-keyspace': 'failure/lost-with-one-node',
   // Once a host's key is unknown, a section without its address looks like a section for another host.
   'mesh/address-not-allowed': 'mesh/one-sided-peer',
 }

@@ -37,10 +37,10 @@ describe.each([
   })
 
   test('a lower RF drops replicas, and loses tolerance if there are nodes to simulate', () => {
-    expect(addMigration(`ALTER KEYSPACE shop WITH ${replication("'dc1': 2")};`, { nodes })).toMatchObject({
-      findings: [...(nodes ? ['warning tolerance-lost'] : []), 'warning replicas-dropped'],
-      changes: ['replication shop'],
-    })
+    const review = addMigration(`ALTER KEYSPACE shop WITH ${replication("'dc1': 2")};`, { nodes })
+    expect(review).toMatchObject({ findings: ['warning replicas-dropped'], changes: ['replication shop'] })
+    const lost = review.report.added.filter(({ rule }) => rule === 'failure/lost-with-one-node')
+    expect(lost.map(({ severity }) => severity)).toEqual(nodes ? ['warning'] : [])
   })
 })
 
@@ -136,7 +136,7 @@ describe('an edit of an existing statement', () => {
 
   test('says that the findings about a new replication apply to the ALTER', () => {
     const review = reviewReplacement(`${cluster}#- schema.cql\n${conditional}`, ["'dc1': 3", "'dc1': 2"])
-    expect(review.findings.toSorted()).toEqual(['warning replicas-dropped', ...ignored, 'warning tolerance-lost'])
+    expect(review.findings.toSorted()).toEqual(['warning replicas-dropped', ...ignored])
     expect(review.text).toContain(
       'other findings about this edit. They describe what will happen when you apply the change',
     )

@@ -20,7 +20,8 @@ const lab = (count: number, fields: Fields) =>
 
 describeRule('jvm/heap-beyond-memory', [
   ['three halves of one host', lab(3, { image: 'cassandra:5.0' }), '150 %'],
-  ['three quarters of one host', lab(3, {})],
+  ['two quarters of one host', lab(2, {})],
+  ['three quarters of one host', lab(3, {}), '75 %'],
   ['five quarters of one host', lab(5, {}), 'HEAP_NEWSIZE'],
   ['heap sizes', lab(5, { environment: { ...seeded.environment, MAX_HEAP_SIZE: '1G', HEAP_NEWSIZE: '100M' } })],
   ['services of a swarm', lab(5, { deploy: { placement: { max_replicas_per_node: 1 } } })],

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { offsetToPosition } from '../../server/src/core/source/line-index.ts'
+import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import { runCommand } from '../cli/run-command.ts'
 import { isFullSize } from '../test-size.ts'
 import {
@@ -44,16 +45,20 @@ test.each(
   forms
     .filter(({ keyspaces }) => keyspaces.length === 1 && keyspaces[0]!.endsWith('north=3'))
     .filter(({ title }) => !title!.includes('ScyllaDB')),
-)('$path: $title: a finding points at the source and has no fix', ({ path, text }) => {
-  const file = { path, text: text.replace('north', 'nord') }
-  const { findings } = analyzeWithCluster({ [path]: file.text })
-  const finding = findings.find(({ rule }) => rule === 'replication/unknown-datacenter')!
-  expect(finding.span.file.path).toBe(path)
-  // An escaped quote is not part of the range.
-  const start = file.text.indexOf("'nord") + Number(file.text.includes("\\'nord"))
-  expect(offsetToPosition(finding.span.file, finding.span.start)).toEqual(offsetToPosition(file, start))
-  expect(findings.flatMap(({ fixes }) => fixes())).toEqual([])
-})
+)(
+  '$path: $title: a finding points at the source, and its fix is not safe and changes only the name',
+  ({ path, text }) => {
+    const file = { path, text: text.replace('north', 'nord') }
+    const { findings } = analyzeWithCluster({ [path]: file.text })
+    const finding = findings.find(({ rule }) => rule === 'replication/unknown-datacenter')!
+    expect(finding.span.file.path).toBe(path)
+    // An escaped quote is not part of the range.
+    const start = file.text.indexOf("'nord") + Number(file.text.includes("\\'nord"))
+    expect(offsetToPosition(finding.span.file, finding.span.start)).toEqual(offsetToPosition(file, start))
+    for (const { safe, edits } of findings.flatMap(({ fixes }) => fixes()))
+      expect([safe, applyEdits(file, edits)]).toEqual([false, text])
+  },
+)
 
 test('reports a syntax error in a literal statement', () => {
   const statement = createKeyspace("{'class': 'SimpleStrategy'. 'replication_factor': 3}")
