@@ -77,7 +77,7 @@ workloads:
       yield {
         ...locateConsistencyLevel(workload, use, 'write'),
         headline: joinSentences(
-          msg`After a failover to ${formatDatacenters(failover, 3)}, reads of keyspace ${keyspace}`,
+          msg`After a failover to ${failover.length > 1 ? 'another datacenter' : formatDatacenters(failover)}, reads of keyspace ${keyspace}`,
           msg`may miss the latest ${use.level} writes`,
         ),
         detail: 'The same can happen when clients return to their original datacenter.',
