@@ -36,8 +36,8 @@ services:
 #- src/main/resources/application.properties
 spring.cassandra.contact-points=db
 spring.cassandra.local-datacenter=datacenter1
-spring.cassandra.keyspace-name=shop
-#                              ^^^^ warning[client/keyspace-not-created]: keyspace shop
+spring.cassandra.keyspace-name=cart
+#                              ^^^^ warning[client/keyspace-not-created]: keyspace cart
 `,
   valid: `
 #- compose.yaml
@@ -55,11 +55,11 @@ services:
     depends_on:
       schema: { condition: service_completed_successfully }
 #- schema.cql
-CREATE KEYSPACE IF NOT EXISTS shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1};
+CREATE KEYSPACE IF NOT EXISTS cart WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1};
 #- src/main/resources/application.properties
 spring.cassandra.contact-points=db
 spring.cassandra.local-datacenter=datacenter1
-spring.cassandra.keyspace-name=shop
+spring.cassandra.keyspace-name=cart
 `,
   *check({ setupProblems = [] }) {
     for (const { span, keyspace, others } of setupProblems.filter(problem => problem.kind === 'keyspace-not-created')) {
