@@ -72,6 +72,8 @@ function renderExportMenu(host: WhatIfHost): HTMLElement {
     'details',
     {
       class: 'menu',
+      // An edit or a save redraws the page at any time.
+      open: document.querySelector('details.menu[open]') !== null,
       onkeydown: event => (event as KeyboardEvent).key === 'Escape' && close(),
       onfocusout: event => {
         if (!menu.contains((event as FocusEvent).relatedTarget as Node | null)) menu.open = false
