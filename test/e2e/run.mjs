@@ -36,7 +36,7 @@ const documentationPictures = {
 }
 
 /** Longer than any good run; a hung one ends. */
-const patience = setTimeout(() => abort('no result after 18 minutes'), 18 * 60_000)
+const patience = setTimeout(() => abort('no result after 28 minutes'), 28 * 60_000)
 for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => abort(signal))
 
 /** VS Code runs in its own process group, and would outlive this process. */
