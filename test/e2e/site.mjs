@@ -154,10 +154,7 @@ await step(
     await page.locator('.playground .file select').selectOption('schema.cql')
     await page.locator('.cm-content .tok-keyword').first().waitFor()
     await panel.getByRole('button', { name: /^node db1/ }).click()
-    await panel
-      .locator('.scorecard')
-      .getByRole('button', { name: /Node db1/ })
-      .click()
+    await panel.locator('.scorecard').locator('button[data-id="node:db1"]').click()
     await panel.locator('.sentence.fail').waitFor()
     const schema = readFileSync(join(root, 'samples/lost-quorum/schema.cql'), 'utf8')
     await page.getByRole('textbox', { name: 'schema.cql' }).fill(schema.replace("'east': 2", "'east': 3"))
