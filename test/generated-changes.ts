@@ -4,7 +4,6 @@
  */
 import { renderChangeMarkdown } from '../server/src/core/change-review/change-markdown.ts'
 import { buildChangeReport } from '../server/src/core/change-review/change-report.ts'
-import { allProcedures } from '../server/src/core/plans/all-procedures.ts'
 import { createWorkspace } from '../server/src/core/workspace/workspace.ts'
 import { dataSafetySection } from './generated-data-safety.ts'
 import { readFolder } from './read-corpus.ts'
@@ -16,31 +15,16 @@ const diffSection = `## Review an edit
 
 \`\`\`sh
 foretell diff                          # compare the working tree with HEAD
-foretell diff --base main              # compare it with a branch, tag or commit
 foretell diff --base main...           # compare it with the commit at which your branch started
-foretell diff --base ../before hosts   # compare two directories
 \`\`\`
 
 Foretell assumes that the cluster runs the base revision. It compares effective values, so comments, key order, units
-and moved files are not changes. It groups the changes by how they take effect, with the most severe first:
+and moved files are not changes. It groups the changes by [how they take effect](cli.md#diff-json), with the most severe
+first, and the [\`change\` rules](rules/change.md) describe each risky edit. The output ends with the new findings, the
+procedure steps that the edit performs or skips, the changes in failure tolerance, and the data to stream. Under an
+operator, every setting takes a restart.
 
-| Group | Example |
-|---|---|
-| Rejected at the next start | A new rack or cluster name on a node that has data |
-| Will be rejected | An edit that Kubernetes or an operator rejects, or an invalid CQL statement |
-| May lose data | \`DROP TABLE\`, or a renamed data volume |
-| Needs a specific rollout order | Enabling TLS or authentication, or an upgrade |
-| Moves data | A new node or replication factor |
-| Takes effect at the next restart | A new heap size, or any setting under an operator |
-| Can be applied without a restart | A new \`max_hint_window\` |
-| Has no effect on existing nodes | A new \`initial_token\` |
-| New findings | Problems that \`foretell check\` reports only after the edit |
-
-The [\`change\` rules](rules/change.md) describe each risky edit of nodes, schemas, volumes, images, jobs and operator
-resources. The output ends with the procedure steps that the edit performs or skips, the changes in failure tolerance,
-and the data to stream.
-
-The exit status is 1 if the edit causes a new error. It is 2 if a partial clone or a submodule lacks a file of the base,
+The exit status is 2 if a partial clone or a submodule lacks a file of the base,
 or if the base is both a folder and a branch: write \`./name\` or \`name~0\`. VS Code
 [compares with HEAD](editors.md#comparison-with-head) as you type, and a [CI job](ci.md#github) can post the result on a
 pull request. This is the comment for a renamed rack:
@@ -67,34 +51,21 @@ Statements that a Job, a Compose service or an Ansible task passes to \`cqlsh\` 
 not reviewed. Replication changes go through the same [data-safety check](#data-safety) as plans.
 
 A plain \`CREATE\` in a file without a number is read as the intended schema, so its edits are listed with the \`ALTER\`
-statement that they need. To confirm that a statement should delete data, put a comment above it:
-
-\`\`\`sql
--- foretell: ignore change/data-dropped archived in January
-DROP TABLE shop.orders_2019;
-\`\`\``
+statement that they need. A statement that deletes data [needs a confirming comment](rules/change.md#changedata-dropped).`
 
 const planSection = `## Plan a change
 
 \`foretell plan\` prints the steps of a procedure for your cluster. It applies each step to a copy of the files in memory,
-and then checks and simulates the result. It changes no file and runs no command. \`foretell plan --help\` has the
-options of each procedure:
-
-${allProcedures.map(({ name }) => `\`${name}\``).join(', ')}.
+and then checks and simulates the result. It changes no file and runs no command. \`foretell plan --help\` lists the
+procedures and their options.
 
 A plan starts with the worst result of any step. It gets a ✓ only if every file was analyzed, and no step risks data,
 runs short of disk space, reduces availability, brings an error or has an unmet precondition. If it changes replication or adds nodes, and a
-finding about those keyspaces remains, it also says what comes next. Each step has these parts:
+finding about those keyspaces remains, it also says what comes next.
 
-| Label | Meaning |
-|---|---|
-| Before | A precondition. ✗ is not met, and ☐ must be checked on the running cluster |
-| Edit, Do, CQL, Run | What to do, in this order. Values that only you know are placeholders such as \`\${DB7_PUBLIC_KEY}\` |
-| Restart | The batches of a rolling restart. The nodes of one batch can be down together |
-| Verify, Retry | How to tell that the action worked, and what to do if it fails |
-| After | Risks to data, new findings, and changes in the failures that requests tolerate |
-| Risk | What goes wrong if you skip the step or do it out of order |
-| Undo | How to go back. Undo the steps in reverse |
+In a step, ✗ marks an unmet precondition, and ☐ one to check on the running cluster. Values that only you know are
+placeholders such as \`\${DB7_PUBLIC_KEY}\`. The nodes of one restart batch can be down together. To go back, follow the
+Undo of each step in reverse.
 
 \`--format markdown\` prints a checklist, and \`--format json\` adds the exact edits. Files cannot show which commands you
 have run, so no step is marked as done.

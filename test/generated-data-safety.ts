@@ -35,15 +35,9 @@ A plan never edits a CQL script, because the script has already run. It adds the
 ### Disk space
 
 If nodes leave or a keyspace gets more replicas, plans and \`diff\` forecast the load of the fullest node in each datacenter.
-They need its load, from saved \`nodetool status\` output or \`load\` in [foretell.yaml](configuration.md), and the size of its
-volume, from \`disk\` or the volume claim. Without both, the step has a ☐.
+[\`change/disk-overfilled\`](rules/change.md#changedisk-overfilled) has the inputs and thresholds. A step gets a ✗ if the data
+cannot fit, and a ? for that rule's other findings or a scale-down that cass-operator would refuse. It gets a ☐ without the
+inputs, or if the data may fill over 50 %, which can be too much for size-tiered compaction.
 
-| Forecast | Plan | \`diff\` |
-|---|---|---|
-| The data does not fit | ✗ | Error |
-| It fills over 70 %, or cass-operator would refuse the scale-down | ? | Warning |
-| It may not fit, depending on the size of each keyspace | ? | Info |
-| It may fill over 50 %, which can be too much for size-tiered compaction | ☐ | |
-
-The forecast assumes that your files define every keyspace. Without tokens, it spreads the data evenly, over each rack if there
+Without tokens, the forecast spreads the data evenly, over each rack if there
 are as many racks as replicas. Snapshots and the commit log are not counted.`

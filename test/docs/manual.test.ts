@@ -57,7 +57,27 @@ describe('docs/cli.md', () => {
     const named = [...page.matchAll(/[ `]--([a-z][a-z-]+)/g)].map(([, name]) => name!)
     expect(named.filter(name => name !== 'help' && !options.has(name))).toEqual(['unidiff-zero'])
   })
+
+  test.each(['check', 'nodes', 'simulate --lose db1', 'resilience', 'plan rolling-restart --node db3'])(
+    'lists the JSON fields of %s',
+    async command => {
+      const argv = command.split(' ')
+      const section = page.split(/^### /m).find(text => text.startsWith(`${argv[0]} JSON`))!
+      const documented = new Set(section.match(/\w+/g))
+      const { coverage: _, ...report } = JSON.parse(
+        (await runCommand([...argv, '--format', 'json'], sampleFiles)).output,
+      )
+      expect(listFieldNames(report, 3).filter(name => !documented.has(name))).toEqual([])
+    },
+  )
 })
+
+/** Lists the field names of a JSON value, down to a depth. Deeper objects are keyed by data, or only summarized. */
+function listFieldNames(value: unknown, depth: number): string[] {
+  if (typeof value !== 'object' || value === null || depth === 0) return []
+  if (Array.isArray(value)) return [...new Set(value.flatMap(item => listFieldNames(item, depth)))]
+  return Object.entries(value).flatMap(([name, field]) => [name, ...listFieldNames(field, depth - 1)])
+}
 
 /** Lists the property names at every depth of a JSON Schema. */
 function listPropertyNames(schema: unknown): string[] {

@@ -108,7 +108,7 @@ test('docs/agents.md lists every tool, and its configurations start the server',
     expect([command, args[0]]).toEqual(['foretell', 'mcp'])
     const client = await connect(args[1]!.replace(/^\.$|^\$\{workspaceFolder\}$/, folder))
     const { tools } = await client.listTools()
-    for (const { name } of tools) expect(page).toContain(`| \`${name}\` |`)
+    for (const { name } of tools) expect(page).toContain(`\`${name}\``)
     await client.close()
   }
 })
