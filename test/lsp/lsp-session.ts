@@ -16,22 +16,27 @@ import {
   StreamMessageReader,
   StreamMessageWriter,
   SymbolKind,
+  WorkDoneProgress,
+  type WorkDoneProgressCreateParams,
 } from 'vscode-languageserver/node'
 import { fileNotFoundError } from '../../server/src/core/source/source-file.ts'
 import { shouldReadFile } from '../../server/src/core/syntax/file-kind.ts'
-import { dropCancelledRequests } from '../../server/src/lsp/cancellation.ts'
 import {
   listFilesRequest,
   readFileRequest,
   statusNotification,
   type WorkspaceStatus,
 } from '../../server/src/lsp/custom-requests.ts'
+import { longPass } from '../../server/src/lsp/first-pass.ts'
 import type { LanguageServerHost } from '../../server/src/lsp/host.ts'
 import { serveLsp } from '../../server/src/lsp/serve.ts'
 
 export interface LspSession {
   readonly client: ProtocolConnection
   readonly initialized: InitializeResult
+  readonly firstPass: Promise<WorkspaceStatus>
+  /** Every notification of the progress that the server created, as `kind: message`. */
+  readonly progress: readonly string[]
   /** The latest published diagnostics by path. A path has no entry until diagnostics are published for it. */
   readonly published: ReadonlyMap<string, readonly Diagnostic[]>
   /** Every `publishDiagnostics` notification in order, as `path: rule ids`. */
@@ -72,6 +77,8 @@ export interface LspSessionOptions {
   readonly rejectsFolderRequests?: boolean
   /** Whether the client applies edits from the server. Defaults to true. */
   readonly appliesEdits?: boolean
+  /** Does not wait for the first pass. */
+  readonly returnsAtOnce?: boolean
 }
 
 const rootUri = 'file:///workspace'
@@ -107,7 +114,9 @@ export async function startLspSession(
       const text = disk.get(toPath(fileUri))
       return text === undefined ? { text: '', readError: fileNotFoundError } : { text }
     },
-    schedule: (_, run) => {
+    schedule: (milliseconds, run) => {
+      // No time passes, so only its size makes a first pass long.
+      if (milliseconds === longPass.milliseconds) return () => undefined
       const immediate = setImmediate(run)
       return () => clearImmediate(immediate)
     },
@@ -116,12 +125,12 @@ export async function startLspSession(
   }
   const toServer = new PassThrough()
   const toClient = new PassThrough()
-  const connection = createConnection(
-    new StreamMessageReader(toServer),
-    new StreamMessageWriter(toClient),
-    dropCancelledRequests,
+  serveLsp(
+    connectionOptions =>
+      createConnection(new StreamMessageReader(toServer), new StreamMessageWriter(toClient), connectionOptions),
+    () => host,
+    { debounce: 0 },
   )
-  serveLsp(connection, () => host, { debounce: 0 })
   const client = createProtocolConnection(new StreamMessageReader(toClient), new StreamMessageWriter(toServer))
   const published = new Map<string, readonly Diagnostic[]>()
   const log: string[] = []
@@ -155,7 +164,13 @@ export async function startLspSession(
   handleRequest('workspace/codeLens/refresh', () => null)
   handleRequest('workspace/inlayHint/refresh', () => null)
   handleRequest('workspace/diagnostic/refresh', () => null)
-  handleRequest('window/workDoneProgress/create', () => null)
+  const progress: string[] = []
+  handleRequest('window/workDoneProgress/create', params => {
+    client.onProgress(WorkDoneProgress.type, (params as WorkDoneProgressCreateParams).token, ({ kind, message }) => {
+      progress.push(`${kind}: ${message ?? ''}`)
+    })
+    return null
+  })
   handleRequest('workspace/configuration', params =>
     (params as ConfigurationParams).items.map(({ scopeUri }) => options.settings?.(scopeUri) ?? null),
   )
@@ -190,12 +205,15 @@ export async function startLspSession(
     },
     initializationOptions: options.initializationOptions ?? { clientCommands: true, rulePageScheme: 'foretell-rule' },
   })
-  await runAndWait(() => client.sendNotification('initialized', {}))
+  const firstPass = runAndWait(() => client.sendNotification('initialized', {}))
+  if (!options.returnsAtOnce) await firstPass
 
   const notify = (method: string, params: object) => runAndWait(() => client.sendNotification(method, params))
   return {
     client,
     initialized,
+    firstPass,
+    progress,
     published,
     log,
     errors,

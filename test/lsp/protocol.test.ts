@@ -19,7 +19,7 @@ const hoverParams = { textDocument: { uri: 'file:///workspace/a.cql' }, position
 test('rejects requests before initialize', async () => {
   const [toServer, toClient] = [new PassThrough(), new PassThrough()]
   serveLsp(
-    createConnection(new StreamMessageReader(toServer), new StreamMessageWriter(toClient)),
+    options => createConnection(new StreamMessageReader(toServer), new StreamMessageWriter(toClient), options),
     () => ({}) as LanguageServerHost,
   )
   const client = createProtocolConnection(new StreamMessageReader(toClient), new StreamMessageWriter(toServer))

@@ -2,20 +2,21 @@
  * Entry point of the language server in a web worker. It communicates by messages instead of pipes, and reads files
  * through the client.
  */
-import { BrowserMessageReader, BrowserMessageWriter, createConnection } from 'vscode-languageserver/browser'
+import {
+  BrowserMessageReader,
+  BrowserMessageWriter,
+  type ConnectionOptions,
+  createConnection,
+} from 'vscode-languageserver/browser'
 import { shouldReadFile } from '../core/syntax/file-kind.ts'
-import { dropCancelledRequests } from '../lsp/cancellation.ts'
 import { serveLsp } from '../lsp/serve.ts'
 import { createClientFileAccess } from './client-files.ts'
 
 const worker = self as unknown as DedicatedWorkerGlobalScope
-const connection = createConnection(
-  new BrowserMessageReader(worker),
-  new BrowserMessageWriter(worker),
-  dropCancelledRequests,
-)
+const connect = (options: ConnectionOptions) =>
+  createConnection(new BrowserMessageReader(worker), new BrowserMessageWriter(worker), options)
 
-serveLsp(connection, () => ({
+serveLsp(connect, connection => ({
   ...createClientFileAccess(connection),
   isRelevantPath: shouldReadFile,
   schedule: (milliseconds, run) => {

@@ -153,14 +153,15 @@ export function readWorkspaceFile(workspace: string, absolute: string): FileText
  * language server reads. The list is empty if a walk from `folder` would not reach `path`. A symbolic link to a folder
  * that is not followed is listed with a trailing separator.
  */
-export function listFiles(folder: string, path = folder): string[] {
+export const listFiles = (folder: string, path = folder): string[] => [...walkFiles(folder, path)]
+
+/** Like `listFiles`, one file at a time. */
+export function* walkFiles(folder: string, path: string): Generator<string> {
   const [workspace, scope] = [resolve(folder), resolve(path)]
-  if (!isBelow(scope, workspace)) return []
-  return [...walkFolder(workspace, { workspace, ...(scope === workspace ? {} : { scope }) })].flatMap(result => {
-    if (result.kind === 'file') return result.path
-    if (result.kind !== 'broken-link') return []
-    return shouldReadFile(toForwardSlashes(result.path)) ? result.path : result.path + sep
-  })
+  if (!isBelow(scope, workspace)) return
+  for (const { kind, path } of walkFolder(workspace, { workspace, ...(scope === workspace ? {} : { scope }) }))
+    if (kind === 'file') yield path
+    else if (kind === 'broken-link') yield shouldReadFile(toForwardSlashes(path)) ? path : path + sep
 }
 
 /** Reads a file. `path` becomes the path of the result. */

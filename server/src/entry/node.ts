@@ -8,34 +8,54 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import { type Connection, createConnection, ProposedFeatures } from 'vscode-languageserver/node'
+import { type Connection, type ConnectionOptions, createConnection, ProposedFeatures } from 'vscode-languageserver/node'
 import { lazy } from '../core/cache/memoize.ts'
 import { err, ok, type Result } from '../core/control-flow/result.ts'
 import { shouldReadFile } from '../core/syntax/file-kind.ts'
-import { dropCancelledRequests } from '../lsp/cancellation.ts'
 import type { LanguageServerHost, RevisionFiles } from '../lsp/host.ts'
 import { serveLsp } from '../lsp/serve.ts'
 import { createClientFileAccess } from './client-files.ts'
 import { createClusterWriter } from './cluster-writer.ts'
-import { listFiles, readWorkspaceFile } from './disk-files.ts'
+import { readWorkspaceFile, walkFiles } from './disk-files.ts'
 import { describeFileError } from './file-errors.ts'
 import { decodeFileText, readBytes } from './file-text.ts'
-import { validateLspFraming } from './framed-input.ts'
 import { resolveGitBase } from './git-base.ts'
+import { FrameWriter, validateLspFraming } from './lsp-streams.ts'
 import { readFilesAtRevision } from './revision-host.ts'
 import { queryGit } from './run-git.ts'
 import { today } from './today.ts'
 import { findRepositoryRoot, isBelow, validateProjectConfigPath } from './workspace-boundary.ts'
 
+/** The disk is read synchronously, which is faster, but for at most this many milliseconds at a time. */
+const maxBusyTime = 10
+let busySince = 0
+let pause: Promise<void> | undefined
+
+/** Concurrent reads share one pause, because each would otherwise get its own turn before the next message. */
+function letMessagesIn(): Promise<void> | undefined {
+  if (performance.now() - busySince > maxBusyTime)
+    pause ??= setImmediate().then(() => {
+      busySince = performance.now()
+      pause = undefined
+    })
+  return pause
+}
+
 const diskFileAccess: Pick<LanguageServerHost, 'listFiles' | 'readFile' | 'readReferencedFile'> = {
   async listFiles(folder, scope = folder) {
     try {
-      return listFiles(fileURLToPath(folder), fileURLToPath(scope)).map(path => pathToFileURL(path).href)
+      const uris: string[] = []
+      for (const path of walkFiles(fileURLToPath(folder), fileURLToPath(scope))) {
+        uris.push(pathToFileURL(path).href)
+        await letMessagesIn()
+      }
+      return uris
     } catch {
       return []
     }
   },
   async readFile(uri, folder) {
+    await letMessagesIn()
     try {
       return readWorkspaceFile(resolve(fileURLToPath(folder)), resolve(fileURLToPath(uri)))
     } catch {
@@ -107,14 +127,16 @@ async function readRevision(folder: string, revision: string): Promise<Result<Re
 const otherTransports = ['--node-ipc', '--socket', '--pipe']
 const usesStdio = !process.argv.some(argument => otherTransports.some(transport => argument.startsWith(transport)))
 
-function connect(): Connection {
-  if (!usesStdio) return createConnection(ProposedFeatures.all, dropCancelledRequests)
+function connect(options: ConnectionOptions): Connection {
+  if (!usesStdio) return createConnection(ProposedFeatures.all, options)
   const input = validateLspFraming(process.stdin)
   input.on('error', error => process.stderr.write(`foretell: ${error.message}\n`))
-  return createConnection(ProposedFeatures.all, input, process.stdout, dropCancelledRequests)
+  // The library accepts a stream with a writer, although its types do not. Only with a stream does it exit at the end.
+  const output = new FrameWriter(process.stdout) as unknown as NodeJS.WritableStream
+  return createConnection(ProposedFeatures.all, input, output, options)
 }
 
-serveLsp(connect(), (connection, client) => {
+serveLsp(connect, (connection, client) => {
   const clientFileAccess = client.clientFiles ? createClientFileAccess(connection) : undefined
   const getFileAccess = (uri: string) =>
     uri.startsWith('file:') || !clientFileAccess ? diskFileAccess : clientFileAccess

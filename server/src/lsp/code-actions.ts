@@ -15,13 +15,14 @@ import { toCodeAction, toDiagnostic, toWorkspaceEdit } from './to-lsp.ts'
 
 /** Lists the code actions for a range. `canExplain` says whether the client has the command `foretell.explainRule`. */
 export function getCodeActions(
-  { findings, snapshot, file, toUri, getDocsUrl, isEditable }: LspRequestContext,
+  { listFindings, snapshot, file, toUri, getDocsUrl, isEditable }: LspRequestContext,
   range: Span,
   context: CodeActionContext,
   canExplain: boolean,
 ): CodeAction[] {
   const isRequested = (kind: string) =>
     !context.only || context.only.some(only => only === '' || kind === only || kind.startsWith(`${only}.`))
+  const findings = listFindings()
   const findingsInRange = listFindingsInRange(findings, range)
   const actions: CodeAction[] = []
   const addAction = (action: CodeAction | undefined) => {

@@ -46,9 +46,9 @@ function registerCursorHandlers(
 ): void {
   const completions = createLspResolveCache<CompletionItem>()
   connection.onHover(params =>
-    withAnalysis('hover', params, null, ({ snapshot, path, offset, listShownFindings }) => {
+    withAnalysis('hover', params, null, ({ snapshot, path, offset, known, listShownFindings }) => {
       const toUri = hasClientCommands() ? toCommandUri : undefined
-      const hover = getHover(snapshot, path, offset, { findings: listShownFindings(offset), toUri })
+      const hover = getHover(snapshot, path, offset, { findings: listShownFindings(offset), known, toUri })
       return hover ? toLspHover(hover, getCapabilities()?.textDocument?.hover?.contentFormat) : null
     }),
   )

@@ -4,6 +4,7 @@ import { offsetToPosition } from '../core/source/line-index.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { applyChanges, getAnalysis } from './analysis.ts'
 import { listFindingsInRange, toDiagnostics } from './diagnostics.ts'
+import { getEarlyFindings, getKnownPart, getSnapshotOfFile } from './first-pass.ts'
 import type { LanguageServerSession, LspRequestContext } from './session-state.ts'
 import { getStaleLineMap, hasErrorOnLine, shiftLspPositions, toShownDiagnostics } from './stale-files.ts'
 import type { Analysis } from './synced-workspace.ts'
@@ -13,11 +14,17 @@ import { canonicalizeUri, toStandalonePath, uriToPath } from './uri-paths.ts'
 const isPaste = ({ paste }: LanguageServerSession, uri: string): boolean =>
   paste !== undefined && canonicalizeUri(uri) === canonicalizeUri(paste.uri)
 
+const isReading = ({ firstPass }: LanguageServerSession): boolean => firstPass?.stage === 'reading'
+
 /** Returns the context for a request about the current text of a file, or undefined if the file is not analyzed. */
 export function findLspRequestContext(session: LanguageServerSession, uri: string): LspRequestContext | undefined {
   if (isPaste(session, uri)) return findAnalyzedContext(session, uri)
   applyChanges(session)
   const path = uriToPath(session.roots, uri)
+  if (path !== undefined && isReading(session)) {
+    const file = session.main.files.synced.get(path)
+    return file && createContext(session, path, { snapshot: getSnapshotOfFile(file), toUri: session.main.toUri })
+  }
   const { workspace, toUri } = path === undefined ? session.standalone : session.main
   const workspacePath = path ?? toStandalonePath(uri, session.documents.get(canonicalizeUri(uri))?.languageId)
   return createContext(session, workspacePath, { snapshot: workspace.snapshot(), toUri })
@@ -32,6 +39,7 @@ export function findAnalyzedContext(
   uri: string,
   range?: Range,
 ): LspRequestContext | undefined {
+  if (isReading(session)) return isPaste(session, uri) ? undefined : findLspRequestContext(session, uri)
   const path = isPaste(session, uri) ? getAnalysis(session).pastePath : uriToPath(session.roots, uri)
   if (path === undefined) return findLspRequestContext(session, uri)
   const analysis = getAnalysis(session)
@@ -62,22 +70,22 @@ function createContext(
   const stale = analysis?.staleFiles.get(path)
   const lineMap = stale && getStaleLineMap(stale)
   const lockedUris = [session.paste?.uri, ...[...(analysis?.staleFiles.keys() ?? [])].map(toUri)]
+  const firstPass = toUri === session.main.toUri ? session.firstPass : undefined
+  const listFindings = () => (firstPass ? getEarlyFindings(firstPass, file) : snapshot.getFileFindings(path))
   return {
     snapshot,
+    known: getKnownPart(firstPass),
     parsed,
     file,
     lineMap,
-    // A getter, because most requests need no findings and should not run the rules.
-    get findings() {
-      return snapshot.getFileFindings(path)
-    },
+    listFindings,
     listShownFindings: offset => {
       const position = offsetToPosition(file, offset)
       // After an edit, the findings take a full pass, which a line without a diagnostic should not wait for.
       const isMarked = session.publisher.hasDiagnosticOnLine(uri, (lineMap?.shiftPosition(position) ?? position).line)
       const findings = [
         ...session.changeFindings.filter(({ span }) => span.file.path === path && span.file.text === file.text),
-        ...(isMarked ? snapshot.getFileFindings(path) : []),
+        ...(isMarked ? listFindings() : []),
       ]
       return listFindingsInRange(findings, { start: offset, end: offset })
     },

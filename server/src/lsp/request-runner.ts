@@ -176,8 +176,7 @@ function createDocumentContext(
   }
   const range = getRequestedRange(params)
   const span = fromLspRange(file, { start: toInternal(range?.start), end: toInternal(range?.end ?? range?.start) })
-  // A spread would run the rules, because the findings are a getter.
-  return Object.assign(Object.create(context), { path: file.path, offset: span.start, range: span })
+  return { ...context, path: file.path, offset: span.start, range: span }
 }
 
 /** Returns a function that looks up lines in the current text of the files. */

@@ -5,6 +5,7 @@
 import {
   CodeLensRefreshRequest,
   type Connection,
+  type ConnectionOptions,
   DidChangeConfigurationNotification,
   DidChangeWatchedFilesNotification,
   ErrorCodes,
@@ -14,7 +15,6 @@ import {
   RegistrationRequest,
   ResponseError,
   TextDocuments,
-  type WorkDoneProgressReporter,
   type WorkspaceFolder,
 } from 'vscode-languageserver'
 import { parseEditorSettings } from './client-settings.ts'
@@ -22,6 +22,8 @@ import { registerCustomHandlers } from './custom-handlers.ts'
 import { type InitializationOptions, statusNotification } from './custom-requests.ts'
 import { createDocumentRegistrar, type DocumentRegistrar } from './document-registration.ts'
 import { allFilesGlob } from './file-globs.ts'
+import { beginFirstPass, mustWaitForFirstPass } from './first-pass.ts'
+import { createFirstPassProgress } from './first-pass-progress.ts'
 import { parseInitializationOptions } from './from-lsp.ts'
 import type { LanguageServerHost } from './host.ts'
 import { registerLanguageFeatures } from './language-features.ts'
@@ -32,6 +34,7 @@ import {
   type PositionEncoding,
 } from './position-encoding.ts'
 import { registerDiagnosticHandlers, shouldUsePullDiagnostics } from './pull-diagnostics.ts'
+import { createRequestQueue } from './request-queue.ts'
 import { createLineLookup, createLspRequestRunner, logError } from './request-runner.ts'
 import { createRuleUrlResolver } from './rule-links.ts'
 import { buildServerCapabilities } from './server-capabilities.ts'
@@ -71,19 +74,21 @@ interface Server {
   encoding: PositionEncoding
   usesPullDiagnostics: boolean
   session: LanguageServerSession | undefined
-  /** The progress that the client shows until the first diagnostics are ready. */
-  startupProgress: Promise<WorkDoneProgressReporter> | undefined
+  readonly releaseRequests: () => void
   folders: readonly WorkspaceFolder[]
   /** Set if the client wants to be told which further documents to synchronize. */
   registerDocuments: DocumentRegistrar | undefined
 }
 
-/** Registers all handlers on a connection and starts listening. */
+/** Creates the connection, registers all handlers and starts listening. */
 export function serveLsp(
-  connection: Connection,
+  connect: (options: ConnectionOptions) => Connection,
   createHost: LanguageServerHostFactory,
   options: LspServeOptions = {},
 ): void {
+  const { connection, release } = createRequestQueue(connect, method =>
+    mustWaitForFirstPass(server.session?.firstPass, method),
+  )
   const server: Server = {
     connection,
     createHost,
@@ -93,7 +98,7 @@ export function serveLsp(
     encoding: 'utf-16',
     usesPullDiagnostics: false,
     session: undefined,
-    startupProgress: undefined,
+    releaseRequests: release,
     folders: [],
     registerDocuments: undefined,
   }
@@ -192,6 +197,7 @@ function runInBackground({ connection }: Server, label: string, work: () => Prom
 
 function createSessionOutput(server: Server): LspSessionOutput {
   const { connection } = server
+  const showProgress = createFirstPassProgress(connection)
   return {
     publish: (uri, diagnostics) => {
       if (server.usesPullDiagnostics || !server.session) return
@@ -199,6 +205,10 @@ function createSessionOutput(server: Server): LspSessionOutput {
       void connection.sendDiagnostics({ uri, diagnostics: encoded })
     },
     onRefreshed: analysis => notifyRefreshed(server, analysis),
+    onFirstPassChanged: () => {
+      showProgress(server.session?.firstPass)
+      server.releaseRequests()
+    },
     onError: (label, error) => logError(connection, label, error),
   }
 }
@@ -207,8 +217,6 @@ function createSessionOutput(server: Server): LspSessionOutput {
 function notifyRefreshed(server: Server, analysis: Analysis): void {
   const { connection } = server
   const { snapshot } = analysis
-  void server.startupProgress?.then(progress => progress.done()).catch(() => undefined)
-  server.startupProgress = undefined
   const registrations = (server.session && server.registerDocuments?.(snapshot, server.session.main.toUri)) ?? []
   if (registrations.length > 0)
     runInBackground(server, 'registering documents', () =>
@@ -226,12 +234,7 @@ function notifyRefreshed(server: Server, analysis: Analysis): void {
 
 async function start(server: Server): Promise<void> {
   const { connection } = server
-  server.startupProgress = connection.window.createWorkDoneProgress().then(progress => {
-    progress.begin('Foretell: reading the workspace')
-    return progress
-  })
-  // A client that rejects the request shows no progress.
-  server.startupProgress.catch(() => undefined)
+  if (server.session) beginFirstPass(server.session)
   const { didChangeWatchedFiles, didChangeConfiguration, workspaceFolders } = getWorkspaceCapabilities(server)
   // Clients that support dynamic registration send no change notifications until the server registers for them.
   if (didChangeConfiguration?.dynamicRegistration)
@@ -260,7 +263,7 @@ async function readFolders(server: Server): Promise<void> {
   const rootUri = initializeParams?.rootUri
   const root = rootUri ? [{ uri: rootUri, name: '' }] : []
   server.folders = folders ?? initializeParams?.workspaceFolders ?? root
-  await readConfiguration(server)
+  await readConfiguration(server).catch((error: unknown) => logError(connection, 'reading settings', error))
   if (session) await setWorkspaceFolders(session, server.folders)
 }
 

@@ -6,6 +6,8 @@ export interface LspSessionOutput {
   publish(uri: string, diagnostics: readonly Diagnostic[]): void
   /** Called after every full pass, whether or not any diagnostics were published. */
   onRefreshed(analysis: Analysis): void
+  /** Called when the first pass advances or ends. */
+  onFirstPassChanged(): void
   /**
    * Called when a pass or a read fails. Only the error's name and stack frames may be logged, never the text of a file.
    */

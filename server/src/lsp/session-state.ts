@@ -1,6 +1,7 @@
 /** The state that a language server session keeps between messages, and the context that a request gets from it. */
 import type { Diagnostic } from 'vscode-languageserver'
 import type { RuleUrlResolver } from '../core/editor/document-links.ts'
+import type { KnownPart } from '../core/editor/hover.ts'
 import type { LineMap } from '../core/editor/line-map.ts'
 import type { FindingAtOccurrence } from '../core/findings/finding.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
@@ -18,11 +19,14 @@ import type { WorkspaceRoot } from './uri-paths.ts'
 /** The file that a request is about, in the current snapshot. */
 export interface LspRequestContext {
   readonly snapshot: Snapshot
+  /** Less than `findings` only during the first pass. */
+  readonly known: KnownPart
   readonly parsed: ParsedFile
   readonly file: SourceFile
   /** Set if `file` is the last good text of a document that does not parse now. */
   readonly lineMap: LineMap | undefined
-  readonly findings: readonly FindingAtOccurrence[]
+  /** Runs the rules, unless a pass has done so. */
+  readonly listFindings: () => readonly FindingAtOccurrence[]
   /** Lists the findings that the editor marks at an offset, including those of the comparison. */
   readonly listShownFindings: (offset: number) => readonly FindingAtOccurrence[]
   /** Lists the diagnostics that the editor shows for the file, at their current positions. */
@@ -48,7 +52,23 @@ export interface OpenDocument {
   readonly languageId: string
 }
 
-/** The session state. Only the functions in session.ts and analysis.ts modify it. */
+/** See first-pass.ts. */
+export interface FirstPass {
+  /** The folders are known from `reading` on, and the model is complete in `checking`. */
+  stage: 'starting' | 'reading' | 'checking'
+  isLong: boolean
+  /** What the pass is doing, for the user. */
+  progress: string
+  /** False once it is known that no file deploys or rewrites the files of nodes. */
+  mayBeDeployed: boolean
+  /** The files that were read for the early findings, by path. */
+  readonly diskFiles: Map<string, Promise<SourceFile | undefined>>
+  /** The early findings that were published, by path. */
+  readonly earlyFindings: Map<string, readonly FindingAtOccurrence[]>
+  readonly cancelTimer: () => void
+}
+
+/** The session state. Only session.ts, read-files.ts, first-pass.ts and analysis.ts modify it. */
 export interface LanguageServerSession extends ClientSettingsByFolder {
   readonly host: LanguageServerHost
   readonly output: LspSessionOutput
@@ -71,11 +91,13 @@ export interface LanguageServerSession extends ClientSettingsByFolder {
   areOptionsStale: boolean
   /** The date that the workspaces last received. Empty before the first check. */
   lastCheckDate: string
-  /** The number of reads in progress. Nothing is published until all have finished. */
+  /** The number of reads in progress. No full pass starts until all have finished. */
   pendingReads: number
   /** Incremented whenever the folders change, so that reads for the previous folders are abandoned. */
   folderGeneration: number
   stopped: boolean
+  /** Set until the diagnostics of the current folders are published. */
+  firstPass: FirstPass | undefined
   /** The revision that the folders are compared with. `commits` identifies it, and is empty for a folder. */
   base: { readonly name: string; readonly workspace: Workspace; readonly commits: string } | undefined
   /** Output of nodetool that counts as a file, and the URI under which the client shows it. */

@@ -10,17 +10,20 @@ import type { Diagnostic } from 'vscode-languageserver'
 import { unique } from '../core/collections/lists.ts'
 import type { Task } from '../core/control-flow/task.ts'
 import { expandOccurrences, type Finding } from '../core/findings/finding.ts'
+import { pluralize } from '../core/format/text-format.ts'
 import { baseName, pastedFileName } from '../core/source/source-file.ts'
 import { listNamedPaths } from '../core/syntax/named-files.ts'
 import { listReferencedPaths } from '../core/workspace/project-config-file.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
-import { createWorkspace, isNonSchemaCandidate } from '../core/workspace/workspace.ts'
+import { createWorkspace } from '../core/workspace/workspace.ts'
 import { applyChanges, getAnalysis, getLastGoodAnalysis } from './analysis.ts'
 import { type ClientSettingsByFolder, defaultEditorSettings } from './client-settings.ts'
 import { computeDebounceDelay } from './debounce-delay.ts'
 import { groupDiagnosticsByUri, toDiagnostics } from './diagnostics.ts'
 import { createDiagnosticsPublisher } from './diagnostics-publisher.ts'
-import type { FileText, LanguageServerHost } from './host.ts'
+import { beginFirstPass, endFirstPass, publishEarlyFindings, updateFirstPass } from './first-pass.ts'
+import type { LanguageServerHost } from './host.ts'
+import { readFiles, readFolders, shouldLoad } from './read-files.ts'
 import type { LspSessionOutput } from './session-output.ts'
 import type { LanguageServerSession, LspSessionOptions, OpenDocument } from './session-state.ts'
 import { toShownDiagnostics } from './stale-files.ts'
@@ -66,6 +69,7 @@ export function createLanguageServerSession(
     pendingReads: 0,
     folderGeneration: 0,
     stopped: false,
+    firstPass: undefined,
     base: undefined,
     paste: undefined,
     showsOnlyFiles: true,
@@ -83,6 +87,7 @@ export async function setWorkspaceFolders(
   folders: readonly { readonly uri: string; readonly name: string }[],
 ): Promise<void> {
   const generation = ++session.folderGeneration
+  beginFirstPass(session)
   await trackRead(session, async () => {
     const documents = [...session.documents.values()]
     for (const { uri, languageId } of documents) syncDocument(session, uri, undefined, languageId)
@@ -92,9 +97,10 @@ export async function setWorkspaceFolders(
     session.roots = createWorkspaceRoots(folders)
     session.areOptionsStale = true
     for (const { uri, text, languageId } of documents) syncDocument(session, uri, text, languageId)
-    for (const root of session.roots) await readFiles(session, await session.host.listFiles(root.uri), generation)
+    await readFolders(session, generation)
   })
-  if (generation === session.folderGeneration) runFullPass(session)
+  // The reads for earlier folders may be the last to finish.
+  runFullPass(session)
 }
 
 export function setClientSettings(
@@ -116,7 +122,8 @@ export function handleDocumentChange(session: LanguageServerSession, { uri, text
   // Let queued edits arrive first, so that a slow machine checks fewer edits instead of falling behind.
   session.cancelIncrementalCheck ??= session.host.schedule(0, () => {
     session.cancelIncrementalCheck = undefined
-    publishIncrementally(session)
+    if (session.firstPass) void publishEarlyFindings(session)
+    else publishIncrementally(session)
   })
 }
 
@@ -188,6 +195,7 @@ export function stopLspSession(session: LanguageServerSession): void {
   session.stopped = true
   session.cancelPass?.()
   session.cancelIncrementalCheck?.()
+  endFirstPass(session)
 }
 
 /** Publishes the diagnostics of the edited files from an incremental check, long before the next full pass. */
@@ -210,29 +218,40 @@ function publishIncrementally(session: LanguageServerSession): void {
  * pass.
  */
 function runFullPass(session: LanguageServerSession): void {
-  if (session.stopped || session.pendingReads > 0) return
+  if (session.stopped || session.pendingReads > 0 || session.firstPass?.stage === 'starting') return
   // This pass replaces any pending one.
   session.cancelPass?.()
-  session.cancelPass = undefined
-  const { host, output } = session
-  try {
-    const analysis = getAnalysis(session)
-    if (loadReferencedFiles(session, getLastGoodAnalysis(session).snapshot)) return
-    const task = checkAnalysis(session, analysis)
-    const runNextStep = () => {
-      session.cancelPass = undefined
-      try {
-        const step = task.next()
-        if (step.done) publishAll(session, analysis)
-        else session.cancelPass = host.schedule(0, runNextStep)
-      } catch (error) {
-        output.onError('checking the workspace', error)
-      }
+  const task = checkAndPublish(session)
+  const runNextStep = () => {
+    session.cancelPass = undefined
+    try {
+      if (!task.next().done) session.cancelPass = session.host.schedule(0, runNextStep)
+    } catch (error) {
+      session.output.onError('checking the workspace', error)
+      endFirstPass(session)
     }
-    runNextStep()
-  } catch (error) {
-    output.onError('checking the workspace', error)
   }
+  runNextStep()
+}
+
+function* checkAndPublish(session: LanguageServerSession): Task<void> {
+  if (session.firstPass?.stage === 'reading') {
+    updateFirstPass(session, { progress: 'finding the nodes' })
+    applyChanges(session)
+    yield* session.main.workspace.parse()
+    // A read that has started meanwhile is followed by another pass.
+    if (session.pendingReads > 0) return
+  }
+  const analysis = getAnalysis(session)
+  if (loadReferencedFiles(session, getLastGoodAnalysis(session).snapshot)) return
+  const { length } = analysis.snapshot.nodes
+  updateFirstPass(session, {
+    stage: 'checking',
+    progress: `checking ${length > 0 ? pluralize(length, 'node') : 'files'}`,
+  })
+  yield* checkAnalysis(session, analysis)
+  publishAll(session, analysis)
+  endFirstPass(session)
 }
 
 function* checkAnalysis({ main }: LanguageServerSession, { snapshot, files, staleFiles }: Analysis): Task<void> {
@@ -286,10 +305,6 @@ function loadReferencedFiles(session: LanguageServerSession, snapshot: Snapshot)
   return true
 }
 
-function shouldLoad({ host, referencedPaths }: LanguageServerSession, path: string): boolean {
-  return host.isRelevantPath(path) || referencedPaths.has(path)
-}
-
 /** Debounces the full pass. */
 function scheduleFullPass(session: LanguageServerSession): void {
   session.cancelPass?.()
@@ -308,47 +323,6 @@ async function trackRead(session: LanguageServerSession, work: () => Promise<voi
   } finally {
     session.pendingReads--
   }
-}
-
-/** The number of files that are read concurrently. */
-const maxConcurrentReads = 16
-/** The number of files that are collected before they are parsed. */
-const parseBatchSize = 8
-
-/** Reads files from disk. Stops if the folders change after `folderGeneration`. */
-async function readFiles(
-  session: LanguageServerSession,
-  uris: readonly string[],
-  folderGeneration: number,
-): Promise<void> {
-  const queue = uris.filter(uri => {
-    const path = uriToPath(session.roots, uri)
-    return path !== undefined && (shouldLoad(session, path) || uri.endsWith('/'))
-  })
-  let nextIndex = 0
-  const worker = async () => {
-    while (nextIndex < queue.length && folderGeneration === session.folderGeneration) {
-      const uri = queue[nextIndex++]!
-      const contents = await readFromHost(session, uri)
-      const path = uriToPath(session.roots, uri)
-      if (path === undefined || folderGeneration !== session.folderGeneration) continue
-      if (contents && !session.referencedPaths.has(path) && isNonSchemaCandidate({ path, ...contents })) continue
-      setDiskFile(session.main.files, path, uri, contents)
-      // Parse files while reading, so that their texts can be released.
-      if (session.main.files.dirtyPaths.size >= parseBatchSize) applyChanges(session)
-    }
-  }
-  await Promise.all(Array.from({ length: Math.min(maxConcurrentReads, queue.length) }, worker))
-}
-
-async function readFromHost(
-  { host, roots, referencedPaths, optionalPaths }: LanguageServerSession,
-  uri: string,
-): Promise<FileText | undefined> {
-  const path = uriToPath(roots, uri)
-  if (path === undefined || !referencedPaths.has(path)) return host.readFile(uri, findRootUri(roots, uri)!)
-  const contents = await host.readReferencedFile(uri, findRootUri(roots, uri)!)
-  return contents.readError !== undefined && optionalPaths.has(path) ? undefined : contents
 }
 
 /**

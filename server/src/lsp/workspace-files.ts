@@ -103,7 +103,7 @@ export function takePendingFileChanges({
 }
 
 /** An unedited document resolves to its file on disk, which also has metadata that the text lacks. */
-function resolveFile(
+export function resolveFile(
   path: string,
   document: string | undefined,
   onDisk: SourceFile | undefined,

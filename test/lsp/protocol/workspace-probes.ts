@@ -11,6 +11,7 @@ import {
   type WorkspaceEdit,
   type WorkspaceSymbol,
 } from 'vscode-languageserver'
+import { longPass } from '../../../server/src/lsp/first-pass.ts'
 import { type LspSession, type LspSessionOptions, startLspSession } from '../lsp-session.ts'
 import type { Probes } from './document-probes.ts'
 import { createFilesOfEveryFormat, pathByFormat } from './every-format.ts'
@@ -101,7 +102,12 @@ export const workspaceProbes: Probes = {
   },
   'workspace/didChangeWatchedFiles, registered': async lsp => wasRegistered(lsp, 'workspace/didChangeWatchedFiles'),
   'workspace/workspaceFolders': async lsp => wasRequested(lsp, 'workspace/workspaceFolders'),
-  '$/progress, window/workDoneProgress': async lsp => wasRequested(lsp, 'window/workDoneProgress/create'),
+  '$/progress, window/workDoneProgress': () => {
+    const listFiles = async (folder: string) => Array.from({ length: longPass.files }, (_, i) => `${folder}/${i}.cql`)
+    return withClient({ capabilities: { window: { workDoneProgress: true } }, host: { listFiles } }, async lsp =>
+      wasRequested(lsp, 'window/workDoneProgress/create'),
+    )
+  },
   '$/cancelRequest': async lsp => {
     const textDocument = { uri: lsp.uri('schema.cql') }
     const cancellation = new CancellationTokenSource()

@@ -11,7 +11,7 @@ import { redactMessage } from '../source/redact-secrets.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import { getCassandraYamlHover } from './cassandra-yaml/hover.ts'
+import { getCassandraYamlHover, getSettingDescriptionHover } from './cassandra-yaml/hover.ts'
 import { getInitialTokenHover } from './cassandra-yaml/token-hover.ts'
 import { getClientLevelHover } from './clients/hover.ts'
 import { getCodeStatementHover } from './clients/statement-hover.ts'
@@ -20,7 +20,7 @@ import { getNodeDeclarationHover } from './deployments/node-declarations.ts'
 import { getDeploymentVariableHover, getImageVariableHover } from './deployments/variable-hover.ts'
 import type { EditorCommand, Hover, LayeredHover } from './editor-types.ts'
 import { type LinkRenderer, renderFindingHovers } from './finding-hover.ts'
-import { getProjectConfigHover } from './foretell-yaml/hover.ts'
+import { getProjectConfigHover, getProjectConfigKeyHover } from './foretell-yaml/hover.ts'
 import { getJavaOptionHover } from './jvm/java-options.ts'
 import { renderEntityHover } from './occurrences/entity-hover.ts'
 import { findOccurrenceAtOffset, type NameOccurrence } from './occurrences/occurrences.ts'
@@ -28,10 +28,15 @@ import { getSnitchPropertyHover } from './properties/snitch-properties.ts'
 import { queryRenderedFiles } from './rendered-file-query.ts'
 import { getSavedOutputHover } from './saved-output/hover.ts'
 import { getSuppressedRuleHover } from './suppression-comments.ts'
-import { getWireGuardHover } from './wireguard/hover.ts'
+import { getWireGuardHover, getWireGuardKeyHover } from './wireguard/hover.ts'
 import { getNetdevHover } from './wireguard/netdev-keys.ts'
 
+/** What a hover may rely on: only its own file, the model of the whole workspace, or its findings too. */
+export type KnownPart = 'file' | 'model' | 'findings'
+
 export interface HoverOptions {
+  /** The default is `findings`. */
+  readonly known?: KnownPart
   /** The findings at the offset. */
   readonly findings?: readonly Finding[]
   /** Without it, the editor cannot run commands, and the hover has no links. */
@@ -46,9 +51,9 @@ export function getHover(
   snapshot: Snapshot,
   path: string,
   offset: number,
-  { findings = [], toUri }: HoverOptions = {},
+  { findings = [], known = 'findings', toUri }: HoverOptions = {},
 ): Hover | undefined {
-  const hover = findHover(snapshot, path, offset)
+  const hover = (known === 'file' ? findEarlyHover : findHover)(snapshot, path, offset)
   const span = hover?.span ?? findings[0]?.span
   if (!span) return undefined
   const renderLink: LinkRenderer | undefined =
@@ -56,10 +61,35 @@ export function getHover(
   const paragraphs = [
     hover?.markdown,
     hover?.link && renderLink?.(hover.link.title, hover.link.command),
-    ...renderFindingHovers(snapshot, findings, hover?.keyspace, renderLink),
+    ...renderFindingHovers(snapshot, findings, known === 'findings' ? hover?.keyspace : undefined, renderLink),
     hover?.background,
   ]
   return { span, markdown: redactMessage(paragraphs.filter(Boolean).join('\n\n')) }
+}
+
+/** Returns only documentation, because any value or verdict may depend on a file that has not been read. */
+function findEarlyHover(snapshot: Snapshot, path: string, offset: number): LayeredHover | undefined {
+  const parsed = snapshot.parsed.get(path)
+  const docs = parsed && findDocumentation(parsed, offset)
+  const span = docs?.span ?? findHover(snapshot, path, offset)?.span
+  const notice = '_Foretell is still reading the workspace._'
+  return span && { span, markdown: docs?.markdown ?? '', background: notice }
+}
+
+function findDocumentation(parsed: ParsedFile, offset: number): Hover | undefined {
+  switch (parsed.kind) {
+    case 'cassandra-yaml':
+      return getSettingDescriptionHover(parsed, offset)
+    case 'wireguard':
+      return getWireGuardKeyHover(parsed, offset)
+    case 'foretell-yaml':
+      return getProjectConfigKeyHover(parsed, offset)
+    case 'rackdc':
+    case 'topology':
+      return getSnitchPropertyHover(parsed, offset)
+    default:
+      return undefined
+  }
 }
 
 function findHover(snapshot: Snapshot, path: string, offset: number): LayeredHover | undefined {

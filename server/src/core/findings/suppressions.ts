@@ -224,7 +224,7 @@ function indexByLastSegment(
 
 const isPattern = (id: string) => !ruleById.has(id)
 const isKnownRule = (id: string) => ruleById.has(id) || id === '*' || ruleGroups.has(id.replace(/\/\*$/, ''))
-const matchesRule = (id: string, rule: string) =>
+export const matchesRule = (id: string, rule: string): boolean =>
   id === rule || id === '*' || (isPattern(id) && rule.startsWith(`${id.replace(/\/\*$/, '')}/`))
 const runsInIsolation = (id: string) => ['file', 'node', 'keyspace'].includes(ruleById.get(id)?.scope ?? '')
 /**

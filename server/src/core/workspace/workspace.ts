@@ -55,6 +55,8 @@ export interface WorkspaceChange {
 export interface Workspace {
   apply(change: WorkspaceChange): void
   snapshot(): Snapshot
+  /** Parses the files in steps. Otherwise the next snapshot parses them all at once. */
+  parse(): Task<void>
   /** Like `snapshot`, but an open file that no longer parses keeps the text that it had in the previous call. */
   keepLastGood(isOpen: (path: string) => boolean): LastGoodAnalysis
   /** Returns the current snapshot after computing all its findings as a task. */
@@ -67,6 +69,7 @@ export interface Workspace {
 }
 
 const emptyConfig = createEmptyProjectConfig()
+const filesPerStep = 100
 
 /**
  * Creates an empty workspace. `saveMemory` is for a long-running process on a shared machine: it caches the spans of
@@ -112,6 +115,12 @@ export function createWorkspace(initialOptions: WorkspaceOptions = {}, saveMemor
       lastGoodTracker.recordChange(paths, change.options !== undefined)
     },
     snapshot,
+    *parse() {
+      for (const [index, file] of [...files.values()].entries()) {
+        caches.parse(file)
+        if (index % filesPerStep === filesPerStep - 1) yield 'parsing files'
+      }
+    },
     keepLastGood: isOpen => lastGoodTracker.update(snapshot(), isOpen),
     *check() {
       const target = snapshot()

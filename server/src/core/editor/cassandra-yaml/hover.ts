@@ -21,12 +21,13 @@ import {
 } from '../../catalog/settings-catalog.ts'
 import { findSettingDoc } from '../../catalog/settings-prose.ts'
 import { allVersionSeries, type VersionSeries } from '../../catalog/versions/version-series.ts'
+import { unspecifiedVersion } from '../../model/build-model.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import { detectOtherProduct } from '../../validation/cassandra-yaml/other-products.ts'
 import { settingRanges } from '../../validation/cassandra-yaml/startup/ranges.ts'
 import { describeSettingRange } from '../../validation/cassandra-yaml/startup/startup-messages.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import type { LayeredHover } from '../editor-types.ts'
+import type { Hover, LayeredHover } from '../editor-types.ts'
 import { describeComputedDefault } from './computed-defaults.ts'
 import { resolveFileCassandraVersion } from './file-version.ts'
 import {
@@ -57,6 +58,13 @@ export function getCassandraYamlHover(
     markdown: [docs.heading, ...docs.description].join('\n\n'),
     background: [...nodeValues, ...docs.facts, ...docs.source].join('\n\n'),
   }
+}
+
+/** Returns the part of the hover that needs neither the version nor the nodes. */
+export function getSettingDescriptionHover(yaml: ParsedCassandraYaml, offset: number): Hover | undefined {
+  const match = findSettingAtOffset(yaml, offset)
+  const docs = match && getSettingDocs(match.keys, unspecifiedVersion, false)
+  return docs && { span: match.span, markdown: [docs.heading, ...docs.description].join('\n\n') }
 }
 
 /** Renders the documentation of a setting in a version, without the values on nodes. Used for completion items. */

@@ -44,7 +44,7 @@ export function getProjectConfigHover(
         background: ['---', entityHover.markdown, entityHover.background].filter(Boolean).join('\n\n'),
       }),
     }
-  const hover = entityHover ?? getKeyHover(parsed, offset)
+  const hover = entityHover ?? getProjectConfigKeyHover(parsed, offset)
   const linkText = hover && describeLinkRequests(clusters, offset)
   return linkText ? { ...hover, markdown: `${hover.markdown}\n\n${linkText}` } : hover
 }
@@ -73,7 +73,7 @@ function getRuleHover({ text, span }: NameInProjectConfig): Hover | undefined {
   )
 }
 
-function getKeyHover({ file }: ParsedForetellYaml, offset: number): Hover | undefined {
+export function getProjectConfigKeyHover({ file }: ParsedForetellYaml, offset: number): Hover | undefined {
   const cursor = findProjectConfigCursorContext(file, offset)
   if (cursor?.target !== 'key') return undefined
   const keys = [...cursor.keys, getSpanText(cursor.word)]

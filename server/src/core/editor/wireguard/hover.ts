@@ -22,6 +22,7 @@ import { canTunnelComeUp } from '../../model/mesh/mesh-routes.ts'
 import { doPresharedKeysMatch, formatPublicKey } from '../../model/mesh/wireguard-keys.ts'
 import { describeNodeLocation } from '../../reports/failure-target-list.ts'
 import { knownValue } from '../../source/fact.ts'
+import type { ParsedWireGuard, WireGuardSetting } from '../../syntax/wireguard/syntax-tree.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Hover } from '../editor-types.ts'
 import { findWireGuardCursorContext } from './cursor-context.ts'
@@ -39,8 +40,7 @@ export function getWireGuardHover(snapshot: Snapshot, path: string, offset: numb
   }
   if (!setting) return undefined
   const onKey = offset <= setting.keySpan.end
-  const prose = wireguardKeyDocs.find(({ key }) => key === setting.key)!
-  const description = `**${prose.key}** · read by ${prose.tool}\n\n${prose.description}`
+  const description = describeKey(setting)
   if (!onKey && mesh && peer && ['PublicKey', 'Endpoint', 'AllowedIPs'].includes(setting.key))
     return { span: setting.valueSpan, markdown: renderPeerHover(mesh, peer) }
   const details = mesh && iface && describeEffectiveValue(setting.key, mesh, iface)
@@ -48,6 +48,17 @@ export function getWireGuardHover(snapshot: Snapshot, path: string, offset: numb
     span: onKey ? setting.keySpan : setting.lineSpan,
     markdown: details ? `${description}\n\n${details}` : description,
   }
+}
+
+/** Returns the part of the hover that needs no other file. */
+export function getWireGuardKeyHover({ settings }: ParsedWireGuard, offset: number): Hover | undefined {
+  const setting = settings.find(({ keySpan }) => keySpan.start <= offset && offset <= keySpan.end)
+  return setting && { span: setting.keySpan, markdown: describeKey(setting) }
+}
+
+function describeKey(setting: WireGuardSetting): string {
+  const { key, tool, description } = wireguardKeyDocs.find(({ key }) => key === setting.key)!
+  return `**${key}** · read by ${tool}\n\n${description}`
 }
 
 /** Describes the effective value of an [Interface] key on this host, for the keys where it is known. */

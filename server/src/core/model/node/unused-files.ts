@@ -46,6 +46,11 @@ function isCandidate({ deployed, yaml, yamlIsShared, config }: Node): boolean {
   return !deployed && yaml !== undefined && !yamlIsShared && config.span === undefined
 }
 
+/** Checks whether other nodes could show that a node is an unused file, if none of them is deployed. */
+export function mayBeUnusedFile(node: Node): boolean {
+  return isEmpty(node) || hasPlaceholderAddress(node) || splitNameIntoWords(getDeclaringPath(node)).some(isMarker)
+}
+
 const detectorFactories = [
   detectEmptyFiles,
   detectWordTemplates,
@@ -217,12 +222,12 @@ function summarizeStack(containers: readonly Node[]) {
 const retiredWords: ReadonlySet<string> = new Set(['decommissioned', 'retired', 'removed', 'unused'])
 /** These are also names of real hosts and datacenters, so they count only for a duplicate of a live node. */
 const backupWords: ReadonlySet<string> = new Set(['old', 'bak', 'backup', 'backups', 'orig', 'archive', 'copy'])
+const isMarker = (word: string): boolean => retiredWords.has(word) || backupWords.has(word)
 
 /** Detects a file in a folder such as `db2.bak/` or `decommissioned/`, next to the live files of the same cluster. */
 function detectRetiredCopies(nodes: readonly Node[]): Detector {
   const paths = nodes.map(getDeclaringPath)
   const root = getCommonFolder(paths)
-  const isMarker = (word: string) => retiredWords.has(word) || backupWords.has(word)
   const markers = new Map(
     nodes.map((node, i) => [node, splitNameIntoWords(paths[i]!.slice(root.length)).find(isMarker)]),
   )

@@ -1,14 +1,32 @@
+/** The framing of LSP messages on standard input and output. */
+import { type Readable, Transform, type Writable } from 'node:stream'
+import { type Message, StreamMessageWriter } from 'vscode-languageserver/node'
+
 /**
- * Validates the LSP message framing on standard input.
- *
- * The LSP library waits forever after a header without a length. Here such input stops the server instead, and the
- * editor restarts it.
+ * Writes each message at once. The library's writer waits for the event loop and sends the header and the body
+ * separately, which takes longer than computing a hover.
  */
-import { type Readable, Transform } from 'node:stream'
+export class FrameWriter extends StreamMessageWriter {
+  private readonly output: Writable
+
+  constructor(output: Writable) {
+    super(output)
+    this.output = output
+  }
+
+  override async write(message: Message): Promise<void> {
+    const body = JSON.stringify(message)
+    this.output.write(`Content-Length: ${Buffer.byteLength(body)}\r\n\r\n${body}`)
+  }
+}
 
 /** A valid header is two short lines. */
 const maxHeaderLength = 4096
 
+/**
+ * The LSP library waits forever after a header without a length. Here such input stops the server instead, and the
+ * editor restarts it.
+ */
 export function validateLspFraming(input: Readable): Readable {
   let header = Buffer.alloc(0)
   let remainingBodyLength = 0

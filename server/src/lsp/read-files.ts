@@ -1,0 +1,81 @@
+/** Reads files from the host into the session's workspace. */
+import { isDeploymentCandidate, mayDeployFiles } from '../core/workspace/early-findings.ts'
+import { isNonSchemaCandidate } from '../core/workspace/workspace.ts'
+import { applyChanges } from './analysis.ts'
+import { type FirstPassChange, longPass, publishEarlyFindings, updateFirstPass } from './first-pass.ts'
+import type { FileText } from './host.ts'
+import type { LanguageServerSession } from './session-state.ts'
+import { findRootUri, uriToPath } from './uri-paths.ts'
+import { setDiskFile } from './workspace-files.ts'
+
+/** Reads the files in the order in which the open documents need them. */
+export async function readFolders(session: LanguageServerSession, generation: number): Promise<void> {
+  const { host, roots, main } = session
+  const update = (change: FirstPassChange) => {
+    if (generation === session.folderGeneration) updateFirstPass(session, change)
+  }
+  update({ stage: 'reading' })
+  const uris = (await Promise.all(roots.map(root => host.listFiles(root.uri)))).flat()
+  if (uris.length >= longPass.files) update({ isLong: true })
+  let readCount = 0
+  const onRead = () => update({ progress: `reading files (${5 * Math.floor((20 * readCount++) / uris.length)} %)` })
+  const first = new Set(uris.filter(uri => isDeploymentCandidate(uriToPath(roots, uri) ?? '')))
+  if (first.size > 0) await publishEarlyFindings(session)
+  await readFiles(session, [...first], generation, onRead)
+  applyChanges(session)
+  update({ mayBeDeployed: [...main.files.synced.values()].some(mayDeployFiles) })
+  await publishEarlyFindings(session)
+  await readFiles(
+    session,
+    uris.filter(uri => !first.has(uri)),
+    generation,
+    onRead,
+  )
+}
+
+export function shouldLoad({ host, referencedPaths }: LanguageServerSession, path: string): boolean {
+  return host.isRelevantPath(path) || referencedPaths.has(path)
+}
+
+/** The number of files that are read concurrently. */
+const maxConcurrentReads = 16
+/** The number of files that are collected before they are parsed. */
+const parseBatchSize = 8
+
+/** Reads files from disk. Stops if the folders change after `folderGeneration`. */
+export async function readFiles(
+  session: LanguageServerSession,
+  uris: readonly string[],
+  folderGeneration: number,
+  onRead?: () => void,
+): Promise<void> {
+  const queue = uris.filter(uri => {
+    const path = uriToPath(session.roots, uri)
+    return path !== undefined && (shouldLoad(session, path) || uri.endsWith('/'))
+  })
+  let nextIndex = 0
+  const worker = async () => {
+    while (nextIndex < queue.length && folderGeneration === session.folderGeneration) {
+      const uri = queue[nextIndex++]!
+      const contents = await readFromHost(session, uri)
+      onRead?.()
+      const path = uriToPath(session.roots, uri)
+      if (path === undefined || folderGeneration !== session.folderGeneration) continue
+      if (contents && !session.referencedPaths.has(path) && isNonSchemaCandidate({ path, ...contents })) continue
+      setDiskFile(session.main.files, path, uri, contents)
+      // Parse files while reading, so that their texts can be released.
+      if (session.main.files.dirtyPaths.size >= parseBatchSize) applyChanges(session)
+    }
+  }
+  await Promise.all(Array.from({ length: Math.min(maxConcurrentReads, queue.length) }, worker))
+}
+
+async function readFromHost(
+  { host, roots, referencedPaths, optionalPaths }: LanguageServerSession,
+  uri: string,
+): Promise<FileText | undefined> {
+  const path = uriToPath(roots, uri)
+  if (path === undefined || !referencedPaths.has(path)) return host.readFile(uri, findRootUri(roots, uri)!)
+  const contents = await host.readReferencedFile(uri, findRootUri(roots, uri)!)
+  return contents.readError !== undefined && optionalPaths.has(path) ? undefined : contents
+}
