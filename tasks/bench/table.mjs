@@ -101,11 +101,10 @@ async function conversation(server, folder, settings) {
     }
     return middle(times)
   }
-  const hover = await ask('textDocument/hover')
   const completion = await ask('textDocument/completion')
   const { memory } = editor.use()
   await editor.close()
-  return { initialise, open: open.took, change: middle(changes), hover, completion, memory }
+  return { initialise, open: open.took, change: middle(changes), completion, memory }
 }
 
 const pause = (milliseconds = 400) => new Promise(resolve => setTimeout(resolve, milliseconds))
@@ -209,13 +208,42 @@ function ratioOf(pairs) {
   return { ratio: middle(ratios), least: ratios[0], most: ratios.at(-1), own: middle(pairs.map(([own]) => own)) }
 }
 
-export function peerConversation(folder = oneFile()) {
+function peerSettings(folder) {
   // The full path, because the peer's wildcards do not match below a folder whose name starts with a dot.
   const schema = { [pathToFileURL(join(cache, 'schema.json')).href]: join(folder, stockFile) }
-  const settings = {
+  return {
     yaml: { schemas: schema, schemaStore: { enable: false }, validate: true, hover: true, completion: true },
   }
-  return conversation([peerServer(), '--stdio'], folder, settings)
+}
+
+export function peerConversation(folder = oneFile()) {
+  return conversation([peerServer(), '--stdio'], folder, peerSettings(folder))
+}
+
+/**
+ * The median time of a hover in Foretell and in its peer. An answer takes less than a millisecond, so both servers run
+ * and get each request in turn: every top-level key of the file, five times.
+ */
+export async function hoversBesidePeer(folder = oneFile()) {
+  const text = readFileSync(join(folder, stockFile), 'utf8')
+  const editors = [
+    await openEditor(ours, folder),
+    await openEditor([peerServer(), '--stdio'], folder, { settings: peerSettings(folder) }),
+  ]
+  for (const editor of editors)
+    await Promise.all([editor.diagnostics(stockFile), editor.start(), editor.open(stockFile, text)])
+  await pause()
+  const lines = text.split('\n').flatMap((each, line) => (/^[a-z_]+:/.test(each) ? line : []))
+  const times = editors.map(() => [])
+  for (const line of Array(5).fill(lines).flat())
+    for (const [i, editor] of editors.entries()) {
+      const at = { textDocument: { uri: editor.uri(stockFile) }, position: { line, character: 3 } }
+      const { took, value } = await timed(() => editor.request('textDocument/hover', at))
+      if (!value?.contents) throw new Error(`Server ${i + 1} has no hover for line ${line + 1}.`)
+      times[i].push(took)
+    }
+  for (const editor of editors) await editor.close()
+  return times.map(middle)
 }
 
 /** Both servers in turn. */
@@ -225,10 +253,10 @@ async function besidePeer() {
   const taken = []
   for (let i = 0; i < rounds; i++) {
     const other = await peerConversation(folder)
-    taken.push({ own: await conversation(ours, folder, {}), other })
+    taken.push({ own: await conversation(ours, folder, {}), other, hovers: await hoversBesidePeer(folder) })
   }
-  const found = {}
-  for (const name of ['initialise', 'open', 'change', 'hover', 'completion', 'memory'])
+  const found = { hover: ratioOf(taken.map(({ hovers }) => hovers)) }
+  for (const name of ['initialise', 'open', 'change', 'completion', 'memory'])
     found[name] = ratioOf(taken.map(({ own, other }) => [own[name], other[name]]))
   const { keystrokes, cold, memory } = await oneLargeWorkspace(many)
   found.changeAmongMany = ratioOf(taken.map(({ other }, i) => [keystrokes[i], other.change]))
