@@ -11,7 +11,7 @@ export interface PathThreshold {
   readonly paths: readonly (readonly number[])[]
   readonly needed: number
   /** Rules out a set that cuts too many paths. It must then rule out every larger set, too. */
-  readonly isPossible?: (failed: ReadonlySet<number>) => boolean
+  readonly isPossible?: ((failed: ReadonlySet<number>) => boolean) | undefined
 }
 
 /** The remaining number of steps, shared by all searches that contribute to one result. */
@@ -41,7 +41,9 @@ interface SearchState extends PathThreshold {
 /** Finds all cut sets of the smallest size, if that size is at most `limit`. */
 export function searchCutSets(threshold: PathThreshold, limit: number, budget: CutSetSearchBudget): CutSetSearchResult {
   const search: SearchState = {
-    ...threshold,
+    paths: threshold.paths,
+    needed: threshold.needed,
+    isPossible: threshold.isPossible,
     maxCuts: computeMaxCuts(threshold),
     failed: new Set(),
     excluded: new Set(),

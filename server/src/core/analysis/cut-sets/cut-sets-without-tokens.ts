@@ -113,9 +113,8 @@ function findRowCutSets(
     }
     return { matrix, needed: count => (threshold.fullOnly ? 0 : countNeededReplicas(threshold.needed, count)) }
   })
-  const sets = nameCutSets(query, findUnitCutSets(conditions))
   // The sets are certain, but their count is only reported for known tokens.
-  return sets.size ? { ...sets, count: null } : sets
+  return nameCutSets(query, findUnitCutSets(conditions, { skipsCount: true }))
 }
 
 /**
@@ -131,9 +130,7 @@ function boundRacksToFail(
   const concentrated: number[] = []
   const even: number[] = []
   for (const datacenter of datacenters) {
-    const rackSizes = topology.ownersByRack.flatMap((owners, rack) =>
-      topology.racks[rack]!.datacenter === datacenter ? [owners.length] : [],
-    )
+    const rackSizes = topology.racksByDatacenter[datacenter]!.map(owners => owners.length)
     const rf = getDatacenterRf(replication, topology.datacenters[datacenter]!)
     const bounds = boundReplicasPerRack(rf, rackSizes)
     const replicaCount = Math.min(rf, topology.ownersByDatacenter[datacenter]!.length)
@@ -193,7 +190,7 @@ function findFixedRow(
     else if (kind === 'datacenters') row.push(...owners.slice(0, replicaCounts[datacenter]))
     else if (kind === 'nodes') return undefined
     else {
-      const racks = topology.ownersByRack.filter((_, rack) => topology.racks[rack]!.datacenter === datacenter)
+      const racks = topology.racksByDatacenter[datacenter]!
       const bounds = boundReplicasPerRack(
         getDatacenterRf(replication, topology.datacenters[datacenter]!),
         racks.map(rackOwners => rackOwners.length),

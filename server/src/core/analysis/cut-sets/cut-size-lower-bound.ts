@@ -119,7 +119,7 @@ function listUnitCapacities(
     const rf = getDatacenterRf(replication, name)
     if (kind === 'datacenters')
       return name === clientDatacenter ? [] : [Math.min(rf, countOwners(topology, datacenter))]
-    const racks = topology.ownersByRack.filter((_, rack) => topology.racks[rack]!.datacenter === datacenter)
+    const racks = topology.racksByDatacenter[datacenter]!
     return boundReplicasPerRack(
       rf,
       racks.map(owners => owners.length),

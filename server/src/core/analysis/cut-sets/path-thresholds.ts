@@ -3,14 +3,14 @@
  * live coordinator and with any replica that Cassandra may pick to forward a write or lead a counter write.
  */
 
+import { memoizeWithKey } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
-import { unique } from '../../collections/lists.ts'
 import { isForwardedWrite } from '../requests/request-requirements.ts'
 import { countNeededReplicas } from '../requests/request-result.ts'
 import type { CutSetSearchBudget, PathThreshold } from './cut-set-search.ts'
 import { isDatacenterCounted, listReplicaThresholds } from './failure-units.ts'
 import type { PatternReplica } from './replica-patterns.ts'
-import { getFailureUnitsOnRoute, getHostUnit, type NetworkCutSetQuery } from './route-units.ts'
+import { getFailureUnitsOnRoute, getFailureUnitsThrough, getHostUnit, type NetworkCutSetQuery } from './route-units.ts'
 
 export interface CoordinatorThreshold extends PathThreshold {
   /** Interchangeable coordinators. The threshold is that of the first. */
@@ -124,17 +124,15 @@ function toPathThreshold(
   { nodes, needed }: NodeThreshold,
   forwarders: readonly number[],
 ): PathThreshold {
-  const { datacenterByNode } = query.topology
-  const liveUnits = [from, ...forwarders].map(node => getHostUnit(query, node))
-  const paths = nodes.flatMap(to => {
-    const forwarder = forwarders.find(node => datacenterByNode[node] === datacenterByNode[to]) ?? to
-    const legs = [
-      getFailureUnitsOnRoute(query, from, to),
-      getFailureUnitsOnRoute(query, from, forwarder),
-      getFailureUnitsOnRoute(query, forwarder, to),
-    ]
-    return legs.includes(undefined) ? [] : [unique(legs.flatMap(leg => leg!)).filter(u => !liveUnits.includes(u))]
-  })
+  const { datacenters, datacenterByNode } = query.topology
+  const liveUnits = [from, ...forwarders].map(node => getHostUnit(query, node)).filter(unit => unit >= 0)
+  const forwarderByDatacenter = new Array<number | undefined>(datacenters.length)
+  for (const node of forwarders) forwarderByDatacenter[datacenterByNode[node]!] = node
+  const paths: (readonly number[])[] = []
+  for (const to of nodes) {
+    const path = getFailureUnitsThrough(query, from, forwarderByDatacenter[datacenterByNode[to]!] ?? to, to)
+    if (path) paths.push(liveUnits.length > 0 ? path.filter(unit => !liveUnits.includes(unit)) : path)
+  }
   query.budget.remaining -= 3 * nodes.length
   return { paths, needed, ...(forwarders.length > 0 && { isPossible: createUpTest(query, from, forwarders) }) }
 }
@@ -148,7 +146,7 @@ function createUpTest(
   return failed => {
     if (peers.some(peer => !getFailureUnitsOnRoute(query, from, peer))) return false
     // Each failed tunnel affects two nodes of a class at most.
-    const relays = selectRelays(query, query.topology.nodesByDatacenter.flat(), 2 * failed.size + 1)
+    const relays = listRelays(query, 2 * failed.size + 1)
     const open = new Set([...peers, ...relays])
     const connected = [from]
     for (const node of connected) {
@@ -161,6 +159,11 @@ function createUpTest(
     return false
   }
 }
+
+const listRelays = memoizeWithKey(
+  (query: RangeQuery, perClass: number) => selectRelays(query, query.topology.nodesByDatacenter.flat(), perClass),
+  ({ topology, classes }, perClass) => [topology, classes, perClass],
+)
 
 /** Selects the first few of the nodes from each route class. */
 function selectRelays({ classes }: RangeQuery, nodes: readonly number[], perClass: number): readonly number[] {

@@ -140,7 +140,7 @@ function enumeratePatterns(
   let replicaSets: readonly (readonly number[])[] = [[]]
   for (const [datacenter, name] of topology.datacenters.entries()) {
     const rf = getDatacenterRf(replication, name)
-    const racks = topology.ownersByRack.filter((_, rack) => topology.racks[rack]!.datacenter === datacenter)
+    const racks = topology.racksByDatacenter[datacenter]!
     const bounds = boundReplicasPerRack(
       rf,
       racks.map(owners => owners.length),

@@ -320,7 +320,7 @@ function markCriticalReplicas(
   const conditions = [...buildConditionsByKey(topology, ring, request).values()]
   const size = conditions.every(condition => !condition.matrix.inScope)
     ? findNodeCutSize(conditions)
-    : findUnitCutSets(conditions).size
+    : findUnitCutSets(conditions, { skipsCount: true }).size
   if (size !== null && size <= 1) for (const node of topology.nodes.keys()) criticalNodes.add(node)
   const [first, second] = topology.nodesByDatacenter[topology.datacenters.indexOf(request.datacenter)]!
   if (first !== undefined && second === undefined) criticalNodes.add(first)

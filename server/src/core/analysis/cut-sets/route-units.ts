@@ -1,5 +1,6 @@
 /** The failure units on the routes between nodes. */
 
+import { unique } from '../../collections/lists.ts'
 import { getTunnelId, listGatewayChainTunnels, routeCodes } from '../network/reachability.ts'
 import type { RouteEquivalenceClasses } from '../network/route-classes.ts'
 import { getRouteBetweenNodes } from '../network/route-table.ts'
@@ -16,7 +17,7 @@ export interface NetworkCutSetQuery {
   readonly requirements: readonly RequestRequirement[]
   readonly operation: RequestOperation
   readonly kind: FailureUnitKind
-  /** Results of `getFailureUnitsOnRoute`, shared between replica patterns. */
+  /** The units on each path, shared between replica patterns. */
   readonly pathCache: Map<number, readonly number[] | undefined>
 }
 
@@ -43,6 +44,28 @@ export function getFailureUnitsOnRoute(
   const key = from * topology.nodes.length + to
   if (pathCache.has(key)) return pathCache.get(key)
   const units = collectPathUnits(query, from, to)
+  pathCache.set(key, units)
+  return units
+}
+
+/** Returns the units that keep a write from a replica through a forwarder, or its response from the coordinator. */
+export function getFailureUnitsThrough(
+  query: NetworkCutSetQuery,
+  from: number,
+  forwarder: number,
+  to: number,
+): readonly number[] | undefined {
+  const { pathCache, topology } = query
+  const { length } = topology.nodes
+  const key = ((forwarder + 1) * length + from) * length + to
+  const cached = pathCache.get(key)
+  if (cached || pathCache.has(key)) return cached
+  const legs = [
+    getFailureUnitsOnRoute(query, from, to),
+    getFailureUnitsOnRoute(query, from, forwarder),
+    getFailureUnitsOnRoute(query, forwarder, to),
+  ]
+  const units = legs.includes(undefined) ? undefined : unique(legs.flatMap(leg => leg!))
   pathCache.set(key, units)
   return units
 }

@@ -75,14 +75,14 @@ function countUnitsToCut(row: WeightedRow, replicasToFail: number): number {
   return Number.POSITIVE_INFINITY
 }
 
-/** Finds the smallest cut sets over all rows of all conditions. */
-export function findUnitCutSets(conditions: readonly CutCondition[]): UnitCutSets {
+/** Finds the smallest cut sets over all rows of all conditions. Counting them takes most of the time. */
+export function findUnitCutSets(conditions: readonly CutCondition[], { skipsCount = false } = {}): UnitCutSets {
   const sizes = conditions.map(condition => findMinCutSize(condition))
   const size = Math.min(Number.POSITIVE_INFINITY, ...sizes)
   if (size === Number.POSITIVE_INFINITY) return { size: null, count: 0, sets: [] }
   if (size === 0) return { size: 0, count: 1, sets: [[]] }
   const tightest = conditions.filter((_, i) => sizes[i] === size)
-  const count = countDistinctSets(tightest, size)
+  const count = skipsCount ? Number.POSITIVE_INFINITY : countDistinctSets(tightest, size)
   return { size, count: count > maxCountedSets ? null : count, sets: listFirstSets(tightest, size) }
 }
 

@@ -69,7 +69,7 @@ function computeViewDistribution(
       ? [{ rf: replication.rf.total, racks: [topology.ownersByDatacenter.flat()] }]
       : topology.datacenters.map((name, datacenter) => ({
           rf: getDatacenterRf(replication, name),
-          racks: topology.ownersByRack.filter((_, rack) => topology.racks[rack]!.datacenter === datacenter),
+          racks: topology.racksByDatacenter[datacenter]!,
         }))
   let placements: readonly Placement[] = [{ replicas: classes.map(() => 0), probability: 1 }]
   for (const { rf, racks } of walks) {

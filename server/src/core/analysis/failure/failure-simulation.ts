@@ -108,7 +108,6 @@ interface ClientGroup {
 
 interface SimulationContext {
   readonly cluster: SimulatedCluster
-  readonly clients: readonly ClientGroup[]
   readonly evaluate: RequestEvaluator
   readonly failure: Failure
   readonly onlyCertain: boolean
@@ -125,22 +124,17 @@ export function* computeFailureOutcomes(
   failure: Failure,
   filter: SimulationFilter = {},
 ): Generator<string, readonly FailureOutcome[]> {
-  const clients = cluster.topology.datacenters.map(datacenter => ({
-    datacenter,
-    groups: getLiveCoordinators(cluster, failure, datacenter),
-  }))
   const context: SimulationContext = {
     cluster,
-    clients,
     failure,
     onlyCertain: filter.onlyCertain ?? false,
     evaluate: filter.onlyCertain
       ? createCertainEvaluator(cluster, failure)
       : createRequestEvaluator(cluster, filter.seed),
   }
-  const selectedClients = clients.filter(
-    ({ datacenter }) => !filter.clientDatacenters || filter.clientDatacenters.includes(datacenter),
-  )
+  const selectedClients = cluster.topology.datacenters
+    .filter(datacenter => !filter.clientDatacenters || filter.clientDatacenters.includes(datacenter))
+    .map(datacenter => ({ datacenter, groups: getLiveCoordinators(cluster, failure, datacenter) }))
   const sampled = (requests: readonly ResolvedRequest[]) => (filter.onlyCertain ? [] : requests)
   const byReplication = new Map<string, readonly FailureOutcome[]>()
   const results: FailureOutcome[] = []
@@ -198,12 +192,13 @@ function computeOutcome(
 }
 
 function createNoCoordinatorOutcome(
-  { cluster, clients, evaluate }: SimulationContext,
+  { cluster, failure, evaluate }: SimulationContext,
   request: ResolvedRequest,
 ): RequestOutcome {
   const clause = request.requirements.find(requirement => requirement.kind === 'replicas')?.clauses[0]
   const needed = typeof clause?.needed === 'number' ? clause.needed : 1
-  const elsewhere = clients.flatMap(({ datacenter, groups }) => {
+  const elsewhere = cluster.topology.datacenters.flatMap(datacenter => {
+    const groups = getLiveCoordinators(cluster, failure, datacenter)
     if (groups.length === 0) return []
     const remoteRequest = resolveClientRequest(cluster, request.replication, { ...request, datacenter })
     if (!remoteRequest) return [{ datacenter, verdict: 'unknown' as const }]

@@ -40,7 +40,8 @@ export function boundForwardedWrite(
   { live, placed }: { readonly live: Interval; readonly placed: number },
 ): Interval {
   const owners = ownersByDatacenter[datacenter]!
-  if (!owners.some(node => reachability.forwarderReach?.has(node))) return live
+  const { forwarderReach } = reachability
+  if (!forwarderReach || !owners.some(node => forwarderReach.has(node))) return live
   if (placed === owners.length) {
     const receiving = countReceivingReplicas(owners, reachability, datacenterByNode)
     return { min: receiving, max: receiving }

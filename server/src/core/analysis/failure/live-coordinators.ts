@@ -14,8 +14,8 @@ export function getLiveCoordinators(
   failure: Failure,
   datacenter: string,
 ): readonly CoordinatorClass[] {
-  const index = cluster.topology.datacenters.indexOf(datacenter)
-  if (index < 0) return []
+  const index = cluster.topology.indexByDatacenter.get(datacenter)
+  if (index === undefined) return []
   return getCoordinatorClasses(cluster, failure, index)
 }
 

@@ -42,32 +42,50 @@ function findCoordinatorError(context: RangeContext, coordinator: GossipView): E
   if (kind !== 'ok') return kind === 'timeout' ? 1 : 'unavailable'
   const reached = createView(context, coordinator.datacenter, coordinator.reaches)
   if (!isForwardedWrite(requirements)) return Number(evaluateRequirements(requirements, reached).kind !== 'ok')
-  const findShare = (counts: readonly number[]): number => {
-    if (counts.length === topology.datacenters.length) {
-      const receiving = (name: string | null): number =>
-        name === null ? sum(counts) : (counts[topology.datacenters.indexOf(name)] ?? 0)
-      return Number(evaluateRequirements(requirements, { ...reached, receiving }).kind !== 'ok')
+  const choicesByDatacenter = groupByDatacenter(context.replicas, topology).map((replicas, datacenter) =>
+    listReceiverCounts({ gossip: context.gossip, replicas }, coordinator, datacenter),
+  )
+  const counts = choicesByDatacenter.map(choices => choices[0]!)
+  const view = { ...reached, receiving: createCounter(topology, counts) }
+  // Only in these datacenters does the forwarder matter.
+  const open = [...counts.keys()].filter(index => choicesByDatacenter[index]!.some(count => count !== counts[index]))
+  const findShare = (depth: number): number => {
+    const datacenter = open[depth]
+    if (datacenter === undefined) return Number(evaluateRequirements(requirements, view).kind !== 'ok')
+    const choices = choicesByDatacenter[datacenter]!
+    const weigh = (count: number): number => {
+      counts[datacenter] = count
+      return findShare(depth + 1) * choices.filter(other => other === count).length
     }
-    const choices = listReceiverCounts(context, coordinator, counts.length)
-    const weigh = (count: number): number =>
-      findShare([...counts, count]) * choices.filter(other => other === count).length
     return sumBy(unique(choices), count => weigh(count)) / choices.length
   }
-  return findShare([])
+  return findShare(0)
 }
 
+function groupByDatacenter(
+  replicas: readonly PatternReplica[],
+  { datacenters, datacenterByNode }: ClusterTopology,
+): readonly (readonly PatternReplica[])[] {
+  const groups = datacenters.map((): PatternReplica[] => [])
+  for (const replica of replicas) groups[datacenterByNode[replica.node]!]!.push(replica)
+  return groups
+}
+
+const createCounter =
+  ({ indexByDatacenter }: ClusterTopology, counts: readonly number[]) =>
+  (name: string | null): number =>
+    name === null ? sum(counts) : (counts[indexByDatacenter.get(name) ?? -1] ?? 0)
+
 /**
- * Counts the replicas in a datacenter that acknowledge a write, for each replica that may forward it. The coordinator
+ * Counts the replicas of one datacenter that acknowledge a write, for each replica that may forward it. The coordinator
  * picks any that looks up, whatever happened before (StorageProxy.sendMessagesToNonlocalDC).
  */
 function listReceiverCounts(
-  { topology, replicas, gossip }: RangeContext,
+  { replicas, gossip }: Pick<RangeContext, 'replicas' | 'gossip'>,
   coordinator: GossipView,
   datacenter: number,
 ): readonly number[] {
-  const up = replicas
-    .map(({ node }) => node)
-    .filter(node => topology.datacenterByNode[node] === datacenter && coordinator.seesUp[node])
+  const up = replicas.map(({ node }) => node).filter(node => coordinator.seesUp[node])
   const reached = up.filter(node => coordinator.reaches[node])
   if (datacenter === coordinator.datacenter || reached.length === 0) return [reached.length]
   return up.map(forwarder => {
@@ -99,9 +117,11 @@ export function mayAskSilentReplicas(context: RangeContext, { seesUp, reaches, d
 }
 
 function createView({ topology, replicas }: RangeContext, datacenter: number, isAlive: Uint8Array): CoordinatorView {
-  const count = (test: (replica: PatternReplica) => boolean) => (name: string | null) =>
-    replicas.filter(replica => (name === null || topology.nodes[replica.node]!.datacenter === name) && test(replica))
-      .length
+  const count = (test: (replica: PatternReplica) => boolean) => {
+    const counts = topology.datacenters.map(() => 0)
+    for (const replica of replicas) if (test(replica)) counts[topology.datacenterByNode[replica.node]!]!++
+    return createCounter(topology, counts)
+  }
   const owners = topology.ownersByDatacenter[datacenter]!
   return {
     alive: count(({ node }) => isAlive[node] === 1),

@@ -174,6 +174,14 @@ const getViewsByGroup = memoizeWithKey(
   (_shape, replication, groups) => [groups, getReplicationKey(replication)],
 )
 
+/** The replicas of any range in one datacenter. */
+interface DatacenterBounds {
+  readonly live: Interval
+  readonly receiving: Interval
+  readonly placed: number
+  readonly transient: number
+}
+
 /**
  * Lists the views that some range can have under some token assignment, worst first. With NetworkTopologyStrategy, the
  * worst and the best are enough.
@@ -184,17 +192,20 @@ function listPossibleViews(
   group: CoordinatorClass,
 ): readonly CoordinatorView[] {
   if (replication.kind === 'simple') return listSimpleStrategyViews(topology, replication.rf, group)
-  const datacenters = topology.datacenters.map((name, datacenter) => {
-    const rf = replication.rfByDatacenter.get(name) ?? { total: 0, transient: 0 }
+  const boundDatacenter = (datacenter: number): DatacenterBounds => {
+    const rf = replication.rfByDatacenter.get(topology.datacenters[datacenter]!) ?? { total: 0, transient: 0 }
     const placed = Math.min(rf.total, topology.ownersByDatacenter[datacenter]!.length)
     const live = boundReachableReplicas(topology, datacenter, { rf: rf.total, placed, group })
     const receiving = boundForwardedWrite(topology, datacenter, group, { live, placed })
     return { live, receiving, placed, transient: countTransient(rf, placed) }
-  })
-  const createCounter = (count: (entry: (typeof datacenters)[number]) => number) => (datacenter: string | null) => {
-    if (datacenter === null) return sumBy(datacenters, entry => count(entry))
-    const entry = datacenters[topology.datacenters.indexOf(datacenter)]
-    return entry ? count(entry) : 0
+  }
+  // A local level asks about only one datacenter.
+  const bounds = new Array<DatacenterBounds | undefined>(topology.datacenters.length)
+  const getBounds = (datacenter: number): DatacenterBounds => (bounds[datacenter] ??= boundDatacenter(datacenter))
+  const createCounter = (count: (entry: DatacenterBounds) => number) => (name: string | null) => {
+    if (name === null) return topology.datacenters.reduce((total, _, index) => total + count(getBounds(index)), 0)
+    const datacenter = topology.indexByDatacenter.get(name)
+    return datacenter === undefined ? 0 : count(getBounds(datacenter))
   }
   const local = { localNodes: group.localNodes, localAlive: group.localAlive, reachesAllNodes: group.reachesAllNodes }
   const placed = createCounter(entry => entry.placed)
@@ -209,7 +220,7 @@ function listPossibleViews(
     {
       alive: createCounter(({ live }) => live.max),
       receiving: createCounter(({ receiving }) => receiving.max),
-      fullAlive: createCounter(({ live, ...entry }) => Math.min(live.max, entry.placed - entry.transient)),
+      fullAlive: createCounter(entry => Math.min(entry.live.max, entry.placed - entry.transient)),
       placed,
       ...local,
     },
@@ -218,20 +229,18 @@ function listPossibleViews(
 
 /** Bounds the replicas of any range in a datacenter that the coordinators can reach. */
 function boundReachableReplicas(
-  { ownersByDatacenter, ownersByRack, racks }: ClusterTopology,
+  { ownersByDatacenter, racksByDatacenter }: ClusterTopology,
   datacenter: number,
   { rf, placed, group }: { readonly rf: number; readonly placed: number; readonly group: CoordinatorClass },
 ): Interval {
-  const countAlive = (nodes: readonly number[]) => sumBy(nodes, node => group.reaches[node]!)
+  const countAlive = (nodes: readonly number[]) => nodes.reduce((count, node) => count + group.reaches[node]!, 0)
   const alive = countAlive(ownersByDatacenter[datacenter]!)
   // Most datacenters are unaffected by a failure, and racks make no difference there.
   if (alive === ownersByDatacenter[datacenter]!.length) return { min: placed, max: placed }
   if (alive === 0) return { min: 0, max: 0 }
   return boundLiveReplicas(
     rf,
-    ownersByRack.flatMap((nodes, rack) =>
-      racks[rack]!.datacenter === datacenter ? [{ nodes: nodes.length, alive: countAlive(nodes) }] : [],
-    ),
+    racksByDatacenter[datacenter]!.map(nodes => ({ nodes: nodes.length, alive: countAlive(nodes) })),
   )
 }
 

@@ -90,7 +90,7 @@ function listPairingGroups(topology: ClusterTopology, replication: RingReplicati
   return topology.datacenters.map((name, datacenter) => ({
     datacenter,
     rf: getDatacenterRf(replication, name),
-    racks: topology.ownersByRack.filter((_, rack) => topology.racks[rack]!.datacenter === datacenter),
+    racks: topology.racksByDatacenter[datacenter]!,
   }))
 }
 

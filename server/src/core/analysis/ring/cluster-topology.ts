@@ -77,6 +77,7 @@ export interface ClusterTopology {
   readonly nodes: readonly RingNode[]
   /** Datacenter names, sorted by code unit. */
   readonly datacenters: readonly string[]
+  readonly indexByDatacenter: ReadonlyMap<string, number>
   readonly racks: readonly { readonly datacenter: number; readonly name: string }[]
   /** The datacenter index and the rack index of each node. */
   readonly datacenterByNode: Int32Array
@@ -84,6 +85,8 @@ export interface ClusterTopology {
   /** The nodes that own tokens, by datacenter and by rack. */
   readonly ownersByDatacenter: readonly (readonly number[])[]
   readonly ownersByRack: readonly (readonly number[])[]
+  /** The entries of `ownersByRack` that belong to each datacenter. */
+  readonly racksByDatacenter: readonly (readonly (readonly number[])[])[]
   /** The nodes in each datacenter that can coordinate requests: all that have joined, with or without tokens. */
   readonly nodesByDatacenter: readonly (readonly number[])[]
   /** The position of each node when the nodes are sorted by name. */
@@ -100,7 +103,7 @@ export function ownsTokens(node: RingNode): boolean {
  */
 export function createTopology(nodes: readonly RingNode[]): ClusterTopology {
   const datacenters = unique(nodes.map(node => node.datacenter)).sort(compareAscending)
-  const datacenterIndex = new Map(datacenters.map((name, index) => [name, index]))
+  const indexByDatacenter = new Map(datacenters.map((name, index) => [name, index]))
   const rackIndex = new Map<string, number>()
   const racks: { datacenter: number; name: string }[] = []
   const datacenterByNode = new Int32Array(nodes.length)
@@ -108,8 +111,9 @@ export function createTopology(nodes: readonly RingNode[]): ClusterTopology {
   const ownersByDatacenter: number[][] = datacenters.map(() => [])
   const nodesByDatacenter: number[][] = datacenters.map(() => [])
   const ownersByRack: number[][] = []
+  const racksByDatacenter: number[][][] = datacenters.map(() => [])
   nodes.forEach((node, index) => {
-    const datacenter = datacenterIndex.get(node.datacenter)!
+    const datacenter = indexByDatacenter.get(node.datacenter)!
     const key = `${datacenter}/${node.rack}`
     let rack = rackIndex.get(key)
     if (rack === undefined) {
@@ -117,6 +121,7 @@ export function createTopology(nodes: readonly RingNode[]): ClusterTopology {
       rackIndex.set(key, rack)
       racks.push({ datacenter, name: node.rack })
       ownersByRack.push([])
+      racksByDatacenter[datacenter]!.push(ownersByRack[rack]!)
     }
     datacenterByNode[index] = datacenter
     rackByNode[index] = rack
@@ -133,11 +138,13 @@ export function createTopology(nodes: readonly RingNode[]): ClusterTopology {
   return {
     nodes,
     datacenters,
+    indexByDatacenter,
     racks,
     datacenterByNode,
     rackByNode,
     ownersByDatacenter,
     ownersByRack,
+    racksByDatacenter,
     nodesByDatacenter,
     nameRank,
   }

@@ -53,8 +53,8 @@ export function findOutcome(
   clientDatacenter: string,
 ): ExplainedOutcome | undefined {
   const { replication, operation, level, commitLevel } = request
-  const cache = getOutcomeCache(basis, failure, onlyCertain)
-  const key = getCacheKey(replication, { ...request, clientDatacenter })
+  const cache = getOutcomeCache(basis, failure, onlyCertain, replication)
+  const key = getCacheKey({ operation, level, commitLevel, clientDatacenter })
   if (!cache.has(key)) {
     const filter = {
       operations: [operation],
@@ -69,23 +69,24 @@ export function findOutcome(
 }
 
 const getOutcomeCache = memoizeWithKey(
-  (_basis: OutcomeBasis, _failure: Failure, _onlyCertain: boolean) => new Map<string, ExplainedOutcome>(),
-  (basis, failure, onlyCertain) => [
+  (_basis: OutcomeBasis, _failure: Failure, _onlyCertain: boolean, _replication: Replication) =>
+    new Map<string, ExplainedOutcome>(),
+  (basis, failure, onlyCertain, replication) => [
     getSimulatedCluster(basis),
+    basis.hasUnplacedNodes ?? false,
+    basis.snapshot?.isPartial,
+    onlyCertain,
+    getReplicationKey(replication),
     failure,
-    `${basis.hasUnplacedNodes ?? false} ${basis.snapshot?.isPartial} ${onlyCertain}`,
   ],
 )
 
 type RequestKey = Pick<ExplainedOutcome, 'keyspace' | 'operation' | 'level' | 'commitLevel' | 'clientDatacenter'>
 
-export const getOutcomeKey = (request: RequestKey): string => joinKey(request.keyspace, request)
+export const getOutcomeKey = (request: RequestKey): string => `${request.keyspace}\0${getCacheKey(request)}`
 
-const getCacheKey = (replication: Replication, request: Omit<RequestKey, 'keyspace'>): string =>
-  joinKey(getReplicationKey(replication), request)
-
-function joinKey(owner: string, request: Omit<RequestKey, 'keyspace'>): string {
-  return `${owner}\0${request.operation}\0${request.level}\0${request.commitLevel ?? ''}\0${request.clientDatacenter}`
+function getCacheKey(request: Omit<RequestKey, 'keyspace'>): string {
+  return `${request.operation}\0${request.level}\0${request.commitLevel ?? ''}\0${request.clientDatacenter}`
 }
 
 /** Computes all outcomes in a filter at once. It yields between slices, so that a server can answer other requests. */
@@ -95,7 +96,6 @@ export function* simulateScenario(
   filter: SimulationFilter,
   keyspaces: readonly SimulatedKeyspace[] = getClusterAnalysisInput(basis.cluster).keyspaces,
 ): Task<ScenarioSimulation> {
-  const cache = getOutcomeCache(basis, failure, filter.onlyCertain ?? false)
   const simulated = getSimulatedCluster(basis)
   const selected = keyspaces.filter(({ name }) => !filter.keyspaces || filter.keyspaces.includes(name))
   const representatives = chooseRepresentativeKeyspaces(selected)
@@ -105,12 +105,13 @@ export function* simulateScenario(
     // An unsupported strategy is reported for every keyspace that uses it.
     if (representatives.get(keyspace.name) !== keyspace.name && keyspace.replication.kind !== 'unrecognised') continue
     const simulation = yield* simulateFailureTask(simulated, [keyspace], failure, filter)
+    const cache = getOutcomeCache(basis, failure, filter.onlyCertain ?? false, keyspace.replication)
     for (const fact of simulation.unknown) unknown.set(fact.fact, fact)
     for (const found of simulation.outcomes) {
       const outcome = adjustOutcome(basis, failure, keyspace.replication, found)
       if (!outcome) continue
       outcomes.push(outcome)
-      cache.set(getCacheKey(keyspace.replication, outcome), outcome)
+      cache.set(getCacheKey(outcome), outcome)
     }
   }
   return { outcomes, unknown: [...unknown.values()], representatives }
@@ -122,9 +123,8 @@ export function* addHealthyVerdicts(
   outcomes: readonly ExplainedOutcome[],
 ): Task<readonly (ExplainedOutcome & { readonly before?: AvailabilityVerdict })[]> {
   const replications = new Map(getClusterAnalysisInput(basis.cluster).keyspaces.map(k => [k.name, k.replication]))
-  const cache = getOutcomeCache(basis, noFailure, false)
   const findHealthy = (outcome: ExplainedOutcome) =>
-    cache.get(getCacheKey(replications.get(outcome.keyspace)!, outcome))
+    getOutcomeCache(basis, noFailure, false, replications.get(outcome.keyspace)!).get(getCacheKey(outcome))
   const missing = outcomes.filter(outcome => outcome.verdict !== 'survives' && !findHealthy(outcome))
   const distinct = <T>(select: (outcome: ExplainedOutcome) => T): readonly T[] => unique(missing.map(select))
   yield* simulateScenario(basis, noFailure, {
