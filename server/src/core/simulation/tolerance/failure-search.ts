@@ -17,6 +17,7 @@ import type { ClientRequest } from '../requests/workload-requests.ts'
 import { holdsWithMoreNodes } from '../verdict/doubts.ts'
 import type { FailureSize, MixedFailure, Tolerance, ToleranceQuery } from './tolerance.ts'
 import { areUnitsKnown, doubtFrom, findWeakest, noSuchFailure } from './tolerance.ts'
+import { trackToleratedFailures } from './tolerated-failures.ts'
 
 export function searchFailures(query: ToleranceQuery, kind: FailureKind, bounds: Tolerance): Tolerance {
   const { basis, upTo = 1, knownNodesOnly } = query
@@ -59,16 +60,22 @@ function judgeTrials(trials: Iterable<FailureSize>): Tolerance {
   return doubtFrom(mayFail ?? noSuchFailure)
 }
 
-/** Tries the same single failures as the scorecard. */
+/** Tries the same single failures as the scorecard, but may leave out those that the request tolerates. */
 export function* trySingleFailures(query: ToleranceQuery, kind: FailureKind): Generator<FailureSize> {
-  const { basis, request, dependencies } = query
+  const { basis, request, dependencies, knownNodesOnly } = query
   const cluster = getSimulatedCluster(basis)
   const { failures, isTruncated } = listSingleFailures(cluster, kind, distinguishesNodes(basis, request, dependencies))
+  if (failures.length === 0) return
   const counts = createUnitFilter(query)
+  const tolerated = knownNodesOnly || areUnitsKnown(basis.cluster, kind) ? trackToleratedFailures(query) : undefined
   // Without their own datacenter, clients may fail at any level, so another one is the better example.
   const isOwn = ({ unit }: UnitFailure): boolean => unit.kind === 'datacenter' && unit.name === request.client
-  for (const { unit, failure } of failures.toSorted((a, b) => Number(isOwn(a)) - Number(isOwn(b))))
-    if (counts(unit)) yield tryFailure(query, [unit], failure)
+  for (const { unit, failure } of [...failures.filter(other => !isOwn(other)), ...failures.filter(isOwn)]) {
+    if (!counts(unit) || tolerated?.has(failure)) continue
+    const trial = tryFailure(query, [unit], failure)
+    tolerated?.record(failure, trial.assessment)
+    yield trial
+  }
   if (isTruncated) yield { size: 1, gap: 'too-many' }
 }
 
