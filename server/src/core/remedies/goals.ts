@@ -26,7 +26,7 @@ import type { ToleranceOptions } from '../simulation/tolerance/tolerance.ts'
 import { runKeyspaceRules } from '../workspace/check-subjects.ts'
 import type { LayoutMove } from './layout-candidates.ts'
 import type { ChangeTarget } from './remedy-change.ts'
-import { createCandidateTest, getCluster, mayFail } from './request-checks.ts'
+import { createCandidateTest, createRotatingSearch, getCluster, mayFail } from './request-checks.ts'
 
 export type Move = LayoutMove | 'levels' | 'failover'
 
@@ -210,6 +210,7 @@ export function createFindingGoal(finding: Pick<RawFinding, 'rule' | 'severity' 
 export function combineGoals(goals: readonly Goal[]): Goal {
   if (goals.length === 1) return goals[0]!
   const kinds = unique(goals.flatMap(goal => goal.kinds))
+  const some = createRotatingSearch<Goal>()
   return {
     key: goals.map(({ key }) => key).join(),
     keyspace: goals[0]!.keyspace,
@@ -220,6 +221,6 @@ export function combineGoals(goals: readonly Goal[]): Goal {
       move => !(move in kindsByPurchase && kinds.some(isMeshKind)),
     ),
     mayWeaken: goals.some(({ mayWeaken }) => mayWeaken),
-    isReached: changed => goals.every(goal => goal.isReached(changed)),
+    isReached: changed => !some(goals, goal => !goal.isReached(changed)),
   }
 }

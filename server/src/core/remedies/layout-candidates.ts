@@ -99,8 +99,10 @@ function combineLayouts(
     (partial, layouts) =>
       partial
         .flatMap(earlier => layouts.map(layout => [...earlier, layout]))
-        .sort((a, b) => weigh(a) - weigh(b))
-        .slice(0, maxCandidates),
+        .map(combined => ({ combined, weight: weigh(combined) }))
+        .sort((a, b) => a.weight - b.weight)
+        .slice(0, maxCandidates)
+        .map(({ combined }) => combined),
     [[]],
   )
   // With many datacenters, the same RF in each of them can be beyond the limit.

@@ -25,7 +25,7 @@ export function mayFail(
 type Search<T> = (items: readonly T[], isMatch: (item: T) => boolean) => boolean
 
 /** Creates a `some` that starts where the last one found a match. */
-function createRotatingSearch<T>(): Search<T> {
+export function createRotatingSearch<T>(): Search<T> {
   let start = 0
   return (items, isMatch) => {
     const offset = items.findIndex((_, index) => isMatch(items[(start + index) % items.length]!))

@@ -12,7 +12,7 @@ import type { Goal, Move } from './goals.ts'
 import { type LayoutMove, layoutListers } from './layout-candidates.ts'
 import { applyChange, type RemedyChange } from './remedy-change.ts'
 import { listRoleCandidates } from './role-candidates.ts'
-import { checkSideEffects } from './side-effects.ts'
+import { checkConsistency, checkSideEffects } from './side-effects.ts'
 
 export interface SearchResult {
   /** At most three, the recommended one first. */
@@ -54,10 +54,13 @@ export const searchRemedies = memoizeWithKey(search, ({ keyspace, key }) => [key
 function search(goal: Goal): SearchResult {
   const found: FoundRemedy[] = []
   let rejection: string | undefined
+  // Only the first rejection is reported, so it does not matter whether a later one would have reached the goal.
+  const isFutile: CandidateTest = (change, changed) =>
+    rejection !== undefined && !checkConsistency(goal, change, changed).ok
   for (const kind of remedyKinds) {
     if (!listMoves(kind).every(move => goal.moves.includes(move)) || found.some(other => makesNeedless(other, kind)))
       continue
-    for (const [change, changed] of listReachingChanges(goal, kind)) {
+    for (const [change, changed] of listReachingChanges(goal, kind, isFutile)) {
       const effects = checkSideEffects(goal, change, changed)
       if (!effects.ok) {
         rejection ??= `It would help to ${describeAction(goal, change)}, but ${effects.error}.`
@@ -95,19 +98,33 @@ function makesNeedless({ kind: made, remedy, givesMajority }: FoundRemedy, kind:
 export const canReachWith = (goal: Goal, layout: LayoutMove): boolean =>
   !listReachingChanges(goal, { layout, clients: [] }).next().done
 
-function* listReachingChanges(goal: Goal, kind: RemedyKind): Generator<readonly [RemedyChange, Keyspace]> {
+type CandidateTest = (change: RemedyChange, changed: Keyspace) => boolean
+
+function* listReachingChanges(
+  goal: Goal,
+  kind: RemedyKind,
+  isFutile?: CandidateTest,
+): Generator<readonly [RemedyChange, Keyspace]> {
   let budget = getBudget(goal, kind)
   for (const change of budget > 0 ? listCandidates(goal, kind) : []) {
     if (!goal.mayWeaken && isWeakening(goal, change)) continue
     if (budget-- === 0) return
     const changed = applyChange(goal, change)
+    if (isFutile?.(change, changed)) continue
     if (listMoves(kind).length > 0 && goal.isReached(changed)) yield [change, changed]
-    else if (goal.kinds.length > 0)
-      for (const ofRoles of listRoleCandidates(changed.cluster!, change.replication)) {
-        const whole = { ...change, ...ofRoles }
-        const withRoles = applyChange(goal, whole)
-        if (goal.isReached(withRoles)) yield [whole, withRoles]
-      }
+    else if (goal.kinds.length > 0) yield* addRoleChanges(goal, change, changed)
+  }
+}
+
+function* addRoleChanges(
+  goal: Goal,
+  change: RemedyChange,
+  changed: Keyspace,
+): Generator<readonly [RemedyChange, Keyspace]> {
+  for (const ofRoles of listRoleCandidates(changed.cluster!, change.replication)) {
+    const whole = { ...change, ...ofRoles }
+    const withRoles = applyChange(goal, whole)
+    if (goal.isReached(withRoles)) yield [whole, withRoles]
   }
 }
 

@@ -28,12 +28,14 @@ export interface SideEffects {
   readonly givesMajority: boolean
 }
 
-/** If the change is no remedy, the error is a clause about what it would break. */
-export function checkSideEffects(goal: Goal, change: RemedyChange, changed: Keyspace): Result<SideEffects> {
-  const [before, after] = [goal.keyspace.cluster!, changed.cluster!]
+/** The part of `checkSideEffects` that simulates no failure, and so costs little. */
+export function checkConsistency(
+  goal: Goal,
+  change: RemedyChange,
+  changed: Keyspace,
+): Result<Omit<SideEffects, 'findings'>> {
   const changesLevels = listLevelChanges(goal.keyspace, change).length > 0
-  const names = listAffectedKeyspaces(goal.keyspace, changesLevels)
-  const pairs = names.map(name => [findKeyspace(before, name), findKeyspace(after, name)] as const)
+  const pairs = pairAffectedKeyspaces(goal.keyspace, changed, changesLevels)
   const stale = pairs.flatMap(([old, now]) => listLostWrites(old, now))
   if (stale.some(scope => scope === 'local' || !changesLevels)) return err('reads could then miss the latest write')
   if (changesLevels && goal.mayWeaken && pairs.some(([, now]) => mayBreakStrong(now)))
@@ -43,6 +45,17 @@ export function checkSideEffects(goal: Goal, change: RemedyChange, changed: Keys
   const majority = findNewMajority(goal, changed)
   const outvoted = majority === undefined ? undefined : listClients(changed).find(name => name !== majority)
   if (outvoted !== undefined) return err(`the clients in ${outvoted} would then depend on ${majority}`)
+  return ok({ losesRemoteWrites: stale.length > 0, givesMajority: majority !== undefined })
+}
+
+/** If the change is no remedy, the error is a clause about what it would break. */
+export function checkSideEffects(goal: Goal, change: RemedyChange, changed: Keyspace): Result<SideEffects> {
+  const consistency = checkConsistency(goal, change, changed)
+  if (!consistency.ok) return consistency
+  const [before, after] = [goal.keyspace.cluster!, changed.cluster!]
+  const changesLevels = listLevelChanges(goal.keyspace, change).length > 0
+  const pairs = pairAffectedKeyspaces(goal.keyspace, changed, changesLevels)
+  const names = pairs.map(([{ name }]) => name)
   // Where a new node would be in the mesh is unknown.
   const lost = failureKinds
     .filter(kind => !(change.addNodes && isMeshKind(kind)))
@@ -53,19 +66,23 @@ export function checkSideEffects(goal: Goal, change: RemedyChange, changed: Keys
   if (unacceptable) return err(`it would bring a finding of ${unacceptable.rule}`)
   if (!listAssertions(before, change.addNodes ? undefined : names).every(other => keeps(other, before, after)))
     return err('it would break another assertion')
-  return ok({ findings, losesRemoteWrites: stale.length > 0, givesMajority: majority !== undefined })
+  return ok({ findings, ...consistency.value })
 }
 
 const findKeyspace = ({ keyspaces }: Cluster, name: string): Keyspace => keyspaces.find(other => other.name === name)!
 
 /** The level in the file of a client can also apply to other keyspaces. */
-function listAffectedKeyspaces(keyspace: Keyspace, changesLevels: boolean): readonly string[] {
+function pairAffectedKeyspaces(
+  keyspace: Keyspace,
+  changed: Keyspace,
+  changesLevels: boolean,
+): readonly (readonly [Keyspace, Keyspace])[] {
   const hasClient = (subject: Keyspace): boolean => getWorkloads(subject).some(({ config }) => config?.levelsFrom)
   return keyspace
     .cluster!.keyspaces.filter(
       other => other === keyspace || (changesLevels && hasClient(keyspace) && hasClient(other)),
     )
-    .map(({ name }) => name)
+    .map(old => [old, findKeyspace(changed.cluster!, old.name)])
 }
 
 const listClients = (keyspace: Keyspace, operation?: KeyspaceRequest['operation']): readonly string[] =>

@@ -1,0 +1,35 @@
+/** Twenty datacenters against two, with EACH_QUORUM writes from each and an assertion about links that fails. */
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { dirname, join, resolve } from 'node:path'
+import { healthyCluster } from '../fixture.ts'
+import { loadBenchTools, median } from './measure.ts'
+
+const { processorOfCommand, rounds } = await loadBenchTools()
+
+function writeCluster(datacenterCount: number): string {
+  const folder = resolve(`.cache/bench/datacenters-${datacenterCount}`)
+  const names = Array.from({ length: datacenterCount }, (_, index) => `dc${index + 1}`)
+  const factors = names.map(name => `'${name}': 3`).join(', ')
+  const files = healthyCluster(datacenterCount, 3)
+  files.set('schema.cql', `CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${factors}};\n`)
+  files.set(
+    'foretell.yaml',
+    `workloads: [{ keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [${names.join(', ')}] }]
+assertions: [shop survives any 1 link]
+`,
+  )
+  for (const [path, text] of files) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true })
+    writeFileSync(join(folder, path), text)
+  }
+  return folder
+}
+
+const [few, many] = [writeCluster(2), writeCluster(20)]
+for (const command of ['check', 'resilience']) {
+  const run = (folder: string): number => processorOfCommand(folder, [command])
+  const ratios = Array.from({ length: rounds }, () => run(many) / run(few))
+  const range = `${Math.min(...ratios).toPrecision(3)} to ${Math.max(...ratios).toPrecision(3)}`
+  const label = `\`${command}\` on 20 datacenters with EACH_QUORUM and \`survives any 1 link\` (CPU time)`
+  console.log(`| ${label} | 2 datacenters | ${median(ratios).toPrecision(3)} | ${range} |`)
+}
