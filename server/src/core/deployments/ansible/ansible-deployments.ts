@@ -19,6 +19,7 @@ import {
   collectAnsibleFiles,
   getAnsibleTemplateRoot,
   isNodeConfigTemplate,
+  listVariableSources,
 } from './inventory/ansible-files.ts'
 import { assembleInventory, type Inventory } from './inventory/inventory.ts'
 import {
@@ -38,6 +39,7 @@ import { isExampleInventory, listUndefinedVariables, type UndefinedReads } from 
 export function readAnsibleDeployments({ byPath, cache }: DeploymentSources): readonly Deployment[] {
   const files = collectAnsibleFiles({ byPath })
   if (!files) return []
+  const variableSources = listVariableSources(files, byPath)
   const compute = () => {
     const reads = new Map<string, SourceFile | undefined>()
     const allPaths = files.all.map(({ path }) => path).sort()
@@ -46,11 +48,12 @@ export function readAnsibleDeployments({ byPath, cache }: DeploymentSources): re
     const userFolders = listVaultUserFolders(files.all)
     const vaultUserFolders = cache.getOrCompute('users of vaults', userFolders, () => userFolders)
     const listReadFiles = () => [...reads.values()].filter(file => file !== undefined)
-    return { reads, ...readDeployments({ ...files, cache, paths, vaultUserFolders, readFile }, listReadFiles) }
+    const repository = { ...files, cache, paths, vaultUserFolders, variableSources, readFile }
+    return { reads, ...readDeployments(repository, listReadFiles) }
   }
   const { deployments, results, vaults } = cache.getOrCompute(
     'inventories of Ansible',
-    files.all,
+    [...files.all, ...variableSources],
     compute,
     ({ reads }) => [...reads].every(([path, file]) => byPath.get(path) === file),
   )

@@ -31,33 +31,40 @@ export function probePlaybooks(repository: AnsibleRepository): PlaybookSurvey {
   const imported = new Set(imports.map(entry => findImportedPlaybook(entry, repository)))
   const probed = repository.playbooks.flatMap(playbook => {
     if (imported.has(playbook)) return []
-    const { path } = playbook
-    const span = repository.cache.getOrCompute(`probe host of ${path}`, [playbook], () => createSpan(playbook, 0, 0))
-    const entries: readonly InventoryEntry[] = [
-      { kind: 'hosts', group: 'all', names: ['probe'], variables: new Map(), span },
-    ]
-    const probe = createPlaybookRun({
-      key: `probe of ${path}`,
-      repository,
-      source: { path, folders: [], files: [] },
-      config: findAnsibleConfig(repository.configs, dirName(path)),
-      isProbe: true,
-      entries,
-      inventory: assembleInventory(entries),
-    })
-    runPlaybook(playbook, probe)
-    return [{ playbook, probe }]
+    const survey = probePlaybook(playbook, repository, true)
+    return [{ playbook, probe: hasEffect(survey) ? probePlaybook(playbook, repository, false) : survey }]
   })
   const isUnused = (folder: string) =>
     probed.length > 0 &&
     baseName(dirName(folder)) === 'roles' &&
     !probed.some(({ probe }) => probe.usedRoles.has(folder))
   return {
-    playbooks: probed.filter(
-      ({ probe }) => probe.mayWriteFiles || probe.writingPlays.size + probe.gaps.length + probe.cronTasks.length > 0,
-    ),
+    playbooks: probed.filter(({ probe }) => hasEffect(probe)),
     unusedRoles: new Set([...repository.roles.keys()].filter(isUnused)),
   }
+}
+
+const hasEffect = ({ mayWriteFiles, writingPlays, gaps, cronTasks }: PlaybookRun): boolean =>
+  mayWriteFiles || writingPlays.size + gaps.length + cronTasks.length > 0
+
+function probePlaybook(playbook: SourceFile, repository: AnsibleRepository, isSurvey: boolean): PlaybookRun {
+  const { path } = playbook
+  const span = repository.cache.getOrCompute(`probe host of ${path}`, [playbook], () => createSpan(playbook, 0, 0))
+  const entries: readonly InventoryEntry[] = [
+    { kind: 'hosts', group: 'all', names: ['probe'], variables: new Map(), span },
+  ]
+  const probe = createPlaybookRun({
+    key: `${isSurvey ? 'survey' : 'probe'} of ${path}`,
+    repository,
+    source: { path, folders: [], files: [] },
+    config: findAnsibleConfig(repository.configs, dirName(path)),
+    isProbe: true,
+    isSurvey,
+    entries,
+    inventory: assembleInventory(entries),
+  })
+  runPlaybook(playbook, probe)
+  return probe
 }
 
 /** The number of leading folders that two folders share, plus one if they are the same folder. */
@@ -139,7 +146,7 @@ function runInferredTasks(
       const key = `${kind} of ${role.folder} on ${source.path}`
       const run = createPlaybookRun({ ...input, key, config, isProbe: false })
       // The playbook is missing, and with it the variables of its plays.
-      return createRootScope({ ...run, mayDefineVariables: true }, inferred.projectFolder)
+      return { ...createRootScope({ ...run, mayDefineVariables: true }, inferred.projectFolder), concernsNodes: true }
     }
     // The role's own tasks come first, because they may set variables or edit the files.
     const roleScope = createScope('tasks')

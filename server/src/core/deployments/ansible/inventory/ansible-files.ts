@@ -10,6 +10,7 @@ import { stripTemplateSuffix } from '../../../source/placeholder.ts'
 import { baseName, dirName, getCommonFolder, joinPath, type SourceFile } from '../../../source/source-file.ts'
 import { hasInventoryPluginKey } from '../../../syntax/deployment-candidates.ts'
 import type { DeploymentSources } from '../../deployment.ts'
+import { fileNamePartPattern } from '../plays/name-flow.ts'
 import { parsePlaybook } from '../plays/playbooks.ts'
 import { mentionsNodeSoftware } from '../plays/target-file.ts'
 import { isInventoryFile } from './inventory-sources.ts'
@@ -147,6 +148,15 @@ export function collectAnsibleFiles({ byPath }: Pick<DeploymentSources, 'byPath'
     playbooks: listFiles('playbook'),
   }
 }
+
+/** Lists the files that may define variables. A play can load any YAML file, so those about nodes count too. */
+export function listVariableSources({ all }: AnsibleFiles, byPath: DeploymentSources['byPath']): readonly SourceFile[] {
+  const isLoadable = (file: SourceFile) =>
+    /\.(?:ya?ml|json)$/.test(file.path) && !file.path.endsWith('/cassandra.yaml') && hasFileNamePart(file)
+  return unique([...all, ...[...byPath.values()].filter(isLoadable)]).filter(({ path }) => !isTemplatePath(path))
+}
+
+const hasFileNamePart = memoize(({ text }: SourceFile): boolean => fileNamePartPattern.test(text))
 
 /** Returns the folder that contains a template's `templates` folder, or else the template's own folder. */
 export const getAnsibleTemplateRoot = (path: string): string =>

@@ -54,7 +54,8 @@ export function runFileTask(task: AnsibleTask, scope: TaskScope, targets: readon
   if (installsCassandra(task)) run.installation ??= task.span
   if (!mayChangeNodeFile(task)) return
   const isModeled = fileModuleArguments.has(task.module)
-  run.mayWriteFiles ||= isModeled || mentionsNodeSoftware(getSpanText(task.span))
+  run.mayWriteFiles ||= isModeled || run.isSurvey === true || mentionsNodeSoftware(getSpanText(task.span))
+  if (run.isSurvey) return
   for (const target of targets) {
     const files = run.files.get(target.host) ?? new Map<string, AnsibleHostFile>()
     const inputs = [task, ...files.values()]

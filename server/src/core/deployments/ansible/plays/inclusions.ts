@@ -22,7 +22,8 @@ export function listInclusions(
   scope: TaskScope,
   targets: readonly TaskTarget[],
 ): readonly Inclusion[] {
-  if (name?.kind === 'text' && !task.loop && scope.conditions.length === 0) return [{ name: name.text, targets }]
+  const isUnconditional = scope.conditions.length === 0 || scope.run.isProbe
+  if (name?.kind === 'text' && !task.loop && isUnconditional) return [{ name: name.text, targets }]
   const isPlatformOnly = [name, task.loop?.items].some(value => value && mentionsPlatformFact(value))
   const byName = new Map<string, { readonly index: number; readonly name: string; readonly target: TaskTarget }[]>()
   for (const target of targets) {

@@ -37,6 +37,8 @@ export interface PlaybookRun {
   readonly config: AnsibleConfig
   /** A run on a placeholder host that ignores conditions. It only finds out which plays can affect a node. */
   readonly isProbe: boolean
+  /** A probe that also leaves out the variables of unrelated tasks. It only finds out whether any play can. */
+  readonly isSurvey?: boolean
   /** The inventory and its entries, including the groups that tasks have added. */
   entries: readonly InventoryEntry[]
   inventory: Inventory
@@ -56,7 +58,7 @@ export interface PlaybookRun {
   readonly writingPlays: Set<Play>
   /** The folders of the roles that have run. */
   readonly usedRoles: Set<string>
-  /** A task writes a file whose name may depend on the inventory. */
+  /** A task writes a file, or includes tasks, whose name may depend on the inventory. */
   mayWriteFiles: boolean
   /** Something that was not read, such as a missing role, may define any variable. */
   mayDefineVariables: boolean
@@ -67,7 +69,10 @@ export interface PlaybookRun {
 }
 
 export function createPlaybookRun(
-  input: Pick<PlaybookRun, 'key' | 'repository' | 'source' | 'config' | 'isProbe' | 'entries' | 'inventory'>,
+  input: Pick<
+    PlaybookRun,
+    'key' | 'repository' | 'source' | 'config' | 'isProbe' | 'isSurvey' | 'entries' | 'inventory'
+  >,
 ): PlaybookRun {
   return {
     ...input,
@@ -130,6 +135,8 @@ export interface TaskScope {
   /** The task files that led to the task, outermost first. */
   readonly taskFiles: readonly SourceFile[]
   readonly depth: number
+  /** See `relevance.ts`. */
+  readonly concernsNodes: boolean
 }
 
 export interface PlayState {
@@ -138,6 +145,8 @@ export interface PlayState {
   readonly roleVariables: AnsibleVariableSet[]
   /** The play's own variables and `vars_files`, by host. */
   readonly variables: Map<string, readonly AnsibleVariableSet[]>
+  /** Fills `variables`. The first task that is evaluated calls it, and most plays have none. */
+  loadVariables?: (() => void) | undefined
   readonly completedRoles: Set<string>
   /** The hosts that have left the play, or may have. */
   readonly endedHosts: Map<string, Uncertainty | 'ended'>
@@ -209,7 +218,10 @@ export function evaluateForHost<T>(
   { kind, span, inputs }: { readonly kind: string; readonly span: Span; readonly inputs: readonly unknown[] },
   compute: (evaluation: HostEvaluation, outdated: T | undefined) => T,
 ): T {
-  const { run, folder, playbookFolder } = scope
+  const { run, folder, playbookFolder, playState } = scope
+  const { loadVariables } = playState
+  playState.loadVariables = undefined
+  loadVariables?.()
   const { cache, readFile, paths, vaultUserFolders } = run.repository
   const sources = getVariableSources(scope, target)
   const steps = computeStepLimit(run.inventory.hosts.size)

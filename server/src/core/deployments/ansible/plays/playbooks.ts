@@ -24,6 +24,8 @@ export interface Play extends AnsibleTaskContext {
   readonly playbook: SourceFile
   /** The span of the `hosts` key. */
   readonly span: Span
+  /** The span of the whole play. */
+  readonly body: Span
   readonly hosts: JinjaValue
   /** Variables that override `vars` and are only known at run time. */
   readonly runtimeVariables: AnsibleVariableSet
@@ -73,6 +75,7 @@ function readPlay(playbook: SourceFile, play: YamlMapping): Play {
     kind: 'play',
     playbook,
     span: findYamlEntry(play, 'hosts')!.key.span,
+    body: play.span,
     hosts: toJinjaValue(getValue('hosts')),
     runtimeVariables: { values: new Map(listRuntimeVariables(play).map(name => [name, jinjaUnknownValue])) },
     variableFiles: listYamlItems(getValue('vars_files')).map(toJinjaValue),

@@ -14,6 +14,8 @@ export interface FileReader {
 
 export interface AnsibleRepository extends AnsibleFiles, FileReader, VaultEvidence {
   readonly cache: GenerationalCache
+  /** The files that may define a variable. */
+  readonly variableSources: readonly SourceFile[]
 }
 
 /** Stands for the root of the workspace in variables such as `role_path`, whose real values are not known. */
@@ -33,6 +35,19 @@ export function findFile(name: string, folders: readonly string[], { readFile }:
   return undefined
 }
 
+export function listPathsWithPrefix(prefix: string, { paths }: FileReader): readonly string[] {
+  const findFirst = (bound: string): number => {
+    let [low, high] = [0, paths.length]
+    while (low < high) {
+      const middle = (low + high) >>> 1
+      if (paths[middle]! < bound) low = middle + 1
+      else high = middle
+    }
+    return low
+  }
+  return paths.slice(findFirst(prefix), findFirst(`${prefix}\uffff`))
+}
+
 /** Finds the files that match a name in which `*` stands for any part of one path component. */
 export function findMatchingFiles(
   pattern: string,
@@ -41,7 +56,7 @@ export function findMatchingFiles(
 ): readonly SourceFile[] {
   const countComponents = (path: string) => path.split('/').length
   for (const candidate of listCandidatePaths(pattern, folders)) {
-    const paths = reader.paths.filter(
+    const paths = listPathsWithPrefix(candidate.split('*', 1)[0]!, reader).filter(
       path => matchesStarPattern(candidate, path) && countComponents(path) === countComponents(candidate),
     )
     if (paths.length > 0) return paths.flatMap(path => reader.readFile(path) ?? [])
@@ -52,7 +67,7 @@ export function findMatchingFiles(
 /** Finds the files at any depth below a folder. */
 export function findFilesBelow(name: string, folders: readonly string[], reader: FileReader): readonly SourceFile[] {
   for (const folder of listCandidatePaths(name, folders)) {
-    const paths = reader.paths.filter(path => path.startsWith(`${folder}/`))
+    const paths = listPathsWithPrefix(`${folder}/`, reader)
     if (paths.length > 0) return paths.flatMap(path => reader.readFile(path) ?? [])
   }
   return []

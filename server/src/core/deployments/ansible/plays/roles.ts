@@ -1,13 +1,13 @@
 /** Finds Ansible roles and reads their defaults, variables and dependencies. */
 
-import { memoize } from '../../../cache/memoize.ts'
+import { lazy, memoize } from '../../../cache/memoize.ts'
 import { baseName, isInFolder, joinPath, type SourceFile } from '../../../source/source-file.ts'
 import type { Span } from '../../../source/span.ts'
 import { parseAnsibleYaml } from '../../../syntax/yaml/tool-yaml.ts'
 import { findYamlEntry } from '../../../syntax/yaml/yaml-tree.ts'
 import { type AnsibleVariableSet, readVariablesFile } from '../inventory/variables-file.ts'
 import { type RoleReference, readRoleReferences } from './playbooks.ts'
-import { type AnsibleRepository, findFile, workspaceRoot } from './repository.ts'
+import { type AnsibleRepository, findFile, listPathsWithPrefix, workspaceRoot } from './repository.ts'
 
 export interface AnsibleRole {
   readonly folder: string
@@ -63,7 +63,7 @@ export function readAnsibleRole(
   const [meta] = findRoleFiles(joinPath(folder, 'meta/main'), repository)
   const readVariableSets = (subfolder: 'defaults' | 'vars') =>
     findRoleFiles(joinPath(folder, `${subfolder}/${entryPoints[subfolder] ?? 'main'}`), repository)
-      .map(file => readVariablesFile(file, repository))
+      .map(file => deferVariables(() => readVariablesFile(file, repository)))
       .reverse()
   return {
     folder,
@@ -73,13 +73,30 @@ export function readAnsibleRole(
   }
 }
 
+/** Puts off the parsing until a variable is looked up, which for most roles never happens. */
+function deferVariables(read: () => AnsibleVariableSet): AnsibleVariableSet {
+  const getSet = lazy(read)
+  return {
+    get values() {
+      return getSet().values
+    },
+    get fallback() {
+      return getSet().fallback
+    },
+    get fallbackPrefix() {
+      return getSet().fallbackPrefix ?? ''
+    },
+  }
+}
+
 /** Returns the file at a path that may lack its extension, or else every file in the folder at that path. */
-export function findRoleFiles(path: string, { readFile, paths }: AnsibleRepository): readonly SourceFile[] {
+export function findRoleFiles(path: string, repository: AnsibleRepository): readonly SourceFile[] {
+  const { readFile } = repository
   for (const extension of ['.yml', '.yaml', '.json', '']) {
     const file = readFile(path + extension)
     if (file) return [file]
   }
-  return paths.filter(candidate => isInFolder(candidate, path)).flatMap(candidate => readFile(candidate) ?? [])
+  return listPathsWithPrefix(`${path}/`, repository).flatMap(candidate => readFile(candidate) ?? [])
 }
 
 const readDependencies = memoize((meta: SourceFile): readonly RoleReference[] => {

@@ -18,6 +18,7 @@ import {
   type TaskTarget,
 } from './playbook-run.ts'
 import { type Play, type PlaybookImport, parsePlaybook } from './playbooks.ts'
+import { concernsNodes } from './relevance.ts'
 import { type FileReader, findFile, workspaceRoot } from './repository.ts'
 import { exposeRole, inherit, runHandlers, runRoles, runTasks } from './run-tasks.ts'
 import { mayConfigureNodes } from './target-file.ts'
@@ -38,6 +39,7 @@ export function createRootScope(run: PlaybookRun, playbookFolder: string): TaskS
     playState: createPlayState(),
     taskFiles: [],
     depth: 0,
+    concernsNodes: false,
   }
 }
 
@@ -82,6 +84,7 @@ function runPlay(play: Play, imports: TaskScope): void {
     play,
     conditions: imports.conditions,
     unsupported: play.unsupported,
+    concernsNodes: concernsNodes(play.body, imports),
   }
   const targets = hosts.map(({ name }): TaskTarget => ({ host: name, parameters: [] }))
   // Ansible loads these roles with the play, so even earlier tasks see their variables.
@@ -93,7 +96,8 @@ function runPlay(play: Play, imports: TaskScope): void {
     .map(task => ({ name: getIncludedName(task), span: task.span }))
   for (const { name, span } of [...play.roles, ...importedRoles])
     if (name?.kind === 'text') exposeRole({ name: name.text, span, entryPoints: {} }, scope)
-  loadPlayVariables(play, scope, targets, [...playVariables, createHostListVariables(hosts, run)])
+  scope.playState.loadVariables = () =>
+    loadPlayVariables(play, scope, targets, [...playVariables, createHostListVariables(hosts, run)])
   runTasks(play.preTasks, scope, targets)
   runRoles(play.roles, scope, targets)
   runTasks(play.tasks, scope, targets)

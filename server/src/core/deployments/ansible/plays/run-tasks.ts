@@ -19,6 +19,7 @@ import {
   type TaskTarget,
 } from './playbook-run.ts'
 import type { RoleReference } from './playbooks.ts'
+import { concernsNodes, listRegisteredNames, mayAffectNodes } from './relevance.ts'
 import { findFile, findMatchingFiles, toFilePattern } from './repository.ts'
 import { type AnsibleRole, findRoleFiles, findRoleFolder, type RoleUse, readAnsibleRole } from './roles.ts'
 import { mayConfigureNodes, mentionsNodeSoftware } from './target-file.ts'
@@ -59,8 +60,9 @@ export function runTasks(tasks: readonly AnsibleTask[], scope: TaskScope, target
     startTask(run, task.span)
     run.mayDefineVariables ||= /_facts$|(?:load|merge)_var|^add_host$/.test(task.module)
     const runner = taskRunners.get(task.module)
-    if (runner) runner(task, inherit(scope, task), active)
-    else runFileTask(task, inherit(scope, task), task.runsOnce ? active.slice(0, 1) : active)
+    if (runner && (task.module === 'block' || mayAffectNodes(getSpanText(task.span), scope)))
+      runner(task, inherit(scope, task), active)
+    else if (scope.concernsNodes) runFileTask(task, inherit(scope, task), task.runsOnce ? active.slice(0, 1) : active)
     if (task.register) for (const { host } of active) run.facts.set(host, task.register, registeredResult)
   }
 }
@@ -116,6 +118,7 @@ function runTaskInclude(task: AnsibleTask, scope: TaskScope, targets: readonly T
       : findMatchingFiles(toFilePattern(name), folders, repository)
     const files = candidates.filter(file => file !== undefined)
     scope.run.mayDefineVariables ||= files.length === 0
+    scope.run.mayWriteFiles ||= files.length === 0 && !isKnownPath(name)
     if (files.length === 0 && mayConfigureNodes(`${name} ${task.span.file.path}`))
       skipMissing(task.span, 'The task file that is included here is not in the workspace', scope, inclusion.targets)
     for (const file of files) {
@@ -143,7 +146,19 @@ function withInlineParameters(task: AnsibleTask): AnsibleTask {
   return { ...task, variables: { values: new Map([...task.variables.values, ...task.args]) } }
 }
 
-function runTaskFile(file: SourceFile, scope: TaskScope, targets: readonly TaskTarget[]): void {
+/** Returns the scope of the tasks in a file, or undefined if they need not run. */
+function enterTaskFile(file: SourceFile, outer: TaskScope, targets: readonly TaskTarget[]): TaskScope | undefined {
+  if (outer.run.isSurvey && outer.run.mayWriteFiles) return undefined
+  const scope = { ...outer, concernsNodes: concernsNodes(createSpan(file, 0, file.text.length), outer) }
+  if (mayAffectNodes(file.text, scope)) return scope
+  for (const name of listRegisteredNames(file.text))
+    for (const { host } of targets) scope.run.facts.set(host, name, registeredResult)
+  return undefined
+}
+
+function runTaskFile(file: SourceFile, outer: TaskScope, targets: readonly TaskTarget[]): void {
+  const scope = enterTaskFile(file, outer, targets)
+  if (!scope) return
   const tasks = parseAnsibleTaskFile(file)
   if (tasks) runTasks(tasks, { ...scope, folder: dirName(file.path), taskFiles: [...scope.taskFiles, file] }, targets)
   else if (mayConfigureNodes(file.path) || mentionsNodeSoftware(file.text))
@@ -283,7 +298,10 @@ export function runRole(use: RoleUse, scope: TaskScope, targets: readonly TaskTa
   runRoles(role.dependencies, roleScope, targets)
   for (const file of files) if (!scope.taskFiles.includes(file)) runTaskFile(file, roleScope, targets)
   for (const file of findRoleFiles(joinPath(role.folder, 'handlers/main'), run.repository))
-    playState.handlers.push(() => runHandlers(parseAnsibleTaskFile(file) ?? [], roleScope, targets))
+    playState.handlers.push(() => {
+      const handlerScope = enterTaskFile(file, roleScope, targets)
+      if (handlerScope) runHandlers(parseAnsibleTaskFile(file) ?? [], handlerScope, targets)
+    })
 }
 
 /** Runs the tasks that stand in for a role from Ansible Galaxy. */
@@ -293,7 +311,7 @@ function runKnownRole(role: KnownRole, scope: TaskScope, targets: readonly TaskT
   scope.run.gaps.push(...gaps)
   const defaults = [role.defaults, ...variables.defaults]
   const supported = targets.filter(({ host }) => !blockedHosts.has(host))
-  runTasks(role.tasks, { ...scope, variables: { ...variables, defaults } }, supported)
+  runTasks(role.tasks, { ...scope, variables: { ...variables, defaults }, concernsNodes: true }, supported)
 }
 
 function skipMissingRole(
@@ -303,6 +321,7 @@ function skipMissingRole(
   targets: readonly TaskTarget[],
 ): void {
   scope.run.mayDefineVariables = true
+  scope.run.mayWriteFiles ||= !isKnownPath(name)
   if (!(isKnownPath(name) ? mayConfigureNodes(name) : mentionsNodeSoftware(span.file.text))) return
   startTask(scope.run, span)
   const affected = listInclusions({ span, module: 'role' }, undefined, scope, targets).flatMap(

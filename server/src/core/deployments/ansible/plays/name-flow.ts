@@ -1,0 +1,89 @@
+/**
+ * Finds the variables that may carry the name of a node's file, from the lines of the files alone. Scopes and
+ * precedence are ignored, so the result has too many names rather than too few.
+ */
+
+import { memoize } from '../../../cache/memoize.ts'
+import { addToGroup } from '../../../collections/group-by.ts'
+import type { SourceFile } from '../../../source/source-file.ts'
+
+/** The name of a node's file, or the part of it that a variable may hold, as `cassandra` in `{{ service }}.yaml`. */
+export const fileNamePartPattern =
+  /(?<![\w-]|groups\[['"]|groups\.)cassandra(?:[_-](?:env|latest|[\d{])|(?![\w/-]))|rackdc|topology|(?<![\w/-])jvm\d{0,2}(?:-server)?(?![\w/.-])|jvm\d{0,2}(?:-server)?\.options|wireguard|(?<![a-z])wg(?![a-z])/i
+
+/** A line that has such a part or reads a variable. */
+export interface NameFlow {
+  readonly start: number
+  readonly end: number
+  readonly hasNamePart: boolean
+  /** The variables and aliases that the line reads. */
+  readonly reads: readonly string[]
+  /** The variables and anchors whose value the line is a part of. */
+  readonly defines: readonly string[]
+}
+
+interface Line {
+  readonly text: string
+  readonly indent: number
+}
+
+export const listNameFlows = memoize((file: SourceFile): readonly NameFlow[] => {
+  const flows: NameFlow[] = []
+  const path: Line[] = []
+  let isInExpression = false
+  let isMapping: boolean | undefined
+  for (const { 0: text, index: start } of file.text.matchAll(/.+/g)) {
+    const indent = text.search(/[^\s-]/)
+    if (indent < 0 || text[indent] === '#') continue
+    isMapping ??= !text.trimStart().startsWith('-')
+    while (path.length > 0 && path.at(-1)!.indent >= indent) path.pop()
+    path.push({ text, indent })
+    const codeStart: number = isInExpression ? 0 : text.search(/\{[{%]|(?:^|[\s[,])\*\w/)
+    const hasNamePart = fileNamePartPattern.test(text)
+    if (codeStart < 0 && !hasNamePart) continue
+    const [opening, closing] = [findLast(text, '{{', '{%'), findLast(text, '}}', '%}')]
+    if (opening !== closing) isInExpression = opening > closing
+    const code = codeStart < 0 ? '' : text.slice(codeStart).replace(/\}\}[^{]*/g, ' ')
+    const defines = listDefinedNames(path, isMapping)
+    flows.push({ start, end: start + text.length, hasNamePart, reads: listNames(code), defines })
+  }
+  return flows
+})
+
+const findLast = (text: string, ...marks: readonly string[]): number =>
+  Math.max(...marks.map(mark => text.lastIndexOf(mark)))
+
+const listNames = (text: string): readonly string[] => text.match(/\b[a-z_]\w*/gi) ?? []
+
+/** The keywords under which any key may be a variable. Elsewhere, only the outermost keys of a mapping are. */
+const variableHolders = ['vars', 'set_fact', 'hosts', 'roles', 'dependencies', 'include']
+const keywords = new Set([...variableHolders, 'role', 'name', 'when', 'tags', 'groups'])
+
+const readLine = memoize(({ text }: Line) => ({
+  keys: [...text.matchAll(/\b([a-z_]\w*)["']?[ \t]?[:=]/gi)].map(match => match[1]!),
+  anchors: [...text.matchAll(/[ \t]&(\w+)/g)].map(match => match[1]!),
+}))
+
+function listDefinedNames(path: readonly Line[], isMapping: boolean): readonly string[] {
+  let holdsVariables = false
+  return path.flatMap((line, depth) => {
+    const { keys, anchors } = readLine(line)
+    holdsVariables ||= keys.some(key => variableHolders.includes(key))
+    const areVariables = holdsVariables || (depth === 0 && isMapping)
+    return [...anchors, ...(areVariables ? keys.filter(key => !keywords.has(key)) : [])]
+  })
+}
+
+/** `vars` reads any variable, and the name of a group may be that of a file. */
+const builtInCarriers = ['vars', 'group_names']
+
+export function findNodeVariables(files: readonly SourceFile[]): ReadonlySet<string> {
+  const names = new Set(builtInCarriers)
+  const readers = new Map<string, NameFlow[]>()
+  for (const flow of files.flatMap(listNameFlows))
+    if (flow.hasNamePart) for (const name of flow.defines) names.add(name)
+    else for (const name of flow.reads) addToGroup(readers, name, flow)
+  // The loop also visits the names that it adds.
+  for (const name of names) for (const flow of readers.get(name) ?? []) for (const next of flow.defines) names.add(next)
+  return names
+}

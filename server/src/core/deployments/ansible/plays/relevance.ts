@@ -1,0 +1,61 @@
+/**
+ * Decides which tasks are evaluated. Most of a large repository has nothing to do with Cassandra, so a play or a file
+ * of tasks is judged by its text, before it is parsed or any host is looked at. It concerns the nodes if
+ *
+ * - its path or text names Cassandra, WireGuard, a repair or a file of a node,
+ * - it reads a variable that may carry the name of such a file (`name-flow.ts`),
+ * - it may copy a folder that holds a file of a node, or
+ * - the play or file that leads to it concerns them.
+ *
+ * The roles of programs with files of the same names, such as Elasticsearch, concern them only by naming Cassandra.
+ *
+ * Elsewhere, only the tasks that include others or set variables run. A first run only follows the includes. If it
+ * finds nothing for the nodes, the playbook is never run on an inventory.
+ */
+
+import { memoize } from '../../../cache/memoize.ts'
+import { stripTemplateSuffix } from '../../../source/placeholder.ts'
+import { baseName, isInFolder } from '../../../source/source-file.ts'
+import { getSpanText, type Span } from '../../../source/span.ts'
+import { findNodeVariables, listNameFlows } from './name-flow.ts'
+import type { TaskScope } from './playbook-run.ts'
+import type { AnsibleRepository } from './repository.ts'
+import { isOtherProgramPath, matchAnsibleTargetFile } from './target-file.ts'
+
+const surveyRepository = memoize(({ variableSources, paths }: AnsibleRepository) => ({
+  nodeVariables: findNodeVariables(variableSources),
+  nodeFiles: paths.filter(path => matchAnsibleTargetFile(baseName(stripTemplateSuffix(path)))),
+}))
+
+/** A part of the name of each role, package and job that the tasks are searched for. */
+const nodeWordPattern = /cassandra|wireguard|nodetool|repair|(?<![a-z])(?:wg|cass)(?![a-z])/i
+
+/** `span` is the text of a play or of a file of tasks, and `scope` is what leads to it. */
+export function concernsNodes(span: Span, scope: TaskScope): boolean {
+  const { file, start, end } = span
+  const text = getSpanText(span)
+  if (scope.concernsNodes || nodeWordPattern.test(file.path) || nodeWordPattern.test(text)) return true
+  if (isOtherProgramPath(`${file.path.split('/').slice(-3).join('/')}/`)) return false
+  const { nodeVariables, nodeFiles } = surveyRepository(scope.run.repository)
+  const lines = listNameFlows(file).filter(line => line.end > start && line.start < end)
+  if (lines.some(({ hasNamePart, reads }) => hasNamePart || reads.some(name => nodeVariables.has(name)))) return true
+  if (!/\bcopy\b|fileglob/.test(text)) return false
+  // A source is looked for in the task's own roles and beside the playbook, unless its path leads elsewhere.
+  const leadsElsewhere = /\.\.\/|roles\//.test(text)
+  return nodeFiles.some(
+    path =>
+      (leadsElsewhere || !path.includes('roles/') || scope.roleFolders.some(role => isInFolder(path, role))) &&
+      (!path.includes('templates/') || text.includes('templates')),
+  )
+}
+
+const includePattern = /\b(?:include|(?:include|import)_(?:tasks|role))\b/
+const stateChangePattern = /set_fact|include_vars|group_by|add_host|_facts\b|(?:load|merge)_var|\bend_[a-z]/
+
+/** Checks whether a task, or a file of tasks, must run. */
+export const mayAffectNodes = (text: string, scope: TaskScope): boolean =>
+  scope.concernsNodes || includePattern.test(text) || (!scope.run.isSurvey && stateChangePattern.test(text))
+
+/** The only trace of a file that is not parsed is that these variables become unknown. */
+export const listRegisteredNames = (text: string): readonly string[] =>
+  [...text.matchAll(/^[ \t-]{0,99}register:[ \t]{1,9}["']?(\w+)/gm)].map(match => match[1]!)
