@@ -59,6 +59,7 @@ export const listManifests = memoize((file: SourceFile): readonly KubernetesMani
 export const parseKubernetesManifest = memoize((manifest: KubernetesManifest): readonly KubernetesObject[] => {
   const { file, part } = manifest
   const document = file.text.slice(part.start, part.end)
+  if (hasExpressionBeforeBlockScalars(document)) return []
   const { root } = parseKubernetesYaml(file, part)
   if (!root || (/\{[{%]/.test(document) && isTemplate(root, manifest))) return []
   const items = isKubernetesListKind(manifest.kind) ? readKubernetesListField(root, 'items') : []
@@ -81,6 +82,12 @@ function readObject(root: YamlNode, file: SourceFile): KubernetesObject[] {
       file,
     },
   ]
+}
+
+/** Recognizes most templates without parsing them, which is slow because they are full of syntax errors. */
+function hasExpressionBeforeBlockScalars(document: string): boolean {
+  const expression = [...document.matchAll(/\{[{%]/g)].find(({ index }) => !isInComment(document, index))
+  return expression !== undefined && !/[|>][-+\d]{0,2}(?:[ \t]|$)/m.test(document.slice(0, expression.index))
 }
 
 /** Detects templates such as Helm's, which have expressions outside block scalars. Block scalars are data. */

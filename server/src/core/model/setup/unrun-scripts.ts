@@ -3,7 +3,7 @@
  * deployment runs other scripts. Elsewhere, someone may run any of them by hand.
  */
 
-import { lazy } from '../../cache/memoize.ts'
+import { lazy, memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { stripTemplateSuffix } from '../../source/placeholder.ts'
 import {
@@ -63,13 +63,20 @@ function listDeploymentFiles(files: readonly ParsedFile[]): readonly SourceFile[
   return [...declarations, ...candidates.filter(({ path }) => path.endsWith('.sh') && names.has(baseName(path)))]
 }
 
+const indexScripts = memoize((scripts: readonly string[]) => ({
+  byName: groupBy(scripts, path => baseName(stripTemplateSuffix(path))),
+  /** What the path of a script, or of a folder around one, can end with. */
+  components: new Set(['', '.', '..', ...scripts.flatMap(path => path.split('/'))]),
+}))
+
 /** Lists the scripts that a file names, and those in a folder that it names without picking any of them. */
 function listNamedScripts(file: SourceFile, scripts: readonly string[]): readonly string[] {
   const words = listPathWords(file)
   const bases = listAncestorFolders(file.path).flatMap(folder => [folder, joinPath(folder, 'files')])
   const resolve = (word: string, folders = bases) => folders.map(base => joinPath(base, word.replace(/^\*\//, '')))
-  const folders = new Set(words.flatMap(word => (/^[./]+$/.test(word) ? [] : resolve(word))))
-  const byName = groupBy(scripts, path => baseName(stripTemplateSuffix(path)))
+  const { byName, components } = indexScripts(scripts)
+  const mayNameScripts = (word: string) => !/^[./]+$/.test(word) && components.has(baseName(word))
+  const folders = new Set(words.filter(mayNameScripts).flatMap(word => resolve(word)))
   const named = words.flatMap(word => {
     const name = baseName(word)
     const matches = name.includes('*') ? scripts.filter(path => matchesGlob(path, name)) : (byName.get(name) ?? [])

@@ -21,7 +21,7 @@ export const hasCqlExtension = (path: string): boolean => /\.(?:cql|cqlsh|ddl)$/
 /** Splits a text into words that may be paths. A variable becomes `*`. */
 function splitIntoPaths(text: string): readonly string[] {
   const masked = text.replace(/\{\{[^{}\n]{0,200}\}\}|\$\$?(?:\{[^{}\n]{0,200}\}|\([^()\n]{0,200}\)|\w{1,99})/g, '*')
-  return unique(masked.split(/[^\w./*@+-]/).filter(word => /[./]/.test(word))).map(stripTemplateSuffix)
+  return unique(masked.match(/(?<![\w*@+-])[\w*@+-]*[./][\w./*@+-]*/g) ?? []).map(stripTemplateSuffix)
 }
 
 /** Lists the words outside comment lines that may be paths. */

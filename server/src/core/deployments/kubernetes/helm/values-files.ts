@@ -58,19 +58,21 @@ export function readChartReleases(
   context: HelmContext,
 ): readonly HelmRelease[] {
   const basePath = joinPath(dirName(chartFile.path), 'values.yaml')
-  const name = readManifestString(parseKubernetesYaml(chartFile).root, 'name')?.value ?? 'release'
-  const defaults = {
-    ...createInstallation(name, [context.byPath.get(basePath) ?? chartFile]),
-    values: undefined,
-    skipped: [],
-  }
-  const base = expandLocalChart(chartFile, defaults, context)
   const overlays = files.filter(
     ({ path }) =>
       (findOverlayName(path, basePath) !== undefined || isInEnvironmentFolder(path, basePath)) &&
       !context.usedPaths.has(path),
   )
   for (const { path } of overlays) context.usedPaths.add(path)
+  const requirementsPath = joinPath(dirName(chartFile.path), 'requirements.yaml')
+  // Only a chart that is the database, or depends on others, needs its values parsed.
+  if (!context.byPath.get(requirementsPath) && !/dependencies|cassandra/.test(chartFile.text)) {
+    for (const path of [chartFile.path, basePath]) if (context.byPath.get(path)) context.usedPaths.add(path)
+    return []
+  }
+  const name = readManifestString(parseKubernetesYaml(chartFile).root, 'name')?.value ?? 'release'
+  const defaults = createInstallation(name, [context.byPath.get(basePath) ?? chartFile])
+  const base = expandLocalChart(chartFile, { ...defaults, values: undefined, skipped: [] }, context)
   const releases = overlays.flatMap(file => expandLocalChart(chartFile, createInstallation(name, [file]), context))
   const isUnchanged = (release: HelmRelease) =>
     release.skipped.length === 0 &&
