@@ -60,30 +60,14 @@ export const runNodeRules = memoize((node: Node) => {
   return dropFindingsOfOtherProducts(findings, [node])
 })
 export const runNodeTemplateRules = memoize((template: Node) =>
-  (template.role === 'template' ? (allRules as readonly AnyRule[]) : []).flatMap(rule =>
-    rule.checkTemplate
-      ? collectFindings(
-          rule,
-          () => rule.checkTemplate!(template),
-          () => template.span,
-          [template],
-        )
-      : [],
-  ),
+  template.role === 'template'
+    ? runHook(template.span, [template], rule => rule.checkTemplate?.(template))
+    : noFindings,
 )
 export const runTemplateEditRules = memoize((edit: BeforeAfter<Node>) =>
   edit.after.role !== 'template' || edit.before === edit.after
     ? noFindings
-    : (allRules as readonly AnyRule[]).flatMap(rule =>
-        rule.checkTemplateEdit
-          ? collectFindings(
-              rule,
-              () => rule.checkTemplateEdit!(edit),
-              () => edit.after.span,
-              [edit.after],
-            )
-          : [],
-      ),
+    : runHook(edit.after.span, [edit.after], rule => rule.checkTemplateEdit?.(edit)),
 )
 export function runRulesOutsideClusters(edit: ClusterEdit): readonly RawFinding[] {
   const { schemaChanges, keyspaces, operators } = edit
@@ -91,28 +75,25 @@ export function runRulesOutsideClusters(edit: ClusterEdit): readonly RawFinding[
     schemaChanges[0]?.span ??
     (keyspaces.pairs[0]?.after ?? keyspaces.removed[0])?.nameSpan ??
     (operators.pairs[0]?.after ?? operators.removed[0])?.name.span
-  if (!errorSpan) return noFindings
-  return (allRules as readonly AnyRule[]).flatMap(rule =>
-    collectFindings(
-      rule,
-      () => rule.checkOutsideClusters?.(edit) ?? [],
-      () => errorSpan,
-      [],
-    ),
-  )
+  return errorSpan ? runHook(errorSpan, [], rule => rule.checkOutsideClusters?.(edit)) : noFindings
 }
 export function runRevisionRules(comparison: ModelComparison): readonly RawFinding[] {
   const [first] = [comparison.after, comparison.before].flatMap(({ parsed }) => parsed.values().next().value ?? [])
-  if (!first) return noFindings
+  return first ? runHook(createSpan(first.file, 0, 0), [], rule => rule.checkRevisions?.(comparison)) : noFindings
+}
+
+/** Calls an optional check of every rule that has it. */
+function runHook(
+  errorSpan: Span,
+  entities: readonly Entity[],
+  call: (rule: AnyRule) => Iterable<Violation> | undefined,
+): readonly RawFinding[] {
+  const getErrorSpan = () => errorSpan
   return (allRules as readonly AnyRule[]).flatMap(rule =>
-    collectFindings(
-      rule,
-      () => rule.checkRevisions?.(comparison) ?? [],
-      () => createSpan(first.file, 0, 0),
-      [],
-    ),
+    collectFindings(rule, () => call(rule) ?? [], getErrorSpan, entities),
   )
 }
+
 /**
  * Rules that are based on a node's settings. For another product's file, their findings would be guesses (see
  * `migration/unsupported-distribution`).
