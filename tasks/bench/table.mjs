@@ -191,7 +191,7 @@ export async function settledMemory(editor) {
 }
 
 /** Milliseconds of the processor that a program takes, from its start to its end. */
-function processorOf(words, times = 1, cwd = root) {
+export function processorOf(words, times = 1, cwd = root) {
   const before = processorOfChildren()
   for (let i = 0; i < times; i++) spawnSync(process.execPath, words, { cwd, maxBuffer: 2 ** 30 })
   return (processorOfChildren() - before) / times

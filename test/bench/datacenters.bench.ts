@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { healthyCluster } from '../fixture.ts'
-import { loadBenchTools, median } from './measure.ts'
+import { loadBenchTools, printRatio } from './measure.ts'
 
 const { processorOfCommand, rounds } = await loadBenchTools()
 
@@ -29,7 +29,6 @@ const [few, many] = [writeCluster(2), writeCluster(20)]
 for (const command of ['check', 'resilience']) {
   const run = (folder: string): number => processorOfCommand(folder, [command])
   const ratios = Array.from({ length: rounds }, () => run(many) / run(few))
-  const range = `${Math.min(...ratios).toPrecision(3)} to ${Math.max(...ratios).toPrecision(3)}`
   const label = `\`${command}\` on 20 datacenters with EACH_QUORUM and \`survives any 1 link\` (CPU time)`
-  console.log(`| ${label} | 2 datacenters | ${median(ratios).toPrecision(3)} | ${range} |`)
+  printRatio(label, '2 datacenters', ratios)
 }

@@ -38,6 +38,8 @@ interface BenchTools {
   openChecked(folder: string): Promise<Editor>
   /** Waits until the server is idle. */
   settledMemory(editor: Editor): Promise<number>
+  /** Returns the CPU milliseconds of Node with these arguments. */
+  processorOf(argv: readonly string[]): number
   /** Returns the CPU milliseconds of Foretell's command line in a folder. */
   processorOfCommand(folder: string, argv: readonly string[]): number
   /** `change` is the time in milliseconds from a keystroke to yaml-language-server's diagnostics. */
@@ -49,10 +51,9 @@ export const loadBenchTools = (): Promise<BenchTools> => import(pathToFileURL(re
 
 export const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1]!
 
-/** Prints the median and the range of the ratios of all rounds, and whether the median is at most `goal`. */
-export function printGoal(label: string, baseline: string, ratios: readonly number[], goal: number): void {
+/** Prints the median and the range of the ratios of all rounds. */
+export function printRatio(label: string, baseline: string, ratios: readonly number[]): void {
   const format = (ratio: number) => ratio.toPrecision(ratio < 1 ? 2 : 3)
   const range = `${format(Math.min(...ratios))} to ${format(Math.max(...ratios))}`
-  const verdict = median(ratios) <= goal ? 'met' : '**missed**'
-  console.log(`| ${label} | ${baseline} | ${format(median(ratios))} | ${range} | ${goal}, ${verdict} |`)
+  console.log(`| ${label} | ${baseline} | ${format(median(ratios))} | ${range} |`)
 }

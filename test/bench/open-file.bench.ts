@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { type Editor, loadBenchTools, median } from './measure.ts'
+import { type Editor, loadBenchTools, printRatio } from './measure.ts'
 
 const { rounds, workspaceOf } = await loadBenchTools()
 const { openEditor }: { openEditor(command: readonly string[], folder: string): Promise<Editor> } = await import(
@@ -39,7 +39,6 @@ const pairs = []
 for (let round = 0; round < rounds; round++) pairs.push([await measure(large), await measure(alone)] as const)
 for (const name of ['diagnostics', 'hover'] as const) {
   const ratios = pairs.map(([among, single]) => among[name] / single[name])
-  const [ratio, least, most] = [median(ratios), Math.min(...ratios), Math.max(...ratios)].map(value => value.toFixed(2))
   const label = `From the start until the open file's ${name}, among 5,000 nodes`
-  console.log(`| ${label} | the same file alone | ${ratio} | ${least} to ${most} |`)
+  printRatio(label, 'the same file alone', ratios)
 }

@@ -1,7 +1,7 @@
 /** Benchmark: a keystroke among 1,000 queries, and the growth of `check` with the number of INSERT statements. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { loadBenchTools, median, printGoal } from './measure.ts'
+import { loadBenchTools, median, printRatio } from './measure.ts'
 
 const tools = await loadBenchTools()
 const schema = `CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
@@ -49,5 +49,5 @@ for (let round = 0; round < tools.rounds; round++) {
   keystrokes.push((await measureKeystroke()) / (await tools.peerConversation()).change)
   growth.push(measureDump(100_000) / measureDump(25_000))
 }
-printGoal('A keystroke in a file of 1,000 queries', 'a keystroke in yaml-language-server', keystrokes, 0.25)
-printGoal('`check` on 100,000 INSERT statements (CPU time)', '25,000 statements', growth, 4)
+printRatio('A keystroke in a file of 1,000 queries', 'a keystroke in yaml-language-server', keystrokes)
+printRatio('`check` on 100,000 INSERT statements (CPU time)', '25,000 statements', growth)

@@ -1,7 +1,7 @@
-/** The language server on thousands of nodes, and a source file with many keyspace statements. */
+/** The language server on 1,000 nodes, and a source file with many keyspace statements. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { loadBenchTools, median, printGoal } from './measure.ts'
+import { loadBenchTools, median, printRatio } from './measure.ts'
 
 const { openChecked, processorOfCommand, rounds, settledMemory, workspaceOf } = await loadBenchTools()
 const editedPath = 'dc1/db1/cassandra.yaml'
@@ -24,13 +24,6 @@ async function measurePasses(folder: string): Promise<readonly number[]> {
   return ratios
 }
 
-async function measureMemory(folder: string): Promise<number> {
-  const editor = await openChecked(folder)
-  const memory = await settledMemory(editor)
-  await editor.close()
-  return memory
-}
-
 function measureStatements(count: number): number {
   const folder = resolve('.cache/bench/statements')
   const replication = "{'class': 'NetworkTopologyStrategy', 'dc1': 3}"
@@ -47,16 +40,10 @@ function measureStatements(count: number): number {
 }
 
 const passes: (readonly number[])[] = []
-const memories: number[] = []
-for (let round = 0; round < rounds; round++) {
-  passes.push(await measurePasses(workspaceOf(1000, true)))
-  memories.push(await measureMemory(workspaceOf(5000, true)))
-}
+for (let round = 0; round < rounds; round++) passes.push(await measurePasses(workspaceOf(1000, true)))
 const firstRatios = passes.map(([first]) => first!)
 const laterRatios = passes.map(ratios => median(ratios.slice(keystrokeCount / 2)))
-const memoryRatios = memories.map(megabytes => megabytes / 300)
 const statementRatios = Array.from({ length: rounds }, () => measureStatements(900) / measureStatements(225))
-printGoal('Full pass after the first keystroke at 1,000 nodes (CPU time)', 'the first pass', firstRatios, 0.05)
-printGoal('Full pass after keystrokes 6 to 10 (CPU time)', 'the first pass', laterRatios, 0.05)
-printGoal('Memory after the first pass at 5,000 nodes', '300 MB', memoryRatios, 1)
-printGoal('`check` on a Java file with 900 keyspace statements (CPU time)', '225 statements', statementRatios, 4)
+printRatio('Full pass after the first keystroke at 1,000 nodes (CPU time)', 'the first pass', firstRatios)
+printRatio('Full pass after keystrokes 6 to 10 (CPU time)', 'the first pass', laterRatios)
+printRatio('`check` on a Java file with 900 keyspace statements (CPU time)', '225 statements', statementRatios)

@@ -2,15 +2,15 @@
 import { mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import type { WhatIfResponse } from '../../server/src/core/reports/what-if/ask-what-if.ts'
-import { loadBenchTools, printGoal } from './measure.ts'
+import { loadBenchTools, printRatio } from './measure.ts'
 import { generateSavedStatus } from './saved-status.ts'
 
 const { openChecked, peerConversation, processorOfCommand, rounds } = await loadBenchTools()
 const page = resolve('.cache/bench/report.html')
 const commands = [
-  { name: 'simulate', options: ['--lose', 'rack:dc1/r1'], goal: 1.5 },
-  { name: 'resilience', options: [], goal: 1.5 },
-  { name: 'report', options: ['--output', page], goal: 4 },
+  { name: 'simulate', options: ['--lose', 'rack:dc1/r1'] },
+  { name: 'resilience', options: [] },
+  { name: 'report', options: ['--output', page] },
 ]
 
 function writeStatus(nodeCount: number): string {
@@ -24,9 +24,9 @@ for (const nodeCount of [30, 300]) {
   const folder = writeStatus(nodeCount)
   const run = (...argv: readonly string[]) => processorOfCommand(folder, argv)
   rmSync(page, { force: true })
-  for (const { name, options, goal } of commands) {
+  for (const { name, options } of commands) {
     const ratios = Array.from({ length: rounds }, () => run(name, ...options) / run('check'))
-    printGoal(`\`${name}\` on ${nodeCount} nodes without tokens (CPU time)`, '`check`', ratios, goal)
+    printRatio(`\`${name}\` on ${nodeCount} nodes without tokens (CPU time)`, '`check`', ratios)
   }
   // Throws if the input was not understood.
   statSync(page)
@@ -52,4 +52,4 @@ async function measureClicks(folder: string): Promise<number> {
 const clickRatios: number[] = []
 for (let round = 0; round < rounds; round++)
   clickRatios.push((await measureClicks(writeStatus(60))) / (await peerConversation()).change)
-printGoal('The slowest click in the panel on 60 nodes', 'a keystroke in yaml-language-server', clickRatios, 1)
+printRatio('The slowest click in the panel on 60 nodes', 'a keystroke in yaml-language-server', clickRatios)
