@@ -44,7 +44,7 @@ function missingWays(line, files) {
   const has = way => commands.has(way.split(' ')[1])
   return Object.keys(settingActivationOverrides).flatMap(name => {
     const { command } = findSettingNameInSeries(line, name) === undefined ? {} : getSettingActivation(line, name)
-    const ways = command?.replace(' or ', ' or nodetool ').split(' or ') ?? []
+    const ways = command?.call.replace(' or ', ' or nodetool ').split(' or ') ?? []
     return ways.filter(way => !has(way)).map(way => `${line}: ${name} is not changed by ${way}`)
   })
 }

@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest'
 import { liveSettings } from '../../server/src/core/catalog/live-settings-table.ts'
-import { getSettingActivation } from '../../server/src/core/catalog/setting-activation.ts'
+import { formatLiveCommand, getSettingActivation } from '../../server/src/core/catalog/setting-activation.ts'
 import { settingActivationOverrides } from '../../server/src/core/catalog/setting-activation-table.ts'
 import { findSettingNameInSeries } from '../../server/src/core/catalog/settings-catalog.ts'
 import { allVersionSeries } from '../../server/src/core/catalog/versions/version-series.ts'
@@ -28,8 +28,8 @@ test.each([
   ['3.11', 'seed_provider', 'restart'],
   ['4.0', 'seed_provider', 'nodetool reloadseeds'],
 ] as const)('%s %s: %s', (series, name, expected) => {
-  const { when, command = when } = getSettingActivation(series, name)
-  expect(command).toBe(expected)
+  const { when, command } = getSettingActivation(series, name)
+  expect(command ? formatLiveCommand(command) : when).toBe(expected)
 })
 
 test.each(allVersionSeries)('nodetool %s has every command and option that the table mentions', series => {
@@ -37,7 +37,7 @@ test.each(allVersionSeries)('nodetool %s has every command and option that the t
   for (const name of Object.keys({ ...liveSettings, ...settingActivationOverrides }).filter(setting =>
     findSettingNameInSeries(series, setting),
   )) {
-    const [program, command, ...args] = getSettingActivation(series, name).command?.split(' ') ?? []
+    const [program, command, ...args] = getSettingActivation(series, name).command?.call.split(' ') ?? []
     if (program !== 'nodetool') continue
     expect(optionsByCommand, name).toHaveProperty(command!)
     expect(optionsByCommand[command!], name).toEqual(expect.arrayContaining(args.filter(arg => arg.startsWith('-'))))

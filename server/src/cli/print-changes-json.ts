@@ -1,5 +1,6 @@
 /** JSON output of `foretell diff`, version 1. Scripts rely on this format, so any change to it needs a new version. */
 
+import { formatLiveCommand } from '../core/catalog/setting-activation.ts'
 import type { ChangeReport } from '../core/change-review/change-report.ts'
 import type { RevisionChange } from '../core/changes/change.ts'
 import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
@@ -54,7 +55,7 @@ function changeToJson(change: RevisionChange, formatPath: DiffOutputContext['for
     before,
     after,
     takesEffect,
-    ...(command === undefined ? {} : { command }),
+    ...(command === undefined ? {} : { command: formatLiveCommand(command) }),
     ...(override === undefined ? {} : { override }),
     ...(steps === undefined ? {} : { steps }),
     file: formatPath(span.file.path),

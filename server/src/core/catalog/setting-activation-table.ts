@@ -11,7 +11,14 @@
 import type { VersionSeries } from './versions/version-series.ts'
 
 type ActivationMethod =
-  'restart' | 'saved' | 'ordered' | 'ignored' | 'loses-data' | `nodetool ${string}` | `${string}MBean${string}`
+  | 'restart'
+  | 'saved'
+  | 'ordered'
+  | 'ignored'
+  | 'loses-data'
+  | `nodetool ${string}`
+  | `${string}MBean${string}`
+  | { readonly call: `nodetool ${string}`; readonly unit: string }
 
 /**
  * Keyed by the latest setting name (dotted for nested settings), then by the version series from which the entry
@@ -62,10 +69,10 @@ export const settingActivationOverrides: SettingActivationTable = {
   entire_sstable_stream_throughput_outbound: { '4.1': 'nodetool setstreamthroughput -e' },
   inter_dc_stream_throughput_outbound: {
     '3.11': 'nodetool setinterdcstreamthroughput',
-    '4.1': 'nodetool setinterdcstreamthroughput -m (in MiB/s)',
+    '4.1': { call: 'nodetool setinterdcstreamthroughput -m', unit: 'MiB/s' },
   },
   stream_throughput_outbound: {
     '3.11': 'nodetool setstreamthroughput',
-    '4.1': 'nodetool setstreamthroughput -m (in MiB/s)',
+    '4.1': { call: 'nodetool setstreamthroughput -m', unit: 'MiB/s' },
   },
 }

@@ -8,12 +8,20 @@ import type { VersionSeries } from './versions/version-series.ts'
 
 export interface SettingActivation {
   readonly when: 'live' | 'restart' | 'saved' | 'ordered' | 'ignored' | 'loses-data'
-  /**
-   * The command for a `live` setting, such as `nodetool setmaxhintwindow` or `JMX:
-   * FailureDetectorMBean.setPhiConvictThreshold`.
-   */
-  readonly command?: string
+  /** The command for a `live` setting. */
+  readonly command?: LiveCommand
 }
+
+export interface LiveCommand {
+  readonly tool: 'nodetool' | 'jmx' | 'cql'
+  /** Such as `nodetool setmaxhintwindow` or `FailureDetectorMBean.setPhiConvictThreshold`. */
+  readonly call: string
+  /** The unit of its argument, where that is easily mistaken. */
+  readonly unit?: string
+}
+
+export const formatLiveCommand = ({ tool, call, unit }: LiveCommand): string =>
+  `${tool === 'jmx' ? 'JMX: ' : ''}${call}${unit ? ` (in ${unit})` : ''}`
 
 /** Returns when a change to a setting takes effect. Accepts any name of the setting, dotted for a nested one. */
 export function getSettingActivation(series: VersionSeries, name: string): SettingActivation {
@@ -33,5 +41,6 @@ export function getSettingActivation(series: VersionSeries, name: string): Setti
     case 'loses-data':
       return { when: method }
   }
-  return { when: 'live', command: method.startsWith('nodetool') ? method : `JMX: ${method}` }
+  if (typeof method === 'object') return { when: 'live', command: { tool: 'nodetool', ...method } }
+  return { when: 'live', command: { tool: method.includes('MBean') ? 'jmx' : 'nodetool', call: method } }
 }

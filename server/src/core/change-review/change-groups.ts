@@ -4,6 +4,7 @@
  * with its old and new value.
  */
 
+import type { LiveCommand } from '../catalog/setting-activation.ts'
 import { type ChangeEffect, changeEffects, type RevisionChange } from '../changes/change.ts'
 import type { MovedData } from '../changes/moved-data.ts'
 import { groupBy } from '../collections/group-by.ts'
@@ -233,12 +234,9 @@ function formatChangeKey({ kind, key }: RevisionChange): string {
   return kind === 'release' ? 'Cassandra version' : key
 }
 
-/** Describes how to use a `RevisionChange.command`, which is a nodetool command or a JMX operation. */
-function describeLiveCommand(command: string): string {
-  const jmxPrefix = 'JMX: '
-  if (command.startsWith(jmxPrefix))
-    return `To apply the change without a restart, call ${code(command.slice(jmxPrefix.length))} over JMX on each node.`
-  return `To apply the change without a restart, use ${code(command)} on each node.`
+function describeLiveCommand({ tool, call, unit }: LiveCommand): string {
+  const action = tool === 'jmx' ? `call ${code(call)} over JMX` : `use ${code(call)}${unit ? ` (in ${unit})` : ''}`
+  return `To apply the change without a restart, ${action} on each node.`
 }
 
 /** Returns true if the report has no changes or findings. Parts of the edit may still not have been analyzed. */

@@ -4,6 +4,7 @@
  * from them.
  */
 
+import type { LiveCommand } from '../catalog/setting-activation.ts'
 import type { Node } from '../model/node/node.ts'
 import type { Span } from '../source/span.ts'
 import type { SchemaObjectKind } from '../syntax/cql/schema-operations.ts'
@@ -72,7 +73,7 @@ export interface RevisionChange {
   readonly after: string | undefined
   readonly takesEffect: ChangeEffect
   /** The command that applies the change without a restart, such as `nodetool setmaxhintwindow`. */
-  readonly command?: string
+  readonly command?: LiveCommand
   /** The option that would let the node start anyway. */
   readonly override?: string
   readonly span: Span

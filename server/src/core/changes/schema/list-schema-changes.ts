@@ -175,7 +175,7 @@ function createAttributeRow(change: AttributeChange): Row {
     before,
     after,
     takesEffect: isAlterable ? 'live' : 'ignored',
-    ...(isAlterable ? { command } : {}),
+    ...(isAlterable ? { command: { tool: 'cql', call: command } } : {}),
     description: joinSentences(
       isNewColumn ? `${subject} is new.` : subject + difference,
       attribute.name === 'default_time_to_live' &&

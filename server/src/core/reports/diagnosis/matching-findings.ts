@@ -1,10 +1,12 @@
 /** Selects the findings that bear on an error: by the rules of its causes, by its words, and by its kind. */
+import { unique } from '../../collections/lists.ts'
 import type { Finding, FindingOccurrence } from '../../findings/finding.ts'
 import { getRuleGroup } from '../../help/documentation-url.ts'
 import type { ErrorFacts } from '../../help/errors/error-facts.ts'
 import type { ErrorKind } from '../../help/errors/known-error.ts'
 import type { ErrorReading } from '../../help/errors/recognize-error.ts'
 import { getDriver } from '../../model/client/client.ts'
+import type { Entity } from '../../model/entity.ts'
 import { offsetToPosition } from '../../source/line-index.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { type LineScorer, namedScore } from './message-words.ts'
@@ -37,9 +39,10 @@ export function matchFindings(
       finding => !concernsOtherKeyspace(finding, keyspaces) && !concernsOtherDriver(finding, snapshot, error.facts),
     )
     .map(finding => {
+      const names = listEntities(finding).flatMap(getName)
       const scored = finding.occurrences.map(occurrence => {
         const { file, start } = occurrence.span
-        return { occurrence, points: score(file, offsetToPosition(file, start).line, listNames(finding, '')) }
+        return { occurrence, points: score(file, offsetToPosition(file, start).line, names) }
       })
       const best = scored.reduce((a, b) => (b.points > a.points ? b : a))
       const isOfKind = kindFilters[error.kind]?.(finding, snapshot) ?? false
@@ -81,27 +84,23 @@ const kindFilters: { readonly [K in ErrorKind]?: (finding: Finding, snapshot: Sn
 }
 
 function concernsOtherKeyspace(finding: Finding, keyspaces: readonly string[]): boolean {
-  const names = keyspaces.length > 0 ? listNames(finding, 'keyspace:') : []
+  const isKeyspace = (entity: Entity) => (entity.kind === 'missing' ? entity.expectedKind : entity.kind) === 'keyspace'
+  const names = keyspaces.length > 0 ? listEntities(finding).filter(isKeyspace).flatMap(getName) : []
   return names.length > 0 && !names.some(name => keyspaces.includes(name))
-}
-
-/** The start of `DriverTraits.name` for each driver that Foretell reads. */
-const driverNames: { readonly [D in NonNullable<ErrorFacts['driver']>]?: string } = {
-  java: 'Java',
-  python: 'Python',
-  go: 'gocql',
-  node: 'Node',
 }
 
 function concernsOtherDriver(finding: Finding, { clients }: Snapshot, { driver }: ErrorFacts): boolean {
   if (!driver || !isInGroup(finding, 'client')) return false
-  const others = Object.values(driverNames).filter(name => name !== driverNames[driver])
   const owners = clients.filter(({ span }) => span.file.path === finding.span.file.path)
-  return owners.length > 0 && owners.every(client => others.some(name => getDriver(client).name.startsWith(name)))
+  return owners.length > 0 && owners.every(client => getDriver(client).family !== driver)
 }
 
-/** Lists the names of a finding's entities, without their kinds and clusters. */
-function listNames(finding: Finding, kindPrefix: string): readonly string[] {
-  const names = finding.names().filter(name => name.startsWith(kindPrefix) && !name.startsWith('file:'))
-  return names.flatMap(name => name.split(/[:/]/).slice(-1))
+const listEntities = ({ occurrences }: Finding): readonly Entity[] =>
+  unique(occurrences.flatMap(({ entities, relatedEntities }) => [...entities, ...relatedEntities]))
+
+/** Returns the name by which a message may mention an entity. */
+function getName(entity: Entity): string | readonly never[] {
+  if (entity.kind === 'table') return entity.table.name.value
+  if ('text' in entity) return entity.text
+  return 'name' in entity && typeof entity.name === 'string' ? entity.name : []
 }

@@ -9,7 +9,6 @@ import { getNodeSettingName, getRawNodeSetting, getSetting } from '../../model/n
 import { findObservedSetting, findPrintedSetting } from '../../model/observed/observed-settings.ts'
 import { type Known, knownValue } from '../../source/fact.ts'
 import { isDeploymentDefault } from '../../source/rendered-file.ts'
-import { substringBefore } from '../../strings/trim.ts'
 import type { SettingsOutput } from '../../syntax/saved-output/saved-output.ts'
 import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import type { SettingValue } from '../../validation/cassandra-yaml/settings/effective-setting.ts'
@@ -145,14 +144,14 @@ function* checkSetting(node: Node, name: string): Iterable<Violation> {
   const { output, cause } = drift
   const command =
     name === 'hinted_handoff_disabled_datacenters' && String(configured.value) === ''
-      ? 'nodetool enablehintsfordc'
+      ? { tool: 'nodetool', call: 'nodetool enablehintsfordc' }
       : getSettingActivation(node.version.series, name).command
   const printed = findPrintedSetting(output, name)!
   const fileName = getNodeSettingName(node, name)
   const fileText = knownValue(getRawNodeSetting(node, name))
   const runningText = output.settings.find(setting => setting.name.value === fileName)?.value.value
   const shownName = runningText === undefined ? printed.name : fileName
-  const application = command?.startsWith('nodetool') ? code(substringBefore(command, ' (')) : 'a restart'
+  const application = command?.tool === 'nodetool' ? code(command.call) : 'a restart'
   yield {
     span: configured.span ?? node.span,
     ...describeSettingDrift(node, {

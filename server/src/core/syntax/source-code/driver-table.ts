@@ -31,6 +31,7 @@ export type DriverPolicy = 'default' | 'basic' | 'inferring' | 'preferring' | 'c
 /** What findings and simulations need to know about a driver. */
 export interface DriverTraits {
   readonly name: string
+  readonly family: 'java' | 'python' | 'go' | 'node'
   readonly datacenterOption: string
   /** The code that keeps coordinators in the datacenter `DC`. */
   readonly localPolicy: string
@@ -56,6 +57,7 @@ export interface Driver extends DriverTraits {
 
 const python: Driver = {
   name: 'Python driver',
+  family: 'python',
   languages: ['python'],
   imports: /from cassandra(?:\.\w{1,30}){0,3} import|import (?:[\w.]{1,30}, ){0,9}cassandra\b/g,
   defaultLevel: 'LOCAL_ONE',
@@ -91,6 +93,7 @@ const python: Driver = {
 
 const node: Driver = {
   name: 'Node.js driver 4',
+  family: 'node',
   languages: ['javascript'],
   imports: /["']cassandra-driver["'/]/g,
   defaultLevel: 'LOCAL_ONE',
@@ -123,6 +126,7 @@ const node: Driver = {
 
 export const gocql: Driver = {
   name: 'gocql',
+  family: 'go',
   languages: ['go'],
   imports: /"github\.com\/(?:gocql\/gocql|apache\/cassandra-gocql-driver\/v2)"/g,
   defaultLevel: 'QUORUM',
@@ -156,6 +160,7 @@ export const gocql: Driver = {
 
 export const java4: Driver = {
   name: 'Java driver 4',
+  family: 'java',
   languages: ['java', 'kotlin', 'scala'],
   imports: /import (?:static )?com\.datastax\.oss\.driver\./g,
   defaultLevel: 'LOCAL_ONE',
