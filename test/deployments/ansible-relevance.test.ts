@@ -36,6 +36,16 @@ test.each<readonly [string, ProjectFiles]>([
     'a variable in a YAML inventory',
     generic(writeTarget, { hosts: undefined, 'hosts.yml': `db:\n  hosts:\n    db1:\n      ${target}` }),
   ],
+  [
+    'a variable of the play',
+    generic(write('/etc/{{ name }}.yaml'), {
+      'site.yml': '- hosts: db\n  vars:\n    name: cassandra\n  roles: [service]\n',
+    }),
+  ],
+  [
+    'a parameter of the role',
+    generic(writeTarget, { 'site.yml': `- hosts: db\n  roles:\n    - role: service\n      ${target}` }),
+  ],
   ['a default', generic(writeTarget, { 'roles/service/defaults/main.yml': target })],
   [
     'a chain of variables',

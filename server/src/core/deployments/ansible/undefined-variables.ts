@@ -3,6 +3,7 @@
  * of another source leaves it listed as not analyzed only.
  */
 
+import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
@@ -80,6 +81,8 @@ function listMentions({ text }: SourceFile, name: string): readonly Mention[] {
 
 const isDefinition = ({ after }: Mention): boolean => /^["']? {0,3}(?::|=(?!=))/.test(after)
 
+const passesVariables = memoize(({ text }: SourceFile): boolean => passesExtraVariables(text))
+
 /** Checks for a definition that no run has seen, for a check that the variable was passed, and for extra variables. */
 function mayBeDefinedElsewhere(
   name: string,
@@ -89,7 +92,7 @@ function mayBeDefinedElsewhere(
   return workspaceFiles.some(file => {
     const mentions = listMentions(file, name)
     if (mentions.some(({ after }) => /^ {0,3}\| {0,3}mandatory/.test(after))) return true
-    const hasExtraVariables = passesExtraVariables(file.text)
+    const hasExtraVariables = passesVariables(file)
     if (hasExtraVariables && /(?:-e|extra-vars)[ ="']{0,3}[@$]/.test(file.text)) return true
     const kind = detectFileKindByName(file.path)
     const isConfiguration = kind !== undefined && kind !== 'image-script' && !ansibleFiles.all.includes(file)

@@ -19,33 +19,36 @@ export interface NameFlow {
   /** The variables and aliases that the line reads. */
   readonly reads: readonly string[]
   /** The variables and anchors whose value the line is a part of. */
-  readonly defines: readonly string[]
+  readonly listDefined: () => readonly string[]
 }
 
 interface Line {
   readonly text: string
   readonly indent: number
+  /** The line that this one is indented under. */
+  readonly parent: Line | undefined
 }
 
 export const listNameFlows = memoize((file: SourceFile): readonly NameFlow[] => {
   const flows: NameFlow[] = []
-  const path: Line[] = []
+  let last: Line | undefined
   let isInExpression = false
   let isMapping: boolean | undefined
   for (const { 0: text, index: start } of file.text.matchAll(/.+/g)) {
     const indent = text.search(/[^\s-]/)
     if (indent < 0 || text[indent] === '#') continue
     isMapping ??= !text.trimStart().startsWith('-')
-    while (path.length > 0 && path.at(-1)!.indent >= indent) path.pop()
-    path.push({ text, indent })
+    while (last && last.indent >= indent) last = last.parent
+    const line: Line = { text, indent, parent: last }
+    last = line
     const codeStart: number = isInExpression ? 0 : text.search(/\{[{%]|(?:^|[\s[,])\*\w/)
     const hasNamePart = fileNamePartPattern.test(text)
     if (codeStart < 0 && !hasNamePart) continue
     const [opening, closing] = [findLast(text, '{{', '{%'), findLast(text, '}}', '%}')]
     if (opening !== closing) isInExpression = opening > closing
     const code = codeStart < 0 ? '' : text.slice(codeStart).replace(/\}\}[^{]*/g, ' ')
-    const defines = listDefinedNames(path, isMapping)
-    flows.push({ start, end: start + text.length, hasNamePart, reads: listNames(code), defines })
+    const listDefined = () => listDefinedNames(line, isMapping!)
+    flows.push({ start, end: start + text.length, hasNamePart, reads: listNames(code), listDefined })
   }
   return flows
 })
@@ -57,16 +60,21 @@ const listNames = (text: string): readonly string[] => text.match(/\b[a-z_]\w*/g
 
 /** The keywords under which any key may be a variable. Elsewhere, only the outermost keys of a mapping are. */
 const variableHolders = ['vars', 'set_fact', 'hosts', 'roles', 'dependencies', 'include']
-const keywords = new Set([...variableHolders, 'role', 'name', 'when', 'tags', 'groups'])
+const keywords = new Set([...variableHolders, 'when', 'tags', 'groups'])
 
 const readLine = memoize(({ text }: Line) => ({
-  keys: [...text.matchAll(/\b([a-z_]\w*)["']?[ \t]?[:=]/gi)].map(match => match[1]!),
+  // In an item of a list, `role` and `name` say which role is meant.
+  keys: [...text.replace(/^[ \t]*-[ \t{]*(?:role|name)\b/, '').matchAll(/\b([a-z_]\w*)["']?[ \t]?[:=]/gi)].map(
+    match => match[1]!,
+  ),
   anchors: [...text.matchAll(/[ \t]&(\w+)/g)].map(match => match[1]!),
 }))
 
-function listDefinedNames(path: readonly Line[], isMapping: boolean): readonly string[] {
+function listDefinedNames(last: Line, isMapping: boolean): readonly string[] {
+  const path: Line[] = []
+  for (let line: Line | undefined = last; line; line = line.parent) path.push(line)
   let holdsVariables = false
-  return path.flatMap((line, depth) => {
+  return path.reverse().flatMap((line, depth) => {
     const { keys, anchors } = readLine(line)
     holdsVariables ||= keys.some(key => variableHolders.includes(key))
     const areVariables = holdsVariables || (depth === 0 && isMapping)
@@ -81,9 +89,10 @@ export function findNodeVariables(files: readonly SourceFile[]): ReadonlySet<str
   const names = new Set(builtInCarriers)
   const readers = new Map<string, NameFlow[]>()
   for (const flow of files.flatMap(listNameFlows))
-    if (flow.hasNamePart) for (const name of flow.defines) names.add(name)
+    if (flow.hasNamePart) for (const name of flow.listDefined()) names.add(name)
     else for (const name of flow.reads) addToGroup(readers, name, flow)
   // The loop also visits the names that it adds.
-  for (const name of names) for (const flow of readers.get(name) ?? []) for (const next of flow.defines) names.add(next)
+  for (const name of names)
+    for (const flow of readers.get(name) ?? []) for (const next of flow.listDefined()) names.add(next)
   return names
 }

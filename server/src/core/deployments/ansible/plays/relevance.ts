@@ -5,7 +5,7 @@
  * - its path or text names Cassandra, WireGuard, a repair or a file of a node,
  * - it reads a variable that may carry the name of such a file (`name-flow.ts`),
  * - it may copy a folder that holds a file of a node, or
- * - the play or file that leads to it concerns them.
+ * - the task that includes it concerns them. The roles of a play are each judged by themselves.
  *
  * The roles of programs with files of the same names, such as Elasticsearch, concern them only by naming Cassandra.
  *

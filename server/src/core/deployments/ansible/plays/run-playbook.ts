@@ -99,7 +99,7 @@ function runPlay(play: Play, imports: TaskScope): void {
   scope.playState.loadVariables = () =>
     loadPlayVariables(play, scope, targets, [...playVariables, createHostListVariables(hosts, run)])
   runTasks(play.preTasks, scope, targets)
-  runRoles(play.roles, scope, targets)
+  runRoles(play.roles, { ...scope, concernsNodes: false }, targets)
   runTasks(play.tasks, scope, targets)
   for (const runRoleHandlers of [...scope.playState.handlers]) runRoleHandlers()
   runHandlers(play.handlers, scope, targets)

@@ -57,14 +57,16 @@ export function readChartReleases(
   files: readonly SourceFile[],
   context: HelmContext,
 ): readonly HelmRelease[] {
-  const basePath = joinPath(dirName(chartFile.path), 'values.yaml')
+  const folder = dirName(chartFile.path)
+  const basePath = joinPath(folder, 'values.yaml')
   const overlays = files.filter(
     ({ path }) =>
+      path.startsWith(folder) &&
       (findOverlayName(path, basePath) !== undefined || isInEnvironmentFolder(path, basePath)) &&
       !context.usedPaths.has(path),
   )
   for (const { path } of overlays) context.usedPaths.add(path)
-  const requirementsPath = joinPath(dirName(chartFile.path), 'requirements.yaml')
+  const requirementsPath = joinPath(folder, 'requirements.yaml')
   // Only a chart that is the database, or depends on others, needs its values parsed.
   if (!context.byPath.get(requirementsPath) && !/dependencies|cassandra/.test(chartFile.text)) {
     for (const path of [chartFile.path, basePath]) if (context.byPath.get(path)) context.usedPaths.add(path)
