@@ -113,20 +113,20 @@ test.each([
   expect(summarizeProject(files).tokens).toBe(tokens)
 })
 
-/** Running these would exceed the limit on tasks. */
+/** Parsing these exceeds a limit. */
 const millionTasks = [
   '- &t0 { template: { src: a.j2, dest: "{{ root }}" } }',
   ...[0, 1, 2, 3, 4, 5].map(level => `- &t${level + 1} { block: [${Array(10).fill(`*t${level}`).join(', ')}] }`),
 ].join('\n')
 
-test('a million tasks that concern the nodes are not analyzed', () => {
-  expect(summarizeProject(createProject({ [mainTasks]: millionTasks })).notAnalyzed).toHaveLength(1)
+test('a million tasks that concern the nodes exceed a limit', () => {
+  expect(() => summarizeProject(createProject({ [mainTasks]: millionTasks }))).toThrow('more than')
 })
 
 test.each([
   ['a playbook of its own', 'web.yml', ''],
   ['the playbook of the nodes', 'site.yml', '- hosts: cassandra\n  roles: [cassandra]\n'],
-])('an unrelated role in %s is not run', (_, playbook, rest) => {
+])('an unrelated role in %s is not even parsed', (_, playbook, rest) => {
   const files = createProject({
     [playbook]: `- hosts: all\n  roles: [web]\n${rest}`,
     'roles/web/tasks/main.yml': millionTasks,
