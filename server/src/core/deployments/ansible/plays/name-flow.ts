@@ -86,13 +86,17 @@ function listDefinedNames(last: Line, isMapping: boolean): readonly string[] {
 const builtInCarriers = ['vars', 'group_names']
 
 export function findNodeVariables(files: readonly SourceFile[]): ReadonlySet<string> {
-  const names = new Set(builtInCarriers)
+  const flows = files.flatMap(listNameFlows)
   const readers = new Map<string, NameFlow[]>()
-  for (const flow of files.flatMap(listNameFlows))
-    if (flow.hasNamePart) for (const name of flow.listDefined()) names.add(name)
-    else for (const name of flow.reads) addToGroup(readers, name, flow)
-  // The loop also visits the names that it adds.
-  for (const name of names)
-    for (const flow of readers.get(name) ?? []) for (const next of flow.listDefined()) names.add(next)
+  for (const flow of flows) for (const name of flow.reads) addToGroup(readers, name, flow)
+  const carriers = new Set(flows.filter(({ hasNamePart }) => hasNamePart))
+  const names = new Set<string>()
+  const add = (name: string): void => {
+    if (!names.has(name)) for (const reader of readers.get(name) ?? []) carriers.add(reader)
+    names.add(name)
+  }
+  builtInCarriers.forEach(add)
+  // The loop also visits the lines that it adds.
+  for (const flow of carriers) flow.listDefined().forEach(add)
   return names
 }
