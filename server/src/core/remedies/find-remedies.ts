@@ -16,8 +16,8 @@ import { findBlocker } from './blockers.ts'
 import type { Remedy } from './describe-remedy.ts'
 import { combineGoals, createAssertionGoal, createFindingGoal, type Goal } from './goals.ts'
 import { explainWhyNoRfWorks } from './obstacles.ts'
-import { applyChange, listLevelChanges } from './remedy-change.ts'
-import { countMachines, searchRemedies } from './search-remedies.ts'
+import { applyChange, listLevelChanges, type RemedyChange } from './remedy-change.ts'
+import { canReachWithout, countMachines, searchRemedies } from './search-remedies.ts'
 import { listAssertions } from './side-effects.ts'
 
 export interface RemedySearch {
@@ -115,14 +115,17 @@ function joinGoals(required: readonly Goal[], optional: readonly Goal[] = []): S
       solution = { goals, remedies: solution.remedies }
       continue
     }
-    const { remedies } = searchRemedies(combineGoals(goals))
-    if (remedies[0] && !(first && optional.includes(goal) && isDearer(remedies[0], first)))
-      solution = { goals, remedies }
+    const joint = combineGoals(goals)
+    const limit = optional.includes(goal) ? first : undefined
+    // Most optional goals are too dear, which the few cheap candidates show.
+    if (limit && !canReachWithout(joint, change => isDearer(change, limit))) continue
+    const { remedies } = searchRemedies(joint)
+    if (remedies[0] && !(limit && isDearer(remedies[0].change, limit))) solution = { goals, remedies }
   }
   return solution
 }
 
-const isDearer = (remedy: Remedy, other: Remedy): boolean =>
-  countMachines(remedy) > countMachines(other) || countLevels(remedy) > countLevels(other)
-
-const countLevels = ({ target, change }: Remedy): number => listLevelChanges(target.keyspace, change).length
+function isDearer(change: RemedyChange, other: Remedy): boolean {
+  const countLevels = (some: RemedyChange): number => listLevelChanges(other.target.keyspace, some).length
+  return countMachines({ change }) > countMachines(other) || countLevels(change) > countLevels(other.change)
+}

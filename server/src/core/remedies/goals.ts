@@ -23,7 +23,7 @@ import { changeRequest, type RequestSelection, selectKeyspaceRequests } from '..
 import { type KeyspaceRequest, listKeyspaceRequests } from '../simulation/requests/workload-requests.ts'
 import { computeTolerance } from '../simulation/tolerance/compute-tolerance.ts'
 import type { ToleranceOptions } from '../simulation/tolerance/tolerance.ts'
-import { runKeyspaceRules } from '../workspace/check-subjects.ts'
+import { runKeyspaceRule } from '../workspace/check-subjects.ts'
 import type { LayoutMove } from './layout-candidates.ts'
 import type { ChangeTarget } from './remedy-change.ts'
 import { createCandidateTest, createRotatingSearch, getCluster, mayFail } from './request-checks.ts'
@@ -180,7 +180,7 @@ export function createFindingGoal(finding: Pick<RawFinding, 'rule' | 'severity' 
     (other.workload?.config?.span === workload.config?.span &&
       other.workload?.config?.levelsFrom?.profile.name === workload.config?.levelsFrom?.profile.name &&
       sharesOperation(other.use))
-  const listReported = (subject: Keyspace) => runKeyspaceRules(subject).filter(other => other.rule === rule)
+  const listReported = (subject: Keyspace) => runKeyspaceRule(subject, rule).filter(other => other.rule === rule)
   // Another workload can hide that of a client at the same level, which would then be reported instead.
   const count = (subject: Keyspace): number =>
     listReported(subject).filter(other => other.severity === severity && sharesOperation(other.goal?.use)).length

@@ -39,6 +39,9 @@ const remedyKinds: readonly RemedyKind[] = (['raise', undefined, 'lower', 'nodes
   .flatMap(layout => clientMoves.map((clients): RemedyKind => (layout ? { layout, clients } : { clients })))
   .sort((a, b) => Number(needsMachines(a)) - Number(needsMachines(b)) || listMoves(a).length - listMoves(b).length)
 
+const listKinds = ({ moves }: Goal): readonly RemedyKind[] =>
+  remedyKinds.filter(kind => listMoves(kind).every(move => moves.includes(move)))
+
 const maxRemedies = 3
 
 interface FoundRemedy {
@@ -47,7 +50,7 @@ interface FoundRemedy {
   readonly givesMajority: boolean
 }
 
-export const countMachines = ({ change }: Remedy): number => change.addNodes?.length ?? 0
+export const countMachines = ({ change }: Pick<Remedy, 'change'>): number => change.addNodes?.length ?? 0
 
 export const searchRemedies = memoizeWithKey(search, ({ keyspace, key }) => [keyspace, key])
 
@@ -57,9 +60,8 @@ function search(goal: Goal): SearchResult {
   // Only the first rejection is reported, so it does not matter whether a later one would have reached the goal.
   const isFutile: CandidateTest = (change, changed) =>
     rejection !== undefined && !checkConsistency(goal, change, changed).ok
-  for (const kind of remedyKinds) {
-    if (!listMoves(kind).every(move => goal.moves.includes(move)) || found.some(other => makesNeedless(other, kind)))
-      continue
+  for (const kind of listKinds(goal)) {
+    if (found.some(other => makesNeedless(other, kind))) continue
     for (const [change, changed] of listReachingChanges(goal, kind, isFutile)) {
       const effects = checkSideEffects(goal, change, changed)
       if (!effects.ok) {
@@ -97,6 +99,10 @@ function makesNeedless({ kind: made, remedy, givesMajority }: FoundRemedy, kind:
 /** Checks whether a change of the replicas or nodes alone reaches the goal, whatever else it does. */
 export const canReachWith = (goal: Goal, layout: LayoutMove): boolean =>
   !listReachingChanges(goal, { layout, clients: [] }).next().done
+
+/** Checks whether a change that is not excluded reaches the goal, whatever else it does. */
+export const canReachWithout = (goal: Goal, isExcluded: (change: RemedyChange) => boolean): boolean =>
+  listKinds(goal).some(kind => !listReachingChanges(goal, kind, isExcluded).next().done)
 
 type CandidateTest = (change: RemedyChange, changed: Keyspace) => boolean
 

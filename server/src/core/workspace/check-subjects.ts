@@ -3,7 +3,7 @@
  * findings, such as supersession, are handled later.
  */
 
-import { lazy, memoize, memoizeGenerator } from '../cache/memoize.ts'
+import { lazy, memoize, memoizeByKey, memoizeGenerator } from '../cache/memoize.ts'
 import type { CassandraVersion } from '../catalog/cassandra-version.ts'
 import type { ChangedCluster, ClusterEdit, ModelComparison } from '../changes/comparison.ts'
 import type { BeforeAfter } from '../changes/match-by-keys.ts'
@@ -112,6 +112,10 @@ export const runMeshRules = memoize((mesh: Mesh) => checkSubject('mesh', mesh, u
 export const runProjectConfigRules = (project: ProjectSubject, workspace: WorkspaceContext): readonly RawFinding[] =>
   checkSubject('foretell', { ...project, workspace }, undefined)
 export const runKeyspaceRules = memoize((keyspace: Keyspace) => checkSubject('keyspace', keyspace, keyspace.version))
+export const runKeyspaceRule = memoizeByKey((keyspace: Keyspace, id: string): readonly RawFinding[] => {
+  const context = { scope: 'keyspace', subject: keyspace, version: keyspace.version, entities: [keyspace] } as const
+  return getChecks('keyspace').flatMap(ruleCheck => (ruleCheck.rule.id === id ? runCheck(ruleCheck, context) : []))
+})
 export const runChangeRules = memoize((change: ChangedCluster) => checkSubject('change', change, change.after.version))
 const checkDatacenter = memoize((datacenter: Datacenter) =>
   checkSubject('datacenter', datacenter, datacenter.cluster.version),
