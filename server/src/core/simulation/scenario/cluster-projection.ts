@@ -16,7 +16,7 @@ import {
 import type { RingAllocation } from '../../analysis/ring/sampled-rings.ts'
 import { resolveTokenRing } from '../../analysis/ring/token-ring.ts'
 import { LruCache } from '../../cache/lru-cache.ts'
-import { memoize, memoizeWithKey } from '../../cache/memoize.ts'
+import { lazy, memoize, memoizeWithKey } from '../../cache/memoize.ts'
 import { isDeepEqual } from '../../collections/deep-equal.ts'
 import { omitUndefined } from '../../collections/omit-undefined.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
@@ -133,13 +133,19 @@ function createAnalysisInput(cluster: Cluster): AnalysisInput {
 export const getClusterAnalysisInput: (cluster: Cluster) => ClusterAnalysisInput = memoize(cluster => {
   const nodes = [...mapNodesToDatacenters(cluster).keys()]
   const { keyspaces, missing } = projectKeyspaces(cluster)
-  const joining = findJoiningNodes(cluster)
+  // Only reports read these, and a search for remedies projects hundreds of clusters.
+  const getAssuming = lazy(() => listAssumptions(nodes, findJoiningNodes(cluster), keyspaces))
+  const getUnknown = lazy(() => [...listMissingFacts(cluster, nodes), ...missing])
   return {
     ...getAnalysisInput(cluster),
     nodes,
     keyspaces,
-    assuming: listAssumptions(nodes, joining, keyspaces),
-    unknown: [...listMissingFacts(cluster, nodes), ...missing],
+    get assuming() {
+      return getAssuming()
+    },
+    get unknown() {
+      return getUnknown()
+    },
   }
 })
 
