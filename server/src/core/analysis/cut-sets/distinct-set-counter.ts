@@ -6,6 +6,21 @@
 /** Counting stops above this many distinct sets, and the count is then reported as null. */
 export const maxCountedSets = 100_000
 
+/**
+ * Counts the sets of `size` units whose weights add up to at least `minWeight`, without listing them. With many
+ * datacenters, a single range has more cut sets than `maxCountedSets`.
+ */
+export function countSetsByWeight(weights: Iterable<number>, size: number, minWeight: number): number {
+  // By the number of units and their total weight, which is capped at `minWeight`.
+  const counts = Array.from({ length: size + 1 }, () => new Float64Array(minWeight + 1))
+  counts[0]![0] = 1
+  for (const weight of weights)
+    for (let units = size; units > 0; units--)
+      for (let total = 0; total <= minWeight; total++)
+        counts[units]![Math.min(minWeight, total + weight)]! += counts[units - 1]![total]!
+  return counts[size]![minWeight]!
+}
+
 /** Adds a set, encoded as an integer below `keyCount`, and returns the number of distinct sets added so far. */
 export type DistinctSetCounter = (key: number) => number
 

@@ -8,7 +8,12 @@
 
 import { memoize, memoizeWithKey } from '../../cache/memoize.ts'
 import { sumBy } from '../../collections/lists.ts'
-import { createCutSetEncoder, createDistinctCutSetCounter, maxCountedSets } from './distinct-set-counter.ts'
+import {
+  countSetsByWeight,
+  createCutSetEncoder,
+  createDistinctCutSetCounter,
+  maxCountedSets,
+} from './distinct-set-counter.ts'
 import {
   type CutCondition,
   maxListedSets,
@@ -154,7 +159,15 @@ function countDistinctSubsets(matrices: readonly ReplicaMatrix[], size: number):
   }
   for (const matrix of matrices) {
     const rowUnits = new Int32Array(sumBy(matrix.blocks, block => countColumns(block)))
-    if (rowUnits.length < size) continue
+    if (rowUnits.length < size || matrix.rowCount === 0) continue
+    if (
+      countSetsByWeight(
+        rowUnits.map(() => 1),
+        size,
+        0,
+      ) > maxCountedSets
+    )
+      return maxCountedSets + 1
     for (let row = 0; row < matrix.rowCount; row++) {
       readSortedRow(matrix, row, rowUnits)
       addSubsets(rowUnits)

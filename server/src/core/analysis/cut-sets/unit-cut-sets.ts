@@ -8,7 +8,12 @@
  */
 
 import { sumBy } from '../../collections/lists.ts'
-import { createCutSetEncoder, createDistinctCutSetCounter, maxCountedSets } from './distinct-set-counter.ts'
+import {
+  countSetsByWeight,
+  createCutSetEncoder,
+  createDistinctCutSetCounter,
+  maxCountedSets,
+} from './distinct-set-counter.ts'
 import { compareFailureUnitSets, keepFirstCutSets } from './node-cut-sets.ts'
 import { type CutCondition, maxListedSets, type ReplicaMatrix, type UnitCutSets } from './replica-matrix.ts'
 
@@ -141,6 +146,11 @@ function countDistinctSets(conditions: readonly CutCondition[], size: number): n
     for (let i = 0; i < matrix.rowCount; i++) {
       readRow(matrix, i, row)
       const target = { size, replicasToFail: row.replicaCount - needed(row.replicaCount) + 1 }
+      if (
+        i === 0 &&
+        countSetsByWeight(row.weights.subarray(0, row.unitCount), size, target.replicasToFail) > maxCountedSets
+      )
+        return maxCountedSets + 1
       const isWithinLimit = forEachCutSet(row, target, set, () => {
         count = add(encoder.encodePrefix(set) + set[size - 1]!)
         return count <= maxCountedSets
