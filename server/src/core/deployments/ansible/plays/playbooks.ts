@@ -53,9 +53,12 @@ export interface RoleReference extends AnsibleTaskContext {
 const playKeyPattern = /^(?:-[ \t]+|[ \t]+)["']?(?:hosts|(?:ansible\.builtin\.)?import_playbook)["']?[ \t]*:/m
 const importKeyPattern = /^(?:ansible\.builtin\.)?(?:import_playbook|include)$/
 
+/** Helm values have a key `hosts` too, but no list comes before their first key. */
+const startsWithKey = (text: string): boolean => /^\w/.test(/^\w|^\ufeff?[ \t]{0,99}(?:-\s|\[)/m.exec(text)?.[0] ?? '')
+
 /** Parses the plays and imports of a file. Returns none for YAML that is not a playbook. */
 export const parsePlaybook = memoize((file: SourceFile): readonly (Play | PlaybookImport)[] => {
-  if (!playKeyPattern.test(file.text)) return []
+  if (!playKeyPattern.test(file.text) || startsWithKey(file.text)) return []
   const { root } = parseAnsibleYaml(file)
   if (root?.kind !== 'sequence') return []
   return root.items.flatMap((item): readonly (Play | PlaybookImport)[] => {
