@@ -295,6 +295,13 @@ describe('the command line', () => {
     )
   })
 
+  test('the command for many new nodes shows one for each rack', async () => {
+    const east = Array.from({ length: 20 }, (_, index) => `r${(index % 2) + 1}`)
+    expect(await run('resilience', { ...twoRacks, nodes: { east } })).toContain(
+      '`foretell plan add-node --dc east --new NAME=ADDRESS,r3`, with one `--new` for each node: 10 in r3.',
+    )
+  })
+
   test('with several clusters, the command of a remedy names its cluster', async () => {
     const inFolder = (name: string) =>
       [...writeCluster({ ...rfTwo, workload: undefined })]

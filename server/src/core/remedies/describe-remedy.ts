@@ -58,7 +58,7 @@ export function describeRemedy(goal: Goal, change: RemedyChange, effects: SideEf
   const isWhole = !next && Object.keys(settings).length === 0
   return {
     title,
-    help: plan ? `${title}${isWhole ? ' with' : ', starting with'} ${code(formatPlanCommand(plan))}` : title,
+    help: plan ? `${title}${isWhole ? ' with' : ', starting with'} ${describePlan(plan)}` : title,
     cost: describeCost(goal, change, effects),
     target: { keyspace, workloads },
     change,
@@ -66,6 +66,17 @@ export function describeRemedy(goal: Goal, change: RemedyChange, effects: SideEf
     isWeakening: isWeakening(goal, change),
     leavesProblem: effects.findings.some(({ severity }) => severity === 'warning'),
   }
+}
+
+const maxListedNodes = 9
+
+/** The placeholders of a large datacenter would fill the screen, so only the first of each rack is shown. */
+function describePlan(plan: PlanLink): string {
+  const { racks = [] } = plan
+  if (racks.length <= maxListedNodes) return code(formatPlanCommand(plan))
+  const counts = [...groupBy(racks, rack => rack)].map(([rack, { length }]) => `${length} in ${rack}`)
+  const command = formatPlanCommand({ ...plan, racks: unique(racks) })
+  return `${code(command)}, with one ${code('--new')} for each node: ${formatList(counts)}`
 }
 
 /** Lists the steps of a change in the order in which the user takes them, as an imperative phrase in lower case. */
