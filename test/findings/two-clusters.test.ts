@@ -9,7 +9,7 @@ import { allRules } from '../../server/src/core/rules/all-rules.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { buildSnapshot } from '../check.ts'
 import { type Fixture, healthyCluster, parseFixture } from '../fixture.ts'
-import { share } from '../test-size.ts'
+import { share, sparse } from '../test-size.ts'
 import { listFindingsInFolder, moveIntoFolder } from './side-by-side.ts'
 
 /** The same as `#- cluster: 1x3`, with different addresses and names. */
@@ -33,7 +33,7 @@ const schema: SourceFile = {
 const neighbors = { 'a healthy cluster': healthy, 'a broken cluster with equal names': [...broken, schema] }
 
 describe.each(Object.entries(neighbors))('next to %s', (_name, neighbor) => {
-  test.each(share(allRules).map(rule => [rule.id, rule] as const))(
+  test.each(share(allRules, sparse).map(rule => [rule.id, rule] as const))(
     'the example of %s has the same findings as alone',
     (_id, { invalid }) => {
       const fixture = parseFixture(invalid)

@@ -9,13 +9,16 @@ import { computeSingleFailureTolerance } from '../../server/src/core/simulation/
 import { getRestartPlan } from '../../server/src/core/simulation/verdict/restart-plan.ts'
 import { runKeyspaceRules } from '../../server/src/core/workspace/check-subjects.ts'
 import { runCommand } from '../cli/run-command.ts'
-import { shareOfRuns } from '../test-size.ts'
+import { shareOfRuns, sparse } from '../test-size.ts'
 import { unwrap } from '../unwrap.ts'
 import { buildReferenceModel, type FailedUnit } from './model-failure.ts'
 import { createSnapshot } from './query-foretell.ts'
 import { type Application, generateApplication, renderApplication, succeedsInModel } from './random-application.ts'
 
-const seeds = Array.from({ length: shareOfRuns(180) }, (_, index) => Number(process.env.SEED ?? 1) * 1000 + index)
+const seeds = Array.from(
+  { length: shareOfRuns(180, sparse) },
+  (_, index) => Number(process.env.SEED ?? 1) * 1000 + index,
+)
 
 function load(application: Application) {
   const snapshot = createSnapshot(renderApplication(application))

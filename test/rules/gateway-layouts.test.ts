@@ -14,7 +14,7 @@ import {
   writeNetwork,
 } from '../gateway-networks.ts'
 import { createSeededRandom, type SeededRandom } from '../model-check/seeded-random.ts'
-import { shareOfRuns } from '../test-size.ts'
+import { shareOfRuns, sparse } from '../test-size.ts'
 
 const firstSeed = Number(process.env.SEED ?? 1) * 1000
 const layoutNames = Object.keys(layouts) as (keyof typeof layouts)[]
@@ -37,7 +37,7 @@ function makeMistake(random: SeededRandom, hosts: readonly Host[]): { readonly h
   }
 }
 
-test.each(Array.from({ length: shareOfRuns(48) }, (_, index) => firstSeed + index))('network %i', seed => {
+test.each(Array.from({ length: shareOfRuns(48, sparse) }, (_, index) => firstSeed + index))('network %i', seed => {
   const random = createSeededRandom(seed)
   const options = {
     shape: shapes[seed % shapes.length]!,

@@ -7,7 +7,7 @@ import type { Span } from '../../server/src/core/source/span.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { parseFixture } from '../fixture.ts'
-import { share } from '../test-size.ts'
+import { share, sparse } from '../test-size.ts'
 
 type Files = readonly SourceFile[]
 
@@ -49,7 +49,7 @@ function dropLastEntry(files: Files): Files {
   return files.with(-1, { ...last, text: last.text.slice(0, end) })
 }
 
-test.each([...groupBy(share(allRules), ({ id }) => id.split('/')[0])])(
+test.each([...groupBy(share(allRules, sparse), ({ id }) => id.split('/')[0])])(
   'the examples of %s',
   (_, rules) => {
     const edit = createEditor()

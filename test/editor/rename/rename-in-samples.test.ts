@@ -13,7 +13,7 @@ import type { RenameTarget } from '../../../server/src/core/refactorings/rename-
 import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
 import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
-import { share } from '../../test-size.ts'
+import { share, sparse } from '../../test-size.ts'
 
 const samplesFolder = join(import.meta.dirname, '../../../samples')
 
@@ -54,7 +54,7 @@ test.each(readdirSync(samplesFolder).filter(sample => !revisionSamples.has(sampl
       else rejections.add(result.error)
     }
     expect(renames.length).toBeGreaterThan(0)
-    for (const { target, newName, result } of share(renames)) expectRoundTrip(snapshot, target, newName, result)
+    for (const { target, newName, result } of share(renames, sparse)) expectRoundTrip(snapshot, target, newName, result)
     const allowed = expectedRejections[sample] ?? []
     expect([...rejections].filter(reason => !allowed.some(pattern => pattern.test(reason)))).toEqual([])
     expect(allowed.filter(pattern => ![...rejections].some(reason => pattern.test(reason)))).toEqual([])
