@@ -134,6 +134,15 @@ test.each([
   expect(summarizeProject(files)).toEqual({ tokens: '16 16', notAnalyzed: [] })
 })
 
+test('a role for monitoring may edit a file of a node through a variable', () => {
+  const files = createProject({
+    'site.yml': '- hosts: cassandra\n  roles: [cassandra, jmx_exporter]\n',
+    'group_vars/all.yml': target,
+    'roles/jmx_exporter/tasks/main.yml': '- replace: { path: "{{ target }}", regexp: "16", replace: "8" }\n',
+  })
+  expect(summarizeProject(files).tokens).toBe('8 8')
+})
+
 test("the jvm.options of Elasticsearch on the same host is not the node's", () => {
   const files = createProject({
     'search.yml': '- hosts: all\n  roles: [elasticsearch]\n',

@@ -153,7 +153,8 @@ export function collectAnsibleFiles({ byPath }: Pick<DeploymentSources, 'byPath'
 export function listVariableSources({ all }: AnsibleFiles, byPath: DeploymentSources['byPath']): readonly SourceFile[] {
   const isLoadable = (file: SourceFile) =>
     /\.(?:ya?ml|json)$/.test(file.path) && !file.path.endsWith('/cassandra.yaml') && hasFileNamePart(file)
-  return unique([...all, ...[...byPath.values()].filter(isLoadable)]).filter(({ path }) => !isTemplatePath(path))
+  const sources = all.filter(({ path }) => !path.includes('/files/'))
+  return unique([...sources, ...[...byPath.values()].filter(isLoadable)]).filter(({ path }) => !isTemplatePath(path))
 }
 
 const hasFileNamePart = memoize(({ text }: SourceFile): boolean => fileNamePartPattern.test(text))

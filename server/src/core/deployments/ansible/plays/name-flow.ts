@@ -6,13 +6,14 @@
 import { memoize } from '../../../cache/memoize.ts'
 import { addToGroup } from '../../../collections/group-by.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
+import type { Span } from '../../../source/span.ts'
 
 /** The name of a node's file, or the part of it that a variable may hold, as `cassandra` in `{{ service }}.yaml`. */
 export const fileNamePartPattern =
   /(?<![\w-]|groups\[['"]|groups\.)cassandra(?:[_-](?:env|latest|[\d{])|(?![\w/-]))|rackdc|topology|(?<![\w/-])jvm\d{0,2}(?:-server)?(?![\w/.-])|jvm\d{0,2}(?:-server)?\.options|wireguard|(?<![a-z])wg(?![a-z])/i
 
 /** A line that has such a part or reads a variable. */
-export interface NameFlow {
+interface NameFlow {
   readonly start: number
   readonly end: number
   readonly hasNamePart: boolean
@@ -29,7 +30,7 @@ interface Line {
   readonly parent: Line | undefined
 }
 
-export const listNameFlows = memoize((file: SourceFile): readonly NameFlow[] => {
+const listNameFlows = memoize((file: SourceFile): readonly NameFlow[] => {
   const flows: NameFlow[] = []
   let last: Line | undefined
   let isInExpression = false
@@ -85,18 +86,42 @@ function listDefinedNames(last: Line, isMapping: boolean): readonly string[] {
 /** `vars` reads any variable, and the name of a group may be that of a file. */
 const builtInCarriers = ['vars', 'group_names']
 
+const summarizeText = memoize(({ text }: SourceFile) => ({
+  hasNamePart: fileNamePartPattern.test(text),
+  words: [...new Set(listNames(text))],
+}))
+
+/** Most files have neither a part of a name nor any of the variables, so their lines need no look. */
+function mayCarryName(file: SourceFile, variables: ReadonlySet<string>): boolean {
+  const { hasNamePart, words } = summarizeText(file)
+  return hasNamePart || words.some(word => variables.has(word))
+}
+
+const carriesName = ({ hasNamePart, reads }: NameFlow, variables: ReadonlySet<string>): boolean =>
+  hasNamePart || reads.some(name => variables.has(name))
+
+/** Checks whether a text has a part of the name of a node's file, or reads one of the variables that may hold one. */
+export const mayNameNodeFile = ({ file, start, end }: Span, variables: ReadonlySet<string>): boolean =>
+  mayCarryName(file, variables) &&
+  listNameFlows(file).some(flow => flow.end > start && flow.start < end && carriesName(flow, variables))
+
 export function findNodeVariables(files: readonly SourceFile[]): ReadonlySet<string> {
-  const flows = files.flatMap(listNameFlows)
+  const variables = new Set(builtInCarriers)
   const readers = new Map<string, NameFlow[]>()
-  for (const flow of flows) for (const name of flow.reads) addToGroup(readers, name, flow)
-  const carriers = new Set(flows.filter(({ hasNamePart }) => hasNamePart))
-  const names = new Set<string>()
-  const add = (name: string): void => {
-    if (!names.has(name)) for (const reader of readers.get(name) ?? []) carriers.add(reader)
-    names.add(name)
+  const follow = (flows: readonly NameFlow[]): void => {
+    for (const flow of flows) for (const name of flow.reads) addToGroup(readers, name, flow)
+    const carriers = new Set(flows.filter(flow => carriesName(flow, variables)))
+    // The loop also visits the lines that it adds.
+    for (const flow of carriers)
+      for (const name of flow.listDefined()) {
+        if (!variables.has(name)) for (const reader of readers.get(name) ?? []) carriers.add(reader)
+        variables.add(name)
+      }
   }
-  builtInCarriers.forEach(add)
-  // The loop also visits the lines that it adds.
-  for (const flow of carriers) flow.listDefined().forEach(add)
-  return names
+  const unread = new Set(files)
+  for (let count = 0; count < variables.size; ) {
+    count = variables.size
+    for (const file of unread) if (mayCarryName(file, variables) && unread.delete(file)) follow(listNameFlows(file))
+  }
+  return variables
 }

@@ -17,10 +17,10 @@ import { memoize } from '../../../cache/memoize.ts'
 import { stripTemplateSuffix } from '../../../source/placeholder.ts'
 import { baseName, isInFolder } from '../../../source/source-file.ts'
 import { getSpanText, type Span } from '../../../source/span.ts'
-import { findNodeVariables, listNameFlows } from './name-flow.ts'
+import { findNodeVariables, mayNameNodeFile } from './name-flow.ts'
 import type { TaskScope } from './playbook-run.ts'
 import type { AnsibleRepository } from './repository.ts'
-import { isOtherProgramPath, matchAnsibleTargetFile } from './target-file.ts'
+import { matchAnsibleTargetFile } from './target-file.ts'
 
 const surveyRepository = memoize(({ variableSources, paths }: AnsibleRepository) => ({
   nodeVariables: findNodeVariables(variableSources),
@@ -30,15 +30,17 @@ const surveyRepository = memoize(({ variableSources, paths }: AnsibleRepository)
 /** A part of the name of each role, package and job that the tasks are searched for. */
 const nodeWordPattern = /cassandra|wireguard|nodetool|repair|(?<![a-z])(?:wg|cass)(?![a-z])/i
 
+/** Programs that have a jvm.options of their own. */
+const otherServerPattern = /elasticsearch|opensearch|logstash/i
+
 /** `span` is the text of a play or of a file of tasks, and `scope` is what leads to it. */
 export function concernsNodes(span: Span, scope: TaskScope): boolean {
-  const { file, start, end } = span
+  const { file } = span
   const text = getSpanText(span)
   if (scope.concernsNodes || nodeWordPattern.test(file.path) || nodeWordPattern.test(text)) return true
-  if (isOtherProgramPath(`${file.path.split('/').slice(-3).join('/')}/`)) return false
+  if (otherServerPattern.test(file.path.split('/').slice(-3).join('/'))) return false
   const { nodeVariables, nodeFiles } = surveyRepository(scope.run.repository)
-  const lines = listNameFlows(file).filter(line => line.end > start && line.start < end)
-  if (lines.some(({ hasNamePart, reads }) => hasNamePart || reads.some(name => nodeVariables.has(name)))) return true
+  if (mayNameNodeFile(span, nodeVariables)) return true
   if (!/\bcopy\b|fileglob/.test(text)) return false
   // A source is looked for in the task's own roles and beside the playbook, unless its path leads elsewhere.
   const leadsElsewhere = /\.\.\/|roles\//.test(text)
