@@ -46,6 +46,7 @@ test.each<readonly [string, ProjectFiles]>([
     'a parameter of the role',
     generic(writeTarget, { 'site.yml': `- hosts: db\n  roles:\n    - role: service\n      ${target}` }),
   ],
+  ['a JSON file', generic(writeTarget, { 'group_vars/db.json': `{\n  "target": "${yamlPath}"\n}\n` })],
   ['a default', generic(writeTarget, { 'roles/service/defaults/main.yml': target })],
   [
     'a chain of variables',
@@ -132,6 +133,15 @@ test.each([
     'roles/web/tasks/main.yml': millionTasks,
   })
   expect(summarizeProject(files)).toEqual({ tokens: '16 16', notAnalyzed: [] })
+})
+
+test('finds the options of a Java version in a role that does not name Cassandra', () => {
+  const files = createProject({
+    'site.yml': '- hosts: cassandra\n  roles: [cassandra, tuning]\n',
+    'roles/tuning/defaults/main.yml': 'java: 17\n',
+    'roles/tuning/tasks/main.yml': '- copy: { content: "-Xmx8g", dest: "/opt/db/jvm{{ java }}-server.options" }\n',
+  })
+  expect(readDeployments(files)[0]!.nodes[0]!.jvmOptions).toMatchObject([{ text: '-Xmx8g' }])
 })
 
 test('a role for monitoring may edit a file of a node through a variable', () => {

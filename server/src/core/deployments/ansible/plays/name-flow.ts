@@ -10,7 +10,7 @@ import type { Span } from '../../../source/span.ts'
 
 /** The name of a node's file, or the part of it that a variable may hold, as `cassandra` in `{{ service }}.yaml`. */
 export const fileNamePartPattern =
-  /(?<![\w-]|groups\[['"]|groups\.)cassandra(?:[_-](?:env|latest|[\d{])|(?![\w/-]))|rackdc|topology|(?<![\w/-])jvm\d{0,2}(?:-server)?(?![\w/.-])|jvm\d{0,2}(?:-server)?\.options|wireguard|(?<![a-z])wg(?![a-z])/i
+  /(?<![\w-]|groups\[['"]|groups\.)cassandra(?:[_-](?:env|latest|[\d{])|(?![\w/-]))|rackdc|topology|(?<![\w/-])jvm\d{0,2}(?:-server)?(?![\w/.-])|(?:jvm\d{0,2}|-server|\})\.options|wireguard|(?<![a-z])wg(?![a-z])/i
 
 /** A line that has such a part or reads a variable. */
 interface NameFlow {
@@ -37,7 +37,7 @@ const listNameFlows = memoize((file: SourceFile): readonly NameFlow[] => {
   let isMapping: boolean | undefined
   for (const { 0: text, index: start } of file.text.matchAll(/.+/g)) {
     const indent = text.search(/[^\s-]/)
-    if (indent < 0 || text[indent] === '#') continue
+    if (indent < 0 || text[indent] === '#' || text.trim() === '{') continue
     isMapping ??= !text.trimStart().startsWith('-')
     while (last && last.indent >= indent) last = last.parent
     const line: Line = { text, indent, parent: last }
