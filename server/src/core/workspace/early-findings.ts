@@ -10,7 +10,7 @@ import type { FindingAtOccurrence } from '../findings/finding.ts'
 import { matchesRule } from '../findings/suppressions.ts'
 import { unspecifiedVersion } from '../model/build-model.ts'
 import { mayBeUnusedFile } from '../model/node/unused-files.ts'
-import { baseName, dirName, joinPath, type SourceFile } from '../source/source-file.ts'
+import { baseName, joinPath, listAncestorFolders, type SourceFile } from '../source/source-file.ts'
 import { mayDeclareNodes } from '../syntax/deployment-candidates.ts'
 import { detectFileKindByName, isIrrelevantFile } from '../syntax/file-kind.ts'
 import { mayBeImageScript } from '../syntax/image-script.ts'
@@ -38,8 +38,7 @@ const settingRules: ReadonlySet<string> = new Set([
 
 /** Lists the paths at which a foretell.yaml can exclude a file or suppress its findings. */
 export function listProjectConfigPaths(path: string): readonly string[] {
-  const folder = dirName(path)
-  return [joinPath(folder, 'foretell.yaml'), ...(folder === '' ? [] : listProjectConfigPaths(folder))]
+  return listAncestorFolders(path).map(folder => joinPath(folder, 'foretell.yaml'))
 }
 
 const ownNames: ReadonlySet<string> = new Set(['cassandra.yaml', 'cassandra-env.sh', 'foretell.yaml'])
