@@ -10,7 +10,7 @@ import { stripTemplateSuffix } from '../../../source/placeholder.ts'
 import { baseName, dirName, getCommonFolder, joinPath, type SourceFile } from '../../../source/source-file.ts'
 import { hasInventoryPluginKey } from '../../../syntax/deployment-candidates.ts'
 import type { DeploymentSources } from '../../deployment.ts'
-import { fileNamePartPattern } from '../plays/name-flow.ts'
+import { hasFileNamePart } from '../plays/name-flow.ts'
 import { parsePlaybook } from '../plays/playbooks.ts'
 import { mentionsNodeSoftware } from '../plays/target-file.ts'
 import { isInventoryFile } from './inventory-sources.ts'
@@ -156,8 +156,6 @@ export function listVariableSources({ all }: AnsibleFiles, byPath: DeploymentSou
   const sources = all.filter(({ path }) => !path.includes('/files/'))
   return unique([...sources, ...[...byPath.values()].filter(isLoadable)]).filter(({ path }) => !isTemplatePath(path))
 }
-
-const hasFileNamePart = memoize(({ text }: SourceFile): boolean => fileNamePartPattern.test(text))
 
 /** Returns the folder that contains a template's `templates` folder, or else the template's own folder. */
 export const getAnsibleTemplateRoot = (path: string): string =>

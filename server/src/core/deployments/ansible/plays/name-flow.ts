@@ -9,7 +9,7 @@ import type { SourceFile } from '../../../source/source-file.ts'
 import type { Span } from '../../../source/span.ts'
 
 /** The name of a node's file, or the part of it that a variable may hold, as `cassandra` in `{{ service }}.yaml`. */
-export const fileNamePartPattern =
+const fileNamePartPattern =
   /(?<![\w-]|groups\[['"]|groups\.)cassandra(?:[_-](?:env|latest|[\d{])|(?![\w/-]))|rackdc|topology|(?<![\w/-])jvm\d{0,2}(?:-server)?(?![\w/.-])|(?:jvm\d{0,2}|-server|\})\.options|wireguard|(?<![a-z])wg(?![a-z])/i
 
 /** A line that has such a part or reads a variable. */
@@ -86,15 +86,13 @@ function listDefinedNames(last: Line, isMapping: boolean): readonly string[] {
 /** `vars` reads any variable, and the name of a group may be that of a file. */
 const builtInCarriers = ['vars', 'group_names']
 
-const summarizeText = memoize(({ text }: SourceFile) => ({
-  hasNamePart: fileNamePartPattern.test(text),
-  words: [...new Set(listNames(text))],
-}))
+export const hasFileNamePart = memoize(({ text }: SourceFile): boolean => fileNamePartPattern.test(text))
+
+const listWords = memoize(({ text }: SourceFile): readonly string[] => [...new Set(listNames(text))])
 
 /** Most files have neither a part of a name nor any of the variables, so their lines need no look. */
 function mayCarryName(file: SourceFile, variables: ReadonlySet<string>): boolean {
-  const { hasNamePart, words } = summarizeText(file)
-  return hasNamePart || words.some(word => variables.has(word))
+  return hasFileNamePart(file) || listWords(file).some(word => variables.has(word))
 }
 
 const carriesName = ({ hasNamePart, reads }: NameFlow, variables: ReadonlySet<string>): boolean =>
