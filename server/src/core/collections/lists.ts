@@ -20,3 +20,15 @@ export function keepBest<T>(items: readonly T[], ...scorers: readonly ((item: T)
     return tied.filter((_, index) => scores[index] === best)
   }, items)
 }
+
+/** Counts the items that pass a test, by binary search. They must all come before those that fail it. */
+export function countLeading<T>(sorted: ArrayLike<T>, passes: (item: T) => boolean): number {
+  let low = 0
+  let high = sorted.length
+  while (low < high) {
+    const middle = (low + high) >>> 1
+    if (passes(sorted[middle]!)) low = middle + 1
+    else high = middle
+  }
+  return low
+}

@@ -1,4 +1,5 @@
 /** The edits of all safe fixes together, for `--fix`, the editor and upgrades. */
+import { countLeading } from '../collections/lists.ts'
 import type { TextEdit } from '../source/text-edit.ts'
 import type { Finding } from './finding.ts'
 
@@ -23,19 +24,9 @@ export function collectSafeFixEdits(findings: readonly Finding[]): readonly Text
   return accepted
 }
 
-/**
- * Finds, by binary search, the index of the first edit that starts at or after `offset`. The edits must be sorted by
- * start.
- */
+/** Finds the index of the first edit that starts at or after `offset`. */
 function findLowerBound(sortedEdits: readonly TextEdit[], offset: number): number {
-  let low = 0
-  let high = sortedEdits.length
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (sortedEdits[middle]!.span.start < offset) low = middle + 1
-    else high = middle
-  }
-  return low
+  return countLeading(sortedEdits, ({ span }) => span.start < offset)
 }
 
 /**

@@ -2,7 +2,9 @@
  * Converts between offsets and positions. Lines and columns are zero-based and count UTF-16 code units, as in LSP.
  * Output for users adds one.
  */
+
 import { LruCache } from '../cache/lru-cache.ts'
+import { countLeading } from '../collections/lists.ts'
 import { trimEndChars } from '../strings/trim.ts'
 import type { SourceFile } from './source-file.ts'
 
@@ -34,14 +36,8 @@ function findLineStarts({ text }: SourceFile): readonly number[] {
 export function offsetToPosition(file: SourceFile, offset: number): Position {
   const starts = getLineStarts(file)
   const clamped = Math.max(0, Math.min(offset, file.text.length))
-  let low = 0
-  let high = starts.length - 1
-  while (low < high) {
-    const middle = (low + high + 1) >> 1
-    if (starts[middle]! <= clamped) low = middle
-    else high = middle - 1
-  }
-  return { line: low, column: clamped - starts[low]! }
+  const line = countLeading(starts, start => start <= clamped) - 1
+  return { line, column: clamped - starts[line]! }
 }
 
 /** Converts a position to an offset. A position outside the text is clamped. */

@@ -6,7 +6,7 @@
  */
 
 import type { RenderedFile, RenderedFileSegment } from './rendered-file.ts'
-import { buildOriginChain } from './rendered-file.ts'
+import { buildOriginChain, findSegmentIndex } from './rendered-file.ts'
 import type { SourceFile } from './source-file.ts'
 import { createSpan, type Span } from './span.ts'
 
@@ -84,17 +84,6 @@ export function sliceMappedText(mapped: MappedText, start: number, end = mapped.
     segmentStart = segment.end
   }
   return { text, segments }
-}
-
-/** Returns the index of the segment that contains the character at an offset. */
-function findSegmentIndex(segments: readonly RenderedFileSegment[], offset: number): number {
-  let [low, high] = [0, segments.length - 1]
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (segments[middle]!.end > offset) high = middle
-    else low = middle + 1
-  }
-  return low
 }
 
 function sliceOrigins(

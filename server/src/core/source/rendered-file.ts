@@ -6,6 +6,7 @@
  */
 
 import { memoize } from '../cache/memoize.ts'
+import { countLeading } from '../collections/lists.ts'
 import type { SourceFile } from './source-file.ts'
 import { createSpan, getSpanText, type Span } from './span.ts'
 import type { TextEdit } from './text-edit.ts'
@@ -128,19 +129,19 @@ export function isSameRenderedFile(a: RenderedFile, b: RenderedFile): boolean {
   )
 }
 
-/** Finds the segment that contains an offset, and its start. At the end of the text, this is the last segment. */
+/** Finds the segment that contains the character at an offset. At the end of the text, this is the last segment. */
+export function findSegmentIndex(segments: readonly RenderedFileSegment[], offset: number): number {
+  const index = countLeading(segments, ({ end }) => end <= offset)
+  return Math.max(0, Math.min(index, segments.length - 1))
+}
+
 function findSegment(
   { segments }: RenderedFile,
   offset: number,
 ): { readonly segment?: RenderedFileSegment; readonly start: number } {
-  let [low, high] = [0, segments.length - 1]
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (segments[middle]!.end > offset) high = middle
-    else low = middle + 1
-  }
-  const segment = segments[low]
-  return { start: segments[low - 1]?.end ?? 0, ...(segment ? { segment } : {}) }
+  const index = findSegmentIndex(segments, offset)
+  const segment = segments[index]
+  return { start: segments[index - 1]?.end ?? 0, ...(segment ? { segment } : {}) }
 }
 
 /**

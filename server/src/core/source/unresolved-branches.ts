@@ -4,7 +4,9 @@
  * The text in their branches may or may not be in the deployed file. Templates themselves are not covered: all their
  * branches are unresolved, and the rules for templates allow for that.
  */
+
 import { memoize } from '../cache/memoize.ts'
+import { countLeading } from '../collections/lists.ts'
 import { isRendered } from './rendered-file.ts'
 import type { SourceFile } from './source-file.ts'
 
@@ -22,13 +24,7 @@ export const isInUnresolvedBranch: (file: SourceFile) => (offset: number) => boo
     } else if (/^end(?:if|for)$/.test(keyword!) && depth > 0 && --depth === 0) ends.push(index)
   }
   return offset => {
-    // Binary search for the first branch that ends after the offset.
-    let [low, high] = [0, starts.length]
-    while (low < high) {
-      const middle = (low + high) >> 1
-      if ((ends[middle] ?? Number.POSITIVE_INFINITY) <= offset) low = middle + 1
-      else high = middle
-    }
-    return low < starts.length && starts[low]! <= offset
+    const start = starts[countLeading(ends, end => end <= offset)]
+    return start !== undefined && start <= offset
   }
 })

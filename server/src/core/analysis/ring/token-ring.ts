@@ -2,6 +2,7 @@
  * The token ring: the owner of each position and the width of each range. Ranges are (previous token, token], and the
  * first one wraps around.
  */
+import { countLeading } from '../../collections/lists.ts'
 import { compareAscending } from '../../strings/compare-strings.ts'
 import { type ClusterTopology, createTopology, type Partitioner, type RingNode } from './cluster-topology.ts'
 
@@ -196,12 +197,5 @@ function computeRangeShares(
 export function findRingPosition(ring: TokenRing, token: bigint): number {
   const { tokens } = ring
   if (tokens.length === 0) return -1
-  let low = 0
-  let high = tokens.length
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if (tokens[middle]! < token) low = middle + 1
-    else high = middle
-  }
-  return low === tokens.length ? 0 : low
+  return countLeading(tokens, other => other < token) % tokens.length
 }

@@ -5,6 +5,7 @@
  */
 
 import type { GenerationalCache } from '../../cache/generational-cache.ts'
+import { countLeading } from '../../collections/lists.ts'
 import { createExcerptFactory } from '../../source/excerpt.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
@@ -70,14 +71,8 @@ type SpanMapper = (span: Span) => Span
 /** Creates a function that maps a span of the file into the excerpt that contains it, by binary search. */
 function createSpanMapper(parts: readonly Part[]): SpanMapper {
   return span => {
-    let [low, high] = [0, parts.length - 1]
-    while (low < high) {
-      const middle = (low + high + 1) >> 1
-      if (parts[middle]!.start <= span.start) low = middle
-      else high = middle - 1
-    }
-    const part = parts[low]
-    if (!part || span.start < part.start || span.end > part.end) return span
+    const part = parts[countLeading(parts, ({ start }) => start <= span.start) - 1]
+    if (!part || span.end > part.end) return span
     return createSpan(part.excerpt, span.start - part.start, span.end - part.start)
   }
 }

@@ -5,7 +5,7 @@
  * address.
  */
 
-import { unique } from '../../collections/lists.ts'
+import { countLeading, unique } from '../../collections/lists.ts'
 import { getAddressWidth, getIpPrefixMapKey, type IpAddress, type IpPrefix, toIpPrefix } from '../../ip/ip-network.ts'
 import { compareAscending } from '../../strings/compare-strings.ts'
 
@@ -42,20 +42,10 @@ export function createAddressIndex(addresses: readonly (IpAddress | undefined)[]
         if (index !== undefined) row[index] = value
         return
       }
-      const start = lowerBound(sorted[family], bits)
-      const end = lowerBound(sorted[family], bits + (1n << BigInt(width - length)))
+      const limit = bits + (1n << BigInt(width - length))
+      const start = countLeading(sorted[family], address => address < bits)
+      const end = countLeading(sorted[family], address => address < limit)
       row.fill(value, familyOffset[family] + start, familyOffset[family] + end)
     },
   }
-}
-
-/** Returns the index of the first number that is not less than `limit` (binary search). */
-function lowerBound(sorted: readonly bigint[], limit: bigint): number {
-  let [low, high] = [0, sorted.length]
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (sorted[middle]! < limit) low = middle + 1
-    else high = middle
-  }
-  return low
 }

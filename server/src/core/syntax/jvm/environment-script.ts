@@ -2,6 +2,7 @@
  * Parser for cassandra-env.sh. Without running the script, it finds the variables that are set to literals, the flags
  * that are added to JVM_OPTS, and whether each of them is conditional.
  */
+import { countLeading } from '../../collections/lists.ts'
 import { containsControlStructure, containsPlaceholder, hasTemplateSuffix } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
@@ -356,13 +357,7 @@ function createTemplateLookup(text: string): (offset: number) => boolean {
     start = end
   }
   return offset => {
-    let low = 0
-    let high = starts.length
-    while (low < high) {
-      const middle = (low + high) >> 1
-      if (starts[middle]! <= offset) low = middle + 1
-      else high = middle
-    }
-    return low > 0 && offset < ends[low - 1]!
+    const end = ends[countLeading(starts, start => start <= offset) - 1]
+    return end !== undefined && offset < end
   }
 }

@@ -3,6 +3,7 @@
  * records spans.
  */
 
+import { countLeading } from '../../collections/lists.ts'
 import { containsControlStructure, containsPlaceholder, hasTemplateSuffix } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
@@ -174,14 +175,8 @@ function createLogicalLine(text: string, segments: readonly LineSegment[]): Logi
     length += segment.to - segment.from
   }
   const mapIndex = (index: number): number => {
-    let low = 0
-    let high = starts.length - 1
-    while (low < high) {
-      const middle = (low + high + 1) >> 1
-      if (starts[middle]! <= index) low = middle
-      else high = middle - 1
-    }
-    return segments[low]!.from + (index - starts[low]!)
+    const position = countLeading(starts, start => start <= index) - 1
+    return segments[position]!.from + (index - starts[position]!)
   }
   return {
     text: segments.map(segment => text.slice(segment.from, segment.to)).join(''),

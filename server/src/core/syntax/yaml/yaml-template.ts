@@ -3,6 +3,7 @@
  * are ignored.
  */
 
+import { countLeading } from '../../collections/lists.ts'
 import { hasTemplateSuffix } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { isInUnresolvedBranch } from '../../source/unresolved-branches.ts'
@@ -151,14 +152,8 @@ function isStandalone({ text, parts, from, line }: MaskState, start: number, end
 
 /** Returns whether any of the sorted ranges overlaps the range from `start` to `end`, using binary search. */
 function overlapsAny(starts: readonly number[], ends: readonly number[], start: number, end: number): boolean {
-  let low = 0
-  let high = starts.length
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (ends[middle]! <= start) low = middle + 1
-    else high = middle
-  }
-  return low < starts.length && starts[low]! < end
+  const next = starts[countLeading(ends, other => other <= start)]
+  return next !== undefined && next < end
 }
 
 /** Finds the first start of a placeholder at or after an offset. */

@@ -1,5 +1,7 @@
 /** Access to the files of an Ansible project, by path and by pattern. */
+
 import type { GenerationalCache } from '../../../cache/generational-cache.ts'
+import { countLeading } from '../../../collections/lists.ts'
 import { joinPath, type SourceFile } from '../../../source/source-file.ts'
 import { matchesStarPattern } from '../../../strings/wildcards.ts'
 import type { AnsibleFiles } from '../inventory/ansible-files.ts'
@@ -36,15 +38,7 @@ export function findFile(name: string, folders: readonly string[], { readFile }:
 }
 
 export function listPathsWithPrefix(prefix: string, { paths }: FileReader): readonly string[] {
-  const findFirst = (bound: string): number => {
-    let [low, high] = [0, paths.length]
-    while (low < high) {
-      const middle = (low + high) >>> 1
-      if (paths[middle]! < bound) low = middle + 1
-      else high = middle
-    }
-    return low
-  }
+  const findFirst = (bound: string): number => countLeading(paths, path => path < bound)
   return paths.slice(findFirst(prefix), findFirst(`${prefix}\uffff`))
 }
 
