@@ -86,8 +86,9 @@ function readObject(root: YamlNode, file: SourceFile): KubernetesObject[] {
 
 /** Recognizes most templates without parsing them, which is slow because they are full of syntax errors. */
 function hasExpressionBeforeBlockScalars(document: string): boolean {
-  const expression = [...document.matchAll(/\{[{%]/g)].find(({ index }) => !isInComment(document, index))
-  return expression !== undefined && !/[|>][-+\d]{0,2}(?:[ \t]|$)/m.test(document.slice(0, expression.index))
+  for (const { index } of document.matchAll(/\{[{%]/g))
+    if (!isInComment(document, index)) return !/[|>][-+\d]{0,2}(?:[ \t]|$)/m.test(document.slice(0, index))
+  return false
 }
 
 /** Detects templates such as Helm's, which have expressions outside block scalars. Block scalars are data. */
