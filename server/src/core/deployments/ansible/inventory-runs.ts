@@ -31,8 +31,8 @@ export function probePlaybooks(repository: AnsibleRepository): PlaybookSurvey {
   const imported = new Set(imports.map(entry => findImportedPlaybook(entry, repository)))
   const probed = repository.playbooks.flatMap(playbook => {
     if (imported.has(playbook)) return []
-    const survey = probePlaybook(playbook, repository, true)
-    return [{ playbook, probe: hasEffect(survey) ? probePlaybook(playbook, repository, false) : survey }]
+    const survey = probePlaybook(playbook, repository, 'survey')
+    return [{ playbook, probe: hasEffect(survey) ? probePlaybook(playbook, repository, 'plays') : survey }]
   })
   const isUnused = (folder: string) =>
     probed.length > 0 &&
@@ -47,24 +47,27 @@ export function probePlaybooks(repository: AnsibleRepository): PlaybookSurvey {
 const hasEffect = ({ mayWriteFiles, writingPlays, gaps, cronTasks }: PlaybookRun): boolean =>
   mayWriteFiles || writingPlays.size + gaps.length + cronTasks.length > 0
 
-function probePlaybook(playbook: SourceFile, repository: AnsibleRepository, isSurvey: boolean): PlaybookRun {
+function probePlaybook(
+  playbook: SourceFile,
+  repository: AnsibleRepository,
+  probe: NonNullable<PlaybookRun['probe']>,
+): PlaybookRun {
   const { path } = playbook
   const span = repository.cache.getOrCompute(`probe host of ${path}`, [playbook], () => createSpan(playbook, 0, 0))
   const entries: readonly InventoryEntry[] = [
     { kind: 'hosts', group: 'all', names: ['probe'], variables: new Map(), span },
   ]
-  const probe = createPlaybookRun({
-    key: `${isSurvey ? 'survey' : 'probe'} of ${path}`,
+  const run = createPlaybookRun({
+    key: `probe (${probe}) of ${path}`,
     repository,
     source: { path, folders: [], files: [] },
     config: findAnsibleConfig(repository.configs, dirName(path)),
-    isProbe: true,
-    isSurvey,
+    probe,
     entries,
     inventory: assembleInventory(entries),
   })
-  runPlaybook(playbook, probe)
-  return probe
+  runPlaybook(playbook, run)
+  return run
 }
 
 /** The number of leading folders that two folders share, plus one if they are the same folder. */
@@ -98,7 +101,6 @@ export function runPlaybooksOnInventory(
         ...input,
         key: `${playbook.path} on ${source.path}`,
         config: probe.config,
-        isProbe: false,
       })
       runPlaybook(playbook, run)
       runs.push(run)
@@ -144,7 +146,7 @@ function runInferredTasks(
   return inferred.roles.map(({ role, tasks }) => {
     const createScope = (kind: string) => {
       const key = `${kind} of ${role.folder} on ${source.path}`
-      const run = createPlaybookRun({ ...input, key, config, isProbe: false })
+      const run = createPlaybookRun({ ...input, key, config })
       // The playbook is missing, and with it the variables of its plays.
       return { ...createRootScope({ ...run, mayDefineVariables: true }, inferred.projectFolder), concernsNodes: true }
     }

@@ -54,8 +54,8 @@ export function runFileTask(task: AnsibleTask, scope: TaskScope, targets: readon
   if (installsCassandra(task)) run.installation ??= task.span
   if (!mayChangeNodeFile(task)) return
   const isModeled = fileModuleArguments.has(task.module)
-  run.mayWriteFiles ||= isModeled || run.isSurvey === true || mentionsNodeSoftware(getSpanText(task.span))
-  if (run.isSurvey) return
+  run.mayWriteFiles ||= isModeled || run.probe === 'survey' || mentionsNodeSoftware(getSpanText(task.span))
+  if (run.probe === 'survey') return
   for (const target of targets) {
     const files = run.files.get(target.host) ?? new Map<string, AnsibleHostFile>()
     const inputs = [task, ...files.values()]

@@ -22,7 +22,7 @@ export function listInclusions(
   scope: TaskScope,
   targets: readonly TaskTarget[],
 ): readonly Inclusion[] {
-  const isUnconditional = scope.conditions.length === 0 || scope.run.isProbe
+  const isUnconditional = scope.conditions.length === 0 || scope.run.probe !== undefined
   if (name?.kind === 'text' && !task.loop && isUnconditional) return [{ name: name.text, targets }]
   const isPlatformOnly = [name, task.loop?.items].some(value => value && mentionsPlatformFact(value))
   const byName = new Map<string, { readonly index: number; readonly name: string; readonly target: TaskTarget }[]>()

@@ -35,10 +35,11 @@ export interface PlaybookRun {
   readonly repository: AnsibleRepository
   readonly source: InventorySource
   readonly config: AnsibleConfig
-  /** A run on a placeholder host that ignores conditions. It only finds out which plays can affect a node. */
-  readonly isProbe: boolean
-  /** A probe that also leaves out the variables of unrelated tasks. It only finds out whether any play can. */
-  readonly isSurvey?: boolean
+  /**
+   * Set for a run on a placeholder host that ignores conditions, and only finds out which plays can affect a node. A
+   * `survey` also leaves out the variables of unrelated tasks, and only finds out whether any play can.
+   */
+  readonly probe?: 'plays' | 'survey'
   /** The inventory and its entries, including the groups that tasks have added. */
   entries: readonly InventoryEntry[]
   inventory: Inventory
@@ -69,10 +70,7 @@ export interface PlaybookRun {
 }
 
 export function createPlaybookRun(
-  input: Pick<
-    PlaybookRun,
-    'key' | 'repository' | 'source' | 'config' | 'isProbe' | 'isSurvey' | 'entries' | 'inventory'
-  >,
+  input: Pick<PlaybookRun, 'key' | 'repository' | 'source' | 'config' | 'probe' | 'entries' | 'inventory'>,
 ): PlaybookRun {
   return {
     ...input,

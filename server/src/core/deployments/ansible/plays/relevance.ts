@@ -20,7 +20,7 @@ import { getSpanText, type Span } from '../../../source/span.ts'
 import { findNodeVariables, mayNameNodeFile } from './name-flow.ts'
 import type { TaskScope } from './playbook-run.ts'
 import type { AnsibleRepository } from './repository.ts'
-import { matchAnsibleTargetFile } from './target-file.ts'
+import { matchAnsibleTargetFile, otherServerPattern } from './target-file.ts'
 
 const surveyRepository = memoize(({ variableSources, paths }: AnsibleRepository) => ({
   nodeVariables: findNodeVariables(variableSources),
@@ -29,9 +29,6 @@ const surveyRepository = memoize(({ variableSources, paths }: AnsibleRepository)
 
 /** A part of the name of each role, package and job that the tasks are searched for. */
 const nodeWordPattern = /cassandra|wireguard|nodetool|repair|(?<![a-z])(?:wg|cass)(?![a-z])/i
-
-/** Programs that have a jvm.options of their own. */
-const otherServerPattern = /elasticsearch|opensearch|logstash/i
 
 /** `span` is the text of a play or of a file of tasks, and `scope` is what leads to it. */
 export function concernsNodes(span: Span, scope: TaskScope): boolean {
@@ -56,7 +53,7 @@ const stateChangePattern = /set_fact|include_vars|group_by|add_host|_facts\b|(?:
 
 /** Checks whether a task, or a file of tasks, must run. */
 export const mayAffectNodes = (text: string, scope: TaskScope): boolean =>
-  scope.concernsNodes || includePattern.test(text) || (!scope.run.isSurvey && stateChangePattern.test(text))
+  scope.concernsNodes || includePattern.test(text) || (scope.run.probe !== 'survey' && stateChangePattern.test(text))
 
 /** The only trace of a file that is not parsed is that these variables become unknown. */
 export const listRegisteredNames = (text: string): readonly string[] =>

@@ -145,9 +145,9 @@ function createHostListVariables(
 function resolvePlayHosts(
   play: Play,
   variables: readonly AnsibleVariableSet[],
-  { inventory, isProbe }: PlaybookRun,
+  { inventory, probe }: PlaybookRun,
 ): { readonly hosts: readonly InventoryHost[]; readonly isGuessed: boolean } {
-  if (isProbe) return { hosts: [...inventory.hosts.values()], isGuessed: false }
+  if (probe) return { hosts: [...inventory.hosts.values()], isGuessed: false }
   const groups = new Map(
     [...inventory.groups].map(([name, { hosts }]) => [name, () => hosts.map(host => createJinjaString(host.name))]),
   )

@@ -86,7 +86,7 @@ export function inherit(scope: TaskScope, { conditions, unsupported, variables }
 
 function runMeta(task: AnsibleTask, scope: TaskScope, targets: readonly TaskTarget[]): void {
   const action = task.args.get('')
-  if (scope.run.isProbe || action?.kind !== 'text' || !/^end_(?:host|play|batch|role)$/.test(action.text)) return
+  if (scope.run.probe || action?.kind !== 'text' || !/^end_(?:host|play|batch|role)$/.test(action.text)) return
   const evaluate = (target: TaskTarget) =>
     evaluateForHost(scope, target, { kind: 'meta', span: task.span, inputs: [task] }, evaluation =>
       [...iterateTask(task, evaluation)].map(({ uncertainty }) => uncertainty ?? ('ended' as const)),
@@ -148,7 +148,7 @@ function withInlineParameters(task: AnsibleTask): AnsibleTask {
 
 /** Returns the scope of the tasks in a file, or undefined if they need not run. */
 function enterTaskFile(file: SourceFile, outer: TaskScope, targets: readonly TaskTarget[]): TaskScope | undefined {
-  if (outer.run.isSurvey && outer.run.mayWriteFiles) return undefined
+  if (outer.run.probe === 'survey' && outer.run.mayWriteFiles) return undefined
   const scope = { ...outer, concernsNodes: concernsNodes(createSpan(file, 0, file.text.length), outer) }
   if (mayAffectNodes(file.text, scope)) return scope
   for (const name of listRegisteredNames(file.text))

@@ -20,16 +20,18 @@ const targetPatterns: readonly (readonly [RegExp, AnsibleDestinationKind, string
   [/^(?:wg[\d_-]|wireguard)[\w.-]*\.conf$|^wg\.conf$/i, 'wireguard'],
 ]
 
-/** Folders in which other programs keep files with the same names. */
-const otherProgramPattern =
-  /jmx|exporter|prometheus|datadog|dd-agent|newrelic|telegraf|\.d$|elasticsearch|opensearch|logstash/i
+/** Programs that have a jvm.options of their own. */
+export const otherServerPattern = /elasticsearch|opensearch|logstash/i
+
+/** Folders in which monitoring keeps files with the same names. */
+const monitoringPattern = /jmx|exporter|prometheus|datadog|dd-agent|newrelic|telegraf|\.d$/i
 
 /** Matches a file name, or a path that may contain placeholders. */
 export function matchAnsibleTargetFile(path: string): AnsibleDestinationFile | undefined {
   const [folder, name] = [dirName(path), baseName(path)]
   const networkFile = matchNetworkFile(path)
   if (networkFile) return networkFile
-  if (otherProgramPattern.test(folder)) return undefined
+  if (isOtherProgramPath(path)) return undefined
   if (baseName(folder) === 'wireguard' && name.endsWith('.conf'))
     return { kind: 'wireguard', name: name.includes('{{') ? 'wg0.conf' : name }
   const match = targetPatterns.find(([pattern]) => pattern.test(name))
@@ -50,7 +52,8 @@ function matchNetworkFile(path: string): AnsibleDestinationFile | undefined {
   return name.includes('{{') ? undefined : { kind: 'wireguard', name }
 }
 
-export const isOtherProgramPath = (path: string): boolean => otherProgramPattern.test(dirName(path))
+export const isOtherProgramPath = (path: string): boolean =>
+  [monitoringPattern, otherServerPattern].some(pattern => pattern.test(dirName(path)))
 
 export const mentionsNodeSoftware = (text: string): boolean => /cassandra|wireguard/i.test(text)
 

@@ -52,7 +52,7 @@ export function* iterateTask(
     if (loop?.indexVariable) locals.set(loop.indexVariable, isLoopKnown ? createJinjaInteger(index) : jinjaUnknownValue)
     const variables = { ...evaluation.variables, locals }
     const iteration = { ...evaluation, variables, context: createAnsibleHostContext(variables), uncertainty: inherited }
-    const result = scope.run.isProbe ? undefined : evaluateConditions(iteration, task.span)
+    const result = scope.run.probe ? undefined : evaluateConditions(iteration, task.span)
     if (result !== false) yield { ...iteration, uncertainty: combineUncertainty(inherited, result) }
   }
 }
