@@ -22,7 +22,7 @@ export function setStage(editor, folder, { pictures, name, passed }) {
     folder,
     picture,
     whatIf: page.frameLocator('iframe.webview.ready').first().frameLocator('iframe#active-frame'),
-    status: text => page.locator('.statusbar-item', { hasText: text }).waitFor(),
+    status: text => page.locator('.statusbar-item:not([id="status.progress"])', { hasText: text }).waitFor(),
     step: async (what, act) => {
       const start = Date.now()
       try {

@@ -9,7 +9,7 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
   const problem = text => markers.locator('.monaco-list-row', { hasText: text }).first()
 
   await step('the extension starts on the folder, in Restricted Mode', async () => {
-    await page.locator('.statusbar-item', { hasText: '6 nodes in 2 datacenters' }).waitFor()
+    await page.locator('.statusbar-item[id^="foretell."]', { hasText: '6 nodes in 2 datacenters' }).waitFor()
   })
 
   await step('problems of files that nobody opened are in the Problems panel', async () => {
@@ -41,7 +41,7 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
 
   await step('a WireGuard file is coloured and judged against its network', async () => {
     await openFile('frankfurt/fra3/wg0.conf')
-    await page.locator('.statusbar-item', { hasText: 'WireGuard' }).waitFor()
+    await page.locator('.statusbar-item[id^="foretell."]', { hasText: 'WireGuard' }).waitFor()
     await problem('MTU of host fra3').waitFor()
     await picture('wireguard')
   })

@@ -14,7 +14,7 @@ export async function course({ editor, folder, step, picture }) {
       pickFolder(folder, 'lessons', 'Copy Here'),
     ])
     try {
-      await window.locator('.statusbar-item', { hasText: '3 nodes' }).waitFor({ timeout: 90_000 })
+      await window.locator('.statusbar-item[id^="foretell."]', { hasText: '3 nodes' }).waitFor({ timeout: 90_000 })
     } finally {
       await window.close()
     }

@@ -4,7 +4,7 @@
 export async function twoFolders({ editor, step, whatIf, picture }) {
   const { page, runCommand } = editor
   await step('two folders: both clusters are there, each by itself', async () => {
-    await page.locator('.statusbar-item', { hasText: '12 nodes' }).waitFor()
+    await page.locator('.statusbar-item[id^="foretell."]', { hasText: '12 nodes' }).waitFor()
     await runCommand('Foretell: Show Cluster Map')
     const clusters = whatIf.getByRole('combobox', { name: 'Cluster' })
     await clusters.waitFor()

@@ -21,7 +21,7 @@ export async function whatIfPage(stage, asked) {
   const { page, runCommand } = editor
   await step(`${nodes} nodes: the map is shown, and a press answered`, async () => {
     const start = Date.now()
-    await page.locator('.statusbar-item', { hasText: `${nodes} nodes` }).waitFor({ timeout: 120_000 })
+    await page.locator('.statusbar-item[id^="foretell."]', { hasText: `${nodes} nodes` }).waitFor({ timeout: 120_000 })
     const judged = Date.now()
     await runCommand('Foretell: Show Cluster Map')
     await runCommand('View: Toggle Primary Side Bar Visibility')

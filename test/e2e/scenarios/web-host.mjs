@@ -6,7 +6,7 @@
 export async function webHost({ editor, step, picture, whatIf }) {
   const { page, runCommand, openFile } = editor
   await step('in the browser: the worker starts, and files are read through the editor', async () => {
-    await page.locator('.statusbar-item', { hasText: '6 nodes in 2 datacenters' }).waitFor()
+    await page.locator('.statusbar-item[id^="foretell."]', { hasText: '6 nodes in 2 datacenters' }).waitFor()
     await openFile('schema.cql')
     await runCommand('Problems: Focus on Problems View')
     await page.locator('.markers-panel-container .monaco-list-row', { hasText: 'frankfrt' }).first().waitFor()
@@ -23,6 +23,6 @@ export async function webHost({ editor, step, picture, whatIf }) {
   })
   await step('in the browser: the server is started again', async () => {
     await runCommand('Foretell: Restart Server')
-    await page.locator('.statusbar-item', { hasText: '6 nodes in 2 datacenters' }).waitFor()
+    await page.locator('.statusbar-item[id^="foretell."]', { hasText: '6 nodes in 2 datacenters' }).waitFor()
   })
 }
