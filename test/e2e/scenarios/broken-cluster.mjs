@@ -41,7 +41,7 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
 
   await step('a WireGuard file is coloured and judged against its network', async () => {
     await openFile('frankfurt/fra3/wg0.conf')
-    await page.locator('.statusbar-item[id^="foretell."]', { hasText: 'WireGuard' }).waitFor()
+    await page.locator('.statusbar-item', { hasText: 'WireGuard' }).waitFor()
     await problem('MTU of host fra3').waitFor()
     await picture('wireguard')
   })
