@@ -45,6 +45,14 @@ describe('start scripts', () => {
     const service = compose({ db: { environment, volumes: both, entrypoint: 'bash ./start.sh', ...fields } })
     expect(summarizeNodes(service + scripts).reasons).toContain('`./start.sh`, which was not found')
   })
+
+  test('are not searched by name among hundreds of mounts, but are still found by their path', () => {
+    const volumes = [both[1], ...Array.from({ length: 300 }, (_, i) => `/srv/disk${i}:/mnt/disk${i}`)]
+    const summarize = (entrypoint: string) =>
+      summarizeNodes(compose({ db: { volumes, entrypoint } }) + scripts, 'cluster_name')
+    expect(summarize('bash start.sh').reasons).toContain('`start.sh`, which was not found')
+    expect(summarize('bash /opt/scripts/start.sh').nodes).toEqual(['db scripts'])
+  })
 })
 
 describe('mounts from outside the workspace', () => {

@@ -153,6 +153,9 @@ function analyzeShell(context: CommandContext, argv: readonly MappedText[], dept
   return { kind: 'unknown', span: findMappedSpan(path) ?? context.container.declaration }
 }
 
+/** Looking for a script by its name compares each mount with all others. With more mounts, it is listed as unread. */
+const maxSearchedMounts = 200
+
 /**
  * Finds a script in the mounts. PATH, `cd` and the working directory of a base image are not modeled, so a path that
  * depends on them matches the only script of that name.
@@ -164,7 +167,7 @@ function findScript({ container, shellCode }: CommandContext, path: string): Sou
   const hasMoved = shellCode.some(({ text }) => /\b(?:cd|pushd) /.test(text))
   const direct = hasMoved ? undefined : findIn(dirName(joinPath(container.workingDir ?? '/', path)))
   const isCertain = !hasMoved && container.workingDir !== undefined && path.includes('/') && !path.includes('$')
-  if (direct || isCertain) return direct
+  if (direct || isCertain || container.mounts.length > maxSearchedMounts) return direct
   const folders = container.mounts.map(({ target }) => (baseName(target) === name ? dirName(target) : target))
   const [file, other] = new Set(folders.flatMap(folder => findIn(folder) ?? []))
   return other ? undefined : file
