@@ -86,7 +86,8 @@ function connectHosts(): void {
 }
 
 async function startNodes(): Promise<void> {
-  for (const name of /in this order: ([^.]+)/.exec(readGenerated('README.md'))![1]!.split(', ')) {
+  const order = /in this order: ([^.]+)/.exec(readGenerated('README.md'))![1]!.split(', ')
+  for (const [index, name] of order.entries()) {
     const folder = join(home, name)
     const yaml = readGenerated(`hosts/${name}/cassandra.yaml`).replaceAll(dataFolder, join(folder, 'data'))
     writeFiles(folder, {
@@ -100,6 +101,11 @@ async function startNodes(): Promise<void> {
       return true
     })
     if (hasExited(child)) throw new Error(`${name} ended by itself: see its output.txt`)
+    // A node accepts clients before the others learn that it has joined, and until then they refuse to change an RF.
+    await waitUntil(`${order[0]} shows ${name} as UN`, async () => {
+      const status = await runNodetool(version, getLaunchOptions(order[0]!), ['status'])
+      return status.match(/^UN /gm)?.length === index + 1
+    })
     console.log(`${name} has joined`)
   }
 }
