@@ -26,12 +26,15 @@ export const otherServerPattern = /elasticsearch|opensearch|logstash/i
 /** Folders in which monitoring keeps files with the same names. */
 const monitoringPattern = /jmx|exporter|prometheus|datadog|dd-agent|newrelic|telegraf|\.d$/i
 
+const isOtherProgramFolder = (folder: string): boolean =>
+  monitoringPattern.test(folder) || otherServerPattern.test(folder)
+
 /** Matches a file name, or a path that may contain placeholders. */
 export function matchAnsibleTargetFile(path: string): AnsibleDestinationFile | undefined {
   const [folder, name] = [dirName(path), baseName(path)]
   const networkFile = matchNetworkFile(path)
   if (networkFile) return networkFile
-  if (isOtherProgramPath(path)) return undefined
+  if (isOtherProgramFolder(folder)) return undefined
   if (baseName(folder) === 'wireguard' && name.endsWith('.conf'))
     return { kind: 'wireguard', name: name.includes('{{') ? 'wg0.conf' : name }
   const match = targetPatterns.find(([pattern]) => pattern.test(name))
@@ -52,8 +55,7 @@ function matchNetworkFile(path: string): AnsibleDestinationFile | undefined {
   return name.includes('{{') ? undefined : { kind: 'wireguard', name }
 }
 
-export const isOtherProgramPath = (path: string): boolean =>
-  [monitoringPattern, otherServerPattern].some(pattern => pattern.test(dirName(path)))
+export const isOtherProgramPath = (path: string): boolean => isOtherProgramFolder(dirName(path))
 
 export const mentionsNodeSoftware = (text: string): boolean => /cassandra|wireguard/i.test(text)
 
