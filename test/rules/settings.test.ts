@@ -273,3 +273,14 @@ describe('the fix for a missing setting uses the most common value', () => {
     expect(getFixTitle(['ignore', 'ignore'])).toBe('Add disk_failure_policy: stop')
   })
 })
+
+test('looks for misspellings among the first 500 unknown keys, and still reports a later one', () => {
+  const getFixTitles = (count: number) => {
+    const others = Array.from({ length: count }, (_, index) => `zzz${index}: 1\n`).join('')
+    return getFindings('settings/unknown-key', withVersion('5.0', `${others}concurent_reads: 32\n`))
+      .filter(({ message }) => message.includes('concurent_reads'))
+      .flatMap(finding => finding.fixes().map(({ title }) => title))
+  }
+  expect(getFixTitles(499)).toEqual(['Rename to concurrent_reads'])
+  expect(getFixTitles(500)).toEqual(['Remove concurent_reads'])
+})

@@ -29,7 +29,7 @@ export function getRejectedSettingKey({ owner, path }: SettingLoadError): string
 }
 
 /** Checks whether any Cassandra version accepts the key at this path, in which case it is not a misspelling. */
-export function isSettingInAnyVersion(error: SettingLoadError): boolean {
+function isSettingInAnyVersion(error: SettingLoadError): boolean {
   return listSeriesAcceptingSettingKey(error).length > 0
 }
 
@@ -73,7 +73,7 @@ function findBlockClass(series: VersionSeries, path: string): string | undefined
 const noSuggestions: SettingNameSuggestions = { names: [], isCertain: false }
 
 /** Suggests the keys of the version series that a rejected key was probably meant to be. */
-export function suggestSettingKeys(error: SettingLoadError, series: VersionSeries): SettingNameSuggestions {
+function suggestSettingKeys(error: SettingLoadError, series: VersionSeries): SettingNameSuggestions {
   const key = getRejectedSettingKey(error)
   if (key.length > 100 || (error.owner === rootConfigClass && findUnknownSettingAdvice(key))) return noSuggestions
   return getCachedSuggester(listValidKeys(series, error.owner, error.path))(key)
@@ -135,18 +135,24 @@ function findSimilarKey(key: string, names: readonly string[]): string | undefin
 /** A file with more unknown keys than this is not misspelled; it is not a Cassandra file. */
 const maxMisspelledKeys = 500
 
+interface UnknownKey {
+  readonly error: SettingLoadError
+  readonly suggestions: SettingNameSuggestions
+}
+
+/** Lists the keys of a node's file that no version has, with the settings that they were probably meant to be. */
+export function listUnknownKeys(node: Node): readonly UnknownKey[] {
+  return getNodeSettingLoadErrors(node)
+    .filter(error => error.kind === 'unknown-key' && !isSettingInAnyVersion(error))
+    .map((error, index) => ({
+      error,
+      suggestions: index < maxMisspelledKeys ? suggestSettingKeys(error, node.version.series) : noSuggestions,
+    }))
+}
+
 /**
  * Returns the settings that a node's file has under a misspelled key, so that they are not also reported as missing.
  */
 export const getMisspelledSettings: (node: Node) => ReadonlySet<string> = memoize(
-  node =>
-    new Set(
-      getNodeSettingLoadErrors(node)
-        .slice(0, maxMisspelledKeys)
-        .flatMap(error =>
-          error.kind === 'unknown-key' && !isSettingInAnyVersion(error)
-            ? suggestSettingKeys(error, node.version.series).names
-            : [],
-        ),
-    ),
+  node => new Set(listUnknownKeys(node).flatMap(({ suggestions }) => suggestions.names)),
 )

@@ -9,7 +9,6 @@ import { code, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { getNodeSettingLoadErrors } from '../../model/node/settings-validation.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import type { SettingLoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
@@ -18,12 +17,7 @@ import { defineRule, type Fix } from '../rule.ts'
 import { deleteYamlEntry, replaceSpan } from '../shared/line-edits.ts'
 import { describeDanger, describeEnabling, getProtectionState } from '../shared/protection-messages.ts'
 import { findYamlEntryByPath } from './entry-lookup.ts'
-import {
-  getRejectedSettingKey,
-  isSettingInAnyVersion,
-  type SettingNameSuggestions,
-  suggestSettingKeys,
-} from './key-suggestions.ts'
+import { getRejectedSettingKey, listUnknownKeys, type SettingNameSuggestions } from './key-suggestions.ts'
 import { findUnknownSettingAdvice, type UnknownSettingAdvice } from './mistaken-keys-table.ts'
 import { suggestQuantityCorrections } from './quantity-suggestions.ts'
 
@@ -73,12 +67,9 @@ server_encryption_options:
   valid: '#- cluster: 1x1',
   *check(node) {
     if (node.yaml?.isFragment) return
-    const { series } = node.version
-    for (const error of getNodeSettingLoadErrors(node)) {
-      if (error.kind !== 'unknown-key' || isSettingInAnyVersion(error)) continue
+    for (const { error, suggestions } of listUnknownKeys(node)) {
       const mistakenKey =
         error.owner === rootConfigClass ? findUnknownSettingAdvice(getRejectedSettingKey(error)) : undefined
-      const suggestions = suggestSettingKeys(error, series)
       const { detail, help } = mistakenKey ?? adviseOnKey(error, suggestions, node)
       yield {
         span: error.span,
