@@ -148,17 +148,29 @@ function measureCpuTime(run: () => unknown): number {
   return (user + system) / 1000
 }
 
+/** Four times the input costs 4 times as much if the work is linear, and 16 times if it is quadratic. */
+const maxGrowth = 8
+
 /**
- * Reports an input as slow only if three runs all exceed the limit, because garbage collection may slow down any one
- * run.
+ * Reports an input that exceeds the limit and grows faster than its size, or that exceeds it many times over. The limit
+ * alone would depend on the machine. Each time is the least of two runs, because garbage collection may slow down one.
  */
 function checkTime(files: FuzzInput, firstRunMs: number, faults: Faults): void {
   const size = files.reduce((sum, { text }) => sum + text.length, 0)
   const limitMs = 1000 * Math.max(1, size / 2 ** 20)
   if (firstRunMs <= limitMs) return
-  const analyze = () => serializeFindings(analyzeFromScratch(files))
-  const time = Math.min(measureCpuTime(analyze), measureCpuTime(analyze))
-  if (time > limitMs) faults.add(`slow: ${Math.round(time)} ms for ${size} characters`)
+  const measure = (input: FuzzInput) => {
+    const analyze = () => serializeFindings(analyzeFromScratch(input))
+    return Math.min(measureCpuTime(analyze), measureCpuTime(analyze))
+  }
+  const time = measure(files)
+  if (time <= limitMs) return
+  // The other files stay whole, so that the largest is still read in the same way.
+  const largest = files.reduce((a, b) => (b.text.length > a.text.length ? b : a))
+  const quarter = { ...largest, text: largest.text.slice(0, largest.text.length / 4) }
+  const growth = time / measure(files.map(file => (file === largest ? quarter : file)))
+  if (growth > maxGrowth || time > 5 * limitMs)
+    faults.add(`slow: ${Math.round(time)} ms for ${size} characters, ${growth.toFixed(1)} times a quarter of them`)
 }
 
 function checkFixes(files: FuzzInput, initialSnapshot: Snapshot, faults: Faults): void {
