@@ -76,7 +76,8 @@ function checkImport(path: string, { specifier, isTypeOnly }: Import): string | 
   }
   if (!/\.(?:ts|json)$/.test(specifier)) return 'the file extension is missing'
   const target = posix.join(posix.dirname(path), specifier)
-  if (!isTypeOnly && bypassesAssessment(path, target)) return 'use assessFailure or computeTolerance instead'
+  if (!isTypeOnly && bypassesAssessment(path, target))
+    return 'use assessFailure or computeTolerance, or name a subject in restsOn'
   const targetModule = getModule(target)
   if (targetModule === module)
     return crossesRuleGroups(path, target) ? 'rule groups share code only through rules/shared' : undefined
@@ -119,6 +120,11 @@ function findLines(paths: readonly string[], pattern: RegExp, read: (path: strin
 test('a plan cannot import an evaluator', () => {
   const imported = { specifier: '../analysis/cut-sets/resilience-rows.ts', isTypeOnly: false }
   expect(checkImport('server/src/core/plans/step-tolerance.ts', imported)).toContain('computeTolerance')
+})
+
+test('a rule cannot read the basis of a join', () => {
+  const imported = { specifier: '../../source/basis.ts', isTypeOnly: false }
+  expect(checkImport('server/src/core/rules/seeds/islands.ts', imported)).toBeDefined()
 })
 
 test('imports stay within the module boundaries', () => {

@@ -127,7 +127,7 @@ Endpoint = ${endpoint}`
 test('services without seeds that publish the same port are alternatives, not a split cluster', () => {
   const service = (image: string, hostPort: number) => ({ image, ports: [`${hostPort}:9042`] })
   const onPort = (port: number) =>
-    compose({ old: service('cassandra:3.11', 9042), next: service('cassandra:5.0', port) })
+    compose({ old: service('cassandra:5.0', 9042), next: service('cassandra:5.0', port) })
   expect(listSerious(onPort(9042))).toEqual([])
   expect(listSerious(onPort(9043))).toContain('seeds/islands')
 })

@@ -1,6 +1,8 @@
 /** Tests suppression comments outside Cassandra's own files: where they can be inserted, and what they cover. */
+
 import { describe, expect, test } from 'vitest'
 import { getSuppressionActions } from '../../server/src/core/editor/quick-fix.ts'
+import { severityByEffect } from '../../server/src/core/rules/rule.ts'
 import { offsetToPosition } from '../../server/src/core/source/line-index.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import { findCommentSlot } from '../../server/src/core/syntax/comments/comment-syntax.ts'
@@ -90,7 +92,8 @@ describe.each(Object.entries(workspaces))('%s', (_name, text) => {
   const snapshot = analyze()
   const markedPath = [...text.split('\n@')[0]!.matchAll(/#- (\S+)/g)].at(-1)![1]!
   const finding = snapshot.findings.find(
-    ({ span, rule, severity }) => span.file.path === markedPath && severity === 'error' && !rule.includes('missing'),
+    ({ span, rule, effect }) =>
+      span.file.path === markedPath && severityByEffect[effect] === 'error' && !rule.includes('missing'),
   )
   const listRules = ({ findings }: typeof snapshot) => findings.map(({ rule }) => rule)
   const listNewRules = (comment: string) =>

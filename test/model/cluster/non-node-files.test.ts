@@ -1,5 +1,7 @@
 /** Tests files and containers that look like nodes but are not, and the real nodes that resemble them. */
+
 import { describe, expect, test } from 'vitest'
+import { getFindings } from '../../check.ts'
 import { analyzeGrouping, createNodeFixture } from './grouping-fixtures.ts'
 
 const twoServices = `#- compose.yaml
@@ -251,11 +253,10 @@ describe('a file that a script turns into several nodes', () => {
 
   test('has no syntax error for a marker that is not valid YAML', () => {
     const file = createNodeFixture('conf/cassandra.yaml', '@IP@', '10.0.0.1')
-    expect(analyzeGrouping(file).errors).toEqual(['syntax/yaml-unreadable'])
-    expect(analyzeGrouping(file, script('sed -i "s|@IP@|$1|" /etc/cassandra/cassandra.yaml'))).toMatchObject({
-      sizes: [],
-      errors: [],
-    })
+    const filled = file + script('sed -i "s|@IP@|$1|" /etc/cassandra/cassandra.yaml')
+    expect(getFindings('syntax', file)).toHaveLength(1)
+    expect(getFindings('syntax', filled)).toEqual([])
+    expect(analyzeGrouping(filled)).toMatchObject({ sizes: [], errors: [] })
   })
 
   test('is a template if it goes into an image that no stack uses', () => {

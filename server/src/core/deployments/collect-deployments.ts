@@ -5,6 +5,7 @@ import { LimitExceededError } from '../source/limits.ts'
 import { isInFolder, type SourceFile } from '../source/source-file.ts'
 import { createSpan } from '../source/span.ts'
 import { readAnsibleDeployments } from './ansible/ansible-deployments.ts'
+import { markVagrantMachines } from './ansible/vagrant-machines.ts'
 import { readComposeDeployments } from './compose/compose-deployments.ts'
 import type { Deployment, DeploymentSources } from './deployment.ts'
 import { findEmbeddedSchemas } from './embedded-cql/embedded-schemas.ts'
@@ -36,7 +37,9 @@ export function collectDeployments(files: readonly SourceFile[], cache: Generati
   // The pods that run an image list what is unknown about it.
   const isRun = ({ kind, scope }: Deployment) =>
     kind === 'image' && deployments.some(other => other.kind === 'kubernetes' && other.usedPaths.has(scope))
-  return deployments.map(deployment => (isRun(deployment) ? { ...deployment, notAnalyzed: [] } : deployment))
+  return markVagrantMachines(deployments, files).map(deployment =>
+    isRun(deployment) ? { ...deployment, notAnalyzed: [] } : deployment,
+  )
 }
 
 export function createDeploymentSources(files: readonly SourceFile[], cache: GenerationalCache): DeploymentSources {

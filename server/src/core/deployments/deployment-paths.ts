@@ -32,3 +32,6 @@ export function listSyntaxErrors(deployments: readonly Deployment[]): readonly U
     unreadableFile && !unreadableFile.isTemplate ? unreadableFile : [],
   )
 }
+
+export const listHostPaths = ({ nodes, meshHosts = [] }: Deployment): readonly string[] =>
+  [...nodes, ...meshHosts].map(({ span }) => span.file.path)

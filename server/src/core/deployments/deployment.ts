@@ -5,6 +5,7 @@
  */
 
 import type { GenerationalCache } from '../cache/generational-cache.ts'
+import type { Joined } from '../source/basis.ts'
 import type { Fact } from '../source/fact.ts'
 import type { NotAnalyzed } from '../source/not-analyzed.ts'
 import type { RenderedFile } from '../source/rendered-file.ts'
@@ -50,7 +51,8 @@ export type SettingInsertionTarget =
   /** A field of the operator resource. */
   | { readonly kind: 'field'; readonly name: string }
 
-export interface DeployedNode {
+/** Its basis is open if the image is unknown. Each variable is then taken to do what its name suggests. */
+export interface DeployedNode extends Joined {
   /** The name of the service (with `-N` for replicas), pod or inventory host. */
   readonly name: string
   /** The declaration of the node. Findings about the node as a whole are reported here. */
@@ -82,14 +84,12 @@ export interface DeployedNode {
   readonly groups?: readonly Located<string>[]
   /** Nodes with the same value run on one machine, and their traffic does not leave it. */
   readonly machine?: string
-  /** The inventory reaches the host as Vagrant does: as the user `vagrant`, or on a forwarded local port. */
+  /** A Vagrantfile defines the host, or the inventory reaches it as the user `vagrant` or on a forwarded local port. */
   readonly isLocalVm?: boolean
   /**
    * Where clients can connect from, if the node's addresses do not show it: a network of pods or hosts, or one machine.
    */
   readonly clientScope?: 'network' | 'machine'
-  /** The image's handling of variables is unknown, so each variable is assumed to do what its name suggests. */
-  readonly isAssumed?: boolean
   readonly settingsLocation?: SettingInsertionTarget
   /** The node is declared but not running, as with an operator's `stopped` field. */
   readonly isStopped?: boolean
@@ -214,6 +214,8 @@ export interface NonCassandraService {
   readonly reason: string
   /** The program of a Cassandra image that it runs. */
   readonly tool?: string | undefined
+  /** Set if it is a server of another database: the names that lead to it. */
+  readonly hostNames?: readonly string[] | undefined
   readonly replacedServer?: ReplacedServer | undefined
 }
 

@@ -15,6 +15,7 @@ export interface SkippedInput {
   /** What the input can change. Undefined if it can be anything. */
   readonly affects?: readonly Aspect[] | undefined
   readonly kind?: NotAnalyzed['kind']
+  readonly otherDatabase?: string
   /** The number of nodes is unknown. A partial cluster would get findings for the nodes that it lacks. */
   readonly hidesNodes?: boolean
   /** Set if Ansible is certain to read this variable, and no file defines it for the host. */
@@ -27,7 +28,7 @@ export function skipNodes(span: Span, problem: string): SkippedInput {
 }
 
 export function skipOtherDatabase(span: Span, product: string): SkippedInput {
-  return { span, reason: `It declares ${product}, which Foretell does not support.` }
+  return { span, reason: `It declares ${product}, which Foretell does not support.`, otherDatabase: product }
 }
 
 /** Lists the settings that no file sets, so that the rules which skip them do not add up to an all-clear. */
@@ -42,9 +43,10 @@ export const hasHiddenNodes = (skipped: readonly SkippedInput[]): boolean =>
 /** Creates one entry for each reason in each file, because replicas and similar services share their reasons. */
 export function listNotAnalyzed(skipped: readonly SkippedInput[]): NonNullable<Deployment['notAnalyzed']> {
   return mergeNotAnalyzed(
-    skipped.map(({ span, reason, affects, kind }) => ({
+    skipped.map(({ span, reason, affects, kind, otherDatabase }) => ({
       ...notAnalyzedAt(span, reason, affects),
       ...(kind && { kind }),
+      ...(otherDatabase && { otherDatabase }),
     })),
     ({ file, reason }) => `${file} ${reason}`,
   )

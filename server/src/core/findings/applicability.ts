@@ -1,9 +1,18 @@
 /** Fits findings to what they are about: drops advice that does not apply, and lowers what matters less there. */
 
 import { isDevelopmentCluster, isLabCluster, isSingleNodeCluster } from '../model/cluster/single-node.ts'
+import { isTestResource } from '../model/node/node-role.ts'
+import type { ProjectConfigIndex } from '../model/project-config/project-config-index.ts'
+import { dirName } from '../source/source-file.ts'
 import type { EntityResolver } from './entity-names.ts'
 import type { RawFinding } from './finding.ts'
 import { ruleById } from './rule-by-id.ts'
+
+/** No real cluster runs on a test resource, so only what is rejected or never works matters there. */
+export function isWorthReporting({ severity, span }: RawFinding, { getConfig }: ProjectConfigIndex): boolean {
+  const { path } = span.file
+  return severity === 'error' || !isTestResource(path, dirName(getConfig(path).file?.path ?? ''))
+}
 
 /** See `Rule.appliesTo`. */
 export function isFindingApplicable(finding: RawFinding, resolver: EntityResolver): boolean {
@@ -15,13 +24,16 @@ export function isFindingApplicable(finding: RawFinding, resolver: EntityResolve
   return !cluster || !isExempt(cluster)
 }
 
-/** Checks for a warning that only advises on the redundancy or hardening of a lab, or of a schema without a cluster. */
+/** Checks for a finding that only advises on redundancy or hardening. */
+export function isAdvice({ rule, appliesTo, effect, certainty, goal }: RawFinding): boolean {
+  if (goal?.workload || goal?.assertion || ruleById.get(rule)?.warnsInLabs) return false
+  return appliesTo === undefined ? effect === 'exposes' && certainty === 'advice' : appliesTo !== 'all'
+}
+
+/** Checks for a warning that only advises a lab, or a schema without a cluster. */
 export function isAdviceForLab(finding: RawFinding, resolver: EntityResolver): boolean {
-  const { rule, severity, appliesTo, effect, certainty, goal } = finding
-  if (severity !== 'warning' || goal?.workload || goal?.assertion || ruleById.get(rule)?.warnsInLabs) return false
-  const isAdvice = appliesTo === undefined ? effect === 'exposes' && certainty === 'advice' : appliesTo !== 'all'
   const subject = findSubject(finding)
-  if (!isAdvice || !subject) return false
+  if (finding.severity !== 'warning' || !isAdvice(finding) || !subject) return false
   const cluster = resolver.findCluster(subject)
   return cluster ? isLabCluster(cluster) : subject.kind === 'keyspace' || subject.kind === 'table'
 }

@@ -4,9 +4,8 @@ import { lazy, memoize } from '../cache/memoize.ts'
 import { unique } from '../collections/lists.ts'
 import { omitUndefined } from '../collections/omit-undefined.ts'
 import { escapeControlCharacters } from '../format/escape.ts'
-import { findPlanLink, joinTexts, renderText, type Wording } from '../format/text.ts'
+import { findPlanLink, renderText, type Wording } from '../format/text.ts'
 import { pluralize } from '../format/text-format.ts'
-import { describeAssumedCluster } from '../model/client/client.ts'
 import type { Entity } from '../model/entity.ts'
 import { composeMessage } from '../rules/compose-message.ts'
 import { type AnyRule, type Fix, type FixContext, severityByEffect, type Violation } from '../rules/rule.ts'
@@ -27,19 +26,14 @@ export function createFinding(rule: RuleMetadata, violation: Violation, subject:
   const effect = violation.effect ?? rule.effects[0]
   const appliesTo = violation.appliesTo ?? rule.appliesTo
   const plan = findPlanLink(violation.help)
-  const client = violation.client ?? violation.goal?.workload?.config?.levelsFrom?.client
-  const severity = severityByEffect[effect]
+  const restsOn = violation.restsOn ?? violation.goal?.workload?.config?.levelsFrom?.client
   return {
     rule: rule.id,
-    severity: severity === 'error' && client?.isClusterAssumed ? 'warning' : severity,
+    severity: severityByEffect[effect],
     effect,
     certainty: violation.certainty ?? rule.certainty,
-    ...omitUndefined({ appliesTo }),
-    ...renderViolation(
-      client?.isClusterAssumed
-        ? { ...violation, detail: joinTexts(violation.detail, describeAssumedCluster(client)) }
-        : violation,
-    ),
+    ...omitUndefined({ appliesTo, restsOn }),
+    ...renderViolation(violation),
     span: violation.span,
     related: (violation.related ?? []).map(({ span, message }) => ({ span, message: sanitizeMessage(message) })),
     entities: violation.entities && violation.entities.length > 0 ? violation.entities : subject,

@@ -1,4 +1,5 @@
 /** The finding types that all front ends show. A finding is a violation combined with the metadata of its rule. */
+
 import type { PlanLink } from '../format/plan-link.ts'
 import type { Entity } from '../model/entity.ts'
 import type {
@@ -12,6 +13,7 @@ import type {
   RuleCertainty,
   Severity,
 } from '../rules/rule.ts'
+import type { Assumption, Joined } from '../source/basis.ts'
 import type { Span } from '../source/span.ts'
 
 /** What one rule reports about one subject, before findings are grouped and given ids. */
@@ -41,6 +43,9 @@ export interface RawFinding {
   /** The cause, as the rule's violation states it. */
   readonly cause?: string
   readonly goal?: MissedGoal
+  readonly restsOn?: Joined
+  /** The guesses that the finding rests on. Absent if its input is certain. */
+  readonly assumptions?: readonly Assumption[]
   /** The plan that the help names. */
   readonly plan?: PlanLink | undefined
 }

@@ -5,14 +5,14 @@
 
 import { addToGroup } from '../collections/group-by.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
-import { getEmbedding, isRendered, resolveOrigin } from '../source/rendered-file.ts'
+import { isRendered, resolveOrigin } from '../source/rendered-file.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import type { Span } from '../source/span.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { RawFinding } from './finding.ts'
 
 /**
- * Drops all findings in notes, which are too unreliable a source. In a schema record, drops rejections and fixes: a
+ * In a schema record, drops rejections and fixes: a
  * record is never executed, so Cassandra rejects nothing in it and editing it changes nothing. For the same
  * reason, no fix edits saved output.
  */
@@ -29,7 +29,6 @@ export function filterUnexecutedSchemas(
   })
   return findings.flatMap(finding => {
     const { rule, effect, span } = finding
-    if (getEmbedding(span.file) === 'notes') return []
     const isRecord = records.has(span.file) || (isRendered(span.file) && isInOutput(span))
     if (!isRecord || rule === 'syntax/merge-conflict') return outputs.size > 0 ? withoutOutputEdits(finding) : finding
     const isAboutExecution = effect === 'refuses' || rule === 'migration/refused-after-upgrade'

@@ -8,15 +8,12 @@
 import { memoize } from '../cache/memoize.ts'
 import type { CassandraVersion } from '../catalog/cassandra-version.ts'
 import { allVersionSeries, latestStableSeries } from '../catalog/versions/version-series.ts'
-import { addToGroup } from '../collections/group-by.ts'
 import { sumBy } from '../collections/lists.ts'
-import { collectDeployments } from '../deployments/collect-deployments.ts'
 import type { Deployment } from '../deployments/deployment.ts'
-import { markScaledDeployments } from '../deployments/scaling.ts'
 import type { SkippedInput } from '../deployments/skipped-input.ts'
+import type { Basis } from '../source/basis.ts'
 import type { NotAnalyzed } from '../source/not-analyzed.ts'
 import { dirName, type SourceFile } from '../source/source-file.ts'
-import { withManagedInterfaces } from '../syntax/network-config/network-config.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { KeyspaceRecord } from '../syntax/saved-output/saved-output.ts'
 import type { ParsedWireGuard } from '../syntax/wireguard/syntax-tree.ts'
@@ -29,6 +26,7 @@ import { addClientSchemas } from './client/packaged-clients.ts'
 import { assembleCluster, findNearestClusterIndexes, nameClusters } from './cluster/assemble-cluster.ts'
 import type { Cluster, Keyspace } from './cluster/cluster.ts'
 import { groupNodesIntoClusters } from './cluster/gather-clusters.ts'
+import { joinClientToOtherDatabase } from './joins/databases.ts'
 import {
   assignSchemas,
   mergeSchemaAssignments,
@@ -39,27 +37,25 @@ import { dropWithheldSchemas } from './keyspace/withheld-schemas.ts'
 import { buildMeshes } from './mesh/build-mesh.ts'
 import type { Mesh } from './mesh/mesh.ts'
 import { listWireGuardOutputs } from './mesh/observed-interfaces.ts'
-import { assignWireGuardByAddress } from './mesh/wireguard-addresses.ts'
 import type { ModelCaches } from './model-caches.ts'
 import { createNode } from './node/create-node.ts'
-import { createDeployedNodeDrafts, listRenderedFiles } from './node/deployed-nodes.ts'
 import { getPrimaryPath, resolveDraftVersion, type VersionOverride } from './node/draft-version.ts'
-import { disambiguateNodeNames, gatherNodes } from './node/gather-nodes.ts'
+import { disambiguateNodeNames } from './node/gather-nodes.ts'
 import type { Node } from './node/node.ts'
 import { listNodeInputs, type NodeDraft } from './node/node-draft.ts'
 import { isTestResource } from './node/node-role.ts'
 import { findNonNodeConfigRoles } from './node/non-node-files.ts'
-import { createJvmOnlyNodeDrafts } from './node/standalone-jvm-options.ts'
 import { nameUnnamedDrafts } from './node/unnamed-drafts.ts'
 import { findUnusedNodeFiles, type UnusedFile } from './node/unused-files.ts'
 import { splitUnpairedMembers } from './observed/cluster-membership.ts'
 import { joinOutputs } from './observed/join-outputs.ts'
 import { listStandaloneKeyspaces } from './observed/observed-keyspaces.ts'
 import { createSnapshotDrafts } from './observed/observed-nodes.ts'
-import type { ProjectConfig } from './project-config/project-config.ts'
 import type { ProjectConfigIndex } from './project-config/project-config-index.ts'
+import type { ProjectPart } from './project-parts.ts'
+import { joinScripts, splitIntoParts } from './project-parts.ts'
 import type { ProjectSubject } from './project-subject.ts'
-import { listRepairJobs, selectRepairJobs } from './repair/gather-jobs.ts'
+import { selectRepairJobs } from './repair/gather-jobs.ts'
 
 export interface Model {
   readonly clusters: readonly Cluster[]
@@ -77,6 +73,8 @@ export interface Model {
   readonly unassignedKeyspaces: readonly UnassignedKeyspace[]
   /** Saved output that could not be matched to a cluster or to its nodes. */
   readonly unassignedOutputs: readonly NotAnalyzed[]
+  /** The scripts that are not certain to be Cassandra's. Those of another or an open reader are in no other field. */
+  readonly scriptReaders: ReadonlyMap<SourceFile, Basis>
   readonly omittedSchemas: SchemaClusterAssignment['omitted']
   /**
    * For each schema that several clusters share, the clusters whose findings in it are reported. The main cluster is
@@ -86,6 +84,8 @@ export interface Model {
   /** All clients, including those that lead to no cluster. */
   readonly clients: readonly Client[]
   readonly skippedClients: readonly SkippedInput[]
+  /** The clients of other databases. They are not among `clients`. */
+  readonly foreignClients: readonly Client[]
   readonly meshes: readonly Mesh[]
   readonly configs: ProjectConfigIndex
   readonly deployments: readonly Deployment[]
@@ -107,18 +107,6 @@ export const unspecifiedVersion: CassandraVersion = {
   candidates: allVersionSeries,
 }
 
-/** The files under one foretell.yaml (or under none), with the deployments and node drafts derived from them. */
-interface ProjectPart {
-  readonly config: ProjectConfig
-  readonly files: readonly ParsedFile[]
-  /** The files that deployments render from `files`. */
-  readonly renderedFiles: readonly ParsedFile[]
-  readonly deployments: readonly Deployment[]
-  readonly drafts: readonly NodeDraft[]
-  /** The files that schedule repairs, including those that deployments use. */
-  readonly repairFiles: readonly ParsedFile[]
-}
-
 export type { VersionOverride }
 
 /** What takes precedence over the files. */
@@ -136,12 +124,17 @@ export function buildModel(
 ): Model {
   const allParts = splitIntoParts(files, configs, caches, reviseDeployment)
   const { parts, unusedFiles } = nameDrafts(allParts, getOverride, caches)
-  const provisional = parts.map(part => buildProvisionalPart(part, getOverride, caches))
+  const provisional = parts.map(part => joinScripts(buildProvisionalPart(part, getOverride, caches)))
   const names = nameClusters(provisional.flatMap(({ groups }) => groups))
   const deployments = parts.flatMap(part => part.deployments)
-  const { clients, skipped } = gatherClients({ files, deployments, configs, cache: caches.deployments }, names.length)
-  const clientsByGroup = assignClients(clients, provisional, configs)
+  const gathered = gatherClients({ files, deployments, configs, cache: caches.deployments }, names.length)
+  const clientsByGroup = assignClients(gathered.clients, provisional, configs)
   const tied = new Set([...clientsByGroup.values()].flat())
+  const databases = provisional.flatMap(part => part.databases)
+  const foreignClients = gathered.clients.flatMap(
+    client => (!tied.has(client) && joinClientToOtherDatabase(client, databases)) || [],
+  )
+  const clients = gathered.clients.filter(client => !foreignClients.some(({ id }) => id === client.id))
   const models = provisional.map(part => {
     const offset = sumBy(provisional.slice(0, provisional.indexOf(part)), ({ groups }) => groups.length)
     const partNames = names.slice(offset, offset + part.groups.length)
@@ -179,8 +172,13 @@ export function buildModel(
     configs,
     deployments,
     clients: clients.map(client => (assumed.has(client) ? toAssumedClient(client) : client)),
-    skippedClients: skipped,
-    renderedFiles: [...parts.flatMap(part => part.renderedFiles), ...clients.flatMap(({ schemas }) => schemas ?? [])],
+    skippedClients: gathered.skipped,
+    foreignClients,
+    scriptReaders: new Map(provisional.flatMap(part => [...part.scriptReaders])),
+    renderedFiles: [
+      ...provisional.flatMap(part => part.renderedFiles),
+      ...clients.flatMap(({ schemas }) => schemas ?? []),
+    ],
     projects,
     getFallbackVersion: path =>
       getOverride(path) ?? modelByConfig.get(configs.getConfig(path))?.fallbackVersion ?? unspecifiedVersion,
@@ -195,45 +193,6 @@ function internNodeList(name: string, nodes: readonly Node[], { nodeLists }: Mod
 function findProjectSubject({ config, clusters }: ProjectSubject, caches: ModelCaches): ProjectSubject | undefined {
   if (!config.file) return undefined
   return caches.projects.getOrCompute(config.file.path, [config, ...clusters], () => ({ config, clusters }))
-}
-
-function splitIntoParts(
-  files: readonly ParsedFile[],
-  configs: ProjectConfigIndex,
-  caches: ModelCaches,
-  reviseDeployment = (deployment: Deployment) => deployment,
-): readonly ProjectPart[] {
-  const filesByConfig = new Map<ProjectConfig, ParsedFile[]>()
-  for (const file of files) {
-    const config = configs.getConfig(file.file.path)
-    addToGroup(filesByConfig, config, file)
-  }
-  return [...filesByConfig].map(([config, partFiles]) => {
-    const sources = partFiles.map(({ file }) => file)
-    const deployments = markScaledDeployments(collectDeployments(sources, caches.deployments), sources, path =>
-      isTestResource(path, dirName(config.file?.path ?? '')),
-    ).map(reviseDeployment)
-    const usedPaths = new Set(deployments.flatMap(deployment => [...deployment.usedPaths]))
-    const parsed = new Map(partFiles.map(file => [file.file, file]))
-    const deployed = createDeployedNodeDrafts(deployments, config, parsed, caches.nodes)
-    const standaloneFiles = partFiles.filter(({ file }) => !usedPaths.has(file.path)).flatMap(withManagedInterfaces)
-    const { drafts, unowned } = gatherNodes(standaloneFiles, config, deployed)
-    assignWireGuardByAddress(drafts, unowned)
-    const renderedFiles = listRenderedFiles(deployments, deployed)
-    return {
-      config,
-      files: [
-        ...standaloneFiles,
-        ...renderedFiles.flatMap(withManagedInterfaces).filter(({ kind }) => kind === 'cql' || kind === 'wireguard'),
-      ],
-      renderedFiles,
-      deployments,
-      repairFiles: partFiles.filter(
-        file => listRepairJobs(file).length > 0 && !isTestResource(file.file.path, dirName(config.file?.path ?? '')),
-      ),
-      drafts: [...drafts, ...createJvmOnlyNodeDrafts(unowned, config)],
-    }
-  })
 }
 
 /** Gives the drafts distinct names and removes unused files, which must not change what a real node is called. */

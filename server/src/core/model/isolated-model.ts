@@ -3,6 +3,7 @@
  * meshes, and facts from other files are unknown.
  */
 
+import { certain, isUsable } from '../source/basis.ts'
 import { getEmbedding } from '../source/rendered-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { buildModel, type Model, unspecifiedVersion, type VersionOverride } from './build-model.ts'
@@ -20,13 +21,18 @@ export function buildIsolatedModel(
   const fileModels = files.map(file => buildModel([file], configs, { getVersion: getOverride }, createModelCaches()))
   const getFallbackVersion = (path: string) => getOverride(path) ?? config.release ?? unspecifiedVersion
   const renderedFiles = fileModels.flatMap(model => model.renderedFiles)
+  const scriptReaders = new Map(fileModels.flatMap(model => [...model.scriptReaders]))
   return {
+    scriptReaders,
+    foreignClients: [],
     clusters: [],
     nodes: fileModels.flatMap(model => model.nodes),
     templates: fileModels.flatMap(model => model.templates),
     unusedFiles: [],
     keyspaces: [...files, ...renderedFiles.filter(({ file }) => getEmbedding(file))].flatMap(file =>
-      file.kind === 'cql' ? gatherKeyspaces([file], undefined, getFallbackVersion(file.file.path)) : [],
+      file.kind === 'cql' && isUsable(scriptReaders.get(file.file) ?? certain)
+        ? gatherKeyspaces([file], undefined, getFallbackVersion(file.file.path))
+        : [],
     ),
     unassignedKeyspaces: [],
     omittedSchemas: [],

@@ -6,8 +6,9 @@
 import { unique } from '../collections/lists.ts'
 import type { Deployment } from '../deployments/deployment.ts'
 import { hasHosts, listDeploymentPaths } from '../deployments/deployment-paths.ts'
+import { getBasis } from '../source/basis.ts'
 import { hasTemplateSuffix, stripTemplateSuffix } from '../source/placeholder.ts'
-import { resolveOrigin } from '../source/rendered-file.ts'
+import { listOriginFiles, resolveOrigin } from '../source/rendered-file.ts'
 import { baseName } from '../source/source-file.ts'
 import { detectFileEncryption } from '../syntax/encrypted-file.ts'
 import { detectFileKindByName } from '../syntax/file-kind.ts'
@@ -16,6 +17,8 @@ import { findLookalikeYamlProduct } from '../syntax/yaml/cassandra-yaml-detectio
 import type { Model } from './build-model.ts'
 import { describeClient } from './client/client.ts'
 import { listClientsWithoutCluster } from './client/client-gaps.ts'
+import { listClusterAssumptions, listForeignFile } from './joins/describe-basis.ts'
+import type { FileJoins } from './joins/file-joins.ts'
 import { listOmittedSchemas } from './keyspace/omitted-schemas.ts'
 import type { Node } from './node/node.ts'
 import { describeNonNodeRole } from './node/node-role.ts'
@@ -49,8 +52,11 @@ export interface OmittedFiles {
 export function listOmittedFiles(
   model: Model,
   files: readonly ParsedFile[],
-  excluded: readonly ParsedFile[],
-  duplicates: ReadonlyMap<string, string>,
+  {
+    excluded,
+    duplicates,
+  }: { readonly excluded: readonly ParsedFile[]; readonly duplicates: ReadonlyMap<string, string> },
+  joins: FileJoins,
 ): OmittedFiles {
   const { templates: uncounted, deployments, unusedFiles } = model
   const notNodes = uncounted.flatMap(({ name, role, yaml }) =>
@@ -86,6 +92,7 @@ export function listOmittedFiles(
       : [],
   )
   const skipped = [
+    ...listForeignFiles(model),
     ...listOmittedSchemas(model, files),
     ...listClientsWithoutCluster(model).map(client => ({
       file: resolveOrigin(client.span).file.path,
@@ -95,19 +102,33 @@ export function listOmittedFiles(
     ...excluded.map(({ file }) => ({ file: file.path, why: 'foretell.yaml excludes it' })),
     ...files.flatMap(({ kind, file }) => {
       const reason =
-        kind === 'unrecognised' && file.readError === undefined && !listedPaths.has(file.path)
+        kind === 'unrecognised' &&
+        file.readError === undefined &&
+        !listedPaths.has(file.path) &&
+        !model.scriptReaders.has(file)
           ? explainUnrecognized(file.path, file.text)
           : undefined
       return reason === undefined ? [] : { file: file.path, why: reason }
     }),
   ]
-  const assumptions = unique(deployments.flatMap(deployment => deployment.assumptions ?? []))
+  const assumptions = unique([
+    ...deployments.flatMap(deployment => deployment.assumptions ?? []),
+    ...model.clusters.flatMap(cluster => listClusterAssumptions(cluster, joins)),
+  ])
   return {
     templates: sortByPath([...templates, ...imageFiles, ...uncounted.flatMap(describeProvisioned)]),
     notNodes: sortByPath([...notNodes, ...unusedFiles, ...helpers, ...snippets]),
     skipped: sortByPath(skipped),
     ...(assumptions.length > 0 && { assumptions }),
   }
+}
+
+function listForeignFiles({ scriptReaders, foreignClients }: Model): readonly OmittedFile[] {
+  const bases = new Map([
+    ...[...scriptReaders].map(([file, basis]) => [listOriginFiles(file)[0]!.path, basis] as const),
+    ...foreignClients.map(client => [resolveOrigin(client.span).file.path, getBasis(client)] as const),
+  ])
+  return [...bases].flatMap(([file, basis]) => listForeignFile(file, basis))
 }
 
 /** Lists the helpers that a deployment declares alongside its nodes. */

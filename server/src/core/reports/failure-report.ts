@@ -260,7 +260,7 @@ function* simulateCluster(
   const assessment = assessFailure(addKindDoubts(subject, kinds), failure)
   const isPartitioned = hasPartition(projection.simulated, failure)
   const lines = listSummaryLines({ subject, assessment, failure }, isPartitioned, namedFailure.idleTunnels)
-  const assuming = [...scenario.notices, ...projection.assuming, ...scenario.assuming]
+  const assuming = [...scenario.notices, ...projection.assuming, ...subject.listAssumptions()]
   const outageAssumptions = scenario.snapshot && isAnythingDown(failure) ? listOutageAssumptions(cluster) : []
   const addAssumptions = memoize((own: readonly string[]) => [...own, ...assuming])
   // The outcomes of every keyspace are expanded lazily, because only programs read them.

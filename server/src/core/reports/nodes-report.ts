@@ -15,6 +15,7 @@ import { findPrintedSetting } from '../model/observed/observed-settings.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import type { OmittedFiles } from '../model/omitted-files.ts'
 import { getSnapshotState } from '../simulation/scenario/snapshot-state.ts'
+import { isGuessed } from '../source/basis.ts'
 import { type Fact, known, knownValue } from '../source/fact.ts'
 import { offsetToPosition } from '../source/line-index.ts'
 import type { Coverage } from '../source/not-analyzed.ts'
@@ -164,20 +165,14 @@ function toReportedCluster(cluster: Cluster, settings: readonly string[]): Repor
   }
 }
 
-function toReportedClients({
-  name,
-  variant,
-  keyspace,
-  profiles,
-  span,
-  isClusterAssumed,
-}: Client): readonly ReportedClient[] {
+function toReportedClients(client: Client): readonly ReportedClient[] {
+  const { name, variant, keyspace, profiles, span } = client
   return profiles.map(({ name: profile, requests, consistency, loadBalancing }) => ({
     name,
     variant: variant ?? null,
     executionProfile: profile ?? null,
     ...(requests && { requests }),
-    ...(isClusterAssumed && { clusterAssumed: true }),
+    ...(isGuessed(client) && { clusterAssumed: true }),
     keyspace: toReportedFact(keyspace),
     localDatacenter: toReportedFact(loadBalancing.localDatacenter),
     level: toReportedFact(consistency),

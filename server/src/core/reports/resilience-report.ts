@@ -162,7 +162,7 @@ function* analyzeCluster(selected: SelectedScenario, request: ResilienceRequest)
     notices,
     projection.network?.assumptions ?? [],
     projection.assuming,
-    scenario.assuming,
+    selected.listAssumptions(),
     logins?.assuming ?? [],
   ].flat()
   return {

@@ -6,7 +6,6 @@ import type { VersionSeries } from '../catalog/versions/version-series.ts'
 import type { ChangedCluster, ClusterEdit, ModelComparison } from '../changes/comparison.ts'
 import type { BeforeAfter } from '../changes/match-by-keys.ts'
 import type { Wording } from '../format/text.ts'
-import type { Client } from '../model/client/client.ts'
 import type { Cluster, Datacenter, Keyspace } from '../model/cluster/cluster.ts'
 import type { Entity } from '../model/entity.ts'
 import type { FileSubject } from '../model/file-subject.ts'
@@ -16,6 +15,7 @@ import type { Node } from '../model/node/node.ts'
 import type { ValidAssertion } from '../model/project-config/assertion.ts'
 import type { ProjectSubject } from '../model/project-subject.ts'
 import type { WorkspaceContext } from '../simulation/verdict/doubts.ts'
+import type { Joined } from '../source/basis.ts'
 import type { Span } from '../source/span.ts'
 import type { TextEdit } from '../source/text-edit.ts'
 import type { WireGuardPeer } from '../syntax/wireguard/syntax-tree.ts'
@@ -39,7 +39,7 @@ export type FindingEffect =
   | 'informs'
   | 'tidies'
 
-/** The effect of a finding determines its severity, which is only lowered in labs and test fixtures. */
+/** The effect of a finding determines its severity, which is only lowered in labs and for input that is a guess. */
 export const severityByEffect: { readonly [E in FindingEffect]: Severity } = {
   refuses: 'error',
   'never-works': 'error',
@@ -180,8 +180,11 @@ export interface Violation extends ViolationText {
    */
   readonly cause?: string | undefined
   readonly goal?: MissedGoal | undefined
-  /** The client that it is about, unless `goal` names it. If its cluster is assumed, the finding is no error. */
-  readonly client?: Client | undefined
+  /**
+   * The client or container whose place in the cluster it relies on, unless `goal` names it. The severity and the fixes
+   * follow from how sure that place is (`findings/weigh-findings.ts`).
+   */
+  readonly restsOn?: Joined | undefined
   /** Creates the fixes on demand. */
   readonly fixes?: (context: FixContext) => readonly Fix[]
 }

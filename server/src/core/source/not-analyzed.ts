@@ -37,11 +37,15 @@ export interface NotAnalyzed {
    * only leaves the requests of a client unknown, so a workload or `--level` can stand in for it.
    */
   readonly kind?: 'limit' | 'client'
+  /** Set if the input is for this database. It then changes nothing in a Cassandra cluster. */
+  readonly otherDatabase?: string
 }
 
 /** Lists the entries that can change one of these aspects. */
 export function listGapsAffecting({ notAnalyzed }: Coverage, aspects: readonly Aspect[]): readonly NotAnalyzed[] {
-  return notAnalyzed.filter(({ affects = allAspects }) => affects.some(aspect => aspects.includes(aspect)))
+  return notAnalyzed.filter(
+    ({ affects = allAspects, otherDatabase }) => !otherDatabase && affects.some(aspect => aspects.includes(aspect)),
+  )
 }
 
 /** Creates an entry for the line on which a span starts. A span in a rendered file is traced to its source. */

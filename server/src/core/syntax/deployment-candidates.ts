@@ -9,7 +9,7 @@ import { baseName, dirName } from '../source/source-file.ts'
 import { isOtherJvmServerConfig } from './jvm/detection.ts'
 
 const candidateNamePattern =
-  /\.(?:ya?ml|ini|env|j2|erb|tmpl|tpl|template)$|^(?:\.env(?:\.[\w-]+)?|hosts|inventory|ansible\.cfg|kustomization)$/i
+  /\.(?:ya?ml|ini|env|j2|erb|tmpl|tpl|template)$|^(?:\.env(?:\.[\w-]+)?|hosts|inventory|ansible\.cfg|kustomization|vagrantfile)$/i
 /** Ansible directories whose files need no extension and often contain no keyword that identifies them. */
 const ansibleDirectoryPattern =
   /(?:^|\/)(?:group_vars|host_vars|inventor(?:y|ies)|vars|roles\/[^/]+\/(?:tasks|defaults|vars|meta))\//
@@ -31,7 +31,7 @@ const podResourcePattern =
   /^kind[ \t]*:[ \t]*["']?(?:ConfigMap|Service|StatefulSet|Deployment|List|HorizontalPodAutoscaler|ScaledObject|NetworkPolicy|PodDisruptionBudget|Application|HelmRelease|HelmRepository|OCIRepository)\b/m
 /** The names of small files that supply values to other files. */
 const variableFilePattern =
-  /^(?:\.env(?:\.[\w-]+)?|[\w.-]*\.env|(?:hosts|inventory|production|staging)(?:\.\w+)?|vars\.ya?ml|kustomization(?:\.ya?ml)?|ansible\.cfg)$/i
+  /^(?:\.env(?:\.[\w-]+)?|[\w.-]*\.env|(?:hosts|inventory|production|staging)(?:\.\w+)?|vars\.ya?ml|kustomization(?:\.ya?ml)?|ansible\.cfg|vagrantfile)$/i
 const maxSupportFileLength = 1_000_000
 
 /** Returns whether a file is named like a chart or like Helm values. An overlay need not mention Cassandra. */

@@ -5,7 +5,6 @@
 
 import { hasCustomDelimiters, stripTemplateSuffix } from '../source/placeholder.ts'
 import { baseName, type SourceFile } from '../source/source-file.ts'
-import { mayDocumentAnsibleCommand, passesExtraVariables } from './ansible-commands.ts'
 import { isJanusGraphConfigName, isSpringConfigName, parseClientConfig } from './client-config.ts'
 import {
   isBuildFile,
@@ -14,7 +13,7 @@ import {
   listKeysInCode,
   mayBeImportVariant,
 } from './client-mentions.ts'
-import { looksLikeCql, looksLikeCqlQueries } from './cql/detection.ts'
+import { isCqlFile } from './cql/detection.ts'
 import { parseCql } from './cql/parser.ts'
 import {
   hasSchemaCandidateExtension,
@@ -42,6 +41,7 @@ import { findDriverDependency, isDependencyList, mentionsDriver } from './source
 import { detectProgrammingLanguage } from './source-code/languages.ts'
 import { hasSourceKeyword, mentionsRequests } from './source-code/request-mentions.ts'
 import { isVendored } from './source-code/source-role.ts'
+import { mayHaveStartCommand, passesExtraVariables, startsDeployment } from './start-commands.ts'
 import { detectUnreadForm, isUnreadFormCandidate } from './unread-forms.ts'
 import { looksLikeWireGuard } from './wireguard/detection.ts'
 import { parseWireGuard } from './wireguard/parser.ts'
@@ -85,7 +85,7 @@ function isConfigCandidate(path: string): boolean {
     mayDeclareNodes(path) ||
     isSpringConfigName(path) ||
     isDependencyList(path) ||
-    mayDocumentAnsibleCommand(path) ||
+    mayHaveStartCommand(path) ||
     isUnreadFormCandidate(path) ||
     isCrontabPath(path) ||
     isArchivingConfig(path) ||
@@ -149,7 +149,7 @@ export function isIrrelevantFile(file: SourceFile): boolean {
   if (isContentCandidate(path)) return !isSchemaCandidate(path) || !isRelevantSource(path, file.text)
   const kind = detectFileKindByName(path)
   const isUndecided = kind === 'image-script' || (kind === undefined && mayDeclareNodes(path))
-  const isOnlySearched = isUnreadFormCandidate(path) || mayDocumentAnsibleCommand(path) || isReadOnlyForClients(path)
+  const isOnlySearched = isUnreadFormCandidate(path) || mayHaveStartCommand(path) || isReadOnlyForClients(path)
   // The path decides first, so that a thousand cassandra.yaml files are not searched for other tools.
   if (!isUndecided && !isOnlySearched) return false
   if (detectUnreadForm(file) || detectNetworkTool(file) || passesExtraVariables(file.text)) return false
@@ -160,8 +160,10 @@ export function isIrrelevantFile(file: SourceFile): boolean {
 
 const hasRelevantCommand = (file: SourceFile): boolean =>
   mayScaleWorkloads(file) ||
+  startsDeployment(file) ||
+  (mayBeImageScript(baseName(file.path)) && maySetUpSchema(file.text)) ||
   mayBuildCassandraImage(file) ||
-  (mayDocumentAnsibleCommand(file.path) && maySetUpSchema(file.text))
+  (mayHaveStartCommand(file.path) && maySetUpSchema(file.text))
 
 const wellKnownKinds: ReadonlySet<FileKind | undefined> = new Set<FileKind>([
   'foretell-yaml',
@@ -279,7 +281,7 @@ function parseByName(file: SourceFile, blockCache: YamlBlockCache | undefined): 
       if (looksLikeWireGuard(file.path, file.text)) return parseWireGuard(file)
       break
     case 'cql':
-      if (looksLikeCql(file.text) || looksLikeCqlQueries(file.text)) return parseCql(file)
+      if (isCqlFile(file)) return parseCql(file)
       break
     case undefined:
       if (isCqlScriptByContent(file)) return parseCql(file)

@@ -20,10 +20,13 @@ export interface ParsedImageScript {
   readonly problems: readonly never[]
 }
 
+/** Matches `Dockerfile`, `Dockerfile.db`, `Dockerfile_db`, `db.dockerfile` and `cassandra-Dockerfile`. */
+export const isDockerfileName = (name: string): boolean =>
+  /(?:^|[._-])(?:docker|container)file(?:[._-]|$)|(?:docker|container)file$/i.test(name) &&
+  !/\.(?:dockerignore|md|rst|html|json|ya?ml|sh|go|java|[jt]s)$/i.test(name)
+
 /** Returns whether a file may be an image script, based only on its name. */
-export function mayBeImageScript(name: string): boolean {
-  return /^(?:dockerfile|containerfile)(?:[.-][\w.-]+)?$|\.dockerfile$|\.(?:sh|bash)$/i.test(name)
-}
+export const mayBeImageScript = (name: string): boolean => isDockerfileName(name) || /\.(?:sh|bash)$/i.test(name)
 
 /** The settings that the entry point of the official image writes at every start. */
 const officialImageSettings = `rpc_address listen_address broadcast_address broadcast_rpc_address seed_provider
@@ -33,7 +36,7 @@ const officialImagePattern =
 
 /** Parses a Dockerfile or script. Returns undefined if the file is unrelated to cassandra.yaml. */
 export function parseImageScript(file: SourceFile): ParsedImageScript | undefined {
-  const isDockerfile = /dockerfile|containerfile/i.test(baseName(file.path))
+  const isDockerfile = isDockerfileName(baseName(file.path))
   const text = file.text.slice(0, inputLimits.scriptLength.max).replace(/^[ \t]*#.*$/gm, '')
   if (!/cassandra/i.test(text)) return undefined
   const settings = new Set(findSettingsWrittenByScript(text))

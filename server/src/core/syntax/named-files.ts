@@ -11,6 +11,7 @@ import { unique } from '../collections/lists.ts'
 import { baseName, dirName, joinPath, type SourceFile } from '../source/source-file.ts'
 import { isSpringConfigName, listSpringImports } from './client-config.ts'
 import { hasComposeStructure } from './deployment-candidates.ts'
+import { isDockerfileName } from './image-script.ts'
 
 /** Lists the workspace paths that a file may refer to. */
 export const listNamedPaths: (file: SourceFile) => readonly string[] = memoize(file => {
@@ -45,7 +46,7 @@ function listNames(file: SourceFile): readonly string[] {
   if (name === 'ansible.cfg') return readListOption(file.text, /^inventory[ \t]*[=:](.*)/m)
   if (/^kustomization(?:\.ya?ml)?$/i.test(name))
     return listValues(removeSection(file.text, 'secretGenerator'), kustomizeKeyPattern)
-  if (/dockerfile|containerfile/i.test(name)) return listCopiedNames(file.text)
+  if (isDockerfileName(name)) return listCopiedNames(file.text)
   // A workspace can have thousands of cassandra.yaml files, and they name no others.
   if (!/\.ya?ml$/i.test(name) || name === 'cassandra.yaml') return []
   if (/^kind: (?:Application|HelmRelease)\b/m.test(file.text)) return listHelmValuesNames(file)

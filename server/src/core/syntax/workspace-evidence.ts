@@ -5,7 +5,6 @@
 
 import { groupBy } from '../collections/group-by.ts'
 import { baseName, type SourceFile } from '../source/source-file.ts'
-import { mayDocumentAnsibleCommand } from './ansible-commands.ts'
 import { isSpringConfigName } from './client-config.ts'
 import { hasCqlTableOption, isSqlOrText, mentionsKeyspaceStatement } from './cql/schema-candidates.ts'
 import {
@@ -17,6 +16,7 @@ import {
 } from './file-kind.ts'
 import { isSavedOutputCandidate, outputMarkers } from './saved-output/detection.ts'
 import { isDependencyList } from './source-code/driver-use.ts'
+import { mayHaveStartCommand } from './start-commands.ts'
 
 export { shouldReadFile }
 
@@ -40,7 +40,7 @@ const outputPatterns = [...outputMarkers.map(({ pattern }) => pattern), /\| (?:d
 /** `path` is relative to the workspace folder. */
 export function isEvidenceOfClusterOrMesh({ path, text }: SourceFile): boolean {
   if (!shouldReadFile(path) || incidentalPathPattern.test(path)) return false
-  if (mayDocumentAnsibleCommand(path) || isReadOnlyForClients(path) || isDependencyList(path)) return false
+  if (mayHaveStartCommand(path) || isReadOnlyForClients(path) || isDependencyList(path)) return false
   if (conclusiveNamePattern.test(baseName(path))) return true
   if (isSpringConfigName(path)) return /^\W{0,2}(?:spring|quarkus)\b/im.test(text) && springSettingPattern.test(text)
   if (/^(?:application|reference)[\w.-]{0,99}\.conf$/.test(baseName(path))) return driverSettingPattern.test(text)

@@ -11,8 +11,8 @@ import { mergeClusterFindings } from '../findings/schema-findings.ts'
 import type { Model } from '../model/build-model.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { FileSubject } from '../model/file-subject.ts'
+import type { FileJoins } from '../model/joins/file-joins.ts'
 import type { ProjectConfig } from '../model/project-config/project-config.ts'
-import { createUnrunScriptTest } from '../model/setup/unrun-scripts.ts'
 import type { WorkspaceContext } from '../simulation/verdict/doubts.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import {
@@ -24,7 +24,6 @@ import {
   runNodeTemplateRules,
   runProjectConfigRules,
 } from './check-subjects.ts'
-import { createFixtureTest } from './coverage.ts'
 import { createFileSubjects } from './file-subjects.ts'
 import { type CheckResult, finalizeFindings } from './finalize-findings.ts'
 import { listDeploymentErrorFindings, listParserErrorFindings } from './internal-error-findings.ts'
@@ -34,7 +33,7 @@ import type { WorkspaceOptions } from './workspace-options.ts'
 export interface CheckedModel extends CheckResult {
   readonly names: EntityResolver
   readonly subjects: ReadonlyMap<ParsedFile, FileSubject>
-  readonly isUnrunScript: (path: string) => boolean
+  readonly joins: FileJoins
   /** The raw findings that involve more than one file or node. */
   readonly crossNodeFindings: readonly RawFinding[]
 }
@@ -50,9 +49,12 @@ export function* checkModel(
   {
     subjectCache,
     snapshot,
-  }: { readonly subjectCache: GenerationalCache; readonly snapshot: WorkspaceContext & Pick<FixSources, 'withTexts'> },
+  }: {
+    readonly subjectCache: GenerationalCache
+    readonly snapshot: WorkspaceContext & Pick<FixSources, 'withTexts'> & Pick<CheckedModel, 'joins'>
+  },
 ): Task<CheckedModel> {
-  const { withTexts } = snapshot
+  const { withTexts, joins } = snapshot
   const isolated = options.isolated === true
   const rawFindings: RawFinding[] = []
   let checkedCount = 0
@@ -89,26 +91,17 @@ export function* checkModel(
     isolated,
     sources: { nodes: model.nodes, renderedFiles, withTexts },
     hasMissingNodes: (config: ProjectConfig) => hasMissingNodes(model, config),
-    isFixture: createFixtureTest(model, options),
-    isUnrunScript: createUnrunScriptTest(model, files),
-    assumedPaths: collectAssumedPaths(model),
+    joins,
   }
   return {
     ...finalizeFindings(rawFindings, context),
     names,
     subjects,
-    isUnrunScript: context.isUnrunScript,
+    joins,
     crossNodeFindings: rawFindings.slice(localCount),
   }
 }
 
 function hasMissingNodes({ deployments, configs }: Model, config: ProjectConfig): boolean {
   return listSyntaxErrors(deployments).some(({ problem }) => configs.getConfig(problem.span.file.path) === config)
-}
-
-function collectAssumedPaths({ nodes }: Model): ReadonlySet<string> {
-  const assumed = nodes.filter(({ deployed }) => deployed?.isAssumed)
-  return new Set(
-    assumed.flatMap(({ deployed }) => [deployed?.cassandraYaml, deployed?.rackdc].flatMap(file => file?.path ?? [])),
-  )
 }

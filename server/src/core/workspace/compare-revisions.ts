@@ -51,10 +51,15 @@ export function compareRevisions(
     ...runRevisionRules(comparison),
   ]
   const files = [...after.parsed.values()]
-  const { configs } = after
+  const { configs, joins } = after
   return {
     comparison,
-    added: finalizeChangeFindings(changeFindings, stateFindings, { files, configs, names: resolver, today }, after),
+    added: finalizeChangeFindings(
+      changeFindings,
+      stateFindings,
+      { files, configs, names: resolver, today, joins },
+      after,
+    ),
     fixed: subtractFindings(current, previous),
   }
 }

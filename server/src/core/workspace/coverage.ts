@@ -1,14 +1,15 @@
 /** Collects everything in a workspace that may affect a cluster or a mesh, but was not analyzed. */
 
-import { lazy, memoize } from '../cache/memoize.ts'
+import { memoize } from '../cache/memoize.ts'
 import { allVersionSeries } from '../catalog/versions/version-series.ts'
 import type { Deployment } from '../deployments/deployment.ts'
-import { hasHosts, listDeploymentPaths } from '../deployments/deployment-paths.ts'
+import { hasHosts, listDeploymentPaths, listHostPaths } from '../deployments/deployment-paths.ts'
 import type { Model } from '../model/build-model.ts'
 import { listClientGaps } from '../model/client/client-gaps.ts'
 import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
+import { listReaderGaps } from '../model/joins/describe-basis.ts'
+import type { FileJoins } from '../model/joins/file-joins.ts'
 import { listUnmatchedWireGuardOutputs } from '../model/mesh/observed-interfaces.ts'
-import { isTestResource } from '../model/node/node-role.ts'
 import { listOmittedConfigParts } from '../model/project-config/omitted-config-parts.ts'
 import { describeLimit, LimitExceededError } from '../source/limits.ts'
 import {
@@ -20,7 +21,6 @@ import {
   withAspects,
 } from '../source/not-analyzed.ts'
 import { getEmbedding, listOriginFiles } from '../source/rendered-file.ts'
-import { dirName, isInFolder } from '../source/source-file.ts'
 import { createSpan, getSpanText } from '../source/span.ts'
 import type { CqlStatement, ParsedCql } from '../syntax/cql/syntax-tree.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
@@ -35,7 +35,12 @@ import type { WorkspaceOptions } from './workspace-options.ts'
 const getFileGaps = memoize(listFileGaps)
 const getLimitGaps = memoize(listLimitGaps)
 
-export function computeCoverage(model: Model, files: readonly ParsedFile[], options: WorkspaceOptions): Coverage {
+export function computeCoverage(
+  model: Model,
+  files: readonly ParsedFile[],
+  options: WorkspaceOptions,
+  { isFixture }: FileJoins,
+): Coverage {
   const baselines = new Set(
     model.configs.all.flatMap(config =>
       config.files.flatMap(({ purpose, path }) => (purpose === 'baseline' ? path : [])),
@@ -44,7 +49,6 @@ export function computeCoverage(model: Model, files: readonly ParsedFile[], opti
   // The rules for token files report what is wrong with those.
   const tokenFiles = new Set(model.configs.all.flatMap(listReferencedPaths))
   const isTokenFile = ({ kind, file }: ParsedFile) => kind === 'saved-output' && tokenFiles.has(file.path)
-  const isFixture = createFixtureTest(model, options)
   const deployable = files.filter(({ file: { path } }) => !isVendored(path) && !isFixture(path))
   const entries = [
     ...(options.unreadPaths ?? []).map(({ path, reason }) => describeUnreadFile(path, reason)),
@@ -56,6 +60,7 @@ export function computeCoverage(model: Model, files: readonly ParsedFile[], opti
     ...listUnmatchedWireGuardOutputs(model.meshes, files),
     ...listNetworkConfigGaps(model, deployable),
     ...model.unassignedOutputs,
+    ...listUnreadScripts(model, files),
     ...(options.unreadCaptures ?? []),
     ...(options.isolated ? [] : listUnrenderedTemplates(model, deployable)),
   ]
@@ -88,26 +93,15 @@ export function omitClientNotices({
   )
 }
 
-/** A fixture is a test resource that the user did not ask to check, and that no real deployment uses. */
-export function createFixtureTest(
-  { configs, deployments }: Model,
-  options: WorkspaceOptions,
-): (path: string) => boolean {
-  const isTest = (path: string) => isTestResource(path, dirName(configs.getConfig(path).file?.path ?? ''))
-  const requested = (options.requestedPaths ?? []).filter(path => isTest(`${path}/`))
-  const getUsedPaths = lazy(
-    () =>
-      new Set(
-        deployments
-          .filter(deployment => listHostPaths(deployment).some(path => !isTest(path)))
-          .flatMap(deployment => [...listDeploymentPaths(deployment), ...(deployment.projectPaths ?? [])]),
-      ),
+/**
+ * A script for another database is no gap beside Cassandra's files. Without any, it is all that a check could be about.
+ */
+function listUnreadScripts({ scriptReaders, nodes }: Model, files: readonly ParsedFile[]): readonly NotAnalyzed[] {
+  const isAlone = nodes.length === 0 && !files.some(({ kind }) => kind === 'cql')
+  return [...scriptReaders].flatMap(([file, basis]) =>
+    basis.kind !== 'foreign' || isAlone ? listReaderGaps(listOriginFiles(file)[0]!.path, basis) : [],
   )
-  return path => isTest(path) && !requested.some(folder => isInFolder(path, folder)) && !getUsedPaths().has(path)
 }
-
-const listHostPaths = ({ nodes, meshHosts = [] }: Deployment): readonly string[] =>
-  [...nodes, ...meshHosts].map(({ span }) => span.file.path)
 
 function describeUnreadFile(file: string, cause: string): NotAnalyzed {
   return { file, reason: `It could not be read: ${cause}.` }
@@ -134,7 +128,14 @@ function listFileGaps(parsed: ParsedFile): readonly NotAnalyzed[] {
       notAnalyzedAt(statement.span, 'The statement has a syntax error.', listStatementAspects(statement)),
     )
   const product = parsed.kind === 'cassandra-yaml' ? detectOtherProduct(parsed) : undefined
-  return product ? [notAnalyzedAt(product.span, `It configures ${product.name}, which Foretell does not support.`)] : []
+  return product
+    ? [
+        {
+          ...notAnalyzedAt(product.span, `It configures ${product.name}, which Foretell does not support.`),
+          otherDatabase: product.name,
+        },
+      ]
+    : []
 }
 
 function listWholeFileGaps(parsed: ParsedFile): readonly NotAnalyzed[] {

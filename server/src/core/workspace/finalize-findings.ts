@@ -7,7 +7,7 @@
 
 import { memoize } from '../cache/memoize.ts'
 import { unique } from '../collections/lists.ts'
-import { isAdviceForLab, isFindingApplicable } from '../findings/applicability.ts'
+import { isAdviceForLab, isFindingApplicable, isWorthReporting } from '../findings/applicability.ts'
 import { createFindingsWithIds, listFindingEntityNames } from '../findings/create-finding.ts'
 import type { EntityResolver } from '../findings/entity-names.ts'
 import type { Finding, RawFinding } from '../findings/finding.ts'
@@ -17,14 +17,12 @@ import { filterUnexecutedSchemas } from '../findings/schema-findings.ts'
 import { mergeFindingsOfSharedLines } from '../findings/shared-lines.ts'
 import { removeSupersededFindings } from '../findings/supersession.ts'
 import { applyConfiguredBaseline, applySuppressions, type SuppressedFinding } from '../findings/suppressions.ts'
-import { isTestResource } from '../model/node/node-role.ts'
+import { attachAssumptions, findAssumedSeverity, stateAssumptions } from '../findings/weigh-findings.ts'
+import type { FileJoins } from '../model/joins/file-joins.ts'
 import type { ProjectConfig } from '../model/project-config/project-config.ts'
 import type { ProjectConfigIndex } from '../model/project-config/project-config-index.ts'
 import { allRules } from '../rules/all-rules.ts'
 import { type Fix, type Severity, severityByEffect } from '../rules/rule.ts'
-import { getEmbedding } from '../source/rendered-file.ts'
-import { dirName } from '../source/source-file.ts'
-import { hasCqlExtension } from '../syntax/cql/script-mentions.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { compareByLocation } from './finding-order.ts'
 import { deduplicateInternalErrors } from './internal-error-findings.ts'
@@ -48,15 +46,7 @@ export interface FinalizeFindingsContext {
   readonly isolated: boolean
   /** Required if some findings may be in rendered files. */
   readonly sources?: FixSources
-  /**
-   * Paths of rendered files that are based on assumptions. They are good enough to model the cluster, but not to report
-   * findings in.
-   */
-  readonly assumedPaths: ReadonlySet<string>
-  /** Whether a file is a test resource that nothing real uses. */
-  readonly isFixture: (path: string) => boolean
-  /** Whether a file is a CQL script that nothing runs, although a deployment runs others. */
-  readonly isUnrunScript: (path: string) => boolean
+  readonly joins: FileJoins
   /** Whether a syntax error hides nodes of a project. Its suppressions and baseline may then only seem unused. */
   readonly hasMissingNodes?: (config: ProjectConfig) => boolean
 }
@@ -66,17 +56,19 @@ export function finalizeFindings(
   rawFindings: readonly RawFinding[],
   finalizeContext: FinalizeFindingsContext,
 ): CheckResult {
-  const { files, configs, names, today, isolated, sources, assumedPaths } = finalizeContext
+  const { files, configs, names, today, isolated, sources } = finalizeContext
   const { findings: allFindings, failedRules } = deduplicateInternalErrors(rawFindings)
   const relevant = filterUnexecutedSchemas(allFindings, files).filter(
     finding => isWorthReporting(finding, configs) && isFindingApplicable(finding, names),
   )
-  const readable = dropFindingsInUnreadableFiles(relevant)
+  const readable = dropFindingsInUnreadableFiles(attachAssumptions(relevant, finalizeContext))
   const mapped = sources?.renderedFiles.length
-    ? mapToWorkspaceFiles(mapFixesToSources(readable, sources), assumedPaths)
+    ? mapFixesToSources(readable, sources).flatMap(finding =>
+        mapFindingToSource(finding, !singleSubjectRules.has(finding.rule)),
+      )
     : readable
   const distinct = deduplicateFindings(dropFixesOfSavedOutput(mapped, files))
-  const unsuperseded = lowerAndSupersede(distinct, finalizeContext)
+  const unsuperseded = lowerAndSupersede(distinct, finalizeContext).map(stateAssumptions)
   const scopes = listConfigScopes(files, configs)
   const context = {
     today,
@@ -113,10 +105,10 @@ export function finalizeFindings(
  * more severe one that it would otherwise explain.
  */
 function lowerAndSupersede(findings: readonly RawFinding[], context: FinalizeFindingsContext): readonly RawFinding[] {
-  const { names } = context
+  const { names, isolated } = context
   const lowered = new Map(
     findings.flatMap(finding => {
-      const severity = findLowerSeverity(finding, context)
+      const severity = !isolated && isAdviceForLab(finding, names) ? 'info' : findAssumedSeverity(finding)
       return severity ? [[finding, severity] as const] : []
     }),
   )
@@ -133,26 +125,6 @@ function lowerAndSupersede(findings: readonly RawFinding[], context: FinalizeFin
   ]).map(finding => (lowered.has(finding) ? { ...finding, severity: lowered.get(finding)! } : finding))
 }
 
-/** Advice for a lab and an error in a test fixture are infos. An error that needs an unrun script is a warning. */
-function findLowerSeverity(finding: RawFinding, context: FinalizeFindingsContext): Severity | undefined {
-  const { names, isFixture, isolated } = context
-  if (finding.severity !== 'error') return !isolated && isAdviceForLab(finding, names) ? 'info' : undefined
-  if (isFixture(finding.span.file.path)) return 'info'
-  return !isolated && restsOnUnrunScripts(finding, context) ? 'warning' : undefined
-}
-
-/** A finding in another file rests on the scripts that it cites, unless it is about a goal of foretell.yaml. */
-function restsOnUnrunScripts(
-  { span, related }: RawFinding,
-  { isUnrunScript, configs }: FinalizeFindingsContext,
-): boolean {
-  const { path } = span.file
-  if (isUnrunScript(path)) return true
-  if (hasCqlExtension(path) || configs.getConfig(path).file?.path === path) return false
-  const cited = related.map(location => location.span.file.path).filter(hasCqlExtension)
-  return cited.length > 0 && cited.every(isUnrunScript)
-}
-
 /**
  * Merges the findings of the change rules with the state findings that the change introduces, keeping one finding of
  * either kind per cause. Suppressions and severities come from the files after the change.
@@ -160,18 +132,23 @@ function restsOnUnrunScripts(
 export function finalizeChangeFindings(
   rawFindings: readonly RawFinding[],
   stateFindings: readonly Finding[],
-  { files, configs, names, today }: Pick<FinalizeFindingsContext, 'files' | 'configs' | 'names' | 'today'>,
+  { files, configs, names, today, joins }: Omit<FinalizeFindingsContext, 'isolated'>,
   sources: FixSources,
 ): readonly Finding[] {
   const rules = new Set(rawFindings.map(({ rule }) => rule))
   const unsuperseded = new Set<RawFinding>(
     removeSupersededFindings([...rawFindings, ...stateFindings.flatMap(({ occurrences }) => occurrences)], names),
   )
-  const remaining = rawFindings.filter(
-    finding => unsuperseded.has(finding) && getEmbedding(finding.span.file) !== 'notes',
+  // Nobody edits a script that nothing runs.
+  const remaining = attachAssumptions(
+    rawFindings.filter(finding => unsuperseded.has(finding)),
+    { joins, names },
+    ({ kind }) => kind === 'unrun-script',
   )
   const mapped = mapFixesToSources(remaining, sources).flatMap(finding => mapFindingToSource(finding, true))
-  const relevant = mapped.filter(finding => isWorthReporting(finding, configs) && isFindingApplicable(finding, names))
+  const relevant = mapped
+    .filter(finding => isWorthReporting(finding, configs) && isFindingApplicable(finding, names))
+    .map(finding => stateAssumptions({ ...finding, severity: findAssumedSeverity(finding) ?? finding.severity }))
   const context = {
     today,
     isolated: false,
@@ -198,27 +175,6 @@ export function finalizeChangeFindings(
 const singleSubjectRules: ReadonlySet<string> = new Set(
   allRules.filter(({ scope }) => scope === 'node' || scope === 'file' || scope === 'keyspace').map(({ id }) => id),
 )
-
-/** Maps findings in rendered files to the workspace files that they come from. */
-function mapToWorkspaceFiles(
-  findings: readonly RawFinding[],
-  assumedPaths: ReadonlySet<string>,
-): readonly RawFinding[] {
-  return findings.flatMap(finding => {
-    if (assumedPaths.has(finding.span.file.path)) return []
-    return mapFindingToSource(finding, !singleSubjectRules.has(finding.rule))
-  })
-}
-
-/**
- * Checks whether a finding is worth reporting. In test resources only errors are, which mean that something is rejected
- * or never works, because no real cluster runs on those files.
- */
-function isWorthReporting({ severity, span }: RawFinding, { getConfig }: ProjectConfigIndex): boolean {
-  if (severity === 'error') return true
-  const { path } = span.file
-  return !isTestResource(path, dirName(getConfig(path).file?.path ?? ''))
-}
 
 /** The scope of one foretell.yaml: the files in its folder. */
 interface ConfigScope {

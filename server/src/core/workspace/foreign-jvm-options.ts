@@ -16,4 +16,4 @@ export function ignoreForeignJvmOptions(files: readonly ParsedFile[]): readonly 
   return files.map(parsed => (isForeign(parsed) ? toUnrecognized(parsed.file) : parsed))
 }
 
-const toUnrecognized = memoize((file: SourceFile): ParsedFile => ({ kind: 'unrecognised', file, problems: [] }))
+export const toUnrecognized = memoize((file: SourceFile): ParsedFile => ({ kind: 'unrecognised', file, problems: [] }))

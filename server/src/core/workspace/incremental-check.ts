@@ -19,7 +19,6 @@ import type { Span } from '../source/span.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { CheckedModel } from './check-model.ts'
 import { runFileRules, runNodeRules, runNodeTemplateRules } from './check-subjects.ts'
-import { createFixtureTest } from './coverage.ts'
 import { replaceSubjectFile } from './file-subjects.ts'
 import { finalizeFindings } from './finalize-findings.ts'
 import { listWholeFileProblems } from './last-good-files.ts'
@@ -92,7 +91,7 @@ export function checkIncrementally(
     ...selectCrossNodeFindings(lastPass.checked, paths, localFindings).map(finding => moveFinding(finding, mapSpan)),
   ]
   const { configs } = lastPass.model
-  const { names, isUnrunScript } = lastPass.checked
+  const { names, joins } = lastPass.checked
   const { today, isolated = false } = lastPass.options
   const { findings } = finalizeFindings(rawFindings, {
     files,
@@ -100,9 +99,7 @@ export function checkIncrementally(
     names,
     today,
     isolated,
-    isFixture: createFixtureTest(lastPass.model, lastPass.options),
-    isUnrunScript,
-    assumedPaths: new Set(),
+    joins,
   })
   const occurrences = findings.flatMap(expandOccurrences)
   const filterByPath = (path: string) => occurrences.filter(({ span }) => span.file.path === path)

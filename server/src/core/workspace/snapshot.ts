@@ -10,6 +10,7 @@ import type { Finding, FindingAtOccurrence } from '../findings/finding.ts'
 import type { SuppressedFinding } from '../findings/suppressions.ts'
 import type { Model } from '../model/build-model.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
+import type { FileJoins } from '../model/joins/file-joins.ts'
 import type { Mesh, MeshInterface } from '../model/mesh/mesh.ts'
 import type { Node } from '../model/node/node.ts'
 import type { OmittedFiles } from '../model/omitted-files.ts'
@@ -61,6 +62,8 @@ export interface Snapshot {
   readonly omitted: OmittedFiles
   /** What may affect a cluster or a mesh, but was not analyzed. */
   readonly coverage: Coverage
+  /** How sure it is that Cassandra or WireGuard gets each file. */
+  readonly joins: FileJoins
   readonly keyspaces: readonly Keyspace[]
   readonly unassignedKeyspaces: Model['unassignedKeyspaces']
   readonly reportingClusters: Model['reportingClusters']

@@ -13,6 +13,7 @@ import { runToCompletion, type Task } from '../control-flow/task.ts'
 import { expandOccurrences, type Finding, type FindingAtOccurrence } from '../findings/finding.ts'
 import { buildModel, type Model, type VersionOverride } from '../model/build-model.ts'
 import { buildIsolatedModel } from '../model/isolated-model.ts'
+import { createFileJoins } from '../model/joins/file-joins.ts'
 import { createModelCaches, forkModelCaches, type ModelCaches } from '../model/model-caches.ts'
 import { listOmittedFiles } from '../model/omitted-files.ts'
 import { createEmptyProjectConfig, getProjectConfig } from '../model/project-config/foretell-yaml.ts'
@@ -22,6 +23,7 @@ import {
   createSingleProjectConfigIndex,
   type ProjectConfigIndex,
 } from '../model/project-config/project-config-index.ts'
+import { certain, isUsable } from '../source/basis.ts'
 import { baseName, type SourceFile } from '../source/source-file.ts'
 import { applyEdits, type TextEdit } from '../source/text-edit.ts'
 import { compareAscending } from '../strings/compare-strings.ts'
@@ -33,7 +35,7 @@ import { createYamlBlockCache, type YamlBlockCache } from '../syntax/yaml/block-
 import { parseForetellYaml } from '../syntax/yaml/foretell-yaml.ts'
 import { type CheckedModel, checkModel } from './check-model.ts'
 import { computeCoverage } from './coverage.ts'
-import { ignoreForeignJvmOptions } from './foreign-jvm-options.ts'
+import { ignoreForeignJvmOptions, toUnrecognized } from './foreign-jvm-options.ts'
 import { applyImageScripts } from './image-files.ts'
 import { checkIncrementally, type FullCheckResult } from './incremental-check.ts'
 import { createLastGoodTracker, type LastGoodAnalysis } from './last-good-files.ts'
@@ -196,12 +198,8 @@ function indexByPath(files: readonly ParsedFile[]): ReadonlyMap<string, ParsedFi
   return new Map(files.map(parsed => [parsed.file.path, parsed]))
 }
 
-function takeSnapshot(
-  files: readonly SourceFile[],
-  options: WorkspaceOptions,
-  caches: WorkspaceCaches,
-  onChecked: (pass: FullCheckResult) => void,
-): Snapshot {
+/** Parses the files, builds their model, and sets aside those that are not to be checked. */
+function readFiles(files: readonly SourceFile[], options: WorkspaceOptions, caches: WorkspaceCaches) {
   const sorted = [...files].sort((a, b) => compareAscending(a.path, b.path))
   const parsed = sorted.map(caches.parse)
   const config = options.configFile && parseForetellYaml(options.configFile)
@@ -210,11 +208,31 @@ function takeSnapshot(
   const included = dropExcludedFiles(recognized, configs, options)
   const duplicates = findLinkedDuplicates(options.isolated ? [] : included.map(({ file }) => file))
   const duplicateFiles = included.filter(({ file }) => duplicates.has(file.path))
-  const workspaceFiles = applyFileContext(subtract(included, duplicateFiles), options)
-  const checkedFiles = config ? [...workspaceFiles, config] : workspaceFiles
+  const candidates = applyFileContext(subtract(included, duplicateFiles), options)
+  const withConfig = (others: readonly ParsedFile[]) => (config ? [...others, config] : others)
+  const getVersion = createVersionOverride(options)
   const model: Model = options.isolated
-    ? buildIsolatedModel(checkedFiles, configs.getConfig(''), createVersionOverride(options))
-    : buildModel(checkedFiles, configs, { ...options, getVersion: createVersionOverride(options) }, caches.model)
+    ? buildIsolatedModel(withConfig(candidates), configs.getConfig(''), getVersion)
+    : buildModel(withConfig(candidates), configs, { ...options, getVersion }, caches.model)
+  const workspaceFiles = candidates.map(candidate =>
+    isUsable(model.scriptReaders.get(candidate.file) ?? certain) ? candidate : toUnrecognized(candidate.file),
+  )
+  const excluded = subtract(recognized, included)
+  return { model, workspaceFiles, checkedFiles: withConfig(workspaceFiles), excluded, duplicates, duplicateFiles }
+}
+
+function takeSnapshot(
+  files: readonly SourceFile[],
+  options: WorkspaceOptions,
+  caches: WorkspaceCaches,
+  onChecked: (pass: FullCheckResult) => void,
+): Snapshot {
+  const { model, workspaceFiles, checkedFiles, excluded, duplicates, duplicateFiles } = readFiles(
+    files,
+    options,
+    caches,
+  )
+  const joins = createFileJoins(model, checkedFiles, options)
   let checked: CheckedModel | undefined
   const getFindingsByPath = lazy(() => groupFindingsByPath(getChecked().findings))
   const getFileFindings = (path: string) => getFindingsByPath().get(path) ?? []
@@ -231,12 +249,13 @@ function takeSnapshot(
   // Findings are computed lazily: rules take most of the time, and a caller that only simulates a failure never reads
   // them.
   const getChecked = () => checked ?? runToCompletion(check())
-  const getOmitted = lazy(() => listOmittedFiles(model, workspaceFiles, subtract(recognized, included), duplicates))
-  const getCoverage = lazy(() => computeCoverage(model, checkedFiles, options))
+  const getOmitted = lazy(() => listOmittedFiles(model, workspaceFiles, { excluded, duplicates }, joins))
+  const getCoverage = lazy(() => computeCoverage(model, checkedFiles, options, joins))
   const getAllFilesByPath = lazy(() => indexByPath([...workspaceFiles, ...model.renderedFiles]))
   const snapshot: Snapshot = {
     parsed: filesByPath,
     ...model,
+    joins,
     get omitted() {
       return getOmitted()
     },

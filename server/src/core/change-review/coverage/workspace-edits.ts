@@ -7,11 +7,11 @@ import { isTestResource } from '../../model/node/node-role.ts'
 import { isDeploymentDefault } from '../../source/rendered-file.ts'
 import { baseName, dirName } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
+import { computeLanguageSigns } from '../../syntax/cql/detection.ts'
 import { parseCql } from '../../syntax/cql/parser.ts'
 import { mayBeSqlMigration } from '../../syntax/cql/schema-candidates.ts'
-import { hasOtherSqlDialect } from '../../syntax/cql/script-detection.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
-import { detectFileKindByName, isArchivingConfig } from '../../syntax/file-kind.ts'
+import { isArchivingConfig } from '../../syntax/file-kind.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { findDriverUse } from '../../syntax/source-code/driver-use.ts'
 import { listConfigurationPaths, type Snapshot } from '../../workspace/snapshot.ts'
@@ -22,7 +22,7 @@ import { diffOutlines } from './outline.ts'
 /** Lists the files whose every line counts. In source code and scripts, only the CQL that they contain does. */
 export function listAccountedFiles(snapshot: Snapshot): readonly ParsedFile[] {
   const { parsed, deployments, coverage, configs } = snapshot
-  const isDataScript = createScriptFilter(snapshot)
+  const isMigration = createScriptFilter(snapshot)
   const declaring = deployments.filter(({ kind }) => kind !== 'source' && kind !== 'shell')
   const paths = new Set([
     ...listConfigurationPaths({ parsed, deployments: declaring }),
@@ -37,7 +37,7 @@ export function listAccountedFiles(snapshot: Snapshot): readonly ParsedFile[] {
         !isTestResource(path, dirName(configs.getConfig(path).file?.path ?? '')),
     )
     .flatMap(candidate => {
-      if (isDataScript(candidate)) return parseCql(candidate.file)
+      if (isMigration(candidate)) return parseCql(candidate.file)
       const { file, kind, problems } = candidate
       // client-edits.ts compares the options of clients.
       if ((kind === 'client-config' && problems.length === 0) || findDriverUse(file)) return []
@@ -45,26 +45,18 @@ export function listAccountedFiles(snapshot: Snapshot): readonly ParsedFile[] {
     })
 }
 
-const dataStatementPattern =
-  /^[ \t]{0,99}(?:insert\s{1,99}into|delete\s{1,99}from|update\s{1,99}[\w."]{1,99}\s{1,99}(?:set|using)|grant|revoke|(?:create|alter|drop)\s{1,99}(?:role|user|function|aggregate|trigger))\b/im
-
-/**
- * Returns a predicate for the scripts that `check` has nothing to say about, but whose edits have an effect: those that
- * only change rows or permissions, and `.sql` migrations that only their folder or a keyspace name identifies as CQL.
- */
+/** Returns a predicate for the `.sql` migrations that only their folder or a keyspace name identifies as CQL. */
 function createScriptFilter({ parsed, clusters }: Snapshot): (candidate: ParsedFile) => boolean {
   const folders = new Set([...parsed.values()].flatMap(({ kind, file }) => (kind === 'cql' ? dirName(file.path) : [])))
   const prefixes = clusters.flatMap(({ keyspaces }) => keyspaces.map(({ name }) => ` ${name.toLowerCase()}.`))
   return ({ kind, file: { path, text } }) => {
-    if (kind !== 'unrecognised') return false
-    if (detectFileKindByName(path) === 'cql') return dataStatementPattern.test(text)
-    if (!mayBeSqlMigration(path, text)) return false
+    if (kind !== 'unrecognised' || !mayBeSqlMigration(path, text)) return false
     const isNearSchema =
       folders.has(dirName(path)) ||
       /cassandra/i.test(path) ||
       /keyspace/i.test(text) ||
       prefixes.some(name => text.toLowerCase().includes(name))
-    return isNearSchema && !hasOtherSqlDialect(text)
+    return isNearSchema && computeLanguageSigns(text).sqlSigns === 0
   }
 }
 

@@ -5,6 +5,7 @@
 
 import { baseName, listAncestorFolders } from '../../source/source-file.ts'
 import { getSpanText } from '../../source/span.ts'
+import { isDockerfileName } from '../../syntax/image-script.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
 import { listMountedFiles } from '../image/container-mount.ts'
 import { identifyOtherDatabase } from '../image/image-name.ts'
@@ -13,9 +14,6 @@ import { analyzeStartCommand } from '../image/start-command.ts'
 import { createSkippedDeployments, listNotAnalyzed, skipOtherDatabase } from '../skipped-input.ts'
 import { type BuiltImage, simulateImageBuild } from './image-build.ts'
 import { type ComposeWorkspaceFiles, cacheWithFileReads } from './tracked-sources.ts'
-
-const isDockerfile = (path: string): boolean =>
-  /^(?:dockerfile|containerfile)(?:[.-][\w.-]+)?$|\.dockerfile$/i.test(baseName(path))
 
 const configFilePattern =
   /(?:^|\/)(?:cassandra[\w.-]*\.ya?ml|cassandra-(?:rackdc|topology)\.properties|cassandra-env\.sh|jvm[\w-]*\.options)$/
@@ -28,7 +26,7 @@ export function readDockerfileDeployments(
   return [...sources.byPath.values()].flatMap(file => {
     const { path } = file
     // Test the path first, because reading the text of an interned file rebuilds it.
-    if (!isDockerfile(path) || !/cassandra|scylla|datastax/i.test(file.text)) return []
+    if (!isDockerfileName(baseName(path)) || !/cassandra|scylla|datastax/i.test(file.text)) return []
     const isBuilt = builtPaths.has(path)
     const cacheKey = { key: `image ${path}`, inputs: [isBuilt] }
     return cacheWithFileReads(sources, cacheKey, files => readImage(files, path, isBuilt)) ?? []

@@ -67,7 +67,7 @@ export function readComposeServiceNodes(
     return {
       ...result,
       isNode: hasHiddenNodes(skipped),
-      ...(first && { nonNode: createNonNode(projectService, first) }),
+      ...(first && { nonNode: createNonNode(projectService, first, start(1)) }),
     }
   const buildNodes = () =>
     Array.from({ length: count.value }, (_, i) => {
@@ -89,7 +89,8 @@ export function readComposeServiceNodes(
 
 function createNonNode(
   projectService: ServiceInProject,
-  { reason, tool, replacedServer }: NonNodeContainer,
+  { reason, tool, replacedServer, isOtherDatabase }: NonNodeContainer,
+  { uniqueName }: Container,
 ): NonCassandraService {
   const { name, span } = projectService.service
   const hasHostPort =
@@ -99,6 +100,7 @@ function createNonNode(
     span,
     reason,
     tool,
+    hostNames: isOtherDatabase ? [name.toLowerCase(), uniqueName] : undefined,
     replacedServer: hasHostPort ? { ...replacedServer, isExpected: true } : replacedServer,
   }
 }

@@ -11,7 +11,7 @@ import {
 import type { RenderedFile } from '../../source/rendered-file.ts'
 import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import { isSqlOrText, mentionsKeyspaceStatement } from '../../syntax/cql/schema-candidates.ts'
-import { isCqlScript, isNonCassandraKeyspaceCql } from '../../syntax/cql/script-detection.ts'
+import { isCqlScript } from '../../syntax/cql/script-detection.ts'
 import { isContentCandidate, isSavedOutputCandidate, isSchemaCandidate } from '../../syntax/file-kind.ts'
 import { recognizeSavedOutput } from '../../syntax/saved-output/recognize.ts'
 import type { ParsedSavedOutput } from '../../syntax/saved-output/saved-output.ts'
@@ -42,7 +42,7 @@ export const extractEmbeddedCql = memoize((file: SourceFile): readonly RenderedF
     ...statements.map(
       (statement, index): RenderedFile => ({
         ...toRenderedFile(statement, `${path}/statement-${index + 1}.cql`, findMappedSpan(statement)!),
-        embedding: language && !isNonCassandraKeyspaceCql(statement.text) ? 'program' : 'notes',
+        embedding: language ? 'program' : 'notes',
         embeddedSegments,
       }),
     ),

@@ -3,6 +3,7 @@
  * read into a `Container`, and the simulated entrypoint of its image produces the files that Cassandra starts with.
  */
 
+import type { Joined } from '../../source/basis.ts'
 import type { MappedText } from '../../source/mapped-text.ts'
 import type { RenderedFile } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
@@ -65,11 +66,9 @@ export interface Container {
 }
 
 /** The files that Cassandra starts with in a container, ready for a `DeployedNode`. */
-export interface CassandraContainer {
+export interface CassandraContainer extends Joined {
   readonly kind: 'node'
   readonly version?: Located<string>
-  /** The image's handling of variables is unknown, so each variable is assumed to do what its name suggests. */
-  readonly isAssumed: boolean
   readonly settingsLocation: SettingInsertionTarget
   readonly cassandraYaml?: RenderedFile
   readonly omitsImageDefaults?: boolean
@@ -87,6 +86,7 @@ export interface CassandraContainer {
 
 export interface NonNodeContainer extends Pick<NonCassandraService, 'reason' | 'tool' | 'replacedServer'> {
   readonly kind: 'no-node'
+  readonly isOtherDatabase?: boolean
   readonly skipped?: readonly SkippedInput[]
 }
 

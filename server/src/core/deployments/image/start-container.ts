@@ -2,7 +2,9 @@
  * Simulates the start of a container to get the files that Cassandra starts with: the image's files, the mounts that
  * cover them, and the entrypoint's edits to both.
  */
+
 import { defaultRackdcText } from '../../catalog/default-config-files.ts'
+import { onBasis, open } from '../../source/basis.ts'
 import {
   concatMappedText,
   createBuiltInDefaultText,
@@ -70,7 +72,12 @@ function classifyOtherImage(container: Container): ContainerStartResult {
   const command = analyzeStartCommand(container, undefined, officialEntryPointPattern)
   const isServer = command.kind !== 'helper'
   if (product)
-    return { kind: 'no-node', reason: `runs ${product}`, skipped: isServer ? [skipOtherDatabase(span, product)] : [] }
+    return {
+      kind: 'no-node',
+      reason: `runs ${product}`,
+      isOtherDatabase: isServer,
+      skipped: isServer ? [skipOtherDatabase(span, product)] : [],
+    }
   if (!isServer) return undefined
   const problem = 'The container is set up like a Cassandra node, but Foretell cannot identify its image'
   return {
@@ -108,7 +115,7 @@ function renderNodeFiles(startup: Startup): CassandraContainer {
   return {
     kind: 'node',
     ...(image.version ? { version: image.version } : {}),
-    isAssumed: hasUnknownEntryPoint(startup),
+    ...(hasUnknownEntryPoint(startup) && onBasis(open('entry-point'))),
     settingsLocation: getSettingsLocation(startup),
     cassandraYaml: {
       ...toRenderedFile(yamlText, `${path}/cassandra.yaml`, declaration),

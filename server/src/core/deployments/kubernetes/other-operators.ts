@@ -38,7 +38,16 @@ export function readUnsupportedResource(object: KubernetesObject): readonly Depl
   if (!product && kind === 'Cluster' && !group.includes('cassandra')) return []
   const reason = `It declares Cassandra with a ${kind} resource of ${group || 'an operator'}, which Foretell does not read.`
   const skipped = product ? skipOtherDatabase(name.span, product) : { span: name.span, reason }
-  const nonNodes = product ? [{ name: name.value, span: name.span, reason: `runs ${product}` }] : []
+  const nonNodes = product
+    ? [
+        {
+          name: name.value,
+          span: name.span,
+          reason: `runs ${product}`,
+          hostNames: [name.value, `${name.value}-client`],
+        },
+      ]
+    : []
   const notAnalyzed = listNotAnalyzed([skipped])
   return [{ kind: 'kubernetes', scope: file.path, nodes: [], nonNodes, schemas: [], usedPaths: new Set(), notAnalyzed }]
 }

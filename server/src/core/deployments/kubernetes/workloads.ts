@@ -115,7 +115,16 @@ export function readWorkloadPods(
     nonNodes: started.flatMap(({ result }) => {
       if (!result || (result.kind === 'node' && !isJob(object))) return []
       if (result.kind === 'node') return [{ name, span, reason: 'is a job, not a long-running node' }]
-      return [{ name, span, reason: result.reason, replacedServer: isJob(object) ? undefined : result.replacedServer }]
+      const hostNames = result.isOtherDatabase ? [name] : undefined
+      return [
+        {
+          name,
+          span,
+          reason: result.reason,
+          hostNames,
+          replacedServer: isJob(object) ? undefined : result.replacedServer,
+        },
+      ]
     }),
     usedPaths: servers.flatMap(({ result, built }) =>
       result?.kind === 'node'

@@ -30,7 +30,7 @@ export const guessAnsibleFileRole = memoize((file: SourceFile): AnsibleFileRole 
     const owner = parts[variablesIndex + 1]!.replace(/\.(?:ya?ml|json)$/, '')
     return { kind: 'variables', folder: parts.slice(0, variablesIndex).join('/'), owner }
   }
-  if (isYaml && /^(?:- | {1,8})[ \t]*["']?hosts\b/m.test(text) && /^[ \t]?- /m.test(text)) return { kind: 'playbook' }
+  if (isYaml && /^(?:- | {1,8})[ \t]*["']?hosts\b/m.test(text) && startsWithList(text)) return { kind: 'playbook' }
   const roleIndex = parts.slice(0, -1).findLastIndex(part => /^(?:tasks|defaults|vars|meta|handlers)$/.test(part))
   const isInRole =
     roleIndex >= 0 &&
@@ -38,6 +38,14 @@ export const guessAnsibleFileRole = memoize((file: SourceFile): AnsibleFileRole 
   if (isYaml && isInRole) return { kind: 'role', folder: parts.slice(0, roleIndex).join('/') }
   return guessInventory(file, isYaml || text.startsWith('---')) ?? (isYaml ? { kind: 'other' } : undefined)
 })
+
+/** A playbook is a list at its top level. Its first dash may be the mistake, so a play's own keys count too. */
+function startsWithList(text: string): boolean {
+  const first = text.split('\n').find(line => !/^\s*(?:#|---|%|$)/.test(line)) ?? ''
+  return (
+    /^\s*(?:-|(?:name|hosts)\b)/.test(first) && /^[ \t]?- /m.test(text) && !/^(?:apiVersion|services|jobs):/m.test(text)
+  )
+}
 
 function guessInventory({ path, text }: SourceFile, isYaml: boolean): AnsibleFileRole | undefined {
   const hasInventoryPath = /(?:^|[/._-])(?:hosts?|inventor(?:y|ies))(?:[/._-]|$)/i.test(path)

@@ -1,6 +1,7 @@
 /** Ties a client whose hosts the files leave open to the cluster that a reader would choose. */
 
 import { memoize } from '../../cache/memoize.ts'
+import { likely, onBasis } from '../../source/basis.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { listCreatedKeyspaces } from '../keyspace/schema-precedence.ts'
@@ -8,6 +9,7 @@ import type { Node } from '../node/node.ts'
 import type { ObservedCluster } from '../observed/observed.ts'
 import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
 import type { Client } from './client.ts'
+import { describeClient } from './client.ts'
 import { isLocalHost, mayUseNodes } from './contact-nodes.ts'
 
 interface CandidateCluster {
@@ -31,7 +33,12 @@ function hasOpenHosts({ contactPoints, hasUnknownContactPoints, dialsItself, sch
 }
 
 /** Returns the same copy each time, so that an unchanged cluster keeps its identity. */
-export const toAssumedClient = memoize((client: Client): Client => ({ ...client, isClusterAssumed: true }))
+export const toAssumedClient = memoize(
+  (client: Client): Client => ({
+    ...client,
+    ...onBasis(likely({ kind: 'client-cluster', client: describeClient(client) })),
+  }),
+)
 
 /** Returns the only cluster, or the only one that has the client's keyspace. */
 function findAssumedCluster(

@@ -2,10 +2,12 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import { capitalize } from '../../format/text-format.ts'
+import { getBasis } from '../../source/basis.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Cluster } from '../cluster/cluster.ts'
+import { listStatedAssumptions } from '../joins/describe-basis.ts'
 import type { Workload } from '../keyspace/workload.ts'
-import { type ClientSetting, describeAssumedCluster, describeClient, describeOverride } from './client.ts'
+import { type ClientSetting, describeClient, describeOverride } from './client.ts'
 import { hasOpenDatacenter } from './client-routing.ts'
 import { type ClientProfile, hasLevels, toWorkloadConfig } from './client-workloads.ts'
 
@@ -39,7 +41,7 @@ export function describeAssumedPlaces(cluster: Cluster): readonly string[] {
       ({ keyspace, clients }) => keyspace === knownValue(client.keyspace) && clients.length > 0,
     )
     return [
-      client.isClusterAssumed && describeAssumedCluster(client),
+      ...listStatedAssumptions(getBasis(client)),
       !isDeclared &&
         hasOpenDatacenter(cluster, client, client.profiles[0]) &&
         `${name} is tried in each datacenter, because the files do not show its own.`,

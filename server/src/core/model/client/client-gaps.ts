@@ -3,6 +3,7 @@
 import { unique } from '../../collections/lists.ts'
 import { listNotAnalyzed, type SkippedInput } from '../../deployments/skipped-input.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
+import { isGuessed } from '../../source/basis.ts'
 import { type NotAnalyzed, withAspects } from '../../source/not-analyzed.ts'
 import type { Span } from '../../source/span.ts'
 import type { Cluster } from '../cluster/cluster.ts'
@@ -45,7 +46,7 @@ export function listClientsWithoutCluster({
 export function listClientGaps(model: ModelClients, isFixture: (path: string) => boolean): readonly NotAnalyzed[] {
   const getApplication = ({ application, id }: Client) => application ?? id
   const checked = new Set(
-    model.clusters.flatMap(({ clients }) => clients.filter(client => !client.isClusterAssumed).map(getApplication)),
+    model.clusters.flatMap(({ clients }) => clients.filter(client => !isGuessed(client)).map(getApplication)),
   )
   // Beside a configuration that leads to a cluster, others with known hosts are for other environments.
   const isForOtherCluster = (client: Client) =>
@@ -80,7 +81,7 @@ export function listClientGaps(model: ModelClients, isFixture: (path: string) =>
 /** An assumed cluster stands in for unknown contact points, and an unknown datacenter is tried in each. */
 function listSkippedSettings(cluster: Cluster, client: Client): readonly SkippedInput[] {
   const skipped = client.skipped.filter(({ option }) => option !== 'local-datacenter')
-  if (!client.isClusterAssumed) return skipped
+  if (!isGuessed(client)) return skipped
   return skipped
     .filter(({ option }) => option !== 'contact-points' && option !== 'port')
     .map(entry => skipRequests(client, entry, [cluster]))
@@ -120,7 +121,7 @@ function skipRequests(client: Client, { span, reason }: SkippedInput, clusters: 
 
 function listSimulationGaps(cluster: Cluster, client: Client): readonly SkippedInput[] {
   const { keyspace, span } = client
-  const skip = (entry: SkippedInput, canSettle = client.isClusterAssumed) =>
+  const skip = (entry: SkippedInput, canSettle = isGuessed(client)) =>
     canSettle ? skipRequests(client, entry, [cluster]) : entry
   const notSimulated = (cause: string, at = span, canSettle?: true) =>
     skip(
@@ -157,7 +158,7 @@ function listSimulationGaps(cluster: Cluster, client: Client): readonly SkippedI
       }),
     )
   else if (cluster.config.workloads.length === 0) gaps.push(notSimulated('the files do not show its keyspace'))
-  else if (client.codeFile || client.isClusterAssumed)
+  else if (client.codeFile || isGuessed(client))
     gaps.push(notSimulated('the files do not show its keyspace', span, true))
   return gaps
 }

@@ -2,6 +2,7 @@
 
 import { type ConsistencyLevel, isLocalLevel, isSerialLevel } from '../../analysis/requests/consistency-level.ts'
 import { unique } from '../../collections/lists.ts'
+import { isGuessed } from '../../source/basis.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Node } from '../node/node.ts'
@@ -33,7 +34,7 @@ export function listLocalDatacenters(cluster: Cluster, client: Client, profile: 
   const names = cluster.datacenters.map(({ name }) => name as string)
   if (localDatacenter.kind === 'known') return names.filter(name => name === localDatacenter.value)
   if (usesEveryDatacenter(profile.loadBalancing)) return names
-  const isInferred = localDatacenter.kind === 'absent' && policy === 'inferring' && !client.isClusterAssumed
+  const isInferred = localDatacenter.kind === 'absent' && policy === 'inferring' && !isGuessed(client)
   // Whatever sets the name, only one can work in a cluster with a single datacenter.
   const candidates = isInferred ? listContactDatacenters(cluster, client) : names
   return candidates.length === 1 ? candidates : []

@@ -3,6 +3,7 @@
 import { isConsistencyLevel, isSerialLevel } from '../../analysis/requests/consistency-level.ts'
 import { memoize } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
+import { isGuessed } from '../../source/basis.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import type { Cluster } from '../cluster/cluster.ts'
@@ -40,7 +41,7 @@ export const listWorkloadConfigs = (cluster: Cluster): readonly EffectiveWorkloa
 
 const getWorkloadConfigs = memoize((cluster: Cluster) => {
   // Of two equal workloads the first is kept, and that should be the certain one.
-  const clients = cluster.clients.toSorted((a, b) => Number(!!a.isClusterAssumed) - Number(!!b.isClusterAssumed))
+  const clients = cluster.clients.toSorted((a, b) => Number(isGuessed(a)) - Number(isGuessed(b)))
   const fromClients = clients.flatMap(client =>
     client.profiles.flatMap(profile => listProfileWorkloads(cluster, { client, profile })),
   )
@@ -200,7 +201,7 @@ function completeWorkload(
   // Code shows only a part of what an application does, so it never narrows a declared workload. Nor does an
   // assumption.
   const matching = fromClients
-    .filter(({ levelsFrom, clients }) => !levelsFrom!.client.isClusterAssumed && clients.length > 0)
+    .filter(({ levelsFrom, clients }) => !isGuessed(levelsFrom!.client) && clients.length > 0)
     .filter(({ levelsFrom }) => !hasLevels(config) || !levelsFrom!.client.driver)
     .map(fromClient => relocate(fromClient, config))
     .filter(

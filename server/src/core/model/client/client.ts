@@ -5,6 +5,7 @@
 
 import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import type { SkippedInput } from '../../deployments/skipped-input.ts'
+import type { Joined } from '../../source/basis.ts'
 import type { Absent, Known, Unknown } from '../../source/fact.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
@@ -66,7 +67,8 @@ export interface Heartbeat {
   readonly timeoutMillis: number
 }
 
-export interface Client {
+/** Its basis is likely if its hosts are unknown, and its cluster is the only one that fits. */
+export interface Client extends Joined {
   /** The name of the service or workload that runs the application, or else of its folder. */
   readonly name: string
   /** The Spring profile or the file that distinguishes this configuration from others of the application. */
@@ -92,8 +94,6 @@ export interface Client {
   readonly usesPublishedPorts?: boolean
   /** Its contact points lead to its own container. It is `possible` if something that was not read may set others. */
   readonly dialsItself?: 'certain' | 'possible'
-  /** Its hosts are unknown, and its cluster is the only one that fits. It then adds requests, and causes no errors. */
-  readonly isClusterAssumed?: true
   readonly statements?: readonly CodeStatement[]
   /** Unknown entries are left out. */
   readonly contactPoints: readonly ContactPoint[]
@@ -188,9 +188,6 @@ export function describeClient(client: Client, profile?: ExecutionProfile): stri
   const suffix = listClientQualifiers(client, profile).join(', ')
   return `client \`${client.name}\`${suffix === '' ? '' : ` (${suffix})`}`
 }
-
-export const describeAssumedCluster = (client: Client): string =>
-  `The files do not show the hosts of ${describeClient(client)}, so it is assumed to use this cluster.`
 
 const unreadSources: ReadonlyMap<string, string> = new Map([
   ['include', 'the included file that was not read'],

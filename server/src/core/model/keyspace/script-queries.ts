@@ -2,7 +2,6 @@
 import { LruCache } from '../../cache/lru-cache.ts'
 import { memoize } from '../../cache/memoize.ts'
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
-import { getEmbedding } from '../../source/rendered-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import { findConsistencyClauses } from '../../syntax/cql/consistency-clauses.ts'
 import { listQueryRanges, type ScriptSession } from '../../syntax/cql/query-ranges.ts'
@@ -13,7 +12,7 @@ import type { TableLookup } from '../../validation/cql/query/query-table.ts'
 import { findQueryRejection, type QueryRejection } from '../../validation/cql/query/validate-query.ts'
 import type { FileSubject } from '../file-subject.ts'
 import { classifySchemaScript, findRollbackSection } from './schema-scripts.ts'
-import { indexTableCatalog, isOtherProductScript, type TableCatalog } from './table-catalog.ts'
+import { indexTableCatalog, type TableCatalog } from './table-catalog.ts'
 import { createTableLookup } from './table-lookup.ts'
 
 export interface RejectedQuery extends QueryRejection {
@@ -28,8 +27,8 @@ const cqlOnlyPattern = /\b(?:allow filtering|using ttl|using timestamp|apply bat
 const prosePattern = /^[A-Z][a-z]{1,20} [\w ,.:-]{1,500}[\r\n]/
 
 export const listRejectedQueries = memoize(({ parsed, version, tables }: FileSubject): readonly RejectedQuery[] => {
-  if (parsed.kind !== 'cql' || !tables || getEmbedding(parsed.file) === 'notes') return []
-  if (parsed.problems.length > 0 || isOtherProductScript(parsed)) return []
+  if (parsed.kind !== 'cql' || !tables) return []
+  if (parsed.problems.length > 0) return []
   const { text } = parsed.file
   const listOperations = ({ query }: RejectedQuery) =>
     listSingleQueries(query).flatMap(
@@ -45,7 +44,6 @@ export const listRejectedQueries = memoize(({ parsed, version, tables }: FileSub
     if (syntaxError.mistake === 'missing-semicolon' && !text.includes(';')) return false
     if (syntaxError.start < (prosePattern.exec(text.slice(span.start, span.end))?.[0].length ?? 0)) return false
     const operations = listOperations(rejection)
-    if (operations.some(({ script }) => isOtherProductScript(script))) return false
     if (findConsistencyClauses(text, span.start, span.end).length > 0) return false
     // Otherwise it may be SQL for another database, but a misspelled keyword is wrong in every dialect.
     return (

@@ -7,12 +7,9 @@ import { getSpanText } from '../../source/span.ts'
 import { parseIndexDefinition } from '../../syntax/cql/definitions.ts'
 import { stripCqlCommentsAndStrings } from '../../syntax/cql/detection.ts'
 import { listQueryRanges } from '../../syntax/cql/query-ranges.ts'
-import { isNonCassandraKeyspaceCql } from '../../syntax/cql/script-detection.ts'
-import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { findDriverUse } from '../../syntax/source-code/driver-use.ts'
 import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
-import { isForAnotherProduct } from '../../validation/cql/other-product.ts'
 import { listScriptedOperations, type ScriptedOperation } from './scripted-operations.ts'
 
 export interface TableCatalog {
@@ -80,14 +77,6 @@ const listUnreplayedNames = memoize((parsed: ParsedFile): readonly string[] => {
     return listChangedNames(text).length > 0 ? listChangedNames(stripCqlCommentsAndStrings(text)) : []
   })
 })
-
-export const isOtherProductScript = memoize(
-  (script: ParsedCql): boolean =>
-    isForAnotherProduct(script) ||
-    script.statements.some(
-      ({ kind, span }) => kind.endsWith('keyspace') && isNonCassandraKeyspaceCql(getSpanText(span)),
-    ),
-)
 
 interface CatalogIndex {
   /** The operations on each table or view and on its indexes, by the table's name, in any keyspace. */

@@ -15,7 +15,7 @@ import type { QueryTable, TableLookup } from '../../validation/cql/query/query-t
 import { countCommonFolders } from '../cluster/node-layout.ts'
 import { isNumberedScript } from './schema-scripts.ts'
 import type { ScriptedOperation } from './scripted-operations.ts'
-import { indexTableCatalog, isOtherProductScript, type TableCatalog } from './table-catalog.ts'
+import { indexTableCatalog, type TableCatalog } from './table-catalog.ts'
 
 export interface QueryPosition {
   /** The keyspace of a table name without one. If it is undefined too, the table may be in any keyspace. */
@@ -86,7 +86,6 @@ const removesSomething = ({ verb, droppedColumns, renamedColumns }: ScriptedOper
 const hasHiddenChanges = memoize(
   (script: ParsedCql) =>
     script.template ||
-    isOtherProductScript(script) ||
     script.statements.some(statement => statement.kind === 'cqlsh' && statement.command === 'source'),
 )
 

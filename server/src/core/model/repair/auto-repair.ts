@@ -1,8 +1,10 @@
 /** Reads the schedule of Cassandra's built-in repair from cassandra.yaml. */
+
 import { memoize } from '../../cache/memoize.ts'
 import { isCertainlyBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { findQuantityType, parseQuantity } from '../../catalog/quantity.ts'
 import { readManifestString } from '../../deployments/kubernetes/resource-fields.ts'
+import { isGuessed } from '../../source/basis.ts'
 import type { Located, Span } from '../../source/span.ts'
 import { parseYamlBoolean } from '../../syntax/yaml/snake-yaml.ts'
 import { findYamlEntry, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
@@ -35,7 +37,7 @@ function judgeProperty(node: Node): SchedulerState {
   if (property && !property.placeholder && property.value.toLowerCase() === 'true') return 'runs'
   if (flags.some(flag => flag.text.includes(autoRepairProperty) && (flag.placeholder || !flag.unconditional)))
     return 'unknown'
-  const showsOptions = node.jvmOptions.length > 0 || (node.deployed?.container && !node.deployed.isAssumed)
+  const showsOptions = node.jvmOptions.length > 0 || (node.deployed?.container && !isGuessed(node.deployed))
   return showsOptions && isCertainlyBefore(node.version, '6.0') ? 'lacks-property' : 'may-lack-property'
 }
 

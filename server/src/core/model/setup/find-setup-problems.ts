@@ -8,6 +8,7 @@ import { createDeploymentSources } from '../../deployments/collect-deployments.t
 import type { Deployment } from '../../deployments/deployment.ts'
 import { type ContainerMount, listMountedFiles } from '../../deployments/image/container-mount.ts'
 import { initFolderPath } from '../../deployments/image/init-folder.ts'
+import { isGuessed } from '../../source/basis.ts'
 import { isRendered, listOriginFiles, resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import { isBuildFile } from '../../syntax/client-mentions.ts'
@@ -125,7 +126,7 @@ function listMissingKeyspaces(
     return []
   return clients.flatMap(client => {
     const { keyspace } = client
-    if (!isStated(keyspace) || !hasVisibleCode(client) || client.isClusterAssumed) return []
+    if (!isStated(keyspace) || !hasVisibleCode(client) || isGuessed(client)) return []
     if (keyspace.value.startsWith('system') || keyspaces.some(({ name }) => name === keyspace.value)) return []
     const mayExist =
       nodes.some(mayStartWithData) ||

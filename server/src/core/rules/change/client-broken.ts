@@ -92,7 +92,7 @@ spring:
       const problem = cluster.clients.includes(after)
         ? describeNewRequirement(listUsedNodes(oldCluster, before), listUsedNodes(cluster, after), after)
         : !isRemoved &&
-          !before.isClusterAssumed &&
+          listContactNodes(oldCluster.nodes, before).length > 0 &&
           describeDisconnection(listContactNodes(oldCluster.nodes, after), after)
       if (problem) yield { span: after.span, ...problem, entities }
     }

@@ -143,7 +143,7 @@ function checkTransactions(keyspace: Keyspace): readonly Violation[] {
       return {
         span: statement.span,
         effect: needed.length > 0 ? 'breaks-later' : 'informs',
-        client: statement.client,
+        restsOn: statement.client,
         headline: `This transaction uses SERIAL by default, so it ${effect}`,
         detail: joinSentences(
           `SERIAL needs ${computeQuorum(total)} of the ${total} replicas of keyspace ${code(keyspace)}.`,

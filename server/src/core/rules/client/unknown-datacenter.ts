@@ -131,7 +131,7 @@ function* checkLocalDatacenter(subject: ProfileSubject): Generator<ClientViolati
   const suggestion =
     sameLetters ??
     (contacted.length === 1 ? contacted[0] : findIntendedName(value, names)) ??
-    (client.isClusterAssumed && names.length === 1 ? names[0] : undefined)
+    (contacted.length === 0 && names.length === 1 ? names[0] : undefined)
   const failsOver = canFailOver(profile)
   const target = client.format === 'packaged' ? code(getOption(client)) : 'the local datacenter'
   yield {

@@ -9,7 +9,6 @@ import { statementEntity } from '../../model/entity.ts'
 import { getKeyspaceSchema, listScriptSchemas } from '../../model/keyspace/keyspace-schema.ts'
 import { isNumberedScript } from '../../model/keyspace/schema-scripts.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
-import { isForAnotherProduct } from '../../validation/cql/other-product.ts'
 import type { ReplayedSchema } from '../../validation/cql/schema/replay-schema.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { formatCassandraWithVersion } from '../shared/replication-maps.ts'
@@ -98,12 +97,10 @@ const indexScriptErrors = memoize(
     new Map(listScriptSchemas(script).flatMap(({ errors }) => errors.map(error => [getErrorKey(error), error]))),
 )
 
-const isRunOnCassandra = memoize((script: ParsedCql) => !script.isSchemaDump && !isForAnotherProduct(script))
-
 function* reportErrors(errors: readonly ReplayError[], version: CassandraVersion): Iterable<Violation> {
   for (const error of errors) {
     const { kind, span, name, operation } = error
-    if (!isRunOnCassandra(operation.script)) continue
+    if (operation.script.isSchemaDump) continue
     if (!version.candidates.every(series => raisesSchemaError(kind, series))) continue
     const isUniversal = allVersionSeries.every(series => raisesSchemaError(kind, series))
     yield {

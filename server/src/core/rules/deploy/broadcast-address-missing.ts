@@ -62,7 +62,7 @@ services:
     const spansProjects = new Set(cluster.nodes.map(node => node.deployment?.scope)).size > 1
     for (const node of cluster.nodes) {
       const service = node.deployed?.container?.composeService
-      if (!service?.bridgeNetworks || node.deployed?.isAssumed) continue
+      if (!service?.bridgeNetworks) continue
       const port = knownValue(node.storagePort) ?? 7000
       const isPublished = service.publishedPorts.includes(port)
       const seeds = getResolvedSeedMap(cluster).editableLists.get(node) ?? []
@@ -81,6 +81,7 @@ services:
           'The start fails with "Unable to gossip with any peers".',
         ),
         help: msg`Set \`CASSANDRA_BROADCAST_ADDRESS\` to the address of its host${!isPublished && `, and publish port ${port}`}`,
+        restsOn: node.deployed,
         entities: [node],
         cause: `${isPublished}`,
       }
@@ -98,6 +99,7 @@ function* checkHostAddress(node: Node, { publishedPorts }: ComposeServiceFacts, 
       span,
       headline: text`Node ${node} will not start, because it cannot listen on ${effectiveBroadcast.value} inside a bridge network`,
       help: 'Remove the listen address, and set `CASSANDRA_BROADCAST_ADDRESS` to the address of its host',
+      restsOn: node.deployed,
       entities: [node],
       cause: 'listen address',
     }
@@ -107,6 +109,7 @@ function* checkHostAddress(node: Node, { publishedPorts }: ComposeServiceFacts, 
       headline: text`The nodes on other hosts will not reach node ${node}`,
       detail: `It announces the address of its host, but its service does not publish port ${port}.`,
       help: `Add ${code(`${port}:${port}`)} to \`ports\``,
+      restsOn: node.deployed,
       entities: [node],
       cause: 'storage port',
     }

@@ -73,6 +73,7 @@ function* checkSharedHostNames(nodes: readonly Node[]): Generator<Violation> {
       headline: text`Only one of nodes ${sharing} can start, because they have the same listen_address`,
       detail: `A container cannot listen on the address of another, and ${name} stands for only one of them.`,
       help: 'Remove listen_address, so that each node uses its own host name',
+      restsOn: first.deployed,
       entities: [sharing[1]!, first],
       relatedEntities: sharing.map(node => nodeSettingEntity(node, 'listen_address')),
     }
@@ -80,8 +81,8 @@ function* checkSharedHostNames(nodes: readonly Node[]): Generator<Violation> {
 }
 
 function identifyListenName(node: Node): string | undefined {
-  const { container, pod, isAssumed, span } = node.deployed ?? {}
-  if (!container || isAssumed || container.composeService?.hostNetworkSpan) return undefined
+  const { container, pod, span } = node.deployed ?? {}
+  if (!container || container.composeService?.hostNetworkSpan) return undefined
   const name = findListenName(node)?.value
   // The same name is another pod in another namespace or Kubernetes cluster.
   return name && `${pod ? `${span!.file.path} ${pod.namespace}` : node.deployment?.scope} ${name}`

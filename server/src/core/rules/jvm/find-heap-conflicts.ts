@@ -8,7 +8,7 @@ import { validateJavaOption } from '../../validation/java/java-option.ts'
 import type { Violation } from '../rule.ts'
 import type { JvmRefusal } from '../shared/java-option-messages.ts'
 
-export interface HeapConflict extends JvmRefusal, Pick<Violation, 'related' | 'fixes'> {
+export interface HeapConflict extends JvmRefusal, Pick<Violation, 'related' | 'fixes' | 'restsOn'> {
   readonly span: Span
 }
 
@@ -123,7 +123,6 @@ export function usesCms(node: Node): boolean {
 /** Checks the sizes that cassandra-env.sh passes to Java unless a flag sets them. Only CMS gets HEAP_NEWSIZE. */
 function* checkHeapUnits(node: Node, flags: readonly JvmFlag[]): Generator<HeapConflict> {
   const { deployed, environmentScript } = node
-  if (deployed?.isAssumed) return
   const variables = { MAX_HEAP_SIZE: '-Xmx', ...(usesCms(node) && { HEAP_NEWSIZE: '-Xmn' }) }
   const rejected = Object.entries(variables).flatMap(([variable, option]) => {
     if (flags.some(flag => flag.text.startsWith(option) && (flag.unconditional || !flag.fromScript))) return []
@@ -140,6 +139,7 @@ function* checkHeapUnits(node: Node, flags: readonly JvmFlag[]): Generator<HeapC
   const corrected = rejected.map(({ value }) => correctHeapSize(value))
   yield {
     span: first.valueSpan,
+    restsOn: deployed,
     reason: `Java rejects the heap ${second ? `sizes ${first.value} and ${second.value}` : `size ${first.value}`}`,
     detail: 'Java takes only an integer followed by K, M or G.',
     help: corrected.includes(undefined) ? 'Use an integer followed by M or G' : `Use ${corrected.join(' and ')}`,

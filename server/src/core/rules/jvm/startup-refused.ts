@@ -98,8 +98,13 @@ export default defineRule({
 `,
   *check(node) {
     const { flags } = getJvmFacts(node)
-    for (const { span, related, fixes, ...refusal } of findHeapConflicts(node, flags))
-      yield { ...createViolation(node, span, refusal), ...(related ? { related } : {}), ...(fixes ? { fixes } : {}) }
+    for (const { span, related, fixes, restsOn, ...refusal } of findHeapConflicts(node, flags))
+      yield {
+        ...createViolation(node, span, refusal),
+        restsOn,
+        ...(related ? { related } : {}),
+        ...(fixes ? { fixes } : {}),
+      }
     yield* checkRejectedOptions(node, flags)
     yield* checkTrailingComments(node)
     for (const { span, ...refusal } of findSystemPropertyErrors(node)) yield createViolation(node, span, refusal)

@@ -48,10 +48,11 @@ services:
 `,
   *check(node) {
     const heap = knownValue(getJvmFacts(node).maxHeapBytes)
-    const young = heap === undefined || node.deployed?.isAssumed ? undefined : findYoungGeneration(node)
+    const young = heap === undefined ? undefined : findYoungGeneration(node)
     if (heap === undefined || !young || (parseJvmSize(young.value) ?? 0) < heap) return
     yield {
       span: young.span,
+      restsOn: node.deployed,
       headline: `The young generation takes the whole ${formatBytes(heap)} heap`,
       detail: 'With no room for long-lived objects, the node will pause for full collections, or run out of memory.',
       help: `Set it to a quarter of the heap, ${Math.max(1, Math.floor(heap / 2 ** 22))}M`,

@@ -9,7 +9,6 @@ import { createSpan } from '../../source/span.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
 import type { CqlTableStatement } from '../../syntax/cql/syntax-tree.ts'
 import { validateCqlSyntax } from '../../validation/cql/grammar/validate-syntax.ts'
-import { isForAnotherProduct } from '../../validation/cql/other-product.ts'
 import { type CqlTableError, validateTableStatement } from '../../validation/cql/validate-table.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
 import { formatCassandraWithVersion } from '../shared/replication-maps.ts'
@@ -85,7 +84,7 @@ CREATE TABLE shop.carts (id int PRIMARY KEY)
 CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 864000 AND read_repair = 'BLOCKING';
 `,
   *check({ parsed, version }) {
-    if (parsed.kind !== 'cql' || isForAnotherProduct(parsed)) return
+    if (parsed.kind !== 'cql') return
     for (const statement of parsed.statements) {
       if (!/^(?:create|alter)-(?:table|view)$/.test(statement.kind)) continue
       const table = statement as CqlTableStatement

@@ -2,7 +2,7 @@
 import { joinSentences } from '../../format/message-template.ts'
 import { statementEntity } from '../../model/entity.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
-import { getEmbedding, resolveOrigin } from '../../source/rendered-file.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
 import { getSpanText } from '../../source/span.ts'
 import { findRolePassword } from '../../validation/cql/role-password.ts'
 import { defineRule } from '../rule.ts'
@@ -38,7 +38,7 @@ USE shop;
 CREATE ROLE shop_app WITH LOGIN = true AND PASSWORD = '\${SHOP_PASSWORD}';
 `,
   *check({ parsed }) {
-    if (parsed.kind !== 'cql' || getEmbedding(parsed.file) === 'notes') return
+    if (parsed.kind !== 'cql') return
     for (const statement of parsed.statements) {
       if ((statement.kind !== 'create-role' && statement.kind !== 'alter-role') || !statement.name) continue
       const password = findRolePassword(statement)

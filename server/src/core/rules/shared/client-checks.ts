@@ -69,7 +69,7 @@ export function* checkClients(
       yield {
         ...violation,
         effect,
-        client,
+        restsOn: client,
         ...(variable !== undefined && {
           headline: text`${violation.headline} (unless overridden)`,
           detail: joinTexts(

@@ -80,11 +80,16 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
             ? 'Remove the comma before `}`'
             : `Correct the statement: ${result.note ?? `expected ${result.expected}`}`,
         entities: [statementEntity(parsed, getStatementName(statement))],
+        cause: findSharedCause(span),
         fixes: () => buildFixes(statement, result, span),
       }
     }
   },
 })
+
+/** All `#` comments of a file are one mistake. */
+const findSharedCause = ({ file, start }: Span): string | undefined =>
+  file.text[start] === '#' ? `comments in ${file.path}` : undefined
 
 /** Identifies a statement by its first words, which say what it creates or alters. */
 function getStatementName({ span }: CqlStatement): string {

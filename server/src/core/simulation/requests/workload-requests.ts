@@ -26,6 +26,7 @@ import {
   type WorkloadOperation,
   type WorkloadUse,
 } from '../../model/keyspace/workload.ts'
+import { isGuessed } from '../../source/basis.ts'
 
 export interface ClientRequest {
   readonly replication: RingReplication
@@ -190,8 +191,8 @@ export function mayBeElsewhere({ workload }: KeyspaceRequest): boolean {
 function replacesDefault(request: KeyspaceRequest): boolean {
   const { config, levelsAssumed } = request.workload
   if (levelsAssumed || request.isLocationAssumed || mayBeElsewhere(request)) return false
-  const { driver, keyspace, isClusterAssumed } = config!.levelsFrom!.client
-  return !driver && !isClusterAssumed && isStated(keyspace)
+  const { client } = config!.levelsFrom!
+  return !client.driver && !isGuessed(client) && isStated(client.keyspace)
 }
 
 function getSource({ config, levelsAssumed }: Workload): ExpectedRequest['source'] {

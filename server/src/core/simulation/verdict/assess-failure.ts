@@ -7,6 +7,7 @@ import type { FailureKind } from '../../analysis/network/failure-kinds.ts'
 import type { Failure } from '../../analysis/network/reachability.ts'
 import { isAnythingDown } from '../../analysis/network/reachability.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { listClusterAssumptions } from '../../model/joins/describe-basis.ts'
 import { getNodeKeyspaceSettings } from '../../model/keyspace/keyspace-settings.ts'
 import { assessRequest, findWorstVerdict, type RequestAssessment, type Verdict } from '../assessment/assess-request.ts'
 import type { SimulatedFailure } from '../assessment/simulated-failure.ts'
@@ -25,6 +26,8 @@ export interface AssessedCluster {
   readonly selection: RequestSelection
   readonly expected: ExpectedRequests
   readonly doubts: readonly Doubt[]
+  /** Lists what is assumed about the scenario and about the files that it comes from, as sentences. */
+  readonly listAssumptions: () => readonly string[]
 }
 
 export function prepareAssessment(
@@ -33,7 +36,14 @@ export function prepareAssessment(
   workspace: WorkspaceContext,
 ): AssessedCluster {
   const expected = listExpectedRequests(scenario.cluster, selection)
-  return { scenario, selection, expected, doubts: listDoubts(scenario, { selection, expected }, workspace) }
+  const listAssumptions = () => [...scenario.assuming, ...listClusterAssumptions(scenario.cluster, workspace.joins)]
+  return {
+    scenario,
+    selection,
+    expected,
+    listAssumptions,
+    doubts: listDoubts(scenario, { selection, expected }, workspace),
+  }
 }
 
 /** Adds the doubts about failures of some kinds. They apply even if no unit of such a kind is known. */

@@ -6,9 +6,11 @@ import type { Failure } from '../../analysis/network/reachability.ts'
 import type { ClusterTopology, RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { unique } from '../../collections/lists.ts'
 import { type Cluster, isClusterComplete } from '../../model/cluster/cluster.ts'
+import type { FileJoins } from '../../model/joins/file-joins.ts'
 import { authKeyspaceName, findLoginWorkload } from '../../model/keyspace/logins.ts'
 import type { UnassignedKeyspace } from '../../model/keyspace/schema-assignment.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
+import { indexNodesByFile } from '../../model/node/node.ts'
 import { findKeyspaceListProblem, type KeyspaceListProblem } from '../../model/observed/keyspace-evidence.ts'
 import { knownValue } from '../../source/fact.ts'
 import {
@@ -44,6 +46,7 @@ export interface WorkspaceContext {
   readonly coverage: Coverage
   readonly unassignedKeyspaces: readonly UnassignedKeyspace[]
   readonly clusters: readonly Cluster[]
+  readonly joins?: FileJoins
 }
 
 export function listDoubts(
@@ -52,9 +55,14 @@ export function listDoubts(
   workspace: WorkspaceContext,
 ): readonly Doubt[] {
   const { cluster, snapshot } = scenario
-  const entries = listGapsAffecting(workspace.coverage, outageAspects).filter(
-    ({ kind }) => kind !== 'client' || !selection.levels,
-  )
+  const { coverage } = workspace
+  const entries = [
+    ...listGapsAffecting(coverage, outageAspects).filter(({ kind }) => kind !== 'client' || !selection.levels),
+    // The cassandra.yaml of another database makes a node, whose own cluster is in doubt.
+    ...coverage.notAnalyzed.flatMap(({ otherDatabase, ...entry }) =>
+      otherDatabase && indexNodesByFile(cluster.nodes)(entry.file).length > 0 ? entry : [],
+    ),
+  ]
   const names = snapshot ? listMissingDatacenters(cluster) : []
   const doubts: readonly (Doubt | false)[] = [
     ...listSplitDoubts(cluster, expected.requests),

@@ -21,6 +21,7 @@ import {
   type WorkloadOperation,
   type WorkloadUse,
 } from '../../model/keyspace/workload.ts'
+import { isGuessed } from '../../source/basis.ts'
 import { knownValue } from '../../source/fact.ts'
 import {
   isNonexistentDatacenter,
@@ -57,7 +58,7 @@ export function listStaleReads(workload: Workload): readonly StaleRead[] {
 /** The level of a statement is for a read or for a write, and the code does not show which. */
 function isCertain({ workload: { levelsAssumed, config } }: Access): boolean {
   const source = config?.levelsFrom
-  return !levelsAssumed && source?.profile.requests !== 'statements' && !source?.client.isClusterAssumed
+  return !levelsAssumed && source?.profile.requests !== 'statements' && !isGuessed(source?.client)
 }
 
 function findStaleRead({ read, write }: ReadWritePair): StaleRead | undefined {

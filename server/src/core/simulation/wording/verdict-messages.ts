@@ -6,6 +6,7 @@ import { msg } from '../../format/message-template.ts'
 import { formatUnavailableShare } from '../../format/percent.ts'
 import { formatList } from '../../format/text-format.ts'
 import { listAssumedClientSettings } from '../../model/client/assumed-settings.ts'
+import { isGuessed } from '../../source/basis.ts'
 import { findWorstVerdict, needsAssumedRole } from '../assessment/assess-request.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import { formatReplication } from '../scenario/replication-option.ts'
@@ -194,7 +195,7 @@ function listAssumedPlaces(requests: Assessment['results']): readonly (string | 
     const client = workload?.config?.levelsFrom?.client
     return client ? { client, isLocationAssumed } : []
   })
-  const tied = distinct(sources.flatMap(({ client }) => (client.isClusterAssumed ? client.name : [])))
+  const tied = distinct(sources.flatMap(({ client }) => (isGuessed(client) ? client.name : [])))
   const tried = distinct(sources.flatMap(({ client, isLocationAssumed }) => (isLocationAssumed ? client.name : [])))
   return [
     tied.length > 0 && msg`that ${tied} [uses|use] this cluster`,

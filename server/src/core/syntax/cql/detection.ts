@@ -1,52 +1,17 @@
-/**
- * Detects whether a text is CQL. If its statements are inconclusive, the text must also be free of constructs that CQL
- * does not have.
- */
+/** Detects whether a text is CQL, by its whole statements. */
 
-import { substringBefore } from '../../strings/trim.ts'
+import { memoize } from '../../cache/memoize.ts'
+import type { SourceFile } from '../../source/source-file.ts'
 import { mayContainConsistencyClause } from './consistency-clauses.ts'
-import { findCqlCommentEnd, tokenizeCql } from './lexer.ts'
-import { splitCqlStatements } from './statement-splitter.ts'
+import { tokenizeCql } from './lexer.ts'
+import { countSqlSigns, findOtherDatabase, isCypher, isOnlyCql, outlineStatement } from './other-languages.ts'
+import { type CqlStatementRange, splitCqlStatements } from './statement-splitter.ts'
 
-/** Builds a regex alternation from comma-separated phrases. A space matches any whitespace. */
-const oneOf = (phrases: string): string => `(?:${phrases.split(', ').join('|').replaceAll(' ', '\\s+')})`
-
-const typesWithLength = oneOf('varchar, varchar2, number, char, nchar, decimal, numeric, datetime')
-const foreignTypes = oneOf('integer, datetime, real, money, nvarchar, clob, bytea, jsonb')
-const columnKeywords = oneOf(
-  'foreign key, references, unique, on delete, auto_?increment, serial, bigserial, smallserial',
-)
-const scriptKeywords = oneOf(
-  'engine\\s*=, or replace procedure, or replace package, or replace trigger, or replace view',
-)
-const vendorKeywords = oneOf('delimiter, plpgsql, periodic commit, load csv')
-const defaultValues = oneOf("now\\b, true\\b, false\\b, null\\b, [\\d'], current_, nextval, getdate, sysdate")
-const leadingKeywords = oneOf('match, merge, library, context, using fhir, using qdm, using quick, define')
-
-/** Constructs of SQL dialects, Cypher and Clinical Quality Language that CQL does not have. */
-const otherLanguagePattern = new RegExp(
-  [
-    `\\b${typesWithLength}\\s*\\(\\s*\\d`,
-    `\\b${foreignTypes}\\s*[,)]`,
-    `\\bnot\\s+null\\b(?!\\s+(?:primary|and)\\b)`,
-    `\\b${columnKeywords}\\b`,
-    `\\b${scriptKeywords}\\b`,
-    `\\b${vendorKeywords}\\b`,
-    `\\bdefault\\s+${defaultValues}`,
-    `^[ \\t]*${leadingKeywords}\\b`,
-    '^go[ \\t]*$',
-  ].join('|'),
-  'im',
-)
-
-/** The length of the prefix that is used to detect the language. */
-const detectionPrefixLength = 200_000
-
-/** Returns the start of a text without its comments and the contents of its strings. Line breaks are preserved. */
+/** Returns a text without its comments and the contents of its strings. Line breaks are preserved. */
 export function stripCqlCommentsAndStrings(text: string): string {
   let stripped = ''
   let previousEnd = 0
-  for (const { kind, start, end } of tokenizeCql(text, 0, Math.min(text.length, detectionPrefixLength))) {
+  for (const { kind, start, end } of tokenizeCql(text, 0, text.length)) {
     stripped += collapseWhitespace(text.slice(previousEnd, start))
     stripped += kind === 'string' ? "''" : text.slice(start, end)
     previousEnd = end
@@ -60,96 +25,66 @@ function collapseWhitespace(gap: string): string {
   return gap.includes('\n') ? '\n' : ' '
 }
 
+/** What the statements of a text say about its language. */
+export interface LanguageSigns {
+  /** Some statement exists only in CQL. */
+  readonly isOnlyCql: boolean
+  /** Some statement changes a schema, or selects a keyspace, in a way that CQL shares with SQL. */
+  readonly hasSchemaStatement: boolean
+  /** No statement starts like one of CQL, although there are some. */
+  readonly isUnknown: boolean
+  readonly isCypher: boolean
+  /** The most kinds of SQL in one statement. */
+  readonly sqlSigns: number
+  /** The first statement in the CQL of another database. */
+  readonly otherDatabase: { readonly program: string; readonly isKeyspace: boolean } | undefined
+}
+
+const schemaStatementPattern =
+  /^(?:(?:create|alter|drop) (?:tables?|materialized view|type|(?:custom )?index) |use \S{1,99} (?:; |select |$))/
+
+/** A statement with a misspelled verb, or one that follows a heading or a prompt. */
+const innerStatementPattern =
+  /(?:^| )(?:\w{1,9} (?:keyspace|table) [^;]{1,200}(?:\(|with) |insert into |s[elct]{4,6} [\w ,*]{1,200} from )/
+
 /** The consistency clause of CQL 1 and 2, which no other language has. */
 const legacyConsistencyPattern =
   /\b(?:using|with)\s+consistency\s+(?:level\s+)?(?:any|one|two|three|all|(?:local_|each_)?quorum|local_one)\b/i
 
-/** Returns whether a text is `USE keyspace`, either alone or followed by a SELECT because the `;` is missing. */
-function isUseStatement(text: string): boolean {
-  const match = /^use\s+(?:\w+|"[^"\n]*"|'[^'\n]*')/i.exec(text)
-  const rest = match && substringBefore(text.slice(match[0].length), ';')
-  return (
-    rest !== null &&
-    (rest.trim() === '' ||
-      /\bfrom\b/i.test(
-        rest
-          .split(/\bselect\b/i)
-          .slice(1)
-          .join(' '),
-      ))
-  )
-}
-
-/** Returns the text after the first word and any comments that follow it. */
-function dropFirstWord(text: string): string {
-  let offset = /^\w*/.exec(text)![0].length
-  for (let next = offset; ; offset = next) {
-    while (/\s/.test(text[next] ?? '')) next++
-    next = findCqlCommentEnd(text, next) ?? next
-    if (next === offset) return text.slice(offset)
+export function computeLanguageSigns(text: string): LanguageSigns {
+  const { statements, dataExtents } = splitCqlStatements(text)
+  const outlines = statements.map(({ start, end }) => outlineStatement(text, start, end))
+  const isKnown = ({ kind }: CqlStatementRange, i: number) =>
+    kind !== 'broken' || innerStatementPattern.test(outlines[i]!.text)
+  const truncates = dataExtents.some((start, i) => i % 3 === 1 && /^truncate/i.test(text.slice(start, start + 8)))
+  const other = outlines.find(findOtherDatabase)
+  return {
+    isOnlyCql: outlines.some(isOnlyCql),
+    hasSchemaStatement:
+      truncates ||
+      outlines.some(outline => schemaStatementPattern.test(outline.text)) ||
+      (mayContainConsistencyClause(text) && legacyConsistencyPattern.test(text)),
+    isUnknown: dataExtents.length === 0 && statements.length > 0 && !statements.some(isKnown),
+    isCypher: outlines.some(isCypher),
+    sqlSigns: outlines.reduce((most, outline) => Math.max(most, countSqlSigns(outline)), 0),
+    otherDatabase:
+      other === undefined
+        ? undefined
+        : { program: findOtherDatabase(other)!, isKeyspace: /^\w+ keyspace /.test(other.text) },
   }
 }
 
-const objectName = '[\\w."]{1,200}'
+export const getLanguageSigns = memoize(({ text }: SourceFile): LanguageSigns => computeLanguageSigns(text))
 
-/** Statements about views, types and indexes. The patterns exclude Cypher's `CREATE INDEX ON :Label(property)`. */
-const migrationPattern = new RegExp(
-  `^(?:${[
-    '(?:create|alter|drop) materialized view ',
-    `create type (?:if not exists )?${objectName}\\s{0,9}\\(`,
-    `alter type (?:if exists )?${objectName} (?:add|rename) `,
-    `drop (?:type|index) (?:if exists )?${objectName}\\s{0,9}(?:;|$)`,
-    `create (?:custom )?index (?:if not exists )?(?:${objectName} )?on ${objectName}\\s{0,9}\\(`,
-  ]
-    .join('|')
-    .replaceAll(' ', '\\s{1,99}')})`,
-  'i',
-)
+const showsCql = ({ isOnlyCql, hasSchemaStatement, isCypher, sqlSigns }: LanguageSigns): boolean =>
+  isOnlyCql || (hasSchemaStatement && !isCypher && sqlSigns === 0)
 
-/**
- * Returns whether a text contains Cassandra statements. The `.cql` extension alone proves nothing.
- *
- * CREATE, ALTER or DROP of a KEYSPACE or COLUMNFAMILY is conclusive. Other schema statements, TRUNCATE and USE
- * count only if nothing indicates another language.
- */
-export function looksLikeCql(text: string): boolean {
-  let isCertain = false
-  let isLikely = false
-  const { dataExtents } = splitCqlStatements(text, range => {
-    if (/-(?:keyspace|table)$/.test(range.kind)) {
-      const prefix = text.slice(range.start, range.start + 400)
-      isCertain = /^(?:keyspaces?|columnfamily)\b/i.test(dropFirstWord(prefix))
-      if (!isCertain)
-        isCertain = /\b(?:replication|compaction|gc_grace_seconds|clustering\s+order\s+by)\b/i.test(
-          text.slice(range.start, range.end),
-        )
-      isLikely = true
-    } else {
-      const prefix = text.slice(range.start, Math.min(range.end, range.start + 400))
-      isLikely ||= range.kind === 'use' ? isUseStatement(prefix) : migrationPattern.test(prefix)
-    }
-    return !isCertain
-  })
-  for (let i = 0; i < dataExtents.length && !isLikely; i += 3)
-    isLikely = text.slice(dataExtents[i + 1], dataExtents[i + 1]! + 8).toLowerCase() === 'truncate'
-  if (!isCertain && !isLikely) isLikely = mayContainConsistencyClause(text) && legacyConsistencyPattern.test(text)
-  return isCertain || (isLikely && !otherLanguagePattern.test(stripCqlCommentsAndStrings(text)))
-}
+/** Returns whether a text without a telling name has schema statements that can be CQL. */
+export const looksLikeCql = (text: string): boolean => showsCql(computeLanguageSigns(text))
 
-/** The start of a batch, or of a SELECT with a misspelled verb. */
-const queryStartPattern = /^(?:begin\s{1,99}(?:\w{1,9}\s{1,99})?batch\b|s[elct]{4,6} [\w ,*]{1,200} from )/i
-
-/**
- * Returns whether a `.cql` file consists mostly of queries. They may still be SQL, but a mistake in a query often looks
- * like SQL too, so only the other statements can rule a file out.
- */
-export function looksLikeCqlQueries(text: string): boolean {
-  const { statements, dataExtents } = splitCqlStatements(text)
-  const others = statements.filter(({ start, end }) => !queryStartPattern.test(text.slice(start, end)))
-  const queryCount = dataExtents.length / 3 + statements.length - others.length
-  if (queryCount === 0 || queryCount < others.filter(({ kind }) => kind === 'broken').length) return false
-  const otherText = others
-    .flatMap(({ kind, start, end }) => (kind === 'cqlsh' ? [] : text.slice(start, end)))
-    .join('\n')
-  return !otherLanguagePattern.test(stripCqlCommentsAndStrings(otherText))
+/** A `.cql` file is CQL unless its statements show another language. Any database may have `.ddl` files. */
+export function isCqlFile(file: SourceFile): boolean {
+  const signs = getLanguageSigns(file)
+  if (signs.isOnlyCql) return true
+  return !signs.isUnknown && !signs.isCypher && (signs.sqlSigns === 0 || !/\.ddl(?:\.\w+)?$/i.test(file.path))
 }

@@ -26,7 +26,7 @@ function isTemplate({ path, text }: SourceFile): boolean {
   )
 }
 
-/** Parses a file that is recognized (`looksLikeCql`) or declared as CQL. Never fails. */
+/** Parses a file that is recognized (`isCqlFile`) or declared as CQL. Never fails. */
 export function parseCql(file: SourceFile): ParsedCql {
   const { statements, dataExtents } = splitCqlStatements(file.text)
   const conflict = findMergeConflict(file)

@@ -4,7 +4,7 @@
  * The test is stricter than for `.cql` files, because most of these files contain another SQL dialect or prose. At
  * least one statement must be possible only in CQL, and everything must look like a statement.
  */
-import { stripCqlCommentsAndStrings } from './detection.ts'
+import { computeLanguageSigns } from './detection.ts'
 import { hasCqlTableOption } from './schema-candidates.ts'
 import { type CqlStatementRange, splitCqlStatements } from './statement-splitter.ts'
 
@@ -17,16 +17,6 @@ const statementStartPatterns: readonly RegExp[] = [
   /^use\s+[^\s;]{1,99}\s*(?:;|$)/i,
   /^(?:grant|revoke|list|desc|describe|begin\s+(?:unlogged\s+|counter\s+)?batch)\b/i,
 ]
-
-const otherDialectPattern =
-  /\b(?:varchar2?|n?char|numeric)\s{0,9}\(\s{0,9}\d|\bforeign\s{1,9}key\b|\bauto_?increment\b|\bserial\s{1,9}primary\b|\bengine\s{0,9}=/i
-
-/** Keyspace options of ScyllaDB, Amazon Keyspaces and DataStax Enterprise, which Apache Cassandra rejects. */
-const otherProductOptionPattern = /\b(?:tablets|tags|graph_engine)\s{0,9}=|\bSingleRegionStrategy\b/i
-
-export function isNonCassandraKeyspaceCql(keyspaceStatement: string): boolean {
-  return otherProductOptionPattern.test(keyspaceStatement)
-}
 
 /**
  * Matches signs of prose inside a statement: a heading, a prompt, or another statement (which can also mean a missing
@@ -42,10 +32,8 @@ export function isCqlScript(text: string): boolean {
   // it.
   for (let i = 0; i < dataExtents.length; i += 3)
     if (/^[ \t]*create[ \t]+keyspace\b/im.test(text.slice(dataExtents[i + 1], dataExtents[i + 2]))) return false
-  return !hasOtherSqlDialect(text)
+  return computeLanguageSigns(text).sqlSigns === 0
 }
-
-export const hasOtherSqlDialect = (text: string): boolean => otherDialectPattern.test(stripCqlCommentsAndStrings(text))
 
 function provesCql(text: string, { kind, start, end }: CqlStatementRange): boolean {
   const statement = text.slice(start, end)
@@ -58,7 +46,6 @@ function looksLikeStatement(text: string, { kind, from, start, end }: CqlStateme
   if (/^[ \t]*#/m.test(text.slice(from, start))) return false
   if (kind === 'cqlsh') return true
   const statement = text.slice(start, end)
-  if (kind.endsWith('keyspace') && isNonCassandraKeyspaceCql(statement)) return false
   const prefix = statement.slice(0, 400)
   return statementStartPatterns.some(pattern => pattern.test(prefix)) && !proseLinePattern.test(statement.slice(1))
 }

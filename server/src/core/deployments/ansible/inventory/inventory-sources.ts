@@ -29,7 +29,7 @@ export function isInventoryFile(file: SourceFile): boolean {
 }
 
 const environmentNamePattern =
-  /(?:^|[._-])(?:dev\w*|test\w*|qa|uat|stag\w*|stg|pre-?prod|prod\w*|prd|live|lab|local|vagrant|sandbox|demo|ci|example|sample|docker|aws|gcp|azure)(?:[._-]|$)/i
+  /(?:^|[._-])(?:dev\w*|test\w*|tst|qa|uat|stag\w*|stg|pre-?prod|prod\w*|prd|live|lab|local|vagrant|sandbox|demo|ci|example|sample|docker|aws|gcp|azure)(?:[._-]|$)/i
 
 /** Groups inventory files. Each list in `configured` holds the files that an ansible.cfg names as one inventory. */
 export function listInventorySources(
@@ -37,9 +37,10 @@ export function listInventorySources(
   configured: readonly (readonly SourceFile[])[],
 ): readonly InventorySource[] {
   const sources = new Map<string, InventorySource>()
-  for (const named of configured) {
+  for (const named of configured.flatMap(splitByEnvironment)) {
     const folders = unique(named.map(({ path }) => dirName(path)))
-    const isFolder = named.length > 1 && folders.length === 1 && isInventoryFolder(folders[0]!)
+    const isFolder =
+      named.length > 1 && configured.includes(named) && folders.length === 1 && isInventoryFolder(folders[0]!)
     const path = isFolder ? folders[0]! : named[0]?.path
     if (path !== undefined) sources.set(path, { path, folders, files: named })
   }
@@ -58,6 +59,33 @@ export function listInventorySources(
     return folderFiles.map(file => ({ path: file.path, folders: [folder], files: [file] }))
   })
   return [...sources.values(), ...found]
+}
+
+const stages: readonly (readonly string[])[] = [
+  ['preprod', 'pre'],
+  ['prod', 'production', 'prd', 'live'],
+  ['stage', 'staging', 'stg'],
+  ['test', 'testing', 'tst'],
+  ['dev', 'development'],
+  ['qa'],
+  ['uat'],
+]
+
+function findStage({ path }: SourceFile): number {
+  const words = baseName(path)
+    .toLowerCase()
+    .split(/[^a-z]/)
+  return stages.findIndex(names => names.some(name => words.includes(name)))
+}
+
+/**
+ * Ansible merges a folder that has a file for each environment, but its owner then runs one of them with `-i` or
+ * `--limit`. Only what holds for each environment alone is certain, so each is an inventory, with the files of none.
+ */
+function splitByEnvironment(files: readonly SourceFile[]): readonly (readonly SourceFile[])[] {
+  const byStage = groupBy(files, findStage)
+  const inventories = [...byStage].flatMap(([stage, own]) => (stage < 0 ? [] : [[...own, ...(byStage.get(-1) ?? [])]]))
+  return inventories.length > 1 ? inventories : [files]
 }
 
 const isInventoryFolder = (folder: string): boolean => /(?:^|\/)(?:inventory|hosts)$|\/inventories\/[^/]+$/.test(folder)

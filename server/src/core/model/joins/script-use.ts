@@ -3,7 +3,7 @@
  * deployment runs other scripts. Elsewhere, someone may run any of them by hand.
  */
 
-import { lazy, memoize } from '../../cache/memoize.ts'
+import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { stripTemplateSuffix } from '../../source/placeholder.ts'
 import {
@@ -16,42 +16,34 @@ import {
 } from '../../source/source-file.ts'
 import { hasCqlExtension, isDocumentation, listPathWords } from '../../syntax/cql/script-mentions.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
-import type { Model } from '../build-model.ts'
-import { isTestResource } from '../node/node-role.ts'
 
-/** Creates a test for the path of such a script. The files are searched when it is first asked about a script. */
-export function createUnrunScriptTest(
-  { configs }: Pick<Model, 'configs'>,
-  files: readonly ParsedFile[],
-): (path: string) => boolean {
-  const scripts = new Set(files.flatMap(({ kind, file }) => (kind === 'cql' ? file.path : [])))
-  const getUnrun = lazy(() => {
-    const projects = groupBy(files, ({ file }) => dirName(configs.getConfig(file.path).file?.path ?? ''))
-    return new Set(
-      [...projects].flatMap(([base, own]) =>
-        listUnrunScripts(own.filter(({ file }) => !isTestResource(file.path, base))),
-      ),
-    )
-  })
-  return path => scripts.has(path) && getUnrun().has(path)
+export interface ScriptUse {
+  /** The paths of the scripts that a deployment, script or program names. */
+  readonly run: ReadonlySet<string>
+  /** The other scripts of a project whose deployment runs some. */
+  readonly unrun: ReadonlySet<string>
 }
 
-function listUnrunScripts(files: readonly ParsedFile[]): readonly string[] {
-  const scripts = files.flatMap(({ kind, file }) => (kind === 'cql' ? file : []))
-  const paths = scripts.map(({ path }) => path)
-  const users = files.flatMap(({ kind, file }) =>
+/** Lists the files that can run a script or install a template. */
+export const listPossibleUsers = (files: readonly ParsedFile[]): readonly SourceFile[] =>
+  files.flatMap(({ kind, file }) =>
     /^(?:unrecognised|image-script|client-config)$/.test(kind) && !isDocumentation(file.path) ? file : [],
   )
-  const runsScripts = (file: SourceFile) =>
-    listPathWords(file).some(hasCqlExtension) || listNamedScripts(file, paths).length > 0
-  if (!listDeploymentFiles(files).some(runsScripts)) return []
-  const run = new Set(users.flatMap(file => listNamedScripts(file, paths)))
+
+/** `files` are those of one project, without its test resources. */
+export function findScriptUse(files: readonly ParsedFile[]): ScriptUse {
+  const scripts = files.flatMap(({ kind, file }) => (kind === 'cql' ? file : []))
+  const paths = scripts.map(({ path }) => path)
+  const run = new Set(listPossibleUsers(files).flatMap(file => listNamedScripts(file, paths)))
   const byPath = new Map(scripts.map(file => [file.path, file]))
   // The loop also visits the scripts that it adds.
   for (const path of run)
     if (/\bsource '/i.test(byPath.get(path)!.text))
       for (const included of listNamedScripts(byPath.get(path)!, paths)) run.add(included)
-  return paths.filter(path => !run.has(path))
+  const runsScripts = (file: SourceFile) =>
+    listPathWords(file).some(hasCqlExtension) || listNamedScripts(file, paths).length > 0
+  const isKnown = listDeploymentFiles(files).some(runsScripts)
+  return { run, unrun: new Set(isKnown ? paths.filter(path => !run.has(path)) : []) }
 }
 
 /** Lists the Compose files, manifests, Ansible files and Dockerfiles, and the shell scripts that they name. */
@@ -70,7 +62,7 @@ const indexScripts = memoize((scripts: readonly string[]) => ({
 }))
 
 /** Lists the scripts that a file names, and those in a folder that it names without picking any of them. */
-function listNamedScripts(file: SourceFile, scripts: readonly string[]): readonly string[] {
+export function listNamedScripts(file: SourceFile, scripts: readonly string[]): readonly string[] {
   const words = listPathWords(file)
   const bases = listAncestorFolders(file.path).flatMap(folder => [folder, joinPath(folder, 'files')])
   const resolve = (word: string, folders = bases) => folders.map(base => joinPath(base, word.replace(/^\*\//, '')))

@@ -1,0 +1,84 @@
+/**
+ * Says what a basis leaves in doubt: an assumption to state, a coverage entry, or the reason for leaving a file out.
+ */
+
+import { unique } from '../../collections/lists.ts'
+import { formatList } from '../../format/text-format.ts'
+import type { Assumption, Basis, ForeignEvidence } from '../../source/basis.ts'
+import { certain } from '../../source/basis.ts'
+import type { NotAnalyzed } from '../../source/not-analyzed.ts'
+import { listOriginFiles } from '../../source/rendered-file.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import { getMembershipBasis } from './cluster-members.ts'
+import type { FileJoins } from './file-joins.ts'
+
+/** Returns a full sentence. `file` is the path that the assumption is about, or a phrase such as `this file`. */
+export function describeAssumption(assumption: Assumption, file = 'this file'): string {
+  switch (assumption.kind) {
+    case 'fixture':
+      return `Only tests use ${file}, so it may be wrong on purpose.`
+    case 'unrun-script':
+      return `Foretell assumes that someone runs ${file}, although the deployment runs only other scripts.`
+    case 'lesson':
+      return `Foretell assumes that ${file} is run as a whole, although it reads like a lesson to paste.`
+    case 'shared-script':
+      return `Foretell assumes that Apache Cassandra gets ${file}, although it may be for ${assumption.program}.`
+    case 'uninstalled-template':
+      return `Foretell assumes that ${file} is installed as it is, but found no task that does so.`
+    case 'replaceable-value':
+      return `Foretell assumes that ${assumption.path} does not replace this value.`
+    case 'nearby-nodes':
+      return `Foretell assumes that ${formatList(assumption.names)} ${assumption.names.length > 1 ? 'belong' : 'belongs'} to this cluster, although no seed list or cluster name says so.`
+    case 'client-cluster':
+      return `The files do not show the hosts of ${assumption.client}, so it is assumed to use this cluster.`
+  }
+}
+
+/** What must hold for a finding to be true, short enough to follow its headline. */
+export const conditionsByAssumption: { readonly [K in Assumption['kind']]: string } = {
+  fixture: 'in a test resource',
+  'unrun-script': 'if the script is run',
+  lesson: 'if the script is run',
+  'shared-script': 'if it is for Cassandra',
+  'uninstalled-template': 'if the template is installed',
+  'replaceable-value': 'unless overridden',
+  'nearby-nodes': 'if they are one cluster',
+  'client-cluster': 'if it uses this cluster',
+}
+
+/** Lists the sentence that a result states if it uses input with this basis. */
+export const listStatedAssumptions = (basis: Basis, file?: string): readonly string[] =>
+  basis.kind === 'likely' ? [describeAssumption(basis.assumption, file)] : []
+
+/** Lists the coverage entry of a script that is not analyzed. */
+export function listReaderGaps(file: string, basis: Basis): readonly NotAnalyzed[] {
+  if (basis.kind === 'foreign')
+    return [
+      { file, reason: `It is for ${basis.program}, which Foretell does not support.`, otherDatabase: basis.program },
+    ]
+  if (basis.kind !== 'open') return []
+  // It sets no replication, or it would be known to be CQL.
+  const reason = 'Its tables look like SQL. If it is for Cassandra, put it beside the script that creates its keyspace.'
+  return [{ file, reason, affects: ['settings'] }]
+}
+
+const reasons: { readonly [E in ForeignEvidence]: string } = {
+  syntax: 'it is written in the syntax of',
+  command: 'a command or host name in the files leads to',
+  neighbors: 'the files around it are for',
+}
+
+/** Lists a file that another program reads, as `foretell nodes` shows it. */
+export const listForeignFile = (file: string, basis: Basis): readonly { file: string; why: string }[] =>
+  basis.kind === 'foreign' ? [{ file, why: `${reasons[basis.evidence]} ${basis.program}` }] : []
+
+/** Lists the guesses that every result about a cluster rests on. */
+export function listClusterAssumptions(cluster: Cluster, joins: FileJoins | undefined): readonly string[] {
+  const scripts = unique(cluster.keyspaces.map(({ statement }) => statement.file))
+  return [
+    ...listStatedAssumptions(getMembershipBasis(cluster)),
+    ...scripts.flatMap(file =>
+      listStatedAssumptions(joins?.getFileBasis(file) ?? certain, listOriginFiles(file)[0]!.path),
+    ),
+  ]
+}

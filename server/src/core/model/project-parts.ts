@@ -1,0 +1,89 @@
+/** Splits a workspace into the parts that each foretell.yaml governs, and reads their deployments. */
+
+import { addToGroup } from '../collections/group-by.ts'
+import { unique } from '../collections/lists.ts'
+import { collectDeployments } from '../deployments/collect-deployments.ts'
+import type { Deployment } from '../deployments/deployment.ts'
+import { markScaledDeployments } from '../deployments/scaling.ts'
+import { certain, isUsable } from '../source/basis.ts'
+import { dirName } from '../source/source-file.ts'
+import { withManagedInterfaces } from '../syntax/network-config/network-config.ts'
+import type { ParsedFile } from '../syntax/parsed-file.ts'
+import { listDeclaredDatabases } from './joins/databases.ts'
+import { joinScriptsToReaders } from './joins/script-readers.ts'
+import { assignWireGuardByAddress } from './mesh/wireguard-addresses.ts'
+import type { ModelCaches } from './model-caches.ts'
+import { createDeployedNodeDrafts, listRenderedFiles } from './node/deployed-nodes.ts'
+import { gatherNodes } from './node/gather-nodes.ts'
+import type { Node } from './node/node.ts'
+import type { NodeDraft } from './node/node-draft.ts'
+import { isTestResource } from './node/node-role.ts'
+import { createJvmOnlyNodeDrafts } from './node/standalone-jvm-options.ts'
+import type { ProjectConfig } from './project-config/project-config.ts'
+import type { ProjectConfigIndex } from './project-config/project-config-index.ts'
+import { listRepairJobs } from './repair/gather-jobs.ts'
+
+/** The files under one foretell.yaml (or under none), with the deployments and node drafts derived from them. */
+export interface ProjectPart {
+  readonly config: ProjectConfig
+  readonly files: readonly ParsedFile[]
+  /** The files that deployments render from `files`. */
+  readonly renderedFiles: readonly ParsedFile[]
+  /** The files as they are in the workspace, including those that deployments use. */
+  readonly sources: readonly ParsedFile[]
+  readonly deployments: readonly Deployment[]
+  readonly drafts: readonly NodeDraft[]
+  /** The files that schedule repairs, including those that deployments use. */
+  readonly repairFiles: readonly ParsedFile[]
+}
+
+export function splitIntoParts(
+  files: readonly ParsedFile[],
+  configs: ProjectConfigIndex,
+  caches: ModelCaches,
+  reviseDeployment = (deployment: Deployment) => deployment,
+): readonly ProjectPart[] {
+  const filesByConfig = new Map<ProjectConfig, ParsedFile[]>()
+  for (const file of files) {
+    const config = configs.getConfig(file.file.path)
+    addToGroup(filesByConfig, config, file)
+  }
+  return [...filesByConfig].map(([config, partFiles]) => {
+    const sources = partFiles.map(({ file }) => file)
+    const deployments = markScaledDeployments(collectDeployments(sources, caches.deployments), sources, path =>
+      isTestResource(path, dirName(config.file?.path ?? '')),
+    ).map(reviseDeployment)
+    const usedPaths = new Set(deployments.flatMap(deployment => [...deployment.usedPaths]))
+    const parsed = new Map(partFiles.map(file => [file.file, file]))
+    const deployed = createDeployedNodeDrafts(deployments, config, parsed, caches.nodes)
+    const standaloneFiles = partFiles.filter(({ file }) => !usedPaths.has(file.path)).flatMap(withManagedInterfaces)
+    const { drafts, unowned } = gatherNodes(standaloneFiles, config, deployed)
+    assignWireGuardByAddress(drafts, unowned)
+    const renderedFiles = listRenderedFiles(deployments, deployed)
+    return {
+      config,
+      files: [
+        ...standaloneFiles,
+        ...renderedFiles.flatMap(withManagedInterfaces).filter(({ kind }) => kind === 'cql' || kind === 'wireguard'),
+      ],
+      renderedFiles,
+      sources: partFiles,
+      deployments,
+      repairFiles: partFiles.filter(
+        file => listRepairJobs(file).length > 0 && !isTestResource(file.file.path, dirName(config.file?.path ?? '')),
+      ),
+      drafts: [...drafts, ...createJvmOnlyNodeDrafts(unowned, config)],
+    }
+  })
+}
+
+/** Leaves out the scripts that are not for Cassandra. */
+export function joinScripts<P extends ProjectPart & { readonly groups: readonly (readonly Node[])[] }>(part: P) {
+  const { files, renderedFiles, sources, deployments, config } = part
+  const nodes = part.groups.flat()
+  const databases = listDeclaredDatabases(nodes, deployments, config)
+  const scripts = unique([...sources, ...renderedFiles].filter(parsed => parsed.kind === 'cql'))
+  const scriptReaders = joinScriptsToReaders(scripts, { files: sources, nodes, databases })
+  const isKept = ({ file }: ParsedFile) => isUsable(scriptReaders.get(file) ?? certain)
+  return { ...part, files: files.filter(isKept), renderedFiles: renderedFiles.filter(isKept), databases, scriptReaders }
+}

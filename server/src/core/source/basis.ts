@@ -1,0 +1,63 @@
+/**
+ * The basis of a join. A join decides what a piece of input belongs to, such as a file to the program that reads it,
+ * and its basis says how sure that is. See ARCHITECTURE.md.
+ */
+
+/** The best of several readings. */
+export type Assumption =
+  /** A test resource that nothing real uses, and that may be broken on purpose. */
+  | { readonly kind: 'fixture' }
+  /** A script that nothing runs, although a deployment runs others. */
+  | { readonly kind: 'unrun-script' }
+  | { readonly kind: 'lesson' }
+  /** A script for Cassandra, although something points to this database too. */
+  | { readonly kind: 'shared-script'; readonly program: string }
+  | { readonly kind: 'uninstalled-template' }
+  /** A value that the file at this path may replace. */
+  | { readonly kind: 'replaceable-value'; readonly path: string }
+  /** Nodes that are one cluster only because they are declared together. */
+  | { readonly kind: 'nearby-nodes'; readonly names: readonly string[] }
+  /** A client whose hosts are unknown, in the only cluster that fits. `client` is a noun phrase. */
+  | { readonly kind: 'client-cluster'; readonly client: string }
+
+/** What the files leave open. */
+export type OpenQuestion =
+  /** What an unknown image does with its variables. */
+  | 'entry-point'
+  /** Whether anyone ran a statement that was found among prose. */
+  | 'notes'
+  /** Whether a `.cql` file is SQL, or CQL with mistakes. */
+  | 'dialect'
+
+/** What shows that another program reads a script: its statements, a command, or the deployments around it. */
+export type ForeignEvidence = 'syntax' | 'command' | 'neighbors'
+
+export type Basis =
+  | { readonly kind: 'certain' }
+  | { readonly kind: 'likely'; readonly assumption: Assumption }
+  | { readonly kind: 'open'; readonly question: OpenQuestion }
+  | { readonly kind: 'foreign'; readonly program: string; readonly evidence: ForeignEvidence }
+
+export const certain: Basis = { kind: 'certain' }
+export const likely = (assumption: Assumption): Basis => ({ kind: 'likely', assumption })
+export const open = (question: OpenQuestion): Basis => ({ kind: 'open', question })
+export const foreign = (program: string, evidence: ForeignEvidence): Basis => ({ kind: 'foreign', program, evidence })
+
+/** Checks whether input with this basis is analyzed as Cassandra's. */
+export const isUsable = ({ kind }: Basis): boolean => kind === 'certain' || kind === 'likely'
+
+/** The key is private, so code that may not import this module cannot read a basis. */
+const basisKey = Symbol('basis')
+
+/** A model object that a join has placed. */
+export interface Joined {
+  readonly [basisKey]?: Basis
+}
+
+export const getBasis = (subject: Joined | undefined): Basis => subject?.[basisKey] ?? certain
+
+/** Returns the field to spread into a model object. */
+export const onBasis = (basis: Basis): Joined => (basis.kind === 'certain' ? {} : { [basisKey]: basis })
+
+/** Checks whether the place of a model object is a guess. */
+export const isGuessed = (subject: Joined | undefined): boolean => getBasis(subject).kind !== 'certain'
