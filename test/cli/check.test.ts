@@ -47,6 +47,19 @@ describe('exit status', () => {
   })
 })
 
+test('--verbose and JSON count the queries in the requested code', async () => {
+  const query = (table: string) => `session.execute("SELECT id FROM ${table} WHERE id = %s", [id])\n`
+  const files = new Map([
+    ['schema.cql', 'CREATE TABLE shop.users (id text PRIMARY KEY);\n'],
+    ['app/users.py', query('users') + query('orders')],
+    ['jobs/users.py', query('users')],
+  ])
+  const run = async (...argv: string[]) => (await runCommand(['check', ...argv], files)).output
+  expect(await run()).not.toContain('queries')
+  expect(await run('--verbose')).toContain('\nChecked 2 of 3 queries in code.\n')
+  expect(parseJson(await run('--format', 'json', 'app', 'schema.cql')).queries).toEqual({ found: 2, checked: 1 })
+})
+
 describe('JSON output', () => {
   test('has exactly the keys of version 1', async () => {
     const report = parseJson((await runCommand(['check', '--format', 'json'], invalidConfig)).output)

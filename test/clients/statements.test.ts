@@ -185,6 +185,7 @@ describe('validation', () => {
     inPython('session.execute("""\n  SELECT nmae\n  FROM users""")'),
     inPython('query = ("SELECT id, "\n  "nmae FROM users")\nsession.prepare(query)'),
     inJava('String query = "SELECT id,\\n" + "nmae FROM users";\nsession.execute(query);'),
+    inModule('session.execute("SELECT nmae FROM users")'),
     inGo('query := `SELECT nmae FROM users`\ns.Query(query).Exec()'),
   ])('reports %s', text => expect(listMarked(text)).toEqual(['nmae']))
 
@@ -197,7 +198,6 @@ describe('validation', () => {
     inPython(`session.execute("CREATE INDEX ON users (name)")\nsession.execute(${filter})`),
     inPython(`session.execute("CREATE TABLE users (name text PRIMARY KEY)")\nsession.execute(${filter})`),
     inPython(`import psycopg2\ncursor.execute(${filter})`),
-    inModule(`session.execute(${filter})`),
     python(`session.execute(${filter})`, 'app/test_db.py'),
   ])('skips %s', text => expect(listMarked(text)).toEqual([]))
 

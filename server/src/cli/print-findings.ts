@@ -91,5 +91,6 @@ function buildSummary(run: CheckRun): CheckSummary {
     clusters: request.isolated ? 0 : clusters.length,
     coverage: selectCoverage(run),
     snapshots: listSnapshotPaths(clusters),
+    queries: snapshot.countQueries(workspace.isRequested),
   }
 }

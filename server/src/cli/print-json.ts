@@ -5,6 +5,7 @@ import { stringifyCiSafeJson } from '../core/format/escape.ts'
 import { listPlanArguments } from '../core/format/plan-link.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import { getRuleDocsLocation } from '../core/help/documentation-url.ts'
+import type { QueryCount } from '../core/model/client/checked-statements.ts'
 import { addRemedies } from '../core/remedies/finding-remedies.ts'
 import type { Fix } from '../core/rules/rule.ts'
 import { type Coverage, mapCoveragePaths } from '../core/source/not-analyzed.ts'
@@ -22,6 +23,8 @@ export interface CheckSummary {
   readonly coverage: Coverage
   /** The files of saved output that the analysis used. */
   readonly snapshots: readonly string[]
+  /** The queries in the source files of the requested paths. */
+  readonly queries?: QueryCount
 }
 
 type PathFormatter = (path: string) => string
@@ -40,7 +43,7 @@ export type CheckReport = ReturnType<typeof buildCheckReport>
 /** Builds the object that `foretell check --format json` prints. */
 export function buildCheckReport(
   findings: readonly Finding[],
-  { files, nodes, clusters, coverage, snapshots }: Omit<CheckSummary, 'requestedFiles'>,
+  { files, nodes, clusters, coverage, snapshots, queries }: Omit<CheckSummary, 'requestedFiles'>,
   version: string,
   formatPath: PathFormatter,
 ) {
@@ -59,6 +62,7 @@ export function buildCheckReport(
     },
     findings: findings.map(finding => findingToJson(finding, formatPath)),
     coverage: mapCoveragePaths(coverage, formatPath),
+    ...(queries?.found ? { queries } : {}),
     ...(snapshots.length > 0 && { snapshot: { files: snapshots.map(formatPath) } }),
   }
 }

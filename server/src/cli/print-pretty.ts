@@ -175,6 +175,8 @@ function printSummary(report: PrettyReport, { paint, width }: TerminalLayout): s
     lines.push(
       (coverage.complete ? paint.green : paint.yellow)(formatAllClear({ kind: 'no-findings', scope }, coverage)),
     )
+  const { checked = 0, found = 0 } = report.queries ?? {}
+  if (report.verbose && found > 0) lines.push(`Checked ${checked} of ${pluralize(found, 'query', 'queries')} in code.`)
   for (const note of formatSnapshotNotes(report.snapshots, report.formatPath))
     lines.push(...wordWrap(replaceControlCharacters(note), report.columns))
   const fixable = report.findings.filter(finding => finding.fixes().some(fix => fix.safe)).length

@@ -29,6 +29,8 @@ export interface FileSubject {
   readonly setupProblems?: readonly SetupProblem[] | undefined
   /** For a file with queries, the tables that they can name. */
   readonly tables?: TableCatalog | undefined
+  /** For a source file with queries, the modules from which it can import a session. */
+  readonly driverModules?: readonly string[] | undefined
 }
 
 export interface UnreadableFile extends ProjectConfigFileReference {

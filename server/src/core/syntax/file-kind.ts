@@ -128,8 +128,7 @@ export function isRelevantSource(path: string, text: string): boolean {
   if (!language) return isDependencyList(path) ? !!findDriverDependency({ path, text }) : mentionsCqlSchema(path, text)
   const prefix = text.slice(0, maxSchemaSearchLength)
   const hasKeyword = hasSourceKeyword(prefix, language)
-  // The requests of the C# driver are not read.
-  if (language !== 'csharp' && mentionsRequests(prefix, hasKeyword)) return true
+  if (mentionsRequests({ path, text: prefix }, hasKeyword)) return true
   if (!hasKeyword) return false
   const namesClientKeys = /\.(?:java|kt|scala)$/.test(path) && listKeysInCode({ text }).length > 0
   return namesClientKeys || mentionsCqlSchema(path, text) || mentionsDriver(prefix, language) || maySetUpSchema(prefix)

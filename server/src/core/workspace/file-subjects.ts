@@ -7,8 +7,9 @@ import { addToGroup, groupBy } from '../collections/group-by.ts'
 import { listSyntaxErrors } from '../deployments/deployment-paths.ts'
 import { validateBaseline } from '../findings/baseline.ts'
 import { type Model, serializeVersion, unspecifiedVersion } from '../model/build-model.ts'
+import { hasApplicationStatements } from '../model/client/checked-statements.ts'
 import type { Client } from '../model/client/client.ts'
-import { hasApplicationStatements } from '../model/client/rejected-statements.ts'
+import { listDriverModules } from '../model/client/driver-modules.ts'
 import type { FileSubject, UnreadableFile } from '../model/file-subject.ts'
 import { hasVariantForSeries } from '../model/keyspace/schema-variants.ts'
 import { createTableCatalog, replaceCatalogFile } from '../model/keyspace/table-catalog.ts'
@@ -59,9 +60,10 @@ export function createFileSubjects(
     const undefinedVariables = variablesByPath.get(path)
     const clients = clientsByPath.get(path)
     const setupProblems = problemsByPath.get(path)
-    const tables = findTables(parsed, dirName(config.file?.path ?? ''))
+    const { tables, driverModules } = findTables(parsed, dirName(config.file?.path ?? ''))
     const inputs = [
       tables,
+      driverModules,
       clients,
       setupProblems,
       undefinedVariables,
@@ -85,6 +87,7 @@ export function createFileSubjects(
       clients,
       setupProblems,
       tables,
+      driverModules,
     })
     subjects.set(parsed, cache.getOrCompute(path, inputs, create))
   }
@@ -100,15 +103,19 @@ function createCatalogFinder(
   files: readonly ParsedFile[],
   isolated: boolean,
   cache: GenerationalCache,
-): (parsed: ParsedFile, base: string) => FileSubject['tables'] {
+): (parsed: ParsedFile, base: string) => Pick<FileSubject, 'tables' | 'driverModules'> {
   const getShared = lazy(() => {
     const catalog = createTableCatalog(files)
     return cache.getOrCompute('\0tables', catalog.files, () => catalog)
   })
+  const getDriverModules = lazy(() => {
+    const modules = listDriverModules(files)
+    return cache.getOrCompute('\0modules', modules, () => modules)
+  })
   return (parsed, base) => {
-    if (!(parsed.kind === 'cql' ? mayHaveQueries(parsed) : hasApplicationStatements(parsed.file, base)))
-      return undefined
-    return isolated ? createTableCatalog([parsed]) : getShared()
+    if (!(parsed.kind === 'cql' ? mayHaveQueries(parsed) : hasApplicationStatements(parsed.file, base))) return {}
+    if (isolated) return { tables: createTableCatalog([parsed]) }
+    return { tables: getShared(), driverModules: parsed.kind === 'cql' ? undefined : getDriverModules() }
   }
 }
 

@@ -29,7 +29,7 @@ export interface LineRange {
 
 const classifyFile = memoize(
   (file: SourceFile): 'fixed-keys' | 'jvm-options' | 'cql' | 'code' | 'output' | 'variables' => {
-    if (findDriverUse(file)?.driver) return 'code'
+    if (detectProgrammingLanguage(file.path) && findDriverUse(file)) return 'code'
     const kind = detectFileKindByName(file.path)
     if (kind === undefined && !mayDeclareNodes(file.path) && recognizeSavedOutput(file)) return 'output'
     if (kind === 'cql' || isSchemaCandidate(file.path)) return 'cql'

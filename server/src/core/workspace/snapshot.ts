@@ -9,6 +9,7 @@ import { listDeploymentPaths } from '../deployments/deployment-paths.ts'
 import type { Finding, FindingAtOccurrence } from '../findings/finding.ts'
 import type { SuppressedFinding } from '../findings/suppressions.ts'
 import type { Model } from '../model/build-model.ts'
+import type { QueryCount } from '../model/client/checked-statements.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import type { FileJoins } from '../model/joins/file-joins.ts'
 import type { Mesh, MeshInterface } from '../model/mesh/mesh.ts'
@@ -34,7 +35,7 @@ export function listConfigurationPaths({ parsed, deployments }: Pick<Snapshot, '
 }
 
 /** Counts the files, nodes and clusters that were checked, and says what was not. */
-export function summarizeCheckScope(snapshot: Pick<Snapshot, 'parsed' | 'deployments' | 'clusters' | 'coverage'>) {
+export function summarizeCheckScope(snapshot: Snapshot) {
   const { clusters, coverage } = snapshot
   return {
     files: listConfigurationPaths(snapshot).length,
@@ -42,6 +43,7 @@ export function summarizeCheckScope(snapshot: Pick<Snapshot, 'parsed' | 'deploym
     clusters: clusters.length,
     coverage,
     snapshots: listSnapshotPaths(clusters),
+    queries: snapshot.countQueries(() => true),
   }
 }
 
@@ -83,6 +85,8 @@ export interface Snapshot {
   readonly findings: readonly Finding[]
   /** The findings that comments and foretell.yaml suppress. */
   readonly suppressed: readonly SuppressedFinding[]
+  /** Counts the queries in the source files at some paths. */
+  countQueries(isCounted: (path: string) => boolean): QueryCount
   /** Rules that threw. Their findings are missing. */
   readonly failedRules: readonly string[]
   /** Rules whose fixes have thrown so far. Fixes are computed on demand. */

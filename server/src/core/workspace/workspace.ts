@@ -12,6 +12,7 @@ import { groupBy } from '../collections/group-by.ts'
 import { runToCompletion, type Task } from '../control-flow/task.ts'
 import { expandOccurrences, type Finding, type FindingAtOccurrence } from '../findings/finding.ts'
 import { buildModel, type Model, type VersionOverride } from '../model/build-model.ts'
+import { countQueries } from '../model/client/checked-statements.ts'
 import { buildIsolatedModel } from '../model/isolated-model.ts'
 import { createFileJoins } from '../model/joins/file-joins.ts'
 import { createModelCaches, forkModelCaches, type ModelCaches } from '../model/model-caches.ts'
@@ -269,6 +270,8 @@ function takeSnapshot(
     get suppressed() {
       return getChecked().suppressed
     },
+    countQueries: isCounted =>
+      countQueries([...getChecked().subjects.values()].filter(({ parsed }) => isCounted(parsed.file.path))),
     get failedRules() {
       return getChecked().failedRules
     },

@@ -1,11 +1,13 @@
 /** The hover of a statement in source code: that of a CQL script, for the requests of the statement's clients. */
 
-import { listRejectedStatements } from '../../model/client/rejected-statements.ts'
+import { checkStatements } from '../../model/client/checked-statements.ts'
+import { listDriverModules } from '../../model/client/driver-modules.ts'
 import { parseStatement } from '../../model/client/statement-text.ts'
 import { createTableLookup } from '../../model/keyspace/table-lookup.ts'
 import { listKeyspaceRequests } from '../../simulation/requests/workload-requests.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { type CodeStatement, findDriverUse } from '../../syntax/source-code/driver-use.ts'
+import { mayBeSql } from '../../syntax/source-code/query-recipient.ts'
 import { classifyQuery } from '../../validation/cql/query/classify-query.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { getTableCatalog } from '../cql/query-context.ts'
@@ -16,13 +18,18 @@ export function getCodeStatementHover(snapshot: Snapshot, parsed: ParsedFile, of
   const { file } = parsed
   const code = findDriverUse(file)?.statements.find(({ span }) => span.start <= offset && offset < span.end)
   if (!code) return undefined
-  const subject = { parsed, version: snapshot.getFallbackVersion(file.path), tables: getTableCatalog(snapshot) }
+  const subject = {
+    parsed,
+    version: snapshot.getFallbackVersion(file.path),
+    tables: getTableCatalog(snapshot),
+    driverModules: listDriverModules([...snapshot.parsed.values()]),
+  }
   // A rejected query asks nothing of the cluster.
-  if (listRejectedStatements(subject).some(({ statement }) => statement === code)) return undefined
+  if (checkStatements(subject).some(({ statement, rejection }) => statement === code && rejection)) return undefined
   const simulated = findRequests(snapshot, code)
   if (simulated) return { span: code.span, ...describeStatement(snapshot, simulated) }
   const { query, error } = parseStatement(code) ?? {}
-  if (!query || error || !code.isBesideDriver || code.mayBeSql) return undefined
+  if (!query || error || !code.isBesideDriver || mayBeSql(code.recipient)) return undefined
   const queryClass = classifyQuery(query, createTableLookup(subject.tables))
   const summary =
     queryClass.writeKind === 'transaction'

@@ -6,6 +6,7 @@ import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import { type CqlTableName, listSingleQueries } from '../../syntax/cql/query-tree.ts'
 import type { CodeStatement } from '../../syntax/source-code/driver-use.ts'
+import { mayBeSql } from '../../syntax/source-code/query-recipient.ts'
 import { classifyQuery, type QueryClass } from '../../validation/cql/query/classify-query.ts'
 import type { Cluster, Keyspace } from '../cluster/cluster.ts'
 import { createTableCatalog } from '../keyspace/table-catalog.ts'
@@ -91,7 +92,7 @@ function isForCassandra(code: CodeStatement, hasKnownTable: boolean): boolean {
   const parts = query ? listSingleQueries(query) : []
   if (query && !error ? parts.some(({ clauses }) => clauses.IF) : code.form) return true
   const isValid = parts.some(({ table }) => table) && (!error || isErrorUncertain === true)
-  return isValid && !code.mayBeSql && (hasKnownTable || code.isBesideDriver)
+  return isValid && !mayBeSql(code.recipient) && (hasKnownTable || code.isBesideDriver)
 }
 
 /** A batch has one entry for each of its keyspaces. */

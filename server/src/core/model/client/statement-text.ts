@@ -1,18 +1,40 @@
 /** The CQL of a statement in source code. Every character keeps its position in the file. */
 import { memoize } from '../../cache/memoize.ts'
-import { latestStableSeries } from '../../catalog/versions/version-series.ts'
+import { canBeCqlIdentifier } from '../../catalog/cql-keywords.ts'
+import { latestSeries, latestStableSeries } from '../../catalog/versions/version-series.ts'
 import { evaluateString } from '../../deployments/embedded-cql/cql-in-source.ts'
-import { normalizeFormatPlaceholders } from '../../deployments/embedded-cql/placeholders.ts'
+import {
+  findReplaceCallSearchStrings,
+  normalizeFormatPlaceholders,
+  replaceFormatMarkers,
+  replaceInMappedText,
+  toCqlPlaceholder,
+} from '../../deployments/embedded-cql/placeholders.ts'
 import { findMappedSpan, type MappedText, sliceMappedText } from '../../source/mapped-text.ts'
+import type { SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import type { CqlRange } from '../../syntax/cql/query-tree.ts'
 import type { CodeStatement } from '../../syntax/source-code/driver-use.ts'
 import { type ParsedQuery, parseCqlQuery } from '../../validation/cql/grammar/parse-query.ts'
 
-/** Returns undefined if a mapper writes the statement. */
+/** Spring's expressions `:#{…}` and `?#{…}`, and doubled braces, which may be escaped or a nested collection. */
+const expressionPattern = /[:?]#\{[^{}]{0,200}\}|\{\{(?:[^\n]{0,200}?\}{2,9})?/g
+const namedParameterPattern = /(?<=[=<>(,]|[^'"] ):(?!null\b)\w[\w.]{0,99}/gi
+
+/** A library replaces `:from` or `:user.id` before Cassandra sees it, so any name will do. */
+const replaceNamedParameter = (match: MappedText): MappedText =>
+  /^:[a-z]\w{0,99}$/i.test(match.text) && canBeCqlIdentifier(match.text.slice(1).toLowerCase(), latestSeries)
+    ? match
+    : toCqlPlaceholder(match)
+
+const listReplacedWords = memoize(({ text }: SourceFile) => findReplaceCallSearchStrings(text))
+
+/** Returns the CQL with a placeholder for all that the program fills in, or undefined if a mapper writes it. */
 export const getStatementText = memoize(({ string, span, isWhole }: CodeStatement): MappedText | undefined => {
-  const value = string && evaluateString(span.file, string)
-  return value && !isWhole ? normalizeFormatPlaceholders(value) : value
+  if (!string) return undefined
+  const value = replaceFormatMarkers(evaluateString(span.file, string), isWhole ? [] : listReplacedWords(span.file))
+  const withFields = normalizeFormatPlaceholders(replaceInMappedText(value, expressionPattern, toCqlPlaceholder))
+  return replaceInMappedText(withFields, namedParameterPattern, replaceNamedParameter)
 })
 
 /** What a query asks of the cluster does not depend on the version. */

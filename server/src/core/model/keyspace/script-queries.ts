@@ -5,6 +5,7 @@ import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import { findConsistencyClauses } from '../../syntax/cql/consistency-clauses.ts'
 import { listQueryRanges, type ScriptSession } from '../../syntax/cql/query-ranges.ts'
+import { hasCqlOnlyClause } from '../../syntax/cql/query-tokens.ts'
 import { listSingleQueries } from '../../syntax/cql/query-tree.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { findIntendedKeyword } from '../../validation/cql/grammar/parse-query.ts'
@@ -20,9 +21,6 @@ export interface RejectedQuery extends QueryRejection {
   readonly span: Span
 }
 
-/** Clauses that no SQL dialect has. */
-const cqlOnlyPattern = /\b(?:allow filtering|using ttl|using timestamp|apply batch|per partition limit)\b/i
-
 /** A line of notes between the statements, such as "Select the rows that we inserted". */
 const prosePattern = /^[A-Z][a-z]{1,20} [\w ,.:-]{1,500}[\r\n]/
 
@@ -36,7 +34,7 @@ export const listRejectedQueries = memoize(({ parsed, version, tables }: FileSub
     )
   const rejected = checkQueries(parsed, version, tables)
   if (!rejected.some(({ syntaxError }) => syntaxError)) return rejected
-  const isCql = parsed.statements.some(statement => 'tree' in statement) || cqlOnlyPattern.test(text)
+  const isCql = parsed.statements.some(statement => 'tree' in statement) || hasCqlOnlyClause(text)
   return rejected.filter(rejection => {
     const { syntaxError, span } = rejection
     if (!syntaxError) return true

@@ -8,8 +8,8 @@ import { parseIndexDefinition } from '../../syntax/cql/definitions.ts'
 import { stripCqlCommentsAndStrings } from '../../syntax/cql/detection.ts'
 import { listQueryRanges } from '../../syntax/cql/query-ranges.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
-import { findDriverUse } from '../../syntax/source-code/driver-use.ts'
 import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
+import { listProgramTables, summarizeColumnList } from './program-tables.ts'
 import { listScriptedOperations, type ScriptedOperation } from './scripted-operations.ts'
 
 export interface TableCatalog {
@@ -39,30 +39,41 @@ const changesDefaultIndex = memoize((parsed: ParsedFile): boolean => {
 function saysSomethingAboutTables(parsed: ParsedFile): boolean {
   if (parsed.kind === 'cassandra-yaml') return changesDefaultIndex(parsed)
   if (parsed.kind === 'cql' && listScriptedOperations(parsed).some(({ verb }) => verb !== 'truncate')) return true
-  return listUnreplayedNames(parsed).length > 0
+  return listUnreplayedNames(parsed).length > 0 || listProgramTables(parsed.file).length > 0
 }
 
 const changePattern =
   /\b(?:alter\s+(?:table|columnfamily|type)|(?:create|custom|search|replace)\s+(?:index|function|aggregate))\s/gi
 
+/** A program may assemble a name from several strings, so every word up to the next clause counts. */
+const listLeadingNames = (text: string): readonly string[] =>
+  text
+    .slice(0, 200)
+    .toLowerCase()
+    .split(/[(;]|\b(?:add|drop|rename|with)\b/, 1)[0]!
+    .match(/\w+/g) ?? []
+
 /** Finds the names after ALTER TABLE, ALTER TYPE, CREATE INDEX and CREATE FUNCTION in any text. */
-function listChangedNames(text: string, pattern = changePattern): readonly string[] {
-  return [...text.matchAll(pattern)].flatMap(({ index, 0: keywords }) => {
-    const rest = text.slice(index + keywords.length, index + keywords.length + 200).toLowerCase()
-    // A program may assemble the name from several strings, so every word up to the next clause counts.
-    return rest.split(/[(;]|\b(?:add|drop|rename|with)\b/, 1)[0]!.match(/\w+/g) ?? []
+const listChangedNames = (text: string): readonly string[] =>
+  [...text.matchAll(changePattern)].flatMap(({ index, 0: keywords }) =>
+    listLeadingNames(text.slice(index + keywords.length)),
+  )
+
+/** Lists the tables that a program creates with other columns than a script. */
+function listRedefinedNames(
+  { file }: ParsedFile,
+  operationsByTable: CatalogIndex['operationsByTable'],
+): readonly string[] {
+  return listProgramTables(file).flatMap(({ text, columns }) => {
+    const isRepeated = ({ verb, span }: ScriptedOperation) =>
+      verb === 'create' && columns !== undefined && summarizeColumnList(getSpanText(span)) === columns
+    return listLeadingNames(text).filter(name => !operationsByTable.get(name)?.some(isRepeated))
   })
 }
 
-/** An application that creates a table itself may define it differently. */
-const listNamesInProgram = ({ file }: ParsedFile): readonly string[] => [
-  ...listChangedNames(file.text),
-  ...(findDriverUse(file) ? listChangedNames(file.text, /\bcreate\s{1,99}table\s/gi) : []),
-]
-
 /** Lists the tables, types and functions that a file changes with statements that are not replayed. */
 const listUnreplayedNames = memoize((parsed: ParsedFile): readonly string[] => {
-  if (parsed.kind === 'unrecognised' || parsed.kind === 'image-script') return listNamesInProgram(parsed)
+  if (parsed.kind === 'unrecognised' || parsed.kind === 'image-script') return listChangedNames(parsed.file.text)
   if (parsed.kind !== 'cql') return []
   const replayed = new Set(
     listScriptedOperations(parsed)
@@ -112,6 +123,8 @@ export const indexTableCatalog = memoize(({ files }: TableCatalog): CatalogIndex
     sharedOperations,
     hasTemplatedChange,
     hasOtherDefaultIndex: files.some(changesDefaultIndex),
-    unreplayedNames: new Set(files.flatMap(listUnreplayedNames)),
+    unreplayedNames: new Set(
+      files.flatMap(parsed => [...listUnreplayedNames(parsed), ...listRedefinedNames(parsed, operationsByTable)]),
+    ),
   }
 })

@@ -28,14 +28,26 @@ export interface QueryPosition {
 export interface ResolvedTable {
   /** One for each script or series of migrations that creates the table. */
   readonly definitions: readonly QueryTable[]
-  readonly isFullyKnown: boolean
+  /** Its different definitions, or none if one of them is not certain. A fully known table has exactly one. */
+  readonly variants: readonly QueryTable[]
 }
 
 export function createTableLookup(catalog: TableCatalog, position: QueryPosition = {}): TableLookup {
   return name => {
-    const { definitions, isFullyKnown } = resolveTable(catalog, name, position)
-    return isFullyKnown ? definitions[0] : undefined
+    const { variants } = resolveTable(catalog, name, position)
+    return variants.length === 1 ? variants[0] : undefined
   }
+}
+
+/** Returns lookups that together give each variant of these tables. */
+export function createVariantLookups(
+  catalog: TableCatalog,
+  names: readonly CqlTableName[],
+  position: QueryPosition,
+): readonly TableLookup[] {
+  const listVariants = (name: CqlTableName) => resolveTable(catalog, name, position).variants
+  const length = names.reduce((max, name) => Math.max(max, listVariants(name).length), 0)
+  return Array.from({ length }, (_, index) => name => listVariants(name)[index] ?? listVariants(name)[0])
 }
 
 /** Returns the keyspace of a query, unless the client or a template chooses it. */
@@ -57,7 +69,7 @@ export function resolveNamedTable(catalog: TableCatalog, name: string, position:
   return cache.get(key)!
 }
 
-const unknownTable: ResolvedTable = { definitions: [], isFullyKnown: false }
+const unknownTable: ResolvedTable = { definitions: [], variants: [] }
 
 /** Each position in a migration replays its table, once for each definition, so these keep the time linear. */
 const maxOperations = 500
@@ -119,11 +131,9 @@ function replayTable(catalog: TableCatalog, name: string, position: QueryPositio
     }
   })
   const definitions = results.flatMap(({ table }) => table ?? [])
-  const isFullyKnown =
-    !hasTemplatedChange &&
-    results.every(({ isCertain }) => isCertain) &&
-    (definitions.length === 1 || new Set(definitions.map(serializeQueryTable)).size === 1)
-  return { definitions, isFullyKnown }
+  if (hasTemplatedChange || !results.every(({ isCertain }) => isCertain)) return { definitions, variants: [] }
+  if (definitions.length === 1) return { definitions, variants: definitions }
+  return { definitions, variants: [...groupBy(definitions, serializeQueryTable).values()].map(([first]) => first!) }
 }
 
 /** If several scripts create a table, another script continues those that are closest to it. */

@@ -1,7 +1,7 @@
 /** Reports a literal query in source code that Cassandra will reject. */
 
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
-import { listRejectedStatements } from '../../model/client/rejected-statements.ts'
+import { checkStatements } from '../../model/client/checked-statements.ts'
 import { locateInStatement } from '../../model/client/statement-text.ts'
 import { statementEntity } from '../../model/entity.ts'
 import { defineRule, type Violation } from '../rule.ts'
@@ -17,8 +17,8 @@ export default defineRule({
   description: joinParagraphs(
     'Reports a query in source code that has a syntax error or does not fit its table.',
     joinSentences(
-      'The query must be a whole literal, in a file that imports a Cassandra driver and no SQL library.',
-      'The CQL scripts must define its table fully.',
+      'The CQL scripts must define its table, and its call or its file must point to Cassandra.',
+      '`foretell check --verbose` says how many queries were checked.',
     ),
   ),
   rationale: 'The application gets an error each time it prepares or sends the query.',
@@ -43,7 +43,9 @@ from cassandra.query import SimpleStatement
 find = SimpleStatement("SELECT email FROM users WHERE id = %s")
 `,
   *check(subject) {
-    for (const { statement, text, query, syntaxError, errors } of listRejectedStatements(subject)) {
+    for (const { statement, text, rejection } of checkStatements(subject)) {
+      if (!rejection) continue
+      const { query, syntaxError, errors } = rejection
       const identify = (problem: string): Pick<Violation, 'entities'> => ({
         entities: [statementEntity(subject.parsed, `${query.kind} ${query.table?.name.text ?? ''} ${problem}`.trim())],
       })

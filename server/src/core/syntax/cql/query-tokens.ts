@@ -6,6 +6,10 @@ import { type CqlToken, tokenizeCql } from './lexer.ts'
 const formatPattern =
   /%(?:\w{1,99}%|(?:\(\w{1,99}\)|\d\$)?[sdfvq]\b)|\{(?!(?:true|false|null)\})[a-z_][\w.]{0,99}\}|\{\d?\}(?=\.)|[?$]\d{1,3}|@\w{1,99}@?/iy
 
+/** Checks for a clause that no SQL dialect has. */
+export const hasCqlOnlyClause = (text: string): boolean =>
+  /\b(?:allow filtering|using ttl|using timestamp|apply batch|per partition limit)\b/i.test(text)
+
 function findPlaceholderEnd(text: string, token: CqlToken): number | undefined {
   if (token.kind === 'placeholder' || (token.kind === 'quoted-name' && containsPlaceholder(token.text)))
     return token.end

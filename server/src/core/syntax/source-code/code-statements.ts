@@ -1,8 +1,11 @@
 /** Finds the statements that source code sends, as strings or through a mapper, and the levels that are set on each. */
+import { findClosestName } from '../../strings/closest-name.ts'
+import { findCqlCommentEnd } from '../cql/lexer.ts'
 import { type Code, getText, joinTokens, readValue, type TokenRange } from './call-arguments.ts'
 import { isConditional } from './conditions.ts'
 import { findAssignment, listOwnUses, listUses } from './constants.ts'
 import type { ProgrammingLanguage } from './languages.ts'
+import { senderPattern } from './receiving-calls.ts'
 import { findSourceCodeStrings, mayBeExecuted, type SourceCodeString } from './string-expressions.ts'
 
 export type StatementForm = 'transaction' | 'batch'
@@ -19,11 +22,12 @@ export interface StatementPlace {
 /** By the index of the first token. */
 export type StatementPlaces = ReadonlyMap<number, StatementPlace>
 
-const queryPattern = /^[\s|]{0,200}(?:select|insert\s{1,99}into|update|delete|begin|use)\s/i
+const queryPattern = /^(?:select|insert\s{1,99}into|update|delete|begin|use)[\s*]/i
+const verbs = ['select', 'insert', 'update', 'delete']
 const writePattern = /\binsert\s{1,99}into\s|\bwhere\s{1,99}(?:\w{1,99}\s{0,9}(?:=|\sin\b)|value|[%{$"'`(\\])/i
 const conditionPattern = /[\s)?"'`]if\s{1,99}(?:(?:not\s{1,99})?exists\b|[\w".[\]']{1,99}\s{0,9}(?:[=<>!]|in\b))/i
 /** Reads, schema changes and the procedures of SQL have an IF that is no transaction. */
-const otherConditionPattern = /^[\s|]{0,200}(?:select|use)|exists ?\(|\b(?:create|drop|then)\s/i
+const otherConditionPattern = /^(?:select|use)|exists ?\(|\b(?:create|drop|then)\s/i
 /** A condition that is appended to a statement. */
 const fragmentPattern = /^ {1,9}if (?:not )?exists;?$/i
 
@@ -65,15 +69,36 @@ function readPart(source: string, part: SourceCodeString['parts'][number]): stri
   return part.kind === 'text' ? source.slice(part.start, part.end) : 'value'
 }
 
+/** Skips whitespace, comments and the margin of Scala and Kotlin. */
+function findFirstWord(text: string): number {
+  let offset = 0
+  while (offset < text.length) {
+    const next = /[\s|]/.test(text[offset]!) ? offset + 1 : findCqlCommentEnd(text, offset)
+    if (next === undefined) break
+    offset = next
+  }
+  return offset
+}
+
+function hasMisspelledVerb(query: string, { callee = '' }: SourceCodeString): boolean {
+  const verb = senderPattern.test(callee) ? /^([a-z]{4,8})\s/i.exec(query)?.[1] : undefined
+  return verb !== undefined && findClosestName(verb.toLowerCase(), verbs) !== undefined
+}
+
+/** Returns the value of a string, with the word `value` for each expression in it. */
+export const readStringValue = (source: string, { parts }: SourceCodeString): string =>
+  parts.map(part => readPart(source, part)).join('')
+
 export function findStatements(code: Code, language: ProgrammingLanguage, importsDriver: boolean): StatementPlaces {
   const { source, tokens } = code
   const indexes = new Map(tokens.map(({ start }, index) => [start, index]))
   const places = new Map<number, StatementPlace>()
   for (const string of findSourceCodeStrings(source, language, tokens).filter(mayBeExecuted)) {
     const index = indexes.get(string.start)!
-    const text = string.parts.map(part => readPart(source, part)).join('')
-    if (queryPattern.test(text)) {
-      const isTransaction = !otherConditionPattern.test(text) && mentionsCondition(text)
+    const text = readStringValue(source, string)
+    const query = text.slice(findFirstWord(text))
+    if (queryPattern.test(query) || (importsDriver && hasMisspelledVerb(query, string))) {
+      const isTransaction = !otherConditionPattern.test(query) && mentionsCondition(query)
       places.set(index, { index, string, form: isTransaction ? 'transaction' : undefined })
     } else if (
       fragmentPattern.test(text) &&

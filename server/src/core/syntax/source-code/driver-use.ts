@@ -15,7 +15,7 @@ import {
   listItems,
   type TokenRange,
 } from './call-arguments.ts'
-import { findStatements, findStatementsOfLevel, type StatementPlace } from './code-statements.ts'
+import { findStatements, findStatementsOfLevel, readStringValue, type StatementPlace } from './code-statements.ts'
 import { isConditional } from './conditions.ts'
 import { type ResolvedValue, readLineBefore, resolveValue } from './constants.ts'
 import {
@@ -28,9 +28,10 @@ import {
 } from './driver-table.ts'
 import { detectProgrammingLanguage, type ProgrammingLanguage } from './languages.ts'
 import { listLooseLevels, readLevelName } from './level-names.ts'
+import { findRecipient, importsSqlLibrary, type QueryRecipient } from './query-recipient.ts'
+import { findStringUses } from './receiving-calls.ts'
 import { hasSourceKeyword, mentionsRequests } from './request-mentions.ts'
 import { tokenizeSourceCode } from './source-lexer.ts'
-import { isWholeLiteral } from './whole-literals.ts'
 
 export interface CodeValue {
   readonly setting: DriverSetting
@@ -48,12 +49,11 @@ export interface CodeStatement extends Pick<StatementPlace, 'string' | 'form'> {
   readonly span: Span
   /** The spans of the values that set its levels. */
   readonly levels: readonly Span[]
-  /** The program sends the string as it is written. */
+  /** The program sends the string as it is written, apart from the values of its fields. */
   readonly isWhole: boolean
   /** Its file imports the driver. */
   readonly isBesideDriver: boolean
-  /** Its file uses a library for SQL. */
-  readonly mayBeSql: boolean
+  readonly recipient: QueryRecipient
 }
 
 export interface DriverUse {
@@ -62,6 +62,8 @@ export interface DriverUse {
   readonly span: Span
   /** The file imports no driver, so it may have nothing to do with one. It has only levels and statements. */
   readonly isIndirect?: true
+  /** The file imports a driver, and no library for SQL. */
+  readonly isOnlyForCassandra?: boolean
   /** Undefined if its settings are not read. */
   readonly driver: Driver | undefined
   readonly values: readonly CodeValue[]
@@ -85,7 +87,7 @@ export const findDriverUse: (file: SourceFile) => DriverUse | undefined = memoiz
   const language = detectProgrammingLanguage(file.path)
   if (!language) return findDriverDependency(file)
   const mentioned = listImported(file.text, language)
-  if (mentioned.length === 0 && !mentionsRequests(file.text, hasSourceKeyword(file.text, language))) return undefined
+  if (mentioned.length === 0 && !mentionsRequests(file, hasSourceKeyword(file.text, language))) return undefined
   const tokens = tokenizeSourceCode(file.text, language)
   const code = { ...createCode(file.text, tokens), file, language }
   const starts = new Set(tokens.map(({ start }) => start))
@@ -94,12 +96,15 @@ export const findDriverUse: (file: SourceFile) => DriverUse | undefined = memoiz
     if (!match) continue
     const driver = drivers.find(candidate => candidate.imports === imports)
     const span = createSpan(file, match.index, match.index + match[0].length)
-    return { name, span, driver, ...(driver ? readCode(code, driver, true) : nothingRead) }
+    return { name, span, driver, isOnlyForCassandra: !importsSqlLibrary(code), ...readCode(code, driver, true) }
   }
-  const driver = drivers.find(({ languages }) => languages.includes(language))
-  const read = driver ? readCode(code, driver, false) : nothingRead
+  const speaks = ({ languages }: Pick<Driver, 'languages'>) => languages.includes(language)
+  const driver = drivers.find(speaks)
+  const read = readCode(code, driver, false)
   const [first] = [...read.values, ...read.statements]
-  return first && { name: driver!.name, span: first.span, driver, isIndirect: true, ...read }
+  return (
+    first && { name: (driver ?? unreadDrivers.find(speaks)!).name, span: first.span, driver, isIndirect: true, ...read }
+  )
 })
 
 type CodeContents = Pick<DriverUse, 'values' | 'statements' | 'policy' | 'baseClass'>
@@ -130,7 +135,9 @@ const toSpan = ({ file, tokens }: CodeFile, { first, end }: TokenRange): Span =>
 /** The key of the Python driver's default execution profile. */
 const defaultProfilePlace = 'EXEC_PROFILE_DEFAULT='
 
-function readCode(code: CodeFile, driver: Driver, importsDriver: boolean): CodeContents {
+function readCode(code: CodeFile, driver: Driver | undefined, importsDriver: boolean): CodeContents {
+  if (!driver)
+    return { ...nothingRead, statements: readStatements(code, [], importsDriver).filter(({ string }) => string) }
   const { places, policies = [], baseClasses = [] } = driver
   const settings = new Map(
     Object.entries(places).flatMap(([setting, list]) =>
@@ -215,18 +222,6 @@ function readLooseLevels(
   })
 }
 
-const sqlLibraryPattern =
-  /sqlalchemy|psycopg|asyncpg|mysql|sqlite|duckdb|clickhouse|postgres|pyspark|spark\.sql|django\.db|[jo]dbc|javax?\.sql|(?:javax|jakarta)\.persistence|database\/sql|\b(?:pgx?|sqlx|gorm|knex|sequelize|typeorm|mssql|oracledb|trino)\b/i
-
-const importsSqlLibrary = ({ source }: CodeFile): boolean =>
-  source
-    .split('\n')
-    .some(
-      line =>
-        /^\s{0,99}(?:import |from |\} from |(?:\w{1,30} )?"[\w./-]{1,99}"\s?$)|require\(/.test(line) &&
-        sqlLibraryPattern.test(line),
-    )
-
 function readStatements(
   code: CodeFile,
   placed: readonly PlacedValue[],
@@ -236,14 +231,17 @@ function readStatements(
   const levels = new Map<StatementPlace, Span[]>()
   for (const { value, range } of placed.filter(({ value }) => Object.values(statementSettings).includes(value.setting)))
     for (const place of findStatementsOfLevel(code, places, range.first)) addToGroup(levels, place, value.span)
-  const common = { isBesideDriver: importsDriver, mayBeSql: places.size > 0 && importsSqlLibrary(code) }
   return [...places.values()].map(place => {
     const { index, ...statement } = place
-    const { start, end } = place.string ?? code.tokens[index]!
-    const isWhole = place.string !== undefined && isWholeLiteral(code, index, place.string)
+    const { string } = place
+    const { start, end } = string ?? code.tokens[index]!
+    const { calls, isWhole } = string ? findStringUses(code, index, string) : { calls: [], isWhole: false }
+    const tag = /^\w{0,30}/.exec(code.source.slice(start, end))![0]
+    const text = string ? readStringValue(code.source, string) : ''
     return {
       ...statement,
-      ...common,
+      isBesideDriver: importsDriver,
+      recipient: findRecipient(code, { tag, text, calls }, importsDriver),
       isWhole,
       span: createSpan(code.file, start, end),
       levels: levels.get(place) ?? [],

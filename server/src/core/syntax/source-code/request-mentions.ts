@@ -3,6 +3,7 @@
  * word that is quick to find; see `npm run bench -- source-scan`.
  */
 
+import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import { mentionsCondition } from './code-statements.ts'
 import type { ProgrammingLanguage } from './languages.ts'
 
@@ -12,13 +13,13 @@ interface Keywords {
   readonly words: readonly string[]
 }
 
-const pattern = /onsisten|session\.|assandra/
+const pattern = /onsisten|ession(?:\(\))?\.|assandra/
 const words = ['yspace', 'YSPACE', 'KeySp', 'NSISTEN']
-const jvm: Keywords = { pattern: /onsisten|session\.|assandra|datastax/, words }
+const jvm: Keywords = { pattern: /onsisten|ession(?:\(\))?\.|assandra|datastax/, words }
 const keywords: { readonly [L in ProgrammingLanguage]: Keywords } = {
   python: { pattern, words: [...words, 'CL.'] },
-  javascript: { pattern, words: [...words, 'prepare: true'] },
-  go: { pattern, words: [...words, 'ql/gocql', 'ql-driver', 'Session.', 'CAS'] },
+  javascript: { pattern, words: [...words, 'prepare: true', 'lient.execute'] },
+  go: { pattern, words: [...words, 'ql/gocql', 'ql-driver', 'CAS'] },
   java: jvm,
   kotlin: jvm,
   scala: jvm,
@@ -43,12 +44,17 @@ const tests: readonly (readonly [string, (text: string) => boolean])[] = [
 
 const namedLevelPattern = /consistenc[^;]{1,80}\b(?:any|one|two|three|all|quorum|serial|local\w{3,7})\b/i
 const driverNamePattern = /(?:Scan|Batch|Exec)CAS|LOCAL_(?:ONE|SERIAL)|\bCL\.[A-Z]{3}/
-const sessionCallPattern = /ession\.(?:execute|prepare|Query)|prepare: true|assandra/
-const statementPattern = /["'`]\s{0,99}(?:select|insert|update|delete|begin|create|alter)\s|\.iff\(/i
+const sessionCallPattern = /ession(?:\(\))?\.(?:[eE]xecute|[pP]repare|Query)|prepare: true|lient\.execute|assandra/
+const statementPattern = /["'`\n][ \t|]*(?:select|insert|update|delete|begin|create|alter)\s|\.iff\(/i
+
+/** Checks the name of a file and of its folder. The folders above may be named after the whole project. */
+export const isNamedAfterCassandra = (path: string): boolean =>
+  /cassandra|cql/i.test(baseName(path)) || /^(?:cassandra|cql)$/i.test(baseName(dirName(path)))
 
 /** Checks for a level or a statement in a file that may get its session from another module. */
-export function mentionsRequests(text: string, hasKeyword: boolean): boolean {
+export function mentionsRequests({ path, text }: SourceFile, hasKeyword: boolean): boolean {
   if (tests.some(([word, test]) => text.includes(word) && test(text))) return true
+  if (isNamedAfterCassandra(path) && statementPattern.test(text)) return true
   return (
     hasKeyword &&
     (namedLevelPattern.test(text) ||

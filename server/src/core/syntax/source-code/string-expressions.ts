@@ -57,7 +57,7 @@ const nonExecutingCallees: readonly RegExp[] = [
   /(?:^|\.)(?:assert\w{0,30}|expect|equals|equalsIgnoreCase|contains|includes|startsWith|indexOf|compile)$/i,
 ]
 
-export function mayBeExecuted({ isDocstring, callee = '' }: SourceCodeString): boolean {
+export function mayBeExecuted({ isDocstring, callee = '' }: Pick<SourceCodeString, 'isDocstring' | 'callee'>): boolean {
   return !isDocstring && !nonExecutingCallees.some(pattern => pattern.test(callee))
 }
 
@@ -186,7 +186,7 @@ function readNameBefore(parser: Parser, last: number): string | undefined {
   return name
 }
 
-const formatFunctionPattern = /(?:^|\.)(?:format|Format|Sprintf|sprintf|dedent|_)$/
+export const formatFunctionPattern = /(?:^|\.)(?:format|Format|Sprintf|sprintf|dedent|_)$/
 const maxWrappers = 3
 
 function findCallee(parser: Parser, first: number): string | undefined {

@@ -20,33 +20,45 @@ export interface QueryRejection {
   readonly errors: readonly QueryError[]
 }
 
+/**
+ * For a caller that knows what the placeholders of a query stand for: `report` takes a syntax error as certain, and
+ * `skip` checks the columns around it.
+ */
+type SyntaxErrorHandling = 'report' | 'skip'
+
 /** Returns why a query is rejected, if every version that may be running rejects it. */
 export function findQueryRejection(
   text: string,
   { series, candidates }: Pick<CassandraVersion, 'series' | 'candidates'>,
   findTable: TableLookup,
+  handling?: SyntaxErrorHandling,
 ): QueryRejection | undefined {
-  const rejection = validateForSeries(text, series, findTable)
+  const rejection = validateForSeries(text, series, findTable, handling)
   if (!rejection || hasOtherProductSyntax(text) || containsControlStructure(text)) return undefined
-  return candidates.every(other => other === series || validateForSeries(text, other, findTable))
+  return candidates.every(other => other === series || validateForSeries(text, other, findTable, handling))
     ? rejection
     : undefined
 }
 
-function validateForSeries(text: string, series: VersionSeries, findTable: TableLookup): QueryRejection | undefined {
+function validateForSeries(
+  text: string,
+  series: VersionSeries,
+  findTable: TableLookup,
+  handling: SyntaxErrorHandling | undefined,
+): QueryRejection | undefined {
   const parsed = parseCqlQuery(text, series)
-  if (!parsed || parsed.isErrorUncertain) return undefined
+  if (!parsed || (parsed.isErrorUncertain && !handling)) return undefined
   const { query, error: syntaxError } = parsed
   const errors: QueryError[] = []
-  if (syntaxError) return { query, syntaxError, errors }
+  if (syntaxError && handling !== 'skip') return { query, syntaxError, errors }
   const checks: QueryCheck[] = []
   for (const single of listSingleQueries(query)) {
-    const table = findTable(single.table!)
+    const table = single.table && findTable(single.table)
     if (table) checks.push(createCheck(single, table, series, errors))
   }
-  for (const check of checks) validateSingleQuery(check)
-  if (query.kind === 'batch' && errors.length === 0) validateBatch(query, checks)
-  return errors.length > 0 ? { query, syntaxError, errors } : undefined
+  for (const check of checks) if (validateColumnNames(check) && !syntaxError) validateSingleQuery(check)
+  if (query.kind === 'batch' && !syntaxError && errors.length === 0) validateBatch(query, checks)
+  return errors.length > 0 ? { query, syntaxError: undefined, errors } : undefined
 }
 
 /** Later errors of a statement often follow from its first, so it keeps only that one, or all its unknown columns. */
@@ -60,7 +72,8 @@ function createCheck(query: CqlQuery, table: QueryTable, series: VersionSeries, 
   return { query, table, series, report }
 }
 
-function validateSingleQuery(check: QueryCheck): void {
+/** Returns whether the table has every column that the query mentions. */
+function validateColumnNames(check: QueryCheck): boolean {
   const { query, table } = check
   const unknown = query.mentions.filter(({ name }) => !table.columns.has(name.text))
   for (const { name } of unknown)
@@ -68,8 +81,11 @@ function validateSingleQuery(check: QueryCheck): void {
       name: name.text,
       replacement: suggestIdentifier(name.text, table.columns.keys()),
     })
-  if (unknown.length > 0) return
-  if (query.kind === 'select') validateSelect(check)
+  return unknown.length === 0
+}
+
+function validateSingleQuery(check: QueryCheck): void {
+  if (check.query.kind === 'select') validateSelect(check)
   else validateWrite(check)
 }
 
