@@ -1,4 +1,4 @@
-/** The source files that use a Cassandra driver and no SQL library. A session that is imported from one is Cassandra's. */
+/** The source files that use a driver and no SQL library. A session that is imported from one is for Cassandra. */
 import { dirName, joinPath, type SourceFile } from '../../source/source-file.ts'
 import { findDriverUse } from '../../syntax/source-code/driver-use.ts'
 
