@@ -10,6 +10,7 @@ export const passesExtraVariables = (text: string): boolean =>
   /ansible/i.test(text) && /[ \t]-e[ \t"'@]|extra[-_]?vars/i.test(text)
 
 /** Checks for a command that starts a Compose project or a Helm release. */
-export const startsDeployment = memoize(({ text }: SourceFile): boolean =>
-  /\bcompose\b[^\n]{0,300}(?: up\b|\\\r?\n)|\bhelm (?:install|upgrade)\b/.test(text),
+export const startsDeployment = memoize(
+  ({ text }: SourceFile): boolean =>
+    /\bhelm (?:install|upgrade)\b/.test(text) || (/\bcompose /.test(text) && / up\b/.test(text)),
 )

@@ -25,7 +25,7 @@ export function isInstalledTemplate({ path }: SourceFile, users: readonly Source
   const isTarget = (word: string): boolean =>
     word.includes('/') && (/\/\*?$/.test(word) ? !!ownTarget : matchAnsibleTargetFile(word) !== undefined)
   return users
-    .filter(({ text }) => text.includes(name) || /\bsrc\b.{0,200}\{\{/.test(text))
+    .filter(({ text }) => text.includes(name) || (text.includes('src') && text.includes('{{')))
     .flatMap(listTasks)
     .some(task => {
       const words: readonly string[] = task.match(/[\w./*-]+/g) ?? []

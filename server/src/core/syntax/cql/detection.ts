@@ -4,6 +4,7 @@ import { memoize } from '../../cache/memoize.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { mayContainConsistencyClause } from './consistency-clauses.ts'
 import { tokenizeCql } from './lexer.ts'
+import type { StatementOutline } from './other-languages.ts'
 import { countSqlSigns, findOtherDatabase, isCypher, isOnlyCql, outlineStatement } from './other-languages.ts'
 import { type CqlStatementRange, splitCqlStatements } from './statement-splitter.ts'
 
@@ -44,8 +45,10 @@ const schemaStatementPattern =
   /^(?:(?:create|alter|drop) (?:tables?|materialized view|type|(?:custom )?index) |use \S{1,99} (?:; |select |$))/
 
 /** A statement with a misspelled verb, or one that follows a heading or a prompt. */
-const innerStatementPattern =
-  /(?:^| )(?:\w{1,9} (?:keyspace|table) [^;]{1,200}(?:\(|with) |insert into |s[elct]{4,6} [\w ,*]{1,200} from )/
+const containsStatement = ({ text }: StatementOutline): boolean =>
+  (/\w (?:keyspace|table) /.test(text) && / (?:\(|with) /.test(text)) ||
+  text.includes('insert into ') ||
+  (/\bs[elct]{4,6} /.test(text) && text.includes(' from '))
 
 /** The consistency clause of CQL 1 and 2, which no other language has. */
 const legacyConsistencyPattern =
@@ -54,8 +57,7 @@ const legacyConsistencyPattern =
 export function computeLanguageSigns(text: string): LanguageSigns {
   const { statements, dataExtents } = splitCqlStatements(text)
   const outlines = statements.map(({ start, end }) => outlineStatement(text, start, end))
-  const isKnown = ({ kind }: CqlStatementRange, i: number) =>
-    kind !== 'broken' || innerStatementPattern.test(outlines[i]!.text)
+  const isKnown = ({ kind }: CqlStatementRange, i: number) => kind !== 'broken' || containsStatement(outlines[i]!)
   const truncates = dataExtents.some((start, i) => i % 3 === 1 && /^truncate/i.test(text.slice(start, start + 8)))
   const other = outlines.find(findOtherDatabase)
   return {
