@@ -138,7 +138,8 @@ function selectFindings(run: CheckRun, isSelected: (finding: Finding) => boolean
 /** Returns an error message if there is nothing to check, because such a CI job would always pass. */
 function checkForEmptyRun({ request, workspace, snapshot }: CheckRun): string | undefined {
   if (request.allowEmpty) return undefined
-  if (listConfigurationPaths(snapshot).some(workspace.isRequested)) return undefined
+  const otherPaths = snapshot.coverage.notAnalyzed.flatMap(({ file, otherDatabase }) => (otherDatabase ? file : []))
+  if ([...listConfigurationPaths(snapshot), ...otherPaths].some(workspace.isRequested)) return undefined
   const paths = request.paths.slice(0, 5).map(path => (path === stdinPath ? 'standard input' : path))
   const location = paths.length === 0 ? 'the working directory' : paths.join(', ')
   const problem = snapshot.coverage.complete

@@ -74,7 +74,7 @@ function listParagraphs(report: PrettyReport, layout: TerminalLayout): readonly 
   for (const findings of byRule.values()) {
     const { severity, rule } = findings[0]!
     if (!report.verbose && (severity === 'info' || severity === 'hint')) {
-      minorLines.push(...printShortFindings(findings, report, layout.paint))
+      minorLines.push(...printMinorFindings(findings, report, layout.paint))
       continue
     }
     const fullCount = report.verbose ? findings.length : maxFullFindings
@@ -138,6 +138,18 @@ function formatLocations(occurrences: readonly RawFinding[], report: PrettyRepor
   const listed = occurrences.slice(0, maxListedLocations).map(({ span }) => formatLocation(span, report))
   const omittedCount = occurrences.length - listed.length
   return `${listed.join(' ')}${omittedCount > 0 ? ` and ${pluralize(omittedCount, 'more location')}` : ''}`
+}
+
+/** Prints the infos or hints of one rule. Many of them become one line, which has their count and the first of them. */
+function printMinorFindings(findings: readonly Finding[], report: PrettyReport, paint: TerminalPainter): string[] {
+  // Clusters that share a template get the same line.
+  if (findings.length <= maxFullFindings) return [...new Set(printShortFindings(findings, report, paint))]
+  const [first] = findings
+  return printShortFindings(
+    [{ ...first!, headline: `${findings.length} findings, such as: ${first!.headline}` }],
+    report,
+    paint,
+  )
 }
 
 /** Prints findings of one rule on one line each. The lines are not wrapped, so that they can be searched. */

@@ -83,8 +83,18 @@ export function resolveWorkspaceRoot(workingFolder: string, path: string): strin
   const absolute = resolve(workingFolder, path)
   const configPath = findForetellFileAbove(workingFolder, path)
   if (configPath !== undefined) return dirname(configPath)
-  if (isBelow(absolute, workingFolder)) return workingFolder
+  if (isBelow(absolute, workingFolder)) return findSeparateCheckout(absolute, workingFolder) ?? workingFolder
   return isFolder(absolute) ? absolute : dirname(absolute)
+}
+
+/**
+ * Finds the repository of a path below the working folder, unless a repository or a foretell.yaml above it includes it.
+ */
+function findSeparateCheckout(path: string, workingFolder: string): string | undefined {
+  const repository = findRepositoryRoot(path)
+  if (repository === undefined || repository === workingFolder || !isBelow(repository, workingFolder)) return undefined
+  const parent = dirname(repository)
+  return (findRepositoryRoot(parent) ?? findForetellFileAbove(parent, '.')) === undefined ? repository : undefined
 }
 
 /**

@@ -5,19 +5,21 @@
  * Each entry is a finding id, so it stays valid when lines move, messages change or nodes are added. The file is JSON
  * with sorted ids: `{"version": 2, "findings": ["id", …]}`. Version 1 is still read (`legacy-baseline.ts`).
  */
+
 import { unique } from '../collections/lists.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import { createSpan, type Span } from '../source/span.ts'
 import { matchesStarPattern } from '../strings/wildcards.ts'
+import { keepParts, listParts } from './client-lines.ts'
 import type { Finding } from './finding.ts'
 import { applyLegacyEntries, type LegacyBaselineEntry, parseLegacyEntries } from './legacy-baseline.ts'
 
 const baselineVersion = 2
 
 /** Returns the text of a baseline that lists these findings. */
-export function serializeBaseline(findings: readonly Pick<Finding, 'id'>[]): string {
-  const ids = unique(findings.map(({ id }) => id)).sort()
+export function serializeBaseline(findings: readonly Finding[]): string {
+  const ids = unique(listParts(findings).map(({ id }) => id)).sort()
   const lines = ids.map(id => `\n    ${JSON.stringify(id)}`)
   return `{\n  "version": ${baselineVersion},\n  "findings": [${lines.join(',')}${lines.length === 0 ? '' : '\n  '}]\n}\n`
 }
@@ -49,14 +51,18 @@ export interface UnusedBaselineEntry {
  * hides nothing.
  */
 export function applyBaseline(
-  findings: readonly Finding[],
+  merged: readonly Finding[],
   baseline: SourceFile,
 ): { readonly shown: readonly Finding[]; readonly unused: readonly UnusedBaselineEntry[] } {
   const parsed = parseBaseline(baseline.text)
-  if (!parsed.ok) return { shown: findings, unused: [] }
+  if (!parsed.ok) return { shown: merged, unused: [] }
+  const findings = listParts(merged)
   if ('entries' in parsed.value) {
     const { shown, unused } = applyLegacyEntries(findings, parsed.value.entries)
-    return { shown, unused: unused.map(entry => ({ rule: entry.rule, span: locateEntry(baseline, entry) })) }
+    return {
+      shown: keepParts(merged, shown),
+      unused: unused.map(entry => ({ rule: entry.rule, span: locateEntry(baseline, entry) })),
+    }
   }
   const { ids } = parsed.value
   const listedIds = new Set(ids)
@@ -76,7 +82,7 @@ export function applyBaseline(
   })
   const unusedIds = ids.filter(id => !usedIds.has(id))
   const unused = unusedIds.map(id => ({ rule: id.split(' ')[0]!, span: locateEntry(baseline, id) }))
-  return { shown, unused }
+  return { shown: keepParts(merged, shown), unused }
 }
 
 function parseBaseline(

@@ -4,7 +4,9 @@
  * Occurrences are matched by rule, effect and entities, so lines, messages and the number of nodes may differ. Entities
  * may also have been renamed, because those of the earlier revision are identified by their current names.
  */
+
 import type { Entity } from '../model/entity.ts'
+import { keepParts, listParts } from './client-lines.ts'
 import { type EntityResolver, escapeEntityNameSegment } from './entity-names.ts'
 import type { Finding, RawFinding } from './finding.ts'
 
@@ -23,8 +25,9 @@ export function subtractFindings(
   candidates: RevisionFindings,
   isExempt: (occurrence: RawFinding) => boolean = () => false,
 ): readonly Finding[] {
+  const [known, parts] = [listParts(reference.findings), listParts(candidates.findings)]
   const remaining = new Map<string, number>()
-  for (const { occurrences } of reference.findings)
+  for (const { occurrences } of known)
     for (const occurrence of occurrences)
       for (const identity of listIdentities(occurrence, reference.resolver))
         remaining.set(identity, (remaining.get(identity) ?? 0) + 1)
@@ -42,14 +45,10 @@ export function subtractFindings(
     return unmatched.length === occurrences.length || !unmatched.every(isExempt)
   }
   // Among several findings about the same entity, those with an identical message are matched first.
-  const messages = new Set(reference.findings.map(({ rule, message }) => `${rule} ${message}`))
+  const messages = new Set(known.map(({ rule, message }) => `${rule} ${message}`))
   const hasSameMessage = ({ rule, message }: Finding) => messages.has(`${rule} ${message}`)
-  const ordered = [
-    ...candidates.findings.filter(hasSameMessage),
-    ...candidates.findings.filter(finding => !hasSameMessage(finding)),
-  ]
-  const missing = new Set(ordered.filter(isMissing))
-  return candidates.findings.filter(finding => missing.has(finding))
+  const ordered = [...parts.filter(hasSameMessage), ...parts.filter(finding => !hasSameMessage(finding))]
+  return keepParts(candidates.findings, ordered.filter(isMissing))
 }
 
 /**

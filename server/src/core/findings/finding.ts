@@ -72,6 +72,8 @@ export interface Finding extends FindingOccurrence {
   readonly occurrenceIds: () => readonly string[]
   /** The `kind:path` names of all entities and related entities. A path starts with the cluster: `node:prod/db1`. */
   readonly names: () => readonly string[]
+  /** Set if it stands for several findings on one line of a client (`client-lines.ts`). */
+  readonly parts?: readonly Finding[]
 }
 
 /** A finding as shown at one of its occurrences, with the message, related locations and fixes of that occurrence. */

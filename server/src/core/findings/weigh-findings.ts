@@ -52,6 +52,7 @@ function listBases(finding: RawFinding, context: WeighingContext): readonly Basi
     ...unique([span.file, resolveOrigin(span).file]).map(getFileBasis),
     getBasis(restsOn),
     getClusterBasis(finding, context),
+    getKeyspaceBasis(finding, context),
     ...(severity === 'error' ? [getCitedScriptsBasis(finding, context), getValueBasis(span, settings)] : []),
   ]
 }
@@ -62,6 +63,12 @@ function getCitedScriptsBasis({ span, related }: RawFinding, { joins }: Weighing
   if (joins.getKind(file) === 'cql' || joins.getKind(file) === 'foretell-yaml') return certain
   const bases = related.flatMap(({ span }) => (joins.getKind(span.file) === 'cql' ? joins.getFileBasis(span.file) : []))
   return bases.every(({ kind }) => kind === 'likely') ? (bases[0] ?? certain) : certain
+}
+
+/** What a keyspace does on a cluster matters only if it is that cluster's. An assertion names its keyspace itself. */
+function getKeyspaceBasis({ entities: [subject], goal }: RawFinding, { joins }: WeighingContext): Basis {
+  const keyspace = subject?.kind === 'table' || subject?.kind === 'use' ? subject.keyspace : subject
+  return keyspace?.kind === 'keyspace' && !goal?.assertion ? joins.getAssignmentBasis(keyspace.statement.file) : certain
 }
 
 /** A rule that compares nodes needs them to be one cluster. Requests and keyspaces fare no better in a part of it. */

@@ -1,98 +1,101 @@
 /**
- * Generator for an initial foretell.yaml, based on what was found in the workspace. The operator keeps what is correct
- * and adds what the files do not state.
+ * Generator for an initial foretell.yaml. It has a commented-out entry for each fact that the workspace does not state.
+ * Nothing in it is active, because Foretell could only guess the values.
  */
+
 import { unique } from '../collections/lists.ts'
 import { escapeControlCharacters } from '../format/escape.ts'
-import type { Node } from '../model/node/node.ts'
-import { knownValue } from '../source/fact.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import { isDevelopmentCluster } from '../model/cluster/single-node.ts'
+import { getWorkloads } from '../model/keyspace/workload.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
-/**
- * Generates YAML that is valid against the foretell.yaml schema. Values that the operator must supply are commented
- * out.
- */
-export function generateInitialForetellYaml(snapshot: Snapshot): string {
-  const datacenters = listSortedNames(snapshot.clusters.flatMap(cluster => cluster.datacenters))
-  const keyspaces = listSortedNames(snapshot.keyspaces.filter(keyspace => !keyspace.isSystem))
+/** An explanation, and the YAML that it introduces. */
+type Section = readonly [explanation: string, lines: readonly string[]]
+
+export function generateInitialForetellYaml({ clusters }: Snapshot): string {
+  const own = clusters.filter(cluster => clusters.length === 1 || !isDevelopmentCluster(cluster))
+  const [first, second] = unique(own.flatMap(({ datacenters }) => datacenters.map(({ name }) => toYamlScalar(name))))
+  const sections: readonly Section[] = [
+    ['The Cassandra version. Stating it finds more problems.', listVersionLines(clusters)],
+    ...(clusters.length > 1 ? [describeClusters(own)] : own.flatMap(describeCluster)),
+    [
+      'The MTU of the network (measure it with `tracepath`), and each link between datacenters.',
+      second === undefined
+        ? []
+        : [
+            'network:',
+            '  underlayMtu: 1500',
+            '  links:',
+            `    - { between: [${first}, ${second}], roundTrip: 80ms, rate: 1Gbit/s }`,
+          ],
+    ],
+    ['The longest outage that must not need a repair.', ['longestOutage: 3h']],
+    [
+      'The time in which every table is repaired once.',
+      own.length > 0 && own.every(({ repairJobs = [] }) => repairJobs.length > 0) ? [] : ['repair: { interval: 7d }'],
+    ],
+  ]
   const lines = [
-    '# Facts that the Cassandra and WireGuard files do not contain. Every key is optional.',
-    '# Run `foretell schema` for a description of each key.',
-    formatVersionLine(snapshot),
-    ...formatSection(
-      datacenters.map(name => `  ${toYamlScalar(name)}: { role: operational }`),
-      'datacenters:',
-    ),
-    ...formatSection(snapshot.nodes.map(formatNodeLine), 'nodes:'),
-    ...formatSection(
-      formatWorkloadLines(keyspaces, datacenters),
-      '# How clients use each keyspace: consistency levels and client datacenters.',
-      '# These values are guesses, so check them.',
-      'workloads:',
-    ),
-    ...formatSection(
-      formatLinkLines(datacenters),
-      '# The MTU of the network that carries the tunnels (measure it with `tracepath`),',
-      '# and the round-trip time and bandwidth between datacenters.',
-      '# network:',
-      '#   underlayMtu: 1500',
-      '#   links:',
-    ),
-    '',
-    '# The longest outage that must not need a repair, and the time in which every table is repaired once.',
-    '# longestOutage: 6h',
-    '# repair: { interval: 7d }',
-    ...formatSection(
-      formatAssertionLines(keyspaces, datacenters[0]),
-      '# Failures that the cluster must survive. Foretell checks these assertions in the editor and in CI.',
-      '# assertions:',
+    '## Facts that the Cassandra and WireGuard files do not contain. Every key is optional.',
+    '## The values are examples. Correct those that you need, and remove their "# ".',
+    '## Run `foretell schema` for a description of each key.',
+    ...sections.flatMap(([explanation, yaml]) =>
+      yaml.length === 0 ? [] : ['', `## ${explanation}`, ...yaml.map(line => `# ${line}`)],
     ),
   ]
-  return `${lines.join('\n')}\n`
+  return `${lines.map(escapeControlCharacters).join('\n')}\n`
 }
 
-function listSortedNames(items: readonly { readonly name: string }[]): readonly string[] {
-  return unique(items.map(({ name }) => name)).sort()
+function listVersionLines(clusters: readonly Cluster[]): readonly string[] {
+  const open = clusters.find(({ version }) => !version.stated)
+  return open || clusters.length === 0 ? [`cassandra: "${open?.version.series ?? '5.0'}"`] : []
 }
 
-/** Returns a blank line, the heading and the lines, or nothing if there are no lines. */
-function formatSection(lines: readonly string[], ...heading: readonly string[]): readonly string[] {
-  return lines.length === 0 ? [] : ['', ...heading, ...lines]
+function describeClusters(clusters: readonly Cluster[]): Section {
+  const entries = clusters.flatMap(cluster => [
+    `  ${toYamlScalar(cluster.name)}:`,
+    ...describeCluster(cluster).flatMap(([, lines]) => lines.map(line => `    ${line}`)),
+  ])
+  const explanation =
+    'Facts about each cluster. If `foretell nodes` shows a keyspace in the wrong one, add `schemas: [PATH]`.'
+  return [explanation, entries.length === 0 ? [] : ['clusters:', ...entries]]
 }
 
-function formatVersionLine(snapshot: Snapshot): string {
-  const versions = unique(snapshot.clusters.map(cluster => cluster.version.series))
-  return versions.length === 1 ? `cassandra: "${versions[0]}"` : '# cassandra: "5.0"'
-}
+const maxExamples = 3
 
-function formatNodeLine({ name, addresses }: Node): string {
-  const address = knownValue(addresses.effectiveBroadcast)
-  const addressEntry = address === undefined ? '' : ` address: ${toYamlScalar(address)} `
-  return `  ${toYamlScalar(name)}: {${addressEntry}} # memory: 64GiB, cores: 16`
-}
-
-function formatWorkloadLines(keyspaces: readonly string[], datacenters: readonly string[]): readonly string[] {
-  const clients = datacenters.length > 0 ? `, clients: [${datacenters.map(toYamlScalar).join(', ')}]` : ''
-  return keyspaces.map(
-    name => `  - { keyspace: ${toYamlScalar(name)}, read: LOCAL_QUORUM, write: LOCAL_QUORUM${clients} }`,
-  )
-}
-
-/** Returns one commented-out link for each pair of datacenters. */
-function formatLinkLines(datacenters: readonly string[]): readonly string[] {
-  return datacenters.flatMap((a, i) =>
-    datacenters
-      .slice(i + 1)
-      .map(b => `#     - { between: [${toYamlScalar(a)}, ${toYamlScalar(b)}], roundTrip: 80ms, rate: 1Gbit/s }`),
-  )
-}
-
-/** Returns up to three commented-out example assertions. */
-function formatAssertionLines(keyspaces: readonly string[], datacenter: string | undefined): readonly string[] {
-  if (datacenter === undefined) return []
-  return keyspaces
-    .slice(0, 3)
-    .map(name => escapeControlCharacters(`#   - ${name} LOCAL_QUORUM from ${datacenter} survives any 1 rack`))
+function describeCluster({ datacenters, keyspaces }: Cluster): readonly Section[] {
+  const own = keyspaces.filter(({ isSystem }) => !isSystem)
+  const withoutClients = own.filter(keyspace => getWorkloads(keyspace).every(({ config }) => !config))
+  const under = (key: string, lines: readonly string[]) => (lines.length === 0 ? [] : [`${key}:`, ...lines])
+  return [
+    [
+      'What each datacenter is for (operational, analytics or search), and the data volume of a node.',
+      under(
+        'datacenters',
+        datacenters.map(({ name }) => `  ${toYamlScalar(name)}: { role: operational, disk: 1TiB }`),
+      ),
+    ],
+    [
+      'How clients use the keyspaces for which no client was found. List their datacenters in `clients`.',
+      under(
+        'workloads',
+        withoutClients
+          .slice(0, maxExamples)
+          .map(
+            ({ name }) =>
+              `  - { keyspace: ${toYamlScalar(name)}, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [] }`,
+          ),
+      ),
+    ],
+    [
+      'Failures that the cluster must survive. Foretell checks them in the editor and in CI.',
+      under(
+        'assertions',
+        own.slice(0, maxExamples).map(({ name }) => `  - ${name} survives any 1 node`),
+      ),
+    ],
+  ]
 }
 
 /** Returns a plain scalar if YAML reads it back as the same string, otherwise a quoted scalar. */

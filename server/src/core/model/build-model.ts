@@ -26,7 +26,8 @@ import { addClientSchemas } from './client/packaged-clients.ts'
 import { assembleCluster, findNearestClusterIndexes, nameClusters } from './cluster/assemble-cluster.ts'
 import type { Cluster, Keyspace } from './cluster/cluster.ts'
 import { groupNodesIntoClusters } from './cluster/gather-clusters.ts'
-import { joinClientToOtherDatabase } from './joins/databases.ts'
+import { separateForeignClients } from './joins/databases.ts'
+import { listPossibleUsers } from './joins/script-use.ts'
 import {
   assignSchemas,
   mergeSchemaAssignments,
@@ -51,6 +52,7 @@ import { splitUnpairedMembers } from './observed/cluster-membership.ts'
 import { joinOutputs } from './observed/join-outputs.ts'
 import { listStandaloneKeyspaces } from './observed/observed-keyspaces.ts'
 import { createSnapshotDrafts } from './observed/observed-nodes.ts'
+import { getClusterConfig } from './project-config/cluster-config.ts'
 import type { ProjectConfigIndex } from './project-config/project-config-index.ts'
 import type { ProjectPart } from './project-parts.ts'
 import { joinScripts, splitIntoParts } from './project-parts.ts'
@@ -75,6 +77,7 @@ export interface Model {
   readonly unassignedOutputs: readonly NotAnalyzed[]
   /** The scripts that are not certain to be Cassandra's. Those of another or an open reader are in no other field. */
   readonly scriptReaders: ReadonlyMap<SourceFile, Basis>
+  readonly guessedSchemas: ReadonlySet<SourceFile>
   readonly omittedSchemas: SchemaClusterAssignment['omitted']
   /**
    * For each schema that several clusters share, the clusters whose findings in it are reported. The main cluster is
@@ -130,11 +133,11 @@ export function buildModel(
   const gathered = gatherClients({ files, deployments, configs, cache: caches.deployments }, names.length)
   const clientsByGroup = assignClients(gathered.clients, provisional, configs)
   const tied = new Set([...clientsByGroup.values()].flat())
-  const databases = provisional.flatMap(part => part.databases)
-  const foreignClients = gathered.clients.flatMap(
-    client => (!tied.has(client) && joinClientToOtherDatabase(client, databases)) || [],
+  const { clients, foreignClients } = separateForeignClients(
+    gathered.clients,
+    tied,
+    provisional.flatMap(part => part.databases),
   )
-  const clients = gathered.clients.filter(client => !foreignClients.some(({ id }) => id === client.id))
   const models = provisional.map(part => {
     const offset = sumBy(provisional.slice(0, provisional.indexOf(part)), ({ groups }) => groups.length)
     const partNames = names.slice(offset, offset + part.groups.length)
@@ -280,14 +283,14 @@ function getOrCreateNode(draft: NodeDraft, version: CassandraVersion, caches: Mo
   )
 }
 
-function buildPartModel(
-  part: PartWithClients,
+/** Gives each node that states no version the one of its cluster. */
+function applyClusterVersions(
+  { config, groups, draftByNode }: ProvisionalPart,
   names: readonly string[],
   getOverride: VersionOverride,
   caches: ModelCaches,
-) {
-  const { config, files, deployments, groups, nodes: provisional, draftByNode, clientsByGroup, records } = part
-  const finalGroups = groups.map((group, i) => {
+): readonly (readonly Node[])[] {
+  return groups.map((group, i) => {
     const configuredVersion =
       getOverride(getPrimaryPath(draftByNode.get(group[0]!)!)) ??
       config.clusters.get(names[i]!)?.release ??
@@ -301,6 +304,16 @@ function buildPartModel(
       ),
     )
   })
+}
+
+function buildPartModel(
+  part: PartWithClients,
+  names: readonly string[],
+  getOverride: VersionOverride,
+  caches: ModelCaches,
+) {
+  const { config, files, deployments, groups, nodes: provisional, draftByNode, clientsByGroup, records } = part
+  const finalGroups = applyClusterVersions(part, names, getOverride, caches)
   const members = finalGroups.map(splitUnpairedMembers)
   const nodes = members.flatMap(group => group.nodes)
   const templates = provisional.filter(node => !node.counted)
@@ -316,7 +329,18 @@ function buildPartModel(
     [config, ...wireguardFiles, ...nodes, ...wireguardOutputs],
     () => buildMeshes(wireguardFiles, nodes, config, wireguardOutputs),
   )
-  const assignment = assignSchemas(dropWithheldSchemas(files, deployments, nodes), finalGroups, configFolder)
+  const outlines = finalGroups.map((group, i) => ({
+    name: names[i]!,
+    nodes: group,
+    clients: clientsByGroup.get(groups[i]!) ?? [],
+    config: getClusterConfig(config, names[i]!),
+  }))
+  const assignment = assignSchemas(
+    dropWithheldSchemas(files, deployments, nodes),
+    outlines,
+    config,
+    listPossibleUsers(part.sources),
+  )
   const { schemasByCluster, standaloneSchemas } = assignment
   const getObserved = ([first]: readonly Node[]) => draftByNode.get(first!)?.observedCluster
   const candidates = groups.map((nodes, i) => ({ nodes, schemas: schemasByCluster.get(i), saved: getObserved(nodes) }))
@@ -333,7 +357,7 @@ function buildPartModel(
     const isOnlyCluster = finalGroups.length === 1
     const parts = { templates: ownTemplates, schemas, clients, repairJobs, meshes }
     return caches.clusters.getOrCompute(name, [...inputs, ...clients, ...repairJobs], () =>
-      assembleCluster({ name, ...members[i]!, ...parts, config, isOnlyCluster }),
+      assembleCluster({ name, ...members[i]!, ...parts, config: outlines[i]!.config, isOnlyCluster }),
     )
   })
   const standaloneVersion = getOverride(standaloneSchemas[0]?.file.path ?? '') ?? config.release ?? unspecifiedVersion

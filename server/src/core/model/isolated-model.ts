@@ -36,6 +36,7 @@ export function buildIsolatedModel(
     ),
     unassignedKeyspaces: [],
     omittedSchemas: [],
+    guessedSchemas: new Set(),
     unassignedOutputs: [],
     reportingClusters: new Map(),
     clients: [],

@@ -11,6 +11,7 @@ import { withManagedInterfaces } from '../syntax/network-config/network-config.t
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { listDeclaredDatabases } from './joins/databases.ts'
 import { joinScriptsToReaders } from './joins/script-readers.ts'
+import { getCqlSchemaPath } from './keyspace/schema-precedence.ts'
 import { assignWireGuardByAddress } from './mesh/wireguard-addresses.ts'
 import type { ModelCaches } from './model-caches.ts'
 import { createDeployedNodeDrafts, listRenderedFiles } from './node/deployed-nodes.ts'
@@ -19,6 +20,7 @@ import type { Node } from './node/node.ts'
 import type { NodeDraft } from './node/node-draft.ts'
 import { isTestResource } from './node/node-role.ts'
 import { createJvmOnlyNodeDrafts } from './node/standalone-jvm-options.ts'
+import { isSchemaOfAnyCluster } from './project-config/cluster-config.ts'
 import type { ProjectConfig } from './project-config/project-config.ts'
 import type { ProjectConfigIndex } from './project-config/project-config-index.ts'
 import { listRepairJobs } from './repair/gather-jobs.ts'
@@ -82,7 +84,9 @@ export function joinScripts<P extends ProjectPart & { readonly groups: readonly 
   const { files, renderedFiles, sources, deployments, config } = part
   const nodes = part.groups.flat()
   const databases = listDeclaredDatabases(nodes, deployments, config)
-  const scripts = unique([...sources, ...renderedFiles].filter(parsed => parsed.kind === 'cql'))
+  const scripts = unique([...sources, ...renderedFiles].filter(parsed => parsed.kind === 'cql')).filter(
+    script => !isSchemaOfAnyCluster(config, getCqlSchemaPath(script)),
+  )
   const scriptReaders = joinScriptsToReaders(scripts, { files: sources, nodes, databases })
   const isKept = ({ file }: ParsedFile) => isUsable(scriptReaders.get(file) ?? certain)
   return { ...part, files: files.filter(isKept), renderedFiles: renderedFiles.filter(isKept), databases, scriptReaders }

@@ -3,8 +3,10 @@
  * they set is 3 or 5. RF 1 has no spare copy, and an even RF tolerates no more than the one below it.
  */
 
+import { listWorkloadConfigs } from '../model/client/client-workloads.ts'
 import { type Datacenter, isClusterComplete } from '../model/cluster/cluster.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
+import { listKeyspacesKeptOut } from '../rules/shared/replication-maps.ts'
 import { findJoiningNodes } from '../simulation/scenario/joining-nodes.ts'
 import { type ChangeTarget, findFactors, type RemedyChange } from './remedy-change.ts'
 
@@ -47,8 +49,19 @@ const keepNodes = (rf: number): Layout => ({ rf, racks: [] })
 /** Lists an RF and the common ones above it. */
 const listRfsFrom = (rf: number): readonly number[] => [rf, ...commonRfs.filter(to => to > rf)]
 
-/** A datacenter for analytics or search gets no replicas that it does not have. */
-const isSetAside = ({ config }: Datacenter): boolean => (config?.role ?? 'operational') !== 'operational'
+/**
+ * A datacenter for analytics or search gets no replicas that it does not have. Nor does one for some keyspaces only.
+ */
+function isSetAside(datacenter: Datacenter): boolean {
+  const { config, cluster, name } = datacenter
+  if (config?.role) return config.role !== 'operational'
+  const keptOut = listKeyspacesKeptOut(datacenter)
+  const hasClients = listWorkloadConfigs(cluster).some(
+    ({ keyspace, clients, failover }) =>
+      [...clients, ...failover].includes(name) && keptOut.some(other => other.name === keyspace),
+  )
+  return keptOut.length > 0 && !hasClients
+}
 
 /** A datacenter that gets a keyspace gets the RF of the others, as far as it has nodes. */
 const chooseFirstRf = (highest: number, nodes: number): number =>

@@ -12,6 +12,8 @@ export type Assumption =
   | { readonly kind: 'lesson' }
   /** A script for Cassandra, although something points to this database too. */
   | { readonly kind: 'shared-script'; readonly program: string }
+  /** A script that fits several clusters, and is tried on each. */
+  | { readonly kind: 'script-cluster' }
   | { readonly kind: 'uninstalled-template' }
   /** A value that the file at this path may replace. */
   | { readonly kind: 'replaceable-value'; readonly path: string }

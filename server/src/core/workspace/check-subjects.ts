@@ -17,6 +17,7 @@ import type { FileSubject } from '../model/file-subject.ts'
 import type { Mesh } from '../model/mesh/mesh.ts'
 import type { Node } from '../model/node/node.ts'
 import type { ProjectSubject } from '../model/project-subject.ts'
+import { listProjectScopes } from '../model/project-subject.ts'
 import { allRules } from '../rules/all-rules.ts'
 import type { AnyRule, Rule, RuleScope, RuleSubjects, Violation } from '../rules/rule.ts'
 import type { WorkspaceContext } from '../simulation/verdict/doubts.ts'
@@ -110,7 +111,7 @@ function dropFindingsOfOtherProducts(findings: readonly RawFinding[], nodes: rea
 export const runMeshRules = memoize((mesh: Mesh) => checkSubject('mesh', mesh, undefined))
 /** Not memoized, because any file that was not analyzed can leave an assertion undecided. */
 export const runProjectConfigRules = (project: ProjectSubject, workspace: WorkspaceContext): readonly RawFinding[] =>
-  checkSubject('foretell', { ...project, workspace }, undefined)
+  listProjectScopes(project).flatMap(scope => checkSubject('foretell', { ...scope, workspace }, undefined))
 export const runKeyspaceRules = memoize((keyspace: Keyspace) => checkSubject('keyspace', keyspace, keyspace.version))
 export const runKeyspaceRule = memoizeByKey((keyspace: Keyspace, id: string): readonly RawFinding[] => {
   const context = { scope: 'keyspace', subject: keyspace, version: keyspace.version, entities: [keyspace] } as const

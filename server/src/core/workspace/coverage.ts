@@ -9,6 +9,7 @@ import { listClientGaps } from '../model/client/client-gaps.ts'
 import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
 import { listReaderGaps } from '../model/joins/describe-basis.ts'
 import type { FileJoins } from '../model/joins/file-joins.ts'
+import { listCompetingScripts } from '../model/keyspace/competing-definitions.ts'
 import { listUnmatchedWireGuardOutputs } from '../model/mesh/observed-interfaces.ts'
 import { listOmittedConfigParts } from '../model/project-config/omitted-config-parts.ts'
 import { describeLimit, LimitExceededError } from '../source/limits.ts'
@@ -60,6 +61,7 @@ export function computeCoverage(
     ...listUnmatchedWireGuardOutputs(model.meshes, files),
     ...listNetworkConfigGaps(model, deployable),
     ...model.unassignedOutputs,
+    ...model.keyspaces.flatMap(listCompetingScripts),
     ...listUnreadScripts(model, files),
     ...(options.unreadCaptures ?? []),
     ...(options.isolated ? [] : listUnrenderedTemplates(model, deployable)),

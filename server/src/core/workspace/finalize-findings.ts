@@ -8,15 +8,18 @@
 import { memoize } from '../cache/memoize.ts'
 import { unique } from '../collections/lists.ts'
 import { isAdviceForLab, isFindingApplicable, isWorthReporting } from '../findings/applicability.ts'
+import { mergeClientLines } from '../findings/client-lines.ts'
 import { createFindingsWithIds, listFindingEntityNames } from '../findings/create-finding.ts'
 import type { EntityResolver } from '../findings/entity-names.ts'
 import type { Finding, RawFinding } from '../findings/finding.ts'
+import type { FindingGroup } from '../findings/group-by-cause.ts'
 import { groupFindingsByCause } from '../findings/group-by-cause.ts'
 import { mapFindingToSource } from '../findings/map-to-source.ts'
 import { filterUnexecutedSchemas } from '../findings/schema-findings.ts'
 import { mergeFindingsOfSharedLines } from '../findings/shared-lines.ts'
 import { removeSupersededFindings } from '../findings/supersession.ts'
 import { applyConfiguredBaseline, applySuppressions, type SuppressedFinding } from '../findings/suppressions.ts'
+import type { WeighingContext } from '../findings/weigh-findings.ts'
 import { attachAssumptions, findAssumedSeverity, stateAssumptions } from '../findings/weigh-findings.ts'
 import type { FileJoins } from '../model/joins/file-joins.ts'
 import type { ProjectConfig } from '../model/project-config/project-config.ts'
@@ -81,7 +84,7 @@ export function finalizeFindings(
     .filter(finding => isWorthReporting(finding, configs) || severityByEffect[finding.effect] === 'error')
     .sort((a, b) => compareByLocation(a, b))
   const getGroupScope = (path: string) => (isolated ? path : (configs.getConfig(path).file?.path ?? ''))
-  const named = createFindingsWithIds(groupFindingsByCause(shown, names, getGroupScope), names)
+  const named = nameFindings(groupFindingsByCause(shown, names, getGroupScope), finalizeContext)
   return {
     failedRules,
     findings: scopes
@@ -98,6 +101,12 @@ export function finalizeFindings(
       })),
     ),
   }
+}
+
+function nameFindings(groups: readonly FindingGroup[], { names, joins }: WeighingContext): readonly Finding[] {
+  return mergeClientLines(createFindingsWithIds(groups, names), ({ span }) =>
+    ['client-config', 'unrecognised'].includes(joins.getKind(span.file) ?? ''),
+  )
 }
 
 /**
@@ -164,7 +173,7 @@ export function finalizeChangeFindings(
   )
   return [
     ...shownStateFindings,
-    ...createFindingsWithIds(groupFindingsByCause(mergeFindingsOfSharedLines(shown), names, getGroupScope), names),
+    ...nameFindings(groupFindingsByCause(mergeFindingsOfSharedLines(shown), names, getGroupScope), { names, joins }),
   ].sort((a, b) => compareByLocation(a, b))
 }
 

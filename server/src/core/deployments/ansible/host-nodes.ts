@@ -46,7 +46,9 @@ export function buildAnsibleHostNode(
   cache: GenerationalCache,
 ): AnsibleHostResult {
   const key = `${host.name} of ${inventoryPath}`
-  const allFiles = [...groupBy(writtenFiles, ({ target }) => target.name)].map(([name, alternatives]) =>
+  // A playbook that deletes what another one writes tears the node down.
+  const present = writtenFiles.filter(({ origin }) => origin !== 'deleted')
+  const allFiles = [...groupBy(present, ({ target }) => target.name)].map(([name, alternatives]) =>
     cache.getOrCompute(`${name} for ${key}`, [host.span, ...alternatives], () =>
       assignToHost(fillUnknownFile(combinePlaybookResults(alternatives), host, inventoryPath), host, inventoryPath),
     ),

@@ -20,6 +20,7 @@ import {
   listKeySchemaUnits,
   type ProjectConfigKeySchema,
 } from './key-schema.ts'
+import { isClusterName } from './occurrences.ts'
 import { getProjectConfigKeySnippet } from './snippets.ts'
 
 type Suggestion = Omit<CompletionItem, 'replace'>
@@ -32,7 +33,10 @@ export function getProjectConfigCompletions(
 ): readonly CompletionItem[] {
   const cursor = findProjectConfigCursorContext(file, offset)
   if (!cursor) return []
-  const clusters = snapshot.clusters.filter(({ config }) => config.file?.path === file.path)
+  const scope = cursor.keys[0] === 'clusters' ? cursor.keys[1] : undefined
+  const clusters = snapshot.clusters.filter(
+    cluster => cluster.config.file?.path === file.path && (scope === undefined || isClusterName(cluster, scope)),
+  )
   const schema = findProjectConfigKeySchema(cursor.keys)
   if (!schema) return []
   const item = getListItemSchema(schema)

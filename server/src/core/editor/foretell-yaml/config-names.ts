@@ -40,10 +40,15 @@ const blocksKeyedByName = new Set(
   Object.keys(nameKindsByPattern).flatMap(pattern => (pattern.endsWith('.*') ? [pattern.slice(0, -2)] : [])),
 )
 
+/** Returns the cluster's name for a key such as `clusters.shop.workloads`, which works like the top-level one. */
+export const findClusterScope = ([first, name, key = '']: readonly string[]): string | undefined =>
+  first === 'clusters' && ['datacenters', 'workloads', 'assertions'].includes(key) ? name : undefined
+
 /** Converts a key path from the top level (passing through lists) to a pattern, with `*` where any key is allowed. */
 export function toConfigKeyPathPattern(keys: readonly string[]): string {
   let pattern = ''
-  for (const key of keys) pattern = pattern === '' ? key : `${pattern}.${blocksKeyedByName.has(pattern) ? '*' : key}`
+  for (const key of findClusterScope(keys) === undefined ? keys : keys.slice(2))
+    pattern = pattern === '' ? key : `${pattern}.${blocksKeyedByName.has(pattern) ? '*' : key}`
   return pattern
 }
 
@@ -59,6 +64,8 @@ export interface NameInProjectConfig {
   readonly span: Span
   /** The node whose settings contain the name, if any. */
   readonly nodeName: string | undefined
+  /** The cluster whose entry contains the name, if any. */
+  readonly scope: string | undefined
 }
 
 /** Collects every name in a foretell.yaml, in source order. */
@@ -88,7 +95,7 @@ function addName(scalar: YamlScalar, keys: readonly string[], names: NameInProje
   const kind = findProjectConfigNameKind(toConfigKeyPathPattern(keys))
   if (!kind || scalar.placeholder) return
   const nodeName = keys[0] === 'nodes' && keys.length > 2 ? keys[1] : undefined
-  names.push({ kind, text: scalar.text, span: getUnquotedScalarSpan(scalar), nodeName })
+  names.push({ kind, text: scalar.text, span: getUnquotedScalarSpan(scalar), nodeName, scope: findClusterScope(keys) })
 }
 
 export function getUnquotedScalarSpan({ style, span: { file, start, end }, span }: YamlScalar): Span {

@@ -20,7 +20,7 @@ import type { Hover, LayeredHover } from '../editor-types.ts'
 import { findProjectConfigCursorContext } from './completion-context.ts'
 import type { NameInProjectConfig } from './config-names.ts'
 import { describeProjectConfigKeyType, findProjectConfigKeySchema } from './key-schema.ts'
-import { getNamesInProjectConfig } from './occurrences.ts'
+import { getNamesInProjectConfig, isClusterName } from './occurrences.ts'
 
 /**
  * Returns the hover at an offset. `entityHover` is the hover of the name at that offset, which is the same in every
@@ -35,7 +35,14 @@ export function getProjectConfigHover(
   const name = getNamesInProjectConfig(parsed).find(({ span }) => span.start <= offset && offset <= span.end)
   if (name?.kind === 'rule') return getRuleHover(name)
   const clusters = snapshot.clusters.filter(({ config }) => config.file === parsed.file)
-  const result = name?.kind === 'assertion' ? describeAssertion(name, clusters, snapshot) : undefined
+  const result =
+    name?.kind === 'assertion'
+      ? describeAssertion(
+          name,
+          clusters.filter(cluster => name.scope === undefined || isClusterName(cluster, name.scope)),
+          snapshot,
+        )
+      : undefined
   if (name && result !== undefined)
     return {
       span: name.span,

@@ -31,7 +31,8 @@ export function resolveProjectConfigNames(
   cluster: Cluster,
   names: readonly NameInProjectConfig[],
 ): readonly ResolvedName[] {
-  return names.flatMap(({ kind, text, span, nodeName }): readonly ResolvedName[] => {
+  return names.flatMap(({ kind, text, span, nodeName, scope }): readonly ResolvedName[] => {
+    if (scope !== undefined && !isClusterName(cluster, scope)) return []
     const name = located(text, span)
     switch (kind) {
       case 'rule':
@@ -57,7 +58,7 @@ export function resolveProjectConfigNames(
  * Checks a name against the cluster's name, which includes its folder if two clusters share a name, and against the
  * `cluster_name` of its nodes.
  */
-function isClusterName({ name, nodes }: Cluster, text: string): boolean {
+export function isClusterName({ name, nodes }: Cluster, text: string): boolean {
   return name === text || nodes.some(({ clusterName }) => knownValue(clusterName) === text)
 }
 

@@ -260,7 +260,7 @@ function createClient(
     name: baseName(file.path),
     variant,
     application: base?.application ?? file.path,
-    id: `${file.path}\n${variant}`,
+    id: [file.path, container?.scope, container?.namespace, variant].join('\n'),
     format: 'code',
     driver,
     codeFile: file,

@@ -100,7 +100,7 @@ export function findMentionedImage(files: readonly SourceFile[]): string | undef
  * Returns a client that leads to no Cassandra node on a foreign basis, if its hosts are those of another database. If
  * its hosts are unknown or local, the nearest database decides.
  */
-export function joinClientToOtherDatabase(client: Client, databases: readonly DeclaredDatabase[]): Client | undefined {
+function joinClientToOtherDatabase(client: Client, databases: readonly DeclaredDatabase[]): Client | undefined {
   const { path } = resolveOrigin(client.span).file
   const hosts = client.contactPoints.map(({ host }) => host).filter(host => !isLocalHost(host))
   const programs =
@@ -110,4 +110,14 @@ export function joinClientToOtherDatabase(client: Client, databases: readonly De
   const [program] = programs
   if (program === undefined || programs.includes(cassandra)) return undefined
   return { ...client, ...onBasis(foreign(program, hosts.length > 0 ? 'command' : 'neighbors')) }
+}
+
+/** Sets aside the clients of other databases. `tied` are those whose contact points lead to a Cassandra node. */
+export function separateForeignClients(
+  all: readonly Client[],
+  tied: ReadonlySet<Client>,
+  databases: readonly DeclaredDatabase[],
+) {
+  const joined = all.map(client => (tied.has(client) ? undefined : joinClientToOtherDatabase(client, databases)))
+  return { clients: all.filter((_, i) => !joined[i]), foreignClients: joined.filter(client => client !== undefined) }
 }

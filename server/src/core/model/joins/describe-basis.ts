@@ -5,7 +5,6 @@
 import { unique } from '../../collections/lists.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Assumption, Basis, ForeignEvidence } from '../../source/basis.ts'
-import { certain } from '../../source/basis.ts'
 import type { NotAnalyzed } from '../../source/not-analyzed.ts'
 import { listOriginFiles } from '../../source/rendered-file.ts'
 import type { Cluster } from '../cluster/cluster.ts'
@@ -23,6 +22,8 @@ export function describeAssumption(assumption: Assumption, file = 'this file'): 
       return `Foretell assumes that ${file} is run as a whole, although it reads like a lesson to paste.`
     case 'shared-script':
       return `Foretell assumes that Apache Cassandra gets ${file}, although it may be for ${assumption.program}.`
+    case 'script-cluster':
+      return `Foretell assumes that ${file} runs on every cluster that it fits. To settle it, list it under \`clusters.NAME.schemas\` in foretell.yaml.`
     case 'uninstalled-template':
       return `Foretell assumes that ${file} is installed as it is, but found no task that does so.`
     case 'replaceable-value':
@@ -40,6 +41,7 @@ export const conditionsByAssumption: { readonly [K in Assumption['kind']]: strin
   'unrun-script': 'if the script is run',
   lesson: 'if the script is run',
   'shared-script': 'if it is for Cassandra',
+  'script-cluster': 'if it is for this cluster',
   'uninstalled-template': 'if the template is installed',
   'replaceable-value': 'unless overridden',
   'nearby-nodes': 'if they are one cluster',
@@ -78,7 +80,9 @@ export function listClusterAssumptions(cluster: Cluster, joins: FileJoins | unde
   return [
     ...listStatedAssumptions(getMembershipBasis(cluster)),
     ...scripts.flatMap(file =>
-      listStatedAssumptions(joins?.getFileBasis(file) ?? certain, listOriginFiles(file)[0]!.path),
+      (joins ? [joins.getFileBasis(file), joins.getAssignmentBasis(file)] : []).flatMap(basis =>
+        listStatedAssumptions(basis, listOriginFiles(file)[0]!.path),
+      ),
     ),
   ]
 }

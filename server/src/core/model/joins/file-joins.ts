@@ -6,10 +6,12 @@ import { type Basis, certain, getBasis, isUsable, likely, open } from '../../sou
 import { getEmbedding, resolveOrigin } from '../../source/rendered-file.ts'
 import { dirName, isInFolder, type SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
+import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import type { Model } from '../build-model.ts'
 import { indexNodesByFile } from '../node/node.ts'
 import { isTestResource } from '../node/node-role.ts'
+import { isSchemaOfAnyCluster } from '../project-config/cluster-config.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
 import { isLesson } from './lessons.ts'
 import { findEditingScript, findOverridingFile } from './replaced-values.ts'
@@ -21,6 +23,8 @@ export interface FileJoins {
   readonly getFileBasis: (file: SourceFile) => Basis
   /** `settings` are the keys of cassandra.yaml that the value at the span is judged with. */
   readonly getValueBasis: (span: Span, settings: readonly string[]) => Basis
+  /** How sure it is that a script runs on the clusters that it was assigned to. */
+  readonly getAssignmentBasis: (script: SourceFile) => Basis
   readonly getKind: (file: SourceFile) => ParsedFile['kind'] | undefined
   /** Checks for a test resource that the user did not ask to check, and that no real deployment uses. */
   readonly isFixture: (path: string) => boolean
@@ -58,14 +62,18 @@ export function createFileJoins(model: Model, files: readonly ParsedFile[], opti
     return new Map([...rendered, ...model.scriptReaders].map(([{ path }, basis]) => [path, basis]))
   })
 
+  const getScriptBasis = (script: ParsedCql): Basis => {
+    const { path } = script.file
+    const config = model.configs.getConfig(path)
+    if (isSchemaOfAnyCluster(config, path) || getUse(config).run.has(path)) return certain
+    if (getUse(config).unrun.has(path)) return likely({ kind: 'unrun-script' })
+    return isLesson(script, getSources()) ? likely({ kind: 'lesson' }) : certain
+  }
+
   const getWorkspaceFileBasis = memoize((parsed: ParsedFile): Basis => {
     const { path } = parsed.file
     if (options.isolated) return certain
-    if (parsed.kind === 'cql') {
-      const { run, unrun } = getUse(model.configs.getConfig(path))
-      if (unrun.has(path)) return likely({ kind: 'unrun-script' })
-      return !run.has(path) && isLesson(parsed, getSources()) ? likely({ kind: 'lesson' }) : certain
-    }
+    if (parsed.kind === 'cql') return getScriptBasis(parsed)
     if (!('template' in parsed && parsed.template) || getDeployedPaths().has(path)) return certain
     const isKnown =
       indexNodesByFile(model.nodes)(path).length > 0 || (parsed.kind === 'cassandra-yaml' && parsed.provisioning)
@@ -91,7 +99,9 @@ export function createFileJoins(model: Model, files: readonly ParsedFile[], opti
     const path = findReplacingFile(resolveOrigin(span), settings)
     return path === undefined ? certain : likely({ kind: 'replaceable-value', path })
   }
-  return { getFileBasis, getValueBasis, getKind, isFixture }
+  const getAssignmentBasis = (script: SourceFile) =>
+    model.guessedSchemas.has(script) ? likely({ kind: 'script-cluster' }) : certain
+  return { getFileBasis, getValueBasis, getAssignmentBasis, getKind, isFixture }
 }
 
 function createFixtureTest({ configs, deployments }: Model, options: JoinOptions): FileJoins['isFixture'] {

@@ -20,6 +20,7 @@ import {
   listAddressedPrograms,
   listNearestPrograms,
 } from './databases.ts'
+import { findKeyspaceCreators } from './keyspace-creators.ts'
 import { listCommands } from './script-commands.ts'
 import { listNamedScripts, listPossibleUsers } from './script-use.ts'
 
@@ -59,7 +60,7 @@ export function joinScriptsToReaders(
   return new Map(
     scripts.flatMap(script => {
       const isDecided = creators.includes(script) || listRecipients(script).length > 0
-      const relatives = isDecided ? [] : findCreators(script, creators).map(creator => own.get(creator)!)
+      const relatives = isDecided ? [] : findKeyspaceCreators(script, creators).map(creator => own.get(creator)!)
       const basis = followKeyspaces(own.get(script)!, relatives, context)
       return basis.kind === 'certain' ? [] : [[script.file, basis] as const]
     }),
@@ -138,16 +139,6 @@ function pointsToCassandra(script: ParsedCql, { nodes, scripts, databases }: Con
   return getLanguageSigns(script.file).otherDatabase?.isKeyspace
     ? namesDatacenter && isOnlySchema
     : namesDatacenter || isOnlySchema
-}
-
-/** Finds the scripts that create the keyspaces that a script names. If it names none, those in its folder. */
-function findCreators(script: ParsedCql, creators: readonly ParsedCql[]): readonly ParsedCql[] {
-  const qualifiers = script.file.text.toLowerCase().matchAll(/\b(?:use|keyspace)\s{1,9}"?(\w+)|\b(\w+)"?\."?[a-z]/g)
-  const names = new Set(Array.from(qualifiers, ([, selected, qualifier]) => selected ?? qualifier))
-  const named = creators.filter(other => listCreatedKeyspaces(other).some(({ text }) => names.has(text.toLowerCase())))
-  const folder = dirName(getCqlSchemaPath(script))
-  const near = (named.length > 0 ? named : creators).filter(other => dirName(getCqlSchemaPath(other)) === folder)
-  return near.length > 0 ? near : named
 }
 
 /** A script goes where its keyspaces are. */

@@ -296,7 +296,7 @@ function buildKeyspace(
     name: toKeyspaceName(draft.name.text),
     nameSpan: draft.nameSpan,
     statement: draft.statement,
-    replication: resolveCompetingDefinitions(replication, draft.statements, draft.statement),
+    replication: resolveCompetingDefinitions(replication, draft.statements, draft.statement, cluster),
     durableWrites: draft.durableWrites,
     tables: [...draft.tables.values()].map(buildTable),
     scripts,

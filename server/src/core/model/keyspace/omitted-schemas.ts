@@ -19,8 +19,8 @@ export function listOmittedSchemas(
     const role = classifySourceCodeFile(file, dirName(configs.getConfig(file.path).file?.path ?? ''))
     return role === 'application' ? [] : { file: file.path, why: `the keyspace statement is in ${role} code` }
   })
-  const competing = keyspaces.flatMap(({ name, statements, statement }) =>
-    findCompetingSchemaFiles(statements, statement).map(file => ({
+  const competing = keyspaces.flatMap(({ name, statements, statement, cluster }) =>
+    findCompetingSchemaFiles(statements, statement, cluster).map(file => ({
       file,
       why: `the replication of keyspace \`${name}\` is unknown because another statement sets it differently`,
     })),

@@ -4,23 +4,27 @@ import { unique } from '../../collections/lists.ts'
 import { formatList } from '../../format/text-format.ts'
 import { redactWireGuardKeysInName } from '../../source/redact-secrets.ts'
 import type { SourceFile } from '../../source/source-file.ts'
+import { dirName } from '../../source/source-file.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { mayHaveExternalNodes } from '../cluster/assemble-cluster.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { countCommonFolders, getNodeCassandraYamlPath } from '../cluster/gather-clusters.ts'
-import type { Node } from '../node/node.ts'
 import { isTestResource } from '../node/node-role.ts'
 import { isSnapshotNode } from '../observed/cluster-membership.ts'
+import { isSchemaOfAnyCluster } from '../project-config/cluster-config.ts'
+import type { ProjectConfig } from '../project-config/project-config.ts'
 import { listSchemaDatacenters, sortSchemasByExecutionOrder } from './gather-keyspaces.ts'
+import type { ClusterOutline } from './schema-fit.ts'
 import {
   filterClustersByDatacenters,
-  matchSchemaToClusters,
   namesCustomDatacenter,
   profileClusterForSchemas,
   type SchemaMatchCluster,
   schemaNeedsSeveralNodes,
 } from './schema-fit.ts'
+import { areUnrelated, createSchemaMatcher } from './schema-matcher.ts'
+import type { SchemaEvidence } from './schema-precedence.ts'
 import {
   type CqlSchemaCandidate,
   findSupersededSchemas,
@@ -43,54 +47,58 @@ export interface SchemaClusterAssignment {
   /** Schemas that are checked without a cluster. */
   readonly standaloneSchemas: readonly ParsedCql[]
   readonly unassignedKeyspaces: readonly UnassignedKeyspace[]
+  /** The scripts that went to unrelated clusters, because nothing says which one they are for. */
+  readonly guessed: readonly SourceFile[]
   readonly omitted: readonly { readonly file: string; readonly why: string }[]
   /** For a schema that applies to several clusters, the indexes of those whose findings in it are reported. */
   readonly reportingClusters: ReadonlyMap<SourceFile, readonly number[]>
 }
 
-/** For each schema, its clusters, each with whether the match is a guess. */
-type SchemaMatches = Map<ParsedCql, Map<SchemaMatchCluster, boolean>>
+/** For each schema, its clusters, each with what ties it to them. */
+type SchemaMatches = Map<ParsedCql, Map<SchemaMatchCluster, SchemaEvidence>>
 
-/**
- * Assigns each schema to the clusters that it applies to. `configFolder` is the folder of the governing foretell.yaml.
- */
+/** Assigns each schema to the clusters that it applies to. `users` are the files that can run a script. */
 export function assignSchemas(
   files: readonly ParsedFile[],
-  nodesByCluster: readonly (readonly Node[])[],
-  configFolder: string,
+  outlines: readonly ClusterOutline[],
+  config: ProjectConfig,
+  users: readonly SourceFile[],
 ): SchemaClusterAssignment {
   const schemas = files.filter((file): file is ParsedCql => file.kind === 'cql')
   const clusters =
     schemas.length === 0
       ? []
-      : nodesByCluster.map((nodes, i) => profileClusterForSchemas(nodes, i, mayHaveExternalNodes(nodes)))
+      : outlines.map((outline, i) => profileClusterForSchemas(outline, i, mayHaveExternalNodes(outline.nodes)))
   const matches: SchemaMatches = new Map(schemas.map(schema => [schema, new Map()]))
   /** The reason why each schema is omitted, unless it simply fits no cluster. */
   const reasons = new Map<ParsedCql, string>()
-  for (const schema of schemas) {
-    const reason = explainExclusion(schema, schemas, clusters, configFolder)
+  const matcher = createSchemaMatcher(schemas, clusters, users)
+  const eligible = schemas.filter(schema => {
+    const reason = explainExclusion(schema, schemas, clusters, config)
     if (reason !== undefined) reasons.set(schema, reason)
-    else {
-      const fit = matchSchemaToClusters(schema, clusters)
-      const fitting = fit.clusters.filter(cluster => clusters.length === 1 || !isUnknownToSnapshot(schema, cluster))
-      for (const cluster of fitting) matches.get(schema)!.set(cluster, fit.isGuess)
-      if (fitting.length === 0 && fit.clusters.length > 0)
-        reasons.set(schema, 'the running cluster that it fits has none of its keyspaces')
-    }
+    return reason === undefined
+  })
+  const [creators, followers] = [eligible.filter(leadsOthers), eligible.filter(schema => !leadsOthers(schema))]
+  for (const schema of creators) {
+    const fit = [...matcher.match(schema)]
+    const fitting = fit.filter(([cluster]) => clusters.length === 1 || !isUnknownToSnapshot(schema, cluster))
+    matches.set(schema, new Map(fitting))
+    if (fitting.length === 0 && fit.length > 0)
+      reasons.set(schema, 'the running cluster that it fits has none of its keyspaces')
   }
-  const eligible = schemas.filter(schema => !reasons.has(schema))
-  shareBeyondSingleNodes(eligible, clusters, matches)
+  shareBeyondSingleNodes(creators, clusters, matches)
   for (const cluster of clusters) dropSuperseded(cluster, matches, reasons)
-  followCreatingFiles(
-    eligible.filter(schema => !reasons.has(schema)),
-    matches,
+  const placed = new Map(
+    creators.flatMap(schema => (reasons.has(schema) ? [] : [[schema, [...matches.get(schema)!.keys()]]])),
   )
+  for (const schema of followers) matches.set(schema, matcher.follow(schema, placed))
 
   const unmatched = schemas.filter(schema => matches.get(schema)!.size === 0)
   const misfits = unmatched.filter(schema => !reasons.has(schema))
-  for (const [schema, reason] of findSupersededSchemas(misfits.map(schema => ({ schema, isGuess: false }))))
+  for (const [schema, reason] of findSupersededSchemas(misfits.map(schema => ({ schema, evidence: 'identified' }))))
     reasons.set(schema, reason)
   return {
+    guessed: listGuessedSchemas(matches),
     schemasByCluster: new Map(
       clusters.map(cluster => [cluster.index, listCandidates(cluster, matches).map(candidate => candidate.schema)]),
     ),
@@ -120,10 +128,12 @@ export function mergeSchemaAssignments(
 ): {
   readonly unassignedKeyspaces: readonly UnassignedKeyspace[]
   readonly omittedSchemas: SchemaClusterAssignment['omitted']
+  readonly guessedSchemas: ReadonlySet<SourceFile>
   readonly reportingClusters: ReadonlyMap<SourceFile, readonly Cluster[]>
 } {
   return {
     unassignedKeyspaces: parts.flatMap(({ assignment }) => assignment.unassignedKeyspaces),
+    guessedSchemas: new Set(parts.flatMap(({ assignment }) => assignment.guessed)),
     omittedSchemas: parts.flatMap(({ assignment }) => assignment.omitted),
     reportingClusters: new Map(
       parts.flatMap(({ assignment, clusters }) =>
@@ -131,6 +141,16 @@ export function mergeSchemaAssignments(
       ),
     ),
   }
+}
+
+/** Any other script goes where the keyspaces that it uses are. */
+const leadsOthers = (schema: ParsedCql): boolean =>
+  listCreatedKeyspaces(schema).length > 0 || rankSchemaSource(schema) > 1
+
+function listGuessedSchemas(matches: SchemaMatches): readonly SourceFile[] {
+  return [...matches].flatMap(([{ file }, matched]) =>
+    areUnrelated([...matched.keys()].filter(cluster => matched.get(cluster) === 'guess')) ? file : [],
+  )
 }
 
 const definesKeyspace = (schema: ParsedCql): boolean =>
@@ -146,7 +166,7 @@ function isUnknownToSnapshot(schema: ParsedCql, { nodes }: SchemaMatchCluster): 
 
 function listCandidates(cluster: SchemaMatchCluster, matches: SchemaMatches): readonly CqlSchemaCandidate[] {
   return [...matches].flatMap(([schema, matched]) =>
-    matched.has(cluster) ? { schema, isGuess: matched.get(cluster)! } : [],
+    matched.has(cluster) ? { schema, evidence: matched.get(cluster)! } : [],
   )
 }
 
@@ -154,9 +174,10 @@ function explainExclusion(
   schema: ParsedCql,
   schemas: readonly ParsedCql[],
   clusters: readonly SchemaMatchCluster[],
-  configFolder: string,
+  config: ProjectConfig,
 ): string | undefined {
-  if (isTestResource(schema.file.path, configFolder)) return 'the schema is a test resource'
+  if (isSchemaOfAnyCluster(config, getCqlSchemaPath(schema))) return undefined
+  if (isTestResource(schema.file.path, dirName(config.file?.path ?? ''))) return 'the schema is a test resource'
   if (clusters.length !== 1 || rankSchemaSource(schema) > 0) return undefined
   // A script far from the only cluster that repeats a keyspace of a closer script is intended for some other cluster.
   const getProximity = ({ file }: ParsedCql) =>
@@ -189,7 +210,7 @@ function shareBeyondSingleNodes(
     cluster =>
       cluster.nodes.length > 1 &&
       listCandidates(cluster, matches).every(
-        ({ schema, isGuess }) => isGuess || listCreatedKeyspaces(schema).length === 0,
+        ({ schema, evidence }) => evidence === 'guess' || listCreatedKeyspaces(schema).length === 0,
       ),
   )
   for (const schema of schemas) {
@@ -197,6 +218,7 @@ function shareBeyondSingleNodes(
     const [onlyCluster] = matched.keys()
     if (
       matched.size !== 1 ||
+      matched.get(onlyCluster!) === 'stated' ||
       onlyCluster!.nodes.length > 1 ||
       onlyCluster!.mayHaveOtherNodes ||
       !schemaNeedsSeveralNodes(schema)
@@ -204,7 +226,7 @@ function shareBeyondSingleNodes(
       continue
     const larger = filterClustersByDatacenters(schema, withoutSchema)
     if (larger.length > 0 && filterClustersByDatacenters(schema, [onlyCluster!]).length === 0) matched.clear()
-    for (const cluster of larger) matched.set(cluster, true)
+    for (const cluster of larger) matched.set(cluster, 'guess')
   }
 }
 
@@ -219,33 +241,12 @@ function dropSuperseded(cluster: SchemaMatchCluster, matches: SchemaMatches, rea
 }
 
 /**
- * Assigns a migration that only alters keyspaces to the clusters in which they are created, unless its own datacenter
- * names are stronger evidence.
- */
-function followCreatingFiles(schemas: readonly ParsedCql[], matches: SchemaMatches): void {
-  for (const schema of schemas) {
-    const matched = matches.get(schema)!
-    const altered = new Set(listAlteredKeyspaces(schema).map(({ text }) => text))
-    const isUndecided = [...matched.values()].every(isGuess => isGuess)
-    if (altered.size === 0 || !isUndecided || listCreatedKeyspaces(schema).length > 0 || rankSchemaSource(schema) > 1)
-      continue
-    const creators = schemas.filter(other => listCreatedKeyspaces(other).some(({ text }) => altered.has(text)))
-    const clusters = new Set(creators.flatMap(creator => [...matches.get(creator)!.keys()]))
-    // A migration that fits no cluster is treated as a mistake only if there is just one cluster that it can be
-    // intended for.
-    if (creators.length === 0 || (matched.size === 0 && clusters.size > 1)) continue
-    const followed = [...clusters].filter(cluster => matched.size === 0 || matched.has(cluster))
-    matches.set(schema, new Map(followed.map(cluster => [cluster, true])))
-  }
-}
-
-/**
  * Chooses the clusters whose findings in a shared schema are reported. The main cluster is the production one, or else
  * the largest. Other clusters count only if the schema names their datacenters and they are not for development.
  */
 function chooseReportingClusters(
   schema: ParsedCql,
-  matched: ReadonlyMap<SchemaMatchCluster, boolean>,
+  matched: ReadonlyMap<SchemaMatchCluster, SchemaEvidence>,
 ): readonly number[] {
   const getPriority = ({ environment }: SchemaMatchCluster) =>
     Number(environment === 'production') - Number(environment === 'development')
@@ -253,7 +254,10 @@ function chooseReportingClusters(
     (a, b) => getPriority(b) - getPriority(a) || b.nodes.length - a.nodes.length,
   )
   const identified = others.filter(
-    ({ environment, nodes }) => namesCustomDatacenter(schema) && environment !== 'development' && nodes.length > 1,
+    cluster =>
+      (namesCustomDatacenter(schema) || ['stated', 'run'].includes(matched.get(cluster)!)) &&
+      cluster.environment !== 'development' &&
+      cluster.nodes.length > 1,
   )
   return [main!, ...identified].map(({ index }) => index)
 }

@@ -8,11 +8,13 @@ import { knownValue } from '../../source/fact.ts'
 import { getEmbedding } from '../../source/rendered-file.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { findCqlProperty, readReplication } from '../../validation/cql/replication-map.ts'
+import type { Client } from '../client/client.ts'
 import { countCommonFolders, getNodeCassandraYamlPath } from '../cluster/gather-clusters.ts'
+import type { Environment } from '../joins/cluster-names.ts'
+import { detectEnvironment } from '../joins/cluster-names.ts'
 import type { Node } from '../node/node.ts'
+import type { ProjectConfig } from '../project-config/project-config.ts'
 import { listSchemaDatacenters } from './gather-keyspaces.ts'
-
-type Environment = 'development' | 'staging' | 'production'
 
 /**
  * The properties of a cluster that schemas are matched against. The cluster itself is assembled later, from its nodes
@@ -20,7 +22,12 @@ type Environment = 'development' | 'staging' | 'production'
  */
 export interface SchemaMatchCluster {
   readonly index: number
+  /** The name without the folder that tells namesakes apart. */
+  readonly name: string
   readonly nodes: readonly Node[]
+  /** The clients whose contact points lead to it. */
+  readonly clients: readonly Client[]
+  readonly config: ProjectConfig
   readonly datacenters: ReadonlySet<string>
   readonly hasUnknownDatacenter: boolean
   /** Some seed is not a node of the cluster, so there can be more datacenters. */
@@ -34,30 +41,27 @@ export interface SchemaClusterMatch {
   readonly isGuess: boolean
 }
 
+export type ClusterOutline = Pick<SchemaMatchCluster, 'name' | 'nodes' | 'clients' | 'config'>
+
 export function profileClusterForSchemas(
-  nodes: readonly Node[],
+  outline: ClusterOutline,
   index: number,
   mayHaveOtherNodes: boolean,
 ): SchemaMatchCluster {
+  const { nodes } = outline
   const datacenters = nodes.map(node => knownValue(node.location.datacenter))
   const namedEnvironment = detectEnvironment(
     `${getNodeCassandraYamlPath(nodes[0]!)} ${knownValue(nodes[0]!.clusterName) ?? ''}`,
   )
   return {
+    ...outline,
+    name: outline.name.split(' (', 1)[0]!,
     index,
-    nodes,
     datacenters: new Set(datacenters.filter(name => name !== undefined)),
     hasUnknownDatacenter: datacenters.includes(undefined),
     mayHaveOtherNodes,
     environment: namedEnvironment ?? (nodes.length === 1 && !mayHaveOtherNodes ? 'development' : undefined),
   }
-}
-
-function detectEnvironment(name: string): Environment | undefined {
-  const words = new Set(name.toLowerCase().split(/[^a-z]+/))
-  if (words.has('prod') || words.has('production')) return 'production'
-  if (words.has('staging') || words.has('stage')) return 'staging'
-  return ['dev', 'development', 'local', 'ci'].some(word => words.has(word)) ? 'development' : undefined
 }
 
 /** Finds the clusters that a schema fits. The list of clusters is empty if it fits none. */
@@ -88,7 +92,10 @@ export function namesCustomDatacenter(schema: ParsedCql): boolean {
 }
 
 /** Finds the clusters that share the most leading folders with the schema, or all clusters if none shares any. */
-function findNearest({ file }: ParsedCql, clusters: readonly SchemaMatchCluster[]): readonly SchemaMatchCluster[] {
+export function findNearest(
+  { file }: ParsedCql,
+  clusters: readonly SchemaMatchCluster[],
+): readonly SchemaMatchCluster[] {
   const depths = clusters.map(({ nodes }) =>
     nodes.reduce((max, node) => Math.max(max, countCommonFolders(file.path, getNodeCassandraYamlPath(node))), 0),
   )

@@ -13,8 +13,12 @@ import type { CqlName, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 
 export interface CqlSchemaCandidate {
   readonly schema: ParsedCql
-  readonly isGuess: boolean
+  readonly evidence: SchemaEvidence
 }
+
+/** What ties a schema to a cluster, from the strongest to the weakest. */
+export const schemaEvidence = ['stated', 'run', 'environment', 'identified', 'guess', 'misfit'] as const
+export type SchemaEvidence = (typeof schemaEvidence)[number]
 
 /** Lists the keyspaces that a file creates, excluding system keyspaces. */
 export const listCreatedKeyspaces = memoize(({ statements }: ParsedCql): readonly CqlName[] =>
@@ -41,9 +45,10 @@ export function rankSchemaSource({ file }: ParsedCql): number {
   return file.path.toLowerCase().endsWith('.txt') ? 1 : 0
 }
 
-function rank({ schema, isGuess }: CqlSchemaCandidate): number {
+function rank({ schema, evidence }: CqlSchemaCandidate): number {
+  if (evidence === 'stated') return -1
   const isEmbedded = getEmbedding(schema.file) !== undefined
-  return 2 * rankSchemaSource(schema) + Number(isGuess && !isEmbedded)
+  return schemaEvidence.length * rankSchemaSource(schema) + (isEmbedded ? 0 : schemaEvidence.indexOf(evidence))
 }
 
 /** Finds the schemas of one cluster that are superseded by another schema, each with the reason. */

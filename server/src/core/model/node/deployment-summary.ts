@@ -35,6 +35,8 @@ const summarize = memoize((deployment: Deployment) => {
     nonNodeNames: nonNodes.map(({ name }) => name),
     sharedHostNames: listSharedHostNames(deployment),
     paths: unique(listDeploymentPaths(deployment)),
+    /** The files in which something was not analyzed. */
+    gapPaths: unique((deployment.notAnalyzed ?? []).map(({ file }) => file)),
   } satisfies PlainValues
 })
 

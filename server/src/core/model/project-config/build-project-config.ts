@@ -1,10 +1,12 @@
 /** Converts the validated values of foretell.yaml into a project config, with normalized units and source spans. */
+
 import { type CassandraVersion, parseCassandraVersion } from '../../catalog/cassandra-version.ts'
 import { dirName, joinPath, type SourceFile } from '../../source/source-file.ts'
 import { type Located, located, type Span } from '../../source/span.ts'
 import type { ForetellYaml } from './foretell-yaml-schema.ts'
 import { parseConfigDuration, parseConfigRate, parseConfigSize } from './foretell-yaml-values.ts'
 import type {
+  ClusterConfig,
   DatacenterProjectConfig,
   LinkConfig,
   NodeConfig,
@@ -29,13 +31,8 @@ export function buildProjectConfig(yaml: ForetellYaml, spans: SpanLookup): Omit<
     ...optionalField('upgradeTo', parseOptionalVersion(yaml.upgradeTo)),
     ...optionalField('java', yaml.java),
     ...optionalField('wireguardTools', yaml.wireguardTools?.toString()),
-    clusters: new Map(
-      Object.entries(yaml.clusters ?? {}).map(([name, cluster]) => [
-        name,
-        { ...optionalField('release', parseOptionalVersion(cluster.cassandra)), span: getKeySpan('clusters', name) },
-      ]),
-    ),
-    datacenters: readDatacenters(yaml, spans),
+    clusters: readClusters(yaml, spans),
+    ...readScopedEntries(yaml, spans),
     nodes: readNodes(yaml, spans),
     layout: yaml.layout ?? [],
     exclude: yaml.exclude ?? [],
@@ -45,11 +42,9 @@ export function buildProjectConfig(yaml: ForetellYaml, spans: SpanLookup): Omit<
     ),
     ...optionalField('localRoundTripMillis', parseOptional(network.localRoundTrip, parseConfigDuration)),
     links: readLinks(yaml, spans),
-    workloads: readWorkloads(yaml, spans),
     ...optionalField('longestOutageMillis', parseLocatedDuration(yaml.longestOutage, getValueSpan('longestOutage'))),
     ...readRepair(yaml, spans),
     keysWithoutEffect: listKeysWithoutEffect(yaml, spans),
-    assertions: (yaml.assertions ?? []).map((text, i) => located(text, getValueSpan('assertions', i))),
     rules: new Map(
       Object.entries(yaml.rules ?? {}).map(([id, severity]) => [
         id,
@@ -65,6 +60,39 @@ export function buildProjectConfig(yaml: ForetellYaml, spans: SpanLookup): Omit<
     })),
     files: listReferencedFiles(yaml, spans),
   }
+}
+
+/** Reads the keys that can stand at the top level and under a cluster. */
+function readScopedEntries(
+  yaml: ForetellYaml,
+  spans: SpanLookup,
+): Pick<ClusterConfig, 'datacenters' | 'workloads' | 'assertions'> {
+  return {
+    datacenters: readDatacenters(yaml, spans),
+    workloads: readWorkloads(yaml, spans),
+    assertions: (yaml.assertions ?? []).map((text, i) => located(text, spans.getValueSpan('assertions', i))),
+  }
+}
+
+function readClusters(
+  { clusters = {} }: ForetellYaml,
+  { file, getKeySpan, getValueSpan }: SpanLookup,
+): ProjectConfig['clusters'] {
+  return new Map(
+    Object.entries(clusters).map(([name, { schemas = [], ...cluster }]): [string, ClusterConfig] => [
+      name,
+      {
+        ...optionalField('release', parseOptionalVersion(cluster.cassandra)),
+        schemas: schemas.map((pattern, i) => located(pattern, getValueSpan('clusters', name, 'schemas', i))),
+        ...readScopedEntries(cluster, {
+          file,
+          getKeySpan: (...path) => getKeySpan('clusters', name, ...path),
+          getValueSpan: (...path) => getValueSpan('clusters', name, ...path),
+        }),
+        span: getKeySpan('clusters', name),
+      },
+    ]),
+  )
 }
 
 function parseOptionalVersion(value: string | number | undefined): CassandraVersion | undefined {

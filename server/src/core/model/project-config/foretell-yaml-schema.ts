@@ -197,6 +197,26 @@ const workload = z.strictObject(
   'a mapping of workload settings',
 )
 
+const cluster = z.strictObject(
+  {
+    cassandra: z.optional(cassandraVersion),
+    schemas: optional(
+      patterns(),
+      'The CQL scripts that run on this cluster: files, folders or glob patterns, relative to this file.',
+    ),
+    datacenters: optional(
+      recordByName(datacenter),
+      'Facts about the datacenters of this cluster alone. Each replaces the same top-level fact.',
+    ),
+    workloads: optional(
+      z.array(workload, 'a list of workloads'),
+      'The workloads of this cluster alone. They replace the top-level workloads of the same keyspace.',
+    ),
+    assertions: optional(stringList, 'Assertions about this cluster alone, in addition to the top-level ones.'),
+  },
+  'a mapping of cluster settings',
+)
+
 const suppression = z.strictObject(
   {
     rule: text.check(describe('A rule id, or a group of rules such as `seeds/*`.')),
@@ -224,7 +244,7 @@ export const foretellYamlSchema = z.strictObject(
     java: optional(positiveInteger, 'The major version of Java, such as 11.'),
     wireguardTools: z.optional(toolsVersion),
     clusters: optional(
-      recordByName(z.strictObject({ cassandra: z.optional(cassandraVersion) }, 'a mapping of cluster settings')),
+      recordByName(cluster),
       'Facts about each cluster that its configuration files do not contain, by cluster_name.',
     ),
     datacenters: optional(

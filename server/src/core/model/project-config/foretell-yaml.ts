@@ -53,7 +53,7 @@ export function readForetellYaml(parsed: ParsedForetellYaml): ProjectConfig {
   const getValueSpan = (...path: YamlPath): Span => spans.values.get(toPathKey(toSourcePath(path))) ?? fileSpan
   const getKeySpan = (...path: YamlPath): Span => spans.keys.get(toPathKey(toSourcePath(path))) ?? getValueSpan(...path)
   const config = buildProjectConfig(accepted, { file: parsed.file, getValueSpan, getKeySpan })
-  for (const assertion of config.assertions) {
+  for (const assertion of [config, ...config.clusters.values()].flatMap(({ assertions }) => assertions)) {
     const result = parseAssertion(assertion)
     if (result.kind === 'unreadable')
       problems.push({
@@ -119,7 +119,7 @@ function toPlainValue(
 }
 
 function toPlainScalar(node: YamlScalar, path: YamlPath): PlainValue {
-  const isLevel = /^workloads\.(?:read|write|serial)$/.test(toDottedKey(path))
+  const isLevel = /(?:^|\.)workloads\.(?:read|write|serial)$/.test(toDottedKey(path))
   if (isLevel && node.text !== 'null' && /^[a-z_]+$/i.test(node.text)) return node.text.toUpperCase()
   if (node.style !== 'plain') return node.text
   if (/^(?:~|null|Null|NULL|)$/.test(node.text)) return null

@@ -108,6 +108,13 @@ export interface ProjectConfigSchemaProblem {
 
 export type ProjectConfigProblem = ProjectConfigSchemaProblem | YamlProblem | MergeConflict
 
+/** The entry of one cluster. */
+export interface ClusterConfig extends Pick<ProjectConfig, 'release' | 'datacenters' | 'workloads' | 'assertions'> {
+  /** Path patterns of the CQL scripts that run on the cluster, relative to the folder of foretell.yaml. */
+  readonly schemas: readonly Located<string>[]
+  readonly span: Span
+}
+
 /** The contents of a foretell.yaml. `problems` holds the errors in the file itself (`syntax/foretell-unreadable`). */
 export interface ProjectConfig {
   readonly file: SourceFile | undefined
@@ -115,7 +122,9 @@ export interface ProjectConfig {
   readonly upgradeTo?: CassandraVersion
   readonly java?: number
   readonly wireguardTools?: string
-  readonly clusters: ReadonlyMap<string, { readonly release?: CassandraVersion; readonly span: Span }>
+  readonly clusters: ReadonlyMap<string, ClusterConfig>
+  /** Set in the config of one cluster (`getClusterConfig`): the entry that is merged into it. */
+  readonly own?: ClusterConfig
   readonly datacenters: ReadonlyMap<string, DatacenterProjectConfig>
   readonly nodes: ReadonlyMap<string, NodeConfig>
   readonly layout: readonly string[]

@@ -10,11 +10,15 @@ import { unique } from '../../collections/lists.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { missingEntity } from '../../model/entity.ts'
+import { getCqlSchemaPath } from '../../model/keyspace/schema-precedence.ts'
 import { parseAssertion } from '../../model/project-config/assertion.ts'
+import { hasScopedEntries, isStatedSchema } from '../../model/project-config/cluster-config.ts'
 import type { ProjectConfig } from '../../model/project-config/project-config.ts'
+import type { ProjectSubject } from '../../model/project-subject.ts'
 import { getSpanText } from '../../source/span.ts'
 import { findClosestName, findIntendedName } from '../../strings/closest-name.ts'
 import { removeDigits } from '../../strings/trim.ts'
+import type { Violation } from '../rule.ts'
 import { defineRule, type Fix } from '../rule.ts'
 
 export default defineRule({
@@ -74,6 +78,7 @@ assertions:
 `,
   *check({ config, clusters }) {
     if (clusters.length === 0) return
+    yield* checkClusterEntries({ config, clusters })
     const reported = new Set<string>()
     const references = [
       ...listAssertionReferences(config).map(entity => ({ entity, isInAssertion: true })),
@@ -109,7 +114,36 @@ assertions:
   },
 })
 
-function createRenameFixes({ name, span }: AssertedEntity, suggestion: string): readonly Fix[] {
+/** Reports the entry of a cluster that does not exist, and a pattern under `schemas` that matches no script. */
+function* checkClusterEntries({ config, clusters }: ProjectSubject): Generator<Violation> {
+  const names = clusters.map(({ name }) => name)
+  for (const [name, own] of config.clusters) {
+    if (!hasScopedEntries(own) || clusters.some(cluster => cluster.config.own === own)) continue
+    const suggestion = findClosestName(name, names)
+    yield {
+      span: own.span,
+      headline: `There is no cluster "${name}", so its entries are not checked`,
+      help:
+        suggestion === undefined
+          ? 'Use a name that `foretell nodes` lists'
+          : `If you mean "${suggestion}", correct the name`,
+      effect: own.assertions.length > 0 ? 'breaks-promise' : 'breaks-later',
+      fixes: () => (suggestion === undefined ? [] : createRenameFixes({ name, span: own.span }, suggestion)),
+    }
+  }
+  const paths = clusters.flatMap(({ schemas }) => schemas.map(getCqlSchemaPath))
+  for (const pattern of config.own?.schemas ?? [])
+    if (!paths.some(path => isStatedSchema(config, { schemas: [pattern] }, path)))
+      yield {
+        span: pattern.span,
+        headline: `No CQL script matches "${pattern.value}"`,
+        help: 'Write the path from the folder of foretell.yaml',
+        effect: 'breaks-later',
+        entities: [clusters[0]!],
+      }
+}
+
+function createRenameFixes({ name, span }: Pick<AssertedEntity, 'name' | 'span'>, suggestion: string): readonly Fix[] {
   const text = getSpanText(span)
   if (text !== name && text !== `"${name}"`) return []
   const newText = text === name ? suggestion : `"${suggestion}"`

@@ -18,8 +18,7 @@ export default defineRule({
   versions: 'all',
   title: 'replace_address on an existing node',
   description:
-    'Reports `-Dcassandra.replace_address` in the JVM options of a node that has already joined the cluster. The ' +
-    'rule checks only nodes that the edit changes.',
+    'Reports an edit that gives `-Dcassandra.replace_address` to a node that has already joined the cluster.',
   rationale:
     'A node that has already joined the cluster will not start with `-Dcassandra.replace_address`. This option is ' +
     'only for the first start of an empty replacement node.',
@@ -48,6 +47,7 @@ export default defineRule({
     for (const { before, after } of nodes) {
       const property = before === after ? undefined : getJvmFacts(after).properties.get(propertyName)
       if (!property || property.value === '' || property.placeholder) continue
+      if (getJvmFacts(before).properties.get(propertyName)?.value === property.value) continue
       yield {
         span: property.span,
         headline: text`${describeNodeCapitalized(after)} will not start, because its JVM options contain -D${propertyName}=${property.value}`,

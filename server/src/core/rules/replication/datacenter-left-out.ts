@@ -8,7 +8,7 @@ import { getReplicationFactors } from '../../model/keyspace/replication-factors.
 import { createSpan } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
 import { adviseOnUnknownDatacenters, listUnknownDatacenters } from '../shared/replica-advice.ts'
-import { findReplicationMap, listClientFacingDatacenters } from '../shared/replication-maps.ts'
+import { findReplicationMap, listClientFacingDatacenters, listKeyspacesKeptOut } from '../shared/replication-maps.ts'
 import { supersededByLocationName } from '../shared/supersessions.ts'
 import { formatDatacenters } from '../shared/workload-findings.ts'
 
@@ -83,6 +83,7 @@ CREATE KEYSPACE shop WITH replication =
     const missing = operational
       .filter(datacenter => (factors.get(datacenter.name)?.total ?? 0) === 0)
       .filter(({ nodes }) => !nodes[0]?.deployed?.operator?.requestedReplication?.value.has(name))
+      .filter(datacenter => listKeyspacesKeptOut(datacenter).length < 2)
     const replicated = operational.filter(datacenter => (factors.get(datacenter.name)?.total ?? 0) > 0)
     if (missing.length === 0 || replicated.length === 0) return
     const names = missing.map(datacenter => datacenter.name as string)
@@ -107,6 +108,7 @@ CREATE KEYSPACE shop WITH replication =
         const lastEntry = findReplicationMap(keyspace)?.entries.at(-1)
         if (
           !lastEntry ||
+          missing.some(datacenter => listKeyspacesKeptOut(datacenter).length > 0) ||
           missing.some(datacenter =>
             findReplicationMap(keyspace)!.entries.some(({ key }) => key.text === datacenter.name),
           )

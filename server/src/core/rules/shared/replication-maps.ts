@@ -2,9 +2,12 @@
  * Shared message and fix helpers of the replication rules: formatting and finding replication maps, and selecting the
  * datacenters to check.
  */
+
+import { memoize } from '../../cache/memoize.ts'
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import type { Cluster, Datacenter, Keyspace } from '../../model/cluster/cluster.ts'
 import { findReplicationStatement } from '../../model/keyspace/keyspace-validation.ts'
+import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import type { CqlMap } from '../../syntax/cql/syntax-tree.ts'
 import { findCqlProperty } from '../../validation/cql/replication-map.ts'
 
@@ -37,6 +40,15 @@ export function listClientFacingDatacenters(cluster: Cluster): readonly Datacent
     return nodes.length > 0 && isOperational && config?.state === undefined
   })
 }
+
+/** Lists the users' keyspaces that leave out a datacenter, if it holds others. That is a choice, as for analytics. */
+export const listKeyspacesKeptOut = memoize(({ cluster, name }: Datacenter): readonly Keyspace[] => {
+  const own = cluster.keyspaces.filter(
+    keyspace => !keyspace.isSystem && keyspace.replication.kind === 'network-topology',
+  )
+  const keptOut = own.filter(keyspace => !getReplicationFactors(keyspace)?.get(name)?.total)
+  return keptOut.length < own.length ? keptOut : []
+})
 
 /** Finds a datacenter's entry in the map that set the keyspace's replication. */
 export function findReplicationMapEntry(keyspace: Keyspace, name: string) {

@@ -6,26 +6,18 @@ import type { Failure } from '../../analysis/network/reachability.ts'
 import type { ClusterTopology, RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { unique } from '../../collections/lists.ts'
 import { type Cluster, isClusterComplete } from '../../model/cluster/cluster.ts'
-import type { FileJoins } from '../../model/joins/file-joins.ts'
 import { authKeyspaceName, findLoginWorkload } from '../../model/keyspace/logins.ts'
-import type { UnassignedKeyspace } from '../../model/keyspace/schema-assignment.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
-import { indexNodesByFile } from '../../model/node/node.ts'
 import { findKeyspaceListProblem, type KeyspaceListProblem } from '../../model/observed/keyspace-evidence.ts'
 import { knownValue } from '../../source/fact.ts'
-import {
-  type Aspect,
-  type Coverage,
-  listGapsAffecting,
-  type NotAnalyzed,
-  outageAspects,
-} from '../../source/not-analyzed.ts'
+import { type Aspect, listGapsAffecting, type NotAnalyzed } from '../../source/not-analyzed.ts'
 import type { SimulatedFailure } from '../assessment/simulated-failure.ts'
 import type { ExpectedRequests, UnresolvedName } from '../requests/expected-requests.ts'
 import type { RequestSelection } from '../requests/select-requests.ts'
 import type { ExpectedRequest } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import { listClusterGaps, type WorkspaceContext } from './cluster-gaps.ts'
 import { listSplitDoubts, type NetworkDoubt } from './network-doubts.ts'
 
 export type Doubt =
@@ -41,13 +33,7 @@ export type Doubt =
   | { readonly reason: 'unknown-zones'; readonly nodes: readonly string[] }
   | { readonly reason: 'no-request' | 'no-replicas' | 'unknown-strategy' }
 
-/** The parts of a workspace that may concern any of its clusters. */
-export interface WorkspaceContext {
-  readonly coverage: Coverage
-  readonly unassignedKeyspaces: readonly UnassignedKeyspace[]
-  readonly clusters: readonly Cluster[]
-  readonly joins?: FileJoins
-}
+export type { WorkspaceContext }
 
 export function listDoubts(
   scenario: Scenario,
@@ -55,14 +41,7 @@ export function listDoubts(
   workspace: WorkspaceContext,
 ): readonly Doubt[] {
   const { cluster, snapshot } = scenario
-  const { coverage } = workspace
-  const entries = [
-    ...listGapsAffecting(coverage, outageAspects).filter(({ kind }) => kind !== 'client' || !selection.levels),
-    // The cassandra.yaml of another database makes a node, whose own cluster is in doubt.
-    ...coverage.notAnalyzed.flatMap(({ otherDatabase, ...entry }) =>
-      otherDatabase && indexNodesByFile(cluster.nodes)(entry.file).length > 0 ? entry : [],
-    ),
-  ]
+  const entries = listClusterGaps(cluster, workspace).filter(({ kind }) => kind !== 'client' || !selection.levels)
   const names = snapshot ? listMissingDatacenters(cluster) : []
   const doubts: readonly (Doubt | false)[] = [
     ...listSplitDoubts(cluster, expected.requests),
@@ -95,6 +74,7 @@ function listKeyspaceDoubts(
       skippedKeyspaces.has(name) ||
       unassigned.some(keyspace => keyspace.name === name) ||
       (!cluster.clients.some(({ keyspace }) => knownValue(keyspace) === name) &&
+        !cluster.config.own?.workloads.some(({ keyspace }) => keyspace === name) &&
         clusters.some(other => other.name !== cluster.name && has(other, name))))
   const problem = assumedKeyspaces.size === 0 ? findKeyspaceListProblem(cluster) : undefined
   return [

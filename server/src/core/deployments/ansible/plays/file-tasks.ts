@@ -32,7 +32,7 @@ import {
 } from './target-file.ts'
 import { isKnownPath, iterateTask, renderPath, type TaskIteration, withGaps } from './task-iterations.ts'
 import { type AnsibleTask, installsCassandra } from './tasks.ts'
-import { findFilesChangedByTask, listSuspectArguments } from './unmodeled-tasks.ts'
+import { deletesFiles, findFilesChangedByTask, listSuspectArguments } from './unmodeled-tasks.ts'
 
 type HostFiles = ReadonlyMap<string, AnsibleHostFile>
 
@@ -67,7 +67,7 @@ export function runFileTask(task: AnsibleTask, scope: TaskScope, targets: readon
     )
     for (const [name, file] of changed) run.files.set(target.host, files.set(name, file))
     run.gaps.push(...gaps)
-    if (play && changed.size + gaps.length > 0) run.writingPlays.add(play)
+    if (play && changed.size + gaps.length > 0 && !deletesFiles(task)) run.writingPlays.add(play)
   }
 }
 
@@ -105,7 +105,8 @@ function computeChanges(task: AnsibleTask, evaluation: HostEvaluation, files: Ho
         path: `${evaluation.scope.run.source.path}/${host.name}/${target.name}`,
         declaration: host.span,
       }
-      const previous = changed.get(target.name) ?? files.get(target.name)
+      const last = changed.get(target.name) ?? files.get(target.name)
+      const previous = last?.origin === 'deleted' ? undefined : last
       changed.set(target.name, applyChange({ task, iteration, target, sourcePath, location, previous }))
     }
   }
@@ -145,6 +146,8 @@ function listDestinations(
 
 function applyChange(change: FileChange): AnsibleHostFile {
   const { task, iteration, target, previous } = change
+  if (deletesFiles(task) && !(iteration.uncertainty && previous))
+    return { target, span: task.span, origin: 'deleted', gaps: [] }
   const { value: result, gaps } = withGaps(iteration, task.span, () => {
     const file = computeContent(change)
     const describesHost = target.kind === 'yaml' || target.kind === 'wireguard'

@@ -17,9 +17,9 @@ export interface AnsibleHostFile {
   readonly span: Span
   /**
    * `written`: a task wrote the whole file. `edited`: tasks changed lines of a file that a package installs.
-   * `touched`: only a command or an unknown module named the file.
+   * `touched`: only a command or an unknown module named the file. `deleted`: a task removed it.
    */
-  readonly origin: 'written' | 'edited' | 'touched'
+  readonly origin: 'written' | 'edited' | 'touched' | 'deleted'
   /** The content is that of the package's own file, with the edits of the tasks. */
   readonly isStock?: boolean
   /** Undefined if nothing is known about the content. */

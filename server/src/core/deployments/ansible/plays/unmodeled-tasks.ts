@@ -33,6 +33,16 @@ export const listSuspectArguments = memoize(({ module, args }: AnsibleTask): rea
     .filter(value => value.kind !== 'text' || listChangedFiles(value.text).length > 0)
 })
 
+/** Checks for `state: absent`, or a command that only runs `rm`. */
+export function deletesFiles({ module, args }: AnsibleTask): boolean {
+  const getText = (value: JinjaValue | undefined) => (value && 'text' in value ? value.text.trim() : '')
+  if (module === 'file') return getText(args.get('state')) === 'absent'
+  const command = getText(args.get('') ?? args.get('cmd'))
+  return (
+    ['shell', 'command'].includes(module) && /^(?:sudo )?(?:\/bin\/)?rm /.test(command) && !/[;&|>\n]/.test(command)
+  )
+}
+
 export function findFilesChangedByTask(task: AnsibleTask, iteration: TaskIteration): readonly AnsibleDestinationFile[] {
   return listSuspectArguments(task).flatMap(value => listChangedFiles(renderPath(value, iteration)))
 }

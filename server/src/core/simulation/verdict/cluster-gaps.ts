@@ -1,0 +1,60 @@
+/** Selects the coverage entries that can change the results of one cluster. */
+
+import { memoize } from '../../cache/memoize.ts'
+import { unique } from '../../collections/lists.ts'
+import type { Client } from '../../model/client/client.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import type { FileJoins } from '../../model/joins/file-joins.ts'
+import type { UnassignedKeyspace } from '../../model/keyspace/schema-assignment.ts'
+import { getCqlSchemaPath } from '../../model/keyspace/schema-precedence.ts'
+import { getNodeFilePaths, indexNodesByFile } from '../../model/node/node.ts'
+import { isGuessed } from '../../source/basis.ts'
+import type { Coverage, NotAnalyzed } from '../../source/not-analyzed.ts'
+import { listGapsAffecting, outageAspects } from '../../source/not-analyzed.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
+
+/** The parts of a workspace that may concern any of its clusters. */
+export interface WorkspaceContext {
+  readonly coverage: Coverage
+  readonly unassignedKeyspaces: readonly UnassignedKeyspace[]
+  readonly clusters: readonly Cluster[]
+  readonly clients?: readonly Client[]
+  readonly joins?: FileJoins
+}
+
+/** An entry in a file of other clusters does not count. One in a file of no cluster counts for all. */
+export function listClusterGaps(
+  cluster: Cluster,
+  { coverage, clusters, clients = [] }: WorkspaceContext,
+): readonly NotAnalyzed[] {
+  if (coverage.complete) return []
+  const others = clusters.filter(({ name }) => name !== cluster.name)
+  const own = listClusterPaths(clusters.find(({ name }) => name === cluster.name) ?? cluster)
+  const tied = new Set(others.flatMap(other => other.clients.filter(client => !isGuessed(client))))
+  const clientPaths = new Set(clients.flatMap(client => (tied.has(client) ? [] : listClientPaths(client))))
+  const isElsewhere = (path: string) =>
+    !own.has(path) && !clientPaths.has(path) && others.some(other => listClusterPaths(other).has(path))
+  return [
+    ...listGapsAffecting(coverage, outageAspects).filter(({ file }) => !isElsewhere(file)),
+    // The cassandra.yaml of another database makes a node, whose own cluster is in doubt.
+    ...coverage.notAnalyzed.flatMap(({ otherDatabase, ...entry }) =>
+      otherDatabase && indexNodesByFile(cluster.nodes)(entry.file).length > 0 ? entry : [],
+    ),
+  ]
+}
+
+const listClientPaths = ({ span, codeFile, options, skipped }: Client): readonly string[] => [
+  ...(codeFile ? [codeFile.path] : []),
+  ...[span, ...options.values(), ...skipped.map(entry => entry.span)].map(at => resolveOrigin(at).file.path),
+]
+
+const listClusterPaths = memoize(({ nodes, schemas, clients, mesh }: Cluster): ReadonlySet<string> => {
+  const deployments = unique(nodes.flatMap(({ deployment }) => deployment ?? []))
+  return new Set([
+    ...nodes.flatMap(node => [...getNodeFilePaths(node)]),
+    ...deployments.flatMap(({ paths, gapPaths }) => [...paths, ...gapPaths]),
+    ...schemas.map(getCqlSchemaPath),
+    ...clients.flatMap(listClientPaths),
+    ...(mesh?.interfaces ?? []).map(({ file }) => file.file.path),
+  ])
+})
