@@ -32,8 +32,9 @@ export function registerFileRequestHandlers(client: BaseLanguageClient): vscode.
         const detected = detectEncoding(bytes)
         const text = new TextDecoder(detected?.charset).decode(bytes)
         return detected ? { text, encoding: detected.encoding } : text
-      } catch {
-        return null
+      } catch (error) {
+        const isMissing = /^File(?:NotFound|IsADirectory|NotADirectory)$/.test((error as { code?: string }).code ?? '')
+        return isMissing ? null : { text: '', readError: 'the editor could not read it' }
       }
     }),
   )

@@ -35,7 +35,6 @@ const statement = "CREATE KEYSPACE a WITH replication = {'class': 'SimpleStrateg
 test.each([
   ['setup.sh', `echo cassandra\n${`# ${'x'.repeat(1000)}\n`.repeat(1000)}`, inputLimits.scriptLength],
   ['setup.py', `# ${statement}\n`.repeat(1001), inputLimits.embeddedStatements],
-  ['notes.txt', `Run ${statement}\n${'notes\n'.repeat(200_000)}${statement}`, inputLimits.schemaSearchLength],
 ])('%s is listed as partly read', async (name, text, limit) => {
   const folder = createTempFolder({ 'db1/cassandra.yaml': yaml, [name]: text })
   const { status, output } = await folder.foretell('nodes', '--format', 'json')

@@ -1,7 +1,7 @@
 /**
  * File access through the LSP client, for the browser and for virtual workspaces, where only the editor can read files.
  */
-import type { Connection } from 'vscode-languageserver'
+import { type Connection, ErrorCodes } from 'vscode-languageserver'
 import { describeLimit, type InputLimit, inputLimits } from '../core/source/limits.ts'
 import { fileNotFoundError } from '../core/source/source-file.ts'
 import { isContentCandidate, isLikelyConfigPath, shouldReadFile } from '../core/syntax/file-kind.ts'
@@ -17,32 +17,38 @@ export function createClientFileAccess(
     const params: ReadFileParams = { uri, isNamed }
     try {
       return parseReadFileResponse(await connection.sendRequest(readFileRequest, params))
-    } catch {
-      return undefined
+    } catch (error) {
+      return isUnsupported(error) ? undefined : { text: '', readError: 'the editor could not read it' }
     }
   }
-  const list = async (folder: string): Promise<readonly string[]> => {
+  /** Returns undefined if the editor failed to list the folder. */
+  const list = async (folder: string): Promise<readonly string[] | undefined> => {
     const params: ListFilesParams = { folder, include: allFilesGlob, exclude: excludedFoldersGlob }
     try {
       const uris: unknown = await connection.sendRequest(listFilesRequest, params)
       return Array.isArray(uris) ? uris.filter(uri => typeof uri === 'string') : []
-    } catch {
-      return []
+    } catch (error) {
+      return isUnsupported(error) ? [] : undefined
     }
   }
-  /** For each list that was cut, the first file beyond the limit. It is listed, and reading it reports the limit. */
-  const limitErrors = new Map<string, string>()
+  /** The first file beyond a limit, and each folder without a list. They are listed, and reading them says why. */
+  const readErrors = new Map<string, string>()
   // Each file costs a request to the editor, and often a download.
   const applyLimit = (uris: readonly string[], limit: InputLimit): readonly string[] => {
-    for (const uri of uris) limitErrors.delete(uri)
+    for (const uri of uris) readErrors.delete(uri)
     const reason = `the workspace has ${describeLimit(limit)}, so this file and the remaining ones were skipped`
-    if (uris.length > limit.max) limitErrors.set(uris[limit.max]!, reason)
+    if (uris.length > limit.max) readErrors.set(uris[limit.max]!, reason)
     return uris.slice(0, limit.max + 1)
   }
   return {
     async listFiles(folder, scope = folder) {
       const toPath = (uri: string) => canonicalizeUri(uri).slice(canonicalizeUri(folder).length + 1)
-      const uris = (await list(scope)).filter(uri => shouldReadFile(toPath(uri)))
+      const listed = await list(scope)
+      if (!listed) {
+        readErrors.set(`${scope}/`, 'the editor could not list its files')
+        return [`${scope}/`]
+      }
+      const uris = listed.filter(uri => shouldReadFile(toPath(uri)))
       // Two limits, so that source files cannot push out configuration files.
       const configuration = uris.filter(uri => !isContentCandidate(toPath(uri)))
       const candidates = uris.filter(uri => isContentCandidate(toPath(uri)))
@@ -55,7 +61,7 @@ export function createClientFileAccess(
       ]
     },
     async readFile(uri, folder) {
-      const readError = limitErrors.get(uri)
+      const readError = readErrors.get(uri)
       if (readError !== undefined) return { text: '', readError }
       const contents = await read(uri, false)
       return contents?.readError === undefined || isLikelyConfigPath(uri.slice(folder.length)) ? contents : undefined
@@ -67,6 +73,10 @@ export function createClientFileAccess(
     },
   }
 }
+
+/** An editor that does not know the request has only its open documents analyzed. */
+const isUnsupported = (error: unknown): boolean =>
+  (error as { code?: number } | null)?.code === ErrorCodes.MethodNotFound
 
 /** A client responds with the text, or with an object if the file is not plain UTF-8 or cannot be read. */
 function parseReadFileResponse(response: unknown): FileText | undefined {

@@ -93,7 +93,7 @@ function collectFolder(
   collected: CollectedFiles,
 ): void {
   const { files, openErrors, unreadable, skipped } = collected
-  const problemLists = { error: openErrors, 'bad-name': unreadable, skipped }
+  const problemLists = { error: openErrors, unreadable, skipped }
   const workspace = validateInsideFolder(base, folder) === undefined ? base : folder
   const prefix = folder === base ? '' : `${relativePath(base, folder)}/`
   const nameOffset = folder.length + (folder.endsWith(sep) ? 0 : 1)
@@ -155,13 +155,20 @@ export function readWorkspaceFile(workspace: string, absolute: string): FileText
  */
 export const listFiles = (folder: string, path = folder): string[] => [...walkFiles(folder, path)]
 
-/** Like `listFiles`, one file at a time. */
-export function* walkFiles(folder: string, path: string): Generator<string> {
+/** Like `listFiles`, one file at a time. `onError` is told of each file and folder that could not be searched. */
+export function* walkFiles(
+  folder: string,
+  path: string,
+  onError?: (error: FileAccessError) => void,
+): Generator<string> {
   const [workspace, scope] = [resolve(folder), resolve(path)]
   if (!isBelow(scope, workspace)) return
-  for (const { kind, path } of walkFolder(workspace, { workspace, ...(scope === workspace ? {} : { scope }) }))
+  for (const result of walkFolder(workspace, { workspace, ...(scope === workspace ? {} : { scope }) })) {
+    const { kind, path } = result
     if (kind === 'file') yield path
     else if (kind === 'broken-link') yield shouldReadFile(toForwardSlashes(path)) ? path : path + sep
+    else if (kind !== 'skipped') onError?.({ path: kind === 'error' ? path + sep : path, reason: result.reason })
+  }
 }
 
 /** Reads a file. `path` becomes the path of the result. */

@@ -4,12 +4,15 @@
  * The walk skips the folders that git ignores, and ignored files with generic names that any program may use. It
  * follows the symbolic links that stay inside the workspace, and yields their files under the name of the link.
  */
+
 import { type Dirent, readdirSync, realpathSync } from 'node:fs'
 import { dirname, relative, sep } from 'node:path'
+import { ok } from '../core/control-flow/result.ts'
 import { describeLimit, inputLimits } from '../core/source/limits.ts'
 import { compareAscending } from '../core/strings/compare-strings.ts'
 import { removeDigits } from '../core/strings/trim.ts'
 import {
+  detectFileKindByName,
   isContentCandidate,
   isLikelyConfigFolder,
   isLikelyConfigPath,
@@ -39,10 +42,14 @@ export interface WalkOptions {
 export type WalkResult =
   | { readonly kind: 'file'; readonly path: string; readonly isLinked: boolean }
   /**
-   * `skipped` is ignored or excluded, `broken-link` dangles or leaves the workspace, `bad-name` cannot be opened by its
-   * name, and `error` is a folder that could not be searched.
+   * `skipped` is ignored or excluded, `broken-link` dangles or leaves the workspace, `unreadable` cannot be opened but
+   * may be unrelated, and `error` is a folder that could not be searched.
    */
-  | { readonly kind: 'skipped' | 'broken-link' | 'bad-name' | 'error'; readonly path: string; readonly reason: string }
+  | {
+      readonly kind: 'skipped' | 'broken-link' | 'unreadable' | 'error'
+      readonly path: string
+      readonly reason: string
+    }
 
 interface Walk extends WalkOptions {
   /** Links can make a small tree arbitrarily large, so the entries below them are counted. */
@@ -64,6 +71,7 @@ interface Entry {
   /** The real path, if the entry is a symbolic link that can be followed. */
   readonly target?: string
   readonly linkError?: string
+  readonly readError?: string
 }
 
 /** Yields the results in path order. */
@@ -96,25 +104,28 @@ function* visitFolder(parent: Folder, walk: Walk): Generator<WalkResult> {
     const path = joinName(folder.path, dirent.name)
     if (walk.scope !== undefined && !isBelow(walk.scope, path) && !isBelow(path, walk.scope)) continue
     if (dirent.isFile()) walk.onFileSeen?.(path)
-    const entry = dirent.isSymbolicLink() ? inspectLink(dirent, path, dirents, walk) : inspectEntry(dirent, path)
+    const entry = dirent.isSymbolicLink()
+      ? inspectLink(dirent, path, dirents, walk)
+      : inspectEntry(dirent, path, dirents)
     if (entry) yield* visitEntry(entry, folder, walk)
   }
 }
 
 function* visitEntry(entry: Entry, folder: Folder, walk: Walk): Generator<WalkResult> {
-  const { name, path, isFolder, target, linkError } = entry
+  const { name, path, isFolder, target, linkError, readError } = entry
   const isGitIgnored = () =>
     (isFolder || !isWellKnownConfigName(name)) &&
     isIgnored(toForwardSlashes(path), isFolder, folder.ignoreFiles) &&
     (isFolder || !walk.isTracked(path))
   // Linux allows any bytes in a name, but such a file cannot be opened by its decoded name.
   if (name.includes('\ufffd') && getEntryKind(path) === undefined)
-    yield { kind: 'bad-name', path, reason: 'its name is not valid UTF-8' }
+    yield { kind: 'unreadable', path, reason: 'its name is not valid UTF-8' }
   else if (walk.isExcluded?.(path)) yield { kind: 'skipped', path, reason: 'excluded by foretell.yaml' }
   else if (isGitIgnored()) {
     if (isFolder && target === undefined && linkError === undefined) reportFilesIn(path, walk)
     yield { kind: 'skipped', path, reason: 'ignored by .gitignore' }
   } else if (linkError !== undefined) yield { kind: 'broken-link', path, reason: linkError }
+  else if (readError !== undefined) yield { kind: 'unreadable', path, reason: readError }
   else if (!isFolder) yield { kind: 'file', path, isLinked: target !== undefined || folder.linkParents.length > 0 }
   else if (target === undefined) yield* visitFolder({ ...folder, path }, walk)
   else {
@@ -135,10 +146,10 @@ function reportFilesIn(folder: string, { onFileSeen }: Walk): void {
 }
 
 /** Returns undefined for an irrelevant entry. */
-function inspectEntry(dirent: Dirent, path: string): Entry | undefined {
+function inspectEntry(dirent: Dirent, path: string, siblings: readonly Dirent[]): Entry | undefined {
   const { name } = dirent
   if (dirent.isDirectory()) return skippedFolderNames.has(name) ? undefined : { name, path, isFolder: true }
-  return dirent.isFile() && isWorthReading(path) ? { name, path, isFolder: false } : undefined
+  return dirent.isFile() ? inspectFile(name, path, siblings) : undefined
 }
 
 /** Returns undefined for an irrelevant link. Only its name can make a link relevant that must not be followed. */
@@ -147,8 +158,9 @@ function inspectLink({ name }: Dirent, path: string, siblings: readonly Dirent[]
   const target = resolveLink(walk.workspace, path)
   if (target.ok) {
     const kind = getEntryKind(target.value)
-    const isRelevant = kind === 'folder' || (kind === 'file' && isWorthReading(path))
-    return isRelevant ? { name, path, isFolder: kind === 'folder', target: target.value } : undefined
+    if (kind === 'folder') return { name, path, isFolder: true, target: target.value }
+    const file = kind === 'file' ? inspectFile(name, path, siblings) : undefined
+    return file && { ...file, target: target.value }
   }
   const workspacePath = toForwardSlashes(relative(walk.workspace, path))
   if (isLikelyConfigPath(workspacePath)) return { name, path, isFolder: false, linkError: target.error }
@@ -171,9 +183,15 @@ function isNamedLikeNodeFolder(name: string, parent: string, siblings: readonly 
  * Source files are searched before .gitignore is applied. Searching is the cheaper test, and an ignored file is then
  * reported only if it mentions a schema or saved output.
  */
-function isWorthReading(path: string): boolean {
+function inspectFile(name: string, path: string, siblings: readonly Dirent[]): Entry | undefined {
   const slashedPath = toForwardSlashes(path)
-  return isContentCandidate(slashedPath) ? hasRelevantContent(slashedPath) : shouldReadFile(slashedPath)
+  const isRelevant = isContentCandidate(slashedPath) ? hasRelevantContent(slashedPath) : ok(shouldReadFile(slashedPath))
+  if (isRelevant.ok) return isRelevant.value ? { name, path, isFolder: false } : undefined
+  // Without its text, only a name can connect a file to Cassandra.
+  const mayMatter =
+    /cassandra|cql|keyspace|nodetool/i.test(name) ||
+    (/\.sql$/i.test(name) && siblings.some(sibling => detectFileKindByName(sibling.name) === 'cql'))
+  return mayMatter ? { name, path, isFolder: false, readError: isRelevant.error } : undefined
 }
 
 /** Like `join`, for a resolved folder and a single name, which need no normalization. */

@@ -24,6 +24,8 @@ export interface GitRevision {
   readonly unavailable: readonly string[]
   /** The paths of the symbolic links. */
   readonly links: readonly string[]
+  /** The link at which the limit on linked files was reached. */
+  readonly firstSkippedLink: string | undefined
   /** Reads files in the given order. A file whose contents are unavailable gives an error. */
   readonly read: (paths: readonly string[]) => readonly Result<SourceFile, FileAccessError>[]
 }
@@ -44,7 +46,7 @@ function createRevision(
 ): GitRevision {
   const links = [...linkObjects.keys()]
   const linkTexts = links.length === 0 ? [] : readObjects(linkObjects, links)
-  const linkedFiles = followRevisionLinks({
+  const { linkedFiles, firstSkipped } = followRevisionLinks({
     files: [...objects.keys()],
     links: new Map(linkTexts.flatMap(result => (result.ok ? [[result.value.path, result.value.text] as const] : []))),
     workspace: relativePath(root, realpathSync(resolveWorkspaceRoot(folder, '.'))),
@@ -56,7 +58,7 @@ function createRevision(
   }
   const read: GitRevision['read'] = paths =>
     readObjects(objects, paths).map(result => (result.ok ? ok(addLink(result.value)) : result))
-  return { root, objects, links, unavailable, read }
+  return { root, objects, links, unavailable, firstSkippedLink: firstSkipped, read }
 }
 
 function readObjects(objects: ReadonlyMap<string, GitBlob>, paths: readonly string[]): ReturnType<GitRevision['read']> {

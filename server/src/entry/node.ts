@@ -9,8 +9,10 @@ import { join, resolve } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { type Connection, type ConnectionOptions, createConnection, ProposedFeatures } from 'vscode-languageserver/node'
+import type { FileAccessError } from '../cli/host.ts'
 import { lazy } from '../core/cache/memoize.ts'
 import { err, ok, type Result } from '../core/control-flow/result.ts'
+import { fileNotFoundError } from '../core/source/source-file.ts'
 import { shouldReadFile } from '../core/syntax/file-kind.ts'
 import type { LanguageServerHost, RevisionFiles } from '../lsp/host.ts'
 import { serveLsp } from '../lsp/serve.ts'
@@ -41,11 +43,19 @@ function letMessagesIn(): Promise<void> | undefined {
   return pause
 }
 
+/** What the last walk could not search, by URI. Each is listed, and reading it reports the reason once. */
+const walkErrors = new Map<string, string>()
+
 const diskFileAccess: Pick<LanguageServerHost, 'listFiles' | 'readFile' | 'readReferencedFile'> = {
   async listFiles(folder, scope = folder) {
     try {
       const uris: string[] = []
-      for (const path of walkFiles(fileURLToPath(folder), fileURLToPath(scope))) {
+      const onError = ({ path, reason }: FileAccessError) => {
+        if (reason === fileNotFoundError) return
+        uris.push(pathToFileURL(path).href)
+        walkErrors.set(uris.at(-1)!, reason)
+      }
+      for (const path of walkFiles(fileURLToPath(folder), fileURLToPath(scope), onError)) {
         uris.push(pathToFileURL(path).href)
         await letMessagesIn()
       }
@@ -56,6 +66,8 @@ const diskFileAccess: Pick<LanguageServerHost, 'listFiles' | 'readFile' | 'readR
   },
   async readFile(uri, folder) {
     await letMessagesIn()
+    const readError = walkErrors.get(uri)
+    if (readError !== undefined && walkErrors.delete(uri)) return { text: '', readError }
     try {
       return readWorkspaceFile(resolve(fileURLToPath(folder)), resolve(fileURLToPath(uri)))
     } catch {

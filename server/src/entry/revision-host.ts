@@ -9,6 +9,7 @@ import { join, resolve } from 'node:path'
 import type { CliHost, ComparisonCliHosts, FileAccessError } from '../cli/host.ts'
 import { err, ok, type Result } from '../core/control-flow/result.ts'
 import { runToCompletion, type Task } from '../core/control-flow/task.ts'
+import { describeLimit, inputLimits } from '../core/source/limits.ts'
 import { fileNotFoundError, getLinkTarget, isInFolder, type SourceFile } from '../core/source/source-file.ts'
 import { isContentCandidate, isIrrelevantFile, shouldReadFile } from '../core/syntax/file-kind.ts'
 import { collectNamedFiles } from '../core/syntax/named-files.ts'
@@ -57,6 +58,14 @@ function* loadRevision(name: string, folder: string): Task<Result<RevisionConten
     ...revision.unavailable
       .filter(path => mayHaveConfiguration(revision, path))
       .map(path => err({ path, reason: unavailableReason })),
+    ...(revision.firstSkippedLink === undefined
+      ? []
+      : [
+          err({
+            path: revision.firstSkippedLink,
+            reason: `the base revision has ${describeLimit(inputLimits.linkedEntries)}`,
+          }),
+        ]),
     ...(yield* readContentCandidates(revision, paths.filter(isContentCandidate))),
   ]
   yield 'Reading the ignored files'
@@ -109,8 +118,10 @@ function* readContentCandidates(revision: GitRevision, paths: readonly string[])
     yield 'Searching source files for schemas'
     for (const result of revision.read(paths.slice(start, start + candidatesPerBatch))) {
       // A file that a partial clone lacks matters only if it has a schema now.
-      if (result.ok ? !isIrrelevantFile(result.value) : hasRelevantContent(join(revision.root, result.error.path)))
-        results.push(result)
+      const isRelevant = result.ok
+        ? ok(!isIrrelevantFile(result.value))
+        : hasRelevantContent(join(revision.root, result.error.path))
+      if (isRelevant.ok && isRelevant.value) results.push(result)
     }
   }
   return results

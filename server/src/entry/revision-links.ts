@@ -20,15 +20,25 @@ export interface LinkedRevisionFile {
 /** The limit of Linux on the links in one path. */
 const maxLinksInPath = 40
 
-/** Returns the files that are reached through a link, by the path that leads through the link. */
-export function followRevisionLinks(tree: RevisionTree): ReadonlyMap<string, LinkedRevisionFile> {
+export interface FollowedLinks {
+  /** The files that are reached through a link, by the path that leads through the link. */
+  readonly linkedFiles: ReadonlyMap<string, LinkedRevisionFile>
+  /** The first link that was not followed because of the limit. */
+  readonly firstSkipped: string | undefined
+}
+
+export function followRevisionLinks(tree: RevisionTree): FollowedLinks {
   const linkedFiles = new Map<string, LinkedRevisionFile>()
   let entryCount = 0
+  let firstSkipped: string | undefined
   /** `path` is how the walk reaches the link at `linkPath`, and `outerLink` is the first link on that way. */
   const follow = (path: string, linkPath: string, outerLink: string, linkParents: readonly string[]): void => {
     const target = resolvePath(linkPath, tree.links)
-    if (target === undefined || !isInFolder(target, tree.workspace) || ++entryCount > inputLimits.linkedEntries.max)
+    if (target === undefined || !isInFolder(target, tree.workspace)) return
+    if (++entryCount > inputLimits.linkedEntries.max) {
+      firstSkipped ??= path
       return
+    }
     const parents = [...linkParents, dirName(linkPath)]
     if (parents.some(parent => isInFolder(parent, target))) return
     for (const realPath of tree.files.filter(file => isInFolder(file, target))) {
@@ -43,7 +53,7 @@ export function followRevisionLinks(tree: RevisionTree): ReadonlyMap<string, Lin
       if (isInFolder(inner, target)) follow(path + inner.slice(target.length), inner, outerLink, parents)
   }
   for (const path of tree.links.keys()) if (isInFolder(path, tree.workspace)) follow(path, path, path, [])
-  return linkedFiles
+  return { linkedFiles, firstSkipped }
 }
 
 /** Returns the path without links, or undefined if it leaves the repository or loops. */

@@ -17,8 +17,8 @@ import { isCqlFile } from './cql/detection.ts'
 import { parseCql } from './cql/parser.ts'
 import {
   hasSchemaCandidateExtension,
+  isOtherDatabaseDump,
   isSqlOrText,
-  maxSchemaSearchLength,
   mentionsCqlSchema,
 } from './cql/schema-candidates.ts'
 import { isCqlScript } from './cql/script-detection.ts'
@@ -40,7 +40,7 @@ import { mayBuildCassandraImage, mayScaleWorkloads } from './scaling-commands.ts
 import { findDriverDependency, isDependencyList, mentionsDriver } from './source-code/driver-use.ts'
 import { detectProgrammingLanguage } from './source-code/languages.ts'
 import { hasSourceKeyword, mentionsRequests } from './source-code/request-mentions.ts'
-import { isVendored } from './source-code/source-role.ts'
+import { classifySourceCodeFile, isVendored } from './source-code/source-role.ts'
 import { mayHaveStartCommand, passesExtraVariables, startsDeployment } from './start-commands.ts'
 import { detectUnreadForm, isUnreadFormCandidate } from './unread-forms.ts'
 import { looksLikeWireGuard } from './wireguard/detection.ts'
@@ -50,7 +50,7 @@ import { parseCassandraYaml } from './yaml/cassandra-yaml.ts'
 import { looksLikeCassandraYaml } from './yaml/cassandra-yaml-detection.ts'
 import { parseForetellYaml } from './yaml/foretell-yaml.ts'
 
-export { getOutputSearchLength, isSavedOutputCandidate, maxSchemaSearchLength, mentionsSavedOutput }
+export { getOutputSearchLength, isSavedOutputCandidate, mentionsSavedOutput }
 
 export type FileKind = ParsedFile['kind']
 
@@ -122,16 +122,32 @@ function isSearchedOnlyForOutput(path: string): boolean {
   return isSavedOutputCandidate(path) && !hasSchemaCandidateExtension(path) && !isConfigCandidate(path)
 }
 
+/** The start of a schema candidate, which shows whether the rest is worth searching. */
+export const candidateStartLength = 2 ** 20
+
+/** Returns false for a dump of another database and for generated code, from which no schema or client is taken. */
+export function isSearchedToEnd(path: string, start: string): boolean {
+  return isSqlOrText(path)
+    ? !isOtherDatabaseDump(start)
+    : classifySourceCodeFile({ path: baseName(path), text: start }, '') !== 'generated'
+}
+
 /** Returns whether a schema candidate has a schema, a driver or requests, or reads the keys of a client. */
 export function isRelevantSource(path: string, text: string): boolean {
   const language = detectProgrammingLanguage(path)
   if (!language) return isDependencyList(path) ? !!findDriverDependency({ path, text }) : mentionsCqlSchema(path, text)
-  const prefix = text.slice(0, maxSchemaSearchLength)
-  const hasKeyword = hasSourceKeyword(prefix, language)
-  if (mentionsRequests({ path, text: prefix }, hasKeyword)) return true
+  const start = text.slice(0, candidateStartLength)
+  const searched = start.length < text.length && isSearchedToEnd(path, start) ? text : start
+  const hasKeyword = hasSourceKeyword(searched, language)
+  if (mentionsRequests({ path, text: searched }, hasKeyword)) return true
   if (!hasKeyword) return false
   const namesClientKeys = /\.(?:java|kt|scala)$/.test(path) && listKeysInCode({ text }).length > 0
-  return namesClientKeys || mentionsCqlSchema(path, text) || mentionsDriver(prefix, language) || maySetUpSchema(prefix)
+  return (
+    namesClientKeys ||
+    mentionsCqlSchema(path, searched) ||
+    mentionsDriver(searched, language) ||
+    maySetUpSchema(searched)
+  )
 }
 
 /** A Spring file without Cassandra settings may still select a profile or define a placeholder. */

@@ -5,7 +5,7 @@ import { type NotAnalyzed, withAspects } from '../source/not-analyzed.ts'
 import type { Span } from '../source/span.ts'
 import { tokenizeCql } from '../syntax/cql/lexer.ts'
 import { listQueryRanges } from '../syntax/cql/query-ranges.ts'
-import { countKeyspaceStatements, isSqlOrText, mentionsKeyspaceStatement } from '../syntax/cql/schema-candidates.ts'
+import { countKeyspaceStatements, isOtherDatabaseDump } from '../syntax/cql/schema-candidates.ts'
 import { detectFileKindByName, isSchemaCandidate } from '../syntax/file-kind.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 
@@ -30,11 +30,9 @@ function findExceededLimit(parsed: ParsedFile): InputLimit | undefined {
     return ranges.some(range => hasTooManyTokens(parsed.file.text, range)) ? inputLimits.cqlTokens : undefined
   }
   const { kind, file } = parsed
-  const { scriptLength, embeddedStatements, schemaSearchLength } = inputLimits
+  const { scriptLength, embeddedStatements } = inputLimits
   if (detectFileKindByName(file.path) === 'image-script')
     return file.text.length > scriptLength.max && /cassandra/i.test(file.text) ? scriptLength : undefined
-  if (kind !== 'unrecognised' || !isSchemaCandidate(file.path)) return undefined
-  if (countKeyspaceStatements(file.text) > embeddedStatements.max) return embeddedStatements
-  const hasLateStatement = isSqlOrText(file.path) && mentionsKeyspaceStatement(file.text.slice(schemaSearchLength.max))
-  return hasLateStatement ? schemaSearchLength : undefined
+  if (kind !== 'unrecognised' || !isSchemaCandidate(file.path) || isOtherDatabaseDump(file.text)) return undefined
+  return countKeyspaceStatements(file.text) > embeddedStatements.max ? embeddedStatements : undefined
 }

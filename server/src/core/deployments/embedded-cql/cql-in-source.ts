@@ -19,7 +19,7 @@ import {
   mayBeExecuted,
   type SourceCodeString,
 } from '../../syntax/source-code/string-expressions.ts'
-import { extractKeyspaceStatement, maxStatementsPerFile } from './keyspace-statement.ts'
+import { extractKeyspaceStatements, maxStatementsPerFile } from './keyspace-statement.ts'
 import {
   createCqlPlaceholder,
   findReplaceCallSearchStrings,
@@ -36,10 +36,11 @@ export function findCqlInSourceCode(file: SourceFile, language: ProgrammingLangu
     if (!mayBeExecuted(expression) || !hasKeyspaceText(file, expression)) continue
     const value = evaluateString(file, expression)
     const cql = normalizeFormatPlaceholders(replaceFormatMarkers(value, markers))
-    for (const start of findStatementStarts(cql.text).slice(0, maxStatementsPerFile)) {
-      const statement = extractKeyspaceStatement(cql, start)
-      if (statement) statements.push(nameAfterArgument(replaceBindMarkers(statement), file, expression))
-    }
+    for (const statement of extractKeyspaceStatements(
+      cql,
+      findStatementStarts(cql.text).slice(0, maxStatementsPerFile),
+    ))
+      statements.push(nameAfterArgument(replaceBindMarkers(statement), file, expression))
     if (statements.length >= maxStatementsPerFile) break
   }
   return statements
@@ -61,7 +62,7 @@ function evaluatePart(file: SourceFile, part: StringLiteralPart): MappedText {
 
 /** A statement starts the string, follows another statement, or is the argument of `cqlsh -e`. Prose is skipped. */
 function findStatementStarts(cql: string): readonly number[] {
-  const option = /\s(?:-e|--execute)[\s=]{1,9}"/.exec(cql)
+  const option = /\s(?:-e|--execute)[\s=]+"/.exec(cql)
   const offset = option && cql.includes('cqlsh') ? option.index + option[0].length : 0
   return splitCqlStatements(cql.slice(offset))
     .statements.filter(({ kind }) => kind === 'create-keyspace' || kind === 'alter-keyspace')

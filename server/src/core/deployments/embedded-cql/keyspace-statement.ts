@@ -14,19 +14,30 @@ import {
 import { isCqlSymbol, isCqlWord } from '../../syntax/cql/cursor.ts'
 import { type CqlToken, tokenizeCql } from '../../syntax/cql/lexer.ts'
 
-/** Enough for a hundred datacenters, and it keeps the work for one statement constant. */
-const maxStatementLength = 4000
-/** `CREATE KEYSPACE IF NOT EXISTS name WITH`, where the name may consist of several tokens. */
+/** Enough for a hundred datacenters. More text is tokenized only if this much has no `;`. */
+const usualLength = 4000
+/** `CREATE KEYSPACE IF NOT EXISTS name WITH`, where the name may consist of several tokens. More words are prose. */
 const maxHeaderTokens = 14
 export const maxStatementsPerFile = inputLimits.embeddedStatements.max
 
 /**
- * Returns undefined unless the text at `start` sets the replication of a keyspace. A replication map that is
- * incomplete, as when a loop appends the datacenters, becomes a placeholder.
+ * Extracts the statements at `starts` that set the replication of a keyspace. A replication map that is incomplete, as
+ * when a loop appends the datacenters, becomes a placeholder.
  */
-export function extractKeyspaceStatement(source: MappedText, start: number): MappedText | undefined {
-  const text = sliceMappedText(source, start, Math.min(source.text.length, start + maxStatementLength))
-  const tokens = tokenizeCql(text.text, 0, text.text.length)
+export function extractKeyspaceStatements(source: MappedText, starts: readonly number[]): readonly MappedText[] {
+  return starts.flatMap((start, index) => {
+    // No statement reaches far into the next one, which keeps the work linear.
+    const lastEnd = Math.min(source.text.length, (starts[index + 1] ?? source.text.length) + usualLength)
+    for (let length = usualLength; ; length *= 4) {
+      const text = sliceMappedText(source, start, Math.min(lastEnd, start + length))
+      const tokens = tokenizeCql(text.text, 0, text.text.length)
+      if (start + length >= lastEnd || tokens.some(token => isCqlSymbol(token, ';')))
+        return extractStatement(text, tokens) ?? []
+    }
+  })
+}
+
+function extractStatement(text: MappedText, tokens: readonly CqlToken[]): MappedText | undefined {
   const withIndex = tokens
     .slice(0, maxHeaderTokens)
     .findIndex(token => isCqlWord(token, 'with') || isCqlSymbol(token, ';'))
