@@ -126,9 +126,12 @@ function listFileGaps(parsed: ParsedFile): readonly NotAnalyzed[] {
   if (whole.length > 0) return whole.map(entry => withAspects(entry, aspectsByFileKind[parsed.kind]))
   if (parsed.kind === 'saved-output') return parsed.skipped.map(({ span, reason }) => notAnalyzedAt(span, reason))
   if (parsed.kind === 'cql')
-    return listInvalidStatements(parsed).map(statement =>
-      notAnalyzedAt(statement.span, 'The statement has a syntax error.', listStatementAspects(statement)),
-    )
+    return [
+      ...listInvalidStatements(parsed).map(statement =>
+        notAnalyzedAt(statement.span, 'The statement has a syntax error.', listStatementAspects(statement)),
+      ),
+      ...parsed.statements.flatMap(findHiddenKeyspaceStatement),
+    ]
   const product = parsed.kind === 'cassandra-yaml' ? detectOtherProduct(parsed) : undefined
   return product
     ? [
@@ -169,6 +172,14 @@ function listInvalidStatements({ statements }: ParsedCql): readonly CqlStatement
       return result.accepted === false && result.reason === 'grammar'
     })
   return statements.filter(isInvalid)
+}
+
+/** Text that is no statement, such as a line of prose, extends to the next `;`. */
+function findHiddenKeyspaceStatement({ kind, span }: CqlStatement): readonly NotAnalyzed[] {
+  const offset = kind === 'broken' ? getSpanText(span).search(/^[ \t]*(?:create|alter)\s+keyspace\s/im) : -1
+  if (offset < 0) return []
+  const reason = 'The keyspace statement was not read, because the text above it is not CQL. Make that text a comment.'
+  return [notAnalyzedAt(createSpan(span.file, span.start + offset, span.end), reason, ['replication', 'settings'])]
 }
 
 function listUnreadForms({ file, kind }: ParsedFile): readonly NotAnalyzed[] {

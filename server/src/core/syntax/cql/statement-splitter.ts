@@ -253,6 +253,7 @@ export function splitCqlStatements(text: string, visit?: (range: CqlStatementRan
   const statements: CqlStatementRange[] = []
   const dataExtents: number[] = []
   const { length } = text
+  const unclosedTags = new Set<string>()
   let from = 0
   while (from < length) {
     const start = skipTrivia(text, from)
@@ -267,7 +268,7 @@ export function splitCqlStatements(text: string, visit?: (range: CqlStatementRan
       from = dataEnd
       continue
     }
-    const range = scanStatement(text, from, start)
+    const range = scanLeadingTag(text, from, start, unclosedTags) ?? scanStatement(text, from, start)
     statements.push(range)
     from = Math.max(range.end, from + 1)
     if (visit && !visit(range)) break
@@ -284,6 +285,38 @@ function findInsertEnd(text: string, start: number): number {
 function findDataStatementEnd(text: string, start: number): number {
   const word = readWord(text, start)
   return dataKeywords.has(word) ? findStatementEnd(text, start + word.length).end : -1
+}
+
+const tagClosings: ReadonlyMap<string, string> = new Map([
+  ['{{', '}}'],
+  ['{%', '%}'],
+  ['{#', '#}'],
+  ['<%', '%>'],
+  ['${', '}'],
+])
+
+/**
+ * Makes a leading template tag a statement of its own. Otherwise `{{ header }}` or a long `{# … #}` would hide the
+ * statement that follows. `unclosedTags` keeps the search for their ends linear.
+ */
+function scanLeadingTag(
+  text: string,
+  from: number,
+  start: number,
+  unclosedTags: Set<string>,
+): CqlStatementRange | undefined {
+  const closing = tagClosings.get(text.slice(start, start + 2))
+  if (closing === undefined || unclosedTags.has(closing)) return undefined
+  const offset = text.indexOf(closing, start + 2)
+  if (offset < 0) {
+    unclosedTags.add(closing)
+    return undefined
+  }
+  const tagEnd = offset + closing.length
+  const { word } = readNextWord(text, tagEnd)
+  // In `${verb} TABLE t`, the tag is a part of the statement.
+  const isAlone = word === '' || /^(?:create|alter|drop|use)$/.test(word) || dataKeywords.has(word)
+  return { kind: 'broken', from, start, ...(isAlone ? { end: tagEnd, closed: true } : findStatementEnd(text, tagEnd)) }
 }
 
 /** Scans a statement that is not a data statement, classifying it by its first word. */
