@@ -2,6 +2,9 @@
  * The limits on the size and nesting of input. A few lines can declare more than fits in memory, so every expansion has
  * one. Input beyond a limit is never truncated, because a partial cluster would get findings for the parts that it
  * lacks.
+ *
+ * Every limit that can hide input, a finding or a change is here, and input beyond it gets a coverage entry. The tests
+ * in test/limits have a case for each, and list the limits elsewhere with the reason why they hide nothing.
  */
 import type { Span } from './span.ts'
 
@@ -15,8 +18,9 @@ export const inputLimits = {
   fileSize: { max: 128, counted: 'MiB in one file' },
   linkedEntries: { max: 200_000, counted: 'files and folders behind symbolic links' },
   scriptLength: { max: 1_000_000, counted: 'characters in one shell script or Dockerfile' },
+  shellDepth: { max: 100, counted: 'levels of shell commands around `cqlsh`' },
   cqlTokens: { max: 1_000_000, counted: 'tokens in one CQL statement' },
-  schemaSearchLength: { max: 2 ** 20, counted: 'characters to search for a schema in a source, .sql or .txt file' },
+  cqlDepth: { max: 400, counted: 'levels of nesting in a CQL statement' },
   outputSearchLength: { max: 2 ** 16, counted: 'characters to search for the start of saved command output' },
   embeddedStatements: { max: 1000, counted: 'keyspace statements in one source file or text file' },
   editorSourceFiles: { max: 1000, counted: 'source files to search for schemas in a browser or virtual workspace' },
@@ -42,12 +46,15 @@ export const inputLimits = {
   kustomizeDepth: { max: 100, counted: 'levels of Kustomize overlays' },
   kustomizeBases: { max: 2000, counted: 'bases and components in one Kustomize overlay' },
   kustomizeObjects: { max: 200_000, counted: 'objects in one Kustomize overlay, summed over its levels' },
+  helmCharts: { max: 20_000, counted: 'local charts that one Helm release depends on' },
   operatorSettings: { max: 50_000, counted: 'values in the settings of an operator resource' },
 
   // Clients
   clientConfigDepth: { max: 100, counted: 'levels of nesting, includes or references in the settings of a client' },
   clientConfigEntries: { max: 100_000, counted: 'fields in a HOCON file and the files that it includes' },
   clientConfigSteps: { max: 5_000_000, counted: 'steps to resolve the settings of a client' },
+  codeSessions: { max: 20, counted: 'different sessions in one source file' },
+  profileExpressionLength: { max: 2000, counted: 'characters in one profile expression of Spring' },
 
   // Ansible
   ansibleHosts: { max: 50_000, counted: 'hosts in one Ansible inventory' },

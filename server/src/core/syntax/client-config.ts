@@ -46,7 +46,7 @@ export const isFrameworkCassandraName = (name: string): boolean =>
 export const isOtherDriverFile = ({ path, text }: SourceFile): boolean =>
   /^application\.(?:properties|json)$/.test(baseName(path)) && driverRootPattern.test(text)
 
-const driverRootPattern = /^[ \t{]{0,99}"?datastax-java-driver["\s.{:=]/m
+const driverRootPattern = /^[ \t{]*"?datastax-java-driver["\s.{:=]/m
 
 /** Returns undefined for any file without Cassandra settings. */
 export function parseClientConfig(file: SourceFile): ParsedClientConfig | undefined {

@@ -32,7 +32,6 @@ const podResourcePattern =
 /** The names of small files that supply values to other files. */
 const variableFilePattern =
   /^(?:\.env(?:\.[\w-]+)?|[\w.-]*\.env|(?:hosts|inventory|production|staging)(?:\.\w+)?|vars\.ya?ml|kustomization(?:\.ya?ml)?|ansible\.cfg|vagrantfile)$/i
-const maxSupportFileLength = 1_000_000
 
 /** Returns whether a file is named like a chart or like Helm values. An overlay need not mention Cassandra. */
 export const isHelmFileName = (path: string): boolean =>
@@ -57,12 +56,12 @@ export function mayConcernClusterOrMesh(path: string, text: string): boolean {
     name.includes('rackdc') ||
     isHelmFileName(path) ||
     isOtherJvmServerConfig(path)
-  const isVariableFile = text.length <= maxSupportFileLength && hasKnownPath
   return (
-    isVariableFile ||
+    hasKnownPath ||
     keywordPattern.test(text) ||
     hostsKeyPattern.test(text) ||
-    (text.length <= maxSupportFileLength &&
-      (podResourcePattern.test(text) || hasComposeStructure(text) || hasInventoryPluginKey(text)))
+    podResourcePattern.test(text) ||
+    hasComposeStructure(text) ||
+    hasInventoryPluginKey(text)
   )
 }

@@ -104,7 +104,7 @@ const expandDefaults = (text: string): string =>
   text.replace(/\$\{PWD\}|\$PWD\b|\{\{ ?playbook_dir ?\}\}/g, '.').replace(/\$\{\w+:?-([^${}]*)\}/g, '$1')
 
 const mountTargetPattern =
-  /\/(?:cassandra[\w-]{0,30}\.(?:ya?ml|properties)|[\w-]{1,50}\.sh|jvm[\w-]{0,30}\.options|wg\d+\.conf)\b/
+  /\/(?:cassandra[\w-]{0,30}\.(?:ya?ml|properties)|[\w-]+\.sh|jvm[\w-]{0,30}\.options|wg\d+\.conf)\b/
 
 function listComposeNames(text: string): readonly string[] {
   const lines = text.split('\n')

@@ -89,7 +89,7 @@ const sharedDetectors: readonly FormDetector[] = [
   {
     path: yamlPath,
     reason: `${doesNotRead('values for the Helm chart incubator/cassandra')} ${helmAdvice}`,
-    find: search(/^ {1,8}seed_size:/m),
+    find: search(/^ +seed_size:/m),
   },
   {
     path: yamlPath,

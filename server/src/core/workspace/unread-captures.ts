@@ -2,10 +2,12 @@
  * Finds the files that may be a newer capture of a cluster than the one that was read: they are empty, hold an error,
  * or have output that the search of a folder leaves out. Output has no time of capture, so the names decide.
  */
+
 import { unique } from '../collections/lists.ts'
 import { isTestResource } from '../model/node/node-role.ts'
 import type { NotAnalyzed } from '../source/not-analyzed.ts'
 import { baseName, dirName, type SourceFile } from '../source/source-file.ts'
+import { substringBefore } from '../strings/trim.ts'
 import { commandErrorReason, findCommandError } from '../syntax/saved-output/command-errors.ts'
 import { getOutputSearchLength, isSavedOutputCandidate, mentionsSavedOutput } from '../syntax/saved-output/detection.ts'
 import { recognizeSavedOutput } from '../syntax/saved-output/recognize.ts'
@@ -28,14 +30,13 @@ interface CaptureSearch {
 const timeWordPattern =
   /^(?:old|older|new|newer|fresh|latest|last|current|now|prev|previous|before|after|today|yesterday|bak|backup|(?:mon|tues|wednes|thurs|fri|satur|sun)day|t|z)$/
 const captureWords: readonly string[] = ['nodetool', 'status', 'ring', 'describecluster', 'cluster', 'capture']
-/** A failed command prints no more than a stack trace. */
+/** A failed command prints no more than a stack trace. A longer file is a log, unless it starts with the error. */
 const maxErrorLength = 2 ** 14
 
 export function listUnreadCaptures(snapshot: Snapshot, search: CaptureSearch): readonly NotAnalyzed[] {
-  const captures = unique(snapshot.clusters.flatMap(listMemberListPaths))
-    .filter(path => !search.namedPaths.has(path))
-    .map(describeName)
-  if (captures.length === 0) return []
+  const capturePaths = unique(snapshot.clusters.flatMap(listMemberListPaths))
+  const captures = capturePaths.filter(path => !search.namedPaths.has(path)).map(describeName)
+  if (snapshot.clusters.length === 0 || (captures.length === 0 && capturePaths.length > 0)) return []
   const folders = new Set(captures.map(({ folder }) => folder))
   const names = new Set(captures.map(({ name }) => name))
   const extensions = new Set(captures.map(({ extension }) => extension))
@@ -47,10 +48,19 @@ export function listUnreadCaptures(snapshot: Snapshot, search: CaptureSearch): r
   return search.seenPaths.filter(isCandidate).flatMap(path => {
     const { folder, name, words, extension } = describeName(path)
     const [isBeside, isNamesake] = [folders.has(folder), names.has(name)]
-    const file = isBeside || isNamesake || search.skippedPaths.has(path) ? search.read(path) : undefined
+    const hasCaptureWord = words.some(word => captureWords.includes(word))
+    // Git-ignored output matters only if it may replace another capture.
+    const isWorthReading = search.skippedPaths.has(path)
+      ? captures.length > 0
+      : isBeside || isNamesake || hasCaptureWord
+    const file = isWorthReading ? search.read(path) : undefined
     const isSibling = isBeside && extensions.has(extension)
-    const isNamedLikeCapture = isNamesake || (isSibling && words.some(word => captureWords.includes(word)))
-    const reason = file && explainUnreadCapture(file, isSibling, isNamedLikeCapture)
+    const isNamedLikeCapture = isNamesake || (isSibling && hasCaptureWord)
+    const mayReplaceCapture = isBeside || isNamesake || search.skippedPaths.has(path)
+    const reason =
+      file &&
+      (explainSkippedOutput(file) ??
+        (mayReplaceCapture ? explainFailedCapture(file, isSibling, isNamedLikeCapture) : undefined))
     return reason ? { file: path, reason, affects: ['membership'] } : []
   })
 }
@@ -64,18 +74,23 @@ function describeName(path: string) {
   return { folder: listWords(dirName(path)).join(), name: words.join(), words, extension }
 }
 
-function explainUnreadCapture(file: SourceFile, isSibling: boolean, isNamedLikeCapture: boolean): string | undefined {
-  const { path, text } = file
+function explainSkippedOutput(file: SourceFile): string | undefined {
+  if (!recognizeSavedOutput(file)?.outputs.some(listsMembers)) return undefined
+  const isEarly = mentionsSavedOutput(file.text.slice(0, getOutputSearchLength(file.path)))
+  const cause = isEarly ? 'Git ignores the file' : 'it starts too far into the file'
+  return `Its output of nodetool was not read, because ${cause}. To use it, name the file on the command line.`
+}
+
+function explainFailedCapture(
+  { text }: SourceFile,
+  isSibling: boolean,
+  isNamedLikeCapture: boolean,
+): string | undefined {
   if (text.trim() === '')
     return isNamedLikeCapture
       ? 'It is empty, so the other saved output may be out of date. Save the output again, or delete this file.'
       : undefined
-  if (recognizeSavedOutput(file)?.outputs.some(listsMembers)) {
-    const isEarly = mentionsSavedOutput(text.slice(0, getOutputSearchLength(path)))
-    const cause = isEarly ? 'Git ignores the file' : 'it starts too far into the file'
-    return `Its output of nodetool was not read, because ${cause}. To use it, name the file on the command line.`
-  }
-  const error = text.length <= maxErrorLength ? findCommandError(text) : undefined
+  const error = findCommandError(text.length <= maxErrorLength ? text : substringBefore(text, '\n'))
   const isFailedCapture = error && (error.namesTool || isNamedLikeCapture || (isSibling && error.offset === 0))
   return isFailedCapture ? commandErrorReason : undefined
 }

@@ -143,7 +143,7 @@ const markWhole = memoize((file: RenderedFile): RenderedFile => ({ ...file, isWh
 function assignToHost(hostFile: AnsibleHostFile, { name }: InventoryHost, inventory: string): AnsibleHostFile {
   const { file, target, span, gaps, node } = hostFile
   if (target.kind !== 'wireguard' || !file) return hostFile
-  const isIncomplete = gaps.length === 0 && /\{%|^[ \t]{0,40}(?:Address\b[^\n{]{0,200})?\{\{/im.test(file.text)
+  const isIncomplete = gaps.length === 0 && /\{%|^[ \t]*(?:Address\b[^\r\n\u2028\u2029{]*)?\{\{/im.test(file.text)
   const reason = `The address or some lines of ${target.name} are only known at run time, so its host is not part of the mesh.`
   return {
     ...hostFile,

@@ -39,7 +39,7 @@ export function parseDockerfile(file: SourceFile): readonly DockerInstruction[] 
     if (parts.length === 0) start = index
     const continuation = /\\[ \t\r]*$/.exec(line)
     parts.push(sliceMappedText(text, index, index + (continuation?.index ?? line.trimEnd().length)))
-    heredocEnd = continuation ? undefined : /(?<!<)<<-?["']?([A-Za-z_]\w{0,50})/.exec(line)?.[1]
+    heredocEnd = continuation ? undefined : /(?<!<)<<-?["']?([A-Za-z_]\w*)/.exec(line)?.[1]
     if (!continuation && heredocEnd === undefined) flush()
   }
   flush()

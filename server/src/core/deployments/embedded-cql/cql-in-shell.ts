@@ -4,6 +4,7 @@
  * parsers treat as unknown.
  */
 
+import { inputLimits, LimitExceededError } from '../../source/limits.ts'
 import {
   concatMappedText,
   createComputedMappedText,
@@ -15,8 +16,6 @@ import { baseName } from '../../source/source-file.ts'
 import { looksLikeCql } from '../../syntax/cql/detection.ts'
 import { parseShellCommands, type ShellCommand } from '../../syntax/shell/shell-commands.ts'
 import { expandShellConstants, type ShellEnvironment } from './shell-constants.ts'
-
-const maxNestingDepth = 5
 
 /** Finds the CQL in a script. Returns only texts with keyspace or table statements. */
 export function findCqlInShell(script: MappedText): readonly MappedText[] {
@@ -33,9 +32,12 @@ function scanScript(
   depth: number,
   environment: ShellEnvironment = new Map(),
 ): readonly MappedText[] {
-  if (depth > maxNestingDepth || !script.text.includes('cqlsh')) return []
+  if (!script.text.includes('cqlsh')) return []
+  if (depth > inputLimits.shellDepth.max) throw new LimitExceededError(inputLimits.shellDepth, findMappedSpan(script)!)
   const variables = new Map<string, MappedText>()
   return parseShellCommands(expandShellConstants(script, environment)).flatMap(command => {
+    // A word that the shell does not split, such as `${X:-cqlsh -e}`, has no further level.
+    if (depth > 0 && command.words.some(({ text }) => text === script.text)) return []
     for (const word of command.words) {
       const assigned = /^([A-Za-z_]\w*)=/.exec(word.text)
       if (!assigned) break

@@ -53,7 +53,7 @@ export const parseYamlRoots = memoize((file: SourceFile): readonly YamlNode[] =>
 
 export const listJobs = memoize((file: SourceFile): readonly Job[] =>
   parseYamlRoots(file).flatMap(root => {
-    if (root.kind === 'sequence') return listTasks(root, 0)
+    if (root.kind === 'sequence') return listTasks(root)
     if (findManifestField(root, 'apiVersion')) return listContainers(root)
     const services = hasComposeStructure(file.text) ? findManifestMapping(root, 'services') : undefined
     return (services?.entries ?? []).flatMap(({ key, value }) =>
@@ -100,15 +100,14 @@ function listContainers(root: YamlNode): readonly Job[] {
 }
 
 const jobModules: ReadonlySet<string> = new Set(['shell', 'command', 'raw', 'file'])
-const maxBlockDepth = 6
 
-function listTasks(list: YamlNode | undefined, depth: number): readonly Job[] {
-  return (depth > maxBlockDepth ? [] : listYamlItems(list)).flatMap(task => {
+function listTasks(list: YamlNode | undefined): readonly Job[] {
+  return listYamlItems(list).flatMap(task => {
     if (task.kind !== 'mapping' || isNeverRun(task)) return []
     const items = ['loop', 'with_items'].map(key => findManifestField(task, key))
     return task.entries.flatMap(({ key, value }) => {
       const module = key.text.split('.').at(-1)!
-      if (taskListKeywords.has(key.text)) return listTasks(value, depth + 1)
+      if (taskListKeywords.has(key.text)) return listTasks(value)
       if (key.text === 'roles') return listYamlItems(value).map(readRole)
       if (value && module === 'cron') return readCronTask(value, items)
       return value && jobModules.has(module) ? readTask(module, value, items) : []

@@ -10,12 +10,9 @@ import { isNullYamlNode } from './resource-fields.ts'
 
 export type FlatField = readonly [path: string, field: ManifestField]
 
-/** Deeper than any field that is compared. It also bounds the expansion of YAML aliases. */
-const maxDepth = 8
-
 /** Lists the scalars under a node by their dotted paths, starting with `path`. List items are numbered from 0. */
-export function flattenManifestFields(node: YamlNode | undefined, path = '', depth = 0): readonly FlatField[] {
-  if (!node || isNullYamlNode(node) || depth > maxDepth) return []
+export function flattenManifestFields(node: YamlNode | undefined, path = ''): readonly FlatField[] {
+  if (!node || isNullYamlNode(node)) return []
   if (node.kind === 'scalar') {
     const bytes = path.endsWith('.storage') ? parseKubernetesQuantity(node.text) : undefined
     return [[path, { value: node.text, span: node.span, ...omitUndefined({ bytes }) }]]
@@ -24,7 +21,7 @@ export function flattenManifestFields(node: YamlNode | undefined, path = '', dep
     node.kind === 'mapping'
       ? node.entries.map(({ key, value }) => [path === '' ? key.text : `${path}.${key.text}`, value] as const)
       : node.items.map((item, index) => [`${path}[${index}]`, item] as const)
-  return children.flatMap(([childPath, child]) => flattenManifestFields(child, childPath, depth + 1))
+  return children.flatMap(([childPath, child]) => flattenManifestFields(child, childPath))
 }
 
 /** Like `flattenManifestFields`, but without the values, which may be secret. */

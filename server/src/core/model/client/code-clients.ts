@@ -8,6 +8,7 @@ import { addToGroup, groupBy } from '../../collections/group-by.ts'
 import type { ApplicationContainer } from '../../deployments/applications/application-container.ts'
 import type { SkippedInput } from '../../deployments/skipped-input.ts'
 import { absent, known, knownValue, unknown } from '../../source/fact.ts'
+import { describeLimit, inputLimits } from '../../source/limits.ts'
 import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import { getSpanText, type Span, toAnchorSpan } from '../../source/span.ts'
 import { type Driver, type DriverSetting, java4 } from '../../syntax/source-code/driver-table.ts'
@@ -92,9 +93,6 @@ function findNearestClients({ driver, span: { file } }: DriverUse, clients: read
 
 const isInside = ({ start, end }: Span, outer: Span): boolean => outer.start <= start && end <= outer.end
 
-/** A file with more sessions is generated, and counts as one client. */
-const maxSessions = 20
-
 /** Returns undefined if the file sets up no session of its own, and no clients if it uses a managed service. */
 function createClients(
   use: DriverUse,
@@ -126,6 +124,8 @@ interface SessionUse extends DriverUse {
   readonly driver: Driver
   /** The call that creates the session. */
   readonly session?: Span | undefined
+  /** It stands for more sessions than the limit allows. */
+  readonly isMerged?: boolean
 }
 
 function splitSessions(use: SessionUse): readonly SessionUse[] {
@@ -133,12 +133,13 @@ function splitSessions(use: SessionUse): readonly SessionUse[] {
   const hasDatacenter = values.some(({ setting }) => setting === 'datacenter')
   const all = values.filter(({ setting }) => setting === 'session')
   const settings = values.filter(({ setting }) => setting !== 'session')
+  const hosts = settings.filter(({ setting }) => setting === 'hosts')
   // A call without contact points beside one with them is usually another library's.
-  const withHosts = (all.length > maxSessions ? [] : all).filter(session =>
-    settings.some(value => value.setting === 'hosts' && isInside(value.span, session.span)),
-  )
+  const withHosts = all.filter(session => hosts.some(({ span }) => isInside(span, session.span)))
   const sessions = [...new Map(withHosts.map(session => [getSpanText(session.span), session])).values()]
-  if (sessions.length < 2) return [{ ...use, values: settings, session: (withHosts[0] ?? all[0])?.span }]
+  const isMerged = sessions.length > inputLimits.codeSessions.max
+  if (sessions.length < 2 || isMerged)
+    return [{ ...use, values: settings, session: (withHosts[0] ?? all[0])?.span, isMerged }]
   // Only variables show which session the settings outside the calls are for.
   const shared = settings
     .filter(value => !withHosts.some(session => isInside(value.span, session.span)))
@@ -277,7 +278,14 @@ function createClient(
         : inherit(keyspace, base?.keyspace),
     profiles: createProfiles(use, environment, base?.profiles[0]),
     options: indexOptions(values),
-    skipped: [],
+    skipped: use.isMerged
+      ? [
+          skipClient(
+            session!,
+            `Its sessions were analyzed as one client, because there are ${describeLimit(inputLimits.codeSessions)}.`,
+          ),
+        ]
+      : [],
   }
   const defaults = [listValues(use, 'level')[0], listValues(use, 'serialLevel')[0]]
   const others = values.filter(value => !defaults.includes(value))

@@ -9,7 +9,9 @@ import { unique } from '../../collections/lists.ts'
 import type { ApplicationContainer } from '../../deployments/applications/application-container.ts'
 import type { SkippedInput } from '../../deployments/skipped-input.ts'
 import type { Unknown } from '../../source/fact.ts'
+import { inputLimits, throwIfOverLimit } from '../../source/limits.ts'
 import { baseName, dirName, joinPath, type SourceFile } from '../../source/source-file.ts'
+import { createSpan } from '../../source/span.ts'
 import { isSpringConfigName, toImportPath } from '../../syntax/client-config.ts'
 import { parseSpringFile, type SpringProperty } from '../../syntax/spring/spring-documents.ts'
 import type { Application } from './applications.ts'
@@ -114,6 +116,8 @@ function loadFile(
     const expressions = getSpringList(own, 'spring.config.activate.on-profile') ?? getSpringList(own, 'spring.profiles')
     const [platform = parent.platform] = listTexts([getSpringValue(own, 'spring.config.activate.on-cloud-platform')])
     const condition = expressions ? listTexts(expressions) : profiles
+    for (const { length } of condition ?? [])
+      throwIfOverLimit(inputLimits.profileExpressionLength, length, createSpan(file, 0, 0))
     const conditions = [...parent.conditions, ...(condition ? [condition] : [])]
     const skipped: SkippedInput[] = []
     const document = { ...parent, source, conditions, platform, skipped }

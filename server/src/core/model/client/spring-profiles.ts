@@ -1,10 +1,9 @@
 /** Evaluates Spring's profile expressions, such as `prod & !(eu | us)`. */
-import { inputLimits } from '../../source/limits.ts'
 
 const tokenize = (expression: string): string[] => expression.match(/[!&|()]|[^!&|()\s]+/g) ?? []
 
 export function matchesProfiles(expression: string, active: readonly string[]): boolean {
-  const tokens = tokenize(expression).slice(0, inputLimits.clientConfigDepth.max)
+  const tokens = tokenize(expression)
   const parseOperand = (): boolean => {
     const token = tokens.shift()
     if (token === '!') return !parseOperand()

@@ -26,20 +26,17 @@ interface SeedIndex {
   readonly servicesByScope: ReadonlyMap<string, ReadonlySet<string>>
 }
 
-/** Bounds the work per seed when many copies of a cluster reuse the same addresses. */
-const maxCandidates = 32
-
 /** Merges each node with its seeds. Returns, for each node, the seeds that name no node in the workspace. */
 export function mergeBySeeds(grouping: NodeClusteringState): ReadonlyMap<Node, readonly string[]> {
   const { nodes, groups } = grouping
   const index = buildSeedIndex(grouping)
   const findByEndpoint = createEndpointLookup(nodes.filter(({ deployed }) => !deployed))
   const unresolved = new Map<Node, string[]>()
-  const merged = new Set<readonly Node[]>()
+  const merged = new WeakSet<readonly Node[]>()
   const mergeWith = (node: Node, targets: readonly Node[]) => {
     // A service name stands for all of its replicas, and each of them lists it.
     for (const target of merged.has(targets) ? targets.slice(0, 1) : targets) groups.merge(node, target)
-    if (targets.length > maxCandidates) merged.add(targets)
+    merged.add(targets)
   }
   for (const node of nodes) {
     const folders = listAncestorFolders(getDeclaringPath(node))
@@ -60,7 +57,6 @@ function findOnSameHost(node: Node, candidates: readonly Node[]): readonly Node[
   if (node.deployed || !broadcastsLoopback(node)) return []
   const getProximity = (other: Node) => countCommonFolders(getDeclaringPath(node), getDeclaringPath(other))
   return candidates
-    .slice(0, maxCandidates)
     .filter(other => knownValue(other.storagePort) !== knownValue(node.storagePort))
     .filter(other => knownValue(other.clusterName) === knownValue(node.clusterName))
     .sort((a, b) => getProximity(b) - getProximity(a))
@@ -106,8 +102,7 @@ function findTargets(
     const candidates = index.belowFolder
       .get(host)!
       .get(folder)
-      ?.slice(0, maxCandidates)
-      .filter(other => !areUnrelated(node, other, index) && (isAddress || canResolve(node, host, other, index)))
+      ?.filter(other => !areUnrelated(node, other, index) && (isAddress || canResolve(node, host, other, index)))
     if (candidates?.length) return pickClosest(node, candidates, index)
   }
   return []

@@ -55,7 +55,7 @@ export function isTrackedMigration(path: string): boolean {
 }
 
 /** dbmate, goose and sql-migrate keep the rollback in the same file, below this comment. */
-const rollbackSectionPattern = /^--[ \t]{0,9}(?:migrate:down|\+goose down|\+migrate down)\b/im
+const rollbackSectionPattern = /^--[ \t]*(?:migrate:down|\+goose down|\+migrate down)\b/im
 
 /** Returns the offset at which the rollback section of a script starts, or the length of the text if it has none. */
 export function findRollbackSection({ text }: SourceFile): number {

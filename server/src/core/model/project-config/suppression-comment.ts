@@ -81,7 +81,7 @@ export function isSpanCovered(parsed: ParsedFile, { wholeFile, targetLine }: Sup
 }
 
 function parseComment(file: SourceFile, lineNumber: number, lineSpan: Span): SuppressionComment | undefined {
-  const text = getLineText(file, lineNumber).slice(0, 2000)
+  const text = getLineText(file, lineNumber)
   const directive = directivePattern.exec(text)
   if (!directive) return undefined
   const afterDirective = text.slice(directive[0].length).replace(/-?#\}.*/, '')

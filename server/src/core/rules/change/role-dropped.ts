@@ -57,8 +57,7 @@ DROP ROLE shop_app;
   },
 })
 
-const roleStatementPattern =
-  /\b(create|drop)\s{1,99}(?:role|user)\s{1,99}(?:if\s{1,99}(?:not\s{1,99})?exists\s{1,99})?['"]?([\w-]{1,99})/gi
+const roleStatementPattern = /\b(create|drop)\s+(?:role|user)\s+(?:if\s+(?:not\s+)?exists\s+)?['"]?([\w-]+)/gi
 
 function listDroppedRoles(file: SourceFile): readonly Located<string>[] {
   const { path, text } = file

@@ -1,6 +1,8 @@
 /** Parses the type of a column or field into a tree. */
+
 import { classifyCqlWord } from '../../catalog/cql-keywords.ts'
 import { latestSeries } from '../../catalog/versions/version-series.ts'
+import { inputLimits } from '../../source/limits.ts'
 import { type CqlCursor, consumeCqlSymbol } from './cursor.ts'
 
 export interface CqlType {
@@ -17,12 +19,10 @@ export interface CqlType {
 
 const otherType: CqlType = { kind: 'other', name: '', isFrozen: true, parameters: [] }
 const collectionNames: ReadonlySet<string> = new Set(['list', 'set', 'map'])
-/** Bounds the recursion. A type that is nested more deeply is not interpreted. */
-const maxDepth = 32
 
 export function parseCqlType(cursor: CqlCursor, isFrozen = false, depth = 0): CqlType {
   const token = cursor.tokens[cursor.index++]
-  if (depth > maxDepth || (token?.kind !== 'word' && token?.kind !== 'quoted-name')) return otherType
+  if (depth > inputLimits.cqlDepth.max || (token?.kind !== 'word' && token?.kind !== 'quoted-name')) return otherType
   const name = token.text
   if (consumeCqlSymbol(cursor, '.'))
     return { kind: 'user', name: cursor.tokens[cursor.index++]?.text ?? '', isFrozen, parameters: [] }

@@ -24,8 +24,7 @@ export function parseNetworkdPath(filePath: string): NetworkdPath | undefined {
 /** The other files of a netplan folder can extend a tunnel or select the renderer, without mentioning WireGuard. */
 const isInNetplanFolder = (path: string): boolean => /(?:^|\/)netplan\/[^/]{1,200}\.yaml$/.test(path)
 
-export const hasWireGuardMode = (text: string): boolean =>
-  /\bmode["']?[ \t]{0,9}:[ \t]{1,9}["']?(?:wireguard|wg)\b/i.test(text)
+export const hasWireGuardMode = (text: string): boolean => /\bmode["']?[ \t]*:[ \t]+["']?(?:wireguard|wg)\b/i.test(text)
 
 export const hasWireGuardSection = (text: string): boolean => /^\[WireGuard(?:Peer)?\]/m.test(text)
 
@@ -40,5 +39,5 @@ export const detectNetworkTool: (file: SourceFile) => NetworkTool | undefined = 
   )
     return 'systemd-networkd'
   const mayBeNetplan = /\.ya?ml$/.test(stripTemplateSuffix(path)) && (isInNetplanFolder(path) || hasWireGuardMode(text))
-  return mayBeNetplan && /^network[ \t]{0,9}:/m.test(text) ? 'netplan' : undefined
+  return mayBeNetplan && /^network[ \t]*:/m.test(text) ? 'netplan' : undefined
 })

@@ -72,7 +72,7 @@ export function readNetdev(units: readonly UnitFile[]): ManagedInterfaceDraft | 
   return draft
 }
 
-const commentedKeyPattern = /(?:Private|Preshared)Key[ \t]{0,9}=[ \t]{0,9}[A-Za-z0-9+/]{43}=/
+const commentedKeyPattern = /(?:Private|Preshared)Key[ \t]*=[ \t]*[A-Za-z0-9+/]{43}=/
 
 function checkNames(draft: ManagedInterfaceDraft, { name, header, entries, invalidLines }: UnitSection): void {
   const keys = keysBySection.get(name)

@@ -9,7 +9,7 @@ import type { ClusterOutput, KeyspaceRecord } from './saved-output.ts'
 import { parseReplication, unquote } from './values.ts'
 
 const keyspacePattern =
-  /^CREATE KEYSPACE ("?\w{1,222}"?) WITH replication = (\{[^{}]{1,2000}\}) {1,2}AND durable_writes = (true|false)\b/
+  /^CREATE KEYSPACE ("?\w{1,222}"?) WITH replication = (\{[^{}]+\}) {1,2}AND durable_writes = (true|false)\b/
 const statementStartPattern =
   /^(?:CREATE (?:TABLE|TYPE|INDEX|CUSTOM INDEX|MATERIALIZED VIEW|FUNCTION|AGGREGATE|TRIGGER)|ALTER TABLE) /
 

@@ -128,10 +128,10 @@ function isCassandraByElimination(text: string, markerCount: number): boolean {
     if (indicatorPattern.test(line)) return false
     const colon = line.search(/:(?:\s|$)/)
     if (!/^[ \t]/.test(line)) rootKeys.push(colon < 0 ? '' : line.slice(0, colon))
-    if (rootKeys.length > 50) return false
   }
   if (lineCount === 0) return !commentedManifestPattern.test(text)
-  if (rootKeys.every(key => key === '')) return rootKeys.length > 0
+  // Pages of words without a key are no attempt at YAML.
+  if (rootKeys.every(key => key === '')) return rootKeys.length > 0 && rootKeys.length <= 50
   return markerCount > 0 && rootKeys.every((key, i) => (key === '' ? i === rootKeys.length - 1 : isSetting(key)))
 }
 

@@ -26,7 +26,7 @@ export interface GatedFeatureUse {
 
 export function findGatedFeatureUse(statement: CqlStatement): GatedFeatureUse | undefined {
   const { file, start, end } = statement.span
-  const text = file.text.slice(start, Math.min(end, start + 2000))
+  const text = file.text.slice(start, end)
   switch (statement.kind) {
     case 'create-view':
       return createUse('materialized_views_enabled', statement.name?.span ?? statement.span, statement.keyspace?.text)

@@ -226,7 +226,9 @@ export const jinjaListFilters: { readonly [name: string]: JinjaFilter } = {
   flatten: defineJinjaListFilter((items, args) => {
     const levels = getJinjaArgument(args, 0, 'levels')
     return createJinjaList(
-      flatten(items, levels?.kind === 'whole' ? Number(levels.value) : 50).filter(item => item.kind !== 'nothing'),
+      flatten(items, levels?.kind === 'whole' ? Number(levels.value) : Number.POSITIVE_INFINITY).filter(
+        item => item.kind !== 'nothing',
+      ),
     )
   }),
   zip: defineJinjaListFilter((items, { positional, named }) => {

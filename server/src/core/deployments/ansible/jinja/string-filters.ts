@@ -54,7 +54,8 @@ const indentFilter: JinjaFilter = (value, args) => {
   const width = getJinjaArgument(args, 0, 'width')
   const [first, blank] = [getJinjaArgument(args, 1, 'first'), getJinjaArgument(args, 2, 'blank')]
   if (value.kind !== 'text' || (width && width.kind !== 'whole' && width.kind !== 'text')) return jinjaUnknownValue
-  const indent = width?.kind === 'text' ? width.text : ' '.repeat(Math.min(200, Number(width?.value ?? 4n)))
+  if (width?.kind === 'whole' && Number(width.value) > 200) return jinjaUnknownValue
+  const indent = width?.kind === 'text' ? width.text : ' '.repeat(Number(width?.value ?? 4n))
   const indentsFirst = first !== undefined && isJinjaTruthy(first) === true
   const indentsBlank = blank !== undefined && isJinjaTruthy(blank) === true
   let isAtLineStart = true

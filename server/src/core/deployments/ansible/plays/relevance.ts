@@ -57,4 +57,4 @@ export const mayAffectNodes = (text: string, scope: TaskScope): boolean =>
 
 /** The only trace of a file that is not parsed is that these variables become unknown. */
 export const listRegisteredNames = (text: string): readonly string[] =>
-  [...text.matchAll(/^[ \t-]{0,99}register:[ \t]{1,9}["']?(\w+)/gm)].map(match => match[1]!)
+  [...text.matchAll(/^[ \t-]*register:[ \t]+["']?(\w+)/gm)].map(match => match[1]!)

@@ -1,4 +1,5 @@
 /** Finds the database releases in a chart of the workspace: its dependencies at any depth, or the chart itself. */
+import { inputLimits, throwIfOverLimit } from '../../../source/limits.ts'
 import { dirName, joinPath, type SourceFile } from '../../../source/source-file.ts'
 import { parseKubernetesYaml } from '../../../syntax/yaml/tool-yaml.ts'
 import { findYamlEntry, type YamlNode } from '../../../syntax/yaml/yaml-tree.ts'
@@ -13,15 +14,21 @@ import { isDatabaseChart } from './known-charts.ts'
 import type { HelmChartReference, HelmContext, HelmInstallation, HelmRelease } from './release.ts'
 import { mergeValues, parseValues } from './values.ts'
 
-/** Bounds the work on charts that depend on each other in a cycle. */
-const maxDepth = 3
+/** How a chart was reached. */
+interface ChartParent {
+  /** The Chart.yaml files above it. A chart that depends on one of them is in a cycle. */
+  readonly charts: readonly SourceFile[]
+  readonly alias?: string | undefined
+  /** Shared by the charts of one release. */
+  readonly dependencies: { count: number }
+}
 
 /** `chartFile` is a Chart.yaml. The installation's values override those of the chart. */
 export function expandLocalChart(
   chartFile: SourceFile,
   given: HelmInstallation,
   context: HelmContext,
-  parent: { readonly depth: number; readonly alias?: string | undefined } = { depth: 0 },
+  parent: ChartParent = { charts: [], dependencies: { count: 0 } },
 ): readonly HelmRelease[] {
   const folder = dirName(chartFile.path)
   const [valuesFile, requirements] = ['values.yaml', 'requirements.yaml'].map(name =>
@@ -51,16 +58,19 @@ export function expandLocalChart(
     if (!chart || (skipped.length === 0 && !isEnabled(dependency, values))) return []
     const key = chart.alias ?? chart.name.value
     const span =
-      parent.depth === 0 && !given.overlays ? (findYamlEntry(values, key)?.key.span ?? chart.name.span) : given.span
+      parent.charts.length === 0 && !given.overlays
+        ? (findYamlEntry(values, key)?.key.span ?? chart.name.span)
+        : given.span
     const subchart = { ...installation, span, values: findManifestMapping(values, key) }
     const localPath = chart.repository.startsWith('file://')
       ? chart.repository.slice('file://'.length)
       : `charts/${chart.name.value}`
     const local = context.byPath.get(joinPath(folder, `${localPath}/Chart.yaml`))
-    const depth = parent.depth + 1
-    const releases =
-      local && depth <= maxDepth ? expandLocalChart(local, subchart, context, { depth, alias: chart.alias }) : []
-    return releases.length === 0 && isDatabaseChart(chart.name.value) && !local ? [{ ...subchart, chart }] : releases
+    if (!local) return isDatabaseChart(chart.name.value) ? [{ ...subchart, chart }] : []
+    const charts = [...parent.charts, chartFile]
+    if (charts.includes(local)) return []
+    throwIfOverLimit(inputLimits.helmCharts, ++parent.dependencies.count, chart.name.span)
+    return expandLocalChart(local, subchart, context, { ...parent, charts, alias: chart.alias })
   })
 }
 

@@ -115,7 +115,7 @@ export function readStandaloneReleases(files: readonly SourceFile[], context: He
   })
 }
 
-const valuesKeyPattern = /^[ \t]{0,12}(?:dbUser|seedCount|endpointSnitch|datacenters|replicaCount|maxHeapSize):/m
+const valuesKeyPattern = /^[ \t]*(?:dbUser|seedCount|endpointSnitch|datacenters|replicaCount|maxHeapSize):/m
 
 /** A quick test before a file is parsed. */
 export const mayBeDatabaseValues = ({ text }: SourceFile): boolean =>

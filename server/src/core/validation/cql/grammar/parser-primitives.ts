@@ -2,8 +2,10 @@
  * Primitives of the recursive descent parser that validates CQL syntax. Each one consumes the expected tokens or
  * records a syntax error.
  */
+
 import { canBeCqlIdentifier } from '../../../catalog/cql-keywords.ts'
 import type { VersionSeries } from '../../../catalog/versions/version-series.ts'
+import { inputLimits } from '../../../source/limits.ts'
 import {
   type CqlCursor,
   consumeCqlSymbol,
@@ -45,7 +47,7 @@ export interface CqlGrammarCursor extends CqlCursor {
 }
 
 /** Deeper nesting is rejected, because it causes a stack overflow in Cassandra. */
-const maxNestingDepth = 400
+const maxNestingDepth = inputLimits.cqlDepth.max
 
 /** Runs `parse` one nesting level deeper. If the nesting is too deep, records an error and returns `failureResult`. */
 export function parseNestedCql<T>(cursor: CqlGrammarCursor, parse: () => T, failureResult: T): T {
