@@ -45,8 +45,9 @@ export function createClientFileAccess(
       const toPath = (uri: string) => canonicalizeUri(uri).slice(canonicalizeUri(folder).length + 1)
       const listed = await list(scope)
       if (!listed) {
-        readErrors.set(`${scope}/`, 'the editor could not list its files')
-        return [`${scope}/`]
+        // The root of a workspace has no path of its own, so `*` stands for the files.
+        readErrors.set(`${scope}/*`, 'the editor could not list its files')
+        return [`${scope}/*`]
       }
       const uris = listed.filter(uri => shouldReadFile(toPath(uri)))
       // Two limits, so that source files cannot push out configuration files.
