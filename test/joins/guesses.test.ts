@@ -36,6 +36,15 @@ describe('a template', () => {
   })
 })
 
+test.each([
+  ['conf', 'error'],
+  ['core/src/main/resources', 'warning'],
+])('a typo in a cassandra.yaml in %s has the severity %s', (folder, severity) => {
+  expect(run(`#- ${folder}/cassandra.yaml\n${settings('concurrent_reeds: 8')}`).problems).toEqual([
+    `${severity} settings/unknown-key`,
+  ])
+})
+
 describe('a script with # comments', () => {
   const script = `# Make a keyspace\n${keyspace('shop')}# Make a table\nCREATE TABLE shop.t (id int PRIMARY KEY);\n`
   const lesson = `#- shop.cql\n${script}SELECT * FROM shop.t;\n`

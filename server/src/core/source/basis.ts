@@ -15,6 +15,8 @@ export type Assumption =
   /** A script that fits several clusters, and is tried on each. */
   | { readonly kind: 'script-cluster' }
   | { readonly kind: 'uninstalled-template' }
+  /** A cassandra.yaml in the resources of a Java program, where only an embedded server would read it. */
+  | { readonly kind: 'packaged-file' }
   /** A value that the file at this path may replace. */
   | { readonly kind: 'replaceable-value'; readonly path: string }
   /** Nodes that are one cluster only because they are declared together. */

@@ -26,6 +26,8 @@ export function describeAssumption(assumption: Assumption, file = 'this file'): 
       return `Foretell assumes that ${file} runs on every cluster that it fits. To settle it, list it under \`clusters.NAME.schemas\` in foretell.yaml.`
     case 'uninstalled-template':
       return `Foretell assumes that ${file} is installed as it is, but found no task that does so.`
+    case 'packaged-file':
+      return `Foretell assumes that a server starts with ${file}, although it is only a resource of a Java program.`
     case 'replaceable-value':
       return `Foretell assumes that ${assumption.path} does not replace this value.`
     case 'nearby-nodes':
@@ -43,6 +45,7 @@ export const conditionsByAssumption: { readonly [K in Assumption['kind']]: strin
   'shared-script': 'if it is for Cassandra',
   'script-cluster': 'if it is for this cluster',
   'uninstalled-template': 'if the template is installed',
+  'packaged-file': 'if a server uses this file',
   'replaceable-value': 'unless overridden',
   'nearby-nodes': 'if they are one cluster',
   'client-cluster': 'if it uses this cluster',

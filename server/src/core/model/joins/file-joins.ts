@@ -74,7 +74,10 @@ export function createFileJoins(model: Model, files: readonly ParsedFile[], opti
     const { path } = parsed.file
     if (options.isolated) return certain
     if (parsed.kind === 'cql') return getScriptBasis(parsed)
-    if (!('template' in parsed && parsed.template) || getDeployedPaths().has(path)) return certain
+    if (getDeployedPaths().has(path)) return certain
+    if (parsed.kind === 'cassandra-yaml' && `/${path}`.includes('/src/main/resources/'))
+      return likely({ kind: 'packaged-file' })
+    if (!('template' in parsed && parsed.template)) return certain
     const isKnown =
       indexNodesByFile(model.nodes)(path).length > 0 || (parsed.kind === 'cassandra-yaml' && parsed.provisioning)
     return isKnown || isInstalledTemplate(parsed.file, getUsers()) ? certain : likely({ kind: 'uninstalled-template' })
