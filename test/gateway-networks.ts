@@ -1,6 +1,8 @@
 /** Generates networks of site gateways and hubs, makes mistakes in their routes, and writes them in several layouts. */
+
 import { createHash } from 'node:crypto'
 import type { Finding } from '../server/src/core/findings/finding.ts'
+import { removeByteOrderMark } from '../server/src/core/source/file-encoding.ts'
 import { applyEdits } from '../server/src/core/source/text-edit.ts'
 import { derivePublicKey } from '../server/src/core/syntax/wireguard/keys.ts'
 import type { Snapshot } from '../server/src/core/workspace/snapshot.ts'
@@ -144,7 +146,7 @@ PersistentKeepalive = 25
 
 export function analyzeFiles(files: Files): Snapshot {
   const workspace = createWorkspace({ today: '2026-06-01' })
-  workspace.apply({ set: [...files].map(([path, text]) => ({ path, text })) })
+  workspace.apply({ set: [...files].map(([path, text]) => removeByteOrderMark({ path, text })) })
   return workspace.snapshot()
 }
 
@@ -157,3 +159,33 @@ export function applyFirstFix(files: Files, finding: Pick<Finding, 'fixes'>): Fi
   const edits = finding.fixes()[0]?.edits ?? []
   return new Map([...files].map(([path, text]) => [path, applyEdits({ path, text }, edits)]))
 }
+
+/** AllowedIPs by `HOST>PEER`. Undefined removes the section. */
+export type RouteChanges = Readonly<Record<string, string | undefined>>
+
+export function changeRoutes(hosts: readonly Host[], changes: RouteChanges): readonly Host[] {
+  for (const [section, prefixes] of Object.entries(changes)) {
+    const [host, peer] = section.split('>') as [string, string]
+    if (prefixes === undefined) findHost(hosts, host).peers!.delete(peer)
+    else findHost(hosts, host).peers!.set(peer, [prefixes])
+  }
+  return hosts
+}
+
+export const editFiles = (files: Files, update: (text: string, path: string) => string): Files =>
+  new Map([...files].map(([path, text]) => [path, update(text, path)]))
+
+/** Renames the folders of hosts. */
+export const renameHosts = (files: Files, names: Readonly<Record<string, string>>): Files =>
+  new Map(
+    [...files].map(([path, text]) => [
+      path
+        .split('/')
+        .map(part => names[part] ?? part)
+        .join('/'),
+      text,
+    ]),
+  )
+
+export const listHeadlines = (files: Files): readonly string[] =>
+  listNetworkFindings(analyzeFiles(files)).map(({ severity, headline }) => `${severity}: ${headline}`)

@@ -6,40 +6,27 @@ import { runCommand } from '../cli/run-command.ts'
 import {
   analyzeFiles,
   applyFirstFix,
+  changeRoutes,
   createNetwork,
+  editFiles,
   type Files,
-  findHost,
-  type Host,
   type layouts,
+  listHeadlines,
   listNetworkFindings,
   type NetworkOptions,
+  type RouteChanges,
+  renameHosts,
   writeNetwork,
 } from '../gateway-networks.ts'
-
-/** AllowedIPs by `HOST>PEER`. Undefined removes the section. */
-type Changes = Readonly<Record<string, string | undefined>>
-
-function change(hosts: readonly Host[], changes: Changes): readonly Host[] {
-  for (const [section, prefixes] of Object.entries(changes)) {
-    const [host, peer] = section.split('>') as [string, string]
-    if (prefixes === undefined) findHost(hosts, host).peers!.delete(peer)
-    else findHost(hosts, host).peers!.set(peer, [prefixes])
-  }
-  return hosts
-}
 
 const write = (
   shape: NetworkOptions['shape'],
   siteCount: number,
-  changes: Changes = {},
+  changes: RouteChanges = {},
   layout: keyof typeof layouts = 'vpn',
-) => writeNetwork(change(createNetwork({ shape, siteCount }), changes), layout, false)
-const edit = (files: Files, update: (text: string, path: string) => string): Files =>
-  new Map([...files].map(([path, text]) => [path, update(text, path)]))
+) => writeNetwork(changeRoutes(createNetwork({ shape, siteCount }), changes), layout, false)
 const omit = (files: Files, host: string): Files =>
   new Map([...files].filter(([path]) => !path.endsWith(`${host}/wg0.conf`)))
-const listHeadlines = (files: Files) =>
-  listNetworkFindings(analyzeFiles(files)).map(({ severity, headline }) => `${severity}: ${headline}`)
 const query = async (files: Files, ...argv: readonly string[]) =>
   JSON.parse((await runCommand([...argv, '--format', 'json'], files)).output).clusters[0]
 
@@ -73,14 +60,16 @@ test.each([
 })
 
 test('offers no fix if either of two gateways may have the LAN that they route to each other', () => {
-  const [finding] = listNetworkFindings(analyzeFiles(write('mesh', 2, ownInsteadOfOther)))
+  const [finding] = listNetworkFindings(
+    analyzeFiles(renameHosts(write('mesh', 2, ownInsteadOfOther), { 'gw-east': 'gw1', 'gw-west': 'gw2' })),
+  )
   expect(finding!.headline).toContain('route 10.1.0.0/24 to each other')
   expect(finding!.fixes()).toEqual([])
 })
 
 const withOffice = (prefixes: string, toOffice: string) =>
   writeNetwork(
-    change(
+    changeRoutes(
       [
         ...createNetwork({ shape: 'mesh', siteCount: 2 }),
         { name: 'office', site: undefined, id: 50, peers: new Map() },
@@ -92,7 +81,10 @@ const withOffice = (prefixes: string, toOffice: string) =>
 test.each<readonly [string, Files]>([
   ['summaries that include the own LAN', write('hub', 2, summaries)],
   ['default routes to a hub', write('hub', 2, { 'gw-east>hub': '0.0.0.0/0', 'gw-west>hub': '0.0.0.0/0' })],
-  ['sections without tunnel addresses', edit(write('mesh', 3), text => text.replaceAll(/10\.99\.0\.\d\/32, /g, ''))],
+  [
+    'sections without tunnel addresses',
+    editFiles(write('mesh', 3), text => text.replaceAll(/10\.99\.0\.\d\/32, /g, '')),
+  ],
   ['an office that reaches one site', withOffice('10.99.0.2/32, 10.1.0.0/24', '10.99.0.50/32')],
   ['a summary toward an office', withOffice('10.99.0.2/32', '10.0.0.0/8')],
   ['gateways whose hub has no file', omit(write('hub', 3), 'hub')],
@@ -108,7 +100,7 @@ test.each<readonly [string, Files]>([
   ],
   [
     'hooks that route over another link',
-    edit(lacksTunnel, (text, path) =>
+    editFiles(lacksTunnel, (text, path) =>
       path.includes('north')
         ? text
         : text.replace('MTU', `PostUp = ip route add 10.${path.includes('east') ? 2 : 1}.0.0/24 via 172.16.0.1\nMTU`),
@@ -120,7 +112,7 @@ test.each<readonly [string, Files]>([
   ],
   [
     'IPv6',
-    edit(write('hub', 2), text =>
+    editFiles(write('hub', 2), text =>
       text
         .replaceAll(/10\.(\d+)\.0\./g, 'fd00:$1::')
         .replaceAll('/24', '/64')
@@ -157,7 +149,7 @@ test('does not advise removing the subnet of nodes behind a gateway', () => {
 })
 
 describe('a split between replicas', () => {
-  const lacksEndpoints = edit(write('mesh', 2), text => text.replace(/^Endpoint.*\n/m, ''))
+  const lacksEndpoints = editFiles(write('mesh', 2), text => text.replace(/^Endpoint.*\n/m, ''))
   test.each([
     ['gw-east has no route to 10.2.0.0/24', lacksSubnet],
     ['gw-east has no tunnel to gw-west', lacksTunnel],
@@ -184,7 +176,7 @@ describe('a split between replicas', () => {
     expect(
       (
         await query(
-          edit(lacksSubnet, text => text.replace("'west': 2, ", '')),
+          editFiles(lacksSubnet, text => text.replace("'west': 2, ", '')),
           'simulate',
         )
       ).result,

@@ -53,7 +53,7 @@ export function buildClusterTree(
 }
 
 function buildScorecardItem(
-  { result, now, lines, weakestPoint, assumptions, notes }: ClusterScorecard,
+  { result, now, warning, lines, weakestPoint, assumptions, notes }: ClusterScorecard,
   cluster: string,
 ): ClusterTreeNode {
   const buildRow = ({ result, condition, effect, target }: (typeof lines)[number]): ClusterTreeNode => ({
@@ -71,7 +71,7 @@ function buildScorecardItem(
     unknown: 'Failure tolerance unknown',
     fails: 'Requests fail now',
   }
-  const detail = joinSentences(assumptions.length > 0 && `Assuming ${formatList(assumptions)}.`, ...notes)
+  const detail = joinSentences(warning, assumptions.length > 0 && `Assuming ${formatList(assumptions)}.`, ...notes)
   return {
     kind: 'scorecard',
     name: weakestPoint ? `Weakest point: ${weakestPoint}` : names[result],

@@ -3,9 +3,11 @@
  * failure, so any single unit on the route between two nodes disconnects them.
  */
 
+import { listDoubtedClusters } from '../analysis/failure/simulated-cluster.ts'
 import { canNodesCommunicate } from '../analysis/network/coordinator-groups.ts'
 import type { FailureKind } from '../analysis/network/failure-kinds.ts'
 import { isMeshKind } from '../analysis/network/failure-kinds.ts'
+import type { RouteDoubt } from '../analysis/network/reachability.ts'
 import {
   type Failure,
   formatTunnelName,
@@ -23,6 +25,7 @@ import { joinSentences } from '../format/message-template.ts'
 import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
 import type { AssertedReachabilitySide, ReachabilityAssertion } from '../model/project-config/assertion.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
+import { fixRouteDoubt, routeDoubtCauses } from '../simulation/wording/network-messages.ts'
 import { toFailureUnit } from '../simulation/wording/unit-names.ts'
 import {
   type AssertionResult,
@@ -54,11 +57,16 @@ export function evaluateReachabilityAssertion(cluster: Cluster, assertion: Reach
   }
   const namedUnits = named.map(({ unit, name }) => toFailureUnit(unit, name.value))
   const { failure } = resolveFailureUnits(topology, network, namedUnits)
+  let doubt: RouteDoubt['kind'] | undefined
   for (const pair of listNodePairs(topology, assertion)) {
     if (pair.some(node => failure.hosts.has(node))) continue
+    doubt ??= listDoubtedClusters(projection.simulated).find(
+      ({ cluster }) => !canNodesCommunicate(cluster, failure, ...pair),
+    )?.kind
     const result = evaluatePair({ topology, network }, pair, failure, units)
     if (result) return result
   }
+  if (doubt) return createUndecidedResult(`packets ${routeDoubtCauses[doubt]}`, fixRouteDoubt[doubt])
   if (!isClusterComplete(cluster)) return createUndecidedResult(describeMissingTopology(cluster, projection, 'node'))
   if (projection.isNetworkKnown) return passedAssertionResult
   // The assumption is a whole sentence, and the caller adds the final period.

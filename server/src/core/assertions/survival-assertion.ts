@@ -29,6 +29,7 @@ import {
   explainDependency,
   stateAuthReplication,
 } from '../simulation/wording/dependency-messages.ts'
+import { fixRouteDoubt, routeDoubtCauses } from '../simulation/wording/network-messages.ts'
 import { requestOperationNouns } from '../simulation/wording/operation-nouns.ts'
 import { describeReplicaShortage, explainUnavailability } from '../simulation/wording/shortage-messages.ts'
 import { describeTimeouts } from '../simulation/wording/timeout-messages.ts'
@@ -74,6 +75,8 @@ const findDependency = ({ assessment, role }: FailureSize): Dependency | undefin
 function explainDoubt(projection: ClusterAnalysisInput, request: ExpectedRequest, doubt: FailureSize): AssertionResult {
   const { assessment, units = [], gap } = doubt
   const dependency = findDependency(doubt)
+  const routeDoubt = (assessment?.unmet?.outcome ?? assessment?.outcome)?.routeDoubt
+  if (routeDoubt) return createUndecidedResult(`requests ${routeDoubtCauses[routeDoubt]}`, fixRouteDoubt[routeDoubt])
   if (dependency?.kind === 'role' && dependency.isAssumed)
     return createUndecidedResult(
       'requests need their role from system_auth, whose replication is unknown',

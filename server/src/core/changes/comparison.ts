@@ -17,6 +17,7 @@ import type { Span } from '../source/span.ts'
 import type { ParsedCql } from '../syntax/cql/syntax-tree.ts'
 import { matchClients } from './client-changes.ts'
 import { type ManagedDatacenter, matchOperatorDatacenters } from './deployment/match-operators.ts'
+import { keepFormerGateways } from './former-gateways.ts'
 import { listEditedTaskScripts } from './job-changes.ts'
 import { type BeforeAfter, type MatchResult, matchByKeys } from './match-by-keys.ts'
 import { matchNodesAcrossRevisions } from './match-nodes.ts'
@@ -48,6 +49,8 @@ export interface ChangedCluster extends ClusterEdit {
   readonly kind: 'changed-cluster'
   readonly before: Cluster
   readonly after: Cluster
+  /** A copy of `after` for its network, in which the gateways of `before` are gateways even without their routes. */
+  readonly afterWithGateways: Cluster
   /** In the node order of the new revision. */
   readonly nodes: readonly BeforeAfter<Node>[]
   /** Nodes that have not joined the cluster yet. */
@@ -100,6 +103,7 @@ export function compareModels(before: ModelRevision, after: ModelRevision): Mode
         kind: 'changed-cluster' as const,
         before: origin,
         after: cluster,
+        afterWithGateways: keepFormerGateways(origin, cluster, after.meshes),
         nodes,
         added: added.filter(node => newClusterByNode.get(node) === cluster),
         removed: removed.filter(node => oldClusterByNode.get(node) === origin),

@@ -12,7 +12,7 @@ import { type ChangedCluster, findNodeInOldRevision } from './comparison.ts'
 
 /** Returns the new revision of the cluster as the analysis layer uses it, with the saved tokens of existing nodes. */
 export const toSimulatedClusterAfterChange: (change: ChangedCluster) => SimulatedCluster = memoize(change => {
-  const projection = getClusterAnalysisInput(change.after)
+  const projection = getClusterAnalysisInput(change.afterWithGateways)
   const nodes = projection.topology.nodes.map((ringNode, index) => {
     const before = findNodeInOldRevision(change, projection.nodes[index]!)
     const saved = before === projection.nodes[index] ? undefined : before && findOwnTokens(before)

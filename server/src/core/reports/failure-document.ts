@@ -77,8 +77,10 @@ function buildClusterBlocks(
   const { scenario } = page.subject
   const help = !verbose && !hasGate && describeHowToSettle(page.assessment)
   const verdict = { status: statusByVerdict[failure.result], text: joinSentences(failure.headline, help) }
-  // The gate has already listed the problems.
-  const problems = hasGate ? [] : selectFurtherProblems(page)
+  // The gate has already listed the problems of requests.
+  const problems = hasGate
+    ? page.lines.filter(({ status, results }) => status === 'WARN' && results.length === 0)
+    : selectFurtherProblems(page)
   const lines = verbose ? selectShownLines(page.lines) : problems
   const further = limitStatusLines(
     lines.map(({ status, says }) => ({ status, text: says })),

@@ -7,12 +7,14 @@ import { formatList } from '../format/text-format.ts'
 import { superuserReadLevel } from '../model/keyspace/logins.ts'
 import { assessRequest } from '../simulation/assessment/assess-request.ts'
 import { findOutcome } from '../simulation/assessment/simulated-failure.ts'
+import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { failureTargetNouns } from '../simulation/scenario/failure-targets.ts'
 import { formatReplication } from '../simulation/scenario/replication-option.ts'
 import type { LoginScenario, Scenario } from '../simulation/scenario/scenario.ts'
 import { assessRequests, countsForVerdict, type RequestResult } from '../simulation/verdict/assess-failure.ts'
 import type { GateInput } from '../simulation/verdict/outage-gate.ts'
 import { describeDoubts, formatDoubt } from '../simulation/wording/doubt-messages.ts'
+import { describeOversizedTunnels } from '../simulation/wording/network-messages.ts'
 import {
   type ReportStatus,
   type SimulationSummaryLine,
@@ -51,6 +53,8 @@ export function listSummaryLines(
     ...assessment.results.map(result => summarize(result, false)),
     ...assessRequests(subject, simulated, expected.leftOut).map(result => summarize(result, true)),
   ].sort((a, b) => Number(a.unmet !== undefined) - Number(b.unmet !== undefined))
+  const { network, isNetworkKnown } = getClusterAnalysisInput(scenario.cluster)
+  const oversized = describeOversizedTunnels(network)
   const createLine = (status: ReportStatus, says: string): SimulationSummaryLine => ({
     kind: status === 'OK' ? 'goes on' : 'unknown',
     status,
@@ -63,7 +67,8 @@ export function listSummaryLines(
       ...(index === 0 && scenario.snapshot && { isSnapshotSource: true as const }),
     })),
     ...describeDoubts(assessment.doubts).map(doubt => createLine('UNKNOWN', formatDoubt(doubt))),
-    ...(idleTunnels.length > 0
+    ...(oversized ? [createLine('WARN', oversized)] : []),
+    ...(idleTunnels.length > 0 && isNetworkKnown
       ? [createLine('OK', msg`No traffic between nodes uses [tunnel|tunnels] ${idleTunnels}.`)]
       : []),
     ...summarizeWorkloads(results, { scenario, isPartitioned }),

@@ -43,6 +43,7 @@ export function createKeyspaceJudge(cluster: Cluster, snapshot: Snapshot): (keys
     }
     const text = describeScorecard(subject, scorecard)
     const details = [
+      ...(text.warning ? [`WARN: ${text.warning}`] : []),
       ...listScorecardLines(text).map(line => `${statusByVerdict[line.result]}: ${formatScorecardLine(line)}`),
       ...text.assumptions.map(assumption => `Assuming ${assumption}.`),
       ...text.notes,

@@ -31,7 +31,7 @@ export function buildResilienceDocument(
   return sortLargestClusterFirst(pages, ({ scenario }) => scenario).flatMap(page => {
     const { scenario, restartPlan } = page
     const { cluster } = scenario
-    const { size, assumptions, now, lines, weakestPoint, notes } = describeScorecard(page, page.scorecard)
+    const { size, assumptions, now, warning, lines, weakestPoint, notes } = describeScorecard(page, page.scorecard)
     const assuming = assumptions.length > 0 && `, assuming ${formatList(assumptions, 6)}`
     const closing = joinSentences(weakestPoint && `Weakest point: ${weakestPoint}.`, ...notes)
     const footnote = joinSentences(
@@ -42,6 +42,7 @@ export function buildResilienceDocument(
     return [
       { kind: 'title', text: msg`${describeCluster(cluster)}: ${size}${assuming}` },
       ...(now ? [buildScorecardBlock([now])] : []),
+      ...(warning ? [{ kind: 'statuses', lines: [{ status: 'WARN', text: warning }] } as const] : []),
       buildScorecardBlock(lines),
       ...(closing === '' ? [] : [{ kind: 'paragraph', text: closing } as const]),
       ...describeRemedies(page, page.scorecard, verbose).map(text => ({ kind: 'paragraph', text }) as const),

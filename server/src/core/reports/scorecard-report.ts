@@ -38,5 +38,5 @@ export function describeReportScorecard(page: ResilienceTextReportData): ReportS
     status: statusByVerdict[line.result],
     says: formatScorecardLine(line),
   }))
-  return { ...text, lines }
+  return { ...text, lines: text.warning ? [{ status: 'WARN', says: text.warning }, ...lines] : lines }
 }

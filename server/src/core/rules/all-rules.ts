@@ -205,9 +205,11 @@ import meshOneSidedPeer from './mesh/one-sided-peer.ts'
 import meshPassiveSideCutOff from './mesh/passive-side-cut-off.ts'
 import meshPrefixWithoutNode from './mesh/prefix-without-node.ts'
 import meshPresharedKeyMismatch from './mesh/preshared-key-mismatch.ts'
+import meshRouteWithoutPeer from './mesh/route-without-peer.ts'
 import meshSharedEndpoint from './mesh/shared-endpoint.ts'
 import meshSharedPrivateKey from './mesh/shared-private-key.ts'
 import meshSlowKeepalive from './mesh/slow-keepalive.ts'
+import meshSubnetNotRouted from './mesh/subnet-not-routed.ts'
 import meshTwoInterfacesOnePrefix from './mesh/two-interfaces-one-prefix.ts'
 import meshUnsummarisedPrefixes from './mesh/unsummarised-prefixes.ts'
 import meshUnusableEndpoint from './mesh/unusable-endpoint.ts'
@@ -566,9 +568,11 @@ export const allRules: readonly AnyRule[] = [
   meshPassiveSideCutOff,
   meshPrefixWithoutNode,
   meshPresharedKeyMismatch,
+  meshRouteWithoutPeer,
   meshSharedEndpoint,
   meshSharedPrivateKey,
   meshSlowKeepalive,
+  meshSubnetNotRouted,
   meshTwoInterfacesOnePrefix,
   meshUnsummarisedPrefixes,
   meshUnusableEndpoint,

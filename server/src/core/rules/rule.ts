@@ -181,8 +181,8 @@ export interface Violation extends ViolationText {
   readonly cause?: string | undefined
   readonly goal?: MissedGoal | undefined
   /**
-   * The client or container whose place in the cluster it relies on, unless `goal` names it. The severity and the fixes
-   * follow from how sure that place is (`findings/weigh-findings.ts`).
+   * The client, container or site whose place in the cluster it relies on, unless `goal` names it. The severity and the
+   * fixes follow from how sure that place is (`findings/weigh-findings.ts`).
    */
   readonly restsOn?: Joined | undefined
   /** Creates the fixes on demand. */

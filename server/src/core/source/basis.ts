@@ -23,6 +23,8 @@ export type Assumption =
   | { readonly kind: 'nearby-nodes'; readonly names: readonly string[] }
   /** A client whose hosts are unknown, in the only cluster that fits. `client` is a noun phrase. */
   | { readonly kind: 'client-cluster'; readonly client: string }
+  /** A host that no WireGuard route confirms as the gateway of a datacenter. */
+  | { readonly kind: 'site-gateway'; readonly gateway: string; readonly datacenter: string | undefined }
 
 /** What the files leave open. */
 export type OpenQuestion =
@@ -32,6 +34,8 @@ export type OpenQuestion =
   | 'notes'
   /** Whether a `.cql` file is SQL, or CQL with mistakes. */
   | 'dialect'
+  /** Which host, if any, is the gateway of some nodes. */
+  | 'gateway'
 
 /** What shows that another program reads a script: its statements, a command, or the deployments around it. */
 export type ForeignEvidence = 'syntax' | 'command' | 'neighbors'

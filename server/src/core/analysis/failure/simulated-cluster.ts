@@ -2,7 +2,7 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
-import type { NetworkModel } from '../network/reachability.ts'
+import type { NetworkModel, RouteDoubt } from '../network/reachability.ts'
 import type { ClusterTopology, Partitioner, Replication } from '../ring/cluster-topology.ts'
 import type { RingAllocation } from '../ring/sampled-rings.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
@@ -34,3 +34,12 @@ export interface SimulatedKeyspace {
   readonly name: string
   readonly replication: Replication
 }
+
+/** Lists the cluster as it is if each of the doubts about its routes comes true. The last is the worst. */
+export const listDoubtedClusters = memoize(
+  (cluster: SimulatedCluster): readonly { readonly kind: RouteDoubt['kind']; readonly cluster: SimulatedCluster }[] =>
+    cluster.network?.doubts?.map(({ kind, routes }) => {
+      const { doubts: _, ...network } = cluster.network!
+      return { kind, cluster: { ...cluster, network: { ...network, routes } } }
+    }) ?? [],
+)

@@ -39,7 +39,16 @@ export interface NetworkModel {
   readonly assumptions: readonly string[]
   /** The keys of all tunnels in the configuration files. Some may carry no traffic between nodes. */
   readonly configuredTunnels?: ReadonlySet<number>
+  /** Each has fewer routes than the one before it. Missing if no route is in doubt. */
+  readonly doubts?: readonly RouteDoubt[]
 }
+
+/** The routes that remain if those that may not work for some reason do not. */
+export type RouteDoubt = { readonly routes: NodeRouteTable } & (
+  | { readonly kind: 'unconfirmed' }
+  /** `mtu` and `maxMtu` are those of the tunnel that is furthest from fitting. */
+  | { readonly kind: 'oversized'; readonly hosts: readonly string[]; readonly mtu: number; readonly maxMtu: number }
+)
 
 /** The hosts, tunnels and links that are down. A node is the host with the same index. */
 export interface Failure {

@@ -140,6 +140,7 @@ function renderAssessment(subject: AssessedCluster): string {
   })
   if (commits.length > 0) math.push(`It commits at ${commits.join(' or ')}.`)
   const caveats = [
+    ...(text.warning ? [text.warning] : []),
     ...(assumptions.length > 0 ? [`Assuming ${formatList(assumptions, assumptions.length)}.`] : []),
     ...notes,
   ]

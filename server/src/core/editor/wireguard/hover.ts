@@ -9,6 +9,7 @@ import { escapeMarkdownText, formatBold } from '../../format/escape.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { formatTruncatedList, pluralize } from '../../format/text-format.ts'
 import { formatIpAddress, formatIpPrefix } from '../../ip/ip-network.ts'
+import { canTunnelComeUp } from '../../model/mesh/handshakes.ts'
 import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
 import {
   defaultUnderlayMtu,
@@ -18,7 +19,6 @@ import {
   usesSmallestLinkMtu,
 } from '../../model/mesh/mesh-mtu.ts'
 import { findUncoveredAddresses, formatInterfaceName, getTunnelOuterIpVersion } from '../../model/mesh/mesh-queries.ts'
-import { canTunnelComeUp } from '../../model/mesh/mesh-routes.ts'
 import { doPresharedKeysMatch, formatPublicKey } from '../../model/mesh/wireguard-keys.ts'
 import { describeNodeLocation } from '../../reports/failure-target-list.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -93,7 +93,7 @@ function renderPeerHover(mesh: Mesh, peer: MeshPeer): string {
 /** Describes the MTU of both interfaces, and the MTU that the underlay allows. */
 function describeTunnelMtu(mesh: Mesh, peer: MeshPeer, remote: MeshInterface): string {
   const overhead = getTunnelOverhead(getTunnelOuterIpVersion(peer))
-  const configured = findConfiguredUnderlayMtu(mesh.config, peer)
+  const configured = findConfiguredUnderlayMtu(mesh, peer)
   const underlay = configured ?? defaultUnderlayMtu
   const [localMtu, remoteMtu] = [getEffectiveMtu(mesh, peer.iface), getEffectiveMtu(mesh, remote)]
   const mtuText =
@@ -113,7 +113,7 @@ function describeTunnelStatus(peer: MeshPeer, reversePeer: MeshPeer | undefined)
       : `It is unknown whether host ${remoteName} lists this host as a peer.`
   if (doPresharedKeysMatch(peer.section, reversePeer.section) === false)
     return 'The tunnel will not come up, because the preshared keys differ.'
-  if (!canTunnelComeUp(peer)) return 'The tunnel will not come up, because neither side has an Endpoint.'
+  if (!canTunnelComeUp(peer)) return 'The tunnel will not come up, because neither side has a usable Endpoint.'
   const missing = [...findUncoveredAddresses(peer), ...findUncoveredAddresses(reversePeer)].map(({ address }) =>
     formatIpAddress(address),
   )

@@ -8,7 +8,7 @@ import type { CqlKeyspaceStatement, CqlTableStatement, ParsedCql } from '../../s
 import type { GatedFeatureUse } from '../../validation/cql/gated-features.ts'
 import type { CqlReplication } from '../../validation/cql/replication.ts'
 import type { Client } from '../client/client.ts'
-import type { Mesh } from '../mesh/mesh.ts'
+import type { FormerGateways, Mesh } from '../mesh/mesh.ts'
 import type { DatacenterName, KeyspaceName, RackName } from '../names.ts'
 import type { Node } from '../node/node.ts'
 import type { ObservedCluster } from '../observed/observed.ts'
@@ -41,6 +41,8 @@ export interface Cluster {
   /** The scheduled repairs in the files that are closest to the cluster. */
   readonly repairJobs?: readonly RepairJob[] | undefined
   readonly mesh: Mesh | undefined
+  /** Set in a comparison of revisions, so that gateways stay gateways when an edit takes their routes away. */
+  readonly formerGateways?: FormerGateways
   readonly version: CassandraVersion
   readonly config: ProjectConfig
   /** Replaces `auth_read_consistency_level` on every node, in the copy that a remedy is tried on. */

@@ -34,6 +34,8 @@ export function describeAssumption(assumption: Assumption, file = 'this file'): 
       return `Foretell assumes that ${formatList(assumption.names)} ${assumption.names.length > 1 ? 'belong' : 'belongs'} to this cluster, although no seed list or cluster name says so.`
     case 'client-cluster':
       return `The files do not show the hosts of ${assumption.client}, so it is assumed to use this cluster.`
+    case 'site-gateway':
+      return `Foretell assumes that ${assumption.gateway} is the gateway of ${assumption.datacenter ?? 'these nodes'}, although no route confirms it.`
   }
 }
 
@@ -49,6 +51,7 @@ export const conditionsByAssumption: { readonly [K in Assumption['kind']]: strin
   'replaceable-value': 'unless overridden',
   'nearby-nodes': 'if they are one cluster',
   'client-cluster': 'if it uses this cluster',
+  'site-gateway': 'if it is the gateway',
 }
 
 /** Lists the sentence that a result states if it uses input with this basis. */

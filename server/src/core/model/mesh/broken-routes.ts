@@ -2,7 +2,9 @@
 
 import { routeCodes } from '../../analysis/network/reachability.ts'
 import { createRouteTableFromNodeGroups, type NodeRouteTable } from '../../analysis/network/route-table.ts'
+import { isGuessed } from '../../source/basis.ts'
 import { compareAscending } from '../../strings/compare-strings.ts'
+import type { Cluster } from '../cluster/cluster.ts'
 import type { Node } from '../node/node.ts'
 import { findInternodeAddress } from './forwarding-tables.ts'
 import { findAllowedRoute, getPeerHost } from './host-graph.ts'
@@ -10,7 +12,7 @@ import type { Mesh, MeshHost } from './mesh.ts'
 import { isInTunnelNetwork } from './mesh-queries.ts'
 import type { NetworkNoteCollector } from './network-notes.ts'
 import { type BrokenPair, findRouteFaults, type RouteEnd, type RouteFault } from './route-faults.ts'
-import { type NodeNetworkAttachment, strayRoute } from './route-finder.ts'
+import { isBrokenRoute, listPossibleGateways, type NodeNetworkAttachment, strayRoute } from './route-finder.ts'
 
 /** A group of a route table, without the nodes that their own configuration cuts off. */
 export interface NodeGroup extends NodeNetworkAttachment {
@@ -27,7 +29,7 @@ export function assumeUnprovenRoutes(
   const getRoute = (from: number, to: number): number => traced.matrix[from * groups.length + to]!
   return createRouteTableFromNodeGroups(traced.groups, (from, to) => {
     const route = getRoute(from, to)
-    const isInferred = groups[from]!.site?.isInferred || groups[to]!.site?.isInferred
+    const isInferred = isGuessed(groups[from]!.site) || isGuessed(groups[to]!.site)
     if (route !== strayRoute) return route === routeCodes.none && isInferred ? routeCodes.underlay : route
     if (getRoute(to, from) === routeCodes.none && !isInferred) return routeCodes.none
     for (const { name } of groups[to]!.nodes) notes.add('beside-tunnels', name)
@@ -35,20 +37,44 @@ export function assumeUnprovenRoutes(
   })
 }
 
+/** Cuts the routes that `assumeUnprovenRoutes` let pass, unless the files show that they need no tunnel. */
+export function cutUnprovenRoutes(
+  groups: readonly NodeGroup[],
+  { traced, assumed }: { readonly traced: NodeRouteTable; readonly assumed: NodeRouteTable },
+  faults: readonly RouteFault[],
+): NodeRouteTable {
+  const matrix = assumed.matrix.map((route, index) =>
+    traced.matrix[index] === routeCodes.none ? routeCodes.none : route,
+  )
+  const groupByNodes = new Map(groups.map(({ nodes }, index) => [nodes, index]))
+  for (const { sources, targets, kind } of faults)
+    for (const source of sources)
+      for (const target of targets) {
+        const [a, b] = [groupByNodes.get(source.nodes)!, groupByNodes.get(target.nodes)!]
+        const indexes = [a * groups.length + b, b * groups.length + a]
+        if (kind === 'loop' || indexes.some(index => isBrokenRoute(traced.matrix[index]!)))
+          for (const index of indexes) matrix[index] = routeCodes.none
+      }
+  return { ...assumed, matrix }
+}
+
 export function explainBrokenRoutes(
-  mesh: Mesh,
+  cluster: Cluster,
   groups: readonly NodeGroup[],
   traced: NodeRouteTable,
   assumed: NodeRouteTable,
 ): readonly RouteFault[] {
+  const mesh = cluster.mesh!
   const hasRoute = ({ matrix }: NodeRouteTable, a: number, b: number, route: number): boolean =>
     matrix[a * groups.length + b] === route || matrix[b * groups.length + a] === route
   // Sorted by address, so that the result does not depend on the order of folders.
   const ends = groups
-    .flatMap((group, index) => {
-      const end = findRouteEnd(mesh, group, groups)
-      return end ? { ...end, index } : []
-    })
+    .flatMap((group, index) =>
+      (group.host ? [group.host] : listPossibleGateways(group)).flatMap(host => {
+        const end = findRouteEnd(mesh, toRouteEnd(group, host), groups)
+        return end ? { ...end, index } : []
+      }),
+    )
     .sort((a, b) => compareAscending(a.address.bits, b.address.bits))
   function* listPairs(): Generator<BrokenPair> {
     for (const [position, a] of ends.entries())
@@ -56,7 +82,10 @@ export function explainBrokenRoutes(
         if (hasRoute(traced, a.index, b.index, routeCodes.none) || hasRoute(traced, a.index, b.index, strayRoute))
           yield { a, b, isProven: hasRoute(assumed, a.index, b.index, routeCodes.none) }
   }
-  return [...findRouteFaults(mesh, ends, listPairs()), ...groups.flatMap(group => findLoop(mesh, group, groups) ?? [])]
+  return [
+    ...findRouteFaults({ ...cluster, mesh }, ends, listPairs()),
+    ...groups.flatMap(group => findLoop(mesh, group, groups) ?? []),
+  ]
 }
 
 function toRouteEnd({ nodes, site }: NodeGroup, host: MeshHost | undefined): RouteEnd | undefined {
@@ -65,8 +94,7 @@ function toRouteEnd({ nodes, site }: NodeGroup, host: MeshHost | undefined): Rou
 }
 
 /** A node may have WireGuard for another purpose. It is an end only if the mesh carries its internode address. */
-function findRouteEnd(mesh: Mesh, group: NodeGroup, groups: readonly NodeGroup[]): RouteEnd | undefined {
-  const end = toRouteEnd(group, group.host ?? group.gateway)
+function findRouteEnd(mesh: Mesh, end: RouteEnd | undefined, groups: readonly NodeGroup[]): RouteEnd | undefined {
   if (!end || end.site || isInTunnelNetwork(mesh, end.address)) return end
   if (groups.some(({ gateway }) => gateway === end.host)) return end
   return mesh.hosts.some(host => findAllowedRoute(host, end.address)?.peer.remote?.host === end.host) ? end : undefined

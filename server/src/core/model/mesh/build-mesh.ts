@@ -4,6 +4,7 @@
  */
 
 import { addToGroup, groupBy } from '../../collections/group-by.ts'
+import { unique } from '../../collections/lists.ts'
 import { formatIpAddress, getIpPrefixMapKey, type IpAddress, type IpPrefix } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { dirName, getCommonFolder, isInFolder } from '../../source/source-file.ts'
@@ -13,6 +14,8 @@ import type { Node } from '../node/node.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
 import { findInternodeAddress } from './forwarding-tables.ts'
 import { identifyExternalPeer } from './host-graph.ts'
+import type { NamingContext } from './host-labels.ts'
+import { createNamingContext, findNamedDatacenter, findNamedRole, listNearestNodes } from './host-labels.ts'
 import type { Mesh, MeshInterface, MeshPeer, MeshTunnel } from './mesh.ts'
 import {
   createInterfaceDrafts,
@@ -21,11 +24,12 @@ import {
   isShareableSubnet,
   type MeshInterfaceDraft,
 } from './mesh-interfaces.ts'
-import { findPeerForAddress } from './mesh-routes.ts'
+import { enablesForwarding, findPeerForAddress } from './mesh-routes.ts'
 import { findMisdirectedPeers } from './misdirected-peers.ts'
 import { matchWireGuardOutputs } from './observed-interfaces.ts'
 import { areInSameCluster } from './plausible-peers.ts'
 import { type PeersByInterface, resolvePeers } from './resolve-peers.ts'
+import { findStandbys } from './standby-gateways.ts'
 
 /**
  * Builds every mesh of a workspace, ordered by the path of its first file. A file that no other file refers to is a
@@ -41,8 +45,10 @@ export function buildMeshes(
   const interfacesByKey = new Map<string, MeshInterfaceDraft[]>()
   for (const iface of interfaces) if (iface.publicKey !== undefined) addToGroup(interfacesByKey, iface.publicKey, iface)
 
-  const peersByInterface = resolvePeers(interfaces, interfacesByKey)
-  const groups = findConnectedComponents(interfaces, peersByInterface, nodes)
+  const naming = createNamingContext(interfaces.length > 0 ? nodes : [])
+  const standbys = findStandbys(interfaces, naming)
+  const peersByInterface = resolvePeers(interfaces, interfacesByKey, standbys)
+  const groups = findConnectedComponents(interfaces, peersByInterface, { nodes, naming, standbys })
   recordEndpointHosts(interfaces, peersByInterface)
 
   const observed = matchWireGuardOutputs(interfaces, outputs)
@@ -61,6 +67,8 @@ export function buildMeshes(
       misdirectedPeers: findMisdirectedPeers(group, peersByInterface),
       interfacesByKey: groupBy(withKeys, ({ publicKey }) => publicKey!),
       tunnelNetworks: listTunnelNetworks(group),
+      nodes,
+      standbys: new Map([...standbys].filter(([iface]) => members.has(iface))),
       lanAddresses,
       observed: new Map([...observed].filter(([iface]) => members.has(iface))),
       config,
@@ -86,6 +94,12 @@ function recordEndpointHosts(interfaces: readonly MeshInterfaceDraft[], peersByI
     for (const [host, count] of counts) if (count >= 2) iface.underlayAddresses.add(host)
 }
 
+interface Evidence {
+  readonly nodes: readonly Node[]
+  readonly naming: NamingContext
+  readonly standbys: ReadonlyMap<MeshInterfaceDraft, MeshInterfaceDraft>
+}
+
 /**
  * Returns the connected components of the interfaces. Two interfaces are connected if one lists the other as a peer, if
  * they belong to nodes of the same cluster, or if they have the same key. Alternative setups stay apart, so a peer
@@ -94,11 +108,12 @@ function recordEndpointHosts(interfaces: readonly MeshInterfaceDraft[], peersByI
 function findConnectedComponents(
   interfaces: readonly MeshInterfaceDraft[],
   peersByInterface: PeersByInterface,
-  nodes: readonly Node[],
+  { nodes, naming, standbys }: Evidence,
 ): (readonly MeshInterfaceDraft[])[] {
   const components = createUnionFind(interfaces)
   const peers = [...peersByInterface.values()].flat()
   for (const { iface, reverse } of peers) if (reverse) components.union(iface, reverse.iface)
+  for (const [standby, active] of standbys) components.union(active, standby)
   joinNodesOfClusters(interfaces, components)
   joinGatewaysOfClusters(interfaces, nodes, components)
   const countReusedKeys = createReusedKeyCounter([...groupBy(interfaces, components.find).values()])
@@ -115,6 +130,7 @@ function findConnectedComponents(
     if (!first) firstByKey.set(iface.publicKey, iface)
     else if (countReusedKeys(first, iface) === 0) components.union(first, iface)
   }
+  joinNamedGateways(interfaces, { nodes, naming, standbys }, components)
   const groups = groupBy(interfaces, iface => components.find(iface))
   return [...groups.values()]
 }
@@ -199,6 +215,41 @@ function joinGatewaysOfClusters(
         interfaceByLink.set(key, iface)
       }
   }
+}
+
+/**
+ * Joins gateways that are named after datacenters, although no tunnel between them works: those in one tunnel network,
+ * and redundant sets for one cluster. An address that occurs twice shows that they are alternative setups instead.
+ */
+function joinNamedGateways(
+  interfaces: readonly MeshInterfaceDraft[],
+  { nodes, naming, standbys }: Evidence,
+  components: UnionFind,
+): void {
+  if (naming.datacenters.length < 2 || new Set(interfaces.map(components.find)).size <= 1) return
+  const listNamed = (group: readonly MeshInterfaceDraft[]): readonly MeshInterfaceDraft[] => {
+    const sites = group.map(iface => findNamedDatacenter(iface, group, naming))
+    const isNamed = (iface: MeshInterface, i: number) =>
+      sites[i] !== undefined &&
+      (findNamedRole(iface, sites[i]) ?? (enablesForwarding(iface) && 'gateway')) === 'gateway'
+    return new Set(sites.filter((_, i) => isNamed(group[i]!, i))).size > 1 ? group.filter(isNamed) : []
+  }
+  const join = (group: readonly MeshInterfaceDraft[]): void => {
+    const addresses = group.flatMap(iface => iface.addresses.map(({ address }) => formatIpAddress(address)))
+    if (new Set(addresses).size === addresses.length) for (const iface of group) components.union(group[0]!, iface)
+  }
+  const candidates = interfaces.filter(iface => !iface.node && !standbys.has(iface) && iface.addresses.length > 0)
+  for (const group of groupBy(candidates, ({ addresses }) => getIpPrefixMapKey(addresses[0]!.network)).values())
+    join(listNamed(group))
+  // Servers that only have clients in common are no redundant set.
+  const sets = [...groupBy(candidates, components.find).values()]
+    .map(listNamed)
+    .filter(set => set.some(({ peers }) => peers.some(({ remote }) => set.some(other => other === remote))))
+    .flat()
+  const listClusters = (iface: MeshInterface) =>
+    unique(listNearestNodes(iface, nodes).map(({ clusterName }) => knownValue(clusterName)))
+  for (const group of groupBy(sets, iface => listClusters(iface).join()).values())
+    if (listClusters(group[0]!).length === 1) join(group)
 }
 
 function listTunnels(interfaces: readonly MeshInterfaceDraft[], peersByInterface: PeersByInterface): MeshTunnel[] {

@@ -12,7 +12,7 @@ import { createAddressIndex, type SortedAddressIndex } from './address-index.ts'
 import type { Mesh, MeshHost, MeshInterface, MeshPeer } from './mesh.ts'
 import { getMeshAddressKeys, hasUnknownAllowedIps, toHostPrefix } from './mesh-queries.ts'
 import { listInterfaceRoutes, mayHaveCustomRouting } from './mesh-routes.ts'
-import { isInterfaceRejected } from './node-faults.ts'
+import { isInterfaceDown } from './node-faults.ts'
 
 /**
  * Next-hop values other than a peer index:
@@ -98,7 +98,7 @@ function computeNextHops(
     readonly sourcePeers: ReadonlyMap<MeshInterface, Int32Array>
   },
 ): Int32Array {
-  const interfaces = host.interfaces.filter(iface => !isInterfaceRejected(mesh, iface))
+  const interfaces = host.interfaces.filter(iface => !isInterfaceDown(mesh, iface))
   const unroutedHop =
     interfaces.some(mayHaveCustomRouting) || hasUnknownAllowedIps(interfaces)
       ? specialNextHops.unknown

@@ -9,6 +9,7 @@ import type { WireGuardPrefix } from '../../syntax/wireguard/syntax-tree.ts'
 import type { Mesh, MeshHost, MeshPeer } from './mesh.ts'
 import { isShareableSubnet } from './mesh-interfaces.ts'
 import { findEndpointHost } from './mesh-queries.ts'
+import { enablesForwarding } from './mesh-routes.ts'
 
 /** An entry of AllowedIPs. */
 export interface AllowedRoute {
@@ -56,17 +57,22 @@ export const getPeerHost = (mesh: Mesh, peer: MeshPeer): MeshHost =>
 export const getPeersByHost = memoizeWithKey(
   (mesh: Mesh, host: MeshHost): ReadonlyMap<MeshHost, readonly MeshPeer[]> =>
     groupBy(listHostPeers(host), peer => getPeerHost(mesh, peer)),
-  (_mesh, host) => [host],
+  (mesh, host) => [mesh, host],
 )
 
 /** Tells a host that may forward traffic from a client such as a laptop, which only dials in. */
-export const mayBeGateway: (host: MeshHost) => boolean = memoize(({ interfaces }) =>
-  interfaces.some(
-    ({ peers, addresses, file: { interface: own } }) =>
-      peers.some(({ reverse }) => reverse && reverse.section.endpoint.kind !== 'absent') ||
-      own.hooks.some(({ command }) => command.toLowerCase().includes('forward')) ||
-      (own.listenPort.kind !== 'absent' &&
-        !own.settings.some(({ key }) => key === 'DNS') &&
-        (peers.length > 1 || addresses.some(({ network }) => isShareableSubnet(network)))),
-  ),
+export const mayBeGateway: (host: MeshHost) => boolean = memoize(
+  ({ interfaces }) =>
+    interfaces.some(enablesForwarding) ||
+    interfaces.some(
+      ({ peers, addresses, file: { interface: own } }) =>
+        peers.some(({ reverse }) => reverse && reverse.section.endpoint.kind !== 'absent') ||
+        (own.listenPort.kind !== 'absent' &&
+          !own.settings.some(({ key }) => key === 'DNS') &&
+          (peers.length > 1 || addresses.some(({ network }) => isShareableSubnet(network)))),
+    ),
 )
+
+/** Lists the hosts that are no standby of another. */
+export const listActiveHosts = ({ hosts, standbys }: Mesh): readonly MeshHost[] =>
+  standbys.size === 0 ? hosts : hosts.filter(({ interfaces }) => !interfaces.every(iface => standbys.has(iface)))

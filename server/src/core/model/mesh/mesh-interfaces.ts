@@ -90,7 +90,8 @@ export const getInterfaceAddresses: (file: ParsedWireGuard) => readonly Interfac
     entry: address,
     span: address.span,
   }))
-  return [...configured, ...listAddressesAddedByHooks(file)]
+  const added = listHookAddresses(file).filter(({ device }) => device === getInterfaceName(file))
+  return [...configured, ...added.map(({ device: _, ...address }) => address)]
 })
 
 /** Converts an IPv4-mapped IPv6 address to IPv4, as the rest of the code does. */
@@ -100,7 +101,12 @@ function unmapIpv4({ family, bits }: IpAddress): IpAddress {
 
 const addAddressPattern = /\bip\s+(?:-[46]\s+)?a(?:ddr(?:ess)?)?\s+(?:add|replace)\s+([^;&|]{1,200})/g
 
-function listAddressesAddedByHooks(file: ParsedWireGuard): readonly InterfaceAddress[] {
+interface HookAddress extends InterfaceAddress {
+  readonly device: string
+}
+
+/** Lists the addresses that hooks add with ip(8), to any device. */
+export function listHookAddresses(file: ParsedWireGuard): readonly HookAddress[] {
   return file.interface.hooks
     .filter(({ key }) => key === 'PostUp' || key === 'PreUp')
     .flatMap(({ command, setting }) =>
@@ -110,18 +116,14 @@ function listAddressesAddedByHooks(file: ParsedWireGuard): readonly InterfaceAdd
     )
 }
 
-/** Parses the arguments after `ip address add`. Returns no addresses if the command is for another interface. */
-function parseAddressArguments(
-  args: readonly string[],
-  interfaceName: string,
-  span: Span,
-): readonly InterfaceAddress[] {
-  const device = args[args.indexOf('dev') + 1]
-  if (args.includes('dev') && device !== '%i' && device !== interfaceName) return []
+/** Parses the arguments after `ip address add`. */
+function parseAddressArguments(args: readonly string[], interfaceName: string, span: Span): readonly HookAddress[] {
+  const named = args.includes('dev') ? (args[args.indexOf('dev') + 1] ?? '') : '%i'
+  const device = named === '%i' ? interfaceName : named
   return args.flatMap((arg, index) => {
     const network = args[index - 1] === 'peer' ? undefined : parseIpPrefix(arg)
     const address = network && parseIpAddress(arg.split('/', 1)[0]!)
-    return network && address ? [{ address, network, entry: undefined, span }] : []
+    return network && address ? [{ address, network, entry: undefined, span, device }] : []
   })
 }
 

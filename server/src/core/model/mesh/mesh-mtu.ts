@@ -9,12 +9,19 @@ import {
   loopbackDeviceMtu,
   type OuterIpVersion,
 } from '../../analysis/network/tunnel-mtu.ts'
+import { memoize, memoizeWithKey } from '../../cache/memoize.ts'
+import { addToGroup } from '../../collections/group-by.ts'
+import { keepBest, unique } from '../../collections/lists.ts'
 import { classifyIpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { isWgToolsAtLeast } from '../../validation/wireguard/wg-setconf.ts'
-import type { ProjectConfig } from '../project-config/project-config.ts'
-import type { Mesh, MeshInterface, MeshPeer } from './mesh.ts'
+import type { Node } from '../node/node.ts'
+import { findInternodeAddress } from './forwarding-tables.ts'
+import { findAllowedRoute, getPeerHost } from './host-graph.ts'
+import type { Mesh, MeshHost, MeshInterface, MeshPeer } from './mesh.ts'
 import { getTunnelOuterIpVersion, isSameAddress } from './mesh-queries.ts'
+import { locateSiteGateways } from './site-gateways.ts'
+import { listSectionsFor } from './site-links.ts'
 
 /** The MTU of internet links, assumed unless foretell.yaml sets another. */
 export const defaultUnderlayMtu = 1500
@@ -26,19 +33,55 @@ const kernelDefaultMtu = 1420
  * Returns the underlay MTU that foretell.yaml sets for a peer: that of the link between the two datacenters, or else
  * that of the network.
  */
-export function findConfiguredUnderlayMtu(config: ProjectConfig, peer: MeshPeer): number | undefined {
-  const [localDc, remoteDc] = [peer.iface, peer.remote].map(
-    iface => iface?.node && knownValue(iface.node.location.datacenter),
-  )
-  const link =
-    localDc === undefined || remoteDc === undefined
-      ? undefined
-      : config.links.find(
-          ({ between: [a, b], mtu }) =>
-            mtu !== undefined && ((a === localDc && b === remoteDc) || (a === remoteDc && b === localDc)),
-        )
-  return link?.mtu ?? config.underlayMtu?.value
+export function findConfiguredUnderlayMtu(mesh: Mesh, peer: MeshPeer): number | undefined {
+  const { links, underlayMtu } = mesh.config
+  const mtus = links.flatMap(({ between: [a, b], mtu }) => {
+    if (mtu === undefined) return []
+    const [local, remote] = [peer.iface.host, getPeerHost(mesh, peer)].map(host => listHostDatacenters(mesh, host))
+    return (local!.has(a) && remote!.has(b)) || (local!.has(b) && remote!.has(a)) ? mtu : []
+  })
+  return mtus.length > 0 ? Math.min(...mtus) : underlayMtu?.value
 }
+
+/** Lists the datacenters that a host is in, or is the gateway of. A hub has those of its peers. */
+const listHostDatacenters = memoizeWithKey(
+  (mesh: Mesh, host: MeshHost): ReadonlySet<string | undefined> => {
+    const listNodes = (other: MeshHost): readonly Node[] =>
+      other.node
+        ? [other.node]
+        : (indexNodesByGateway(mesh).get(mesh.standbys.get(other.interfaces[0]!)?.host ?? other) ?? [])
+    const own = listNodes(host)
+    if (own.length > 0) return new Set(own.map(({ location }) => knownValue(location.datacenter)))
+    const spokes = unique(listSectionsFor(mesh, host).map(({ iface }) => iface.host))
+    const forwards = (spoke: MeshHost): boolean =>
+      spokes.some(
+        other =>
+          other !== spoke &&
+          listNodes(other)
+            .slice(0, 1)
+            .some(node => isRoutedTo(spoke, node)),
+      )
+    const isRoutedTo = (spoke: MeshHost, node: Node): boolean => {
+      const address = findInternodeAddress(node)
+      const route = address && findAllowedRoute(spoke, address)
+      return route !== undefined && getPeerHost(mesh, route.peer) === host
+    }
+    return new Set(
+      spokes
+        .filter(forwards)
+        .flatMap(listNodes)
+        .map(({ location }) => knownValue(location.datacenter)),
+    )
+  },
+  (mesh, host) => [mesh, host],
+)
+
+const indexNodesByGateway = memoize((mesh: Mesh): ReadonlyMap<MeshHost, readonly Node[]> => {
+  const index = new Map<MeshHost, Node[]>()
+  for (const [node, { gateways }] of locateSiteGateways(mesh, mesh.nodes))
+    for (const gateway of gateways) addToGroup(index, gateway, node)
+  return index
+})
 
 /** Returns the MTU that the file sets, or undefined if it is absent or not a number. */
 export function findExplicitMtu(iface: MeshInterface): number | undefined {
@@ -85,21 +128,33 @@ export interface MtuBudget {
   readonly maxMtu: number
 }
 
+function computeMtuBudget(mesh: Mesh, peer: MeshPeer): MtuBudget {
+  const outerFamily = getTunnelOuterIpVersion(peer)
+  const configuredMtu = findConfiguredUnderlayMtu(mesh, peer)
+  const underlayMtu = configuredMtu ?? defaultUnderlayMtu
+  const maxMtu = underlayMtu - getTunnelOverhead(outerFamily)
+  return { peer, outerFamily, underlayMtu, isConfigured: configuredMtu !== undefined, maxMtu }
+}
+
 /** Finds the budget of the interface's peer with the lowest `maxMtu`. Returns undefined if there are no peers. */
 export function findTightestMtuBudget(mesh: Mesh, iface: MeshInterface): MtuBudget | undefined {
-  let tightest: MtuBudget | undefined
-  for (const peer of iface.peers) {
-    const outerFamily = getTunnelOuterIpVersion(peer)
-    const configuredMtu = findConfiguredUnderlayMtu(mesh.config, peer)
-    const underlayMtu = configuredMtu ?? defaultUnderlayMtu
-    const budget = {
-      peer,
-      outerFamily,
-      underlayMtu,
-      isConfigured: configuredMtu !== undefined,
-      maxMtu: underlayMtu - getTunnelOverhead(outerFamily),
-    }
-    if (!tightest || budget.maxMtu < tightest.maxMtu) tightest = budget
-  }
-  return tightest
+  const budgets = iface.peers.map(peer => computeMtuBudget(mesh, peer))
+  return keepBest(budgets, ({ maxMtu }) => -maxMtu)[0]
 }
+
+/** Checks whether nothing in the files sets the MTU of an interface, so that it gets the default. */
+export function hasDefaultMtu({ file }: MeshInterface): boolean {
+  const { mtu, headers, settings, hooks } = file.interface
+  if (mtu.kind !== 'absent' || file.linesMayBeElsewhere || !headers[0]) return false
+  return !settings.some(({ key }) => key === 'MTU') && !hooks.some(({ fullCommand }) => /\bmtu\b/.test(fullCommand))
+}
+
+/** Returns the MTU with which an interface sends to a peer, if that is too large for the network between them. */
+export function findOversizedMtu(mesh: Mesh, peer: MeshPeer): (MtuBudget & { readonly mtu: number }) | undefined {
+  const { iface } = peer
+  const budget = computeMtuBudget(mesh, peer)
+  const mtu = findExplicitMtu(iface) ?? (budget.isConfigured && hasDefaultMtu(iface) ? getAutoMtu(mesh, iface) : 0)
+  return mtu > budget.maxMtu ? { ...budget, mtu } : undefined
+}
+
+const getAutoMtu = memoizeWithKey(computeInterfaceAutoMtu, (mesh, iface) => [mesh, iface])

@@ -7,17 +7,14 @@
  */
 
 import { type GatewayChain, getTunnelId, type NetworkModel, routeCodes } from '../../analysis/network/reachability.ts'
-import {
-  createRouteTableFromNodeGroups,
-  isolateNodes,
-  type NodeRouteTable,
-} from '../../analysis/network/route-table.ts'
+import { isolateNodes, type NodeRouteTable } from '../../analysis/network/route-table.ts'
 import { lazy } from '../../cache/memoize.ts'
 import { addToGroup } from '../../collections/group-by.ts'
+import { isGuessed } from '../../source/basis.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { findDuplicateNodeAddresses } from '../cluster/duplicate-endpoints.ts'
 import type { Node } from '../node/node.ts'
-import { assumeUnprovenRoutes, explainBrokenRoutes, type NodeGroup } from './broken-routes.ts'
+import { assumeUnprovenRoutes, cutUnprovenRoutes, explainBrokenRoutes, type NodeGroup } from './broken-routes.ts'
 import { type ForwardingTables, findInternodeAddress, getForwardingTables } from './forwarding-tables.ts'
 import { isExternalHost } from './host-graph.ts'
 import type { Mesh, MeshHost } from './mesh.ts'
@@ -27,10 +24,12 @@ import {
   findBlockedStoragePort,
   findUnbindableAddresses,
   findUnboundBroadcastAddress,
+  isInterfaceDown,
   isInterfaceRejected,
 } from './node-faults.ts'
+import { listRouteDoubts } from './route-doubts.ts'
 import type { RouteFault } from './route-faults.ts'
-import { createRouteFinder, type NodeNetworkAttachment } from './route-finder.ts'
+import { createRouteFinder, type NodeNetworkAttachment, traceRoutes } from './route-finder.ts'
 import { locateSiteGateways, type SitePlacement } from './site-gateways.ts'
 
 export interface MeshNetwork {
@@ -54,15 +53,15 @@ export function buildMeshNetwork(cluster: Cluster, nodes: readonly Node[]): Mesh
   const otherHosts = mesh.hosts.filter(({ node }) => !node || !nodeSet.has(node))
   const hosts = [...nodes.map(node => hostByNode.get(node)), ...otherHosts]
   const tables = getForwardingTables(cluster)
-  const sites = locateSiteGateways(mesh, cluster.nodes)
+  const sites = locateSiteGateways(mesh, cluster.nodes, cluster.formerGateways)
   const attachments = nodes.map((node, i): NodeNetworkAttachment => {
     const [host, site] = [hosts[i], sites.get(node)]
     const gateway = host ? undefined : findGateway(node, site, notes)
     return { host, gateway, site, addressIndex: tables.addresses.indexOf(findInternodeAddress(node)) }
   })
   const chains: GatewayChain[] = []
-  const findRoute = createRouteFinder({ mesh, tables, attachments, hosts, chains, notes })
-  const traced = buildClassRoutes(groupEquivalentNodes(attachments, tables), findRoute)
+  const context = { mesh, tables, attachments, hosts, chains, notes }
+  const traced = traceRoutes(groupEquivalentNodes(attachments, tables), createRouteFinder(context))
   const faultyNodes = findFaultyNodes(cluster, mesh, nodes, notes)
   const groups = traced.groups.map(
     (group): NodeGroup => ({
@@ -71,7 +70,16 @@ export function buildMeshNetwork(cluster: Cluster, nodes: readonly Node[]): Mesh
     }),
   )
   const assumed = assumeUnprovenRoutes(traced, groups, notes)
-  const routes = isolateNodes(assumed, faultyNodes, routeCodes.none)
+  const listFaults = lazy(() => explainBrokenRoutes(cluster, groups, traced, assumed))
+  const proven = assumed === traced ? traced : cutUnprovenRoutes(groups, { traced, assumed }, listFaults())
+  const isolate = (table: NodeRouteTable) => isolateNodes(table, faultyNodes, routeCodes.none)
+  const routes = isolate(assumed)
+  const doubts = listRouteDoubts(context, cluster.datacenters.length === 1, { assumed, proven }).map(doubt => ({
+    ...doubt,
+    routes: isolate(doubt.routes),
+  }))
+  for (const { host } of mesh.interfaces.filter(iface => !iface.node && isInterfaceDown(mesh, iface)))
+    if (attachments.some(({ site }) => site?.gateways.includes(host))) notes.add('refused-files', host.name)
   const names = nameHosts(nodes, hosts)
   const hostIndexes = new Map(hosts.map((host, index) => [host, index]))
   const configuredTunnels = new Set(
@@ -80,9 +88,9 @@ export function buildMeshNetwork(cluster: Cluster, nodes: readonly Node[]): Mesh
     ),
   )
   return {
-    network: { hosts: names, routes, chains, configuredTunnels },
+    network: { hosts: names, routes, chains, configuredTunnels, ...(doubts.length > 0 && { doubts }) },
     notes: notes.list(),
-    listFaults: lazy(() => explainBrokenRoutes(mesh, groups, traced, assumed)),
+    listFaults,
   }
 }
 
@@ -99,7 +107,7 @@ function findGateway(node: Node, site: SitePlacement | undefined, notes: Network
   const [gateway, other] = site?.gateways ?? []
   if (!gateway || isExternalHost(gateway)) notes.add('no-files', node.name)
   else if (other) notes.add('several-gateways', node.name)
-  else if (site?.isInferred) notes.add('likely-gateways', gateway.name)
+  else if (isGuessed(site)) notes.add('likely-gateways', gateway.name)
   return other ? undefined : gateway
 }
 
@@ -114,21 +122,11 @@ function groupEquivalentNodes(
   const columns = [...nextHops.values(), ...sourcePeers.values()]
   const classes = new Map<unknown, number[]>()
   for (const [node, { host, site, addressIndex }] of attachments.entries()) {
-    const place = site && `${site.gateways.map(({ name }) => name).join()} ${site.isInferred}`
+    const place = site && `${site.gateways.map(({ name }) => name).join()} ${isGuessed(site)}`
     const key = host ?? `${place} ${addressIndex < 0 ? '' : columns.map(column => column[addressIndex]).join()}`
     addToGroup(classes, key, node)
   }
   return [...classes.values()]
-}
-
-function buildClassRoutes(
-  classes: readonly (readonly number[])[],
-  findRoute: (from: number, to: number) => number,
-): NodeRouteTable {
-  return createRouteTableFromNodeGroups(classes, (from, to) => {
-    const target = from === to ? classes[to]![1] : classes[to]![0]
-    return target === undefined ? routeCodes.underlay : findRoute(classes[from]![0]!, target)
-  })
 }
 
 /** Returns the indexes of the nodes that their own configuration makes unreachable, whatever the routes are. */

@@ -83,9 +83,15 @@ export function ownsOrRoutesAddress(interfaces: readonly MeshInterface[], addres
 /** Checks whether some AllowedIPs of a host are unknown, so that the absence of a route cannot be proven. */
 export function hasUnknownAllowedIps(interfaces: readonly MeshInterface[]): boolean {
   return interfaces.some(
-    iface => iface.file.linesMayBeElsewhere || iface.file.peers.some(peer => peer.allowedIpsUnknown),
+    iface =>
+      iface.file.linesMayBeElsewhere ||
+      iface.file.peers.some(peer => peer.allowedIpsUnknown) ||
+      (!iface.node && mayAddPeersInHooks(iface)),
   )
 }
+
+export const mayAddPeersInHooks = ({ file }: MeshInterface): boolean =>
+  file.interface.hooks.some(({ fullCommand }) => /\b(?:addconf|setconf|syncconf|allowed-ips)\b/.test(fullCommand))
 
 /**
  * Checks whether an address can be reached only through tunnels: an interface of the mesh has it, with any prefix

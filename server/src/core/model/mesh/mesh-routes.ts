@@ -1,6 +1,5 @@
 /**
- * Routing on a WireGuard host: the interface that routes a packet, the peer whose AllowedIPs match it, and whether that
- * tunnel can come up.
+ * Routing on a WireGuard host: the interface that routes a packet, and the peer whose AllowedIPs match it.
  */
 
 import { memoize } from '../../cache/memoize.ts'
@@ -13,8 +12,10 @@ import {
   prefixContains,
 } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
-import { haveSamePresharedKey } from '../../syntax/wireguard/keys.ts'
+import type { Located, Span } from '../../source/span.ts'
+import { createSpan } from '../../source/span.ts'
 import type { MeshInterface, MeshPeer } from './mesh.ts'
+import { listHookAddresses } from './mesh-interfaces.ts'
 
 /**
  * Returns the cryptokey routing table of an interface: peers by AllowedIPs. The longest prefix wins; among equal
@@ -64,37 +65,77 @@ export function mayBeRoutedByDaemon({ family, length }: IpPrefix): boolean {
   return length <= (family === 4 ? 16 : 48)
 }
 
-/** Returns the prefixes that hooks route to the interface. */
-export const getHookRoutes = (iface: MeshInterface): readonly IpPrefix[] => parseHookRoutes(iface).inside
+/** A route that a file adds. */
+export interface StatedRoute extends Located<IpPrefix> {
+  /** The `via` address. */
+  readonly router?: IpAddress | undefined
+  /** The `add` of `ip route add`, which fails if the route exists. */
+  readonly addWord?: Span | undefined
+}
+
+/** Returns the prefixes that hooks route to the interface, or may. */
+export const getHookRoutes = (iface: MeshInterface): readonly IpPrefix[] =>
+  parseHookRoutes(iface).flatMap(({ value, leads }) => (leads === 'outside' ? [] : value))
+
+/** Lists the routes that are certain to lead into the interface, apart from those of Address and AllowedIPs. */
+export const listTunnelRoutes = (iface: MeshInterface): readonly StatedRoute[] => [
+  ...parseHookRoutes(iface).filter(({ leads }) => leads === 'inside'),
+  ...(iface.file.managed?.routes ?? []),
+]
 
 /** Checks whether a hook routes an address over another link. */
 export const isRoutedElsewhere = (iface: MeshInterface, address: IpAddress): boolean =>
-  parseHookRoutes(iface).outside.some(prefix => prefix.length > 0 && prefixContains(prefix, address))
-
-const parseHookRoutes = memoize((iface: MeshInterface): Readonly<Record<'inside' | 'outside', readonly IpPrefix[]>> => {
-  const routes = { inside: [] as IpPrefix[], outside: [] as IpPrefix[] }
-  for (const { key, command } of iface.file.interface.hooks) {
-    if (key !== 'PostUp' && key !== 'PreUp') continue
-    for (const match of command.matchAll(
-      /\b(?:ip\s+(?:-[46]\s+)?r(?:oute)?\s+(?:add|replace|append|change)|route\s+add(?:\s+-net|\s+-host)?)\s+(?:to\s+)?(\S{1,64})([^;&|]{0,200})/g,
-    )) {
-      const prefix = match[1] === 'default' ? parseIpPrefix('0.0.0.0/0') : parseIpPrefix(match[1]!)
-      if (prefix) routes[leadsToInterface(iface, match[2]!) ? 'inside' : 'outside'].push(prefix)
-    }
-  }
-  return routes
-})
-
-/** `options` is the part of a route command after the destination. */
-function leadsToInterface(iface: MeshInterface, options: string): boolean {
-  const device = /\bdev\s+(\S+)/.exec(options)?.[1]
-  if (device !== undefined) return device === '%i' || device === iface.interfaceName
-  const router = parseIpAddress(/\bvia\s+(\S+)/.exec(options)?.[1] ?? '')
-  return (
-    !router ||
-    findPeerForAddress(iface, router) !== undefined ||
-    iface.addresses.some(({ network }) => prefixContains(network, router))
+  parseHookRoutes(iface).some(
+    ({ value, leads }) => leads === 'outside' && value.length > 0 && prefixContains(value, address),
   )
+
+/**
+ * Lists the networks of a host outside its tunnels: those in which a hook gives it an address, or to which it forwards.
+ */
+export const listLocalNetworks = (iface: MeshInterface): readonly Located<IpPrefix>[] => [
+  ...listHookAddresses(iface.file).flatMap(({ network, span, device }) =>
+    iface.host.interfaces.some(({ interfaceName }) => interfaceName === device) ? [] : { value: network, span },
+  ),
+  ...(enablesForwarding(iface)
+    ? parseHookRoutes(iface).filter(({ leads, router }) => leads === 'outside' && !router)
+    : []),
+]
+
+interface HookRoute extends StatedRoute {
+  readonly leads: 'inside' | 'outside' | 'unknown'
+}
+
+const routeCommandPattern =
+  /\b(?:ip\s+(?:-[46]\s+)?r(?:oute)?\s+(?:add|replace|append|change)|route\s+add(?:\s+-net|\s+-host)?)\s+(?:to\s+)?(\S{1,64})([^;&|]{0,200})/g
+
+const parseHookRoutes = memoize((iface: MeshInterface): readonly HookRoute[] =>
+  iface.file.interface.hooks
+    .filter(({ key }) => key === 'PostUp' || key === 'PreUp')
+    .flatMap(hook =>
+      [...hook.command.matchAll(routeCommandPattern)].flatMap(({ 0: command, 1: destination, 2: options, index }) => {
+        const value = parseIpPrefix(destination === 'default' ? '0.0.0.0/0' : destination!)
+        const router = parseIpAddress(/\bvia\s+(\S+)/.exec(options!)?.[1] ?? '')
+        const leads = findDirection(iface, /\bdev\s+(\S+)/.exec(options!)?.[1], router)
+        const span = hook.setting.valueSpan
+        const start = span.start + index + command.indexOf('add')
+        const addWord =
+          command.startsWith('ip') && span.file.text.startsWith('add', start)
+            ? createSpan(span.file, start, start + 3)
+            : undefined
+        return value ? { value, span, addWord, router, leads } : []
+      }),
+    ),
+)
+
+function findDirection(
+  iface: MeshInterface,
+  device: string | undefined,
+  router: IpAddress | undefined,
+): HookRoute['leads'] {
+  if (device !== undefined) return device === '%i' || device === iface.interfaceName ? 'inside' : 'outside'
+  if (!router) return 'unknown'
+  if (iface.addresses.some(({ network }) => prefixContains(network, router))) return 'inside'
+  return findPeerForAddress(iface, router) ? 'unknown' : 'outside'
 }
 
 /** Lists the prefixes that are routed to the interface: its own networks, and the routes that its files add. */
@@ -121,18 +162,15 @@ export function findLongestRouteLength(iface: MeshInterface, address: IpAddress)
   return getRouteTable(iface).find(address)
 }
 
+export const enablesForwarding = ({ file }: MeshInterface): boolean =>
+  file.interface.hooks.some(({ command }) => command.toLowerCase().includes('forward'))
+
 /**
- * Checks whether the handshake between a peer and its remote interface can succeed. Unknown values count as success.
+ * Checks whether an interface leaves all routing to another program. Its peer then allows every address, and BGP or
+ * the like decides what enters the tunnel.
  */
-export const canTunnelComeUp: (peer: MeshPeer) => boolean = memoize(peer => {
-  const { remote, reverse } = peer
-  if (!remote) return true
-  if (!reverse) {
-    if (remote.file.linesMayBeElsewhere) return true
-    const isCertain = peer.matchedBy === 'key' && peer.iface.publicKey !== undefined
-    // Without keys, the handshake fails only if every remote [Peer] section is known to refer to another interface.
-    return !isCertain && !remote.peers.every(other => other.remote)
-  }
-  if (haveSamePresharedKey(peer.section, reverse.section) === false) return false
-  return peer.section.endpoint.kind !== 'absent' || reverse.section.endpoint.kind !== 'absent'
-})
+export const isRoutedDynamically = (iface: MeshInterface): boolean =>
+  !routesAllowedIps(iface) &&
+  getHookRoutes(iface).length === 0 &&
+  !iface.file.managed?.routes.length &&
+  iface.peers.some(({ prefixes }) => prefixes.some(({ prefix }) => prefix.length <= 1))

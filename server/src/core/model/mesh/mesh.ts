@@ -99,9 +99,16 @@ export interface Mesh {
   readonly interfacesByKey: ReadonlyMap<string, readonly MeshInterface[]>
   /** The networks of all interface addresses, excluding single addresses and link-local networks. */
   readonly tunnelNetworks: readonly IpPrefix[]
+  /** The nodes of all clusters that the mesh may carry. */
+  readonly nodes: readonly Node[]
+  /** The active gateway of each standby. Peers refer to the active one. */
+  readonly standbys: ReadonlyMap<MeshInterface, MeshInterface>
   /** The internode addresses of the nodes without WireGuard files, which may be behind a gateway. */
   readonly lanAddresses: readonly IpAddress[]
   /** The saved output of `wg show`, for the interfaces that have one. */
   readonly observed: ReadonlyMap<MeshInterface, WireGuardOutput>
   readonly config: ProjectConfig
 }
+
+/** The datacenter that each host was the gateway of before an edit. */
+export type FormerGateways = ReadonlyMap<MeshHost, string>

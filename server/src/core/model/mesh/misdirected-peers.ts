@@ -1,11 +1,13 @@
 /** Finds [Peer] sections whose key matches no interface, and the interface that each was clearly intended for. */
 
 import { addToGroup } from '../../collections/group-by.ts'
-import { getAddressWidth, getIpPrefixMapKey, toIpPrefix } from '../../ip/ip-network.ts'
+import { getAddressWidth, getIpPrefixMapKey, isSamePrefix, toIpPrefix } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { createPrivateKeyLookup } from '../../syntax/wireguard/keys.ts'
 import type { Mesh, MeshInterface, MeshPeer } from './mesh.ts'
 import type { MeshInterfaceDraft } from './mesh-interfaces.ts'
+import { toHostPrefix } from './mesh-queries.ts'
+import { findPeerForAddress } from './mesh-routes.ts'
 import { areInSameCluster } from './plausible-peers.ts'
 import type { PeersByInterface } from './resolve-peers.ts'
 
@@ -61,6 +63,16 @@ function isRelatedTo(
 ): boolean {
   return (
     peersByInterface.get(candidate)!.some(peer => peer.remote === local && peer.matchedBy === 'key') ||
-    Boolean(candidate.node && local.node && areInSameCluster(candidate.node, local.node))
+    (candidate.node && local.node
+      ? areInSameCluster(candidate.node, local.node)
+      : // Both ends have a wrong key.
+        candidate.publicKey !== local.publicKey &&
+        local.addresses.some(({ address }) => {
+          const back = findPeerForAddress(candidate, address)
+          return (
+            back?.remote === undefined &&
+            back?.prefixes.some(({ prefix }) => isSamePrefix(prefix, toHostPrefix(address)))
+          )
+        }))
   )
 }

@@ -7,6 +7,7 @@ const assumptionKinds = [
   'no-files',
   'several-gateways',
   'likely-gateways',
+  'standby-gateways',
   'beside-tunnels',
 ] as const
 /** Inferred from the files, but not confirmed by keys. */

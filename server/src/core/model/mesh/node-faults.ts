@@ -6,7 +6,8 @@
 import { type IpAddress, parseIpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
-import type { WireGuardHook } from '../../syntax/wireguard/syntax-tree.ts'
+import type { WireGuardError, WireGuardHook } from '../../syntax/wireguard/syntax-tree.ts'
+import { isUnfilledWireGuardValue } from '../../validation/wireguard/unfilled-values.ts'
 import { findWgQuickUpErrors } from '../../validation/wireguard/wg-quick-up.ts'
 import { validateWgSetconf } from '../../validation/wireguard/wg-setconf.ts'
 import type { Node } from '../node/node.ts'
@@ -25,12 +26,29 @@ export function isInterfaceRejected(mesh: Mesh, { file, node }: MeshInterface): 
     return file.managed.issues.some(({ ignores }) => ignores === 'interface' || ignores === 'configuration')
   const toolsVersion = node?.config.wireguardTools ?? mesh.config.wireguardTools
   return (
+    file.file.encoding !== undefined ||
     findWgQuickUpErrors(file).length > 0 ||
     validateWgSetconf(file, toolsVersion).errors.some(
       ({ acceptedFrom }) => acceptedFrom === undefined || toolsVersion !== undefined,
     )
   )
 }
+
+/** Checks whether the only errors of a file are secret keys that were left out to keep them out of the repository. */
+export function hasOnlyBlankedKeys({ file }: MeshInterface): boolean {
+  const isBlankedKey = (error: WireGuardError) =>
+    isUnfilledWireGuardValue(error) && ['PrivateKey', 'PresharedKey'].includes(error.word)
+  return (
+    !file.file.encoding &&
+    file.errors.length > 0 &&
+    file.errors.every(isBlankedKey) &&
+    findWgQuickUpErrors(file).length === 0
+  )
+}
+
+/** The file of a gateway is often committed without its key, so that leaves open whether the interface is up. */
+export const isInterfaceDown = (mesh: Mesh, iface: MeshInterface): boolean =>
+  isInterfaceRejected(mesh, iface) && (iface.node !== undefined || !hasOnlyBlankedKeys(iface))
 
 export interface BlockedPort {
   readonly port: number

@@ -45,19 +45,28 @@ export type PeersByInterface = ReadonlyMap<MeshInterfaceDraft, readonly MeshPeer
 export function resolvePeers(
   interfaces: readonly MeshInterfaceDraft[],
   interfacesByKey: ReadonlyMap<string, readonly MeshInterfaceDraft[]>,
+  standbys: ReadonlyMap<MeshInterfaceDraft, MeshInterfaceDraft>,
 ): PeersByInterface {
   const peersByInterface = new Map(interfaces.map(iface => [iface, createPeerDrafts(iface)]))
   const findKeyOwner = createKeyOwnerLookup(interfaces)
   for (const [iface, peers] of peersByInterface) {
     for (const peer of peers) {
       const key = knownValue(peer.section.publicKey)
-      peer.remote = key === undefined ? findKeyOwner(peer) : findNearestInterface(iface, interfacesByKey.get(key) ?? [])
+      const owner = key === undefined ? findKeyOwner(peer) : findNearestInterface(iface, interfacesByKey.get(key) ?? [])
+      peer.remote = owner && (standbys.get(owner) ?? owner)
       peer.matchedBy = peer.remote && 'key'
     }
     iface.peers = peers
   }
-  resolveByHeuristics(interfaces, interfacesByKey, peersByInterface)
+  resolveByHeuristics(
+    interfaces.filter(iface => !standbys.has(iface)),
+    interfacesByKey,
+    peersByInterface,
+  )
   linkReversePeers(interfaces, peersByInterface)
+  for (const [standby, active] of standbys)
+    for (const peer of peersByInterface.get(standby)!)
+      peer.reverse = peer.remote && peersByInterface.get(peer.remote)!.findLast(({ remote }) => remote === active)
   return peersByInterface
 }
 

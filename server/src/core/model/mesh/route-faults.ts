@@ -8,6 +8,8 @@
 import { lazy, memoize, memoizeWithKey } from '../../cache/memoize.ts'
 import { keepBest, unique } from '../../collections/lists.ts'
 import { type IpAddress, prefixContains } from '../../ip/ip-network.ts'
+import { getBasis, isGuessed } from '../../source/basis.ts'
+import type { Cluster } from '../cluster/cluster.ts'
 import type { Node } from '../node/node.ts'
 import {
   findAllowedRoute,
@@ -17,10 +19,11 @@ import {
   listHostPeers,
   mayBeGateway,
 } from './host-graph.ts'
-import type { Mesh, MeshHost } from './mesh.ts'
+import type { Mesh, MeshHost, MeshPeer } from './mesh.ts'
 import { hasUnknownAllowedIps, isSameAddress } from './mesh-queries.ts'
-import { findPeerForAddress, isRoutedElsewhere } from './mesh-routes.ts'
+import { findLongestRouteLength, findPeerForAddress, isRoutedDynamically, isRoutedElsewhere } from './mesh-routes.ts'
 import { overridesLan, type SitePlacement } from './site-gateways.ts'
+import { areGatewaysLinked, listHubsBetween } from './site-links.ts'
 
 /** Nodes that every host treats alike. */
 export interface RouteEnd {
@@ -36,12 +39,13 @@ export interface RouteEnd {
 export interface RouteFault {
   /**
    * - `route`: the section of `host` for `next` lacks the targets.
+   * - `table`: that section has them, but no route of `host` sends them into the tunnel.
    * - `peer`: `host` has no section for `next`.
    * - `tunnel`: `host` and `next` do not list each other.
    * - `own-lan`: `host` sends the traffic for the targets, which are behind it, to `next`.
    * - `loop`: the same, but the targets may be behind either host.
    */
-  readonly kind: 'route' | 'peer' | 'tunnel' | 'own-lan' | 'loop'
+  readonly kind: 'route' | 'table' | 'peer' | 'tunnel' | 'own-lan' | 'loop'
   /** The host whose file must change. */
   readonly host: MeshHost
   readonly next: MeshHost
@@ -50,6 +54,8 @@ export interface RouteFault {
   readonly targets: ReadonlySet<RouteEnd>
   /** False if the nodes may have another link, or be somewhere else. */
   readonly isProven: boolean
+  /** The place of some of the nodes, if that is only likely. */
+  readonly restsOn?: SitePlacement | undefined
   /** No gateway is involved: `host` and `next` are the two nodes. */
   readonly isDirect: boolean
 }
@@ -67,7 +73,7 @@ interface Gap extends Pick<RouteFault, 'kind' | 'host' | 'next'> {
 }
 
 export function findRouteFaults(
-  mesh: Mesh,
+  { mesh, formerGateways }: Pick<Cluster, 'formerGateways'> & { readonly mesh: Mesh },
   ends: readonly RouteEnd[],
   pairs: Iterable<BrokenPair>,
 ): readonly RouteFault[] {
@@ -82,19 +88,25 @@ export function findRouteFaults(
         targets: new Set<RouteEnd>(),
         isProven: false,
         isDirect: true,
+        restsOn: undefined as SitePlacement | undefined,
       }
       faults.push(fault)
       return fault
     },
     ({ kind, host, next }) => [host, next, kind],
   )
-  const findGaps = createGapFinder(mesh, ends)
+  const findGaps = createGapFinder(
+    mesh,
+    ends,
+    (a, b) => Boolean(formerGateways?.has(a) && formerGateways.has(b)) || areGatewaysLinked(mesh, a, b),
+  )
   for (const pair of pairs)
     for (const gap of findGaps(pair)) {
       const fault = getFault(gap)
       fault.sources.add(gap.source)
       fault.targets.add(gap.target)
-      fault.isProven ||= pair.isProven || isWrongAnywhere(gap)
+      fault.isProven ||= (pair.isProven && gap.kind !== 'table') || isWrongAnywhere(gap)
+      fault.restsOn ??= [gap.target.site, gap.source.site].find(site => getBasis(site).kind === 'likely')
       fault.isDirect &&= gap.host.node === gap.source.nodes[0] && gap.next.node === gap.target.nodes[0]
     }
   return faults
@@ -103,26 +115,33 @@ export function findRouteFaults(
 /** Checks whether a gap breaks a tunnel that routes nodes, even if the place of some nodes is only inferred. */
 function isWrongAnywhere({ kind, host, next, source, target: { site } }: Gap): boolean {
   if (kind === 'peer') return findAllowedRoute(next, source.address)?.peer.remote?.host === host
-  return kind === 'own-lan' && !site!.isInferred && overridesLan(site!.ownRoute!)
+  return kind === 'own-lan' && !isGuessed(site) && overridesLan(site!.ownRoute!)
 }
 
-function createGapFinder(mesh: Mesh, ends: readonly RouteEnd[]): (pair: BrokenPair) => readonly Gap[] {
+function createGapFinder(
+  mesh: Mesh,
+  ends: readonly RouteEnd[],
+  isLinked: (a: MeshHost, b: MeshHost) => boolean,
+): (pair: BrokenPair) => readonly Gap[] {
   const getRelays = lazy(() => listRelays(mesh, ends))
-  const getHubs = lazy(() => getRelays().filter(host => !ends.some(end => end.host === host)))
+  const getHubs = lazy(() =>
+    unique([...getRelays(), ...listHubs(mesh, ends)]).filter(host => !ends.some(end => end.host === host)),
+  )
   const carriesNodes = memoize((host: MeshHost) => ends.some(({ address }) => findAllowedRoute(host, address)))
   const isReadable = memoize(({ interfaces }: MeshHost) => interfaces.length > 0 && !hasUnknownAllowedIps(interfaces))
   return ({ a, b }) => {
     const ownLans = [...findOwnLanGap(mesh, a, b), ...findOwnLanGap(mesh, b, a)]
     const isRouted = findAllowedRoute(a.host, b.address) ?? findAllowedRoute(b.host, a.address)
-    const relays = isRouted ? getRelays() : getHubs()
+    const isRedundant = [a, b].some(({ site }) => site && site.gateways.length > 1)
+    const relays = isRouted && !isRedundant ? unique([...getRelays(), ...getHubs()]) : getHubs()
     const hasSite = a.site ?? b.site
     // Two nodes that simply do not list each other are the subject of missing-peers.ts.
     if (!hasSite && !isRouted && relays.length === 0) return []
     if (!isRouted && hasOtherLink(a, b) && hasOtherLink(b, a)) return ownLans
     // Bastions let clients into their sites, and are not meant to connect them.
-    if (a.site && b.site && !carriesNodes(a.host) && !carriesNodes(b.host)) return []
+    if (a.site && b.site && !carriesNodes(a.host) && !carriesNodes(b.host) && !isLinked(a.host, b.host)) return []
     const tunnel: Gap[] =
-      (hasSite || isRouted) && isReadable(b.host)
+      (hasSite || isRouted) && !isRedundant && isReadable(b.host)
         ? [{ kind: 'tunnel', host: a.host, next: b.host, source: a, target: b }]
         : []
     return [...ownLans, ...(findFewestGaps(mesh, a, b, relays) ?? tunnel).filter(({ host }) => isReadable(host))]
@@ -154,6 +173,12 @@ function listRelays(mesh: Mesh, ends: readonly RouteEnd[]): readonly MeshHost[] 
   )
 }
 
+/** Lists the hubs between the gateways of sites, even if no route leads through them. */
+function listHubs(mesh: Mesh, ends: readonly RouteEnd[]): readonly MeshHost[] {
+  const gateways = unique(ends.flatMap(({ site, host }) => (site ? host : [])))
+  return gateways.flatMap((a, index) => gateways.slice(index + 1).flatMap(b => listHubsBetween(mesh, a, b)))
+}
+
 /** Searches the paths over existing tunnels with Dijkstra's algorithm. Among equally wrong ones, the shortest wins. */
 function findFewestGaps(mesh: Mesh, a: RouteEnd, b: RouteEnd, relays: readonly MeshHost[]): readonly Gap[] | undefined {
   const unvisited = new Set([b.host, ...relays])
@@ -183,8 +208,16 @@ function findGap(mesh: Mesh, hop: Omit<Gap, 'kind'>): readonly Gap[] {
     target: { address },
   } = hop
   const peers = getPeersByHost(mesh, host).get(next)
-  if (peers)
-    return peers.some(peer => findPeerForAddress(peer.iface, address) === peer) ? [] : [{ ...hop, kind: 'route' }]
+  if (peers) {
+    const allowing = peers.filter(peer => findPeerForAddress(peer.iface, address) === peer)
+    if (allowing.length === 0) return [{ ...hop, kind: 'route' }]
+    // The route between two nodes with their own tunnels has other rules.
+    const isRouted = ({ iface }: MeshPeer) =>
+      findLongestRouteLength(iface, address) !== undefined ||
+      isRoutedDynamically(iface) ||
+      isRoutedElsewhere(iface, address)
+    return (host.node && !hop.target.site) || allowing.some(isRouted) ? [] : [{ ...hop, kind: 'table' }]
+  }
   const route = findAllowedRoute(host, address)
   // A section that could not be matched may be the one for the next host.
   return isExternalHost(host) || (route && !route.peer.remote) ? [] : [{ ...hop, kind: 'peer' }]

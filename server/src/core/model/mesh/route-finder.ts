@@ -1,13 +1,17 @@
 /** Traces the route of a packet between two nodes of a mesh, hop by hop, following the AllowedIPs of each host. */
 
 import { type GatewayChain, routeCodes } from '../../analysis/network/reachability.ts'
+import type { NodeRouteTable } from '../../analysis/network/route-table.ts'
+import { createRouteTableFromNodeGroups } from '../../analysis/network/route-table.ts'
 import { memoize } from '../../cache/memoize.ts'
 import { type ForwardingTables, specialNextHops } from './forwarding-tables.ts'
+import { canTunnelComeUp } from './handshakes.ts'
 import { getPeerHost, getPeersByHost, isExternalHost } from './host-graph.ts'
 import type { Mesh, MeshHost, MeshInterface, MeshPeer } from './mesh.ts'
-import { canTunnelComeUp } from './mesh-routes.ts'
+import { hasUnknownAllowedIps } from './mesh-queries.ts'
+import { isRoutedDynamically } from './mesh-routes.ts'
 import type { NetworkNoteCollector } from './network-notes.ts'
-import { findBlockedStoragePort, isInterfaceRejected } from './node-faults.ts'
+import { findBlockedStoragePort, isInterfaceDown } from './node-faults.ts'
 import { overridesLan, type SitePlacement } from './site-gateways.ts'
 
 /** The default TTL of Linux. A packet is dropped after this many hops. */
@@ -22,6 +26,8 @@ export interface MeshRoutingContext {
   /** The multi-hop routes. Newly found ones are appended. */
   readonly chains: GatewayChain[]
   readonly notes: NetworkNoteCollector
+  /** Selects the sections whose tunnel is taken to carry nothing. */
+  readonly isCut?: (peer: MeshPeer) => boolean
 }
 
 /** The route of a packet that leaves the tunnels before it is at its site. Only another link could deliver it. */
@@ -32,13 +38,48 @@ export function createRouteFinder(context: MeshRoutingContext): (from: number, t
   const { attachments } = context
   const internChain = createChainInterner(context)
   const nextStep = createStepFunction(context)
+  const withStandby = new Set([...context.mesh.standbys.values()].map(({ host }) => host))
   return (from, to) => {
     const [source, target] = [attachments[from]!, attachments[to]!]
-    const first = source.host ?? source.gateway
-    if (target.addressIndex < 0 || !first || first === (target.host ?? target.gateway)) return routeCodes.underlay
-    const path = tracePath(first, !source.host, current => nextStep(current, target, source.addressIndex))
-    return typeof path === 'number' ? path : internChain(path)
+    const firsts = source.host ? [source.host] : listPossibleGateways(source)
+    if (target.addressIndex < 0 || firsts.length === 0 || firsts[0] === (target.host ?? target.gateway))
+      return routeCodes.underlay
+    const paths = firsts.map(first =>
+      tracePath(first, !source.host, current => nextStep(current, target, source.addressIndex)),
+    )
+    const path = paths[0]!
+    // Of several gateways, any that works may be the one in use.
+    if (paths.length > 1) return paths.every(isBrokenRoute) ? (path as number) : routeCodes.underlay
+    if (typeof path === 'number') return path
+    const redundant = path.via.filter(host => withStandby.has(host))
+    for (const { name } of redundant) context.notes.add('standby-gateways', name)
+    return internChain(redundant.reduce(bypassHost, path))
   }
+}
+
+/** Traces one route between each two classes of equivalent nodes. */
+export function traceRoutes(
+  classes: readonly (readonly number[])[],
+  findRoute: (from: number, to: number) => number,
+): NodeRouteTable {
+  return createRouteTableFromNodeGroups(classes, (from, to) => {
+    const target = from === to ? classes[to]![1] : classes[to]![0]
+    return target === undefined ? routeCodes.underlay : findRoute(classes[from]![0]!, target)
+  })
+}
+
+export const isBrokenRoute = (route: HostPath | number): boolean => route === routeCodes.none || route === strayRoute
+
+/** Lists the gateways that a node may use. Two that route its LAN to each other are a fault instead. */
+export function listPossibleGateways({ gateway, site }: NodeNetworkAttachment): readonly MeshHost[] {
+  if (gateway) return [gateway]
+  return site && !site.ownRoute ? site.gateways : []
+}
+
+/** Takes a gateway and its tunnels out of a path, because their failure need not break it. */
+function bypassHost({ via, tunnels }: HostPath, host: MeshHost): HostPath {
+  const index = via.indexOf(host)
+  return { via: via.toSpliced(index, 1), tunnels: tunnels.toSpliced(index, 2, false) }
 }
 
 function tracePath(first: MeshHost, isGateway: boolean, nextStep: (current: MeshHost) => HopResult): HostPath | number {
@@ -73,20 +114,37 @@ type HopResult = MeshHost | 'there' | 'outside' | 'stray' | 'lost'
 function createStepFunction(
   context: MeshRoutingContext,
 ): (current: MeshHost, target: NodeNetworkAttachment, sourceAddress: number) => HopResult {
-  const { tables, notes } = context
+  const { mesh, tables, notes } = context
   const crossTunnel = createTunnelCrossing(context)
+  const isDynamic = memoize(({ node, interfaces }: MeshHost) => !node && interfaces.some(isRoutedDynamically))
+  const isUnread = memoize(({ interfaces }: MeshHost) => hasUnknownAllowedIps(interfaces))
+  const hasNoTunnel = memoize(({ interfaces }: MeshHost) => interfaces.every(iface => isInterfaceDown(mesh, iface)))
+  const leaveUnread = ({ name }: MeshHost): HopResult => {
+    notes.add('unread-peers', name)
+    return 'outside'
+  }
+  /** Decides on a packet that no route sends into a tunnel. */
+  const leaveTunnels = (current: MeshHost, target: NodeNetworkAttachment): HopResult => {
+    if (listPossibleGateways(target).length === 0) return 'outside'
+    const allowing = current.interfaces.filter(iface => tables.sourcePeers.get(iface)![target.addressIndex]! >= 0)
+    if (allowing.some(iface => isInterfaceDown(mesh, iface))) return 'lost'
+    if (hasNoTunnel(current)) return isUnread(current) ? 'lost' : 'stray'
+    return isUnread(current) || isDynamic(current) ? leaveUnread(current) : 'stray'
+  }
+  const forward = (current: MeshHost, target: NodeNetworkAttachment, sourceAddress: number): HopResult => {
+    const next = tables.nextHops.get(current)![target.addressIndex]!
+    if (next === specialNextHops.dropped) return 'lost'
+    if (next === specialNextHops.underlay) return leaveTunnels(current, target)
+    if (next === specialNextHops.unknown || (target.site && isDynamic(current))) return leaveUnread(current)
+    return crossTunnel(tables.peers[next]!, sourceAddress, target)
+  }
   return (current, target, sourceAddress) => {
     if (current === target.host) return 'there'
     if (target.site?.gateways.includes(current)) return arriveAtSite(target.site)
     if (isExternalHost(current)) return leaveExternalHost(context, current, target, sourceAddress)
     // Another host has the same address, and keeps the packets that were intended for the node.
     if (tables.hostsByAddress.get(target.addressIndex)?.includes(current)) return target.host ? 'lost' : 'there'
-    const next = tables.nextHops.get(current)![target.addressIndex]!
-    if (next >= 0) return crossTunnel(tables.peers[next]!, sourceAddress, target)
-    if (next === specialNextHops.dropped) return 'lost'
-    if (next === specialNextHops.underlay) return target.gateway ? 'stray' : 'outside'
-    notes.add('unread-peers', current.name)
-    return 'outside'
+    return forward(current, target, sourceAddress)
   }
 }
 
@@ -131,18 +189,20 @@ function createTunnelCrossing({
   mesh,
   tables,
   notes,
+  isCut,
 }: MeshRoutingContext): (peer: MeshPeer, sourceAddress: number, target: NodeNetworkAttachment) => HopResult {
   const misdirected = new Set(mesh.misdirectedPeers.map(({ peer }) => peer))
-  const isDown = memoize((iface: MeshInterface) => isInterfaceRejected(mesh, iface))
+  const isDown = memoize((iface: MeshInterface) => isInterfaceDown(mesh, iface))
   const isBlocked = memoize((iface: MeshInterface) => findBlockedStoragePort(mesh, iface) !== undefined)
   return (peer, sourceAddress, target) => {
     const { remote, reverse, iface } = peer
     if (!remote) {
-      if (misdirected.has(peer)) return 'lost'
+      if (misdirected.has(peer) || isCut?.(peer)) return 'lost'
       notes.add('foreign-peers', iface.host.name)
       return findExternalGateway(mesh, peer, target) ?? 'outside'
     }
     if (isDown(remote) || !canTunnelComeUp(peer) || (remote.host === target.host && isBlocked(remote))) return 'lost'
+    if (isCut?.(peer)) return 'lost'
     if (peer.matchedBy === 'likely') notes.add('likely-peers', iface.host.name)
     const isAccepted = reverse
       ? acceptsSource(tables, reverse, sourceAddress)

@@ -64,3 +64,9 @@ export function chooseRouteChange(
   }
   return { added, removed }
 }
+
+/** Lists the entries of AllowedIPs that cover the targets of a fault. */
+export function listAllowedPrefixes({ host, targets }: RouteFault): readonly IpPrefix[] {
+  const addresses = [...targets].flatMap(({ nodes }) => nodes.flatMap(node => findInternodeAddress(node) ?? []))
+  return unique(addresses.map(address => findAllowedRoute(host, address)!.prefix))
+}

@@ -2,52 +2,53 @@
  * Site gateways: the host behind which each node without WireGuard files is. No file states that, so it is where the
  * routes for the node's address end.
  *
- * A wrong route destroys that evidence. The gateway is then that of the node's neighbors, or the host that routes to
- * every other datacenter and has no site. Folders decide only what the routes leave open.
+ * A wrong route destroys that evidence. The gateway is then likely to be that of the node's neighbors, the host that
+ * routes to every other datacenter and has no site, or the one that is named after the datacenter.
  */
 
 import { memoize, memoizeWithKey } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { keepBest, unique } from '../../collections/lists.ts'
 import {
+  formatIpPrefix,
   getAddressWidth,
   getIpPrefixMapKey,
   type IpAddress,
   type IpPrefix,
   isSamePrefix,
   prefixContains,
+  prefixesOverlap,
   toIpPrefix,
 } from '../../ip/ip-network.ts'
+import type { Basis, Joined } from '../../source/basis.ts'
+import { certain, likely, onBasis, open } from '../../source/basis.ts'
 import { knownValue } from '../../source/fact.ts'
-import { countCommonFolders } from '../cluster/node-layout.ts'
+import { computeEditDistance } from '../../strings/closest-name.ts'
 import type { Node } from '../node/node.ts'
-import { findInternodeAddress } from './forwarding-tables.ts'
 import {
   type AllowedRoute,
   findAllowedRoute,
   getPeerHost,
   getPeersByHost,
   isExternalHost,
+  listActiveHosts,
+  listHostPeers,
   mayBeGateway,
 } from './host-graph.ts'
-import type { Mesh, MeshHost } from './mesh.ts'
+import { listNameWords } from './host-labels.ts'
+import type { FormerGateways, Mesh, MeshHost } from './mesh.ts'
 import { getMeshAddressKeys, getNodeInterfaces, isInTunnelNetwork, toHostPrefix } from './mesh-queries.ts'
 import { routesAllowedIps } from './mesh-routes.ts'
+import type { Member, SiteContext } from './site-context.ts'
+import { createSiteContext } from './site-context.ts'
+import { listForeignSubnets, listHubsBetween, listSectionsFor } from './site-links.ts'
 
 /** Where some nodes are. They share a datacenter, and every host has the same route for them. */
-export interface SitePlacement {
+export interface SitePlacement extends Joined {
   /** Empty if nothing shows the gateway. With several, it is unknown which of them the nodes use. */
   readonly gateways: readonly MeshHost[]
-  /** The routes alone would also allow another place. */
-  readonly isInferred: boolean
   /** The entry with which the gateway sends the traffic for its own nodes into the tunnel. */
   readonly ownRoute: AllowedRoute | undefined
-}
-
-interface Member {
-  readonly node: Node
-  readonly address: IpAddress
-  readonly datacenter: string | undefined
 }
 
 interface Lan {
@@ -61,88 +62,49 @@ interface Lan {
   readonly loop: readonly MeshHost[]
 }
 
-interface SiteContext {
-  readonly mesh: Mesh
-  readonly members: readonly Member[]
-  /** Checks whether an entry covers several sites. A gateway's own LAN takes precedence over such a route. */
-  readonly isSummary: (route: AllowedRoute) => boolean
-  /** Returns the hosts to which a host sends the traffic for nodes, and the datacenters of those nodes. */
-  readonly getTraffic: (host: MeshHost) => {
-    readonly nextHosts: ReadonlySet<MeshHost>
-    readonly datacenters: ReadonlySet<string | undefined>
-  }
-  /** Returns the datacenter whose files are nearer to a host's than those of any other. */
-  readonly findFolderSite: (host: MeshHost) => string | undefined
-}
-
 /** Returns the network of the usual size for a LAN. */
 export const toUsualLan = (address: IpAddress): IpPrefix => toIpPrefix(address, address.family === 4 ? 24 : 64)
 
 /** Checks whether a route is so specific that the connected route of a LAN does not take precedence. */
 export const overridesLan = ({ prefix }: AllowedRoute): boolean => prefix.length >= toUsualLan(prefix).length
 
-export const locateSiteGateways = memoizeWithKey(
-  (mesh: Mesh, nodes: readonly Node[]): ReadonlyMap<Node, SitePlacement> => {
-    const context = createSiteContext(mesh, nodes)
-    const lans = listLans(context)
-    return new Map(
-      lans.flatMap(lan => {
-        const { gateways, isInferred } = chooseGateways(context, lan, lans)
-        const placement = { gateways, isInferred, ownRoute: findOwnRoute(context, lan, gateways) }
-        return lan.members.map(({ node }) => [node, placement] as const)
-      }),
-    )
-  },
-  (mesh, nodes) => [mesh, nodes],
-)
+export const getSiteContext = memoizeWithKey(createSiteContext, (mesh, nodes, former) => [mesh, nodes, former])
 
-/** Finds the mesh whose gateways carry a cluster in which no node has a WireGuard interface. */
-export function findGatewayMesh(meshes: readonly Mesh[], nodes: readonly Node[]): Mesh | undefined {
-  const countGateways = (mesh: Mesh): number => {
-    const gateways = unique([...locateSiteGateways(mesh, nodes).values()].flatMap(({ gateways }) => gateways))
-    const isSiteToSite = mesh.hosts.filter(mayBeGateway).length > 1
-    return gateways.filter(host => isSiteToSite || !isExternalHost(host)).length
-  }
-  const [best, second] = meshes
-    .filter(({ hosts }) => hosts.length > 1)
-    .map(mesh => ({ mesh, count: countGateways(mesh) }))
-    .sort((a, b) => b.count - a.count)
-  return best && best.count > (second?.count ?? 0) ? best.mesh : undefined
+export const locateSiteGateways = (
+  mesh: Mesh,
+  nodes: readonly Node[],
+  former?: FormerGateways,
+): ReadonlyMap<Node, SitePlacement> => placeNodes(getSiteContext(mesh, nodes, former))
+
+const placeNodes = memoize((context: SiteContext): ReadonlyMap<Node, SitePlacement> => {
+  const lans = listLans(context)
+  return new Map(
+    lans.flatMap(lan => {
+      const choice = chooseGateways(context, lan, lans)
+      const { gateways } = choice
+      const placement = { gateways, ownRoute: findOwnRoute(context, lan, gateways), ...onBasis(weigh(choice, lan)) }
+      return lan.members.map(({ node }) => [node, placement] as const)
+    }),
+  )
+})
+
+interface Choice extends Pick<SitePlacement, 'gateways'> {
+  /** The routes alone would also allow another place. */
+  readonly isInferred: boolean
 }
 
-function createSiteContext(mesh: Mesh, nodes: readonly Node[]): SiteContext {
-  const members = nodes.flatMap((node): Member[] => {
-    const address = findInternodeAddress(node)
-    return address ? [{ node, address, datacenter: knownValue(node.location.datacenter) }] : []
-  })
-  const listDatacenters = (some: readonly Member[]) => unique(some.map(({ datacenter }) => datacenter))
-  return {
-    mesh,
-    members,
-    isSummary: memoize(({ prefix }) => {
-      if (prefix.length === getAddressWidth(prefix.family)) return false
-      const covered = members.filter(({ address }) => prefixContains(prefix, address))
-      return covered.length === members.length || listDatacenters(covered).length > 1
-    }),
-    getTraffic: memoize(host => {
-      const routed = members.filter(({ address }) => findAllowedRoute(host, address))
-      const nextHosts = new Set(routed.map(({ address }) => getPeerHost(mesh, findAllowedRoute(host, address)!.peer)))
-      return { nextHosts, datacenters: new Set(listDatacenters(routed)) }
-    }),
-    findFolderSite: memoize(({ interfaces }) => {
-      const path = interfaces[0]?.file.file.path ?? ''
-      const nearest = listDatacenters(keepBest(members, ({ node }) => countCommonFolders(path, node.span.file.path)))
-      return nearest.length === 1 && listDatacenters(members).length > 1 ? nearest[0] : undefined
-    }),
-  }
+function weigh({ gateways: [gateway, other], isInferred }: Choice, { datacenter }: Lan): Basis {
+  if (!gateway || other) return open('gateway')
+  return isInferred ? likely({ kind: 'site-gateway', gateway: gateway.name, datacenter }) : certain
 }
 
 function listLans(context: SiteContext): readonly Lan[] {
   const { mesh, members } = context
+  const hosts = listActiveHosts(mesh)
   const routed = members
     .filter(({ node }) => getNodeInterfaces(mesh, node).length === 0)
     .filter(({ address }) => !getMeshAddressKeys(mesh).has(getIpPrefixMapKey(toHostPrefix(address))))
-    .map(member => ({ member, routes: mesh.hosts.flatMap(host => findSiteRoute(mesh, host, member.address) ?? []) }))
+    .map(member => ({ member, routes: hosts.flatMap(host => findSiteRoute(context, host, member.address) ?? []) }))
     .filter(({ member, routes }) => routes.length > 0 || !isInTunnelNetwork(mesh, member.address))
   const identify = ({ peer, prefix }: AllowedRoute) =>
     `${peer.iface.file.file.path} ${peer.section.header.start} ${prefix.length}`
@@ -157,9 +119,14 @@ function listLans(context: SiteContext): readonly Lan[] {
 }
 
 /** Finds a host's route for an address, unless it is only that of a tunnel network or of the peer itself. */
-function findSiteRoute(mesh: Mesh, host: MeshHost, address: IpAddress): AllowedRoute | undefined {
+function findSiteRoute(
+  { mesh, isSummary, isClient }: SiteContext,
+  host: MeshHost,
+  address: IpAddress,
+): AllowedRoute | undefined {
   const route = findAllowedRoute(host, address)
   if (!route || route.prefix.length <= 1) return undefined
+  if (isClient(getPeerHost(mesh, route.peer)) && isSummary(route)) return undefined
   const {
     prefix,
     peer: { remote, prefixes },
@@ -192,8 +159,8 @@ function followRoutes(
   return { routes, ends: keepBest([...ends], mayBeGateway, routesNodes), loop: [...loop] }
 }
 
-function chooseGateways(context: SiteContext, lan: Lan, lans: readonly Lan[]): Omit<SitePlacement, 'ownRoute'> {
-  const { mesh, isSummary, findFolderSite } = context
+function chooseGateways(context: SiteContext, lan: Lan, lans: readonly Lan[]): Choice {
+  const { mesh, isSummary, findSite } = context
   const { ends, loop, routes, datacenter } = lan
   const neighbor = findNeighborLan(context, lan, lans)
   if (neighbor) {
@@ -206,21 +173,45 @@ function chooseGateways(context: SiteContext, lan: Lan, lans: readonly Lan[]): O
   const hasNoSite = (host: MeshHost) =>
     (!host.node || knownValue(host.node.location.datacenter) === datacenter) &&
     !lans.some(other => other.datacenter !== datacenter && other.ends.includes(host))
-  const isInFolder = (host: MeshHost) => datacenter !== undefined && findFolderSite(host) === datacenter
+  const isInFolder = (host: MeshHost) => datacenter !== undefined && findSite(host) === datacenter
+  const hosts = listActiveHosts(mesh)
   // Wherever the nodes are, these routes are wrong.
   const isCircular = ends.length === 0 && loop.some(host => !isSummary(routes.get(host)!))
   const unlisted = keepBest(
-    mesh.hosts.filter(host => isUnlistedGateway(context, lan, host, hasNoSite(host))),
+    hosts.filter(
+      host => isUnlistedGateway(context, lan, host, hasNoSite(host)) && !isOutsider(context, lan, lans, host),
+    ),
     isInFolder,
   )
   if (unlisted.length === 1) return { gateways: unlisted, isInferred: !isCircular }
+  const named = isCircular ? [] : listNamedGateways(context, lan, lans)
+  if (named.length > 0) return { gateways: named, isInferred: true }
   const isLeaf = (host: MeshHost) => [...getPeersByHost(mesh, host).keys()].filter(mayBeGateway).length <= 1
-  const likely = keepBest(loop, hasNoSite, isLeaf)
-  if (ends.length === 0) return { gateways: isCircular ? keepBest(likely, isInFolder) : loop, isInferred: !isCircular }
+  const leaves = keepBest(loop, hasNoSite, isLeaf)
+  if (ends.length === 0) return { gateways: isCircular ? keepBest(leaves, isInFolder) : loop, isInferred: !isCircular }
   // A gateway may also list its own LAN more precisely than the others do.
   const isDisplaced =
-    likely.length === 1 && ends.every(end => end !== likely[0] && loop.includes(end) && !isSummary(routes.get(end)!))
-  return { gateways: isDisplaced ? likely : ends, isInferred: isDisplaced }
+    leaves.length === 1 && ends.every(end => end !== leaves[0] && loop.includes(end) && !isSummary(routes.get(end)!))
+  return { gateways: isDisplaced ? leaves : ends, isInferred: isDisplaced }
+}
+
+/** Lists the gateways that are named after the datacenter of a LAN, unless its routes end at a plausible host. */
+function listNamedGateways({ mesh, findNamedSite }: SiteContext, lan: Lan, lans: readonly Lan[]): readonly MeshHost[] {
+  const { datacenter, ends } = lan
+  const hosts = listActiveHosts(mesh).filter(host => findNamedSite(host) !== undefined)
+  const named = hosts.filter(host => findNamedSite(host) === datacenter)
+  const isImplausible = (end: MeshHost): boolean => {
+    const site = findNamedSite(end)
+    if (site !== undefined) return site !== datacenter
+    return (
+      lans.some(other => other.datacenter !== datacenter && other.ends.includes(end)) ||
+      named.every(host => listHostPeers(host).length === 0) ||
+      named.some(host =>
+        hosts.some(other => !named.includes(other) && listHubsBetween(mesh, host, other).includes(end)),
+      )
+    )
+  }
+  return named.length > 0 && ends.every(isImplausible) ? named : []
 }
 
 /** Finds nodes of the same datacenter whose routes lead further, to a gateway that treats both groups alike. */
@@ -242,7 +233,7 @@ function isUnlistedGateway(
   host: MeshHost,
   hasNoSite: boolean,
 ): boolean {
-  const { members, isSummary, getTraffic, findFolderSite } = context
+  const { members, isSummary, getTraffic, findSite } = context
   const route = routes.get(host)
   if (ends.includes(host) || !mayBeGateway(host) || (route && !isSummary(route))) return false
   if (host.node && (ends.length > 0 || knownValue(host.node.location.datacenter) !== datacenter)) return false
@@ -252,12 +243,37 @@ function isUnlistedGateway(
     !datacenters.has(datacenter) &&
     members.every(other => other.datacenter === datacenter || datacenters.has(other.datacenter))
   if (hasNoSite && routesAllOthers && ends.every(end => nextHosts.has(end))) return true
-  if (datacenter === undefined || findFolderSite(host) !== datacenter) return false
+  if (datacenter === undefined || findSite(host) !== datacenter) return false
   return ends.every(end => {
-    const site = findFolderSite(end)
+    const site = findSite(end)
     return site === undefined ? nextHosts.has(end) || !mayBeGateway(end) : site !== datacenter
   })
 }
+
+/**
+ * Checks whether a host is more like an office than like the gateway of a LAN that no route leads to. An office with a
+ * tunnel to one of two sites has the same routes as a gateway whose subnet the other one has mistyped.
+ */
+function isOutsider(context: SiteContext, lan: Lan, lans: readonly Lan[], host: MeshHost): boolean {
+  const { mesh, findNamedSite, isClient } = context
+  if (host.node || isClient(host)) return !host.node
+  const site = findNamedSite(host)
+  if (site !== undefined) return site !== lan.datacenter && lan.ends.length === 0 && lan.loop.length === 0
+  const known = lans.flatMap(other => (other === lan ? [] : other.ends)).filter(end => !isExternalHost(end))
+  const words = listNameWords(host.interfaces[0]!)
+  const subnets = listForeignSubnets(mesh, listSectionsFor(mesh, host))
+  const signsOfGateway = [
+    known.some(({ interfaces }) => listNameWords(interfaces[0]!).some(word => words.includes(word))),
+    subnets.some(prefix => mayBeMistyped(prefix, lan.address)),
+  ]
+  const signsOfOffice = [subnets.length > 0, known.some(end => findNamedSite(end) !== undefined)]
+  return signsOfOffice.filter(Boolean).length > signsOfGateway.filter(Boolean).length
+}
+
+const mayBeMistyped = (prefix: IpPrefix, address: IpAddress): boolean =>
+  prefix.family === address.family &&
+  (prefixesOverlap(prefix, toUsualLan(address)) ||
+    computeEditDistance(formatIpPrefix(prefix), formatIpPrefix(toIpPrefix(address, prefix.length)), 2) <= 1)
 
 function findOwnRoute(
   { isSummary }: SiteContext,

@@ -13,13 +13,10 @@ import { redactWireGuardKeysInName } from '../../source/redact-secrets.ts'
 import { isRendered, resolveOrigin } from '../../source/rendered-file.ts'
 import { dirName, getCommonFolder } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
-import type { WireGuardError } from '../../syntax/wireguard/syntax-tree.ts'
-import { isUnfilledWireGuardValue } from '../../validation/wireguard/unfilled-values.ts'
-import { findWgQuickUpErrors } from '../../validation/wireguard/wg-quick-up.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Mesh, MeshHost, MeshInterface, MeshPeer } from './mesh.ts'
 import { findEndpointHost, formatEndpoint, isLinkLocal } from './mesh-queries.ts'
-import { isInterfaceRejected } from './node-faults.ts'
+import { hasOnlyBlankedKeys, isInterfaceRejected } from './node-faults.ts'
 
 export interface StandaloneMesh {
   /** Differs from the name of every cluster and every other standalone mesh. */
@@ -186,13 +183,6 @@ function buildStandaloneMesh(name: string, group: readonly Mesh[]): StandaloneMe
     misdirectedPeers: new Set(intended.keys()),
     rejectedInterfaces: new Set(rejected),
   }
-}
-
-/** Checks whether the only errors of a file are secret keys that were left out to keep them out of the repository. */
-export function hasOnlyBlankedKeys({ file }: MeshInterface): boolean {
-  const isBlankedKey = (error: WireGuardError) =>
-    isUnfilledWireGuardValue(error) && ['PrivateKey', 'PresharedKey'].includes(error.word)
-  return file.errors.length > 0 && file.errors.every(isBlankedKey) && findWgQuickUpErrors(file).length === 0
 }
 
 /** Returns a text that is equal for the sections that refer to the same host without files. */

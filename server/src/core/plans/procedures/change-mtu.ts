@@ -36,7 +36,8 @@ export const changeMtuProcedure: Procedure = {
       title: `Change the MTU of the WireGuard mesh to ${to}`,
       rationale: joinSentences(
         'Packets that are too large for the network path are fragmented, or silently dropped.',
-        'If they are dropped, small requests succeed while streaming hangs.',
+        'If they are dropped, replication stops while every node is up.',
+        'If that has lasted longer than max_hint_window, run a full repair afterward.',
       ),
       steps: [createMtuStep(interfaces, newMtu)],
     })

@@ -4,12 +4,8 @@ import { addToGroup, groupBy } from '../../collections/group-by.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { formatIpAddress } from '../../ip/ip-network.ts'
-import {
-  hasOnlyBlankedKeys,
-  isPeerOnly,
-  type StandaloneHost,
-  type StandaloneMesh,
-} from '../../model/mesh/standalone-meshes.ts'
+import { hasOnlyBlankedKeys } from '../../model/mesh/node-faults.ts'
+import { isPeerOnly, type StandaloneHost, type StandaloneMesh } from '../../model/mesh/standalone-meshes.ts'
 import { type ContactProblem, type HostPair, listHubs } from '../../simulation/mesh/mesh-contacts.ts'
 import { mayHaveOtherTunnels } from '../../simulation/mesh/mesh-failure.ts'
 import type { Coverage } from '../../source/not-analyzed.ts'

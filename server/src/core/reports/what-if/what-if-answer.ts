@@ -157,7 +157,7 @@ export function buildWhatIfScorecard(
   scorecard: Scorecard,
   remedies: readonly string[] = [],
 ): WhatIfScorecard {
-  const { size, assumptions, lines, weakestPoint, notes } = describeScorecard(subject, scorecard)
+  const { size, assumptions, warning, lines, weakestPoint, notes } = describeScorecard(subject, scorecard)
   const broken = scorecard.rows.flatMap(({ assessment }) =>
     [...selectWorstResults(assessment), ...assessment.results].filter(
       request => request.result === 'fails' && countsForVerdict(request),
@@ -168,7 +168,12 @@ export function buildWhatIfScorecard(
     rows: scorecard.rows.flatMap(({ result, unit }, index) =>
       unit ? { result, says: formatScorecardLine(lines[index]!), target: formatFailureTarget(unit) } : [],
     ),
-    notes: [...(weakestPoint ? [`Weakest point: ${weakestPoint}.`] : []), ...remedies, ...notes],
+    notes: [
+      ...(warning ? [warning] : []),
+      ...(weakestPoint ? [`Weakest point: ${weakestPoint}.`] : []),
+      ...remedies,
+      ...notes,
+    ],
     weakKeyspaces: unique(broken.map(({ keyspace }) => keyspace)),
   }
 }

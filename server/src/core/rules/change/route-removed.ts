@@ -95,9 +95,9 @@ Endpoint = 192.0.2.1:51820
 PersistentKeepalive = 25
 #- edit
 `,
-  check({ before, after }) {
+  check({ before, afterWithGateways: after }) {
     const removed = listRouteFaults(after).filter(
-      fault => !fault.isProven && fault.kind !== 'own-lan' && fault.kind !== 'loop' && usedTunnels(before, fault),
+      fault => !fault.isProven && !['own-lan', 'loop', 'table'].includes(fault.kind) && usedTunnels(before, fault),
     )
     return createRouteViolations(
       after,

@@ -13,6 +13,7 @@ import {
 import { hostEntity, interfaceTunnelEntity, peerEntity } from '../../model/entity.ts'
 import type { InterfaceAddress, Mesh, MeshInterface } from '../../model/mesh/mesh.ts'
 import { formatInterfaceName, getMeshAddressKeys, isLinkLocal, toHostPrefix } from '../../model/mesh/mesh-queries.ts'
+import { hasSameRoutes } from '../../model/mesh/standby-gateways.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
 import { nameInterface } from '../shared/interface-messages.ts'
@@ -21,12 +22,14 @@ import { replaceSpan } from '../shared/line-edits.ts'
 export default defineRule({
   id: 'mesh/duplicate-address',
   scope: 'mesh',
-  effects: ['never-works'],
+  effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
   title: 'same WireGuard address on two hosts',
-  description:
+  description: joinParagraphs(
     'Reports two hosts of a mesh that have the same interface address. Link-local addresses are not reported.',
+    'Two gateways that also have the same peers are an active one and its standby. They get a warning only if their routes differ.',
+  ),
   rationale: joinParagraphs(
     joinSentences(
       'One of the two hosts is cut off.',
@@ -82,14 +85,40 @@ AllowedIPs = 10.20.1.11/32
 Endpoint = 192.0.2.1:51820
 PersistentKeepalive = 25
 `,
+  moreInvalid: [
+    `
+#- gw-a/wg0.conf
+[Interface]
+Address = 10.99.0.1/24
+PostUp = wg set %i private-key /etc/wireguard/%i.key; sysctl -w net.ipv4.ip_forward=1
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.99.0.0/24, 10.2.0.0/24
+Endpoint = 192.0.2.2:51820
+#- gw-b/wg0.conf
+[Interface]
+Address = 10.99.0.1/24
+#         ^^^^^^^^^^^^ warning[mesh/duplicate-address]: gw-a
+PostUp = wg set %i private-key /etc/wireguard/%i.key; sysctl -w net.ipv4.ip_forward=1
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.99.0.0/24
+Endpoint = 192.0.2.2:51820
+`,
+  ],
   valid: '#- mesh: 3',
   *check(mesh) {
+    for (const [standby, active] of mesh.standbys)
+      if (!hasSameRoutes(standby, active)) yield reportStandby(standby, active)
     const owners = new Map<string | number, AddressOwner>()
     for (const iface of mesh.interfaces)
       for (const assigned of iface.addresses) {
         if (isLinkLocal(assigned.address) || !assigned.entry) continue
         const key = getIpPrefixMapKey(toHostPrefix(assigned.address))
         const first = owners.get(key)
+        if (mesh.standbys.has(iface)) continue
         if (!first) owners.set(key, { iface, assigned })
         else if (first.iface.host !== iface.host && !haveSameKey(first.iface, iface))
           yield createViolation(mesh, first, { iface, assigned })
@@ -104,6 +133,18 @@ interface AddressOwner {
 
 const haveSameKey = (a: MeshInterface, b: MeshInterface) => b.publicKey !== undefined && a.publicKey === b.publicKey
 
+function reportStandby(standby: MeshInterface, active: MeshInterface): Violation {
+  return {
+    span: standby.addresses[0]!.span,
+    effect: 'breaks-later',
+    headline: text`Gateways ${nameInterface(standby)} and ${nameInterface(active)} share an address, but have different routes`,
+    detail: 'If one is the standby of the other, some traffic will stop when it takes over.',
+    help: 'Give both the same routes, or give each its own address and key',
+    related: [{ span: active.addresses[0]!.span, message: msg`the address of host ${formatInterfaceName(active)}` }],
+    entities: [hostEntity(standby)],
+  }
+}
+
 function createViolation(mesh: Mesh, first: AddressOwner, second: AddressOwner): Violation {
   // The nodes' cassandra.yaml files show which of the two hosts has the wrong address.
   const [offender, other] =
@@ -116,6 +157,7 @@ function createViolation(mesh: Mesh, first: AddressOwner, second: AddressOwner):
   const intended = findIntendedAddress(mesh, offender)
   return {
     span: offender.assigned.span,
+    effect: 'never-works',
     headline: text`Host ${localName} has the same address as host ${remoteName} (${addressText})`,
     detail: 'The other hosts will send packets for this address to only one of the two hosts.',
     help: intended

@@ -4,18 +4,10 @@
 
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
-import {
-  classifyIpAddress,
-  formatIpAddress,
-  formatIpPrefix,
-  type IpAddress,
-  prefixContains,
-} from '../../ip/ip-network.ts'
+import { classifyIpAddress, formatIpAddress, formatIpPrefix } from '../../ip/ip-network.ts'
 import { hostEntity, interfaceTunnelEntity, peerEntity } from '../../model/entity.ts'
+import { findEndpointProblem } from '../../model/mesh/handshakes.ts'
 import type { MeshPeer } from '../../model/mesh/mesh.ts'
-import { isShareableSubnet } from '../../model/mesh/mesh-interfaces.ts'
-import { isSameAddress } from '../../model/mesh/mesh-queries.ts'
-import { findPeerForAddress, routesAllowedIps } from '../../model/mesh/mesh-routes.ts'
 import { defineRule } from '../rule.ts'
 import { nameInterface } from '../shared/interface-messages.ts'
 import { supersededByUnmatchedPeer } from '../shared/supersessions.ts'
@@ -107,38 +99,22 @@ const forwarderPattern = /udp2raw|phantun|wstunnel|socat|udptunnel|obfs|shadowso
 
 function describeEndpointProblem(peer: MeshPeer): string | undefined {
   const { iface, endpoint, remote } = peer
-  const address = endpoint?.address
-  if (!address) return undefined
-  switch (classifyIpAddress(address)) {
+  const problem = findEndpointProblem(peer)
+  switch (problem?.kind) {
     case 'unspecified':
       return 'is the unspecified address, which reaches no peer'
     case 'multicast':
-    case 'broadcast':
       return 'is a multicast or broadcast address, not the address of a host'
-    case 'loopback':
-      // A local forwarder may relay the packets. Report only if the remote host is known and the file mentions no
-      // forwarder.
-      return remote && !forwarderPattern.test(iface.file.file.text) ? 'points to this host, not to the peer' : undefined
-    default:
-      return isLocalAddress(peer, address) ? 'points to this host, not to the peer' : describeRoutingLoop(peer, address)
+    case 'local':
+      return pointsToItself
+    case 'inside-tunnel':
+      return msg`is inside the tunnel (${formatIpPrefix(problem.prefix)}), so encrypted packets will loop back into it`
+    case undefined: {
+      // A local forwarder may relay the packets. Report only if the remote host is known and the file mentions none.
+      const isLoopback = endpoint?.address && classifyIpAddress(endpoint.address) === 'loopback'
+      return isLoopback && remote && !forwarderPattern.test(iface.file.file.text) ? pointsToItself : undefined
+    }
   }
 }
 
-function isLocalAddress({ iface, remote }: MeshPeer, address: IpAddress): boolean {
-  if (iface.addresses.some(assigned => isSameAddress(assigned.address, address))) return true
-  if (!remote || remote === iface) return false
-  const addressText = formatIpAddress(address)
-  return iface.underlayAddresses.has(addressText) && !remote.underlayAddresses.has(addressText)
-}
-
-function describeRoutingLoop({ iface }: MeshPeer, address: IpAddress): string | undefined {
-  const assigned = iface.addresses.find(({ network }) => isShareableSubnet(network) && prefixContains(network, address))
-  const hasRoute = iface.file.managed?.routes.some(({ value }) => value.length > 1 && prefixContains(value, address))
-  const routedPeer = (hasRoute ?? routesAllowedIps(iface)) ? findPeerForAddress(iface, address) : undefined
-  const allowed = routedPeer?.prefixes.find(({ prefix }) => prefix.length > 1 && prefixContains(prefix, address))
-  const tunnelPrefix = assigned?.network ?? allowed?.prefix
-  return (
-    tunnelPrefix &&
-    msg`is inside the tunnel (${formatIpPrefix(tunnelPrefix)}), so encrypted packets will loop back into it`
-  )
-}
+const pointsToItself = 'points to this host, not to the peer'

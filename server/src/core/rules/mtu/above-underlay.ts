@@ -1,9 +1,11 @@
 /** Reports a tunnel MTU whose encrypted packets do not fit the underlay. */
+
 import { computeOuterPacketLength } from '../../analysis/network/tunnel-mtu.ts'
 import { code, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { hostEntity, settingEntity } from '../../model/entity.ts'
 import { findExplicitMtu, findTightestMtuBudget } from '../../model/mesh/mesh-mtu.ts'
+import { oversizedMtuEffect } from '../../simulation/wording/network-messages.ts'
 import { defineRule } from '../rule.ts'
 import { nameInterface } from '../shared/interface-messages.ts'
 import { replaceSpan } from '../shared/line-edits.ts'
@@ -25,18 +27,21 @@ export default defineRule({
   ),
   rationale: joinParagraphs(
     joinSentences(
-      'Large reads, repair and streaming may hang until they time out.',
-      'All nodes still appear to be up, because gossip messages are small.',
+      'Replication can stop while every node is up, because gossip messages are small and still arrive.',
+      'One packet that the network drops blocks its connection, so small requests time out too, and hints, repair and streaming hang.',
+      'Writes at LOCAL_QUORUM keep succeeding without reaching the other datacenter.',
     ),
     joinSentences(
       'WireGuard adds 60 bytes to each packet, or 80 over IPv6.',
-      'The network fragments or drops packets that are then too large.',
+      'If the network fragments packets that are then too large, or reports them by ICMP, nothing fails.',
+      'A request that must cross such a tunnel is therefore unknown in simulations and assertions.',
     ),
   ),
   remedy: joinParagraphs(
     numberedList(
       'Find the path MTU (the largest packet size between the hosts), for example with `tracepath`.',
       'Set MTU in the WireGuard file to the path MTU minus 60, or minus 80 with IPv6 endpoints.',
+      'If packets were dropped for longer than max_hint_window, run a full repair.',
     ),
     joinSentences(
       'On the internet, the path MTU is at most 1500 bytes.',
@@ -46,6 +51,7 @@ export default defineRule({
   sources: [
     'wireguard list, 2016-December/000787: overhead of 60 and 80 bytes',
     'Measured: 38 of 38 underlays; small messages pass, 64 KiB frames and streams stall',
+    'Measured with Cassandra 5.0.9: without ICMP, 107 of 600 acknowledged writes reach the other site; with ICMP, nothing fails',
     'Cassandra: OutboundConnections, urgent, small and large messages',
   ],
   invalid: `
@@ -90,10 +96,7 @@ network:
               text`The MTU of host ${nameInterface(iface)} is too large for the internet,`,
               text`which carries at most ${underlayMtu} bytes`,
             ),
-        detail: joinSentences(
-          `Full-size packets are ${packetLength} bytes after encryption.`,
-          'If the network drops them, nodes will appear to be up, but large reads, repair and streaming will hang.',
-        ),
+        detail: joinSentences(`Full-size packets are ${packetLength} bytes after encryption.`, oversizedMtuEffect),
         help: isConfigured
           ? `Set ${code(terms.assign('MTU', maxMtu))}`
           : `Find the path MTU, and set ${terms.noun('MTU')} to the path MTU minus ${underlayMtu - maxMtu}`,

@@ -89,7 +89,7 @@ function groupMismatchedPeers(mesh: Mesh): readonly (readonly [MeshInterface, re
   for (const { a, b } of mesh.tunnels) {
     const [mtuA, mtuB] = [findExplicitMtu(a.iface), findExplicitMtu(b.iface)]
     if (mtuA === undefined || mtuB === undefined || mtuA === mtuB) continue
-    if (findConfiguredUnderlayMtu(mesh.config, a) !== undefined) continue
+    if (findConfiguredUnderlayMtu(mesh, a) !== undefined) continue
     addPeer(a)
     addPeer(b)
   }

@@ -5,8 +5,15 @@ import { bulletList, code, joinParagraphs, joinSentences, numberedList } from '.
 import { text } from '../../format/text.ts'
 import { hostEntity, settingEntity } from '../../model/entity.ts'
 import type { Mesh, MeshInterface } from '../../model/mesh/mesh.ts'
-import { computeInterfaceAutoMtu, findConfiguredUnderlayMtu, findTightestMtuBudget } from '../../model/mesh/mesh-mtu.ts'
+import {
+  computeInterfaceAutoMtu,
+  findConfiguredUnderlayMtu,
+  findOversizedMtu,
+  findTightestMtuBudget,
+  hasDefaultMtu,
+} from '../../model/mesh/mesh-mtu.ts'
 import { getClusterAnalysisInput } from '../../simulation/scenario/cluster-projection.ts'
+import { oversizedMtuEffect } from '../../simulation/wording/network-messages.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { nameInterface } from '../shared/interface-messages.ts'
 import { insertLinesBelow } from '../shared/line-edits.ts'
@@ -89,11 +96,11 @@ network: { underlayMtu: 9000 }
 #- mesh: 2
 `,
   *check(mesh) {
-    for (const iface of mesh.interfaces) if (iface.node && hasNoMtu(iface)) yield createViolation(mesh, iface)
+    for (const iface of mesh.interfaces) if (iface.node && hasDefaultMtu(iface)) yield createViolation(mesh, iface)
   },
   *checkCluster(cluster) {
     const { mesh } = cluster
-    const candidates = mesh?.interfaces.filter(iface => !iface.node && hasNoMtu(iface)) ?? []
+    const candidates = mesh?.interfaces.filter(iface => !iface.node && hasDefaultMtu(iface)) ?? []
     const network = candidates.length > 0 ? getClusterAnalysisInput(cluster).network : undefined
     if (!mesh || !network) return
     const gateways = new Set(listGateways(network).map(index => network.hosts[index]))
@@ -104,28 +111,26 @@ network: { underlayMtu: 9000 }
   },
 })
 
-function hasNoMtu({ file }: MeshInterface): boolean {
-  const { mtu, headers, settings, hooks } = file.interface
-  if (mtu.kind !== 'absent' || file.linesMayBeElsewhere || !headers[0]) return false
-  return !settings.some(({ key }) => key === 'MTU') && !hooks.some(({ fullCommand }) => /\bmtu\b/.test(fullCommand))
-}
-
 function createViolation(mesh: Mesh, iface: MeshInterface): Violation {
   const span = iface.file.interface.headers[0]!
-  const underlayMtus = new Set(iface.peers.flatMap(peer => findConfiguredUnderlayMtu(mesh.config, peer) ?? []))
+  const underlayMtus = new Set(iface.peers.flatMap(peer => findConfiguredUnderlayMtu(mesh, peer) ?? []))
   const budget = findTightestMtuBudget(mesh, iface)
   const safeMtu = budget?.isConfigured ? budget.maxMtu : undefined
   const role = iface.node ? 'node' : 'gateway'
   const { managed } = iface.file
   const terms = getWireGuardTerms(iface.file)
   const autoMtu = computeInterfaceAutoMtu(mesh, iface)
+  const isOversized = iface.peers.some(peer => findOversizedMtu(mesh, peer))
   return {
     span,
-    effect: underlayMtus.size > 1 || [...underlayMtus].some(mtu => mtu > 1500) ? 'breaks-later' : 'informs',
+    effect:
+      isOversized || underlayMtus.size > 1 || [...underlayMtus].some(mtu => mtu > 1500) ? 'breaks-later' : 'informs',
     headline: managed
       ? text`MTU is not set on ${role} ${nameInterface(iface)}, so the interface will use the default of ${autoMtu}`
       : text`MTU is not set on ${role} ${nameInterface(iface)}, so wg-quick will probably use ${autoMtu}`,
-    detail: 'That may be too large for the network path to the peers.',
+    detail: isOversized
+      ? `That is too large for the network MTU in foretell.yaml. ${oversizedMtuEffect}`
+      : 'That may be too large for the network path to the peers.',
     help:
       safeMtu === undefined
         ? `Set ${terms.key('MTU')} to the path MTU from \`tracepath\` minus 60, or minus 80 with IPv6 endpoints`

@@ -4,8 +4,11 @@ import { bulletList, joinParagraphs, joinSentences } from '../../format/message-
 import { findAllowedRoute } from '../../model/mesh/host-graph.ts'
 import type { Mesh } from '../../model/mesh/mesh.ts'
 import { findUncoveredAddresses, isInTunnelNetwork } from '../../model/mesh/mesh-queries.ts'
+import { mayBeRoutedByDaemon } from '../../model/mesh/mesh-routes.ts'
 import type { RouteFault } from '../../model/mesh/route-faults.ts'
+import { listAllowedPrefixes } from '../../model/mesh/route-prefixes.ts'
 import { listRouteFaults } from '../../simulation/scenario/cluster-projection.ts'
+import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 import { findFaultyPeer } from '../shared/route-edits.ts'
 import { createRouteViolations } from '../shared/route-violations.ts'
@@ -23,9 +26,13 @@ export default defineRule({
     bulletList(
       'A subnet in AllowedIPs is missing, mistyped, too narrow or listed for the wrong peer.',
       'A peer is missing.',
+      'A gateway has `Table = off`, and no route that sends the subnet into the tunnel.',
       'A gateway routes its own LAN into the tunnel.',
     ),
-    'It is a warning if the sites may have another link, or if no route confirms which host is the gateway of a site.',
+    joinSentences(
+      'It is a warning if the sites may have another link, or if no route confirms which host is the gateway of a site.',
+      'Hosts that are named after the datacenters, such as gw-east and gw-west, count as gateways even if none of their routes fits.',
+    ),
   ),
   rationale: joinSentences(
     'WireGuard sends a packet to the peer whose AllowedIPs contain its destination, and accepts one only from the peer whose AllowedIPs contain its source.',
@@ -139,10 +146,21 @@ PersistentKeepalive = 25
 
 /** Between two nodes, a missing peer or tunnel address has a more specific rule. */
 function hasOwnRule(mesh: Mesh, fault: RouteFault): boolean {
+  if (fault.kind === 'table') return hasMissingRouteFinding(mesh, fault)
   if (!fault.isDirect) return false
   const peer = findFaultyPeer(mesh, fault)
   if (peer ? findUncoveredAddresses(peer).length > 0 : fault.kind === 'peer') return true
   return [...fault.targets].every(
     ({ address }) => isInTunnelNetwork(mesh, address) && !findAllowedRoute(fault.host, address),
   )
+}
+
+/**
+ * mesh/leaks-around-the-tunnel covers the nodes of a mesh, and mesh/missing-route also the subnets of a managed file.
+ */
+function hasMissingRouteFinding(mesh: Mesh, fault: RouteFault): boolean {
+  const { managed, interface: settings } = findFaultyPeer(mesh, fault)!.iface.file
+  if ([...fault.targets].every(({ site }) => !site))
+    return managed !== undefined || knownValue(settings.table) === 'off'
+  return managed !== undefined && !listAllowedPrefixes(fault).some(mayBeRoutedByDaemon)
 }

@@ -7,8 +7,8 @@ import { type Entity, type HostEntity, peerEntity, tunnelEntity } from '../../mo
 import { isExternalHost } from '../../model/mesh/host-graph.ts'
 import type { MeshHost } from '../../model/mesh/mesh.ts'
 import type { RouteFault } from '../../model/mesh/route-faults.ts'
-import { chooseRouteChange } from '../../model/mesh/route-prefixes.ts'
-import { describeRouteFault, formatPrefixes, nameRouteEnds } from '../../simulation/wording/route-messages.ts'
+import { chooseRouteChange, listAllowedPrefixes } from '../../model/mesh/route-prefixes.ts'
+import { describeRouteFault, formatPrefixes } from '../../simulation/wording/route-messages.ts'
 import type { Span } from '../../source/span.ts'
 import type { Violation } from '../rule.ts'
 import { getWireGuardTerms } from '../wireguard-terms.ts'
@@ -20,7 +20,9 @@ export function* createRouteViolations(cluster: Cluster, faults: readonly RouteF
     // Entries under the wrong peers are one mistake, as when two subnets are swapped. So are the faults of one section.
     const isMisplaced = (fault: RouteFault) =>
       fault.kind === 'route' && chooseRouteChange(cluster, fault).removed.length > 0
-    for (const group of groupBy(ofHost, fault => isMisplaced(fault) || fault.next).values())
+    for (const group of groupBy(ofHost, fault =>
+      fault.kind === 'table' ? fault.kind : isMisplaced(fault) || fault.next,
+    ).values())
       yield createViolation(cluster, group)
   }
 }
@@ -35,10 +37,11 @@ function createViolation(cluster: Cluster, faults: readonly RouteFault[]): Viola
     effect: faults.some(({ isProven }) => isProven) ? 'never-works' : 'breaks-later',
     headline: describeRouteFault(cluster, fault),
     detail: joinTexts(
-      fault.isProven ? 'WireGuard will drop the traffic between them.' : describeCondition(cluster, fault),
+      fault.isProven ? 'WireGuard will drop the traffic between them.' : describeCondition(fault),
       missingPathSymptoms,
     ),
     help,
+    restsOn: faults.some(({ isProven }) => isProven) ? undefined : fault.restsOn,
     related: faults
       .slice(1, 20)
       .map(other => ({ span: locateFault(cluster, other), message: renderText(describeRouteFault(cluster, other)) })),
@@ -65,6 +68,10 @@ function listEntities({ mesh }: Cluster, fault: RouteFault): readonly Entity[] {
 
 function locateFault(cluster: Cluster, fault: RouteFault): Span {
   if (fault.kind === 'own-lan' || fault.kind === 'loop') return listOwnRoutes(fault)[0]!.entry.span
+  const table =
+    fault.kind === 'table' &&
+    findFaultyPeer(cluster.mesh!, fault)!.iface.file.interface.settings.findLast(({ key }) => key === 'Table')
+  if (table) return table.lineSpan
   const section = findFaultyPeer(cluster.mesh!, fault)?.section
   if (!section) return chooseInterface(fault.host, fault.next).span
   const [wrong] = chooseRouteChange(cluster, fault).removed
@@ -81,6 +88,8 @@ function describeRepair(cluster: Cluster, fault: RouteFault): Wording {
       return text`remove ${own} from ${allowedIps}`
     case 'loop':
       return text`replace ${own} with the LAN of ${next} if it is the local LAN, and otherwise correct ${next}`
+    case 'table':
+      return text`add a route that sends ${formatPrefixes(listAllowedPrefixes(fault))} into the tunnel`
     case 'tunnel':
       return text`add ${next} as a peer for ${formatPrefixes(added)}, and the reverse on ${next}`
     case 'peer':
@@ -91,14 +100,9 @@ function describeRepair(cluster: Cluster, fault: RouteFault): Wording {
 }
 
 /** Says what the files leave open. */
-function describeCondition(cluster: Cluster, { kind, sources, targets }: RouteFault): Wording {
+function describeCondition({ kind }: RouteFault): string {
+  if (kind === 'table')
+    return 'The traffic will take the default route, unless another program adds one for the tunnel.'
   if (kind === 'own-lan' || kind === 'loop') return 'This works only if the LAN is smaller than that prefix.'
-  const inferred = groupBy(
-    [...sources, ...targets].filter(({ site }) => site?.isInferred),
-    ({ host }) => host,
-  )
-  const places = [...inferred].map(
-    ([host, ends]) => text`No route confirms that ${host} is the gateway of ${nameRouteEnds(cluster, new Set(ends))}.`,
-  )
-  return joinTexts('They are cut off from each other unless they have a link outside WireGuard.', ...places.slice(0, 2))
+  return 'They are cut off from each other unless they have a link outside WireGuard.'
 }

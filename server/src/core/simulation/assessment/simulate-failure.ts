@@ -9,7 +9,7 @@ import type { FailureOutcome, OutcomeReason } from '../../analysis/failure/outco
 import { createRequestEvaluator, findCertainOutcome } from '../../analysis/failure/request-evaluator.ts'
 import { resolveClientRequest } from '../../analysis/failure/resolved-request.ts'
 import type { SimulatedCluster, SimulatedKeyspace } from '../../analysis/failure/simulated-cluster.ts'
-import type { Failure } from '../../analysis/network/reachability.ts'
+import type { Failure, RouteDoubt } from '../../analysis/network/reachability.ts'
 import type { ClientRequest } from '../../analysis/requests/request-requirements.ts'
 import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { memoize } from '../../cache/memoize.ts'
@@ -17,11 +17,14 @@ import type { Task } from '../../control-flow/task.ts'
 import { formatList } from '../../format/text-format.ts'
 import { explainOutcome } from '../wording/outcome-messages.ts'
 import { addErrorCause } from '../wording/timeout-messages.ts'
+import { simulateRouteDoubts } from './route-doubts.ts'
 
 export interface ExplainedOutcome extends Omit<FailureOutcome, 'reason' | 'emptyDatacenters'> {
   /** One sentence that explains the verdict and names the nodes. */
   readonly because: string
   readonly assuming: readonly string[]
+  /** Set if the verdict is unknown only because the request needs a route that is in doubt. */
+  readonly routeDoubt?: RouteDoubt['kind']
 }
 
 export interface UnknownFact {
@@ -46,6 +49,7 @@ export function* simulateFailureTask(
   // Keyspaces with the same replication share a reason object, so each sentence is built once.
   const explanations = new Map<OutcomeReason, string>()
   const results = yield* computeFailureOutcomes(cluster, keyspaces, failure, filter)
+  const findRouteDoubt = yield* simulateRouteDoubts(cluster, keyspaces, failure, filter)
   const outcomes = results.map((result): ExplainedOutcome => {
     const because = explanations.get(result.reason) ?? explainOutcome(result, { cluster, failure })
     explanations.set(result.reason, because)
@@ -65,6 +69,7 @@ export function* simulateFailureTask(
       timesOutBriefly: result.timesOutBriefly,
       because: addErrorCause(because, result),
       assuming,
+      ...findRouteDoubt(result),
     }
   })
   const unsupported = keyspaces.flatMap(({ name, replication }): UnknownFact[] =>

@@ -6,6 +6,7 @@
 import { classifyNodes } from '../../analysis/cut-sets/restart-batches.ts'
 import { isIrregular } from '../../analysis/failure/gossip-views.ts'
 import type { SimulatedCluster } from '../../analysis/failure/simulated-cluster.ts'
+import { listDoubtedClusters } from '../../analysis/failure/simulated-cluster.ts'
 import type { FailureKind } from '../../analysis/network/failure-kinds.ts'
 import {
   type Failure,
@@ -149,7 +150,9 @@ function* listTunnels(network: NetworkModel, nodeCount: number, nodes: readonly 
 
 /** Returns the first few nodes of each class of interchangeable nodes. */
 function sampleNodes(cluster: SimulatedCluster, perClass: number): readonly number[] {
-  const classByNode = classifyNodes(cluster)
-  const classes = groupBy([...cluster.topology.nodes.keys()], node => classByNode[node]!)
+  const tables = [cluster, ...listDoubtedClusters(cluster).map(doubt => doubt.cluster)].map(each => classifyNodes(each))
+  const classes = groupBy([...cluster.topology.nodes.keys()], node =>
+    tables.map(classByNode => classByNode[node]).join(),
+  )
   return [...classes.values()].flatMap(members => members.slice(0, perClass))
 }

@@ -7,10 +7,10 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import { getAddressWidth, type IpAddress, prefixContains } from '../../ip/ip-network.ts'
+import { canTunnelComeUp } from '../../model/mesh/handshakes.ts'
 import type { MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
 import { hasUnknownAllowedIps, isSameAddress } from '../../model/mesh/mesh-queries.ts'
 import {
-  canTunnelComeUp,
   findLongestRouteLength,
   findPeerForAddress,
   mayBeRoutedByDaemon,

@@ -86,22 +86,18 @@ function internAnalysisInput(cluster: Cluster): AnalysisInput {
   return previous && isDeepEqual(previous, input) ? previous : recentInputs.set(cluster.name, input)
 }
 
-/** A copy of a cluster with other keyspaces or workloads has the same datacenters, and so the same input. */
-const getAnalysisInput = memoizeWithKey(internAnalysisInput, ({ datacenters, nodes, mesh }) => [
-  datacenters,
-  nodes,
-  mesh,
-])
+const getNetworkKey = ({ datacenters, nodes, mesh, formerGateways }: Cluster) =>
+  [datacenters, nodes, mesh, formerGateways] as const
 
-const getMeshNetwork = memoizeWithKey(
-  (cluster: Cluster): MeshNetwork | undefined => {
-    // The mesh refers to the nodes as the files declare them.
-    const toDeclared = (node: Node) => node.declared ?? node
-    const meshCluster = cluster.observed ? { ...cluster, nodes: cluster.nodes.map(toDeclared) } : cluster
-    return buildMeshNetwork(meshCluster, [...mapNodesToDatacenters(cluster).keys()].map(toDeclared))
-  },
-  ({ datacenters, nodes, mesh }) => [datacenters, nodes, mesh],
-)
+/** A copy of a cluster with other keyspaces or workloads has the same datacenters, and so the same input. */
+const getAnalysisInput = memoizeWithKey(internAnalysisInput, getNetworkKey)
+
+const getMeshNetwork = memoizeWithKey((cluster: Cluster): MeshNetwork | undefined => {
+  // The mesh refers to the nodes as the files declare them.
+  const toDeclared = (node: Node) => node.declared ?? node
+  const meshCluster = cluster.observed ? { ...cluster, nodes: cluster.nodes.map(toDeclared) } : cluster
+  return buildMeshNetwork(meshCluster, [...mapNodesToDatacenters(cluster).keys()].map(toDeclared))
+}, getNetworkKey)
 
 /** Lists the causes of the broken routes in the network that is simulated. */
 export const listRouteFaults = (cluster: Cluster): readonly RouteFault[] => getMeshNetwork(cluster)?.listFaults() ?? []

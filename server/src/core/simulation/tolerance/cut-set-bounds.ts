@@ -7,6 +7,7 @@ import { dependsOnPaths } from '../../analysis/cut-sets/degraded-cut-sets.ts'
 import type { ResilienceRow } from '../../analysis/cut-sets/resilience-rows.ts'
 import { computeResilienceRows } from '../../analysis/cut-sets/resilience-rows.ts'
 import type { SimulatedCluster } from '../../analysis/failure/simulated-cluster.ts'
+import { listDoubtedClusters } from '../../analysis/failure/simulated-cluster.ts'
 import type { FailureKind } from '../../analysis/network/failure-kinds.ts'
 import { cutSetKinds, isMeshKind } from '../../analysis/network/failure-kinds.ts'
 import type { FailureUnit } from '../../analysis/network/reachability.ts'
@@ -41,6 +42,8 @@ export function boundByCutSets(query: ToleranceQuery, kind: FailureKind): Tolera
 function boundParts(query: ToleranceQuery, site: string, kind: FailureKind): readonly Tolerance[] {
   const { basis, request, dependencies } = query
   const cluster = getSimulatedCluster(basis)
+  const doubted = listDoubtedClusters(cluster).at(-1)?.cluster
+  const withDoubts = doubted ? boundParts({ ...query, basis: { ...basis, simulated: doubted } }, site, kind) : []
   const bound = (role?: RoleRead): Tolerance => {
     const { replication, level } = role ?? request
     const row = findRow(cluster, findDownNodeIndexes(basis), role ?? request, site)
@@ -58,6 +61,7 @@ function boundParts(query: ToleranceQuery, site: string, kind: FailureKind): rea
     ...listDependencies(basis, request, dependencies).map(dependency =>
       dependency.kind === 'role' ? bound(dependency) : boundViews(query, kind),
     ),
+    ...withDoubts.map(({ mayFail }) => doubtFrom({ size: mayFail.size })),
   ]
 }
 

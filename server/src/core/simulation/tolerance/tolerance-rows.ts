@@ -4,7 +4,8 @@ import type { MinimalCutSets } from '../../analysis/cut-sets/failure-units.ts'
 import type { ResilienceRow } from '../../analysis/cut-sets/resilience-rows.ts'
 import { computeResilienceRowsTask, countToleratedUnits } from '../../analysis/cut-sets/resilience-rows.ts'
 import type { SimulationFilter } from '../../analysis/failure/failure-simulation.ts'
-import type { SimulatedKeyspace } from '../../analysis/failure/simulated-cluster.ts'
+import type { SimulatedCluster, SimulatedKeyspace } from '../../analysis/failure/simulated-cluster.ts'
+import { listDoubtedClusters } from '../../analysis/failure/simulated-cluster.ts'
 import type { FailureKind } from '../../analysis/network/failure-kinds.ts'
 import { cutSetKinds } from '../../analysis/network/failure-kinds.ts'
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
@@ -22,7 +23,7 @@ import type { KeyspaceRepresentatives } from '../scenario/representative-keyspac
 import { chooseRepresentativeKeyspaces } from '../scenario/representative-keyspaces.ts'
 import { computeTolerance } from './compute-tolerance.ts'
 import type { Tolerance, ToleranceOptions } from './tolerance.ts'
-import { findWeakest, toCutSets } from './tolerance.ts'
+import { doubtFrom, findWeakest, toCutSets } from './tolerance.ts'
 
 /** Returns the tolerance of the weakest of some requests. */
 export function computeListedTolerance(
@@ -76,11 +77,12 @@ export function* computeToleranceTable(
   const alike = chooseRepresentativeKeyspaces(selected)
   if (basis.snapshot?.isPartial) return { rows: [], representatives: alike }
   const distinct = selected.filter(({ name }) => alike.get(name) === name)
-  const shared = yield* computeResilienceRowsTask(
-    getSimulatedCluster(basis),
-    distinct,
-    filter,
-    findDownNodeIndexes(basis),
+  const computeRows = (cluster: SimulatedCluster) =>
+    computeResilienceRowsTask(cluster, distinct, filter, findDownNodeIndexes(basis))
+  const doubted = listDoubtedClusters(getSimulatedCluster(basis)).at(-1)?.cluster
+  const worst = new Map((doubted ? yield* computeRows(doubted) : []).map(row => [getOutcomeKey(row), row]))
+  const shared = (yield* computeRows(getSimulatedCluster(basis))).map(row =>
+    boundRow(basis, row, worst.get(getOutcomeKey(row))),
   )
   const byKey = new Map(shared.map(row => [getOutcomeKey(row), row]))
   const corrections = new Map(selected.map(({ name }) => [name, new Map<ResilienceRow, ResilienceRow>()]))
@@ -101,6 +103,16 @@ export function* computeToleranceTable(
     })),
   )
   return { rows, representatives }
+}
+
+/** Turns the sizes that rest on a route in doubt into lower bounds. `worst` is the row without such routes. */
+function boundRow(basis: OutcomeBasis, row: ResilienceRow, worst: ResilienceRow | undefined): ResilienceRow {
+  if (!worst) return row
+  const fields = toRowFields(basis, row.clientDatacenter, kind => {
+    const [own, size] = [row.smallestFatal[cutSetKinds[kind]!], getCutSize(worst.smallestFatal[cutSetKinds[kind]!])]
+    return size < getCutSize(own) ? toCutSets(doubtFrom({ size })) : own
+  })
+  return { ...row, ...fields }
 }
 
 /** Keeps the cut sets of the replicas where the size is the same, because all of those are counted. */

@@ -69,7 +69,9 @@ export function trackToleratedFailures({
 /** `hasPartition` does not cover a node that has not joined yet. */
 const isConnected = (cluster: SimulatedCluster): boolean =>
   !cluster.network ||
-  (cluster.topology.nodes.every(({ coordinates }) => coordinates !== false) && !hasPartition(cluster, noFailure))
+  (!cluster.network.doubts &&
+    cluster.topology.nodes.every(({ coordinates }) => coordinates !== false) &&
+    !hasPartition(cluster, noFailure))
 
 const noEffect = ''
 

@@ -1,7 +1,8 @@
 /** The doubts that come from the network: replicas that are apart before any failure, and routes that are assumed. */
 
 import { type FailureKind, isMeshKind } from '../../analysis/network/failure-kinds.ts'
-import { type NetworkModel, routeCodes } from '../../analysis/network/reachability.ts'
+import { routeCodes } from '../../analysis/network/reachability.ts'
+import type { NodeRouteTable } from '../../analysis/network/route-table.ts'
 import { getDistinctRoutes, getRouteBetweenNodes } from '../../analysis/network/route-table.ts'
 import type { ClusterTopology } from '../../analysis/ring/cluster-topology.ts'
 import { memoizeWithKey } from '../../cache/memoize.ts'
@@ -15,7 +16,7 @@ import { getClusterAnalysisInput, listRouteFaults } from '../scenario/cluster-pr
 export type NetworkDoubt =
   | { readonly reason: 'broken-route'; readonly cluster: Cluster; readonly fault: RouteFault }
   /** No route is at fault, but the tunnels do not come up. */
-  | { readonly reason: 'split-datacenters'; readonly names: readonly [string, string] }
+  | { readonly reason: 'split-datacenters'; readonly names: readonly [string, string]; readonly isProven: boolean }
   | { readonly reason: 'assumed-network'; readonly assumption: string }
 
 /** Checks whether a doubt is about replicas that are apart. Answers lead with these. */
@@ -40,20 +41,25 @@ export function listSplitDoubts(cluster: Cluster, requests: readonly ExpectedReq
     .map(fault => ({ fault, from: listDatacenters(fault.sources), to: listDatacenters(fault.targets) }))
     // Within a datacenter, the requests already show the effect of a proven fault.
     .filter(({ fault, from, to }) => from.some(a => to.some(b => (a !== b || !fault.isProven) && shareData(a, b))))
-  const unexplained = listSplitDatacenters(topology, network).filter(
+  const proven = listSplitDatacenters(topology, network.routes)
+  const confirmed = network.doubts?.find(({ kind }) => kind === 'unconfirmed') ?? network
+  const unexplained = listSplitDatacenters(topology, confirmed.routes).filter(
     names =>
       shareData(...names) &&
       !faults.some(({ from, to }) => names.every(name => from.includes(name) || to.includes(name))),
   )
   return [
     ...faults.map(({ fault }) => ({ reason: 'broken-route', cluster, fault }) as const),
-    ...unexplained.map(names => ({ reason: 'split-datacenters', names }) as const),
+    ...unexplained.map(
+      names =>
+        ({ reason: 'split-datacenters', names, isProven: proven.some(pair => pair.join() === names.join()) }) as const,
+    ),
   ]
 }
 
 /** Lists the pairs of datacenters between which no two nodes can communicate. */
 const listSplitDatacenters = memoizeWithKey(
-  ({ datacenters, nodes }: ClusterTopology, { routes }: NetworkModel): readonly (readonly [string, string])[] => {
+  ({ datacenters, nodes }: ClusterTopology, routes: NodeRouteTable): readonly (readonly [string, string])[] => {
     if (!getDistinctRoutes(routes).has(routeCodes.none)) return []
     const members = groupBy(nodes.keys(), node => nodes[node]!.datacenter)
     const isCut = (a: number, b: number): boolean =>
@@ -62,7 +68,7 @@ const listSplitDatacenters = memoizeWithKey(
       .flatMap((a, index) => datacenters.slice(index + 1).map(b => [a, b] as const))
       .filter(([a, b]) => members.get(a)?.every(from => members.get(b)?.every(to => isCut(from, to))))
   },
-  (topology, network) => [network, topology],
+  (topology, routes) => [routes, topology],
 )
 
 /** An assumed route may use any gateway or tunnel, so no failure of one is known to be harmless. */

@@ -50,7 +50,7 @@ function describeDoubt(doubt: Doubt, keyspaces: readonly string[]): DoubtText {
       }
     case 'split-datacenters':
       return {
-        cause: `datacenter ${doubt.names[0]} cannot reach ${doubt.names[1]} through WireGuard`,
+        cause: `datacenter ${doubt.names[0]} ${doubt.isProven ? 'cannot' : 'may not'} reach ${doubt.names[1]} through WireGuard`,
         help: seeFinding,
       }
     case 'assumed-network':

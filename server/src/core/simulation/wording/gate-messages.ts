@@ -39,6 +39,7 @@ export function describeGateProblems(input: GateInput, obstacles: readonly GateO
 
 function describeEffect({ result, outcome, unmet }: RequestResult): string {
   if (unmet) return describeUnmetDependency({ result, unmet })
+  if (outcome.routeDoubt) return `may fail, because ${outcome.because}`
   if (result === 'unknown') return 'may fail'
   if (outcome.freshness === 'empty') return 'can return no rows'
   if (hasHiddenTimeouts(outcome)) return `will time out through ${formatList(outcome.timeouts!.coordinators, 4)}`
@@ -120,7 +121,7 @@ export function listFailureHints({ subject, assessment }: GateInput): Sentences 
   const lacksTokens = subject.scenario.cluster.nodes.some(({ tokens }) => tokens.kind !== 'known')
   return [
     lacksTokens &&
-      failing.some(({ outcome }) => outcome.verdict === 'unknown') &&
+      failing.some(({ outcome }) => outcome.verdict === 'unknown' && !outcome.routeDoubt) &&
       'For an exact result, add the output of `nodetool ring`.',
     failing.length < requests.length &&
       failing.some(({ isDeclared }) => !isDeclared) &&

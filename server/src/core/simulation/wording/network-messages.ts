@@ -1,5 +1,6 @@
 /** Messages for the assumptions in the network model of a mesh, and for hosts that are known to be unreachable. */
 
+import type { NetworkModel, RouteDoubt } from '../../analysis/network/reachability.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import type { NetworkNote } from '../../model/mesh/network-notes.ts'
 
@@ -14,7 +15,9 @@ export function describeNetworkNote({ kind, names }: NetworkNote): string {
     case 'several-gateways':
       return msg`Several gateways lead to ${names}, so [it is|they are] assumed to be reachable.`
     case 'likely-gateways':
-      return msg`No route confirms which nodes are behind ${names}. They are inferred, and assumed to be reachable.`
+      return msg`No route confirms which nodes are behind ${names}. They are inferred.`
+    case 'standby-gateways':
+      return msg`${names} [has|have] a standby. The files do not show whether it takes over.`
     case 'beside-tunnels':
       return msg`Hosts without a WireGuard route to ${names} are assumed to reach [it|them] outside WireGuard.`
     case 'likely-peers':
@@ -35,4 +38,29 @@ export function describeNetworkNote({ kind, names }: NetworkNote): string {
     case 'unheard-addresses':
       return msg`${names} [is|are] unreachable, because Cassandra does not listen on the broadcast address.`
   }
+}
+
+export const oversizedMtuEffect = 'If the network drops the large packets, replication stops while every node is up.'
+
+/** What is said of the requests that a doubt makes unknown. */
+export const routeDoubtCauses: { readonly [K in RouteDoubt['kind']]: string } = {
+  unconfirmed: 'need a WireGuard route that may not work',
+  oversized: 'must cross a tunnel whose MTU is too large',
+}
+
+/** Warns of the oversized tunnels between nodes, whether or not a request waits for them. */
+export function describeOversizedTunnels(network: NetworkModel | undefined): string | undefined {
+  const doubt = network?.doubts?.find(doubt => doubt.kind === 'oversized')
+  return (
+    doubt &&
+    joinSentences(
+      msg`The WireGuard MTU of ${doubt.hosts} is too large: ${String(doubt.mtu)}, where ${String(doubt.maxMtu)} fits.`,
+      oversizedMtuEffect,
+    )
+  )
+}
+
+export const fixRouteDoubt: { readonly [K in RouteDoubt['kind']]: string } = {
+  unconfirmed: 'Correct what Foretell reports in the WireGuard files',
+  oversized: 'Lower the MTU in the WireGuard files',
 }

@@ -7,7 +7,7 @@ import { formatIpPrefix, type IpPrefix } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { getPeerHost } from '../../model/mesh/host-graph.ts'
 import type { RouteEnd, RouteFault } from '../../model/mesh/route-faults.ts'
-import { chooseRouteChange } from '../../model/mesh/route-prefixes.ts'
+import { chooseRouteChange, listAllowedPrefixes } from '../../model/mesh/route-prefixes.ts'
 
 export function describeRouteFault(cluster: Cluster, fault: RouteFault): Text {
   const [sources, targets] = [fault.sources, fault.targets].map(ends => nameRouteEnds(cluster, ends))
@@ -37,6 +37,8 @@ function describeCause(cluster: Cluster, fault: RouteFault): Text {
       return text`${host} and ${next} route ${own} to each other`
     case 'tunnel':
       return text`${host} has no tunnel to ${next}`
+    case 'table':
+      return text`no route of ${host} sends ${formatPrefixes(listAllowedPrefixes(fault))} into the tunnel`
     case 'peer':
       return text`${host} does not list ${next} as a peer`
     case 'route': {

@@ -1,14 +1,17 @@
 /** The lines of a scorecard, each of the form "if this fails, then that". Every front end shows these. */
+
 import type { FailureUnit } from '../../analysis/network/reachability.ts'
 import { unique } from '../../collections/lists.ts'
 import { msg } from '../../format/message-template.ts'
 import type { Verdict } from '../assessment/assess-request.ts'
 import { needsAssumedRole } from '../assessment/assess-request.ts'
+import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import type { AssessedCluster, Assessment } from '../verdict/assess-failure.ts'
 import { type FailureSpread, findFailureSpread } from '../verdict/failure-spread.ts'
 import type { Scorecard, ScorecardRow } from '../verdict/scorecard.ts'
 import { stateAuthReplication } from './dependency-messages.ts'
 import { describeDoubts, describeSplit, formatDoubt } from './doubt-messages.ts'
+import { describeOversizedTunnels } from './network-messages.ts'
 import { describeFailureUnit, formatFailureTarget, formatUnitName } from './unit-names.ts'
 import { describeWorstProblem, listVerdictAssumptions, selectWorstResults } from './verdict-messages.ts'
 import { describeWeakestPoint } from './weakest-point.ts'
@@ -29,6 +32,8 @@ export interface ScorecardText {
   readonly assumptions: readonly string[]
   /** The state without a further failure. It is left out if all nodes are up and all requests succeed. */
   readonly now: ScorecardLine | undefined
+  /** A sentence about what may be wrong already, although it decides no row. */
+  readonly warning: string | undefined
   /** What would happen, for each row. */
   readonly lines: readonly ScorecardLine[]
   /** Why the smallest failure that breaks a request does so, such as `RF 2 of keyspace sessions`. */
@@ -54,6 +59,7 @@ export function describeScorecard(subject: AssessedCluster, { current, rows }: S
     now: showsCurrent
       ? { result: current.result, condition, effect: problems.join('; ') || effectByVerdict[current.result] }
       : undefined,
+    warning: describeOversizedTunnels(getClusterAnalysisInput(cluster).network),
     lines: rows.map(row => describeRow(subject, row, current)),
     weakestPoint:
       weakest?.unit &&

@@ -85,6 +85,7 @@ export function selectWorstResults({ results }: Assessment): readonly RequestRes
           outcome.freshness,
           outcome.ring.fraction,
           outcome.failsWith,
+          outcome.routeDoubt,
           outcome.timeouts?.share,
         ])
   const alike = counted.filter(result => getKey(result) === getKey(first!))
@@ -128,6 +129,7 @@ export function describeWorstProblem(
       : describeOperations({ operations, levels: [level] })
   const subject = `${requests} of ${keyspaces}${where}`
   if (outcome.freshness === 'empty') return `${subject} can succeed with no rows`
+  if (outcome.routeDoubt) return `${subject} may fail, because ${outcome.because}`
   if (hasHiddenTimeouts(outcome))
     return describeTimeouts(
       `${requests} of ${keyspaces}`,

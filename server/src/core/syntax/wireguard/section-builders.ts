@@ -303,6 +303,17 @@ function trimSpan(file: SourceFile, from: number, to: number): Span {
   return createSpan(file, start, end)
 }
 
+/** wg rejects entries that spaces or semicolons separate, but they still show which peer and subnets were meant. */
+function listEntriesWithoutCommas(span: Span): readonly WireGuardPrefix[] {
+  const words = [...getSpanText(span).matchAll(/[^\s;]+/g)]
+  const entries = words.flatMap(({ 0: text, index }) => {
+    const parsed = parseAllowedIp(text)
+    const start = span.start + index
+    return parsed.ok ? { ...parsed.value, text, span: createSpan(span.file, start, start + text.length) } : []
+  })
+  return entries.length === words.length ? entries : []
+}
+
 function applyAllowedIp(
   setting: WireGuardSetting,
   span: Span,
@@ -317,6 +328,7 @@ function applyAllowedIp(
       diagnostics.errors.push(
         createError(setting, parsed.error, { text, span: text === '' ? setting.valueSpan : span }),
       )
+    if (!setting.placeholder) peer.allowedIps.push(...listEntriesWithoutCommas(span))
     return
   }
   const prefix: WireGuardPrefix = {
