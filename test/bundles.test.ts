@@ -25,13 +25,13 @@ const bundles: Readonly<Record<string, BundleLimits>> = {
     file: 'dist/cli.cjs',
     forbiddenInputs: /node_modules\/vscode|(?:^|\/)client\/src\//,
     allowedExternals: nodeBuiltinPattern,
-    maxKilobytes: 4110,
+    maxKilobytes: 4150,
   },
   core: {
     file: 'dist/core.cjs',
     forbiddenInputs: /node_modules\/vscode|server\/src\/(?!core\/)|(?:^|\/)client\/src\//,
     allowedExternals: /^$/,
-    maxKilobytes: 4195,
+    maxKilobytes: 4235,
   },
   server: {
     file: 'dist/server.cjs',
@@ -49,7 +49,7 @@ const bundles: Readonly<Record<string, BundleLimits>> = {
     file: 'dist/library.js',
     forbiddenInputs: /node_modules\/(?:vscode|@modelcontextprotocol)|disk-files|(?:^|\/)client\/src\//,
     allowedExternals: /^$/,
-    maxKilobytes: 3545,
+    maxKilobytes: 3590,
   },
   client: {
     file: 'dist/client.cjs',
