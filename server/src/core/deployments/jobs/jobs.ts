@@ -2,8 +2,10 @@
  * Lists what the YAML files of a deployment run besides the nodes: Ansible tasks, and containers of Compose and
  * Kubernetes.
  */
+
 import { memoize } from '../../cache/memoize.ts'
 import { createComputedMappedText, type MappedText } from '../../source/mapped-text.ts'
+import { stripTemplateSuffix } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { type Located, located, type Span } from '../../source/span.ts'
 import { formatCronTaskSchedule } from '../../syntax/crontab.ts'
@@ -43,13 +45,17 @@ export interface Job {
 
 /** Returns none of the documents that have a syntax error. */
 export const parseYamlRoots = memoize((file: SourceFile): readonly YamlNode[] =>
-  /\.ya?ml$/i.test(file.path)
+  /\.ya?ml$/i.test(file.path) || isReaperTemplate(file)
     ? splitYamlDocuments(file.text).flatMap(range => {
         const { root, problem } = parseKubernetesYaml(file, range)
         return root && !problem ? root : []
       })
     : [],
 )
+
+/** Reaper's own file is usually installed from a template, whose schedule is literal. */
+const isReaperTemplate = ({ path, text }: SourceFile): boolean =>
+  /\.ya?ml$/i.test(stripTemplateSuffix(path)) && /^repairIntensity:/m.test(text)
 
 export const listJobs = memoize((file: SourceFile): readonly Job[] =>
   parseYamlRoots(file).flatMap(root => {

@@ -79,7 +79,8 @@ function listResourceSchedulers(root: YamlNode): readonly RepairScheduler[] {
   const own = kind === 'Reaper' ? spec : isConfig && root
   const reaper = kind === 'K8ssandraCluster' ? findManifestField(spec, 'reaper') : own
   if (!reaper) return []
-  const days = readManifestString(reaper, 'scheduleDaysBetween')?.value ?? defaultDays
+  const key = 'scheduleDaysBetween'
+  const days = findManifestField(reaper, key) ? (readManifestString(reaper, key)?.value ?? '?') : defaultDays
   return [
     { name: 'Reaper', span: reaper.span, disabledBy: undefined },
     ...readScheduling(findManifestField(reaper, 'autoScheduling'), 'enabled', days),

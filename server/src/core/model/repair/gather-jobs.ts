@@ -1,8 +1,10 @@
 /** Finds the repairs that crontabs, Ansible, Kubernetes CronJobs and Reaper schedule. */
+
 import { memoize } from '../../cache/memoize.ts'
 import type { Deployment, HostCronEntry } from '../../deployments/deployment.ts'
 import { listJobs } from '../../deployments/jobs/jobs.ts'
 import { listRepairSchedulers, mayRunRepair } from '../../deployments/jobs/repair-schedulers.ts'
+import { knownValue } from '../../source/fact.ts'
 import { findMappedSpan, type MappedText } from '../../source/mapped-text.ts'
 import { baseName, dirName } from '../../source/source-file.ts'
 import { getSpanText } from '../../source/span.ts'
@@ -10,6 +12,7 @@ import { cutAtPercentSign, isCrontabPath, parseCrontab } from '../../syntax/cron
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { parseShellCommands } from '../../syntax/shell/shell-commands.ts'
 import { findNearestClusterIndexes } from '../cluster/assemble-cluster.ts'
+import { detectEnvironment, selectNamed } from '../joins/cluster-names.ts'
 import type { Node } from '../node/node.ts'
 import { parseRepairCommand } from './repair-command.ts'
 import type { RepairJob } from './repair-job.ts'
@@ -56,8 +59,22 @@ const readHostEntry = memoize(({ host, schedule, command }: HostCronEntry): read
 
 /** A file that is equally close to several clusters may repair any of them, at any time. */
 const listSharedJobs = memoize((parsed: ParsedFile): readonly RepairJob[] =>
-  listRepairJobs(parsed).map(({ span, command, cutAt }) => ({ span, cutAt, command: command?.rejection && command })),
+  listRepairJobs(parsed).map(({ span, command, cutAt, reaper }) => ({
+    span,
+    cutAt,
+    command: command?.rejection && command,
+    ...(reaper && { reaper: 'manual' }),
+  })),
 )
+
+/** Checks whether Reaper's own file names a cluster, with or without its environment, as in `core-{{ env }}`. */
+function isReaperOf(parsed: ParsedFile, [node]: readonly Node[]): boolean {
+  const name = knownValue(node!.clusterName)
+  const named = /^[ \t]{1,9}clusterName:(.*)/m.exec(parsed.file.text)?.[1] ?? ''
+  const environment = detectEnvironment(named)
+  if (name === undefined || !listRepairJobs(parsed).every(({ reaper }) => reaper)) return false
+  return selectNamed(named, [{ name }]).length > 0 && (!environment || environment === detectEnvironment(name))
+}
 
 /** Selects the jobs of one cluster. What Ansible writes to the hosts replaces the tasks as they are written. */
 export function selectRepairJobs(
@@ -71,7 +88,8 @@ export function selectRepairJobs(
     tasks.some(({ span }) => span.file === file && span.start <= start && start < span.end)
   const written = files.flatMap(parsed => {
     const [nearest] = findNearestClusterIndexes(parsed, groups)
-    if (nearest === undefined) return listSharedJobs(parsed)
+    if (nearest === undefined)
+      return isReaperOf(parsed, groups[index]!) ? listRepairJobs(parsed) : listSharedJobs(parsed)
     return nearest === index ? listRepairJobs(parsed) : []
   })
   const evaluated = deployments
