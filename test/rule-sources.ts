@@ -34,7 +34,7 @@ function checkSource(source: string): string | undefined {
  * measurements.
  */
 const verifiableSourcePattern =
-  /^(?:Cassandra: |cassandra\.yaml: |cassandra-env\.sh|cassandra\.in\.sh|jvm-server\.options of Cassandra: |wireguard-tools: |wireguard-go: |cass-operator: |k8ssandra-operator: |bitnami\/containers: |Kubernetes: |Linux: |Java: |Java driver: |Spring Boot: |SnakeYAML: |OpenJDK \d+: |RFC \d+|CVE-|CASSANDRA-\d+|Measured|asked of the jars|Answers of Cassandra|Foretell: )/
+  /^(?:Cassandra: |cassandra\.yaml: |cassandra-env\.sh|cassandra\.in\.sh|jvm-server\.options of Cassandra: |wireguard-tools: |wireguard-go: |golang-migrate: |cass-operator: |k8ssandra-operator: |bitnami\/containers: |Kubernetes: |Linux: |Java: |Java driver: |Spring Boot: |SnakeYAML: |OpenJDK \d+: |RFC \d+|CVE-|CASSANDRA-\d+|Measured|asked of the jars|Answers of Cassandra|Foretell: )/
 function isVerifiable(source: string): boolean {
   return verifiableSourcePattern.test(source)
 }

@@ -21,7 +21,7 @@ describe.each([
     ['TRUNCATE orders;', 'error data-dropped', 'table-truncated shop.orders'],
     ['TRUNCATE TABLE other.events;', 'error data-dropped', 'table-truncated other.events'],
     ['ALTER TABLE shop.orders DROP IF EXISTS total;', 'error data-dropped', 'column-dropped shop.orders.total'],
-    ['DROP MATERIALIZED VIEW shop.by_day;', 'warning data-dropped', 'view-dropped shop.by_day'],
+    ['DROP MATERIALIZED VIEW IF EXISTS shop.by_day;', 'warning data-dropped', 'view-dropped shop.by_day'],
     [
       'ALTER TABLE orders WITH gc_grace_seconds = 86400;',
       'warning gc-grace-lowered',
@@ -53,9 +53,12 @@ test.each([
   ['ALTER TABLE shop.orders RENAME placed TO created;', ['column-renamed shop.orders.placed']],
   ["ALTER TABLE shop.orders WITH comment = 'Orders';", ['table-option shop.orders comment']],
   ['CREATE TYPE IF NOT EXISTS shop.address (street text);', ['type-added shop.address']],
-  ['ALTER TYPE shop.address ADD zip text;', ['column-added shop.address.zip']],
+  [
+    'CREATE TYPE shop.address (street text);\nALTER TYPE shop.address ADD zip text;',
+    ['type-added shop.address', 'column-added shop.address.zip'],
+  ],
   ['CREATE INDEX ON shop.orders (note);', ['index-added shop.orders_note_idx']],
-  ['DROP INDEX shop.by_note;', ['index-dropped shop.by_note']],
+  ['DROP INDEX IF EXISTS shop.by_note;', ['index-dropped shop.by_note']],
   [
     'DROP TABLE IF EXISTS shop.tmp;\nCREATE TABLE shop.tmp (id int PRIMARY KEY);',
     ['table-dropped shop.tmp', 'table-added shop.tmp'],

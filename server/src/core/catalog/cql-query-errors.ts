@@ -16,6 +16,7 @@ const liftedIn = {
 export type QueryErrorKind =
   | keyof typeof liftedIn
   // Names and values
+  | 'dropped-table'
   | 'unknown-column'
   | 'unknown-field'
   | 'unavailable-function'
@@ -27,6 +28,7 @@ export type QueryErrorKind =
   | 'marker-in-collection'
   | 'null-in-collection'
   | 'null-key'
+  | 'null-comparison'
   | 'unsupported-operation'
   | 'ttl-range'
   | 'limit-range'
@@ -42,6 +44,7 @@ export type QueryErrorKind =
   | 'static-with-clustering'
   // SELECT
   | 'key-metadata'
+  | 'list-selection'
   | 'distinct-columns'
   | 'distinct-restriction'
   | 'partition-limit'

@@ -51,17 +51,46 @@ export type SchemaErrorKind =
   | 'view-key-nullable'
   | 'view-partition-key-nullable'
   | 'view-key-not-selected'
+  | 'view-as-table'
+  | 'table-as-view'
+  | 'view-truncated'
+  | 'existing-object'
+  | 'dropped-object'
+  | 'dropped-column'
+  | 'renamed-column'
+  | 'existing-field'
+  | 'readded-type'
+  | 'readded-kind'
+  | 'readded-counter'
+  | 'unfrozen-type-dropped'
+  | 'indexed-column-renamed'
+  | 'type-in-use'
+  | 'type-in-partition-key'
+  | 'type-contains-itself'
+  | 'field-dropped'
+  | 'field-type-changed'
+  | 'alter-condition'
+  | 'vector-field'
+  | 'index-duplicate'
+  | 'index-option'
+  | 'index-analyzer'
+  /** No script creates the name, so something else may. */
+  | 'missing-object'
+  | 'missing-column'
 
 /** The first version that raises an error. An error that is not listed occurs in every version. */
 const firstSeriesByError: { readonly [K in SchemaErrorKind]?: VersionSeries } = {
   'view-key-not-selected': '4.0',
   'view-partition-key-nullable': '4.0',
+  'unfrozen-type-dropped': '4.0',
 }
 
 /** The first version that accepts what older ones reject. */
 const firstAcceptingSeries: { readonly [K in SchemaErrorKind]?: VersionSeries } = {
   'index-sai': '5.0',
   'index-class': '5.0',
+  'vector-field': '5.0',
+  'alter-condition': '4.1',
 }
 
 export function raisesSchemaError(kind: SchemaErrorKind, series: VersionSeries): boolean {

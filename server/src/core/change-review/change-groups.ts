@@ -85,9 +85,8 @@ export function groupChanges({ changes, added }: ChangeReport): readonly ChangeG
       ...(finding.rule === 'change/storage-replaced' ? storageChanges : []),
       ...membershipChanges.filter(({ nodes }) => nodes.some(node => refersToNode(finding, node))),
     ]
-    // No finding replaces the steps of an upgrade, or the old and new value of a client's setting.
-    for (const change of related) if (!change.steps && change.kind !== 'client') reported.add(change)
     const group = chooseGroup(finding, related[0])
+    for (const change of related) if (isReplaceable(change, group)) reported.add(change)
     const command = group === 'live' && related[0]?.kind === 'setting' ? related[0].command : undefined
     const note = command !== undefined && { note: describeLiveCommand(command) }
     groups.get(group)!.push({ finding, text: finding.headline, span: finding.span, ...note })
@@ -103,6 +102,14 @@ export function groupChanges({ changes, added }: ChangeReport): readonly ChangeG
   return [...groups]
     .flatMap(([kind, rows]) => (rows.length === 0 ? [] : [createGroup(kind, rows)]))
     .sort((a, b) => compareSeverities(a.severity, b.severity))
+}
+
+/**
+ * No finding replaces the steps of an upgrade, or the old and new value of a client's setting. Advice on an index or
+ * view does not say that every node will build it.
+ */
+function isReplaceable({ steps, kind }: RevisionChange, group: ChangeGroup['kind']): boolean {
+  return !steps && kind !== 'client' && !(group === 'state' && (kind === 'index-added' || kind === 'view-added'))
 }
 
 const compareSeverities = (a: Severity, b: Severity): number => severities.indexOf(a) - severities.indexOf(b)

@@ -4,7 +4,7 @@
  */
 
 import type { RevisionChange } from '../changes/change.ts'
-import { type ChangedCluster, compareModels, type MisorderedProcedure } from '../changes/comparison.ts'
+import type { ChangedCluster, MisorderedProcedure } from '../changes/comparison.ts'
 import { listClusterChanges, listRevisionChanges } from '../changes/list-changes.ts'
 import type { BeforeAfter } from '../changes/match-by-keys.ts'
 import { listResilienceChanges } from '../changes/resilience-changes.ts'
@@ -14,7 +14,7 @@ import type { Task } from '../control-flow/task.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import { type RecognizedProcedure, recognizeProcedures } from '../plans/recognize-procedures.ts'
 import { copySavedOutput, copyUnreadableFiles, listFindingsHiddenByAlignment } from '../workspace/align-revisions.ts'
-import { compareRevisions, type RevisionComparison } from '../workspace/compare-revisions.ts'
+import { compareRevisions, compareSnapshots, type RevisionComparison } from '../workspace/compare-revisions.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { addUpgradeSteps } from './upgrade-change.ts'
 
@@ -46,7 +46,7 @@ const nodesPerStep = 50
 
 /** Settings and failure tolerance are slow to compare and memoized, so they get their own steps before the rules. */
 function* reviewAlignedRevisions(before: Snapshot, after: Snapshot, today: string | undefined): Task<RevisionReview> {
-  const comparison = compareModels(before, after)
+  const comparison = compareSnapshots(before, after)
   for (const [index, pair] of comparison.clusters.flatMap(({ nodes }) => nodes).entries()) {
     if (index % nodesPerStep === 0) yield 'comparing settings'
     listSettingChanges(pair)

@@ -45,6 +45,8 @@ export type RevisionChangeKind =
   /** `dropped` is a new DROP statement, and `removed` a deleted CREATE statement. `key` is the qualified name. */
   | `${SchemaObjectKind}-${'added' | 'dropped' | 'removed'}`
   | 'table-truncated'
+  /** A DELETE in a migration. `key` is the qualified name of the table. */
+  | 'rows-deleted'
   /** `key` has the form `keyspace.table.column`. The fields of a type count as columns. */
   | `column-${'added' | 'dropped' | 'removed' | 'renamed' | 'type'}`
   /** A primary key, a clustering order, or the definition of a view or index. */

@@ -23,6 +23,7 @@ import { type BeforeAfter, type MatchResult, matchByKeys } from './match-by-keys
 import { matchNodesAcrossRevisions } from './match-nodes.ts'
 import type { ModelRevision } from './model-revision.ts'
 import { compareSchemas } from './schema/compare-schemas.ts'
+import type { RejectionLookup } from './schema/find-rejection.ts'
 import { matchStatements } from './schema/match-statements.ts'
 import type { SchemaChange } from './schema/schema-change.ts'
 
@@ -76,7 +77,12 @@ export interface ModelComparison {
   readonly templates: readonly BeforeAfter<Node>[]
 }
 
-export function compareModels(before: ModelRevision, after: ModelRevision): ModelComparison {
+/** `findRejection` gives what `check` says about a statement of the new revision. */
+export function compareModels(
+  before: ModelRevision,
+  after: ModelRevision,
+  findRejection: RejectionLookup = () => undefined,
+): ModelComparison {
   const { pairs, added, removed } = ignoreObserved(
     matchNodesAcrossRevisions(before.nodes, after.nodes),
     isSnapshotNode,
@@ -87,7 +93,8 @@ export function compareModels(before: ModelRevision, after: ModelRevision): Mode
   const byCluster = groupBy(pairs, ({ after: node }) => newClusterByNode.get(node))
   const tasks = listEditedTaskScripts({ before, after })
   const scripts = { before: [...listScripts(before), ...tasks.before], after: [...listScripts(after), ...tasks.after] }
-  const statements = matchStatements(scripts)
+  const selected = new Map([...before.selectedKeyspaces, ...after.selectedKeyspaces])
+  const statements = { ...matchStatements(scripts, selected), findRejection }
   const operators = matchOperatorDatacenters({ before: before.nodes, after: after.nodes }, after.parsed)
   const clients = matchClients(before.clients, after.clients).pairs
   const matchedBefore = new Set<Cluster>()

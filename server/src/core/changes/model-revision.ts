@@ -14,6 +14,7 @@ export interface ModelRevision
     | 'configs'
     | 'deployments'
     | 'renderedFiles'
+    | 'selectedKeyspaces'
   > {
   readonly parsed: ReadonlyMap<string, ParsedFile>
 }

@@ -27,6 +27,7 @@ import { assembleCluster, findNearestClusterIndexes, nameClusters } from './clus
 import type { Cluster, Keyspace } from './cluster/cluster.ts'
 import { groupNodesIntoClusters } from './cluster/gather-clusters.ts'
 import { separateForeignClients } from './joins/databases.ts'
+import { joinScriptsToKeyspaces } from './joins/script-keyspaces.ts'
 import { listPossibleUsers } from './joins/script-use.ts'
 import {
   assignSchemas,
@@ -34,6 +35,8 @@ import {
   type SchemaClusterAssignment,
   type UnassignedKeyspace,
 } from './keyspace/schema-assignment.ts'
+import type { SelectedKeyspaces } from './keyspace/scripted-operations.ts'
+import { findSelectedKeyspace } from './keyspace/scripted-operations.ts'
 import { dropWithheldSchemas } from './keyspace/withheld-schemas.ts'
 import { buildMeshes } from './mesh/build-mesh.ts'
 import type { Mesh } from './mesh/mesh.ts'
@@ -78,6 +81,7 @@ export interface Model {
   /** The scripts that are not certain to be Cassandra's. Those of another or an open reader are in no other field. */
   readonly scriptReaders: ReadonlyMap<SourceFile, Basis>
   readonly guessedSchemas: ReadonlySet<SourceFile>
+  readonly selectedKeyspaces: SelectedKeyspaces
   readonly omittedSchemas: SchemaClusterAssignment['omitted']
   /**
    * For each schema that several clusters share, the clusters whose findings in it are reported. The main cluster is
@@ -178,6 +182,7 @@ export function buildModel(
     skippedClients: gathered.skipped,
     foreignClients,
     scriptReaders: new Map(provisional.flatMap(part => [...part.scriptReaders])),
+    selectedKeyspaces: new Map(models.flatMap(model => [...model.selected])),
     renderedFiles: [
       ...provisional.flatMap(part => part.renderedFiles),
       ...clients.flatMap(({ schemas }) => schemas ?? []),
@@ -306,6 +311,20 @@ function applyClusterVersions(
   })
 }
 
+function buildPartMeshes({ config, files }: ProjectPart, nodes: readonly Node[], caches: ModelCaches): readonly Mesh[] {
+  const configFolder = dirName(config.file?.path ?? '')
+  const wireguardFiles = files.filter(
+    (file): file is ParsedWireGuard =>
+      file.kind === 'wireguard' && !file.isPeersOnly && !isTestResource(file.file.path, configFolder),
+  )
+  const wireguardOutputs = listWireGuardOutputs(files)
+  return caches.meshes.getOrCompute(
+    `meshes ${config.file?.path ?? ''}`,
+    [config, ...wireguardFiles, ...nodes, ...wireguardOutputs],
+    () => buildMeshes(wireguardFiles, nodes, config, wireguardOutputs),
+  )
+}
+
 function buildPartModel(
   part: PartWithClients,
   names: readonly string[],
@@ -318,33 +337,24 @@ function buildPartModel(
   const nodes = members.flatMap(group => group.nodes)
   const templates = provisional.filter(node => !node.counted)
   const clusterTemplates = templates.filter(({ role }) => role === 'template' || role === 'alternative')
-  const configFolder = dirName(config.file?.path ?? '')
-  const wireguardFiles = files.filter(
-    (file): file is ParsedWireGuard =>
-      file.kind === 'wireguard' && !file.isPeersOnly && !isTestResource(file.file.path, configFolder),
-  )
-  const wireguardOutputs = listWireGuardOutputs(files)
-  const meshes = caches.meshes.getOrCompute(
-    `meshes ${config.file?.path ?? ''}`,
-    [config, ...wireguardFiles, ...nodes, ...wireguardOutputs],
-    () => buildMeshes(wireguardFiles, nodes, config, wireguardOutputs),
-  )
+  const meshes = buildPartMeshes(part, nodes, caches)
+  const users = listPossibleUsers(part.sources)
   const outlines = finalGroups.map((group, i) => ({
     name: names[i]!,
     nodes: group,
     clients: clientsByGroup.get(groups[i]!) ?? [],
     config: getClusterConfig(config, names[i]!),
   }))
-  const assignment = assignSchemas(
-    dropWithheldSchemas(files, deployments, nodes),
-    outlines,
-    config,
-    listPossibleUsers(part.sources),
-  )
+  const assignment = assignSchemas(dropWithheldSchemas(files, deployments, nodes), outlines, config, users)
   const { schemasByCluster, standaloneSchemas } = assignment
   const getObserved = ([first]: readonly Node[]) => draftByNode.get(first!)?.observedCluster
   const candidates = groups.map((nodes, i) => ({ nodes, schemas: schemasByCluster.get(i), saved: getObserved(nodes) }))
   const assumedClients = listAssumedClients(part.untiedClients, candidates, part.configs)
+  const selected = joinScriptsToKeyspaces({
+    users,
+    clients: [...groups.flatMap(group => clientsByGroup.get(group) ?? []), ...part.untiedClients],
+    groups: [...candidates, { schemas: standaloneSchemas, saved: { keyspaces: records } }],
+  })
   const clusters = finalGroups.map((group, i) => {
     const clients = [...(clientsByGroup.get(groups[i]!) ?? []), ...assumedClients[i]!.map(toAssumedClient)]
     const schemas = addClientSchemas(schemasByCluster.get(i) ?? [], clients)
@@ -355,8 +365,9 @@ function buildPartModel(
     const inputs = [...group, 'templates', ...ownTemplates, 'schemas', ...schemas, meshes, config, finalGroups.length]
     const repairJobs = selectRepairJobs(part.repairFiles, deployments, finalGroups, i)
     const isOnlyCluster = finalGroups.length === 1
-    const parts = { templates: ownTemplates, schemas, clients, repairJobs, meshes }
-    return caches.clusters.getOrCompute(name, [...inputs, ...clients, ...repairJobs], () =>
+    const parts = { templates: ownTemplates, schemas, selected, clients, repairJobs, meshes }
+    const selection = schemas.map(({ file }) => findSelectedKeyspace(selected, file.path)).join()
+    return caches.clusters.getOrCompute(name, [...inputs, ...clients, ...repairJobs, selection], () =>
       assembleCluster({ name, ...members[i]!, ...parts, config: outlines[i]!.config, isOnlyCluster }),
     )
   })
@@ -368,8 +379,9 @@ function buildPartModel(
     templates,
     meshes,
     assignment,
+    selected,
     assumedClients: assumedClients.flat(),
-    standaloneKeyspaces: listStandaloneKeyspaces(standaloneSchemas, records, standaloneVersion),
+    standaloneKeyspaces: listStandaloneKeyspaces(standaloneSchemas, records, standaloneVersion, selected),
     fallbackVersion: clusters.length === 1 ? clusters[0]!.version : standaloneVersion,
   }
 }

@@ -27,7 +27,9 @@ export interface FileSubject {
   /** The clients with an ignored setting or a local contact point in this file. They need not lead to a cluster. */
   readonly clients?: readonly Client[] | undefined
   readonly setupProblems?: readonly SetupProblem[] | undefined
-  /** For a file with queries, the tables that they can name. */
+  /** For a CQL script, whether some keyspace of the model has its statements. */
+  readonly isInKeyspace?: boolean | undefined
+  /** For a migration or a file with queries, the tables that it can name. */
   readonly tables?: TableCatalog | undefined
   /** For a source file with queries, the modules from which it can import a session. */
   readonly driverModules?: readonly string[] | undefined

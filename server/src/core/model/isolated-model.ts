@@ -24,6 +24,7 @@ export function buildIsolatedModel(
   const scriptReaders = new Map(fileModels.flatMap(model => [...model.scriptReaders]))
   return {
     scriptReaders,
+    selectedKeyspaces: new Map(),
     foreignClients: [],
     clusters: [],
     nodes: fileModels.flatMap(model => model.nodes),

@@ -54,6 +54,7 @@ import changeRoleDropped from './change/role-dropped.ts'
 import changeRouteMoved from './change/route-moved.ts'
 import changeRouteRemoved from './change/route-removed.ts'
 import changeSchemaActionDropsTables from './change/schema-action-drops-tables.ts'
+import changeSchemaDuringUpgrade from './change/schema-during-upgrade.ts'
 import changeSchemaEditIgnored from './change/schema-edit-ignored.ts'
 import changeSeedsReplaced from './change/seeds-replaced.ts'
 import changeServiceRenamed from './change/service-renamed.ts'
@@ -93,7 +94,9 @@ import consistencyNonLocalLevel from './consistency/non-local-level.ts'
 import consistencyReadMayBeEmpty from './consistency/read-may-be-empty.ts'
 import consistencyReadMayMissWrite from './consistency/read-may-miss-write.ts'
 import consistencyStaleAfterFailover from './consistency/stale-after-failover.ts'
+import cqlDuplicateVersion from './cql/duplicate-version.ts'
 import cqlFeatureSwitchedOff from './cql/feature-switched-off.ts'
+import cqlNameNotCreated from './cql/name-not-created.ts'
 import cqlQueryNeedsFiltering from './cql/query-needs-filtering.ts'
 import cqlQueryRejected from './cql/query-rejected.ts'
 import cqlRiskyDataModel from './cql/risky-data-model.ts'
@@ -417,6 +420,7 @@ export const allRules: readonly AnyRule[] = [
   changeRouteMoved,
   changeRouteRemoved,
   changeSchemaActionDropsTables,
+  changeSchemaDuringUpgrade,
   changeSchemaEditIgnored,
   changeSeedsReplaced,
   changeServiceRenamed,
@@ -456,7 +460,9 @@ export const allRules: readonly AnyRule[] = [
   consistencyReadMayBeEmpty,
   consistencyReadMayMissWrite,
   consistencyStaleAfterFailover,
+  cqlDuplicateVersion,
   cqlFeatureSwitchedOff,
+  cqlNameNotCreated,
   cqlQueryNeedsFiltering,
   cqlQueryRejected,
   cqlRiskyDataModel,

@@ -14,9 +14,11 @@ import {
   mayBeImportVariant,
 } from './client-mentions.ts'
 import { isCqlFile } from './cql/detection.ts'
+import { listToolSettings, mayRunMigrations } from './cql/keyspace-options.ts'
 import { parseCql } from './cql/parser.ts'
 import {
   hasSchemaCandidateExtension,
+  isNumberedSql,
   isOtherDatabaseDump,
   isSqlOrText,
   mentionsCqlSchema,
@@ -88,6 +90,7 @@ function isConfigCandidate(path: string): boolean {
     mayHaveStartCommand(path) ||
     isUnreadFormCandidate(path) ||
     isCrontabPath(path) ||
+    baseName(path) === 'flyway.toml' ||
     isArchivingConfig(path) ||
     isReadOnlyForClients(path)
   )
@@ -134,6 +137,8 @@ export function isSearchedToEnd(path: string, start: string): boolean {
 
 /** Returns whether a schema candidate has a schema, a driver or requests, or reads the keys of a client. */
 export function isRelevantSource(path: string, text: string): boolean {
+  // A longer one is kept only for its statements, because it is more likely to be a dump.
+  if (isNumberedSql(path) && text.length < candidateStartLength && !isOtherDatabaseDump(text)) return true
   const language = detectProgrammingLanguage(path)
   if (!language) return isDependencyList(path) ? !!findDriverDependency({ path, text }) : mentionsCqlSchema(path, text)
   const start = text.slice(0, candidateStartLength)
@@ -176,6 +181,8 @@ export function isIrrelevantFile(file: SourceFile): boolean {
 const hasRelevantCommand = (file: SourceFile): boolean =>
   mayScaleWorkloads(file) ||
   startsDeployment(file) ||
+  mayRunMigrations(file.text) ||
+  listToolSettings(file).length > 0 ||
   (mayBeImageScript(baseName(file.path)) && maySetUpSchema(file.text)) ||
   mayBuildCassandraImage(file) ||
   (mayHaveStartCommand(file.path) && maySetUpSchema(file.text))

@@ -17,6 +17,7 @@ import type { MeshHost } from '../model/mesh/mesh.ts'
 import { getNodeFilePaths } from '../model/node/node.ts'
 import { runChangeRules, runRevisionRules, runRulesOutsideClusters, runTemplateEditRules } from './check-subjects.ts'
 import { finalizeChangeFindings } from './finalize-findings.ts'
+import { createRejectionLookup, mergeRejections } from './rejected-statements.ts'
 import type { Snapshot } from './snapshot.ts'
 
 export interface RevisionComparison {
@@ -26,12 +27,16 @@ export interface RevisionComparison {
   readonly fixed: readonly Finding[]
 }
 
+/** Compares the models, with the knowledge of which CQL statements the findings call rejected. */
+export const compareSnapshots = (before: Snapshot, after: Snapshot): ModelComparison =>
+  compareModels(before, after, createRejectionLookup(after))
+
 /** Compares two snapshots. `today` (`YYYY-MM-DD`) determines which suppressions have expired. */
 export function compareRevisions(
   before: Snapshot,
   after: Snapshot,
   today: string | undefined,
-  comparison: ModelComparison = compareModels(before, after),
+  comparison: ModelComparison = compareSnapshots(before, after),
 ): RevisionComparison {
   const resolver = createEntityResolver(after)
   const previous = {
@@ -55,8 +60,7 @@ export function compareRevisions(
   return {
     comparison,
     added: finalizeChangeFindings(
-      changeFindings,
-      stateFindings,
+      ...mergeRejections(changeFindings, stateFindings, after),
       { files, configs, names: resolver, today, joins },
       after,
     ),

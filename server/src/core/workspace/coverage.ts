@@ -10,6 +10,12 @@ import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
 import { listReaderGaps } from '../model/joins/describe-basis.ts'
 import type { FileJoins } from '../model/joins/file-joins.ts'
 import { listCompetingScripts } from '../model/keyspace/competing-definitions.ts'
+import {
+  describeHiddenStatement,
+  listStatementAspects,
+  listUnplacedStatements,
+  listViewsInCode,
+} from '../model/keyspace/script-gaps.ts'
 import { listUnmatchedWireGuardOutputs } from '../model/mesh/observed-interfaces.ts'
 import { listOmittedConfigParts } from '../model/project-config/omitted-config-parts.ts'
 import { describeLimit, LimitExceededError } from '../source/limits.ts'
@@ -22,7 +28,8 @@ import {
   withAspects,
 } from '../source/not-analyzed.ts'
 import { getEmbedding, listOriginFiles } from '../source/rendered-file.ts'
-import { createSpan, getSpanText } from '../source/span.ts'
+import { createSpan } from '../source/span.ts'
+import { listHiddenStatements } from '../syntax/cql/hidden-statements.ts'
 import type { CqlStatement, ParsedCql } from '../syntax/cql/syntax-tree.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { isVendored } from '../syntax/source-code/source-role.ts'
@@ -63,6 +70,8 @@ export function computeCoverage(
     ...model.unassignedOutputs,
     ...model.keyspaces.flatMap(listCompetingScripts),
     ...listUnreadScripts(model, files),
+    ...listUnplacedStatements(model.clusters),
+    ...(model.clusters.length > 0 ? deployable.flatMap(({ file }) => listViewsInCode(file)) : []),
     ...(options.unreadCaptures ?? []),
     ...(options.isolated ? [] : listUnrenderedTemplates(model, deployable)),
   ]
@@ -125,13 +134,16 @@ function listFileGaps(parsed: ParsedFile): readonly NotAnalyzed[] {
   const whole = listWholeFileGaps(parsed)
   if (whole.length > 0) return whole.map(entry => withAspects(entry, aspectsByFileKind[parsed.kind]))
   if (parsed.kind === 'saved-output') return parsed.skipped.map(({ span, reason }) => notAnalyzedAt(span, reason))
-  if (parsed.kind === 'cql')
+  if (parsed.kind === 'cql') {
+    const invalid = listInvalidStatements(parsed)
+    const ends = new Set(invalid.map(({ span }) => span.end))
     return [
-      ...listInvalidStatements(parsed).map(statement =>
-        notAnalyzedAt(statement.span, 'The statement has a syntax error.', listStatementAspects(statement)),
+      ...invalid.map(({ span }) =>
+        notAnalyzedAt(span, 'The statement has a syntax error.', listStatementAspects(span)),
       ),
-      ...parsed.statements.flatMap(findHiddenKeyspaceStatement),
+      ...listHiddenStatements(parsed).flatMap(span => (ends.has(span.end) ? [] : describeHiddenStatement(span))),
     ]
+  }
   const product = parsed.kind === 'cassandra-yaml' ? detectOtherProduct(parsed) : undefined
   return product
     ? [
@@ -158,12 +170,6 @@ function listWholeFileGaps(parsed: ParsedFile): readonly NotAnalyzed[] {
   return []
 }
 
-/** The text decides, because a keyword may be misspelled, and a statement without `;` includes the next one. */
-function listStatementAspects({ kind, span }: CqlStatement): readonly Aspect[] {
-  if (/\b(?:keyspace|schema|replication)\b/i.test(getSpanText(span))) return ['replication', 'settings']
-  return kind === 'create-role' || kind === 'alter-role' ? ['authentication'] : ['settings']
-}
-
 /** Lists the statements that no Cassandra version can parse. */
 function listInvalidStatements({ statements }: ParsedCql): readonly CqlStatement[] {
   const isInvalid = (statement: CqlStatement) =>
@@ -172,14 +178,6 @@ function listInvalidStatements({ statements }: ParsedCql): readonly CqlStatement
       return result.accepted === false && result.reason === 'grammar'
     })
   return statements.filter(isInvalid)
-}
-
-/** Text that is no statement, such as a line of prose, extends to the next `;`. */
-function findHiddenKeyspaceStatement({ kind, span }: CqlStatement): readonly NotAnalyzed[] {
-  const offset = kind === 'broken' ? getSpanText(span).search(/^[ \t]*(?:create|alter)\s+keyspace\s/im) : -1
-  if (offset < 0) return []
-  const reason = 'The keyspace statement was not read, because the text above it is not CQL. Make that text a comment.'
-  return [notAnalyzedAt(createSpan(span.file, span.start + offset, span.end), reason, ['replication', 'settings'])]
 }
 
 function listUnreadForms({ file, kind }: ParsedFile): readonly NotAnalyzed[] {

@@ -1,8 +1,9 @@
 /** Creates the subject that file rules receive for each file of a model. */
 
 import type { GenerationalCache } from '../cache/generational-cache.ts'
-import { lazy } from '../cache/memoize.ts'
+import { lazy, memoize } from '../cache/memoize.ts'
 import type { CassandraVersion } from '../catalog/cassandra-version.ts'
+import { compareSeries } from '../catalog/cassandra-version.ts'
 import { addToGroup, groupBy } from '../collections/group-by.ts'
 import { listSyntaxErrors } from '../deployments/deployment-paths.ts'
 import { validateBaseline } from '../findings/baseline.ts'
@@ -10,8 +11,12 @@ import { type Model, serializeVersion, unspecifiedVersion } from '../model/build
 import { hasApplicationStatements } from '../model/client/checked-statements.ts'
 import type { Client } from '../model/client/client.ts'
 import { listDriverModules } from '../model/client/driver-modules.ts'
+import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import type { FileSubject, UnreadableFile } from '../model/file-subject.ts'
+import { getSequence } from '../model/keyspace/migration-name.ts'
+import { isNumberedScript } from '../model/keyspace/schema-scripts.ts'
 import { hasVariantForSeries } from '../model/keyspace/schema-variants.ts'
+import type { SelectedKeyspaces } from '../model/keyspace/scripted-operations.ts'
 import { createTableCatalog, replaceCatalogFile } from '../model/keyspace/table-catalog.ts'
 import { indexNodesByFile } from '../model/node/node.ts'
 import { getProjectConfig } from '../model/project-config/foretell-yaml.ts'
@@ -34,16 +39,15 @@ export function createFileSubjects(
 ): ReadonlyMap<ParsedFile, FileSubject> {
   const subjects = new Map<ParsedFile, FileSubject>()
   const [getNodes, getTemplates] = [indexNodesByFile(model.nodes), indexNodesByFile(model.templates)]
-  const schemaVersions = new Map<string, CassandraVersion>()
-  for (const keyspace of model.keyspaces)
-    if (keyspace.cluster) schemaVersions.set(keyspace.statement.file.path, keyspace.version)
+  const schemaVersions = indexSchemaVersions(model)
+  const placed = listPlacedSequences(model.keyspaces)
   const schemas = files.filter(parsed => parsed.kind === 'cql')
   const readErrors = collectReadErrors(model, files)
   const syntaxErrors = new Map(listSyntaxErrors(model.deployments).map(error => [error.problem.span.file, error]))
   const variablesByPath = groupByPath(model.deployments.flatMap(({ undefinedVariables = [] }) => undefinedVariables))
   const clientsByPath = groupClientsByProblemPath(model)
   const problemsByPath = groupByPath(isolated ? [] : findSetupProblems(model, files))
-  const findTables = createCatalogFinder(files, isolated, cache)
+  const findTables = createCatalogFinder(files, model.selectedKeyspaces, isolated, cache)
   for (const parsed of files) {
     const { path } = parsed.file
     const config = model.configs.getConfig(path)
@@ -55,13 +59,14 @@ export function createFileSubjects(
     const version = isForOtherVersion ? unspecifiedVersion : running
     const wireguardTools = owner?.config.wireguardTools ?? config.wireguardTools
     const belongsToNode = isolated ? undefined : owner !== undefined
-    const reasons = unreadableFiles.map(({ reason }) => reason).join()
     const unreadableDeployment = syntaxErrors.get(parsed.file)
     const undefinedVariables = variablesByPath.get(path)
     const clients = clientsByPath.get(path)
     const setupProblems = problemsByPath.get(path)
     const { tables, driverModules } = findTables(parsed, dirName(config.file?.path ?? ''))
+    const isInKeyspace = placed.has(getSequence(path))
     const inputs = [
+      isInKeyspace,
       tables,
       driverModules,
       clients,
@@ -72,7 +77,7 @@ export function createFileSubjects(
       wireguardTools,
       belongsToNode,
       underlayMtu,
-      reasons,
+      unreadableFiles.map(({ reason }) => reason).join(),
       unreadableDeployment?.problem.span.start,
     ]
     const create = (): FileSubject => ({
@@ -86,6 +91,7 @@ export function createFileSubjects(
       undefinedVariables,
       clients,
       setupProblems,
+      isInKeyspace,
       tables,
       driverModules,
     })
@@ -95,26 +101,61 @@ export function createFileSubjects(
   return subjects
 }
 
+/**
+ * Gives each script the version of the oldest node that gets it. A script that several clusters may get counts for
+ * those that have its keyspace.
+ */
+function indexSchemaVersions({ clusters, reportingClusters }: Model): ReadonlyMap<string, CassandraVersion> {
+  const versions = new Map<string, CassandraVersion>()
+  for (const cluster of clusters) {
+    const oldest = getOldestVersion(cluster)
+    const placed = listPlacedSequences(cluster.keyspaces)
+    for (const { file } of cluster.schemas) {
+      const reporting = reportingClusters.get(file)
+      if (reporting && !(reporting.includes(cluster) && placed.has(getSequence(file.path)))) continue
+      const other = versions.get(file.path)
+      if (!other || compareSeries(oldest.series, other.series) < 0) versions.set(file.path, oldest)
+    }
+  }
+  return versions
+}
+
+const listPlacedSequences = (keyspaces: readonly Keyspace[]): ReadonlySet<string> =>
+  new Set(keyspaces.flatMap(({ operations }) => operations.map(({ script }) => getSequence(script.file.path))))
+
+const getOldestVersion = memoize(
+  ({ nodes, version }: Cluster): CassandraVersion =>
+    nodes.reduce(
+      (oldest, node) =>
+        node.version.stated && compareSeries(node.version.series, oldest.series) < 0 ? node.version : oldest,
+      version,
+    ),
+)
+
 const groupByPath = <T extends { readonly span: Span }>(items: readonly T[]) =>
   groupBy(items, ({ span }) => resolveOrigin(span).file.path)
 
 /** The catalog keeps its identity while the schemas are unchanged, so editing one file of queries affects no other. */
 function createCatalogFinder(
   files: readonly ParsedFile[],
+  selected: SelectedKeyspaces,
   isolated: boolean,
   cache: GenerationalCache,
 ): (parsed: ParsedFile, base: string) => Pick<FileSubject, 'tables' | 'driverModules'> {
   const getShared = lazy(() => {
-    const catalog = createTableCatalog(files)
-    return cache.getOrCompute('\0tables', catalog.files, () => catalog)
+    const catalog = createTableCatalog(files, selected)
+    return cache.getOrCompute('\0tables', [...catalog.files, [...selected].join()], () => catalog)
   })
   const getDriverModules = lazy(() => {
     const modules = listDriverModules(files)
     return cache.getOrCompute('\0modules', modules, () => modules)
   })
   return (parsed, base) => {
-    if (!(parsed.kind === 'cql' ? mayHaveQueries(parsed) : hasApplicationStatements(parsed.file, base))) return {}
-    if (isolated) return { tables: createTableCatalog([parsed]) }
+    const { kind, file } = parsed
+    const needsTables =
+      kind === 'cql' ? mayHaveQueries(parsed) || isNumberedScript(file.path) : hasApplicationStatements(file, base)
+    if (!needsTables) return {}
+    if (isolated) return { tables: { ...createTableCatalog([parsed]), isPartial: true } }
     return { tables: getShared(), driverModules: parsed.kind === 'cql' ? undefined : getDriverModules() }
   }
 }

@@ -77,6 +77,7 @@ export interface Snapshot {
   readonly deployments: readonly Deployment[]
   /** The files that the deployments render for their nodes. They are not in the workspace. */
   readonly renderedFiles: readonly ParsedFile[]
+  readonly selectedKeyspaces: Model['selectedKeyspaces']
   /** Finds a workspace file or a rendered file. */
   findFile(path: string): ParsedFile | undefined
   /** Returns the version for a file that belongs to no node. */

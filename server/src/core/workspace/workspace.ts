@@ -45,6 +45,7 @@ import { isExcludedByConfig, listReferencedPaths } from './project-config-file.t
 import { applyProvisioningScripts } from './provisioned-files.ts'
 import { ignoreQuotedOutput } from './quoted-output.ts'
 import type { Snapshot } from './snapshot.ts'
+import { readSqlMigrations } from './sql-migrations.ts'
 import type { WorkspaceOptions } from './workspace-options.ts'
 
 export interface WorkspaceChange {
@@ -297,7 +298,9 @@ function takeSnapshot(
 /** Revises files whose meaning depends on the files around them. */
 function applyFileContext(files: readonly ParsedFile[], { isolated }: WorkspaceOptions): readonly ParsedFile[] {
   if (isolated) return assembleNetworkConfigs(files, true)
-  return applyImageScripts(applyProvisioningScripts(ignoreForeignJvmOptions(assembleNetworkConfigs(files))))
+  return applyImageScripts(
+    applyProvisioningScripts(ignoreForeignJvmOptions(assembleNetworkConfigs(readSqlMigrations(files)))),
+  )
 }
 
 /**

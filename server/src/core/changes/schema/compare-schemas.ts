@@ -6,17 +6,19 @@
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
+import { compareScriptPaths } from '../../model/keyspace/migration-name.ts'
 import { isNumberedScript, isTrackedMigration } from '../../model/keyspace/schema-scripts.ts'
 import { listScriptedOperations, type ScriptedOperation } from '../../model/keyspace/scripted-operations.ts'
 import { redactWireGuardKeysInName } from '../../source/redact-secrets.ts'
 import { isRendered } from '../../source/rendered-file.ts'
 import type { Span } from '../../source/span.ts'
-import { compareNaturally } from '../../strings/compare-strings.ts'
 import type { SchemaAttribute } from '../../syntax/cql/schema-operations.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { BeforeAfter } from '../match-by-keys.ts'
+import type { RejectionLookup, SchemaRejection } from './find-rejection.ts'
 import { findRejections, isAboutMissing } from './find-rejection.ts'
 import type { StatementMatch } from './match-statements.ts'
+import { listReviewedOperations } from './match-statements.ts'
 import {
   createRunningSchema,
   getAttributeKey,
@@ -42,10 +44,14 @@ interface Replay {
 /** `scripts` are the files of one cluster, or those of none. `alsoApplied` have run too, but are not compared. */
 export function compareSchemas(
   scripts: BeforeAfter<readonly ParsedCql[]>,
-  match: StatementMatch,
+  match: StatementMatch & { readonly findRejection: RejectionLookup },
   alsoApplied: readonly ParsedCql[] = [],
 ): readonly SchemaChange[] {
   if (match.added.size + match.removed.size === 0) return []
+  const listOperations = (list: readonly ParsedCql[]) =>
+    list
+      .toSorted((a, b) => compareScriptPaths(a.file.path, b.file.path))
+      .flatMap(script => listReviewedOperations(script, match.selected))
   const [oldOperations, newOperations] = [listOperations(scripts.before), listOperations(scripts.after)]
   const added = newOperations.filter(operation => match.added.has(operation))
   const removed = oldOperations.filter(operation => match.removed.has(operation))
@@ -64,7 +70,12 @@ export function compareSchemas(
     !findRemoved(operation).some(({ verb }) => verb === operation.verb)
   const rejections = findRejections(applied, added.filter(willRun))
   const changes = added.flatMap(operation => {
-    const rejection = rejections.get(operation)
+    // An edited CREATE is compared with the old one instead.
+    const isRun = operation.role !== 'rollback' && !(isCreate(operation) && findRemoved(operation).some(isCreate))
+    const rejection = chooseRejection(
+      rejections.get(operation),
+      isRun ? match.findRejection(operation.span) : undefined,
+    )
     const rejected = rejection ? [createChange({ action: 'rejected', ...rejection }, operation, replay)] : []
     // What the files do not create may still exist, and then the statement has its usual effect.
     if (rejection && !isAboutMissing(rejection)) return rejected
@@ -83,8 +94,9 @@ export function compareSchemas(
   ]
 }
 
-function listOperations(scripts: readonly ParsedCql[]): readonly ScriptedOperation[] {
-  return scripts.toSorted((a, b) => compareNaturally(a.file.path, b.file.path)).flatMap(listScriptedOperations)
+/** A certain rejection counts before a possible one. */
+function chooseRejection(conflict?: SchemaRejection, reported?: SchemaRejection): SchemaRejection | undefined {
+  return reported?.isCertain && !conflict?.isCertain ? reported : (conflict ?? reported)
 }
 
 function indexByObject(operations: readonly ScriptedOperation[]): OperationLookup {
@@ -149,13 +161,19 @@ function isInAppliedMigration({ script, role, conditional, verb }: ScriptedOpera
 function listEffects(operation: ScriptedOperation, schema: RunningSchema): readonly LocatedEffect[] {
   const { verb, attributes, droppedColumns, renamedColumns } = operation
   if (verb === 'create') return [{ action: 'created' }]
+  if (verb === 'delete') return [{ action: 'rows-deleted' }]
   if (verb !== 'alter') return [{ action: verb === 'drop' ? 'dropped' : 'truncated' }]
   const current = schema.find(operation)?.attributes
   const effects = [
     ...attributes.flatMap(attribute => compareAttribute(current?.get(getAttributeKey(attribute)), attribute, current)),
     ...droppedColumns.map(({ value, span }): LocatedEffect => ({ action: 'column-dropped', column: value, span })),
     ...renamedColumns.map(
-      ({ from, to }): LocatedEffect => ({ action: 'column-renamed', column: from, newName: to.value, span: to.span }),
+      ({ from, to }): LocatedEffect => ({
+        action: 'column-renamed',
+        column: from.value,
+        newName: to.value,
+        span: to.span,
+      }),
     ),
   ]
   // An ALTER without attributes is a form that is not analyzed, and must not be reported as harmless.

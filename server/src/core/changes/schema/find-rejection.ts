@@ -1,4 +1,6 @@
 /** Decides whether the schema of a running cluster makes Cassandra reject a new statement. */
+
+import { findMigrationName } from '../../model/keyspace/migration-name.ts'
 import { isNumberedScript } from '../../model/keyspace/schema-scripts.ts'
 import type { ScriptedOperation } from '../../model/keyspace/scripted-operations.ts'
 import { isRendered } from '../../source/rendered-file.ts'
@@ -9,7 +11,8 @@ import { listIndexedColumns } from '../../validation/cql/schema/validate-depende
 import { createRunningSchema, getAttributeKey, type RunningSchema, type SchemaObject } from './running-schema.ts'
 
 export interface SchemaRejection {
-  readonly reason: 'existing-object' | 'existing-column' | 'missing-table' | 'missing-column'
+  /** `reported` stands for whatever a finding of `check` says. */
+  readonly reason: 'existing-object' | 'existing-column' | 'missing-table' | 'missing-column' | 'reported'
   /** The column, or else the object. */
   readonly subject: string
   readonly span: Span
@@ -19,9 +22,11 @@ export interface SchemaRejection {
   readonly isWithinScript: boolean
 }
 
+export type RejectionLookup = (statement: Span) => SchemaRejection | undefined
+
 /** The statement needs something that the files do not create. Otherwise it creates something that exists. */
-export const isAboutMissing = ({ reason }: SchemaRejection): boolean =>
-  reason === 'missing-table' || reason === 'missing-column'
+export const isAboutMissing = ({ reason, isCertain }: SchemaRejection): boolean =>
+  reason === 'missing-table' || reason === 'missing-column' || (reason === 'reported' && !isCertain)
 
 /**
  * Finds the rejected statements among `added`, which run in order after `applied`. Each folder may hold the schema of
@@ -46,8 +51,10 @@ export function findRejections(
   return rejections
 }
 
-const getFolder = ({ script }: ScriptedOperation) => dirName(script.file.path)
+const getFolder = ({ script }: ScriptedOperation) =>
+  findMigrationName(script.file.path)?.folder ?? dirName(script.file.path)
 
+const getVersion = ({ script }: ScriptedOperation) => findMigrationName(script.file.path)?.version
 const isMigration = ({ script: { file } }: ScriptedOperation) => !isRendered(file) && isNumberedScript(file.path)
 
 /** Only migrations have a known order, so any other new script may run first. */
@@ -59,7 +66,12 @@ function isAddedElsewhere(
   return added.some(
     other =>
       other.script !== operation.script &&
-      !(isMigration(other) && isMigration(operation) && getFolder(other) === getFolder(operation)) &&
+      !(
+        isMigration(other) &&
+        isMigration(operation) &&
+        getFolder(other) === getFolder(operation) &&
+        getVersion(other) !== getVersion(operation)
+      ) &&
       (other.name.value === subject || other.attributes.some(({ name }) => name === subject)),
   )
 }
@@ -114,7 +126,7 @@ function findColumnConflict(
   const exists = (name: string) => attributes.has(getAttributeKey({ kind: 'column', name }))
   const repeated = operation.attributes.find(({ kind, name }) => kind === 'column' && exists(name))
   if (repeated) return { reason: 'existing-column', subject: repeated.name, span: repeated.span }
-  const renamed = operation.renamedColumns.map(({ from, to }) => ({ value: from, span: to.span }))
+  const renamed = operation.renamedColumns.map(({ from }) => from)
   const missing = (indexed ?? [...operation.droppedColumns, ...renamed]).find(({ value }) => !exists(value))
   return missing && { reason: 'missing-column', subject: missing.value, span: missing.span }
 }

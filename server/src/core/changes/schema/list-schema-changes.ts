@@ -13,11 +13,15 @@ import type { SchemaChange } from './schema-change.ts'
 
 export function listSchemaChanges(edit: ClusterEdit): readonly RevisionChange[] {
   const { keyspaces, schemaChanges } = edit
+  const rejected = schemaChanges.filter(({ action }) => action === 'rejected')
+  const rejectedOperations = new Set(rejected.map(({ operation }) => operation))
+  const isRejectedKeyspace = ({ key }: RevisionChange) =>
+    rejected.some(({ name, operation }) => operation.objectKind === 'keyspace' && name === key)
   const keyspaceChanges = [
     ...keyspaces.pairs.flatMap(diffReplication),
     ...keyspaces.added.map(keyspace => createKeyspaceChange('keyspace-added', keyspace)),
     ...listUndefinedKeyspaces(edit).map(keyspace => createKeyspaceChange('keyspace-removed', keyspace)),
-  ]
+  ].filter(change => !isRejectedKeyspace(change))
   const listed = new Set(keyspaceChanges.map(({ key }) => key))
   const isListed = (change: SchemaChange) =>
     change.operation.objectKind === 'keyspace' &&
@@ -25,7 +29,12 @@ export function listSchemaChanges(edit: ClusterEdit): readonly RevisionChange[] 
     (change.action === 'changed'
       ? change.attribute.name === 'replication'
       : change.operation.verb === 'create' && change.action !== 'none')
-  return [...keyspaceChanges, ...schemaChanges.filter(change => !isListed(change)).map(toRevisionChange)]
+  const rows = schemaChanges.flatMap(change => {
+    const row = toRevisionChange(change)
+    // A statement that may be rejected is not called applicable, but it may still delete data.
+    return isListed(change) || (row.takesEffect === 'live' && rejectedOperations.has(change.operation)) ? [] : row
+  })
+  return [...keyspaceChanges, ...rows]
 }
 
 /** Lists the keyspaces that the files no longer define and that the edit does not drop. They stay in the cluster. */
@@ -100,6 +109,8 @@ function createRow(change: SchemaChange): Row {
     }
     case 'truncated':
       return { kind: 'table-truncated', takesEffect, description: `${capitalize(object)} is truncated.` }
+    case 'rows-deleted':
+      return { kind: 'rows-deleted', takesEffect, description: `Data in ${object} is deleted.` }
     case 'column-dropped': {
       const description = `${capitalize(describeColumn(change, change.column))} is dropped.`
       return { kind: 'column-dropped', key: `${change.name}.${change.column}`, takesEffect, description }

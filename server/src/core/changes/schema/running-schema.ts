@@ -49,7 +49,7 @@ export function createRunningSchema(operations: readonly SchemaOperation[]): Run
       removeWhere(getObjectKey(operation), object => object === existing)
       if (objectKind === 'keyspace')
         for (const key of objectsByKey.keys()) removeWhere(key, object => object.keyspace === name.value)
-    } else if (verb !== 'truncate') {
+    } else if (verb === 'create' || verb === 'alter') {
       const object = existing ?? { keyspace, attributes: new Map(), creation: undefined }
       if (!existing) addToGroup(objectsByKey, getObjectKey(operation), object)
       if (verb === 'create') define(object, operation)
@@ -73,8 +73,8 @@ function alter({ attributes }: SchemaObject, operation: SchemaOperation): void {
   for (const [key, attribute] of indexAttributes(operation)) attributes.set(key, attribute)
   for (const { value } of operation.droppedColumns) attributes.delete(getColumnKey(value))
   for (const { from, to } of operation.renamedColumns) {
-    const column = attributes.get(getColumnKey(from))
-    attributes.delete(getColumnKey(from))
+    const column = attributes.get(getColumnKey(from.value))
+    attributes.delete(getColumnKey(from.value))
     if (column) attributes.set(getColumnKey(to.value), { ...column, name: to.value })
   }
 }

@@ -6,7 +6,7 @@ import type { SchemaAttribute } from '../../syntax/cql/schema-operations.ts'
 import type { SchemaRejection } from './find-rejection.ts'
 
 export type SchemaEffect =
-  | { readonly action: 'created' | 'dropped' | 'truncated' }
+  | { readonly action: 'created' | 'dropped' | 'truncated' | 'rows-deleted' }
   | { readonly action: 'column-dropped'; readonly column: string }
   | { readonly action: 'column-renamed'; readonly column: string; readonly newName: string }
   /** A column, option or key gets another value. `before` is undefined if no statement has set it. */

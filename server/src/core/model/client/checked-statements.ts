@@ -59,6 +59,7 @@ function findFileKeyspace({ values }: DriverUse): string | undefined {
 
 /** The errors that stay whatever is appended to a query. ALLOW FILTERING or one more restriction corrects others. */
 const lastingErrors: ReadonlySet<QueryErrorKind> = new Set([
+  'dropped-table',
   'unknown-column',
   'unknown-field',
   'repeated-column',
@@ -101,15 +102,18 @@ function checkStatement(statement: CodeStatement, subject: Subject, keyspace?: s
   const unchecked = { statement, text, isChecked: false }
   const parts = listSingleQueries(correctKeyword(text, result, version.series))
   const names = parts.flatMap(({ table }) => table ?? [])
-  const resolved = names.map(name => resolveTable(tables!, name, { keyspace }))
+  const position = { keyspace, codePath: parsed.file.path }
+  const resolved = names.map(name => resolveTable(tables!, name, position))
   if (kind !== 'cassandra' && !modules.some(module => isDriverModule(driverModules, parsed.file.path, module)))
     return statement.isBesideDriver || resolved.some(table => table.definitions.length > 0) ? unchecked : undefined
   const isKnown = parts.length > 0 && resolved.filter(table => table.variants.length > 0).length === parts.length
-  if (!isKnown || hasOtherProductSyntax(text) || containsControlStructure(text)) return unchecked
+  // A migration that is written in code runs before the later ones.
+  const isOutdated = /migrat|upgrade/i.test(parsed.file.path) && resolved.some(({ variants }) => variants[0]?.droppedAt)
+  if (!isKnown || isOutdated || hasOtherProductSyntax(text) || containsControlStructure(text)) return unchecked
   const isWhole = statement.isWhole && !hasAttachedField(text)
   const error = result.error && classifySyntaxError(text, result.error, isWhole)
   if (error === 'doubtful') return unchecked
-  const lookups = createVariantLookups(tables!, names, { keyspace })
+  const lookups = createVariantLookups(tables!, names, position)
   const rejection = findCommonRejection(text, subject, lookups, { isWhole, hasGap: error === 'gap' })
   return { statement, text, isChecked: error !== 'gap' || rejection !== undefined, rejection }
 }

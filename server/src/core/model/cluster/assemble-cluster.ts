@@ -11,7 +11,9 @@ import { getCommonFolder } from '../../source/source-file.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import type { Client } from '../client/client.ts'
-import { gatherKeyspaces } from '../keyspace/gather-keyspaces.ts'
+import { gatherKeyspaces, sortSchemasByExecutionOrder } from '../keyspace/gather-keyspaces.ts'
+import { gatherKeyspaceContents } from '../keyspace/keyspace-contents.ts'
+import type { SelectedKeyspaces } from '../keyspace/scripted-operations.ts'
 import { findGatewayMesh } from '../mesh/gateway-mesh.ts'
 import type { Mesh } from '../mesh/mesh.ts'
 import type { DatacenterName, RackName } from '../names.ts'
@@ -19,7 +21,7 @@ import type { Node } from '../node/node.ts'
 import { listObservedKeyspaces } from '../observed/observed-keyspaces.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
 import type { RepairJob } from '../repair/repair-job.ts'
-import type { Cluster, Datacenter, Keyspace, Rack } from './cluster.ts'
+import type { Cluster, Datacenter, Keyspace, KeyspaceContents, Rack } from './cluster.ts'
 import { defaultClusterName, unknownClusterName } from './cluster-name.ts'
 import { countCommonFolders, getNodeCassandraYamlPath } from './node-layout.ts'
 import { createHostNameResolver, indexNodesByAddress } from './seed-targets.ts'
@@ -30,6 +32,7 @@ export interface ClusterAssemblyInput {
   readonly unpairedNodes?: readonly Node[] | undefined
   readonly templates: readonly Node[]
   readonly schemas: readonly ParsedCql[]
+  readonly selected?: SelectedKeyspaces
   readonly clients: readonly Client[]
   readonly repairJobs?: readonly RepairJob[]
   readonly meshes: readonly Mesh[]
@@ -43,6 +46,7 @@ export function assembleCluster({
   unpairedNodes,
   templates,
   schemas,
+  selected = new Map(),
   clients,
   repairJobs,
   meshes,
@@ -52,6 +56,7 @@ export function assembleCluster({
   const members = new Set(nodes)
   const datacenters: Datacenter[] = []
   const keyspaces: Keyspace[] = []
+  const unplacedContents: KeyspaceContents[] = []
   const cluster: Cluster = {
     kind: 'cluster',
     name,
@@ -62,6 +67,7 @@ export function assembleCluster({
     mayHaveExternalNodes: mayHaveExternalNodes(nodes),
     isOnlyCluster,
     keyspaces,
+    unplacedContents,
     schemas,
     clients,
     repairJobs,
@@ -74,9 +80,13 @@ export function assembleCluster({
     unpairedNodes,
   }
   for (const datacenter of buildDatacenters(cluster)) datacenters.push(datacenter)
-  for (const keyspace of gatherKeyspaces(schemas, cluster, cluster.version)) keyspaces.push(keyspace)
+  const contents = gatherKeyspaceContents(sortSchemasByExecutionOrder(schemas), selected)
+  for (const keyspace of gatherKeyspaces(schemas, cluster, cluster.version, contents)) keyspaces.push(keyspace)
   const declared = new Set(keyspaces.map(keyspace => keyspace.name))
-  for (const keyspace of listObservedKeyspaces(cluster)) if (!declared.has(keyspace.name)) keyspaces.push(keyspace)
+  for (const keyspace of listObservedKeyspaces(cluster))
+    if (!declared.has(keyspace.name)) keyspaces.push({ ...keyspace, ...contents.get(keyspace.name) })
+  for (const [name, content] of contents)
+    if (!keyspaces.some(keyspace => keyspace.name === name)) unplacedContents.push(content)
   return cluster
 }
 

@@ -8,6 +8,7 @@ import type { CqlKeyspaceStatement, CqlTableStatement, ParsedCql } from '../../s
 import type { GatedFeatureUse } from '../../validation/cql/gated-features.ts'
 import type { CqlReplication } from '../../validation/cql/replication.ts'
 import type { Client } from '../client/client.ts'
+import type { ScriptedOperation } from '../keyspace/scripted-operations.ts'
 import type { FormerGateways, Mesh } from '../mesh/mesh.ts'
 import type { DatacenterName, KeyspaceName, RackName } from '../names.ts'
 import type { Node } from '../node/node.ts'
@@ -34,6 +35,8 @@ export interface Cluster {
   /** The workspace has no other cluster, so every name in foretell.yaml is expected to be in this one. */
   readonly isOnlyCluster: boolean
   readonly keyspaces: readonly Keyspace[]
+  /** What its scripts put into a keyspace that is unknown, or that is not among `keyspaces`. */
+  readonly unplacedContents?: readonly KeyspaceContents[]
   /** The CQL files that apply to the cluster, including rollback scripts. */
   readonly schemas: readonly ParsedCql[]
   /** The clients whose contact points lead to the cluster. */
@@ -101,7 +104,16 @@ export interface KeyspaceStatementExecution {
 }
 
 /** A keyspace after the last statement that changes it. */
-export interface Keyspace {
+/** What the scripts put into a keyspace. */
+export interface KeyspaceContents {
+  readonly tables: readonly Table[]
+  /** The statements that change its schema, in order. */
+  readonly operations: readonly ScriptedOperation[]
+  /** The statements that use a feature that cassandra.yaml has to enable, in order. */
+  readonly features: readonly GatedFeatureUse[]
+}
+
+export interface Keyspace extends KeyspaceContents {
   readonly kind: 'keyspace'
   readonly name: KeyspaceName
   readonly nameSpan: Span
@@ -109,14 +121,11 @@ export interface Keyspace {
   readonly statement: Span
   readonly replication: CqlReplication
   readonly durableWrites: Fact<boolean>
-  readonly tables: readonly Table[]
   /** The scripts that run against the keyspace's cluster, in execution order. */
   readonly scripts: readonly ParsedCql[]
   readonly isSystem: boolean
   /** The replication comes from saved output, so there is no statement to edit. */
   readonly isObserved?: true
-  /** The statements that use a feature that cassandra.yaml has to enable, in order. */
-  readonly features: readonly GatedFeatureUse[]
   /** Every CREATE and ALTER KEYSPACE statement for this keyspace in execution order, including rejected ones. */
   readonly statements: readonly KeyspaceStatementExecution[]
   /** DROP KEYSPACE statements for a system keyspace, which Cassandra rejects. */

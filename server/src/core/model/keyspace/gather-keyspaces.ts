@@ -1,43 +1,32 @@
 /**
- * Replays schema files in the order of their names to find the resulting keyspaces and tables, and the statement that
- * defined each.
+ * Replays schema files in the order of their names to find the resulting keyspaces, and the statement that defined
+ * each.
  */
 
-import { memoize } from '../../cache/memoize.ts'
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
-import {
-  cqlFalseValues,
-  cqlTrueValues,
-  defaultGcGraceSeconds,
-  findSystemKeyspace,
-  replicatedSystemKeyspaces,
-} from '../../catalog/cql-replication.ts'
+import { cqlFalseValues, cqlTrueValues, findSystemKeyspace } from '../../catalog/cql-replication.ts'
 import { type Fact, known, unknown } from '../../source/fact.ts'
 import { redactWireGuardKeysInName } from '../../source/redact-secrets.ts'
 import { getEmbedding } from '../../source/rendered-file.ts'
-import { getSpanText, type Located, located, type Span } from '../../source/span.ts'
-import { compareNaturally } from '../../strings/compare-strings.ts'
-import { isInternalKeyspace } from '../../syntax/cql/schema-dump.ts'
-import {
-  type CqlConstant,
-  type CqlDropOrUse,
-  type CqlKeyspaceStatement,
-  type CqlName,
-  type CqlProperty,
-  type CqlStatement,
-  type CqlTableStatement,
-  isTableStatement,
-  type ParsedCql,
+import type { Span } from '../../source/span.ts'
+import type {
+  CqlConstant,
+  CqlDropOrUse,
+  CqlKeyspaceStatement,
+  CqlName,
+  CqlProperty,
+  ParsedCql,
 } from '../../syntax/cql/syntax-tree.ts'
-import { findGatedFeatureUse, type GatedFeatureUse } from '../../validation/cql/gated-features.ts'
 import type { CqlReplication } from '../../validation/cql/replication.ts'
 import { findCqlProperty, readReplication, resolveReplication } from '../../validation/cql/replication-map.ts'
 import { isKeyspaceStatementValid } from '../../validation/cql/validate-keyspace.ts'
-import type { Cluster, Keyspace, KeyspaceStatementExecution, Table } from '../cluster/cluster.ts'
+import type { Cluster, Keyspace, KeyspaceContents, KeyspaceStatementExecution } from '../cluster/cluster.ts'
 import { toKeyspaceName } from '../names.ts'
 import { resolveCompetingDefinitions } from './competing-definitions.ts'
+import { gatherKeyspaceContents, listEffectiveStatements, noContents } from './keyspace-contents.ts'
 import { getKeyspaceRelatedSettings } from './keyspace-settings.ts'
-import { classifySchemaScript, findRollbackSection, hasResetName } from './schema-scripts.ts'
+import { compareScriptPaths } from './migration-name.ts'
+import { classifySchemaScript, hasResetName } from './schema-scripts.ts'
 
 interface KeyspaceDraft {
   readonly name: CqlName
@@ -52,8 +41,6 @@ interface KeyspaceDraft {
   exists: boolean
   readonly statements: KeyspaceStatementExecution[]
   readonly rejectedDrops: Span[]
-  readonly features: GatedFeatureUse[]
-  readonly tables: Map<string, TableDraft>
 }
 
 function createKeyspaceDraft(name: CqlName, statement: Span): KeyspaceDraft {
@@ -66,15 +53,7 @@ function createKeyspaceDraft(name: CqlName, statement: Span): KeyspaceDraft {
     exists: true,
     statements: [],
     rejectedDrops: [],
-    features: [],
-    tables: new Map(),
   }
-}
-
-interface TableDraft {
-  readonly name: Located<string>
-  readonly statements: CqlTableStatement[]
-  readonly options: Map<string, Located<string>>
 }
 
 /**
@@ -83,7 +62,7 @@ interface TableDraft {
  * created.
  */
 export function sortSchemasByExecutionOrder(files: readonly ParsedCql[]): readonly ParsedCql[] {
-  const sorted = files.toSorted((a, b) => compareNaturally(a.file.path, b.file.path))
+  const sorted = files.toSorted((a, b) => compareScriptPaths(a.file.path, b.file.path))
   const scripts = sorted.filter(({ file }) => !getEmbedding(file))
   const forwardScripts = scripts.filter(
     ({ file, statements }) =>
@@ -95,21 +74,6 @@ export function sortSchemasByExecutionOrder(files: readonly ParsedCql[]): readon
     ...(forwardScripts.some(({ statements }) => statements.length > 0) ? forwardScripts : scripts),
   ]
 }
-
-/**
- * Lists the statements that affect the schema. For system keyspaces in a schema dump or transcript, only the
- * replication that an operator controls matters.
- */
-const listEffectiveStatements = memoize(({ file, statements, isSchemaDump }: ParsedCql): readonly CqlStatement[] => {
-  const rollbackOffset = findRollbackSection(file)
-  const forward = statements.filter(({ span }) => span.start < rollbackOffset)
-  if (!isSchemaDump && getEmbedding(file) !== 'notes') return forward
-  return forward.filter(statement => {
-    if (isTableStatement(statement)) return !isInternalKeyspace(statement.keyspace?.text ?? '')
-    const name = statement.kind === 'create-keyspace' ? (statement.name?.text ?? '') : ''
-    return !isInternalKeyspace(name) || replicatedSystemKeyspaces.includes(name)
-  })
-})
 
 /** Lists the datacenters in which a file's keyspaces have replicas. */
 export function listSchemaDatacenters(parsed: ParsedCql): readonly string[] {
@@ -132,29 +96,25 @@ export function gatherKeyspaces(
   files: readonly ParsedCql[],
   cluster: Cluster | undefined,
   version: CassandraVersion,
+  contents = gatherKeyspaceContents(sortSchemasByExecutionOrder(files), new Map()),
 ): readonly Keyspace[] {
   const drafts = new Map<string, KeyspaceDraft>()
   const settings = getKeyspaceRelatedSettings(cluster)
   const scripts = sortSchemasByExecutionOrder(files)
   for (const parsed of scripts) {
-    let currentKeyspace: string | undefined
     for (const statement of listEffectiveStatements(parsed)) {
-      if (statement.kind === 'use') currentKeyspace = statement.name?.text
-      else if (statement.kind === 'create-keyspace' || statement.kind === 'alter-keyspace')
+      if (statement.kind === 'create-keyspace' || statement.kind === 'alter-keyspace')
         applyKeyspaceStatement(drafts, statement, {
           version,
           defaultRf: settings.defaultRf,
           isRecord: parsed.isSchemaDump,
         })
       else if (statement.kind === 'drop-keyspace') dropKeyspace(drafts, statement, version)
-      else applyTableStatement(drafts, statement, currentKeyspace)
-      const use = findGatedFeatureUse(statement)
-      if (use) drafts.get(use.keyspace ?? currentKeyspace ?? '')?.features.push(use)
     }
   }
   return [...drafts.values()]
     .filter(draft => draft.exists)
-    .map(draft => buildKeyspace(draft, { cluster, version, scripts }))
+    .map(draft => buildKeyspace(draft, contents.get(draft.name.text) ?? noContents, { cluster, version, scripts }))
 }
 
 interface ExecutionContext {
@@ -248,46 +208,9 @@ function dropKeyspace(
   }
 }
 
-function applyTableStatement(
-  drafts: Map<string, KeyspaceDraft>,
-  statement: CqlStatement,
-  currentKeyspace: string | undefined,
-): void {
-  if (!isTableStatement(statement)) return
-  const draft = drafts.get(statement.keyspace?.text ?? currentKeyspace ?? '')
-  if (!draft || !statement.name) return
-  const key = statement.name.text
-  if (statement.kind === 'drop-table' || statement.kind === 'drop-view') {
-    draft.tables.delete(key)
-    return
-  }
-  const isCreate = statement.kind === 'create-table' || statement.kind === 'create-view'
-  let tableDraft = draft.tables.get(key)
-  if (isCreate && tableDraft && statement.conditional) return
-  if (!tableDraft) {
-    tableDraft = { name: located(key, statement.name.span), statements: [], options: new Map() }
-    draft.tables.set(key, tableDraft)
-  }
-  tableDraft.statements.push(statement)
-  for (const property of statement.properties) {
-    if (!property.value) continue
-    const text = property.value.kind === 'constant' ? property.value.text : getSpanText(property.value.span)
-    tableDraft.options.set(property.name.value, located(text, property.value.span))
-  }
-}
-
-function buildTable({ name, statements, options }: TableDraft): Table {
-  return { name, gcGraceSeconds: parseGcGrace(options.get('gc_grace_seconds')), options, statements }
-}
-
-function parseGcGrace(option: Located<string> | undefined): Fact<number> {
-  if (!option) return known(defaultGcGraceSeconds)
-  if (!/^\d+$/.test(option.value)) return unknown('gc_grace_seconds is not a number', option.span)
-  return known(Number(option.value), option.span)
-}
-
 function buildKeyspace(
   draft: KeyspaceDraft,
+  contents: KeyspaceContents,
   { cluster, version, scripts }: Pick<Keyspace, 'cluster' | 'version' | 'scripts'>,
 ): Keyspace {
   const replication = draft.replication ?? { kind: 'unrecognised', className: '', span: draft.statement }
@@ -298,10 +221,9 @@ function buildKeyspace(
     statement: draft.statement,
     replication: resolveCompetingDefinitions(replication, draft.statements, draft.statement, cluster),
     durableWrites: draft.durableWrites,
-    tables: [...draft.tables.values()].map(buildTable),
+    ...contents,
     scripts,
     isSystem: findSystemKeyspace(draft.name.text, version.series) !== undefined,
-    features: draft.features,
     statements: draft.statements,
     refusedDrops: draft.rejectedDrops,
     cluster,

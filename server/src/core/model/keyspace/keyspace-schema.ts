@@ -1,33 +1,30 @@
 /** The tables, views and indexes that a keyspace has after all scripts have run, and those of a single script. */
+
 import { memoize } from '../../cache/memoize.ts'
 import { addToGroup } from '../../collections/group-by.ts'
 import { isInternalKeyspace } from '../../syntax/cql/schema-dump.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
+import type { ReplayError } from '../../validation/cql/schema/replay-schema.ts'
 import { type ReplayedSchema, replaySchema } from '../../validation/cql/schema/replay-schema.ts'
-import type { Keyspace } from '../cluster/cluster.ts'
-import { isNumberedScript } from './schema-scripts.ts'
-import { listScriptedOperations, type ScriptedOperation } from './scripted-operations.ts'
+import type { KeyspaceContents } from '../cluster/cluster.ts'
+import { getKeyspaceText, listScriptedOperations, type ScriptedOperation } from './scripted-operations.ts'
 
 /** The key is undefined for statements that run in whichever keyspace the client has chosen. */
 const groupOperationsByKeyspace = memoize((script: ParsedCql) => {
   const groups = new Map<string | undefined, ScriptedOperation[]>()
   for (const operation of listScriptedOperations(script)) {
-    const keyspace = operation.objectKind === 'keyspace' ? operation.name.value : operation.keyspace
+    const keyspace = getKeyspaceText(operation)
     if (!isInternalKeyspace(keyspace ?? '')) addToGroup(groups, keyspace, operation)
   }
   return groups
 })
 
-export const getKeyspaceSchema: (keyspace: Keyspace) => ReplayedSchema = memoize(({ name, scripts }) =>
-  replaySchema(
-    scripts
-      .flatMap(script => groupOperationsByKeyspace(script).get(name) ?? [])
-      .filter(({ role }) => role === 'forward'),
-  ),
-)
+export const getKeyspaceSchema = ({ operations }: KeyspaceContents): ReplayedSchema => replayOperations(operations)
+
+const replayOperations = memoize((operations: KeyspaceContents['operations']) => replaySchema(operations))
 
 /** Replays a script on its own, once for each keyspace in it. */
-export const listScriptSchemas: (script: ParsedCql) => readonly ReplayedSchema[] = memoize(script => {
+const listScriptSchemas: (script: ParsedCql) => readonly ReplayedSchema[] = memoize(script => {
   const groups = groupOperationsByKeyspace(script)
   const unqualified = groups.get(undefined) ?? []
   const qualified = [...groups].flatMap(([keyspace, operations]) => (keyspace === undefined ? [] : [operations]))
@@ -38,12 +35,13 @@ export const listScriptSchemas: (script: ParsedCql) => readonly ReplayedSchema[]
   )
 })
 
-/**
- * Returns the schema of a script that names no keyspace. A numbered migration has none, because a later one may change
- * what it creates.
- */
+/** Lists the errors that a script has on its own. */
+export const listScriptErrors = (script: ParsedCql): readonly ReplayError[] =>
+  listScriptSchemas(script).flatMap(({ errors }) => errors)
+
+/** Returns the schema of a script that names no keyspace. */
 export function findUnqualifiedSchema(script: ParsedCql): ReplayedSchema | undefined {
   const groups = groupOperationsByKeyspace(script)
   const isStandalone = groups.size === 1 && groups.get(undefined)?.every(({ role }) => role === 'forward')
-  return isStandalone && !isNumberedScript(script.file.path) ? listScriptSchemas(script)[0] : undefined
+  return isStandalone ? listScriptSchemas(script)[0] : undefined
 }

@@ -186,6 +186,7 @@ function explainExclusion(
       0,
     )
   const names = new Set(listCreatedKeyspaces(schema).map(({ text }) => text))
+  if (names.size === 0) return undefined
   const nearer = schemas.find(
     other =>
       other !== schema &&

@@ -1,6 +1,7 @@
 /** Tells from the name of a CQL script how it is run: as a migration, as a rollback, or only on request. */
 
 import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
+import { findMigrationName } from './migration-name.ts'
 
 /**
  * - `forward`: the script is part of the sequence that produces the schema.
@@ -18,22 +19,29 @@ const generalWords: ReadonlySet<string> = new Set(
   'all and create data database db everything keyspace keyspaces schema table tables up'.split(' '),
 )
 
+/** Among the migrations of a tool, only these words make a cleanup script. */
+const wholeSchemaWords: ReadonlySet<string> = new Set(
+  'all database db destroy everything keyspace keyspaces schema teardown'.split(' '),
+)
+
 const flywayUndoPattern = /^U\d[\d._]{0,40}?__/
-const flywayPattern = /^V\d[\d._]{0,40}?__/
 const numberPattern = /^v?\d[\d._-]{0,40}/i
 
 export function classifySchemaScript(path: string): SchemaScriptRole {
   const name = baseName(path)
   if (flywayUndoPattern.test(name) || rollbackWords.has(baseName(dirName(path)))) return 'rollback'
+  const migration = findMigrationName(path)
+  // A tool runs these whatever they are called, as in `V7__undo_rename.cql` and `008_cleanup.up.cql`.
+  if (migration?.tool && !name.includes('.down.')) return 'forward'
   const words = name.replace(numberPattern, '').toLowerCase().split(/[._-]/).slice(0, -1)
-  const isNumbered = isNumberedScript(path)
-  // In `004_scale_down_rf.cql` and `V7__undo_rename.cql`, the word describes a change like any other.
-  const outerWords = flywayPattern.test(name) ? [] : [words[0] ?? '', words.at(-1) ?? '']
-  if ((isNumbered ? outerWords : words).some(word => rollbackWords.has(word))) return 'rollback'
-  if (!words.some(word => cleanupWords.has(word)) || flywayPattern.test(name)) return 'forward'
+  // In `004_scale_down_rf.cql`, the word describes a change like any other.
+  if ((migration ? [words[0] ?? '', words.at(-1) ?? ''] : words).some(word => rollbackWords.has(word)))
+    return 'rollback'
+  if (!words.some(word => cleanupWords.has(word))) return 'forward'
   // `003_drop_legacy_orders.cql` is a migration, and `99_drop_all.cql` is not.
   const namesObject = words.some(word => !cleanupWords.has(word) && !generalWords.has(word))
-  return isNumbered && namesObject ? 'forward' : 'cleanup'
+  const isStep = isTrackedMigration(path) && !words.some(word => wholeSchemaWords.has(word))
+  return (migration && namesObject) || isStep ? 'forward' : 'cleanup'
 }
 
 /** Checks whether the name of a script, or of the shell script that contains it, says that it removes a schema. */
@@ -45,19 +53,30 @@ export function hasResetName(path: string): boolean {
 
 /** A numbered script runs once, in the order of its number. */
 export function isNumberedScript(path: string): boolean {
-  return numberPattern.test(baseName(path))
+  return findMigrationName(path) !== undefined
 }
 
 /** Checks whether the path suggests a migration tool, which records each script that it has run. */
 export function isTrackedMigration(path: string): boolean {
-  const name = baseName(path)
-  return isNumberedScript(path) && (flywayPattern.test(name) || name.includes('.up.') || /migrat/i.test(path))
+  const name = findMigrationName(path)
+  return name !== undefined && (name.tool !== undefined || /\.up\.|migrat|versioned\//i.test(path))
 }
 
-/** dbmate, goose and sql-migrate keep the rollback in the same file, below this comment. */
-const rollbackSectionPattern = /^--[ \t]*(?:migrate:down|\+goose down|\+migrate down)\b/im
+/** dbmate, goose, sql-migrate and Pillar keep the rollback in the same file, below this comment. */
+const rollbackSectionPattern = /^--[ \t]*(?:(?:migrate:down|\+goose down|\+migrate down)\b|down:[ \t\r]*$)/im
 
 /** Returns the offset at which the rollback section of a script starts, or the length of the text if it has none. */
 export function findRollbackSection({ text }: SourceFile): number {
   return rollbackSectionPattern.exec(text)?.index ?? text.length
+}
+
+/** The folders that hold the parts of a service, as opposed to those that name it. */
+const partFolderPattern =
+  /^(?:src|internal|pkg|lib|app|resources|db|databases?|schemas?|migrations?|migrate|cql|cassandra|sql|scripts)$/i
+
+/** Returns `services/cart` for `services/cart/db/migrations/1_init.cql`. */
+export function getScriptServiceFolder(path: string): string {
+  const folders = dirName(path).split('/')
+  const end = folders.findIndex(name => partFolderPattern.test(name))
+  return folders.slice(0, end < 0 ? undefined : end).join('/')
 }

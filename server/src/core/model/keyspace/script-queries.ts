@@ -1,4 +1,5 @@
 /** Checks all queries of a CQL script, each against the schema at its position. */
+
 import { LruCache } from '../../cache/lru-cache.ts'
 import { memoize } from '../../cache/memoize.ts'
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
@@ -13,7 +14,7 @@ import type { TableLookup } from '../../validation/cql/query/query-table.ts'
 import { findQueryRejection, type QueryRejection } from '../../validation/cql/query/validate-query.ts'
 import type { FileSubject } from '../file-subject.ts'
 import { classifySchemaScript, findRollbackSection } from './schema-scripts.ts'
-import { indexTableCatalog, type TableCatalog } from './table-catalog.ts'
+import { indexTableCatalog, saysSomethingAboutTables, type TableCatalog } from './table-catalog.ts'
 import { createTableLookup } from './table-lookup.ts'
 
 export interface RejectedQuery extends QueryRejection {
@@ -60,7 +61,7 @@ function checkQueries(script: ParsedCql, version: CassandraVersion, tables: Tabl
   const { file } = script
   // It is not known after which migration a rollback runs.
   const forwardEnd = classifySchemaScript(file.path) === 'rollback' ? 0 : findRollbackSection(file)
-  const definesTables = tables.files.includes(script)
+  const definesTables = saysSomethingAboutTables(script)
   const getLookup = memoize(({ keyspace, offset }: ScriptSession) =>
     createTableLookup(tables, { keyspace, path: file.path, offset: definesTables ? offset : 0 }),
   )

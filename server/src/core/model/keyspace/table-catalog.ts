@@ -7,27 +7,44 @@ import { getSpanText } from '../../source/span.ts'
 import { parseIndexDefinition } from '../../syntax/cql/definitions.ts'
 import { stripCqlCommentsAndStrings } from '../../syntax/cql/detection.ts'
 import { listQueryRanges } from '../../syntax/cql/query-ranges.ts'
+import { hasSchemaCandidateExtension, isNumberedSql, mentionsCqlSchema } from '../../syntax/cql/schema-candidates.ts'
+import { hasCqlExtension } from '../../syntax/cql/script-mentions.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import { listProgramTables, summarizeColumnList } from './program-tables.ts'
-import { listScriptedOperations, type ScriptedOperation } from './scripted-operations.ts'
+import { isNumberedScript } from './schema-scripts.ts'
+import type { SelectedKeyspaces } from './scripted-operations.ts'
+import { listPlacedOperations, listScriptedOperations, type ScriptedOperation } from './scripted-operations.ts'
 
 export interface TableCatalog {
-  /** The files that say something about tables. Catalogs with the same files are equal. */
+  /** The files that say something about tables, and all numbered ones. */
   readonly files: readonly ParsedFile[]
+  readonly selected: SelectedKeyspaces
+  /** The other files of the workspace are unknown, as with `--isolated`. */
+  readonly isPartial?: boolean
 }
 
 /** This is cheap, because the tables are replayed only when a query asks for them. */
-export function createTableCatalog(files: readonly ParsedFile[]): TableCatalog {
-  return { files: files.filter(saysSomethingAboutTables) }
+export function createTableCatalog(
+  files: readonly ParsedFile[],
+  selected: SelectedKeyspaces = new Map(),
+): TableCatalog {
+  return { files: files.filter(belongsInCatalog), selected }
 }
 
 /** Returns the catalog with an edited version of a file, which is the same one if the file has only queries. */
 export function replaceCatalogFile(catalog: TableCatalog, edited: ParsedFile): TableCatalog {
   const others = catalog.files.filter(({ file }) => file.path !== edited.file.path)
-  return others.length === catalog.files.length && !saysSomethingAboutTables(edited)
+  return others.length === catalog.files.length && !belongsInCatalog(edited)
     ? catalog
-    : createTableCatalog([...others, edited])
+    : { ...catalog, files: [...others, edited].filter(belongsInCatalog) }
+}
+
+/** A migration fills its place in the history even if it changes no table, or is a program. */
+function belongsInCatalog(parsed: ParsedFile): boolean {
+  const { path } = parsed.file
+  const isScript = parsed.kind === 'cql' || hasCqlExtension(path) || hasSchemaCandidateExtension(path)
+  return (isScript && isNumberedScript(path)) || saysSomethingAboutTables(parsed)
 }
 
 const changesDefaultIndex = memoize((parsed: ParsedFile): boolean => {
@@ -36,7 +53,7 @@ const changesDefaultIndex = memoize((parsed: ParsedFile): boolean => {
   return value !== undefined && !getSpanText(value.span).includes('legacy_local_table')
 })
 
-function saysSomethingAboutTables(parsed: ParsedFile): boolean {
+export function saysSomethingAboutTables(parsed: ParsedFile): boolean {
   if (parsed.kind === 'cassandra-yaml') return changesDefaultIndex(parsed)
   if (parsed.kind === 'cql' && listScriptedOperations(parsed).some(({ verb }) => verb !== 'truncate')) return true
   return listUnreplayedNames(parsed).length > 0 || listProgramTables(parsed.file).length > 0
@@ -73,7 +90,10 @@ function listRedefinedNames(
 
 /** Lists the tables, types and functions that a file changes with statements that are not replayed. */
 const listUnreplayedNames = memoize((parsed: ParsedFile): readonly string[] => {
-  if (parsed.kind === 'unrecognised' || parsed.kind === 'image-script') return listChangedNames(parsed.file.text)
+  const { path, text } = parsed.file
+  // The migrations of an SQL database often have the same table names.
+  if (parsed.kind === 'unrecognised' && isNumberedSql(path) && !mentionsCqlSchema(path, text)) return []
+  if (parsed.kind === 'unrecognised' || parsed.kind === 'image-script') return listChangedNames(text)
   if (parsed.kind !== 'cql') return []
   const replayed = new Set(
     listScriptedOperations(parsed)
@@ -84,8 +104,8 @@ const listUnreplayedNames = memoize((parsed: ParsedFile): readonly string[] => {
   if (listChangedNames(file.text).length === 0) return []
   return [...statements.map(({ span }) => span), ...listQueryRanges(parsed)].flatMap(({ start, end }) => {
     // A statement without its `;` includes the next one.
-    const text = file.text.slice(replayed.has(start) ? start + 'CREATE CUSTOM'.length : start, end)
-    return listChangedNames(text).length > 0 ? listChangedNames(stripCqlCommentsAndStrings(text)) : []
+    const own = file.text.slice(replayed.has(start) ? start + 'CREATE CUSTOM'.length : start, end)
+    return listChangedNames(own).length > 0 ? listChangedNames(stripCqlCommentsAndStrings(own)) : []
   })
 })
 
@@ -100,12 +120,16 @@ interface CatalogIndex {
   readonly hasOtherDefaultIndex: boolean
   /** In lowercase. */
   readonly unreplayedNames: ReadonlySet<string>
+  /** The names near a CREATE TABLE of a program, in lowercase. */
+  readonly programNames: ReadonlySet<string>
 }
 
-export const indexTableCatalog = memoize(({ files }: TableCatalog): CatalogIndex => {
+export const indexTableCatalog = memoize(({ files, selected }: TableCatalog): CatalogIndex => {
   const operationsByTable = new Map<string, ScriptedOperation[]>()
   const sharedOperations: ScriptedOperation[] = []
-  for (const operation of files.flatMap(parsed => (parsed.kind === 'cql' ? listScriptedOperations(parsed) : []))) {
+  for (const operation of files.flatMap(parsed =>
+    parsed.kind === 'cql' ? listPlacedOperations(parsed, selected) : [],
+  )) {
     const { verb, objectKind, name, role } = operation
     if (role !== 'forward' || verb === 'truncate') continue
     if (objectKind === 'table' || objectKind === 'view') addToGroup(operationsByTable, name.value, operation)
@@ -122,6 +146,9 @@ export const indexTableCatalog = memoize(({ files }: TableCatalog): CatalogIndex
     operationsByTable,
     sharedOperations,
     hasTemplatedChange,
+    programNames: new Set(
+      files.flatMap(({ file }) => listProgramTables(file).flatMap(({ text }) => listLeadingNames(text))),
+    ),
     hasOtherDefaultIndex: files.some(changesDefaultIndex),
     unreplayedNames: new Set(
       files.flatMap(parsed => [...listUnreplayedNames(parsed), ...listRedefinedNames(parsed, operationsByTable)]),

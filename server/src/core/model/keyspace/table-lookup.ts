@@ -2,19 +2,21 @@
  * Finds the table of a query. A query in a migration sees the schema up to its own position, and any other query sees
  * the final one. A table is fully known only if every script that creates it leads to the same definition.
  */
+
 import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
-import { containsPlaceholder } from '../../source/placeholder.ts'
-import { dirName } from '../../source/source-file.ts'
-import { compareNaturally } from '../../strings/compare-strings.ts'
+import { dirName, isInFolder } from '../../source/source-file.ts'
 import { parseViewDefinition } from '../../syntax/cql/definitions.ts'
 import type { CqlTableName } from '../../syntax/cql/query-tree.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { buildQueryTable, serializeQueryTable } from '../../validation/cql/query/build-query-table.ts'
 import type { QueryTable, TableLookup } from '../../validation/cql/query/query-table.ts'
 import { countCommonFolders } from '../cluster/node-layout.ts'
-import { isNumberedScript } from './schema-scripts.ts'
+import { compareScriptPaths, getSequence } from './migration-name.ts'
+import { findHistory } from './replay-history.ts'
+import { getScriptServiceFolder, isNumberedScript } from './schema-scripts.ts'
 import type { ScriptedOperation } from './scripted-operations.ts'
+import { findSelectedKeyspace, getOperationKeyspace, mayBeIn, removesSomething } from './scripted-operations.ts'
 import { indexTableCatalog, type TableCatalog } from './table-catalog.ts'
 
 export interface QueryPosition {
@@ -23,6 +25,8 @@ export interface QueryPosition {
   /** For a query in a CQL script, the script's path and the end of the schema statement before the query. */
   readonly path?: string
   readonly offset?: number
+  /** For a query in source code, the path of its file. */
+  readonly codePath?: string
 }
 
 export interface ResolvedTable {
@@ -58,12 +62,14 @@ export function getQueryKeyspace({ keyspace }: CqlTableName, position: QueryPosi
 const getResolvedTables = memoize((_: TableCatalog) => new Map<string, ResolvedTable>())
 
 export function resolveTable(catalog: TableCatalog, table: CqlTableName, position: QueryPosition): ResolvedTable {
-  return resolveNamedTable(catalog, table.name.text, { ...position, keyspace: getQueryKeyspace(table, position) })
+  const selected = table.keyspace ? undefined : findSelectedKeyspace(catalog.selected, position.path ?? '')
+  const keyspace = getQueryKeyspace(table, position) ?? selected
+  return resolveNamedTable(catalog, table.name.text, { ...position, keyspace })
 }
 
 export function resolveNamedTable(catalog: TableCatalog, name: string, position: QueryPosition): ResolvedTable {
   if (!indexTableCatalog(catalog).operationsByTable.has(name)) return unknownTable
-  const key = `${position.keyspace}\n${name}\n${position.path}\n${position.offset}`
+  const key = `${position.keyspace}\n${name}\n${position.path}\n${position.offset}\n${position.codePath}`
   const cache = getResolvedTables(catalog)
   if (!cache.has(key)) cache.set(key, replayTable(catalog, name, position))
   return cache.get(key)!
@@ -77,23 +83,8 @@ const maxDefinitions = 30
 
 const getPath = ({ script }: ScriptedOperation) => script.file.path
 
-/** Only the numbered scripts of one folder have a known order. Any other script is a sequence of its own. */
-const getSequence = (path: string) => (isNumberedScript(path) ? `${dirName(path)}/` : path)
-
-/** Returns the keyspace of an operation, unless the client or a template chooses it. */
-export const getOperationKeyspace = memoize(({ objectKind, name, keyspace }: ScriptedOperation) => {
-  const text = objectKind === 'keyspace' ? name.value : keyspace
-  return text === undefined || containsPlaceholder(text) ? undefined : text
-})
-
-const mayBeIn = (operation: ScriptedOperation, keyspace: string | undefined) =>
-  keyspace === undefined || (getOperationKeyspace(operation) ?? keyspace) === keyspace
-
 const isCreation = ({ verb, objectKind }: ScriptedOperation) =>
   verb === 'create' && (objectKind === 'table' || objectKind === 'view')
-
-const removesSomething = ({ verb, droppedColumns, renamedColumns }: ScriptedOperation) =>
-  verb === 'drop' || droppedColumns.length > 0 || renamedColumns.length > 0
 
 const hasHiddenChanges = memoize(
   (script: ParsedCql) =>
@@ -111,29 +102,63 @@ function replayTable(catalog: TableCatalog, name: string, position: QueryPositio
   const bases = creations.flatMap(creation => parseViewDefinition(creation)?.baseTable.text ?? [])
   const names = [...new Set([name, ...bases])]
   const operations = [...names.flatMap(table => operationsByTable.get(table) ?? []), ...sharedOperations].sort(
-    (a, b) => compareNaturally(getPath(a), getPath(b)) || a.span.start - b.span.start,
+    (a, b) => compareScriptPaths(getPath(a), getPath(b)) || a.span.start - b.span.start,
   )
   const origins = [
     ...groupBy(creations, creation => `${getSequence(getPath(creation))}\n${getOperationKeyspace(creation)}`).values(),
   ].map(([first]) => first!)
   if (origins.length > maxDefinitions) return unknownTable
   const local = origins.filter(origin => getSequence(getPath(origin)) === getSequence(position.path ?? ''))
-  const results = (local.length > 0 ? local : origins).map(origin => {
+  const results = (local.length > 0 ? local : selectOwnService(origins, position)).map(origin => {
     const keyspace = getOperationKeyspace(origin) ?? position.keyspace
     const related = operations.filter(
       operation => mayBeIn(operation, keyspace) && followsOrigin(operation, origin, origins),
     )
     const { history, isOrderKnown } = orderHistory(related, origin, position)
-    const built = buildQueryTable(history, { name, keyspace }, indexTableCatalog(catalog))
+    const drop = findFinalDrop(history, origin, catalog)
+    const built = buildQueryTable(
+      drop ? history.slice(0, history.indexOf(drop)) : history,
+      { name, keyspace },
+      indexTableCatalog(catalog),
+    )
     return {
-      table: built?.table,
+      table: built && drop ? { ...built.table, droppedAt: drop.name.span } : built?.table,
       isCertain: built?.isCertain && isOrderKnown && !history.some(({ script }) => hasHiddenChanges(script)),
     }
   })
-  const definitions = results.flatMap(({ table }) => table ?? [])
-  if (hasTemplatedChange || !results.every(({ isCertain }) => isCertain)) return { definitions, variants: [] }
-  if (definitions.length === 1) return { definitions, variants: definitions }
-  return { definitions, variants: [...groupBy(definitions, serializeQueryTable).values()].map(([first]) => first!) }
+  const tables = results.flatMap(({ table }) => table ?? [])
+  const definitions = tables.filter(({ droppedAt }) => !droppedAt)
+  const isPartlyDropped = definitions.length > 0 && definitions.length < tables.length
+  if (hasTemplatedChange || isPartlyDropped || !results.every(({ isCertain }) => isCertain))
+    return { definitions, variants: [] }
+  if (tables.length === 1) return { definitions, variants: tables }
+  return { definitions, variants: [...groupBy(tables, serializeQueryTable).values()].map(([first]) => first!) }
+}
+
+/** If the migrations of several services create a table of one name, a program means that of its own service. */
+function selectOwnService(
+  origins: readonly ScriptedOperation[],
+  { codePath }: QueryPosition,
+): readonly ScriptedOperation[] {
+  if (codePath === undefined || !origins.every(origin => isNumberedScript(getPath(origin)))) return origins
+  const own = origins.filter(origin => isInFolder(codePath, getScriptServiceFolder(getPath(origin))))
+  return own.length > 0 ? own : origins
+}
+
+/** Finds the statement with which a history drops the table that it created, unless something creates it again. */
+function findFinalDrop(
+  history: readonly ScriptedOperation[],
+  origin: ScriptedOperation,
+  catalog: TableCatalog,
+): ScriptedOperation | undefined {
+  const name = origin.name.value
+  const last = history.findLast(
+    ({ objectKind, name: other }) => objectKind === origin.objectKind && other.value === name,
+  )
+  if (last?.verb !== 'drop' || getSequence(getPath(last)) !== getSequence(getPath(origin))) return undefined
+  const replayed = findHistory(catalog, getPath(last))
+  const isKnown = replayed?.knows(last, name) && replayed.trusted.size === replayed.scripts.length
+  return isKnown && !indexTableCatalog(catalog).programNames.has(name.toLowerCase()) ? last : undefined
 }
 
 /** If several scripts create a table, another script continues those that are closest to it. */
@@ -160,7 +185,7 @@ function orderHistory(
   const [first, last] = [getSequence(getPath(origin)), getSequence(path)]
   const groups = groupBy(operations, operation => getSequence(getPath(operation)))
   const earlier = (groups.get(last) ?? []).filter(operation =>
-    getPath(operation) === path ? operation.span.start < offset : compareNaturally(getPath(operation), path) < 0,
+    getPath(operation) === path ? operation.span.start < offset : compareScriptPaths(getPath(operation), path) < 0,
   )
   const others = [...groups]
     .flatMap(([sequence, group]) => (sequence === first || sequence === last ? [] : group))

@@ -8,7 +8,6 @@ import { groupBy } from '../../collections/group-by.ts'
 import { sumBy } from '../../collections/lists.ts'
 import type { Located } from '../../source/span.ts'
 import { parseViewDefinition } from '../../syntax/cql/definitions.ts'
-import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { listKeyColumns } from '../../validation/cql/schema/schema-state.ts'
 import type { Keyspace } from '../cluster/cluster.ts'
 import { getKeyspaceSchema } from './keyspace-schema.ts'
@@ -22,7 +21,11 @@ export interface KeyspaceViews extends ViewFanOut {
  * partition key of its table, because each replica is then its own partner.
  */
 export const findKeyspaceViews: (keyspace: Keyspace) => KeyspaceViews | undefined = memoize(keyspace => {
-  if (isCertainlyBefore(keyspace.version, '4.0') || !keyspace.scripts.some(createsView)) return undefined
+  if (
+    isCertainlyBefore(keyspace.version, '4.0') ||
+    !keyspace.operations.some(({ objectKind }) => objectKind === 'view')
+  )
+    return undefined
   const { tables } = getKeyspaceSchema(keyspace)
   const views = [...tables.values()].flatMap(({ isView, baseTable, creation }) => {
     if (!isView) return []
@@ -38,5 +41,3 @@ export const findKeyspaceViews: (keyspace: Keyspace) => KeyspaceViews | undefine
     Math.max(...byTable.map(group => sumBy(group, view => view[field])))
   return { names: views.map(({ name }) => name), perInsert: count('perInsert'), perUpdate: count('perUpdate') }
 })
-
-const createsView = memoize(({ statements }: ParsedCql) => statements.some(({ kind }) => kind === 'create-view'))

@@ -1,4 +1,5 @@
 /** Converts the keyspaces of saved output into keyspaces of the model. */
+
 import { findSystemKeyspace, replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
 import { absent, type Fact, known, unknown } from '../../source/fact.ts'
 import type { Located } from '../../source/span.ts'
@@ -6,7 +7,9 @@ import { isInternalKeyspace } from '../../syntax/cql/schema-dump.ts'
 import type { KeyspaceRecord } from '../../syntax/saved-output/saved-output.ts'
 import type { CqlReplication, CqlReplicationFactor } from '../../validation/cql/replication.ts'
 import type { Cluster, Keyspace } from '../cluster/cluster.ts'
-import { gatherKeyspaces } from '../keyspace/gather-keyspaces.ts'
+import { gatherKeyspaces, sortSchemasByExecutionOrder } from '../keyspace/gather-keyspaces.ts'
+import { gatherKeyspaceContents, noContents } from '../keyspace/keyspace-contents.ts'
+import type { SelectedKeyspaces } from '../keyspace/scripted-operations.ts'
 import { toKeyspaceName } from '../names.ts'
 
 /** Lists the observed keyspaces whose replication an operator controls. */
@@ -18,8 +21,10 @@ export function listStandaloneKeyspaces(
   schemas: Cluster['schemas'],
   records: readonly KeyspaceRecord[],
   version: Cluster['version'],
+  selected: SelectedKeyspaces,
 ): readonly Keyspace[] {
-  const declared = gatherKeyspaces(schemas, undefined, version)
+  const contents = gatherKeyspaceContents(sortSchemasByExecutionOrder(schemas), selected)
+  const declared = gatherKeyspaces(schemas, undefined, version, contents)
   const others = records.filter(({ name }) => !declared.some(keyspace => keyspace.name === name.value))
   return [...declared, ...toKeyspaces(others, undefined, version)]
 }
@@ -41,11 +46,10 @@ function toKeyspaces(
         record.durableWrites === undefined
           ? unknown('the saved output does not show it')
           : known(record.durableWrites, record.span),
-      tables: [],
+      ...noContents,
       scripts: [],
       isSystem: findSystemKeyspace(record.name.value, version.series) !== undefined,
       isObserved: true,
-      features: [],
       statements: [],
       refusedDrops: [],
       cluster,

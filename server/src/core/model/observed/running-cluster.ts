@@ -33,7 +33,8 @@ export const getRunningCluster: (cluster: Cluster) => Cluster = memoize(cluster 
   const observedByName = new Map(listObservedKeyspaces(running).map(keyspace => [keyspace.name, keyspace]))
   for (const keyspace of cluster.keyspaces) {
     const observedKeyspace = observedByName.get(keyspace.name)
-    if (observedKeyspace) keyspaces.push({ ...observedKeyspace, tables: keyspace.tables })
+    if (observedKeyspace)
+      keyspaces.push({ ...observedKeyspace, tables: keyspace.tables, operations: keyspace.operations })
     else if (!observed.hasAllKeyspaces) keyspaces.push({ ...keyspace, cluster: running })
   }
   return running

@@ -1,8 +1,11 @@
 /** Reports a new DROP or TRUNCATE statement that deletes existing data. */
+
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import { describeSchemaObject } from '../../changes/schema/list-schema-changes.ts'
 import type { SchemaChange } from '../../changes/schema/schema-change.ts'
+import { groupBy } from '../../collections/group-by.ts'
 import { joinParagraphs, msg, numberedList } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
 import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -19,8 +22,8 @@ export default defineRule({
   description: joinParagraphs(
     'Reports a new statement that truncates a table, or drops a keyspace, table, materialized view or column. The ' +
       'rule ignores rollback scripts, and objects that are new in your change.',
-    'The finding is normally an error. It is a warning if the statement drops a view, the file is a cleanup script, ' +
-      'or the cluster is one development node.',
+    'The finding is normally an error. It is a warning for a DELETE in a migration, or if the statement drops a ' +
+      'view, the file is a cleanup script, or the cluster is one development node.',
   ),
   rationale:
     'DROP and TRUNCATE delete the data on all replicas in all datacenters, and no statement undoes them. With ' +
@@ -68,11 +71,17 @@ CREATE TABLE shop.carts (id uuid PRIMARY KEY, total decimal);
 })
 
 function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
-  for (const change of edit.schemaChanges) {
-    const loss = change.isNewObject ? undefined : describeLoss(change)
+  for (const changes of groupBy(edit.schemaChanges, ({ operation }) => operation).values()) {
+    const change = changes.find(({ action }) => action !== 'rejected') ?? changes[0]!
+    const columns = changes.flatMap(other => (other.action === 'column-dropped' ? other.column : []))
+    const loss = change.isNewObject ? undefined : describeLoss(change, columns)
     if (loss === undefined) continue
     const { objectKind, role } = change.operation
-    const isMinor = objectKind === 'view' || role === 'cleanup' || (edit.after && isDevelopmentCluster(edit.after))
+    const isMinor =
+      objectKind === 'view' ||
+      change.action === 'rows-deleted' ||
+      role === 'cleanup' ||
+      (edit.after && isDevelopmentCluster(edit.after))
     yield {
       ...locateSchemaChange(edit, change),
       effect: isMinor ? 'breaks-later' : 'loses-data',
@@ -87,7 +96,7 @@ function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
   }
 }
 
-function describeLoss(change: SchemaChange): string | undefined {
+function describeLoss(change: SchemaChange, columns: readonly string[]): string | undefined {
   const { objectKind } = change.operation
   if (objectKind === 'type' || objectKind === 'index') return undefined
   const object = describeSchemaObject(change, String)
@@ -96,14 +105,19 @@ function describeLoss(change: SchemaChange): string | undefined {
       return objectKind === 'view' ? `delete ${object}` : `delete ${object} and all its data on every node`
     case 'truncated':
       return `delete all rows of ${object} on every node`
+    case 'rows-deleted':
+      return `delete the matching data from ${object}`
     case 'column-dropped':
-      return `delete column ${change.column} of ${object} and its values in every row`
+      return columns.length > 1
+        ? `delete columns ${formatList(columns, 5)} of ${object} and their values in every row`
+        : `delete column ${change.column} of ${object} and its values in every row`
     default:
       return undefined
   }
 }
 
 function describeSnapshot({ after: cluster }: ClusterEdit, { action }: SchemaChange): string {
+  if (action === 'rows-deleted') return 'Cassandra takes no snapshot.'
   if (action === 'column-dropped')
     return 'Cassandra takes no snapshot, and adding the column again does not restore the values.'
   const settings = (cluster?.nodes ?? []).map(

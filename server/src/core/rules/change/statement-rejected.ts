@@ -1,5 +1,7 @@
 /** Reports a new CQL statement that conflicts with the schema that the cluster already has. */
+
 import type { ClusterEdit } from '../../changes/comparison.ts'
+import type { SchemaRejection } from '../../changes/schema/find-rejection.ts'
 import { describeSchemaObject } from '../../changes/schema/list-schema-changes.ts'
 import type { SchemaChange } from '../../changes/schema/schema-change.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
@@ -62,8 +64,8 @@ ALTER TABLE shop.orders ADD total_cents bigint;
 
 function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
   for (const change of edit.schemaChanges) {
-    if (change.action !== 'rejected' || change.isWithinScript) continue
-    const [reason, help] = describeRejection(change)
+    if (change.action !== 'rejected' || change.reason === 'reported' || change.isWithinScript) continue
+    const [reason, help] = describeRejection(change, change.reason)
     yield {
       ...locateSchemaChange(edit, change),
       effect: change.isCertain ? 'refuses' : 'breaks-later',
@@ -73,8 +75,11 @@ function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
   }
 }
 
-function describeRejection(change: Extract<SchemaChange, { action: 'rejected' }>): readonly [string, string] {
-  const { reason, subject, operation } = change
+function describeRejection(
+  change: Extract<SchemaChange, { action: 'rejected' }>,
+  reason: Exclude<SchemaRejection['reason'], 'reported'>,
+): readonly [string, string] {
+  const { subject, operation } = change
   const object = describeSchemaObject(change, String)
   const part = operation.objectKind === 'type' ? 'field' : 'column'
   switch (reason) {

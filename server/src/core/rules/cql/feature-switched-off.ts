@@ -1,12 +1,14 @@
 /** Reports a schema that uses a feature that is disabled on every node. */
 
-import { addToGroup } from '../../collections/group-by.ts'
+import { groupBy } from '../../collections/group-by.ts'
 import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
+import type { Cluster, KeyspaceContents } from '../../model/cluster/cluster.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting, getNodeSettingName } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
 import type { GatedFeature, GatedFeatureUse } from '../../validation/cql/gated-features.ts'
 import { defineRule, type Violation } from '../rule.ts'
 
@@ -98,15 +100,43 @@ CREATE MATERIALIZED VIEW shop.by_customer AS SELECT * FROM shop.orders
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 CREATE TABLE shop.orders (id uuid PRIMARY KEY, customer uuid);
 `,
-  *check(keyspace) {
-    const nodes = keyspace.cluster?.nodes ?? []
-    const byFeature = new Map<GatedFeature, GatedFeatureUse[]>()
-    for (const use of keyspace.features) addToGroup(byFeature, use.feature, use)
-    for (const [feature, uses] of byFeature)
-      if (nodes.length > 0 && nodes.every(node => isDisabled(node, feature)))
-        yield createViolation(nodes[0]!, feature, uses)
-  },
+  check: keyspace => reportUses(keyspace.features, keyspace.cluster),
+  checkCluster: cluster => listUnplacedContents(cluster).flatMap(({ features }) => reportUses(features, cluster)),
+  /** The finding of a keyspace is not new if a new script only adds to it. */
+  checkRevisions: ({ before: { parsed }, clusters }) =>
+    clusters.flatMap(({ before, after }) =>
+      listContents(after).flatMap(({ features }) => {
+        const old = new Set(
+          listContents(before).flatMap(contents => contents.features.map(({ span }) => span.file.path)),
+        )
+        const known = new Set(features.flatMap(({ feature, span }) => (old.has(span.file.path) ? feature : [])))
+        const added = features.filter(
+          ({ feature, span }) => known.has(feature) && !parsed.has(resolveOrigin(span).file.path),
+        )
+        return reportUses(added, after)
+      }),
+    ),
 })
+
+const listContents = (cluster: Cluster): readonly KeyspaceContents[] => [
+  ...cluster.keyspaces,
+  ...listUnplacedContents(cluster),
+]
+
+/** The settings hold for every keyspace. One that this cluster lacks may be in another cluster, though. */
+const listUnplacedContents = ({ unplacedContents = [], isOnlyCluster }: Cluster): readonly KeyspaceContents[] =>
+  unplacedContents.filter(
+    ({ operations }) => isOnlyCluster || operations.every(({ keyspace }) => keyspace === undefined),
+  )
+
+function reportUses(uses: readonly GatedFeatureUse[], cluster: Cluster | undefined): readonly Violation[] {
+  const nodes = cluster?.nodes ?? []
+  return [...groupBy(uses, ({ feature }) => feature)].flatMap(([feature, group]) =>
+    nodes.length > 0 && nodes.every(node => isDisabled(node, feature))
+      ? createViolation(nodes[0]!, feature, group)
+      : [],
+  )
+}
 
 function isDisabled(node: Node, feature: GatedFeature): boolean {
   return node.yaml?.root !== undefined && knownValue(getBooleanSetting(node, feature)) === false
@@ -125,7 +155,7 @@ function createViolation(node: Node, feature: GatedFeature, [first, ...rest]: re
     headline: problem,
     detail: rest.length > 0 ? `The same applies to ${pluralize(rest.length, 'more statement')}.` : undefined,
     help: `Set ${code(`${name}: true`)} on every node, ${advice}`,
-    related: rest.slice(0, 20).map(({ span }) => ({ span, message: 'another statement that needs this feature' })),
+    related: rest.slice(-20).map(({ span }) => ({ span, message: 'another statement that needs this feature' })),
     entities: [nodeSettingEntity(node, feature)],
   }
 }

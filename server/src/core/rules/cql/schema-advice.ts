@@ -1,8 +1,13 @@
-/** Runs a check on the final schema of a keyspace, and on that of a script that names no keyspace. */
+/** Runs a check on the final schema of a keyspace, and on that of a script or history whose keyspace is unknown. */
+
+import { memoizeWithKey } from '../../cache/memoize.ts'
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
+import { groupBy } from '../../collections/group-by.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { statementEntity } from '../../model/entity.ts'
 import { findUnqualifiedSchema, getKeyspaceSchema } from '../../model/keyspace/keyspace-schema.ts'
+import type { ReplayedHistory } from '../../model/keyspace/replay-history.ts'
+import { findHistory } from '../../model/keyspace/replay-history.ts'
 import type { SchemaState, ScriptOperation } from '../../validation/cql/schema/schema-state.ts'
 import type { Rule, Violation } from '../rule.ts'
 
@@ -21,13 +26,26 @@ export interface SchemaAdvice extends Omit<Violation, 'entities' | 'cause'> {
 export function createSchemaChecks(
   advise: (schema: SchemaState, context: SchemaContext) => Iterable<SchemaAdvice>,
 ): Required<Pick<Rule<'keyspace'>, 'check' | 'checkFile'>> {
+  const adviseOnHistory = memoizeWithKey(
+    ({ schemas }: ReplayedHistory, version: CassandraVersion) =>
+      groupBy(
+        schemas.flatMap(schema => [...advise(schema, { version, cluster: undefined })]),
+        ({ span }) => span.file,
+      ),
+    (history, version) => [history, version],
+  )
   return {
     *check(keyspace) {
       for (const advice of advise(getKeyspaceSchema(keyspace), keyspace))
         yield { ...toViolation(advice), relatedEntities: [keyspace, ...(advice.relatedEntities ?? [])] }
     },
-    checkFile({ parsed, version }) {
-      const schema = parsed.kind === 'cql' ? findUnqualifiedSchema(parsed) : undefined
+    checkFile({ parsed, version, tables, isInKeyspace }) {
+      if (parsed.kind !== 'cql' || isInKeyspace) return []
+      const history = tables && findHistory(tables, parsed.file.path)
+      // A later migration may change what this one creates.
+      if (history)
+        return tables.isPartial ? [] : (adviseOnHistory(history, version).get(parsed.file) ?? []).map(toViolation)
+      const schema = findUnqualifiedSchema(parsed)
       return schema ? [...advise(schema, { version, cluster: undefined })].map(toViolation) : []
     },
   }

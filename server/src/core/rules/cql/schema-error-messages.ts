@@ -1,17 +1,34 @@
 /** Messages for the errors with which Cassandra rejects a table, type, index or materialized view. */
 
+import { formatCqlIdentifier } from '../../catalog/cql-keywords.ts'
 import { cqlTypeByForeignName, type SchemaErrorKind } from '../../catalog/cql-schema-errors.ts'
 import { code } from '../../format/message-template.ts'
+import { statementEntity } from '../../model/entity.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
+import { baseName } from '../../source/source-file.ts'
+import type { ReplayError } from '../../validation/cql/schema/replay-schema.ts'
 import type { SchemaError } from '../../validation/cql/schema/schema-state.ts'
-import type { ViolationText } from '../rule.ts'
+import type { Violation } from '../rule.ts'
 
 /** The reason is plain text that follows "because". */
-type Describe = (name: string, other: string) => readonly [reason: string, help: string, detail?: string]
+type Describe = (
+  name: string,
+  other: string,
+  error: ReplayError,
+) => readonly [reason: string, help: string, detail?: string]
 
 const separateCounters = 'Keep counters in a table of their own'
 const removeFromKey = 'Use another type, or remove the column from the key'
 const dropViewFirst = 'If no query needs the view, drop it first'
 const queryTable = 'Write the data to a second table with the key that the query needs'
+const useNewName = 'Use a new name for the column'
+const oldValues = 'Old values of a dropped column stay on disk until compaction removes them.'
+const nameScript = ({ earlier, span }: ReplayError) =>
+  earlier && earlier.file !== span.file ? baseName(resolveOrigin(earlier).file.path) : 'an earlier statement'
+const getPart = ({ operation }: ReplayError) => (operation.objectKind === 'type' ? 'field' : 'column')
+const getOwner = ({ operation }: ReplayError) => (operation.objectKind === 'type' ? 'type' : 'table')
+const suggest = ({ replacement }: ReplayError, otherwise: string) =>
+  replacement === undefined ? otherwise : `Did you mean ${code(replacement)}?`
 const addRestriction: Describe = name => [
   `the WHERE clause does not restrict the view's key column ${name}`,
   `Add IS NOT NULL for ${name} to the WHERE clause`,
@@ -58,7 +75,10 @@ const descriptions: { readonly [K in SchemaErrorKind]: Describe } = {
     `field ${name} has a user-defined type that is not frozen`,
     `Declare the field as ${code(`frozen<${other}>`)}`,
   ],
-  'unknown-column': (name, other) => [`table ${other} has no column ${name}`, 'Correct the name'],
+  'unknown-column': (name, other, error) => [
+    `${getOwner(error)} ${other} has no ${getPart(error)} ${name}`,
+    suggest(error, 'Correct the name'),
+  ],
   'existing-column': (name, other) => [
     `table ${other} already has a column ${name}`,
     'Remove the statement, or choose another name',
@@ -151,9 +171,114 @@ const descriptions: { readonly [K in SchemaErrorKind]: Describe } = {
     `the view does not select its primary key column ${name}`,
     'Add the column to the SELECT list',
   ],
+  'view-as-table': (name, other) => [
+    `${name} is a materialized view`,
+    `Use ${code(`${other} MATERIALIZED VIEW`)}, or change its base table`,
+  ],
+  'table-as-view': (name, other) => [
+    `${name} is a table, not a materialized view`,
+    `Correct the name, or use ${code(`${other} TABLE`)}`,
+  ],
+  'view-truncated': name => [
+    `materialized view ${name} cannot be truncated`,
+    'Remove the statement, because a view follows its base table',
+  ],
+  'existing-object': (name, other, error) => [
+    `${other} ${name} already exists`,
+    'Choose another name, or change what exists',
+    `It is created by ${nameScript(error)}.`,
+  ],
+  'dropped-object': (name, other, error) => [
+    `${nameScript(error)} drops ${other} ${name}`,
+    'Correct the name, or remove the statement',
+  ],
+  'dropped-column': (name, other, error) => [
+    `${nameScript(error)} drops column ${name} of table ${other}`,
+    'Correct the name, or remove the statement',
+  ],
+  'renamed-column': (name, _, error) => [
+    `${nameScript(error)} renames ${getPart(error)} ${name} to ${error.replacement}`,
+    'Use the new name, or remove the statement',
+  ],
+  'existing-field': (name, other) => [
+    `type ${other} already has a field ${name}`,
+    'Remove the statement, or choose another name',
+  ],
+  'readded-type': (name, other, error) => [
+    `column ${name} was dropped as ${other}, and cannot return with this type`,
+    useNewName,
+    `It is dropped by ${nameScript(error)}. ${oldValues}`,
+  ],
+  'readded-kind': (name, other, error) => [
+    `column ${name} was a ${other} column when it was dropped`,
+    useNewName,
+    `It is dropped by ${nameScript(error)}. ${oldValues}`,
+  ],
+  'readded-counter': (name, _, error) => [
+    `counter ${name} was dropped, and a counter cannot return`,
+    useNewName,
+    `It is dropped by ${nameScript(error)}.`,
+  ],
+  'unfrozen-type-dropped': (name, other) => [
+    `column ${name} has the user-defined type ${other}, which is not frozen`,
+    'Keep the column, and stop using it',
+  ],
+  'indexed-column-renamed': (name, other) => [
+    `index ${other} depends on column ${name}`,
+    'Keep the name, or drop the index and create it again afterward',
+  ],
+  'type-in-use': (name, other) => [
+    `${other} still uses type ${name}`,
+    'Keep the type for as long as a column or field has it',
+  ],
+  'type-in-partition-key': (name, other) => [
+    `type ${name} is in the partition key of ${other}`,
+    'Add a column to the table instead',
+  ],
+  'type-contains-itself': (name, other) => [
+    `field ${name} would make type ${other} contain itself`,
+    'Store an id in the field instead',
+  ],
+  'field-dropped': name => [`field ${name} cannot be dropped from its type`, 'Keep the field, and stop using it'],
+  'field-type-changed': name => [`the type of field ${name} cannot be changed`, 'Add a new field and copy the data'],
+  'alter-condition': () => ['a condition in ALTER needs Cassandra 4.1', 'Remove IF EXISTS or IF NOT EXISTS'],
+  'vector-field': name => [
+    `field ${name} is a vector, which needs Cassandra 5.0`,
+    'Upgrade every node first, or use a frozen list',
+  ],
+  'index-duplicate': (_, other) => [`index ${other} already has the same definition`, 'Remove the statement'],
+  'index-option': (name, other) => [`a storage-attached index has no option ${name}`, `Did you mean ${code(other)}?`],
+  'index-analyzer': (name, other) => [
+    `the option ${name} needs text, which column ${other} is not`,
+    'Remove the option',
+  ],
+  'missing-object': (name, other, error) => [
+    `no earlier script creates ${other} ${name}`,
+    suggest(error, `Correct the name, or add the ${other} to an earlier migration`),
+  ],
+  'missing-column': (name, other, error) => [
+    `no earlier script gives ${getOwner(error)} ${other} a ${getPart(error)} ${name}`,
+    suggest(error, `Correct the name, or add the ${getPart(error)} in an earlier migration`),
+  ],
 }
 
-export function describeSchemaError({ kind, name, other = '' }: SchemaError, serverName: string): ViolationText {
-  const [reason, help, detail] = descriptions[kind](name, other)
-  return { headline: `${serverName} will reject this statement because ${reason}`, detail, help }
+export const isAboutUnknownName = ({ kind }: SchemaError): boolean =>
+  kind === 'missing-object' || kind === 'missing-column'
+
+export function toSchemaViolation(error: ReplayError, serverName: string): Violation {
+  const { kind, span, name, other = '', operation, earlier, replacement } = error
+  const [reason, help, detail] = descriptions[kind](name, other, error)
+  const newText = replacement === undefined ? undefined : formatCqlIdentifier(replacement)
+  // A missing type is reported at the column that has it. After a RENAME, the statement may be needless.
+  const isAtName = other !== 'type' && kind !== 'renamed-column'
+  return {
+    span,
+    headline: `${serverName} ${isAboutUnknownName(error) ? 'may' : 'will'} reject this statement because ${reason}`,
+    detail,
+    help,
+    related: earlier ? [{ span: earlier, message: 'the earlier statement' }] : [],
+    entities: [statementEntity(operation.script, `${operation.objectKind} ${operation.name.value} ${name} ${kind}`)],
+    fixes: () =>
+      newText && isAtName ? [{ title: `Replace with ${newText}`, safe: false, edits: [{ span, newText }] }] : [],
+  }
 }

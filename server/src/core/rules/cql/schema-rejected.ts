@@ -1,20 +1,17 @@
 /** Reports a table, type, index or materialized view that Cassandra rejects. */
 
-import { memoize } from '../../cache/memoize.ts'
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import { raisesSchemaError, type SchemaErrorKind } from '../../catalog/cql-schema-errors.ts'
 import { allVersionSeries } from '../../catalog/versions/version-series.ts'
-import { joinSentences } from '../../format/message-template.ts'
-import { statementEntity } from '../../model/entity.ts'
-import { getKeyspaceSchema, listScriptSchemas } from '../../model/keyspace/keyspace-schema.ts'
+import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
+import { getKeyspaceSchema, listScriptErrors } from '../../model/keyspace/keyspace-schema.ts'
+import { getSequence } from '../../model/keyspace/migration-name.ts'
+import { listSchemaErrors } from '../../model/keyspace/replay-history.ts'
 import { isNumberedScript } from '../../model/keyspace/schema-scripts.ts'
-import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
-import type { ReplayedSchema } from '../../validation/cql/schema/replay-schema.ts'
+import type { ReplayError } from '../../validation/cql/schema/replay-schema.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { formatCassandraWithVersion } from '../shared/replication-maps.ts'
-import { describeSchemaError } from './schema-error-messages.ts'
-
-type ReplayError = ReplayedSchema['errors'][number]
+import { isAboutUnknownName, toSchemaViolation } from './schema-error-messages.ts'
 
 /** Errors that another order of the scripts would avoid. Only numbers in the file names prove the order. */
 const orderDependentErrors: ReadonlySet<SchemaErrorKind> = new Set([
@@ -34,10 +31,16 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'table, type, index or view that Cassandra rejects',
-  description: joinSentences(
-    'Reports a schema statement that Cassandra rejects,',
-    'such as a table that mixes counters with other columns.',
-    'The rule checks counters, primary keys, nested types, ALTER TABLE, indexes and materialized views.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports a schema statement that Cassandra rejects,',
+      'such as a table that mixes counters with other columns.',
+      'The rule checks counters, primary keys, nested types, ALTER TABLE, indexes and materialized views.',
+    ),
+    joinSentences(
+      'In a complete history of migrations, it also reports a duplicate, a name that was dropped or renamed,',
+      'a dropped column that returns with another type, and a type that is dropped while in use.',
+    ),
   ),
   rationale: joinSentences(
     'A migration tool stops at the rejected statement, so the schema is only partly updated.',
@@ -52,6 +55,9 @@ export default defineRule({
     'Non-frozen collections are not allowed inside collections: …',
     'Non-frozen UDTs are not allowed inside collections: …',
     'Cannot drop PRIMARY KEY column …',
+    'Cannot re-add previously dropped column …',
+    'Cannot drop user type … as it is still used by …',
+    'Index … is a duplicate of existing index …',
     'Cannot rename non PRIMARY KEY column …',
     'Altering column types is no longer supported',
     'Cannot create secondary index on the only partition key column …',
@@ -76,37 +82,32 @@ CREATE TABLE shop.page_views (
 CREATE TABLE shop.page_views (page text PRIMARY KEY, views counter);
 CREATE TABLE shop.pages (page text PRIMARY KEY, title text);
 `,
-  checkFile({ parsed, version }) {
-    return parsed.kind === 'cql' ? reportErrors([...indexScriptErrors(parsed).values()], version) : []
+  checkFile({ parsed, version, tables }) {
+    return parsed.kind === 'cql' ? reportErrors(listSchemaErrors(parsed, tables), version) : []
   },
-  /** Reports the errors that show only when the scripts run one after another. */
+  /** Reports the errors in a table that another script or history creates. */
   check(keyspace) {
     const errors = getKeyspaceSchema(keyspace).errors.filter(error => {
-      const { script } = error.operation
-      if (indexScriptErrors(script).has(getErrorKey(error))) return false
-      return !orderDependentErrors.has(error.kind) || isNumberedScript(script.file.path)
+      const {
+        kind,
+        span,
+        origin,
+        operation: { script },
+      } = error
+      if (origin && getSequence(origin.script.file.path) === getSequence(script.file.path)) return false
+      if (listScriptErrors(script).some(other => other.kind === kind && other.span.start === span.start)) return false
+      return !orderDependentErrors.has(kind) || isNumberedScript(script.file.path)
     })
     return reportErrors(errors, keyspace.version)
   },
 })
 
-const getErrorKey = ({ kind, span }: ReplayError) => `${kind} ${span.start}`
-
-const indexScriptErrors = memoize(
-  (script: ParsedCql) =>
-    new Map(listScriptSchemas(script).flatMap(({ errors }) => errors.map(error => [getErrorKey(error), error]))),
-)
-
 function* reportErrors(errors: readonly ReplayError[], version: CassandraVersion): Iterable<Violation> {
   for (const error of errors) {
-    const { kind, span, name, operation } = error
-    if (operation.script.isSchemaDump) continue
+    const { kind, operation } = error
+    if (operation.script.isSchemaDump || isAboutUnknownName(error)) continue
     if (!version.candidates.every(series => raisesSchemaError(kind, series))) continue
     const isUniversal = allVersionSeries.every(series => raisesSchemaError(kind, series))
-    yield {
-      span,
-      ...describeSchemaError(error, isUniversal ? 'Cassandra' : formatCassandraWithVersion(version)),
-      entities: [statementEntity(operation.script, `${operation.objectKind} ${operation.name.value} ${name} ${kind}`)],
-    }
+    yield toSchemaViolation(error, isUniversal ? 'Cassandra' : formatCassandraWithVersion(version))
   }
 }

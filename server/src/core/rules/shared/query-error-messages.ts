@@ -1,9 +1,12 @@
 /** Words each reason for which Cassandra rejects a query, in terms of the query's table. */
+
 import { cqlFunctions } from '../../catalog/cql-functions.ts'
 import { formatCqlIdentifier } from '../../catalog/cql-keywords.ts'
 import { findLiftingSeries, type QueryErrorKind } from '../../catalog/cql-query-errors.ts'
 import { maxTtlSeconds } from '../../catalog/cql-table-options.ts'
 import { formatList, pluralize } from '../../format/text-format.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
+import { baseName } from '../../source/source-file.ts'
 import { type CqlType, formatCqlType } from '../../syntax/cql/column-type.ts'
 import type { QueryError } from '../../validation/cql/query/query-error.ts'
 import { formatColumnTuple, formatPrimaryKey, type QueryTable } from '../../validation/cql/query/query-table.ts'
@@ -76,6 +79,10 @@ const suggestName = (replacement: string | undefined, names: readonly string[]) 
   replacement ? `Replace it with \`${replacement}\`` : `Use one of ${codeList(names)}`
 
 const messages: Readonly<Record<QueryErrorKind, Describe>> = {
+  'dropped-table': ({ table }) => [
+    `${baseName(resolveOrigin(table.droppedAt!).file.path)} drops ${nameTable(table)}`,
+    'Remove the query, or use the table that replaces it',
+  ],
   'unknown-column': ({ table, name, replacement }) => [
     `${nameTable(table)} has no column ${name}`,
     suggestName(replacement, [...table.columns.keys()]),
@@ -114,6 +121,14 @@ const messages: Readonly<Record<QueryErrorKind, Describe>> = {
   ],
   'null-in-collection': () => ['a collection cannot contain null', 'Leave the element out'],
   'null-key': ({ name }) => [`key column ${name} cannot be null`, `Give ${code(name)} a value`],
+  'null-comparison': ({ name }) => [
+    `it compares ${name} with null`,
+    'Check for null in the application, or store a value that stands for none',
+  ],
+  'list-selection': ({ name }) => [
+    `SELECT cannot pick an element of list ${name}`,
+    'Select the whole list, and take the element in the application',
+  ],
   'unsupported-operation': ({ name, type, keyword }) => [
     `${name} is ${formatCqlType(type)}, which does not support ${keyword}`,
     describeOperations(type),

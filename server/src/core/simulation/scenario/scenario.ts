@@ -232,6 +232,7 @@ function buildKeyspace(
     tables: [],
     isSystem: name === authKeyspaceName,
     features: [],
+    operations: [],
     statements: [],
     scripts: [],
     refusedDrops: [],

@@ -2,13 +2,21 @@
  * Parses the details of a schema operation that validation needs: column types, the target of an index and the query
  * of a materialized view. A statement that does not have the expected form has no definition.
  */
+
 import { memoize } from '../../cache/memoize.ts'
-import type { Span } from '../../source/span.ts'
+import type { Located, Span } from '../../source/span.ts'
+import { located } from '../../source/span.ts'
 import { parseCqlColumnDefinitions } from './column-parser.ts'
 import { type CqlType, parseCqlType } from './column-type.ts'
 import { consumeCqlSymbol, consumeCqlWord, isCqlSymbol, isCqlWord, peekCqlToken } from './cursor.ts'
 import { tokenizeCql } from './lexer.ts'
-import { type CqlParserState, parseCqlName, parseCqlQualifiedName } from './name-parser.ts'
+import {
+  type CqlParserState,
+  consumeIfExists,
+  getCqlTokenSpan,
+  parseCqlName,
+  parseCqlQualifiedName,
+} from './name-parser.ts'
 import type { SchemaOperation } from './schema-operations.ts'
 import type { CqlName } from './syntax-tree.ts'
 
@@ -25,6 +33,8 @@ export interface IndexDefinition {
   readonly targets: readonly { readonly column: CqlName; readonly selector: string | undefined }[]
   /** The text after USING, in lowercase and without a package. Undefined for the default implementation. */
   readonly implementation: string | undefined
+  /** The keys and values of WITH OPTIONS. */
+  readonly options: readonly (readonly [key: Located<string>, value: string])[]
 }
 
 export interface ViewDefinition {
@@ -55,14 +65,34 @@ export const parseColumnDefinitions = memoize(
   },
 )
 
-/** Checks whether an ALTER TABLE changes the type of a column, and returns that column. */
-export const findRetypedColumn = memoize(({ name, span }: SchemaOperation): CqlName | undefined => {
+/** The part of an ALTER TABLE or ALTER TYPE after the name. */
+export interface AlterClause {
+  /** Such as `add`, `drop` or `with`. */
+  readonly action: string
+  /** It has IF EXISTS or IF NOT EXISTS. */
+  readonly isConditional: boolean
+  /** The column or field whose type it changes. */
+  readonly retyped: CqlName | undefined
+}
+
+export const parseAlterClause = memoize(({ name, span }: SchemaOperation): AlterClause => {
   const parser = createParser({ ...span, start: name.span.end })
-  const column = consumeCqlWord(parser, 'alter') ? parseCqlName(parser) : undefined
-  return consumeCqlWord(parser, 'type') ? column : undefined
+  const action = parser.tokens[parser.index++]?.text ?? ''
+  const isConditional = consumeIfExists(parser)
+  const column = action === 'alter' ? parseCqlName(parser) : undefined
+  return { action, isConditional, retyped: consumeCqlWord(parser, 'type') ? column : undefined }
 })
 
-export function parseIndexDefinition({ span }: SchemaOperation): IndexDefinition | undefined {
+/** Returns the name of the table, view or type that an operation changes, or on which it builds an index or view. */
+export function getTargetName(operation: SchemaOperation): Located<string> {
+  const { verb, objectKind, name } = operation
+  const index = verb === 'create' && objectKind === 'index' ? parseIndexDefinition(operation) : undefined
+  const view = verb === 'create' && objectKind === 'view' ? parseViewDefinition(operation) : undefined
+  const base = index?.table ?? view?.baseTable
+  return base ? located(base.text, base.span) : name
+}
+
+export const parseIndexDefinition = memoize(({ span }: SchemaOperation): IndexDefinition | undefined => {
   const parser = createParser(span)
   parser.index = parser.tokens.findIndex(token => isCqlWord(token, 'on')) + 1
   const table = parseCqlQualifiedName(parser).name
@@ -78,10 +108,17 @@ export function parseIndexDefinition({ span }: SchemaOperation): IndexDefinition
   } while (consumeCqlSymbol(parser, ','))
   if (!consumeCqlSymbol(parser, ')')) return undefined
   const className = consumeCqlWord(parser, 'using') ? peekCqlToken(parser)?.text : undefined
-  return { table, targets, implementation: className?.split('.').at(-1)?.toLowerCase() }
-}
+  const options = parser.tokens
+    .slice(parser.index)
+    .flatMap((key, i, rest) =>
+      key.kind === 'string' && isCqlSymbol(rest[i + 1], ':')
+        ? [[located(key.text, getCqlTokenSpan(parser, key)), rest[i + 2]?.text ?? ''] as const]
+        : [],
+    )
+  return { table, targets, implementation: className?.split('.').at(-1)?.toLowerCase(), options }
+})
 
-export function parseViewDefinition({ name, span }: SchemaOperation): ViewDefinition | undefined {
+export const parseViewDefinition = memoize(({ name, span }: SchemaOperation): ViewDefinition | undefined => {
   const parser = createParser({ ...span, start: name.span.end })
   if (!consumeCqlWord(parser, 'as') || !consumeCqlWord(parser, 'select')) return undefined
   const selectedColumns = consumeCqlSymbol(parser, '*') ? '*' : parseNames(parser)
@@ -100,7 +137,7 @@ export function parseViewDefinition({ name, span }: SchemaOperation): ViewDefini
     primaryKey,
     partitionKey,
   }
-}
+})
 
 function parseNames(parser: CqlParserState): readonly CqlName[] | undefined {
   const names: CqlName[] = []

@@ -3,6 +3,7 @@
 import { memoize } from '../../cache/memoize.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { mayContainConsistencyClause } from './consistency-clauses.ts'
+import { hasCqlshPrompt } from './hidden-statements.ts'
 import { tokenizeCql } from './lexer.ts'
 import type { StatementOutline } from './other-languages.ts'
 import { countSqlSigns, findOtherDatabase, isCypher, isOnlyCql, outlineStatement } from './other-languages.ts'
@@ -61,7 +62,7 @@ export function computeLanguageSigns(text: string): LanguageSigns {
   const truncates = dataExtents.some((start, i) => i % 3 === 1 && /^truncate/i.test(text.slice(start, start + 8)))
   const other = outlines.find(findOtherDatabase)
   return {
-    isOnlyCql: outlines.some(isOnlyCql),
+    isOnlyCql: outlines.some(isOnlyCql) || hasCqlshPrompt(text),
     hasSchemaStatement:
       truncates ||
       outlines.some(outline => schemaStatementPattern.test(outline.text)) ||

@@ -2,6 +2,7 @@
  * Files that may hold a schema although their names do not say so: `.sql`, `.txt` and source code. A repository can
  * have a hundred thousand of them, so the tests here are cheap and come before any parsing.
  */
+import { baseName } from '../../source/source-file.ts'
 import { detectProgrammingLanguage } from '../source-code/languages.ts'
 
 export function isSqlOrText(path: string): boolean {
@@ -46,6 +47,9 @@ const deletionPattern =
 export function mayBeSqlMigration(path: string, text: string): boolean {
   return path.toLowerCase().endsWith('.sql') && !isOtherDatabaseDump(text) && deletionPattern.test(text)
 }
+
+/** Such a file may be a migration for Cassandra, which only the other files of its folder can show. */
+export const isNumberedSql = (path: string): boolean => /^v?\d.{0,255}\.sql$/i.test(baseName(path))
 
 /** Returns whether a candidate is worth parsing. */
 export function mentionsCqlSchema(path: string, text: string): boolean {

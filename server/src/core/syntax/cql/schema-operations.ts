@@ -4,11 +4,13 @@
  * The result does not depend on formatting, case or the order of options, so two revisions of a file can be compared.
  * Statements about roles, functions and rows have no operation.
  */
+import { memoize } from '../../cache/memoize.ts'
 import { createSpan, getSpanText, type Located, located, type Span } from '../../source/span.ts'
 import { parseCqlColumnDefinitions } from './column-parser.ts'
 import { consumeCqlSymbol, consumeCqlWord, isCqlSymbol, isCqlWord, peekCqlToken } from './cursor.ts'
 import { tokenizeCql } from './lexer.ts'
 import { type CqlParserState, consumeIfExists, parseCqlName, parseCqlQualifiedName } from './name-parser.ts'
+import { listQueryRanges } from './query-ranges.ts'
 import {
   type CqlColumn,
   type CqlName,
@@ -35,7 +37,8 @@ export interface SchemaAttribute {
 }
 
 export interface SchemaOperation {
-  readonly verb: 'create' | 'alter' | 'drop' | 'truncate'
+  /** `write` and `delete` occur only in `listWrites`. */
+  readonly verb: 'create' | 'alter' | 'drop' | 'truncate' | 'write' | 'delete'
   readonly objectKind: SchemaObjectKind
   /** From the statement or the preceding USE. Undefined for a keyspace, and if the client chooses the keyspace. */
   readonly keyspace: string | undefined
@@ -44,7 +47,7 @@ export interface SchemaOperation {
   readonly conditional: boolean
   readonly attributes: readonly SchemaAttribute[]
   readonly droppedColumns: readonly Located<string>[]
-  readonly renamedColumns: readonly { readonly from: string; readonly to: Located<string> }[]
+  readonly renamedColumns: readonly { readonly from: Located<string>; readonly to: Located<string> }[]
   readonly span: Span
 }
 
@@ -53,6 +56,8 @@ type OperationFields = Pick<SchemaOperation, 'verb' | 'objectKind'> &
     readonly keyspace?: CqlName | undefined
     readonly name: Pick<CqlName, 'text' | 'span'> | undefined
   }
+
+const emptyFields = { conditional: false, attributes: [], droppedColumns: [], renamedColumns: [] } as const
 
 /** Lists the operations of a file in order. */
 export function parseSchemaOperations(parsed: ParsedCql): readonly SchemaOperation[] {
@@ -64,10 +69,7 @@ export function parseSchemaOperations(parsed: ParsedCql): readonly SchemaOperati
     const fields = readStatement(statement)
     if (!fields?.name) continue
     operations.push({
-      conditional: false,
-      attributes: [],
-      droppedColumns: [],
-      renamedColumns: [],
+      ...emptyFields,
       ...fields,
       keyspace: fields.objectKind === 'keyspace' ? undefined : (fields.keyspace?.text ?? currentKeyspace),
       name: located(fields.name.text, fields.name.span),
@@ -88,6 +90,44 @@ function listTruncateStatements({ file, dataExtents }: ParsedCql): readonly CqlS
   }
   return statements
 }
+
+const writePattern = /insert\s{1,99}into\s{1,99}|update\s{1,99}|delete\s[^;]{0,300}?\bfrom\s{1,99}/iy
+
+/** Lists each DELETE of a file, and its first INSERT or UPDATE for each table. */
+export const listWrites = memoize((parsed: ParsedCql): readonly SchemaOperation[] => {
+  const { file } = parsed
+  const writes = new Map<string, SchemaOperation>()
+  for (const { start, end, session } of listQueryRanges(parsed)) {
+    writePattern.lastIndex = start
+    if (!writePattern.test(file.text)) continue
+    const nameSpan = createSpan(file, writePattern.lastIndex, Math.min(end, writePattern.lastIndex + 200))
+    const isDelete = file.text[start]!.toLowerCase() === 'd'
+    const key = isDelete ? `${start}` : `${session.keyspace} ${getSpanText(nameSpan).split(/[\s(]/, 1)[0]}`
+    const { keyspace, name } = writes.has(key) ? {} : parseCqlQualifiedName(createParser(nameSpan))
+    if (!name || name.placeholder) continue
+    const span = createSpan(file, start, end)
+    writes.set(key, {
+      ...emptyFields,
+      verb: isDelete ? 'delete' : 'write',
+      attributes: isDelete
+        ? [
+            toStructure(
+              'rows',
+              createParser(span)
+                .tokens.map(({ text }) => text)
+                .join(' '),
+              span,
+            ),
+          ]
+        : [],
+      objectKind: 'table',
+      keyspace: keyspace?.text ?? session.keyspace,
+      name: located(name.text, name.span),
+      span,
+    })
+  }
+  return [...writes.values()]
+})
 
 function createParser({ file, start, end }: Span): CqlParserState {
   return { file, tokens: tokenizeCql(file.text, start, end).filter(token => !isCqlSymbol(token, ';')), index: 0 }
@@ -170,7 +210,7 @@ function readRenames(parser: CqlParserState): SchemaOperation['renamedColumns'] 
   do {
     const from = parseCqlName(parser)
     const to = consumeCqlWord(parser, 'to') ? parseCqlName(parser) : undefined
-    if (from && to) renames.push({ from: from.text, to: located(to.text, to.span) })
+    if (from && to) renames.push({ from: located(from.text, from.span), to: located(to.text, to.span) })
   } while (consumeCqlWord(parser, 'and'))
   return renames
 }
@@ -204,7 +244,7 @@ function readIndex(parser: CqlParserState): Pick<OperationFields, 'keyspace' | '
   const definition = [table.text, ...rest.map(({ text }) => text)].join(' ')
   return {
     keyspace,
-    name: name ?? { text: `${table.text}_${column}_idx`, span: table.span },
+    name: name ?? { text: `${table.text}_${column}_idx`.replace(/\W/g, ''), span: table.span },
     attributes: [toStructure('definition', definition, table.span)],
   }
 }

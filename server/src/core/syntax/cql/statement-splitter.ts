@@ -270,10 +270,19 @@ export function splitCqlStatements(text: string, visit?: (range: CqlStatementRan
     }
     const range = scanLeadingTag(text, from, start, unclosedTags) ?? scanStatement(text, from, start)
     statements.push(range)
-    from = Math.max(range.end, from + 1)
+    from = Math.max(range.kind === 'cqlsh' ? skipCopiedRows(text, range) : range.end, from + 1)
     if (visit && !visit(range)) break
   }
   return { statements, dataExtents }
+}
+
+const lastRowPattern = /^\\?\.[ \t\r]{0,99}$/gm
+
+/** After COPY … FROM STDIN, cqlsh reads the lines up to one with only a dot as rows. Returns the offset after them. */
+function skipCopiedRows(text: string, { start, end }: CqlStatementRange): number {
+  if (!/^copy\s[^;]{0,9999}?\bfrom\s{1,99}stdin\b/i.test(text.slice(start, end))) return end
+  lastRowPattern.lastIndex = end
+  return lastRowPattern.test(text) ? lastRowPattern.lastIndex : end
 }
 
 function findInsertEnd(text: string, start: number): number {

@@ -5,10 +5,12 @@
  * Covers USE, and CREATE, ALTER and DROP of KEYSPACE, SCHEMA, TABLE and COLUMNFAMILY. As in Cassandra, semantic errors
  * that the parser itself raises (a duplicate property, a bind variable, `frozen<int>`) count as syntax errors.
  */
+
 import { memoizeByKey } from '../../../cache/memoize.ts'
 import { ddlObjectKeywords, hasCqlConstruct } from '../../../catalog/cql-grammar-changes.ts'
 import type { VersionSeries } from '../../../catalog/versions/version-series.ts'
-import { containsPlaceholder } from '../../../source/placeholder.ts'
+import { containsControlStructure, containsPlaceholder } from '../../../source/placeholder.ts'
+import { getSpanText } from '../../../source/span.ts'
 import { findClosestName } from '../../../strings/closest-name.ts'
 import {
   consumeCqlSymbol,
@@ -18,6 +20,7 @@ import {
   isCqlWord,
   peekCqlToken,
 } from '../../../syntax/cql/cursor.ts'
+import { findHiddenStatement } from '../../../syntax/cql/hidden-statements.ts'
 import type { CqlToken } from '../../../syntax/cql/lexer.ts'
 import type { CqlStatement } from '../../../syntax/cql/syntax-tree.ts'
 import type { CqlTokenTree } from '../../../syntax/cql/token-tree.ts'
@@ -60,12 +63,28 @@ export type CqlSyntaxResult =
 const notValidated: CqlSyntaxResult = { accepted: undefined }
 
 /** Validates the syntax of a statement from a parsed file. */
-export const validateCqlSyntax = memoizeByKey(
-  (statement: CqlStatement, series: VersionSeries): CqlSyntaxResult =>
-    'tree' in statement
-      ? validateTokens(statement.span.file.text, statement.tree, series)
-      : validateUnparsed(statement),
-)
+export const validateCqlSyntax = memoizeByKey((statement: CqlStatement, series: VersionSeries): CqlSyntaxResult => {
+  const result =
+    'tree' in statement ? validateTokens(statement.span.file.text, statement.tree, series) : validateUnparsed(statement)
+  return result.accepted === undefined ? validateEnd(statement) : result
+})
+
+/** Reports a statement for a type, index or view that runs into the next one. */
+function validateEnd(statement: CqlStatement): CqlSyntaxResult {
+  const text = getSpanText(statement.span)
+  const next =
+    /^(?:create|alter|drop)\s{1,99}(?:type|index|custom|materialized)\s/i.test(text) && findHiddenStatement(statement)
+  if (!next || containsPlaceholder(text) || containsControlStructure(text)) return notValidated
+  const end = next.start + getSpanText(next).search(/\W|$/)
+  return {
+    accepted: false,
+    reason: 'grammar',
+    start: next.start,
+    end,
+    expected: 'the end of the statement',
+    note: 'a `;` is missing',
+  }
+}
 
 /** Validates a statement that has no token tree. Reports only two typos that cannot be part of any other statement. */
 function validateUnparsed(statement: CqlStatement): CqlSyntaxResult {

@@ -1,11 +1,18 @@
 /** Replays the history of a table or view into the form in which queries use it. */
-import { groupBy } from '../../../collections/group-by.ts'
-import { getSpanText } from '../../../source/span.ts'
+import type { SchemaErrorKind } from '../../../catalog/cql-schema-errors.ts'
 import { flattenCqlType } from '../../../syntax/cql/column-type.ts'
-import { type ColumnDefinition, parseColumnDefinitions, parseViewDefinition } from '../../../syntax/cql/definitions.ts'
+import { type ColumnDefinition, parseViewDefinition } from '../../../syntax/cql/definitions.ts'
 import { replaySchema } from '../schema/replay-schema.ts'
 import type { SchemaState, ScriptOperation } from '../schema/schema-state.ts'
 import type { QueryTable } from './query-table.ts'
+
+/** Only older versions reject these statements. */
+const harmlessErrors: ReadonlySet<SchemaErrorKind> = new Set([
+  'index-sai',
+  'index-class',
+  'alter-condition',
+  'vector-field',
+])
 
 /** `unreplayedNames` has the tables, types and functions that other statements define or change. */
 export function buildQueryTable(
@@ -40,41 +47,32 @@ export function buildQueryTable(
     indexes: [...indexes.values()]
       .filter(index => index.table.text === name)
       .map(index => (hasOtherDefaultIndex ? { ...index, implementation: index.implementation ?? 'unknown' } : index)),
-    types: selectKnownTypes([...columns.values()], types, history, unreplayedNames),
+    types: selectKnownTypes([...columns.values()], types, unreplayedNames),
     userFunctions: unreplayedNames,
   }
   const isCertain =
     replayed.isCertain &&
     base.isCertain &&
     viewKey.every(column => columns.has(column)) &&
-    errors.every(({ kind }) => kind === 'index-sai' || kind === 'index-class' || kind.startsWith('view-')) &&
-    !unreplayedNames.has(base.creation.name.value.toLowerCase()) &&
-    // Compact tables have hidden columns, and their own rules for keys.
-    !/\bcompact\s{1,99}storage\b/i.test(getSpanText(base.creation.span))
+    errors.every(({ kind }) => harmlessErrors.has(kind) || kind.startsWith('view-')) &&
+    !unreplayedNames.has(base.creation.name.value.toLowerCase())
   return { table, isCertain }
 }
 
-/** Selects the types that some columns use, if one CREATE and later additions give all their fields. */
+/** Selects the types that some columns use, if all their fields are known. */
 function selectKnownTypes(
   columns: readonly ColumnDefinition[],
   types: SchemaState['types'],
-  history: readonly ScriptOperation[],
   unreplayedNames: ReadonlySet<string>,
-): SchemaState['types'] {
-  const operationsByType = groupBy(
-    history.filter(({ objectKind, verb }) => objectKind === 'type' && verb !== 'drop'),
-    ({ name }) => name.value,
-  )
-  const addsFields = (operation: ScriptOperation, i: number) =>
-    operation.verb === (i === 0 ? 'create' : 'alter') && (parseColumnDefinitions(operation)?.length ?? 0) > 0
-  const known: SchemaState['types'] = new Map()
+): QueryTable['types'] {
+  const known = new Map<string, readonly ColumnDefinition[]>()
   const pending = new Set(columns)
   for (const column of pending)
     for (const { name } of flattenCqlType(column.type)) {
-      const fields = known.has(name) || unreplayedNames.has(name.toLowerCase()) ? undefined : types.get(name)
-      if (!fields || !operationsByType.get(name)?.every(addsFields)) continue
-      known.set(name, fields)
-      for (const field of fields) pending.add(field)
+      const type = known.has(name) || unreplayedNames.has(name.toLowerCase()) ? undefined : types.get(name)
+      if (!type?.isCertain) continue
+      known.set(name, type.fields)
+      for (const field of type.fields) pending.add(field)
     }
   return known
 }

@@ -3,13 +3,14 @@ import { formatCqlIdentifier } from '../../../catalog/cql-keywords.ts'
 import type { Span } from '../../../source/span.ts'
 import type { ColumnDefinition, IndexDefinition } from '../../../syntax/cql/definitions.ts'
 import type { CqlTableName } from '../../../syntax/cql/query-tree.ts'
-import type { SchemaState } from '../schema/schema-state.ts'
 
 export interface QueryTable {
   readonly name: string
   readonly keyspace: string | undefined
   /** The name in the CREATE statement. */
   readonly span: Span
+  /** Set if a migration drops the table. The other fields then describe it before that. */
+  readonly droppedAt?: Span
   readonly isView: boolean
   readonly hasCounters: boolean
   readonly columns: ReadonlyMap<string, ColumnDefinition>
@@ -18,7 +19,7 @@ export interface QueryTable {
   readonly descendingColumns: readonly string[]
   readonly indexes: readonly IndexDefinition[]
   /** The user-defined types whose fields are fully known. */
-  readonly types: SchemaState['types']
+  readonly types: ReadonlyMap<string, readonly ColumnDefinition[]>
   /** Names that may be user-defined functions, which can take the name of a native one. */
   readonly userFunctions: ReadonlySet<string>
 }

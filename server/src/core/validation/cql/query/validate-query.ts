@@ -56,7 +56,9 @@ function validateForSeries(
     const table = single.table && findTable(single.table)
     if (table) checks.push(createCheck(single, table, series, errors))
   }
-  for (const check of checks) if (validateColumnNames(check) && !syntaxError) validateSingleQuery(check)
+  for (const check of checks)
+    if (check.table.droppedAt) check.report('dropped-table', check.query.table!.name)
+    else if (validateColumnNames(check) && !syntaxError) validateSingleQuery(check)
   if (query.kind === 'batch' && !syntaxError && errors.length === 0) validateBatch(query, checks)
   return errors.length > 0 ? { query, syntaxError: undefined, errors } : undefined
 }

@@ -1,12 +1,18 @@
 /** Validates the restrictions after WHERE and the conditions after IF, as far as reads and writes share their rules. */
+
 import { type CqlType, isMultiCell, isNativeType } from '../../../syntax/cql/column-type.ts'
-import type { CqlRelation } from '../../../syntax/cql/query-tree.ts'
+import type { CqlQuery, CqlRelation } from '../../../syntax/cql/query-tree.ts'
 import { getColumnType, type QueryCheck } from './query-error.ts'
 import { isKeyColumn } from './query-table.ts'
-import { isEqualityOrIn, isRange, mayUseCustomIndex } from './read-plan.ts'
+import { isEqualityOrIn, isRange, isSlice, mayUseCustomIndex } from './read-plan.ts'
 import { hasPlaceholderTerm, resolveTarget, validateValue } from './validate-values.ts'
 
 const isContains = ({ operator }: CqlRelation) => operator.includes('CONTAINS')
+
+/** Cassandra skips a query whose restrictions contradict each other before it checks them further. */
+export const mayMatchNothing = ({ where }: CqlQuery) =>
+  where.some(({ form, values }) => form === 'token' || values?.length === 0) ||
+  where.filter(isSlice).flatMap(({ values }) => values ?? []).length > 1
 
 export function validateRestrictions(check: QueryCheck): void {
   const { query, table, report } = check
@@ -35,8 +41,11 @@ function validateColumnRestriction(check: QueryCheck, relation: CqlRelation): vo
       keyword: `${element ? '[…]' : operator} after WHERE`,
     })
   validateComparison(check, relation)
-  if (operator === '=' && values?.[0]?.kind === 'null' && isKeyColumn(check.table, name))
-    check.report('null-key', values[0], { name })
+  if (values?.[0]?.kind !== 'null' || operator.endsWith('IN')) return
+  if (isKeyColumn(check.table, name)) {
+    if (operator === '=') check.report('null-key', values[0], { name })
+  } else if (check.query.kind === 'select' && !mayMatchNothing(check.query))
+    check.report('null-comparison', values[0], { name })
 }
 
 /** Returns the type of the values that an operator compares with, or undefined if the type lacks the operator. */

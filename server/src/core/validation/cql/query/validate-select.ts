@@ -76,6 +76,7 @@ function validateSelectorPath(check: QueryCheck, term: CqlTerm & { kind: 'column
     if (!receiver || receiver.type.kind === 'other') return
     if (step === 'element' && receiver.type.kind !== 'collection')
       check.report('unsupported-operation', term, { ...receiver, keyword: '[…]' })
+    else if (step === 'element' && receiver.type.name === 'list') check.report('list-selection', term, receiver)
     receiver = step === 'element' ? undefined : resolveField(check, step, receiver)
   }
 }

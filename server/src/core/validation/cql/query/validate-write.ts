@@ -1,12 +1,18 @@
 /** Validates an INSERT, UPDATE or DELETE against its table. */
+
 import { maxTtlSeconds } from '../../../catalog/cql-table-options.ts'
 import { containsPlaceholder } from '../../../source/placeholder.ts'
 import { type CqlType, isMultiCell, isNativeType } from '../../../syntax/cql/column-type.ts'
-import type { CqlAssignment, CqlQuery, CqlTarget, CqlTerm } from '../../../syntax/cql/query-tree.ts'
+import type { CqlAssignment, CqlTarget, CqlTerm } from '../../../syntax/cql/query-tree.ts'
 import { getColumnType, type QueryCheck } from './query-error.ts'
 import { isKeyColumn } from './query-table.ts'
-import { isEquality, isEqualityOrIn, isSlice, listRestrictions, planRead } from './read-plan.ts'
-import { findClusteringRestriction, validateComparison, validateRestrictions } from './validate-relations.ts'
+import { isEquality, isEqualityOrIn, isRange, isSlice, listRestrictions, planRead } from './read-plan.ts'
+import {
+  findClusteringRestriction,
+  mayMatchNothing,
+  validateComparison,
+  validateRestrictions,
+} from './validate-relations.ts'
 import { hasPlaceholderTerm, type Receiver, readIntegerTerm, resolveTarget, validateValue } from './validate-values.ts'
 
 export function validateWrite(check: QueryCheck): void {
@@ -57,18 +63,23 @@ const areAllStatic = ({ table }: QueryCheck, targets: readonly CqlTarget[]) =>
 
 /** Checks only the keys. Cassandra's JSON parser accepts more than JavaScript's, so other text proves nothing. */
 function validateJson({ table, report }: QueryCheck, json: CqlTerm): void {
-  for (const key of json.kind === 'constant' ? listJsonKeys(json.token.text) : []) {
-    const name = key.startsWith('"') ? key.slice(1, -1) : key.toLowerCase()
-    if (/^\w+$/.test(name) && !containsPlaceholder(name) && !table.columns.has(name))
-      report('unknown-column', json, { name })
-  }
+  const entries = json.kind === 'constant' ? parseJsonObject(json.token.text) : undefined
+  const values = new Map(
+    entries?.map(([key, value]) => [key.startsWith('"') ? key.slice(1, -1) : key.toLowerCase(), value]),
+  )
+  const isLiteral = (name: string) => /^\w+$/.test(name) && !containsPlaceholder(name)
+  for (const name of values.keys())
+    if (isLiteral(name) && !table.columns.has(name)) report('unknown-column', json, { name })
+  if (!entries || ![...values.keys()].every(isLiteral)) return
+  const missing = [...table.partitionKey, ...table.clusteringKey].filter(name => (values.get(name) ?? null) === null)
+  if (missing.length > 0) report('missing-key', json, { others: missing })
 }
 
-function listJsonKeys(text: string): readonly string[] {
+function parseJsonObject(text: string): readonly (readonly [string, unknown])[] | undefined {
   try {
-    return text.trimStart().startsWith('{') ? Object.keys(JSON.parse(text)) : []
+    return text.trimStart().startsWith('{') ? Object.entries(JSON.parse(text)) : undefined
   } catch {
-    return []
+    return undefined
   }
 }
 
@@ -114,11 +125,6 @@ function findAssignedType({ operation }: CqlAssignment, type: CqlType): CqlType 
   return removesKeys ? { ...type, name: 'set', parameters: type.parameters.slice(0, 1) } : type
 }
 
-/** Cassandra skips a DELETE whose restrictions contradict each other before it checks them further. */
-const mayMatchNothing = ({ where }: CqlQuery) =>
-  where.some(({ form, values }) => form === 'token' || values?.length === 0) ||
-  where.filter(isSlice).flatMap(({ values }) => values ?? []).length > 1
-
 function validateWrittenRows(check: QueryCheck): void {
   const { query, table, report } = check
   const changed = [...query.assignments, ...query.targets]
@@ -163,6 +169,8 @@ function validateOptions(check: QueryCheck): void {
   for (const condition of query.conditions) {
     const name = condition.column.text
     if (isKeyColumn(table, name)) report('key-condition', condition, { name })
+    if (isRange(condition) && condition.values?.[0]?.kind === 'null')
+      report('null-comparison', condition.values[0], { name })
     validateComparison(check, condition)
   }
   const list = query.where.find(relation => relation.operator === 'IN' && relation.values && !isEquality(relation))

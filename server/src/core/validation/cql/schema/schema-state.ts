@@ -25,6 +25,8 @@ export interface SchemaTable {
   clusteringKey: readonly string[]
   descendingColumns: readonly string[]
   readonly options: Map<string, CqlProperty>
+  /** Cassandra remembers a dropped column for as long as its table exists. */
+  readonly droppedColumns: Map<string, ColumnDefinition>
   /** False if the table has several definitions, or was changed by a statement that is not understood. */
   isCertain: boolean
 }
@@ -33,12 +35,32 @@ export interface SchemaIndex extends IndexDefinition {
   readonly creation: ScriptOperation
 }
 
+export interface SchemaType {
+  readonly creation: ScriptOperation
+  fields: readonly ColumnDefinition[]
+  /** False if the type has several definitions, or was changed by a statement that is not understood. */
+  isCertain: boolean
+}
+
+/** Tables and views share their names. */
+export type SchemaNamespace = 'table' | 'index' | 'type'
+
+export const getNamespace = ({ objectKind }: SchemaOperation): SchemaNamespace =>
+  objectKind === 'index' || objectKind === 'type' ? objectKind : 'table'
+
+/** Identifies an object, or with a dot a column or field: `table orders`, `type address.zip`. */
+export type SchemaKey = `${SchemaNamespace} ${string}`
+
 export interface SchemaState {
-  /** Tables and views share their names. */
   readonly tables: Map<string, SchemaTable>
   readonly indexes: Map<string, SchemaIndex>
-  /** The fields of each user-defined type. */
-  readonly types: Map<string, readonly ColumnDefinition[]>
+  readonly types: Map<string, SchemaType>
+  /** Where each name was last dropped or renamed. */
+  readonly removals: Map<SchemaKey, { readonly span: Span; readonly newName?: string }>
+  /** For a table or type, the names of the objects that have ever been built on it. Some may be gone. */
+  readonly dependents: Map<SchemaKey, Set<string>>
+  /** Checks whether every statement that ran before this one is among the replayed ones. */
+  readonly isTrusted: (operation: ScriptOperation) => boolean
 }
 
 export interface SchemaError {
@@ -48,6 +70,10 @@ export interface SchemaError {
   readonly name: string
   /** A second name, such as that of the conflicting column. */
   readonly other?: string
+  /** The earlier statement that created, dropped or renamed it. */
+  readonly earlier?: Span | undefined
+  /** The name that was probably meant. */
+  readonly replacement?: string | undefined
 }
 
 export function createSchemaError(
@@ -68,7 +94,21 @@ export function readNumberOption(property: CqlProperty | undefined): number | un
   return Number.isFinite(number) ? number : undefined
 }
 
-/** Another script may add or drop columns in between, so only the script that creates a table knows all of them. */
-export function knowsAllColumns({ creation }: SchemaTable, { script }: ScriptOperation): boolean {
-  return creation.script === script
+/** Another script may have changed an object, unless the same script created it or no script is missing. */
+export function knowsAllChanges(
+  { creation }: SchemaTable | SchemaType,
+  operation: ScriptOperation,
+  { isTrusted }: SchemaState,
+): boolean {
+  return creation.script === operation.script || isTrusted(operation)
 }
+
+export const listDependents = ({ dependents }: SchemaState, key: SchemaKey): readonly string[] => [
+  ...(dependents.get(key) ?? []),
+]
+
+export const listTableIndexes = (state: SchemaState, tableName: string): readonly (readonly [string, SchemaIndex])[] =>
+  listDependents(state, `table ${tableName}`).flatMap(name => {
+    const index = state.indexes.get(name)
+    return index?.table.text === tableName ? [[name, index] as const] : []
+  })

@@ -68,12 +68,12 @@ export function* validateColumnType(column: ColumnDefinition, { types }: SchemaS
     else if (kind === 'collection' && name !== 'list' && isNativeType(parameters[0], 'duration'))
       yield createSchemaError('sorted-duration', column, name)
   }
-  const fields = column.type.kind === 'user' && !column.type.isFrozen ? types.get(column.type.name) : undefined
+  const fields = column.type.kind === 'user' && !column.type.isFrozen ? types.get(column.type.name)?.fields : undefined
   if (fields?.some(({ type }) => isMultiCell(type)))
     yield createSchemaError('type-with-collection', column, column.type.name)
 }
 
-export function* validateNewType(fields: readonly ColumnDefinition[], state: SchemaState): Iterable<SchemaError> {
+export function* validateFields(fields: readonly ColumnDefinition[], state: SchemaState): Iterable<SchemaError> {
   yield* findDuplicates(fields).map(field => createSchemaError('duplicate-field', field))
   for (const field of fields) {
     const [typeError] = validateColumnType(field, state)
@@ -81,6 +81,8 @@ export function* validateNewType(fields: readonly ColumnDefinition[], state: Sch
     else if (isCounterColumn(field)) yield createSchemaError('nested-counter', field, 'user-defined type')
     else if (field.type.kind === 'user' && !field.type.isFrozen)
       yield createSchemaError('field-not-frozen', field, field.type.name)
+    else if (flattenCqlType(field.type).some(({ name }) => name === 'vector'))
+      yield createSchemaError('vector-field', field)
   }
 }
 

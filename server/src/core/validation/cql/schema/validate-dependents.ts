@@ -2,13 +2,15 @@
 
 import type { SchemaErrorKind } from '../../../catalog/cql-schema-errors.ts'
 import { getSpanText, type Located, located } from '../../../source/span.ts'
+import { findClosestName } from '../../../strings/closest-name.ts'
 import type { CqlType } from '../../../syntax/cql/column-type.ts'
+import type { ColumnDefinition } from '../../../syntax/cql/definitions.ts'
 import { type IndexDefinition, parseIndexDefinition, type ViewDefinition } from '../../../syntax/cql/definitions.ts'
 import type { CqlProperty } from '../../../syntax/cql/syntax-tree.ts'
 import { findCqlProperty } from '../replication-map.ts'
+import type { SchemaState } from './schema-state.ts'
 import {
   createSchemaError,
-  knowsAllColumns,
   listKeyColumns,
   readNumberOption,
   type SchemaError,
@@ -16,6 +18,7 @@ import {
   type ScriptOperation,
 } from './schema-state.ts'
 import { containsDuration, validatePrimaryKey } from './validate-columns.ts'
+import { reportAbsentColumn } from './validate-names.ts'
 
 /** Returns the table and the columns of a CREATE INDEX, unless a template fills them in. */
 export function listIndexedColumns(
@@ -27,11 +30,45 @@ export function listIndexedColumns(
   return { table: located(index.table.text, index.table.span), columns }
 }
 
+const isStorageAttached = ({ implementation }: IndexDefinition): boolean =>
+  implementation === 'sai' || implementation === 'storageattachedindex'
+
+/** A column of a collection without a selector stands for its values. */
+const serializeIndex = (index: IndexDefinition): string =>
+  JSON.stringify([
+    index.targets.map(({ column, selector = 'values' }) => [column.text, selector]),
+    isStorageAttached(index) || index.implementation,
+    index.options.map(([key, value]) => `${key.value}=${value}`).sort(),
+  ])
+
+/** Compares two indexes of one table, apart from their names. */
+export const isSameIndex = (a: IndexDefinition, b: IndexDefinition): boolean => serializeIndex(a) === serializeIndex(b)
+
+const analyzerOptions = ['case_sensitive', 'normalize', 'ascii']
+const saiOptions = [
+  ...analyzerOptions,
+  'similarity_function',
+  'maximum_node_connections',
+  'construction_beam_width',
+  'optimize_for',
+]
+
+/** Other distributions have more options, so only a name that is close to a known one counts as a mistake. */
+function* validateSaiOptions({ options }: IndexDefinition, column: ColumnDefinition): Iterable<SchemaError> {
+  const isText = column.type.kind !== 'native' || ['text', 'varchar', 'ascii'].includes(column.type.name)
+  for (const [{ value: name, span }] of options) {
+    const replacement = saiOptions.includes(name) ? undefined : findClosestName(name, saiOptions)
+    if (replacement) yield { kind: 'index-option', span, name, other: replacement }
+    else if (!isText && analyzerOptions.includes(name))
+      return yield { kind: 'index-analyzer', span, name, other: column.name }
+  }
+}
+
 /** Reports what only newer versions accept. These errors do not depend on the table. */
 export function* validateIndexClass(index: IndexDefinition, { span }: ScriptOperation): Iterable<SchemaError> {
   const isCustom = /^create\s{1,99}custom\b/i.test(getSpanText(span))
   const { implementation, table } = index
-  if (implementation === 'sai' || implementation === 'storageattachedindex') yield createSchemaError('index-sai', table)
+  if (isStorageAttached(index)) yield createSchemaError('index-sai', table)
   else if (implementation !== undefined && !isCustom) yield createSchemaError('index-class', table)
 }
 
@@ -39,6 +76,7 @@ export function* validateIndex(
   index: IndexDefinition,
   table: SchemaTable,
   operation: ScriptOperation,
+  state: SchemaState,
 ): Iterable<SchemaError> {
   if (table.isView) return yield createSchemaError('index-on-view', index.table)
   if (table.hasCounters) return yield createSchemaError('index-on-counters', index.table)
@@ -46,14 +84,14 @@ export function* validateIndex(
   if (isDefault && index.targets.length > 1) return yield createSchemaError('index-of-several-columns', index.table)
   for (const { column: name, selector } of index.targets) {
     const column = table.columns.get(name.text)
-    if (!column) {
-      if (knowsAllColumns(table, operation)) yield createSchemaError('unknown-column', name, index.table.text)
-    } else if (table.partitionKey.length === 1 && table.partitionKey[0] === name.text)
+    if (!column) yield* reportAbsentColumn(located(name.text, name.span), table, operation, state)
+    else if (table.partitionKey.length === 1 && table.partitionKey[0] === name.text)
       yield createSchemaError('index-on-partition-key', name)
     else {
       const kind = validateIndexTarget(column.type, selector)
       // Custom indexes have their own rules for what they can index.
       if (kind && isDefault) yield createSchemaError(kind, name, selector)
+      else if (isStorageAttached(index)) yield* validateSaiOptions(index, column)
     }
   }
 }
@@ -85,6 +123,7 @@ export function* validateView(
   view: ViewDefinition,
   base: SchemaTable,
   operation: ScriptOperation,
+  state: SchemaState,
 ): Iterable<SchemaError> {
   const { baseTable, selectedColumns, primaryKey } = view
   if (base.isView) return yield createSchemaError('view-on-view', baseTable)
@@ -92,10 +131,8 @@ export function* validateView(
   if (readNumberOption(base.options.get('gc_grace_seconds')) === 0) yield createSchemaError('view-gc-grace', baseTable)
   const named = [...(selectedColumns === '*' ? [] : selectedColumns), ...primaryKey]
   const unknownColumn = named.find(({ text }) => !base.columns.has(text))
-  if (unknownColumn) {
-    if (knowsAllColumns(base, operation)) yield createSchemaError('unknown-column', unknownColumn, baseTable.text)
-    return
-  }
+  if (unknownColumn)
+    return yield* reportAbsentColumn(located(unknownColumn.text, unknownColumn.span), base, operation, state)
   const included = selectedColumns === '*' ? [...base.columns.keys()] : named.map(({ text }) => text)
   const staticColumn = included.find(name => base.columns.get(name)!.isStatic)
   if (staticColumn !== undefined) return yield createSchemaError('view-static', baseTable, staticColumn)

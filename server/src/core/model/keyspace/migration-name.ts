@@ -1,0 +1,78 @@
+/** Reads the place of a CQL script in a history of migrations from its path. */
+
+import { LruCache } from '../../cache/lru-cache.ts'
+import { baseName, dirName } from '../../source/source-file.ts'
+import { compareNaturally } from '../../strings/compare-strings.ts'
+
+export interface MigrationName {
+  /** The folder of the history. */
+  readonly folder: string
+  /** Equal for equal versions: `V01_2_0__x.cql` and `V1.2__y.cql` both have `1.2`. */
+  readonly version: string
+  /** The version is one small number, so it shows whether scripts are missing. Timestamps and `1.2` do not. */
+  readonly isConsecutive: boolean
+  readonly description: string
+  /** The tool whose naming scheme the path follows. Each of them refuses two scripts with one version. */
+  readonly tool: string | undefined
+}
+
+/** Each pattern captures the version. */
+const namingSchemes: readonly { readonly tool?: string; readonly pattern: RegExp; readonly folder?: string }[] = [
+  { tool: 'Flyway', pattern: /^V(\d[\d._]{0,40}?)__/ },
+  { tool: 'golang-migrate', pattern: /^(\d{1,40})_(?!\d{1,40}[_.]).{0,255}\.(?:up|down)\.\w{1,9}$/ },
+  { tool: 'cassandra-migration', pattern: /^(\d{1,9})_/, folder: 'resources/cassandra/migration' },
+  { pattern: /^v?(\d{1,40}(?:[._-]\d{1,40}(?![a-z\d])){0,9})/i },
+]
+
+/**
+ * Temporal and Cadence keep the scripts of a version in `versioned/v1.4/`, and other tools in `migrations/004_name/`.
+ */
+const historyFolderPattern = /migrat|^versioned$/i
+
+/** A date such as 240131 is the smallest timestamp. */
+const maxConsecutiveNumber = 99_999
+
+function parseMigrationName(path: string): MigrationName | undefined {
+  const name = baseName(path)
+  for (const { tool, pattern, folder = '' } of namingSchemes) {
+    const digits = pattern.exec(name)?.[1]
+    if (digits === undefined || !dirName(path).endsWith(folder)) continue
+    const parts = digits.split(/[._-]/).map(part => part.replace(/^0+/, '') || '0')
+    return {
+      folder: dirName(path),
+      version: parts.slice(0, Math.max(1, parts.findLastIndex(part => part !== '0') + 1)).join('.'),
+      isConsecutive: parts.length === 1 && Number(parts[0]) <= maxConsecutiveNumber,
+      description: name.slice(name.indexOf(digits) + digits.length),
+      tool,
+    }
+  }
+  return undefined
+}
+
+const names = new LruCache<string, MigrationName | false>(50_000)
+
+/** Returns undefined for a script without a version in its name or in that of its folder. */
+export function findMigrationName(path: string): MigrationName | undefined {
+  let name = names.get(path)
+  if (name === undefined) {
+    const isInHistory = historyFolderPattern.test(baseName(dirName(dirName(path))))
+    const byFolder = isInHistory ? parseMigrationName(dirName(path)) : undefined
+    name = parseMigrationName(path) ?? (byFolder ? { ...byFolder, tool: undefined } : false)
+    names.set(path, name)
+  }
+  return name || undefined
+}
+
+/** Only the scripts of one history have a known order. Any other script is a sequence of its own. */
+export function getSequence(path: string): string {
+  const name = findMigrationName(path)
+  return name ? `${name.folder}/` : path
+}
+
+/** Orders scripts by path, and those of one history by version. */
+export function compareScriptPaths(a: string, b: string): number {
+  const getVersion = (path: string) => findMigrationName(path)?.version ?? ''
+  const [first, second] = [getSequence(a), getSequence(b)]
+  if (first !== second) return compareNaturally(first, second)
+  return compareNaturally(getVersion(a), getVersion(b)) || compareNaturally(a, b)
+}
