@@ -7,7 +7,7 @@
  *
  * asks about as many slips and options drawn at random, and says where Foretell answers otherwise. Needs a JDK 17 and Maven; the
  * jars come from Maven Central into .cache/. With `-- --nodes [VERSION…]` it runs schemas.json on a real node of each version instead,
- * and with `-- --queries` it runs generated queries there.
+ * and with `-- --queries` or `-- --histories` it runs generated queries or migrations there.
  */
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
@@ -104,15 +104,21 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     seed: { type: 'string' },
-    count: { type: 'string', default: '5000' },
+    count: { type: 'string' },
     nodes: { type: 'boolean' },
     queries: { type: 'boolean' },
+    histories: { type: 'boolean' },
   },
 })
+const count = Number(values.count ?? (values.histories ? 1800 : 5000))
+const options = { seed: Number(values.seed ?? 1), count, update: Boolean(process.env.UPDATE) }
 if (values.queries) {
   const { askQueries } = await loadSources('test/conformance/cql/ask-queries.ts')
-  const options = { seed: Number(values.seed ?? 1), count: Number(values.count), update: Boolean(process.env.UPDATE) }
   process.exit((await askQueries(releases, options)) ? 0 : 1)
+}
+if (values.histories) {
+  const { askHistories } = await loadSources('test/conformance/cql/ask-histories.ts')
+  process.exit((await askHistories(releases, options)) ? 0 : 1)
 }
 if (values.nodes) {
   const { askNodes } = await loadSources('test/conformance/cql/ask-nodes.ts')
@@ -124,4 +130,4 @@ mkdirSync(classes, { recursive: true })
 execFileSync('javac', ['-d', classes, ...suites.map(({ program }) => join(folder, `${program}.java`))])
 writeFileSync(join(classes, 'logback.xml'), '<configuration><root level="OFF"/></configuration>')
 if (values.seed === undefined) for (const suite of suites) askCommitted(suite)
-else await askRandom(Number(values.seed), Number(values.count))
+else await askRandom(Number(values.seed), count)

@@ -83,11 +83,15 @@ async function runScripts(version: string, scripts: readonly string[]): Promise<
   return errors
 }
 
-/** Runs a script in a keyspace of its own, and returns the first error. */
-async function runScript(connection: Connection, keyspace: string, script: string): Promise<string | undefined> {
+export async function useNewKeyspace(connection: Connection, keyspace: string): Promise<void> {
   const replication = "{'class': 'SimpleStrategy', 'replication_factor': 1}"
   await executeCql(connection, `CREATE KEYSPACE ${keyspace} WITH replication = ${replication}`)
   await executeCql(connection, `USE ${keyspace}`)
+}
+
+/** Runs a script in a keyspace of its own, and returns the first error. */
+async function runScript(connection: Connection, keyspace: string, script: string): Promise<string | undefined> {
+  await useNewKeyspace(connection, keyspace)
   for (const statement of script.split(';').filter(text => text.trim() !== '')) {
     const reply = await connection.query(statement, 'ONE')
     if (reply.kind === 'error') return reply.message.replaceAll(keyspace, 'ks').slice(0, 160)
