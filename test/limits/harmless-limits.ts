@@ -90,6 +90,7 @@ export const harmlessLimits: Readonly<Record<string, readonly string[]>> = {
     'source/comment-lines 2000',
     'syntax/client-mentions 300',
     'syntax/cql/consistency-clauses 8',
+    'syntax/cql/schema-operations 200',
     'syntax/cql/statement-splitter 200',
     'syntax/encrypted-file 100 200',
     'syntax/network-config/netdev 200',
@@ -118,6 +119,8 @@ export const harmlessLimits: Readonly<Record<string, readonly string[]>> = {
   'It tells one kind of text from another, such as generated code, prose or a log.': [
     'deployments/embedded-cql/keyspace-statement maxHeaderTokens',
     'model/joins/template-use 5',
+    'model/keyspace/migration-name maxConsecutiveNumber',
+    'model/keyspace/replay-history maxUnknownNames',
     'syntax/cql/detection 8',
     'syntax/cql/script-detection 400',
     'syntax/cql/script-mentions maxCommandLines 300',

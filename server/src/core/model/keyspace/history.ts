@@ -101,16 +101,16 @@ function sortByDependency(scripts: readonly ParsedCql[]): readonly ParsedCql[] {
   if (scripts.length < 2) return scripts
   const creations = scripts.flatMap(listForwardOperations).filter(({ verb }) => verb === 'create')
   const creators = new Map(creations.map(({ name, script }) => [name.value, script]))
-  const depths = new Map<ParsedCql, number>()
-  const getDepth = (script: ParsedCql) => depths.get(script) ?? 0
-  // A keyspace, a type, a table and an index are the longest chain that is common.
-  for (let round = 0; round < 5; round++)
-    for (const script of scripts)
-      for (const name of listForwardOperations(script).flatMap(listNames)) {
-        const creator = creators.get(name) ?? script
-        if (creator !== script) depths.set(script, Math.max(getDepth(script), getDepth(creator) + 1))
-      }
-  return scripts.toSorted((a, b) => getDepth(a) - getDepth(b))
+  const [visited, sorted] = [new Set<ParsedCql>(), new Set<ParsedCql>()]
+  const pending = scripts.toReversed()
+  for (let script = pending.at(-1); script; script = pending.at(-1)) {
+    const needed = visited.has(script) ? [] : listForwardOperations(script).flatMap(listNames)
+    visited.add(script)
+    const first = needed.flatMap(name => creators.get(name) ?? []).filter(creator => !visited.has(creator))
+    if (first.length > 0) pending.push(...unique(first))
+    else sorted.add(pending.pop()!)
+  }
+  return [...sorted]
 }
 
 function listUnorderedNames(scripts: readonly ParsedCql[]): readonly string[] {
