@@ -16,6 +16,8 @@ test.each([
   ['cqlsh', 'orders/deploy.sh', 'cqlsh db1 \\\n  -k shop -f db/migrations/V1__step.cql'],
   ['a loop', 'orders/deploy.sh', 'for f in db/migrations/*.cql; do\n  cqlsh --keyspace=shop -f "$f"\ndone'],
   ['golang-migrate', 'orders/Makefile', 'up:\n\tmigrate -path db/migrations -database cassandra://db1:9042/shop up'],
+  ['a bare folder', 'orders/db/Makefile', 'up:\n\tmigrate -path migrations -database cassandra://db1/shop up'],
+  ['a URL', 'orders/Makefile', 'up:\n\tmigrate -source file://db/migrations -database cassandra://db1/shop up'],
   ['a variable', 'orders/deploy.sh', 'KEYSPACE=shop\ncqlsh -k "$KEYSPACE" -f db/migrations/V1__step.cql'],
   ['flyway.conf', 'orders/flyway.conf', 'flyway.defaultSchema=shop'],
   ['flyway.toml', 'orders/flyway.toml', '[environments.default]\nschemas = ["shop"]'],
@@ -75,4 +77,14 @@ test("among several clusters, a short grace period is compared with the Reaper t
         `#- reaper/cassandra-reaper.yaml.j2\nsegmentCountPerNode: 16\nrepairIntensity: 0.9\nautoScheduling:\n  enabled: true\ncassandra:\n  clusterName: ${named}\n`,
     ).some(({ rule }) => rule === 'repair/interval-beyond-gc-grace')
   expect(['core-{{ env }}', 'core-prod', 'core-staging', 'search'].map(check)).toEqual([true, true, false, false])
+})
+
+test('a disabled view is only a warning if nothing says which cluster gets it', () => {
+  const node = (name: string, address: number) =>
+    `#- ${name}/db${address}/cassandra.yaml\ncluster_name: ${name}\nlisten_address: 10.0.0.${address}\n`
+  const nodes = `#- cassandra: 5.0\n${node('core', 1)}${node('core', 2)}${node('search', 3)}${node('search', 4)}`
+  expect(listScriptProblems(nodes + history)).toEqual([expect.stringMatching('warning: .*views are disabled')])
+  expect(listScriptProblems(nodes + inFolder('core/migrations'))).toEqual([
+    expect.stringMatching('error: .*views are disabled'),
+  ])
 })

@@ -66,7 +66,9 @@ function getCitedScriptsBasis({ span, related }: RawFinding, { joins }: Weighing
 }
 
 /** What a keyspace does on a cluster matters only if it is that cluster's. An assertion names its keyspace itself. */
-function getKeyspaceBasis({ entities: [subject], goal }: RawFinding, { joins }: WeighingContext): Basis {
+function getKeyspaceBasis({ entities: [subject], goal, span }: RawFinding, { joins }: WeighingContext): Basis {
+  // A statement is compared with the setting of a node.
+  if (subject?.kind === 'setting') return joins.getAssignmentBasis(span.file)
   const keyspace = subject?.kind === 'table' || subject?.kind === 'use' ? subject.keyspace : subject
   return keyspace?.kind === 'keyspace' && !goal?.assertion ? joins.getAssignmentBasis(keyspace.statement.file) : certain
 }

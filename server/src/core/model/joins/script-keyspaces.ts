@@ -161,7 +161,8 @@ function indexCommandKeyspaces(
       sequences.set(path, getSequence(file.path))
   }
   const paths = [...sequences.keys()]
-  const listSequences = (file: SourceFile) => unique(listNamedScripts(file, paths).map(path => sequences.get(path)!))
+  const listSequences = (file: SourceFile) =>
+    unique(listNamedScripts(markFolderOptions(file), paths).map(path => sequences.get(path)!))
   const byCommand = new Map<string, string[]>()
   for (const file of users.filter(user => listFileKeyspaces(user).length > 0 && listSequences(user).length > 0)) {
     const commands = listCommands(file).filter(
@@ -173,6 +174,17 @@ function indexCommandKeyspaces(
   }
   return byCommand
 }
+
+/** Makes the values of `-path migrations` and `file://db/migrations` look like the paths that they are. */
+const markFolderOptions = memoize(
+  ({ path, text }: SourceFile): SourceFile => ({
+    path,
+    text: text.replace(
+      /(?:\s--?(?:path|dir|d|schema-dir)[ =]|\bfile:\/\/|\b(?:filesystem|classpath):)["']?(?=\w)/g,
+      ' ./',
+    ),
+  }),
+)
 
 /** Source code has too many things that are called `keyspace`. Its sessions count as clients. */
 const listFileKeyspaces = memoize(({ path, text }: SourceFile): readonly string[] =>
