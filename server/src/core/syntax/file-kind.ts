@@ -41,6 +41,7 @@ import { recognizeSavedOutput } from './saved-output/recognize.ts'
 import { mayBuildCassandraImage, mayScaleWorkloads } from './scaling-commands.ts'
 import { findDriverDependency, isDependencyList, mentionsDriver } from './source-code/driver-use.ts'
 import { detectProgrammingLanguage } from './source-code/languages.ts'
+import { findDemandingStatements } from './source-code/query-files.ts'
 import { hasSourceKeyword, mentionsRequests } from './source-code/request-mentions.ts'
 import { classifySourceCodeFile, isVendored } from './source-code/source-role.ts'
 import { mayHaveStartCommand, passesExtraVariables, startsDeployment } from './start-commands.ts'
@@ -140,6 +141,7 @@ export function isRelevantSource(path: string, text: string): boolean {
   // A longer one is kept only for its statements, because it is more likely to be a dump.
   if (isNumberedSql(path) && text.length < candidateStartLength && !isOtherDatabaseDump(text)) return true
   const language = detectProgrammingLanguage(path)
+  if (!language && findDemandingStatements({ path, text }).length > 0) return true
   if (!language) return isDependencyList(path) ? !!findDriverDependency({ path, text }) : mentionsCqlSchema(path, text)
   const start = text.slice(0, candidateStartLength)
   const searched = start.length < text.length && isSearchedToEnd(path, start) ? text : start
@@ -174,7 +176,7 @@ export function isIrrelevantFile(file: SourceFile): boolean {
   if (!isUndecided && !isOnlySearched) return false
   if (detectUnreadForm(file) || detectNetworkTool(file) || passesExtraVariables(file.text)) return false
   if (hasRelevantCommand(file)) return false
-  if (listClientMentions(file).length > 0) return false
+  if (listClientMentions(file).length > 0 || findDemandingStatements(file).length > 0) return false
   return isOnlySearched || !mayConcernClusterOrMesh(path, file.text)
 }
 

@@ -17,7 +17,7 @@ import type { Hover } from '../editor-types.ts'
 export function getCodeStatementHover(snapshot: Snapshot, parsed: ParsedFile, offset: number): Hover | undefined {
   const { file } = parsed
   const code = findDriverUse(file)?.statements.find(({ span }) => span.start <= offset && offset < span.end)
-  if (!code) return undefined
+  if (!code || code.form === 'truncate') return undefined
   const subject = {
     parsed,
     version: snapshot.getFallbackVersion(file.path),

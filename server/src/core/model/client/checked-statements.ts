@@ -96,7 +96,7 @@ function findCommonRejection(
 function checkStatement(statement: CodeStatement, subject: Subject, keyspace?: string): CheckedStatement | undefined {
   const { parsed, version, tables, driverModules = [] } = subject
   const { kind, modules = [] } = statement.recipient
-  const text = kind === 'sql' ? undefined : getStatementText(statement)?.text
+  const text = kind === 'sql' || statement.form === 'truncate' ? undefined : getStatementText(statement)?.text
   const result = text === undefined ? undefined : parseCqlQuery(text, version.series)
   if (text === undefined || !result || (!statement.isWhole && isProse(text, result.query))) return undefined
   const unchecked = { statement, text, isChecked: false }

@@ -6,6 +6,7 @@ import { capitalize, formatList } from '../../format/text-format.ts'
 import { isGuessed } from '../../source/basis.ts'
 import { type NotAnalyzed, withAspects } from '../../source/not-analyzed.ts'
 import type { Span } from '../../source/span.ts'
+import { mayBeSql } from '../../syntax/source-code/query-recipient.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { isDevelopmentCluster } from '../cluster/single-node.ts'
 import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
@@ -73,7 +74,7 @@ export function listClientGaps(model: ModelClients, isFixture: (path: string) =>
       ),
       ...model.clusters.flatMap(cluster => cluster.clients.flatMap(client => listSkippedSettings(cluster, client))),
       ...simulated.flatMap(cluster => cluster.clients.flatMap(client => listSimulationGaps(cluster, client))),
-      ...simulated.flatMap(listUnplacedTransactions),
+      ...simulated.flatMap(listUnplacedStatements),
     ].filter(entry => !isSettled(entry)),
   ).map(entry => withAspects(entry, ['clients']))
 }
@@ -110,6 +111,8 @@ function skipRequests(client: Client, { span, reason }: SkippedInput, clusters: 
     clusters.every(({ config }) => config.workloads.some(({ read, write }) => read === level || write === level))
   const missing = unique(stated).filter(level => !isDeclared(level))
   if (missing.length === 0) {
+    const truncation = client.statements?.find(({ form, recipient }) => form === 'truncate' && !mayBeSql(recipient))
+    if (truncation) return skipTruncation(span, reason)
     const hasTransactions = client.statements?.some(({ form }) => form === 'transaction')
     return hasTransactions && !clusters.every(declaresSerialLevel)
       ? skipTransactions(span, reason)
@@ -166,20 +169,28 @@ function listSimulationGaps(cluster: Cluster, client: Client): readonly SkippedI
 const declaresSerialLevel = ({ config }: Cluster): boolean =>
   config.workloads.some(({ serial }) => serial !== undefined)
 
-const skipTransactions = (span: Span, problem: string): SkippedInput => ({
+export const skipTransactions = (span: Span, problem: string): SkippedInput => ({
   span,
   reason: `${problem} Describe it as a workload with \`serial\` in foretell.yaml.`,
 })
 
 /** Any other statement needs about as much as the reads and writes of its client, which are simulated or listed. */
-function listUnplacedTransactions(cluster: Cluster): readonly SkippedInput[] {
-  if (declaresSerialLevel(cluster)) return []
+function listUnplacedStatements(cluster: Cluster): readonly SkippedInput[] {
   const placed = new Set(listStatementUses(cluster).map(({ statement }) => statement?.code))
   return cluster.clients
     .flatMap(client => listClientStatements(cluster, client))
-    .filter(statement => isTransaction(statement) && !placed.has(statement.code))
-    .map(({ span, serialProfiles }) => {
+    .filter(({ code }) => !placed.has(code))
+    .flatMap(statement => {
+      const { span, serialProfiles, code } = statement
+      if (code.form === 'truncate') return skipTruncation(span, 'Its keyspace, datacenter or level is unknown.')
+      if (!isTransaction(statement) || declaresSerialLevel(cluster)) return []
       const missing = serialProfiles.length === 0 ? 'serial level' : 'keyspace, datacenter or level'
       return skipTransactions(span, `A transaction is not simulated, because its ${missing} is unknown.`)
     })
 }
+
+/** No workload can describe it. */
+const skipTruncation = (span: Span, problem: string): SkippedInput => ({
+  span,
+  reason: `A TRUNCATE, which fails while any node is down, is not simulated. ${problem}`,
+})

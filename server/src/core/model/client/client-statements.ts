@@ -1,10 +1,12 @@
 /** The statements in a client's code: what each asks of which keyspace, and the profiles that give it its levels. */
+
 import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import { type CqlTableName, listSingleQueries } from '../../syntax/cql/query-tree.ts'
+import type { StatementForm } from '../../syntax/source-code/code-statements.ts'
 import type { CodeStatement } from '../../syntax/source-code/driver-use.ts'
 import { mayBeSql } from '../../syntax/source-code/query-recipient.ts'
 import { classifyQuery, type QueryClass } from '../../validation/cql/query/classify-query.ts'
@@ -12,7 +14,7 @@ import type { Cluster, Keyspace } from '../cluster/cluster.ts'
 import { createTableCatalog } from '../keyspace/table-catalog.ts'
 import { createTableLookup } from '../keyspace/table-lookup.ts'
 import type { Client, ExecutionProfile } from './client.ts'
-import { getStatementText, locateInStatement, parseStatement } from './statement-text.ts'
+import { findTruncatedTable, getStatementText, locateInStatement, parseStatement } from './statement-text.ts'
 
 export interface ClientStatement {
   readonly code: CodeStatement
@@ -81,13 +83,15 @@ function findKeyspaceName({ keyspaces }: Cluster, client: Client, table: CqlTabl
   return table?.keyspace ? (owner ?? session) : (session ?? owner)
 }
 
-const classesByForm: { readonly [F in NonNullable<CodeStatement['form']>]: QueryClass } = {
+const classesByForm: { readonly [F in StatementForm]?: QueryClass } = {
   transaction: { operation: 'write', reach: 'partition', writeKind: 'transaction' },
   batch: { operation: 'write', reach: undefined, writeKind: 'logged-batch' },
+  truncate: { operation: 'write', reach: undefined, writeKind: 'plain' },
 }
 
 /** No dialect of SQL has the conditions of CQL. Any other query needs the driver's import or a known table. */
 function isForCassandra(code: CodeStatement, hasKnownTable: boolean): boolean {
+  if (code.form === 'truncate') return isTruncateForCassandra(code, hasKnownTable)
   const { query, error, isErrorUncertain } = parseStatement(code) ?? {}
   const parts = query ? listSingleQueries(query) : []
   if (query && !error ? parts.some(({ clauses }) => clauses.IF) : code.form) return true
@@ -95,11 +99,19 @@ function isForCassandra(code: CodeStatement, hasKnownTable: boolean): boolean {
   return isValid && !mayBeSql(code.recipient) && (hasKnownTable || code.isBesideDriver)
 }
 
+/** SQL has the same statement, and a message can be "Truncate failed". */
+function isTruncateForCassandra(code: CodeStatement, hasKnownTable: boolean): boolean {
+  const { recipient, isWhole, isBesideDriver, string } = code
+  if (mayBeSql(recipient)) return false
+  const isStatement = !string || isWhole || getStatementText(code)!.text.includes('TRUNCATE')
+  return hasKnownTable || (isStatement && (isBesideDriver || recipient.kind === 'cassandra'))
+}
+
 /** A batch has one entry for each of its keyspaces. */
 function readStatement(cluster: Cluster, client: Client, code: CodeStatement): readonly ClientStatement[] {
   const { query, error } = parseStatement(code) ?? {}
   const parts = query ? listSingleQueries(query) : []
-  const tables = parts.length > 0 ? parts.map(({ table }) => table) : [undefined]
+  const tables = parts.length > 0 ? parts.map(({ table }) => table) : [findTruncatedTable(code)]
   return [...groupBy(tables, table => findKeyspaceName(cluster, client, table))].flatMap(([name, [table]]) => {
     const keyspace = cluster.keyspaces.find(candidate => candidate.name === name)
     const findTable = keyspace && createTableLookup(getCatalog(keyspace.scripts), { keyspace: name })
@@ -112,7 +124,7 @@ function readStatement(cluster: Cluster, client: Client, code: CodeStatement): r
       client,
       span: locateInStatement(code, parts.find(({ clauses }) => clauses.IF)?.clauses.IF ?? query?.verb),
       queryClass,
-      table: (parts.length === 1 && table?.name.text) || undefined,
+      table: (parts.length <= 1 && table?.name.kind !== 'placeholder' && table?.name.text) || undefined,
       keyspace: name,
       profiles: listProfiles(client, code, 'consistency'),
       serialProfiles: listProfiles(client, code, 'serialConsistency'),

@@ -151,14 +151,16 @@ export function toWorkloadConfig(
   keyspace = listProfileKeyspaces(cluster, source)[0],
 ): EffectiveWorkloadConfig | undefined {
   const { client, profile } = source
-  const { consistency, serialConsistency, loadBalancing } = profile
+  const { consistency, serialConsistency, loadBalancing, origin, requests } = profile
   const clients = listLocalDatacenters(cluster, client, profile)
   const isPlaced = clients.length > 0 || hasOpenDatacenter(cluster, client, profile)
   if (keyspace === undefined || consistency.kind !== 'known' || !isPlaced || client.isSetupJob) return undefined
   const level = consistency.value
-  // A statement is taken to be of a kind that accepts its level.
-  const reads = profile.requests === 'statements' ? level !== 'ANY' : profile.requests !== 'writes'
-  const writes = profile.requests === 'statements' ? !isSerialLevel(level) : profile.requests !== 'reads'
+  // Unless the code shows it, a statement is taken to be of any kind that accepts its level.
+  const onlyFor = origin?.setting === 'consistency' ? origin.onlyFor : requests
+  const reads = onlyFor !== 'writes' && (requests !== 'statements' || level !== 'ANY')
+  const writes = onlyFor !== 'reads' && (requests !== 'statements' || !isSerialLevel(level))
+  if (!reads && !writes) return undefined
   const span = (client.keyspace.kind === 'known' && client.keyspace.span) || client.span
   // Many applications run no lightweight transactions, so the default serial level is no evidence of any.
   const serial = serialConsistency.kind === 'known' && serialConsistency.span ? serialConsistency : undefined

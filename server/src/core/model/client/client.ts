@@ -12,7 +12,7 @@ import type { Span } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { type DriverPolicy, type DriverTraits, java4 } from '../../syntax/source-code/driver-table.ts'
-import type { CodeStatement } from '../../syntax/source-code/driver-use.ts'
+import type { CodeStatement, CodeValue } from '../../syntax/source-code/driver-use.ts'
 
 /** A known value without a span is a default of the driver or of Spring Boot. */
 export interface KnownSetting<T> extends Known<T> {
@@ -53,7 +53,10 @@ export interface ExecutionProfile {
   /** Set if it stands for only some requests. `statements` are those for which code sets a level. */
   readonly requests?: 'reads' | 'writes' | 'statements'
   /** For `statements`, the value in the code that sets the level. */
-  readonly origin?: { readonly span: Span; readonly setting: 'consistency' | 'serialConsistency' }
+  readonly origin?: { readonly span: Span; readonly setting: 'consistency' | 'serialConsistency' } & Pick<
+    CodeValue,
+    'onlyFor'
+  >
   readonly consistency: ClientSetting<ConsistencyLevel>
   readonly serialConsistency: ClientSetting<ConsistencyLevel>
   /** Zero disables the timeout. */

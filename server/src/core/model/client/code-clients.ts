@@ -5,6 +5,7 @@
 
 import { isSerialLevel } from '../../analysis/requests/consistency-level.ts'
 import { addToGroup, groupBy } from '../../collections/group-by.ts'
+import { unique } from '../../collections/lists.ts'
 import type { ApplicationContainer } from '../../deployments/applications/application-container.ts'
 import type { SkippedInput } from '../../deployments/skipped-input.ts'
 import { absent, known, knownValue, unknown } from '../../source/fact.ts'
@@ -23,6 +24,8 @@ import { skipClient } from './client-gaps.ts'
 import { type CodeEnvironment, listEnvironments, toSetting } from './code-environment.ts'
 import { isExampleFile } from './contact-nodes.ts'
 import { toStoredName } from './driver-settings.ts'
+import type { QueryFiles } from './loaded-statements.ts'
+import { listLoadedStatements } from './loaded-statements.ts'
 import { locateOnHost } from './local-contact-points.ts'
 import { createProfile, parseHostList, readSuperuser, toLevel, toPort, unreadSettings } from './stated-client.ts'
 
@@ -30,6 +33,7 @@ interface CodeSources {
   readonly files: readonly SourceFile[]
   readonly containers: readonly ApplicationContainer[]
   readonly configs: ProjectConfigIndex
+  readonly queryFiles: QueryFiles
 }
 
 /** Returns the clients of configuration files, with the levels that code adds to them, and the clients in code. */
@@ -40,11 +44,15 @@ export function addCodeClients(
   const { files, containers, configs } = sources
   const isApplication = (file: SourceFile) =>
     classifySourceCodeFile(file, dirName(configs.getConfig(file.path).file?.path ?? '')) === 'application'
-  const uses = files.flatMap(file => findDriverUse(file) ?? []).filter(({ span }) => isApplication(span.file))
+  const found = files.flatMap(file => findDriverUse(file) ?? []).filter(({ span }) => isApplication(span.file))
+  const loaded = found.map(use => listLoadedStatements(use, sources.queryFiles))
+  const uses = found.map((use, index) => ({ ...use, statements: [...use.statements, ...loaded[index]!.statements] }))
   const created = new Map(uses.map(use => [use, createClients(use, configured, sources)]))
   const clients = [...configured, ...[...created.values()].flatMap(list => list ?? [])]
   const added = new Map<Client, DriverUse[]>()
-  const skipped: SkippedInput[] = []
+  const declaresSerial = ({ span }: SkippedInput) =>
+    configs.getConfig(span.file.path).workloads.some(({ serial }) => serial)
+  const skipped = loaded.flatMap(({ skipped }) => skipped).filter(entry => !declaresSerial(entry))
   const withoutClient: DriverUse[] = []
   const managed = new Set(uses.filter(use => created.get(use)?.length === 0).map(({ name }) => name))
   for (const use of uses.filter(use => !created.get(use) && !isExampleFile(use.span, configs))) {
@@ -310,13 +318,13 @@ function addRequests(client: Client, use: DriverUse, environments: readonly Code
       const level = readLevel(value, environment)
       const isSerial = /serial/i.test(value.setting) && (level.kind !== 'known' || isSerialLevel(level.value))
       const setting = isSerial ? 'serialConsistency' : 'consistency'
-      const origin = { span: value.span, setting } as const
+      const origin = { span: value.span, setting, onlyFor: value.onlyFor } as const
       return { ...main, name: undefined, requests: 'statements', origin, serialConsistency: absent, [setting]: level }
     }),
   )
   return {
     ...client,
     profiles: [...client.profiles, ...added],
-    statements: [...(client.statements ?? []), ...use.statements],
+    statements: unique([...(client.statements ?? []), ...use.statements]),
   }
 }

@@ -33,6 +33,8 @@ import {
   mainFileNames,
 } from './create-client.ts'
 import { flattenHocon } from './hocon-assignments.ts'
+import type { QueryFiles } from './loaded-statements.ts'
+import { selectQueryFiles } from './loaded-statements.ts'
 import { locateInContainer, locateOnHost } from './local-contact-points.ts'
 import { findPackagedApplication, mentionsPackagedApplication, readPackagedClients } from './packaged-clients.ts'
 import {
@@ -79,12 +81,20 @@ export function gatherClients(sources: ClientSources, clusterCount: number): Gat
       findDriverUse(file),
   )
   if (!first) return noClients
+  const queryFiles = selectQueryFiles(sources.files)
   return cache.getOrCompute(
     'clients',
-    [...files, ...configs.all, hasClusters, ...deployments.map(({ nodes }) => nodes.length)],
+    [
+      ...files,
+      ...queryFiles.holders,
+      ...queryFiles.cqlNames,
+      ...configs.all,
+      hasClusters,
+      ...deployments.map(({ nodes }) => nodes.length),
+    ],
     () => {
       try {
-        return readClients({ ...sources, files }, hasClusters)
+        return readClients({ ...sources, files }, hasClusters, queryFiles)
       } catch (error) {
         const isLimit = error instanceof LimitExceededError
         const cause = isLimit ? `a limit (${error.message})` : 'a bug in Foretell'
@@ -98,7 +108,11 @@ export function gatherClients(sources: ClientSources, clusterCount: number): Gat
   )
 }
 
-function readClients({ files, deployments, configs, cache }: ClientSources, hasClusters: boolean): GatheredClients {
+function readClients(
+  { files, deployments, configs, cache }: ClientSources,
+  hasClusters: boolean,
+  queryFiles: QueryFiles,
+): GatheredClients {
   const sources = createDeploymentSources(
     files.map(({ file }) => file),
     cache,
@@ -148,7 +162,7 @@ function readClients({ files, deployments, configs, cache }: ClientSources, hasC
   const configured = [...clients, ...imageOnly].flatMap(({ split, ...client }) => split?.(client) ?? client)
   if (!hasClusters) return { clients: configured, skipped }
   const packaged = readPackagedClients(containers, [...byPath.values()])
-  const withCode = addCodeClients(configured, { files: [...byPath.values()], containers, configs })
+  const withCode = addCodeClients(configured, { files: [...byPath.values()], containers, configs, queryFiles })
   const all = [...withCode.clients, ...packaged.clients]
   const unread = listUnreadClients(
     { files, containers: allContainers, deployments, configs },

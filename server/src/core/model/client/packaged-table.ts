@@ -188,6 +188,7 @@ export const packagedApplications: readonly PackagedApplication[] = [
   {
     ...cadence,
     images: ['*/ubercadence/server:*auto-setup'],
+    defaults: { ...cadence.defaults, CASSANDRA_USER: 'cassandra' },
     replication: [[{ SKIP_SCHEMA_SETUP: '|false' }, simple('<RF>')]],
     otherKeyspace: '<VISIBILITY_KEYSPACE>',
   },

@@ -1,4 +1,5 @@
 /** The CQL of a statement in source code. Every character keeps its position in the file. */
+
 import { memoize } from '../../cache/memoize.ts'
 import { canBeCqlIdentifier } from '../../catalog/cql-keywords.ts'
 import { latestSeries, latestStableSeries } from '../../catalog/versions/version-series.ts'
@@ -13,7 +14,7 @@ import {
 import { findMappedSpan, type MappedText, sliceMappedText } from '../../source/mapped-text.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
-import type { CqlRange } from '../../syntax/cql/query-tree.ts'
+import type { CqlRange, CqlTableName } from '../../syntax/cql/query-tree.ts'
 import type { CodeStatement } from '../../syntax/source-code/driver-use.ts'
 import { type ParsedQuery, parseCqlQuery } from '../../validation/cql/grammar/parse-query.ts'
 
@@ -40,8 +41,18 @@ export const getStatementText = memoize(({ string, span, isWhole }: CodeStatemen
 /** What a query asks of the cluster does not depend on the version. */
 export const parseStatement = memoize((statement: CodeStatement): ParsedQuery | undefined => {
   const cql = getStatementText(statement)
-  return cql && parseCqlQuery(cql.text, latestStableSeries)
+  return cql && statement.form !== 'truncate' ? parseCqlQuery(cql.text, latestStableSeries) : undefined
 })
+
+/** The query parser has no TRUNCATE, but reads the same name in a SELECT. */
+export function findTruncatedTable(statement: CodeStatement): CqlTableName | undefined {
+  const name =
+    statement.form === 'truncate' &&
+    getStatementText(statement)
+      ?.text.split(/\b(?:truncate|table|columnfamily)\s/i)
+      .at(-1)
+  return name ? parseCqlQuery(`SELECT * FROM ${name}`, latestStableSeries)?.query.table : undefined
+}
 
 /** Maps a range of the CQL to the source file. Without one, returns the whole statement. */
 export function locateInStatement(statement: CodeStatement, range: CqlRange | undefined): Span {

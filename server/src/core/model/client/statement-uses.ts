@@ -71,6 +71,13 @@ function placeTransaction(
 
 function placeStatement(cluster: Cluster, statement: ClientStatement): readonly Placement[] {
   const { client, profiles, serialProfiles, keyspace, queryClass } = statement
+  // Cassandra ignores the level of a TRUNCATE, and reports ALL.
+  if (statement.code.form === 'truncate')
+    return placeRequest(cluster, { client, profile: client.profiles[0] }, 'write', keyspace).map(placement => ({
+      ...placement,
+      operation: 'truncate',
+      level: 'ALL',
+    }))
   return profiles.flatMap(profile =>
     isTransaction(statement)
       ? serialProfiles.flatMap(serial => placeTransaction(cluster, { client, profile: serial }, profile, keyspace))

@@ -1,14 +1,15 @@
 /** Finds the statements that source code sends, as strings or through a mapper, and the levels that are set on each. */
+
+import { unique } from '../../collections/lists.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
 import { findCqlCommentEnd } from '../cql/lexer.ts'
 import { type Code, getText, joinTokens, readValue, type TokenRange } from './call-arguments.ts'
 import { isConditional } from './conditions.ts'
-import { findAssignment, listOwnUses, listUses } from './constants.ts'
-import type { ProgrammingLanguage } from './languages.ts'
+import { findAssignment, isAssignedOnce, listOwnUses, listUses, readLineBefore } from './constants.ts'
 import { senderPattern } from './receiving-calls.ts'
-import { findSourceCodeStrings, mayBeExecuted, type SourceCodeString } from './string-expressions.ts'
+import { mayBeExecuted, type SourceCodeString } from './string-expressions.ts'
 
-export type StatementForm = 'transaction' | 'batch'
+export type StatementForm = 'transaction' | 'batch' | 'truncate' | 'schema'
 
 export interface StatementPlace {
   /** Its first token. */
@@ -30,6 +31,20 @@ const conditionPattern = /[\s)?"'`]if\s{1,99}(?:(?:not\s{1,99})?exists\b|[\w".[\
 const otherConditionPattern = /^(?:select|use)|exists ?\(|\b(?:create|drop|then)\s/i
 /** A condition that is appended to a statement. */
 const fragmentPattern = /^ {1,9}if (?:not )?exists;?$/i
+
+/** The name may be a field, such as `%s`. Without `TABLE`, a message such as "Truncate failed" looks the same. */
+const truncatePattern = /^truncate\s{1,99}(?:(?:table|columnfamily)\s{1,99})?[^\s;]{1,200}[\s;]{0,99}$/i
+const schemaPattern =
+  /^(?:create|alter|drop)\s{1,99}(?:keyspace|table|columnfamily|type|index|custom|materialized|function|aggregate|or replace|trigger|role|user)\s|^(?:grant|revoke)\s/i
+const systemReadPattern =
+  /^select\s[^;]{1,500}\sfrom\s{1,99}system(?:_(?:schema|views|virtual_schema|traces|distributed|auth))?\./i
+
+/** Finds what the text of a statement shows without a parser. It must start with the first word. */
+export function findStatementForm(query: string): StatementForm | undefined {
+  if (schemaPattern.test(query)) return 'schema'
+  if (truncatePattern.test(query)) return 'truncate'
+  return !otherConditionPattern.test(query) && mentionsCondition(query) ? 'transaction' : undefined
+}
 
 /** A text search, for files and strings that are not parsed. */
 export const mentionsCondition = (text: string): boolean => writePattern.test(text) && conditionPattern.test(text)
@@ -55,10 +70,18 @@ const mapperForms: readonly { form: StatementForm; pattern: RegExp; needsImport?
     pattern: /^(?:BatchStatement|BatchQuery|batch|batchOps)\(|^(?:LoggedBatch|LOGGED)[,)]/,
     needsImport: true,
   },
+  {
+    form: 'truncate',
+    pattern: /^(?:QueryBuilder|\w{0,30}(?:[tT]emplate|[oO]perations))\.truncate$/,
+    needsImport: true,
+  },
+  { form: 'schema', pattern: /^SchemaBuilder\.|^(?:create|alter|drop)(?:Keyspace|Table)\("/, needsImport: true },
+  // The query builder of gocqlx.
+  { form: 'transaction', pattern: /^(?:Unique|Existing)\(\)|^(?:Get|Exec)CAS(?:Release)?\(/, needsImport: true },
 ]
 
 /** A schema change has `IF NOT EXISTS` too, and only a logged batch needs more than its writes. */
-const otherMeanings: { readonly [F in StatementForm]: RegExp } = {
+const otherMeanings: { readonly [F in StatementForm]?: RegExp } = {
   transaction:
     /(?:create|drop|alter|add)_?(?:keyspace|table|index|type|column|materialized|schema|extension|constraint)|SchemaBuilder|Specification/i,
   batch: /unlogged|counter|logged:false|^(?:def|func|async)/i,
@@ -89,18 +112,22 @@ function hasMisspelledVerb(query: string, { callee = '' }: SourceCodeString): bo
 export const readStringValue = (source: string, { parts }: SourceCodeString): string =>
   parts.map(part => readPart(source, part)).join('')
 
-export function findStatements(code: Code, language: ProgrammingLanguage, importsDriver: boolean): StatementPlaces {
+export function findStatements(
+  code: Code,
+  strings: readonly SourceCodeString[],
+  importsDriver: boolean,
+): StatementPlaces {
   const { source, tokens } = code
   const indexes = new Map(tokens.map(({ start }, index) => [start, index]))
   const places = new Map<number, StatementPlace>()
-  for (const string of findSourceCodeStrings(source, language, tokens).filter(mayBeExecuted)) {
+  for (const string of strings.filter(mayBeExecuted)) {
     const index = indexes.get(string.start)!
     const text = readStringValue(source, string)
     const query = text.slice(findFirstWord(text))
-    if (queryPattern.test(query) || (importsDriver && hasMisspelledVerb(query, string))) {
-      const isTransaction = !otherConditionPattern.test(query) && mentionsCondition(query)
-      places.set(index, { index, string, form: isTransaction ? 'transaction' : undefined })
-    } else if (
+    const form = findStatementForm(query)
+    const isQuery = queryPattern.test(query) || (importsDriver && hasMisspelledVerb(query, string))
+    if (isQuery || form === 'schema' || form === 'truncate') places.set(index, { index, string, form })
+    else if (
       fragmentPattern.test(text) &&
       writePattern.test(source.slice(Math.max(0, string.start - 500), string.start))
     )
@@ -117,14 +144,17 @@ export function findStatements(code: Code, language: ProgrammingLanguage, import
 }
 
 function findMapperForm(code: Code, index: number, importsDriver: boolean): StatementForm | undefined {
-  if (!/if|CAS|batch|logged|@|when/i.test(getText(code, index))) return undefined
+  if (
+    !/if|CAS|batch|logged|@|when|builder|template|operations|table|keyspace|unique|existing/i.test(getText(code, index))
+  )
+    return undefined
   const text = joinTokens(code, { first: index, end: index + 3 })
   const { form } =
     mapperForms.find(({ pattern, needsImport }) => pattern.test(text) && (importsDriver || !needsImport)) ?? {}
   if (!form || /^\w{1,30}\(false$/i.test(text)) return undefined
   const whole = listExpressions(code, index).at(-1)!
   const context = [whole, findValueOfName(code, whole.first) ?? whole].map(range => joinTokens(code, range))
-  return context.some(part => otherMeanings[form].test(part)) ? undefined : form
+  return context.some(part => otherMeanings[form]?.test(part)) ? undefined : form
 }
 
 /** These limits keep the work for one level constant. */
@@ -170,45 +200,77 @@ function findStatementsIn(
   code: Code,
   places: StatementPlaces,
   range: TokenRange,
-  { seen, depth }: { readonly seen: Set<string>; readonly depth: number },
+  search: { readonly seen: Set<string>; readonly depth: number; readonly isStrict: boolean },
 ): readonly StatementPlace[] {
   const indexes = Array.from(
     { length: Math.min(range.end - range.first, maxExpressionTokens) },
     (_, i) => range.first + i,
   )
+  const { seen, depth, isStrict } = search
+  if (isStrict && indexes.slice(1).some(index => /^(?:\?|\||else|or)$/.test(getText(code, index)))) return []
   const direct = indexes.flatMap(index => places.get(index) ?? [])
   // A name that holds several statements does not show which one is meant.
   if (direct.length > 0 || depth === maxNames) return depth > 0 && direct.length > 1 ? [] : direct
   for (const index of indexes) {
     const value =
       seen.has(getText(code, index)) || seen.size > maxExpressionTokens ? undefined : findValueOfName(code, index)
-    const found = value
-      ? findStatementsIn(code, places, value, { seen: seen.add(getText(code, index)), depth: depth + 1 })
+    const isCertain = value && (!isStrict || value.end + 1 >= range.first || isAssignedOnce(code, index))
+    const found = isCertain
+      ? findStatementsIn(code, places, value, { ...search, seen: seen.add(getText(code, index)), depth: depth + 1 })
       : []
     if (found.length > 0) return found
   }
   return []
 }
 
-function findStatementsAround(code: Code, places: StatementPlaces, index: number): readonly StatementPlace[] {
+/**
+ * A strict search gives up where the code may choose another statement: at a condition, or at a name that can change.
+ */
+function findStatementsAround(
+  code: Code,
+  places: StatementPlaces,
+  index: number,
+  isStrict = false,
+): readonly StatementPlace[] {
   const seen = new Set<string>()
   for (const range of places.size > 0 ? listExpressions(code, index) : []) {
-    const found = findStatementsIn(code, places, range, { seen, depth: 0 })
+    const found = findStatementsIn(code, places, range, { seen, depth: 0, isStrict })
     if (found.length > 0) return found
   }
   return []
 }
 
-/** Lists the statements that always get the level at an index: beside it, or beside the name of its options. */
-export function findStatementsOfLevel(code: Code, places: StatementPlaces, index: number): readonly StatementPlace[] {
+export interface LevelBinding {
+  /** The statements that always get the level. */
+  readonly statements: readonly StatementPlace[]
+  /** Set if no others can get it. `nothing` is for schema changes, TRUNCATE and the system tables. */
+  readonly onlyFor: 'reads' | 'writes' | 'nothing' | undefined
+}
+
+/** Finds the statements of the level at an index: beside it, or beside the name of its options. */
+export function bindLevel(code: Code, places: StatementPlaces, index: number): LevelBinding {
   const open = code.enclosing[index]!
   const isInOptions = getText(code, open) === '{' && getText(code, open - 1) === '='
   const uses = isInOptions
     ? listUses(code, open - 2).filter(use => findValueOfName(code, use)?.first === open)
     : [index]
-  return uses.flatMap(use =>
+  const statements = uses.flatMap(use =>
     findStatementsAround(code, places, use).filter(
       place => !isConditional(code.source, code.tokens[use]!.start, code.tokens[place.index]!.start),
     ),
   )
+  const certain = uses.map(use => findStatementsAround(code, places, use, true))
+  const isExported = isInOptions && /\bexport/.test(readLineBefore(code, open))
+  if (uses.length === 0 || isExported || certain.some(({ length }) => length === 0))
+    return { statements, onlyFor: undefined }
+  const [kind = 'nothing', other] = unique(certain.flat().flatMap(place => classifyPlace(code, place) ?? []))
+  return { statements, onlyFor: other ? undefined : kind }
+}
+
+function classifyPlace({ source }: Code, { string, form }: StatementPlace): 'reads' | 'writes' | undefined {
+  const text = string ? readStringValue(source, string) : ''
+  const query = text.slice(findFirstWord(text))
+  if (form === 'schema' || form === 'truncate' || systemReadPattern.test(query) || /^use\s/i.test(query))
+    return undefined
+  return /^(?:insert|update|delete|begin)/i.test(query) || form ? 'writes' : 'reads'
 }

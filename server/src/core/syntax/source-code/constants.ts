@@ -81,6 +81,12 @@ function mayGetOtherValue(code: Code, index: number): boolean {
   return /\b(?:def|fun|func|function|class)\b/.test(head) || (hasBody && !/\b(?:if|while|try)\b/.test(head))
 }
 
+/** Checks whether the name at an index has one value wherever it occurs. */
+export function isAssignedOnce(code: Code, index: number): boolean {
+  const uses = listOwnUses(code, index)
+  return uses.filter(use => findAssignment(code, use)).length === 1 && !uses.some(use => mayGetOtherValue(code, use))
+}
+
 function resolveName(code: Code, range: TokenRange, steps: number): ResolvedValue | undefined {
   if (!/^(?:(?:self|this)\.)?[A-Za-z_]\w{0,99}$/.test(joinTokens(code, range, ' ').replace(' . ', '.')))
     return undefined

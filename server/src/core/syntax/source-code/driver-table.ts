@@ -114,7 +114,7 @@ const node: Driver = {
     statementSerialLevel: 'serialConsistency=',
     policy: 'loadBalancing=',
     options: 'Client(0) Client(queryOptions) Client(policies) Client(profiles) Client(protocolOptions)',
-    user: 'PlainTextAuthProvider(0) credentials(username)',
+    user: 'PlainTextAuthProvider(0) DsePlainTextAuthProvider(0) credentials(username)',
     cloud: 'secureConnectBundle=',
   },
   policies: [
@@ -181,7 +181,8 @@ export const java4: Driver = {
     policy: `withNodeFilter(0) withNodeDistanceEvaluator(0) withClass(LOAD_BALANCING_POLICY_CLASS)
       withString(LOAD_BALANCING_POLICY_CLASS) withInt(LOAD_BALANCING_DC_FAILOVER_MAX_NODES_PER_REMOTE_DC)`,
     options: 'withConfigLoader(0)',
-    user: 'withAuthCredentials(0) withString(AUTH_PROVIDER_USER_NAME)',
+    user: `withAuthCredentials(0) withCredentials(0) ProgrammaticPlainTextAuthProvider(0)
+      withString(AUTH_PROVIDER_USER_NAME)`,
     cloud: 'withCloudSecureConnectBundle(0)',
   },
 }
@@ -225,7 +226,7 @@ const java3: Driver = {
     statementLevel: java4.places.statementLevel!,
     serialLevel: 'QueryOptions.setSerialConsistencyLevel(0)',
     statementSerialLevel: java4.places.statementSerialLevel!,
-    user: 'withCredentials(0) PlainTextAuthProvider(0)',
+    user: 'withCredentials(0) PlainTextAuthProvider(0) DsePlainTextAuthProvider(0)',
     policy: 'withLoadBalancingPolicy(0)',
   },
   policies: [

@@ -15,7 +15,7 @@ import {
   listItems,
   type TokenRange,
 } from './call-arguments.ts'
-import { findStatements, findStatementsOfLevel, readStringValue, type StatementPlace } from './code-statements.ts'
+import { bindLevel, findStatements, readStringValue, type StatementPlace } from './code-statements.ts'
 import { isConditional } from './conditions.ts'
 import { type ResolvedValue, readLineBefore, resolveValue } from './constants.ts'
 import {
@@ -28,10 +28,13 @@ import {
 } from './driver-table.ts'
 import { detectProgrammingLanguage, type ProgrammingLanguage } from './languages.ts'
 import { listLooseLevels, readLevelName } from './level-names.ts'
+import type { NamedFile } from './query-files.ts'
+import { listNamedFiles } from './query-files.ts'
 import { findRecipient, importsSqlLibrary, type QueryRecipient } from './query-recipient.ts'
 import { findStringUses } from './receiving-calls.ts'
 import { hasSourceKeyword, mentionsRequests } from './request-mentions.ts'
 import { tokenizeSourceCode } from './source-lexer.ts'
+import { findSourceCodeStrings } from './string-expressions.ts'
 
 export interface CodeValue {
   readonly setting: DriverSetting
@@ -43,6 +46,8 @@ export interface CodeValue {
   readonly variable?: string | undefined
   /** The port that is written beside a host. */
   readonly port?: CodeValue | undefined
+  /** Set for a level that only such statements can get. */
+  readonly onlyFor?: 'reads' | 'writes' | undefined
 }
 
 export interface CodeStatement extends Pick<StatementPlace, 'string' | 'form'> {
@@ -68,6 +73,8 @@ export interface DriverUse {
   readonly driver: Driver | undefined
   readonly values: readonly CodeValue[]
   readonly statements: readonly CodeStatement[]
+  /** The files that it may load more statements from. */
+  readonly namedFiles?: readonly NamedFile[]
   /** Where the file extends one of the driver's `baseClasses`. */
   readonly baseClass?: Span | undefined
   /** Undefined if the file chooses none. */
@@ -101,13 +108,17 @@ export const findDriverUse: (file: SourceFile) => DriverUse | undefined = memoiz
   const speaks = ({ languages }: Pick<Driver, 'languages'>) => languages.includes(language)
   const driver = drivers.find(speaks)
   const read = readCode(code, driver, false)
-  const [first] = [...read.values, ...read.statements]
+  const [first] = [
+    ...read.values,
+    ...read.statements,
+    ...(read.namedFiles ?? []).filter(({ name }) => name.endsWith('.cql')),
+  ]
   return (
     first && { name: (driver ?? unreadDrivers.find(speaks)!).name, span: first.span, driver, isIndirect: true, ...read }
   )
 })
 
-type CodeContents = Pick<DriverUse, 'values' | 'statements' | 'policy' | 'baseClass'>
+type CodeContents = Pick<DriverUse, 'values' | 'statements' | 'namedFiles' | 'policy' | 'baseClass'>
 
 const nothingRead: CodeContents = { values: [], statements: [], policy: undefined }
 
@@ -137,7 +148,10 @@ const defaultProfilePlace = 'EXEC_PROFILE_DEFAULT='
 
 function readCode(code: CodeFile, driver: Driver | undefined, importsDriver: boolean): CodeContents {
   if (!driver)
-    return { ...nothingRead, statements: readStatements(code, [], importsDriver).filter(({ string }) => string) }
+    return {
+      ...nothingRead,
+      statements: readRequests(code, [], importsDriver).statements.filter(({ string }) => string),
+    }
   const { places, policies = [], baseClasses = [] } = driver
   const settings = new Map(
     Object.entries(places).flatMap(([setting, list]) =>
@@ -175,8 +189,7 @@ function readCode(code: CodeFile, driver: Driver | undefined, importsDriver: boo
     ({ text }, index) => baseClasses.includes(text) && /(?:extends|:)$/.test(readLineBefore(code, index)),
   )
   return {
-    values,
-    statements: readStatements(code, all, importsDriver),
+    ...readRequests(code, all, importsDriver),
     policy: named ?? (values.some(({ setting }) => setting === 'policy') ? 'custom' : undefined),
     baseClass: base && createSpan(code.file, base.start, base.end),
   }
@@ -222,31 +235,41 @@ function readLooseLevels(
   })
 }
 
-function readStatements(
+/** A level that is only for statements which read and write no rows says nothing about requests, and is left out. */
+function readRequests(
   code: CodeFile,
   placed: readonly PlacedValue[],
   importsDriver: boolean,
-): readonly CodeStatement[] {
-  const places = findStatements(code, code.language, importsDriver)
+): Pick<DriverUse, 'values' | 'statements' | 'namedFiles'> {
+  const strings = findSourceCodeStrings(code.source, code.language, code.tokens)
+  const places = findStatements(code, strings, importsDriver)
   const levels = new Map<StatementPlace, Span[]>()
-  for (const { value, range } of placed.filter(({ value }) => Object.values(statementSettings).includes(value.setting)))
-    for (const place of findStatementsOfLevel(code, places, range.first)) addToGroup(levels, place, value.span)
-  return [...places.values()].map(place => {
-    const { index, ...statement } = place
-    const { string } = place
-    const { start, end } = string ?? code.tokens[index]!
-    const { calls, isWhole } = string ? findStringUses(code, index, string) : { calls: [], isWhole: false }
-    const tag = /^\w{0,30}/.exec(code.source.slice(start, end))![0]
-    const text = string ? readStringValue(code.source, string) : ''
-    return {
-      ...statement,
-      isBesideDriver: importsDriver,
-      recipient: findRecipient(code, { tag, text, calls }, importsDriver),
-      isWhole,
-      span: createSpan(code.file, start, end),
-      levels: levels.get(place) ?? [],
-    }
+  const values = placed.flatMap(({ value, range }): readonly CodeValue[] => {
+    if (!Object.values(statementSettings).includes(value.setting)) return [value]
+    const { statements, onlyFor } = bindLevel(code, places, range.first)
+    if (onlyFor === 'nothing') return []
+    for (const place of statements) addToGroup(levels, place, value.span)
+    return [{ ...value, ...(onlyFor && { onlyFor }) }]
   })
+  const statements = [...places.values()]
+    .filter(({ form }) => form !== 'schema')
+    .map(place => {
+      const { index, ...statement } = place
+      const { string } = place
+      const { start, end } = string ?? code.tokens[index]!
+      const { calls, isWhole } = string ? findStringUses(code, index, string) : { calls: [], isWhole: false }
+      const tag = /^\w{0,30}/.exec(code.source.slice(start, end))![0]
+      const text = string ? readStringValue(code.source, string) : ''
+      return {
+        ...statement,
+        isBesideDriver: importsDriver,
+        recipient: findRecipient(code, { tag, text, calls }, importsDriver),
+        isWhole,
+        span: createSpan(code.file, start, end),
+        levels: levels.get(place) ?? [],
+      }
+    })
+  return { values, statements, namedFiles: listNamedFiles(code.file, strings) }
 }
 
 function readValues(code: CodeFile, setting: DriverSetting, range: TokenRange): readonly CodeValue[] {

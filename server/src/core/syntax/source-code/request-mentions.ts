@@ -37,6 +37,7 @@ const mapperPattern = /\.if_(?:not_)?exists\(|[iI]f(?:Not)?Exists(?:\(|: true)/
 const tests: readonly (readonly [string, (text: string) => boolean])[] = [
   ['QUORUM', () => true],
   ['Quorum', matches(/(?:ocal|ach)Quorum/)],
+  ['.cql', matches(/\.cql["'`]|go:embed/)],
   ['IF ', mentionsCondition],
   ['pdate ', mentionsCondition],
   ['xists', text => mapperPattern.test(text) || mentionsCondition(text)],
@@ -45,7 +46,8 @@ const tests: readonly (readonly [string, (text: string) => boolean])[] = [
 const namedLevelPattern = /consistenc[^;]{1,80}\b(?:any|one|two|three|all|quorum|serial|local\w{3,7})\b/i
 const driverNamePattern = /(?:Scan|Batch|Exec)CAS|LOCAL_(?:ONE|SERIAL)|\bCL\.[A-Z]{3}/
 const sessionCallPattern = /ession(?:\(\))?\.(?:[eE]xecute|[pP]repare|Query)|prepare: true|lient\.execute|assandra/
-const statementPattern = /["'`\n][ \t|]*(?:select|insert|update|delete|begin|create|alter)\s|\.iff\(/i
+const statementPattern =
+  /["'`\n][ \t|]*(?:select|insert|update|delete|begin|create|alter|truncate)\s|\*\/ ?(?:select|insert|update|delete|begin|truncate)\s|\.iff\(/i
 
 /** Checks the name of a file and of its folder. The folders above may be named after the whole project. */
 export const isNamedAfterCassandra = (path: string): boolean =>
