@@ -43,7 +43,15 @@ export function formatStatus(nodes: readonly RunningNode[]): string {
   ])
 }
 
-const ringWords: Readonly<Record<string, string>> = { U: 'Up', D: 'Down', N: 'Normal', J: 'Joining', L: 'Leaving' }
+const ringWords: Readonly<Record<string, string>> = {
+  U: 'Up',
+  D: 'Down',
+  '?': '?',
+  N: 'Normal',
+  J: 'Joining',
+  L: 'Leaving',
+  M: 'Moving',
+}
 
 export function formatRing(nodes: readonly RunningNode[]): string {
   const formatRow = (...cells: readonly string[]) =>

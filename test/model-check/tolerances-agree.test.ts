@@ -1,27 +1,34 @@
-/** For random applications with failover, roles, views and meshes, every surface gives the answer of the scorecard. */
+/**
+ * For random applications with failover, roles, views and meshes, every surface gives the answer of the scorecard. So
+ * it does if the cluster is only partly known, or if nodes are down, joining or leaving.
+ */
 import { expect, test } from 'vitest'
 import { settleAssertion } from '../../server/src/core/assertions/evaluate-assertion.ts'
 import type { ResilienceChange } from '../../server/src/core/changes/resilience-changes.ts'
+import { runToCompletion } from '../../server/src/core/control-flow/task.ts'
 import { parseAssertion } from '../../server/src/core/model/project-config/assertion.ts'
+import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
 import { summarizeKeyspaceTolerance } from '../../server/src/core/reports/keyspace-hover.ts'
 import { buildResilienceReport } from '../../server/src/core/reports/resilience-report.ts'
 import { computeSingleFailureTolerance } from '../../server/src/core/simulation/tolerance/keyspace-survival.ts'
 import { getRestartPlan } from '../../server/src/core/simulation/verdict/restart-plan.ts'
-import { runKeyspaceRules } from '../../server/src/core/workspace/check-subjects.ts'
+import { runClusterRules, runKeyspaceRules } from '../../server/src/core/workspace/check-subjects.ts'
 import { runCommand } from '../cli/run-command.ts'
 import { shareOfRuns, sparse } from '../test-size.ts'
 import { unwrap } from '../unwrap.ts'
 import { buildReferenceModel, type FailedUnit } from './model-failure.ts'
 import { createSnapshot } from './query-foretell.ts'
 import { type Application, generateApplication, renderApplication, succeedsInModel } from './random-application.ts'
+import { generateClusterState, listTargets, renderClusterState, succeedsInState } from './random-state.ts'
+import type { SpecFile } from './render-files.ts'
 
 const seeds = Array.from(
   { length: shareOfRuns(180, sparse) },
   (_, index) => Number(process.env.SEED ?? 1) * 1000 + index,
 )
 
-function load(application: Application) {
-  const snapshot = createSnapshot(renderApplication(application))
+function load(application: Application, files: readonly SpecFile[] = renderApplication(application)) {
+  const snapshot = createSnapshot(files)
   const resilience = unwrap(buildResilienceReport(snapshot, {})).report.clusters[0]!
   const assert = (failure: string) => {
     const assertion = parseAssertion({ value: `shop survives ${failure}`, span: snapshot.nodes[0]!.span })
@@ -105,4 +112,69 @@ test.each(seeds)('rules, the editor, plans and diff agree with the scorecard for
     change => change.isExpected && change.unit === 'nodes' && (change.after ?? 2) < 2,
   )
   expect(losses.length > 0).toBe(after === 'fails')
+})
+
+test.each(seeds)(
+  'nothing is tolerated in a partly known cluster, and the surfaces agree on what fails, for seed %i',
+  seed => {
+    const drawn = generateApplication(seed)
+    const application = { ...drawn, cluster: { ...drawn.cluster, interfaces: [] } }
+    const files = renderApplication(application).map(({ path, text }) => ({
+      path,
+      text: text.replace("seeds: '", "seeds: '10.9.9.9,"),
+    }))
+    const { snapshot, resilience, assert, node } = load(application, files)
+    const keyspace = snapshot.keyspaces.find(({ name }) => name === 'shop')!
+    const hover = unwrap(computeSingleFailureTolerance(keyspace)).levels.find(
+      row => row.level === application.level && row.clientDatacenter !== 'west',
+    )!
+    const lens = summarizeKeyspaceTolerance(keyspace)!
+    expect(lens).not.toContain('tolerates')
+    for (const { failure, result } of resilience.scorecard) {
+      expect(result, failure).not.toBe('ok')
+      expect(assert(`any 1 ${failure}`), failure).not.toBe('ok')
+      expect(hover.judge(failure)?.verdict, failure).not.toBe('survives')
+    }
+    expect(assert('any 1 node')).toBe(node)
+    expect(lens.includes('fail'), lens).toBe(node === 'fails')
+  },
+)
+
+test.each(seeds)('the surfaces agree with brute force while nodes are down, join or leave, for seed %i', seed => {
+  const state = generateClusterState(seed)
+  const { application, down } = state
+  const { cluster, hasView, roles } = application
+  const { snapshot, resilience, assert } = load(application, renderClusterState(state))
+  const simulate = (lose: readonly string[]) =>
+    unwrap(buildFailureReport(snapshot, { lose })).report.clusters[0]!.result
+  const isAwaited = cluster.nodes.at(-1)!.datacenter === 'east' || !application.level.startsWith('LOCAL')
+  const isStalled = down.includes('joiner') && isAwaited
+  const isExact = cluster.tokensKnown && !hasView && roles !== 'unknown' && !isStalled
+  const results = new Map<string, string>()
+  for (const [target, lost] of listTargets(cluster)) {
+    const result = simulate(target ? [target] : [])
+    const succeeds = (partitions: number) => succeedsInState(state, [...down, ...lost], partitions)
+    results.set(target, result)
+    if (result === 'ok') expect(succeeds(2) && !isStalled, target).toBe(true)
+    if (result === 'fails' && cluster.tokensKnown) expect(succeeds(1), target).toBe(false)
+    if (isExact) expect(result, target).not.toBe('unknown')
+  }
+  for (const { failure, result } of resilience.scorecard.filter(row => ['node', 'rack'].includes(row.failure))) {
+    const singles = [...results].flatMap(([target, single]) => (target.startsWith(`${failure}:`) ? single : []))
+    expect(
+      singles.every(single => single === 'ok'),
+      failure,
+    ).toBe(result === 'ok')
+  }
+
+  const allUp = unwrap(buildResilienceReport(snapshot, { allUp: true })).report.clusters[0]!
+  for (const { failure, result } of allUp.scorecard) expect(assert(`any 1 ${failure}`), failure).toBe(result)
+
+  const plan = getRestartPlan(snapshot.clusters[0]!)
+  if (plan.interruptedWorkloads.length === 0 && results.get('') === 'ok')
+    for (const batch of plan.batches) expect(simulate(batch.map(name => `node:${name}`)), `${batch}`).toBe('ok')
+  const finding = runToCompletion(runClusterRules(snapshot.clusters[0]!)).find(({ rule }) => rule === 'live/nodes-down')
+  expect(finding !== undefined).toBe(down.length > 0)
+  if (finding?.effect === 'informs' && roles !== 'unknown') expect(plan.criticalNodes).toEqual([])
+  if (finding?.effect === 'never-works') expect(results.get('')).toBe('fails')
 })

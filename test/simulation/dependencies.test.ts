@@ -143,9 +143,9 @@ WHERE ${key
     expect((await runCheck(files)).some(({ rule }) => rule === 'failure/view-writes-fail')).toBe(results[1] !== 'ok')
   })
 
-  test('reads, other keyspaces and dropped views are not affected', async () => {
+  test('reads of one replica, other keyspaces and dropped views are not affected', async () => {
     const files = create('abcabc', [byBuyer])
-    expect(await assert(files, 'shop read survives any 1 rack, audit survives any 1 rack')).toBeUndefined()
+    expect(await assert(files, 'shop read LOCAL_ONE survives any 1 rack, audit survives any 1 rack')).toBeUndefined()
     const { rows } = await runResilience(files, '--level LOCAL_QUORUM --operation write')
     expect(rows.map(({ keyspace, tolerates }) => `${keyspace} ${tolerates.racks}`)).toEqual(['audit 1', 'shop 0'])
     files['schema.cql'] += 'DROP MATERIALIZED VIEW shop.view0;'

@@ -17,7 +17,8 @@ import { formatUnitName } from '../simulation/wording/unit-names.ts'
 import type { Span } from '../source/span.ts'
 
 export type AssertionResult =
-  | { readonly kind: 'holds' }
+  /** `assuming` can follow that word. */
+  | { readonly kind: 'holds'; readonly assuming?: string }
   /** `size` is the number of units in the counterexample. It is 0 if the assertion fails with all nodes up. */
   | {
       readonly kind: 'failed'
@@ -31,6 +32,8 @@ export type AssertionResult =
       readonly keyspace?: string
       /** Set if the keyspace has enough replicas. */
       readonly dependency?: Dependency['kind']
+      /** No replication or consistency level is at fault. */
+      readonly hasNoRemedy?: true
       readonly datacenters: readonly string[]
     }
   | { readonly kind: 'undecidable'; readonly missing: string; readonly help?: string }
@@ -135,4 +138,12 @@ export function describeMissingRingTokens({ topology }: ClusterAnalysisInput): s
     'Save the output of `nodetool ring` in a file, and put its path under `nodes.NAME.tokens` in foretell.yaml'
   const alternative = 'Alternatively, set initial_token in cassandra.yaml'
   return `the tokens of ${nodes} are unknown. ${advice}. ${alternative}`
+}
+
+/** Returns the failure with the smallest counterexample, or else the first undecided result, or else `passed`. */
+export function findWorstResult(results: readonly AssertionResult[]): AssertionResult {
+  let smallest: Extract<AssertionResult, { kind: 'failed' }> | undefined
+  for (const result of results)
+    if (result.kind === 'failed' && (!smallest || result.size < smallest.size)) smallest = result
+  return smallest ?? results.find(({ kind }) => kind === 'undecidable') ?? passedAssertionResult
 }

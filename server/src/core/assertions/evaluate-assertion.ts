@@ -8,23 +8,29 @@ import { memoize } from '../cache/memoize.ts'
 import { formatDuration } from '../format/duration.ts'
 import { code } from '../format/message-template.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
+import { superuserReadLevel } from '../model/keyspace/logins.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
 import type { SurvivalAssertion, ValidAssertion } from '../model/project-config/assertion.ts'
 import { listSingleFailures } from '../simulation/assessment/single-failures.ts'
 import { getOutageSettings } from '../simulation/recovery/failure-timeline.ts'
 import { listExpectedRequests } from '../simulation/requests/expected-requests.ts'
+import { hasUnknownUser } from '../simulation/requests/role-levels.ts'
 import { type KeyspaceRequest, mayHaveNoClients } from '../simulation/requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { buildScenario } from '../simulation/scenario/scenario.ts'
+import type { AssessedCluster } from '../simulation/verdict/assess-failure.ts'
 import { addKindDoubts, assessFailure, prepareAssessment } from '../simulation/verdict/assess-failure.ts'
 import type { WorkspaceContext } from '../simulation/verdict/doubts.ts'
+import { ordinaryRoleAssumption } from '../simulation/wording/dependency-messages.ts'
 import { describeDoubts } from '../simulation/wording/doubt-messages.ts'
 import { toFailureUnit } from '../simulation/wording/unit-names.ts'
+import { listGapsAffecting } from '../source/not-analyzed.ts'
 import { listAssertedRequests, toRequestSelection } from './asserted-requests.ts'
 import {
   type AssertionResult,
   checkEntityExists,
   createUndecidedResult,
+  findWorstResult,
   listAssertedEntities,
   passedAssertionResult,
 } from './assertion-result.ts'
@@ -60,7 +66,7 @@ export function settleAssertion(
   workspace: WorkspaceContext,
 ): AssertionResult {
   const result = evaluateAssertion(cluster, assertion)
-  if (result.kind !== 'holds' || assertion.kind !== 'survives') return result
+  if (result.kind !== 'holds' || (assertion.kind !== 'survives' && assertion.kind !== 'stays local')) return result
   const scenario = buildScenario(cluster, { allUp: true })
   const selection = {
     ...toRequestSelection(assertion),
@@ -68,6 +74,7 @@ export function settleAssertion(
   }
   const subject = prepareAssessment(scenario, selection, workspace)
   const { simulated, topology, network } = getClusterAnalysisInput(scenario.cluster)
+  if (assertion.kind === 'stays local') return settleLocality(subject)
   const { any, named } = assertion.failure
   // Some doubts arise only with a failure of a certain kind.
   const units = [
@@ -88,7 +95,36 @@ export function settleAssertion(
   const [doubt] = describeDoubts(
     doubts.filter(({ reason }) => reason !== 'missing-nodes' && reason !== 'unresolved-name'),
   )
-  return doubt ? createUndecidedResult(doubt.cause) : result
+  if (doubt) return createUndecidedResult(doubt.cause)
+  return needsOrdinaryRole(cluster, subject, assertion) ? assumedRoleResult : result
+}
+
+const assumedRoleResult: AssertionResult = { kind: 'holds', assuming: ordinaryRoleAssumption }
+
+/** Checks whether the assertion would not hold for the default superuser, and some client may be that user. */
+function needsOrdinaryRole(
+  cluster: Cluster,
+  { scenario, expected }: AssessedCluster,
+  assertion: SurvivalAssertion,
+): boolean {
+  const { logins } = scenario
+  if (!logins) return false
+  return expected.requests.filter(hasUnknownUser).some(({ workload: _, ...request }) => {
+    const read = { ...request, operation: 'read', level: superuserReadLevel, replication: logins.replication } as const
+    return evaluateSurvivalAssertion(cluster, read, assertion.failure, {}).kind !== 'holds'
+  })
+}
+
+/** Only a request that was not analyzed can leave the datacenter unnoticed. */
+function settleLocality({ scenario: { cluster, logins }, doubts, expected }: AssessedCluster): AssertionResult {
+  if (cluster.datacenters.length === 1) return passedAssertionResult
+  const entries = doubts.flatMap(doubt =>
+    doubt.reason === 'not-analyzed'
+      ? listGapsAffecting({ complete: false, notAnalyzed: doubt.entries }, ['clients'])
+      : [],
+  )
+  if (entries.length > 0) return createUndecidedResult(describeDoubts([{ reason: 'not-analyzed', entries }])[0]!.cause)
+  return logins && expected.requests.some(hasUnknownUser) ? assumedRoleResult : passedAssertionResult
 }
 
 function evaluateUncached(cluster: Cluster, assertion: ValidAssertion, options: AssertionOptions): AssertionResult {
@@ -110,14 +146,6 @@ function evaluateUncached(cluster: Cluster, assertion: ValidAssertion, options: 
         : evaluateLocalityAssertion(cluster, keyspace, assertion),
     ),
   )
-}
-
-/** Returns the failure with the smallest counterexample, or else the first undecided result, or else `passed`. */
-function findWorstResult(results: readonly AssertionResult[]): AssertionResult {
-  let smallest: Extract<AssertionResult, { kind: 'failed' }> | undefined
-  for (const result of results)
-    if (result.kind === 'failed' && (!smallest || result.size < smallest.size)) smallest = result
-  return smallest ?? results.find(({ kind }) => kind === 'undecidable') ?? passedAssertionResult
 }
 
 function evaluateKeyspace(

@@ -27,12 +27,14 @@ import {
   adviseOnDependency,
   describeRoleOnset,
   explainDependency,
+  nameDependentRequests,
   stateAuthReplication,
 } from '../simulation/wording/dependency-messages.ts'
 import { fixRouteDoubt, routeDoubtCauses } from '../simulation/wording/network-messages.ts'
-import { requestOperationNouns } from '../simulation/wording/operation-nouns.ts'
+import { nameTruncation, requestOperationNouns } from '../simulation/wording/operation-nouns.ts'
 import { describeReplicaShortage, explainUnavailability } from '../simulation/wording/shortage-messages.ts'
 import { describeTimeouts } from '../simulation/wording/timeout-messages.ts'
+import { explainPendingReplicas } from '../simulation/wording/topology-changes.ts'
 import { describeFailureUnit, formatUnitName, toFailureUnit } from '../simulation/wording/unit-names.ts'
 import {
   type AssertionResult,
@@ -72,6 +74,11 @@ export function evaluateSurvivalAssertion(
 const findDependency = ({ assessment, role }: FailureSize): Dependency | undefined =>
   assessment?.unmet?.dependency ?? role
 
+const avoidTruncate = 'Remove the TRUNCATE, or limit the assertion to `read` or `write`'
+
+const awaitTopologyChange =
+  'Wait until the topology change has finished, and then update the saved output or the `state` of the node'
+
 function explainDoubt(projection: ClusterAnalysisInput, request: ExpectedRequest, doubt: FailureSize): AssertionResult {
   const { assessment, units = [], gap } = doubt
   const dependency = findDependency(doubt)
@@ -84,8 +91,13 @@ function explainDoubt(projection: ClusterAnalysisInput, request: ExpectedRequest
     )
   if (dependency?.kind === 'views')
     return createUndecidedResult(
-      `some writes may fail while ${describeOutage(units)}: ${explainDependency(dependency)}`,
+      `some ${nameDependentRequests(dependency)} may fail while ${describeOutage(units)}: ${explainDependency(dependency)}`,
       adviseOnDependency(dependency),
+    )
+  if (assessment?.outcome.changingNodes)
+    return createUndecidedResult(
+      `writes may fail while ${describeOutage(units)}${explainPendingReplicas(assessment.outcome)}`,
+      awaitTopologyChange,
     )
   if (gap)
     return createUndecidedResult(
@@ -131,7 +143,7 @@ function describeCounterexample(request: ExpectedRequest, failure: FailureSize, 
 }
 
 function describeRequestFailure(
-  { client, failover }: ExpectedRequest,
+  { client, failover, operation }: ExpectedRequest,
   { outcome, hasNoCoordinator }: RequestAssessment,
   isPartitioned: boolean,
 ): string {
@@ -140,6 +152,8 @@ function describeRequestFailure(
       ? `no node is up in ${client}, and its clients have no failover datacenter`
       : `no node is up in ${client} or in ${formatList(failover)}, where its clients would fail over`
   if (hasHiddenTimeouts(outcome)) return describeTimeouts('requests', [outcome])
+  if (operation === 'truncate') return 'it needs every node'
+  if (outcome.changingNodes) return outcome.because
   if (outcome.verdict === 'survives') return 'some coordinators cannot reach enough replicas'
   const moved = outcome.clientDatacenter !== client && `after a failover to ${outcome.clientDatacenter}, `
   return msg`${moved}${outcome.verdict === 'partial' && 'for part of the data, '}${explainUnavailability(outcome, { isPartitioned })}`
@@ -173,8 +187,13 @@ function createFailedResult(
   const { keyspace, operation, level, client } = request
   const { size } = failure
   const dependency = findDependency(failure)
+  const fixedHelp =
+    operation === 'truncate' ? avoidTruncate : failure.assessment?.outcome.changingNodes && awaitTopologyChange
   const onset = dependency?.kind === 'role' ? ` ${describeRoleOnset(dependency)}` : ''
-  const requests = `${requestOperationNouns[operation]} of keyspace ${code(keyspace)} at ${level}`
+  const requests =
+    operation === 'truncate'
+      ? nameTruncation(request)
+      : `${requestOperationNouns[operation]} of keyspace ${code(keyspace)} at ${level}`
   const condition = size === 0 ? 'even with all nodes up' : `while ${outage}`
   const effect = `${requests} will fail for clients in ${client}${onset} (${reason})`
   return {
@@ -183,9 +202,10 @@ function createFailedResult(
     reason: `${condition}, ${effect}`,
     ...(size <= 2 && (brief === undefined || size === 0 ? { outage: condition, effect } : { outage: brief })),
     ...(dependency && { dependency: dependency.kind }),
+    ...(fixedHelp && { hasNoRemedy: true }),
     help: dependency
       ? adviseOnDependency(dependency)
-      : `See what the keyspace tolerates with \`foretell resilience --keyspace ${keyspace}\``,
+      : (fixedHelp ?? `See what the keyspace tolerates with \`foretell resilience --keyspace ${keyspace}\``),
     keyspace,
     datacenters: [client],
   }

@@ -19,15 +19,27 @@ import type { HintDeliveryAssertion, LocalityAssertion, RebuildAssertion } from 
 import { forecastHints } from '../simulation/estimates/hint-forecast.ts'
 import { toTimedRequest } from '../simulation/estimates/latency-estimates.ts'
 import { forecastRebuild } from '../simulation/estimates/streaming-forecast.ts'
-import type { ClientRequest } from '../simulation/requests/workload-requests.ts'
+import type { RoleRead } from '../simulation/requests/dependencies.ts'
+import { listDependencies } from '../simulation/requests/dependencies.ts'
+import type { ClientRequest, ExpectedRequest } from '../simulation/requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
-import { requestOperationNouns } from '../simulation/wording/operation-nouns.ts'
+import { adviseOnDependency } from '../simulation/wording/dependency-messages.ts'
+import { nameTruncation, requestOperationNouns } from '../simulation/wording/operation-nouns.ts'
 import { toFailureUnit } from '../simulation/wording/unit-names.ts'
 import { listAssertedRequests } from './asserted-requests.ts'
-import { type AssertionResult, createUndecidedResult, passedAssertionResult } from './assertion-result.ts'
+import {
+  type AssertionResult,
+  createUndecidedResult,
+  findWorstResult,
+  passedAssertionResult,
+} from './assertion-result.ts'
 import { evaluateAssumedSettings } from './assumed-requests.ts'
 
-const createFailedResult = (reason: string, datacenters: readonly string[], keyspace?: string): AssertionResult => ({
+const createFailedResult = (
+  reason: string,
+  datacenters: readonly string[],
+  keyspace?: string,
+): Extract<AssertionResult, { kind: 'failed' }> => ({
   kind: 'failed',
   size: 0,
   reason,
@@ -99,23 +111,50 @@ export function evaluateLocalityAssertion(
   const roaming = findRoamingClient(cluster, keyspace.name)
   if (roaming)
     return createFailedResult(`${describeClient(roaming)} picks coordinators in every datacenter`, [], keyspace.name)
-  const nonLocal = requests.value.find(request => !isLocalRequest(request))
-  if (!nonLocal) return evaluateAssumedSettings(cluster, requests.value, assertion, isLocalRequest)
-  const { paxos = 'v1' } = getClusterAnalysisInput(cluster).simulated
-  const timed = toTimedRequest(nonLocal, paxos)
-  const time =
-    timed &&
-    replication.kind === 'networkTopology' &&
-    computeMinLatency(
-      { replication, failedReplicas: new Map(), localMillis: 0, getRoundTrip: () => 1, tokenAware: true },
-      timed,
-    )
-  const description = `${requestOperationNouns[nonLocal.operation]} at ${nonLocal.level} from datacenter ${nonLocal.client}`
-  if (time && time.minMillis > 0)
-    return createFailedResult(`${description} will wait for another datacenter`, [nonLocal.client], keyspace.name)
-  return createUndecidedResult(
-    `${description} may be answered by another datacenter (only LOCAL_* levels always stay local)`,
-  )
+  const result = findWorstResult(requests.value.flatMap(request => evaluateLocality(cluster, request)))
+  return result.kind === 'holds' ? evaluateAssumedSettings(cluster, requests.value, assertion, isLocalRequest) : result
+}
+
+/** Returns a result for the request and for each read of its role, unless that stays local. */
+function evaluateLocality(cluster: Cluster, request: ExpectedRequest): readonly AssertionResult[] {
+  const { operation, level, client, keyspace } = request
+  const judge = (sent: ClientRequest, description: string, role?: RoleRead): readonly AssertionResult[] => {
+    if (isLocalRequest(sent)) return []
+    const help =
+      role && (role.isSuperuser ? adviseOnDependency(role) : 'Set auth_read_consistency_level to LOCAL_QUORUM')
+    if (role?.isAssumed || !waitsForRemoteNode(cluster, sent))
+      return [
+        createUndecidedResult(
+          `${description} may be answered by another datacenter (only LOCAL_* levels always stay local)`,
+          help,
+        ),
+      ]
+    const failed = createFailedResult(`${description} will wait for another datacenter`, [client], keyspace)
+    return [{ ...failed, ...(help && { help }), ...((role || operation === 'truncate') && { hasNoRemedy: true }) }]
+  }
+  const requests =
+    operation === 'truncate' ? nameTruncation(request) : `${requestOperationNouns[operation]} at ${level}`
+  const roles = listDependencies({ cluster }, request).filter(dependency => dependency.kind === 'role')
+  return [
+    ...judge(request, `${requests} from datacenter ${client}`),
+    ...roles.flatMap(role => {
+      const name = role.isSuperuser ? 'the superuser `cassandra`' : 'roles'
+      return judge(
+        { ...role, client, failover: [] },
+        `reads of ${name} at ${role.level} from datacenter ${client}`,
+        role,
+      )
+    }),
+  ]
+}
+
+function waitsForRemoteNode(cluster: Cluster, request: ClientRequest): boolean {
+  const { replication, operation } = request
+  if (operation === 'truncate') return true
+  const timed = toTimedRequest(request, getClusterAnalysisInput(cluster).simulated.paxos ?? 'v1')
+  if (!timed || replication.kind !== 'networkTopology') return false
+  const network = { replication, failedReplicas: new Map(), localMillis: 0, getRoundTrip: () => 1, tokenAware: true }
+  return (computeMinLatency(network, timed)?.minMillis ?? 0) > 0
 }
 
 function isLocalRequest({ level, commitLevel }: ClientRequest): boolean {

@@ -2,10 +2,12 @@
  * Builds the token ring that results from a change. A node that has already joined keeps its saved tokens regardless of
  * its files, and an added node owns its configured tokens once it has joined.
  */
+
 import type { SimulatedCluster } from '../analysis/failure/simulated-cluster.ts'
 import { createTopology, type RingNode } from '../analysis/ring/cluster-topology.ts'
 import { resolveTokenRing, type TokenRing } from '../analysis/ring/token-ring.ts'
 import { memoize } from '../cache/memoize.ts'
+import { isDeepEqual } from '../collections/deep-equal.ts'
 import type { Node } from '../model/node/node.ts'
 import { type ClusterAnalysisInput, getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { type ChangedCluster, findNodeInOldRevision } from './comparison.ts'
@@ -92,6 +94,7 @@ export function hasSameRingAndNetwork(a: SimulatedCluster, b: SimulatedCluster):
     a.topology.nodes.every((node, index) => isSameNode(node, b.topology.nodes[index])) &&
     a.partitioner === b.partitioner &&
     a.paxos === b.paxos &&
+    isDeepEqual(a.topologyChanges, b.topologyChanges) &&
     a.version === b.version &&
     [...(a.joiningDatacenters ?? [])].join() === [...(b.joiningDatacenters ?? [])].join()
   )

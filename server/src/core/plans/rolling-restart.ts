@@ -16,6 +16,7 @@ import type { InterruptedWorkload } from '../simulation/verdict/restart-plan.ts'
 import { getRestartPlan } from '../simulation/verdict/restart-plan.ts'
 import { describeRoleOnset, nameViews, stateAuthReplication } from '../simulation/wording/dependency-messages.ts'
 import { describeDoubts } from '../simulation/wording/doubt-messages.ts'
+import { describeRequestLevel } from '../simulation/wording/operation-nouns.ts'
 import { compareNaturally } from '../strings/compare-strings.ts'
 import { createPlanFileDrafts, type PlanFileDrafts } from './file-drafts.ts'
 import { sortNaturally } from './name-lists.ts'
@@ -132,7 +133,7 @@ function predictRestart(
     }
   const certain = interrupted.filter(({ login, views }) => login !== 'assumed' && !views)
   const affected = unique(
-    certain.map(({ keyspace, level, login }) => (login ? 'logins' : `keyspace ${code(keyspace)} at ${level}`)),
+    certain.map(row => (row.login ? 'logins' : `keyspace ${code(row.keyspace)} ${describeRequestLevel(row)}`)),
   )
   const views = interrupted.find(workload => workload.views)?.views
   const login = interrupted.find(workload => workload.login)?.login

@@ -27,7 +27,7 @@ import {
   groupRequestsByRow,
   toRowFields,
 } from '../simulation/tolerance/tolerance-rows.ts'
-import { requestOperationNouns } from '../simulation/wording/operation-nouns.ts'
+import { describeRequestLevel, requestOperationNouns } from '../simulation/wording/operation-nouns.ts'
 import type { StepGuarantee } from './procedure.ts'
 
 export interface ClientResilienceRow extends Omit<ResilienceRow, 'smallestFatal'> {
@@ -110,7 +110,7 @@ export function describeClientTolerance(rows: readonly ClientResilienceRow[]): r
     const clients = distinct(group.map(({ clientDatacenter }) => clientDatacenter))
     const from = clients.length < clientCount ? ` from ${formatList(clients)}` : ''
     const row = group[0]!
-    const text = `at ${row.level}${from} ${describeTolerance(row, units)}`
+    const text = `${describeRequestLevel(row)}${from} ${describeTolerance(row, units)}`
     return { subject: describeSubject(row), keyspace: row.keyspace, text }
   })
   return [...groupBy(results, ({ subject, text }) => subject + text).values()].map(group => {

@@ -1,6 +1,7 @@
 /** The remedies for a simulated failure, and for the weakest row of a scorecard. */
 
 import type { FailureKind } from '../analysis/network/failure-kinds.ts'
+import { refusesClients } from '../simulation/assessment/simulated-failure.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { parseUnit } from '../simulation/scenario/failure-targets.ts'
 import type { AssessedCluster, Assessment } from '../simulation/verdict/assess-failure.ts'
@@ -23,12 +24,19 @@ export function findFailureRemedies(
 ): readonly KeyspaceRemedies[] {
   if (scenario.substitute || scenario.snapshot?.down.length || scenario.cluster.nodesWithoutDatacenter.length > 0)
     return []
+  if (results.some(({ client }) => refusesClients(scenario, client))) return []
   const projection = getClusterAnalysisInput(scenario.cluster)
   const failure =
     typeof kindOrTargets === 'string' ? kindOrTargets : kindOrTargets.flatMap(text => parseUnit(text, projection) ?? [])
-  // A request that cannot read its role stands for the logins too. No remedy replaces a view.
+  // A request that cannot read its role stands for the logins too. No remedy replaces a view or a TRUNCATE, or ends a
+  // topology change.
   const failing = results.filter(
-    ({ result, source, unmet }) => result === 'fails' && source !== 'login' && unmet?.dependency.kind !== 'views',
+    ({ result, source, unmet, outcome, operation }) =>
+      result === 'fails' &&
+      operation !== 'truncate' &&
+      !outcome.changingNodes &&
+      source !== 'login' &&
+      unmet?.dependency.kind !== 'views',
   )
   const isHypothetical = Boolean(selection.levels ?? selection.operations)
   return scenario.cluster.keyspaces

@@ -130,7 +130,8 @@ export function createFailureGoal(
   selection: RequestSelection,
   failure: FailureKind | readonly FailureUnit[],
 ): Goal {
-  const fails = (request: KeyspaceRequest): boolean => mayFail(request, failure, stated)
+  const fails = (request: KeyspaceRequest): boolean =>
+    request.operation !== 'truncate' && mayFail(request, failure, stated)
   const passes = createCandidateTest(fails)
   const requests = selectKeyspaceRequests(keyspace, selection).filter(fails)
   const kinds = typeof failure === 'string' ? [failure] : unique(failure.map(({ kind }) => kind))

@@ -11,7 +11,7 @@ export interface AssertionReportEntry {
   /** The text of the assertion, as written. */
   readonly promise: string
   readonly verdict: 'kept' | 'broken' | 'unknown'
-  /** The reason that the assertion fails, or the fact that is missing. */
+  /** The reason that the assertion fails, the fact that is missing, or what a kept one assumes. */
   readonly because?: string
 }
 
@@ -30,7 +30,7 @@ function buildEntry(cluster: Cluster, source: Located<string>, snapshot: Snapsho
     case 'elsewhere':
       return undefined
     case 'holds':
-      return { ...entry, verdict: 'kept' }
+      return { ...entry, verdict: 'kept', ...(result.assuming && { because: `assuming ${result.assuming}` }) }
     case 'failed':
       return { ...entry, verdict: 'broken', because: result.reason }
     case 'unrefuted':

@@ -42,6 +42,7 @@ function describeUse(
   if (!statement) return `statements at ${level}`
   const noun = statement.queryClass.reach === 'index' ? 'index query' : nouns[operation]
   const table = statement.table === undefined ? '' : ` on ${statement.table}`
+  if (operation === 'truncate') return `TRUNCATE${table}`
   // SERIAL counts the replicas of the whole cluster, so a shortage in one datacenter is that of the commit.
   const isLocal =
     level === 'SERIAL' && !hasNoCoordinator && outcome.required.some(({ datacenter }) => datacenter !== null)

@@ -15,6 +15,7 @@ import { runToCompletion, type Task } from '../control-flow/task.ts'
 import { joinSentences } from '../format/message-template.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import type { Verdict } from '../simulation/assessment/assess-request.ts'
+import { addDownNodes } from '../simulation/assessment/down-node-impact.ts'
 import type { ExplainedOutcome } from '../simulation/assessment/simulate-failure.ts'
 import { addHealthyVerdicts, simulateScenario } from '../simulation/assessment/simulated-failure.ts'
 import type { ClusterEstimate } from '../simulation/estimates/cluster-estimate.ts'
@@ -199,7 +200,8 @@ export function* buildFailureReportTask(
     const { named: namedFailure, unknownTargets } = parseFailure([...targets, ...down], projection)
     const clusterTargets = targets.filter(target => !unknownTargets.includes(target))
     const { forSeconds } = request
-    return { subject, namedFailure, targets: clusterTargets, forSeconds }
+    const failure = addDownNodes(scenario, parseFailure(targets, projection).named.failure)
+    return { subject, namedFailure: { ...namedFailure, failure }, targets: clusterTargets, forSeconds }
   })
   const missing = targets.find(
     target => !isMeshTarget(target) && candidates.every(candidate => !candidate.targets.includes(target)),

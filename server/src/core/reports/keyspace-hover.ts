@@ -25,6 +25,7 @@ import {
   formatMinLatency,
 } from '../simulation/estimates/keyspace-latencies.ts'
 import { hasUnknownRoles } from '../simulation/requests/dependencies.ts'
+import { listTruncations } from '../simulation/requests/workload-requests.ts'
 import type { LevelVerdict } from '../simulation/tolerance/keyspace-survival.ts'
 import {
   computeSingleFailureTolerance,
@@ -258,7 +259,13 @@ function formatVerdict(result: LevelVerdict | undefined): string {
   return result ? `${verdictLabels[result.verdict]}${formatCause(result)}` : '–'
 }
 
-const causeLabels = { role: ' (roles)', views: ' (view updates)', forwarding: '', failover: ' (with a failover)' }
+const causeLabels = {
+  role: ' (roles)',
+  views: ' (view updates)',
+  forwarding: '',
+  pending: ' (pending replicas)',
+  failover: ' (with a failover)',
+}
 const formatCause = ({ cause }: LevelVerdict): string => (cause ? causeLabels[cause] : '')
 
 const unknownRolesNote = 'Requests also need their role from `system_auth`, whose replication is unknown.'
@@ -269,12 +276,14 @@ export function summarizeKeyspaceTolerance(keyspace: Keyspace): string | undefin
   if (!result.ok) return undefined
   const inUse = findLevelInUse(keyspace, result.value)
   const summary = inUse && summarizeRows(keyspace, result.value, inUse.rows)
-  return summary && `${inUse.level} ${summary}`
+  return (
+    summary && msg`${inUse.level} ${summary}${listTruncations(keyspace).length > 0 && '; TRUNCATE needs every node'}`
+  )
 }
 
 function summarizeRows(
   keyspace: Keyspace,
-  { datacenters }: KeyspaceSurvival,
+  { datacenters, unknown }: KeyspaceSurvival,
   rows: readonly LevelSurvival[],
 ): string | undefined {
   const find = (kind: FailureKind, verdict: AvailabilityVerdict): LevelVerdict | undefined =>
@@ -282,8 +291,11 @@ function summarizeRows(
   const unavailable = rows.find(row => row.tolerated < 0 && row.judge('node')?.verdict !== 'survives')
   if (unavailable)
     return `fails${unavailable.clientDatacenter ? ` in ${unavailable.clientDatacenter}` : ''} even with all nodes up`
-  const node = find('node', 'fails') ?? find('node', 'partial') ?? find('node', 'unknown')
+  const node = find('node', 'fails') ?? find('node', 'partial') ?? (unknown.length === 0 && find('node', 'unknown'))
   if (node) return `${node.verdict === 'fails' ? 'fails' : 'can fail'} with one node down${formatCause(node)}`
+  const spare = Math.min(...rows.map(({ tolerated }) => tolerated))
+  if (unknown.length > 0)
+    return `has ${spare === 0 ? 'no spare replica' : pluralize(spare, 'spare replica')}, but not all nodes are known`
   const tolerated = (['node', 'rack', 'zone', 'datacenter'] as const).filter(kind =>
     rows.every(row => row.judge(kind)?.verdict === 'survives'),
   )

@@ -29,7 +29,7 @@ export function listRelevantLevels({ levels, joining }: KeyspaceSurvival): reado
  * LOCAL_QUORUM, or QUORUM if no datacenter is known.
  */
 export function findLevelInUse(keyspace: Keyspace, survival: KeyspaceSurvival): LevelInUse | undefined {
-  const requests = selectKeyspaceRequests(keyspace, {})
+  const requests = selectKeyspaceRequests(keyspace, {}).filter(({ operation }) => operation !== 'truncate')
   const isExpected = ({ level, clientDatacenter }: LevelSurvival): boolean =>
     requests.some(request => request.level === level && [null, request.client].includes(clientDatacenter))
   const isDefault = ({ level, required }: LevelSurvival): boolean =>

@@ -2,7 +2,7 @@
  * The tables of `simulate`: for each keyspace and coordinator, the replicas that each consistency level needs and has.
  */
 
-import { isDatacenterDown } from '../analysis/failure/failure-summary.ts'
+import { lacksCoordinators } from '../analysis/failure/failure-summary.ts'
 import { hasHiddenTimeouts, isLikelyPartlyUnavailable } from '../analysis/failure/outcome.ts'
 import type { RequirementCount } from '../analysis/requests/range-evaluation.ts'
 import { getDatacenterRf, getTotalRf, type RingReplication } from '../analysis/ring/cluster-topology.ts'
@@ -39,7 +39,7 @@ import {
 export function buildOutcomeTables(page: FailureTextReportData, verbose: boolean): readonly ReportBlock[] {
   const { topology } = getClusterAnalysisInput(page.subject.scenario.cluster)
   const outcomes = page.outcomes.filter(
-    ({ clientDatacenter }) => !isDatacenterDown(topology, page.failure, clientDatacenter),
+    ({ clientDatacenter }) => !lacksCoordinators(topology, page.failure, clientDatacenter),
   )
   const tables = selectTableRows(outcomes, { ...page, verbose })
     .flatMap(keyspaces => buildKeyspaceTables(keyspaces, page, verbose))
@@ -174,10 +174,10 @@ function drawReplicas(
 
 /** Counts the replicas, live or not, that a requirement is about. */
 export function countPlacedReplicas(count: RequirementCount, replication: RingReplication): number {
-  const { alive, datacenter, full, batchlog } = count
+  const { alive, datacenter, full, batchlog, pending = 0 } = count
   const isCluster = datacenter === null || replication.kind === 'simple'
   const rf = isCluster ? getTotalRf(replication) : getDatacenterRf(replication, datacenter)
-  return full || batchlog ? alive : Math.max(alive, rf)
+  return full || batchlog ? alive : Math.max(alive, rf + pending)
 }
 
 export interface CellResult extends Pick<RequestAssessment, 'result' | 'unmet'> {

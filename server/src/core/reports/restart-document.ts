@@ -68,20 +68,21 @@ function describeUnprovenNodes(
 
 /** Keyspaces that are interrupted at the same level for the same clients share a sentence. */
 function describeInterruptions(workloads: readonly InterruptedWorkload[], { datacenters }: Cluster): readonly string[] {
-  const getCause = ({ level, login, views, needsFailover }: InterruptedWorkload): string =>
-    [level, login, views && nameViews(views), needsFailover].join()
+  const getCause = ({ level, login, views, needsFailover, operation }: InterruptedWorkload): string =>
+    [level, operation === 'truncate', login, views && nameViews(views), needsFailover].join()
   const byKeyspace = groupBy(workloads, workload => `${workload.keyspace} ${getCause(workload)}`)
   const located = [...byKeyspace.values()].map(group => {
     const clients = unique(group.map(({ clientDatacenter }) => clientDatacenter))
     return { ...group[0]!, where: datacenters.length > 1 ? ` in ${formatList(clients, 5)}` : '' }
   })
   return [...groupBy(located, workload => `${getCause(workload)} ${workload.where}`).values()].map(group => {
-    const { level, login, where, views, needsFailover } = group[0]!
+    const { level, login, where, views, needsFailover, operation } = group[0]!
     const effect = 'can fail even if only one node is restarted at a time.'
     if (login === 'assumed')
       return `If system_auth still has its default replication, logins and requests${where} ${effect}`
     if (login) return `Logins and requests${where} ${effect}`
     const keyspaces = describeKeyspaces(group.map(({ keyspace }) => keyspace))
+    if (operation === 'truncate') return `${keyspaces}: TRUNCATE fails while any node restarts.`
     const requests = views ? `${level} writes that update ${nameViews(views)}` : level
     return joinSentences(
       `${keyspaces}${where && `, clients${where}`}: ${requests} ${effect}`,

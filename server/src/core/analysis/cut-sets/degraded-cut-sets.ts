@@ -5,7 +5,6 @@
  * they do with all nodes up. Otherwise each single unit is tried, and larger sets get a lower bound.
  */
 
-import { unique } from '../../collections/lists.ts'
 import { getLiveCoordinators } from '../failure/live-coordinators.ts'
 import { type AvailabilityVerdict, getVerdictForKeys } from '../failure/outcome.ts'
 import { findCertainOutcome, type RequestEvaluator } from '../failure/request-evaluator.ts'
@@ -99,21 +98,6 @@ export function findDegradedCutSets(
     tunnels: forPaths('tunnels'),
     gateways: forPaths('gateways'),
   }
-}
-
-/** Lists the nodes that a request may need because of the down nodes. The request must succeed now. */
-export function listCriticalNodes(degraded: DegradedCluster, request: ResolvedRequest): readonly number[] {
-  if (!isAffected(degraded, request)) return []
-  const { cluster, down } = degraded
-  const ranges = listDegradedRanges(degraded, request)
-  if (!ranges) {
-    const nodes = [...cluster.topology.nodes.keys()].filter(node => !down.has(node))
-    return nodes.filter(createSingleNodeTest(degraded, request))
-  }
-  const { datacenters, nodesByDatacenter } = cluster.topology
-  const coordinators = nodesByDatacenter[datacenters.indexOf(request.datacenter)]!.filter(node => !down.has(node))
-  const critical = ranges.flatMap(({ width, needed, liveReplicas }) => (width === needed ? liveReplicas : []))
-  return unique([...critical, ...(coordinators.length === 1 ? coordinators : [])]).sort((a, b) => a - b)
 }
 
 /** Ranges that have lost a replica, and that have the same numbers of live and needed replicas. */

@@ -7,6 +7,7 @@ import { memoizeWithKey } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { isForwardedWrite } from '../requests/request-requirements.ts'
 import { countNeededReplicas } from '../requests/request-result.ts'
+import { listMembers } from '../ring/cluster-topology.ts'
 import type { CutSetSearchBudget, PathThreshold } from './cut-set-search.ts'
 import { isDatacenterCounted, listReplicaThresholds } from './failure-units.ts'
 import type { PatternReplica } from './replica-patterns.ts'
@@ -161,7 +162,12 @@ function createUpTest(
 }
 
 const listRelays = memoizeWithKey(
-  (query: RangeQuery, perClass: number) => selectRelays(query, query.topology.nodesByDatacenter.flat(), perClass),
+  (query: RangeQuery, perClass: number) =>
+    selectRelays(
+      query,
+      query.topology.datacenters.flatMap((_, index) => listMembers(query.topology, index)),
+      perClass,
+    ),
   ({ topology, classes }, perClass) => [topology, classes, perClass],
 )
 

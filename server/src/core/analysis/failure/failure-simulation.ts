@@ -11,6 +11,7 @@ import type { CoordinatorClass } from '../requests/range-evaluation.ts'
 import { getReplicationKey } from '../ring/cluster-topology.ts'
 import { getLiveCoordinators } from './live-coordinators.ts'
 import type { FailureOutcome, RequestErrors } from './outcome.ts'
+import { addPendingReplicas } from './pending-writes.ts'
 import { findRequestErrors } from './request-errors.ts'
 import {
   createCertainAvailability,
@@ -171,7 +172,9 @@ function computeOutcome(
     groups.length > 0
       ? findRequestErrors({ cluster, failure, onlyCertain, request }, outcome)
       : { failsWith: 'unavailable' }
-  const { verdict, freshness, ring, required, dependsOnCoordinator, reason } = outcome
+  const final = addPendingReplicas({ cluster, failure, request }, { ...outcome, ...errors })
+  const { verdict, freshness, ring, required, dependsOnCoordinator, reason, failsWith, timeouts, timesOutBriefly } =
+    final
   return {
     keyspace,
     operation,
@@ -183,9 +186,9 @@ function computeOutcome(
     required,
     dependsOnCoordinator,
     reason,
-    failsWith: errors.failsWith,
-    timeouts: errors.timeouts,
-    timesOutBriefly: errors.timesOutBriefly,
+    failsWith,
+    timeouts,
+    timesOutBriefly,
     commitLevel,
     freshness,
   }

@@ -13,7 +13,7 @@ import {
   listLinkTunnels,
   type NetworkModel,
 } from '../network/reachability.ts'
-import { type ClusterTopology, unknownDatacenter } from '../ring/cluster-topology.ts'
+import { type ClusterTopology, listMembers, unknownDatacenter } from '../ring/cluster-topology.ts'
 
 /**
  * The extent of a failure, which determines the recovery. `way` means that only links, tunnels or hosts without
@@ -51,7 +51,7 @@ function buildSummary(topology: ClusterTopology, network: NetworkModel | undefin
   }
   topology.datacenters.forEach((name, datacenter) => {
     if (name !== unknownDatacenter && isDatacenterDown(topology, failure, name)) {
-      for (const node of topology.nodesByDatacenter[datacenter]!) covered.add(node)
+      for (const node of listMembers(topology, datacenter)) covered.add(node)
       datacenters.push(name)
     }
   })
@@ -99,8 +99,14 @@ export const formatLinkName = ({ datacenters }: ClusterTopology, pair: Datacente
 
 /** Returns whether a datacenter has nodes and all of them are down. */
 export function isDatacenterDown(topology: ClusterTopology, failure: Failure, datacenter: string): boolean {
-  const members = topology.nodesByDatacenter[topology.datacenters.indexOf(datacenter)] ?? []
+  const members = listMembers(topology, topology.datacenters.indexOf(datacenter))
   return members.length > 0 && members.every(node => failure.hosts.has(node))
+}
+
+/** Returns whether a datacenter has nodes, and none that is up accepts clients. */
+export function lacksCoordinators(topology: ClusterTopology, failure: Failure, datacenter: string): boolean {
+  const coordinators = topology.nodesByDatacenter[topology.datacenters.indexOf(datacenter)]
+  return coordinators?.every(node => failure.hosts.has(node)) ?? false
 }
 
 /** Returns whether only links, tunnels or gateways have failed, and every node is up. */

@@ -3,6 +3,7 @@
  * and no text for users.
  */
 
+import type { TopologyChange } from '../replicas/pending-ranges.ts'
 import type { ConsistencyLevel, RequestOperation } from '../requests/consistency-level.ts'
 import type { RequirementCount, TokenRangeEvaluation } from '../requests/range-evaluation.ts'
 import type { RequestRequirement } from '../requests/request-requirements.ts'
@@ -88,6 +89,8 @@ export type OutcomeReason =
     }
   /** Estimated from sampled rings. */
   | { readonly kind: 'expected'; readonly ringCount: number; readonly ring: RingAvailability }
+  /** There are enough replicas, but not with those that the changes of the ring add. */
+  | { readonly kind: 'pending'; readonly level: ConsistencyLevel; readonly changes: readonly TopologyChange[] }
   /** SimpleStrategy has replicas in a joining datacenter, and the keys that are read from them are not predicted. */
   | { readonly kind: 'empty copies anywhere' }
   /** With unlucky tokens, enough replicas in joining datacenters are reachable to serve the read alone. */

@@ -3,6 +3,7 @@
 import { memoize } from '../../cache/memoize.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import type { NetworkModel, RouteDoubt } from '../network/reachability.ts'
+import type { TopologyChange } from '../replicas/pending-ranges.ts'
 import type { ClusterTopology, Partitioner, Replication } from '../ring/cluster-topology.ts'
 import type { RingAllocation } from '../ring/sampled-rings.ts'
 import type { TokenRing } from '../ring/token-ring.ts'
@@ -20,6 +21,8 @@ export interface SimulatedCluster {
   readonly paxos?: 'v1' | 'v2'
   /** Datacenters whose nodes are up but have no data yet. */
   readonly joiningDatacenters?: ReadonlySet<string>
+  /** The nodes that are joining, leaving or moving. Missing if there are none. */
+  readonly topologyChanges?: readonly TopologyChange[]
   /** The allocation method for nodes whose tokens are unknown. */
   readonly allocation?: RingAllocation
 }
@@ -28,6 +31,12 @@ export interface SimulatedCluster {
 export const omitNetwork = memoize((cluster: SimulatedCluster): SimulatedCluster => {
   const { network, ...fullyConnected } = cluster
   return network ? fullyConnected : cluster
+})
+
+/** Returns the cluster as if no write waited for a pending replica. */
+export const omitTopologyChanges = memoize((cluster: SimulatedCluster): SimulatedCluster => {
+  const { topologyChanges, ...settled } = cluster
+  return topologyChanges ? settled : cluster
 })
 
 export interface SimulatedKeyspace {

@@ -168,7 +168,7 @@ function isFullyConnected(groups: readonly CoordinatorClass[]): boolean {
 type ViewsByGroup = readonly (readonly CoordinatorView[])[]
 
 /** Cached, because every consistency level needs the same views. */
-const getViewsByGroup = memoizeWithKey(
+export const getViewsByGroup = memoizeWithKey(
   (topology: ClusterTopology, replication: RingReplication, groups: readonly CoordinatorClass[]): ViewsByGroup =>
     groups.map(group => listPossibleViews(topology, replication, group)),
   (_shape, replication, groups) => [groups, getReplicationKey(replication)],

@@ -60,6 +60,8 @@ export interface Failure {
   readonly links?: readonly DatacenterPair[]
   /** Failed zones. The nodes that are known to be there are in `hosts`. */
   readonly zones?: readonly string[]
+  /** The `hosts` that stand for a dead node, and whether the node that is replacing it is up. */
+  readonly replacements?: readonly { readonly node: number; readonly isUp: boolean }[]
 }
 
 /** The indexes of two datacenters, in ascending order. */

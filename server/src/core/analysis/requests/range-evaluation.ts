@@ -37,6 +37,8 @@ export interface RequirementCount {
   readonly joining?: true
   /** The numbers count nodes that can store the batchlog of a logged batch, not replicas. */
   readonly batchlog?: true
+  /** The number of pending replicas. Both numbers include them. Only reported if they make the request fail. */
+  readonly pending?: number
 }
 
 /** An operation and the requirements that Cassandra checks for it. */

@@ -41,7 +41,7 @@ export interface RingNode {
   readonly tokens?: readonly bigint[]
   /** num_tokens. Ignored if `tokens` is given. */
   readonly tokenCount: number
-  /** False for a node that has not joined yet and therefore accepts no requests. */
+  /** False for a node that accepts no clients, because it has not joined yet or its native transport is off. */
   readonly coordinates?: false
 }
 
@@ -87,7 +87,7 @@ export interface ClusterTopology {
   readonly ownersByRack: readonly (readonly number[])[]
   /** The entries of `ownersByRack` that belong to each datacenter. */
   readonly racksByDatacenter: readonly (readonly (readonly number[])[])[]
-  /** The nodes in each datacenter that can coordinate requests: all that have joined, with or without tokens. */
+  /** The nodes in each datacenter that can coordinate requests, with or without tokens. */
   readonly nodesByDatacenter: readonly (readonly number[])[]
   /** The position of each node when the nodes are sorted by name. */
   readonly nameRank: Int32Array
@@ -148,6 +148,12 @@ export function createTopology(nodes: readonly RingNode[]): ClusterTopology {
     nodesByDatacenter,
     nameRank,
   }
+}
+
+/** Lists the nodes of a datacenter that have joined, whether or not they accept clients. */
+export function listMembers(topology: ClusterTopology, datacenter: number): readonly number[] {
+  const silent = topology.ownersByDatacenter[datacenter]?.filter(node => topology.nodes[node]!.coordinates === false)
+  return [...(topology.nodesByDatacenter[datacenter] ?? []), ...(silent ?? [])]
 }
 
 /**

@@ -123,7 +123,11 @@ function describeClusterResult(cluster: Cluster, assertion: ValidAssertion, snap
         'Foretell can disprove this kind of assertion, but cannot prove it.',
       )
     case 'holds':
-      return `**Assertion passed.** ${describeMargin(cluster, assertion)}`.trim()
+      return joinSentences(
+        '**Assertion passed.**',
+        verdict.assuming !== undefined && `This assumes ${verdict.assuming}.`,
+        describeMargin(cluster, assertion),
+      )
   }
 }
 

@@ -14,6 +14,8 @@ import { getKeyspaceSchema } from './keyspace-schema.ts'
 
 export interface KeyspaceViews extends ViewFanOut {
   readonly names: readonly Located<string>[]
+  /** False if the table of each view has `read_repair = 'NONE'`. */
+  readonly hasReadRepair: boolean
 }
 
 /**
@@ -39,5 +41,14 @@ export const findKeyspaceViews: (keyspace: Keyspace) => KeyspaceViews | undefine
   const byTable = [...groupBy(views, ({ baseTable }) => baseTable).values()]
   const count = (field: keyof ViewFanOut): number =>
     Math.max(...byTable.map(group => sumBy(group, view => view[field])))
-  return { names: views.map(({ name }) => name), perInsert: count('perInsert'), perUpdate: count('perUpdate') }
+  const hasReadRepair = views.some(({ baseTable }) => {
+    const option = tables.get(baseTable ?? '')?.options.get('read_repair')?.value
+    return option?.kind !== 'constant' || option.text.toUpperCase() !== 'NONE'
+  })
+  return {
+    names: views.map(({ name }) => name),
+    hasReadRepair,
+    perInsert: count('perInsert'),
+    perUpdate: count('perUpdate'),
+  }
 })

@@ -1,5 +1,7 @@
 /** Finds the nodes that saved output shows as up, although other output gives reason not to believe it. */
+
 import { dirName } from '../../source/source-file.ts'
+import type { Span } from '../../source/span.ts'
 import type { ClusterOutput } from '../../syntax/saved-output/saved-output.ts'
 import { findShortNameKey, getKeyKind, toHostKey } from './identity-keys.ts'
 import { listHostHints } from './keyed-outputs.ts'
@@ -28,6 +30,19 @@ export function findStateDoubts(evidence: StateEvidence): ReadonlyMap<ObservedNo
 
 export const hasGossipOff = ({ views }: Pick<ObservedNode, 'views'>): boolean =>
   views.some(({ record }) => record.isGossipActive?.value === false)
+
+/** A joining node starts its native transport only after the bootstrap. */
+export function findStoppedTransport({ views, mode }: ObservedNode): Span | undefined {
+  const { isGossipActive, isNativeTransportActive } =
+    views.findLast(({ output }) => output.kind === 'info')?.record ?? {}
+  const isOff = isNativeTransportActive?.value === false && isGossipActive?.value !== false && mode !== 'joining'
+  return isOff ? isNativeTransportActive.span : undefined
+}
+
+/** A node that joins and cannot be reached is shown as `?J`, for as long as it stays in the ring. */
+export const isUnreachableJoiner = ({ mode, state, views }: ObservedNode): boolean =>
+  mode === 'joining' &&
+  (state === 'down' || views.some(({ record }) => record.state?.value === 'unknown' && record.mode === 'joining'))
 
 function countsMoreChanges({ changingCount = 0 }: ClusterOutput, { members }: StateEvidence): boolean {
   return changingCount > members.filter(({ mode }) => mode !== 'normal').length

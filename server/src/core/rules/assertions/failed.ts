@@ -1,8 +1,10 @@
 /** Reports an assertion in foretell.yaml that fails. */
 
+import type { AssertionResult } from '../../assertions/assertion-result.ts'
 import { evaluateAssertion } from '../../assertions/evaluate-assertion.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { datacenterEntity, keyspaceEntity, workloadEntity } from '../../model/entity.ts'
 import { parseAssertion } from '../../model/project-config/assertion.ts'
 import { defineRule, type MissedGoal } from '../rule.ts'
@@ -53,9 +55,7 @@ assertions:
       const result = evaluateAssertion(cluster, assertion)
       if (result.kind !== 'failed') continue
       const keyspace = cluster.keyspaces.find(({ name }) => name === result.keyspace)
-      const lacking = result.dependency ? undefined : keyspace
-      // The failure/* rules only report single points of failure, so only those can be duplicates of this finding.
-      const supersedesFailureRules = result.size <= 1 && lacking !== undefined
+      const fixable = result.hasNoRemedy ? undefined : keyspace
       const entity = result.keyspace === undefined ? undefined : keyspaceEntity(cluster, result.keyspace)
       yield {
         span: source.span,
@@ -63,10 +63,10 @@ assertions:
         detail: `${capitalize(result.effect ?? result.reason)}.`,
         help: result.help ?? 'Change the cluster so that the assertion holds, or change the assertion',
         related: keyspace ? [{ span: keyspace.statement, message: `replication of keyspace ${keyspace.name}` }] : [],
-        goal: keyspace && toGoal({ keyspace, assertion }, result.dependency),
+        goal: fixable && toGoal({ keyspace: fixable, assertion }, result.dependency),
         entities: [entity ?? cluster],
         relatedEntities: [
-          ...(supersedesFailureRules ? [workloadEntity(lacking)] : []),
+          ...listSupersededWorkloads(result, fixable),
           ...result.datacenters.map(name => datacenterEntity(cluster, name)),
           cluster,
         ],
@@ -78,3 +78,9 @@ assertions:
 /** No remedy replaces a view. */
 const toGoal = (goal: MissedGoal, dependency: string | undefined): MissedGoal | undefined =>
   dependency === 'views' ? undefined : goal
+
+/** The failure/* rules only report single points of failure, so only those can be duplicates of this finding. */
+const listSupersededWorkloads = (
+  { size, dependency }: Extract<AssertionResult, { kind: 'failed' }>,
+  keyspace: Keyspace | undefined,
+) => (keyspace && size <= 1 && !dependency ? [workloadEntity(keyspace)] : [])

@@ -1,6 +1,6 @@
 /** Reports expected requests that fail without any failure, if no other finding names the cause. */
 
-import { omitNetwork } from '../../analysis/failure/simulated-cluster.ts'
+import { omitNetwork, omitTopologyChanges } from '../../analysis/failure/simulated-cluster.ts'
 import { noFailure } from '../../analysis/network/reachability.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
@@ -60,7 +60,7 @@ CREATE KEYSPACE shop WITH replication =
   *check(cluster) {
     if (!countNodesByDatacenter(cluster)?.size) return
     // Broken routes, roles and replicas that are still empty have their own rules.
-    const basis = { cluster, simulated: omitNetwork(getSimulatedCluster({ cluster })) }
+    const basis = { cluster, simulated: omitTopologyChanges(omitNetwork(getSimulatedCluster({ cluster }))) }
     const pending = new Map(cluster.keyspaces.map(keyspace => [keyspace.name as string, keyspace]))
     for (const request of listExpectedRequests(cluster).requests) {
       const keyspace = pending.get(request.keyspace)

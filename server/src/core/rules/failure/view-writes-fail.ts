@@ -6,7 +6,7 @@ import { nodeSettingEntity } from '../../model/entity.ts'
 import { findKeyspaceViews } from '../../model/keyspace/views.ts'
 import { listKeyspaceRequests } from '../../simulation/requests/workload-requests.ts'
 import { computeTolerance } from '../../simulation/tolerance/compute-tolerance.ts'
-import { adviseOnDependency, nameViews } from '../../simulation/wording/dependency-messages.ts'
+import { adviseOnDependency, isReadRepair, nameViews } from '../../simulation/wording/dependency-messages.ts'
 import { defineRule } from '../rule.ts'
 import { describeAssumedLevel } from '../shared/workload-findings.ts'
 
@@ -62,7 +62,9 @@ CREATE TABLE shop.by_customer (customer text, id uuid, PRIMARY KEY (customer, id
       listKeyspaceRequests(keyspace).flatMap(request => {
         const options = { upTo: 1, units: 'avoidable', dependencies: 'views' } as const
         const { size, assessment } = computeTolerance({ cluster }, request, kind, options).mayFail
-        return size === 1 && assessment?.unmet ? { kind, request, dependency: assessment.unmet.dependency } : []
+        return size === 1 && assessment?.unmet && !isReadRepair(assessment.unmet.dependency)
+          ? { kind, request, dependency: assessment.unmet.dependency }
+          : []
       }),
     )
     if (!first) return

@@ -3,6 +3,7 @@
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
+import { findStoppedTransport } from '../../model/observed/state-doubts.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -70,10 +71,10 @@ Exceptions             : 0
           help: 'Restart the node if it was drained or had a disk failure; otherwise run `nodetool enablegossip`',
           entities: [node],
         }
-      // A joining node starts its native transport only after the bootstrap.
-      else if (info?.isNativeTransportActive?.value === false && node.observed?.mode !== 'joining')
+      const span = node.observed && findStoppedTransport(node.observed)
+      if (span)
         yield {
-          span: info.isNativeTransportActive.span,
+          span,
           headline: text`Node ${node} accepts no client connections, because its native transport is disabled`,
           detail: 'It still serves as a replica and shows as up.',
           help: 'When the node should accept clients, run `nodetool enablebinary` on it',

@@ -1,24 +1,22 @@
 /** Reports the nodes that saved output shows as down, with the requests that fail and the nodes that must stay up. */
 
-import { noFailure } from '../../analysis/network/reachability.ts'
 import { unique } from '../../collections/lists.ts'
 import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
+import type { Node } from '../../model/node/node.ts'
 import { compareMemberCounts } from '../../model/observed/cluster-membership.ts'
-import { assessRequest, type Verdict } from '../../simulation/assessment/assess-request.ts'
-import {
-  type DownNodeImpact,
-  evaluateDownNodes,
-  findDownNodeIndexes,
-  toRestartWorkload,
-} from '../../simulation/assessment/down-node-impact.ts'
+import { isUnreachableJoiner } from '../../model/observed/state-doubts.ts'
+import type { Verdict } from '../../simulation/assessment/assess-request.ts'
+import { type DownNodeImpact, evaluateDownNodes } from '../../simulation/assessment/down-node-impact.ts'
 import { listExpectedRequests, listLoginRequests } from '../../simulation/requests/expected-requests.ts'
+import type { ExpectedRequest } from '../../simulation/requests/workload-requests.ts'
 import { formatReplication } from '../../simulation/scenario/replication-option.ts'
 import { assumedKeyspaceName, buildScenario, type Scenario } from '../../simulation/scenario/scenario.ts'
 import { describeDeadNode } from '../../simulation/scenario/snapshot-state.ts'
 import { countsForVerdict } from '../../simulation/verdict/assess-failure.ts'
+import { requestOperationNouns } from '../../simulation/wording/operation-nouns.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -111,38 +109,32 @@ UN  10.1.0.13  1.22 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-00000
     if (!first) return
     const isKnown = isFullyKnown(scenario)
     const derived = findCertainDerivation(scenario)
-    const workloads = isKnown || derived ? listWorkloads(scenario) : []
-    const impacts = evaluateDownNodes(scenario, workloads)
-    const failure = { ...noFailure, hosts: findDownNodeIndexes(scenario) }
-    const results = impacts.map(({ workload }) => {
-      const { request } = workloads.find(candidate => candidate === workload)!
-      const assessment = assessRequest({ basis: scenario, failure, onlyCertain: true, dependencies: 'stated' }, request)
-      return assessment && countsForVerdict({ ...request, ...assessment, isDoubted: false })
-        ? assessment.result
-        : undefined
-    })
+    const requests = isKnown || derived ? listRequests(scenario) : []
+    const impacts = evaluateDownNodes(scenario, requests)
     const selectImpacts = (result: Verdict): readonly DownNodeImpact[] =>
-      impacts.filter((_, i) => results[i] === result)
+      impacts.filter(
+        ({ request, assessment }) => assessment.result === result && countsForVerdict({ ...request, ...assessment }),
+      )
     const [failing, uncertain] = [selectImpacts('fails'), selectImpacts('unknown')]
     const atRisk = selectImpacts('ok').filter(({ criticalNodes }) => isKnown && criticalNodes.length > 0)
     const critical = unique(atRisk.flatMap(({ criticalNodes }) => criticalNodes.map(({ name }) => name)))
     const isFailureCertain =
-      isKnown && workloads.some(workload => workload.isDeclared && failing.some(impact => impact.workload === workload))
+      isKnown &&
+      failing.some(
+        ({ request }) => request.isDeclared && (!request.isLocationAssumed || cluster.datacenters.length === 1),
+      )
     // A request that may fail with all nodes up has no impact, and is no evidence either way.
     const isHarmless =
-      isKnown && impacts.length === workloads.length && failing.length + uncertain.length + atRisk.length === 0
+      isKnown && impacts.length === requests.length && failing.length + uncertain.length + atRisk.length === 0
     const state = first.observed!.views.find(({ record }) => record.state?.value === 'down')?.record.state
-    const { isReplacement } = first.observed!
     yield {
       span: (state ?? first.observed!).span,
       effect: isFailureCertain ? 'never-works' : (isHarmless && 'informs') || 'breaks-later',
-      headline:
-        down.length === 1 && isReplacement
-          ? text`Node ${first} is still replacing ${describeDeadNode(first)}, so it serves no reads`
-          : text`[Node|Nodes] ${down} [is|are] down according to saved nodetool output${failing.length > 0 && ', and requests fail'}`,
+      headline: describeDownNodes(down, failing),
       detail: joinSentences(
         failing.length > 0 && `Right now, ${describeRequests(failing)} are failing for some or all data.`,
-        uncertain.length > 0 && `Depending on the tokens, ${describeRequests(uncertain)} may fail now.`,
+        uncertain.length > 0 &&
+          `Depending on the ${uncertain.every(({ assessment }) => assessment.unmet?.dependency.kind === 'views') ? 'rows' : 'tokens'}, ${describeRequests(uncertain)} may fail now.`,
         critical.length > 0 &&
           `Do not restart ${formatList(critical, 6).replace(' and ', ' or ')}, because ${describeRequests(atRisk)} could then fail.`,
         derived && `The \`Owns\` column shows ${formatReplication(derived.replication)}.`,
@@ -155,6 +147,14 @@ UN  10.1.0.13  1.22 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-00000
   },
 })
 
+function describeDownNodes(down: readonly Node[], failing: readonly DownNodeImpact[]) {
+  const [first] = down as [Node]
+  if (down.length === 1 && first.observed!.isReplacement && !isUnreachableJoiner(first.observed!))
+    return text`Node ${first} is still replacing ${describeDeadNode(first)}, so it serves no reads`
+  const noun = failing.some(({ assessment }) => !assessment.outcome.changingNodes) ? 'requests' : 'writes'
+  return text`[Node|Nodes] ${down} [is|are] down according to saved nodetool output${failing.length > 0 && `, and ${noun} fail`}`
+}
+
 const isFullyKnown = ({ snapshot, assumedKeyspaces, cluster }: Scenario): boolean =>
   !snapshot!.isPartial && assumedKeyspaces.size === 0 && cluster.nodesWithoutDatacenter.length === 0
 
@@ -163,6 +163,8 @@ const findCertainDerivation = ({ derived, snapshot }: Scenario): Scenario['deriv
   snapshot!.isPartial || derived?.mayBeSystem || derived?.isLowerBound ? undefined : derived
 
 function adviseOnDownNodes(cluster: Scenario['cluster'], down: Scenario['cluster']['nodes']): string {
+  if (down.every(({ observed }) => isUnreachableJoiner(observed!)))
+    return 'Restart no other node; start the joining node again, or abort its join'
   if (down[0]!.observed!.isReplacement) return 'Restart no other node until the replacement has finished'
   const leftovers = compareMemberCounts(cluster).flatMap(count => count.leftovers)
   if (down.every(({ declared }) => leftovers.includes(declared!)))
@@ -170,24 +172,22 @@ function adviseOnDownNodes(cluster: Scenario['cluster'], down: Scenario['cluster
   return `Restart no other node; start and repair ${down.length === 1 ? 'this one' : 'each'}, or replace it if it was down for longer than gc_grace_seconds`
 }
 
-function listWorkloads({ cluster, logins }: Scenario) {
+function listRequests({ cluster, logins }: Scenario): readonly ExpectedRequest[] {
   const { requests, leftOut } = listExpectedRequests(cluster)
-  return [...requests, ...leftOut, ...(logins && !logins.isAssumed ? listLoginRequests(cluster, logins) : [])].map(
-    request => ({
-      ...toRestartWorkload(request),
-      isDeclared: request.isDeclared && (!request.isLocationAssumed || cluster.datacenters.length === 1),
-      request,
-    }),
-  )
+  return [...requests, ...leftOut, ...(logins && !logins.isAssumed ? listLoginRequests(cluster, logins) : [])]
 }
 
 /** Returns text such as "logins and LOCAL_QUORUM requests to keyspace `shop`". */
 function describeRequests(impacts: readonly DownNodeImpact[]): string {
-  const workloads = impacts.map(({ workload }) => workload).filter(({ keyspace }) => keyspace !== authKeyspaceName)
-  const levels = formatList(unique(workloads.map(({ level }) => level)))
-  const keyspaces = unique(workloads.map(({ keyspace }) => code(keyspace)))
-  const isNamed = workloads.every(({ keyspace }) => keyspace !== assumedKeyspaceName)
-  const requests =
-    workloads.length > 0 ? [msg`${levels} requests${isNamed && msg` to [keyspace|keyspaces] ${keyspaces}`}`] : []
-  return [...(workloads.length < impacts.length ? ['logins'] : []), ...requests].join(' and ')
+  const sent = impacts.map(({ request }) => request).filter(({ keyspace }) => keyspace !== authKeyspaceName)
+  const operations = unique(sent.map(({ operation }) => operation))
+  // Pending replicas and views affect only writes, and TRUNCATE has no level.
+  const noun = operations.includes('read')
+    ? 'requests'
+    : formatList(operations.map(name => requestOperationNouns[name]))
+  const levels = unique(sent.flatMap(({ operation, level }) => (operation === 'truncate' ? [] : level)))
+  const keyspaces = unique(sent.map(({ keyspace }) => code(keyspace)))
+  const isNamed = sent.every(({ keyspace }) => keyspace !== assumedKeyspaceName)
+  const requests = msg`${levels.length > 0 && msg`${levels} `}${noun}${isNamed && msg` to [keyspace|keyspaces] ${keyspaces}`}`
+  return [...(sent.length < impacts.length ? ['logins'] : []), ...(sent.length > 0 ? [requests] : [])].join(' and ')
 }

@@ -1,11 +1,13 @@
 /** Decides what becomes of one request during a failure: where its clients send it, and whether that is good enough. */
-import { isDatacenterDown } from '../../analysis/failure/failure-summary.ts'
+
+import { lacksCoordinators } from '../../analysis/failure/failure-summary.ts'
 import type { AvailabilityVerdict } from '../../analysis/failure/outcome.ts'
 import { resolveClientRequest } from '../../analysis/failure/resolved-request.ts'
 import type { SimulatedCluster } from '../../analysis/failure/simulated-cluster.ts'
 import type { ViewFanOut } from '../../analysis/failure/view-writes.ts'
 import { judgeViewWrites } from '../../analysis/failure/view-writes.ts'
 import type { Failure } from '../../analysis/network/reachability.ts'
+import { getSerialReadLevel, isSerialLevel } from '../../analysis/requests/consistency-level.ts'
 import { getReplicationKey } from '../../analysis/ring/cluster-topology.ts'
 import { memoizeWithKey } from '../../cache/memoize.ts'
 import type { Dependency } from '../requests/dependencies.ts'
@@ -29,7 +31,7 @@ export interface RequestAssessment {
   readonly result: Verdict
   /** The outcome in the datacenter that the clients end up in. */
   readonly outcome: ExplainedOutcome
-  /** No node is up in the datacenter that the clients end up in. */
+  /** No node accepts clients in the datacenter that the clients end up in. */
   readonly hasNoCoordinator: boolean
   /** The failover succeeds unless the remote nodes that the driver has chosen are those that are down. */
   readonly mayLackRemoteNodes: boolean
@@ -43,7 +45,7 @@ export function assessRequest(simulated: SimulatedFailure, request: ClientReques
   if (!local) return undefined
   const { failure, basis } = simulated
   const { topology } = getClusterAnalysisInput(basis.cluster)
-  const isLocalDown = isDatacenterDown(topology, failure, request.client)
+  const isLocalDown = lacksCoordinators(topology, failure, request.client)
   const assessOutcome = (outcome: ExplainedOutcome): RequestAssessment =>
     combine(outcome, findUnmetDependency(simulated, request, outcome))
   const localUnmet = isLocalDown ? undefined : findUnmetDependency(simulated, request, local)
@@ -61,7 +63,7 @@ export function assessRequest(simulated: SimulatedFailure, request: ClientReques
   const targets = driver
     ? [findCoordinatingDatacenter(driver, { topology, failure }, rank) ?? []].flat()
     : request.failover
-  const [target] = targets.filter(name => !isDatacenterDown(topology, failure, name)).sort((a, b) => rank(b) - rank(a))
+  const [target] = targets.filter(name => !lacksCoordinators(topology, failure, name)).sort((a, b) => rank(b) - rank(a))
   const outcome = target === undefined ? undefined : findOutcome(simulated, request, target)
   if (!outcome || (!isLocalDown && rank(target!) <= rank(request.client))) return stays
   const mayLackRemoteNodes =
@@ -117,10 +119,14 @@ function findUnmetDependency(
   const { basis, failure, dependencies } = simulated
   const unmet = listDependencies(basis, request, dependencies).flatMap((dependency): UnmetDependency | [] => {
     if (dependency.kind === 'views') {
+      const write = dependency.isReadRepair ? toReadRepair(request) : request
       const verdict =
         ofReplicas === 'survives' &&
-        judgeViews(getSimulatedCluster(basis), failure, { ...request, client: datacenter }, dependency)
-      return verdict && verdict !== 'survives' ? { dependency, verdict } : []
+        judgeViews(getSimulatedCluster(basis), failure, { ...write, client: datacenter }, dependency)
+      // No input shows whether replicas differ.
+      return verdict && verdict !== 'survives'
+        ? { dependency, verdict: dependency.isReadRepair ? 'unknown' : verdict }
+        : []
     }
     const outcome = findOutcome(simulated, dependency, datacenter)!
     const verdict = getEffect({ outcome })
@@ -131,6 +137,13 @@ function findUnmetDependency(
     2 * availabilityOrder.indexOf(other.verdict) + Number(needsAssumedRole({ unmet: other }))
   return unmet.sort((a, b) => rank(a) - rank(b))[0]
 }
+
+/** A repair needs at most the acknowledgments of a write at the level of the read. */
+const toReadRepair = (read: ClientRequest): ClientRequest => ({
+  ...read,
+  operation: 'write',
+  level: isSerialLevel(read.level) ? getSerialReadLevel(read.level) : read.level,
+})
 
 const judgeViews = memoizeWithKey(
   (cluster: SimulatedCluster, failure: Failure, request: ClientRequest, views: ViewFanOut): AvailabilityVerdict => {

@@ -1,26 +1,28 @@
 /** The nodes that must stay up because of those that a snapshot shows as down. */
-import {
-  type DegradedCluster,
-  findDegradedVerdict,
-  listCriticalNodes,
-  servesRequest,
-} from '../../analysis/cut-sets/degraded-cut-sets.ts'
+
+import { dependsOnPaths, servesRequest } from '../../analysis/cut-sets/degraded-cut-sets.ts'
 import type { RestartWorkload } from '../../analysis/cut-sets/restart-batches.ts'
-import { createRequestEvaluator } from '../../analysis/failure/request-evaluator.ts'
 import { resolveClientRequest } from '../../analysis/failure/resolved-request.ts'
+import { classifyBesideDownNodes } from '../../analysis/failure/shared-ranges.ts'
 import type { Failure } from '../../analysis/network/reachability.ts'
 import { noFailure } from '../../analysis/network/reachability.ts'
-import { getReplicationKey } from '../../analysis/ring/cluster-topology.ts'
 import { memoize, memoizeWithKey } from '../../cache/memoize.ts'
-import { authKeyspaceName } from '../../model/keyspace/logins.ts'
+import { groupBy } from '../../collections/group-by.ts'
 import type { Node } from '../../model/node/node.ts'
+import { isUnreachableJoiner } from '../../model/observed/state-doubts.ts'
+import { listDependencies } from '../requests/dependencies.ts'
 import type { ExpectedRequest } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import type { RequestAssessment } from './assess-request.ts'
+import { assessRequest } from './assess-request.ts'
 import type { OutcomeBasis } from './simulated-failure.ts'
+import { getSimulatedCluster } from './simulated-failure.ts'
 
 export interface DownNodeImpact {
-  readonly workload: RestartWorkload
+  readonly request: ExpectedRequest
+  /** What becomes of the request now. */
+  readonly assessment: RequestAssessment
   /** The nodes whose restart may now break the request, or break it for more of the data. */
   readonly criticalNodes: readonly Node[]
 }
@@ -43,47 +45,59 @@ export const findDownNodeIndexes = memoize(({ cluster, snapshot }: OutcomeBasis)
 })
 
 export function addDownNodes(basis: OutcomeBasis, failure: Failure): Failure {
-  return basis.snapshot?.down.length ? addHosts(failure, findDownNodeIndexes(basis)) : failure
+  return basis.snapshot?.down.length ? addSavedState(basis, failure) : failure
 }
 
 /** Outcomes are cached by the identity of their failure. */
-const addHosts = memoizeWithKey(
-  (failure: Failure, hosts: ReadonlySet<number>): Failure => ({
-    ...failure,
-    hosts: new Set([...failure.hosts, ...hosts]),
-  }),
-  (failure, hosts) => [failure, hosts],
+const addSavedState = memoizeWithKey(
+  (basis: OutcomeBasis, failure: Failure): Failure => {
+    const { nodes } = getClusterAnalysisInput(basis.cluster)
+    const down = findDownNodeIndexes(basis)
+    const replacements = [...down].flatMap(node => {
+      const { observed } = nodes[node]!
+      return observed?.isReplacement ? { node, isUp: !failure.hosts.has(node) && !isUnreachableJoiner(observed) } : []
+    })
+    return { ...failure, hosts: new Set([...failure.hosts, ...down]), ...(replacements.length > 0 && { replacements }) }
+  },
+  (basis, failure) => [failure, findDownNodeIndexes(basis)],
 )
 
-/** Evaluates the workloads that are certain to succeed with all nodes up. */
-export function evaluateDownNodes(
-  scenario: Scenario,
-  workloads: readonly RestartWorkload[],
-): readonly DownNodeImpact[] {
-  const { simulated: cluster, keyspaces, nodes } = getClusterAnalysisInput(scenario.cluster)
-  const degraded: DegradedCluster = {
-    cluster,
-    down: findDownNodeIndexes(scenario),
-    evaluate: createRequestEvaluator(cluster),
-  }
-  const replications = new Map(keyspaces.map(({ name, replication }) => [name, replication]))
-  if (scenario.logins) replications.set(authKeyspaceName, scenario.logins.replication)
-  const results = new Map<string, Omit<DownNodeImpact, 'workload'>>()
-  return workloads.flatMap(workload => {
-    const { keyspace, operation, level, commitLevel, clientDatacenter: datacenter } = workload
-    const query = { operation, level, datacenter, ...(commitLevel ? { commitLevel } : {}) }
-    const replication = replications.get(keyspace)
-    if (replication?.kind !== 'simple' && replication?.kind !== 'networkTopology') return []
-    const key = JSON.stringify([getReplicationKey(replication), query])
-    if (!results.has(key)) {
-      const request = resolveClientRequest(cluster, replication, query)
-      if (!request || findDegradedVerdict({ ...degraded, down: new Set() }, request) !== 'survives') return []
-      const critical =
-        findDegradedVerdict(degraded, request) === 'survives'
-          ? listCriticalNodes(degraded, request)
-          : [...nodes.keys()].filter(node => !degraded.down.has(node) && servesRequest(cluster, request, node))
-      results.set(key, { criticalNodes: critical.map(node => nodes[node]!) })
-    }
-    return { workload, ...results.get(key)! }
+/**
+ * Evaluates the requests that are certain to succeed with all nodes up. Like a restart plan, the critical nodes count
+ * on no failover, and logins stand for the roles of all requests.
+ */
+export function evaluateDownNodes(scenario: Scenario, requests: readonly ExpectedRequest[]): readonly DownNodeImpact[] {
+  const { nodes } = getClusterAnalysisInput(scenario.cluster)
+  const failure = addDownNodes(scenario, noFailure)
+  return requests.flatMap(request => {
+    if (!succeedsLocally(scenario, noFailure, request)) return []
+    const assessment = assessRequest({ basis: scenario, failure, onlyCertain: true, dependencies: 'stated' }, request)!
+    return { request, assessment, criticalNodes: listCriticalNodes(scenario, request).map(node => nodes[node]!) }
   })
+}
+
+const succeedsLocally = (basis: OutcomeBasis, failure: Failure, request: ExpectedRequest): boolean =>
+  assessRequest({ basis, failure, onlyCertain: true, dependencies: 'views' }, { ...request, failover: [] })?.result ===
+  'ok'
+
+const failNode = memoizeWithKey(
+  (scenario: Scenario, node: number): Failure => addDownNodes(scenario, { ...noFailure, hosts: new Set([node]) }),
+  (scenario, node) => [scenario, node],
+)
+
+/** One node is tried for all that have the same effect. */
+function listCriticalNodes(scenario: Scenario, request: ExpectedRequest): readonly number[] {
+  const cluster = getSimulatedCluster(scenario)
+  const down = findDownNodeIndexes(scenario)
+  const resolved = resolveClientRequest(cluster, request.replication, { ...request, datacenter: request.client })!
+  const mayMatter = (node: number): boolean => dependsOnPaths(cluster) || servesRequest(cluster, resolved, node)
+  if (![...down].some(mayMatter)) return []
+  const live = [...cluster.topology.nodes.keys()].filter(node => !down.has(node) && mayMatter(node))
+  if (!succeedsLocally(scenario, addDownNodes(scenario, noFailure), request)) return live
+  // Any two nodes of a datacenter can be the partners of a view, even if they share no range.
+  const differ = cluster.ring && (dependsOnPaths(cluster) || listDependencies(scenario, request, 'views').length > 0)
+  const classes = differ ? undefined : classifyBesideDownNodes(cluster, request.replication, down)
+  return [...groupBy(live, node => classes?.[node] ?? node).values()]
+    .flatMap(group => (succeedsLocally(scenario, failNode(scenario, group[0]!), request) ? [] : group))
+    .sort((a, b) => a - b)
 }

@@ -10,6 +10,7 @@ import { createRequestEvaluator, findCertainOutcome } from '../../analysis/failu
 import { resolveClientRequest } from '../../analysis/failure/resolved-request.ts'
 import type { SimulatedCluster, SimulatedKeyspace } from '../../analysis/failure/simulated-cluster.ts'
 import type { Failure, RouteDoubt } from '../../analysis/network/reachability.ts'
+import type { TopologyChange } from '../../analysis/replicas/pending-ranges.ts'
 import type { ClientRequest } from '../../analysis/requests/request-requirements.ts'
 import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { memoize } from '../../cache/memoize.ts'
@@ -17,11 +18,14 @@ import type { Task } from '../../control-flow/task.ts'
 import { formatList } from '../../format/text-format.ts'
 import { explainOutcome } from '../wording/outcome-messages.ts'
 import { addErrorCause } from '../wording/timeout-messages.ts'
+import { nameTopologyChanges } from '../wording/topology-changes.ts'
 import { simulateRouteDoubts } from './route-doubts.ts'
 
 export interface ExplainedOutcome extends Omit<FailureOutcome, 'reason' | 'emptyDatacenters'> {
   /** One sentence that explains the verdict and names the nodes. */
   readonly because: string
+  /** Set if pending replicas decide the verdict. These are the nodes whose changes add them. */
+  readonly changingNodes?: readonly { readonly name: string; readonly kind: TopologyChange['kind'] }[]
   readonly assuming: readonly string[]
   /** Set if the verdict is unknown only because the request needs a route that is in doubt. */
   readonly routeDoubt?: RouteDoubt['kind']
@@ -68,6 +72,9 @@ export function* simulateFailureTask(
       timeouts: result.timeouts,
       timesOutBriefly: result.timesOutBriefly,
       because: addErrorCause(because, result),
+      ...(result.reason.kind === 'pending' && {
+        changingNodes: nameTopologyChanges(cluster.topology, result.reason.changes),
+      }),
       assuming,
       ...findRouteDoubt(result),
     }

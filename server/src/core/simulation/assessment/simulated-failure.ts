@@ -5,9 +5,12 @@
 
 import type { SimulationFilter } from '../../analysis/failure/failure-simulation.ts'
 import { type AvailabilityVerdict, getVerdictForKeys } from '../../analysis/failure/outcome.ts'
+import { listAwaitedChanges } from '../../analysis/failure/pending-writes.ts'
 import { createCertainAvailability } from '../../analysis/failure/request-evaluator.ts'
+import { resolveClientRequest } from '../../analysis/failure/resolved-request.ts'
 import type { SimulatedCluster, SimulatedKeyspace } from '../../analysis/failure/simulated-cluster.ts'
 import { type Failure, noFailure } from '../../analysis/network/reachability.ts'
+import type { TopologyChange } from '../../analysis/replicas/pending-ranges.ts'
 import { getReplicationKey, type Replication, unknownDatacenter } from '../../analysis/ring/cluster-topology.ts'
 import { memoizeWithKey } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
@@ -176,4 +179,28 @@ function downgradeForMissingNodes({ timeouts: _, ...outcome }: ExplainedOutcome)
     ring: { fraction: null, basis: 'bounds', lower: 0, upper: 1 },
     because: 'the saved nodetool output does not list every node',
   }
+}
+
+/** Checks whether a member of a datacenter has its native transport off. */
+export function refusesClients(basis: OutcomeBasis, datacenter: string): boolean {
+  const { indexByDatacenter, ownersByDatacenter, nodes } = getSimulatedCluster(basis).topology
+  return (
+    ownersByDatacenter[indexByDatacenter.get(datacenter)!]?.some(node => nodes[node]!.coordinates === false) ?? false
+  )
+}
+
+/**
+ * Lists the changes of the ring that give a request pending replicas, on the coordinators of any of its datacenters.
+ */
+export function listRequestChanges(
+  basis: OutcomeBasis,
+  request: ClientRequest,
+  failure = noFailure,
+): readonly TopologyChange[] {
+  const cluster = getSimulatedCluster(basis)
+  if (!(cluster.topologyChanges ?? failure.replacements)) return []
+  return [request.client, ...request.failover].flatMap(datacenter => {
+    const resolved = resolveClientRequest(cluster, request.replication, { ...request, datacenter })
+    return resolved ? listAwaitedChanges(cluster, failure, resolved) : []
+  })
 }

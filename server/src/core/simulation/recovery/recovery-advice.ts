@@ -22,6 +22,7 @@ import { knownValue } from '../../source/fact.ts'
 import { simulateRequestIfCertain } from '../assessment/simulate-failure.ts'
 import { forecastHints } from '../estimates/hint-forecast.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
+import { findJoiningNodes } from '../scenario/joining-nodes.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { getOutageSettings, type OutageSettings } from './failure-timeline.ts'
 import {
@@ -53,10 +54,11 @@ interface Outage {
  */
 export function adviseRecovery(
   scenario: Scenario,
-  failure: Failure,
+  whole: Failure,
   keyspaces: readonly string[] | undefined,
   forSeconds: number | undefined,
 ): readonly string[] {
+  const failure = omitJoiningNodes(scenario, whole)
   if (!isAnythingDown(failure)) return []
   const outage = buildOutage(scenario, failure, keyspaces, forSeconds)
   const { downNodes, settings, partition } = outage
@@ -73,9 +75,10 @@ export function adviseRecovery(
 /** Says in one line when an outage needs a repair, after what is special about a partition. */
 export function summarizeRecovery(
   scenario: Scenario,
-  failure: Failure,
+  whole: Failure,
   keyspaces: readonly string[] | undefined,
 ): string | false {
+  const failure = omitJoiningNodes(scenario, whole)
   if (!isAnythingDown(failure)) return false
   const outage = buildOutage(scenario, failure, keyspaces, undefined)
   if (isClusterDown(outage)) return clusterDownText
@@ -85,6 +88,13 @@ export function summarizeRecovery(
     partition.splitsDatacenters && conflictWarning,
     describeRepairNeed(outage),
   )
+}
+
+/** A node that has not joined has no data to repair or replace. */
+function omitJoiningNodes({ cluster }: Scenario, failure: Failure): Failure {
+  const { nodes } = getClusterAnalysisInput(cluster)
+  const hosts = [...failure.hosts].filter(host => !findJoiningNodes(cluster).nodes.has(nodes[host]!))
+  return hosts.length === failure.hosts.size ? failure : { ...failure, hosts: new Set(hosts) }
 }
 
 function describeRepairNeed({ down, downNodes, hintSeconds, settings }: Outage): string {

@@ -1,8 +1,9 @@
 /** What a request needs besides its replicas and the routes to them: its role, and the partners of its views. */
 
 import type { RequestOperation } from '../../analysis/requests/consistency-level.ts'
+import { computeBlockFor } from '../../analysis/requests/consistency-level.ts'
 import { memoize } from '../../cache/memoize.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
+import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { findLoginWorkload } from '../../model/keyspace/logins.ts'
 import type { KeyspaceViews } from '../../model/keyspace/views.ts'
 import { findKeyspaceViews } from '../../model/keyspace/views.ts'
@@ -19,7 +20,13 @@ export interface RoleRead extends Pick<LoginScenario, 'level' | 'replication' | 
   readonly isSuperuser: boolean
 }
 
-export type Dependency = RoleRead | ({ readonly kind: 'views' } & KeyspaceViews)
+export interface ViewUpdates extends KeyspaceViews {
+  readonly kind: 'views'
+  /** The request is a read, which writes only to replicas that differ. */
+  readonly isReadRepair: boolean
+}
+
+export type Dependency = RoleRead | ViewUpdates
 
 /**
  * Which dependencies count. `stated` leaves out a role whose replication is unknown, for advice and comparisons, which
@@ -35,7 +42,7 @@ export function listDependencies(
   scope: DependencyScope = 'all',
 ): readonly Dependency[] {
   if (scope === 'none' || !request.workload) return []
-  const views = viewOperations.has(request.operation) ? findKeyspaceViews(request.workload.keyspace) : undefined
+  const views = findViewUpdates(request, request.workload.keyspace)
   const logins = scope !== 'views' && ('logins' in basis ? basis.logins : findLogins(basis.cluster))
   const roles =
     logins && (scope === 'all' || !logins.isAssumed)
@@ -49,7 +56,21 @@ export function listDependencies(
           }),
         )
       : []
-  return views ? [...roles, { kind: 'views', ...views }] : roles
+  return views ? [...roles, views] : roles
+}
+
+/** A read that compares several replicas repairs those that differ, and waits for that write. */
+function findViewUpdates(
+  { operation, level, replication, client }: ClientRequest,
+  keyspace: Keyspace,
+): ViewUpdates | undefined {
+  const views = findKeyspaceViews(keyspace)
+  if (!views) return undefined
+  const isReadRepair =
+    (operation === 'read' || operation === 'scan') &&
+    views.hasReadRepair &&
+    computeBlockFor(level, replication, client) > 1
+  return isReadRepair || viewOperations.has(operation) ? { kind: 'views', ...views, isReadRepair } : undefined
 }
 
 /** Checks whether requests need a role, and the replication of `system_auth` is unknown. */

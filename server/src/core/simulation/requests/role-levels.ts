@@ -13,32 +13,43 @@ import type { ClientRequest } from './workload-requests.ts'
  * Applications with the same settings share one workload, so every client that may send the request counts. `ordinary`
  * is the level for all roles but the default superuser.
  */
-export function listRoleLevels(
-  { workload, client: datacenter }: ClientRequest,
-  ordinary: ConsistencyLevel,
-): readonly ConsistencyLevel[] {
+export function listRoleLevels(request: ClientRequest, ordinary: ConsistencyLevel): readonly ConsistencyLevel[] {
+  const { workload } = request
+  if (!workload?.keyspace.cluster?.clients.some(mayBeSuperuser)) return [ordinary]
+  const senders = listSenders(request)
+  if (!senders.some(mayBeSuperuser)) return [ordinary]
+  const hasNoOtherRole =
+    workload.config !== undefined && senders.every(client => mayBeSuperuser(client) && hasKnownUser(client))
+  return unique(hasNoOtherRole ? [superuserReadLevel] : [ordinary, superuserReadLevel])
+}
+
+/** Checks whether the files leave open who sends a request. Such a user is taken for an ordinary role. */
+export function hasUnknownUser(request: ClientRequest): boolean {
+  const senders = listSenders(request)
+  return !senders.some(mayBeSuperuser) && (senders.length === 0 || !senders.every(hasKnownUser))
+}
+
+function listSenders({ workload, client: datacenter }: ClientRequest): readonly Client[] {
   const cluster = workload?.keyspace.cluster
-  if (!cluster?.clients.some(mayBeSuperuser)) return [ordinary]
-  const { name } = workload!.keyspace
+  if (!cluster) return []
+  const { name } = workload.keyspace
   const ofKeyspace = cluster.clients.filter(
     client =>
       !client.isSetupJob &&
       ((knownValue(client.keyspace) ?? name) === name || listStatementKeyspaces(cluster, client).includes(name)),
   )
-  const senders = ofKeyspace.filter(client =>
+  return ofKeyspace.filter(client =>
     client.profiles.some(profile => {
       const { localDatacenter } = profile.loadBalancing
       return (
-        profile === workload!.config?.levelsFrom?.profile ||
+        profile === workload.config?.levelsFrom?.profile ||
         !isStated(localDatacenter) ||
         localDatacenter.value === datacenter
       )
     }),
   )
-  if (!senders.some(mayBeSuperuser)) return [ordinary]
-  const hasNoOtherRole =
-    workload!.config !== undefined && senders.every(client => mayBeSuperuser(client) && isStated(client.isSuperuser!))
-  return unique(hasNoOtherRole ? [superuserReadLevel] : [ordinary, superuserReadLevel])
 }
 
 const mayBeSuperuser = ({ isSuperuser }: Client): boolean => isSuperuser?.kind === 'known' && isSuperuser.value
+
+const hasKnownUser = ({ isSuperuser }: Client): boolean => isSuperuser !== undefined && isStated(isSuperuser)

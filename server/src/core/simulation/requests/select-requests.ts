@@ -18,6 +18,7 @@ import {
   getRequestKey,
   type KeyspaceRequest,
   listKeyspaceRequests,
+  listTruncations,
   listWorkloadRequests,
   mayBeElsewhere,
   requestOperationByUseKind,
@@ -29,7 +30,8 @@ export type RequestSelection = Pick<SimulationFilter, 'keyspaces' | 'levels' | '
 
 export function selectKeyspaceRequests(keyspace: Keyspace, selection: RequestSelection): readonly KeyspaceRequest[] {
   const { levels, operations, clientDatacenters } = selection
-  let requests = listRequestsOrDefault(keyspace)
+  const hasTruncations = !levels && (operations?.includes('truncate') ?? true)
+  let requests = [...listRequestsOrDefault(keyspace), ...(hasTruncations ? listTruncations(keyspace) : [])]
   if (clientDatacenters) requests = clientDatacenters.flatMap(client => selectClients(requests, client))
   if (levels) requests = levels.flatMap(level => selectLevel(requests, level, operations))
   else if (operations) requests = operations.flatMap(operation => selectOperation(requests, operation))
@@ -89,15 +91,9 @@ function selectOperation(
     return fits ? changeRequest(request, { ...request, operation }) : []
   })
   if (matching.length > 0) return matching
-  // Every driver leaves the serial level at SERIAL.
-  const getSerialLevel = ({ source }: KeyspaceRequest) => (source === 'client' ? 'SERIAL' : 'LOCAL_SERIAL')
-  return requests.map(request =>
-    changeRequest(request, {
-      operation,
-      level: operation === 'lwt' ? getSerialLevel(request) : 'LOCAL_QUORUM',
-      source: 'default',
-    }),
-  )
+  // cqlsh and every driver leave the serial level at SERIAL.
+  const level = operation === 'lwt' ? 'SERIAL' : 'LOCAL_QUORUM'
+  return requests.map(request => changeRequest(request, { operation, level, source: 'default' }))
 }
 
 /** A driver decides by the consistency level whether a request fails over. */

@@ -119,10 +119,10 @@ export function isNonexistentDatacenter(cluster: Cluster, datacenter: string): b
   return isClusterComplete(cluster) && !cluster.datacenters.some(({ name }) => name === datacenter)
 }
 
-/** Lists the requests to a keyspace. Empty if the replication is unknown. */
+/** Lists the reads and writes of a keyspace. Empty if the replication is unknown. */
 export const listKeyspaceRequests: (keyspace: Keyspace) => readonly KeyspaceRequest[] = memoize(keyspace => {
   const workloads = getWorkloads(keyspace)
-  const requests = workloads.flatMap(listRequestsWithStatements)
+  const requests = workloads.flatMap(workload => listRequestsWithStatements(workload, false))
   if (keyspace.isSystem || workloads.some(workload => getSource(workload) === 'workload')) return requests
   const isCovered = (client: string): boolean => {
     const local = requests.filter(request => request.client === client)
@@ -136,6 +136,11 @@ export const listKeyspaceRequests: (keyspace: Keyspace) => readonly KeyspaceRequ
   const clients = defaults.clients.filter(client => !isCovered(client))
   return [...requests, ...listWorkloadRequests({ ...defaults, clients })]
 })
+
+/** Lists the TRUNCATE statements of the clients. They need every node, whatever the replication and the level are. */
+export const listTruncations: (keyspace: Keyspace) => readonly KeyspaceRequest[] = memoize(keyspace =>
+  getWorkloads(keyspace).flatMap(workload => listRequestsWithStatements(workload, true)),
+)
 
 /** The requests of a workload that supply the consistency level of each operation. */
 export const useKindByOperation: { readonly [O in RequestOperation]: WorkloadOperation } = {
@@ -154,10 +159,11 @@ export const getRequestKey = ({ operation, level, commitLevel, client }: ClientR
 const indexStatementUses = memoize((cluster: Cluster) => groupBy(listStatementUses(cluster), ({ config }) => config))
 
 /** A statement joins an equal request of its workload, and adds one if there is none. */
-function listRequestsWithStatements(workload: Workload): readonly KeyspaceRequest[] {
-  const own = listWorkloadRequests(workload)
-  const all = workload.config && indexStatementUses(workload.keyspace.cluster!).get(workload.config)
-  if (!all) return own
+function listRequestsWithStatements(workload: Workload, isTruncation: boolean): readonly KeyspaceRequest[] {
+  const own = isTruncation ? [] : listWorkloadRequests(workload)
+  const placed = workload.config && indexStatementUses(workload.keyspace.cluster!).get(workload.config)
+  if (!placed) return own
+  const all = placed.filter(({ operation }) => (operation === 'truncate') === isTruncation)
   const requests = new Map(own.map(request => [getRequestKey(request), request]))
   const uses = [...workload.uses]
   for (const group of groupBy(all, ({ operation, level, commitLevel }) =>

@@ -6,6 +6,7 @@
 import type { SimulatedCluster, SimulatedKeyspace } from '../../analysis/failure/simulated-cluster.ts'
 import type { NetworkModel } from '../../analysis/network/reachability.ts'
 import { type Failure, noFailure } from '../../analysis/network/reachability.ts'
+import type { TopologyChange } from '../../analysis/replicas/pending-ranges.ts'
 import {
   type ClusterTopology,
   createTopology,
@@ -28,6 +29,7 @@ import { isNetworkFullyKnown } from '../../model/mesh/network-notes.ts'
 import type { RouteFault } from '../../model/mesh/route-faults.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNumberSetting, getStringSetting } from '../../model/node/setting.ts'
+import { findStoppedTransport } from '../../model/observed/state-doubts.ts'
 import { type Fact, knownValue } from '../../source/fact.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import type { UnknownFact } from '../assessment/simulate-failure.ts'
@@ -109,6 +111,7 @@ function createAnalysisInput(cluster: Cluster): AnalysisInput {
   const topology = createTopology(
     nodes.map(node => toRingNode(node, datacenterByNode.get(node)!, joining.nodes.has(node))),
   )
+  const topologyChanges = nodes.flatMap((node, index) => toTopologyChange(node, index, joining.nodes.has(node)) ?? [])
   const mesh = getMeshNetwork(cluster)
   const network = mesh && { ...mesh.network, assumptions: mesh.notes.map(describeNetworkNote) }
   return {
@@ -118,6 +121,7 @@ function createAnalysisInput(cluster: Cluster): AnalysisInput {
       ...(cluster.observed ? { ignoresNarrowRanges: true } : {}),
       ...(network ? { network } : {}),
       ...projectJoining(joining),
+      ...(topologyChanges.length > 0 && { topologyChanges }),
     },
     topology,
     network,
@@ -240,14 +244,29 @@ function toRingNode(node: Node, datacenter: string, isNew: boolean): RingNode {
     ...(node.zone.kind === 'known' && { zone: node.zone.value }),
   }
   if (isNew) return { ...base, tokenCount: 0, tokens: [], coordinates: false }
-  // At most one node can own an initial_token from a file that several nodes share.
-  const isShared = node.yamlIsShared && node.tokens.kind === 'known' && node.tokens.span?.file === node.yaml?.file
-  const tokens = isShared ? undefined : knownValue(node.tokens)
+  const tokens = findOwnTokens(node)
+  // Like a node that is down, this counts only for the running cluster.
+  const refusesClients = node.declared && node.observed && findStoppedTransport(node.observed)
   return {
     ...base,
     tokenCount: tokens?.length ?? knownValue(node.tokenCount) ?? defaultTokenCount,
     ...(tokens ? { tokens } : {}),
+    ...(refusesClients && { coordinates: false }),
   }
+}
+
+/** At most one node can own an initial_token from a file that several nodes share. */
+function findOwnTokens({ tokens, yaml, yamlIsShared }: Node): readonly bigint[] | undefined {
+  return yamlIsShared && tokens.kind === 'known' && tokens.span?.file === yaml?.file ? undefined : knownValue(tokens)
+}
+
+/** A node with `state: new` has not started. A replacement is part of a failure, as its dead node is. */
+function toTopologyChange(node: Node, index: number, isNew: boolean): TopologyChange | undefined {
+  const { observed, config } = node
+  if (observed?.mode === 'leaving' || observed?.mode === 'moving') return { node: index, kind: observed.mode }
+  if (!isNew || !(observed?.isMember || config.state === 'joining')) return undefined
+  const tokens = findOwnTokens(node)
+  return { node: index, kind: 'joining', ...(tokens && { tokens }) }
 }
 
 /** Resolves the replication factors of a keyspace for its cluster and Cassandra version. */

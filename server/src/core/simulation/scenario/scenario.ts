@@ -121,7 +121,7 @@ const getCachedScenario = memoizeByKey((original: Cluster, key: string): Scenari
     cluster: isUnchanged ? original : cluster,
     snapshot,
     assuming: [
-      ...(snapshot ? listSnapshotAssumptions(original, snapshot) : []),
+      ...(snapshot ? listSnapshotAssumptions(original) : []),
       ...(snapshot && possibleLogins ? [noAuthenticationAssumption] : []),
       ...new Set(original.nodes.flatMap(({ deployment }) => deployment?.assumptions ?? [])),
       ...new Set(describeAssumedPlaces(original)),

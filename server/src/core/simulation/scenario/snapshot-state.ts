@@ -9,7 +9,7 @@ import type { Node } from '../../model/node/node.ts'
 import { getSetting } from '../../model/node/setting.ts'
 import { isPartialSnapshot } from '../../model/observed/cluster-membership.ts'
 import type { StateDoubt } from '../../model/observed/observed.ts'
-import { hasGossipOff } from '../../model/observed/state-doubts.ts'
+import { hasGossipOff, isUnreachableJoiner } from '../../model/observed/state-doubts.ts'
 import { knownValue } from '../../source/fact.ts'
 import { baseName, pastedFileName } from '../../source/source-file.ts'
 
@@ -33,7 +33,7 @@ export interface SnapshotState {
 /** A node that replaces a dead one has its tokens, but serves no reads yet. A node without gossip gets no requests. */
 function isOutOfService({ observed }: Node): boolean {
   if (!observed) return false
-  return observed.state === 'down' || observed.isReplacement || hasGossipOff(observed)
+  return observed.state === 'down' || observed.isReplacement || hasGossipOff(observed) || isUnreachableJoiner(observed)
 }
 
 /** Names the node that a joining node replaces. */
@@ -131,17 +131,12 @@ export function listSnapshotNotices(state: SnapshotState): readonly string[] {
 }
 
 /** Lists what every result assumes because the output does not show it. */
-export function listSnapshotAssumptions(cluster: Cluster, { changing }: SnapshotState): readonly string[] {
+export function listSnapshotAssumptions(cluster: Cluster): readonly string[] {
   const { version } = cluster
   return [
     !version.stated &&
       `The cluster runs Cassandra ${version.series}. Add the output of \`nodetool version\` to be sure.`,
     ...listPartitionerAssumptions(cluster),
-    changing.length > 0 &&
-      joinSentences(
-        msg`The nodes that receive data while ${changing} [joins, leaves or moves|join, leave or move] are up.`,
-        'Writes must reach them too, so a write can fail although a read succeeds.',
-      ),
   ].filter(text => text !== false)
 }
 

@@ -3,23 +3,24 @@
  * so this is where they are corrected for the clients and the dependencies of a request.
  */
 
-import { dependsOnPaths } from '../../analysis/cut-sets/degraded-cut-sets.ts'
+import { dependsOnPaths, servesRequest } from '../../analysis/cut-sets/degraded-cut-sets.ts'
 import type { ResilienceRow } from '../../analysis/cut-sets/resilience-rows.ts'
 import { computeResilienceRows } from '../../analysis/cut-sets/resilience-rows.ts'
+import { resolveClientRequest } from '../../analysis/failure/resolved-request.ts'
 import type { SimulatedCluster } from '../../analysis/failure/simulated-cluster.ts'
 import { listDoubtedClusters } from '../../analysis/failure/simulated-cluster.ts'
 import type { FailureKind } from '../../analysis/network/failure-kinds.ts'
 import { cutSetKinds, isMeshKind } from '../../analysis/network/failure-kinds.ts'
 import type { FailureUnit } from '../../analysis/network/reachability.ts'
-import { listGateways } from '../../analysis/network/reachability.ts'
-import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
+import { listGateways, noFailure } from '../../analysis/network/reachability.ts'
+import { isLocalLevel, isSerialLevel } from '../../analysis/requests/consistency-level.ts'
 import { getDatacenterRf, getReplicationKey } from '../../analysis/ring/cluster-topology.ts'
 import { memoizeWithKey } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import { hasUnknownFailover } from '../../model/client/client-routing.ts'
 import { knownValue } from '../../source/fact.ts'
-import { findDownNodeIndexes } from '../assessment/down-node-impact.ts'
-import { getSimulatedCluster } from '../assessment/simulated-failure.ts'
+import { addDownNodes, findDownNodeIndexes } from '../assessment/down-node-impact.ts'
+import { getSimulatedCluster, listRequestChanges } from '../assessment/simulated-failure.ts'
 import type { RoleRead } from '../requests/dependencies.ts'
 import { listDependencies } from '../requests/dependencies.ts'
 import type { ClientRequest } from '../requests/workload-requests.ts'
@@ -58,11 +59,28 @@ function boundParts(query: ToleranceQuery, site: string, kind: FailureKind): rea
   }
   return [
     bound(),
+    boundPendingReplicas(query, site, kind),
     ...listDependencies(basis, request, dependencies).map(dependency =>
       dependency.kind === 'role' ? bound(dependency) : boundViews(query, kind),
     ),
     ...withDoubts.map(({ mayFail }) => doubtFrom({ size: mayFail.size })),
   ]
+}
+
+/** A node costs a write one acknowledgment, whether it is a replica or a pending one. A larger unit can cost more. */
+function boundPendingReplicas({ basis, request }: ToleranceQuery, site: string, kind: FailureKind): Tolerance {
+  const cluster = getSimulatedCluster(basis)
+  const failure = addDownNodes(basis, noFailure)
+  const changes = listRequestChanges(basis, { ...request, client: site, failover: [] }, failure)
+  if (changes.length === 0 || (isMeshKind(kind) && !cluster.network)) return doubtFrom(noSuchFailure)
+  if (kind !== 'node' || dependsOnPaths(cluster) || (changes.length > 1 && isSerialLevel(request.level)))
+    return doubtFrom({ size: 0 })
+  const resolved = resolveClientRequest(cluster, request.replication, { ...request, datacenter: site })!
+  const deadReplacements = (failure.replacements ?? []).flatMap(({ node, isUp }) => (isUp ? [] : node))
+  const lost = [...failure.hosts, ...deadReplacements].filter(node => servesRequest(cluster, resolved, node))
+  if (lost.length === 0) return doubtFrom(noSuchFailure)
+  const healthy = findRow(cluster, noFailure.hosts, request, site)?.smallestFatal.nodes
+  return doubtFrom({ size: Math.max(0, (healthy?.size ?? healthy?.atLeast ?? 0) - lost.length) })
 }
 
 /** Partners are in one datacenter, and differ only where some node does not hold every range. */

@@ -1,6 +1,6 @@
 /**
  * Computes, for each consistency level of a keyspace, the replicas that it requires and whether it survives the worst
- * single failure of each kind. Unless all nodes are known, only the replication factors are used.
+ * single failure of each kind.
  */
 
 import type { AvailabilityVerdict } from '../../analysis/failure/outcome.ts'
@@ -18,6 +18,7 @@ import { sumBy, unique } from '../../collections/lists.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { msg } from '../../format/message-template.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
+import { isClusterComplete } from '../../model/cluster/cluster.ts'
 import type { WorkloadUse } from '../../model/keyspace/workload.ts'
 import { createDefaultWorkload, listConfiguredLevels } from '../../model/keyspace/workload.ts'
 import { listSingleFailures } from '../assessment/single-failures.ts'
@@ -33,7 +34,7 @@ export interface LevelVerdict {
   /** `partial` if it depends on where the replicas of a key are. */
   readonly verdict: AvailabilityVerdict
   /** What decides, if not the replicas. `forwarding` makes writes time out. */
-  readonly cause?: Dependency['kind'] | 'forwarding' | 'failover' | undefined
+  readonly cause?: Dependency['kind'] | 'forwarding' | 'failover' | 'pending' | undefined
 }
 
 export interface LevelSurvival {
@@ -49,7 +50,7 @@ export interface LevelSurvival {
   }[]
   /** The number of replicas of a range that may be down. Negative if the level can never be met. */
   readonly tolerated: number
-  /** Returns undefined for a kind of failure that the cluster does not have. */
+  /** Returns undefined for a kind of failure that the cluster does not have, and for all if no node is known. */
   readonly judge: (kind: FailureKind) => LevelVerdict | undefined
 }
 
@@ -114,9 +115,9 @@ export function computeSingleFailureTolerance(keyspace: Keyspace): Result<Keyspa
     levels: requirements.map(row => ({
       ...row,
       judge: kind =>
-        unknown.length === 0
-          ? judgeRequests(cluster!, listRowRequests(keyspace, replication, row), kind)
-          : judgeByFactors(row, context, kind),
+        cluster?.datacenters.length
+          ? judgeRequests(cluster, listRowRequests(keyspace, replication, row), kind)
+          : undefined,
     })),
     joining: cluster ? findJoiningNodes(cluster).datacenters : new Set(),
     unknown,
@@ -212,30 +213,6 @@ function toOrdinaryLevel(level: ConsistencyLevel): ConsistencyLevel {
   return level === 'LOCAL_SERIAL' ? 'LOCAL_QUORUM' : level
 }
 
-/**
- * Derives the verdicts from the replication factors alone. Unknown racks and routes could hold anything, so their
- * verdicts stay unknown.
- */
-function judgeByFactors(
-  { required, tolerated, clientDatacenter }: LevelRequirements,
-  { replication, datacenters }: SurvivalContext,
-  kind: FailureKind,
-): LevelVerdict | undefined {
-  if (kind === 'node') return { verdict: tolerated < 1 ? 'fails' : 'survives' }
-  if (kind === 'rack') return { verdict: tolerated < 0 ? 'fails' : 'unknown' }
-  if (kind !== 'datacenter' || datacenters.length < 2) return undefined
-  if (replication.kind === 'simple') return { verdict: 'unknown' }
-  const breaksLevel = ({ name, placed }: DatacenterInfo) =>
-    required.some(
-      clause =>
-        (clause.datacenter === null || clause.datacenter === name) &&
-        clause.placed - placed < clause.needed &&
-        placed > 0,
-    )
-  const remote = datacenters.filter(({ name }) => name !== clientDatacenter)
-  return { verdict: tolerated < 0 || remote.some(breaksLevel) ? 'fails' : 'survives' }
-}
-
 /** Lists the expected requests of a row. If there are none, it stands for clients that nothing is known about. */
 function listRowRequests(
   keyspace: Keyspace,
@@ -253,7 +230,7 @@ function listRowRequests(
   )
 }
 
-/** Judges the worst single failure of a kind, in a cluster whose nodes are all known. */
+/** Judges the worst single failure of a kind. As in the scorecard, nothing is tolerated unless all nodes are known. */
 function judgeRequests(
   cluster: Cluster,
   requests: readonly ExpectedRequest[],
@@ -262,21 +239,30 @@ function judgeRequests(
   const { simulated } = getClusterAnalysisInput(cluster)
   const count = listSingleFailures(simulated, kind, false).failures.length
   if (kind !== 'rack' && count < (kind === 'datacenter' ? 2 : 1)) return undefined
-  const judge = (some: readonly ExpectedRequest[]): LevelVerdict => {
-    if (some.length === 0) return { verdict: 'survives' }
-    const { mayFail, fails } = computeListedTolerance({ cluster }, some, kind)
-    const { size, role, assessment, cutSets } = fails.size <= 1 ? fails : mayFail
-    if (size > 1) return { verdict: 'survives' }
-    const cause = (assessment?.unmet?.dependency ?? role)?.kind
-    if (fails.size > 1) return { verdict: typeof cutSets?.size === 'number' ? 'partial' : 'unknown', cause }
-    // With SimpleStrategy, the token ring determines which keys are affected.
-    const isPartial = some[0]!.replication.kind === 'simple' && !countShortage(cluster, some[0]!, some[0]!.client)
-    return { verdict: isPartial ? 'partial' : 'fails', cause }
-  }
+  const judge = (some: readonly ExpectedRequest[]): LevelVerdict => judgeWeakest(cluster, some, kind)
   const all = judge(requests)
   const staying = requests.flatMap(request => (isLocalLevel(request.level) ? { ...request, failover: [] } : []))
   if (all.verdict === 'survives' && judge(staying).verdict !== 'survives') return { ...all, cause: 'failover' }
   if (all.verdict === 'survives' || all.cause || !isMeshKind(kind)) return all
   const reads = requests.filter(({ operation }) => operation === 'read')
   return reads.length > 0 && judge(reads).verdict === 'survives' ? { ...all, cause: 'forwarding' } : all
+}
+
+function judgeWeakest(cluster: Cluster, some: readonly ExpectedRequest[], kind: FailureKind): LevelVerdict {
+  const isComplete = isClusterComplete(cluster)
+  if (some.length === 0) return { verdict: 'survives' }
+  const { mayFail, fails } = computeListedTolerance(
+    { cluster },
+    some,
+    kind,
+    isComplete ? {} : { knownNodesOnly: false },
+  )
+  if (!isComplete && fails.size > 1) return { verdict: 'unknown' }
+  const { size, role, assessment, cutSets } = fails.size <= 1 ? fails : mayFail
+  if (size > 1) return { verdict: 'survives' }
+  const cause = assessment?.outcome.changingNodes ? 'pending' : (assessment?.unmet?.dependency ?? role)?.kind
+  if (fails.size > 1) return { verdict: typeof cutSets?.size === 'number' ? 'partial' : 'unknown', cause }
+  // With SimpleStrategy, the token ring determines which keys are affected.
+  const isPartial = some[0]!.replication.kind === 'simple' && !countShortage(cluster, some[0]!, some[0]!.client)
+  return { verdict: isPartial ? 'partial' : 'fails', cause }
 }

@@ -8,14 +8,21 @@ import type { SimulatedCluster, SimulatedKeyspace } from '../../analysis/failure
 import { listDoubtedClusters } from '../../analysis/failure/simulated-cluster.ts'
 import type { FailureKind } from '../../analysis/network/failure-kinds.ts'
 import { cutSetKinds } from '../../analysis/network/failure-kinds.ts'
+import { noFailure } from '../../analysis/network/reachability.ts'
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
+import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { isDeepEqual } from '../../collections/deep-equal.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import type { Task } from '../../control-flow/task.ts'
-import { findDownNodeIndexes, toRestartWorkload } from '../assessment/down-node-impact.ts'
+import { addDownNodes, findDownNodeIndexes, toRestartWorkload } from '../assessment/down-node-impact.ts'
 import type { OutcomeBasis } from '../assessment/simulated-failure.ts'
-import { getOutcomeKey, getSimulatedCluster } from '../assessment/simulated-failure.ts'
+import {
+  getOutcomeKey,
+  getSimulatedCluster,
+  listRequestChanges,
+  refusesClients,
+} from '../assessment/simulated-failure.ts'
 import { listDependencies } from '../requests/dependencies.ts'
 import type { ExpectedRequests } from '../requests/expected-requests.ts'
 import type { ExpectedRequest } from '../requests/workload-requests.ts'
@@ -82,7 +89,7 @@ export function* computeToleranceTable(
   const doubted = listDoubtedClusters(getSimulatedCluster(basis)).at(-1)?.cluster
   const worst = new Map((doubted ? yield* computeRows(doubted) : []).map(row => [getOutcomeKey(row), row]))
   const shared = (yield* computeRows(getSimulatedCluster(basis))).map(row =>
-    boundRow(basis, row, worst.get(getOutcomeKey(row))),
+    correctForState(basis, boundRow(basis, row, worst.get(getOutcomeKey(row))), distinct),
   )
   const byKey = new Map(shared.map(row => [getOutcomeKey(row), row]))
   const corrections = new Map(selected.map(({ name }) => [name, new Map<ResilienceRow, ResilienceRow>()]))
@@ -115,18 +122,40 @@ function boundRow(basis: OutcomeBasis, row: ResilienceRow, worst: ResilienceRow 
   return { ...row, ...fields }
 }
 
-/** Keeps the cut sets of the replicas where the size is the same, because all of those are counted. */
+/** Pending replicas and nodes that refuse clients count for any request, whoever sends it. */
+function correctForState(
+  basis: OutcomeBasis,
+  row: ResilienceRow,
+  keyspaces: readonly SimulatedKeyspace[],
+): ResilienceRow {
+  const { operation, level, commitLevel, clientDatacenter: client } = row
+  const replication = keyspaces.find(({ name }) => name === row.keyspace)!.replication as RingReplication
+  const request = { replication, operation, level, ...(commitLevel && { commitLevel }), client, failover: [] }
+  const changes = listRequestChanges(basis, request, addDownNodes(basis, noFailure))
+  if (changes.length === 0 && !refusesClients(basis, client)) return row
+  return replaceCutSets(basis, row, kind =>
+    computeTolerance(basis, request, kind, { units: 'remote', knownNodesOnly: true }),
+  )
+}
+
 function correctRow(basis: OutcomeBasis, row: ResilienceRow, requests: readonly ExpectedRequest[]): ResilienceRow {
   const isKnown = (request: ExpectedRequest): boolean =>
     (request.isDeclared && !request.isLocationAssumed) ||
     request.loadBalancing !== undefined ||
     listDependencies(basis, request, 'stated').length > 0
-  if (!requests.some(isKnown)) return row
+  return requests.some(isKnown)
+    ? replaceCutSets(basis, row, kind => computeListedTolerance(basis, requests, kind))
+    : row
+}
+
+/** Keeps the cut sets of the replicas where the size is the same, because all of those are counted. */
+function replaceCutSets(
+  basis: OutcomeBasis,
+  row: ResilienceRow,
+  find: (kind: FailureKind) => Tolerance,
+): ResilienceRow {
   const corrected = toRowFields(basis, row.clientDatacenter, kind => {
-    const [own, ofReplicas] = [
-      toCutSets(computeListedTolerance(basis, requests, kind)),
-      row.smallestFatal[cutSetKinds[kind]!],
-    ]
+    const [own, ofReplicas] = [toCutSets(find(kind)), row.smallestFatal[cutSetKinds[kind]!]]
     return getCutSize(own) === getCutSize(ofReplicas) ? ofReplicas : own
   })
   return isDeepEqual(corrected.smallestFatal, row.smallestFatal) ? row : { ...row, ...corrected }

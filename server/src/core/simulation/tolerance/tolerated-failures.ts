@@ -18,7 +18,7 @@ import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import type { RequestAssessment } from '../assessment/assess-request.ts'
 import { assessRequest } from '../assessment/assess-request.ts'
-import { getSimulatedCluster } from '../assessment/simulated-failure.ts'
+import { getSimulatedCluster, listRequestChanges } from '../assessment/simulated-failure.ts'
 import { listDependencies } from '../requests/dependencies.ts'
 import type { ClientRequest } from '../requests/workload-requests.ts'
 import type { ToleranceQuery } from './tolerance.ts'
@@ -42,6 +42,7 @@ export function trackToleratedFailures({
   const hasRemotePartners = replication.kind === 'simple' && others.some(({ kind }) => kind === 'views')
   if (hasRemotePartners || basis.hasUnplacedNodes || basis.snapshot?.down.length || !isConnected(cluster))
     return undefined
+  if (listRequestChanges(basis, request).length > 0) return undefined
   const succeeds = (assessment: RequestAssessment | undefined): boolean =>
     assessment?.result === 'ok' && assessment.outcome.clientDatacenter === client
   if (!succeeds(assessRequest({ basis, failure: noFailure, onlyCertain: true, dependencies }, request)))

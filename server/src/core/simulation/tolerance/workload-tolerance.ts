@@ -1,6 +1,6 @@
 /** The replica shortages of a keyspace's workloads, with all nodes up and after a single failure, for findings. */
 
-import { omitNetwork } from '../../analysis/failure/simulated-cluster.ts'
+import { omitNetwork, omitTopologyChanges } from '../../analysis/failure/simulated-cluster.ts'
 import type { ReplicaShortage, SinglePointOfFailure } from '../../analysis/failure/single-points-of-failure.ts'
 import { isMeshKind } from '../../analysis/network/failure-kinds.ts'
 import type { FailureUnit } from '../../analysis/network/reachability.ts'
@@ -110,8 +110,8 @@ function evaluateUse(
 const maxGateways = 64
 
 /**
- * Gives the numbers behind the single failures that requests do not tolerate. One cause gets one finding, so roles and
- * views are left to their own rules, and the mesh counts only for its tunnels and gateways.
+ * Gives the numbers behind the single failures that requests do not tolerate. One cause gets one finding, so roles,
+ * views and pending replicas are left to their own rules, and the mesh counts only for its tunnels and gateways.
  */
 export function listFailurePoints(
   cluster: Cluster,
@@ -124,7 +124,7 @@ export function listFailurePoints(
     const gateways = network && isNetworkKnown && isClusterComplete(cluster) ? listGateways(network).length : 0
     if (gateways < (kind === 'tunnel' ? 2 : 1) || gateways > maxGateways) return []
   }
-  const basis = isMeshKind(kind) ? { cluster } : { cluster, simulated: omitNetwork(simulated) }
+  const basis = { cluster, simulated: omitTopologyChanges(isMeshKind(kind) ? simulated : omitNetwork(simulated)) }
   const options = { upTo: 1, units: 'avoidable', dependencies: 'none' } as const
   const weak = requests
     .map(request => ({ request, ...computeTolerance(basis, request, kind, options) }))

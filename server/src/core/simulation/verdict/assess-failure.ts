@@ -9,9 +9,18 @@ import { isAnythingDown } from '../../analysis/network/reachability.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { listClusterAssumptions } from '../../model/joins/describe-basis.ts'
 import { getNodeKeyspaceSettings } from '../../model/keyspace/keyspace-settings.ts'
-import { assessRequest, findWorstVerdict, type RequestAssessment, type Verdict } from '../assessment/assess-request.ts'
+import { superuserReadLevel } from '../../model/keyspace/logins.ts'
+import {
+  assessRequest,
+  findWorstVerdict,
+  judgeOutcome,
+  type RequestAssessment,
+  type Verdict,
+} from '../assessment/assess-request.ts'
 import type { SimulatedFailure } from '../assessment/simulated-failure.ts'
+import { findOutcome } from '../assessment/simulated-failure.ts'
 import { type ExpectedRequests, listExpectedRequests, listLoginRequests } from '../requests/expected-requests.ts'
+import { hasUnknownUser } from '../requests/role-levels.ts'
 import type { RequestSelection } from '../requests/select-requests.ts'
 import type { ExpectedRequest } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
@@ -64,6 +73,8 @@ export interface Assessment {
   readonly doubts: readonly Doubt[]
   /** It is unknown whether authentication is enabled, and logins would not be certain to succeed. */
   readonly mayBlockLogins: boolean
+  /** The result is `ok`, but would not be if a client whose user name is unknown logged in as `cassandra`. */
+  readonly assumesOrdinaryRole: boolean
 }
 
 export function assessFailure(subject: AssessedCluster, failure: Failure, onlyCertain = false): Assessment {
@@ -81,8 +92,9 @@ export function assessFailure(subject: AssessedCluster, failure: Failure, onlyCe
   const possible = isAnythingDown(failure) ? scenario.possibleLogins : undefined
   const mayBlockLogins = possible !== undefined && (possible.isAssumed || judgeResults(assessLogins(possible)) !== 'ok')
   const withoutZone = listNodesWithoutZone(getClusterAnalysisInput(scenario.cluster).topology, failure)
+  const failsForPendingReplicas = requests.some(({ result, outcome }) => result === 'fails' && outcome.changingNodes)
   const doubts: readonly Doubt[] = [
-    ...subject.doubts,
+    ...subject.doubts.filter(({ reason }) => reason !== 'stalled-join' || !failsForPendingReplicas),
     // Saved output never shows the authenticator, so a scenario states it as an assumption instead.
     ...(mayBlockLogins && hasUnknownAuthenticator(scenario.cluster)
       ? [{ reason: 'unknown-authentication' } as const]
@@ -91,12 +103,22 @@ export function assessFailure(subject: AssessedCluster, failure: Failure, onlyCe
     ...(dependsOnRackAwareness(scenario, simulated, requests) ? [{ reason: 'unknown-strategy' } as const] : []),
   ]
   const isComplete = doubts.length === 0 && requests.length === expected.requests.length
-  return {
-    result: findWorstVerdict([judgeResults(results), isComplete ? 'ok' : 'unknown']),
-    results,
-    doubts,
-    mayBlockLogins,
-  }
+  const result = findWorstVerdict([judgeResults(results), isComplete ? 'ok' : 'unknown'])
+  const assumesOrdinaryRole = result === 'ok' && !mayBlockLogins && failsForSuperuser(scenario, simulated, requests)
+  return { result, results, doubts, mayBlockLogins, assumesOrdinaryRole }
+}
+
+function failsForSuperuser(
+  scenario: Scenario,
+  simulated: SimulatedFailure,
+  results: readonly RequestResult[],
+): boolean {
+  const logins = scenario.logins ?? scenario.possibleLogins
+  if (!logins) return false
+  const read = { replication: logins.replication, operation: 'read', level: superuserReadLevel } as const
+  const fails = ({ outcome }: RequestResult): boolean =>
+    judgeOutcome(findOutcome(simulated, read, outcome.clientDatacenter)!) !== 'ok'
+  return results.some(result => fails(result) && hasUnknownUser(result))
 }
 
 export function assessRequests(
@@ -119,8 +141,10 @@ const castDoubt = (result: RequestResult): RequestResult =>
   result.result === 'fails' ? { ...result, result: 'unknown', isDoubted: true } : result
 
 /** Nobody logs in to a datacenter that is down. The requests from there say whether that matters. */
-export const countsForVerdict = ({ source, hasNoCoordinator }: RequestResult): boolean =>
-  source !== 'login' || !hasNoCoordinator
+export const countsForVerdict = ({
+  source,
+  hasNoCoordinator,
+}: Pick<RequestResult, 'source' | 'hasNoCoordinator'>): boolean => source !== 'login' || !hasNoCoordinator
 
 const judgeResults = (results: readonly RequestResult[]): Verdict =>
   findWorstVerdict(results.filter(countsForVerdict).map(({ result }) => result))

@@ -3,15 +3,19 @@
 import { summarizeFailure } from '../../analysis/failure/failure-summary.ts'
 import { countReplicasPerRange } from '../../analysis/failure/single-points-of-failure.ts'
 import type { Failure } from '../../analysis/network/reachability.ts'
+import { noFailure } from '../../analysis/network/reachability.ts'
 import type { ClusterTopology, RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { unique } from '../../collections/lists.ts'
 import { type Cluster, isClusterComplete } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName, findLoginWorkload } from '../../model/keyspace/logins.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { findKeyspaceListProblem, type KeyspaceListProblem } from '../../model/observed/keyspace-evidence.ts'
+import { isUnreachableJoiner } from '../../model/observed/state-doubts.ts'
 import { knownValue } from '../../source/fact.ts'
 import { type Aspect, listGapsAffecting, type NotAnalyzed } from '../../source/not-analyzed.ts'
+import { addDownNodes } from '../assessment/down-node-impact.ts'
 import type { SimulatedFailure } from '../assessment/simulated-failure.ts'
+import { listRequestChanges } from '../assessment/simulated-failure.ts'
 import type { ExpectedRequests, UnresolvedName } from '../requests/expected-requests.ts'
 import type { RequestSelection } from '../requests/select-requests.ts'
 import type { ExpectedRequest } from '../requests/workload-requests.ts'
@@ -30,6 +34,7 @@ export type Doubt =
   | { readonly reason: 'missing-datacenters'; readonly names: readonly string[] }
   | { readonly reason: 'not-analyzed'; readonly entries: readonly NotAnalyzed[] }
   | { readonly reason: 'unknown-authentication' }
+  | { readonly reason: 'stalled-join'; readonly nodes: readonly string[] }
   | { readonly reason: 'unknown-zones'; readonly nodes: readonly string[] }
   | { readonly reason: 'no-request' | 'no-replicas' | 'unknown-strategy' }
 
@@ -46,6 +51,7 @@ export function listDoubts(
   const doubts: readonly (Doubt | false)[] = [
     ...listSplitDoubts(cluster, expected.requests),
     ...listKeyspaceDoubts(scenario, expected, workspace),
+    findStalledJoin(scenario, expected),
     !isClusterComplete({ ...cluster, nodesWithoutDatacenter: [] }) && {
       reason: 'missing-nodes',
       knownCount: cluster.nodes.length,
@@ -85,6 +91,18 @@ function listKeyspaceDoubts(
     ...unassigned.map(({ name, file }) => ({ reason: 'unassigned-keyspace', keyspace: name, file }) as const),
     ...(problem ? [{ reason: 'keyspace-list', problem } as const] : []),
   ]
+}
+
+/** Writes wait for a joining node that is down, and the output may not show that it replaces a dead one. */
+function findStalledJoin(scenario: Scenario, { requests }: ExpectedRequests): Doubt | false {
+  const { nodes } = getClusterAnalysisInput(scenario.cluster)
+  const failure = addDownNodes(scenario, noFailure)
+  const stalled = requests
+    .flatMap(request => listRequestChanges(scenario, { ...request, failover: [] }, failure))
+    .flatMap(({ node }) =>
+      failure.hosts.has(node) && isUnreachableJoiner(nodes[node]!.observed!) ? nodes[node]!.name : [],
+    )
+  return stalled.length > 0 && { reason: 'stalled-join', nodes: unique(stalled) }
 }
 
 /** Output that ends between two datacenters can look whole. Only the keyspaces then show that one is missing. */

@@ -13,8 +13,8 @@ export function dependsOnRackAwareness(
   results: readonly (ExpectedRequest & RequestAssessment)[],
 ): boolean {
   if (!derived?.mayIgnoreRacks) return false
-  const { nodes, nodesByDatacenter } = getClusterAnalysisInput(cluster).topology
-  const hitsRackTwice = nodesByDatacenter.some(members => {
+  const { nodes, ownersByDatacenter } = getClusterAnalysisInput(cluster).topology
+  const hitsRackTwice = ownersByDatacenter.some(members => {
     const down = members.filter(node => simulated.failure.hosts.has(node))
     return down.length < members.length && new Set(down.map(node => nodes[node]!.rack)).size < down.length
   })

@@ -10,7 +10,7 @@ import {
   planRestartBatches,
   type RestartWorkload,
 } from '../../analysis/cut-sets/restart-batches.ts'
-import { noFailure, resolveFailureUnits } from '../../analysis/network/reachability.ts'
+import { resolveFailureUnits } from '../../analysis/network/reachability.ts'
 import { getDatacenterRf, getTotalRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { memoize } from '../../cache/memoize.ts'
 import { msg } from '../../format/message-template.ts'
@@ -24,7 +24,7 @@ import { isPartialSnapshot } from '../../model/observed/cluster-membership.ts'
 import { getRunningCluster } from '../../model/observed/running-cluster.ts'
 import { compareAscending } from '../../strings/compare-strings.ts'
 import { assessRequest } from '../assessment/assess-request.ts'
-import { addDownNodes, evaluateDownNodes, toRestartWorkload } from '../assessment/down-node-impact.ts'
+import { evaluateDownNodes, toRestartWorkload } from '../assessment/down-node-impact.ts'
 import type { DependencyScope } from '../requests/dependencies.ts'
 import { listDependencies } from '../requests/dependencies.ts'
 import { listExpectedRequests, listLoginRequests } from '../requests/expected-requests.ts'
@@ -35,6 +35,7 @@ import { buildScenario } from '../scenario/scenario.ts'
 import { computeTolerance } from '../tolerance/compute-tolerance.ts'
 import { judgeTolerance } from '../tolerance/tolerance.ts'
 import { explainDependency } from '../wording/dependency-messages.ts'
+import { describeTopologyChanges, nameTopologyChanges } from '../wording/topology-changes.ts'
 
 export interface InterruptedWorkload extends RestartWorkload {
   /** Set for logins. `assumed` means that no file states the replication of `system_auth`. */
@@ -72,15 +73,14 @@ export function getRestartPlan(original: Cluster, options: ScenarioOptions = {})
   const isContradicted = entered !== undefined && contradictsOwnership(running, entered.substitute!)
   const cluster = entered && !isContradicted ? entered.cluster : running
   const scenario = buildScenario(cluster, { allUp: options.allUp })
-  const { protectedWorkloads: _, ...healthy } = getHealthyRestartPlan(cluster)
+  const { protectedRequests: _, interruptedRequests: __, ...healthy } = getHealthyRestartPlan(cluster)
   const plan = { ...healthy, isReplicationEntered: cluster !== running }
   const down = scenario.snapshot?.down ?? []
   if (down.length === 0) return { ...plan, blockedNodes: [], criticalNodes: [] }
-  const { protectedWorkloads, interruptedWorkloads } = getHealthyRestartPlan(scenario.cluster)
-  const listCritical = (workloads: readonly RestartWorkload[]) =>
-    evaluateDownNodes(scenario, workloads).flatMap(impact => impact.criticalNodes)
-  const unsafe = new Set([...listCritical(protectedWorkloads), ...listCriticalViewPartners(scenario)])
-  const interrupting = new Set(listCritical(interruptedWorkloads.filter(({ login }) => login !== 'assumed')))
+  const { protectedRequests, interruptedRequests } = getHealthyRestartPlan(scenario.cluster)
+  const findCritical = (requests: readonly ExpectedRequest[]): ReadonlySet<Node> =>
+    new Set(evaluateDownNodes(scenario, requests).flatMap(impact => impact.criticalNodes))
+  const [unsafe, interrupting] = [findCritical(protectedRequests), findCritical(interruptedRequests)]
   // If the replication or some nodes are unknown, or coordinators differ, nothing shows that more can be down.
   const unprovenReason =
     (isContradicted ? 'the Owns column shows another replication than you entered' : describeMissingInput(cluster)) ??
@@ -128,22 +128,11 @@ function contradictsOwnership(cluster: Cluster, entered: RingReplication): boole
   return differences.some(difference => difference < 0 || (difference > 0 && !derived.isLowerBound))
 }
 
-/** Any two nodes of a datacenter can be partners, even if they share no range. */
-function listCriticalViewPartners(scenario: Scenario): readonly Node[] {
-  const { requests, leftOut } = listExpectedRequests(scenario.cluster)
-  const writes = [...requests, ...leftOut].filter(request => listDependencies(scenario, request, 'views').length > 0)
-  if (writes.length === 0) return []
-  return getClusterAnalysisInput(scenario.cluster).nodes.filter((_, node) => {
-    const failure = addDownNodes(scenario, { ...noFailure, hosts: new Set([node]) })
-    return writes.some(
-      request => assessRequest({ basis: scenario, failure, onlyCertain: true, dependencies: 'views' }, request)?.unmet,
-    )
-  })
-}
-
 interface HealthyRestartPlan extends Pick<ClusterRestartPlan, 'batches' | 'interruptedWorkloads' | 'sequentialReason'> {
-  /** The workloads of clients that tolerate the restart of any one node. */
-  readonly protectedWorkloads: readonly RestartWorkload[]
+  /** The requests that have enough replicas during the restart of any one node. */
+  readonly protectedRequests: readonly ExpectedRequest[]
+  /** The others, without TRUNCATE and without logins whose replication is assumed. */
+  readonly interruptedRequests: readonly ExpectedRequest[]
 }
 
 const getHealthyRestartPlan = memoize((cluster: Cluster): HealthyRestartPlan => {
@@ -179,10 +168,20 @@ const getHealthyRestartPlan = memoize((cluster: Cluster): HealthyRestartPlan => 
   const isAllInterrupted = !clientWorkloads.some(hasSpareReplica)
   const sequentialReason =
     describeMissingInput(cluster) ??
+    (simulated.topologyChanges &&
+      describeTopologyChanges(nameTopologyChanges(simulated.topology, simulated.topologyChanges))) ??
     (isAllInterrupted ? 'each additional node that is down causes more errors' : undefined) ??
     explainUnsafeBatch(cluster, all.filter(hasSpareReplica), plan.batches)
-  const protectedWorkloads = workloads.filter(workload => !plan.interruptedWorkloads.includes(workload))
-  const common = { interruptedWorkloads, protectedWorkloads, sequentialReason }
+  const isProtected = (_: unknown, index: number): boolean => !plan.interruptedWorkloads.includes(workloads[index]!)
+  const common = {
+    interruptedWorkloads,
+    protectedRequests: all.filter(isProtected),
+    interruptedRequests: all.filter(
+      ({ source, operation }, index) =>
+        interruptions[index] && operation !== 'truncate' && !(source === 'login' && logins!.isAssumed),
+    ),
+    sequentialReason,
+  }
   if (sequentialReason === undefined) return { ...common, batches: plan.batches }
   const names = cluster.nodes.map(({ name }) => name).sort(compareAscending)
   return { ...common, batches: names.map(name => [name]) }

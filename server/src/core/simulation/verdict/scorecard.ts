@@ -75,9 +75,14 @@ export function* computeScorecard(subject: AssessedCluster): Task<Scorecard> {
   return { current, rows }
 }
 
-/** The tokens may leave open only which unit it is that a request cannot do without. */
+/** The tokens or the missing nodes may leave open only which unit it is that a request cannot do without. */
 function mustSomeFail({ scenario }: AssessedCluster, { results, doubts }: Assessment, kind: FailureKind): boolean {
-  if (scenario.derived || !doubts.every(doubt => isSplitDoubt(doubt) || doubt.reason === 'assumed-network'))
+  if (
+    scenario.derived ||
+    !doubts.every(
+      doubt => isSplitDoubt(doubt) || ['assumed-network', 'stalled-join', 'missing-nodes'].includes(doubt.reason),
+    )
+  )
     return false
   return results.some(
     request =>
@@ -91,9 +96,9 @@ function mustSomeFail({ scenario }: AssessedCluster, { results, doubts }: Assess
 type AssessedUnit = Pick<ScorecardRow, 'unit' | 'assessment'>
 
 /** Of the failures with an unknown result, one that may break a request tells the most. */
-function rankAssessment({ assessment: { result, results } }: AssessedUnit): number {
-  if (result !== 'unknown') return result === 'ok' ? 0 : 3
-  return results.every(request => request.result === 'ok') ? 1 : 2
+function rankAssessment({ assessment: { result, results, assumesOrdinaryRole } }: AssessedUnit): number {
+  if (result !== 'unknown') return result === 'ok' ? Number(assumesOrdinaryRole) : 4
+  return results.every(request => request.result === 'ok') ? 2 : 3
 }
 
 /** Rings are sampled only if no failure is certain to break a request, and only where the tokens decide. */

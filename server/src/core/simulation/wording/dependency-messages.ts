@@ -12,10 +12,19 @@ import type { RequestResult } from '../verdict/assess-failure.ts'
 export const nameViews = ({ names }: KeyspaceViews): string =>
   msg`materialized [view|views] ${names.map(({ value }) => value)}`
 
+export const isReadRepair = (dependency: Dependency | undefined): boolean =>
+  dependency?.kind === 'views' && dependency.isReadRepair
+
+/** Returns the noun for the requests that have a dependency. */
+export function nameDependentRequests(dependency: Dependency): string {
+  if (dependency.kind === 'role') return 'requests'
+  return dependency.isReadRepair ? 'reads' : 'writes'
+}
+
 /** Returns a clause that can follow "because". */
 export function explainDependency(dependency: Dependency): string {
   if (dependency.kind === 'views')
-    return `replicas reject a write if their partner for ${nameViews(dependency)} is down`
+    return `replicas reject a ${dependency.isReadRepair ? 'read repair' : 'write'} if their partner for ${nameViews(dependency)} is down`
   if (dependency.isAssumed) return 'the replication of their roles in system_auth is unknown'
   return `${dependency.isSuperuser ? 'the superuser `cassandra`' : 'their role'} cannot be read from system_auth at ${dependency.level}`
 }
@@ -42,6 +51,7 @@ export function describeUnmetDependency({ result, unmet }: UnmetResult): string 
 
 /** Returns a few words for the cell of a table. */
 export function summarizeUnmetDependency({ result, unmet }: UnmetResult): string {
+  if (isReadRepair(unmet!.dependency)) return 'read repair may fail'
   if (unmet!.dependency.kind === 'views') return result === 'fails' ? 'view updates fail' : 'view updates may fail'
   if (result !== 'fails') return 'ok if roles can be read'
   return `${unmet!.verdict === 'partial' ? 'some ' : ''}roles cannot be read`
@@ -70,3 +80,5 @@ export function describeIndexQueries(results: readonly RequestResult[]): string 
     msg`All scans fail, and so do all queries on [index|indexes] ${indexes} without the partition key.`
   )
 }
+
+export const ordinaryRoleAssumption = 'that no client logs in as the superuser `cassandra`'

@@ -94,6 +94,11 @@ function describeDoubt(doubt: Doubt, keyspaces: readonly string[]): DoubtText {
         cause: 'the authenticator is unknown, so logins may fail',
         help: 'Without authentication, add `--no-auth`.',
       }
+    case 'stalled-join':
+      return {
+        cause: msg`writes wait for the joining [node|nodes] ${doubt.nodes}, which [is|are] down`,
+        help: 'Each counts as a replica that is down, until it is up again or has left the ring.',
+      }
     case 'unknown-zones':
       return {
         cause: msg`no file states the zone of [node|nodes] ${doubt.nodes}`,

@@ -9,12 +9,19 @@ import { describeClient } from '../../model/client/client.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { isKeyspaceListWhole } from '../../model/observed/keyspace-evidence.ts'
 import { needsAssumedRole } from '../assessment/assess-request.ts'
+import { refusesClients } from '../assessment/simulated-failure.ts'
 import type { Scenario, ScenarioOptions } from '../scenario/scenario.ts'
 import { countsForVerdict, type RequestResult } from '../verdict/assess-failure.ts'
 import type { GateInput, GateObstacle } from '../verdict/outage-gate.ts'
-import { describeUnmetDependency, stateAuthReplication } from './dependency-messages.ts'
+import {
+  describeUnmetDependency,
+  nameDependentRequests,
+  ordinaryRoleAssumption,
+  stateAuthReplication,
+} from './dependency-messages.ts'
 import { describeDoubts, formatDoubt } from './doubt-messages.ts'
-import { describeKeyspaces } from './summary-lines.ts'
+import { nameTruncation, requestOperationNouns } from './operation-nouns.ts'
+import { describeKeyspaces, describeNoCoordinator } from './summary-lines.ts'
 
 type Sentences = readonly (string | false)[]
 
@@ -25,7 +32,10 @@ export function describeGateProblems(input: GateInput, obstacles: readonly GateO
   const login = failing.find(({ source }) => source === 'login')
   const groups = groupBy(
     failing.filter(result => result.source !== 'login' && !needsAssumedRole(result)),
-    result => `${result.level} requests${hasOneDatacenter ? '' : ` from ${result.client}`} ${describeEffect(result)}`,
+    result =>
+      result.operation === 'truncate'
+        ? `${nameTruncation(result)} ${describeEffect(result)}`
+        : `${result.level} ${nameRequests(result)}${hasOneDatacenter ? '' : ` from ${result.client}`} ${describeEffect(result)}`,
   )
   return [
     ...[...groups].map(
@@ -35,6 +45,11 @@ export function describeGateProblems(input: GateInput, obstacles: readonly GateO
     ...describeDoubts(assessment.doubts.filter(({ reason }) => reason !== 'unknown-authentication')).map(formatDoubt),
     ...new Set(obstacles.map(obstacle => describeObstacle(obstacle, subject.scenario))),
   ]
+}
+
+function nameRequests({ unmet, outcome, operation }: RequestResult): string {
+  if (unmet) return nameDependentRequests(unmet.dependency)
+  return outcome.changingNodes ? requestOperationNouns[operation] : 'requests'
 }
 
 function describeEffect({ result, outcome, unmet }: RequestResult): string {
@@ -47,7 +62,8 @@ function describeEffect({ result, outcome, unmet }: RequestResult): string {
   return outcome.verdict === 'partial' ? 'will fail for part of the data' : 'will fail'
 }
 
-export function describeObstacle(obstacle: GateObstacle, { cluster, snapshot }: Scenario): string {
+export function describeObstacle(obstacle: GateObstacle, scenario: Scenario): string {
+  const { cluster, snapshot } = scenario
   switch (obstacle.kind) {
     case 'replication-option':
       return 'The replication is assumed, because it comes from `--replication`.'
@@ -61,7 +77,7 @@ export function describeObstacle(obstacle: GateObstacle, { cluster, snapshot }: 
       return `${obstacle.setting.text} List the \`clients\` of its workload in foretell.yaml, or use \`--client-dc\`.`
     case 'assumed-switch':
       return joinSentences(
-        msg`No node is up in ${obstacle.datacenters}, so requests fail for any clients there.`,
+        msg`${describeNoCoordinator(scenario, ...obstacle.datacenters)} in ${obstacle.datacenters}, so requests fail for any clients there.`,
         'Declare the real `clients` and their `failover` in foretell.yaml, or use `--client-dc`.',
       )
     case 'unknown-state':
@@ -90,7 +106,7 @@ function describeAssumedReplication({ observed }: Cluster): string {
 }
 
 /** Lists what a pass takes from the command line, and what it does not cover. */
-export function listPassNotes({ subject }: GateInput, { allUp }: ScenarioOptions): Sentences {
+export function listPassNotes({ subject, assessment }: GateInput, { allUp }: ScenarioOptions): Sentences {
   const { scenario, expected, selection } = subject
   const ignored = scenario.snapshot?.ignored ?? []
   const leftOut = unique(expected.leftOut.map(({ keyspace }) => keyspace))
@@ -102,6 +118,7 @@ export function listPassNotes({ subject }: GateInput, { allUp }: ScenarioOptions
     ignored.length > 0
       ? msg`This does not hold now, because \`--all-up\` ignores that [node|nodes] ${ignored} [is|are] down.`
       : allUp === true && 'This holds only if all other nodes are up (`--all-up`).',
+    assessment.assumesOrdinaryRole && `This assumes ${ordinaryRoleAssumption}, whose requests would fail.`,
     leftOut.length > 0 &&
       `Not checked, because foretell.yaml has workloads only for others: ${formatList(leftOut, 20)}.`,
     !isLimited &&
@@ -123,6 +140,10 @@ export function listFailureHints({ subject, assessment }: GateInput): Sentences 
     lacksTokens &&
       failing.some(({ outcome }) => outcome.verdict === 'unknown' && !outcome.routeDoubt) &&
       'For an exact result, add the output of `nodetool ring`.',
+    failing.some(({ hasNoCoordinator, client }) => hasNoCoordinator && refusesClients(subject.scenario, client)) &&
+      'The other nodes have their native transport off. Run `nodetool enablebinary` on them first.',
+    failing.some(({ operation }) => operation === 'truncate') &&
+      'If no TRUNCATE will run meanwhile, check only the other requests with `--operation`.',
     failing.length < requests.length &&
       failing.some(({ isDeclared }) => !isDeclared) &&
       joinSentences(

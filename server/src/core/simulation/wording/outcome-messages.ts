@@ -3,7 +3,7 @@
  * the nodes.
  */
 
-import { type FailureSummary, summarizeFailure } from '../../analysis/failure/failure-summary.ts'
+import { type FailureSummary, isDatacenterDown, summarizeFailure } from '../../analysis/failure/failure-summary.ts'
 import type { AvailabilityVerdict, FailureOutcome, Freshness, OutcomeReason } from '../../analysis/failure/outcome.ts'
 import type { SimulatedCluster } from '../../analysis/failure/simulated-cluster.ts'
 import type { Failure } from '../../analysis/network/reachability.ts'
@@ -17,6 +17,7 @@ import { msg } from '../../format/message-template.ts'
 import { formatPercent, formatUnavailableShare } from '../../format/percent.ts'
 import { formatList, pluralize } from '../../format/text-format.ts'
 import { findTightestReplicaRequirement } from '../assessment/tightest-requirement.ts'
+import { describeTopologyChanges, nameTopologyChanges } from './topology-changes.ts'
 
 /** A failure and the cluster in which it occurs. */
 export interface FailureContext {
@@ -45,7 +46,7 @@ function describeJoining(datacenters: readonly string[]): string {
 }
 
 function describeReason(
-  { reason, level, clientDatacenter, verdict, emptyDatacenters }: ExplainableOutcome,
+  { reason, level, clientDatacenter, verdict, emptyDatacenters, required }: ExplainableOutcome,
   context: FailureContext,
 ): string {
   switch (reason.kind) {
@@ -55,12 +56,18 @@ function describeReason(
       return describeBounds(reason, { datacenter: clientDatacenter, ...context })
     case 'expected':
       return describeExpectedShare(reason, verdict, context)
+    case 'pending': {
+      const changes = describeTopologyChanges(nameTopologyChanges(context.cluster.topology, reason.changes))
+      const have =
+        verdict === 'unknown' ? 'some ranges may have' : `${verdict === 'fails' ? 'all' : 'some'} ranges have`
+      return `${describeRequirement(reason.level, required[0]!)} while ${changes}, but ${have} only ${required[0]!.alive}`
+    }
     case 'empty copies possible':
       return `${describeJoining(emptyDatacenters)}, and the tokens decide whether a read succeeds with no rows`
     case 'empty copies anywhere':
       return `${describeJoining(emptyDatacenters)}, and SimpleStrategy reads some keys from there`
     case 'no coordinator':
-      return describeFailover(clientDatacenter, reason.elsewhere)
+      return describeFailover(clientDatacenter, reason.elsewhere, context)
   }
 }
 
@@ -68,8 +75,11 @@ function describeReason(
 function describeFailover(
   datacenter: string,
   alternatives: Extract<OutcomeReason, { kind: 'no coordinator' }>['elsewhere'],
+  { cluster, failure }: FailureContext,
 ): string {
-  const start = `no node is up in ${datacenter} to coordinate`
+  const start = isDatacenterDown(cluster.topology, failure, datacenter)
+    ? `no node is up in ${datacenter} to coordinate`
+    : `no node accepts clients in ${datacenter}`
   if (alternatives.length === 0) return `${start}, or in any other datacenter`
   const clauses = alternatives.map(
     ({ datacenter: name, verdict, freshness }) => `${name} it ${failoverPhrases[freshness ?? verdict]}`,

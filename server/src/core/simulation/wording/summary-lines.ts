@@ -12,6 +12,7 @@ import { capitalize, formatList } from '../../format/text-format.ts'
 import type { Verdict } from '../assessment/assess-request.ts'
 import { describeChosenNodes } from '../assessment/driver-failover.ts'
 import type { ExplainedOutcome } from '../assessment/simulate-failure.ts'
+import { refusesClients } from '../assessment/simulated-failure.ts'
 import { findTightestReplicaRequirement } from '../assessment/tightest-requirement.ts'
 import { canLeaveLiveDatacenter } from '../requests/workload-requests.ts'
 import { formatReplication } from '../scenario/replication-option.ts'
@@ -20,6 +21,7 @@ import { countsForVerdict, isAssumedToSwitch, type RequestResult } from '../verd
 import { describeUnmetDependency } from './dependency-messages.ts'
 import { requestOperationNouns } from './operation-nouns.ts'
 import { briefTimeoutText, describeTimeouts } from './timeout-messages.ts'
+import { explainPendingReplicas } from './topology-changes.ts'
 
 /** The spelling is that of the JSON output. `already` means that the request also fails with all nodes up. */
 export type SimulationSummaryKind = 'stops' | 'partly' | 'unknown' | 'already' | 'goes on'
@@ -99,6 +101,7 @@ function getMergeKey(result: SummarizedResult, context: SimulationSummaryContext
   const common = [
     login && (outcome.verdict !== 'survives' || login.superuser),
     login && result.level,
+    result.operation === 'truncate',
     result.unmet && describeUnmetDependency(result),
     getStatus(result),
     describeFailover(result),
@@ -156,6 +159,8 @@ function describeRequests(group: RequestGroup, context: SimulationSummaryContext
   const failover = describeFailover(result)
   const leftOut =
     result.isLeftOut && result.result !== 'ok' && 'This does not count, because no workload names the keyspace.'
+  if (result.operation === 'truncate' && !result.unmet && !result.hasNoCoordinator)
+    return joinSentences(`${subject}: ${outcome.because}.`, leftOut)
   if (result.unmet)
     return joinSentences(
       `${subject}: ${requests} ${describeUnmetDependency(result)}${failover}.`,
@@ -263,16 +268,22 @@ function describeReason(
   context: SimulationSummaryContext,
 ): string {
   if (hasNoCoordinator)
-    return context.scenario.cluster.datacenters.length > 1 ? `. No node is up in ${client}.` : '. No node is up.'
+    return `. ${describeNoCoordinator(context.scenario, client)}${context.scenario.cluster.datacenters.length > 1 ? ` in ${client}` : ''}.`
   if (mayLackRemoteNodes) return `, because ${describeChosenNodes(outcome.clientDatacenter, loadBalancing)}.`
   if (outcome.freshness === 'empty') return ', because the replicas of a joining datacenter have no data yet.'
   const { needed, alive } = findTightestReplicaRequirement(outcome.required)
   const isShort = alive < needed && outcome.verdict !== 'unknown'
-  if (isShort) return ` (${describeCounts(outcome, context)}).`
+  if (isShort) return ` (${describeCounts(outcome, context)})${explainPendingReplicas(outcome)}.`
   if (outcome.ring.basis === 'bounds') return `, because ${outcome.because}.`
   const share = formatUnavailableShare(outcome.ring)
   return `, depending on tokens that are unknown.${share ? ` On average, ${share} of the data is unavailable.` : ''}`
 }
+
+/** Returns the start of a sentence about datacenters without a coordinator. */
+export const describeNoCoordinator = (scenario: Scenario, ...datacenters: readonly string[]): string =>
+  datacenters.some(name => refusesClients(scenario, name))
+    ? 'No node with its native transport on is up'
+    : 'No node is up'
 
 /** Returns text such as `2 replicas needed, 3 up`. */
 export function describeCounts(

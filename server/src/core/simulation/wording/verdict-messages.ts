@@ -8,6 +8,7 @@ import { formatList } from '../../format/text-format.ts'
 import { listAssumedClientSettings } from '../../model/client/assumed-settings.ts'
 import { isGuessed } from '../../source/basis.ts'
 import { findWorstVerdict, needsAssumedRole } from '../assessment/assess-request.ts'
+import { refusesClients } from '../assessment/simulated-failure.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import { formatReplication } from '../scenario/replication-option.ts'
 import { assumedKeyspaceName } from '../scenario/scenario.ts'
@@ -18,11 +19,18 @@ import {
   isAssumedToSwitch,
   type RequestResult,
 } from '../verdict/assess-failure.ts'
-import { describeUnmetDependency, stateAuthReplication } from './dependency-messages.ts'
+import {
+  describeUnmetDependency,
+  isReadRepair,
+  nameDependentRequests,
+  ordinaryRoleAssumption,
+  stateAuthReplication,
+} from './dependency-messages.ts'
 import { describeDoubts, describeSplit } from './doubt-messages.ts'
 import { requestOperationNouns } from './operation-nouns.ts'
 import { describeOperations } from './summary-lines.ts'
 import { describeTimeouts } from './timeout-messages.ts'
+import { explainPendingReplicas } from './topology-changes.ts'
 
 /** `situation` is a phrase such as `With node db1 down`. */
 export function describeVerdict(situation: string, subject: AssessedCluster, assessment: Assessment): string {
@@ -67,17 +75,20 @@ export function selectWorstResults({ results }: Assessment): readonly RequestRes
     .filter(({ result }) => result === worst)
     .sort(
       (a, b) =>
+        Number(a.operation === 'truncate') - Number(b.operation === 'truncate') ||
         Number(a.source === 'login') - Number(b.source === 'login') ||
         Number(b.isDeclared) - Number(a.isDeclared) ||
         getAvailableShare(a) - getAvailableShare(b) ||
+        Number(isReadRepair(a.unmet?.dependency)) - Number(isReadRepair(b.unmet?.dependency)) ||
         Number(a.unmet !== undefined) - Number(b.unmet !== undefined) ||
         (b.outcome.timeouts?.share ?? 1) - (a.outcome.timeouts?.share ?? 1),
     )
-  const getKey = ({ source, level, result, hasNoCoordinator, outcome, unmet }: RequestResult): string =>
+  const getKey = ({ source, operation, level, result, hasNoCoordinator, outcome, unmet }: RequestResult): string =>
     unmet
       ? describeUnmetDependency({ result, unmet })
       : JSON.stringify([
           source === 'login',
+          operation === 'truncate',
           level,
           result,
           hasNoCoordinator,
@@ -119,8 +130,10 @@ export function describeWorstProblem(
   const may = result === 'unknown' ? 'may ' : ''
   if (source === 'login') return `${outcome.verdict === 'fails' ? '' : 'some '}logins${where} ${may}fail`
   const keyspaces = nameKeyspaces(results)
-  if (first.hasNoCoordinator) return `clients${where} ${may}have no node left for ${keyspaces}`
+  if (first.hasNoCoordinator)
+    return `clients${where} ${may}have no node left for ${keyspaces}${refusesClients(scenario, first.client) ? ', because the native transport of the others is off' : ''}`
   if (first.unmet) return describeBlockedRequests(first, `${keyspaces}${where && msg` from ${clients}`}`)
+  if (first.operation === 'truncate') return describeTruncation(first, keyspaces)
   const operations = distinct(results.map(({ operation }) => operation))
   // An assumed level is named among the assumptions.
   const requests =
@@ -135,12 +148,19 @@ export function describeWorstProblem(
       `${requests} of ${keyspaces}`,
       results.map(({ outcome }) => outcome),
     )
-  if (outcome.verdict === 'survives') return `${subject} ${may}fail on some coordinators`
-  if (outcome.verdict === 'unknown' && outcome.ring.basis !== 'bounds')
-    return `${subject} may fail, depending on the tokens`
+  return `${subject} ${describeShortage(first, general)}${explainPendingReplicas(outcome)}`
+}
+
+const describeTruncation = ({ result }: RequestResult, keyspaces: string): string =>
+  `TRUNCATE in ${keyspaces} ${result === 'unknown' ? 'may fail' : 'fails'}, because it needs every node`
+
+function describeShortage({ outcome, result }: RequestResult, general: Generalization | undefined): string {
+  const may = result === 'unknown' ? 'may ' : ''
+  if (outcome.verdict === 'survives') return `${may}fail on some coordinators`
+  if (outcome.verdict === 'unknown' && outcome.ring.basis !== 'bounds') return 'may fail, depending on the tokens'
   const fail = outcome.failsWith === 'timeout' ? 'time out' : 'fail'
-  if (result === 'unknown' || outcome.verdict === 'fails') return `${subject} ${may}${fail}`
-  return `${subject} ${fail} for ${describeShare(outcome, general)} of the data`
+  if (result === 'unknown' || outcome.verdict === 'fails') return `${may}${fail}`
+  return `${fail} for ${describeShare(outcome, general)} of the data`
 }
 
 const describeShare = ({ ring }: RequestResult['outcome'], general: Generalization | undefined): string =>
@@ -148,7 +168,7 @@ const describeShare = ({ ring }: RequestResult['outcome'], general: Generalizati
 
 function describeBlockedRequests(result: RequestResult, target: string): string {
   const { unmet, outcome, client } = result
-  const noun = unmet!.dependency.kind === 'views' ? 'writes' : 'requests'
+  const noun = nameDependentRequests(unmet!.dependency)
   const moved =
     result.result === 'fails' &&
     outcome.clientDatacenter !== client &&
@@ -185,6 +205,7 @@ export function listVerdictAssumptions(
       requests.some(({ source }) => source === 'login') &&
       'the default replication of system_auth',
     isOk && assessment.mayBlockLogins && 'no authentication',
+    assessment.assumesOrdinaryRole && ordinaryRoleAssumption,
     isOk && assumedUp.length > 0 && msg`that ${assumedUp} [is|are] up`,
     cluster.nodesWithoutDatacenter.length > 0 && !scenario.hasUnplacedNodes && 'a single datacenter',
     unknown.some(({ kind }) => kind === 'rack') && 'one rack for the nodes without a known one',

@@ -5,10 +5,13 @@ import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { getDatacenterRf, getTotalRf } from '../../analysis/ring/cluster-topology.ts'
 import { msg } from '../../format/message-template.ts'
 import { assessRequest } from '../assessment/assess-request.ts'
+import { refusesClients } from '../assessment/simulated-failure.ts'
 import { findTightestReplicaRequirement } from '../assessment/tightest-requirement.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Assessment, RequestResult } from '../verdict/assess-failure.ts'
+import { nameTruncation } from './operation-nouns.ts'
+import { describeTopologyChanges } from './topology-changes.ts'
 import { describeFailureUnit } from './unit-names.ts'
 import { nameKeyspaces, selectWorstResults } from './verdict-messages.ts'
 
@@ -16,15 +19,18 @@ import { nameKeyspaces, selectWorstResults } from './verdict-messages.ts'
 export function describeWeakestPoint(scenario: Scenario, unit: FailureUnit, assessment: Assessment): string {
   const results = selectWorstResults(assessment)
   const request = results[0]!
-  const { source, unmet, hasNoCoordinator, client, failover } = request
+  const { source, unmet, hasNoCoordinator, client, failover, outcome } = request
   const down = scenario.snapshot?.down ?? []
   if (down.length > 0 && survivesAlone(scenario, unit, request))
     return msg`[node|nodes] ${down}, which [is|are] down now`
   if (unit.kind === 'gateway' || unit.kind === 'tunnel') return `${describeFailureUnit(unit)}, which has no backup`
+  if (request.operation === 'truncate') return nameTruncation(request)
+  if (outcome.changingNodes) return `the pending replicas while ${describeTopologyChanges(outcome.changingNodes)}`
   if (source === 'login' || unmet?.dependency.kind === 'role') return 'the replication of system_auth'
   if (unmet) return `the materialized views of ${nameKeyspaces(results)}`
   if (!hasNoCoordinator) return describeReplicaCause(scenario, unit, results)
-  if (unit.kind !== 'datacenter') return `the only ${unit.kind} of datacenter ${client}`
+  if (unit.kind !== 'datacenter')
+    return `the only ${unit.kind} of datacenter ${client}${refusesClients(scenario, client) ? ' that accepts clients' : ''}`
   return `clients in ${client} without a ${failover.length > 0 ? 'working ' : ''}failover`
 }
 

@@ -1,6 +1,6 @@
 /**
  * Parser for `nodetool gossipinfo`. Gossip does not say who is up: a node that was killed stays `NORMAL`. Only a node
- * that announced its shutdown is known to be down.
+ * that announced its shutdown or hibernates is known to be down.
  */
 import { createSpan, located } from '../../source/span.ts'
 import { isEllipsis, type LineReader, sliceText, splitPair, type Text } from './line-reader.ts'
@@ -12,11 +12,13 @@ const modes: ReadonlyMap<string, ObservedMode> = new Map([
   ['shutdown', 'normal'],
   ['BOOT', 'joining'],
   ['BOOT_REPLACE', 'joining'],
-  ['hibernate', 'joining'],
   ['LEAVING', 'leaving'],
   ['removing', 'leaving'],
   ['MOVING', 'moving'],
 ])
+
+/** A replacement at the same address hibernates. It keeps the dead node's place in the ring, and gets no writes. */
+const downStatuses: readonly string[] = ['shutdown', 'hibernate']
 
 export function readGossipInfo(reader: LineReader): ClusterOutput | undefined {
   const first = reader.line!
@@ -68,7 +70,7 @@ function toNodeRecord(reader: LineReader, head: Text, states: ReadonlyMap<string
     hostId: parseUuid(states.get('HOST_ID')?.text),
     datacenter: locate('DC'),
     rack: locate('RACK'),
-    state: name?.text === 'shutdown' ? located('down', reader.toSpan(name)) : undefined,
+    state: name && downStatuses.includes(name.text) ? located('down', reader.toSpan(name)) : undefined,
     mode: name && modes.get(name.text),
     loadBytes: Number.isFinite(load) ? load : undefined,
     version: locate('RELEASE_VERSION'),
