@@ -35,6 +35,8 @@ interface Experiment extends ClusterDescription {
   readonly trueCause: RegExp
   /** With this many nodes down, it depends on the statements whether requests fail, so the verdict is unknown. */
   readonly undecidedAt?: number
+  /** With a node down, the reads of this client fail only for rows whose replicas differ, so the verdict is unknown. */
+  readonly repairingClient?: string
   /** Runs once the schema exists. */
   readonly prepare?: (connection: Connection) => Promise<void>
 }
@@ -103,7 +105,8 @@ const views: Experiment = {
   },
   failures: ['node6', 'node5'],
   undecidedAt: 1,
-  exceptions: ['WriteFailureException', 'WriteTimeoutException'],
+  repairingClient: 'with-view',
+  exceptions: ['WriteFailureException', 'WriteTimeoutException', 'ReadTimeoutException'],
   trueCause: /materialized view/,
 }
 
@@ -155,13 +158,13 @@ async function waitForFailureDetection(
 }
 
 /**
- * Each round writes new values, so that the rows move to other partitions of the view. Reads use other keys, because
- * Foretell does not simulate read repair, which fails like a write.
+ * Each round writes new values, so that the rows move to other partitions of the view. Reads use the same keys, so
+ * a read repair can fail like a write.
  */
 function listStatements(operation: 'read' | 'write', round: number): readonly string[] {
   return Array.from({ length: 100 }, (_, key) =>
     operation === 'read'
-      ? `SELECT v FROM t WHERE id = ${-1 - key}`
+      ? `SELECT v FROM t WHERE id = ${key}`
       : `INSERT INTO t (id, v) VALUES (${key}, ${1000 * (round + 1) + key})`,
   )
 }
@@ -182,9 +185,12 @@ async function runExperiment(version: string, home: string, experiment: Experime
       for (const operation of ['read', 'write'] as const) {
         const selection = ['--keyspace', keyspace, '--client-dc', datacenter, '--operation', operation]
         const { result } = await simulate(join(home, name), [...down.flatMap(node => ['--lose', node]), ...selection])
+        const expected =
+          operation === 'read' && round > 0 && name === experiment.repairingClient ? 'unknown' : undefined
         const statements = listStatements(operation, round)
         const matches = (errors: readonly string[]): boolean =>
-          errors.every(error => exceptions.includes(error)) && result === (errors.length > 0 ? failingVerdict : 'ok')
+          errors.every(error => exceptions.includes(error)) &&
+          result === (expected ?? (errors.length > 0 ? failingVerdict : 'ok'))
         const listErrors = ({ results }: DriverResponse) => results.filter(text => text !== 'ok')
         const response = await measureWithRetries(
           () => execute(name, statements),

@@ -90,15 +90,18 @@ export function computeToken(key: number): bigint {
 }
 
 /** One key in each token range, with the range's share of the ring. Together they cover every replica set. */
-export const rangeKeys: readonly { readonly key: number; readonly share: number }[] = nodes
-  .flatMap(({ tokens }) => tokens)
-  .toSorted((a, b) => (a < b ? -1 : 1))
-  .map((end, index, tokens) => {
-    const width = BigInt.asUintN(64, end - tokens.at(index - 1)!)
-    let key = 0
-    while (BigInt.asUintN(64, end - computeToken(key)) >= width) key++
-    return { key, share: Number(width) / 2 ** 64 }
-  })
+export const listRangeKeys = (ring: readonly LabNode[]): readonly { readonly key: number; readonly share: number }[] =>
+  ring
+    .flatMap(({ tokens }) => tokens)
+    .toSorted((a, b) => (a < b ? -1 : 1))
+    .map((end, index, tokens) => {
+      const width = BigInt.asUintN(64, end - tokens.at(index - 1)!)
+      let key = 0
+      while (BigInt.asUintN(64, end - computeToken(key)) >= width) key++
+      return { key, share: Number(width) / 2 ** 64 }
+    })
+
+export const rangeKeys = listRangeKeys(nodes)
 
 export interface FailureCluster {
   readonly version: string

@@ -5,6 +5,7 @@
  * `--failures`, `--snapshot` and `--driver` run only those parts of the first lab (lab.ts).
  * `--application`: the failing lines of a Python application instead (application-lab.ts).
  * `--authentication` and `--views` run those parts of dependency-lab.ts instead.
+ * `--joining`: a joining node that is killed instead (joining-lab.ts).
  * `--new`: the files of `foretell new` behind real gateways instead (new-cluster-lab.ts).
  * `--small` leaves out the slow link and the slowest partition.
  * `--changes`: edits and plans instead (changes-lab.ts). Signals reach it, so that it can end its nodes.
@@ -66,6 +67,7 @@ if (['--failures', '--snapshot', '--driver'].some(part => process.argv.includes(
 if (process.argv.includes('--application')) process.exit(await run('application-lab', [], releases))
 if (['--authentication', '--views'].some(part => process.argv.includes(part)))
   process.exit(await run('dependency-lab', [], process.argv.slice(2)))
+if (process.argv.includes('--joining')) process.exit(await run('joining-lab', [], releases))
 if (process.argv.includes('--new')) process.exit(await runTunnels('new-cluster-lab'))
 if (onlyLatency) process.exit(await run('latency-lab', [], releases))
 const killed = onlyTunnels ? 0 : await run('lab', [], releases)
