@@ -34,10 +34,15 @@ const nonBreakingSpace = '\u0001'
 /** Includes the backticks. */
 const maxUnbrokenLength = 42
 
-/** Wraps text. Keeps a number on the line of its unit, and a short command on one line so that it can be copied. */
+/**
+ * Wraps text. Keeps a number on the line of its unit, and a short command on one line so that it can be copied. A
+ * command with `<(…)` always stays whole, because a line break in it makes bash run another command without failing.
+ */
 export function wrapText(text: string, width: number, maxUnbroken = maxUnbrokenLength): readonly string[] {
   const protectedText = sanitizeLine(text).replace(/`[^`]{1,2000}`|\d (?:%|[smhd]|ms|min)(?!\w)/g, match =>
-    match.length > Math.min(width, maxUnbroken) ? match : match.replaceAll(' ', nonBreakingSpace),
+    match.length > Math.min(width, maxUnbroken) && !match.includes('<(')
+      ? match
+      : match.replaceAll(' ', nonBreakingSpace),
   )
   return wordWrap(protectedText, width).map(line => line.replaceAll(nonBreakingSpace, ' '))
 }

@@ -91,9 +91,9 @@ export function wordWrap(text: string, width: number): string[] {
 
 const maxPathLength = 1000
 
-/** Splits a word that is too long for a line into chunks. Shorter words and paths stay whole. */
+/** Splits a word that is too long for a line into chunks. Shorter words, paths and commands stay whole. */
 function splitLongWord(word: string, width: number): string[] {
-  if (word.length <= maxPathLength && /[\w.-][/\\][\w.-]|:\d+:\d+$/.test(word)) return [word]
+  if (word.length <= maxPathLength && /[\w.-][/\\][\w.-]|:\d+:\d+$|<\(/.test(word)) return [word]
   const chunks: string[] = []
   let rest = word
   while (rest.length > width && getTextWidth(rest) > width) {

@@ -2,6 +2,7 @@
  * File access through the LSP client, for the browser and for virtual workspaces, where only the editor can read files.
  */
 import { type Connection, ErrorCodes } from 'vscode-languageserver'
+import { isPrivateKeyName } from '../core/source/key-file.ts'
 import { describeLimit, type InputLimit, inputLimits } from '../core/source/limits.ts'
 import { fileNotFoundError } from '../core/source/source-file.ts'
 import { isContentCandidate, isLikelyConfigPath, shouldReadFile } from '../core/syntax/file-kind.ts'
@@ -49,7 +50,8 @@ export function createClientFileAccess(
         readErrors.set(`${scope}/*`, 'the editor could not list its files')
         return [`${scope}/*`]
       }
-      const uris = listed.filter(uri => shouldReadFile(toPath(uri)))
+      // The editor does not tell which files Git ignores.
+      const uris = listed.filter(uri => shouldReadFile(toPath(uri)) && !isPrivateKeyName(uri))
       // Two limits, so that source files cannot push out configuration files.
       const configuration = uris.filter(uri => !isContentCandidate(toPath(uri)))
       const candidates = uris.filter(uri => isContentCandidate(toPath(uri)))

@@ -1,9 +1,10 @@
 /** Finds and reads files on disk. */
 
 import { statSync } from 'node:fs'
-import { join, relative, resolve, sep } from 'node:path'
+import { dirname, join, relative, resolve, sep } from 'node:path'
 import type { FileAccessError, ReadPathsResult } from '../cli/host.ts'
 import { err, ok, type Result } from '../core/control-flow/result.ts'
+import { isPrivateKeyName } from '../core/source/key-file.ts'
 import { fileNotFoundError, type SourceFile } from '../core/source/source-file.ts'
 import {
   isIrrelevantFile,
@@ -79,6 +80,7 @@ function collectExplicitFile(
   path: string,
   { files, openErrors, explicitFiles }: CollectedFiles,
 ): void {
+  if (isPrivateKeyName(path) && listFiles(dirname(absolute), absolute).length === 0) return
   explicitFiles.add(path)
   if (files.has(path) && files.get(path)!.readError === undefined) return
   const result = readSourceFile(absolute, path)

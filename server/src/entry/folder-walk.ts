@@ -8,6 +8,7 @@
 import { type Dirent, readdirSync, realpathSync } from 'node:fs'
 import { dirname, relative, sep } from 'node:path'
 import { ok } from '../core/control-flow/result.ts'
+import { isPrivateKeyName } from '../core/source/key-file.ts'
 import { describeLimit, inputLimits } from '../core/source/limits.ts'
 import { compareAscending } from '../core/strings/compare-strings.ts'
 import { removeDigits } from '../core/strings/trim.ts'
@@ -54,6 +55,7 @@ export type WalkResult =
 interface Walk extends WalkOptions {
   /** Links can make a small tree arbitrarily large, so the entries below them are counted. */
   linkedEntryCount: number
+  readonly isInRepository: boolean
   readonly isTracked: (path: string) => boolean
 }
 
@@ -77,10 +79,12 @@ interface Entry {
 /** Yields the results in path order. */
 export function walkFolder(path: string, options: WalkOptions): Generator<WalkResult> {
   const folder = { path, ignoreFiles: readParentIgnoreFiles(path), linkParents: [] }
+  const root = findRepositoryRoot(path)
   return visitFolder(folder, {
     ...options,
     linkedEntryCount: 0,
-    isTracked: createTrackedFileTest(findRepositoryRoot(path)),
+    isInRepository: root !== undefined,
+    isTracked: createTrackedFileTest(root),
   })
 }
 
@@ -117,6 +121,8 @@ function* visitEntry(entry: Entry, folder: Folder, walk: Walk): Generator<WalkRe
     (isFolder || !isWellKnownConfigName(name)) &&
     isIgnored(toForwardSlashes(path), isFolder, folder.ignoreFiles) &&
     (isFolder || !walk.isTracked(path))
+  // A private key that stays out of Git is where it belongs.
+  if (!isFolder && isPrivateKeyName(name) && (!walk.isInRepository || isGitIgnored())) return
   // Linux allows any bytes in a name, but such a file cannot be opened by its decoded name.
   if (name.includes('\ufffd') && getEntryKind(path) === undefined)
     yield { kind: 'unreadable', path, reason: 'its name is not valid UTF-8' }

@@ -1,9 +1,4 @@
-/**
- * Commands that reload the files of running WireGuard interfaces without interrupting the tunnels that remain.
- *
- * `wg syncconf` removes everything that the file lacks, including the private key (measured). If a hook sets the key,
- * the command therefore reads it from the hook's key file.
- */
+/** Actions that reload the files of running WireGuard interfaces without interrupting the tunnels that remain. */
 
 import { addToGroup, groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
@@ -12,6 +7,7 @@ import { quoteShellWord } from '../format/escape.ts'
 import { code, joinSentences } from '../format/message-template.ts'
 import { parseIpAddress, prefixContains } from '../ip/ip-network.ts'
 import type { Mesh, MeshInterface } from '../model/mesh/mesh.ts'
+import { findReloadCommand } from '../rules/shared/tunnel-reload.ts'
 import { knownValue } from '../source/fact.ts'
 import { formatNodes } from './name-lists.ts'
 import type { PlanStepAction } from './procedure.ts'
@@ -22,7 +18,7 @@ import type { PlanStepAction } from './procedure.ts'
  */
 export function buildTunnelSyncActions(interfaces: readonly MeshInterface[], on: string): readonly PlanStepAction[] {
   const groups = new Map<string | undefined, MeshInterface[]>()
-  for (const iface of interfaces) addToGroup(groups, iface.file.managed?.tool ?? buildSyncCommand(iface), iface)
+  for (const iface of interfaces) addToGroup(groups, iface.file.managed?.tool ?? findReloadCommand(iface), iface)
   return [...groups].map(([command, group]): PlanStepAction => {
     const target = groups.size === 1 ? on : formatHosts(group)
     const show = code(`wg show ${quoteShellWord(group[0]!.interfaceName)} allowed-ips`)
@@ -65,29 +61,6 @@ export function formatHosts(interfaces: readonly MeshInterface[]): string {
   return formatNodes(names, 'host')
 }
 
-function buildSyncCommand(iface: MeshInterface): string | undefined {
-  const { file, interfaceName } = iface
-  const name = quoteShellWord(interfaceName)
-  if (file.interface.privateKey.kind !== 'absent') return `wg syncconf ${name} <(wg-quick strip ${name})`
-  const path = findPrivateKeyFile(iface)
-  if (path === undefined) return undefined
-  const key = `printf '[Interface]\\nPrivateKey = %s\\n' "$(cat ${quoteShellWord(path)})"`
-  return `wg syncconf ${name} <(wg-quick strip ${name}; ${key})`
-}
-
-/**
- * Finds the file from which a hook reads the private key, for interfaces whose configuration does not contain the key.
- */
-export function findPrivateKeyFile({ file, interfaceName }: MeshInterface): string | undefined {
-  const paths = file.interface.hooks.map(({ command }) => /\bprivate-key\s+([^\s;&|<>]+)/.exec(command)?.[1])
-  const path = paths
-    .find(Boolean)
-    ?.replaceAll('%i', interfaceName)
-    .replace(/^["']|["']$/g, '')
-  // A hook may also pipe the key in, or compute the path.
-  return path === undefined || path.startsWith('/dev/') || /[$`"']/.test(path) ? undefined : path
-}
-
 /** `wg syncconf` adds no routes. A peer needs one unless the network of its own address contains the new address. */
 export function listRouteActions(peers: readonly MeshInterface[], to: string): readonly PlanStepAction[] {
   const address = parseIpAddress(to)!
@@ -102,4 +75,19 @@ export function listRouteActions(peers: readonly MeshInterface[], to: string): r
     const undo = `On ${formatHosts(group)}, run ${code(`ip route del ${route}`)}.`
     return { kind: 'run', on: formatHosts(group), command: `ip route replace ${route}`, verify, undo }
   })
+}
+
+export const formatTunnelUnit = (interfaceName: string): string => quoteShellWord(`wg-quick@${interfaceName}`)
+
+/** Formats the command that starts an interface of wg-quick, now and at every boot. */
+export const formatEnableCommand = (interfaceName: string): string =>
+  `systemctl enable --now ${formatTunnelUnit(interfaceName)}`
+
+/** No drop-in is among the files that Foretell reads, so the operator copies those that an existing host has. */
+export function describeDropIns({ interfaceName }: MeshInterface, isNode: boolean): string {
+  const show = code(`systemctl cat ${formatTunnelUnit(interfaceName)}${isNode ? ' cassandra' : ''}`)
+  return joinSentences(
+    `Give each new host the systemd drop-ins that ${show} shows on an existing one.`,
+    isNode && 'At boot, Cassandra must start after its tunnel.',
+  )
 }

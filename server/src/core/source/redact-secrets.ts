@@ -182,6 +182,9 @@ export const containsRedactedKey = (text: string): boolean => text.includes('•
 const possibleSecretPattern =
   /(?<![a-z0-9+/])[a-z0-9+/]{40}|\w=\S|@|\s-[pu]|Bearer|LOGIN|gh[opsur]_|github_pat_|glpat-|xox|AKIA|hvs\.|eyJ/i
 
+/** An absolute path. A key in base64 may start with a slash too, so the first folder must be a usual one. */
+const keyFilePattern = /^["']?\/(?:etc|run|var|opt|root|home|usr|srv|mnt|dev)\/[\w./%@-]{1,200}["']?;?\s{0,40}$/
+
 function redactMatches(text: string, { prefix, separator, secret }: SecretPattern): string {
   let redacted = ''
   let copiedUpTo = 0
@@ -191,7 +194,8 @@ function redactMatches(text: string, { prefix, separator, secret }: SecretPatter
     const end = start === undefined ? undefined : findMatchEnd(secret, text, start)
     if (start === undefined || end === undefined) continue
     const match = text.slice(start, end)
-    redacted += text.slice(copiedUpTo, start) + (isNonSecretValue(match) ? match : maskSecret(match))
+    const isKeyFile = /key$/i.test(text.slice(prefix.lastIndex - 3, prefix.lastIndex)) && keyFilePattern.test(match)
+    redacted += text.slice(copiedUpTo, start) + (isNonSecretValue(match) || isKeyFile ? match : maskSecret(match))
     copiedUpTo = end
     prefix.lastIndex = end
   }

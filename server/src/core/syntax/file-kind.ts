@@ -3,6 +3,7 @@
  * names to file kinds.
  */
 
+import { findFileKey, isPrivateKeyName } from '../source/key-file.ts'
 import { hasCustomDelimiters, stripTemplateSuffix } from '../source/placeholder.ts'
 import { baseName, type SourceFile } from '../source/source-file.ts'
 import { isJanusGraphConfigName, isSpringConfigName, parseClientConfig } from './client-config.ts'
@@ -93,6 +94,7 @@ function isConfigCandidate(path: string): boolean {
     isCrontabPath(path) ||
     baseName(path) === 'flyway.toml' ||
     isArchivingConfig(path) ||
+    isPrivateKeyName(path) ||
     isReadOnlyForClients(path)
   )
 }
@@ -166,6 +168,7 @@ export function isIrrelevantFile(file: SourceFile): boolean {
   const { path } = file
   if (file.readError !== undefined || isAlwaysKept(path)) return false
   if (isDependencyList(path)) return !findDriverDependency(file)
+  if (isPrivateKeyName(path)) return !findFileKey(file)
   if (isSavedOutputCandidate(path) && mentionsSavedOutput(file.text.slice(0, getOutputSearchLength(path)))) return false
   if (isCrontabPath(path) && /repair/i.test(file.text)) return false
   if (isContentCandidate(path)) return !isSchemaCandidate(path) || !isRelevantSource(path, file.text)

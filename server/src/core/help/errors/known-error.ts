@@ -1,4 +1,7 @@
 /** The rows of the tables of error messages. */
+
+import type { Mesh } from '../../model/mesh/mesh.ts'
+import { describeReload } from '../../rules/shared/tunnel-reload.ts'
 import type { ErrorFacts } from './error-facts.ts'
 
 /** What failed. It decides which part of a workspace can explain the error. */
@@ -45,6 +48,8 @@ export interface KnownCause {
   readonly text: string
   /** How to confirm or remove the cause. If a step can lose data, it says so. */
   readonly next: string
+  /** Adds to `next` how to reload a tunnel, which depends on where the files have its key. */
+  readonly reloadsTunnel?: true
   /** The rules that report the cause, with the most typical one first. */
   readonly rules: readonly string[]
   readonly tag?: CauseTag
@@ -78,6 +83,11 @@ export interface KnownError {
 }
 
 export const cause = (text: string, next: string, ...rules: readonly string[]): KnownCause => ({ text, next, rules })
+
+/** Says how to confirm or remove a cause. `meshes` are those of the workspace, if there is one. */
+export function describeCauseStep({ next, reloadsTunnel }: KnownCause, meshes: readonly Mesh[] = []): string {
+  return reloadsTunnel ? `${next} ${describeReload(meshes.flatMap(({ interfaces }) => interfaces))}` : next
+}
 
 /** Formats `keyspace shop`, or `the keyspace` if the message does not name it. */
 export const nameOrThe = (noun: string, name: string | undefined): string =>

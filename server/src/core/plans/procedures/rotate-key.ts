@@ -9,12 +9,13 @@ import { quoteShellWord } from '../../format/escape.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
 import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
+import { findPrivateKeyFile, getUsualKeyFile, hasInlineKey } from '../../rules/shared/tunnel-reload.ts'
 import { applyEdits, type TextEdit } from '../../source/text-edit.ts'
 import { describeRepairAfterDowntime } from '../cluster-checks.ts'
 import { formatHostPlaceholder } from '../new-tunnels.ts'
 import type { FileTextByPath, PlanClusterState, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
 import { buildOutagePrecondition } from '../step-outage.ts'
-import { buildTunnelSyncActions, findPrivateKeyFile, formatHosts, requireWgQuick } from '../sync-tunnels.ts'
+import { buildTunnelSyncActions, formatHosts, requireWgQuick } from '../sync-tunnels.ts'
 
 export const rotateKeyProcedure: Procedure = {
   name: 'rotate-key',
@@ -54,7 +55,7 @@ export const rotateKeyProcedure: Procedure = {
 
 /** Returns the shell words for the interface, the key file, and the files for the new and the previous key. */
 function getShellWords(iface: MeshInterface) {
-  const path = findPrivateKeyFile(iface) ?? `/etc/wireguard/${iface.interfaceName}.key`
+  const path = findPrivateKeyFile(iface) ?? getUsualKeyFile(iface.interfaceName)
   return {
     device: quoteShellWord(iface.interfaceName),
     key: quoteShellWord(path),
@@ -69,8 +70,6 @@ function getShellWords(iface: MeshInterface) {
  */
 const listSectionsWithKey = (iface: MeshInterface, { interfaces }: Mesh): readonly MeshPeer[] =>
   interfaces.flatMap(({ peers }) => peers.filter(({ remote }) => remote === iface))
-
-const hasInlineKey = ({ file }: MeshInterface) => file.interface.privateKey.kind !== 'absent'
 
 function createKeyStep(iface: MeshInterface): PlanStep {
   const { device, newKey, oldKey } = getShellWords(iface)

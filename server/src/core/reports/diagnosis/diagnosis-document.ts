@@ -1,8 +1,10 @@
 /** The answer to an error message, as a document. Every front end shows this one. */
+
 import { groupBy } from '../../collections/group-by.ts'
 import type { FindingOccurrence } from '../../findings/finding.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import type { ErrorKind } from '../../help/errors/known-error.ts'
+import { describeCauseStep } from '../../help/errors/known-error.ts'
 import type { ErrorReading, LogWarning } from '../../help/errors/recognize-error.ts'
 import { offsetToPosition } from '../../source/line-index.ts'
 import { redactMessage } from '../../source/redact-secrets.ts'
@@ -45,7 +47,7 @@ export function buildDiagnosisDocument(
     ),
     ...buildPlacesBlock('Named in the message', listNamedPlaces(diagnosis), options),
     ...buildPlacesBlock('Where the level is set', listLevelPlaces(diagnosis), options),
-    ...buildCausesBlock(diagnosis),
+    ...buildCausesBlock(diagnosis, snapshot),
     ...buildReportListBlock(
       'Related rules',
       findings.causing.length > 0
@@ -150,13 +152,17 @@ function buildPlacesBlock(
   return items.length > 0 ? [{ kind: 'places', heading: heading + total, items }] : []
 }
 
-function buildCausesBlock({ causes, findings, isProven }: Diagnosis): readonly ReportBlock[] {
+function buildCausesBlock(
+  { causes, findings, isProven }: Diagnosis,
+  snapshot: Snapshot | undefined,
+): readonly ReportBlock[] {
   const headings = isProven ? ['Cause', 'Causes'] : ['Likely cause', 'Likely causes, in order']
-  const items = causes.slice(0, maxItems).map(({ text, next, rules }) => {
+  const items = causes.slice(0, maxItems).map(cause => {
+    const { text, rules } = cause
     const shown = rules.find(id => findings.causing.slice(0, maxItems).some(({ rule }) => rule === id))
     const rule = shown ?? rules[0]
     // A proven cause needs no confirmation, and its finding has the next step.
-    return joinSentences(text, !(isProven && shown) && next, rule && `(${rule})`)
+    return joinSentences(text, !(isProven && shown) && describeCauseStep(cause, snapshot?.meshes), rule && `(${rule})`)
   })
   return buildReportListBlock(headings[Number(items.length > 1)]!, items)
 }

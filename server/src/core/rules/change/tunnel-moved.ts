@@ -2,6 +2,7 @@
  * Reports a changed ListenPort of a WireGuard interface. Even if all files are updated, the hosts do not apply them at
  * the same moment.
  */
+
 import { listChangedInterfaces } from '../../changes/changed-interfaces.ts'
 import type { ChangedCluster } from '../../changes/comparison.ts'
 import { joinParagraphs, numberedList } from '../../format/message-template.ts'
@@ -11,6 +12,7 @@ import type { MeshInterface } from '../../model/mesh/mesh.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 import { nameInterface } from '../shared/interface-messages.ts'
+import { describeReload, hookReloadWarning } from '../shared/tunnel-reload.ts'
 
 export default defineRule({
   id: 'change/tunnel-moved',
@@ -33,6 +35,7 @@ export default defineRule({
       'Reload WireGuard on the host whose port changes.',
       'Reload WireGuard on its peers, with the new Endpoint.',
     ),
+    hookReloadWarning,
   ),
   sources: ['wireguard-tools: wg syncconf', 'WireGuard: roaming (the endpoint is that of the last packet)'],
   supersededBy: [{ rule: 'mesh/wrong-endpoint-port', sharing: 'tunnel' }],
@@ -87,6 +90,7 @@ PersistentKeepalive = 25
           keepalive > 0
             ? text`If ${name} sends keepalives to that peer, the tunnel recovers within ${keepalive} s.`
             : text`It recovers earlier if ${name} sends a packet to that peer.`,
+          !after.file.managed && describeReload([after, ...after.peers.flatMap(({ remote }) => remote ?? [])]),
         ),
         help: text`Open the new port in the firewall, reload WireGuard on ${name}, then reload each peer with the new endpoint`,
         entities: [hostEntity(after)],

@@ -1,6 +1,7 @@
 /** Reports differences between a WireGuard file and the saved `wg show` output of its interface. */
+
 import { unique } from '../../collections/lists.ts'
-import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatTruncatedList } from '../../format/text-format.ts'
 import { formatIpPrefix, parseIpPrefix } from '../../ip/ip-network.ts'
 import { peerEntity, settingEntity } from '../../model/entity.ts'
@@ -13,6 +14,7 @@ import type { WireGuardOutput, WireGuardPeerRecord } from '../../syntax/saved-ou
 import type { WireGuardSettingName } from '../../syntax/wireguard/syntax-tree.ts'
 import { defineRule, type Fix, type Violation, type ViolationText } from '../rule.ts'
 import { appendLines, deleteLines, insertLinesBelow, replaceSpan } from '../shared/line-edits.ts'
+import { hookReloadWarning } from '../shared/tunnel-reload.ts'
 import { getWireGuardTerms } from '../wireguard-terms.ts'
 import { describeRunningPeer } from './running-peers.ts'
 
@@ -39,12 +41,9 @@ export default defineRule({
     'If the running interface is right, change the WireGuard file to match it.',
     joinSentences(
       'If the file is right, restart the interface.',
-      'This briefly interrupts its tunnels, but is safer than `wg syncconf`:',
+      'This briefly interrupts its tunnels, but a reload skips some changes, such as new routes.',
     ),
-    bulletList(
-      '`wg syncconf` skips some changes, such as new routes.',
-      'If the file has no `PrivateKey`, `wg syncconf` removes the running private key, and all tunnels fail.',
-    ),
+    hookReloadWarning,
   ),
   sources: ['wireguard-tools: src/man/wg-quick.8, strip', 'Measured with three hosts: allowed IPs moved with wg set'],
   invalid: `

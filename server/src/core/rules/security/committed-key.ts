@@ -1,12 +1,15 @@
 /** Reports WireGuard private and preshared keys that are written in a shared configuration file. */
 
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { namePlan, text } from '../../format/text.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { knownValue } from '../../source/fact.ts'
+import { findFileKey } from '../../source/key-file.ts'
 import type { Span } from '../../source/span.ts'
 import type { ManagedInterface, ParsedWireGuard, WireGuardPeer } from '../../syntax/wireguard/syntax-tree.ts'
 import { defineRule, type Fix } from '../rule.ts'
 import { deleteLines, insertLinesBelow, replaceSpan } from '../shared/line-edits.ts'
+import { hookReloadWarning } from '../shared/tunnel-reload.ts'
 
 export default defineRule({
   id: 'security/committed-key',
@@ -17,7 +20,8 @@ export default defineRule({
   title: 'WireGuard secret key in a configuration file',
   description: joinSentences(
     'Reports a WireGuard private key or preshared key that is written in a configuration file.',
-    'Keys in comments are reported too.',
+    'Keys in comments are reported too,',
+    'and so is a file named `wg0.key`, `private.key` or `privatekey` that Git tracks or does not ignore.',
   ),
   rationale: joinParagraphs(
     joinSentences(
@@ -39,6 +43,7 @@ export default defineRule({
       'systemd-networkd: use `PrivateKeyFile=` or `PresharedKeyFile=`.',
       'netplan: replace the key with the path of the file.',
     ),
+    hookReloadWarning,
   ),
   sources: [
     'noseyparker: rules np.wireguard.1 and np.wireguard.2',
@@ -54,6 +59,11 @@ ListenPort = 51820
 MTU = 1420
 `,
   moreInvalid: [
+    `
+#- hosts/db1/wg0.key
+foretellExampleKeyOfDb1///////////////////A=
+#^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[security/committed-key]: in the repository
+`,
     `
 #- wg0.conf
 [Interface]
@@ -80,6 +90,14 @@ MTU = 1420
 PostUp = wg set %i private-key /etc/wireguard/private.key
 `,
   *check({ parsed }) {
+    const fileKey = findFileKey(parsed.file)
+    if (fileKey)
+      yield {
+        span: fileKey,
+        headline: 'This private key file is in the repository',
+        detail: 'Git tracks the file, or does not ignore it. A key that was committed stays in the history.',
+        help: text`Untrack the file and add it to .gitignore, and if it was committed, replace the key with ${namePlan('rotate-key')}`,
+      }
     if (parsed.kind !== 'wireguard') return
     const { privateKey } = parsed.interface
     const fixes = () => (parsed.managed ? [replaceKeysWithPaths(parsed, parsed.managed)] : replaceKeysWithHooks(parsed))
@@ -94,6 +112,7 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
         detail: joinSentences(
           presharedSpans.length > 0 && msg`The file also contains ${presharedSpans.length} preshared [key|keys].`,
           describeKeyFile(parsed, 'PrivateKey'),
+          !parsed.managed && hookReloadWarning,
         ),
         help: 'Generate a new key on the host, load it from a file, and give its public key to every peer',
         related: toRelatedLocations(presharedSpans),

@@ -6,6 +6,7 @@ import { baseName } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
 import { insertLinesBelow } from '../shared/line-edits.ts'
+import { hookReloadWarning } from '../shared/tunnel-reload.ts'
 
 export default defineRule({
   id: 'wireguard/missing-private-key',
@@ -30,6 +31,7 @@ export default defineRule({
       'systemd-networkd: set `PrivateKeyFile=KEY_FILE`.',
       'netplan: set `key: KEY_FILE`.',
     ),
+    hookReloadWarning,
   ),
   sources: ['Measured with wireguard-tools 1.0.20210914: no [Interface], no PrivateKey, key by hook'],
   invalid: `

@@ -8,6 +8,7 @@ import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
 import { findUnfilledWireGuardValues, type UnfilledWireGuardValue } from '../../validation/wireguard/unfilled-values.ts'
 import { defineRule, type Fix } from '../rule.ts'
 import { replaceSpan } from '../shared/line-edits.ts'
+import { hookReloadWarning } from '../shared/tunnel-reload.ts'
 import { getWireGuardTerms } from '../wireguard-terms.ts'
 
 export default defineRule({
@@ -30,6 +31,7 @@ export default defineRule({
     'Fill in the values.',
     'To keep the private key out of the WireGuard file, load it from a separate key file.',
     'Use the hook `PostUp = wg set %i private-key KEY_FILE`.',
+    hookReloadWarning,
   ),
   errorMessages: [
     'Line unrecognized: …',

@@ -17,10 +17,10 @@ export const wireGuardErrors: readonly KnownError[] = [
     messages: wgQuickKeys.map(key => `Line unrecognized: \`${key}=`),
     meaning: '`wg` rejected a key that only wg-quick understands, and only in `[Interface]`.',
     causes: [
-      cause(
-        'A file for wg-quick was given to `wg setconf` or `wg syncconf`.',
-        'Use `wg-quick up`, or `wg syncconf wg0 <(wg-quick strip wg0)`.',
-      ),
+      {
+        ...cause('A file for wg-quick was given to `wg setconf` or `wg syncconf`.', 'Start it with `wg-quick up`.'),
+        reloadsTunnel: true,
+      },
       cause('The line is below a `[Peer]` heading.', 'Move it into `[Interface]`.', 'wireguard/refused-line'),
     ],
   },
