@@ -1,4 +1,4 @@
-/** Whether the data fits after a decommission, a removal or a higher RF, in plans and in a diff. */
+/** Whether the data fits after a decommission, a removal, new nodes or a higher RF, in plans and in a diff. */
 
 import { describe, expect, test } from 'vitest'
 import { buildPlanReport } from '../../server/src/core/plans/plan-report.ts'
@@ -58,7 +58,9 @@ function plan(fixture: string, name: string, request: Partial<PlanRequest>) {
   const { summary, steps } = buildPlanReport(
     requirePlan(name, request, createClusterState(parseFixture(fixture).files)),
   )
-  const checks = steps.flatMap(({ holds }) => holds.filter(({ says }) => /disk space|will grow/.test(says)))
+  const checks = steps.flatMap(({ holds }) =>
+    holds.filter(({ says }) => /enough disk space|will grow|will get/.test(says)),
+  )
   return { first: summary[0]!, checks: checks.map(({ holds, says }) => `${holds}: ${says}`) }
 }
 
@@ -80,7 +82,14 @@ describe('plans', () => {
     expect([first.kind, checks]).toEqual([kind, matching(check)])
   })
 
-  test.each(['{ load: 430GiB }', '{ disk: 500GiB }', '{}'])('with only %s, the operator checks the space', facts => {
+  test('with only a load, the plan gives the size that the volumes need', () => {
+    const fixture = `#- cluster: 1x4\n${shop}${config('datacenters: { dc1: { load: 430GiB } }')}`
+    expect(plan(fixture, 'decommission', { node: 'db4' }).checks).toEqual(
+      matching(/^null: .*573\.3 GiB.*at least 820 GiB/),
+    )
+  })
+
+  test.each(['{ disk: 500GiB }', '{}'])('with only %s, the operator checks the space', facts => {
     const fixture = `#- cluster: 1x4\n${shop}${config(`datacenters: { dc1: ${facts} }`)}`
     for (const name of ['decommission', 'remove-node'])
       expect(plan(fixture, name, { node: 'db4' }).checks).toEqual(matching(/^null: The remaining nodes have enough/))
@@ -160,5 +169,58 @@ describe('diff', () => {
   test('a system keyspace holds no data to speak of', () => {
     const auth = (rf: number) => `#- auth.cql\n${keyspace('system_auth', `'dc1': ${rf}`).replace('CREATE', 'ALTER')}\n`
     expect(diff(`#- cluster: 1x3\n${shop}${sizes(450)}${auth(1)}`, auth(3))).toEqual([])
+  })
+})
+
+describe('new and empty nodes', () => {
+  const hosts = (rack: (index: number) => string) =>
+    [1, 2, 3].map(index => ({ name: `new${index}`, address: `10.20.9.${index}`, rack: rack(index) }))
+  const rack = (node: string, name: string) => `#- dc1/${node}/cassandra-rackdc.properties\ndc=dc1\nrack=${name}\n`
+  const twoRacks = `#- cluster: 1x4\n${rack('db3', 'r1')}${rack('db4', 'r2')}${shop}${sizes(450)}`
+
+  test.each([
+    ['{ disk: 500GiB }', /^false: Node new1 will get about 600 GiB, which is about 120 % of its 500 GiB volume/],
+    ['{ disk: 2TiB }', /^true: /],
+    ['{ role: operational }', /^null: Node new1 will get about 600 GiB\. Its volume should have at least 860 GiB/],
+  ])('a new datacenter with %s', (facts, check) => {
+    const fixture = `#- cluster: 1x6\n${shop}${config(`datacenters: { dc1: { load: 300GiB }, dc2: ${facts} }`)}`
+    const request = { datacenter: 'dc2', hosts: hosts(index => `r${index}`) }
+    expect(plan(fixture, 'add-datacenter', request).checks).toEqual(matching(check))
+  })
+
+  test('a datacenter without replicas needs no load', () => {
+    const before = `#- cluster: 2x3\n${shop}${config('datacenters: { dc1: { load: 600GiB }, dc2: { disk: 500GiB } }')}`
+    expect(diff(before, schema(keyspace('shop', "'dc1': 3, 'dc2': 3")))).toEqual(matching(/^error: .*dc2.*600 GiB/))
+    expect(plan(before, 'change-factor', { keyspace: 'shop', datacenter: 'dc2', to: '3' }).first.kind).toBe('bad')
+  })
+
+  test('the first node of a new rack gets a full copy, even if more nodes follow', () => {
+    const { checks } = plan(twoRacks, 'add-node', { hosts: hosts(() => 'r3').slice(0, 2) })
+    expect(checks).toEqual(matching(/^false: Node new1 will get about 600 GiB/, /^true: .*300 GiB/))
+    const yaml = parseFixture(twoRacks).files.find(({ path }) => path === 'dc1/db4/cassandra.yaml')!.text
+    const added = [5, 6].map(
+      number =>
+        `#- dc1/db${number}/cassandra.yaml\n${yaml.replaceAll('1.14', `1.1${number}`)}${rack(`db${number}`, 'r3')}`,
+    )
+    expect(diff(twoRacks, added.join(''))).toEqual(matching(/^error: .*Node db5 will get about 600 GiB/))
+  })
+
+  test('a node that relieves full disks, or whose claim is no limit, is not reported', () => {
+    for (const load of [490, 900])
+      expect(
+        diff(statefulSet(4) + config(`datacenters: { datacenter1: { load: ${load}GiB } }`), statefulSet(5)),
+      ).toEqual([])
+  })
+
+  test('after new nodes, foretell.yaml has the load that the next plan starts from', () => {
+    const state = createClusterState(parseFixture(`#- cluster: 1x3\n${shop}${sizes(400)}`).files)
+    const { steps } = requirePlan('add-node', { hosts: hosts(index => `r${index}`) }, state)
+    expect(steps.at(-1)!.after.cluster.datacenters[0]!.config?.loadBytes).toBe(200 * 2 ** 30)
+  })
+
+  test('a new datacenter has no clients until it has data', () => {
+    const fixture = `#- cluster: 1x3\n${shop}${config('assertions: [shop survives any 1 node]')}`
+    const request = { datacenter: 'dc2', hosts: hosts(index => `r${index}`) }
+    expect(plan(fixture, 'add-datacenter', request).first.kind).toBe('good')
   })
 })

@@ -1,5 +1,5 @@
 /**
- * Decides whether the data still fits on the nodes after they take over token ranges or get more replicas.
+ * Decides whether the data still fits on the nodes after they join, take over token ranges or get more replicas.
  *
  * Only the load of whole nodes is known, and not the size of each keyspace. The bounds of a forecast are the results if
  * all data is in the keyspace that adds the least to a node, or in the one that adds the most.
@@ -16,9 +16,10 @@ import { type Cluster, type Datacenter, isClusterComplete } from '../model/clust
 import { getRingReplication } from '../model/keyspace/workload.ts'
 import type { Node } from '../model/node/node.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
+import { knownValue } from '../source/fact.ts'
 import type { ChangedCluster } from './comparison.ts'
 import { findDiskBytes, type NodeLoads } from './disk-facts.ts'
-import type { BeforeAfter } from './match-by-keys.ts'
+import { type BeforeAfter, matchByKeys } from './match-by-keys.ts'
 
 /**
  * From the worst to the best:
@@ -42,7 +43,8 @@ export interface DiskUse {
   readonly load: number
   readonly low: number
   readonly high: number
-  readonly disk: number
+  /** Undefined if the size of the volume is unknown. */
+  readonly disk: number | undefined
 }
 
 export interface DiskForecast {
@@ -50,38 +52,92 @@ export interface DiskForecast {
   readonly node: Node
   readonly datacenter: Datacenter
   readonly verdict: DiskVerdict
-  /** Undefined if the load or the size of the volume is unknown. */
+  /** Undefined if a load is unknown. */
   readonly use?: DiskUse
 }
 
 export type RingChange = Pick<ChangedCluster, 'before' | 'after' | 'nodes' | 'added' | 'removed'>
 
-/** Returns the forecast of the worst node of each datacenter in which existing nodes get more data. */
-export function forecastDiskUse(change: RingChange, loads: NodeLoads): readonly DiskForecast[] {
-  const shares = listKeyspaceShares(change)
-  const pairs = new Map(change.nodes.map(pair => [pair.after, pair]))
+export function matchNodesByName(before: Cluster, after: Cluster): RingChange {
+  const { pairs, added, removed } = matchByKeys(before.nodes, after.nodes, [({ name }) => name])
+  return { before, after, nodes: pairs, added, removed }
+}
+
+/** Returns the forecast of the worst node of each datacenter in which nodes get more data. */
+export const forecastDiskUse = (change: RingChange, loads: NodeLoads): readonly DiskForecast[] =>
+  keepWorst(forecastNodes(change, listReplications(change), loads))
+
+/**
+ * Like `forecastDiskUse`, but also for the time until the change is complete. Nodes join one at a time and before the
+ * replication changes, so the first node of a new rack can get a full copy of the data.
+ */
+export function forecastPeakUse(change: RingChange, loads: NodeLoads): readonly DiskForecast[] {
+  const replications = listReplications(change)
+  const present = replications.map(({ before }) => ({ before, after: before }))
+  const getRack = ({ location }: Node) =>
+    [location.datacenter, location.rack].map(fact => knownValue<string>(fact)).join('\n')
+  // If nodes also leave, the order is unknown.
+  const racks = change.removed.length > 0 ? [] : [...groupBy(change.added, getRack).values()]
+  return keepWorst([
+    ...forecastNodes(change, replications, loads),
+    ...racks.flatMap(nodes =>
+      forecastNodes({ ...change, added: nodes.slice(0, 1) }, present, loads).filter(({ node }) => node === nodes[0]),
+    ),
+  ])
+}
+
+function keepWorst(forecasts: readonly DiskForecast[]): readonly DiskForecast[] {
+  const getFill = ({ use }: DiskForecast) => (use ? use.high / (use.disk ?? 1) : 1)
+  return [...groupBy(forecasts, ({ datacenter }) => datacenter).values()].flatMap(group =>
+    keepBest(group, ({ verdict }) => -verdicts.indexOf(verdict), getFill).slice(0, 1),
+  )
+}
+
+function forecastNodes(
+  change: RingChange,
+  replications: readonly BeforeAfter<RingReplication>[],
+  loads: NodeLoads,
+): readonly DiskForecast[] {
+  const shares = listKeyspaceShares(change, replications)
+  const oldNodes = new Map(change.nodes.map(({ before, after }) => [after, before]))
   const isComplete = isClusterComplete(change.before)
+  const present = listPresentUse(change.before, loads)
+  // Where a node has outgrown its claim, the claim of a new node is no limit either.
+  const unboundedLoad = Math.max(0, ...present.map(({ load, disk }) => (disk === undefined ? load : 0)))
   return change.after.datacenters.flatMap(datacenter => {
     const sources = listSources(change.before, datacenter, shares, loads)
     const leavingLoad = findLoadToAbsorb(change, datacenter, loads)
-    const forecasts = datacenter.nodes.flatMap((node): readonly DiskForecast[] => {
-      const pair = pairs.get(node)
-      if (!pair || shares.every(share => getGain(share, pair) <= 1e-9)) return []
-      const load = loads.get(pair.before.name)
-      const disk = load === undefined ? undefined : findDiskBytes(node, datacenter, load)
-      if (load === undefined || disk === undefined || !sources || !isComplete)
-        return [{ node, datacenter, verdict: 'open' }]
-      const gains = sources.map(sizes => sizes.map(({ share, bytes }) => bytes * getGain(share, pair)))
+    const fills = present.map(({ name, load, disk }) => (disk && name === datacenter.name ? load / disk : 0))
+    return datacenter.nodes.flatMap((node): readonly DiskForecast[] => {
+      const old = oldNodes.get(node)
+      const getOldShare = ({ before }: KeyspaceShare) => (old && before.get(old)) ?? 0
+      const getGain = (share: KeyspaceShare) => (share.after.get(node) ?? 0) - getOldShare(share)
+      if (shares.every(share => getGain(share) <= 1e-9)) return []
+      // A node without replicas is empty.
+      const load = (old && loads.get(old.name)) ?? (shares.some(getOldShare) ? undefined : 0)
+      if (load === undefined || !sources || !isComplete) return [{ node, datacenter, verdict: 'open' }]
+      const gains = sources.map(sizes => sizes.map(({ share, bytes }) => bytes * getGain(share)))
       const addGains = (pick: typeof Math.min) => Math.round(load + sumBy(gains, values => pick(...values)))
+      const disk = findDiskBytes(node, datacenter, old ? load : unboundedLoad)
       const use = { load, disk, low: addGains(Math.min), high: addGains(Math.max) }
-      return [{ node, datacenter, verdict: judgeDiskUse(use, leavingLoad), use }]
+      // A new node that is no fuller than its neighbors are today makes nothing worse.
+      const isRelief = !old && disk !== undefined && use.high / disk <= Math.min(1, Math.max(0, ...fills))
+      return [{ node, datacenter, verdict: isRelief ? 'fits' : judgeDiskUse(use, leavingLoad), use }]
     })
-    const getFill = ({ use }: DiskForecast) => (use ? use.high / use.disk : 1)
-    return keepBest(forecasts, ({ verdict }) => -verdicts.indexOf(verdict), getFill).slice(0, 1)
   })
 }
 
+/** Lists the datacenter, the load and the volume of each node. */
+const listPresentUse = ({ datacenters }: Cluster, loads: NodeLoads) =>
+  datacenters.flatMap(datacenter =>
+    datacenter.nodes.map(node => {
+      const load = loads.get(node.name) ?? 0
+      return { name: datacenter.name, load, disk: findDiskBytes(node, datacenter, load) }
+    }),
+  )
+
 function judgeDiskUse({ load, low, high, disk }: DiskUse, leavingLoad: number): DiskVerdict {
+  if (disk === undefined) return 'open'
   if (low > disk) return 'overfull'
   if (low > disk * tightShare) return 'tight'
   if (load + leavingLoad > disk) return 'refused'
@@ -97,9 +153,6 @@ function findLoadToAbsorb({ removed }: RingChange, { name }: Datacenter, loads: 
 
 /** The share of a keyspace, from 0 to 1, that each node of a revision replicates. */
 type KeyspaceShare = BeforeAfter<ReadonlyMap<Node, number>>
-
-const getGain = (share: KeyspaceShare, { before, after }: BeforeAfter<Node>): number =>
-  (share.after.get(after) ?? 0) - (share.before.get(before) ?? 0)
 
 /** The size of one replica of a keyspace, if it alone made up the load of a datacenter. */
 interface KeyspaceSize {
@@ -139,7 +192,10 @@ function listSources(
   return sources
 }
 
-function listKeyspaceShares(change: RingChange): readonly KeyspaceShare[] {
+function listKeyspaceShares(
+  change: RingChange,
+  replications: readonly BeforeAfter<RingReplication>[],
+): readonly KeyspaceShare[] {
   const before = projectNodes(change.before, [...change.nodes.map(pair => pair.before), ...change.removed])
   const after = projectNodes(change.after, [...change.nodes.map(pair => pair.after), ...change.added])
   // Exact shares on one side and even shares on the other would differ although nothing moves.
@@ -148,7 +204,7 @@ function listKeyspaceShares(change: RingChange): readonly KeyspaceShare[] {
     const ownership = estimateEffectiveOwnership(hasTokens && ring ? { topology, ring } : { topology }, replication)
     return new Map(nodes.map((node, index) => [node, ownership[index]!]))
   }
-  return listReplications(change).map(replication => ({
+  return replications.map(replication => ({
     before: estimate(before, replication.before),
     after: estimate(after, replication.after),
   }))
@@ -190,14 +246,25 @@ const consequences: Partial<Record<DiskVerdict, string>> = {
   open: 'Size-tiered compaction may need as much free space as the largest table.',
 }
 
+/** Returns a size of volume that leaves room for compaction, rounded up to two significant digits of GiB. */
+export function computeNeededBytes({ high }: DiskUse): number {
+  const gibibytes = high / tightShare / 2 ** 30
+  const step = 10 ** Math.max(0, Math.floor(Math.log10(gibibytes)) - 1)
+  return Math.ceil(gibibytes / step) * step * 2 ** 30
+}
+
 /** Describes the numbers of a forecast and what follows from them, in full sentences. */
-export function describeDiskUse({ node, verdict }: DiskForecast, { load, low, high, disk }: DiskUse): string {
-  const formatRange = (format: (bytes: number) => string) =>
-    format(low) === format(high) ? `about ${format(low)}` : `between ${format(low)} and ${format(high)}`
+export function describeDiskUse({ node, verdict }: DiskForecast, use: DiskUse, subject = `Node ${node.name}`): string {
+  const { load, low, high, disk } = use
+  const formatRange = (format: (bytes: number) => string) => {
+    if (format(low) === format(high)) return `about ${format(low)}`
+    return low === 0 ? `up to ${format(high)}` : `between ${format(low)} and ${format(high)}`
+  }
+  const growth = `${subject} will ${load === 0 ? 'get' : `grow from ${formatBytes(Math.round(load))} to`} ${formatRange(formatBytes)}`
+  if (disk === undefined) return `${growth}. Its volume should have at least ${formatBytes(computeNeededBytes(use))}.`
   const formatShare = (bytes: number) => `${Math.round((100 * bytes) / disk)} %`
   return joinSentences(
-    `Node ${node.name} will grow from ${formatBytes(Math.round(load))} to ${formatRange(formatBytes)},`,
-    `which is ${formatRange(formatShare)} of its ${formatBytes(disk)} volume.`,
+    `${growth}, which is ${formatRange(formatShare)} of its ${formatBytes(disk)} volume.`,
     formatShare(low) !== formatShare(high) && 'That depends on the size of each keyspace.',
     consequences[verdict],
   )

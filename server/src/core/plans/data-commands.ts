@@ -15,7 +15,9 @@ import { formatNames, formatNodes } from './name-lists.ts'
 import { nodetoolCommands, quoteCqlName } from './operator-commands.ts'
 import type { PlanRequest, PlanStepAction } from './procedure.ts'
 import { findKeyspace, findRfByDatacenter, getRfIn, type RfByDatacenter } from './replication-edits.ts'
-import { describeRebuildRetry, describeStreamingRetry } from './streamed-ranges.ts'
+import type { JoinKind } from './stop-joining-node.ts'
+import { describeStreamingRetry } from './stop-joining-node.ts'
+import { describeRebuildRetry } from './streamed-ranges.ts'
 
 export const listNames = (items: readonly { readonly name: string }[]): readonly string[] =>
   items.map(({ name }) => name)
@@ -191,7 +193,12 @@ export function listRemoveNodeActions(
 }
 
 /** Builds the first start of a node that streams its data, as a new node or in place of a dead one. */
-export function buildStreamingStartAction({ version }: Cluster, node: string, option?: string): PlanStepAction {
+export function buildStreamingStartAction(
+  cluster: Cluster,
+  node: string,
+  kind: JoinKind,
+  option?: string,
+): PlanStepAction {
   const withOption = option === undefined ? '' : ` and the JVM option ${code(option)}`
   return {
     kind: 'do',
@@ -200,6 +207,6 @@ export function buildStreamingStartAction({ version }: Cluster, node: string, op
       `${code(nodetoolCommands.netstats)} on it shows "Mode: NORMAL".`,
       `On another node, ${code(nodetoolCommands.status)} shows it as UN, with its share of the Load.`,
     ),
-    retry: describeStreamingRetry(version.series),
+    retry: describeStreamingRetry(cluster, kind),
   }
 }

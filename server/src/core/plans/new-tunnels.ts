@@ -5,16 +5,24 @@
 
 import { quoteShellWord } from '../format/escape.ts'
 import { code, joinSentences } from '../format/message-template.ts'
-import { formatIpAddress, type IpPrefix, parseIpAddress, parseIpPrefix, prefixContains } from '../ip/ip-network.ts'
+import { formatIpAddress, type IpPrefix, parseIpPrefix } from '../ip/ip-network.ts'
 import type { Mesh, MeshInterface } from '../model/mesh/mesh.ts'
 import { formatNamedPeer, suggestPeerSection } from '../model/mesh/mesh-queries.ts'
 import type { Node } from '../model/node/node.ts'
+import { findPrivateKeyFile, getUsualKeyFile, hasInlineKey } from '../rules/shared/tunnel-reload.ts'
 import { knownValue } from '../source/fact.ts'
 import type { PlanFileDrafts } from './file-drafts.ts'
 import { formatNodes } from './name-lists.ts'
 import { getNewNodeFilePath, type NewNode } from './new-node-files.ts'
 import type { NewHost, PlanClusterState, PlanStepAction } from './procedure.ts'
-import { buildTunnelSyncActions, findPrivateKeyFile } from './sync-tunnels.ts'
+import {
+  buildTunnelSyncActions,
+  describeDropIns,
+  formatEnableCommand,
+  formatHosts,
+  formatTunnelUnit,
+  listRouteActions,
+} from './sync-tunnels.ts'
 
 /** Formats a placeholder such as `${DB7_PUBLIC_KEY}`. */
 export const formatHostPlaceholder = (host: string, suffix: string) =>
@@ -36,13 +44,29 @@ export function findFullMeshInterfaces(mesh: Mesh | undefined): readonly MeshInt
     : undefined
 }
 
-/** Writes the WireGuard file of each new host, and adds a [Peer] section for it to the file of every other host. */
-export function draftNewNodeTunnels(
-  drafts: PlanFileDrafts,
-  state: PlanClusterState,
-  reference: Node,
-  newNodes: readonly NewNode[],
-): void {
+export interface NewTunnels {
+  readonly hosts: readonly NewNode[]
+  /** The node whose WireGuard file is the model for the new ones. */
+  readonly reference: Node
+  /** The hosts run Cassandra. */
+  readonly areNodes: boolean
+}
+
+/** Lists the interfaces that get a tunnel to the new hosts. A client that reaches every node needs the new ones too. */
+function listFuturePeers(mesh: Mesh | undefined, { hosts, areNodes }: NewTunnels): readonly MeshInterface[] {
+  const isOld = ({ host }: MeshInterface) => !hosts.some(({ name }) => name === host.name)
+  const ofNodes = (mesh?.interfaces ?? []).filter(iface => iface.node?.counted && isOld(iface))
+  const isClient = (iface: MeshInterface) =>
+    isOld(iface) &&
+    !iface.node?.counted &&
+    !iface.file.managed &&
+    ofNodes.every(other => iface.peers.some(({ remote }) => remote === other))
+  return [...ofNodes, ...(areNodes ? (mesh?.interfaces.filter(isClient) ?? []) : [])]
+}
+
+/** Writes the WireGuard file of each new host, and adds a [Peer] section for it to the file of each of its peers. */
+export function draftNewNodeTunnels(drafts: PlanFileDrafts, state: PlanClusterState, tunnels: NewTunnels): void {
+  const { reference, hosts: newNodes } = tunnels
   const { mesh } = state.cluster
   if (!mesh) return
   // Hosts whose keys are not filled in yet may form a separate mesh.
@@ -52,7 +76,7 @@ export function draftNewNodeTunnels(
     ),
   )
   const hosts = newNodes.filter(({ address }) => !existingAddresses.has(address))
-  const interfaces = findFullMeshInterfaces(mesh) ?? []
+  const interfaces = listFuturePeers(mesh, { ...tunnels, hosts })
   const iface = interfaces.find(({ node }) => node?.name === reference.name)
   if (!iface || hosts.length === 0) return
   const port = knownValue(iface.file.interface.listenPort)
@@ -125,23 +149,15 @@ function buildInterfaceSection({ file, addresses }: MeshInterface, reference: No
 /**
  * Builds the commands that generate the keys and load the files on every host, without interrupting existing tunnels.
  */
-export function buildTunnelCommands(
-  { cluster }: PlanClusterState,
-  reference: Node,
-  hosts: readonly NewHost[],
-): readonly PlanStepAction[] {
-  const interfaces = cluster.mesh?.interfaces ?? []
-  const iface = interfaces.find(({ node }) => node?.name === reference.name)
+export function buildTunnelCommands({ cluster }: PlanClusterState, tunnels: NewTunnels): readonly PlanStepAction[] {
+  const { reference, hosts } = tunnels
+  const peers = listFuturePeers(cluster.mesh, tunnels)
+  const iface = peers.find(({ node }) => node?.name === reference.name)
   if (!iface) return []
-  const newNames = new Set(hosts.map(host => host.name))
   const name = quoteShellWord(iface.interfaceName)
-  const [newHostsLabel, existingHostsLabel] = [formatNodes(hosts, 'host'), 'each existing host']
-  // Reloading the configuration without restarting the interface does not add routes.
-  const unrouted = hosts.filter(({ address }) => {
-    const parsed = parseIpAddress(address)
-    return parsed && !iface.addresses.some(({ network }) => prefixContains(network, parsed))
-  })
-  const keyFile = quoteShellWord(findPrivateKeyFile(iface) ?? `/etc/wireguard/${iface.interfaceName}.key`)
+  const newHostsLabel = formatNodes(hosts, 'host')
+  const others = cluster.mesh!.interfaces.filter(({ host }) => !hosts.some(other => other.name === host.name))
+  const keyFile = quoteShellWord(findPrivateKeyFile(iface) ?? getUsualKeyFile(iface.interfaceName))
   const placeholder = code(formatHostPlaceholder(hosts[0]?.name ?? 'HOST', 'PUBLIC_KEY'))
   return [
     {
@@ -151,31 +167,26 @@ export function buildTunnelCommands(
       command: `[ -s ${keyFile} ] || (umask 077; wg genkey > ${keyFile}); wg pubkey < ${keyFile}`,
       verify: joinSentences(
         `It prints the public key. Before you deploy the files, put it in place of ${placeholder}${hosts.length > 1 ? ' and so on' : ''}.`,
-        iface.file.interface.privateKey.kind !== 'absent' &&
-          `The private key is in ${keyFile}. Do not commit it unencrypted.`,
+        hasInlineKey(iface) && `The private key is in ${keyFile}. Do not commit it unencrypted.`,
       ),
       undo: `On ${newHostsLabel}, delete ${keyFile}, unless it existed before this plan.`,
     },
-    ...buildTunnelSyncActions(
-      interfaces.filter(({ host }) => !newNames.has(host.name)),
-      existingHostsLabel,
-    ),
-    ...unrouted.map(({ address }) => ({
-      kind: 'run' as const,
-      on: existingHostsLabel,
-      command: `ip route add ${address} dev ${name}`,
-      verify: `\`ip route get ${address}\` shows \`dev ${name}\`.`,
-      undo: `On ${existingHostsLabel}, run \`ip route del ${address} dev ${name}\`.`,
-    })),
+    {
+      kind: 'do',
+      instruction: `Deploy the WireGuard files to /etc/wireguard, with mode 0600. ${describeDropIns(iface, tunnels.areNodes)}`,
+    },
+    ...buildTunnelSyncActions(peers, peers.length === others.length ? 'each existing host' : formatHosts(peers)),
+    ...hosts.flatMap(({ address }) => listRouteActions(peers, address)),
     {
       kind: 'run',
       on: newHostsLabel,
-      command: `wg-quick up ${name}`,
+      command: formatEnableCommand(iface.interfaceName),
       verify: joinSentences(
         'Ping each peer from the new host.',
         `Then \`wg show ${name} latest-handshakes\` must show a value other than 0 for every peer.`,
       ),
-      undo: `On ${newHostsLabel}, run \`wg-quick down ${name}\`.`,
+      retry: `On a host without systemd, run ${code(`wg-quick up ${name}`)}, now and at every boot.`,
+      undo: `On ${newHostsLabel}, run ${code(`systemctl disable --now ${formatTunnelUnit(iface.interfaceName)}`)}.`,
     },
   ]
 }

@@ -1,8 +1,7 @@
-/** The precondition on disk space, for the steps after which existing nodes hold more data. */
+/** The precondition on disk space, for the steps after which nodes hold more data. */
 
 import type { NodeLoads } from '../changes/disk-facts.ts'
-import { type DiskForecast, describeDiskUse, forecastDiskUse, type RingChange } from '../changes/disk-forecast.ts'
-import { matchByKeys } from '../changes/match-by-keys.ts'
+import { type DiskForecast, describeDiskUse, forecastDiskUse, matchNodesByName } from '../changes/disk-forecast.ts'
 import { msg } from '../format/message-template.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { nodetoolCommands } from './operator-commands.ts'
@@ -21,7 +20,8 @@ export function checkDiskSpace(
   loads: NodeLoads,
 ): readonly PlanPrecondition[] {
   const removesNodes = actions.some(({ data }) => data?.kind === 'decommission' || data?.kind === 'remove-node')
-  if (!removesNodes && !actions.some(action => action.kind === 'cql' && action.alters)) return []
+  const bootstraps = loads.size > 0 && actions.some(({ data }) => data?.kind === 'bootstrap')
+  if (!removesNodes && !bootstraps && !actions.some(action => action.kind === 'cql' && action.alters)) return []
   const growing = forecastDiskUse(matchNodesByName(before, after), loads).map(({ datacenter }) => datacenter)
   const forecasts = forecastDiskUse(matchNodesByName(start, after), loads).filter(({ datacenter }) =>
     growing.includes(datacenter),
@@ -31,23 +31,21 @@ export function checkDiskSpace(
     ? 'The remaining nodes have enough disk space for the data that they take over.'
     : msg`The nodes of [datacenter|datacenters] ${unchecked} have enough disk space for the data.`
   return [
-    ...forecasts.flatMap(toPrecondition),
+    ...forecasts.flatMap(forecast => toPrecondition(forecast, bootstraps)),
     ...(unchecked.length > 0 ? [{ description, verifyWith: nodetoolCommands.status }] : []),
   ]
 }
 
-export function matchNodesByName(before: Cluster, after: Cluster): RingChange {
-  const { pairs, added, removed } = matchByKeys(before.nodes, after.nodes, [({ name }) => name])
-  return { before, after, nodes: pairs, added, removed }
-}
-
-function toPrecondition(forecast: DiskForecast): readonly PlanPrecondition[] {
+/** Nodes join one at a time, so more of them do not help a node that bootstraps. */
+function toPrecondition(forecast: DiskForecast, bootstraps: boolean): readonly PlanPrecondition[] {
   const { verdict, use } = forecast
   if (!use) return []
   const description = describeDiskUse(forecast, use)
   switch (verdict) {
     case 'overfull':
-      return [{ description: `${description} Enlarge the volumes or add nodes first.`, isMet: false }]
+      return [
+        { description: `${description} Enlarge the volumes${bootstraps ? '' : ' or add nodes'} first.`, isMet: false },
+      ]
     case 'tight':
     case 'refused':
     case 'may-overfill':

@@ -8,7 +8,7 @@ import { isSince } from '../catalog/cassandra-version.ts'
 import type { VersionSeries } from '../catalog/versions/version-series.ts'
 import type { DataOperation } from '../changes/data-operation.ts'
 import type { ReplicaLayout } from '../changes/replica-layout.ts'
-import { code, joinSentences } from '../format/message-template.ts'
+import { code } from '../format/message-template.ts'
 import type { PlanStepAction } from './procedure.ts'
 
 /** The nodes that may have a record, by keyspace. */
@@ -77,13 +77,3 @@ export const describeRebuildRetry = (series: VersionSeries): string =>
   refusesRecordedRanges(series)
     ? `If the rebuild fails, run ${code(formatTruncate(series))} in cqlsh. Then rebuild that node again.`
     : 'If the rebuild fails, rebuild that node again. It continues where it stopped.'
-
-/** Since 5.0, `nodetool bootstrap resume` is disabled, because it can leave a node with inconsistent data. */
-export function describeStreamingRetry(series: VersionSeries): string {
-  if (!refusesRecordedRanges(series)) return 'If streaming fails, run `nodetool bootstrap resume` on the new node.'
-  return joinSentences(
-    'If streaming fails, stop the new node,',
-    isSince(series, '6.0') && 'run `nodetool abortbootstrap --ip ITS_ADDRESS` on another node,',
-    'empty its directories, and start it again.',
-  )
-}

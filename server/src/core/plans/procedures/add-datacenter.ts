@@ -102,7 +102,9 @@ export const addDatacenterProcedure: Procedure = {
           ),
         ),
         ...withRestrictedReads(listSafeguards(params), 'the rebuild', [
-          ...(state.cluster.mesh ? [createTunnelStep(state, `datacenter ${datacenter}`, params)] : []),
+          ...(state.cluster.mesh
+            ? [createTunnelStep(state, `datacenter ${datacenter}`, { ...params, areNodes: true })]
+            : []),
           createStartStep(params, listLeaveActions(params)),
           createReplicationStep(params),
           createRebuildStep(params),

@@ -7,7 +7,7 @@ import { isSince } from '../../catalog/cassandra-version.ts'
 import { err, ok } from '../../control-flow/result.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatUnknownName } from '../../help/unknown-name.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
+import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import { stableRingPrecondition } from '../cluster-checks.ts'
@@ -19,14 +19,23 @@ import {
   listNames,
 } from '../data-commands.ts'
 import { listOversizedSimpleKeyspaces, noRepairPrecondition } from '../data-preconditions.ts'
-import { createPlanFileDrafts } from '../file-drafts.ts'
+import { createPlanFileDrafts, writeProjectConfig } from '../file-drafts.ts'
 import { formatNodes } from '../name-lists.ts'
 import { draftNewNodeFiles, type NewNode, validateNodeCopyable } from '../new-node-files.ts'
 import { listTokenPreconditions, splitLargestRange, writeInitialToken } from '../new-node-tokens.ts'
-import type { NewHost, PlanPrecondition, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
+import type {
+  FileTextByPath,
+  NewHost,
+  PlanClusterState,
+  PlanPrecondition,
+  PlanStep,
+  PlanStepAction,
+  Procedure,
+} from '../procedure.ts'
 import { createDatacenterOption } from '../procedure-options.ts'
 import { findKeyspace, getRfIn } from '../replication-edits.ts'
 import { listRepairSteps } from '../replication-steps.ts'
+import { describeStop } from '../stop-joining-node.ts'
 import { createTunnelStep } from './add-site.ts'
 
 export const addNodeProcedure: Procedure = {
@@ -72,9 +81,9 @@ export const addNodeProcedure: Procedure = {
             'So a new node copies each token range from only one replica, which may have missed writes.',
           ),
         ),
-        ...(mesh ? [createTunnelStep(state, formatNodes(hosts), { hosts: newHosts, reference })] : []),
+        ...(mesh ? [createTunnelStep(state, formatNodes(hosts), { hosts: newHosts, reference, areNodes: true })] : []),
         ...joining.map(host => createJoinStep(host, reference, joining)),
-        createCleanupStep(name, hosts.at(-1)!.name),
+        createCleanupStep(existing, hosts.at(-1)!.name),
       ],
     })
   },
@@ -131,7 +140,7 @@ const createJoinStep = (host: NewNode, { name: referenceName, version }: Node, a
   },
   actions: ({ cluster }) => [
     {
-      ...buildStreamingStartAction(cluster, host.name),
+      ...buildStreamingStartAction(cluster, host.name, 'bootstrap'),
       undo: listLeaveActions(cluster, host),
       data: { kind: 'bootstrap', nodes: [host.name] },
     },
@@ -157,7 +166,11 @@ function listLeaveActions(cluster: Cluster, { name, datacenter }: NewNode): read
     listOversizedSimpleKeyspaces(cluster, remaining).length > 0 ||
     (remaining < 3 && !findKeyspace(cluster, 'system_distributed'))
   return [
-    { kind: 'do', instruction: `If node ${name} is still joining, stop it. Otherwise:` },
+    {
+      kind: 'do',
+      instruction: `If node ${name} is still joining, stop it. ${describeStop(cluster, 'bootstrap')}`,
+    },
+    { kind: 'do', instruction: `If node ${name} has joined:` },
     buildDecommissionAction([{ name }], needsNode && isSince(cluster.version.series, '4.0')),
   ]
 }
@@ -202,11 +215,13 @@ function checkRackBalance(
 }
 
 /** Every node but the last to join has given up ranges. With SimpleStrategy, so have those of other datacenters. */
-const createCleanupStep = (datacenter: string, lastNode: string): PlanStep => ({
+const createCleanupStep = (original: Datacenter, lastNode: string): PlanStep => ({
   title: 'Clean up the existing nodes',
   guarantee: 'as before',
   preconditions: () => [stableRingPrecondition],
+  edit: state => draftNewLoad(state, original),
   actions({ cluster }) {
+    const datacenter = original.name
     const isClusterWide =
       cluster.datacenters.length > 1 && cluster.keyspaces.some(({ replication }) => replication.kind === 'simple')
     const nodes = (isClusterWide ? cluster.nodes : listDatacenterNodes(cluster, datacenter)).filter(
@@ -224,3 +239,16 @@ const createCleanupStep = (datacenter: string, lastNode: string): PlanStep => ({
     'If a node is still joining, a cleanup may remove data that is being streamed to it.',
   ),
 })
+
+/** The same data is now on more nodes. With the old `load`, the next plan would count some of it twice. */
+function draftNewLoad(state: PlanClusterState, { name, nodes, config, cluster }: Datacenter): FileTextByPath {
+  const drafts = createPlanFileDrafts(state)
+  const { length } = listDatacenterNodes(state.cluster, name)
+  const gainsReplicas = listUnderReplicatedKeyspaces(cluster, name).length > 0
+  if (config?.loadBytes && length > nodes.length && !gainsReplicas) {
+    const mebibytes = Math.ceil((config.loadBytes * nodes.length) / length / 2 ** 20)
+    const load = mebibytes > 10_240 ? `${Math.ceil(mebibytes / 1024)}GiB` : `${mebibytes}MiB`
+    writeProjectConfig(drafts, state, ['datacenters', name, 'load'], load)
+  }
+  return drafts.contents
+}

@@ -5,9 +5,10 @@
 
 import { err, ok } from '../../control-flow/result.ts'
 import { joinSentences } from '../../format/message-template.ts'
-import type { Node } from '../../model/node/node.ts'
+import { describeReload } from '../../rules/shared/tunnel-reload.ts'
 import { createPlanFileDrafts } from '../file-drafts.ts'
-import { type NewNode, validateNodeCopyable } from '../new-node-files.ts'
+import { validateNodeCopyable } from '../new-node-files.ts'
+import type { NewTunnels } from '../new-tunnels.ts'
 import { buildTunnelCommands, draftNewNodeTunnels, findFullMeshInterfaces } from '../new-tunnels.ts'
 import type { PlanClusterState, PlanStep, Procedure } from '../procedure.ts'
 import { findNetworkTool, requireWgQuick } from '../sync-tunnels.ts'
@@ -41,25 +42,16 @@ export const addSiteProcedure: Procedure = {
     return ok({
       title: `Add site ${datacenter} to the WireGuard mesh`,
       rationale: 'A tunnel comes up when both ends list each other as peers. This plan keeps the existing tunnels up.',
-      steps: [createTunnelStep(state, `site ${datacenter}`, { hosts: newHosts, reference })],
+      steps: [createTunnelStep(state, `site ${datacenter}`, { hosts: newHosts, reference, areNodes: false })],
     })
   },
-}
-
-interface TunnelParameters {
-  readonly hosts: readonly NewNode[]
-  readonly reference: Node
 }
 
 /**
  * Creates the step that connects new hosts to all other hosts. If the mesh has gateways, the operator has to write the
  * files.
  */
-export function createTunnelStep(
-  { cluster }: PlanClusterState,
-  subject: string,
-  { hosts, reference }: TunnelParameters,
-): PlanStep {
+export function createTunnelStep({ cluster }: PlanClusterState, subject: string, tunnels: NewTunnels): PlanStep {
   const step = {
     title: `Set up tunnels to ${subject}`,
     guarantee: 'as before',
@@ -79,6 +71,9 @@ export function createTunnelStep(
               : [
                   'Configure the new tunnels yourself, to match your gateways.',
                   'Foretell generates tunnel configuration only for a full mesh.',
+                  'Each new host needs permanent routes to the other sites, and they need routes back to it.',
+                  'Enable each new tunnel at boot. A reload of an existing one adds no routes.',
+                  describeReload(cluster.mesh?.interfaces ?? []),
                 ]),
           ),
         },
@@ -88,9 +83,9 @@ export function createTunnelStep(
     ...step,
     edit(state) {
       const drafts = createPlanFileDrafts(state)
-      draftNewNodeTunnels(drafts, state, reference, hosts)
+      draftNewNodeTunnels(drafts, state, tunnels)
       return drafts.contents
     },
-    actions: state => (hosts.length === 0 ? [] : buildTunnelCommands(state, reference, hosts)),
+    actions: state => (tunnels.hosts.length === 0 ? [] : buildTunnelCommands(state, tunnels)),
   }
 }

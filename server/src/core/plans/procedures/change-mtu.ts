@@ -14,6 +14,7 @@ import { knownValue } from '../../source/fact.ts'
 import { createPlanFileDrafts } from '../file-drafts.ts'
 import { createValueError } from '../plan-error.ts'
 import type { PlanClusterState, PlanPrecondition, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
+import { formatHintCoverage } from '../step-outage.ts'
 import { formatHosts, requireWgQuick } from '../sync-tunnels.ts'
 
 export const changeMtuProcedure: Procedure = {
@@ -37,7 +38,6 @@ export const changeMtuProcedure: Procedure = {
       rationale: joinSentences(
         'Packets that are too large for the network path are fragmented, or silently dropped.',
         'If they are dropped, replication stops while every node is up.',
-        'If that has lasted longer than max_hint_window, run a full repair afterward.',
       ),
       steps: [createMtuStep(interfaces, newMtu)],
     })
@@ -66,7 +66,7 @@ const createMtuStep = (interfaces: readonly MeshInterface[], newMtu: number): Pl
     }
     return drafts.contents
   },
-  actions: () => listMtuActions(interfaces, newMtu),
+  actions: state => [...listMtuActions(interfaces, newMtu), ...listRepairActions(state, interfaces, newMtu)],
   outOfOrder: joinSentences(
     'Until both ends of a tunnel have the new MTU, `foretell check` reports the difference.',
     'No packets are lost as long as the larger MTU fits the network path.',
@@ -93,6 +93,22 @@ function listMtuActions(interfaces: readonly MeshInterface[], newMtu: number): r
           : `Run ${code(`ip link set ${device} mtu ${oldMtu}`)}, and restore the files.`,
     }
   })
+}
+
+/** Hints cannot cross a tunnel that drops large packets, and after the hint window no more are stored. */
+function listRepairActions(
+  state: PlanClusterState,
+  interfaces: readonly MeshInterface[],
+  newMtu: number,
+): readonly PlanStepAction[] {
+  const [node, second] = state.cluster.nodes
+  if (!node || !second || interfaces.every(iface => (getMtu(iface) ?? Infinity) <= newMtu)) return []
+  const hintCoverage = formatHintCoverage(state, [`node:${node.name}`])
+  const instruction = joinSentences(
+    `If the old MTU lost packets${hintCoverage ? ` for more than ${hintCoverage}` : ''}, replicas lack writes that no hint covers.`,
+    'Then run `nodetool repair -full -pr` on each node, one at a time.',
+  )
+  return [{ kind: 'do', instruction }]
 }
 
 /** The bytes of the IP and ICMP headers, which `ping -s` does not count. */

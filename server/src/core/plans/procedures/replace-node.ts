@@ -3,7 +3,6 @@
  * tokens and streams their data from the other replicas.
  */
 
-import { isSince } from '../../catalog/cassandra-version.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
@@ -11,6 +10,7 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
 import { prepareAddressRename } from '../../refactorings/rename-address.ts'
+import { describeReload } from '../../rules/shared/tunnel-reload.ts'
 import { knownValue } from '../../source/fact.ts'
 import { isRendered } from '../../source/rendered-file.ts'
 import { applyEdits, type TextEdit } from '../../source/text-edit.ts'
@@ -25,7 +25,14 @@ import type { PlanClusterState, PlanStep, PlanStepAction, Procedure } from '../p
 import { createNodeOption } from '../procedure-options.ts'
 import { writeSeeds } from '../seed-lists.ts'
 import { buildOutagePrecondition } from '../step-outage.ts'
-import { buildTunnelSyncActions, findNetworkTool, listRouteActions } from '../sync-tunnels.ts'
+import { describeStop, isHibernating } from '../stop-joining-node.ts'
+import {
+  buildTunnelSyncActions,
+  describeDropIns,
+  findNetworkTool,
+  formatEnableCommand,
+  listRouteActions,
+} from '../sync-tunnels.ts'
 import { computeRenderedEdits } from './change-address.ts'
 
 const replaceFlag = '-Dcassandra.replace_address_first_boot='
@@ -171,12 +178,20 @@ function listReplaceActions({ cluster }: PlanClusterState, replacement: Replacem
   const peers =
     newAddress === undefined ? [] : (cluster.mesh?.interfaces ?? []).filter(({ host }) => host.name !== node.name)
   const lookUp = `Replace ADDRESS with the address of the dead node, which \`${nodetoolCommands.status}\` shows.`
+  const iface = cluster.mesh?.interfaces.find(({ host, file }) => host.name === node.name && !file.managed)
   const tunnel = joinSentences(
-    `Bring up WireGuard on the new host.`,
+    `Bring up WireGuard on the new host, and enable it at boot${iface ? ` with ${code(formatEnableCommand(iface.interfaceName))}` : ''}.`,
     `If its key or endpoint is new, update its ${findNetworkTool(cluster.mesh) ? 'peer entry' : '[Peer] section'} on the other hosts first.`,
+    iface && peers.length === 0 && describeReload(iface.peers.flatMap(({ remote }) => remote ?? [])),
+    iface && describeDropIns(iface, true),
   )
-  const start = buildStreamingStartAction(cluster, getNewName(replacement), replaceFlag + (oldAddress ?? 'ADDRESS'))
-  const canHibernate = newAddress === undefined && !isSince(cluster.version.series, '6.0')
+  const kind = newAddress === undefined ? 'same-address' : 'new-address'
+  const start = buildStreamingStartAction(
+    cluster,
+    getNewName(replacement),
+    kind,
+    replaceFlag + (oldAddress ?? 'ADDRESS'),
+  )
   return [
     buildConfirmDeadAction([node]),
     ...(oldAddress === undefined ? [{ kind: 'do' as const, instruction: lookUp }] : []),
@@ -185,8 +200,8 @@ function listReplaceActions({ cluster }: PlanClusterState, replacement: Replacem
     ...(newAddress === undefined ? [] : listRouteActions(peers, newAddress)),
     {
       ...start,
-      retry: joinSentences(start.retry, canHibernate && describeHibernateRecovery(cluster, oldAddress)),
-      undo: 'To cancel an unfinished replacement, stop the new node, and empty its directories before you try again.',
+      retry: joinSentences(start.retry, isHibernating(cluster, kind) && describeHibernateRecovery(cluster, oldAddress)),
+      undo: `To cancel an unfinished replacement, stop the new node. ${describeStop(cluster, kind)}`,
       isIrreversible: true,
       data: { kind: 'replace', nodes: [node.name] },
     },

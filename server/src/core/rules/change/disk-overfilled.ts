@@ -4,7 +4,7 @@ import { listAnyFactorChanges } from '../../changes/changed-factors.ts'
 import type { ChangedCluster } from '../../changes/comparison.ts'
 import { listOverriddenNodes } from '../../changes/deployment/operator-changes.ts'
 import { collectNodeLoads } from '../../changes/disk-facts.ts'
-import { type DiskForecast, type DiskVerdict, describeDiskUse, forecastDiskUse } from '../../changes/disk-forecast.ts'
+import { type DiskForecast, type DiskVerdict, describeDiskUse, forecastPeakUse } from '../../changes/disk-forecast.ts'
 import { findEditedSize } from '../../changes/list-changes.ts'
 import { joinParagraphs } from '../../format/message-template.ts'
 import { formatBytes } from '../../format/text-format.ts'
@@ -27,14 +27,14 @@ export default defineRule({
   versions: 'all',
   title: 'more data than the volumes can hold',
   description: joinParagraphs(
-    'Reports removed nodes or a higher replication factor, if the data will then fill more than 70 % of a volume. ' +
+    'Reports new or removed nodes, or a higher replication factor, if the data will then fill more than 70 % of a volume. ' +
       'It is an error if the data cannot fit, and an info if that depends on the size of each keyspace.',
     'The load comes from saved `nodetool status` output or from `load` in foretell.yaml. The size of the volume comes ' +
       'from `disk` in foretell.yaml or from the volume claim. The forecast assumes that your files define every keyspace.',
   ),
   rationale: joinParagraphs(
-    'The remaining nodes take over the data of a node that leaves, and each new replica is a full copy. If a disk ' +
-      'fills up, streaming fails and the node can no longer flush writes.',
+    'The remaining nodes take over the data of a node that leaves, and each new replica is a full copy. ' +
+      'The first node of a new rack can get a full copy too, even if more nodes follow. If a disk fills up, streaming fails and the node can no longer flush writes.',
     'Compaction writes its result before it deletes its input. Size-tiered compaction can need half of the disk, and ' +
       'leveled compaction much less. cass-operator scales down only if each pod has room for all data of the pod that leaves.',
   ),
@@ -98,14 +98,14 @@ CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 `,
   *check(change) {
-    if (change.removed.length === 0 && listRaisedKeyspaces(change).length === 0) return
+    if (change.removed.length + change.added.length === 0 && listRaisedKeyspaces(change).length === 0) return
     // The old revision has the load before the change, unless the same edit is the first to state it.
     const loads = new Map([...collectNodeLoads(change.after), ...collectNodeLoads(change.before)])
     if (loads.size === 0) return
-    for (const forecast of forecastDiskUse(change, loads)) {
+    for (const forecast of forecastPeakUse(change, loads)) {
       const { node, datacenter, verdict, use } = forecast
       const problem = problems[verdict]
-      if (!problem || !use || listOverriddenNodes(change).has(node)) continue
+      if (!problem || !use?.disk || listOverriddenNodes(change).has(node)) continue
       const [effect, headline] = problem
       yield {
         span: locateCause(change, forecast),
@@ -115,7 +115,7 @@ CREATE KEYSPACE shop WITH replication =
         help:
           verdict === 'may-overfill'
             ? 'Check the size of the keyspace with `nodetool tablestats` before you apply this edit'
-            : `Enlarge the volumes before you apply this edit, or ${change.removed.length > 0 ? 'keep the nodes' : 'add nodes first'}`,
+            : `Enlarge the volumes before you apply this edit${describeAlternative(change, forecast)}`,
         entities: [datacenter],
       }
     }
@@ -131,10 +131,15 @@ const listRaisedKeyspaces = ({ keyspaces }: ChangedCluster) =>
         listAnyFactorChanges(pair).some(({ before, after }) => after > before)),
   )
 
-function locateCause(change: ChangedCluster, { datacenter }: DiskForecast): Span {
+function describeAlternative({ added, removed }: ChangedCluster, { node }: DiskForecast): string {
+  if (added.includes(node)) return ''
+  return removed.length > 0 ? ', or keep the nodes' : ', or add nodes first'
+}
+
+function locateCause(change: ChangedCluster, { node, datacenter }: DiskForecast): Span {
   const [raised] = listRaisedKeyspaces(change)
   const local = change.removed.find(({ location }) => knownValue(location.datacenter) === datacenter.name)
   if (!local && raised) return raised.after.replication.span
-  const removed = local ?? change.removed[0]!
-  return findEditedSize(change, removed) ?? removed.span
+  const cause = local ?? (change.added.includes(node) ? node : (change.removed[0] ?? change.added[0]!))
+  return findEditedSize(change, cause) ?? cause.span
 }
