@@ -43,7 +43,11 @@ function createSavedHost({ clusters, now: initial, answers }: SavedWhatIfPage, l
         const command = `foretell simulate${clicked === undefined ? '' : ` --lose ${clicked}`}`
         now = answer
           ? { ...now, cluster, lose: answer.lose, phase: 'ready', answer }
-          : { ...now, phase: 'failed', problem: `This page has no result for that. Run \`${command}\`.` }
+          : {
+              ...now,
+              phase: 'failed',
+              problem: `This page has no result for that.${now.sketch ? '' : ` Run \`${command}\`.`}`,
+            }
       }
       listener({ clusters, now })
     },

@@ -28,6 +28,8 @@ export interface ClusterSpec {
   /** The round trip between the first two datacenters. */
   readonly rtt?: string | undefined
   readonly assertions?: readonly string[]
+  /** The load of each node and the size of its volume in GiB, by datacenter. */
+  readonly space?: Readonly<Record<string, { readonly load?: number; readonly disk: number }>> | undefined
 }
 
 export const listWorkloads = ({ workload, moreWorkloads = [] }: ClusterSpec): readonly WorkloadSpec[] =>
@@ -44,7 +46,7 @@ function formatReplication(replication: ReplicationSpec): string {
 export const threeRacks = ['r1', 'r2', 'r3']
 
 export function writeCluster(spec: ClusterSpec): Map<string, string> {
-  const { nodes, replication, authReplication, authRead, rtt, assertions = [] } = spec
+  const { nodes, replication, authReplication, authRead, rtt, space = {}, assertions = [] } = spec
   const authLevel = authRead ? `auth_read_consistency_level: ${authRead}\n` : ''
   const files = new Map<string, string>()
   const seeds = Object.values(nodes).flatMap((racks, dc) => racks.slice(0, 2).map((_, i) => `10.0.${dc}.${i + 1}`))
@@ -81,13 +83,20 @@ seed_provider:
   ])
   const workloads = entries.length > 0 ? `workloads:\n${entries.join('')}` : ''
   const [first, second] = Object.keys(nodes)
-  const links = rtt && second ? `links: [{ between: [${first}, ${second}], rtt: ${rtt} }]\n` : ''
-  return files.set('foretell.yaml', `cassandra: "4.1"\n${links}${workloads}assertions: ${JSON.stringify(assertions)}\n`)
+  const links = rtt && second ? `network: { links: [{ between: [${first}, ${second}], roundTrip: ${rtt} }] }\n` : ''
+  const sizes = Object.entries(space).map(
+    ([name, { load, disk }]) => `  ${name}: { ${load ? `load: ${load}GiB, ` : ''}disk: ${disk}GiB }\n`,
+  )
+  const datacenters = sizes.length > 0 ? `datacenters:\n${sizes.join('')}` : ''
+  return files.set(
+    'foretell.yaml',
+    `cassandra: "4.1"\n${datacenters}${links}${workloads}assertions: ${JSON.stringify(assertions)}\n`,
+  )
 }
 
 /** `switching` has the positions of the workloads that get the failover. By default, all do. */
 export function applyRemedy(spec: ClusterSpec, change: RemedyChange, switching?: readonly number[]): ClusterSpec {
-  const { addNodes = [], read, write, serial, replaces, failover, ...rest } = change
+  const { addNodes = [], read, write, serial, replaces, failover, disks, ...rest } = change
   const nodes = { ...spec.nodes }
   for (const { datacenter, rack } of addNodes) nodes[datacenter] = [...(nodes[datacenter] ?? []), rack]
   const replace = (level: string, to: string | undefined, only: readonly string[] | undefined): string =>
@@ -105,7 +114,22 @@ export function applyRemedy(spec: ClusterSpec, change: RemedyChange, switching?:
     ...Object(spec.authReplication),
     ...Object.fromEntries(added.map(name => [name, Math.max(...Object.values(spec.authReplication!))])),
   }
-  return { ...spec, authReplication, ...rest, nodes, workload, moreWorkloads }
+  const changed = { ...spec, authReplication, ...rest, nodes, workload, moreWorkloads }
+  return { ...changed, space: resizeNodes(spec, changed, disks) }
+}
+
+/** Spreads the data of the first datacenter over the new replicas and nodes. */
+function resizeNodes(old: ClusterSpec, changed: ClusterSpec, disks: RemedyChange['disks']): ClusterSpec['space'] {
+  const countCopiesPerNode = ({ nodes, replication }: ClusterSpec, name: string): number =>
+    (Object(replication)[name] ?? 0) / nodes[name]!.length
+  const entries = Object.entries(old.space ?? {})
+  return Object.fromEntries(
+    entries.map(([name, { disk }]) => {
+      const [first, { load }] = entries[0]!
+      const newLoad = Math.ceil((load! / countCopiesPerNode(old, first)) * countCopiesPerNode(changed, name) - 1e-6)
+      return [name, { load: newLoad, disk: disks?.[name] ? disks[name] / 2 ** 30 : disk }]
+    }),
+  )
 }
 
 export interface ReportedFinding {

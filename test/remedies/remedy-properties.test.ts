@@ -1,6 +1,6 @@
 /**
- * Draws clusters that miss a goal, writes each first remedy to the files, and checks them again from scratch. The advice
- * must be what an operator would follow, and following it must come to an end.
+ * Draws clusters that miss a goal, writes each first remedy to the files, and checks them again from scratch. The
+ * advice must be what an operator would follow, and following it must come to an end.
  */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -24,6 +24,7 @@ import { shareOfRuns } from '../test-size.ts'
 import { applyRemedy, type ClusterSpec, listWorkloads, threeRacks, writeCluster } from './cluster-spec.ts'
 
 const layouts = [
+  ['r1'],
   ['r1', 'r2'],
   ['r1', 'r1', 'r1'],
   threeRacks,
@@ -36,6 +37,8 @@ const datacenter = fc.record({
   racks: fc.constantFrom(...layouts),
   rf: fc.constantFrom(0, 1, 2, 2, 3, 3),
   authRf: fc.constantFrom(1, 2, 3, 3),
+  /** The share of each volume that is in use. */
+  fill: fc.constantFrom(0.2, 0.6, 0.8, 0.95),
 })
 const workload = fc.record({
   read: fc.constantFrom(...levels),
@@ -52,13 +55,16 @@ const assertion = fc
 
 const clusterSpec: fc.Arbitrary<ClusterSpec> = fc
   .record({
-    datacenters: fc.array(datacenter, { minLength: 1, maxLength: 2 }),
+    datacenters: fc.array(datacenter, { minLength: 1, maxLength: 3 }),
     workloads: fc.array(workload, { minLength: 1, maxLength: 2 }),
     hasAuth: fc.constantFrom(false, false, true),
+    authRead: fc.constantFrom('', '', 'ALL', 'QUORUM'),
+    /** The size of one copy of the data, in GiB. */
+    size: fc.constantFrom(undefined, 600, 2400),
     rtt: fc.constantFrom(undefined, '80ms'),
     assertions: fc.uniqueArray(assertion, { maxLength: 2 }),
   })
-  .map(({ datacenters, workloads, hasAuth, ...rest }) => {
+  .map(({ datacenters, workloads, hasAuth, size, ...rest }) => {
     const named = datacenters.map((entry, index) => ({ ...entry, name: `dc${index + 1}` }))
     const withReplicas = named.filter(({ rf }, index) => rf > 0 || index === 0)
     const names = withReplicas.map(({ name }) => name)
@@ -68,10 +74,16 @@ const clusterSpec: fc.Arbitrary<ClusterSpec> = fc
     }))
     const toFactors = (entries: typeof named, key: 'rf' | 'authRf') =>
       Object.fromEntries(entries.map(entry => [entry.name, Math.min(entry[key] || 3, entry.racks.length)]))
+    const replication = toFactors(withReplicas, 'rf')
+    const space = named.map(({ name, racks, fill }) => {
+      const load = ((size ?? 0) * (replication[name] ?? 0)) / racks.length
+      return [name, { load, disk: Math.ceil((load || 300) / fill) }] as const
+    })
     return {
       ...rest,
+      space: size ? Object.fromEntries(space) : undefined,
       nodes: Object.fromEntries(named.map(({ name, racks }) => [name, racks])),
-      replication: toFactors(withReplicas, 'rf'),
+      replication,
       authReplication: hasAuth ? toFactors(named, 'authRf') : undefined,
       workload: first,
       moreWorkloads,
@@ -91,6 +103,22 @@ const examples: readonly ClusterSpec[] = [
     replication: { dc1: 2 },
     authReplication: { dc1: 2 },
     workload: { read: 'QUORUM', write: 'QUORUM', clients: ['dc1'] },
+  },
+  {
+    nodes: { dc1: ['r1', 'r2', 'r1', 'r2'] },
+    replication: { dc1: 3 },
+    workload: { read: 'QUORUM', write: 'QUORUM', clients: ['dc1'] },
+    space: { dc1: { load: 900, disk: 1000 } },
+  },
+  {
+    nodes: { dc1: threeRacks },
+    replication: { dc1: 1 },
+    workload: { read: 'LOCAL_ONE', write: 'LOCAL_QUORUM', clients: ['dc1'], strong: true },
+  },
+  {
+    nodes: { dc1: threeRacks, dc2: threeRacks, dc3: threeRacks },
+    replication: { dc1: 3, dc2: 3, dc3: 3 },
+    workload: { read: 'LOCAL_QUORUM', write: 'LOCAL_QUORUM', clients: ['dc1', 'dc2', 'dc3'] },
   },
 ]
 
@@ -133,7 +161,9 @@ const listProblems = (findings: readonly Finding[]): readonly string[] =>
     .flatMap(({ rule, span, goal }) =>
       rule.startsWith('assertions/')
         ? span.file.text.slice(span.start, span.end)
-        : (goal?.use?.kinds ?? ['']).map(kind => `${rule} ${kind} ${goal?.workload?.clients}`),
+        : (goal?.use?.kinds ?? ['']).map(
+            kind => `${rule} ${kind} ${goal?.workload && getWorkloads(goal.keyspace).indexOf(goal.workload)}`,
+          ),
     )
 
 const listErrors = (spec: ClusterSpec): readonly string[] =>
@@ -229,6 +259,12 @@ async function checkPlan(spec: ClusterSpec, { plan, change, title }: Remedy): Pr
   const args = ['plan', ...listPlanArguments(plan!), ...hosts, '--format', 'json']
   const { status, output, errorOutput } = await runCommand(args, writeCluster(spec))
   expect({ status, errorOutput }, title).toEqual({ status: 0, errorOutput: '' })
+  // A plan may warn that reads need a stronger level while it runs, which no order of the steps avoids.
+  const refusals = JSON.parse(output).summary.filter(
+    ({ kind, text }: Record<string, string>) => kind === 'bad' && !text!.includes('reduces availability'),
+  )
+  expect(refusals, title).toEqual([])
+  expect(output, title).not.toMatch(/"holds": ?false/)
   if (!change.replication) return
   const statements = JSON.stringify(
     JSON.parse(output).steps.flatMap((step: { actions: object[] }) =>
@@ -240,6 +276,16 @@ async function checkPlan(spec: ClusterSpec, { plan, change, title }: Remedy): Pr
   // Nodes come first, and their plan leads on to the replication.
   if (change.addNodes && sum(reached) !== sum(change.replication)) expect(output, title).toContain('Next: ')
   else expect(reached, title).toEqual(change.replication)
+}
+
+/** Once the volumes and the levels that come first are in the files, the plan is not refused. */
+async function checkLaterPlan(spec: ClusterSpec, { title, change }: Remedy): Promise<void> {
+  const keys = ['disks', ...(title.startsWith('Use') ? ['read', 'write', 'replaces'] : [])]
+  const prepared = applyRemedy(spec, Object.fromEntries(Object.entries(change).filter(([key]) => keys.includes(key))))
+  const remedies = listAdvised(prepared).flatMap(finding => finding.remedies!)
+  const next = remedies.find(other => JSON.stringify(other.change.replication) === JSON.stringify(change.replication))
+  expect(next?.plan, title).toBeDefined()
+  await checkPlan(prepared, next!)
 }
 
 async function checkFirstRemedies(spec: ClusterSpec, findings: readonly Advised[]): Promise<void> {
@@ -256,10 +302,11 @@ async function checkFirstRemedies(spec: ClusterSpec, findings: readonly Advised[
     checkHarm(spec, changed, remedy)
     checkDesign(spec, changed, remedy)
     if (remedy.plan) await checkPlan(spec, remedy)
+    else if (remedy.change.replication || remedy.change.addNodes) await checkLaterPlan(spec, remedy)
     else checkEdits(spec, changed, remedy)
   }
   for (const { remedies } of findings) {
-    const buys = remedies!.map(({ change }) => change.addNodes !== undefined)
+    const buys = remedies!.map(({ change }) => Boolean(change.addNodes ?? change.disks))
     expect(buys, 'free before bought').toEqual(buys.toSorted())
   }
   // Only a goal that the remedy of the keyspace cannot reach has another, which changes other things.
@@ -270,17 +317,19 @@ async function checkFirstRemedies(spec: ClusterSpec, findings: readonly Advised[
 
 function checkRounds(start: ClusterSpec): void {
   const states: string[] = []
+  const titles: string[] = []
   for (let spec = start; ; ) {
     const state = JSON.stringify([...writeCluster(spec)])
     expect(states).not.toContain(state)
     const remedy = listAdvised(spec)[0]?.remedies?.[0]
     if (!remedy) return
-    expect(states.push(state), remedy.title).toBeLessThanOrEqual(3)
+    titles.push(remedy.title)
+    expect(states.push(state), titles.join(' / ')).toBeLessThanOrEqual(5)
     spec = follow(spec, remedy)
   }
 }
 
-test('every first remedy is sound advice, and following it ends within three rounds', {
+test('every first remedy is sound advice, and following it ends within five rounds', {
   timeout: 600_000,
 }, async () => {
   const changedKeys = new Set<string>()
@@ -297,6 +346,6 @@ test('every first remedy is sound advice, and following it ends within three rou
     endOnFailure: true,
   })
   expect([...changedKeys]).toEqual(
-    expect.arrayContaining(['addNodes', 'authReplication', 'failover', 'replication', 'write']),
+    expect.arrayContaining(['addNodes', 'authReplication', 'disks', 'failover', 'replication', 'write']),
   )
 })

@@ -85,7 +85,11 @@ export async function runReportCommand(argv: readonly string[], host: CliHost): 
       renderAssertionsSection(assertions),
       renderFindingsSection(check, savedOn),
     ].join(''),
-    initialState: packJson({ clusters: maps, now: { cluster, lose: [], phase: 'ready', answer, savedOn }, answers }),
+    initialState: packJson({
+      clusters: maps,
+      now: { cluster, lose: [], phase: 'ready', answer, savedOn, sketch: values.sketch },
+      answers,
+    }),
     data: {
       check,
       promises: assertions,

@@ -48,7 +48,8 @@ export function createFinding(rule: RuleMetadata, violation: Violation, subject:
 type FindingText = Pick<RawFinding, 'headline' | 'detail' | 'help' | 'message' | 'renderWithout'>
 
 function renderViolation(violation: Violation): FindingText {
-  const render = (wording: Wording, names?: readonly string[]): string => sanitizeMessage(renderText(wording, names))
+  const render = (wording: Wording, names?: readonly string[]): string =>
+    sanitizeMessage(renderText(wording, names, violation.span.file.isSketch))
   const message = composeMessage(violation)
   return {
     headline: render(violation.headline),

@@ -67,16 +67,17 @@ const placeholder = '·'
 
 /**
  * Renders a text. With `hiddenNames`, every value that is one of these names becomes a placeholder, and so does the
- * path of a file in a folder, because each host has its own.
+ * path of a file in a folder, because each host has its own. For a sketch, a plan is named without its command.
  */
-export function renderText(wording: Wording, hiddenNames?: readonly string[]): string {
+export function renderText(wording: Wording, hiddenNames?: readonly string[], isSketch = false): string {
   if (typeof wording === 'string') return wording
   const hide = (value: string): string => (hiddenNames?.includes(value) ? placeholder : value)
   const renderPart = (part: TextPart): string => {
     if (typeof part === 'string') return part
     if (part.kind === 'values') return formatList(part.values.map(hide))
-    if (part.kind === 'plan') return `\`${formatPlanCommand(part.link)}\``
-    if (part.kind === 'capitalized') return capitalize(renderText(part.text, hiddenNames))
+    if (part.kind === 'plan')
+      return isSketch ? `the ${part.link.procedure} plan` : `\`${formatPlanCommand(part.link)}\``
+    if (part.kind === 'capitalized') return capitalize(renderText(part.text, hiddenNames, isSketch))
     return hiddenNames && part.path.includes('/') ? placeholder : hide(part.path)
   }
   return wording[parts].map(renderPart).join('')

@@ -20,5 +20,5 @@ export function sketchCluster(request: SketchRequest): Result<readonly SourceFil
   const { sketch, cassandra, cluster = 'sketch', replication } = request
   const keyspace = [request.keyspace ?? []].flat().find(name => !isSystemKeyspaceName(name))
   const design = resolveDesign({ datacenters: sketch, network: 'none', cassandra, cluster, keyspace, replication })
-  return design.ok ? ok(generateConfiguration(design.value)) : design
+  return design.ok ? ok(generateConfiguration(design.value).map(file => ({ ...file, isSketch: true }))) : design
 }

@@ -92,11 +92,13 @@ function listOptions(goal: Goal, kind: WorkloadOperation, isLocal: boolean): rea
   return [{}, ...options]
 }
 
+export const usesLocalLevel = ({ requests }: Goal, { read, write }: RemedyChange): boolean =>
+  requests.some(({ operation, level }) => isLocalLevel((operation === 'read' ? read : write) ?? level))
+
 /** Only foretell.yaml can declare a failover. That of a driver has further conditions, which its own rules explain. */
-export function listFailovers(
-  { keyspace, workloads, kinds }: Goal,
-  { replication }: RemedyChange,
-): readonly RemedyChange[] {
+export function listFailovers(goal: Goal, change: RemedyChange): readonly RemedyChange[] {
+  const { keyspace, workloads, kinds } = goal
+  const { replication } = change
   // Clients stay in a datacenter whose nodes are up, unless they leave on an error.
   const areNodesUp = kinds.every(kind => kind === 'link' || isMeshKind(kind))
   if (areNodesUp && workloads.every(({ config }) => config?.failoverWhen !== 'unavailable')) return []
@@ -107,10 +109,11 @@ export function listFailovers(
     joining.has(name) || (keyspace.cluster!.config.datacenters.get(name)?.role ?? 'operational') !== 'operational'
   const [only, second] = new Set(workloads.flatMap(({ clients }) => clients))
   const existing = unique(workloads.flatMap(({ failover }) => failover))
-  // Nobody fails over to a single copy, or to fewer than the nodes there allow.
+  // Nobody fails over to a single copy, or to fewer than the nodes there allow. Other levels count all copies.
+  const isLocal = usesLocalLevel(goal, change)
   const isReady = (name: string, rf: number): boolean =>
     rf >= recommendedRf ||
-    (rf > 1 && keyspace.cluster!.datacenters.some(dc => dc.name === name && dc.nodes.length <= rf))
+    (rf > Number(isLocal) && keyspace.cluster!.datacenters.some(dc => dc.name === name && dc.nodes.length <= rf))
   const names = (replication ? Object.entries(replication) : [...(findFactors(keyspace) ?? [])])
     .flatMap(([name, rf]) => (isReady(name, rf) ? name : []))
     .filter(name => !isSetAside(name) && !existing.includes(name) && (name !== only || second !== undefined))

@@ -1,13 +1,16 @@
 /** Words a verified change for the user: what to do, what it costs, and the plan that does it safely. */
 
 import { isLocalLevel } from '../analysis/requests/consistency-level.ts'
+import type { DiskForecast } from '../changes/disk-forecast.ts'
+import { describeDiskUse } from '../changes/disk-forecast.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import { code, joinSentences, msg } from '../format/message-template.ts'
 import { formatPlanCommand, linkFactorPlan, type PlanLink } from '../format/plan-link.ts'
-import { capitalize, formatList } from '../format/text-format.ts'
+import { capitalize, formatBytes, formatList } from '../format/text-format.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
-import { compareLevels } from './client-candidates.ts'
+import { isSketch } from '../model/cluster/cluster.ts'
+import { compareLevels, usesLocalLevel } from './client-candidates.ts'
 import type { Goal } from './goals.ts'
 import {
   type AddedNode,
@@ -30,7 +33,8 @@ export interface Remedy {
   readonly cost: string
   readonly target: ChangeTarget
   readonly change: RemedyChange
-  /** The plan that changes the replication, or that adds the nodes for it. Undefined if no data moves. */
+  /** The plan that changes the replication, or that adds the nodes for it. Undefined if no data moves,
+   * and while the plan would refuse to start, because larger volumes or other levels come first. */
   readonly plan: PlanLink | undefined
   /** It lowers a consistency level or an RF. */
   readonly isWeakening: boolean
@@ -38,9 +42,14 @@ export interface Remedy {
   readonly leavesProblem: boolean
 }
 
-export function describeRemedy(goal: Goal, change: RemedyChange, effects: SideEffects): Remedy {
+export function describeRemedy(
+  goal: Goal,
+  change: RemedyChange,
+  effects: SideEffects,
+  forecasts: readonly DiskForecast[],
+): Remedy {
   const { keyspace, workloads } = goal
-  const { replication, authReplication, addNodes, ...settings } = change
+  const { replication, authReplication, addNodes, disks, ...settings } = change
   const weaker = listLevelChanges(keyspace, change).filter(isWeaker)
   const isStrong = workloads.some(({ config }) => config?.strong)
   const losses = [
@@ -52,20 +61,41 @@ export function describeRemedy(goal: Goal, change: RemedyChange, effects: SideEf
     listFactorChanges(keyspace, replication).some(isLowering) && 'fewer copies',
     isStrong && change.failover !== undefined && usesLocalLevel(goal, change) && 'reads may then be stale',
   ].filter(loss => loss !== false)
-  const title = capitalize(describeAction(goal, change)) + (losses.length > 0 ? ` (${losses.join(', ')})` : '')
+  const title =
+    capitalize(describeAction(goal, change, effects.needsLevelsFirst)) +
+    (losses.length > 0 ? ` (${losses.join(', ')})` : '')
   const { isOnlyCluster, name: cluster } = keyspace.cluster!
-  const [plan, next] = listPlans(goal, change).map(link => (isOnlyCluster ? link : { ...link, cluster }))
+  const awaited = [
+    disks && '`disk` in foretell.yaml has the new size',
+    effects.needsLevelsFirst && 'your files have the new levels',
+  ].filter(Boolean)
+  const [plan, next] = (awaited.length > 0 ? [] : listPlans(goal, change)).map(link =>
+    isOnlyCluster ? link : { ...link, cluster },
+  )
   const isWhole = !next && Object.keys(settings).length === 0
+  const start =
+    plan && !isSketch(keyspace.cluster!) ? `${isWhole ? ' with' : ', starting with'} ${describePlan(plan)}` : ''
   return {
     title,
-    help: plan ? `${title}${isWhole ? ' with' : ', starting with'} ${describePlan(plan)}` : title,
-    cost: describeCost(goal, change, effects),
+    help: title + (awaited.length > 0 ? `. Foretell names the plan once ${awaited.join(' and ')}` : start),
+    cost: joinSentences(
+      describeCost(goal, change, effects),
+      ...forecasts.map(forecast => describeForecast(goal, forecast)),
+    ),
     target: { keyspace, workloads },
     change,
     plan,
     isWeakening: isWeakening(goal, change),
     leavesProblem: effects.findings.some(({ severity }) => severity === 'warning'),
   }
+}
+
+/** The new nodes of a remedy have no names yet. */
+function describeForecast({ keyspace }: ChangeTarget, forecast: DiskForecast): string {
+  const { node, datacenter, verdict } = forecast
+  const subject = keyspace.cluster!.nodes.includes(node) ? `node ${node.name}` : `a new node in ${datacenter.name}`
+  const condition = verdict === 'overfull' ? 'without larger volumes, ' : ''
+  return describeDiskUse(forecast, forecast.use!, capitalize(condition + subject))
 }
 
 const maxListedNodes = 9
@@ -80,16 +110,26 @@ function describePlan(plan: PlanLink): string {
 }
 
 /** Lists the steps of a change in the order in which the user takes them, as an imperative phrase in lower case. */
-export function describeAction(goal: Goal, change: RemedyChange): string {
-  const { addNodes, authRead, serial, failover } = change
+export function describeAction(goal: Goal, change: RemedyChange, needsLevelsFirst = false): string {
+  const { disks, addNodes, authRead, serial, failover } = change
   const phrases = listReplications(goal, change).flatMap(entry => describeFactors(entry) ?? [])
+  const sizes = [...groupBy(Object.entries(disks ?? {}), ([, bytes]) => bytes)].map(
+    ([bytes, group]) =>
+      `in ${formatList(
+        group.map(([name]) => name),
+        5,
+      )} to ${formatBytes(bytes)}`,
+  )
+  const levels = describeLevels(goal, change)
   const steps = [
+    needsLevelsFirst && levels,
+    disks && `enlarge the volumes ${formatList(sizes, 5)}`,
     addNodes && describeNewNodes(goal.keyspace.cluster!, addNodes),
     ...[...groupBy(phrases, ({ verb, rest }) => verb + rest).values()].map(
       group => msg`${group[0]!.verb} ${group.map(({ name }) => name)} ${group[0]!.rest}`,
     ),
     authRead && `set ${authReadSetting} to ${authRead}`,
-    [describeLevels(goal, change), serial && `use ${serial} for transactions on ${goal.keyspace.name}`]
+    [!needsLevelsFirst && levels, serial && `use ${serial} for transactions on ${goal.keyspace.name}`]
       .filter(Boolean)
       .join(' and '),
     failover && describeFailover(goal, failover),
@@ -284,9 +324,6 @@ function describeCost(goal: Goal, change: RemedyChange, { findings, losesRemoteW
     warning && `A warning remains: ${warning.headline}.`,
   )
 }
-
-const usesLocalLevel = ({ requests }: Goal, { read, write }: RemedyChange): boolean =>
-  requests.some(({ operation, level }) => isLocalLevel((operation === 'read' ? read : write) ?? level))
 
 function describeFailoverCost(goal: Goal, change: RemedyChange): string {
   return usesLocalLevel(goal, change)

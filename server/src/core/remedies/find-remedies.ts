@@ -29,6 +29,9 @@ export interface RemedySearch {
   readonly firstStep?: string
 }
 
+/** A remedy that changes only these needs no word on why the RF is not enough. */
+const keysWithoutObstacle: readonly string[] = ['replication', 'authReplication', 'authRead', 'disks']
+
 /** `isHypothetical` is for a goal about other requests than those in the files. */
 export function findRemedies(goal: Goal, isHypothetical = false): RemedySearch {
   if (goal.workloads.length === 0 || !getRingReplication(goal.keyspace)) return { remedies: [] }
@@ -37,7 +40,7 @@ export function findRemedies(goal: Goal, isHypothetical = false): RemedySearch {
   const { remedies, rejection } = isHypothetical ? searchRemedies(goal) : searchWithKeyspace(goal)
   const superuser = (!remedies[0] || countMachines(remedies[0]) > 0) && findSuperuserRead(goal)
   if (superuser) return { remedies: [], firstStep: adviseOnDependency(superuser) }
-  const isRfEnough = remedies[0] && Object.keys(remedies[0].change).every(key => key.endsWith('eplication'))
+  const isRfEnough = remedies[0] && Object.keys(remedies[0].change).every(key => keysWithoutObstacle.includes(key))
   const limit = goal.kinds.length > 0 && !isRfEnough && explainWhyNoRfWorks(goal, remedies.length > 0)
   const obstacle = [limit, remedies.length === 0 && rejection].filter(Boolean).join(' ')
   return { remedies, ...(obstacle !== '' && { obstacle }) }
@@ -127,5 +130,8 @@ function joinGoals(required: readonly Goal[], optional: readonly Goal[] = []): S
 
 function isDearer(change: RemedyChange, other: Remedy): boolean {
   const countLevels = (some: RemedyChange): number => listLevelChanges(other.target.keyspace, some).length
-  return countMachines({ change }) > countMachines(other) || countLevels(change) > countLevels(other.change)
+  const needsSpace = change.disks !== undefined && !other.change.disks
+  return (
+    needsSpace || countMachines({ change }) > countMachines(other) || countLevels(change) > countLevels(other.change)
+  )
 }

@@ -41,6 +41,8 @@ export interface Goal extends ChangeTarget {
   /** A remedy may lower a consistency level. */
   readonly mayWeaken: boolean
   readonly isAssertion?: true
+  /** Only an info reports it. */
+  readonly isOptional?: boolean
   /** Checks whether the roles miss the goal too, which no RF of the keyspace changes. */
   readonly lacksRoles?: () => boolean
   /** The other keyspaces for which the same assertion fails. */
@@ -200,6 +202,7 @@ export function createFindingGoal(finding: Pick<RawFinding, 'rule' | 'severity' 
     workloads: workload ? [workload] : getWorkloads(keyspace),
     kinds,
     ...means,
+    isOptional: severity === 'info',
     isReached: changed =>
       passes(listKeyspaceRequests(changed).filter(isMeant)) &&
       !listReported(changed).some(other => other.goal && isMeant(other.goal)) &&
@@ -222,6 +225,7 @@ export function combineGoals(goals: readonly Goal[]): Goal {
       move => !(move in kindsByPurchase && kinds.some(isMeshKind)),
     ),
     mayWeaken: goals.some(({ mayWeaken }) => mayWeaken),
+    isOptional: goals.every(({ isOptional }) => isOptional),
     isReached: changed => !some(goals, goal => !goal.isReached(changed)),
   }
 }

@@ -41,6 +41,8 @@ export interface RemedyChange {
   readonly failover?: readonly string[]
   /** May name a new rack or datacenter. */
   readonly addNodes?: readonly AddedNode[]
+  /** The size in bytes to which the volumes of each datacenter must grow before anything else. */
+  readonly disks?: Readonly<Record<string, number>>
 }
 
 /** What a change applies to. The keyspace belongs to a cluster. */

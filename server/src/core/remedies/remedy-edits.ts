@@ -15,8 +15,8 @@ import { chooseFailover, findDeclaration, isSameSpan, listLevelChanges } from '.
 import { authReadSetting } from './role-candidates.ts'
 
 /** Empty unless the whole remedy can be written, so that no edit makes half of it. */
-export function listRemedyEdits({ target, change, plan }: Remedy): readonly TextEdit[] {
-  if (plan) return []
+export function listRemedyEdits({ target, change }: Remedy): readonly TextEdit[] {
+  if (change.replication || change.authReplication || change.addNodes) return []
   const { keyspace, workloads } = target
   const { failover, authRead } = change
   const edits = [

@@ -1,4 +1,5 @@
 /** Searches for the changes that reach a goal, by trying candidates on a copy of the model, and ranks them. */
+
 import { isIrregular } from '../analysis/failure/gossip-views.ts'
 import { noFailure } from '../analysis/network/reachability.ts'
 import { isLocalLevel } from '../analysis/requests/consistency-level.ts'
@@ -8,6 +9,7 @@ import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { listFailovers, listLevelCandidates } from './client-candidates.ts'
 import { describeAction, describeRemedy, isWeakening, type Remedy } from './describe-remedy.ts'
+import { forecastDiskSpace } from './disk-space.ts'
 import type { Goal, Move } from './goals.ts'
 import { type LayoutMove, layoutListers } from './layout-candidates.ts'
 import { applyChange, type RemedyChange } from './remedy-change.ts'
@@ -52,6 +54,8 @@ interface FoundRemedy {
 
 export const countMachines = ({ change }: Pick<Remedy, 'change'>): number => change.addNodes?.length ?? 0
 
+const isBought = ({ change }: Remedy): boolean => Boolean(change.addNodes ?? change.disks)
+
 export const searchRemedies = memoizeWithKey(search, ({ keyspace, key }) => [keyspace, key])
 
 function search(goal: Goal): SearchResult {
@@ -69,13 +73,15 @@ function search(goal: Goal): SearchResult {
         continue
       }
       const { givesMajority } = effects.value
-      found.push({ kind, remedy: describeRemedy(goal, change, effects.value), givesMajority })
+      const { disks, forecasts } = forecastDiskSpace(goal.keyspace, change, changed)
+      const remedy = describeRemedy(goal, { ...change, ...(disks && { disks }) }, effects.value, forecasts)
+      found.push({ kind, remedy, givesMajority })
       break
     }
   }
   const ranked = found.toSorted(
     (a, b) =>
-      Math.sign(countMachines(a.remedy)) - Math.sign(countMachines(b.remedy)) ||
+      Number(isBought(a.remedy)) - Number(isBought(b.remedy)) ||
       Number(a.givesMajority) - Number(b.givesMajority) ||
       countMachines(a.remedy) - countMachines(b.remedy) ||
       Number(a.remedy.isWeakening) - Number(b.remedy.isWeakening),
@@ -91,7 +97,7 @@ function search(goal: Goal): SearchResult {
 function makesNeedless({ kind: made, remedy, givesMajority }: FoundRemedy, kind: RemedyKind): boolean {
   const moves = listMoves(kind)
   if (listMoves(made).every(move => moves.includes(move))) return true
-  const isDear = moves.length > 1 || needsMachines(kind) || kind.layout === 'lower'
+  const isDear = needsMachines(kind) || (!remedy.change.disks && (moves.length > 1 || kind.layout === 'lower'))
   const hasSameLoss = made.clients.includes('levels') && kind.clients.includes('levels')
   return isDear && (!remedy.isWeakening || hasSameLoss) && !givesMajority
 }
@@ -158,6 +164,6 @@ function* listCandidates(goal: Goal, { layout, clients }: RemedyKind): Generator
   const levels = clients.includes('levels') ? listLevelCandidates(goal) : [{}]
   for (const base of layouts)
     for (const level of levels)
-      for (const failover of clients.includes('failover') ? listFailovers(goal, base) : [{}])
+      for (const failover of clients.includes('failover') ? listFailovers(goal, { ...base, ...level }) : [{}])
         yield { ...base, ...level, ...failover }
 }

@@ -17,7 +17,7 @@ import { computeTolerance } from '../simulation/tolerance/compute-tolerance.ts'
 import { findStrongReadGap, listStaleReads } from '../simulation/verdict/stale-reads.ts'
 import { runClusterRulesOfGroups, runKeyspaceRules } from '../workspace/check-subjects.ts'
 import type { Goal } from './goals.ts'
-import { findFactors, listLevelChanges, type RemedyChange } from './remedy-change.ts'
+import { applyChange, findFactors, listLevelChanges, type RemedyChange } from './remedy-change.ts'
 
 export interface SideEffects {
   /** The findings that the change brings. */
@@ -26,6 +26,8 @@ export interface SideEffects {
   readonly losesRemoteWrites: boolean
   /** Requests that count all replicas come to depend on one datacenter. */
   readonly givesMajority: boolean
+  /** With the old levels, the new replicas would break `strong`. */
+  readonly needsLevelsFirst: boolean
 }
 
 /** The part of `checkSideEffects` that simulates no failure, and so costs little. */
@@ -33,7 +35,7 @@ export function checkConsistency(
   goal: Goal,
   change: RemedyChange,
   changed: Keyspace,
-): Result<Omit<SideEffects, 'findings'>> {
+): Result<Omit<SideEffects, 'findings' | 'needsLevelsFirst'>> {
   const changesLevels = listLevelChanges(goal.keyspace, change).length > 0
   const pairs = pairAffectedKeyspaces(goal.keyspace, changed, changesLevels)
   const stale = pairs.flatMap(([old, now]) => listLostWrites(old, now))
@@ -62,11 +64,17 @@ export function checkSideEffects(goal: Goal, change: RemedyChange, changed: Keys
     .find(kind => pairs.some(([old, now]) => failsWithOne(now, kind) && !failsWithOne(old, kind)))
   if (lost) return err(`requests would then fail when one ${lost} is down`)
   const findings = subtractFindings(listFindings(after, names), listFindings(before, names))
-  const unacceptable = findings.find(finding => isUnacceptable(finding, before, changesLevels))
+  const unacceptable = findings.find(
+    // The remedy of the new finding would lead back, as from QUORUM for fresh reads to LOCAL_QUORUM for fast ones.
+    finding => isUnacceptable(finding, before, changesLevels) || (goal.isOptional && changesLevels && finding.goal),
+  )
   if (unacceptable) return err(`it would bring a finding of ${unacceptable.rule}`)
   if (!listAssertions(before, change.addNodes ? undefined : names).every(other => keeps(other, before, after)))
     return err('it would break another assertion')
-  return ok({ findings, ...consistency.value })
+  const { replication, addNodes } = change
+  const halfway = changesLevels && replication && applyChange(goal, { replication, ...(addNodes && { addNodes }) })
+  const needsLevelsFirst = !!halfway && mayBreakStrong(halfway) && !mayBreakStrong(goal.keyspace)
+  return ok({ findings, needsLevelsFirst, ...consistency.value })
 }
 
 const findKeyspace = ({ keyspaces }: Cluster, name: string): Keyspace => keyspaces.find(other => other.name === name)!

@@ -15,6 +15,8 @@ export interface SourceFile {
   readonly encoding?: FileEncoding
   /** Set if the path passes through a symbolic link. */
   readonly link?: FileLink
+  /** The file belongs to a sketch and is on no disk, so no command that reads files can be advised. */
+  readonly isSketch?: true
 }
 
 export interface FileLink {

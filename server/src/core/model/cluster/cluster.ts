@@ -134,3 +134,5 @@ export interface Keyspace extends KeyspaceContents {
   readonly cluster: Cluster | undefined
   readonly version: CassandraVersion
 }
+
+export const isSketch = ({ nodes }: Cluster): boolean => nodes[0]?.span.file.isSketch === true

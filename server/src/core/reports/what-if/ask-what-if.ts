@@ -5,6 +5,7 @@ import type { Task } from '../../control-flow/task.ts'
 import { escapeMarkdownText, renderMarkdownText } from '../../format/escape.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { formatPlanCommand, toPlanAnswers } from '../../format/plan-link.ts'
+import { isSketch } from '../../model/cluster/cluster.ts'
 import type { Remedy } from '../../remedies/describe-remedy.ts'
 import { findFailureRemedies, type KeyspaceRemedies } from '../../remedies/failure-remedies.ts'
 import { applyChange } from '../../remedies/remedy-change.ts'
@@ -71,7 +72,12 @@ export function* askWhatIf(snapshot: Snapshot, asked: WhatIfQuestion, base?: Nam
   }
   if (tried) {
     const { title, plan: link } = tried.remedy
-    const trialPlan = link && { command: formatPlanCommand(link), link, answers: toPlanAnswers(link) }
+    const trialPlan = link &&
+      !isSketch(tried.remedy.target.keyspace.cluster!) && {
+        command: formatPlanCommand(link),
+        link,
+        answers: toPlanAnswers(link),
+      }
     const note = joinSentences(
       `**Trying:** ${escapeMarkdownText(title)}. The files do not have this change.`,
       trialPlan && `Start with ${renderMarkdownText(code(trialPlan.command))}.`,
@@ -121,7 +127,7 @@ function searchRemedies({ subject, assessment, targets }: FailureTextReportData)
 }
 
 /** Returns the snapshot in which the cluster has the change of a remedy. */
-function* applyTrial(
+export function* applyTrial(
   snapshot: Snapshot,
   { trial, cluster, replication }: WhatIfQuestion,
 ): Task<{ readonly snapshot: Snapshot; readonly remedy: Remedy } | undefined> {

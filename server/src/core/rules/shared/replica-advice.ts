@@ -14,6 +14,7 @@ import { linkFactorPlan } from '../../format/plan-link.ts'
 import { namePlan, text, type Wording } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
 import { type Cluster, isClusterComplete } from '../../model/cluster/cluster.ts'
+import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 
 /** The smallest replication factor whose quorum tolerates one replica down. */
 export const recommendedRf = 3
@@ -51,6 +52,12 @@ export function adviseOnNodeFailure(request: ReplicaAdviceQuery, shortages: read
   const { cluster, keyspace, replication, level } = request
   if (level === 'ALL') {
     const reason = 'ALL needs every replica, so no replication factor helps.'
+    // Every request reads its role, so with QUORUM, every request would need another datacenter.
+    if (
+      keyspace === authKeyspaceName &&
+      (cluster.datacenters.length > 1 || getCurrentRf(replication, null) >= recommendedRf)
+    )
+      return { detail: reason, help: 'Set auth_read_consistency_level to LOCAL_QUORUM' }
     if (getCurrentRf(replication, null) >= recommendedRf) return { detail: reason, help: 'Use QUORUM instead of ALL' }
     const { detail, help } = adviseOnRf(request, [null], recommendedRf)
     return { detail: joinSentences(reason, 'QUORUM needs RF 3.', detail), help: text`${help}, and use QUORUM` }

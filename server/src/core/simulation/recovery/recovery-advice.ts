@@ -13,6 +13,7 @@ import { formatDuration } from '../../format/duration.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { isSketch } from '../../model/cluster/cluster.ts'
 import { getResolvedSeedMap, getSeedNodes } from '../../model/cluster/seed-map.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import { getRingReplication, listReplicaDatacenters } from '../../model/keyspace/workload.ts'
@@ -370,7 +371,7 @@ function describeReplacement(cluster: Cluster, nodes: readonly Node[]): string {
       msg`First remove ${seeds} from the seed lists, because a replacement node that is a seed will not start.`,
     `Replace ${subject} with an empty node started with ${flag}, then run a repair.`,
     !(isSingle && addresses[0]) && `ADDRESS is ${address}.`,
-    `For the steps, run \`foretell plan replace-node --node ${toArgument(nodes[0]!.name)}\`.`,
+    !isSketch(cluster) && `For the steps, run \`foretell plan replace-node --node ${toArgument(nodes[0]!.name)}\`.`,
     'To continue with fewer nodes, use the `remove-node` plan instead.',
   )
 }

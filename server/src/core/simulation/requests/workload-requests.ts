@@ -27,6 +27,7 @@ import {
   type WorkloadUse,
 } from '../../model/keyspace/workload.ts'
 import { isGuessed } from '../../source/basis.ts'
+import { findJoiningNodes } from '../scenario/joining-nodes.ts'
 
 export interface ClientRequest {
   readonly replication: RingReplication
@@ -87,7 +88,7 @@ export const hasDefaultCommitLevel = (request: {
 
 /**
  * The client and failover datacenters of a workload. Clients that foretell.yaml does not declare are assumed to be in
- * every datacenter with replicas, and to fail over to any of the others.
+ * every datacenter with replicas that is not joining, and to fail over to any of the others.
  */
 export interface ClientDatacenters {
   readonly clients: readonly string[]
@@ -106,8 +107,10 @@ export function resolveClientDatacenters(
   const routing = workload.config?.failoverFrom?.profile.loadBalancing
   const failover = routing && hasUnknownFailover(routing) ? withReplicas : keepExisting(workload.failover)
   if (workload.config && workload.clients.length > 0) return { clients, failover, isLocationAssumed: false }
+  const joining = findJoiningNodes(cluster).datacenters
+  const assumed = workload.config ? withReplicas : clients
   return {
-    clients: workload.config ? withReplicas : clients,
+    clients: assumed.filter(name => !joining.has(name)),
     // A driver that is tried in each datacenter stays there, as it would in a known one.
     failover: workload.failover.length > 0 || routing ? failover : withReplicas,
     isLocationAssumed: true,
