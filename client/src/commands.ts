@@ -25,12 +25,13 @@ interface Views {
   readonly comparison: ComparisonController
   readonly plans: PlanPanels
   readonly paste: PastedOutput
+  readonly storage: vscode.Memento
 }
 
 export function registerCommands(
   server: LanguageServerController,
   extensionUri: vscode.Uri,
-  { reports, whatIf, comparison, plans, paste }: Views,
+  { reports, whatIf, comparison, plans, paste, storage }: Views,
 ): readonly vscode.Disposable[] {
   const { client } = server
   const command = (name: string, run: (...args: never[]) => Promise<void>) =>
@@ -80,7 +81,7 @@ export function registerCommands(
     command('foretell.decommissionNode', async (item?: ClusterTreeNode) => plan(item, 'decommission')),
     command('foretell.openFiles', openTreeItemFiles),
     command('foretell.createConfig', async () => createProjectConfig(server)),
-    command('foretell.newCluster', async (shown?: ShownSketch) => runNewClusterCommand(client, whatIf, shown)),
+    command('foretell.newCluster', async (shown?: ShownSketch) => runNewClusterCommand(client, whatIf, storage, shown)),
     command('foretell.openSample', async () => openSample(extensionUri)),
     command('foretell.getStarted', openWalkthrough),
     command('foretell.showPlaces', async (uri: string, position: Position, locations: Location[]) =>

@@ -13,6 +13,7 @@ import { createClusterTree } from './cluster-tree.ts'
 import { registerCommands } from './commands.ts'
 import { createBranchComparison } from './comparison.ts'
 import { padHoverTables } from './hover-tables.ts'
+import { showClusterIfJustWritten } from './new-cluster.ts'
 import { createPastedOutput, pasteScheme } from './nodetool-output.ts'
 import { createPlanPanels } from './plan-panel.ts'
 import { createReportDocuments } from './report-documents.ts'
@@ -75,9 +76,17 @@ export function activateExtension(context: vscode.ExtensionContext, client: Base
     registerRuleDocuments(server),
     whatIf,
     paste,
-    ...registerCommands(server, context.extensionUri, { reports, whatIf, comparison, plans, paste }),
+    ...registerCommands(server, context.extensionUri, {
+      reports,
+      whatIf,
+      comparison,
+      plans,
+      paste,
+      storage: context.globalState,
+    }),
     watchForRelevantFiles(() => void server.ensureStarted().catch(() => undefined)),
     client,
   )
   void detectEmptyFolder()
+  void showClusterIfJustWritten(whatIf, context.globalState)
 }

@@ -6,7 +6,7 @@ import {
   latestStableSeries,
   previewSeries,
 } from '../../server/src/core/catalog/versions/version-series.ts'
-import type { NewClusterParams } from '../../server/src/lsp/new-cluster-requests.ts'
+import type { NewClusterParams, NewClusterResponse } from '../../server/src/lsp/new-cluster-requests.ts'
 import { requestClusterMaps, requestNewCluster } from './server-requests.ts'
 import type { WhatIfPanel } from './what-if-panel.ts'
 
@@ -18,8 +18,36 @@ const networkChoices: readonly (vscode.QuickPickItem & Required<Pick<NewClusterP
   { network: 'none', label: 'No WireGuard', detail: 'The nodes already reach each other' },
 ]
 
+interface TextQuestion {
+  readonly prompt: string
+  /** An empty default skips the question. */
+  getDefault(design: Required<NewClusterResponse>['design']): string
+  toParams(text: string): Partial<NewClusterParams>
+}
+
+const toEntries = (text: string): readonly string[] => text.split(',').filter(entry => entry.trim() !== '')
+
+const textQuestions: readonly TextQuestion[] = [
+  {
+    prompt: "Enter the subnet of each datacenter's nodes. Behind gateways or without WireGuard, that is its LAN.",
+    getDefault: ({ subnets }) => subnets.join(', '),
+    toParams: text => ({ subnets: toEntries(text) }),
+  },
+  {
+    prompt:
+      'Enter the endpoint of each WireGuard host: the address at which its peers reach it. These are examples, which you can also replace later.',
+    getDefault: ({ endpoints }) => endpoints.join(', '),
+    toParams: text => ({ endpoints: toEntries(text) }),
+  },
+  {
+    prompt: 'Enter the name of the cluster. It cannot change after the first start.',
+    getDefault: () => 'main',
+    toParams: cluster => ({ cluster }),
+  },
+]
+
 /** The argument that the buttons of the what-if panel pass. */
-export interface ShownSketch {
+export interface ShownSketch extends Pick<NewClusterParams, 'replication' | 'trial'> {
   readonly sketch?: string
   readonly write?: boolean
 }
@@ -27,10 +55,18 @@ export interface ShownSketch {
 export async function runNewClusterCommand(
   client: BaseLanguageClient,
   whatIf: WhatIfPanel,
+  storage: vscode.Memento,
   shown: ShownSketch | undefined,
 ): Promise<void> {
   const value = shown?.sketch ?? 'east:3,west:3'
-  if (shown?.write) return writeNewCluster(client, whatIf, value)
+  if (shown?.write) {
+    const params = await askForDesign(client, {
+      datacenters: value,
+      replication: shown.replication,
+      trial: shown.trial,
+    })
+    return params && writeNewCluster(client, whatIf, storage, params)
+  }
   const sketch = await vscode.window.showInputBox({
     title,
     prompt: 'Enter the name of each datacenter and its number of nodes.',
@@ -41,37 +77,69 @@ export async function runNewClusterCommand(
   if (sketch !== undefined) whatIf.show({ sketch, lose: [] })
 }
 
-async function writeNewCluster(client: BaseLanguageClient, whatIf: WhatIfPanel, datacenters: string): Promise<void> {
-  const options = { title, ignoreFocusOut: true }
+/** Returns undefined if the user cancels. */
+async function askForDesign(
+  client: BaseLanguageClient,
+  tried: NewClusterParams,
+): Promise<NewClusterParams | undefined> {
+  const check = (params: NewClusterParams) => requestNewCluster(client, { ...params, dryRun: true })
+  const { design, problem } = await check(tried)
+  if (!design) return void vscode.window.showErrorMessage(problem ?? 'The design is invalid.')
+  const options = { title: `${title}: ${design.summary}`, ignoreFocusOut: true }
   const choice = await vscode.window.showQuickPick(networkChoices, { ...options, placeHolder: 'Select the network' })
-  if (!choice) return
+  if (!choice) return undefined
   const versions = [latestStableSeries, ...allVersionSeries.filter(series => series !== latestStableSeries).reverse()]
   const version = await vscode.window.showQuickPick(
     versions.map(label => ({ label, description: previewSeries.includes(label) ? 'preview' : '' })),
     { ...options, placeHolder: 'Select the Cassandra version' },
   )
-  if (!version) return
-  const cluster = await vscode.window.showInputBox({
-    ...options,
-    prompt: 'Enter the name of the cluster. It cannot change after the first start.',
-    value: 'main',
-  })
-  if (cluster === undefined) return
+  if (!version) return undefined
+  let params: NewClusterParams = { ...tried, network: choice.network, cassandra: version.label }
+  for (const { prompt, getDefault, toParams } of textQuestions) {
+    const value = getDefault((await check(params)).design ?? design)
+    if (value === '') continue
+    const validateInput = async (text: string) => (await check({ ...params, ...toParams(text) })).problem
+    const answer = await vscode.window.showInputBox({ ...options, prompt, value, validateInput })
+    if (answer === undefined) return undefined
+    params = { ...params, ...toParams(answer) }
+  }
+  return params
+}
+
+async function writeNewCluster(
+  client: BaseLanguageClient,
+  whatIf: WhatIfPanel,
+  storage: vscode.Memento,
+  params: NewClusterParams,
+): Promise<void> {
   const emptyFolder = await findEmptyWorkspaceFolder()
-  const folder = emptyFolder ?? (await pickNewFolder(cluster))
+  const folder = emptyFolder ?? (await pickNewFolder(params.cluster!))
   if (!folder) return
-  const params = { folder: folder.toString(), datacenters, network: choice.network, cassandra: version.label, cluster }
   const { problem } = await vscode.window.withProgress(
     { location: vscode.ProgressLocation.Notification, title: 'Checking and writing the files…' },
-    () => requestNewCluster(client, params),
+    () => requestNewCluster(client, { ...params, folder: folder.toString() }),
   )
   if (problem !== undefined) return void vscode.window.showErrorMessage(problem)
-  if (!emptyFolder) {
-    const forceNewWindow = vscode.workspace.workspaceFolders !== undefined
-    return vscode.commands.executeCommand('vscode.openFolder', folder, { forceNewWindow })
-  }
-  whatIf.show({ lose: [] })
-  await vscode.window.showTextDocument(vscode.Uri.joinPath(folder, 'README.md'), { preview: false })
+  if (emptyFolder) return showReadmeAndMap(whatIf, folder)
+  await storage.update(writtenFolderKey, folder.toString())
+  const forceNewWindow = vscode.workspace.workspaceFolders !== undefined
+  await vscode.commands.executeCommand('vscode.openFolder', folder, { forceNewWindow })
+}
+
+/** Opening a folder starts the extension anew, so the window that wrote it leaves a note for the one that shows it. */
+const writtenFolderKey = 'foretell.writtenFolder'
+
+export async function showClusterIfJustWritten(whatIf: WhatIfPanel, storage: vscode.Memento): Promise<void> {
+  const folder = vscode.workspace.workspaceFolders?.[0]?.uri
+  if (!folder || storage.get(writtenFolderKey) !== folder.toString()) return
+  await storage.update(writtenFolderKey, undefined)
+  await showReadmeAndMap(whatIf, folder)
+}
+
+async function showReadmeAndMap(whatIf: WhatIfPanel, folder: vscode.Uri): Promise<void> {
+  const options = { preview: false, viewColumn: vscode.ViewColumn.One }
+  await vscode.window.showTextDocument(vscode.Uri.joinPath(folder, 'README.md'), options)
+  whatIf.show({ lose: [] }, true)
 }
 
 async function findEmptyWorkspaceFolder(): Promise<vscode.Uri | undefined> {

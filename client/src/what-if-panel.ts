@@ -148,6 +148,8 @@ async function handlePageMessage(
       return vscode.commands.executeCommand('foretell.newCluster', {
         sketch: state.selection.sketch,
         write: message.kind === 'write-sketch',
+        replication: state.selection.replication,
+        trial: state.selection.trial,
       })
     case 'cancel':
       state.pendingRequest?.cancel()

@@ -167,6 +167,17 @@ describe('--sketch', () => {
     expect(await run(command)).toMatchObject({ status: 2, errorOutput: expect.stringContaining(message) })
   })
 
+  test.each([
+    'resilience --verbose --sketch east:3,west:2',
+    'resilience --sketch east:3 --replication 5',
+    'simulate --verbose --lose db1 --sketch east:3',
+    'report -o page.html --sketch east:3,west:2',
+  ])('%s prints no command that needs files', async command => {
+    const { status, output, files } = await run(command)
+    expect(status).toBe(0)
+    expect(output + (files.get('page.html') ?? '')).not.toMatch(/foretell (?:plan|check|diff|resilience)/)
+  })
+
   test('is an input of the MCP tools', async () => {
     const argv = mcpTools.find(({ name }) => name === 'resilience')!.toArgv({ sketch: 'east:3,west:3' })
     const { output } = await createSandboxedCliRunner(createTempFolder({}).path)(argv)

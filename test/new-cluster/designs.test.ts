@@ -2,15 +2,14 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { allVersionSeries } from '../../server/src/core/catalog/versions/version-series.ts'
-import { createCluster } from '../../server/src/core/new-cluster/create-cluster.ts'
 import { type DesignRequest, networkKinds } from '../../server/src/core/new-cluster/design.ts'
 import { buildAssertionReport } from '../../server/src/core/reports/assertion-report.ts'
 import { buildResilienceReport } from '../../server/src/core/reports/resilience-report.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { createClusterWriter } from '../../server/src/entry/cluster-writer.ts'
 import { analyse } from '../../server/src/library/analyse.ts'
 import { shareOfRuns } from '../test-size.ts'
+import { generateFiles } from './generate.ts'
 
 const today = '2026-06-01'
 /** Several of these mean something to YAML, CQL, the grammar of assertions, or the reader of folders. */
@@ -40,8 +39,7 @@ const design: fc.Arbitrary<DesignRequest> = fc
 
 function generate(request: DesignRequest): Snapshot {
   const workspace = createWorkspace({ today })
-  const writeFolder: ReturnType<typeof createClusterWriter>['writeFolder'] = (_, set) => void workspace.apply({ set })
-  expect(createCluster(request, '.', { ...createClusterWriter('.'), writeFolder }, today)).toMatchObject({ ok: true })
+  workspace.apply({ set: [...generateFiles(request)].map(([path, text]) => ({ path, text })) })
   return workspace.snapshot()
 }
 
@@ -50,13 +48,14 @@ test('a design with a multiple of three nodes in each site is sound, and equals 
     fc.property(design, request => {
       const snapshot = generate(request)
       const isSplit = request.datacenters.includes(',')
+      // The owner can act on each of these: upgrade, enable TLS, or give the datacenters the same size.
       const allowed = [
+        new Set(request.datacenters.match(/:\d/g)).size > 1 && 'topology/asymmetric-datacenters',
+        request.network !== 'mesh' && 'security/client-plaintext',
         request.cassandra === '3.11' && 'migration/unsupported-release',
         request.network === 'none' && isSplit && 'security/internode-plaintext',
       ]
-      const problems = snapshot.findings.filter(
-        ({ severity, rule }) => (severity === 'error' || severity === 'warning') && !allowed.includes(rule),
-      )
+      const problems = snapshot.findings.filter(({ rule }) => !allowed.includes(rule))
       expect(problems.map(({ rule, headline }) => `${rule}: ${headline}`)).toEqual([])
       expect(snapshot.coverage).toMatchObject({ complete: true })
       expect(snapshot.clusters.map(({ name }) => name)).toEqual([request.cluster ?? 'main'])

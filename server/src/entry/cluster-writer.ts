@@ -2,7 +2,7 @@
 
 import { generateKeyPairSync, randomUUID } from 'node:crypto'
 import { lstatSync, mkdirSync, readdirSync, renameSync, rmdirSync, rmSync, writeFileSync } from 'node:fs'
-import { dirname, join, resolve } from 'node:path'
+import { basename, dirname, join, resolve } from 'node:path'
 import type { ClusterWriter, NewFile } from '../core/new-cluster/create-cluster.ts'
 import { describeFileError } from './file-errors.ts'
 import { isFolder } from './workspace-boundary.ts'
@@ -19,8 +19,28 @@ export const createClusterWriter = (workingFolder: string): ClusterWriter => ({
       publicKey: publicKey.subarray(-32).toString('base64'),
     }
   },
-  writeFolder: (folder, files) => writeFolder(resolve(workingFolder, folder), files),
+  writeFolder: (folder, files) => withoutInterruption(() => writeFolder(resolve(workingFolder, folder), files)),
 })
+
+const interruptions: readonly NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT']
+
+/** A signal would end the process between two files. With a listener, Node lets synchronous work finish instead. */
+function withoutInterruption<T>(work: () => T): T {
+  const ignore = () => undefined
+  for (const signal of interruptions) process.on(signal, ignore)
+  try {
+    return work()
+  } finally {
+    for (const signal of interruptions) process.off(signal, ignore)
+  }
+}
+
+/** Deletes the staging folders that a killed run has left, with their keys. Each is named `prefix` and a UUID. */
+function removeLeftovers(prefix: string): void {
+  const parent = dirname(prefix)
+  for (const path of isFolder(parent) ? readdirSync(parent).map(name => join(parent, name)) : [])
+    if (path.startsWith(prefix) && /^[0-9a-f-]{36}$/.test(path.slice(prefix.length))) rmSync(path, { recursive: true })
+}
 
 /**
  * The files go to a staging folder first. It becomes a new folder with one rename. An existing folder may be a mount
@@ -38,15 +58,19 @@ function writeFolder(folder: string, files: readonly NewFile[]): string | undefi
   try {
     const exists = lstatSync(folder, { throwIfNoEntry: false }) !== undefined
     if (exists && !isFolder(folder)) return 'it is not a folder'
+    const prefix = exists
+      ? join(folder, '.foretell-')
+      : join(dirname(folder), `.foretell-${basename(folder).slice(0, 50)}-`)
+    removeLeftovers(prefix)
     if (exists && readdirSync(folder).length > 0) return 'it is not empty. Choose a new or empty folder'
-    const staging = join(exists ? folder : dirname(folder), `.foretell-${randomUUID()}`)
+    const staging = prefix + randomUUID()
     makeFolder(dirname(staging))
     mkdirSync(staging)
     removeOnFailure(staging)
-    for (const { path, text, isSecret } of files) {
-      mkdirSync(dirname(join(staging, path)), { recursive: true })
+    // With all folders made first, a write fails if another run has removed the staging folder.
+    for (const { path } of files) mkdirSync(dirname(join(staging, path)), { recursive: true })
+    for (const { path, text, isSecret } of files)
       writeFileSync(join(staging, path), text, { flag: 'wx', mode: isSecret ? 0o600 : 0o666 })
-    }
     if (!exists) renameSync(staging, folder)
     else {
       for (const name of readdirSync(staging).sort()) {

@@ -1,13 +1,17 @@
 /** Handlers for a cluster that has no files yet: the sketch that a request names, and `foretell/newCluster`. */
 
 import { LruCache } from '../core/cache/lru-cache.ts'
-import { ok, type Result } from '../core/control-flow/result.ts'
+import { err, ok, type Result } from '../core/control-flow/result.ts'
+import { runToCompletion } from '../core/control-flow/task.ts'
 import { createCluster } from '../core/new-cluster/create-cluster.ts'
-import { networkKinds } from '../core/new-cluster/design.ts'
+import type { DesignRequest } from '../core/new-cluster/design.ts'
+import { networkKinds, outlineDesign, resolveDesign } from '../core/new-cluster/design.ts'
 import { sketchCluster } from '../core/new-cluster/sketch.ts'
+import { applyChange, findFactors } from '../core/remedies/remedy-change.ts'
+import { applyTrial } from '../core/reports/what-if/ask-what-if.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { createWorkspace } from '../core/workspace/workspace.ts'
-import { findJsonStringProperty } from './from-lsp.ts'
+import { findJsonStringProperty, isRecord, parseWhatIfParams } from './from-lsp.ts'
 import type { LanguageServerHost } from './host.ts'
 import type { NewClusterResponse } from './new-cluster-requests.ts'
 
@@ -26,18 +30,50 @@ export function getSketchSnapshot(sketch: string): Result<Snapshot> {
 }
 
 export function handleNewCluster(host: LanguageServerHost, params: unknown): NewClusterResponse {
-  const read = (name: string) => findJsonStringProperty(params, name)
-  const network = networkKinds.find(kind => kind === (read('network') ?? networkKinds[0]))
-  if (!network) return { problem: `The network must be one of ${networkKinds.join(', ')}.` }
-  const folder = host.toDiskPath?.(read('folder') ?? '')
+  const request = readDesignRequest(params)
+  if (!request.ok) return { problem: request.error }
+  if (isRecord(params) && params.dryRun === true) {
+    const design = resolveDesign(request.value)
+    return design.ok ? { design: outlineDesign(design.value) } : { problem: design.error }
+  }
+  const folder = host.toDiskPath?.(findJsonStringProperty(params, 'folder') ?? '')
   if (folder === undefined || !host.clusterWriter)
     return { problem: 'Private keys need a folder on a disk. Run `foretell new` in a terminal instead.' }
-  const request = {
-    datacenters: read('datacenters') ?? '',
+  const result = createCluster(request.value, folder, host.clusterWriter, host.today())
+  return result.ok ? {} : { problem: result.error }
+}
+
+function readDesignRequest(params: unknown): Result<DesignRequest> {
+  const read = (name: string) => findJsonStringProperty(params, name)
+  const network = networkKinds.find(kind => kind === (read('network') ?? networkKinds[0]))
+  if (!network) return err(`The network must be one of ${networkKinds.join(', ')}.`)
+  const readList = (name: string) => [(isRecord(params) && params[name]) || []].flat().map(String)
+  const datacenters = read('datacenters') ?? ''
+  return ok({
+    datacenters,
     network,
     cassandra: read('cassandra'),
     cluster: read('cluster'),
+    replication: read('replication'),
+    subnets: readList('subnets'),
+    endpoints: readList('endpoints'),
+    ...findTriedDesign(datacenters, params),
+  })
+}
+
+function findTriedDesign(
+  sketch: string,
+  params: unknown,
+): Pick<DesignRequest, 'datacenters' | 'replication'> | undefined {
+  const { trial } = parseWhatIfParams(params)
+  const snapshot = trial && getSketchSnapshot(sketch)
+  if (!snapshot?.ok) return undefined
+  const question = { cluster: snapshot.value.clusters[0]!.name, lose: [], trial }
+  const remedy = runToCompletion(applyTrial(snapshot.value, question))?.remedy
+  if (!remedy) return undefined
+  const keyspace = applyChange(remedy.target, remedy.change)
+  return {
+    datacenters: keyspace.cluster!.datacenters.map(({ name, nodes }) => `${name}:${nodes.length}`).join(),
+    replication: [...findFactors(keyspace)!].map(([name, rf]) => `${name}:${rf}`).join(),
   }
-  const result = createCluster(request, folder, host.clusterWriter, host.today())
-  return result.ok ? {} : { problem: result.error }
 }

@@ -1,5 +1,7 @@
 /** The additions to the protocol of custom-requests.ts for a cluster that has no files yet. */
-import type { DesignRequest } from '../core/new-cluster/design.ts'
+
+import type { DesignOutline, DesignRequest } from '../core/new-cluster/design.ts'
+import type { WhatIfQuestion } from '../core/reports/what-if/ask-what-if.ts'
 
 export const newClusterRequest = 'foretell/newCluster'
 
@@ -10,13 +12,19 @@ export interface SketchParams {
 }
 
 /** The request writes what `foretell new` writes. */
-export interface NewClusterParams extends Pick<DesignRequest, 'datacenters' | 'cassandra' | 'cluster'> {
-  /** The URI of a new or empty folder. */
-  readonly folder: string
+export interface NewClusterParams extends Omit<DesignRequest, 'network' | 'keyspace'> {
+  /** The URI of a new or empty folder. Not needed with `dryRun`. */
+  readonly folder?: string
   readonly network?: DesignRequest['network']
+  /** A remedy that was tried on the sketch of `datacenters`. The files get its nodes and its replication. */
+  readonly trial?: WhatIfQuestion['trial']
+  /** Only validates the design, and returns it. */
+  readonly dryRun?: boolean
 }
 
 export interface NewClusterResponse {
   /** Set if nothing was written. */
   readonly problem?: string
+  /** Set for a valid `dryRun`. */
+  readonly design?: DesignOutline
 }

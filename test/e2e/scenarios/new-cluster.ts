@@ -1,5 +1,5 @@
 /** From an empty window to a simulated failure: first on a sketch, and then on the files that were written from it. */
-import { statSync } from 'node:fs'
+import { readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { findIcon } from './cluster-view.ts'
 import type { Stage } from './stage-types.ts'
@@ -33,13 +33,40 @@ export async function run({ editor, folder, step, picture, status, whatIf }: Sta
     await whatIf.getByRole('button', { name: /^node db6/ }).click()
     await whatIf.locator('.sentence.ok', { hasText: 'db6' }).waitFor()
   })
-  await step('the files are written, with private keys', async () => {
+  const expectDefault = async (prompt: string, text: string) => {
+    await quickInput.getByText(prompt).waitFor()
+    const value = await quickInput.locator('input[type=text]').inputValue()
+    if (value !== text) throw new Error(`the default is "${value}" instead of "${text}"`)
+  }
+  const expectInFile = (path: string, text: string) => {
+    if (!readFileSync(join(folder, path), 'utf8').includes(text)) throw new Error(`${path} lacks ${text}`)
+  }
+  const waitForReadmeAndMap = async (lastNode: RegExp) => {
+    await page.locator('.tab.active', { hasText: 'README.md' }).waitFor()
+    await whatIf.getByRole('button', { name: 'Write the files…' }).waitFor({ state: 'detached' })
+    await whatIf.getByRole('button', { name: lastNode }).waitFor()
+  }
+  await step('the wizard offers subnets and endpoints, and explains a mistake in them', async () => {
     await whatIf.getByRole('button', { name: 'Write the files…' }).click()
     await pick('WireGuard gateways')
     await pick('5.0')
+    await expectDefault('subnet of each datacenter', 'east=10.1.0.0/24, west=10.2.0.0/24')
+    await picture('subnets')
+    await typeInPalette('east=10.7.0.0/16, west=10.7.2.0/24')
+    await quickInput.getByText('overlap').waitFor()
+    await typeInPalette('east=10.7.1.0/24, west=10.7.2.0/24')
+    await quickInput.getByText('subnet of each datacenter').waitFor()
+    await page.keyboard.press('Enter')
+    await expectDefault('endpoint of each WireGuard host', 'gw-east=198.51.100.1, gw-west=198.51.100.2')
+    await picture('endpoints')
+    await answer('endpoint of each WireGuard host', 'gw-east=203.0.113.5, gw-west=198.51.100.2')
+  })
+  await step('the files are written, with private keys, and the README opens beside the map', async () => {
     await answer('name of the cluster', 'orders')
-    await page.locator('.tab.active', { hasText: 'README.md' }).waitFor()
+    await waitForReadmeAndMap(/^gateway gw-west/)
     await status('6 nodes in 2 datacenters')
+    expectInFile('hosts/gw-west/wg0.conf', '10.7.1.0/24\nEndpoint = 203.0.113.5:51820')
+    expectInFile('README.md', 'The endpoint of gw-west is an example')
     const { mode } = statSync(join(folder, 'hosts/gw-east/wg0.key'))
     if ((mode & 0o777) !== 0o600) throw new Error(`the key has the mode ${mode.toString(8)}`)
     await picture('written')
@@ -49,5 +76,27 @@ export async function run({ editor, folder, step, picture, status, whatIf }: Sta
     await whatIf.getByRole('button', { name: /^gateway gw-west/ }).click()
     await whatIf.locator('.sentence.ok', { hasText: 'gw-west' }).waitFor()
     await picture('gateway')
+  })
+  await step('a second cluster gets the replication that was tried, and opens in a window of its own', async () => {
+    await runCommand('Foretell: New Cluster…')
+    await answer('its number of nodes', 'north:5')
+    await whatIf.getByRole('button', { name: 'Write the files…' }).waitFor()
+    await whatIf.getByLabel('Try replication').fill('5')
+    await whatIf.getByLabel('Try replication').press('Enter')
+    await whatIf.getByText('RF north: 5').first().waitFor()
+    await whatIf.getByRole('button', { name: 'Write the files…' }).click()
+    await quickInput.getByText('RF north: 5').waitFor()
+    await pick('No WireGuard')
+    await pick('5.0')
+    await answer('subnet of each datacenter', 'north=10.1.0.0/24')
+    await answer('name of the cluster', 'second')
+    const opened = page.context().waitForEvent('page')
+    await editor.pickFolder(folder, 'hosts', 'Create Here')
+    const window = await opened
+    await window.locator('.tab.active', { hasText: 'README.md' }).waitFor()
+    const map = window.frameLocator('iframe.webview.ready').first().frameLocator('iframe#active-frame')
+    await map.getByRole('button', { name: /^node db5/ }).waitFor()
+    await window.close()
+    expectInFile('second/schema.cql', "'north': 5")
   })
 }

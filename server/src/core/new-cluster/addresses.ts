@@ -45,6 +45,9 @@ export const getNodeAddress = (subnet: IpPrefix, index: number): string =>
 const listNumbered = (first: number, last: number, format: (number: number) => string): string[] =>
   Array.from({ length: last - first + 1 }, (_, index) => format(first + index))
 
+/** They are examples even if the request names them, as it does when a user accepts the defaults of the editor. */
+const exampleEndpoints: readonly string[] = listNumbered(1, 254, number => `198.51.100.${number}`)
+
 const listPrivateSubnets = (first: number): IpPrefix[] =>
   [
     ...listNumbered(first, 255, number => `10.${number}.0.0/24`),
@@ -67,9 +70,7 @@ export function assignAddresses(
   if (!subnets.ok) return subnets
   const given = parseAssignments(request.endpoints, endpointSyntax, hosts, parseEndpoint)
   if (!given.ok) return given
-  const examples = listNumbered(1, 254, number => `198.51.100.${number}`).filter(
-    address => ![...given.value.values()].includes(address),
-  )
+  const examples = exampleEndpoints.filter(address => ![...given.value.values()].includes(address))
   const endpoints = new Map(hosts.map((host, index) => [host, given.value.get(host) ?? examples[index]!]))
   const problem = findOverlap(subnets.value) ?? findEndpointConflict(endpoints, subnets.value)
   if (problem !== undefined) return err(problem)
@@ -90,7 +91,10 @@ export function assignAddresses(
   return ok({
     subnets: subnets.value,
     transit,
-    getEndpoint: host => ({ endpoint: endpoints.get(host)!, isEndpointExample: !given.value.has(host) }),
+    getEndpoint(host) {
+      const endpoint = endpoints.get(host)!
+      return { endpoint, isEndpointExample: exampleEndpoints.includes(endpoint) }
+    },
   })
 }
 

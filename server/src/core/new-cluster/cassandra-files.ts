@@ -35,6 +35,7 @@ export function formatCassandraYaml({ cluster, series, sites }: ClusterDesign, s
     ['The address for other nodes.', `listen_address: ${node.address}`],
     ['The address for clients.', `rpc_address: ${node.address}`],
     !isSince(series, '4.0') && ['This version accepts no clients by default.', 'start_native_transport: true'],
+    !isSince(series, '4.0') && ['By default, this version also opens the obsolete Thrift port.', 'start_rpc: false'],
     ['Reads the datacenter and rack from cassandra-rackdc.properties.', 'endpoint_snitch: GossipingPropertyFileSnitch'],
     [
       'The same list on every node, with seeds from different racks of each datacenter.',
@@ -46,6 +47,11 @@ export function formatCassandraYaml({ cluster, series, sites }: ClusterDesign, s
     sites.length > 1 && [
       'Waits about 28 s instead of 18 s before it marks a node down, because WAN links pause.',
       'phi_convict_threshold: 12',
+    ],
+    [
+      'Compresses the traffic between datacenters and sends it in fewer packets, as the shipped file does.',
+      'internode_compression: dc',
+      'inter_dc_tcp_nodelay: false',
     ],
     ['Clients must log in.', 'authenticator: PasswordAuthenticator'],
     ['A role can do only what it was granted.', 'authorizer: CassandraAuthorizer'],
@@ -61,6 +67,7 @@ export function formatCassandraYaml({ cluster, series, sites }: ClusterDesign, s
       ...['commitlog', 'hints', 'saved_caches'].map(name => `${name}_directory: ${dataFolder}/${name}`),
     ],
     ['A node with a failed disk stops serving, so that the other replicas take over.', 'disk_failure_policy: stop'],
+    !isSince(series, '4.0') && ['Logs a warning for a long pause of the JVM.', 'gc_warn_threshold_in_ms: 1000'],
     isSeriesBetween(series, '5.0', '6.0') && [
       'A new cluster never rolls back to 4.x, so it can use the current storage format.',
       'storage_compatibility_mode: NONE',
@@ -92,11 +99,22 @@ export function formatSchema(design: ClusterDesign): string {
     replication.kind === 'simple'
       ? replication.rf.total
       : new Map(design.sites.map(site => [site.name, getKeyspaceRf(design, site)]))
-  const systemMap = formatReplicationMap(computeSystemFactors(design))
   return [
     '-- Each datacenter has its own replicas, so that LOCAL_QUORUM needs no other datacenter.',
     `CREATE KEYSPACE IF NOT EXISTS ${formatCqlIdentifier(design.keyspace)} WITH replication = ${formatReplicationMap(factors)};`,
     '',
+  ].join('\n')
+}
+
+export const systemSchemaPath = 'system-keyspaces.cql'
+
+/**
+ * These statements have their own file, because a repair must follow them before any keyspace is created. The creator
+ * of a keyspace gets permissions on it, which fails in a datacenter without a replica of that role (measured on 5.0.9).
+ */
+export function formatSystemSchema(design: ClusterDesign): string {
+  const systemMap = formatReplicationMap(computeSystemFactors(design))
+  return [
     '-- By default, the system keyspaces ignore datacenters and racks.',
     ...replicatedSystemKeyspaces
       .filter(name => name !== authKeyspaceName)
@@ -107,6 +125,16 @@ export function formatSchema(design: ClusterDesign): string {
     '',
   ].join('\n')
 }
+
+/** What the design costs in more than one datacenter. No edit avoids it, so it is stated once instead of reported. */
+const acceptedStaleReads: readonly string[] = [
+  '    # A read sees the latest write from its own datacenter, but may miss one from another.',
+  '    strong: local',
+  '',
+  'rules:',
+  '  # For the same reason, reads may miss the latest writes after a failover. README.md says when to switch back.',
+  '  consistency/stale-after-failover: "off"',
+]
 
 /** The assertions in `unmet` are written as comments, so that the files pass their own check. */
 export function formatForetellYaml(design: ClusterDesign, unmet: readonly string[]): string {
@@ -132,6 +160,7 @@ export function formatForetellYaml(design: ClusterDesign, unmet: readonly string
     '    write: LOCAL_QUORUM',
     `    clients: [${clients.join(', ')}]`,
     ...(clients.length > 1 ? [`    failover: [${clients.join(', ')}]`] : []),
+    ...(clients.length > 1 && design.replication.kind !== 'simple' ? acceptedStaleReads : []),
     '',
     '# `foretell check` fails if an edit breaks one of these.',
     'assertions:',

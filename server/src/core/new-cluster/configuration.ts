@@ -1,7 +1,14 @@
 /** The files that configure a new cluster. A sketch is analyzed from them, and `foretell new` writes them. */
 
 import type { SourceFile } from '../source/source-file.ts'
-import { formatCassandraYaml, formatForetellYaml, formatRackdc, formatSchema } from './cassandra-files.ts'
+import {
+  formatCassandraYaml,
+  formatForetellYaml,
+  formatRackdc,
+  formatSchema,
+  formatSystemSchema,
+  systemSchemaPath,
+} from './cassandra-files.ts'
 import type { ClusterDesign, TunnelHost } from './design.ts'
 import { formatWireGuardFile } from './wireguard-files.ts'
 
@@ -16,6 +23,7 @@ export function generateConfiguration(
   return [
     { path: 'foretell.yaml', text: formatForetellYaml(design, unmetAssertions) },
     { path: 'schema.cql', text: formatSchema(design) },
+    { path: systemSchemaPath, text: formatSystemSchema(design) },
     ...design.sites.flatMap(site =>
       site.nodes.flatMap(node => [
         { path: getHostFilePath(node, 'cassandra.yaml'), text: formatCassandraYaml(design, site, node) },

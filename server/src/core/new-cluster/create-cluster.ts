@@ -14,6 +14,7 @@ import { createWorkspace } from '../workspace/workspace.ts'
 import { generateConfiguration, getHostFilePath } from './configuration.ts'
 import { type DesignRequest, resolveDesign } from './design.ts'
 import { formatReadme } from './readme.ts'
+import { listDropIns } from './systemd-files.ts'
 
 export interface NewFile extends Pick<SourceFile, 'path' | 'text'> {
   /** Only the owner may read the file. */
@@ -57,6 +58,7 @@ export function createCluster(
     { path: '.gitignore', text: '# Private keys must never be committed.\n*.key\n' },
     { path: 'README.md', text: formatReadme(design, cluster, weaknesses) },
     ...configuration,
+    ...listDropIns(design),
     ...keys.map(({ host, privateKey }) => ({
       path: getHostFilePath(host, 'wg0.key'),
       text: `${privateKey}\n`,

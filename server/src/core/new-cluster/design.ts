@@ -8,11 +8,12 @@ import { sumBy } from '../collections/lists.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import { formatUnknownName } from '../help/unknown-name.ts'
 import type { IpPrefix } from '../ip/ip-network.ts'
+import { formatIpPrefix } from '../ip/ip-network.ts'
 import type { NewNode } from '../plans/new-node-files.ts'
 import type { NewHost } from '../plans/procedure.ts'
 import { toRingReplication } from '../plans/replication-edits.ts'
 import { recommendedRf } from '../rules/shared/replica-advice.ts'
-import { parseReplicationOption } from '../simulation/scenario/replication-option.ts'
+import { formatReplication, parseReplicationOption } from '../simulation/scenario/replication-option.ts'
 import { describeLimit, inputLimits } from '../source/limits.ts'
 import { type AddressRequest, assignAddresses, getHostAddress, getNodeAddress } from './addresses.ts'
 
@@ -171,3 +172,15 @@ function resolveReplication(text: string | undefined, sizes: ReadonlyMap<string,
   const unknown = named.find(name => !sizes.has(name))
   return unknown === undefined ? ok(replication) : err(formatUnknownName('datacenter', unknown, sizes.keys()))
 }
+
+/** The lists have the syntax of a `DesignRequest`, with the defaults filled in. */
+export interface DesignOutline extends Required<AddressRequest> {
+  /** The nodes and the replication, for the user. */
+  readonly summary: string
+}
+
+export const outlineDesign = ({ sites, replication, tunnelHosts }: ClusterDesign): DesignOutline => ({
+  summary: `${sites.map(({ name, nodes }) => `${name}:${nodes.length}`).join()} with ${formatReplication(replication)}`,
+  subnets: sites.map(({ name, subnet }) => `${name}=${formatIpPrefix(subnet)}`),
+  endpoints: tunnelHosts.map(({ name, endpoint }) => `${name}=${endpoint}`),
+})

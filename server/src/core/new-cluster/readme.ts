@@ -10,10 +10,17 @@ import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import type { NewNode } from '../plans/new-node-files.ts'
 import { defaultListenPort } from '../plans/new-tunnels.ts'
 import { nodetoolCommands } from '../plans/operator-commands.ts'
+import type { Procedure } from '../plans/procedure.ts'
+import { addNodeProcedure } from '../plans/procedures/add-node.ts'
+import { addSiteProcedure } from '../plans/procedures/add-site.ts'
+import { clientEncryptionProcedure } from '../plans/procedures/client-encryption.ts'
+import { internodeEncryptionProcedure } from '../plans/procedures/internode-encryption.ts'
+import { formatEnableCommand } from '../plans/sync-tunnels.ts'
 import { renderMarkdownTable } from '../reports/document.ts'
 import { listCmsReplicationFactors } from '../rules/shared/upgrade-requirements.ts'
-import { dataFolder } from './cassandra-files.ts'
+import { dataFolder, systemSchemaPath } from './cassandra-files.ts'
 import { type ClusterDesign, getGatewayName } from './design.ts'
+import { reloadCommand } from './systemd-files.ts'
 
 /** Seeds come first, and then one node of each rack before a rack gets its second, as token allocation requires. */
 function listStartOrder({ sites }: ClusterDesign): readonly NewNode[] {
@@ -27,17 +34,32 @@ export function formatReadme(design: ClusterDesign, cluster: Cluster, weaknesses
     items.flatMap(item => (item ? `* ${item}` : [])).join('\n')
   return `${[
     `# Cluster ${design.cluster}`,
-    `These files configure Apache Cassandra ${design.version}. Each folder in \`hosts\` belongs to one host. Run \`foretell check\` after every edit.`,
+    `These files configure Apache Cassandra ${design.version}. Each folder in \`hosts\` belongs to one host.`,
+    joinSentences(
+      'Foretell checks every edit: see the Problems panel in VS Code, or run `foretell check`.',
+      'To open a plan that this page names, run *Foretell: Plan a Change…* in the Command Palette and select it, or use its command.',
+    ),
     formatHostTable(design),
     ...(weaknesses.length > 0 ? ['## What this design does not survive', formatBullets(weaknesses)] : []),
     '## What to replace',
     formatBullets(listReplacements(design)),
     '## First start',
     numberedList(...listFirstSteps(design, cluster).filter(step => step !== false)),
+    ...(design.network === 'none' ? [] : reloadSection),
     '## Next steps',
     formatBullets(listNextSteps(design)),
   ].join('\n\n')}\n`
 }
+
+const reloadSection: readonly string[] = [
+  '## Reloading a tunnel',
+  joinSentences(
+    'After you change the peers in `wg0.conf`, run `systemctl reload wg-quick@wg0`, but only on a host that has the drop-in.',
+    'Without it, a reload removes the private key and stops every tunnel of the host. The drop-in runs this command, which also restores a lost key:',
+  ),
+  `\`\`\`sh\n${reloadCommand}\n\`\`\``,
+  'A reload adds no routes, and changes neither `Address` nor `MTU`. The plans have the commands for those.',
+]
 
 function formatHostTable({ sites, tunnelHosts }: ClusterDesign): string {
   const findTunnel = (host: string) => tunnelHosts.find(({ name }) => name === host)
@@ -59,11 +81,24 @@ function listReplacements({ network, tunnelHosts }: ClusterDesign): readonly (st
         msg`The [endpoint|endpoints] of ${examples} [is an example|are examples].`,
         'In each `Endpoint` line, put the address at which the other hosts reach that host.',
       ),
-    network === 'mesh'
-      ? 'The addresses of the nodes exist only inside the tunnels. Change them if one of your networks already uses them.'
-      : 'Each node must have the address in the table. Otherwise, change `listen_address`, `rpc_address` and the seed lists.',
+    joinSentences(
+      network === 'mesh'
+        ? 'The addresses of the nodes exist only inside the tunnels. None of your networks may use them.'
+        : 'Each node must have the address in the table.',
+      'To use others, it is easiest to create the cluster again with your subnets.',
+      'Or change `listen_address`, `rpc_address` and `seeds` in every `cassandra.yaml`,',
+      network === 'mesh' && '`Address` and `AllowedIPs` in every `wg0.conf`,',
+      network === 'gateways' && "`AllowedIPs` in each gateway's `wg0.conf`,",
+      `and the ${network === 'gateways' ? 'routes and ' : ''}commands on this page.`,
+    ),
+    network === 'gateways' &&
+      joinSentences(
+        'The addresses of the gateways exist only inside the tunnels.',
+        'If one of your networks uses them, change `Address` and `AllowedIPs` in every `wg0.conf`.',
+      ),
     'The racks must fail independently. Put the hosts of each rack in their own availability zone, or on their own power and switch.',
-    network !== 'none' && 'If the network between the hosts has an MTU below 1500, lower each `MTU` by the difference.',
+    network !== 'none' &&
+      'If the network between the hosts has an MTU below 1500, lower each `MTU` by the difference, and set `underlayMtu` in foretell.yaml.',
     `The data goes to ${code(dataFolder)}.`,
   ]
 }
@@ -73,6 +108,7 @@ function listFirstSteps(design: ClusterDesign, cluster: Cluster): readonly (stri
   const order = listStartOrder(design)
   const keyspace = formatCqlIdentifier(design.keyspace)
   const cmsFactors = listCmsReplicationFactors(cluster)
+  const formatCqlsh = (user: string, path: string) => code(`cqlsh ${order[0]!.address} -u ${user} -f ${path}`)
   const describeRoutes = ({ name }: (typeof sites)[number]) => {
     const others = sites.filter(site => site.name !== name).map(({ subnet }) => formatIpPrefix(subnet))
     return `In ${name}, route ${formatList(others, others.length)} through ${getGatewayName(name)}.`
@@ -82,7 +118,8 @@ function listFirstSteps(design: ClusterDesign, cluster: Cluster): readonly (stri
     network !== 'none' &&
       joinSentences(
         `On each ${network === 'mesh' ? 'node' : 'gateway'}, copy its \`wg0.conf\` and \`wg0.key\` to \`/etc/wireguard\`, with mode 0600.`,
-        `Open UDP port ${defaultListenPort}, and run \`systemctl enable --now wg-quick@wg0\`.`,
+        'Copy the contents of the folder `systemd` to `/etc/systemd/system`, and run `systemctl daemon-reload`.',
+        `Open UDP port ${defaultListenPort}, and run ${code(formatEnableCommand('wg0'))}.`,
         'Git ignores the keys, so back them up separately.',
       ),
     network === 'gateways' &&
@@ -96,21 +133,25 @@ function listFirstSteps(design: ClusterDesign, cluster: Cluster): readonly (stri
       'On each node, copy its `cassandra.yaml` and `cassandra-rackdc.properties` to the configuration folder of Cassandra.',
       'Delete `cassandra-topology.properties` there, if it exists.',
       'The node must have no data yet. Some packages start Cassandra when they are installed, which creates data under another cluster name.',
+      network === 'mesh' &&
+        'A drop-in starts Cassandra after its tunnel. If your service is not named `cassandra`, rename the folder `cassandra.service.d` to match.',
     ),
     joinSentences(
       `Start the nodes one at a time, in this order: ${order.map(({ name }) => name).join(', ')}.`,
       `Before you start the next, wait until ${code(nodetoolCommands.status)} shows the node as \`UN\`.`,
+      'Enable the service, so that it also starts after a reboot.',
     ),
     isSince(series, '6.0') &&
       `Run ${code(`nodetool cms reconfigure ${cmsFactors.join(' ')}`)}. Until then, one node holds the cluster metadata.`,
     joinSentences(
-      `Run ${code(`cqlsh ${order[0]!.address} -u cassandra -f schema.cql`)}. The default password is \`cassandra\`.`,
+      `Copy both \`.cql\` files to ${order[0]!.name}, and run ${formatCqlsh('cassandra', systemSchemaPath)} there. The default password is \`cassandra\`.`,
       `Then run ${code(nodetoolCommands.repair(authKeyspaceName))} on each node, one at a time. Logins can fail until you do.`,
     ),
     joinSentences(
       "Create your own superuser with `CREATE ROLE admin WITH SUPERUSER = true AND LOGIN = true AND PASSWORD = '…'`.",
       'Log in as `admin`, and disable the default one with `ALTER ROLE cassandra WITH LOGIN = false AND SUPERUSER = false`.',
     ),
+    `Create the keyspace with ${formatCqlsh('admin', 'schema.cql')}.`,
     joinSentences(
       "Create a role for the application with `CREATE ROLE app WITH LOGIN = true AND PASSWORD = '…'`,",
       `${code(`GRANT SELECT ON KEYSPACE ${keyspace} TO app`)} and ${code(`GRANT MODIFY ON KEYSPACE ${keyspace} TO app`)}.`,
@@ -118,14 +159,23 @@ function listFirstSteps(design: ClusterDesign, cluster: Cluster): readonly (stri
   ]
 }
 
+/** The editor lists a plan by its summary, and the command line by its name. */
+const describePlan = ({ name, summary }: Procedure, options: string): string =>
+  `*${summary}* (${code(`foretell plan ${name} ${options}`)})`
+
 function listNextSteps({ network, sites }: ClusterDesign): readonly (string | false)[] {
   return [
     joinSentences(
       'Configure each client with LOCAL_QUORUM and its local datacenter.',
       sites.length > 1 &&
-        'Drivers do not fail over to another datacenter by default, so plan that switch. After it, reads may miss the latest writes.',
-      network === 'mesh' && 'A client must be a peer of the mesh: `foretell plan add-site` adds its host.',
+        joinSentences(
+          'Drivers do not fail over to another datacenter by default, so plan that switch. After it, reads may miss the latest writes.',
+          'Switch back only when the hints are delivered, and repair first if the outage lasted more than 3 hours.',
+        ),
     ),
+    network === 'mesh' &&
+      `A client must be a peer of the mesh. For its host, follow ${describePlan(addSiteProcedure, '--dc DATACENTER --new NAME=ADDRESS,,ENDPOINT')}.`,
+    `To grow the cluster, follow ${describePlan(addNodeProcedure, `--dc DATACENTER --new NAME=ADDRESS,RACK${network === 'mesh' ? ',ENDPOINT' : ''}`)}.`,
     'Schedule `nodetool repair -full -pr` on every node once a week, at different times. Without repairs, deleted rows can come back after 10 days.',
     joinSentences(
       {
@@ -133,7 +183,7 @@ function listNextSteps({ network, sites }: ClusterDesign): readonly (string | fa
         gateways: 'WireGuard encrypts only the traffic between the gateways.',
         none: 'No traffic is encrypted.',
       }[network],
-      'To enable TLS, follow `foretell plan internode-encryption --to all` and `foretell plan client-encryption --to on`.',
+      `To enable TLS, follow ${describePlan(internodeEncryptionProcedure, '--to all')} and ${describePlan(clientEncryptionProcedure, '--to on')}.`,
     ),
   ]
 }
