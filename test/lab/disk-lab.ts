@@ -1,10 +1,9 @@
 /** Decommissions one of three real nodes, and compares the load that Foretell predicted with the real one. */
 
 import { randomBytes } from 'node:crypto'
-import { forecastDiskUse } from '../../server/src/core/changes/disk-forecast.ts'
+import { forecastDiskUse, matchNodesByName } from '../../server/src/core/changes/disk-forecast.ts'
 import { formatBytes } from '../../server/src/core/format/text-format.ts'
 import { parseConfigSize } from '../../server/src/core/model/project-config/foretell-yaml-values.ts'
-import { matchNodesByName } from '../../server/src/core/plans/step-disk-space.ts'
 import { executeCql } from './native-protocol.ts'
 import {
   getNode,

@@ -3,28 +3,26 @@
  * generated README, stops a gateway, and compares the results with `simulate`. Only folders, memory settings and the
  * path of the private key are changed. run.mjs runs it in a network namespace without a route out.
  */
-import { readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { formatIpPrefix } from '../../server/src/core/ip/ip-network.ts'
 import { getHostAddress } from '../../server/src/core/new-cluster/addresses.ts'
-import { dataFolder } from '../../server/src/core/new-cluster/cassandra-files.ts'
 import { createCluster } from '../../server/src/core/new-cluster/create-cluster.ts'
 import { type ClusterDesign, getGatewayName, resolveDesign } from '../../server/src/core/new-cluster/design.ts'
 import { createClusterWriter } from '../../server/src/entry/cluster-writer.ts'
 import { today } from '../../server/src/entry/today.ts'
+import { waitUntil, withNodes } from './cassandra-node.ts'
 import {
-  hasExited,
-  type LaunchOptions,
-  launchNode,
-  runNodetool,
-  skipGossipWaitOption,
-  skipVerificationOption,
-  waitUntil,
-  withNodes,
-  writeFiles,
-} from './cassandra-node.ts'
+  applicationLogin,
+  type GeneratedCluster,
+  listStartOrder,
+  logIn,
+  prepareCluster,
+  readGenerated,
+  startGeneratedNode,
+} from './generated-cluster.ts'
 import { getNamespaceName, run } from './namespaces.ts'
-import { type Connection, countRows, executeCql, type Login, openConnection } from './native-protocol.ts'
+import { type Connection, countRows, executeCql } from './native-protocol.ts'
 import { measureWithRetries, simulate } from './predictions.ts'
 
 const version = process.argv[2] ?? '5.0.9'
@@ -33,9 +31,6 @@ const generated = join(home, 'generated')
 /** The smallest design in which a node bootstraps, and in which QUORUM works on only one side of the gateways. */
 const request = { datacenters: 'east:3,west:1', network: 'gateways', cassandra: version } as const
 const levels = ['ONE', 'TWO', 'LOCAL_ONE', 'LOCAL_QUORUM', 'QUORUM', 'EACH_QUORUM', 'ALL'] as const
-const memorySettings =
-  'commitlog_segment_size: 8MiB\ncommitlog_total_space: 64MiB\nmemtable_heap_space: 48MiB\nfile_cache_size: 32MiB\n'
-const password = 'only-in-the-lab'
 
 const resolved = resolveDesign(request)
 if (!resolved.ok) throw new Error(resolved.error)
@@ -46,14 +41,9 @@ const hostNames = [...nodes, ...design.tunnelHosts].map(({ name }) => name)
 const getHostNumber = (host: string): number => 1 + hostNames.indexOf(host)
 const inside = (host: string): string[] => ['ip', 'netns', 'exec', getNamespaceName(getHostNumber(host))]
 const runIp = (prefix: readonly string[], command: string): void => run([...prefix, 'ip', ...command.split(' ')])
-const readGenerated = (path: string): string => readFileSync(join(generated, path), 'utf8')
+const cluster: GeneratedCluster = { version, home, inside }
 /** All wireguard-go processes on a machine share one socket folder, so each interface needs a unique name. */
 const getTunnelFile = (host: string): string => join(home, `lab${getHostNumber(host)}.conf`)
-const getLaunchOptions = (host: string): LaunchOptions => ({
-  jmxPort: 7199,
-  inside: inside(host),
-  javaOptions: [skipGossipWaitOption, skipVerificationOption],
-})
 
 /** Each site is a bridge, on which this process is a client. A third bridge joins the gateways. */
 function connectHosts(): void {
@@ -79,60 +69,10 @@ function connectHosts(): void {
     plug(name, 'wan', endpoint)
     const keyFile = join(generated, 'hosts', name, 'wg0.key')
     if ((statSync(keyFile).mode & 0o777) !== 0o600) throw new Error(`${keyFile} is not private`)
-    const text = readGenerated(`hosts/${name}/wg0.conf`).replace('/etc/wireguard/%i.key', keyFile)
+    const text = readGenerated(cluster, `hosts/${name}/wg0.conf`).replace('/etc/wireguard/%i.key', keyFile)
     writeFileSync(getTunnelFile(name), text, { mode: 0o600 })
     run([...inside(name), 'wg-quick', 'up', getTunnelFile(name)])
   }
-}
-
-async function startNodes(): Promise<void> {
-  const order = /in this order: ([^.]+)/.exec(readGenerated('README.md'))![1]!.split(', ')
-  for (const [index, name] of order.entries()) {
-    const folder = join(home, name)
-    const yaml = readGenerated(`hosts/${name}/cassandra.yaml`).replaceAll(dataFolder, join(folder, 'data'))
-    writeFiles(folder, {
-      'cassandra.yaml': `${yaml}${memorySettings}`,
-      'cassandra-rackdc.properties': readGenerated(`hosts/${name}/cassandra-rackdc.properties`),
-    })
-    const child = launchNode(version, folder, getLaunchOptions(name))
-    const { address } = nodes.find(node => node.name === name)!
-    await waitUntil(`${name} accepts clients`, async () => {
-      if (!hasExited(child)) (await openConnection(address, 9042, 60_000)).close()
-      return true
-    })
-    if (hasExited(child)) throw new Error(`${name} ended by itself: see its output.txt`)
-    // A node accepts clients before the others learn that it has joined, and until then they refuse to change an RF.
-    await waitUntil(`${order[0]} shows ${name} as UN`, async () => {
-      const status = await runNodetool(version, getLaunchOptions(order[0]!), ['status'])
-      return status.match(/^UN /gm)?.length === index + 1
-    })
-    console.log(`${name} has joined`)
-  }
-}
-
-const logIn = (address: string, login: Login): Promise<Connection> =>
-  waitUntil(`${login.name} logs in on ${address}`, () => openConnection(address, 9042, 60_000, login))
-
-/** Runs schema.cql, the repairs and the statements of the README. */
-async function prepareCluster(): Promise<void> {
-  const { address } = nodes[0]!
-  const defaultLogin = { name: 'cassandra', password: 'cassandra' }
-  const first = await logIn(address, defaultLogin)
-  for (const line of readGenerated('schema.cql').split('\n')) if (/^[A-Z]/.test(line)) await executeCql(first, line)
-  first.close()
-  for (const { name } of nodes)
-    await waitUntil(`${name} is repaired`, () =>
-      runNodetool(version, getLaunchOptions(name), ['repair', '-full', 'system_auth']),
-    )
-  const [createAdmin, ...others] = [...readGenerated('README.md').matchAll(/`((?:CREATE|ALTER|GRANT) [^`]+)`/g)].map(
-    match => match[1]!.replace('…', password),
-  )
-  const second = await logIn(address, defaultLogin)
-  await executeCql(second, createAdmin!)
-  second.close()
-  const admin = await logIn(address, { name: 'admin', password })
-  for (const statement of [...others, 'CREATE TABLE app.rows (key int PRIMARY KEY)']) await executeCql(admin, statement)
-  admin.close()
 }
 
 /** Every node is a replica of every row, so one row decides each outcome. Returns the number of mismatches. */
@@ -173,11 +113,11 @@ async function runExperiment(): Promise<number> {
   const created = createCluster(request, generated, createClusterWriter(home), today())
   if (!created.ok) throw new Error(created.error)
   connectHosts()
-  await startNodes()
-  await prepareCluster()
+  for (const name of listStartOrder(cluster)) await startGeneratedNode(cluster, name)
+  // The other lab prepares its cluster through east.
+  await prepareCluster(cluster, nodes.at(-1)!.name)
   const clients = new Map<string, Connection>()
-  for (const site of design.sites)
-    clients.set(site.name, await logIn(site.nodes[0]!.address, { name: 'app', password }))
+  for (const site of design.sites) clients.set(site.name, await logIn(site.nodes[0]!.address, applicationLogin))
   const [east, west] = [clients.get('east')!, clients.get('west')!]
   await waitUntil('east takes a row', () => executeCql(east, 'INSERT INTO app.rows (key) VALUES (1)', 'LOCAL_QUORUM'))
   await waitUntil(

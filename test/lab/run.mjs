@@ -7,6 +7,7 @@
  * `--authentication` and `--views` run those parts of dependency-lab.ts instead.
  * `--joining`: a joining node that is killed instead (joining-lab.ts).
  * `--new`: the files of `foretell new` behind real gateways instead (new-cluster-lab.ts).
+ * `--new-mesh`: a mesh of `foretell new` that is reloaded and gets a node instead (new-mesh-lab.ts).
  * `--small` leaves out the slow link and the slowest partition.
  * `--changes`: edits and plans instead (changes-lab.ts). Signals reach it, so that it can end its nodes.
  */
@@ -56,7 +57,8 @@ async function runTunnels(lab = 'tunnel-lab') {
     return await run(lab, ['ip', 'netns', 'exec', namespaces[0]], [releases[0] ?? '5.0.9', ...process.argv.slice(2)])
   } finally {
     // Deleting its interface ends a wireguard-go.
-    for (const [i, name] of namespaces.entries()) succeeds('ip', '-n', name, 'link', 'del', `lab${i}`)
+    for (const [i, name] of namespaces.entries())
+      for (const device of [`lab${i}`, 'wg0']) succeeds('ip', '-n', name, 'link', 'del', device)
     for (const name of namespaces) succeeds('ip', 'netns', 'del', name)
   }
 }
@@ -69,6 +71,7 @@ if (['--authentication', '--views'].some(part => process.argv.includes(part)))
   process.exit(await run('dependency-lab', [], process.argv.slice(2)))
 if (process.argv.includes('--joining')) process.exit(await run('joining-lab', [], releases))
 if (process.argv.includes('--new')) process.exit(await runTunnels('new-cluster-lab'))
+if (process.argv.includes('--new-mesh')) process.exit(await runTunnels('new-mesh-lab'))
 if (onlyLatency) process.exit(await run('latency-lab', [], releases))
 const killed = onlyTunnels ? 0 : await run('lab', [], releases)
 process.exit(
