@@ -212,11 +212,14 @@ describe('new and empty nodes', () => {
       ).toEqual([])
   })
 
-  test('after new nodes, foretell.yaml has the load that the next plan starts from', () => {
-    const state = createClusterState(parseFixture(`#- cluster: 1x3\n${shop}${sizes(400)}`).files)
-    const { steps } = requirePlan('add-node', { hosts: hosts(index => `r${index}`) }, state)
-    expect(steps.at(-1)!.after.cluster.datacenters[0]!.config?.loadBytes).toBe(200 * 2 ** 30)
-  })
+  test.each([sizes(400), config('clusters: { prod: { datacenters: { dc1: { load: 400GiB } } } }')])(
+    'after new nodes, foretell.yaml has the load that the next plan starts from (%#)',
+    facts => {
+      const state = createClusterState(parseFixture(`#- cluster: 1x3\n${shop}${facts}`).files)
+      const { steps } = requirePlan('add-node', { hosts: hosts(index => `r${index}`) }, state)
+      expect(steps.at(-1)!.after.cluster.datacenters[0]!.config?.loadBytes).toBe(200 * 2 ** 30)
+    },
+  )
 
   test('a new datacenter has no clients until it has data', () => {
     const fixture = `#- cluster: 1x3\n${shop}${config('assertions: [shop survives any 1 node]')}`

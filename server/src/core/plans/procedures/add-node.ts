@@ -9,6 +9,7 @@ import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatUnknownName } from '../../help/unknown-name.ts'
 import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
+import { findClusterKey } from '../../model/project-config/cluster-config.ts'
 import { knownValue } from '../../source/fact.ts'
 import { stableRingPrecondition } from '../cluster-checks.ts'
 import {
@@ -248,7 +249,10 @@ function draftNewLoad(state: PlanClusterState, { name, nodes, config, cluster }:
   if (config?.loadBytes && length > nodes.length && !gainsReplicas) {
     const mebibytes = Math.ceil((config.loadBytes * nodes.length) / length / 2 ** 20)
     const load = mebibytes > 10_240 ? `${Math.ceil(mebibytes / 1024)}GiB` : `${mebibytes}MiB`
-    writeProjectConfig(drafts, state, ['datacenters', name, 'load'], load)
+    // At the top level, the value also holds for the other clusters.
+    const isTopLevel = cluster.isOnlyCluster && !cluster.config.own?.datacenters.has(name)
+    const scope = isTopLevel ? [] : ['clusters', findClusterKey(cluster.config, cluster.name) ?? cluster.name]
+    writeProjectConfig(drafts, state, [...scope, 'datacenters', name, 'load'], load)
   }
   return drafts.contents
 }
