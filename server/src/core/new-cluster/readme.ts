@@ -37,7 +37,7 @@ export function formatReadme(design: ClusterDesign, cluster: Cluster, weaknesses
     `These files configure Apache Cassandra ${design.version}. Each folder in \`hosts\` belongs to one host.`,
     joinSentences(
       'Foretell checks every edit: see the Problems panel in VS Code, or run `foretell check`.',
-      'To open a plan that this page names, run *Foretell: Plan a Change…* in the Command Palette and select it, or use its command.',
+      'To open a plan that this page names, run *Foretell: Plan a Change* in the Command Palette and select it, or use its command.',
     ),
     formatHostTable(design),
     ...(weaknesses.length > 0 ? ['## What this design does not survive', formatBullets(weaknesses)] : []),
