@@ -54,7 +54,11 @@ function registerCursorHandlers(
   )
   connection.onCompletion(params => {
     const list = withDocument('completion', params, { isIncomplete: false, items: [] }, context =>
-      toCompletionList(getCompletions(context.snapshot, context.path, context.offset), context, getCapabilities()),
+      toCompletionList(
+        getCompletions(context.snapshot, context.path, context.offset, params.context?.triggerCharacter),
+        context,
+        getCapabilities(),
+      ),
     )
     const resolvable = getCapabilities()?.textDocument?.completion?.completionItem?.resolveSupport?.properties ?? []
     const deferred = (['documentation', 'detail'] as const).filter(name => resolvable.includes(name))

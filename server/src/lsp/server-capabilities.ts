@@ -1,10 +1,12 @@
 /** The capabilities that the server announces to a client. */
+
 import {
   type ClientCapabilities,
   CodeActionKind,
   type ServerCapabilities,
   TextDocumentSyncKind,
 } from 'vscode-languageserver'
+import { cqlTriggerCharacters } from '../core/editor/completion.ts'
 import { formatTriggerCharacter } from '../core/editor/formatting.ts'
 import { semanticTokenKinds } from '../core/editor/semantic-tokens.ts'
 import { applyEditCommand, supportsCodeActionLiterals } from './client-fallbacks.ts'
@@ -33,7 +35,10 @@ export function buildServerCapabilities({
     positionEncoding: encoding,
     textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Incremental, save: false },
     hoverProvider: true,
-    completionProvider: { triggerCharacters: [':', ' ', '=', "'", ',', '/'], resolveProvider: true },
+    completionProvider: {
+      triggerCharacters: [':', ' ', '=', "'", ',', '/', ...cqlTriggerCharacters],
+      resolveProvider: true,
+    },
     codeLensProvider: { resolveProvider: true },
     codeActionProvider: supportsCodeActionLiterals(capabilities)
       ? {

@@ -134,6 +134,7 @@ const completionKinds: { readonly [K in editor.CompletionKind]: CompletionItemKi
   unit: CompletionItemKind.Unit,
   keyword: CompletionItemKind.Keyword,
   name: CompletionItemKind.Reference,
+  function: CompletionItemKind.Function,
   snippet: CompletionItemKind.Snippet,
 }
 

@@ -24,7 +24,7 @@ function open(queries: string, prefix = '', schemaText = schema) {
 test.each([
   ['SELECT * FROM shop.prices WHERE $0', 'sku, region, day, price, "Note"'],
   ['SELECT * FROM shop.prices WHERE sku = ? AND $0\nSELECT * FROM shop.totals;', 'region, day, price, "Note"'],
-  ['SELECT * FROM shop.prices;\nSELECT s$0 FROM shop.totals;', 'sku, sold'],
+  ['SELECT * FROM shop.prices;\nSELECT ttl(s$0) FROM shop.totals;', 'sold'],
   ['SELECT * FROM shop.prices ORDER BY $0;', 'day'],
   ['INSERT INTO shop.prices (sku, day, $0)', 'region, "Note", price'],
   ['UPDATE shop.prices SET $0', '"Note", price'],

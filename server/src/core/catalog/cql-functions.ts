@@ -3,7 +3,10 @@ import { isSince } from './cassandra-version.ts'
 import type { VersionSeries } from './versions/version-series.ts'
 
 export interface CqlFunction {
+  /** The usual spelling, if it is not in lowercase. */
+  readonly spelling?: string
   readonly returns?: string
+  readonly takesNothing?: true
   /** Its argument is a date, a timestamp or a timeuuid. */
   readonly convertsTime?: true
   readonly since?: VersionSeries
@@ -21,10 +24,10 @@ const camelCaseFunctions: Readonly<Record<string, CqlFunction>> = {
   toUnixTimestamp: { returns: 'bigint', convertsTime: true },
   toJson: {},
   fromJson: {},
-  currentDate: { returns: 'date', since: '4.0' },
-  currentTime: { returns: 'time', since: '4.0' },
-  currentTimestamp: { returns: 'timestamp', since: '4.0' },
-  currentTimeuuid: { returns: 'timeuuid', since: '4.0' },
+  currentDate: { returns: 'date', takesNothing: true, since: '4.0' },
+  currentTime: { returns: 'time', takesNothing: true, since: '4.0' },
+  currentTimestamp: { returns: 'timestamp', takesNothing: true, since: '4.0' },
+  currentTimeuuid: { returns: 'timeuuid', takesNothing: true, since: '4.0' },
 }
 
 const addedIn50 =
@@ -32,12 +35,12 @@ const addedIn50 =
 
 /** By lowercase name. */
 export const cqlFunctions: ReadonlyMap<string, CqlFunction> = new Map<string, CqlFunction>([
-  ['now', { returns: 'timeuuid' }],
-  ['uuid', { returns: 'uuid' }],
+  ['now', { returns: 'timeuuid', takesNothing: true }],
+  ['uuid', { returns: 'uuid', takesNothing: true }],
   ['dateof', { returns: 'timestamp', removedIn: '5.0', replacement: 'toTimestamp' }],
   ['unixtimestampof', { returns: 'bigint', removedIn: '5.0', replacement: 'toUnixTimestamp' }],
   ...Object.entries(camelCaseFunctions).flatMap(([name, entry]): [string, CqlFunction][] => [
-    [name.toLowerCase(), entry],
+    [name.toLowerCase(), { ...entry, spelling: name }],
     [
       name.replace(/[A-Z]/g, '_$&').toLowerCase(),
       { ...entry, since: '5.0', ...(entry.since ? {} : { replacement: name }) },

@@ -7,6 +7,7 @@ import type { Snapshot } from '../workspace/snapshot.ts'
 import { getCassandraYamlCompletions } from './cassandra-yaml/completion.ts'
 import { getClientCompletions } from './clients/completion.ts'
 import { getCqlCompletions } from './cql/completion.ts'
+import { findCqlFile } from './cql/cursor-context.ts'
 import { completeHalfTypedLine } from './deployments/half-typed-line.ts'
 import { getContainerVariableCompletions } from './deployments/variable-completion.ts'
 import type { CompletionItem } from './editor-types.ts'
@@ -18,7 +19,17 @@ import { getSuppressionCompletions } from './suppression-comments.ts'
 import { getWireGuardCompletions } from './wireguard/completion.ts'
 import { getNetdevCompletions } from './wireguard/netdev-keys.ts'
 
-export function getCompletions(snapshot: Snapshot, path: string, offset: number): readonly CompletionItem[] {
+/** These open the list only in CQL. Elsewhere they would interrupt the typing of an address or a version. */
+export const cqlTriggerCharacters = ['.', '(']
+
+/** `trigger` is the typed character that asked for the list, if any. */
+export function getCompletions(
+  snapshot: Snapshot,
+  path: string,
+  offset: number,
+  trigger = '',
+): readonly CompletionItem[] {
+  if (cqlTriggerCharacters.includes(trigger) && !findCqlFile(snapshot, path)) return []
   const parsed = snapshot.parsed.get(path)
   const complete = (source: Snapshot) => collectCompletions(source, path, offset)
   const finishedItems =

@@ -24,7 +24,7 @@ export interface LayeredHover extends Hover {
   readonly keyspace?: Keyspace
 }
 
-export type CompletionKind = 'key' | 'value' | 'unit' | 'keyword' | 'name' | 'snippet'
+export type CompletionKind = 'key' | 'value' | 'unit' | 'keyword' | 'name' | 'function' | 'snippet'
 
 export interface CompletionItem {
   readonly label: string

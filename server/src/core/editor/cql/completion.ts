@@ -17,6 +17,7 @@ import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { unique } from '../../collections/lists.ts'
 import { pluralize } from '../../format/text-format.ts'
 import type { Span } from '../../source/span.ts'
+import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CompletionItem, CompletionKind } from '../editor-types.ts'
 import {
@@ -27,8 +28,9 @@ import {
   findMapLiteralContext,
   getCqlStatementPrefix,
   listCandidateDatacenters,
+  resolveKeyspaceName,
 } from './cursor-context.ts'
-import { suggestInQuery } from './query-completion.ts'
+import { followsOpenBatch, suggestInQuery } from './query-completion.ts'
 import { suggestNextCqlWords } from './statement-completion.ts'
 
 /** The consistency levels of cqlsh's CONSISTENCY command, most useful first. */
@@ -50,6 +52,7 @@ const consistencyLevels = [
 interface CqlCompletionContext {
   readonly snapshot: Snapshot
   readonly path: string
+  readonly parsed: ParsedCql
   /** The version series that the statement is parsed for. */
   readonly series: VersionSeries
   readonly prefix: CqlStatementPrefix
@@ -59,18 +62,24 @@ export function getCqlCompletions(snapshot: Snapshot, path: string, offset: numb
   const parsed = findCqlFile(snapshot, path)
   if (!parsed) return []
   const prefix = getCqlStatementPrefix(parsed, offset)
-  const context: CqlCompletionContext = { snapshot, path, series: resolveSeries(snapshot, path, offset), prefix }
+  const context: CqlCompletionContext = {
+    snapshot,
+    path,
+    parsed,
+    series: resolveSeries(snapshot, path, offset),
+    prefix,
+  }
   const inQuery = prefix.tokens.length > 0 ? suggestInQuery(snapshot, parsed, prefix.word, context.series) : undefined
   return inQuery?.map(item => ({ ...item, replace: prefix.word })) ?? completeOutsideQueries(context)
 }
 
 function completeOutsideQueries(context: CqlCompletionContext): readonly CompletionItem[] {
-  const { snapshot, path, prefix } = context
+  const { snapshot, parsed, series, prefix } = context
   const mapContext = findMapLiteralContext(prefix.tokens)
   if (mapContext) return completeInMap(context, mapContext)
   const words = prefix.tokens.filter(({ kind }) => kind === 'word').map(({ text }) => text)
   const last = prefix.tokens.at(-1)
-  if (prefix.tokens.length === 0) return prefix.inString ? [] : completeStatementStart(snapshot, path, prefix.word)
+  if (prefix.tokens.length === 0) return prefix.inString ? [] : completeStatementStart(context)
   if (words[0] === 'consistency' && prefix.tokens.length === 1)
     return createItems(consistencyLevels, 'value', prefix.word)
   const objectType = words[1] ?? ''
@@ -91,7 +100,11 @@ function completeOutsideQueries(context: CqlCompletionContext): readonly Complet
   if (afterWith) return completePropertyNames(context, objectType)
   const property = last?.text === '=' ? prefix.tokens.at(-2)?.text : undefined
   if (property !== undefined) return completePropertyValues(context, property)
-  return suggestNextCqlWords(snapshot, context.series, prefix.tokens).map(item => ({ ...item, replace: prefix.word }))
+  const { tokens, word } = prefix
+  const use = parsed.statements.findLast(({ kind, span }) => kind === 'use' && span.start < word.start)
+  const keyspace = use && resolveKeyspaceName(parsed, use)
+  const statement = { snapshot, series, file: parsed.file, tokens, offset: word.start, keyspace }
+  return suggestNextCqlWords(statement).map(item => ({ ...item, replace: word }))
 }
 
 function resolveSeries(snapshot: Snapshot, path: string, offset: number): VersionSeries {
@@ -128,9 +141,19 @@ function buildReplicationSnippet(snapshot: Snapshot, path: string): string {
   return `{'class': 'NetworkTopologyStrategy', ${buildFactorsSnippet(listCandidateDatacenters(snapshot, path))}\\}`
 }
 
-function completeStatementStart(snapshot: Snapshot, path: string, replace: Span): readonly CompletionItem[] {
+type Snippet = readonly [label: string, detail: string, insertText: string]
+
+const writeSnippets: readonly Snippet[] = [
+  ['INSERT', 'write a row', 'INSERT INTO $1 ($2) VALUES ($0);'],
+  ['UPDATE', 'change a row', 'UPDATE $1 SET $2 WHERE $0;'],
+  ['DELETE', 'delete rows', 'DELETE FROM $1 WHERE $0;'],
+]
+const batchSnippets: readonly Snippet[] = [...writeSnippets, ['APPLY BATCH', 'end the batch', 'APPLY BATCH;']]
+
+function completeStatementStart({ snapshot, path, parsed, prefix }: CqlCompletionContext): readonly CompletionItem[] {
+  const replace = prefix.word
   const map = buildReplicationSnippet(snapshot, path)
-  const snippets: readonly (readonly [string, string, string])[] = [
+  const snippets: readonly Snippet[] = [
     [
       'CREATE KEYSPACE',
       'replicated to every datacenter in the workspace',
@@ -146,22 +169,24 @@ function completeStatementStart(snapshot: Snapshot, path: string, replace: Span)
       'with a primary key',
       `CREATE TABLE \${1:keyspace}.\${2:table} (\n  \${3:id uuid},\n  PRIMARY KEY (\${4:id})\n);$0`,
     ],
+    ['CREATE INDEX', 'on one column', 'CREATE INDEX ON $1 ($2);$0'],
     ['USE', 'select a keyspace', `USE \${1:name};$0`],
     ['CONSISTENCY', 'set the consistency level in cqlsh', `CONSISTENCY \${1:LOCAL_QUORUM}$0`],
     ['SELECT', 'read rows', 'SELECT ${2:*} FROM $1 WHERE $0;'],
-    ['INSERT', 'write a row', 'INSERT INTO $1 ($2) VALUES ($0);'],
-    ['UPDATE', 'change a row', 'UPDATE $1 SET $2 WHERE $0;'],
-    ['DELETE', 'delete rows', 'DELETE FROM $1 WHERE $0;'],
+    ...writeSnippets,
+    ['BEGIN BATCH', 'apply several writes together', 'BEGIN BATCH\n  $0\nAPPLY BATCH;'],
   ]
-  return snippets.map(([label, detail, insertText], rank) => ({
-    label,
-    kind: 'snippet',
-    detail,
-    insertText,
-    snippet: true,
-    replace,
-    rank,
-  }))
+  return (followsOpenBatch(parsed, replace.start) ? batchSnippets : snippets).map(
+    ([label, detail, insertText], rank) => ({
+      label,
+      kind: 'snippet',
+      detail,
+      insertText,
+      snippet: true,
+      replace,
+      rank,
+    }),
+  )
 }
 
 function completePropertyNames(
@@ -179,13 +204,18 @@ function completePropertyNames(
       insertText:
         label === 'replication' ? `replication = ${buildReplicationSnippet(snapshot, path)}` : `${label} = $0`,
     }))
-  return listTableOptionNames(series).map(label => ({
-    label,
-    kind: 'key',
-    insertText: `${label} = `,
-    replace,
-    ...(describeOptionType(label) ? { detail: describeOptionType(label)! } : {}),
-  }))
+  const options = listTableOptionNames(series).map(
+    (label): CompletionItem => ({
+      label,
+      kind: 'key',
+      insertText: `${label} = `,
+      replace,
+      detail: describeOptionType(label),
+    }),
+  )
+  const label = 'CLUSTERING ORDER BY'
+  const order: CompletionItem = { label, kind: 'snippet', insertText: `${label} ($1)`, snippet: true, replace }
+  return prefix.tokens[0]!.text === 'create' ? [order, ...options] : options
 }
 
 function describeOptionType(option: string): string | undefined {

@@ -1,17 +1,26 @@
 /** Completion in queries. The parser reads the query with a probe at the cursor, and shows what can stand there. */
+
 import { formatCqlIdentifier } from '../../catalog/cql-keywords.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import type { Span } from '../../source/span.ts'
 import { formatCqlType } from '../../syntax/cql/column-type.ts'
+import type { CqlToken } from '../../syntax/cql/lexer.ts'
+import { listQueryRanges } from '../../syntax/cql/query-ranges.ts'
+import { tokenizeCqlQuery } from '../../syntax/cql/query-tokens.ts'
+import type { CqlRange } from '../../syntax/cql/query-tree.ts'
 import { type CqlClauseName, type CqlQuery, listSingleQueries } from '../../syntax/cql/query-tree.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { parseCqlQuery } from '../../validation/cql/grammar/parse-query.ts'
+import { cellMetadataSelectors } from '../../validation/cql/grammar/terms.ts'
 import type { QueryTable } from '../../validation/cql/query/query-table.ts'
+import { isKeyColumn } from '../../validation/cql/query/query-table.ts'
 import { isEqualityOrIn, listRestrictions } from '../../validation/cql/query/read-plan.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { findQueryRange, getQueryPosition, listQueryTables } from './query-context.ts'
+import { suggestSelectorFunctions, suggestValueFunctions } from './function-completion.ts'
+import { findQueryRange, getQueryPosition, listQueryTables, parseQueryRange } from './query-context.ts'
 import { describeColumnRole } from './query-hover.ts'
-import { type Suggestion, suggestTables } from './statement-completion.ts'
+import { suggestTables } from './statement-completion.ts'
+import { listOpenParentheses, type Suggestion, suggestKeywords } from './suggestion.ts'
 
 /** `word` is the word at the cursor. Returns undefined if it is not in a query. */
 export function suggestInQuery(
@@ -22,40 +31,96 @@ export function suggestInQuery(
 ): readonly Suggestion[] | undefined {
   const range = findQueryRange(script, word.start)
   if (!range) return undefined
-  const { text } = script.file
-  const parsed = parseCqlQuery(`${text.slice(range.start, word.start)}probe ${text.slice(word.end, range.end)}`, series)
+  const [before, after] = [script.file.text.slice(range.start, word.start), script.file.text.slice(word.end, range.end)]
+  if (before.trim().toLowerCase() === 'begin') return suggestKeywords(['BATCH', 'UNLOGGED BATCH', 'COUNTER BATCH'])
+  const parseWith = (probe: string) => parseCqlQuery(`${before}${probe} ${after}`, series)
+  const parsed = parseWith('probe')
   if (!parsed) return undefined
-  const probe = word.start - range.start
+  const probe = before.length
+  const findTable = (query: CqlQuery) => listQueryTables(snapshot, query, getQueryPosition(script, range))[0]
   for (const query of listSingleQueries(parsed.query)) {
     const { keyspace, name } = query.table ?? {}
     if (name?.start === probe) return suggestTables(snapshot, keyspace?.text, range.session.keyspace)
+    const owner = query.mentions.find(mention => mention.name.end === probe - 1 && before.endsWith('.'))
+    if (owner) return suggestFields(findTable(query), owner.name.text)
     const clause = query.mentions.find(mention => mention.name.start === probe)?.clause
-    if (!clause) continue
-    const [table] = listQueryTables(snapshot, query, getQueryPosition(script, range))
-    const isFirst = query.mentions.find(mention => mention.clause === clause)!.name.start === probe
-    return [
-      ...suggestKeywords(isFirst ? openingKeywords[clause] : []),
-      ...(table ? suggestColumns(query, clause, table) : []),
-    ]
+    if (clause) return suggestAtColumn({ query, clause, table: findTable(query), series }, before)
   }
-  return parsed.error?.start === probe ? suggestKeywords(parsed.error.keywords) : []
+  if (parsed.error?.start !== probe || before.endsWith('.')) return []
+  // A value can stand wherever the parser rejects a name, but accepts a call.
+  const called = parseWith('probe()')!
+  if (called.error && called.error.start < probe + 'probe()'.length) return suggestKeywords(parsed.error.keywords)
+  const [type] = listSingleQueries(called.query).flatMap(query => {
+    const column = findReceivingColumn(query, probe)
+    return (column && findTable(query)?.columns.get(column.text)?.type) ?? []
+  })
+  return suggestValueFunctions(series, type, word.end > word.start)
+}
+
+/** Checks whether the last statement before an offset is a batch that has no APPLY BATCH yet. */
+export function followsOpenBatch(script: ParsedCql, offset: number): boolean {
+  const range = listQueryRanges(script).findLast(({ end }) => end <= offset)
+  const query = range && parseQueryRange(script, range)?.query
+  return query?.kind === 'batch' && !query.clauses['APPLY BATCH']
 }
 
 /** What a clause can have in place of its columns. */
 const openingKeywords: { readonly [Name in CqlClauseName]?: readonly string[] } = { DELETE: ['FROM'], IF: ['EXISTS'] }
 
-function suggestKeywords(keywords: readonly string[] = []): readonly Suggestion[] {
-  return keywords.map((label, rank) => ({
-    label,
-    kind: 'keyword',
-    detail: label === 'ALLOW FILTERING' ? 'scans rows, and may read the whole table' : undefined,
-    insertText: label,
-    rank,
-  }))
+interface ColumnPosition {
+  readonly query: CqlQuery
+  readonly clause: CqlClauseName
+  readonly table: QueryTable | undefined
+  readonly series: VersionSeries
 }
 
-function suggestColumns(query: CqlQuery, clause: CqlClauseName, table: QueryTable): readonly Suggestion[] {
-  return listUsableColumns(query, clause, table).flatMap((name, i) => {
+function suggestAtColumn({ query, clause, table, series }: ColumnPosition, before: string): readonly Suggestion[] {
+  const listArguments = columnsByFunction.get(findOpenCall(before) ?? '')
+  if (listArguments) return table ? suggestColumns(listArguments(table), table) : []
+  const isFirst = query.mentions.find(mention => mention.clause === clause)!.name.start === before.length
+  return [
+    ...suggestKeywords(isFirst ? openingKeywords[clause] : []),
+    ...(table ? suggestColumns(listUsableColumns(query, clause, table), table) : []),
+    ...(clause === 'SELECT' ? suggestSelectorFunctions(series) : []),
+  ]
+}
+
+/** Returns the word before the innermost open parenthesis. */
+function findOpenCall(text: string): string | undefined {
+  const tokens = tokenizeCqlQuery(text)
+  return tokens[(listOpenParentheses(tokens).at(-1) ?? 0) - 1]?.text
+}
+
+const listValueColumns = (table: QueryTable): readonly string[] =>
+  [...table.columns.keys()].filter(name => !isKeyColumn(table, name))
+
+/** The functions that accept only some columns. */
+const columnsByFunction = new Map<string, (table: QueryTable) => readonly string[]>([
+  ['token', ({ partitionKey }) => partitionKey],
+  ...[...cellMetadataSelectors].map(name => [name, listValueColumns] as const),
+])
+
+/** Finds the column that the value at an offset is written to or compared with. */
+function findReceivingColumn(query: CqlQuery, offset: number): CqlToken | undefined {
+  const isAtOffset = ({ start }: CqlRange) => start === offset
+  const target =
+    [...query.where, ...query.conditions].find(({ form, values }) => form === 'column' && values?.some(isAtOffset)) ??
+    query.assignments.find(({ value }) => isAtOffset(value)) ??
+    query.targets[query.values.findIndex(isAtOffset)]
+  return target?.element || target?.field ? undefined : target?.column
+}
+
+function suggestFields(table: QueryTable | undefined, column: string): readonly Suggestion[] {
+  const type = table?.columns.get(column)?.type
+  const fields = type?.kind === 'user' ? table!.types.get(type.name) : undefined
+  return (fields ?? []).map(({ name, type }, rank) => {
+    const label = formatCqlIdentifier(name)
+    return { label, kind: 'key', detail: formatCqlType(type), insertText: label, rank }
+  })
+}
+
+function suggestColumns(names: readonly string[], table: QueryTable): readonly Suggestion[] {
+  return names.flatMap((name, i) => {
     const column = table.columns.get(name)
     if (!column) return []
     const label = formatCqlIdentifier(name)
@@ -72,7 +137,7 @@ function suggestColumns(query: CqlQuery, clause: CqlClauseName, table: QueryTabl
 /** Key columns come first, in their order, so after WHERE the next one to restrict is at the top. */
 function listUsableColumns(query: CqlQuery, clause: CqlClauseName, table: QueryTable): readonly string[] {
   const key = [...table.partitionKey, ...table.clusteringKey]
-  const others = [...table.columns.keys()].filter(name => !key.includes(name))
+  const others = listValueColumns(table)
   const isUnused = (name: string) =>
     !query.mentions.some(mention => mention.clause === clause && mention.name.text === name)
   switch (clause) {

@@ -9,12 +9,12 @@ import { unique } from '../../collections/lists.ts'
 import { getOperationKeyspace } from '../../model/keyspace/scripted-operations.ts'
 import { indexTableCatalog } from '../../model/keyspace/table-catalog.ts'
 import { resolveNamedTable } from '../../model/keyspace/table-lookup.ts'
+import { isCqlWord } from '../../syntax/cql/cursor.ts'
 import type { CqlToken } from '../../syntax/cql/lexer.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import type { CompletionItem } from '../editor-types.ts'
+import { suggestIndexTargets, suggestInKey } from './key-completion.ts'
 import { getTableCatalog } from './query-context.ts'
-
-export type Suggestion = Omit<CompletionItem, 'replace'>
+import type { StatementContext, Suggestion } from './suggestion.ts'
 
 const objectTypes = [
   'KEYSPACE',
@@ -31,32 +31,27 @@ const objectTypes = [
 const alterableTypes = new Set(['KEYSPACE', 'TABLE', 'TYPE', 'MATERIALIZED VIEW', 'ROLE'])
 const collectionTypes = ['list', 'set', 'map', 'tuple', 'frozen']
 
-/** Suggests the next word of a statement. `tokens` is the statement up to the word at the cursor. */
-export function suggestNextCqlWords(
-  snapshot: Snapshot,
-  series: VersionSeries,
-  tokens: readonly CqlToken[],
-): readonly Suggestion[] {
-  const last = tokens.at(-1)
-  if (!last) return []
-  const verb = tokens[0]!.text
+export function suggestNextCqlWords(context: StatementContext): readonly Suggestion[] {
+  const { snapshot, series, tokens, keyspace } = context
+  const words = tokens.map(({ text }) => text)
+  const [verb = '', object = ''] = words.filter(word => word !== 'custom')
   if (tokens.length === 1 && /^(?:create|alter|drop)$/.test(verb))
     return objectTypes
       .filter(objectType => verb !== 'alter' || alterableTypes.has(objectType))
       .map((objectType, rank) => ({ label: objectType, kind: 'keyword', insertText: `${objectType} `, rank }))
-  if (last.text === '.') return suggestTables(snapshot, tokens.at(-2)?.text)
-  if (expectsTableName(tokens)) return suggestTables(snapshot, undefined)
-  return verb === 'create' && /^(?:table|columnfamily)$/.test(tokens[1]?.text ?? '') && expectsType(tokens)
-    ? suggestTypes(series)
-    : []
+  const isQualified = words.at(-1) === '.'
+  if (expectsTableName(isQualified ? words.slice(0, -2) : words))
+    return suggestTables(snapshot, isQualified ? words.at(-2) : undefined, keyspace)
+  if (verb !== 'create') return []
+  if (object === 'index') return suggestIndexTargets(context)
+  if (object === 'materialized') return suggestInKey(context, true)
+  if (object !== 'table' && object !== 'columnfamily') return []
+  return expectsType(tokens) ? suggestTypes(series) : suggestInKey(context, false)
 }
 
-function expectsTableName(tokens: readonly CqlToken[]): boolean {
-  const start = tokens
-    .slice(0, 4)
-    .map(({ text }) => text)
-    .join(' ')
-  return /^(?:(?:alter table|drop table)(?: if exists)?|truncate(?: table)?)$/.test(start)
+function expectsTableName(words: readonly string[]): boolean {
+  if (words[0] === 'create') return words.at(-1) === (words[1] === 'materialized' ? 'from' : 'on')
+  return /^(?:(?:alter table|drop table)(?: if exists)?|truncate(?: table)?)$/.test(words.slice(0, 5).join(' '))
 }
 
 /** Suggests the tables of one keyspace, or else all tables, qualified unless they are in `current`. */
@@ -82,7 +77,7 @@ export function suggestTables(
 /** Checks whether a type comes next: after a column name, or inside a collection type. */
 function expectsType(tokens: readonly CqlToken[]): boolean {
   const countSymbol = (text: string) => tokens.filter(token => token.kind === 'symbol' && token.text === text).length
-  if (countSymbol('(') !== countSymbol(')') + 1) return false
+  if (countSymbol('(') !== countSymbol(')') + 1 || tokens.some(token => isCqlWord(token, 'with'))) return false
   if (countSymbol('<') > countSymbol('>')) return /^[<,]$/.test(tokens.at(-1)!.text)
   const [before, name] = tokens.slice(-2)
   return (

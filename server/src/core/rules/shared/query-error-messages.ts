@@ -164,7 +164,7 @@ const messages: Readonly<Record<QueryErrorKind, Describe>> = {
     `Restrict each column on its own: the primary key is ${formatPrimaryKey(table)}`,
   ],
   'filtered-partition': error => [
-    `it names no partition of ${nameTable(error.table)}`,
+    `it needs an exact ${formatList(error.others)} to find the partition`,
     `Restrict ${codeList(error.others)} with \`=\` or IN: ${describeKeyRole(error)}`,
     filteringCost,
   ],
@@ -228,7 +228,7 @@ const messages: Readonly<Record<QueryErrorKind, Describe>> = {
     `Order by ${formatDirections(table, false)} or ${formatDirections(table, true)}`,
   ],
   'order-without-partition': error => [
-    'ORDER BY works only within a partition',
+    `ORDER BY needs an exact ${formatList(error.others)} to find the partition`,
     `Restrict ${codeList(error.others)} with \`=\`: ${describeKeyRole(error)}`,
   ],
   'order-with-index': () => [
