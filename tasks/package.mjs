@@ -29,7 +29,7 @@ const { files: _, ...extension } = manifest
 writeFileSync(join(staged, 'package.json'), `${JSON.stringify(extension, null, 2)}\n`)
 const { getRepositoryUrl } = await loadSources('server/src/core/help/documentation-url.ts')
 const repositoryUrl = getRepositoryUrl()
-// The extension has its own page. VS Code shows its pictures only from the web, so they need a repository.
+// The extension has its own page. Its pictures must come from the web, so they need a repository. Its first figure is text.
 const page = readFileSync(join(root, 'client/README.md'), 'utf8')
 writeFileSync(
   join(staged, 'README.md'),

@@ -118,17 +118,21 @@ function renderSite(site: ClusterMapDatacenter, context: SiteContext): HTMLEleme
       { class: 'foot' },
       ...[...mixedZones].sort().map(zone => renderZone(zone, `zone ${zone}`)),
       ...site.gateways.map(host => renderTargetButton(`gateway:${host}`, 'gateway', `⇄ ${host}`, `gateway ${host}`)),
-      ...(dead.length < nodes.length ? dead : []).map(node => renderDeadNode(node.name, events)),
+      ...(dead.length < nodes.length ? dead : []).map((node, index) =>
+        renderDeadNode(node.name, index === 0 ? map.snapshot!.startAdvice : undefined, events),
+      ),
     ),
   )
 }
 
-function renderDeadNode(name: string, { planReplacement }: PictureEvents): HTMLElement {
+function renderDeadNode(name: string, advice: string | undefined, { planReplacement }: PictureEvents): HTMLElement {
   const attributes = { type: 'button', class: 'plain', 'aria-label': `Plan replacement of ${name}` }
   return createElement(
     'p',
     { class: 'down-now' },
     `${name} is down now. `,
+    advice && `${advice} `,
+    planReplacement && 'If it cannot come back: ',
     planReplacement &&
       createElement('button', { ...attributes, onclick: () => planReplacement(name) }, 'Plan replacement'),
   )

@@ -58,6 +58,10 @@ export function createNetworkPicture(map: ClusterMap, stage: HTMLElement, toggle
   const lines = createSvgElement('svg', { class: 'lines', 'aria-hidden': 'true' })
   const drawLines = () => lines.replaceChildren(...drawFailedPaths(stage, lose))
   new ResizeObserver(drawLines).observe(stage)
+  const gateways = map.sites.flatMap(site => [
+    ...site.gateways,
+    ...site.racks.flatMap(({ nodes }) => nodes.flatMap(({ name, isGateway }) => (isGateway ? name : []))),
+  ])
   const layout = links.length > 0 && map.sites.length <= maxSitesInRow ? 'row' : 'grid'
   return {
     layout: isPair ? 'pair' : layout,
@@ -74,7 +78,10 @@ export function createNetworkPicture(map: ClusterMap, stage: HTMLElement, toggle
     },
     show(state) {
       lose = state.lose
-      for (const [link, button] of tunnelButtons) markTunnels(button, link, lose)
+      const lostGateways = gateways.filter(
+        name => state.answer?.down.includes(name) || lose.includes(`gateway:${name}`),
+      )
+      for (const [link, button] of tunnelButtons) markTunnels(button, link, lose, lostGateways)
       for (const link of links) showLinkState(link, state)
       if (linkRow.querySelector('.lost')) linkRow.closest('details')?.setAttribute('open', '')
       open(opened)
@@ -106,9 +113,9 @@ function renderLink(
 }
 
 /** Marks a link that is down, and shows how much of it the writes use. */
-function showLinkState(link: HTMLElement, { lose, answer }: PictureState): void {
+function showLinkState(link: HTMLElement, { answer }: PictureState): void {
   const sites = [link.dataset.one, link.dataset.other]
-  link.classList.toggle('cut', isTargetDown(lose, `link:${sites.join('/')}`))
+  link.classList.toggle('cut', link.querySelector('.wire.lost') !== null)
   const usages = (answer?.links ?? []).filter(({ from, to }) => sites.includes(from) && sites.includes(to))
   link
     .querySelector('.use')!
@@ -123,9 +130,12 @@ function markTunnels(
   button: HTMLElement,
   { between: [a, b], count, tunnels }: ClusterMapLink,
   lose: readonly string[],
+  lostGateways: readonly string[],
 ) {
+  const isDown = (name: string) =>
+    lose.includes(`tunnel:${name}`) || name.split('/').some(end => lostGateways.includes(end))
   const isCut = a !== b && isTargetDown(lose, `link:${a}/${b}`)
-  const downCount = isCut ? count : tunnels.filter(name => lose.includes(`tunnel:${name}`)).length
+  const downCount = isCut ? count : tunnels.filter(isDown).length
   const text = downCount > 0 ? `${downCount} of ${pluralize(count, 'tunnel')} down` : pluralize(count, 'tunnel')
   button.textContent = text
   button.ariaLabel = `${text} ${a === b ? `inside ${a}` : `between ${a} and ${b}`}`

@@ -26,6 +26,7 @@ const markNames = {
 export function markTargets(stage: HTMLElement, map: ClusterMap, { lose, answer, range }: PictureState): void {
   const [dead, down] = [new Set(map.snapshot?.down), new Set(answer?.down)]
   const [unsafe, unproven] = [new Set(answer?.restart?.critical), new Set(answer?.restart?.unproven)]
+  const cutLinks = new Set(answer?.cutLinks?.flatMap(([a, b]) => [`link:${a}/${b}`, `link:${b}/${a}`]))
   // With several workloads, a node shows the one whose load grows most.
   const loads = (answer?.numbers ?? []).filter(({ nodes }) => nodes).sort((a, b) => a.value - b.value)
   const loadByNode = new Map(loads.flatMap(load => load.nodes!.map(name => [name, load])))
@@ -34,7 +35,7 @@ export function markTargets(stage: HTMLElement, map: ClusterMap, { lose, answer,
     const isPressed = id !== undefined && isTargetDown(lose, id)
     const marks = {
       dead: dead.has(node),
-      lost: isPressed || (down.has(node) && !dead.has(node)),
+      lost: isPressed || (down.has(node) && !dead.has(node)) || cutLinks.has(id ?? ''),
       replica: range?.replicas.includes(node) ?? false,
       unsafe: unsafe.has(node),
       unproven: unproven.has(node),

@@ -1,47 +1,46 @@
-/** The remedies for the selected failure. *Try it* applies one to the simulation, and changes no file. */
-import { renderButton } from './controls.ts'
+/**
+ * The bar at the bottom of the what-if page, which stays in view. It has the remedies for the selected failure, or the
+ * one that is being tried. *Try it* applies one to the simulation, and changes no file.
+ */
+import { renderButton, renderCollapsed } from './controls.ts'
 import { createElement, renderInlineCode } from './create-element.ts'
 import type { WhatIfState } from './messages.ts'
 
-export function renderRemedySection(
-  { answer, savedOn }: WhatIfState,
-  setTrial: (trial: WhatIfState['trial']) => void,
-): HTMLElement | undefined {
-  const rows = (answer?.remedies ?? []).map(({ title, cost }) =>
-    createElement(
-      'p',
-      {},
-      createElement('span', {}, `${title}. `, createElement('span', { class: 'quiet' }, cost)),
-      savedOn === undefined
-        ? renderButton('Try it', () => setTrial({ title, lose: answer!.lose }), { id: `remedy ${title}` })
-        : undefined,
-    ),
-  )
-  const limits = (answer?.remedyLimits ?? []).map(text =>
-    createElement('p', {}, createElement('span', {}, ...renderInlineCode(text))),
-  )
-  if (rows.length + limits.length === 0) return undefined
-  return createElement(
-    'div',
-    { class: 'remedies' },
-    createElement('h2', {}, 'To survive this failure'),
-    ...rows,
-    ...limits,
-  )
+export interface RemedyEvents {
+  setTrial(trial: WhatIfState['trial']): void
+  /** Without it, the bar gives the command of the plan. */
+  readonly openPlan: (() => void) | undefined
 }
 
-/** Renders the notice that the answer is not for the files. Without `openPlan`, it gives the command of the plan. */
-export function renderTrialNotice(
-  { trial, savedOn, answer }: WhatIfState,
-  stop: () => void,
-  openPlan?: () => void,
-): readonly HTMLElement[] {
-  if (!trial) return []
-  const button = savedOn === undefined ? renderButton('Stop trying', stop, { id: `remedy ${trial.title}` }) : undefined
-  const text = [createElement('strong', {}, `Trying: ${trial.title}. `), 'Your files are unchanged. ']
-  const plan = answer?.trialPlan
-  const toPlan = openPlan
-    ? [renderButton('Open the plan', openPlan)]
-    : renderInlineCode(`Start with \`${plan?.command}\`.`)
-  return [createElement('p', { class: 'trial' }, ...text, ...(plan ? [...toPlan, ' '] : []), button)]
+const renderRow = (text: readonly (Node | string | undefined)[], ...buttons: readonly (HTMLElement | undefined)[]) =>
+  createElement('p', {}, createElement('span', {}, ...text), ...buttons)
+
+export function renderRemedyBar(state: WhatIfState, events: RemedyEvents): readonly HTMLElement[] {
+  const { answer, trial, savedOn } = state
+  const renderToggle = (label: string, title: string, next: WhatIfState['trial']) =>
+    savedOn === undefined ? renderButton(label, () => events.setTrial(next), { id: `remedy ${title}` }) : undefined
+  if (trial) {
+    const plan = answer?.trialPlan
+    const command = plan && !events.openPlan ? renderInlineCode(` Start with \`${plan.command}\`.`) : []
+    const row = renderRow(
+      [createElement('strong', {}, `Trying: ${trial.title}. `), 'Your files are unchanged.', ...command],
+      plan && events.openPlan && renderButton('Open the plan', events.openPlan),
+      renderToggle('Stop trying', trial.title, undefined),
+    )
+    row.className = 'trial'
+    return [row]
+  }
+  const [first, ...others] = [
+    ...(answer?.remedies ?? []).map(({ title, cost, keyspace }) =>
+      renderRow(
+        [`${title}. `, createElement('span', { class: 'quiet' }, cost)],
+        renderToggle('Try it', title, { title, lose: answer!.lose, keyspace }),
+      ),
+    ),
+    ...(answer?.remedyLimits ?? []).map(text => renderRow(renderInlineCode(text))),
+  ]
+  if (!first) return []
+  const title = answer!.lose.length > 0 ? 'To survive this failure' : 'To fix this'
+  const more = others.length > 0 ? [renderCollapsed('remedies', [`${others.length} more`], ...others)] : []
+  return [createElement('h2', {}, title), first, ...more]
 }

@@ -8,12 +8,11 @@ import { renderLevelTable, type TableEvents } from './level-table.ts'
 import type { WhatIfHost, WhatIfState } from './messages.ts'
 import { renderOutageTimeline } from './outage-timeline.ts'
 import { renderRing } from './quorum-picture.ts'
-import { renderRemedySection } from './remedy-section.ts'
 import type { SelectedResult } from './result-selection.ts'
 
 export interface ResultEvents extends TableEvents {
   readonly host: WhatIfHost
-  ask(change: Partial<Pick<WhatIfState, 'lose' | 'trial'>>): void
+  ask(change: Partial<Pick<WhatIfState, 'lose'>>): void
 }
 
 export function renderResultSection(
@@ -28,7 +27,6 @@ export function renderResultSection(
     'div',
     {},
     selected && renderExplanation(selected, state, events),
-    renderRemedySection(state, trial => events.ask({ trial })),
     timeline.length > 0
       ? renderCollapsed('timeline', ['Timeline and repair'], renderOutageTimeline(timeline, advice, numbers))
       : undefined,

@@ -16,7 +16,7 @@ import { connectToHost } from './hosts.ts'
 import { renderKeyspaceTabs } from './level-table.ts'
 import type { WhatIfState } from './messages.ts'
 import { renderHeader } from './page-header.ts'
-import { renderTrialNotice } from './remedy-section.ts'
+import { renderRemedyBar } from './remedy-section.ts'
 import { createReplicationInputField } from './replication-field.ts'
 import { type ResultEvents, renderResultSection } from './result-section.ts'
 import { type ResultChoice, selectResult } from './result-selection.ts'
@@ -30,6 +30,7 @@ const tabs = createElement('div', { class: 'tabs' })
 const replicationInput = createReplicationInputField(replication => ask({ replication: replication || undefined }))
 const keyspaceBar = createElement('div', { class: 'keyspaces' }, tabs, replicationInput.form)
 const results = createElement('div', { class: 'answer' })
+const remedies = createElement('div', { class: 'remedies', 'aria-live': 'polite' })
 
 let clusters: readonly ClusterMap[] = []
 let state: WhatIfState | undefined
@@ -96,12 +97,9 @@ function renderAnswer(now: WhatIfState, map: ClusterMap): void {
       answer?.statements ?? [],
       host.kind === 'editor' ? index => host.send({ kind: 'open', index }) : undefined,
     ),
-    ...renderTrialNotice(
-      now,
-      () => ask({ trial: undefined }),
-      host.kind === 'editor' ? () => host.send({ kind: 'plan' }) : undefined,
-    ),
   )
+  const openPlan = host.kind === 'editor' ? () => host.send({ kind: 'plan' }) : undefined
+  remedies.replaceChildren(...renderRemedyBar(now, { setTrial: trial => ask({ trial }), openPlan }))
   tabs.replaceChildren(...(selected ? renderKeyspaceTabs(answer, selected, events) : []))
   const datacenters = map.sites.filter(({ name, racks }) => name !== '' && racks.length > 0)
   replicationInput.form.hidden = map.isMesh === true || host.kind === 'saved'
@@ -118,7 +116,7 @@ function drawPicture(map: ClusterMap): ClusterPicture {
     planReplacement: host.kind === 'editor' ? node => host.send({ kind: 'replace', node }) : undefined,
   })
   if (previous) previous.element.replaceWith(picture.element)
-  else page.replaceChildren(header, verdict, keyspaceBar, picture.element, results)
+  else page.replaceChildren(header, verdict, keyspaceBar, picture.element, results, remedies)
   return picture
 }
 

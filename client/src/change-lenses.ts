@@ -1,6 +1,8 @@
 /** Code lenses and quick fixes on the changed lines of a comparison: the effect on running nodes, and reverts. */
+
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
+import { groupBy } from '../../server/src/core/collections/group-by.ts'
 import { toVsCodeRange } from './cluster-tree.ts'
 import type { ChangeLensItem } from './server-requests.ts'
 
@@ -33,18 +35,25 @@ export function createChangeLensProvider(client: BaseLanguageClient) {
     vscode.languages.registerCodeLensProvider('*', {
       onDidChangeCodeLenses: changed.event,
       provideCodeLenses: document =>
-        getChangedLines(document).flatMap(line =>
+        // A line shows its first effect and that one's first fix. The light bulb has the others.
+        [...groupBy(getChangedLines(document), ({ range }) => range.start.line).values()].flatMap(([line]) =>
           [
-            { title: line.title, command: 'foretell.explainRule', arguments: [line.rule] },
-            ...line.fixes.map(toCommand),
-          ].map(command => new vscode.CodeLens(toVsCodeRange(line), command)),
+            { title: line!.title, command: 'foretell.explainRule', arguments: [line!.rule] },
+            ...line!.fixes.slice(0, 1).map(toCommand),
+          ].map(command => new vscode.CodeLens(toVsCodeRange(line!), command)),
         ),
     }),
     vscode.languages.registerCodeActionsProvider('*', {
-      provideCodeActions: (document, range) =>
+      provideCodeActions: (document, range, { diagnostics }) =>
         getChangedLines(document)
           .flatMap(line => (toVsCodeRange(line).intersection(range) ? line.fixes : []))
-          .map(fix => ({ title: fix.title, kind: vscode.CodeActionKind.QuickFix, command: toCommand(fix) })),
+          .map(fix => ({
+            title: fix.title,
+            kind: vscode.CodeActionKind.QuickFix,
+            // Without them, the fix would come after the rows for explaining and suppressing.
+            diagnostics: [...diagnostics],
+            command: toCommand(fix),
+          })),
     }),
   )
   return {

@@ -6,7 +6,6 @@ import type { PlanToOpen } from '../../server/src/lsp/custom-requests.ts'
 import { openTreeItemFiles } from './cluster-tree.ts'
 import type { ComparisonController } from './comparison.ts'
 import { openLesson, openSample } from './example-picker.ts'
-import { pickFailureTargets } from './failure-target-picker.ts'
 import { runNewClusterCommand, type ShownSketch } from './new-cluster.ts'
 import type { PastedOutput } from './nodetool-output.ts'
 import type { PlanPanels } from './plan-panel.ts'
@@ -15,7 +14,7 @@ import { createProjectConfig } from './project-config.ts'
 import { explainRule, showKeyspace } from './report-commands.ts'
 import type { MarkdownReportViewer } from './report-documents.ts'
 import type { LanguageServerController } from './server-lifecycle.ts'
-import { type ClusterTreeNode, requestFailureTargets, type SimulateParams } from './server-requests.ts'
+import type { ClusterTreeNode, SimulateParams } from './server-requests.ts'
 import { migrateToVersion, setCassandraVersion } from './version-picker.ts'
 import type { WhatIfPanel } from './what-if-panel.ts'
 
@@ -52,9 +51,7 @@ export function registerCommands(
 
   return [
     command('foretell.simulate', async (argument?: Partial<SimulateParams> | ClusterTreeNode) =>
-      isFromEditor(argument)
-        ? simulateBesideEditor(whatIf, argument)
-        : simulateFailure(client, whatIf, toSimulateParams(argument)),
+      simulateFailure(whatIf, argument),
     ),
     command('foretell.saveReport', whatIf.save),
     command('foretell.showKeyspace', async (argument?: Partial<SimulateParams> | ClusterTreeNode) =>
@@ -69,7 +66,7 @@ export function registerCommands(
     ),
     command('foretell.compareWithBranch', async (base?: string | vscode.Uri) => comparison.compare(base)),
     command('foretell.clearComparison', async () => comparison.clear()),
-    command('foretell.explainRule', async (rule?: string) => explainRule(client, reports, rule)),
+    command('foretell.explainRule', async (...rules: string[]) => explainRule(client, reports, rules)),
     command('foretell.setCassandraRelease', setCassandraVersion),
     command('foretell.migrateToRelease', async () => migrateToVersion(client, reports)),
     command('foretell.planChange', async () => plan()),
@@ -107,7 +104,7 @@ const serverlessCommands: ReadonlySet<string> = new Set([
   'foretell.showLog',
 ])
 
-/** Converts the argument from a code lens or tree node to simulation parameters. The user is prompted for the rest. */
+/** Converts the argument from a code lens or tree node to simulation parameters. */
 function toSimulateParams(argument: Partial<SimulateParams> | ClusterTreeNode | undefined): Partial<SimulateParams> {
   if (!argument) return {}
   if (!('kind' in argument)) return argument
@@ -118,36 +115,13 @@ function toSimulateParams(argument: Partial<SimulateParams> | ClusterTreeNode | 
   }
 }
 
-/** Code lenses and hovers name their cluster. */
-const isFromEditor = (argument?: Partial<SimulateParams> | ClusterTreeNode): argument is Partial<SimulateParams> =>
-  argument?.cluster !== undefined && !('kind' in argument)
-
-function simulateBesideEditor(whatIf: WhatIfPanel, { cluster, keyspace, lose = [] }: Partial<SimulateParams>): void {
-  whatIf.show({ cluster, keyspace, lose, ...(lose.length === 0 && { weakest: { keyspace } }) }, true)
-}
-
-async function simulateFailure(
-  client: BaseLanguageClient,
-  whatIf: WhatIfPanel,
-  params: Partial<SimulateParams>,
-): Promise<void> {
-  const targets = (await requestFailureTargets(client)).filter(
-    target => params.cluster === undefined || target.cluster === params.cluster,
-  )
-  if (targets.length === 0) {
-    void vscode.window.showInformationMessage(
-      'No Cassandra nodes or WireGuard hosts were found. Open a folder with their configuration files.',
-    )
-    return
-  }
-  const lose = params.lose?.length ? params.lose : await pickFailureTargets(targets)
-  if (!lose) return
-  const cluster = params.cluster ?? targets.find(target => lose.includes(target.id))?.cluster
-  whatIf.show({
-    lose,
-    ...(cluster === undefined ? {} : { cluster }),
-    ...(params.keyspace ? { keyspace: params.keyspace } : {}),
-  })
+/** Opens the map. A lens, a hover or a keyspace that names no failure gets the one that is worst for it. */
+function simulateFailure(whatIf: WhatIfPanel, argument: Partial<SimulateParams> | ClusterTreeNode | undefined): void {
+  const { cluster, keyspace, lose = [] } = toSimulateParams(argument)
+  // Code lenses and hovers name their cluster.
+  const isFromEditor = cluster !== undefined && !('kind' in argument!)
+  const weakest = lose.length === 0 && (isFromEditor || keyspace !== undefined) ? { keyspace } : undefined
+  whatIf.show({ cluster, keyspace, lose, weakest }, isFromEditor)
 }
 
 /** Without a list of locations, opens the position itself. */
@@ -178,7 +152,6 @@ async function showMenu(): Promise<void> {
       { label: '$(flame) Simulate failure…', command: 'foretell.simulate' },
       { label: '$(clippy) Diagnose error or nodetool output…', command: 'foretell.analyzeNodetoolOutput' },
       { label: '$(database) Show keyspace quorum and failure tolerance…', command: 'foretell.showKeyspace' },
-      { label: '$(type-hierarchy) Show cluster map', command: 'foretell.showClusterMap' },
       { label: '$(debug-restart) Plan rolling restart', command: 'foretell.planRollingRestart' },
       { label: '$(checklist) Plan a change…', command: 'foretell.planChange' },
       { label: '$(git-compare) Compare with branch…', command: 'foretell.compareWithBranch' },

@@ -48,16 +48,19 @@ async function showReportOrWarning(
   else await reports.show(title, result.markdown)
 }
 
+/** Shows the page of a rule. The user selects one of several given rules, or of all if none is given. */
 export async function explainRule(
   client: BaseLanguageClient,
   reports: MarkdownReportViewer,
-  initialRuleId: string | undefined,
+  ruleIds: readonly string[],
 ): Promise<void> {
-  let ruleId = initialRuleId
-  if (ruleId === undefined) {
+  let [ruleId] = ruleIds
+  if (ruleIds.length !== 1) {
     const { rules } = await requestRulePage(client, '')
     const picked = await vscode.window.showQuickPick(
-      rules.map(({ id, title }) => ({ label: id, description: title })),
+      rules.flatMap(({ id, title }) =>
+        ruleIds.length === 0 || ruleIds.includes(id) ? { label: id, description: title } : [],
+      ),
       { title: 'Select a rule to explain', placeHolder: 'Search by rule ID or title', matchOnDescription: true },
     )
     ruleId = picked?.label

@@ -16,7 +16,6 @@ export type {
   ClusterTreeNode,
   CompareParams,
   CompareResponse,
-  FailureTargetItem,
   LspFileLocation,
   MigrateResponse,
   PlanParams,
@@ -26,7 +25,6 @@ export type {
   WorkspaceStatus,
 } from '../../server/src/lsp/custom-requests.ts'
 
-const failureTargetsMethod: typeof requests.failureTargetsRequest = 'foretell/losableThings'
 const simulateMethod: typeof requests.simulateRequest = 'foretell/simulate'
 const whatIfMethod: typeof requests.whatIfRequest = 'foretell/whatIf'
 const explainRuleMethod: typeof requests.explainRuleRequest = 'foretell/explainRule'
@@ -42,10 +40,6 @@ const clusterTreeMethod: typeof requests.clusterTreeRequest = 'foretell/clusterT
 export const listFilesMethod: typeof requests.listFilesRequest = 'foretell/listFiles'
 export const readFileMethod: typeof requests.readFileRequest = 'foretell/readFile'
 export const statusNotificationMethod: typeof requests.statusNotification = 'foretell/status'
-
-export function requestFailureTargets(client: BaseLanguageClient): Promise<readonly requests.FailureTargetItem[]> {
-  return client.sendRequest(failureTargetsMethod)
-}
 
 export function requestSimulation(
   client: BaseLanguageClient,

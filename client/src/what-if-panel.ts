@@ -216,7 +216,10 @@ async function refreshPanel(server: LanguageServerController, state: PanelState,
       if (state.pendingRequest !== request) return
       state.clusters = clusters
     }
-    const map = state.clusters.find(({ cluster }) => cluster === state.selection.cluster) ?? state.clusters[0]
+    const map =
+      state.clusters.find(({ cluster }) => cluster === state.selection.cluster) ??
+      state.clusters.find(other => keepExistingTargets(state.selection.lose, other).length > 0) ??
+      state.clusters[0]
     if (!map) {
       postState('ready', true)
       return

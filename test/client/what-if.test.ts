@@ -1,9 +1,8 @@
-/** Tests the parts of the what-if panel and its picker that need neither a browser nor VS Code. */
+/** Tests the parts of the what-if panel that need no DOM. */
 
 import { describe, expect, test } from 'vitest'
 import { toggleTargets } from '../../client/panel/failure-targets.ts'
 import { abbreviateNodeNames } from '../../client/panel/node-labels.ts'
-import { findTypedTarget } from '../../client/src/typed-target.ts'
 
 describe('node labels', () => {
   test.each([
@@ -45,18 +44,4 @@ test.each([
   [['gateway:db1'], 'node:db1', []],
 ])('with %j down, a click on %s leaves %j down', (lose, id, expected) => {
   expect(toggleTargets(lose, [id])).toEqual(expected)
-})
-
-test.each([
-  ['lon1', 'node:lon1'],
-  [' LON10 ', 'node:lon10'],
-  ['london', 'dc:london'],
-  ['nyc', 'node:nyc1'],
-  ['lon1/nyc1', 'tunnel:lon1/nyc1'],
-  ['lon', undefined],
-  ['', undefined],
-])('the picker resolves the typed text "%s" to %s', (text, expected) => {
-  const ids = ['dc:london', 'rack:london/r1', 'node:lon10', 'node:lon1', 'node:nyc1', 'tunnel:lon1/nyc1']
-  const targets = [{}, ...ids.map(id => ({ id, name: id.split(':')[1]! }))]
-  expect(findTypedTarget<{ id?: string; name?: string }>(targets, text)?.id).toBe(expected)
 })

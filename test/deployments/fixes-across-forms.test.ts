@@ -1,6 +1,7 @@
 /** Applies the fixes and suppressions of the rule examples in each form of deployment that can express them. */
+
 import { describe, expect, test } from 'vitest'
-import { getSuppressionActions } from '../../server/src/core/editor/quick-fix.ts'
+import { getSuppressionAction } from '../../server/src/core/editor/quick-fix.ts'
 import { expandOccurrences } from '../../server/src/core/findings/finding.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
 import { applyEdits, type TextEdit } from '../../server/src/core/source/text-edit.ts'
@@ -67,7 +68,7 @@ describe.each(Object.entries(exampleForms))('%s', (name, toForm) => {
     const problems = cases.flatMap(({ id, snapshot }) => {
       const [finding] = id.startsWith('suppressions/') ? [] : listOccurrences(snapshot, id)
       if (!finding) return []
-      const [action] = getSuppressionActions(snapshot, finding.span.file.path, [finding])
+      const action = getSuppressionAction(snapshot, finding.span.file.path, [finding])
       if (!action) return [`${id}: no action`]
       const after = applyToSnapshot(snapshot, action.edits)
       expect(summarize(after), id).toEqual(summarize(snapshot))

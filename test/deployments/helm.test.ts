@@ -1,6 +1,7 @@
 /** Helm values for the Bitnami and K8ssandra charts: alone, as a subchart, and in Argo CD and Flux resources. */
+
 import { describe, expect, test } from 'vitest'
-import { getSuppressionActions } from '../../server/src/core/editor/quick-fix.ts'
+import { getSuppressionAction } from '../../server/src/core/editor/quick-fix.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import { mayConcernClusterOrMesh } from '../../server/src/core/syntax/deployment-candidates.ts'
 import { listNamedPaths } from '../../server/src/core/syntax/named-files.ts'
@@ -99,7 +100,7 @@ replicaCount: 7
     const snapshot = buildSnapshot(fixture)
     const finding = snapshot.findings.find(({ rule }) => rule === 'disk/auto-snapshot-off')!
     expect(applyEdits(file, finding.fixes()[0]!.edits)).toBe(file.text.replace('false', 'true'))
-    const [action] = getSuppressionActions(snapshot, file.path, [finding])
+    const action = getSuppressionAction(snapshot, file.path, [finding])
     const { findings } = snapshot.withTexts(new Map([[file.path, applyEdits(file, action!.edits)]]))
     expect(findings.map(({ rule }) => rule)).not.toContain(finding.rule)
   })

@@ -151,7 +151,8 @@ await step(
   async () => {
     await open('/playground')
     await panel.locator('.count', { hasText: '1 up, 2 needed' }).waitFor()
-    await page.locator('.playground .file select').selectOption('schema.cql')
+    await page.locator('.cm-line:has(.cm-lintRange-warning)', { hasText: "'east': 2" }).waitFor()
+    await page.locator('.playground section li:first-child', { hasText: 'fails when one node is down' }).waitFor()
     await page.locator('.cm-content .tok-keyword').first().waitFor()
     await panel.getByRole('button', { name: /^node db1/ }).click()
     await panel.locator('.scorecard').locator('button[data-id="node:db1"]').click()

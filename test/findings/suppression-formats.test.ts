@@ -1,7 +1,7 @@
 /** Tests suppression comments outside Cassandra's own files: where they can be inserted, and what they cover. */
 
 import { describe, expect, test } from 'vitest'
-import { getSuppressionActions } from '../../server/src/core/editor/quick-fix.ts'
+import { getSuppressionAction } from '../../server/src/core/editor/quick-fix.ts'
 import { severityByEffect } from '../../server/src/core/rules/rule.ts'
 import { offsetToPosition } from '../../server/src/core/source/line-index.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
@@ -99,14 +99,12 @@ describe.each(Object.entries(workspaces))('%s', (_name, text) => {
   const listNewRules = (comment: string) =>
     listRules(analyze(comment)).filter(rule => !listRules(snapshot).includes(rule))
 
-  test('both Suppress actions hide the finding and nothing else', () => {
+  test('the Suppress action hides the finding and nothing else', () => {
     const { file } = snapshot.parsed.get(markedPath)!
-    const actions = getSuppressionActions(snapshot, markedPath, [finding!])
-    expect(actions).toHaveLength(2)
-    for (const { edits } of actions)
-      expect(listRules(snapshot.withTexts(new Map([[markedPath, applyEdits(file, edits)]])))).toEqual(
-        listRules(snapshot).filter(rule => rule !== finding!.rule),
-      )
+    const { edits } = getSuppressionAction(snapshot, markedPath, [finding!])!
+    expect(listRules(snapshot.withTexts(new Map([[markedPath, applyEdits(file, edits)]])))).toEqual(
+      listRules(snapshot).filter(rule => rule !== finding!.rule),
+    )
   })
 
   test('faulty comments are reported once', () => {

@@ -10,12 +10,18 @@ const introduction =
   'Foretell checks the configuration of Apache Cassandra clusters and the WireGuard mesh between their datacenters, ' +
   'and simulates failures.'
 
+const mainCommands: readonly CliCommandName[] = ['check', 'simulate', 'resilience', 'diff', 'explain', 'new']
+
 export function formatCliHelpOverview(): string {
-  const rows = cliCommands.map(command => [`foretell ${command}`, commandTable[command].summary] as const)
+  const toRow = (command: CliCommandName) => [`foretell ${command}`, commandTable[command].summary] as const
   const documentation = getOnlineUrl('docs') ?? 'the docs folder of the foretell package'
   return joinParagraphs([
     wrapParagraphs(introduction),
-    formatSection({ title: 'Commands', rows }),
+    formatSection({ title: 'Commands', rows: mainCommands.map(toRow) }),
+    formatSection({
+      title: 'More commands',
+      rows: cliCommands.filter(name => !mainCommands.includes(name)).map(toRow),
+    }),
     formatSection({
       title: 'Options',
       rows: [

@@ -1,8 +1,10 @@
 /**
- * Handler for `foretell/clusterTree`. The tree is cluster › datacenter › rack › node › files, with the keyspaces and
- * clients under their cluster. A WireGuard mesh without Cassandra is mesh › host › files.
+ * Handler for `foretell/clusterTree`. The tree is cluster › datacenter › rack › node › files, with the gateways under
+ * their datacenter, and the keyspaces and clients under their cluster. A WireGuard mesh without Cassandra is mesh ›
+ * host › files.
  */
 
+import { unique } from '../core/collections/lists.ts'
 import type { RawFinding } from '../core/findings/finding.ts'
 import { indexNodeErrors } from '../core/findings/node-errors.ts'
 import { joinSentences } from '../core/format/message-template.ts'
@@ -14,6 +16,7 @@ import type { StandaloneMesh } from '../core/model/mesh/standalone-meshes.ts'
 import type { Node } from '../core/model/node/node.ts'
 import { getRunningCluster } from '../core/model/observed/running-cluster.ts'
 import type { WorkloadConfig } from '../core/model/project-config/project-config.ts'
+import { buildClusterMap } from '../core/reports/cluster-map.ts'
 import { describeNodeLocation } from '../core/reports/failure-target-list.ts'
 import { createKeyspaceJudge, type KeyspaceVerdict } from '../core/reports/keyspace-verdict.ts'
 import { listHostFiles } from '../core/reports/mesh/mesh-hosts-report.ts'
@@ -116,6 +119,8 @@ interface ClusterContext {
   readonly toUri: UriResolver
   /** The nodes that saved output shows as down. */
   readonly down: ReadonlySet<Node>
+  /** The nodes that forward the traffic of others. */
+  readonly gatewayNodes: ReadonlySet<string>
   readonly listErrors: (node: Node) => readonly string[]
 }
 
@@ -129,7 +134,12 @@ function buildClusterItem(
 ): ClusterTreeNode {
   const running = getRunningCluster(declared)
   const { name: cluster, nodes, keyspaces } = running
-  const context = { ...common, cluster, down: new Set(getSnapshotState(running, false)?.down) }
+  const { sites } = buildClusterMap(running)
+  const mapNodes = sites.flatMap(({ racks }) => racks.flatMap(rack => rack.nodes))
+  const gatewayNodes = new Set(mapNodes.flatMap(({ name, isGateway }) => (isGateway ? name : [])))
+  const context = { ...common, cluster, gatewayNodes, down: new Set(getSnapshotState(running, false)?.down) }
+  const buildGatewayItems = (site: string) =>
+    (sites.find(({ name }) => name === site)?.gateways ?? []).map(name => buildGatewayItem(name, declared, context))
   const listMissing = <T extends { readonly name: string }>(all: readonly T[], present: readonly T[]) => {
     const names = new Set(present.map(({ name }) => name))
     return all.filter(({ name }) => !names.has(name))
@@ -145,7 +155,10 @@ function buildClusterItem(
     ...(isPasted && { isPasted }),
     cluster,
     children: [
-      ...running.datacenters.map(datacenter => buildDatacenterItem(datacenter, context)),
+      ...running.datacenters.map(datacenter =>
+        buildDatacenterItem(datacenter, buildGatewayItems(datacenter.name), context),
+      ),
+      ...buildGatewayItems(''),
       ...running.nodesWithoutDatacenter.map(node => buildNodeItem(node, context)),
       ...listMissing(declared.nodes, nodes).map(node => {
         const { loseId: _, ...item } = buildNodeItem(node, context)
@@ -184,7 +197,11 @@ function countDown(nodes: readonly Node[], { down }: ClusterContext): string {
   return count === 0 ? '' : `${count} down · `
 }
 
-function buildDatacenterItem({ name, nodes, racks, span }: Datacenter, context: ClusterContext): ClusterTreeNode {
+function buildDatacenterItem(
+  { name, nodes, racks, span }: Datacenter,
+  gateways: readonly ClusterTreeNode[],
+  context: ClusterContext,
+): ClusterTreeNode {
   const { cluster, toUri } = context
   const nodesInRacks = new Set(racks.flatMap(rack => rack.nodes))
   const rackItems = racks.map(
@@ -207,7 +224,22 @@ function buildDatacenterItem({ name, nodes, racks, span }: Datacenter, context: 
     children: [
       ...rackItems,
       ...nodes.filter(node => !nodesInRacks.has(node)).map(node => buildNodeItem(node, context)),
+      ...gateways,
     ],
+  }
+}
+
+/** A gateway that does not run Cassandra. */
+function buildGatewayItem(name: string, { mesh }: Cluster, { cluster, toUri }: ClusterContext): ClusterTreeNode {
+  const spans = (mesh?.interfaces ?? []).flatMap(({ host, span }) => (host.name === name ? resolveOrigin(span) : []))
+  return {
+    kind: 'host',
+    name,
+    detail: 'gateway',
+    loseId: `gateway:${name}`,
+    cluster,
+    ...(spans[0] && toLocationField(spans[0], toUri)),
+    children: unique(spans.map(({ file }) => file)).map(file => buildFileItem(file, cluster, toUri)),
   }
 }
 
@@ -216,7 +248,10 @@ function describeVersion({ version: { series, stated }, nodes }: Cluster): strin
   return `Cassandra ${series}${stated ? '' : ` (${hasSettings ? 'inferred from settings' : 'assumed'})`}`
 }
 
-function buildNodeItem(node: Node, { cluster, toUri, down, listErrors }: ClusterContext): ClusterTreeNode {
+function buildNodeItem(
+  node: Node,
+  { cluster, toUri, down, gatewayNodes, listErrors }: ClusterContext,
+): ClusterTreeNode {
   const errors = listErrors(node)
   const mode = node.observed?.mode === 'normal' ? undefined : node.observed?.mode
   return {
@@ -226,6 +261,7 @@ function buildNodeItem(node: Node, { cluster, toUri, down, listErrors }: Cluster
       down.has(node) ? 'down' : undefined,
       errors.length > 0 ? pluralize(errors.length, 'error') : undefined,
       mode,
+      gatewayNodes.has(node.name) ? 'gateway' : undefined,
       describeNodeLocation(node),
     ),
     ...(errors.length > 0 && { hasErrors: true, tooltip: errors.join('\n') }),

@@ -5,7 +5,7 @@
 
 import { type CodeAction, type CodeActionContext, CodeActionKind, type Diagnostic } from 'vscode-languageserver'
 import type { QuickFix } from '../core/editor/editor-types.ts'
-import { getQuickFixes, getSuppressionActions } from '../core/editor/quick-fix.ts'
+import { getQuickFixes, getSuppressionAction, nameRules } from '../core/editor/quick-fix.ts'
 import { getRemedyActions } from '../core/editor/remedy-actions.ts'
 import { collectSafeFixEdits } from '../core/findings/safe-fixes.ts'
 import type { Span } from '../core/source/span.ts'
@@ -47,18 +47,15 @@ export function getCodeActions(
         actions.push({ title, kind: CodeActionKind.QuickFix, diagnostics: getDiagnostics(rule), command })
       }
     }
-    for (const fix of getSuppressionActions(snapshot, file.path, findingsInRange))
-      addAction(toCodeAction(fix, getDiagnostics(fix.rule), toUri))
-    if (canExplain) {
-      for (const rule of new Set(findingsInRange.map(finding => finding.rule))) {
-        actions.push({
-          title: `Explain ${rule}`,
-          kind: CodeActionKind.QuickFix,
-          diagnostics: getDiagnostics(rule),
-          command: { title: `Explain ${rule}`, command: 'foretell.explainRule', arguments: [rule] },
-        })
-      }
+    // VS Code lists the actions that name a diagnostic first, so these two name none.
+    const rules = [...diagnosticByRule.keys()]
+    if (canExplain && rules.length > 0) {
+      const title = `Explain ${nameRules(rules)}`
+      const command = { title, command: 'foretell.explainRule', arguments: rules }
+      actions.push({ title, kind: CodeActionKind.QuickFix, command })
     }
+    const suppression = getSuppressionAction(snapshot, file.path, findingsInRange)
+    if (suppression) addAction(toCodeAction(suppression, [], toUri))
   }
   if (isRequested(`${CodeActionKind.SourceFixAll}.foretell`) && context.only) {
     const edits = collectSafeFixEdits(findings)

@@ -79,17 +79,19 @@ async function readRevisionFiles(
   const paths = [...getFilesSnapshot(session).parsed.keys()]
   const usedRoots = new Set(paths.map(path => findRootUri(roots, main.toUri(path) ?? '')))
   const files: SourceFile[] = []
+  let isInRepository = false
   for (const root of roots) {
     const result = await host.readRevision(root.uri, revision)
     // An unrelated folder of the workspace need not be a repository.
     if (!result.ok && paths.length > 0 && !usedRoots.has(root.uri)) continue
     if (!result.ok) return err(`Cannot compare with ${revision}: ${result.error}.`)
+    isInRepository = true
     for (const { uri, ...text } of result.value) {
       const path = uriToPath(roots, uri)
       if (path !== undefined) files.push({ path, ...text })
     }
   }
-  return ok(files)
+  return isInRepository ? ok(files) : err(`Cannot compare with ${revision}: no Git repository is open.`)
 }
 
 async function readFolderCopy(

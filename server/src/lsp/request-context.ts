@@ -72,8 +72,12 @@ function createContext(
   const lockedUris = [session.paste?.uri, ...[...(analysis?.staleFiles.keys() ?? [])].map(toUri)]
   const firstPass = toUri === session.main.toUri ? session.firstPass : undefined
   const listFindings = () => (firstPass ? getEarlyFindings(firstPass, file) : snapshot.getFileFindings(path))
+  const changeFindings = session.changeFindings.filter(
+    ({ span }) => span.file.path === path && span.file.text === file.text,
+  )
   return {
     snapshot,
+    changedSpans: changeFindings.map(({ span }) => span),
     known: getKnownPart(firstPass),
     parsed,
     file,
@@ -83,10 +87,7 @@ function createContext(
       const position = offsetToPosition(file, offset)
       // After an edit, the findings take a full pass, which a line without a diagnostic should not wait for.
       const isMarked = session.publisher.hasDiagnosticOnLine(uri, (lineMap?.shiftPosition(position) ?? position).line)
-      const findings = [
-        ...session.changeFindings.filter(({ span }) => span.file.path === path && span.file.text === file.text),
-        ...(isMarked ? listFindings() : []),
-      ]
+      const findings = [...changeFindings, ...(isMarked ? listFindings() : [])]
       return listFindingsInRange(findings, { start: offset, end: offset })
     },
     listDiagnostics: () => {

@@ -1,10 +1,12 @@
 /** The state that a language server session keeps between messages, and the context that a request gets from it. */
+
 import type { Diagnostic } from 'vscode-languageserver'
 import type { RuleUrlResolver } from '../core/editor/document-links.ts'
 import type { KnownPart } from '../core/editor/hover.ts'
 import type { LineMap } from '../core/editor/line-map.ts'
 import type { FindingAtOccurrence } from '../core/findings/finding.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
+import type { Span } from '../core/source/span.ts'
 import type { ParsedFile } from '../core/syntax/parsed-file.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import type { Workspace } from '../core/workspace/workspace.ts'
@@ -18,6 +20,8 @@ import type { WorkspaceRoot } from './uri-paths.ts'
 
 /** The file that a request is about, in the current snapshot. */
 export interface LspRequestContext {
+  /** Where the comparison with a revision marks the file. */
+  readonly changedSpans: readonly Span[]
   readonly snapshot: Snapshot
   /** Less than `findings` only during the first pass. */
   readonly known: KnownPart

@@ -8,16 +8,19 @@ interface File {
   path: string
   text: string
 }
-interface Finding {
+interface Place {
+  file: string
+  range: { start: { line: number; column: number }; end: { line: number; column: number } }
+}
+interface Finding extends Place {
   rule: string
   severity: string
   headline: string
   detail: string
   help: string
-  file: string
   id: string
   docs: string
-  range: { start: { line: number; column: number }; end: { line: number; column: number } }
+  related?: Place[]
 }
 interface Result {
   sample: string
@@ -36,8 +39,8 @@ const sketchChoice = 'sketch'
 /** Foretell calls the file with this name "the pasted text". */
 const pastedPath = '<pasted>'
 
-/** The playground opens on this sample, with this failure. */
-const opening = { sample: 'lost-quorum', lose: ['node:db1'], path: 'foretell.yaml' }
+/** The playground opens on this sample, with this failure and the file that has the mistake. */
+const opening = { sample: 'lost-quorum', lose: ['node:db1'], path: 'schema.cql' }
 
 const samples = shallowRef<{ name: string; files: File[] }[]>([])
 const sample = ref(opening.sample)
@@ -46,6 +49,7 @@ const sketch = ref('east:3,west:3')
 const sketchProblem = ref('')
 const files = ref<File[]>([])
 const openPath = ref('')
+const firstPath = ref('')
 const result = shallowRef<Result>()
 const errorMessage = ref('')
 const isDragging = ref(false)
@@ -53,11 +57,19 @@ const editorParent = ref<HTMLElement>()
 const panel = ref<HTMLIFrameElement>()
 const { isDark } = useData()
 const current = computed(() => files.value.find(({ path }) => path === openPath.value))
-const findingCounts = computed(() => {
-  const counts = new Map<string, number>()
-  for (const { file } of result.value?.check.findings ?? []) counts.set(file, (counts.get(file) ?? 0) + 1)
-  return counts
+/** An error or warning is also marked where its cause is, such as the RF that a workload fails on. */
+const findPlace = (finding: Finding, path: string): Place | undefined =>
+  [finding, ...(/error|warning/.test(finding.severity) ? (finding.related ?? []) : [])].find(({ file }) => file === path)
+/** The findings about the file that opened first come first. */
+const findings = computed(() => {
+  const rank = (finding: Finding) => (findPlace(finding, firstPath.value) ? 0 : 1)
+  return (result.value?.check.findings ?? []).toSorted((a, b) => rank(a) - rank(b))
 })
+const listMarks = (path: string): Finding[] =>
+  findings.value.flatMap(finding => {
+    const place = findPlace(finding, path)
+    return place ? { ...finding, range: place.range } : []
+  })
 const pluralize = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`
 const getRuleLink = ({ docs }: Finding) => withBase(docs.slice(docs.lastIndexOf('docs/rules/')).replace(/^(.*)\.md/, '/$1'))
 let worker: Worker | undefined
@@ -81,6 +93,7 @@ function loadFiles(newFiles: readonly File[]) {
   files.value = newFiles.map(file => ({ ...file })).sort((a, b) => (a.path < b.path ? -1 : 1))
   const first = files.value.find(({ path }) => path.endsWith(isOpening ? opening.path : 'cassandra.yaml'))
   openPath.value = (first ?? files.value[0])?.path ?? ''
+  firstPath.value = openPath.value
   result.value = undefined
   analyze(isOpening ? opening.lose : [])
 }
@@ -97,7 +110,7 @@ function edit(text: string) {
 }
 
 function markFindings() {
-  editor?.mark((result.value?.check.findings ?? []).filter(({ file }) => file === openPath.value))
+  editor?.mark(listMarks(openPath.value))
 }
 
 async function goTo({ file, range }: Finding) {
@@ -223,7 +236,7 @@ onUnmounted(() => {
     <label v-if="!isPasting" class="file">File
       <select v-model="openPath">
         <option v-for="{ path } in files" :key="path" :value="path">
-          {{ path }}{{ findingCounts.get(path) ? ` (${pluralize(findingCounts.get(path)!, 'finding')})` : '' }}
+          {{ path }}{{ listMarks(path).length > 0 ? ` (${pluralize(listMarks(path).length, 'finding')})` : '' }}
         </option>
       </select>
     </label>
@@ -249,7 +262,7 @@ onUnmounted(() => {
         <h2 v-else>{{ pluralize(result.check.findings.length, 'finding') }}</h2>
         <p class="quiet">{{ pluralize(result.check.summary.files, 'file') }}, {{ pluralize(result.check.summary.nodes, 'node') }}, {{ pluralize(result.check.summary.clusters, 'cluster') }}</p>
         <ol>
-          <li v-for="finding in result.check.findings" :key="finding.id" :class="finding.severity">
+          <li v-for="finding in findings" :key="finding.id" :class="finding.severity">
             <button type="button" @click="goTo(finding)">
               <strong>{{ finding.severity }}</strong> {{ finding.file }}:{{ finding.range.start.line }}
             </button>

@@ -3,15 +3,17 @@
  * nodes.
  */
 
+import { groupBy } from '../collections/group-by.ts'
 import { pluralize } from '../format/text-format.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import { getResolvedSeedMap } from '../model/cluster/seed-map.ts'
 import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
-import { getReplicationFactors } from '../model/keyspace/replication-factors.ts'
 import type { Node } from '../model/node/node.ts'
-import { summarizeKeyspaceTimes, summarizeKeyspaceTolerance } from '../reports/keyspace-hover.ts'
+import { summarizeKeyspaceTolerance } from '../reports/keyspace-hover.ts'
+import { isKeyspaceWeak, listRequestsInUse } from '../reports/level-in-use.ts'
 import { type Fact, knownValue } from '../source/fact.ts'
+import { offsetToPosition } from '../source/line-index.ts'
 import { isDeploymentDefault, resolveOrigin } from '../source/rendered-file.ts'
 import { getSpanText, type Span } from '../source/span.ts'
 import { findDriverUse } from '../syntax/source-code/driver-use.ts'
@@ -22,59 +24,77 @@ import type { CodeLens, EditorCommand } from './editor-types.ts'
 import { getSavedOutputCodeLenses } from './saved-output/annotations.ts'
 import { getWireGuardCodeLenses } from './wireguard/annotations.ts'
 
-/** Returns the code lenses of a file, in source order. */
-export function getCodeLenses(snapshot: Snapshot, path: string): readonly CodeLens[] {
+const maxLensesPerLine = 2
+
+/** Returns the code lenses of a file, in source order. Lines that `taken` starts on have lenses from elsewhere. */
+export function getCodeLenses(snapshot: Snapshot, path: string, taken: readonly Span[] = []): readonly CodeLens[] {
+  const getLine = ({ file, start }: Span) => offsetToPosition(file, start).line
+  const takenLines = new Set(taken.filter(({ file }) => file.path === path).map(getLine))
+  return [...groupBy(listLenses(snapshot, path), ({ span }) => getLine(span))]
+    .flatMap(([line, lenses]) => (takenLines.has(line) ? [] : lenses.slice(0, maxLensesPerLine)))
+    .sort((a, b) => a.span.start - b.span.start)
+}
+
+/** Lists the lenses of each line with the most important first. */
+function listLenses(snapshot: Snapshot, path: string): readonly CodeLens[] {
   const parsed = snapshot.parsed.get(path)
   if (!parsed) return []
   if (parsed.kind === 'wireguard') return getWireGuardCodeLenses(snapshot, path)
   if (parsed.kind === 'saved-output') return getSavedOutputCodeLenses(snapshot, parsed)
   if (parsed.kind === 'client-config') return getClientCodeLenses(snapshot, path)
-  const lenses: CodeLens[] = findDriverUse(parsed.file) ? [...getClientCodeLenses(snapshot, path)] : []
-  for (const keyspace of snapshot.keyspaces)
-    if (resolveOrigin(keyspace.nameSpan).file.path === path && !isDeploymentDefault(keyspace.nameSpan)) {
-      // A schema that several clusters share has lenses only for the clusters whose findings it shows.
-      const clusters = snapshot.reportingClusters.get(keyspace.nameSpan.file)
-      if (!clusters) lenses.push(...createKeyspaceLenses(keyspace, ''))
-      else if (clusters.includes(keyspace.cluster!))
-        lenses.push(...createKeyspaceLenses(keyspace, `${formatClusterName(keyspace.cluster!.name)}: `))
-    }
+  const lenses = [...createKeyspaceLenses(snapshot, path)]
+  if (findDriverUse(parsed.file)) lenses.push(...getClientCodeLenses(snapshot, path))
   for (const cluster of snapshot.clusters) lenses.push(...createDeploymentLenses(cluster, path))
-  if (parsed.kind === 'rackdc' || parsed.kind === 'cassandra-yaml') {
-    const nodes = snapshot.nodes.filter(node => node.files.some(file => file.path === path))
-    if (nodes.length === 1) lenses.push(...createNodeLenses(snapshot, nodes[0]!, path, parsed.kind))
-  }
-  return lenses.sort((a, b) => a.span.start - b.span.start)
+  const nodes = snapshot.nodes.filter(node => node.files.some(file => file.path === path))
+  const cluster = nodes.length === 1 && snapshot.clusters.find(candidate => candidate.nodes.includes(nodes[0]!))
+  // There is nothing to simulate in a single-node cluster.
+  if (!cluster || cluster.nodes.length < 2) return lenses
+  if (parsed.kind === 'rackdc') lenses.push(...createRackDcLenses(cluster, nodes[0]!, path))
+  if (parsed.kind === 'cassandra-yaml') lenses.push(...createNodeLenses(cluster, nodes[0]!, path))
+  return lenses
 }
 
-function createKeyspaceLenses(keyspace: Keyspace, prefix: string): readonly CodeLens[] {
-  const { cluster, name } = keyspace
-  if (cluster && isSingleNodeWithoutGoal(cluster)) return []
-  const span = resolveOrigin(keyspace.nameSpan)
-  const lenses: CodeLens[] = []
-  if (cluster)
-    lenses.push({
-      span,
-      // The title is slow to compute for a large cluster, so some editors resolve the lens once it is visible.
-      get title() {
-        return prefix + (summarizeKeyspaceTolerance(keyspace) ?? 'Show failure tolerance…')
-      },
-      command: { name: 'foretell.showKeyspace', arguments: [{ keyspace: name, cluster: cluster.name }] },
-    })
-  const times = cluster && summarizeKeyspaceTimes(keyspace)
-  if (times)
-    lenses.push({
-      span,
-      title: times,
-      command: { name: 'foretell.showKeyspace', arguments: [{ keyspace: name, cluster: cluster.name }] },
-    })
-  if (cluster && cluster.nodes.length > 0) {
-    lenses.push({
-      span,
-      title: 'Simulate failure…',
-      command: { name: 'foretell.simulate', arguments: [{ keyspace: name, cluster: cluster.name }] },
-    })
+function createKeyspaceLenses({ keyspaces, reportingClusters }: Snapshot, path: string): readonly CodeLens[] {
+  const shown = keyspaces.filter(keyspace => {
+    const { cluster, nameSpan, isSystem } = keyspace
+    if (!cluster || resolveOrigin(nameSpan).file.path !== path || isDeploymentDefault(nameSpan)) return false
+    // A schema that several clusters share has lenses only for the clusters whose findings it shows.
+    if (isSingleNodeWithoutGoal(cluster) || reportingClusters.get(nameSpan.file)?.includes(cluster) === false)
+      return false
+    return !isSystem || (listRequestsInUse(keyspace).length > 0 && isKeyspaceWeak(keyspace))
+  })
+  return [...groupBy(shown, ({ nameSpan }) => resolveOrigin(nameSpan).start).values()].flatMap(copies => {
+    const lenses = copies
+      .toSorted((a, b) => Number(isKeyspaceWeak(b)) - Number(isKeyspaceWeak(a)))
+      .map(keyspace => createToleranceLens(keyspace, reportingClusters.has(keyspace.nameSpan.file)))
+    const { cluster, isSystem } = copies[0]!
+    if (isSystem || cluster!.nodes.length === 0) return lenses
+    return [
+      ...lenses,
+      { span: lenses[0]!.span, title: 'Simulate failure…', command: toCommand('simulate', copies[0]!) },
+    ]
+  })
+}
+
+const toCommand = (action: 'simulate' | 'showKeyspace', { name, cluster }: Keyspace): EditorCommand => ({
+  name: `foretell.${action}`,
+  arguments: [{ keyspace: name, cluster: cluster!.name }],
+})
+
+/** The summary is slow to compute for a large cluster, so some editors resolve the lens once it is visible. */
+function createToleranceLens(keyspace: Keyspace, namesCluster: boolean): CodeLens {
+  const prefix = namesCluster ? `${formatClusterName(keyspace.cluster!.name)}: ` : ''
+  return {
+    span: resolveOrigin(keyspace.nameSpan),
+    isSlow: true,
+    get title() {
+      return prefix + (summarizeKeyspaceTolerance(keyspace) ?? 'Show failure tolerance…')
+    },
+    // The simulation shows the failure together with its remedy.
+    get command() {
+      return toCommand(isKeyspaceWeak(keyspace) ? 'simulate' : 'showKeyspace', keyspace)
+    },
   }
-  return lenses
 }
 
 /**
@@ -84,17 +104,17 @@ function createKeyspaceLenses(keyspace: Keyspace, prefix: string): readonly Code
 function createDeploymentLenses(cluster: Cluster, path: string): readonly CodeLens[] {
   if (cluster.nodes.length < 2) return []
   const seen = new Set<string>()
-  const createDatacenterLens = (span: Span, name: string): readonly CodeLens[] => {
+  const offerDatacenter = (span: Span, name: string): readonly CodeLens[] => {
     if (cluster.datacenters.length < 2 || seen.has(name)) return []
     seen.add(name)
-    return createDatacenterLenses(cluster, name, span)
+    return [createDatacenterLens(cluster, name, span)]
   }
   const lenses = listNodeDeclarations(cluster)
     .filter(({ span }) => span.file.path === path)
     .sort((a, b) => Number(b.isGroup) - Number(a.isGroup))
     .flatMap(declaration => [
       ...(declaration.datacenter && (declaration.isGroup || declaration.nodes.length > 1)
-        ? createDatacenterLens(declaration.span, declaration.datacenter.name)
+        ? offerDatacenter(declaration.span, declaration.datacenter.name)
         : []),
       ...createDeclarationLens(cluster, declaration),
     ])
@@ -102,16 +122,17 @@ function createDeploymentLenses(cluster: Cluster, path: string): readonly CodeLe
     const name = knownValue(location.datacenter)
     if (!deployed || name === undefined || location.datacenter.kind !== 'known' || !location.datacenter.span) continue
     const span = resolveOrigin(location.datacenter.span)
-    if (span.file.path === path && getSpanText(span).includes(name)) lenses.push(...createDatacenterLens(span, name))
+    if (span.file.path === path && getSpanText(span).includes(name)) lenses.push(...offerDatacenter(span, name))
   }
   return lenses
 }
 
-function createDatacenterLenses(cluster: Cluster, name: string, span: Span): readonly CodeLens[] {
-  return [
-    { span, title: `Simulate outage of datacenter ${name}…`, command: createSimulateCommand(cluster, `dc:${name}`) },
-    { span, title: `Simulate ${name} cut off…`, command: createSimulateCommand(cluster, `link:${name}`) },
-  ]
+function createDatacenterLens(cluster: Cluster, name: string, span: Span): CodeLens {
+  return {
+    span,
+    title: `Simulate outage of datacenter ${name}…`,
+    command: createSimulateCommand(cluster, `dc:${name}`),
+  }
 }
 
 function createDeclarationLens(
@@ -131,24 +152,11 @@ function createDeclarationLens(
   return [{ span, title, command: createSimulateCommand(cluster, `node:${first.name}`) }]
 }
 
-function createNodeLenses(
-  snapshot: Snapshot,
-  node: Node,
-  path: string,
-  kind: 'rackdc' | 'cassandra-yaml',
-): readonly CodeLens[] {
-  const cluster = snapshot.clusters.find(candidate => candidate.nodes.includes(node))
-  // There is nothing to simulate in a single-node cluster.
-  if (!cluster || cluster.nodes.length < 2) return []
-  const lenses = kind === 'rackdc' ? createRackDcLenses(cluster, node, path) : []
-  const span = kind === 'rackdc' ? lenses[0]?.span : findNodeSpan(node, path)
+function createNodeLenses(cluster: Cluster, node: Node, path: string): readonly CodeLens[] {
+  const span = findNodeSpan(node, path)
   if (!span) return []
-  const simulate = {
-    span,
-    title: `Simulate outage of node ${node.name}…`,
-    command: createSimulateCommand(cluster, `node:${node.name}`),
-  }
-  return [...lenses, simulate, ...(kind === 'cassandra-yaml' ? createSeedLenses(cluster, node, span) : [])]
+  const command = createSimulateCommand(cluster, `node:${node.name}`)
+  return [{ span, title: `Simulate outage of node ${node.name}…`, command }, ...createSeedLenses(cluster, node, span)]
 }
 
 /** Creates a lens that counts the seed lists that contain the node. */
@@ -159,16 +167,6 @@ function createSeedLenses(cluster: Cluster, node: Node, span: Span): readonly Co
   if (entries.length === 0) return []
   const locations = entries.map(({ entry }) => resolveOrigin(entry.span))
   return [{ span, title: `In the seed list of ${pluralize(entries.length, 'node')}`, locations }]
-}
-
-/** Creates a lens that counts the keyspaces of the workspace's schemas that have replicas in a datacenter. */
-function createKeyspaceCountLens(cluster: Cluster, datacenter: string, span: Span): readonly CodeLens[] {
-  const keyspaces = cluster.keyspaces.filter(
-    keyspace => !keyspace.isSystem && (getReplicationFactors(keyspace)?.get(datacenter)?.total ?? 0) > 0,
-  )
-  if (keyspaces.length === 0) return []
-  const locations = keyspaces.map(({ nameSpan }) => resolveOrigin(nameSpan))
-  return [{ span, title: `Holds replicas of ${pluralize(keyspaces.length, 'keyspace')}`, locations }]
 }
 
 /**
@@ -184,8 +182,7 @@ function createRackDcLenses(cluster: Cluster, node: Node, path: string): readonl
   const lenses: CodeLens[] = []
   const datacenterSpan = findFactSpan(datacenter, path)
   if (datacenterSpan && cluster.datacenters.length > 1)
-    lenses.push(...createDatacenterLenses(cluster, nodeDatacenter.name, datacenterSpan))
-  if (datacenterSpan) lenses.push(...createKeyspaceCountLens(cluster, nodeDatacenter.name, datacenterSpan))
+    lenses.push(createDatacenterLens(cluster, nodeDatacenter.name, datacenterSpan))
   const rackSpan = findFactSpan(rack, path)
   if (rackSpan && nodeDatacenter.racks.length > 1)
     lenses.push({

@@ -60,6 +60,8 @@ export interface CodeLens {
   readonly title: string
   /** If missing, the lens only displays its title. */
   readonly command?: EditorCommand
+  /** The title and the command are computed when they are read. */
+  readonly isSlow?: true
   /** The locations that the title counts. Editors that support it list them. */
   readonly locations?: readonly Span[]
 }

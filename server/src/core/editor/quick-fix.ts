@@ -1,6 +1,9 @@
 /** Code actions for findings: their fixes, and comments that suppress them. */
 
+import { groupBy } from '../collections/group-by.ts'
+import { unique } from '../collections/lists.ts'
 import type { Finding, FindingAtOccurrence, FindingOccurrence } from '../findings/finding.ts'
+import { formatList } from '../format/text-format.ts'
 import { findNextCodeLine } from '../model/project-config/suppression-comment.ts'
 import type { Fix } from '../rules/rule.ts'
 import { getLineStarts, offsetToPosition } from '../source/line-index.ts'
@@ -46,40 +49,41 @@ export function getQuickFixes(findings: readonly FindingAtOccurrence[]): readonl
 export const suppressionReasonPlaceholder = 'because …'
 
 /**
- * Returns two actions for each rule that has a finding in the file: a suppression comment above the line, and one at
- * the top for the whole file. A file that cannot have comments, such as JSON, gets neither.
+ * Returns one action that suppresses the findings, with a comment for each rule. A file that cannot have comments, such
+ * as JSON, gets none.
  */
-export function getSuppressionActions(
+export function getSuppressionAction(
   snapshot: Snapshot,
   path: string,
   findings: readonly Finding[],
-): readonly QuickFix[] {
+): QuickFix | undefined {
   const parsed = snapshot.parsed.get(path)
-  if (!parsed) return []
+  if (!parsed) return undefined
   const { file } = parsed
-  const findingsByRule = new Map<string, Finding>()
-  for (const finding of findings) {
-    // Findings about suppressions cannot be suppressed.
-    if (
-      finding.span.file.path === path &&
-      !finding.rule.startsWith('suppressions/') &&
-      !findingsByRule.has(finding.rule)
-    )
-      findingsByRule.set(finding.rule, finding)
-  }
   const lineBreak = file.text.includes('\r\n') ? '\r\n' : '\n'
-  return [...findingsByRule].flatMap(([rule, { span }]) => {
-    const createAction = (scope: string, directive: string, line: number): readonly QuickFix[] => {
-      const slot = findCommentSlot(parsed, line)
-      const offset = slot && getLineStarts(file)[slot.line]
-      if (!slot || offset === undefined) return []
-      const comment = `${slot.prefix}foretell: ${directive} ${rule} ${suppressionReasonPlaceholder}${slot.suffix}`
-      const edits = [{ span: createSpan(file, offset, offset), newText: comment + lineBreak }]
-      return [{ title: `Suppress ${rule} for this ${scope}`, edits, rule, preferred: false, span, purpose: 'suppress' }]
-    }
-    const { line } = offsetToPosition(file, span.start)
+  // Findings about suppressions cannot be suppressed.
+  const own = findings.filter(({ rule, span }) => span.file.path === path && !rule.startsWith('suppressions/'))
+  const comments = [...groupBy(own, ({ rule }) => rule)].flatMap(([rule, [first]]) => {
+    const { line } = offsetToPosition(file, first!.span.start)
     // A comment covers the next line that has code, so it cannot cover a finding on a comment or an empty line.
-    const canCoverLine = findNextCodeLine(file, line - 1) === line
-    return [...(canCoverLine ? createAction('line', 'ignore', line) : []), ...createAction('file', 'ignore-file', 0)]
+    const lineSlot = findNextCodeLine(file, line - 1) === line ? findCommentSlot(parsed, line) : undefined
+    const slot = lineSlot ?? findCommentSlot(parsed, 0)
+    const offset = slot && getLineStarts(file)[slot.line]
+    if (!slot || offset === undefined) return []
+    const text = `foretell: ${lineSlot ? 'ignore' : 'ignore-file'} ${rule} ${suppressionReasonPlaceholder}`
+    const edit = { span: createSpan(file, offset, offset), newText: slot.prefix + text + slot.suffix + lineBreak }
+    return { rule, scope: lineSlot ? 'line' : 'file', edit }
   })
+  if (comments.length === 0) return undefined
+  const scope = unique(comments.map(({ scope }) => scope)).join(' or ')
+  return {
+    title: `Suppress ${nameRules(comments.map(({ rule }) => rule))} for this ${scope}`,
+    edits: comments.map(({ edit }) => edit),
+    preferred: false,
+    span: own[0]!.span,
+    purpose: 'suppress',
+  }
 }
+
+export const nameRules = (rules: readonly string[]): string =>
+  rules.length > 2 ? `${rules.length} rules` : formatList(rules)

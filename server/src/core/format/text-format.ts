@@ -11,6 +11,11 @@ export function formatList(names: readonly string[], maxItems = 3): string {
   return `${names.slice(0, maxItems - 1).join(', ')} and ${names.length - maxItems + 1} more`
 }
 
+/** Joins names with "or": `east`, `east or west`, `east, north or west`. */
+export function formatAlternatives(names: readonly string[]): string {
+  return names.length > 1 ? `${names.slice(0, -1).join(', ')} or ${names.at(-1)}` : names.join('')
+}
+
 /**
  * Formats the first `maxNames` names, separated by commas, and counts the rest: `db1, db2`, `db1, db2 and 5 more`. An
  * empty list gives an empty string.

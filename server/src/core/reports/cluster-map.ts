@@ -10,13 +10,17 @@ import {
   listUsedTunnels,
   locateHosts,
   type NetworkModel,
+  noFailure,
 } from '../analysis/network/reachability.ts'
 import { canFailOver, listLocalDatacenters } from '../model/client/client-routing.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { listStandaloneMeshes } from '../model/mesh/standalone-meshes.ts'
 import type { Node } from '../model/node/node.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
+import { addDownNodes } from '../simulation/assessment/down-node-impact.ts'
+import { adviseStart } from '../simulation/recovery/recovery-advice.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
+import { buildScenario } from '../simulation/scenario/scenario.ts'
 import { describeSnapshotSource, getSnapshotState } from '../simulation/scenario/snapshot-state.ts'
 import { getRestartPlan } from '../simulation/verdict/restart-plan.ts'
 import { knownValue } from '../source/fact.ts'
@@ -45,6 +49,8 @@ export interface ClusterMapSnapshot {
   /** The nodes that must stay up until those are back. */
   readonly unsafeToRestart: readonly string[]
   readonly isPasted: boolean
+  /** What to try first with a node that is down. */
+  readonly startAdvice?: string
 }
 
 export interface ClusterMapClient {
@@ -94,7 +100,7 @@ export function buildClusterMaps(snapshot: Snapshot): readonly ClusterMap[] {
   ]
 }
 
-function buildClusterMap(cluster: Cluster): ClusterMap {
+export function buildClusterMap(cluster: Cluster): ClusterMap {
   const { topology, network, keyspaces } = getClusterAnalysisInput(cluster)
   const gateways = new Set(network ? listGateways(network).map(host => network.hosts[host]!) : [])
   const siteByHost = network ? locateHosts(topology, network).map(site => topology.datacenters[site ?? -1] ?? '') : []
@@ -137,7 +143,9 @@ function toSnapshotField(cluster: Cluster): Pick<ClusterMap, 'snapshot'> {
   const isPasted = state.files.some(path => baseName(path) === pastedFileName)
   const down = state.down.map(({ name }) => name)
   const unsafeToRestart = down.length > 0 ? getRestartPlan(cluster).blockedNodes : []
-  return { snapshot: { source: describeSnapshotSource(state), down, unsafeToRestart, isPasted } }
+  const scenario = buildScenario(cluster)
+  const advice = down.length > 0 && { startAdvice: adviseStart(scenario, addDownNodes(scenario, noFailure)) }
+  return { snapshot: { source: describeSnapshotSource(state), down, unsafeToRestart, isPasted, ...advice } }
 }
 
 function toClientsField(cluster: Cluster, datacenter: string): Pick<ClusterMapDatacenter, 'clients'> {

@@ -11,19 +11,13 @@ import { consistencyLevelOrder, listCommonLevels } from '../analysis/requests/le
 import { getTotalRf } from '../analysis/ring/cluster-topology.ts'
 import { unique } from '../collections/lists.ts'
 import { escapeMarkdownText, renderMarkdownText } from '../format/escape.ts'
-import { formatEstimate } from '../format/estimate.ts'
 import { msg } from '../format/message-template.ts'
-import { formatList, pluralize } from '../format/text-format.ts'
+import { formatAlternatives, formatList, pluralize } from '../format/text-format.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
 import { listConfiguredLevels } from '../model/keyspace/workload.ts'
-import { findWorstHourlyHintForecast } from '../simulation/estimates/hint-forecast.ts'
-import {
-  computeLatencyTable,
-  findHighestMinLatency,
-  formatMinLatency,
-} from '../simulation/estimates/keyspace-latencies.ts'
+import { computeLatencyTable, formatMinLatency } from '../simulation/estimates/keyspace-latencies.ts'
 import { hasUnknownRoles } from '../simulation/requests/dependencies.ts'
 import { listTruncations } from '../simulation/requests/workload-requests.ts'
 import type { LevelVerdict } from '../simulation/tolerance/keyspace-survival.ts'
@@ -35,7 +29,6 @@ import {
 import { renderMarkdownTable } from './document.ts'
 import { findLevelInUse, listRelevantLevels, renderLevelMath } from './level-in-use.ts'
 import { renderReadAfterWrite } from './read-after-write.ts'
-import { formatAlternatives } from './table-selection.ts'
 
 /** Renders the hover of a keyspace as Markdown. */
 export function renderKeyspaceHover(keyspace: Keyspace): string {
@@ -309,24 +302,4 @@ function summarizeRows(
   const failover =
     tolerated.some(kind => rows.some(row => row.judge(kind)?.cause === 'failover')) && causeLabels.failover
   return msg`${exception}tolerates one ${names} down${failover}${hasUnknownRoles(keyspace.cluster) && ', if system_auth does'}`
-}
-
-/**
- * Returns one line for a code lens with the highest minimum latency, and the hint delivery time after a datacenter is
- * down for one hour. Returns undefined if neither is known.
- */
-export function summarizeKeyspaceTimes(keyspace: Keyspace): string | undefined {
-  const latency = findHighestMinLatency(keyspace)
-  const hints = keyspace.cluster && findWorstHourlyHintForecast(keyspace.cluster)
-  const hasWriteRate = keyspace.cluster?.config.workloads.some(
-    ({ keyspace: name, writesPerSecond }) => name === keyspace.name && writesPerSecond !== undefined,
-  )
-  const formatLowerBound = (value: number, unit: 'ms' | 's') => formatEstimate({ value, unit, relation: 'atLeast' })
-  const parts = [
-    latency && `Latency of ${latency.label}: ${formatLowerBound(latency.millis, 'ms')}`,
-    hints &&
-      hasWriteRate &&
-      `Hint delivery after ${hints.failedDatacenter} is down for 1 h: ${formatLowerBound(hints.backlog.deliverySeconds, 's')}`,
-  ].filter(part => typeof part === 'string')
-  return parts.length > 0 ? parts.join(' · ') : undefined
 }

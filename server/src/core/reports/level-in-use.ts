@@ -8,8 +8,14 @@ import { formatBold, renderMarkdownText } from '../format/escape.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
 import { capitalize, pluralize } from '../format/text-format.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
+import { authKeyspaceName, findLoginWorkload, findPossibleLoginWorkload } from '../model/keyspace/logins.ts'
+import { getRingReplication } from '../model/keyspace/workload.ts'
+import { listLoginRequests } from '../simulation/requests/expected-requests.ts'
 import { selectKeyspaceRequests } from '../simulation/requests/select-requests.ts'
+import type { ExpectedRequest } from '../simulation/requests/workload-requests.ts'
+import { listKeyspaceRequests } from '../simulation/requests/workload-requests.ts'
 import type { KeyspaceSurvival, LevelSurvival } from '../simulation/tolerance/keyspace-survival.ts'
+import { computeSingleFailureTolerance } from '../simulation/tolerance/keyspace-survival.ts'
 
 export interface LevelInUse {
   readonly level: ConsistencyLevel
@@ -24,12 +30,21 @@ export function listRelevantLevels({ levels, joining }: KeyspaceSurvival): reado
   return levels.filter(({ clientDatacenter }) => clientDatacenter === null || !joining.has(clientDatacenter))
 }
 
+/** Lists the requests that rely on a keyspace. A system keyspace has none, unless it has logins or a workload. */
+export function listRequestsInUse(keyspace: Keyspace): readonly ExpectedRequest[] {
+  const { cluster, name, isSystem } = keyspace
+  if (!isSystem || !cluster) return selectKeyspaceRequests(keyspace, {})
+  const logins = name === authKeyspaceName && (findLoginWorkload(cluster) ?? findPossibleLoginWorkload(cluster))
+  const replication = logins && getRingReplication(keyspace)
+  return replication ? listLoginRequests(cluster, { level: logins.level, replication }) : listKeyspaceRequests(keyspace)
+}
+
 /**
  * Finds the level of the expected requests that the smallest failure breaks. A keyspace without a cluster gets
  * LOCAL_QUORUM, or QUORUM if no datacenter is known.
  */
 export function findLevelInUse(keyspace: Keyspace, survival: KeyspaceSurvival): LevelInUse | undefined {
-  const requests = selectKeyspaceRequests(keyspace, {}).filter(({ operation }) => operation !== 'truncate')
+  const requests = listRequestsInUse(keyspace).filter(({ operation }) => operation !== 'truncate')
   const isExpected = ({ level, clientDatacenter }: LevelSurvival): boolean =>
     requests.some(request => request.level === level && [null, request.client].includes(clientDatacenter))
   const isDefault = ({ level, required }: LevelSurvival): boolean =>
@@ -52,6 +67,21 @@ export function findLevelInUse(keyspace: Keyspace, survival: KeyspaceSurvival): 
     }
   )
 }
+
+/** Checks whether a single failure can break the level in use. */
+export function isKeyspaceWeak(keyspace: Keyspace): boolean {
+  const survival = computeSingleFailureTolerance(keyspace)
+  if (!survival.ok) return false
+  const kinds = failureKinds.filter(kind => kind !== 'rack' || hasRacks(survival.value))
+  const harmless = survival.value.unknown.length > 0 ? ['survives', 'unknown'] : ['survives']
+  return (findLevelInUse(keyspace, survival.value)?.rows ?? []).some(row =>
+    kinds.some(kind => !harmless.includes(row.judge(kind)?.verdict ?? 'survives')),
+  )
+}
+
+/** With a single rack per datacenter, a rack failure is a datacenter failure. */
+export const hasRacks = ({ datacenters }: KeyspaceSurvival): boolean =>
+  datacenters.every(({ rf, racks = 0 }) => rf === 0 || racks > 1)
 
 /** Formats the replicas that a level needs, such as `⌊3/2⌋ + 1 = 2 of 3 replicas`. */
 export function formatNeededReplicas(level: ConsistencyLevel, needed: number, rf: number): string {

@@ -10,7 +10,7 @@ import { groupBy } from '../collections/group-by.ts'
 import { sumBy, unique } from '../collections/lists.ts'
 import { msg } from '../format/message-template.ts'
 import { formatUnavailableShare, summarizeTimeouts } from '../format/percent.ts'
-import { capitalize } from '../format/text-format.ts'
+import { capitalize, formatAlternatives } from '../format/text-format.ts'
 import type { RequestAssessment } from '../simulation/assessment/assess-request.ts'
 import { judgeOutcome, needsAssumedRole } from '../simulation/assessment/assess-request.ts'
 import { findTightestReplicaRequirement } from '../simulation/assessment/tightest-requirement.ts'
@@ -25,7 +25,6 @@ import { selectWorstResults } from '../simulation/wording/verdict-messages.ts'
 import type { ReportBlock, ReportStatusLine, ReportTableCell } from './document.ts'
 import type { ComparedOutcome, FailureTextReportData } from './failure-report.ts'
 import {
-  formatAlternatives,
   type KeyspaceReportRows,
   mergeOperationRows,
   type ReportTableLine,

@@ -1,6 +1,8 @@
 /** The remedies under a scorecard. */
+
 import { groupBy } from '../collections/group-by.ts'
 import { joinSentences } from '../format/message-template.ts'
+import { formatAlternatives } from '../format/text-format.ts'
 import { findFailureRemedies } from '../remedies/failure-remedies.ts'
 import type { AssessedCluster } from '../simulation/verdict/assess-failure.ts'
 import type { Scorecard } from '../simulation/verdict/scorecard.ts'
@@ -21,7 +23,7 @@ export function describeRemedies(subject: AssessedCluster, { rows }: Scorecard, 
   return [...groups.values()].map((group, index) => {
     const { keyspace, remedies, obstacle, firstStep } = group.at(-1)!
     if (firstStep) return `${firstStep}.`
-    const kinds = group.map(({ kind }) => kind).join(' or ')
+    const kinds = formatAlternatives(group.map(({ kind }) => kind))
     // An alternative is verified only for its own row.
     const [recommended, ...others] = remedies
     const isBrief = !verbose && index > 0

@@ -123,8 +123,3 @@ export function formatLevelLabel(
   const nouns = operations.map(operation => (operation === 'lwt' ? 'LWT' : requestOperationNouns[operation]))
   return isPartial || level === 'ANY' ? `${level} (${nouns.join(', ')})` : level
 }
-
-/** Joins names with "or": `east`, `east or west`, `east, north or west`. */
-export function formatAlternatives(names: readonly string[]): string {
-  return names.length > 1 ? `${names.slice(0, -1).join(', ')} or ${names.at(-1)}` : names.join('')
-}

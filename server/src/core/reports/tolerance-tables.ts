@@ -2,15 +2,16 @@
  * The tables of `resilience`: for each keyspace and consistency level, how many failures it tolerates in the worst
  * case.
  */
+
 import type { FailureUnitKind, ResilienceRow } from '../analysis/cut-sets/resilience-rows.ts'
 import { unknownDatacenter } from '../analysis/ring/cluster-topology.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { formatEstimate } from '../format/estimate.ts'
-import { pluralize } from '../format/text-format.ts'
+import { formatAlternatives, pluralize } from '../format/text-format.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { ReportBlock, ReportTableCell } from './document.ts'
 import type { ResilienceRowWithLatency } from './resilience-report.ts'
-import { formatAlternatives, mergeOperationRows } from './table-selection.ts'
+import { mergeOperationRows } from './table-selection.ts'
 
 export interface ToleranceRows {
   readonly heading: string

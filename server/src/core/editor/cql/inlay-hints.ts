@@ -17,7 +17,7 @@ export function getCqlInlayHints(snapshot: Snapshot, path: string): readonly Inl
       ({ statement }) => statement.span === keyspace.statement && statement.span.file.path === path,
     )
     const map = definition && findCqlProperty(definition.statement.properties, 'replication')?.value
-    if (!map || hints.some(({ span }) => span.end === map.span.end)) continue
+    if (!map || keyspace.isSystem || hints.some(({ span }) => span.end === map.span.end)) continue
     const needs = describeNeeds(keyspace)
     if (needs)
       hints.push({ span: { file: map.span.file, start: map.span.end, end: map.span.end }, side: 'after', ...needs })

@@ -6,11 +6,15 @@ import { escapeMarkdownText, renderMarkdownText } from '../../format/escape.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { formatPlanCommand, toPlanAnswers } from '../../format/plan-link.ts'
 import { isSketch } from '../../model/cluster/cluster.ts'
+import type { Entity } from '../../model/entity.ts'
+import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import type { Remedy } from '../../remedies/describe-remedy.ts'
 import { findFailureRemedies, type KeyspaceRemedies } from '../../remedies/failure-remedies.ts'
 import { applyChange } from '../../remedies/remedy-change.ts'
 import { verdictOrder } from '../../simulation/assessment/assess-request.ts'
+import { assessFailure, prepareAssessment } from '../../simulation/verdict/assess-failure.ts'
 import { computeScorecard } from '../../simulation/verdict/scorecard.ts'
+import { adviseOnDependency } from '../../simulation/wording/dependency-messages.ts'
 import { formatFailureTarget } from '../../simulation/wording/unit-names.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { compareFailureWithBase, type NamedRevision } from '../failure-comparison.ts'
@@ -31,8 +35,8 @@ export interface WhatIfQuestion {
   readonly lose: readonly string[]
   /** A replication to try, in the syntax of `foretell simulate --replication`. */
   readonly replication?: string | undefined
-  /** A remedy to apply to the simulation: its title, and the failure for which it was offered. */
-  readonly trial?: { readonly title: string; readonly lose: readonly string[] } | undefined
+  /** A remedy to apply to the simulation: its title, and the failure and keyspace for which it was offered. */
+  readonly trial?: { readonly title: string; readonly lose: readonly string[]; readonly keyspace?: string } | undefined
   /** Asks for the single failure that is worst for a keyspace, or for all. `lose` is then the previous such failure. */
   readonly weakest?: { readonly keyspace?: string | undefined } | undefined
 }
@@ -84,7 +88,12 @@ export function* askWhatIf(snapshot: Snapshot, asked: WhatIfQuestion, base?: Nam
     )
     return { answer: { ...answer, ...(trialPlan && { trialPlan }) }, markdown: `${note}\n\n${markdown}`, isTrial: true }
   }
-  return { answer: { ...answer, ...describeRemedies(searchRemedies(page)) }, markdown }
+  const focus = question.weakest?.keyspace
+  const searches = searchRemedies(snapshot, page, focus)
+  const hasAdvice = searches.some(({ remedies, firstStep, obstacle }) => remedies[0] ?? firstStep ?? obstacle)
+  const advice =
+    hasAdvice || answer.result === 'ok' ? describeRemedies(searches) : describeOtherAdvice(snapshot, page, focus)
+  return { answer: { ...answer, ...advice }, markdown }
 }
 
 /** Keyspaces that only lack their roles have the same remedy. */
@@ -122,8 +131,39 @@ function* findWeakestFailure(
   return !worst || (worst.result === 'ok' && lose.length > 0) ? lose : [worst.target]
 }
 
-function searchRemedies({ subject, assessment, targets }: FailureTextReportData): readonly KeyspaceRemedies[] {
-  return targets.length > 0 ? findFailureRemedies(subject, assessment, targets) : []
+/** Searches for one keyspace, even if the verdict does not count it, or else for all that fail. */
+function searchRemedies(
+  snapshot: Snapshot,
+  page: FailureTextReportData,
+  keyspace?: string,
+): readonly KeyspaceRemedies[] {
+  // What fails with all nodes up gets the remedy of the scorecard's first row.
+  const failure = page.targets.length > 0 ? page.targets : 'node'
+  // Roles have their remedy with the requests that read them.
+  if (keyspace === undefined || keyspace === authKeyspaceName)
+    return findFailureRemedies(page.subject, page.assessment, failure)
+  const subject = prepareAssessment(page.subject.scenario, { keyspaces: [keyspace] }, snapshot)
+  return findFailureRemedies(subject, assessFailure(subject, page.failure), failure)
+}
+
+/** Where no change is verified, the next step is that for a view, or the help of the keyspace's findings. */
+function describeOtherAdvice(
+  snapshot: Snapshot,
+  { subject, assessment }: FailureTextReportData,
+  keyspace: string | undefined,
+): Pick<WhatIfAnswer, 'remedies' | 'remedyLimits'> {
+  const isFocus = (entity: Entity) =>
+    entity.kind === 'keyspace' && entity.name === keyspace && entity.cluster?.name === subject.scenario.cluster.name
+  const views = assessment.results.flatMap(({ unmet }) => (unmet?.dependency.kind === 'views' ? unmet.dependency : []))
+  const findings = (keyspace === undefined ? [] : snapshot.findings).filter(
+    ({ severity, entities, relatedEntities }) =>
+      (severity === 'error' || severity === 'warning') && [...entities, ...relatedEntities].some(isFocus),
+  )
+  const limits = unique([
+    ...views.map(dependency => `${adviseOnDependency(dependency)}.`),
+    ...findings.map(({ headline, help }) => `${headline}. ${help}.`),
+  ])
+  return { remedies: [], ...(limits.length > 0 && { remedyLimits: limits }) }
 }
 
 /** Returns the snapshot in which the cluster has the change of a remedy. */
@@ -136,7 +176,7 @@ export function* applyTrial(
   const page = offered.ok ? offered.value.pages[0] : undefined
   const remedy =
     page &&
-    searchRemedies(page)
+    searchRemedies(snapshot, page, trial.keyspace)
       .flatMap(({ remedies }) => remedies)
       .find(({ title }) => title === trial.title)
   if (!remedy) return undefined

@@ -10,7 +10,9 @@ import type { PlanLink } from '../../format/plan-link.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Verdict } from '../../simulation/assessment/assess-request.ts'
+import { getPartitionState } from '../../simulation/recovery/partition-state.ts'
 import { summarizeRecovery } from '../../simulation/recovery/recovery-advice.ts'
+import { getClusterAnalysisInput } from '../../simulation/scenario/cluster-projection.ts'
 import { buildScenario } from '../../simulation/scenario/scenario.ts'
 import { type AssessedCluster, countsForVerdict } from '../../simulation/verdict/assess-failure.ts'
 import { getRestartPlan } from '../../simulation/verdict/restart-plan.ts'
@@ -39,6 +41,8 @@ export interface WhatIfAnswer extends Pick<ClusterFailureReport, 'cluster' | 'ti
   readonly closing: string
   /** The nodes that are down, whatever the cause. */
   readonly down: readonly string[]
+  /** The pairs of running datacenters that have lost all contact, whatever the cause. */
+  readonly cutLinks?: readonly (readonly [string, string])[]
   /** The keyspace that decides the verdict is first. Empty for a WireGuard mesh without Cassandra. */
   readonly keyspaces: readonly KeyspaceAnswer[]
   readonly advice: readonly OutageAdvice[]
@@ -91,6 +95,7 @@ export function buildClusterAnswer(
   const { scenario, selection } = page.subject
   const help = describeHowToSettle(page.assessment)
   const notices = page.lines.filter(({ status, isSnapshotSource }) => status === 'NOTE' && !isSnapshotSource)
+  const { cutLinks } = getPartitionState(getClusterAnalysisInput(scenario.cluster).simulated, page.failure)
   return {
     cluster,
     lose: page.targets,
@@ -104,6 +109,7 @@ export function buildClusterAnswer(
       isAnythingDown(page.failure) && summarizeRecovery(scenario, page.failure, selection.keyspaces),
     ),
     down: failure.lost.nodes,
+    ...(cutLinks.length > 0 && { cutLinks }),
     keyspaces: buildKeyspaceAnswers(page, changed),
     timeline,
     numbers,
@@ -165,8 +171,8 @@ export function buildWhatIfScorecard(
   )
   return {
     summary: `${size}${assumptions.length > 0 ? `, assuming ${formatList(assumptions, 6)}` : ''}`,
-    rows: scorecard.rows.flatMap(({ result, unit }, index) =>
-      unit ? { result, says: formatScorecardLine(lines[index]!), target: formatFailureTarget(unit) } : [],
+    rows: lines.flatMap(line =>
+      line.unit ? { result: line.result, says: formatScorecardLine(line), target: formatFailureTarget(line.unit) } : [],
     ),
     notes: [
       ...(warning ? [warning] : []),

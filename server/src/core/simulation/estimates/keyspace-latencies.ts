@@ -59,31 +59,6 @@ export function formatMinLatency(latency: MinLatencyResult): string {
 }
 
 /**
- * Finds the highest minimum latency among the declared requests, or else among the requests of the table. Returns
- * undefined if no request waits for another datacenter.
- */
-export function findHighestMinLatency(
-  keyspace: Keyspace,
-): { readonly label: string; readonly millis: number } | undefined {
-  const { cluster } = keyspace
-  const replication = getRingReplication(keyspace)
-  if (!cluster || !replication || !hasRoundTripTimes(cluster)) return undefined
-  const { paxos = 'v1' } = getClusterAnalysisInput(cluster).simulated
-  const configured = listKeyspaceRequests(keyspace).flatMap(request => {
-    const timed = request.isDeclared && toTimedRequest(request, paxos)
-    const latency = timed && computeRequestMinLatency(cluster, replication, timed)
-    return latency && latency.kind === 'floor'
-      ? [{ label: request.level as string, millis: latency.time.minMillis }]
-      : []
-  })
-  const defaults = computeLatencyTable(keyspace).flatMap(({ label, latencies }) =>
-    latencies.flatMap(({ latency }) => (latency.kind === 'floor' ? [{ label, millis: latency.time.minMillis }] : [])),
-  )
-  const [worst] = [...(configured.length > 0 ? configured : defaults)].sort((a, b) => b.millis - a.millis)
-  return worst && worst.millis > 0 ? worst : undefined
-}
-
-/**
  * Lists the declared requests that would be faster if the link had no latency, as text such as `QUORUM reads of
  * keyspace shop, clients in dc1: at least 80 ms`.
  */

@@ -17,6 +17,8 @@ export interface PartitionState {
   readonly hasSides: boolean
   /** Some coordinator has lost contact with all live nodes of another datacenter. */
   readonly splitsDatacenters: boolean
+  /** The pairs of datacenters between which no live nodes have contact anymore. */
+  readonly cutLinks: readonly (readonly [string, string])[]
 }
 
 export function getPartitionState(cluster: SimulatedCluster, failure: Failure): PartitionState {
@@ -32,7 +34,15 @@ export function getPartitionState(cluster: SimulatedCluster, failure: Failure): 
   })
   const listNames = (selected: typeof cuts): readonly string[] =>
     selected.flatMap(({ view }) => view.nodes.map(node => nodes[node]!.name)).sort()
+  const hasContact = (a: number, b: number): boolean =>
+    views.some(
+      view => view.datacenter === a && views.some(other => other.datacenter === b && view.reaches[other.nodes[0]!]),
+    )
+  const affected = unique(cuts.map(({ view }) => view.datacenter))
   return {
+    cutLinks: affected.flatMap(a =>
+      affected.flatMap(b => (a < b && !hasContact(a, b) ? [[datacenters[a]!, datacenters[b]!] as const] : [])),
+    ),
     cutNodes: listNames(cuts),
     silentNodes: listNames(cuts.filter(({ view }) => view.silent.length > 0)),
     hasSides: cuts.some(({ view, lost }) => lost.some(({ side }) => side !== view.side)),

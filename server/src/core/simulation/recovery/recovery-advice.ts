@@ -98,6 +98,12 @@ function omitJoiningNodes({ cluster }: Scenario, failure: Failure): Failure {
   return hosts.length === failure.hosts.size ? failure : { ...failure, hosts: new Set(hosts) }
 }
 
+/** Says until when nodes that are down now may simply be started again. */
+export function adviseStart(scenario: Scenario, failure: Failure): string {
+  const grace = formatDuration(buildOutage(scenario, failure, undefined, undefined).graceSeconds * 1000, 'rounded')
+  return `Start it again, unless it has been down for more than ${grace} (gc_grace_seconds).`
+}
+
 function describeRepairNeed({ down, downNodes, hintSeconds, settings }: Outage): string {
   const needs = down.kind === 'way' ? 'both sides need a repair' : msg`${down.names} [needs|need] a repair`
   if (hintSeconds === 0) return `After any outage, ${needs}, because some writes get no hints.`

@@ -1,8 +1,11 @@
 /** The lines of a scorecard, each of the form "if this fails, then that". Every front end shows these. */
 
+import { isMeshKind } from '../../analysis/network/failure-kinds.ts'
 import type { FailureUnit } from '../../analysis/network/reachability.ts'
+import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { msg } from '../../format/message-template.ts'
+import { formatAlternatives } from '../../format/text-format.ts'
 import type { Verdict } from '../assessment/assess-request.ts'
 import { needsAssumedRole } from '../assessment/assess-request.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
@@ -24,6 +27,8 @@ export interface ScorecardLine {
   readonly effect: string
   /** The argument of `simulate --lose` that shows the problem. */
   readonly target?: string
+  /** The failure that decides the line, even if it is tolerated. */
+  readonly unit?: FailureUnit | undefined
 }
 
 export interface ScorecardText {
@@ -34,7 +39,7 @@ export interface ScorecardText {
   readonly now: ScorecardLine | undefined
   /** A sentence about what may be wrong already, although it decides no row. */
   readonly warning: string | undefined
-  /** What would happen, for each row. */
+  /** What would happen. Rows that would say the same share a line. */
   readonly lines: readonly ScorecardLine[]
   /** Why the smallest failure that breaks a request does so, such as `RF 2 of keyspace sessions`. */
   readonly weakestPoint: string | undefined
@@ -60,7 +65,7 @@ export function describeScorecard(subject: AssessedCluster, { current, rows }: S
       ? { result: current.result, condition, effect: problems.join('; ') || effectByVerdict[current.result] }
       : undefined,
     warning: describeOversizedTunnels(getClusterAnalysisInput(cluster).network),
-    lines: rows.map(row => describeRow(subject, row, current)),
+    lines: describeRows(subject, rows, current),
     weakestPoint:
       weakest?.unit &&
       (weakest.assessment.result === 'fails'
@@ -82,15 +87,33 @@ const effectByVerdict: { readonly [V in Verdict]: string } = {
   unknown: 'the result is unknown',
 }
 
-function describeRow(subject: AssessedCluster, row: ScorecardRow, current: Assessment): ScorecardLine {
-  const { units, ...rest } = describeRowParts(subject, row, current)
+/** Joins the parts of the network that have the same effect, and the failures that add nothing to a present problem. */
+function describeRows(
+  subject: AssessedCluster,
+  rows: readonly ScorecardRow[],
+  current: Assessment,
+): readonly ScorecardLine[] {
   const isMore = (subject.scenario.snapshot?.down.length ?? 0) > 0
-  return { result: row.result, condition: `If ${units} ${isMore ? 'also ' : ''}fails`, ...rest }
+  const groups = groupBy(
+    rows.map(row => ({ ...row, ...describeRowParts(subject, row, current) })),
+    ({ kind, result, effect, isUnchanged }) =>
+      isUnchanged || kind === 'link' || isMeshKind(kind) ? `${result} ${effect}` : kind,
+  )
+  return [...groups.values()].map(group => {
+    const { result, effect, target, unit } = group[0]!
+    const units = group.map(({ article, units }, index) =>
+      article === undefined || article === group[index - 1]?.article ? units : `${article} ${units}`,
+    )
+    const condition = `If ${formatAlternatives(units)} ${isMore ? 'also ' : ''}fails`
+    return { result, condition, effect, unit, ...(target && { target }) }
+  })
 }
 
 interface RowParts extends Pick<ScorecardLine, 'effect' | 'target'> {
-  /** The subject of the condition, such as `any node`. */
+  /** With `units`, the subject of the condition, such as `any node`. A list does not repeat it. */
+  readonly article?: 'a' | 'any'
   readonly units: string
+  readonly isUnchanged?: true
 }
 
 function describeRowParts(subject: AssessedCluster, row: ScorecardRow, current: Assessment): RowParts {
@@ -101,13 +124,18 @@ function describeRowParts(subject: AssessedCluster, row: ScorecardRow, current: 
     return { units: `a certain ${kind}`, effect: `requests fail, and the tokens decide which ${kind} that is` }
   // A problem that exists without the failure is stated once.
   if (current.result === result && selectWorstResults(current).length > 0)
-    return { units: `a ${kind}`, effect: result === 'fails' ? 'requests still fail' : 'the result is still unknown' }
+    return {
+      article: 'a',
+      units: kind,
+      effect: result === 'fails' ? 'requests still fail' : 'the result is still unknown',
+      isUnchanged: true,
+    }
   const spread = findFailureSpread(subject.scenario, { ...row, unit }, affected)
   const place = kind === 'datacenter' ? 'that datacenter' : 'its datacenter'
   const isGeneral = spread.units === 'all' || spread.units === 'datacenter'
   const general = { place: spread.units === 'all' && spread.isLocal ? place : undefined }
   return {
-    units: describeUnits(unit, spread),
+    ...describeUnits(unit, spread),
     effect: describeWorstProblem(subject, assessment, isGeneral ? general : undefined)!,
     target: formatFailureTarget(unit),
   }
@@ -117,23 +145,24 @@ function describeRowWithoutProblem({ kind, result, isTruncated, needsSwitch }: S
   const effect = effectByVerdict[result]
   if (result !== 'ok')
     return {
-      units: `a ${kind}`,
+      article: 'a',
+      units: kind,
       effect: msg`${effect}${isTruncated && `: there are too many ${kind}s to simulate each`}`,
     }
   const other = kind === 'datacenter' || kind === 'zone' ? 'another' : 'another datacenter'
-  return { units: `any ${kind}`, effect: msg`${effect}${needsSwitch && ` once its clients switch to ${other}`}` }
+  return { article: 'any', units: kind, effect: msg`${effect}${needsSwitch && ` once its clients switch to ${other}`}` }
 }
 
-function describeUnits(unit: FailureUnit, spread: FailureSpread): string {
+function describeUnits(unit: FailureUnit, spread: FailureSpread): Pick<RowParts, 'article' | 'units'> {
   switch (spread.units) {
     case 'all':
-      return `any ${unit.kind}`
+      return { article: 'any', units: unit.kind }
     case 'datacenter':
-      return `any ${unit.kind} in ${spread.datacenter}`
+      return { units: `any ${unit.kind} in ${spread.datacenter}` }
     case 'some':
-      return `a ${unit.kind} such as ${formatUnitName(unit)}`
+      return { units: `a ${unit.kind} such as ${formatUnitName(unit)}` }
     case 'one':
-      return describeFailureUnit(unit)
+      return { units: describeFailureUnit(unit) }
   }
 }
 

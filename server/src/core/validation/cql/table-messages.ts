@@ -3,6 +3,7 @@
 import { isSince } from '../../catalog/cassandra-version.ts'
 import type { CqlMapOptionType } from '../../catalog/cql-table-map-options.ts'
 import { findQuantityType, listAcceptedQuantityUnits } from '../../catalog/quantity.ts'
+import { formatAlternatives } from '../../format/text-format.ts'
 import type { ExpectedTableOptionValue } from './validate-table.ts'
 import type { ExpectedCqlMapValue } from './validate-table-maps.ts'
 
@@ -30,9 +31,6 @@ export function describeExpectedTableOption(expected: ExpectedTableOptionValue):
       return describeExpectedMapValue(expected)
   }
 }
-
-const formatAlternatives = (values: readonly string[]): string =>
-  values.length < 2 ? values.join() : `${values.slice(0, -1).join(', ')} or ${values.at(-1)}`
 
 const relationPhrases = {
   from: 'at least',

@@ -2,6 +2,7 @@
  * Message text for the values that Cassandra accepts instead of a rejected one. The checks in this directory return
  * only data.
  */
+import { formatAlternatives } from '../../../format/text-format.ts'
 import { type SettingRange, type SettingRangeUnit, settingRangeUnitSizes } from './setting-range.ts'
 import type { ExpectedSettingFormat, ExpectedSettingValue } from './startup-error.ts'
 
@@ -34,10 +35,6 @@ const formatDescriptions: { readonly [F in ExpectedSettingFormat]: string } = {
   'flush-writers': 'at most 99 when memtable_cleanup_threshold is not set',
   version: 'a version such as 4.17.0',
   'duration-from-seconds': 'a duration such as 30d, in seconds or a larger unit',
-}
-
-function formatAlternatives(values: readonly string[]): string {
-  return `${values.slice(0, -1).join(', ')} or ${values.at(-1)}`
 }
 
 /** Descriptions for ranges that are clearer when worded differently from the check. */
