@@ -48,7 +48,10 @@ export const languageClientOptions: LanguageClientOptions = {
   },
   diagnosticCollectionName: 'foretell',
   // Hovers link to these commands, which only open a page. No other command can run from a link.
-  markdown: { isTrusted: { enabledCommands: ['foretell.simulate', 'foretell.openPlan'] }, supportHtml: false },
+  markdown: {
+    isTrusted: { enabledCommands: ['foretell.simulate', 'foretell.showKeyspace', 'foretell.openPlan'] },
+    supportHtml: false,
+  },
 }
 
 export function activateExtension(context: vscode.ExtensionContext, client: BaseLanguageClient): void {

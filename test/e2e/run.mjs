@@ -33,6 +33,7 @@ const documentationPictures = {
   hover: 'keyspace-hover',
   simulate: 'panel',
   comparison: 'comparison',
+  sketch: 'first-sketch',
 }
 
 /** Longer than any good run; a hung one ends. */
@@ -71,6 +72,11 @@ const { statements, writeStatements } = await loadSources('test/e2e/scenarios/st
 const panel = await loadSources('test/e2e/scenarios/panel.ts')
 const deployments = await loadSources('test/e2e/scenarios/deployments.ts')
 const fixtures = await loadSources('test/e2e/scenarios/deployment-workspaces.ts')
+const firstLook = await loadSources('test/e2e/scenarios/first-look.ts')
+const firstLookIn = theme => ({
+  write: firstLook.write,
+  run: stage => firstLook.run(stage, () => inThemes(stage, { modules: tools.modules, nodes: 6, in: [theme] })),
+})
 const inLight = { 'workbench.colorTheme': 'Default Light Modern' }
 
 /** Each with a folder of its own. `write` makes it, and may answer with what is to be opened instead. */
@@ -118,6 +124,8 @@ const scenarios = {
   queries: { write: writeQueryWorkspace, run: queries },
   dependencies: { ...(await loadSources('test/e2e/scenarios/dependencies.ts')) },
   'new-cluster': { ...(await loadSources('test/e2e/scenarios/new-cluster.ts')) },
+  'first-look-dark': firstLookIn('dark'),
+  'first-look-light': { ...firstLookIn('light'), settings: inLight },
   remedies: { write: writeRfTwo, run: remedies },
   'live-applications': { write: writeApplications, run: applications },
   'wireguard-peers': { write: wireguard.writePeerlessNodes, run: wireguard.fillInMesh },

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { renderKeyspaceHover } from '../../server/src/core/reports/keyspace-hover.ts'
+import { renderKeyspaceDetails } from '../../server/src/core/reports/keyspace-hover.ts'
 import { buildSnapshot } from '../check.ts'
 import { parseFixture } from '../fixture.ts'
 import { shareOfRuns } from '../test-size.ts'
@@ -48,7 +48,7 @@ ${config}
 }
 
 function listStatements({ keyspaces }: ReturnType<typeof analyze>): readonly string[] {
-  const hover = renderKeyspaceHover(keyspaces.find(({ name }) => name === 'shop')!)
+  const hover = renderKeyspaceDetails(keyspaces.find(({ name }) => name === 'shop')!)
   return hover.split('\n').filter(line => line.includes(' write, a '))
 }
 

@@ -6,7 +6,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { listFailureTargets } from '../../server/src/core/reports/failure-target-list.ts'
-import { renderKeyspaceHover, summarizeKeyspaceTolerance } from '../../server/src/core/reports/keyspace-hover.ts'
+import { renderKeyspaceDetails, summarizeKeyspaceTolerance } from '../../server/src/core/reports/keyspace-hover.ts'
 import { getClusterAnalysisInput } from '../../server/src/core/simulation/scenario/cluster-projection.ts'
 import { parseFailure } from '../../server/src/core/simulation/scenario/failure-targets.ts'
 import { computeSingleFailureTolerance } from '../../server/src/core/simulation/tolerance/keyspace-survival.ts'
@@ -182,7 +182,7 @@ test('the hover table covers the gateways between datacenters', () => {
       assertions: [],
     }),
   })
-  const table = renderKeyspaceHover(workspace.snapshot().keyspaces[0]!)
+  const table = renderKeyspaceDetails(workspace.snapshot().keyspaces[0]!)
   expect(table).toContain('| Gateway down | Tunnel down |')
   const findRow = (level: string) => table.split('\n').find(line => line.startsWith(`| ${level} `))
   // Three of four replicas must respond, and a gateway failure leaves two on each side.

@@ -2,17 +2,18 @@
 
 import { sumBy } from '../core/collections/lists.ts'
 import type { Task } from '../core/control-flow/task.ts'
-import { escapeMarkdownText } from '../core/format/escape.ts'
+import { escapeMarkdownText, renderMarkdownText } from '../core/format/escape.ts'
 import type { Keyspace } from '../core/model/cluster/cluster.ts'
 import { renderMarkdown } from '../core/reports/document.ts'
 import { compareFailureWithBase, type NamedRevision } from '../core/reports/failure-comparison.ts'
 import { renderFailureMarkdown } from '../core/reports/failure-document.ts'
 import { buildFailureReportTask } from '../core/reports/failure-report.ts'
 import { listFailureTargets } from '../core/reports/failure-target-list.ts'
-import { renderKeyspaceHover } from '../core/reports/keyspace-hover.ts'
+import { renderKeyspaceDetails } from '../core/reports/keyspace-hover.ts'
 import { listOutageAdvice } from '../core/reports/outage-advice.ts'
 import { buildResilienceTables } from '../core/reports/resilience-document.ts'
 import { buildResilienceReport } from '../core/reports/resilience-report.ts'
+import { describeRemedies } from '../core/reports/scorecard-remedies.ts'
 import { listConfigurationPaths, type Snapshot } from '../core/workspace/snapshot.ts'
 import type { FailureTargetItem, SimulateParams, SimulateResponse, WorkspaceStatus } from './custom-requests.ts'
 
@@ -55,7 +56,8 @@ function renderKeyspacePage(snapshot: Snapshot, keyspace: Keyspace): string {
   const page = result?.ok ? result.value.pages[0] : undefined
   const title = { kind: 'title', text: 'Failures tolerated in the worst case' } as const
   const tables = page && page.rows.length > 0 ? renderMarkdown([title, ...buildResilienceTables(page, true)]) : ''
-  return [`# Keyspace ${escapeMarkdownText(keyspace.name)}`, renderKeyspaceHover(keyspace), tables]
+  const remedies = page && describeRemedies(page, page.scorecard, false).map(renderMarkdownText).join('\n\n')
+  return [`# Keyspace ${escapeMarkdownText(keyspace.name)}`, renderKeyspaceDetails(keyspace), remedies, tables]
     .filter(Boolean)
     .join('\n\n')
 }

@@ -2,6 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { healthyCluster } from '../../fixture.ts'
+import { findWholeHover } from './remedies.ts'
 import type { Stage } from './stage-types.ts'
 
 const program = `from cassandra import ConsistencyLevel
@@ -41,7 +42,7 @@ export async function applications({ editor, step, picture, status }: Stage): Pr
     await page.locator('.squiggly-error').waitFor({ state: 'detached' })
     await goTo('7:44')
     await runCommand('Show or Focus Hover')
-    await page.locator('.monaco-hover', { hasText: 'Node down' }).first().waitFor()
+    await findWholeHover(page, 'Each row has 3 replicas')
     await picture('hover')
   })
   await step('a repair that nodetool rejects is marked in its crontab', async () => {

@@ -90,45 +90,17 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
     await runCommand('View: Close Editor')
   })
 
-  await step('Simulate Failure… loses a rack, and shows what stops working', async () => {
+  await step('Simulate Failure… opens the map, where a rack is lost', async () => {
     await runCommand('Foretell: Simulate Failure…')
-    await quickInput.locator('.monaco-list-row', { hasText: 'amsterdam/rack1' }).first().waitFor()
-    await typeInPalette('frankfurt/rack2')
-    await quickInput.locator('.monaco-list-row', { hasText: 'fra2, fra3' }).first().click()
-    await picture('lose-what')
-    await quickInput.locator('.monaco-button', { hasText: 'OK' }).click()
     await page.locator('.tab.active', { hasText: 'What if…' }).waitFor()
+    await whatIf.locator('.scorecard').waitFor()
+    await whatIf.getByRole('button', { name: /^rack rack2 of frankfurt/ }).click()
     await whatIf.locator('.sentence.fail', { hasText: /of keyspace shop in frankfurt fail/ }).waitFor()
     await runCommand('View: Toggle Panel Visibility')
     await runCommand('View: Toggle Primary Side Bar Visibility')
     await whatIf.locator('td.fail[aria-selected="true"][data-id="LOCAL_QUORUM from frankfurt"]').waitFor()
     await whatIf.locator('.why', { hasText: /needs \d live replica/ }).waitFor()
     await picture('simulate')
-  })
-
-  await step('Simulate Failure… takes the typed name, or the highlighted row, when nothing is checked', async () => {
-    await runCommand('Foretell: Simulate Failure…')
-    await quickInput.locator('.monaco-list-row', { hasText: 'amsterdam/rack1' }).first().waitFor()
-    // The panel may take the focus back, so the keys go to the input itself.
-    const input = quickInput.locator('input[type=text]').first()
-    await typeInPalette('ams3')
-    await input.press('Enter')
-    await whatIf.locator('.sentence', { hasText: 'With node ams3' }).waitFor()
-    await runCommand('Foretell: Simulate Failure…')
-    await quickInput.locator('.monaco-list-row', { hasText: 'amsterdam/rack1' }).first().waitFor()
-    await input.press('ArrowDown')
-    await input.press('Enter')
-    await whatIf.locator('.sentence', { hasText: 'With datacenter' }).waitFor()
-    await whatIf.locator('.count', { hasText: 'no node is up' }).waitFor()
-  })
-
-  await step('Simulate Failure… cuts the link between the datacenters', async () => {
-    await runCommand('Foretell: Simulate Failure…')
-    await quickInput.locator('.monaco-list-row', { hasText: 'amsterdam/frankfurt' }).first().waitFor()
-    await typeInPalette('amsterdam/frankfurt')
-    await quickInput.locator('input[type=text]').first().press('Enter')
-    await whatIf.locator('.sentence', { hasText: 'With link amsterdam/frankfurt' }).waitFor()
-    await picture('link')
   })
 
   await step('the map by mouse: a press brings a node back and loses another, and the answer follows', async () => {

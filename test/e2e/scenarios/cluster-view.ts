@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
+import { createRunningNodes, formatStatus } from '../../saved-outputs.ts'
 import type { Stage } from './stage-types.ts'
 
 export const findIcon = (page: Page) => page.locator('.activitybar').getByRole('tab', { name: 'Foretell' })
@@ -16,18 +17,32 @@ export async function selectInContextMenu(page: Page, label: string, item: strin
 }
 
 /** Runs in a folder that has no cluster, and a subfolder `samples`. */
-export async function emptyState({ editor, folder, step, picture, status }: Stage): Promise<void> {
+export async function emptyState({ editor, folder, step, picture, status, whatIf }: Stage): Promise<void> {
   const { page, runCommand, openFile, quickInput, pickFolder } = editor
   const findButton = (name: string) => page.locator('.part.sidebar').getByRole('button', { name })
   await step('an unrelated folder has no icon until a command is run', async () => {
     await openFile('notes.txt')
     assert.equal(await findIcon(page).count(), 0)
     await runCommand('Foretell: Get Started')
-    await page.locator('.getting-started-step', { hasText: 'Open a cluster' }).waitFor()
-    for (const name of ['Open a Sample Cluster', 'Diagnose Error or nodetool Output…', 'Create foretell.yaml'])
+    await page.locator('.getting-started-step', { hasText: 'Sketch a cluster' }).waitFor()
+    for (const name of ['Open a Sample Cluster', 'Diagnose Error or nodetool Output…', 'New Cluster…'])
       await findButton(name).waitFor()
     assert.equal(await page.locator('.statusbar-item', { hasText: 'Foretell' }).count(), 0)
     await picture('walkthrough')
+  })
+  await step('a paste in an empty window is compared with nothing', async () => {
+    await page.goto(new URL('/?ew=true', page.url()).href)
+    await findIcon(page).click()
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+    const output = formatStatus(createRunningNodes(['UN', 'DN', 'UN']))
+    await page.evaluate(`navigator.clipboard.writeText(${JSON.stringify(output)})`)
+    await findButton('Diagnose Error or nodetool Output…').click()
+    await whatIf.locator('.down-now', { hasText: 'Start it again' }).waitFor()
+    await whatIf.getByRole('button', { name: /^node 10\.1\.0\.3/ }).click()
+    await whatIf.locator('.sentence.fail').waitFor()
+    await picture('pasted')
+    assert.equal(await page.locator('.statusbar-item', { hasText: 'HEAD' }).count(), 0)
+    await runCommand('View: Close All Editors')
   })
   await step('an empty window opens a sample with its client, and compares nothing without Git', async () => {
     await page.goto(new URL('/?ew=true', page.url()).href)

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { createRunningNodes, formatStatus } from '../../saved-outputs.ts'
 import { findIcon, selectInContextMenu } from './cluster-view.ts'
+import { findWholeHover } from './remedies.ts'
 import type { Stage } from './stage-types.ts'
 
 const findLens = (page: Page, text: string) => page.locator('.codelens-decoration a', { hasText: text }).first()
@@ -141,7 +142,7 @@ export async function clientFiles({ editor, step, picture, whatIf, status }: Sta
     await openFile('application.yml')
     await findLens(page, 'Simulate failure').waitFor()
     await runAt(editor, '7:21', 'Show or Focus Hover')
-    await page.locator('.monaco-hover', { hasText: 'Node down' }).first().waitFor()
+    await findWholeHover(page, 'Each row has 3 replicas')
     await picture('hover')
     await runAt(editor, '4:26', 'Trigger Suggest')
     await page.locator('.suggest-widget .monaco-list-row', { hasText: 'us-west' }).first().waitFor()

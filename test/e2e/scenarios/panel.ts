@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createRunningNodes, formatStatus } from '../../saved-outputs.ts'
 import { findIcon } from './cluster-view.ts'
-import { findVisibleLink } from './remedies.ts'
+import { findWholeHover } from './remedies.ts'
 import type { Stage } from './stage-types.ts'
 
 /** Gives a copy of samples/two-datacenters clients that need both datacenters. */
@@ -78,8 +78,7 @@ export async function lostQuorum({ editor, step, picture, status, whatIf }: Stag
     await page.locator('.codelens-decoration', { hasText: 'Simulate failure…' }).first().waitFor()
     await goTo('5:19')
     await runCommand('Show or Focus Hover')
-    const hover = page.locator('.monaco-hover', { hasText: 'LOCAL_QUORUM' }).first()
-    await findVisibleLink(hover, 'Raise the RF of carts')
+    const hover = await findWholeHover(page, 'Raise the RF of carts')
     await picture('keyspace-hover', [
       hover,
       page.locator('.codelens-decoration', { hasText: 'one node down' }),
@@ -96,7 +95,7 @@ export async function lostQuorum({ editor, step, picture, status, whatIf }: Stag
       await whatIf.locator('.count', { hasText: '1 up, 2 needed' }).waitFor()
       await whatIf.locator('.clients li.fail').waitFor()
       await page.mouse.move(0, 0)
-      await picture('panel', [whatIf.locator('.sentence'), whatIf.locator('.answer')])
+      await picture('panel', [whatIf.locator('.sentence'), whatIf.locator('.remedies')])
       await whatIf.locator('td[data-id="QUORUM from west"]').click()
       await whatIf.locator('.node.replica').nth(3).waitFor()
       await page.setViewportSize(viewport)

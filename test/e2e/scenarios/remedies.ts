@@ -1,8 +1,11 @@
-/** From the warning about RF 2 to its plan through the light bulb and the hover, and a trial of the same remedy in the panel. */
+/**
+ * From the warning about RF 2 to its plan through the light bulb and the hover, and a trial of the same remedy in the
+ * panel.
+ */
 import assert from 'node:assert/strict'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import type { Locator } from 'playwright-core'
+import type { Locator, Page } from 'playwright-core'
 import { healthyCluster } from '../../fixture.ts'
 import { findIcon } from './cluster-view.ts'
 import type { Stage } from './stage-types.ts'
@@ -19,13 +22,15 @@ export function writeRfTwo(folder: string): void {
   }
 }
 
-/** Finds a link that is within the hover's height. */
-export async function findVisibleLink(hover: Locator, text: string): Promise<Locator> {
-  const link = hover.locator('a', { hasText: text })
-  await link.waitFor()
-  const [outer, inner] = [(await hover.boundingBox())!, (await link.boundingBox())!]
-  assert.ok(inner.y + inner.height <= outer.y + outer.height, 'the link is below the visible part of the hover')
-  return link
+/** Waits for a hover, and checks that it needs no scrolling in either direction. */
+export async function findWholeHover(page: Page, hasText: string): Promise<Locator> {
+  const hover = page.locator('.monaco-hover', { hasText }).first()
+  await hover.waitFor()
+  const sizes = await hover
+    .locator('.monaco-hover-content')
+    .evaluate(box => [box.scrollWidth, box.clientWidth, box.scrollHeight, box.clientHeight] as const)
+  assert.ok(sizes[0] <= sizes[1] + 1 && sizes[2] <= sizes[3] + 1, `the hover is cut off: ${sizes.join(' ')}`)
+  return hover
 }
 
 export async function remedies({ editor, folder, step, picture, status, whatIf: view }: Stage): Promise<void> {
@@ -43,15 +48,14 @@ export async function remedies({ editor, folder, step, picture, status, whatIf: 
     await view.locator('.command', { hasText: 'nodetool repair' }).first().waitFor({ state: 'attached' })
     await picture('plan')
   })
-  await step('the hover starts with the calculation, and its link to the plan needs no scrolling', async () => {
+  await step('the hover starts in plain words, and links to the plan', async () => {
     await runCommand('View: Close All Editors')
     await openFile('schema.cql')
     await goTo('1:19')
     await runCommand('Show or Focus Hover')
-    const hover = page.locator('.monaco-hover', { hasText: 'QUORUM: ⌊2/2⌋ + 1 = 2 of 2 replicas' }).first()
-    const link = await findVisibleLink(hover, 'Raise the RF of shop to 3')
+    const hover = await findWholeHover(page, 'Each row has 2 replicas (copies). QUORUM needs a majority, 2')
     await picture('hover')
-    await link.click()
+    await hover.getByText('Raise the RF of shop to 3').click()
     await view.getByRole('heading', { level: 1, name: /RF of keyspace shop.* to 3/ }).waitFor()
   })
   await step('the view says what would fail, and why', async () => {

@@ -2,6 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { healthyCluster } from '../../fixture.ts'
+import { findWholeHover } from './remedies.ts'
 import type { Stage } from './stage-types.ts'
 
 const schema = `CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
@@ -35,14 +36,13 @@ export function writeStatements(folder: string): void {
 
 export async function statements({ editor, step, picture, status, whatIf }: Stage): Promise<void> {
   const { page, openFile, goTo, runCommand } = editor
-  const hover = page.locator('.monaco-hover', { hasText: '4 of 6' }).first()
   await step('a transaction is marked, and its hover has the quorum math', async () => {
     await status('6 nodes')
     await openFile('coupons.py')
     await page.locator('.squiggly-warning').first().waitFor()
     await goTo('7:65')
     await runCommand('Show or Focus Hover')
-    await hover.waitFor()
+    await findWholeHover(page, 'SERIAL needs a majority of all 6')
     await picture('hover')
     await page.keyboard.press('Escape')
   })

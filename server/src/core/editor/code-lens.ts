@@ -21,6 +21,7 @@ import type { Snapshot } from '../workspace/snapshot.ts'
 import { getClientCodeLenses } from './clients/code-lens.ts'
 import { listNodeDeclarations, type NodeDeclaration } from './deployments/node-declarations.ts'
 import type { CodeLens, EditorCommand } from './editor-types.ts'
+import { createKeyspaceCommand } from './keyspace-command.ts'
 import { getSavedOutputCodeLenses } from './saved-output/annotations.ts'
 import { getWireGuardCodeLenses } from './wireguard/annotations.ts'
 
@@ -71,15 +72,10 @@ function createKeyspaceLenses({ keyspaces, reportingClusters }: Snapshot, path: 
     if (isSystem || cluster!.nodes.length === 0) return lenses
     return [
       ...lenses,
-      { span: lenses[0]!.span, title: 'Simulate failure…', command: toCommand('simulate', copies[0]!) },
+      { span: lenses[0]!.span, title: 'Simulate failure…', command: createKeyspaceCommand('simulate', copies[0]!) },
     ]
   })
 }
-
-const toCommand = (action: 'simulate' | 'showKeyspace', { name, cluster }: Keyspace): EditorCommand => ({
-  name: `foretell.${action}`,
-  arguments: [{ keyspace: name, cluster: cluster!.name }],
-})
 
 /** The summary is slow to compute for a large cluster, so some editors resolve the lens once it is visible. */
 function createToleranceLens(keyspace: Keyspace, namesCluster: boolean): CodeLens {
@@ -92,7 +88,7 @@ function createToleranceLens(keyspace: Keyspace, namesCluster: boolean): CodeLen
     },
     // The simulation shows the failure together with its remedy.
     get command() {
-      return toCommand(isKeyspaceWeak(keyspace) ? 'simulate' : 'showKeyspace', keyspace)
+      return createKeyspaceCommand(isKeyspaceWeak(keyspace) ? 'simulate' : 'showKeyspace', keyspace)
     },
   }
 }

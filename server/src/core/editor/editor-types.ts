@@ -18,8 +18,12 @@ export interface Hover {
 /** A hover before the findings at its position are added. They go between `markdown` and `background`. */
 export interface LayeredHover extends Hover {
   readonly background?: string
-  /** Shown below `markdown`, in editors that can run a command from a hover. */
-  readonly link?: { readonly title: string; readonly command: EditorCommand }
+  /** The last line, in editors that can run a command from a hover. */
+  readonly links?: readonly { readonly title: string; readonly command: EditorCommand }[]
+  /**
+   * The hover has the replicas that requests need. Findings about them add only their help, in place of `background`.
+   */
+  readonly explainsQuorum?: true
   /** The keyspace that the hover is about. Its remedy is shown even if the finding is elsewhere. */
   readonly keyspace?: Keyspace
 }

@@ -6,11 +6,10 @@
 import type { Finding } from '../findings/finding.ts'
 import { renderMarkdownText } from '../format/escape.ts'
 import { msg } from '../format/message-template.ts'
-import type { Keyspace } from '../model/cluster/cluster.ts'
 import type { Remedy } from '../remedies/describe-remedy.ts'
 import { addRemedies } from '../remedies/finding-remedies.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import type { EditorCommand } from './editor-types.ts'
+import type { EditorCommand, LayeredHover } from './editor-types.ts'
 import { getRemedyActions, type PlanAction } from './remedy-actions.ts'
 
 export type LinkRenderer = (title: string, command: EditorCommand) => string
@@ -24,26 +23,25 @@ const maxListedFindings = 5
 export function renderFindingHovers(
   snapshot: Snapshot,
   findings: readonly Finding[],
-  keyspace: Keyspace | undefined,
+  hover: LayeredHover | undefined,
   renderLink: LinkRenderer | undefined,
 ): readonly string[] {
+  const keyspace = hover?.keyspace
   const isMissedGoal = ({ goal, severity }: Finding): boolean =>
     goal !== undefined && goal.keyspace === keyspace && (severity === 'error' || severity === 'warning')
   const elsewhere = keyspace && !findings.some(isMissedGoal) ? snapshot.findings.find(isMissedGoal) : undefined
   const own = findings.slice(0, maxListedFindings).map(finding => {
-    const { rule, detail, occurrences } = addRemedies(finding)
+    const { rule, goal, detail, obstacle = '', occurrences } = addRemedies(finding)
+    const isExplained = hover?.explainsQuorum && (goal !== undefined || rule === 'client/default-serial-level')
     const others =
       occurrences.length > 1 && msg`The same problem is in ${occurrences.length - 1} more [location|locations].`
     const label = findings.length > 1 || elsewhere ? `**Help** (${rule}):` : '**Help:**'
     return [
-      ...renderAdvice(snapshot, finding, label, renderLink),
-      [renderMarkdownText(detail), others].filter(Boolean).join(' '),
+      ...renderAdvice(snapshot, finding, label, renderLink).slice(0, isExplained ? 1 : undefined),
+      [renderMarkdownText(isExplained ? obstacle : detail), others].filter(Boolean).join(' '),
     ]
   })
-  const added = elsewhere && [
-    ...renderAdvice(snapshot, elsewhere, '**Help:**', renderLink).slice(0, 1),
-    `${renderMarkdownText(elsewhere.headline)}.`,
-  ]
+  const added = elsewhere && renderAdvice(snapshot, elsewhere, '**Help:**', renderLink).slice(0, 1)
   return [...(added ? [added] : []), ...own].map(lines => lines.filter(Boolean).join('  \n'))
 }
 

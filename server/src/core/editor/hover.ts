@@ -6,7 +6,9 @@
 import type { Finding } from '../findings/finding.ts'
 import { escapeMarkdownText } from '../format/escape.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
-import { renderKeyspaceHoverLayers } from '../reports/keyspace-hover.ts'
+import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
+import { renderKeyspaceHover } from '../reports/keyspace-hover.ts'
+import { isKeyspaceWeak } from '../reports/level-in-use.ts'
 import { redactMessage } from '../source/redact-secrets.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
@@ -22,6 +24,7 @@ import type { EditorCommand, Hover, LayeredHover } from './editor-types.ts'
 import { type LinkRenderer, renderFindingHovers } from './finding-hover.ts'
 import { getProjectConfigHover, getProjectConfigKeyHover } from './foretell-yaml/hover.ts'
 import { getJavaOptionHover } from './jvm/java-options.ts'
+import { createKeyspaceCommand } from './keyspace-command.ts'
 import { renderEntityHover } from './occurrences/entity-hover.ts'
 import { findOccurrenceAtOffset, type NameOccurrence } from './occurrences/occurrences.ts'
 import { getSnitchPropertyHover } from './properties/snitch-properties.ts'
@@ -60,9 +63,9 @@ export function getHover(
     toUri && ((title, command) => `[${escapeMarkdownText(title)}](<${toUri(command)}>)`)
   const paragraphs = [
     hover?.markdown,
-    hover?.link && renderLink?.(hover.link.title, hover.link.command),
-    ...renderFindingHovers(snapshot, findings, known === 'findings' ? hover?.keyspace : undefined, renderLink),
-    hover?.background,
+    ...renderFindingHovers(snapshot, findings, known === 'findings' ? hover : undefined, renderLink),
+    !(hover?.explainsQuorum && findings.length > 0) && hover?.background,
+    renderLink && hover?.links?.map(({ title, command }) => renderLink(title, command)).join(' · '),
   ]
   return { span, markdown: redactMessage(paragraphs.filter(Boolean).join('\n\n')) }
 }
@@ -141,9 +144,19 @@ function getOccurrenceHover(snapshot: Snapshot, occurrence: NameOccurrence): Lay
   const { span } = occurrence
   const keyspace = findKeyspace(snapshot, occurrence)
   if (keyspace) {
-    const { isWeak, ...layers } = renderKeyspaceHoverLayers(keyspace)
+    const hasNodes = keyspace.cluster !== undefined && !isSingleNodeWithoutGoal(keyspace.cluster)
+    const links = [
+      ...(hasNodes ? [{ title: 'Simulate failure…', command: createKeyspaceCommand('simulate', keyspace) }] : []),
+      { title: 'All levels, and which reads see a write…', command: createKeyspaceCommand('showKeyspace', keyspace) },
+    ]
     // Looking for a remedy runs the rules, which the hover of a healthy keyspace should not wait for.
-    return { span, ...layers, ...(isWeak && { keyspace }) }
+    return {
+      span,
+      ...renderKeyspaceHover(keyspace),
+      links,
+      explainsQuorum: true,
+      ...(isKeyspaceWeak(keyspace) && { keyspace }),
+    }
   }
   const markdown = renderEntityHover(occurrence)
   return markdown === undefined ? undefined : { span, markdown }

@@ -1,20 +1,19 @@
 /**
- * The hover and code lenses of a keyspace: the replicas that each consistency level needs in this cluster, the failures
- * it tolerates, and which reads see which writes.
+ * The hover, the page and the code lens of a keyspace: the replicas that each consistency level needs in this cluster,
+ * and the failures that it tolerates.
  */
 
 import type { AvailabilityVerdict } from '../analysis/failure/outcome.ts'
-import type { ByFailureKind, FailureKind } from '../analysis/network/failure-kinds.ts'
+import type { FailureKind } from '../analysis/network/failure-kinds.ts'
 import { failureKinds, isMeshKind } from '../analysis/network/failure-kinds.ts'
 import type { ConsistencyLevel } from '../analysis/requests/consistency-level.ts'
 import { consistencyLevelOrder, listCommonLevels } from '../analysis/requests/level-order.ts'
 import { getTotalRf } from '../analysis/ring/cluster-topology.ts'
 import { unique } from '../collections/lists.ts'
-import { escapeMarkdownText, renderMarkdownText } from '../format/escape.ts'
-import { msg } from '../format/message-template.ts'
+import { escapeMarkdownText, formatBold, renderMarkdownText } from '../format/escape.ts'
+import { joinSentences, msg } from '../format/message-template.ts'
 import { formatAlternatives, formatList, pluralize } from '../format/text-format.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
-import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
 import { listConfiguredLevels } from '../model/keyspace/workload.ts'
 import { computeLatencyTable, formatMinLatency } from '../simulation/estimates/keyspace-latencies.ts'
@@ -26,54 +25,67 @@ import {
   type KeyspaceSurvival,
   type LevelSurvival,
 } from '../simulation/tolerance/keyspace-survival.ts'
+import { knownValue } from '../source/fact.ts'
 import { renderMarkdownTable } from './document.ts'
-import { findLevelInUse, listRelevantLevels, renderLevelMath } from './level-in-use.ts'
+import { findLevelInUse, isKeyspaceWeak, listRelevantLevels, renderLevelMath } from './level-in-use.ts'
 import { renderReadAfterWrite } from './read-after-write.ts'
 
-/** Renders the hover of a keyspace as Markdown. */
-export function renderKeyspaceHover(keyspace: Keyspace): string {
-  const { markdown, background } = renderKeyspaceHoverLayers(keyspace)
-  return [markdown, background].filter(Boolean).join('\n\n')
+/** VS Code shows about 250 pixels of a hover. That leaves room for this many levels, or fewer beside a remedy. */
+const [maxHoverRows, maxRowsBesideRemedy] = [5, 3]
+
+/** Renders what the page of a keyspace has in addition to its hover: every level, latencies and read-after-write. */
+export function renderKeyspaceDetails(keyspace: Keyspace): string {
+  const { markdown, background } = renderKeyspaceHover(keyspace, Number.POSITIVE_INFINITY)
+  const result = computeSingleFailureTolerance(keyspace)
+  const details = result.ok
+    ? [renderReplication(result.value), renderLatencyTable(keyspace), renderReadAfterWrite(result.value)]
+    : []
+  return [markdown, background, ...details].filter(Boolean).join('\n\n')
 }
 
-/** Renders the hover of a keyspace in two parts: the calculation and the quorum table, and the rest. */
-export function renderKeyspaceHoverLayers(keyspace: Keyspace): {
-  readonly markdown: string
-  readonly background?: string
-  /** Some single failure breaks the level in use. */
-  readonly isWeak?: boolean
-} {
+/** Renders the hover of a keyspace in two parts: the level in use, and the table of levels. */
+export function renderKeyspaceHover(
+  keyspace: Keyspace,
+  rowLimit?: number,
+): { readonly markdown: string; readonly background?: string } {
   const result = computeSingleFailureTolerance(keyspace)
-  const inCluster = keyspace.cluster
-    ? ` in cluster **${escapeMarkdownText(formatClusterName(keyspace.cluster.name))}**`
-    : ''
-  const title = `Keyspace **${escapeMarkdownText(keyspace.name)}**${inCluster}`
   if (!result.ok)
-    return { markdown: `${title}\n\nIts failure tolerance is unknown, because ${renderMarkdownText(result.error)}.` }
+    return {
+      markdown: `The failure tolerance of keyspace ${formatBold(keyspace.name)} is unknown, because ${renderMarkdownText(result.error)}.`,
+    }
   const survival = result.value
   if (isOnSingleNode(keyspace))
-    return { markdown: `${title} · ${renderReplication(survival)}\n\n${describeSingleNode(survival.levels)}` }
+    return { markdown: `${renderReplication(survival)}\n\n${describeSingleNode(survival.levels)}` }
   const inUse = findLevelInUse(keyspace, survival)
-  const markdown = msg`${inUse && `${renderLevelMath(inUse, survival)}\n\n`}${renderLevelTable(survival, keyspace)}`
-  const background = [
-    hasUnknownRoles(keyspace.cluster) && unknownRolesNote,
-    `${title} · ${renderReplication(survival)}`,
-    listConfiguredLevels(keyspace).length > 0 && 'Levels in bold are used by your clients.',
-    renderLatencyTable(keyspace),
-    renderReadAfterWrite(survival),
-    survival.unknown.length
-      ? `*Some results are unknown, because ${renderMarkdownText(formatList(survival.unknown))}.*`
-      : '',
-    keyspace.durableWrites.kind === 'known' && !keyspace.durableWrites.value
-      ? '**durable_writes is false**, so a node that crashes loses the writes it has not flushed.'
-      : '',
-  ]
-    .filter(Boolean)
-    .join('\n\n')
-  const isWeak = (inUse?.rows ?? []).some(row =>
-    failureKinds.some(kind => (row.judge(kind)?.verdict ?? 'survives') !== 'survives'),
+  const joining = survival.datacenters.filter(({ name, rf }) => rf > 0 && survival.joining.has(name))
+  const notes = joinSentences(
+    ...listCaveats(keyspace, survival),
+    joining.length > 0 && renderMarkdownText(msg`${joining} [is|are] empty until \`nodetool rebuild\` has finished.`),
+    knownValue(keyspace.durableWrites) === false &&
+      '**durable_writes is false**, so a node that crashes loses the writes it has not flushed.',
   )
-  return { markdown, background, isWeak }
+  const used = new Set([...listConfiguredLevels(keyspace), ...(inUse ? [inUse.level] : [])])
+  const common = listCommonLevels(survival.datacenters.length)
+  const levels = listRelevantLevels(survival)
+    .filter(({ level }) => used.has(level) || common.includes(level))
+    // A datacenter without replicas or clients has nothing to show.
+    .filter(row => row.clientDatacenter === null || row.required[0]?.rf !== 0 || inUse?.rows.includes(row))
+    .sort((a, b) => consistencyLevelOrder.indexOf(a.level) - consistencyLevelOrder.indexOf(b.level))
+  const hasMoreText =
+    notes !== '' || isKeyspaceWeak(keyspace) || unique(survival.datacenters.map(({ rf }) => rf)).length > 1
+  return {
+    markdown: [inUse ? renderLevelMath(inUse, survival) : renderReplication(survival), notes]
+      .filter(Boolean)
+      .join('  \n'),
+    background: renderLevelRows(levels, used, rowLimit ?? (hasMoreText ? maxRowsBesideRemedy : maxHoverRows)),
+  }
+}
+
+function listCaveats({ cluster }: Keyspace, { unknown }: KeyspaceSurvival): readonly (string | false)[] {
+  return [
+    hasUnknownRoles(cluster) && unknownRolesNote,
+    unknown.length > 0 && `Some results are unknown, because ${renderMarkdownText(formatList(unknown))}.`,
+  ]
 }
 
 const isOnSingleNode = ({ cluster }: Keyspace): boolean => cluster !== undefined && isSingleNodeWithoutGoal(cluster)
@@ -102,72 +114,78 @@ function renderReplication({ replication, datacenters, joining }: KeyspaceSurviv
   return parts.join(' · ')
 }
 
-/** Renders the replication of a keyspace, and the rows of its level table for one level and some client datacenters. */
-export function renderClientLevelTable(
-  keyspace: Keyspace,
-  level: ConsistencyLevel,
-  clients: readonly string[],
-): string {
+/** Renders the hover of one level for the clients in some datacenters. */
+export function renderClientLevel(keyspace: Keyspace, level: ConsistencyLevel, clients: readonly string[]): string {
   const result = computeSingleFailureTolerance(keyspace)
   if (!result.ok) return `The failure tolerance is unknown, because ${renderMarkdownText(result.error)}.`
-  const { unknown } = result.value
-  const levels = listRelevantLevels(result.value).filter(
+  const survival = result.value
+  const rows = listRelevantLevels(survival).filter(
     row => row.level === level && (row.clientDatacenter === null || clients.includes(row.clientDatacenter)),
   )
-  if (isOnSingleNode(keyspace)) return `${renderReplication(result.value)}\n\n${describeSingleNode(levels)}`
+  if (isOnSingleNode(keyspace)) return `${renderReplication(survival)}\n\n${describeSingleNode(rows)}`
+  if (rows.length === 0) return renderReplication(survival)
   return [
-    renderReplication(result.value),
-    levels.length > 0 && renderLevelRows(levels, new Set()),
-    hasUnknownRoles(keyspace.cluster) && unknownRolesNote,
-    unknown.length > 0 && `*Some results are unknown, because ${renderMarkdownText(formatList(unknown))}.*`,
+    renderLevelMath({ level, isAssumed: false, rows }, survival),
+    renderLevelRows(rows, new Set(), maxHoverRows),
+    joinSentences(...listCaveats(keyspace, survival)),
   ]
     .filter(Boolean)
     .join('\n\n')
 }
 
-/** Renders the table of the common consistency levels and those that the keyspace's declared workloads use. */
-function renderLevelTable(survival: KeyspaceSurvival, keyspace: Keyspace): string {
-  const inUse = new Set(listConfiguredLevels(keyspace))
-  const common = listCommonLevels(survival.datacenters.length)
-  const levels = listRelevantLevels(survival)
-    .filter(({ level }) => inUse.has(level) || common.includes(level))
-    .sort((a, b) => consistencyLevelOrder.indexOf(a.level) - consistencyLevelOrder.indexOf(b.level))
-  return renderLevelRows(levels, inUse)
-}
-
-const columnNames: ByFailureKind<string> = {
-  node: 'Node down',
-  rack: 'Rack down',
-  zone: 'Zone down',
-  datacenter: 'Remote DC down',
-  link: 'Link down',
-  gateway: 'Gateway down',
-  tunnel: 'Tunnel down',
-}
-
-/** A part of the network gets a column only if that says more than the others do. */
-function needsColumn({ judge }: LevelSurvival, kind: FailureKind): boolean {
+/** A part of the network is named only if that says more than the other failures do. */
+function isWorthNaming({ judge }: LevelSurvival, kind: FailureKind): boolean {
   const breaks = (other: FailureKind): boolean =>
     judge(other)?.verdict === 'fails' || judge(other)?.cause === 'forwarding'
   if (kind === 'link') return breaks(kind) !== breaks('datacenter')
-  return isMeshKind(kind) ? breaks(kind) && (kind === 'gateway' || !breaks('node')) : judge(kind) !== undefined
+  return isMeshKind(kind)
+    ? breaks(kind) && (kind === 'gateway' || !(breaks('node') || breaks('gateway')))
+    : judge(kind) !== undefined
 }
 
-function renderLevelRows(levels: readonly LevelSurvival[], inUse: ReadonlySet<ConsistencyLevel>): string {
-  const kinds = failureKinds.filter(kind => levels.some(row => needsColumn(row, kind)))
-  const clients = new Set(levels.map(row => row.clientDatacenter).filter(name => name !== null))
-  const coversAllClients = (names: readonly string[]) => names.length === clients.size
-  const columns = ['Level', 'Needs', 'Spare', ...kinds.map(kind => columnNames[kind])]
-  const rows = mergeLevelRows(levels, kinds).map(row => [
-    (inUse.has(row.level) ? `**${row.level}**` : row.level) +
-      (row.clients.length && !coversAllClients(row.clients)
-        ? ` from ${row.clients.map(escapeMarkdownText).join(', ')}`
-        : ''),
-    formatRequired(row.required) + (row.clients.length > 1 ? ' in local DC' : ''),
-    row.tolerated < 0 ? '**too few replicas**' : String(row.tolerated),
-    ...kinds.map(kind => formatVerdict(row.judge(kind))),
-  ])
-  return renderMarkdownTable(columns, rows)
+/** Returns the cells with the single failures that a level tolerates, and with those that break it. */
+function describeFailures(row: LevelSurvival): readonly [tolerated: string, breaking: string] {
+  if (row.tolerated < 0 && row.judge('node')?.verdict !== 'survives') return ['', '**always: too few replicas**']
+  const list = (...verdicts: readonly AvailabilityVerdict[]) =>
+    failureKinds.filter(kind => isWorthNaming(row, kind) && verdicts.includes(row.judge(kind)?.verdict ?? 'unknown'))
+  const name = (kind: FailureKind): string => {
+    const result = row.judge(kind)!
+    const note = result.cause === 'forwarding' ? ' (writes time out)' : formatCause(result)
+    return `${result.verdict === 'partial' || result.verdict === 'unknown' ? 'maybe ' : ''}${kind === 'datacenter' ? 'remote DC' : kind}${note}`
+  }
+  const breaking = list('fails', 'partial', 'unknown')
+  // Whatever contains a node goes without saying, unless its result is more certain.
+  const node = row.judge('node')?.verdict
+  const named = breaking.filter(
+    kind => kind === 'node' || node === 'survives' || (node !== 'fails' && row.judge(kind)!.verdict === 'fails'),
+  )
+  return [list('survives').map(name).join(', '), named.map(name).join(', ')]
+}
+
+/** Beyond the limit, the levels in use are kept. A column that would be empty is left out. */
+function renderLevelRows(levels: readonly LevelSurvival[], used: ReadonlySet<ConsistencyLevel>, limit: number): string {
+  const clientCount = unique(levels.flatMap(row => row.clientDatacenter ?? [])).length
+  const merged = mergeLevelRows(levels, row => describeFailures(row).join('|'))
+  const kept = merged.toSorted((a, b) => Number(used.has(b.level)) - Number(used.has(a.level))).slice(0, limit)
+  const rows = merged
+    .filter(row => kept.includes(row))
+    .map(row => {
+      const isForSome = row.clients.length > 0 && row.clients.length < clientCount
+      return [
+        msg`${used.has(row.level) ? `**${row.level}**` : row.level}${isForSome && ` from ${row.clients.map(escapeMarkdownText).join(', ')}`}`,
+        row.clients.length > 0 && clientCount > 1
+          ? formatRequired(row.required.map(part => ({ ...part, datacenter: null })))
+          : formatRequired(row.required),
+        ...describeFailures(row),
+      ]
+    })
+  const columns = ['Level', 'Needs', '✓ Tolerates one', '✗ Fails with one'].flatMap((title, index) =>
+    rows.some(cells => cells[index] !== '') ? { title, index } : [],
+  )
+  return renderMarkdownTable(
+    columns.map(({ title }) => title),
+    rows.map(cells => columns.map(({ index }) => cells[index] || '–')),
+  )
 }
 
 function formatRequired(required: LevelSurvival['required']): string {
@@ -198,12 +216,12 @@ function renderLatencyTable(keyspace: Keyspace): string {
 /** Merges the rows of a local consistency level that have the same numbers in several datacenters. */
 function mergeLevelRows(
   levels: readonly LevelSurvival[],
-  kinds: readonly FailureKind[] = [],
+  describe: (row: LevelSurvival) => string = () => '',
 ): readonly (LevelSurvival & { readonly clients: readonly string[] })[] {
   const rows: (LevelSurvival & { clients: string[] })[] = []
   const isSameResult = (a: LevelSurvival, b: LevelSurvival) =>
     a.level === b.level &&
-    kinds.every(kind => formatVerdict(a.judge(kind)) === formatVerdict(b.judge(kind))) &&
+    describe(a) === describe(b) &&
     a.tolerated === b.tolerated &&
     a.required[0]?.needed === b.required[0]?.needed &&
     a.required[0]?.rf === b.required[0]?.rf
@@ -240,18 +258,6 @@ export function describeLevelRequirements(keyspace: Keyspace, level: Consistency
   )
 }
 
-const verdictLabels: { readonly [V in AvailabilityVerdict]: string } = {
-  survives: '✓ ok',
-  fails: '✗ **fails**',
-  partial: '◐ **partly fails**',
-  unknown: '? unknown',
-}
-
-function formatVerdict(result: LevelVerdict | undefined): string {
-  if (result?.cause === 'forwarding') return '**writes time out**'
-  return result ? `${verdictLabels[result.verdict]}${formatCause(result)}` : '–'
-}
-
 const causeLabels = {
   role: ' (roles)',
   views: ' (view updates)',
@@ -259,7 +265,7 @@ const causeLabels = {
   pending: ' (pending replicas)',
   failover: ' (with a failover)',
 }
-const formatCause = ({ cause }: LevelVerdict): string => (cause ? causeLabels[cause] : '')
+export const formatCause = ({ cause }: Pick<LevelVerdict, 'cause'>): string => (cause ? causeLabels[cause] : '')
 
 const unknownRolesNote = 'Requests also need their role from `system_auth`, whose replication is unknown.'
 

@@ -1,12 +1,11 @@
 /** The consistency level of a keyspace that its hover, lens and inlay hint all speak of, and its arithmetic. */
 
 import { failureKinds } from '../analysis/network/failure-kinds.ts'
-import { type ConsistencyLevel, computeQuorum, isLocalLevel } from '../analysis/requests/consistency-level.ts'
-import { groupBy } from '../collections/group-by.ts'
+import type { ConsistencyLevel } from '../analysis/requests/consistency-level.ts'
 import { unique } from '../collections/lists.ts'
-import { formatBold, renderMarkdownText } from '../format/escape.ts'
+import { formatBold } from '../format/escape.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
-import { capitalize, pluralize } from '../format/text-format.ts'
+import { pluralize } from '../format/text-format.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
 import { authKeyspaceName, findLoginWorkload, findPossibleLoginWorkload } from '../model/keyspace/logins.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
@@ -14,8 +13,10 @@ import { listLoginRequests } from '../simulation/requests/expected-requests.ts'
 import { selectKeyspaceRequests } from '../simulation/requests/select-requests.ts'
 import type { ExpectedRequest } from '../simulation/requests/workload-requests.ts'
 import { listKeyspaceRequests } from '../simulation/requests/workload-requests.ts'
-import type { KeyspaceSurvival, LevelSurvival } from '../simulation/tolerance/keyspace-survival.ts'
+import type { KeyspaceSurvival, LevelSurvival, LevelVerdict } from '../simulation/tolerance/keyspace-survival.ts'
 import { computeSingleFailureTolerance } from '../simulation/tolerance/keyspace-survival.ts'
+import type { SharedRequirement } from './explain-quorum.ts'
+import { describeCalculation, describeNeeds, describeReplicas, groupRequirements } from './explain-quorum.ts'
 
 export interface LevelInUse {
   readonly level: ConsistencyLevel
@@ -83,55 +84,39 @@ export function isKeyspaceWeak(keyspace: Keyspace): boolean {
 export const hasRacks = ({ datacenters }: KeyspaceSurvival): boolean =>
   datacenters.every(({ rf, racks = 0 }) => rf === 0 || racks > 1)
 
-/** Formats the replicas that a level needs, such as `⌊3/2⌋ + 1 = 2 of 3 replicas`. */
-export function formatNeededReplicas(level: ConsistencyLevel, needed: number, rf: number): string {
-  const formula = /QUORUM|SERIAL/.test(level) && needed === computeQuorum(rf) ? `⌊${rf}/2⌋ + 1 = ` : ''
-  return `${formula}${needed} of ${pluralize(rf, 'replica')}`
+const otherNeeds: { readonly [Cause in NonNullable<LevelVerdict['cause']>]?: string } = {
+  role: 'they also need their role',
+  views: 'writes also update a view',
 }
 
-/** A requirement that is the same in some datacenters. Without any, it is about the whole cluster. */
-interface SharedRequirement {
-  readonly datacenters: readonly string[]
-  readonly needed: number
-  readonly rf: number
-  readonly placed: number
-}
-
-function groupRequirements(rows: readonly LevelSurvival[]): readonly SharedRequirement[] {
-  const groups = groupBy(
-    rows.flatMap(({ required }) => required),
-    ({ datacenter, needed, rf, placed }) => [datacenter === null, needed, rf, placed].join(),
-  )
-  return [...groups.values()]
-    .map(group => ({ ...group[0]!, datacenters: unique(group.flatMap(({ datacenter }) => datacenter ?? [])) }))
-    .sort((a, b) => a.placed - a.needed - (b.placed - b.needed))
-}
-
-/** Renders the calculation: `LOCAL_QUORUM in fra: ⌊2/2⌋ + 1 = 2 of 2 replicas, so none may be down.` */
+/** Renders what the level needs and how many nodes may be down, first in words and then as a calculation. */
 export function renderLevelMath({ level, isAssumed, rows }: LevelInUse, survival: KeyspaceSurvival): string {
-  const isScattered = survival.replication.kind === 'simple' && isLocalLevel(level) && survival.datacenters.length > 1
-  const [first, ...others] = groupRequirements(rows).map(({ datacenters, needed, rf, placed }, index) => {
-    const place = datacenters.length > 0 && msg` in ${datacenters}`
-    const subject = index === 0 ? msg`${level}${place}` : capitalize((place || 'in total').trim())
-    const shortage = placed < rf && (placed === 0 ? ', but none exists' : msg`, but only ${placed} [exists|exist]`)
-    const conclusion = isScattered
-      ? 'in the local datacenter, which SimpleStrategy does not ensure'
-      : describeSpare(placed - needed)
-    return msg`${subject}: ${formatNeededReplicas(level, needed, rf)}${shortage}, ${conclusion}.`
-  })
-  return joinSentences(
-    first && formatBold(first),
-    ...others.map(renderMarkdownText),
-    isAssumed && 'The level is assumed.',
+  const subject = { ...survival, datacenters: survival.datacenters.map(({ name }) => name) }
+  const required = rows.flatMap(row => row.required)
+  // Spare replicas promise nothing about nodes if a request also needs something else, or if some nodes are unknown.
+  const doubts = rows
+    .flatMap(row => (row.tolerated > 0 && row.judge('node')) || [])
+    .filter(({ verdict }) => verdict !== 'survives')
+  const noun = survival.unknown.length > 0 || doubts.length > 0 ? 'replica' : 'node'
+  const [reason] = doubts.flatMap(({ cause }) => (cause && otherNeeds[cause]) ?? [])
+  const conclude = ({ needed, rf, placed }: SharedRequirement): string => {
+    if (placed < needed)
+      return msg`, but ${placed === 0 ? 'none exists' : msg`only ${placed} [exists|exist]`}, so requests always fail`
+    const shortage = placed < rf && msg`, and only ${placed} [exists|exist]`
+    return msg`${shortage}, so ${placed === needed ? `no ${noun}` : pluralize(placed - needed, noun)} may be down`
+  }
+  const words = joinSentences(
+    describeReplicas(subject),
+    ...describeNeeds(level, required, subject, conclude),
+    reason && `But one node can stop requests, because ${reason}.`,
   )
+  const calculation = joinSentences(describeCalculation(level, required), isAssumed && 'The level is assumed.')
+  return [formatBold(words), calculation].filter(Boolean).join('  \n')
 }
-
-const describeSpare = (spare: number): string =>
-  spare < 0 ? 'so requests always fail' : `so ${spare === 0 ? 'none' : spare} may be down`
 
 /** Formats the needs of a level in a few words, such as `LOCAL_QUORUM needs 2 of 3`. */
 export function summarizeLevelNeeds({ level, rows }: LevelInUse): string {
-  const groups = groupRequirements(rows)
+  const groups = groupRequirements(rows.flatMap(({ required }) => required))
   const clauses = groups.map(
     ({ datacenters, needed, rf }) =>
       msg`${needed} of ${rf}${groups.length > 1 && datacenters.length > 0 && msg` in ${datacenters}`}`,

@@ -2,13 +2,14 @@
 
 import { type ConsistencyLevel, isSerialLevel } from '../../analysis/requests/consistency-level.ts'
 import { formatBold, renderMarkdownText } from '../../format/escape.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
 import { type Client, describeClient, type ExecutionProfile } from '../../model/client/client.ts'
 import { canFailOver, hasUnknownFailover, listLocalDatacenters } from '../../model/client/client-routing.ts'
 import { listProfileKeyspaces, showsKeyspace } from '../../model/client/client-workloads.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { formatClusterName } from '../../model/cluster/cluster-name.ts'
-import { renderClientLevelTable } from '../../reports/keyspace-hover.ts'
+import { renderClientLevel } from '../../reports/keyspace-hover.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { renderConsistencyLevelHover } from '../cql/hover.ts'
 import type { LayeredHover } from '../editor-types.ts'
@@ -32,42 +33,53 @@ export function getClientLevelHover(
   const [first] = uses
   if (!first) return undefined
   // Execution profiles inherit the level, and usually the datacenter.
-  const distinct = new Map<string, readonly string[]>()
+  const distinct = new Map<string, ClientDetails>()
   for (const { client, profile, level } of uses) {
     const cluster = clusters.find(candidate => candidate.clients.includes(client))
-    const [details, ...notes] = cluster
+    const { quorum, notes } = cluster
       ? renderDetails(cluster, client, profile, level)
-      : ['Its contact points lead to no cluster in this workspace.']
-    const key = [details, ...notes].join()
-    if (!distinct.has(key))
-      distinct.set(key, [`${capitalize(renderMarkdownText(describeClient(client, profile)))}: ${details}`, ...notes])
+      : { notes: 'Its contact points lead to no cluster in this workspace.' }
+    const name = capitalize(renderMarkdownText(describeClient(client, profile)))
+    if (!distinct.has(quorum + notes)) distinct.set(quorum + notes, { quorum, notes: `${name}: ${notes}` })
   }
-  const [markdown = '', ...rest] = [...distinct.values()].slice(0, maxListedClients).flat()
+  const shown = [...distinct.values()].slice(0, maxListedClients)
+  const [markdown = '', ...rest] = shown.flatMap(({ quorum, notes }) => (quorum ? [quorum, notes] : notes))
   const omitted = distinct.size > maxListedClients ? [`Not shown: ${distinct.size - maxListedClients} more.`] : []
-  const description = renderConsistencyLevelHover({ keyspaces: [] }, first.level)
-  return { span: first.span, markdown, background: [...rest, ...omitted, description].join('\n\n') }
+  // The numbers of the cluster replace the general description of the level.
+  const description = shown[0]!.quorum ? [] : [renderConsistencyLevelHover({ keyspaces: [] }, first.level)]
+  const background = [...rest, ...omitted, ...description].join('\n\n')
+  return { span: first.span, markdown, background, ...(shown[0]!.quorum && { explainsQuorum: true }) }
 }
 
-/** Returns the quorum table with its heading, followed by the notes about it. */
+interface ClientDetails {
+  /** What the level needs and tolerates, if the files show that. */
+  readonly quorum?: string | undefined
+  readonly notes: string
+}
+
 function renderDetails(
   cluster: Cluster,
   client: Client,
   profile: ExecutionProfile,
   level: ConsistencyLevel,
-): readonly string[] {
+): ClientDetails {
   const [name] = showsKeyspace(cluster, client) ? listProfileKeyspaces(cluster, { client, profile }) : []
   const keyspace = cluster.keyspaces.find(candidate => candidate.name === name)
   const datacenters = listLocalDatacenters(cluster, client, profile)
-  if (name === undefined) return ['The files do not show its keyspace.']
-  if (!keyspace) return [`The files do not show the replication of keyspace ${formatBold(name)}.`]
+  if (name === undefined) return { notes: 'The files do not show its keyspace.' }
+  if (!keyspace) return { notes: `The files do not show the replication of keyspace ${formatBold(name)}.` }
   if (datacenters.length === 0)
-    return [`Its local datacenter is unknown, or is not in cluster ${formatBold(formatClusterName(cluster.name))}.`]
-  const heading = `Keyspace ${formatBold(name)}, from datacenter ${datacenters.map(formatBold).join(' or ')}`
-  return [
-    `${heading} · ${renderClientLevelTable(keyspace, level, datacenters)}`,
-    !isSerialLevel(level) && describeFailover(cluster, profile, datacenters),
-    cluster.observed && '*This ignores the nodes that saved output shows as down.*',
-  ].filter(paragraph => typeof paragraph === 'string')
+    return {
+      notes: `Its local datacenter is unknown, or is not in cluster ${formatBold(formatClusterName(cluster.name))}.`,
+    }
+  return {
+    quorum: renderClientLevel(keyspace, level, datacenters),
+    notes: joinSentences(
+      `Keyspace ${formatBold(name)}, from datacenter ${datacenters.map(formatBold).join(' or ')}.`,
+      !isSerialLevel(level) && describeFailover(cluster, profile, datacenters),
+      cluster.observed && '*This ignores the nodes that saved output shows as down.*',
+    ),
+  }
 }
 
 function describeFailover(cluster: Cluster, profile: ExecutionProfile, local: readonly string[]): string | undefined {

@@ -82,6 +82,6 @@ function renderReplicationFactorHover(
   const racks = datacenter && pluralize(datacenter.racks.length, 'rack')
   return [
     datacenter ? `${replicas} in datacenter ${formatBold(datacenter.name)} (${nodes}, ${racks})` : replicas,
-    `A quorum needs ${pluralize(quorum, 'replica')}, so ${rf === quorum ? 'none' : rf - quorum} can be down.`,
+    `A quorum is a majority, ${quorum}, so ${rf === quorum ? 'none' : rf - quorum} can be down.`,
   ].join('\n\n')
 }

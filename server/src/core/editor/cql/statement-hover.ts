@@ -1,18 +1,20 @@
 /** Words the shared assessment of a statement: what it asks of the cluster, and which failures it tolerates. */
+
 import { noFailure } from '../../analysis/network/reachability.ts'
 import { type ConsistencyLevel, listAllowedLevels } from '../../analysis/requests/consistency-level.ts'
 import { getDatacenterRf, getTotalRf } from '../../analysis/ring/cluster-topology.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { runToCompletion } from '../../control-flow/task.ts'
-import { escapeMarkdownText, formatBold, renderMarkdownText } from '../../format/escape.ts'
-import { formatList } from '../../format/text-format.ts'
+import { formatBold, renderMarkdownText } from '../../format/escape.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { formatAlternatives, formatList } from '../../format/text-format.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import { isSingleNodeWithoutGoal } from '../../model/cluster/single-node.ts'
 import { toRequestOperation } from '../../model/keyspace/query-operation.ts'
-import { describeLevelRequirements } from '../../reports/keyspace-hover.ts'
-import { formatNeededReplicas } from '../../reports/level-in-use.ts'
+import { describeCalculation, describeNeeds, describeReplicas } from '../../reports/explain-quorum.ts'
+import { describeLevelRequirements, formatCause } from '../../reports/keyspace-hover.ts'
 import { listExpectedRequests } from '../../simulation/requests/expected-requests.ts'
 import {
   type ExpectedRequest,
@@ -26,16 +28,15 @@ import {
   prepareAssessment,
   type RequestResult,
 } from '../../simulation/verdict/assess-failure.ts'
+import type { ScorecardRow } from '../../simulation/verdict/scorecard.ts'
 import { computeScorecard } from '../../simulation/verdict/scorecard.ts'
-import {
-  describeScorecard,
-  formatScorecardLine,
-  listScorecardLines,
-} from '../../simulation/wording/scorecard-messages.ts'
+import { describeScorecard, formatScorecardLine } from '../../simulation/wording/scorecard-messages.ts'
 import { statusByVerdict } from '../../simulation/wording/summary-lines.ts'
+import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import type { QueryClass, QueryReach } from '../../validation/cql/query/classify-query.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { LayeredHover } from '../editor-types.ts'
+import { createKeyspaceCommand } from '../keyspace-command.ts'
 
 export interface DescribedStatement {
   readonly queryClass: QueryClass
@@ -75,29 +76,27 @@ export function describeStatement(snapshot: Snapshot, statement: DescribedStatem
   const isTransaction = queryClass.writeKind === 'transaction'
   const stated = isTransaction ? listSerialLevels(statement) : [statement.level ?? []].flat()
   const levels = isTransaction && stated.length === 0 ? (['SERIAL'] as const) : stated
-  const origin = !statement.serialLevel && levels.join() === 'SERIAL' ? ', the default of cqlsh and the drivers' : ''
-  const summary =
-    summarizeClass(queryClass) + (isTransaction ? ` Its serial level is ${levels.join(' or ')}${origin}.` : '')
+  const summary = summarizeClass(queryClass)
+  const isDefault = isTransaction && !statement.serialLevel && levels.join() === 'SERIAL'
+  // A finding about that level says the same.
+  const origin = isDefault && { background: 'cqlsh and the drivers use SERIAL unless you set another serial level.' }
   const rejected = levels.find(level => !listAllowedLevels(toRequestOperation(queryClass)).includes(level))
   if (rejected) return { markdown: `${summary}\n\nCassandra does not support ${rejected} for this statement.` }
-  if (!keyspace) return { markdown: summary }
-  const { cluster, name } = keyspace
+  if (!keyspace) return { markdown: summary, ...origin }
+  const { cluster } = keyspace
   if (!cluster || isSingleNodeWithoutGoal(cluster)) {
     const [level = 'LOCAL_QUORUM'] = levels
     const label = levels.length > 0 ? level : `${level} (assumed)`
-    return {
-      markdown: [summary, ...describeLevelRequirements(keyspace, level).map(needs => `${label} ${needs}.`)].join(
-        '\n\n',
-      ),
-    }
+    const needs = describeLevelRequirements(keyspace, level).map(text => `${label} ${text}.`)
+    return { markdown: [summary, ...needs].join('\n\n'), ...origin }
   }
-  const place = `Keyspace ${formatBold(name)}${snapshot.clusters.length > 1 ? ` in cluster ${formatBold(formatClusterName(cluster.name))}` : ''}`
+  const place = snapshot.clusters.length > 1 && `This is for cluster ${formatBold(formatClusterName(cluster.name))}.`
+  const [needs, ...rest] = renderAssessment(prepareStatement(snapshot, cluster, statement, levels))
   return {
-    markdown: `${summary}\n\n${place}: ${renderAssessment(prepareStatement(snapshot, cluster, statement, levels))}`,
-    link: {
-      title: 'Simulate failure…',
-      command: { name: 'foretell.simulate', arguments: [{ keyspace: name, cluster: cluster.name }] },
-    },
+    markdown: [joinSentences(summary, needs, place), ...rest].filter(Boolean).join('\n\n'),
+    ...origin,
+    explainsQuorum: true,
+    links: [{ title: 'Simulate failure…', command: createKeyspaceCommand('simulate', keyspace) }],
   }
 }
 
@@ -125,41 +124,61 @@ function prepareStatement(
   return { ...subject, expected: { ...subject.expected, requests } }
 }
 
-function renderAssessment(subject: AssessedCluster): string {
+/** Returns the paragraphs about the replicas, the failures and the assumptions. */
+function renderAssessment(subject: AssessedCluster): readonly string[] {
   const scorecard = runToCompletion(computeScorecard(subject))
-  const text = describeScorecard(subject, scorecard)
-  const { assumptions, notes } = text
+  const { now, warning, assumptions, notes } = describeScorecard(subject, scorecard)
   const results = scorecard.current.results.filter(({ source }) => source !== 'login')
+  const commits = unique(results.flatMap(request => (hasDefaultCommitLevel(request) ? [] : request.commitLevel!)))
+  const needs = joinSentences(
+    ...explainRequests(subject, results),
+    commits.length > 0 && `It commits at ${commits.join(' or ')}.`,
+  )
+  const lines = [
+    ...(now ? [`**${statusByVerdict[now.result]}** ${renderMarkdownText(formatScorecardLine(now))}.`] : []),
+    ...(now?.result === 'fails' ? [] : summarizeRows(scorecard.rows, Boolean(subject.scenario.snapshot?.down.length))),
+  ]
+  const caveats = joinSentences(
+    warning,
+    assumptions.length > 0 && `Assuming ${formatList(assumptions, assumptions.length)}.`,
+    ...notes,
+  )
+  return [renderMarkdownText(needs || 'Its replicas are unknown.'), lines.join('  \n'), renderMarkdownText(caveats)]
+}
+
+function explainRequests(subject: AssessedCluster, results: readonly RequestResult[]): readonly string[] {
   // An outcome has the counts of its tightest phase, which may be the commit of a transaction.
   const phases = results.map(request => ({ ...request, ...getDefaultCommitLevel(request.operation, request.level) }))
   const healthy = assessRequests(subject, { basis: subject.scenario, failure: noFailure }, phases)
-  const commits = unique(results.flatMap(request => (hasDefaultCommitLevel(request) ? [] : request.commitLevel!)))
-  const math = [...groupBy(healthy, ({ level }) => level)].flatMap(([level, group]) => {
-    const alternatives = unique(group.map(describeNeededReplicas)).filter(Boolean)
-    return alternatives.length > 0 ? `${level} needs ${alternatives.join(', or ')}.` : []
+  if (!healthy[0]) return []
+  const { replication } = healthy[0]
+  const named = replication.kind === 'simple' ? [] : replication.rfByDatacenter.keys()
+  const quorum = {
+    replication,
+    datacenters: unique([...subject.scenario.cluster.datacenters.map(({ name }) => name), ...named]),
+  }
+  const sentences = [...groupBy(healthy, ({ level }) => level)].flatMap(([level, group]) => {
+    const required = group.flatMap(({ outcome }) =>
+      outcome.required.flatMap(({ datacenter, needed, batchlog, full }) => {
+        const rf = datacenter === null ? getTotalRf(replication) : getDatacenterRf(replication, datacenter)
+        return batchlog || full ? [] : { datacenter, needed, rf }
+      }),
+    )
+    return [...describeNeeds(level, required, quorum), describeCalculation(level, required)]
   })
-  if (commits.length > 0) math.push(`It commits at ${commits.join(' or ')}.`)
-  const caveats = [
-    ...(text.warning ? [text.warning] : []),
-    ...(assumptions.length > 0 ? [`Assuming ${formatList(assumptions, assumptions.length)}.`] : []),
-    ...notes,
-  ]
-  return [
-    math.join(' ') || 'its replicas are unknown.',
-    listScorecardLines(text)
-      .map(line => `- **${statusByVerdict[line.result]}** ${renderMarkdownText(formatScorecardLine(line))}`)
-      .join('\n'),
-    renderMarkdownText(caveats.join(' ')),
-  ]
-    .filter(Boolean)
-    .join('\n\n')
+  return [describeReplicas(quorum), ...unique(sentences)]
 }
 
-function describeNeededReplicas({ outcome, replication, level }: RequestResult): string {
-  const clauses = outcome.required.flatMap(({ datacenter, needed, batchlog, full }) => {
-    if (batchlog || full) return []
-    const rf = datacenter === null ? getTotalRf(replication) : getDatacenterRf(replication, datacenter)
-    return `${formatNeededReplicas(level, needed, rf)}${datacenter === null ? '' : ` in ${escapeMarkdownText(datacenter)}`}`
+/** Gives each result one line, which lists its kinds of failure. */
+function summarizeRows(rows: readonly ScorecardRow[], isDegraded: boolean): readonly string[] {
+  const describe = ({ result, needsSwitch, assessment }: ScorecardRow): string => {
+    if (result === 'ok')
+      return needsSwitch ? 'is tolerated once the clients switch to another datacenter' : 'is tolerated'
+    const cause = selectWorstResults(assessment)[0]?.unmet?.dependency.kind
+    return result === 'fails' ? `can stop it${formatCause({ cause })}` : 'has an unknown effect'
+  }
+  return [...groupBy(rows, describe)].map(([effect, group]) => {
+    const kinds = formatAlternatives(group.map(({ kind }) => kind))
+    return `**${statusByVerdict[group[0]!.result]}** One ${isDegraded ? 'more ' : ''}failed ${kinds} ${effect}.`
   })
-  return unique(clauses).join(' and ')
 }
