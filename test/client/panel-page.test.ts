@@ -9,6 +9,7 @@ import { buildClusterMaps } from '../../server/src/core/reports/cluster-map.ts'
 import { askWhatIf, type WhatIfQuestion } from '../../server/src/core/reports/what-if/ask-what-if.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
+import { createNetwork, writeNetwork } from '../gateway-networks.ts'
 import { readFolder } from '../read-corpus.ts'
 
 const script = buildSync({ entryPoints: ['client/panel/what-if.ts'], bundle: true, write: false }).outputFiles[0]!.text
@@ -89,7 +90,9 @@ test('the bar leads from the failure to a trial, and from there to the plan', ()
 })
 
 test('a failed gateway shows its link and its tunnel as down', () => {
-  const { read, click } = openPage(readFolder('samples/site-gateways'))
+  const { read, click } = openPage(
+    [...writeNetwork(createNetwork({ shape: 'mesh', siteCount: 3 }))].map(([path, text]) => ({ path, text })),
+  )
   expect(read('.scorecard .row').at(-1)).toMatch(/ link, gateway or tunnel fails, /)
   expect(read('.link .lost')).toEqual([])
   click('⇄ gw-west')

@@ -38,7 +38,7 @@ describe('hover on a consistency level', () => {
   ])('has the quorum of the client, and says that it has no failover', client => {
     const markdown = hover(client)
     expect(markdown).toContain('Client `shop`: Keyspace **shop**, from datacenter **dc1**')
-    expect(markdown).toMatch(/\| LOCAL_QUORUM +\| 2 of 3 in dc1 +\| 1 +\| ✓ ok/)
+    expect(markdown).toMatch(/\| LOCAL_QUORUM \| 2 of 3 in dc1 \| node, rack, remote DC \|/)
     expect(markdown).not.toContain('in dc2')
     expect(markdown).toContain('If datacenter **dc1** is down, requests will fail')
   })

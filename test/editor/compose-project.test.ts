@@ -27,7 +27,7 @@ test('hover recognizes the names of datacenters, nodes and keyspaces', () => {
   expect(hover('ams3:')).toBe(
     'Node **ams3** (amsterdam/r3)\n\nCluster **shop** · Cassandra 5.0 · 16 tokens · GossipingPropertyFileSnitch',
   )
-  expect(hover('orders WITH')).toContain('**amsterdam** RF 3 on 3 nodes in 3 racks')
+  expect(hover('orders WITH')).toContain('3 replicas (copies) in each datacenter')
 })
 
 test('a seed resolves to its service and can be renamed', () => {
@@ -40,12 +40,10 @@ test('shows code lenses on each service, datacenter and keyspace', () => {
   expect(getCodeLenses(snapshot, path).map(({ span, title }) => `${getSpanText(span)}: ${title}`)).toEqual([
     'ams1: Simulate outage of node ams1…',
     'amsterdam: Simulate outage of datacenter amsterdam…',
-    'amsterdam: Simulate amsterdam cut off…',
     'ams2: Simulate outage of node ams2…',
     'ams3: Simulate outage of node ams3…',
     'fra1: Simulate outage of node fra1…',
     'frankfurt: Simulate outage of datacenter frankfurt…',
-    'frankfurt: Simulate frankfurt cut off…',
     'fra2: Simulate outage of node fra2…',
     'fra3: Simulate outage of node fra3…',
     'orders: LOCAL_QUORUM tolerates one node, rack or remote datacenter down',

@@ -6,11 +6,11 @@
  */
 
 import { describe, expect, test } from 'vitest'
-import { getCodeLenses } from '../../server/src/core/editor/code-lens.ts'
 import { getHover } from '../../server/src/core/editor/hover.ts'
 import { renderMarkdown } from '../../server/src/core/reports/document.ts'
 import { buildFailureDocument } from '../../server/src/core/reports/failure-document.ts'
 import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
+import { renderKeyspaceDetails } from '../../server/src/core/reports/keyspace-hover.ts'
 import { buildSnapshot } from '../check.ts'
 import { runCommand } from '../cli/run-command.ts'
 import { parseFixture } from '../fixture.ts'
@@ -59,14 +59,8 @@ async function renderOutputs(text: string): Promise<ReadonlyMap<string, string>>
   const hover = (path: string, word: string) =>
     getHover(snapshot, path, files.get(path)!.indexOf(word) + 1)?.markdown ?? ''
   const outputs = new Map([
-    ['hover of the keyspace', hover('schema.cql', 'shop')],
+    ['page of the keyspace', renderKeyspaceDetails(snapshot.keyspaces.find(({ name }) => name === 'shop')!)],
     ['hover of a link', hover('foretell.yaml', 'roundTrip')],
-    [
-      'lenses',
-      getCodeLenses(snapshot, 'schema.cql')
-        .map(({ title }) => title)
-        .join('\n'),
-    ],
   ])
   for (const name of [
     'hinted_handoff_throttle',

@@ -20,54 +20,60 @@ test.each([
     '2x3',
     "'dc1': 2, 'dc2': 2",
     undefined,
-    'LOCAL_QUORUM in dc1 and dc2: ⌊2/2⌋ + 1 = 2 of 2 replicas, so none may be down. The level is assumed.',
+    'Each row has 2 replicas (copies) in each datacenter. LOCAL_QUORUM needs a majority, 2, so no node may be down. A majority is ⌊2/2⌋ + 1 = 2. The level is assumed.',
     'LOCAL_QUORUM needs 2 of 2',
   ],
   [
     '2x3',
     "'dc1': 3, 'dc2': 2",
     'LOCAL_QUORUM',
-    'LOCAL_QUORUM in dc2: ⌊2/2⌋ + 1 = 2 of 2 replicas, so none may be down. In dc1: ⌊3/2⌋ + 1 = 2 of 3 replicas, so 1 may be down.',
+    'Each row has 3 replicas (copies) in dc1, and 2 in dc2. LOCAL_QUORUM needs a majority in dc2, 2, so no node may be down. It needs a majority in dc1, 2, so 1 node may be down. A majority is ⌊2/2⌋ + 1 = 2, or ⌊3/2⌋ + 1 = 2.',
     'LOCAL_QUORUM needs 2 of 2 in dc2, 2 of 3 in dc1',
   ],
   [
     '2x3',
     "'dc1': 3, 'dc2': 3",
     'QUORUM',
-    'QUORUM: ⌊6/2⌋ + 1 = 4 of 6 replicas, so 2 may be down.',
+    'Each row has 3 replicas (copies) in each datacenter. QUORUM needs a majority of all 6, which is 4, so 2 nodes may be down. A majority is ⌊6/2⌋ + 1 = 4.',
     'QUORUM needs 4 of 6',
   ],
-  ['1x3', "'dc1': 3", 'ALL', 'ALL: 3 of 3 replicas, so none may be down.', 'ALL needs 3 of 3'],
+  [
+    '1x3',
+    "'dc1': 3",
+    'ALL',
+    'Each row has 3 replicas (copies). ALL needs all 3, so no node may be down.',
+    'ALL needs 3 of 3',
+  ],
   [
     '1x2',
     "'dc1': 5",
     'QUORUM',
-    'QUORUM: ⌊5/2⌋ + 1 = 3 of 5 replicas, but only 2 exist, so requests always fail.',
+    'Each row has 5 replicas (copies). QUORUM needs a majority, 3, but only 2 exist, so requests always fail. A majority is ⌊5/2⌋ + 1 = 3.',
     'QUORUM needs 3 of 5',
   ],
   [
     '2x3',
     "'replication_factor': 3",
     'LOCAL_QUORUM',
-    'LOCAL_QUORUM: ⌊3/2⌋ + 1 = 2 of 3 replicas, in the local datacenter, which SimpleStrategy does not ensure.',
+    'Each row has 3 replicas (copies) in total, in any datacenter. LOCAL_QUORUM needs a majority, 2, in the local datacenter, which SimpleStrategy does not ensure. A majority is ⌊3/2⌋ + 1 = 2.',
     'LOCAL_QUORUM needs 2 of 3',
   ],
 ])('%s with %s at %s', (shape, replication, level, math, hint) => {
   const snapshot = open(shape, replication, level)
-  const [first, table] = getHover(snapshot, 'schema.cql', nameOffset)!.markdown.split('\n\n')
-  expect(first!.replace(/\*\*|\\/g, '')).toBe(math)
-  expect(table).toMatch(/^\| Level \|/)
+  const paragraphs = getHover(snapshot, 'schema.cql', nameOffset)!.markdown.split('\n\n')
+  expect(paragraphs[0]!.replace(/\*\*|\\/g, '').replace('  \n', ' ')).toBe(math)
+  expect(paragraphs.at(-1)).toMatch(/^\| Level \|/)
   expect(getCqlInlayHints(snapshot, 'schema.cql').map(({ text }) => text)).toEqual([hint])
   expect(getCodeLenses(snapshot, 'schema.cql')[0]!.title.split(' ')[0]).toBe(hint.split(' ')[0])
 })
 
-test.each([undefined, 'QUORUM'])('a link to the plan follows the table, wherever the finding is: %s', level => {
+test.each([undefined, 'QUORUM'])('a link to the plan follows the calculation, wherever the finding is: %s', level => {
   const snapshot = open('1x3', "'dc1': 2", level)
   const findings = snapshot.findings.filter(({ span, goal }) => goal && span.file.path === 'schema.cql')
   const commands: EditorCommand[] = []
   const toUri = (command: EditorCommand): string => `command:${commands.push(command)}`
   const linked = getHover(snapshot, 'schema.cql', nameOffset, { findings, toUri })!.markdown
-  expect(linked.split('\n\n')[2]).toMatch(/^\*\*Help:\*\* \[Raise the RF of shop to 3[^\]]*\]\(<command:\d>\)/)
+  expect(linked.split('\n\n')[1]).toMatch(/^\*\*Help:\*\* \[Raise the RF of shop to 3[^\]]*\]\(<command:\d>\)/)
   expect(commands).toContainEqual({
     name: 'foretell.openPlan',
     arguments: [expect.objectContaining({ link: expect.objectContaining({ procedure: 'change-factor' }) })],

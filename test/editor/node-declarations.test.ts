@@ -89,10 +89,8 @@ test('shows a host group as a datacenter when it matches one', () => {
   )
   expect(listLenses(inventoryFixture(hosts), 'hosts')).toEqual([
     'east: Simulate outage of datacenter East…',
-    'east: Simulate East cut off…',
     'e[1:3]: Simulate outage of one of these 3 nodes…',
     'west: Simulate outage of datacenter West…',
-    'west: Simulate West cut off…',
     'w1: Simulate outage of node w1…',
     'w2: Simulate outage of node w2…',
   ])

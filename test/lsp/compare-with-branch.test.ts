@@ -75,6 +75,12 @@ test('reports why the base cannot be read', async () => {
   expect(problem).toBe('Cannot compare with nowhere: no such folder or revision.')
 })
 
+test('a window without a folder has nothing to compare with', async () => {
+  lsp = await startLspSession({}, { folders: [], host: { readRevision: filesAt } })
+  const { problem } = await lsp.request<CompareResponse>(compareRequest, { base: 'main' })
+  expect(problem).toBe('Cannot compare with main: no Git repository is open.')
+})
+
 test('reports that revisions are unavailable without a file system', async () => {
   lsp = await startLspSession(baseFiles)
   expect((await lsp.request<CompareResponse>(compareRequest, { base: 'main' })).problem).toContain(

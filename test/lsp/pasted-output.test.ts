@@ -45,6 +45,7 @@ test('in an empty window, the pasted text is the cluster', async () => {
       down: ['10.20.1.12'],
       unsafeToRestart: ['10.20.1.11', '10.20.1.13'],
       isPasted: true,
+      startAdvice: 'Start it again, unless it has been down for more than 10 d (gc_grace_seconds).',
     },
   ])
   const params = { output, cluster: clusters[0]!.cluster, lose: ['node:10.20.1.13'] }

@@ -153,8 +153,8 @@ describe('requests', () => {
       textDocument: { uri: lsp.uri('schema.cql') },
       position: getPosition(text, 'shop', 1),
     })
-    expect(hover?.contents.value).toContain('| LOCAL_QUORUM | 2 of 3 in local DC | 1 |')
-    expect(hover?.contents.value).toContain('**dc1** RF 3 on 3 nodes in 3 racks')
+    expect(hover?.contents.value).toContain('LOCAL_QUORUM needs a majority, 2, so 1 node may be down')
+    expect(hover?.contents.value).toContain('command:foretell.showKeyspace')
   })
 
   test('hover on a setting shows its values on other nodes, and completion offers unset keys', async () => {

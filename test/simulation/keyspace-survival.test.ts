@@ -183,9 +183,7 @@ test('the hover table covers the gateways between datacenters', () => {
     }),
   })
   const table = renderKeyspaceDetails(workspace.snapshot().keyspaces[0]!)
-  expect(table).toContain('| Gateway down | Tunnel down |')
-  const findRow = (level: string) => table.split('\n').find(line => line.startsWith(`| ${level} `))
   // Three of four replicas must respond, and a gateway failure leaves two on each side.
-  expect(findRow('QUORUM')).toMatch(/✗ \*\*fails\*\* \|[^|]+\|$/)
-  expect(findRow('LOCAL_QUORUM')).toMatch(/✓ ok \|[^|]+\|$/)
+  expect(table).toContain('| QUORUM | 3 of 4 | node, rack | remote DC, gateway |')
+  expect(table).toContain('| LOCAL_ONE | 1 of 2 | node, rack, remote DC | – |')
 })

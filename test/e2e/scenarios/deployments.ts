@@ -52,9 +52,15 @@ async function checkKeyboardSimulation({ editor, step, whatIf, picture }: Stage,
     await page.keyboard.type('Foretell: Simulate Failure')
     await quickInput.locator('.monaco-list-row.focused', { hasText: 'Foretell: Simulate Failure…' }).waitFor()
     await page.keyboard.press('Enter')
-    await quickInput.locator('.monaco-list-row', { hasText: 'london/r1' }).first().waitFor()
-    await page.keyboard.type(node)
-    await page.keyboard.press('Enter')
+    await whatIf.locator('.scorecard').waitFor()
+    const pressUntil = async (key: string, selector: string) => {
+      for (let count = 0; count < 20 && (await whatIf.locator(selector).count()) === 0; count++)
+        await page.keyboard.press(key)
+    }
+    await pressUntil('Tab', '.thing:focus')
+    await pressUntil('ArrowDown', '.node:focus')
+    await pressUntil('ArrowRight', `[data-node="${node}"]:focus`)
+    await page.keyboard.press('Space')
     await whatIf.locator('.sentence', { hasText: `With node ${node}` }).waitFor()
     await picture('keyboard')
   })

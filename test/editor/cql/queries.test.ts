@@ -62,14 +62,12 @@ test.each([
 test('a transaction names its serial level, and the failures that stop it', () => {
   const hover = getHover(...open(`${insert} IF NOT EX$0ISTS;`, cluster))!
   expect(hover.markdown).toMatchInlineSnapshot(`
-    "**Lightweight transaction in one partition.** Its serial level is SERIAL, the default of cqlsh and the drivers.
+    "**Lightweight transaction in one partition.** Each row has 3 replicas (copies) in each datacenter. SERIAL needs a majority of all 6, which is 4. A majority is ⌊6/2⌋ + 1 = 4.
 
-    Keyspace **shop**: SERIAL needs ⌊6/2⌋ + 1 = 4 of 6 replicas.
+    **OK** One failed node or rack is tolerated.  
+    **FAIL** One failed datacenter or link can stop it.
 
-    - **OK** If any node fails, requests succeed
-    - **OK** If any rack fails, requests succeed
-    - **FAIL** If any datacenter fails, SERIAL lightweight transactions of keyspace shop in dc1 and dc2 fail
-    - **FAIL** If link dc1/dc2 fails, SERIAL lightweight transactions of keyspace shop in dc1 and dc2 fail"
+    cqlsh and the drivers use SERIAL unless you set another serial level."
   `)
   const linked = getHover(...open(`${insert} IF NOT EX$0ISTS;`, cluster), { toUri: toCommandUri })!
   expect(linked.markdown).toContain('[Simulate failure…](<command:foretell.simulate?')
@@ -77,38 +75,25 @@ test('a transaction names its serial level, and the failures that stop it', () =
     getHover(...open(`SERIAL CONSISTENCY LOCAL_SERIAL\nCONSISTENCY ALL\n$0${insert} IF NOT EXISTS;`, cluster))!
       .markdown,
   ).toMatchInlineSnapshot(`
-    "**Lightweight transaction in one partition.** Its serial level is LOCAL_SERIAL.
+    "**Lightweight transaction in one partition.** Each row has 3 replicas (copies) in each datacenter. LOCAL_SERIAL needs a majority, 2. A majority is ⌊3/2⌋ + 1 = 2. It commits at ALL.
 
-    Keyspace **shop**: LOCAL_SERIAL needs ⌊3/2⌋ + 1 = 2 of 3 replicas in dc1, or ⌊3/2⌋ + 1 = 2 of 3 replicas in dc2. It commits at ALL.
-
-    - **FAIL** If any node fails, LOCAL_SERIAL lightweight transactions of keyspace shop in dc1 and dc2 fail
-    - **FAIL** If any rack fails, LOCAL_SERIAL lightweight transactions of keyspace shop in dc1 and dc2 fail
-    - **FAIL** If any datacenter fails, LOCAL_SERIAL lightweight transactions of keyspace shop in dc1 and dc2 fail
-    - **FAIL** If link dc1/dc2 fails, LOCAL_SERIAL lightweight transactions of keyspace shop in dc1 and dc2 fail"
+    **FAIL** One failed node, rack, datacenter or link can stop it."
   `)
 })
 
 test('a statement uses the level of the workload, or says what it assumes', () => {
   const workload = '#- foretell.yaml\nworkloads: [{ keyspace: shop, read: ONE, write: EACH_QUORUM, clients: [dc1] }]\n'
   expect(getHover(...open(`$0${insert};`, cluster + workload))!.markdown).toMatchInlineSnapshot(`
-    "**Plain write in one partition.**
+    "**Plain write in one partition.** Each row has 3 replicas (copies) in each datacenter. EACH_QUORUM needs a majority in each, 2. A majority is ⌊3/2⌋ + 1 = 2.
 
-    Keyspace **shop**: EACH_QUORUM needs ⌊3/2⌋ + 1 = 2 of 3 replicas in dc1 and ⌊3/2⌋ + 1 = 2 of 3 replicas in dc2.
-
-    - **OK** If any node fails, requests succeed
-    - **OK** If any rack fails, requests succeed
-    - **FAIL** If a datacenter such as dc1 fails, clients in dc1 have no node left for keyspace shop
-    - **FAIL** If link dc1/dc2 fails, EACH_QUORUM writes of keyspace shop in dc1 fail"
+    **OK** One failed node or rack is tolerated.  
+    **FAIL** One failed datacenter or link can stop it."
   `)
   expect(getHover(...open('$0SELECT * FROM shop.totals;', cluster))!.markdown).toMatchInlineSnapshot(`
-    "**Scans the whole table.** It may need replicas in every token range.
+    "**Scans the whole table.** It may need replicas in every token range. Each row has 3 replicas (copies) in each datacenter. LOCAL_QUORUM needs a majority, 2. A majority is ⌊3/2⌋ + 1 = 2.
 
-    Keyspace **shop**: LOCAL_QUORUM needs ⌊3/2⌋ + 1 = 2 of 3 replicas in dc1, or ⌊3/2⌋ + 1 = 2 of 3 replicas in dc2.
-
-    - **OK** If any node fails, requests succeed
-    - **OK** If any rack fails, requests succeed
-    - **OK** If any datacenter fails, requests succeed once its clients switch to another
-    - **OK** If any link fails, requests succeed
+    **OK** One failed node, rack or link is tolerated.  
+    **OK** One failed datacenter is tolerated once the clients switch to another datacenter.
 
     Assuming LOCAL_QUORUM."
   `)

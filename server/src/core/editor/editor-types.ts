@@ -21,7 +21,7 @@ export interface LayeredHover extends Hover {
   /** The last line, in editors that can run a command from a hover. */
   readonly links?: readonly { readonly title: string; readonly command: EditorCommand }[]
   /**
-   * The hover has the replicas that requests need. Findings about them add only their help, in place of `background`.
+   * The hover has the replicas that requests need. Findings about them add only their help.
    */
   readonly explainsQuorum?: true
   /** The keyspace that the hover is about. Its remedy is shown even if the finding is elsewhere. */

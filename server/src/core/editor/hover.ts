@@ -4,8 +4,10 @@
  */
 
 import type { Finding } from '../findings/finding.ts'
-import { escapeMarkdownText } from '../format/escape.ts'
+import { escapeMarkdownText, formatBold } from '../format/escape.ts'
+import { joinSentences } from '../format/message-template.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
+import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
 import { renderKeyspaceHover } from '../reports/keyspace-hover.ts'
 import { isKeyspaceWeak } from '../reports/level-in-use.ts'
@@ -64,7 +66,8 @@ export function getHover(
   const paragraphs = [
     hover?.markdown,
     ...renderFindingHovers(snapshot, findings, known === 'findings' ? hover : undefined, renderLink),
-    !(hover?.explainsQuorum && findings.length > 0) && hover?.background,
+    // There is no room for both, and a link leads to the background.
+    !(renderLink && hover?.explainsQuorum && findings.length > 0) && hover?.background,
     renderLink && hover?.links?.map(({ title, command }) => renderLink(title, command)).join(' · '),
   ]
   return { span, markdown: redactMessage(paragraphs.filter(Boolean).join('\n\n')) }
@@ -144,6 +147,8 @@ function getOccurrenceHover(snapshot: Snapshot, occurrence: NameOccurrence): Lay
   const { span } = occurrence
   const keyspace = findKeyspace(snapshot, occurrence)
   if (keyspace) {
+    const { markdown, ...rest } = renderKeyspaceHover(keyspace)
+    const isShared = keyspace.cluster !== undefined && snapshot.reportingClusters.has(keyspace.nameSpan.file)
     const hasNodes = keyspace.cluster !== undefined && !isSingleNodeWithoutGoal(keyspace.cluster)
     const links = [
       ...(hasNodes ? [{ title: 'Simulate failure…', command: createKeyspaceCommand('simulate', keyspace) }] : []),
@@ -152,7 +157,11 @@ function getOccurrenceHover(snapshot: Snapshot, occurrence: NameOccurrence): Lay
     // Looking for a remedy runs the rules, which the hover of a healthy keyspace should not wait for.
     return {
       span,
-      ...renderKeyspaceHover(keyspace),
+      markdown: joinSentences(
+        markdown,
+        isShared && `This is for cluster ${formatBold(formatClusterName(keyspace.cluster!.name))}.`,
+      ),
+      ...rest,
       links,
       explainsQuorum: true,
       ...(isKeyspaceWeak(keyspace) && { keyspace }),

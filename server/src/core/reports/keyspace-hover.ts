@@ -138,16 +138,16 @@ function isWorthNaming({ judge }: LevelSurvival, kind: FailureKind): boolean {
   const breaks = (other: FailureKind): boolean =>
     judge(other)?.verdict === 'fails' || judge(other)?.cause === 'forwarding'
   if (kind === 'link') return breaks(kind) !== breaks('datacenter')
-  return isMeshKind(kind)
-    ? breaks(kind) && (kind === 'gateway' || !(breaks('node') || breaks('gateway')))
-    : judge(kind) !== undefined
+  return !isMeshKind(kind) || (breaks(kind) && (kind === 'gateway' || !(breaks('node') || breaks('gateway'))))
 }
 
 /** Returns the cells with the single failures that a level tolerates, and with those that break it. */
 function describeFailures(row: LevelSurvival): readonly [tolerated: string, breaking: string] {
   if (row.tolerated < 0 && row.judge('node')?.verdict !== 'survives') return ['', '**always: too few replicas**']
   const list = (...verdicts: readonly AvailabilityVerdict[]) =>
-    failureKinds.filter(kind => isWorthNaming(row, kind) && verdicts.includes(row.judge(kind)?.verdict ?? 'unknown'))
+    failureKinds.filter(
+      kind => verdicts.some(verdict => row.judge(kind)?.verdict === verdict) && isWorthNaming(row, kind),
+    )
   const name = (kind: FailureKind): string => {
     const result = row.judge(kind)!
     const note = result.cause === 'forwarding' ? ' (writes time out)' : formatCause(result)
