@@ -177,13 +177,13 @@ export function isIrrelevantFile(file: SourceFile): boolean {
   const isOnlySearched = isUnreadFormCandidate(path) || mayHaveStartCommand(path) || isReadOnlyForClients(path)
   // The path decides first, so that a thousand cassandra.yaml files are not searched for other tools.
   if (!isUndecided && !isOnlySearched) return false
-  if (detectUnreadForm(file) || detectNetworkTool(file) || passesExtraVariables(file.text)) return false
-  if (hasRelevantCommand(file)) return false
+  if (detectUnreadForm(file) || detectNetworkTool(file) || hasRelevantCommand(file)) return false
   if (listClientMentions(file).length > 0 || findDemandingStatements(file).length > 0) return false
   return isOnlySearched || !mayConcernClusterOrMesh(path, file.text)
 }
 
 const hasRelevantCommand = (file: SourceFile): boolean =>
+  passesExtraVariables(file.text) ||
   mayScaleWorkloads(file) ||
   startsDeployment(file) ||
   mayRunMigrations(file.text) ||
