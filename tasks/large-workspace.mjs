@@ -4,7 +4,7 @@
  *
  *     node tasks/large-workspace.mjs FOLDER [--nodes 1000] [--stripped]
  *
- * Each node has full-size default files (test/default-files.ts) with its own values. `--stripped` removes the comments,
+ * Each node has full-size default files (test/support/default-files.ts) with its own values. `--stripped` removes the comments,
  * as templates often do.
  */
 import { createPrivateKey, createPublicKey } from 'node:crypto'
@@ -13,8 +13,9 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { loadSources } from './load-sources.mjs'
 
-const { generateDefaultJvmOptions, generateDefaultRackdc, generateDefaultYaml } =
-  await loadSources('test/default-files.ts')
+const { generateDefaultJvmOptions, generateDefaultRackdc, generateDefaultYaml } = await loadSources(
+  'test/support/default-files.ts',
+)
 const withoutComments = text => text.replace(/^[ \t]*(?:#.*)?\n/gm, '')
 
 /** Nodes of one datacenter; a cluster has at least two and at most 20. */

@@ -10,13 +10,13 @@ import { root } from './load-sources.mjs'
 
 /** Folders and files of test/: 15 seconds of one core together, most of it for loading the sources once. */
 const suites = [
-  'architecture.test.ts',
-  'generated.test.ts',
-  'samples.test.ts',
+  'codebase/architecture.test.ts',
+  'generators/generated.test.ts',
+  'sweeps/samples.test.ts',
   'catalog',
   'cli/check.test.ts',
   'cli/pages.test.ts',
-  'client',
+  'extension',
   'entry',
   'editor/cassandra-yaml',
   'editor/wireguard',
@@ -86,7 +86,8 @@ const files = readdirSync(join(root, 'test'), { recursive: true })
   .map(path => path.replaceAll('\\', '/'))
   .filter(path => path.endsWith('.test.ts') && !path.startsWith('e2e/'))
 // The rules were asked all that rules.test.ts asks of each.
-const isAsked = path => path === 'rules.test.ts' || suites.some(suite => path === suite || path.startsWith(`${suite}/`))
+const isAsked = path =>
+  path === 'sweeps/rules.test.ts' || suites.some(suite => path === suite || path.startsWith(`${suite}/`))
 const leftOut = new Map()
 for (const path of files.filter(path => !isAsked(path))) {
   const folder = path.includes('/') ? path.slice(0, path.indexOf('/')) : path

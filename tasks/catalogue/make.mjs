@@ -29,9 +29,11 @@ for (const { line, version } of releases) {
   ])
   update(join(folder, `${line}.json`), text, line, version)
 }
-const { corpus } = await loadSources('test/read-corpus.ts')
+const { corpus } = await loadSources('test/support/read-corpus.ts')
 if (corpus) {
-  const { defaultConfigsPath, generateDefaultConfigsJson } = await loadSources('test/generated-default-configs.ts')
+  const { defaultConfigsPath, generateDefaultConfigsJson } = await loadSources(
+    'test/generators/generated-default-configs.ts',
+  )
   update(join(root, defaultConfigsPath), generateDefaultConfigsJson(corpus), 'default files', 'corpus')
 } else console.log('default files: skipped, because FORETELL_CORPUS is not set')
 if (checkOnly && stale > 0) process.exitCode = 1

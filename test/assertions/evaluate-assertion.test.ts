@@ -9,8 +9,8 @@ import { parseAssertion } from '../../server/src/core/model/project-config/asser
 import { getClusterAnalysisInput } from '../../server/src/core/simulation/scenario/cluster-projection.ts'
 import { createSpan, getSpanText, located } from '../../server/src/core/source/span.ts'
 import { simulateFailure } from '../analysis/constructors.ts'
-import { buildSnapshot } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 const parse = (text: string) => {
   const file = { path: 'foretell.yaml', text: `- "${text}"` }

@@ -7,8 +7,8 @@ import { evaluateAssertion } from '../../server/src/core/assertions/evaluate-ass
 import { suggestAssertionWords } from '../../server/src/core/editor/foretell-yaml/assertion-completion.ts'
 import { parseAssertion } from '../../server/src/core/model/project-config/assertion.ts'
 import { createSpan, located } from '../../server/src/core/source/span.ts'
-import { buildSnapshot } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 const createCluster = (writes: string, load = '') =>
   buildSnapshot(

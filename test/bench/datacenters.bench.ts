@@ -1,7 +1,7 @@
 /** Twenty datacenters against two, with EACH_QUORUM writes from each and an assertion about links that fails. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { healthyCluster } from '../fixture.ts'
+import { healthyCluster } from '../support/fixture.ts'
 import { loadBenchTools, printRatio } from './measure.ts'
 
 const { processorOfCommand, rounds } = await loadBenchTools()

@@ -6,7 +6,7 @@
  */
 import { parseDocument } from 'yaml'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { generateDefaultYaml } from '../default-files.ts'
+import { generateDefaultYaml } from '../support/default-files.ts'
 
 const path = 'cassandra.yaml'
 const defaultText = generateDefaultYaml('5.0')

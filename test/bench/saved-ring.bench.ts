@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
-import { formatDescribeCluster, formatRing, formatStatus, type RunningNode } from '../saved-outputs.ts'
+import { formatDescribeCluster, formatRing, formatStatus, type RunningNode } from '../support/saved-outputs.ts'
 import { generateManyNodes } from './thousand-nodes.ts'
 
 const nodeCount = 1000

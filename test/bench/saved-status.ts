@@ -1,5 +1,5 @@
 /** The most common real input: a pasted `nodetool status` and `describecluster`, which show no tokens. */
-import { formatDescribeCluster, formatStatus, type RunningNode } from '../saved-outputs.ts'
+import { formatDescribeCluster, formatStatus, type RunningNode } from '../support/saved-outputs.ts'
 
 /**
  * Two datacenters with 16 tokens per node. There are more racks than replicas by default, so that the tokens decide

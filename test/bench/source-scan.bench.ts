@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { runCommandLine } from '../../server/src/cli/main.ts'
 import { createNodeJsCliHost } from '../../server/src/entry/node-host.ts'
-import { healthyCluster } from '../fixture.ts'
+import { healthyCluster } from '../support/fixture.ts'
 import { median } from './measure.ts'
 
 const fileCount = 100_000

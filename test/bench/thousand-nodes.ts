@@ -3,7 +3,7 @@
  * cassandra.yaml per node.
  */
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
-import { generateDefaultYaml } from '../default-files.ts'
+import { generateDefaultYaml } from '../support/default-files.ts'
 
 /**
  * Generates the files of `count` nodes in two datacenters. Each cassandra.yaml is the default file of Cassandra 5.0

@@ -14,10 +14,10 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { allVersionSeries } from '../../server/src/core/catalog/versions/version-series.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
-import { describeFixturesAndCorpus } from '../corpus-suites.ts'
-import { parseFixture } from '../fixture.ts'
-import { repositoryRoot } from '../source-files.ts'
-import { share } from '../test-size.ts'
+import { describeFixturesAndCorpus } from '../support/corpus-suites.ts'
+import { parseFixture } from '../support/fixture.ts'
+import { repositoryRoot } from '../support/source-files.ts'
+import { share } from '../support/test-size.ts'
 
 const newestSeries = allVersionSeries.at(-1)!
 const copiedSeries = newestSeries.replace(/\d+$/, minor => String(Number(minor) + 1))

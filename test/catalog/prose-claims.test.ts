@@ -1,6 +1,6 @@
 /** Tests that every number and version in hover text has evidence, and that the evidence exists at the cited source. */
 import { expect, test } from 'vitest'
-import { findEvidence, isSourceVerified, listProseClaims, proseEvidence } from '../prose-claims.ts'
+import { findEvidence, isSourceVerified, listProseClaims, proseEvidence } from '../generators/prose-claims.ts'
 
 const claims = listProseClaims()
 

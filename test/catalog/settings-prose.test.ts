@@ -11,8 +11,8 @@ import {
 } from '../../server/src/core/catalog/settings-catalog.ts'
 import { findSettingDoc, settingDocs } from '../../server/src/core/catalog/settings-prose.ts'
 import { allVersionSeries } from '../../server/src/core/catalog/versions/version-series.ts'
-import { describeCorpus } from '../corpus-suites.ts'
-import { fixtures, readDefaultYamlFiles } from '../read-corpus.ts'
+import { describeCorpus } from '../support/corpus-suites.ts'
+import { fixtures, readDefaultYamlFiles } from '../support/read-corpus.ts'
 
 const documentedSettings = Object.keys(settingDocs)
 

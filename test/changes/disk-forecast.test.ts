@@ -3,9 +3,9 @@
 import { describe, expect, test } from 'vitest'
 import { buildPlanReport } from '../../server/src/core/plans/plan-report.ts'
 import type { PlanRequest } from '../../server/src/core/plans/procedure.ts'
-import { getFindings } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
 import { createClusterState, requirePlan } from '../plans/plan-fixtures.ts'
+import { getFindings } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 const keyspace = (name: string, factors: string) =>
   `CREATE KEYSPACE ${name} WITH replication = {'class': 'NetworkTopologyStrategy', ${factors}};`

@@ -4,9 +4,9 @@ import { describe, expect, test } from 'vitest'
 import { buildChangeReport } from '../../server/src/core/change-review/change-report.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { runCommand } from '../cli/run-command.ts'
-import { healthyCluster } from '../fixture.ts'
-import { readFolder } from '../read-corpus.ts'
-import { shareOfRuns } from '../test-size.ts'
+import { healthyCluster } from '../support/fixture.ts'
+import { readFolder } from '../support/read-corpus.ts'
+import { shareOfRuns } from '../support/test-size.ts'
 
 const compose = `services:
   db1:

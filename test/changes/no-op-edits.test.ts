@@ -7,9 +7,9 @@ import { describe, expect, test } from 'vitest'
 import { buildChangeReport } from '../../server/src/core/change-review/change-report.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { describeFixturesAndCorpus } from '../corpus-suites.ts'
-import { readFolder } from '../read-corpus.ts'
-import { share } from '../test-size.ts'
+import { describeFixturesAndCorpus } from '../support/corpus-suites.ts'
+import { readFolder } from '../support/read-corpus.ts'
+import { share } from '../support/test-size.ts'
 import { noOpEdits } from './no-op-edits.ts'
 
 describe('reports nothing for any no-op edit', () => {

@@ -4,8 +4,8 @@ import { buildChangeReport } from '../../server/src/core/change-review/change-re
 import { joinSentences } from '../../server/src/core/format/message-template.ts'
 import { offsetToPosition } from '../../server/src/core/source/line-index.ts'
 import type { Span } from '../../server/src/core/source/span.ts'
-import { buildSnapshot } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 const getLine = ({ file, start }: Span) => file.text.split('\n')[offsetToPosition(file, start).line]!.trim()
 

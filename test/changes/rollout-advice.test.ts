@@ -1,8 +1,8 @@
 /** Tests that the advice and the fixes of the change rules fit the edit and the cluster. */
 import { describe, expect, test } from 'vitest'
 import { getSpanText } from '../../server/src/core/source/span.ts'
-import { getFindings } from '../check.ts'
 import { runCommand } from '../cli/run-command.ts'
+import { getFindings } from '../support/check.ts'
 
 const patchAll = (settings: string) => `#- */*/cassandra.yaml (patch)\n${settings}\n`
 const seeds = (list: string) =>

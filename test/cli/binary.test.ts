@@ -8,8 +8,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import { healthyCluster } from '../fixture.ts'
-import { isFullSize, share } from '../test-size.ts'
+import { healthyCluster } from '../support/fixture.ts'
+import { isFullSize, share } from '../support/test-size.ts'
 
 const binary = join(import.meta.dirname, '../../dist/cli.cjs')
 let root = ''

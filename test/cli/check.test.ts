@@ -3,7 +3,7 @@
  * suppressions.
  */
 import { describe, expect, test } from 'vitest'
-import { healthyCluster } from '../fixture.ts'
+import { healthyCluster } from '../support/fixture.ts'
 import { runCommand } from './run-command.ts'
 
 const invalidConfig = new Map([['foretell.yaml', 'longestOutage: soon\nasertions: []\n']])

@@ -2,8 +2,8 @@
 import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { healthyCluster } from '../fixture.ts'
-import { readFolder } from '../read-corpus.ts'
+import { healthyCluster } from '../support/fixture.ts'
+import { readFolder } from '../support/read-corpus.ts'
 import { runCommand } from './run-command.ts'
 
 const terraform = 'resource "aws_instance" "cassandra" {\n  count = 6\n}\n'

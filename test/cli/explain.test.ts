@@ -6,7 +6,7 @@ import { findRulesByError } from '../../server/src/core/help/error-search.ts'
 import { findRuleById } from '../../server/src/core/help/rule-page.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
 import type { AnyRule } from '../../server/src/core/rules/rule.ts'
-import { parseFixture } from '../fixture.ts'
+import { parseFixture } from '../support/fixture.ts'
 import { runCommand } from './run-command.ts'
 
 const explain = (...args: string[]) => runCommand(['explain', ...args], [])

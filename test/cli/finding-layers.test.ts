@@ -1,6 +1,6 @@
 /** Tests which of the headline, help and detail of a finding each output of `check` and `diff` shows. */
 import { describe, expect, test } from 'vitest'
-import { parseFixture } from '../fixture.ts'
+import { parseFixture } from '../support/fixture.ts'
 import { runCommand } from './run-command.ts'
 
 const readFixture = (text: string) => parseFixture(text).files.map(({ path, text }) => [path, text] as const)

@@ -1,7 +1,7 @@
 /** Tests `foretell nodes`: clusters, nodes, settings with their locations, and skipped files. */
 import { expect, test } from 'vitest'
-import { exampleCluster } from '../example-cluster.ts'
-import { parseFixture } from '../fixture.ts'
+import { exampleCluster } from '../support/example-cluster.ts'
+import { parseFixture } from '../support/fixture.ts'
 import { runCommand } from './run-command.ts'
 
 const encryptionOptions = 'server_encryption_options: { internode_encryption: all, keystore_password: Krokodil7 }'

@@ -1,7 +1,7 @@
 /** `simulate --fail-on-outage` passes only when the input proves that requests succeed. */
 import { describe, expect, test } from 'vitest'
 import type { FailureReport } from '../../server/src/core/reports/failure-report.ts'
-import { createRunningNodes, formatSettingsTable, formatStatus, type RunningNode } from '../saved-outputs.ts'
+import { createRunningNodes, formatSettingsTable, formatStatus, type RunningNode } from '../support/saved-outputs.ts'
 import {
   declareNode,
   type Files,

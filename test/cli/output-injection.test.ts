@@ -9,7 +9,7 @@ import {
   escapeMarkdownText,
   formatCodeSpan,
 } from '../../server/src/core/format/escape.ts'
-import { parseFixture } from '../fixture.ts'
+import { parseFixture } from '../support/fixture.ts'
 import { runCommand } from './run-command.ts'
 
 const maliciousNames = [

@@ -1,7 +1,7 @@
 /** Tests the commands that print help, rule documentation and schemas, and the `init` and `tokens` generators. */
 import { expect, test } from 'vitest'
 import { cliCommands, commandTable } from '../../server/src/cli/command-table.ts'
-import { healthyCluster } from '../fixture.ts'
+import { healthyCluster } from '../support/fixture.ts'
 import { runCommand } from './run-command.ts'
 
 const noFiles = new Map<string, string>()

@@ -10,8 +10,8 @@ import { dirname, join } from 'node:path'
 import fc from 'fast-check'
 import { afterEach, describe, expect, onTestFinished, test } from 'vitest'
 import { runCli } from '../cases/run-cli.ts'
-import { healthyCluster } from '../fixture.ts'
-import { share } from '../test-size.ts'
+import { healthyCluster } from '../support/fixture.ts'
+import { share } from '../support/test-size.ts'
 
 interface JsonFinding {
   readonly id: string

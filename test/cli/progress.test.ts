@@ -1,7 +1,7 @@
 /** Tests the progress line of long commands. */
 import { expect, test } from 'vitest'
 import { createProgressLine } from '../../server/src/cli/progress.ts'
-import { parseFixture } from '../fixture.ts'
+import { parseFixture } from '../support/fixture.ts'
 import { runCommand } from './run-command.ts'
 
 function createTerminal(columns: number | undefined) {

@@ -3,7 +3,7 @@
  * their reasons, and invalid arguments.
  */
 import { describe, expect, test } from 'vitest'
-import { healthyCluster } from '../fixture.ts'
+import { healthyCluster } from '../support/fixture.ts'
 import { runCommand } from './run-command.ts'
 
 /** Creates three nodes in one datacenter, with the tokens -100, 0 and 100. */

@@ -8,10 +8,10 @@ import { unpackJson } from '../../server/src/core/collections/pack-json.ts'
 import { runToCompletion } from '../../server/src/core/control-flow/task.ts'
 import { precomputeSimulations } from '../../server/src/core/reports/precomputed-simulations.ts'
 import { askWhatIf } from '../../server/src/core/reports/what-if/ask-what-if.ts'
-import { buildSnapshot } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
 import { findLeaks, plantSecrets } from '../secrets/planted-secrets.ts'
-import { shareOfRuns } from '../test-size.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
+import { shareOfRuns } from '../support/test-size.ts'
 import { runCommand } from './run-command.ts'
 
 async function generatePage(files: Iterable<readonly [string, string]>): Promise<string> {

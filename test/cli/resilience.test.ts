@@ -1,6 +1,6 @@
 /** Tests `foretell resilience` and `foretell replicas`: their JSON contracts, filter options and unknown names. */
 import { describe, expect, test } from 'vitest'
-import { healthyCluster } from '../fixture.ts'
+import { healthyCluster } from '../support/fixture.ts'
 import { runCommand } from './run-command.ts'
 
 const schema = [

@@ -8,7 +8,7 @@ import {
   formatRing,
   formatStatus,
   type RunningNode,
-} from '../saved-outputs.ts'
+} from '../support/saved-outputs.ts'
 import { runCommand } from './run-command.ts'
 
 export type Files = Readonly<Record<string, string>>

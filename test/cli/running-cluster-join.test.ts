@@ -8,7 +8,7 @@ import {
   formatRing,
   formatSettingsTable,
   formatStatus,
-} from '../saved-outputs.ts'
+} from '../support/saved-outputs.ts'
 import {
   declareNode,
   type Files,

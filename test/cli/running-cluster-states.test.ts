@@ -6,7 +6,7 @@ import {
   formatRing,
   formatStatus,
   type RunningNode,
-} from '../saved-outputs.ts'
+} from '../support/saved-outputs.ts'
 import {
   declareNode,
   type Files,

@@ -9,8 +9,8 @@ import {
   formatRing,
   formatSettingsTable,
   formatStatus,
-} from '../saved-outputs.ts'
-import { unwrap } from '../unwrap.ts'
+} from '../support/saved-outputs.ts'
+import { unwrap } from '../support/unwrap.ts'
 import {
   declareNode,
   healthy,

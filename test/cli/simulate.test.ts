@@ -1,6 +1,6 @@
 /** Tests `foretell simulate`: its JSON contract, filter options and unknown names. */
 import { describe, expect, test } from 'vitest'
-import { healthyCluster } from '../fixture.ts'
+import { healthyCluster } from '../support/fixture.ts'
 import { runCommand } from './run-command.ts'
 
 const files = new Map([

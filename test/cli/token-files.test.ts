@@ -1,7 +1,7 @@
 /** Tests that token files referenced by foretell.yaml make simulations exact. Without them, only bounds are known. */
 import { expect, test } from 'vitest'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { healthyCluster } from '../fixture.ts'
+import { healthyCluster } from '../support/fixture.ts'
 import { runCommand } from './run-command.ts'
 
 const cluster = new Map([

@@ -1,7 +1,7 @@
 /** Tests that the identifier of a cluster without a name stays out of the text for people. */
 import { expect, test } from 'vitest'
 import { formatClusterName } from '../../server/src/core/model/cluster/cluster-name.ts'
-import { formatRing } from '../saved-outputs.ts'
+import { formatRing } from '../support/saved-outputs.ts'
 import { healthy, run, runJson, schema } from './running-cluster-files.ts'
 
 const files = { 'ring.txt': formatRing(healthy), 'schema.cql': schema(3) }

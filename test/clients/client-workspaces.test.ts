@@ -6,7 +6,7 @@ import { buildFailureReport } from '../../server/src/core/reports/failure-report
 import { buildNodesReport } from '../../server/src/core/reports/nodes-report.ts'
 import { buildResilienceReport } from '../../server/src/core/reports/resilience-report.ts'
 import { getRestartPlan } from '../../server/src/core/simulation/verdict/restart-plan.ts'
-import { unwrap } from '../unwrap.ts'
+import { unwrap } from '../support/unwrap.ts'
 import {
   driverFile,
   listClientFindings,

@@ -8,8 +8,8 @@ import { getLineText } from '../../server/src/core/source/line-index.ts'
 import { isIrrelevantFile } from '../../server/src/core/syntax/file-kind.ts'
 import { isEvidenceOfClusterOrMesh } from '../../server/src/core/syntax/workspace-evidence.ts'
 import { redactQuotedLine } from '../../server/src/core/workspace/quoted-lines.ts'
-import { checkFix } from '../check.ts'
-import { unwrap } from '../unwrap.ts'
+import { checkFix } from '../support/check.ts'
+import { unwrap } from '../support/unwrap.ts'
 import {
   driverFile,
   go,

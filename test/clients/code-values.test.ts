@@ -3,8 +3,8 @@
 import { describe, expect, test } from 'vitest'
 import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
 import { isIrrelevantFile } from '../../server/src/core/syntax/file-kind.ts'
-import { parseFixture } from '../fixture.ts'
-import { unwrap } from '../unwrap.ts'
+import { parseFixture } from '../support/fixture.ts'
+import { unwrap } from '../support/unwrap.ts'
 import {
   go,
   hosts,

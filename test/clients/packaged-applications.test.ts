@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { buildNodesReport } from '../../server/src/core/reports/nodes-report.ts'
 import { getSpanText } from '../../server/src/core/source/span.ts'
-import { getFindings } from '../check.ts'
+import { getFindings } from '../support/check.ts'
 import { listClientFindings, listGaps, load, simulateWrites } from './client-fixtures.ts'
 
 const compose = (image: string, variables: string, rest = '') => `#- cluster: 1x3

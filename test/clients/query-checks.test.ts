@@ -4,8 +4,8 @@ import { describe, expect, test } from 'vitest'
 import { getSpanText } from '../../server/src/core/source/span.ts'
 import { isIrrelevantFile } from '../../server/src/core/syntax/file-kind.ts'
 import { redactQuotedLine } from '../../server/src/core/workspace/quoted-lines.ts'
-import { buildSnapshot } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 import { go, java, node, python, springData } from './client-fixtures.ts'
 
 const schema = `#- schema.cql

@@ -7,8 +7,8 @@ import { buildFailureReport } from '../../server/src/core/reports/failure-report
 import { getSpanText } from '../../server/src/core/source/span.ts'
 import { isIrrelevantFile } from '../../server/src/core/syntax/file-kind.ts'
 import { redactQuotedLine } from '../../server/src/core/workspace/quoted-lines.ts'
-import { parseFixture } from '../fixture.ts'
-import { unwrap } from '../unwrap.ts'
+import { parseFixture } from '../support/fixture.ts'
+import { unwrap } from '../support/unwrap.ts'
 import {
   driverFile,
   go,

@@ -1,7 +1,7 @@
 /** Tests lists that a template builds incrementally, against the behavior of ansible-core 2.19. */
 import { expect, test } from 'vitest'
-import { buildSnapshot } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 /** Returns the seeds of a node whose template collects them in the variable `seeds`. */
 function renderSeeds(statements: string): string | undefined {

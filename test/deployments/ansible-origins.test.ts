@@ -15,7 +15,7 @@ import {
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { createSpan, getSpanText } from '../../server/src/core/source/span.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { parseFixture } from '../fixture.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 const fixture = `
 #- hosts

@@ -5,8 +5,8 @@
 import { expect, test } from 'vitest'
 import { knownValue } from '../../server/src/core/source/fact.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { buildSnapshot, check } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot, check } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 import { createProject, mainTasks, writeYaml, yamlPath } from './ansible/playbook-project.ts'
 
 const inventory = `

@@ -1,8 +1,8 @@
 /** Tests that a Compose project is either read as Compose reads it, or unknown and listed as not analyzed. */
 
 import { describe, expect, test } from 'vitest'
-import { buildSnapshot, getFindings } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot, getFindings } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 import { readDeployments } from './deployment-case.ts'
 import { summarizeNodes } from './summarize-nodes.ts'
 

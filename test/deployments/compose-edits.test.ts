@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest'
 import { getHover } from '../../server/src/core/editor/hover.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { checkOnly } from '../check.ts'
+import { checkOnly } from '../support/check.ts'
 
 const path = 'compose.yaml'
 const text = `x-common: &common

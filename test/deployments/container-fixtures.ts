@@ -1,6 +1,6 @@
 /** Builds the Compose files, manifests and operator resources for the tests of the container rules. */
 import { describe, expect, it } from 'vitest'
-import { getFindings } from '../check.ts'
+import { getFindings } from '../support/check.ts'
 
 export type Fields = Readonly<Record<string, unknown>>
 

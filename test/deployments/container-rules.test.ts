@@ -1,7 +1,7 @@
 /** The rules for containers, on variants of each mistake and on similar files that are correct. */
 import { expect, it } from 'vitest'
-import { buildSnapshot, checkFix, getFindings } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot, checkFix, getFindings } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 import { cassOperator, compose, describeRule, type Fields, k8ssandra, manifest } from './container-fixtures.ts'
 
 const seeded = { environment: { CASSANDRA_SEEDS: 'db1' } }

@@ -1,7 +1,7 @@
 /** What a container runs and mounts when its declaration says so only indirectly. */
 import { describe, expect, test } from 'vitest'
 import { runCommand } from '../cli/run-command.ts'
-import { parseFixture } from '../fixture.ts'
+import { parseFixture } from '../support/fixture.ts'
 import { compose, type Fields, manifest } from './container-fixtures.ts'
 import { readDeployments } from './deployment-case.ts'
 import { summarizeNodes } from './summarize-nodes.ts'

@@ -20,7 +20,7 @@ import { findPropertyEntry, parseSnitchProperties } from '../../server/src/core/
 import { parseCassandraYaml } from '../../server/src/core/syntax/yaml/cassandra-yaml.ts'
 import { findYamlEntry, type YamlNode } from '../../server/src/core/syntax/yaml/yaml-tree.ts'
 import { getRawSetting } from '../../server/src/core/validation/cassandra-yaml/settings/raw-setting.ts'
-import { readFolder } from '../read-corpus.ts'
+import { readFolder } from '../support/read-corpus.ts'
 
 type FieldValue = string | number | boolean | null | readonly string[]
 

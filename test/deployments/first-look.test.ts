@@ -1,7 +1,7 @@
 /** Tests that ordinary repositories get neither a false all-clear, nor a false error, nor nodes that do not exist. */
 import { describe, expect, test } from 'vitest'
-import { buildSnapshot } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 const load = (text: string) => buildSnapshot(parseFixture(text))
 const listFindings = (text: string, group = '') =>

@@ -1,7 +1,7 @@
 /** Which files count as Helm values or their overlays, and which are listed as not analyzed. */
 import { describe, expect, test } from 'vitest'
-import { buildSnapshot } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 const listNodes = (fixture: string) => buildSnapshot(parseFixture(fixture)).nodes
 

@@ -1,8 +1,8 @@
 /** Tests which container declarations have faults of their own, and which do not. */
 import { expect, test } from 'vitest'
 import { getSpanText } from '../../server/src/core/source/span.ts'
-import { checkOnly } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
+import { checkOnly } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 import { readDeployments } from './deployment-case.ts'
 
 /** Lists the faults of a service with the given image and extra lines, each as `kind: source text`. */

@@ -1,7 +1,7 @@
 /** Tests that manifests, overlays and operator resources are read as their tools read them, or unknown and listed. */
 import { describe, expect, test } from 'vitest'
-import { getFindings } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
+import { getFindings } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 import { readDeployments } from './deployment-case.ts'
 import { summarizeNodes } from './summarize-nodes.ts'
 

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import type { DeployedNode } from '../../server/src/core/deployments/deployment.ts'
 import { getSpanText } from '../../server/src/core/source/span.ts'
-import { parseFixture } from '../fixture.ts'
+import { parseFixture } from '../support/fixture.ts'
 import { readDeployments } from './deployment-case.ts'
 
 const readFixture = (text: string) => readDeployments(parseFixture(text).files)

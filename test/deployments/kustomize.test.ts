@@ -1,6 +1,6 @@
 /** Tests Kustomize support: a base is declared once for each overlay that uses it, with that overlay's changes. */
 import { expect, test } from 'vitest'
-import { parseFixture } from '../fixture.ts'
+import { parseFixture } from '../support/fixture.ts'
 import { readDeployments } from './deployment-case.ts'
 
 const base = `#- base/kustomization.yaml

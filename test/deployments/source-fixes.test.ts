@@ -6,8 +6,8 @@ import { getQuickFixes } from '../../server/src/core/editor/quick-fix.ts'
 import { expandOccurrences } from '../../server/src/core/findings/finding.ts'
 import { collectSafeFixEdits } from '../../server/src/core/findings/safe-fixes.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
-import { buildSnapshot } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 /** Returns the lines that the first fix of a rule's first finding removes and adds, or undefined without a fix. */
 function diffFix(rule: string, text: string): readonly string[] | undefined {

@@ -1,7 +1,7 @@
 /** Summarizes what the deployments of a fixture declare, and what they list as not analyzed. */
 import type { DeployedNode } from '../../server/src/core/deployments/deployment.ts'
 import { containsPlaceholder } from '../../server/src/core/source/placeholder.ts'
-import { parseFixture } from '../fixture.ts'
+import { parseFixture } from '../support/fixture.ts'
 import { readDeployments } from './deployment-case.ts'
 
 /** Returns a setting or rackdc property as it is rendered: `?` if it is unknown, and `-` if it is not set. */

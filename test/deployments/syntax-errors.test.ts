@@ -9,7 +9,7 @@ import { parseYamlDocument } from '../../server/src/core/syntax/yaml/yaml-docume
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { runCommand } from '../cli/run-command.ts'
-import { shareOfRuns } from '../test-size.ts'
+import { shareOfRuns } from '../support/test-size.ts'
 import { mutateYaml } from './yaml/mutations.ts'
 import {
   ansibleWorkspace,

@@ -4,8 +4,8 @@ import { buildChangeReport } from '../../server/src/core/change-review/change-re
 import { getCompletions } from '../../server/src/core/editor/completion.ts'
 import { getHover } from '../../server/src/core/editor/hover.ts'
 import { listStandaloneMeshes } from '../../server/src/core/model/mesh/standalone-meshes.ts'
-import { buildSnapshot, getFindings } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot, getFindings } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 const load = (fixture: string) => buildSnapshot(parseFixture(fixture))
 const peer = (host: number, lines: string) => `[Peer]\nPublicKey = ${`${host}`.repeat(42)}A=\n${lines}\n`

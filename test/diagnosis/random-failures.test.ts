@@ -4,8 +4,8 @@ import type { ClusterSpec, Level, NodeSpec } from '../model-check/cluster-spec.t
 import { computeRanges } from '../model-check/model-replicas.ts'
 import { createRequestContext, listRequirements } from '../model-check/model-requests.ts'
 import { generateDeployment, renderDeployment } from '../model-check/random-deployment.ts'
-import { formatStatus } from '../saved-outputs.ts'
-import { shareOfRuns } from '../test-size.ts'
+import { formatStatus } from '../support/saved-outputs.ts'
+import { shareOfRuns } from '../support/test-size.ts'
 import { explain, formatUnavailable, listCauses } from './explain.ts'
 
 const levels: readonly Level[] = ['ONE', 'LOCAL_ONE', 'LOCAL_QUORUM', 'QUORUM', 'EACH_QUORUM', 'ALL', 'SERIAL']

@@ -1,7 +1,7 @@
 /** Tests the diagnosis of Unavailable, timeouts and failed role reads. */
 import { expect, test } from 'vitest'
-import { formatStatus } from '../saved-outputs.ts'
 import { createCluster, createKeyspace, type Files } from '../simulation/simulation-fixtures.ts'
+import { formatStatus } from '../support/saved-outputs.ts'
 import { explain, formatUnavailable, listCauses } from './explain.ts'
 
 const racks = { east: 'abc', west: 'abc' }

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { removeKey } from '../conformance/cassandra-yaml/recorded-cases.ts'
-import { share } from '../test-size.ts'
+import { share } from '../support/test-size.ts'
 import { explain, findFirstLocation } from './explain.ts'
 
 const read = (path: string): string => readFileSync(`test/conformance/${path}`, 'utf8')

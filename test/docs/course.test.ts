@@ -6,7 +6,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { posix } from 'node:path'
 import { expect, test } from 'vitest'
 import { captureTranscript, runCommand } from '../cli/run-command.ts'
-import { readFolder } from '../read-corpus.ts'
+import { readFolder } from '../support/read-corpus.ts'
 
 const lessons = readdirSync('samples/course').filter(name => /^\d/.test(name))
 const readFiles = (folder: string) => new Map(readFolder(folder).map(({ path, text }) => [path, text]))

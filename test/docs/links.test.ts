@@ -2,7 +2,7 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { expect, test } from 'vitest'
-import { listSourceFiles, readSource, repositoryRoot } from '../source-files.ts'
+import { listSourceFiles, readSource, repositoryRoot } from '../support/source-files.ts'
 
 const pages = [
   ...readdirSync(repositoryRoot).filter(name => name.endsWith('.md')),

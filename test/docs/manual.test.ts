@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { cliCommands, commandTable } from '../../server/src/cli/command-table.ts'
 import { getForetellSchema } from '../../server/src/core/help/foretell-schema.ts'
 import { runCommand } from '../cli/run-command.ts'
-import { listSourceFiles, readSource } from '../source-files.ts'
+import { listSourceFiles, readSource } from '../support/source-files.ts'
 
 const samplePath = 'samples/two-datacenters'
 const sampleFiles = new Map(

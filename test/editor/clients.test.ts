@@ -8,9 +8,9 @@ import { getHover } from '../../server/src/core/editor/hover.ts'
 import { computeRename } from '../../server/src/core/editor/rename/rename.ts'
 import { buildClusterMaps } from '../../server/src/core/reports/cluster-map.ts'
 import { getSpanText } from '../../server/src/core/source/span.ts'
-import { buildSnapshot } from '../check.ts'
 import { driverFile, load, springFile, twoDatacenters } from '../clients/client-fixtures.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 function open(client: string) {
   const fixture = parseFixture(twoDatacenters + client)

@@ -7,8 +7,8 @@ import { findDefinition } from '../../server/src/core/editor/definition.ts'
 import { getHover } from '../../server/src/core/editor/hover.ts'
 import { prepareRename } from '../../server/src/core/editor/rename/rename.ts'
 import { getSpanText } from '../../server/src/core/source/span.ts'
-import { buildSnapshot } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 const path = 'compose.yaml'
 const text = readFileSync(join(import.meta.dirname, '../../samples/compose-two-datacenters', path), 'utf8')

@@ -11,10 +11,10 @@ import { renderMarkdown } from '../../server/src/core/reports/document.ts'
 import { buildFailureDocument } from '../../server/src/core/reports/failure-document.ts'
 import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
 import { renderKeyspaceDetails } from '../../server/src/core/reports/keyspace-hover.ts'
-import { buildSnapshot } from '../check.ts'
 import { runCommand } from '../cli/run-command.ts'
-import { parseFixture } from '../fixture.ts'
-import { unwrap } from '../unwrap.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
+import { unwrap } from '../support/unwrap.ts'
 
 const workload = (load: string) => `workloads:
   - { keyspace: shop, read: QUORUM, write: QUORUM, serial: SERIAL, clients: [dc1]${load} }

@@ -14,8 +14,8 @@ import { getSelectionRanges } from '../../server/src/core/editor/selection-range
 import { offsetToPosition } from '../../server/src/core/source/line-index.ts'
 import { getSpanText } from '../../server/src/core/source/span.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
-import { buildSnapshot } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 function openFixture(files: string) {
   const fixture = parseFixture(`#- cluster: 2x3\n${files}\n`)

@@ -4,8 +4,8 @@ import { getCodeLenses } from '../../server/src/core/editor/code-lens.ts'
 import { getCqlInlayHints } from '../../server/src/core/editor/cql/inlay-hints.ts'
 import type { EditorCommand } from '../../server/src/core/editor/editor-types.ts'
 import { getHover } from '../../server/src/core/editor/hover.ts'
-import { buildSnapshot } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 function open(shape: string, replication: string, level?: string) {
   const strategy = replication.includes('replication_factor') ? 'SimpleStrategy' : 'NetworkTopologyStrategy'

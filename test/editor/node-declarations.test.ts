@@ -7,8 +7,8 @@ import { getCodeLenses } from '../../server/src/core/editor/code-lens.ts'
 import { getCompletions } from '../../server/src/core/editor/completion.ts'
 import { getHover } from '../../server/src/core/editor/hover.ts'
 import { getSpanText } from '../../server/src/core/source/span.ts'
-import { buildSnapshot } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 function openFixture(text: string) {
   const fixture = parseFixture(text)

@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest'
 import { getCompletions } from '../../server/src/core/editor/completion.ts'
 import { getHover } from '../../server/src/core/editor/hover.ts'
 import { getSpanText } from '../../server/src/core/source/span.ts'
-import { buildSnapshot, checkFix, checkOnly } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot, checkFix, checkOnly } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 const k8ssandraFixture = (settings: string) => `#- cluster.yaml
 apiVersion: k8ssandra.io/v1alpha1

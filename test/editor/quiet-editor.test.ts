@@ -1,3 +1,4 @@
+/** Tests that hovers, lenses, light bulbs and the scorecard say little, and lead from a failure to its remedy. */
 import { expect, test } from 'vitest'
 import { groupBy } from '../../server/src/core/collections/group-by.ts'
 import { runToCompletion } from '../../server/src/core/control-flow/task.ts'
@@ -11,10 +12,10 @@ import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { buildClusterTree } from '../../server/src/lsp/cluster-tree-handler.ts'
 import { handleSimulate } from '../../server/src/lsp/simulate-handler.ts'
-import { buildSnapshot } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
-import { analyzeFiles, createNetwork, writeNetwork } from '../gateway-networks.ts'
-import { readFolder } from '../read-corpus.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
+import { analyzeFiles, createNetwork, writeNetwork } from '../support/gateway-networks.ts'
+import { readFolder } from '../support/read-corpus.ts'
 
 const define = (name: string, rf: number): string =>
   `${name.startsWith('system') ? 'ALTER' : 'CREATE'} KEYSPACE ${name} WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': ${rf}};\n`

@@ -8,7 +8,7 @@ import { getSemanticTokens } from '../../server/src/core/editor/semantic-tokens.
 import { getSpanText } from '../../server/src/core/source/span.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { load, springFile } from '../clients/client-fixtures.ts'
-import { createRunningNodes, formatDescribeCluster, formatRing, formatStatus } from '../saved-outputs.ts'
+import { createRunningNodes, formatDescribeCluster, formatRing, formatStatus } from '../support/saved-outputs.ts'
 
 const nodes = createRunningNodes(['UN', 'DN', 'UN']).map((node, i) => ({ ...node, address: `10.20.1.1${i + 1}` }))
 const withoutFiles = `#- incident\n${formatStatus(nodes)}${formatRing(nodes)}`

@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest'
 import { getCodeLenses } from '../../server/src/core/editor/code-lens.ts'
 import { getHover } from '../../server/src/core/editor/hover.ts'
-import { buildSnapshot } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 function openProject({ rf = 1, config = '' } = {}) {
   const snapshot = buildSnapshot(

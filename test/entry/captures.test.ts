@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { runCommand } from '../cli/run-command.ts'
 import { declareNode, type Files, healthy, oneDown, save } from '../cli/running-cluster-files.ts'
-import { createRunningNodes, formatDescribeCluster, formatStatus } from '../saved-outputs.ts'
+import { createRunningNodes, formatDescribeCluster, formatStatus } from '../support/saved-outputs.ts'
 import { createTempFolder } from './temp-folder.ts'
 
 const capture = save(healthy)['cluster.txt']

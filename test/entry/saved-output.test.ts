@@ -1,7 +1,7 @@
 /** Tests which files on disk are read as saved output, and that their secrets reach no output. */
 import { expect, test } from 'vitest'
-import { createRunningNodes, formatStatus } from '../saved-outputs.ts'
 import { findLeaks } from '../secrets/planted-secrets.ts'
+import { createRunningNodes, formatStatus } from '../support/saved-outputs.ts'
 import { createTempFolder } from './temp-folder.ts'
 
 const deadTunnel = `interface: wg0

@@ -4,7 +4,7 @@ import { lstatSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { listFiles, readWorkspaceFile } from '../../server/src/entry/disk-files.ts'
-import { healthyCluster } from '../fixture.ts'
+import { healthyCluster } from '../support/fixture.ts'
 import { createTempFolder, type TempFolder } from './temp-folder.ts'
 
 const cluster = Object.fromEntries(healthyCluster(1, 3))

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest'
 import { applyBaseline, serializeBaseline, validateBaseline } from '../../server/src/core/findings/baseline.ts'
 import type { Finding } from '../../server/src/core/findings/finding.ts'
-import { buildSnapshot } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 const withIds = (...ids: readonly string[]) =>
   ids.map(id => ({ id, occurrenceIds: (): readonly string[] => [id] }) as Finding)

@@ -8,10 +8,10 @@ import { getQuickFixes } from '../../server/src/core/editor/quick-fix.ts'
 import { expandOccurrences } from '../../server/src/core/findings/finding.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
-import { buildSnapshot } from '../check.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { exampleMesh } from '../example-mesh.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { exampleCluster } from '../support/example-cluster.ts'
+import { exampleMesh } from '../support/example-mesh.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 const analyze = (text: string) => buildSnapshot(parseFixture(text))
 const listOccurrencePaths = ({ findings }: Snapshot, rule: string) =>

@@ -1,9 +1,9 @@
 /** Tests entity names and finding ids, on which baselines, suppressions and other tools rely. */
 import { describe, expect, test } from 'vitest'
 import { applyBaseline, serializeBaseline } from '../../server/src/core/findings/baseline.ts'
-import { buildSnapshot } from '../check.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { exampleCluster } from '../support/example-cluster.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 const getAllFindings = (text: string) => buildSnapshot(parseFixture(text)).findings
 const getRuleFindings = (rule: string, text: string) => getAllFindings(text).filter(finding => finding.rule === rule)

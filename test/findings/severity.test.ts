@@ -1,8 +1,8 @@
 /** Tests that errors and warnings are kept for what is in use, and that advice fits the cluster. */
 import { describe, expect, test } from 'vitest'
-import { buildSnapshot, getFindings } from '../check.ts'
 import { compose, manifest } from '../deployments/container-fixtures.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot, getFindings } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 const listFindings = (text: string) => buildSnapshot(parseFixture(text)).findings
 const listSerious = (text: string) =>

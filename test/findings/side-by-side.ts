@@ -3,8 +3,8 @@
  * alone.
  */
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
-import { buildSnapshot } from '../check.ts'
-import type { Fixture } from '../fixture.ts'
+import { buildSnapshot } from '../support/check.ts'
+import type { Fixture } from '../support/fixture.ts'
 
 export function moveIntoFolder(folder: string, files: readonly SourceFile[]): readonly SourceFile[] {
   return files.map(({ path, text }) => ({ path: `${folder}/${path}`, text }))

@@ -6,9 +6,9 @@ import { removeSupersededFindings, sortRulesBySupersession } from '../../server/
 import { datacenterEntity, type Entity, nodeSettingEntity } from '../../server/src/core/model/entity.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
 import type { Severity } from '../../server/src/core/rules/rule.ts'
-import { buildSnapshot } from '../check.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { exampleCluster } from '../support/example-cluster.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 const file = { path: 'a', text: '' }
 const createFinding = (

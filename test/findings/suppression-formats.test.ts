@@ -7,8 +7,8 @@ import { offsetToPosition } from '../../server/src/core/source/line-index.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import { findCommentSlot } from '../../server/src/core/syntax/comments/comment-syntax.ts'
 import { parseFile } from '../../server/src/core/syntax/file-kind.ts'
-import { buildSnapshot } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 /** In each text, the line with NOTE is the comment that belongs to the line with HERE. */
 test.each([

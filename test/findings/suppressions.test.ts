@@ -4,8 +4,8 @@
  */
 import { describe, expect, test } from 'vitest'
 import { applyBaseline, serializeBaseline, validateBaseline } from '../../server/src/core/findings/baseline.ts'
-import { buildSnapshot } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 const listFindings = (text: string) =>
   buildSnapshot(parseFixture(text)).findings.map(finding => `${finding.severity} ${finding.rule}`)

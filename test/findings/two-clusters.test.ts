@@ -7,9 +7,9 @@
 import { describe, expect, test } from 'vitest'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
-import { buildSnapshot } from '../check.ts'
-import { type Fixture, healthyCluster, parseFixture } from '../fixture.ts'
-import { share, sparse } from '../test-size.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { type Fixture, healthyCluster, parseFixture } from '../support/fixture.ts'
+import { share, sparse } from '../support/test-size.ts'
 import { listFindingsInFolder, moveIntoFolder } from './side-by-side.ts'
 
 /** The same as `#- cluster: 1x3`, with different addresses and names. */

@@ -4,8 +4,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { parseFixture } from '../fixture.ts'
 import { createSeededRandom } from '../model-check/seeded-random.ts'
+import { parseFixture } from '../support/fixture.ts'
 import { checkInvariants, createFuzzWorkspace } from './invariants.ts'
 
 const folder = join(import.meta.dirname, 'cases')

@@ -7,10 +7,10 @@ import { memoize } from '../../server/src/core/cache/memoize.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { listSchemaStatements } from '../conformance/cql/query-schema.ts'
 import { generateQueries } from '../conformance/cql/random-queries.ts'
-import { healthyCluster } from '../fixture.ts'
 import type { SeededRandom } from '../model-check/seeded-random.ts'
-import { availableCollections, corpus, readFolder } from '../read-corpus.ts'
 import { plantSecrets } from '../secrets/planted-secrets.ts'
+import { healthyCluster } from '../support/fixture.ts'
+import { availableCollections, corpus, readFolder } from '../support/read-corpus.ts'
 
 export type FuzzInput = readonly SourceFile[]
 

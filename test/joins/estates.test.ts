@@ -1,9 +1,9 @@
 /** What keeps the results of a large repository true and short. */
 import { describe, expect, test } from 'vitest'
 import { serializeBaseline } from '../../server/src/core/findings/baseline.ts'
-import { analyzeFixture, buildSnapshot, getFindings } from '../check.ts'
 import { runCommand } from '../cli/run-command.ts'
-import { parseFixture } from '../fixture.ts'
+import { analyzeFixture, buildSnapshot, getFindings } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 import { keyspace, run } from './workspace.ts'
 
 describe('one line of a client that uses three keyspaces', () => {

@@ -1,8 +1,8 @@
 /** Changes to a workspace that must change no finding and no verdict. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import '../properties.ts'
-import { shareOfRuns } from '../test-size.ts'
+import '../support/properties.ts'
+import { shareOfRuns } from '../support/test-size.ts'
 import { keyspace, run } from './workspace.ts'
 
 /** Valid names in CQL that are keywords, types or options in SQL, Cypher, or the CQL of another database. */

@@ -1,10 +1,10 @@
 /** Several clusters in one repository: each gets the answers that it gets alone. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import '../properties.ts'
-import { buildSnapshot } from '../check.ts'
-import { healthyCluster, parseFixture } from '../fixture.ts'
-import { shareOfRuns } from '../test-size.ts'
+import '../support/properties.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { healthyCluster, parseFixture } from '../support/fixture.ts'
+import { shareOfRuns } from '../support/test-size.ts'
 import { keyspace, run } from './workspace.ts'
 
 interface Design {

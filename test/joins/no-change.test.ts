@@ -8,9 +8,9 @@ import { allRules } from '../../server/src/core/rules/all-rules.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { detectFileEncryption } from '../../server/src/core/syntax/encrypted-file.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
-import { buildSnapshot } from '../check.ts'
-import { type Fixture, parseFixture } from '../fixture.ts'
-import { share } from '../test-size.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { type Fixture, parseFixture } from '../support/fixture.ts'
+import { share } from '../support/test-size.ts'
 
 const samplesFolder = join(import.meta.dirname, '../../samples')
 

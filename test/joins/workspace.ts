@@ -1,6 +1,6 @@
 /** Runs the library on a fixture, and reduces its answers to what the tests of joins compare. */
 import { analyse } from '../../server/src/library/analyse.ts'
-import { parseFixture } from '../fixture.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 export function run(fixture: string) {
   const analysis = analyse(parseFixture(fixture).files)

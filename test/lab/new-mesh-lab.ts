@@ -17,7 +17,7 @@ import { addSiteProcedure } from '../../server/src/core/plans/procedures/add-sit
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { createClusterWriter } from '../../server/src/entry/cluster-writer.ts'
 import { today } from '../../server/src/entry/today.ts'
-import { readFolder } from '../read-corpus.ts'
+import { readFolder } from '../support/read-corpus.ts'
 import { trackProcess, withNodes } from './cassandra-node.ts'
 import {
   applicationLogin,

@@ -1,6 +1,6 @@
 /** Keeps limits that could drop input out of the readers. They belong in `source/limits.ts`, with a coverage entry. */
 import { expect, test } from 'vitest'
-import { productFiles, readSource } from '../source-files.ts'
+import { productFiles, readSource } from '../support/source-files.ts'
 import { findPrivateLimits } from './find-private-limits.ts'
 import { harmlessLimits } from './harmless-limits.ts'
 

@@ -3,8 +3,8 @@
 import { afterEach, expect, test } from 'vitest'
 import type { CodeAction, CodeLens, Connection, Hover, RegistrationParams } from 'vscode-languageserver'
 import { createClientFileAccess } from '../../server/src/entry/client-files.ts'
-import { healthyCluster } from '../fixture.ts'
-import { createRunningNodes, formatStatus } from '../saved-outputs.ts'
+import { healthyCluster } from '../support/fixture.ts'
+import { createRunningNodes, formatStatus } from '../support/saved-outputs.ts'
 import { type LspSession, startLspSession } from './lsp-session.ts'
 
 const sessions: LspSession[] = []

@@ -4,7 +4,7 @@ import { afterEach, describe, expect, test } from 'vitest'
 import type { CodeAction, CodeLens, CompletionList, Diagnostic, Hover, Location } from 'vscode-languageserver'
 import { getLineMap } from '../../server/src/core/editor/line-map.ts'
 import type { ClusterTreeResponse, PlanResponse, SimulateResponse } from '../../server/src/lsp/custom-requests.ts'
-import { parseFixture } from '../fixture.ts'
+import { parseFixture } from '../support/fixture.ts'
 import { getPosition, type LspSession, startLspSession } from './lsp-session.ts'
 
 const formatService = (index: number) => `  db${index}:

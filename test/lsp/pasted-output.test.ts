@@ -11,8 +11,8 @@ import type {
   SimulateResponse,
   SmallestFailureResponse,
 } from '../../server/src/lsp/custom-requests.ts'
-import { parseFixture } from '../fixture.ts'
-import { createRunningNodes, formatRing, formatStatus } from '../saved-outputs.ts'
+import { parseFixture } from '../support/fixture.ts'
+import { createRunningNodes, formatRing, formatStatus } from '../support/saved-outputs.ts'
 import { getPosition, type LspSession, startLspSession } from './lsp-session.ts'
 
 let lsp: LspSession

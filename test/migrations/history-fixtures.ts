@@ -1,9 +1,9 @@
 /** Workspaces with a history of migrations. */
 import { expandOccurrences } from '../../server/src/core/findings/finding.ts'
 import { baseName } from '../../server/src/core/source/source-file.ts'
-import { buildSnapshot } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
 import { findAll } from '../rules/rule-results.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 export const orders = 'CREATE TABLE orders (id uuid, day date, note text, total int, PRIMARY KEY (id, day));'
 export const view =

@@ -1,8 +1,8 @@
 /** Tests which keyspace a history is in, and what happens if none is known. */
 import { expect, test } from 'vitest'
-import { buildSnapshot } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
 import { findAll } from '../rules/rule-results.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 import { createKeyspaces, listGaps, listScriptProblems, orders, view, writeHistory } from './history-fixtures.ts'
 
 const cluster = '#- cluster: 1x3\n#- cassandra: 5.0\n'

@@ -1,7 +1,7 @@
 /**
  * Draws an application whose saved output shows nodes that are down, joining or leaving, and judges it by brute force.
  */
-import { formatRing, formatStatus } from '../saved-outputs.ts'
+import { formatRing, formatStatus } from '../support/saved-outputs.ts'
 import type { ClusterSpec, NodeSpec } from './cluster-spec.ts'
 import { buildReferenceModel } from './model-failure.ts'
 import { computeRanges } from './model-replicas.ts'

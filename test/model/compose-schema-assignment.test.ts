@@ -3,8 +3,8 @@
  * file's cluster, not to an unrelated cluster with the same datacenter names.
  */
 import { expect, test } from 'vitest'
-import { buildSnapshot } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 const createNode = (cluster: string, datacenter: string, address: string) => `#- ${cluster}/${datacenter}/cassandra.yaml
 cluster_name: ${cluster}

@@ -4,7 +4,7 @@ import { findKeyspaceListProblem, isKeyspaceListWhole } from '../../server/src/c
 import { getRunningCluster } from '../../server/src/core/model/observed/running-cluster.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { type Files, healthy, save, schema, withOwnership } from '../cli/running-cluster-files.ts'
-import { formatDescribeCluster, formatRing, formatStatus } from '../saved-outputs.ts'
+import { formatDescribeCluster, formatRing, formatStatus } from '../support/saved-outputs.ts'
 
 const describeSchema = (factors: Readonly<Record<string, number>>) =>
   Object.entries(factors)

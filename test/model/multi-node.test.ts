@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { describeFixturesAndCorpus } from '../corpus-suites.ts'
+import { describeFixturesAndCorpus } from '../support/corpus-suites.ts'
 
 interface RepositorySummary {
   readonly nodes: readonly string[]

@@ -8,7 +8,7 @@ import { buildResilienceReport } from '../../server/src/core/reports/resilience-
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { analyse } from '../../server/src/library/analyse.ts'
-import { shareOfRuns } from '../test-size.ts'
+import { shareOfRuns } from '../support/test-size.ts'
 import { generateFiles } from './generate.ts'
 
 const today = '2026-06-01'

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { allProcedures } from '../../server/src/core/plans/all-procedures.ts'
 import type { PlanClusterState, PlanRequest } from '../../server/src/core/plans/procedure.ts'
-import { unwrap } from '../unwrap.ts'
+import { unwrap } from '../support/unwrap.ts'
 import { createClusterState, loadTwoDatacenters, readSampleFiles, requestPlan } from './plan-fixtures.ts'
 
 /** Lists the steps of a procedure as they apply to the initial state. This skips the simulation, which is slow. */

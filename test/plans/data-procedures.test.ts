@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import type { Plan } from '../../server/src/core/plans/generate-plan.ts'
 import { findNextMigrationPath } from '../../server/src/core/plans/migration-files.ts'
 import { parsePlanRequest } from '../../server/src/core/plans/plan-request.ts'
-import { unwrap } from '../unwrap.ts'
+import { unwrap } from '../support/unwrap.ts'
 import { buildCluster, type ClusterSketch } from './cluster-sketch.ts'
 import { requestPlan } from './plan-fixtures.ts'
 

@@ -1,7 +1,7 @@
 /** Tests that every plan that applies to a deployment is printed, with edits and commands that fit the deployment. */
 import { describe, expect, test } from 'vitest'
 import { allProcedures } from '../../server/src/core/plans/all-procedures.ts'
-import { share } from '../test-size.ts'
+import { share } from '../support/test-size.ts'
 import { deployedSamples } from './deployed-cases.ts'
 import { createClusterState, readSampleFiles } from './plan-fixtures.ts'
 import { parseFixtureFiles, planText, tryPlanText } from './plan-text.ts'

@@ -9,7 +9,7 @@ import { describePlanError } from '../../server/src/core/plans/plan-error.ts'
 import type { PlanClusterState, PlanRequest } from '../../server/src/core/plans/procedure.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { unwrap } from '../unwrap.ts'
+import { unwrap } from '../support/unwrap.ts'
 
 export function readSampleFiles(sample: string): readonly SourceFile[] {
   const root = join(import.meta.dirname, '../../samples', sample)

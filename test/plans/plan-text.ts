@@ -6,7 +6,7 @@ import { buildPlanPage } from '../../server/src/core/plans/plan-page.ts'
 import { parsePlanRequest } from '../../server/src/core/plans/plan-request.ts'
 import type { PlanClusterState } from '../../server/src/core/plans/procedure.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
-import { unwrap } from '../unwrap.ts'
+import { unwrap } from '../support/unwrap.ts'
 import { requestPlan } from './plan-fixtures.ts'
 
 /** Wide enough that no sentence is wrapped. */

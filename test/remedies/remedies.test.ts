@@ -7,7 +7,7 @@ import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { runCommand } from '../cli/run-command.ts'
-import { parseFixture } from '../fixture.ts'
+import { parseFixture } from '../support/fixture.ts'
 import { type ClusterSpec, findReported, threeRacks, writeCluster } from './cluster-spec.ts'
 
 const use = (level: string, ...clients: readonly string[]) => ({ read: level, write: level, clients })

@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import '../properties.ts'
+import '../support/properties.ts'
 import { groupBy } from '../../server/src/core/collections/group-by.ts'
 import { runToCompletion } from '../../server/src/core/control-flow/task.ts'
 import type { Finding } from '../../server/src/core/findings/finding.ts'
@@ -20,7 +20,7 @@ import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { runCommand } from '../cli/run-command.ts'
-import { shareOfRuns } from '../test-size.ts'
+import { shareOfRuns } from '../support/test-size.ts'
 import { applyRemedy, type ClusterSpec, listWorkloads, threeRacks, writeCluster } from './cluster-spec.ts'
 
 const layouts = [

@@ -3,9 +3,9 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { renderKeyspaceDetails } from '../../server/src/core/reports/keyspace-hover.ts'
-import { buildSnapshot } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
-import { shareOfRuns } from '../test-size.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
+import { shareOfRuns } from '../support/test-size.ts'
 
 /** Each replica is represented by the name of its datacenter, and each set by the indexes of its replicas. */
 type Replicas = readonly string[]

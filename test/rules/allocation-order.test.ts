@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest'
 import { allocateTokens, type JoiningNode } from '../../server/src/core/analysis/ring/token-allocation.ts'
-import { getFindings } from '../check.ts'
+import { getFindings } from '../support/check.ts'
 
 /** A rack, as the number of nodes already in the ring and the number that will join. */
 type Rack = readonly [old: number, fresh: number]

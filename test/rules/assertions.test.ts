@@ -3,8 +3,8 @@
  * information.
  */
 import { describe, expect, test } from 'vitest'
-import { checkFix, getFindings } from '../check.ts'
-import { exampleInterface, examplePeer } from '../example-mesh.ts'
+import { checkFix, getFindings } from '../support/check.ts'
+import { exampleInterface, examplePeer } from '../support/example-mesh.ts'
 
 const schema = (factors: string) =>
   `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${factors}};\n`

@@ -1,8 +1,8 @@
 /** Tests the exact edits of the fixes for cluster rules, beyond the check that each fix removes its finding. */
 import { expect, test } from 'vitest'
 import { getSpanText } from '../../server/src/core/source/span.ts'
-import { getFindings } from '../check.ts'
-import { exampleCluster } from '../example-cluster.ts'
+import { getFindings } from '../support/check.ts'
+import { exampleCluster } from '../support/example-cluster.ts'
 
 /** Formats the edits of the only finding's first fix as `file: old → new`. */
 function formatFirstFix(rule: string, fixture: string): string[] {

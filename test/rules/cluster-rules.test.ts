@@ -3,8 +3,8 @@
  * difference is reported on the outlier node.
  */
 import { describe, expect, test } from 'vitest'
-import { getFindings } from '../check.ts'
-import { exampleCluster } from '../example-cluster.ts'
+import { getFindings } from '../support/check.ts'
+import { exampleCluster } from '../support/example-cluster.ts'
 
 /** Lists the findings of a rule or group as `severity[rule] path`. */
 function listFindings(ruleOrGroup: string, fixture: string): string[] {

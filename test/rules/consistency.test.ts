@@ -3,7 +3,7 @@
  * or wait for a remote datacenter.
  */
 import { describe, expect, test } from 'vitest'
-import { checkFix, getFindings } from '../check.ts'
+import { checkFix, getFindings } from '../support/check.ts'
 
 const schema = (factors: string) =>
   `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${factors}};\n`

@@ -1,6 +1,6 @@
 /** Tests syntax/cql-unreadable on statements that the server rejects but that are hard to recognize as CQL. */
 import { expect, test } from 'vitest'
-import { checkOnly, getFindings } from '../check.ts'
+import { checkOnly, getFindings } from '../support/check.ts'
 
 const createKeyspace = "CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};\n"
 const listRuleIds = (statement: string) =>

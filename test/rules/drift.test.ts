@@ -3,8 +3,8 @@
  * are never compared.
  */
 import { describe, expect, test } from 'vitest'
-import { checkFix, getFindings } from '../check.ts'
-import { exampleCluster } from '../example-cluster.ts'
+import { checkFix, getFindings } from '../support/check.ts'
+import { exampleCluster } from '../support/example-cluster.ts'
 
 const listMessages = (text: string, group = 'drift') =>
   getFindings(group, text).map(({ rule, severity, message }) => `${severity}[${rule}] ${message}`)

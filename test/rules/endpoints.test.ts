@@ -5,8 +5,8 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Finding } from '../../server/src/core/findings/finding.ts'
 import { ruleById } from '../../server/src/core/findings/rule-by-id.ts'
-import { exampleMesh, type LineOverrides } from '../example-mesh.ts'
-import { shareOfRuns } from '../test-size.ts'
+import { exampleMesh, type LineOverrides } from '../support/example-mesh.ts'
+import { shareOfRuns } from '../support/test-size.ts'
 import { applyEachFix, findAll, listProblems } from './rule-results.ts'
 
 type PeerOverrides = Readonly<Record<string, LineOverrides | undefined>>

@@ -3,7 +3,7 @@
  * when none is.
  */
 import { describe, expect, test } from 'vitest'
-import { checkOnly, getFindings } from '../check.ts'
+import { checkOnly, getFindings } from '../support/check.ts'
 
 const schema = (factors: string) =>
   `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${factors}};\n`

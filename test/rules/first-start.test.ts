@@ -1,6 +1,6 @@
 /** Tests the rules about the first start of a small deployment, above all that they are silent without proof. */
 import { describe, expect, test } from 'vitest'
-import { getFindings } from '../check.ts'
+import { getFindings } from '../support/check.ts'
 
 const listSeverities = (rule: string, text: string) => getFindings(rule, text).map(({ severity }) => severity)
 const compose = (...services: readonly string[]) =>

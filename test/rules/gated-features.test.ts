@@ -1,7 +1,7 @@
 /** Tests which CQL statements require which feature to be enabled in cassandra.yaml. */
 import { expect, test } from 'vitest'
-import { getFindings } from '../check.ts'
-import { exampleCluster } from '../example-cluster.ts'
+import { getFindings } from '../support/check.ts'
+import { exampleCluster } from '../support/example-cluster.ts'
 
 const keyspace = "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n"
 const listRequiredSettings = (statement: string, settings = {}, version = '4.1') =>

@@ -15,8 +15,8 @@ import {
   listNetworkFindings,
   renameHosts,
   writeNetwork,
-} from '../gateway-networks.ts'
-import { unwrap } from '../unwrap.ts'
+} from '../support/gateway-networks.ts'
+import { unwrap } from '../support/unwrap.ts'
 
 const write = (hosts: readonly Host[], hasKeys = false): Files => writeNetwork(hosts, 'vpn', hasKeys)
 const twoSites = (): readonly Host[] => createNetwork({ shape: 'mesh', siteCount: 2 })

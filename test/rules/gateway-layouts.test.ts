@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest'
 import { buildResilienceReport } from '../../server/src/core/reports/resilience-report.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
+import { createSeededRandom, type SeededRandom } from '../model-check/seeded-random.ts'
 import {
   analyzeFiles,
   applyFirstFix,
@@ -12,9 +13,8 @@ import {
   mistakes,
   shapes,
   writeNetwork,
-} from '../gateway-networks.ts'
-import { createSeededRandom, type SeededRandom } from '../model-check/seeded-random.ts'
-import { shareOfRuns, sparse } from '../test-size.ts'
+} from '../support/gateway-networks.ts'
+import { shareOfRuns, sparse } from '../support/test-size.ts'
 
 const firstSeed = Number(process.env.SEED ?? 1) * 1000
 const layoutNames = Object.keys(layouts) as (keyof typeof layouts)[]

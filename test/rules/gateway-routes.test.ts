@@ -17,7 +17,7 @@ import {
   type RouteChanges,
   renameHosts,
   writeNetwork,
-} from '../gateway-networks.ts'
+} from '../support/gateway-networks.ts'
 
 const write = (
   shape: NetworkOptions['shape'],

@@ -3,10 +3,10 @@
 import { describe, expect, test } from 'vitest'
 import { buildPlanReport } from '../../server/src/core/plans/plan-report.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
-import { getFindings } from '../check.ts'
 import { compose } from '../deployments/container-fixtures.ts'
-import { parseFixture } from '../fixture.ts'
 import { createClusterState, requirePlan } from '../plans/plan-fixtures.ts'
+import { getFindings } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 const withSetting = (line: string) => `#- cluster: 1x1\n#- dc1/db1/cassandra.yaml (patch)\n${line}\n`
 const listFixes = (rule: string, fixture: string) => getFindings(rule, fixture).flatMap(({ fixes }) => fixes())

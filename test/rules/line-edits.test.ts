@@ -5,8 +5,8 @@ import { deleteYamlEntry } from '../../server/src/core/rules/shared/line-edits.t
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import { parseYamlDocument } from '../../server/src/core/syntax/yaml/yaml-document.ts'
 import type { YamlMapping } from '../../server/src/core/syntax/yaml/yaml-tree.ts'
-import { describeFixturesAndCorpus } from '../corpus-suites.ts'
-import { readDefaultYamlFiles } from '../read-corpus.ts'
+import { describeFixturesAndCorpus } from '../support/corpus-suites.ts'
+import { readDefaultYamlFiles } from '../support/read-corpus.ts'
 
 describeFixturesAndCorpus('default files', collection => {
   const defaultFiles = readDefaultYamlFiles(collection).filter(({ path }) => path === 'cassandra.yaml')

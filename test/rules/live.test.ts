@@ -1,9 +1,9 @@
 /** Tests the cases of the `live` rules that their examples do not show, above all those that must not be reported. */
 
 import { describe, expect, test } from 'vitest'
-import { getFindings } from '../check.ts'
-import { exampleKeys } from '../example-mesh.ts'
-import { createRunningNodes, formatDescribeCluster, formatStatus } from '../saved-outputs.ts'
+import { getFindings } from '../support/check.ts'
+import { exampleKeys } from '../support/example-mesh.ts'
+import { createRunningNodes, formatDescribeCluster, formatStatus } from '../support/saved-outputs.ts'
 
 const getMessages = (rule: string, fixture: string) => getFindings(rule, fixture).map(({ message }) => message)
 

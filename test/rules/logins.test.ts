@@ -1,6 +1,6 @@
 /** With authentication enabled, `check` evaluates reads of system_auth at the version's auth consistency level. */
 import { describe, expect, test } from 'vitest'
-import { exampleCluster } from '../example-cluster.ts'
+import { exampleCluster } from '../support/example-cluster.ts'
 import { applyEachFix, findAll } from './rule-results.ts'
 
 const rule = 'replication/system-keyspace-not-per-datacenter'

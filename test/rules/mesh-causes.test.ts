@@ -3,8 +3,8 @@
  * the operator wrote.
  */
 import { describe, expect, test } from 'vitest'
-import { buildSnapshot, getFindings } from '../check.ts'
-import { exampleCluster } from '../example-cluster.ts'
+import { buildSnapshot, getFindings } from '../support/check.ts'
+import { exampleCluster } from '../support/example-cluster.ts'
 import {
   exampleFile,
   exampleHostConfig,
@@ -12,8 +12,8 @@ import {
   exampleMesh,
   examplePeer,
   setKeyHook,
-} from '../example-mesh.ts'
-import { parseFixture } from '../fixture.ts'
+} from '../support/example-mesh.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 const listFindings = (group: string, text: string) =>
   getFindings(group, text).map(({ rule, severity }) => `${severity} ${rule}`)

@@ -1,8 +1,8 @@
 /** Tests when an endpoint port counts as forwarded, how `Table` affects routes, and the keepalive threshold. */
 import { describe, expect, test } from 'vitest'
-import { getFindings } from '../check.ts'
 import { analyzeProject, listProblems } from '../deployments/ansible/snapshot.ts'
-import { exampleInterface, exampleMesh, examplePeer, type LineOverrides } from '../example-mesh.ts'
+import { getFindings } from '../support/check.ts'
+import { exampleInterface, exampleMesh, examplePeer, type LineOverrides } from '../support/example-mesh.ts'
 
 const count = (rule: string, text: string) => getFindings(rule, text).length
 

@@ -1,8 +1,8 @@
 /** Tests that messages and fixes claim only what holds for the version, topology and values at hand. */
 import { describe, expect, test } from 'vitest'
 import { getMachineFacts } from '../../server/src/core/editor/cassandra-yaml/machine-facts.ts'
-import { buildSnapshot, getFindings } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot, getFindings } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 const listMessages = (rule: string, fixture: string) => getFindings(rule, fixture).map(({ message }) => message)
 const schema = (options: string) => `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {${options}};\n`

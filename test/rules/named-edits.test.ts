@@ -1,6 +1,6 @@
 /** Fixes for the edits that a help line names: more contact points, and a heap that fits. */
 import { test } from 'vitest'
-import { checkFix } from '../check.ts'
+import { checkFix } from '../support/check.ts'
 
 const spring = (points: string) => `spring:\n  cassandra:\n    local-datacenter: dc1\n    contact-points:${points}`
 const driver = (points: string) =>

@@ -6,10 +6,10 @@ import { formatIpPrefix } from '../../server/src/core/ip/ip-network.ts'
 import { listInterfaceRoutes } from '../../server/src/core/model/mesh/mesh-routes.ts'
 import { getSpanText } from '../../server/src/core/source/span.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
-import { buildSnapshot } from '../check.ts'
 import { runCommand } from '../cli/run-command.ts'
-import { exampleInterface, exampleKeys, examplePeer } from '../example-mesh.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { exampleInterface, exampleKeys, examplePeer } from '../support/example-mesh.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 const others = (n: number) => [1, 2, 3].filter(other => other !== n)
 const networkd = (n: number, folder = `db${n}/etc/systemd/network`) => `#- ${folder}/50-wg0.netdev

@@ -1,7 +1,7 @@
 /** Tests edge cases of the JVM, security and failure detection rules. */
 import { describe, expect, test } from 'vitest'
-import { getFindings } from '../check.ts'
-import { exampleCluster } from '../example-cluster.ts'
+import { getFindings } from '../support/check.ts'
+import { exampleCluster } from '../support/example-cluster.ts'
 
 const listFindings = (ruleOrGroup: string, fixture: string) =>
   getFindings(ruleOrGroup, fixture).map(({ severity, rule }) => `${severity}[${rule}]`)

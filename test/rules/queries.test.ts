@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest'
 import { getSpanText } from '../../server/src/core/source/span.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { checkFix, getFindings } from '../check.ts'
 import { captureTranscript } from '../cli/run-command.ts'
+import { checkFix, getFindings } from '../support/check.ts'
 
 const create = 'CREATE TABLE shop.users (id int PRIMARY KEY, name text);'
 const add = 'ALTER TABLE shop.users ADD email text;'

@@ -1,6 +1,6 @@
 /** Tests that a file that was appended to itself yields one finding, not one per line. */
 import { expect, test } from 'vitest'
-import { getFindings } from '../check.ts'
+import { getFindings } from '../support/check.ts'
 
 const keys = ['num_tokens', 'concurrent_reads', 'concurrent_writes', 'concurrent_counter_writes', 'storage_port']
 const moreKeys = [

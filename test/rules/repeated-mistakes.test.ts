@@ -5,6 +5,7 @@
  */
 import { expect, test } from 'vitest'
 import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
+import { createSeededRandom } from '../model-check/seeded-random.ts'
 import {
   analyzeFiles,
   createNetwork,
@@ -13,10 +14,9 @@ import {
   layouts,
   listNetworkFindings,
   writeNetwork,
-} from '../gateway-networks.ts'
-import { createSeededRandom } from '../model-check/seeded-random.ts'
-import { shareOfRuns, sparse } from '../test-size.ts'
-import { unwrap } from '../unwrap.ts'
+} from '../support/gateway-networks.ts'
+import { shareOfRuns, sparse } from '../support/test-size.ts'
+import { unwrap } from '../support/unwrap.ts'
 
 const lans = /, 10\.[1-4]\.0\.\d+\/\d+/g
 

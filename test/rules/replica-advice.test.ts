@@ -1,6 +1,6 @@
 /** Tests that the advice for a consistency level with too few replicas works for that level and number of nodes. */
 import { expect, test } from 'vitest'
-import { getFindings } from '../check.ts'
+import { getFindings } from '../support/check.ts'
 
 const workspace = (shape: string, factors: string, level: string) => `#- cluster: ${shape}
 #- schema.cql

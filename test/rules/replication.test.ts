@@ -3,7 +3,7 @@
  * schemas.
  */
 import { expect, test } from 'vitest'
-import { check, checkFix, checkOnly, getFindings } from '../check.ts'
+import { check, checkFix, checkOnly, getFindings } from '../support/check.ts'
 
 const nts = (rest: string) => `{'class': 'NetworkTopologyStrategy'${rest}}`
 const create = (map: string, rest = '') => `CREATE KEYSPACE shop WITH replication = ${map}${rest};\n`

@@ -1,8 +1,8 @@
 /** Helpers for tests that compare all findings of a workspace, before and after a fix. */
 import type { Finding } from '../../server/src/core/findings/finding.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
-import { buildSnapshot } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 export function findAll(text: string): readonly Finding[] {
   return buildSnapshot(parseFixture(text)).findings

@@ -1,6 +1,6 @@
 /** The rules for tables, indexes and views across scripts, and for risky values of options and settings. */
 import { describe, expect, test } from 'vitest'
-import { getFindings } from '../check.ts'
+import { getFindings } from '../support/check.ts'
 import { findAll } from './rule-results.ts'
 
 const keyspace = "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3}; USE shop;"

@@ -1,8 +1,8 @@
 /** Tests edge cases of the settings rules: exact fixes, inferred versions, templates, secrets and default files. */
 import { describe, expect, test } from 'vitest'
-import { checkFix, checkOnly, getFindings } from '../check.ts'
-import { describeFixturesAndCorpus } from '../corpus-suites.ts'
-import { readDefaultYamlFiles } from '../read-corpus.ts'
+import { checkFix, checkOnly, getFindings } from '../support/check.ts'
+import { describeFixturesAndCorpus } from '../support/corpus-suites.ts'
+import { readDefaultYamlFiles } from '../support/read-corpus.ts'
 
 const requiredSettings = `endpoint_snitch: SimpleSnitch
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner

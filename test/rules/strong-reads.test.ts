@@ -1,7 +1,7 @@
 /** Tests `strong` in foretell.yaml: which writes it covers, and when it is undecided. */
 import { expect, test } from 'vitest'
-import { getFindings } from '../check.ts'
 import { createCluster, createKeyspace, type Files, runCheck, runText } from '../simulation/simulation-fixtures.ts'
+import { getFindings } from '../support/check.ts'
 
 const oneSite: Files = { ...createCluster({ east: 'abc' }), 'schema.cql': createKeyspace('shop', { east: 3 }) }
 const schema: Files = { 'schema.cql': createKeyspace('shop', { east: 3, west: 3 }) }

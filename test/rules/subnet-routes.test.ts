@@ -10,7 +10,7 @@ import {
   listHeadlines,
   listNetworkFindings,
   writeNetwork,
-} from '../gateway-networks.ts'
+} from '../support/gateway-networks.ts'
 
 function write(
   shape: 'mesh' | 'hub',

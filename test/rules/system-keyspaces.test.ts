@@ -1,8 +1,8 @@
 /** Tests that CREATE KEYSPACE cannot set the replication of a keyspace that Cassandra creates itself. */
 import { describe, expect, test } from 'vitest'
-import { buildSnapshot } from '../check.ts'
-import { exampleCluster } from '../example-cluster.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { exampleCluster } from '../support/example-cluster.ts'
+import { parseFixture } from '../support/fixture.ts'
 import { applyEachFix, findAll, listProblems } from './rule-results.ts'
 
 const rule = 'replication/statement-refused'

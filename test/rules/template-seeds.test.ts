@@ -3,7 +3,7 @@
  * knowing the value.
  */
 import { expect, test } from 'vitest'
-import { checkOnly, getFindings } from '../check.ts'
+import { checkOnly, getFindings } from '../support/check.ts'
 
 const template = (
   seeds: string,

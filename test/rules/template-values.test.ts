@@ -1,7 +1,7 @@
 /** Tests that rules treat a value from a template as unknown and do not guess it. */
 import { expect, test } from 'vitest'
-import { buildSnapshot } from '../check.ts'
-import { type Fixture, healthyCluster, parseFixture } from '../fixture.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { type Fixture, healthyCluster, parseFixture } from '../support/fixture.ts'
 
 const [firstFile, ...otherFiles] = [...healthyCluster(2, 3)].map(([path, text]) => ({ path, text }))
 const settingLines = firstFile!.text.split('\n').filter(line => /^[a-z_]+: \S/.test(line))

@@ -3,8 +3,8 @@
  * datacenters a request waits for.
  */
 import { expect, test } from 'vitest'
-import { getFindings } from '../check.ts'
-import { exampleCluster } from '../example-cluster.ts'
+import { getFindings } from '../support/check.ts'
+import { exampleCluster } from '../support/example-cluster.ts'
 
 const listMessages = (
   workload: string,

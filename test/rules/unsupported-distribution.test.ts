@@ -3,7 +3,7 @@
  * not checked, as the migration/unsupported-distribution finding states.
  */
 import { test } from 'vitest'
-import { check } from '../check.ts'
+import { check } from '../support/check.ts'
 
 test('does not check the settings of Cassandra 1.1', () => {
   check(`

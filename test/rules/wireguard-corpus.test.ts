@@ -8,8 +8,8 @@ import { expandOccurrences } from '../../server/src/core/findings/finding.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { compareByLocation } from '../../server/src/core/workspace/finding-order.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { describeCorpus, describeFixturesAndCorpus } from '../corpus-suites.ts'
-import { fixtures } from '../read-corpus.ts'
+import { describeCorpus, describeFixturesAndCorpus } from '../support/corpus-suites.ts'
+import { fixtures } from '../support/read-corpus.ts'
 
 function getWireGuardFindings(files: readonly SourceFile[]) {
   const workspace = createWorkspace({ today: '2026-06-01' })

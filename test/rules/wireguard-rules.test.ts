@@ -3,8 +3,8 @@
  * are respected.
  */
 import { describe, expect, test } from 'vitest'
-import { getFindings } from '../check.ts'
-import { exampleHostConfig, exampleInterface, exampleKeys, exampleMesh, examplePeer } from '../example-mesh.ts'
+import { getFindings } from '../support/check.ts'
+import { exampleHostConfig, exampleInterface, exampleKeys, exampleMesh, examplePeer } from '../support/example-mesh.ts'
 
 const listFindings = (group: string, text: string) =>
   getFindings(group, text).map(({ rule, severity }) => `${severity} ${rule}`)

@@ -1,9 +1,9 @@
 /** Zones, disruption budgets and shared workers: what is read from each kind of deployment, and what is reported. */
 import { describe, expect, test } from 'vitest'
 import { knownValue } from '../../server/src/core/source/fact.ts'
-import { buildSnapshot } from '../check.ts'
 import { runCommand } from '../cli/run-command.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 import { findAll } from './rule-results.ts'
 
 const zone = 'topology.kubernetes.io/zone'

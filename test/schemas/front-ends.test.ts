@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { listFiles } from '../../server/src/entry/disk-files.ts'
 import { createTempFolder } from '../entry/temp-folder.ts'
-import { healthyCluster } from '../fixture.ts'
 import { startLspSession } from '../lsp/lsp-session.ts'
+import { healthyCluster } from '../support/fixture.ts'
 import { createKeyspace, networkTopology } from './schema-fixtures.ts'
 
 const cluster = Object.fromEntries(healthyCluster(1, 3))

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { offsetToPosition } from '../../server/src/core/source/line-index.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import { runCommand } from '../cli/run-command.ts'
-import { isFullSize } from '../test-size.ts'
+import { isFullSize } from '../support/test-size.ts'
 import {
   analyze,
   analyzeWithCluster,

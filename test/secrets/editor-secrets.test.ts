@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest'
 import type { CodeAction } from 'vscode-languageserver'
 import { driverFile, springFile, twoDatacenters } from '../clients/client-fixtures.ts'
-import { parseFixture } from '../fixture.ts'
 import { startLspSession } from '../lsp/lsp-session.ts'
-import { createRunningNodes, formatSettingsTable, formatStatus } from '../saved-outputs.ts'
+import { parseFixture } from '../support/fixture.ts'
+import { createRunningNodes, formatSettingsTable, formatStatus } from '../support/saved-outputs.ts'
 
 const password = 'zq7hunter2xv'
 const nodes = createRunningNodes(['UN', 'DN', 'UN']).map((node, i) => ({ ...node, address: `10.20.1.1${i + 1}` }))

@@ -8,8 +8,8 @@ import { redactMessage } from '../../server/src/core/source/redact-secrets.ts'
 import * as requests from '../../server/src/lsp/custom-requests.ts'
 import { runCommand } from '../cli/run-command.ts'
 import { startLspSession } from '../lsp/lsp-session.ts'
-import { readFolder } from '../read-corpus.ts'
-import { share } from '../test-size.ts'
+import { readFolder } from '../support/read-corpus.ts'
+import { share } from '../support/test-size.ts'
 import { findLeaks, plantSecrets } from './planted-secrets.ts'
 
 const key = plantSecrets().secrets.find(secret => secret.length > 40)!

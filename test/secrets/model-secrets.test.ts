@@ -2,8 +2,8 @@
  * Tests that the model stores only the location and fingerprint of a secret, so that no report can reveal its value.
  */
 import { expect, test } from 'vitest'
-import { buildSnapshot } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 const privateKey = 'foretellExampleKeyOfDb1///////////////////A='
 const password = 'hunter2-of-the-keystore'

@@ -12,7 +12,7 @@ import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { runCommand } from '../cli/run-command.ts'
-import { describeFixturesAndCorpus } from '../corpus-suites.ts'
+import { describeFixturesAndCorpus } from '../support/corpus-suites.ts'
 
 const secretPattern = /\b(?:private_?key|pre_?shared_?key|\w*password)\s*[=:]\s*["']?([^\s"'#]{8,})/gi
 

@@ -12,10 +12,10 @@ import { summarizeKeyspaceTolerance } from '../../server/src/core/reports/keyspa
 import { buildResilienceReport } from '../../server/src/core/reports/resilience-report.ts'
 import { computeSingleFailureTolerance } from '../../server/src/core/simulation/tolerance/keyspace-survival.ts'
 import { handleSimulate } from '../../server/src/lsp/simulate-handler.ts'
-import { buildSnapshot, getFindings } from '../check.ts'
-import { exampleMesh, exampleKeys as keys } from '../example-mesh.ts'
-import { parseFixture } from '../fixture.ts'
-import { unwrap } from '../unwrap.ts'
+import { buildSnapshot, getFindings } from '../support/check.ts'
+import { exampleMesh, exampleKeys as keys } from '../support/example-mesh.ts'
+import { parseFixture } from '../support/fixture.ts'
+import { unwrap } from '../support/unwrap.ts'
 
 const createSchema = (factors: string) =>
   `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${factors}};\n`

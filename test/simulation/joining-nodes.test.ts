@@ -5,9 +5,9 @@
 import { describe, expect, test } from 'vitest'
 import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
 import { buildResilienceReport } from '../../server/src/core/reports/resilience-report.ts'
-import { buildSnapshot, getFindings } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
-import { unwrap } from '../unwrap.ts'
+import { buildSnapshot, getFindings } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
+import { unwrap } from '../support/unwrap.ts'
 
 const joining = `
 #- cluster: 2x3

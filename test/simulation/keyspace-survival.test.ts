@@ -15,8 +15,8 @@ import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { simulateFailure } from '../analysis/constructors.ts'
 import { createGatewayMesh } from '../model-check/random-mesh.ts'
 import { renderClusterFiles } from '../model-check/render-files.ts'
-import { shareOfRuns } from '../test-size.ts'
-import { unwrap } from '../unwrap.ts'
+import { shareOfRuns } from '../support/test-size.ts'
+import { unwrap } from '../support/unwrap.ts'
 
 interface Layout {
   /** The number of nodes in each rack of each datacenter. */

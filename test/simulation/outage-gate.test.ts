@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest'
 import { buildFailureDocument } from '../../server/src/core/reports/failure-document.ts'
 import { buildFailureReport, type FailureRequest } from '../../server/src/core/reports/failure-report.ts'
-import { buildSnapshot } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
-import { unwrap } from '../unwrap.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
+import { unwrap } from '../support/unwrap.ts'
 
 const cluster = `
 #- cluster: 2x3

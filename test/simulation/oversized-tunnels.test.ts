@@ -3,7 +3,14 @@
  */
 import { describe, expect, test } from 'vitest'
 import { runCommand } from '../cli/run-command.ts'
-import { analyzeFiles, createNetwork, editFiles, type Files, type Host, writeNetwork } from '../gateway-networks.ts'
+import {
+  analyzeFiles,
+  createNetwork,
+  editFiles,
+  type Files,
+  type Host,
+  writeNetwork,
+} from '../support/gateway-networks.ts'
 
 const configure = (files: Files, config: string): Files =>
   new Map(files).set('foretell.yaml', `cassandra: "5.0"\n${config}\n`)

@@ -1,7 +1,7 @@
 /** Partitions, links and zones in `simulate`, `resilience`, assertions and hovers. */
 import { expect, test } from 'vitest'
 import { runCommand } from '../cli/run-command.ts'
-import { readFolder } from '../read-corpus.ts'
+import { readFolder } from '../support/read-corpus.ts'
 import { createCluster, createKeyspace, type Files, runText, simulate } from './simulation-fixtures.ts'
 
 /** db1 to db3 are in amsterdam and db4 to db6 in frankfurt, in a full mesh. */

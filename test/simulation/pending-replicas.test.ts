@@ -1,7 +1,7 @@
 /** Writes while a node joins, replaces, leaves or moves, and nodes that accept no clients. */
 import { describe, expect, test } from 'vitest'
 import { runCommand } from '../cli/run-command.ts'
-import { createRunningNodes, formatDescribeCluster, formatRing, formatStatus } from '../saved-outputs.ts'
+import { createRunningNodes, formatDescribeCluster, formatRing, formatStatus } from '../support/saved-outputs.ts'
 import {
   createCluster,
   createKeyspace,

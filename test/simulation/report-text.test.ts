@@ -3,9 +3,9 @@
  * their verdicts.
  */
 import { expect, test } from 'vitest'
-import { exampleMesh } from '../example-mesh.ts'
-import { parseFixture } from '../fixture.ts'
-import { readFolder } from '../read-corpus.ts'
+import { exampleMesh } from '../support/example-mesh.ts'
+import { parseFixture } from '../support/fixture.ts'
+import { readFolder } from '../support/read-corpus.ts'
 import { createCluster, createKeyspace, runText, simulate } from './simulation-fixtures.ts'
 
 const twoKeyspaces = {

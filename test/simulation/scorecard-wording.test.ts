@@ -4,9 +4,9 @@ import { selectResult } from '../../client/panel/result-selection.ts'
 import { runToCompletion } from '../../server/src/core/control-flow/task.ts'
 import { buildClusterScorecard } from '../../server/src/core/reports/scorecard-report.ts'
 import { askWhatIf } from '../../server/src/core/reports/what-if/ask-what-if.ts'
-import { buildSnapshot } from '../check.ts'
 import { runCommand } from '../cli/run-command.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 const keyspace = (name: string, factors: string): string =>
   `CREATE KEYSPACE ${name} WITH replication = {'class': 'NetworkTopologyStrategy', ${factors}};\n`

@@ -10,10 +10,10 @@ import { buildNodesReport } from '../../server/src/core/reports/nodes-report.ts'
 import { precomputeSimulations } from '../../server/src/core/reports/precomputed-simulations.ts'
 import { buildResilienceReport } from '../../server/src/core/reports/resilience-report.ts'
 import { buildClusterTree } from '../../server/src/lsp/cluster-tree-handler.ts'
-import { buildSnapshot } from '../check.ts'
 import { runCommand } from '../cli/run-command.ts'
-import { exampleInterface, examplePeer, type LineOverrides, setKeyHook } from '../example-mesh.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot } from '../support/check.ts'
+import { exampleInterface, examplePeer, type LineOverrides, setKeyHook } from '../support/example-mesh.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 const keyless = { PrivateKey: undefined, PostUp: setKeyHook }
 const roaming = { Endpoint: undefined }

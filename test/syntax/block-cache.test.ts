@@ -3,8 +3,8 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { createYamlBlockCache, parseYamlWithBlockCache } from '../../server/src/core/syntax/yaml/block-cache.ts'
 import { parseCassandraYaml } from '../../server/src/core/syntax/yaml/cassandra-yaml.ts'
-import { describeFixturesAndCorpus } from '../corpus-suites.ts'
-import { readDefaultYamlFiles } from '../read-corpus.ts'
+import { describeFixturesAndCorpus } from '../support/corpus-suites.ts'
+import { readDefaultYamlFiles } from '../support/read-corpus.ts'
 
 const serialize = (value: unknown) =>
   JSON.stringify(value, (key, child) => (key === 'file' && child ? (child as { path: string }).path : child))

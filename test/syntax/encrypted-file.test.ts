@@ -4,8 +4,8 @@
  */
 import { describe, expect, test } from 'vitest'
 import { parseFile } from '../../server/src/core/syntax/file-kind.ts'
-import { buildSnapshot, check } from '../check.ts'
-import { parseFixture } from '../fixture.ts'
+import { buildSnapshot, check } from '../support/check.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 const lfsPointer = `version https://git-lfs.github.com/spec/v1
 oid sha256:4d7a214614ab2935c943f9e0ff69d22eadbb8f32b1258daaa5e2ca24d17e2393

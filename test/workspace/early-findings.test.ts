@@ -10,8 +10,8 @@ import {
   takeEarlySnapshot,
 } from '../../server/src/core/workspace/early-findings.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { healthyCluster, parseFixture } from '../fixture.ts'
-import { share } from '../test-size.ts'
+import { healthyCluster, parseFixture } from '../support/fixture.ts'
+import { share } from '../support/test-size.ts'
 
 const locate = ({ rule, span }: FindingAtOccurrence): string => `${span.file.path} ${span.start} ${rule}`
 

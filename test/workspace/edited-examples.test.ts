@@ -6,8 +6,8 @@ import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import type { Span } from '../../server/src/core/source/span.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { parseFixture } from '../fixture.ts'
-import { share, sparse } from '../test-size.ts'
+import { parseFixture } from '../support/fixture.ts'
+import { share, sparse } from '../support/test-size.ts'
 
 type Files = readonly SourceFile[]
 

@@ -10,9 +10,9 @@ import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import type { Span } from '../../server/src/core/source/span.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { generateDefaultYaml } from '../default-files.ts'
-import { fixtures } from '../read-corpus.ts'
-import { shareOfRuns } from '../test-size.ts'
+import { generateDefaultYaml } from '../support/default-files.ts'
+import { fixtures } from '../support/read-corpus.ts'
+import { shareOfRuns } from '../support/test-size.ts'
 
 // The default file is mostly comments. Remove them so that the mutations hit settings.
 const defaultSettings = generateDefaultYaml('3.11').replace(/^[ \t]*#.*\n|^\s*\n/gm, '')

@@ -3,7 +3,7 @@
  * unknown, and all others are checked as usual.
  */
 import { describe, expect, test } from 'vitest'
-import { check, getFindings } from '../check.ts'
+import { check, getFindings } from '../support/check.ts'
 
 const yaml = `cluster_name: shop
 num_tokens: 16

@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest'
 import type { Finding } from '../../server/src/core/findings/finding.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { shareOfRuns } from '../test-size.ts'
+import { shareOfRuns } from '../support/test-size.ts'
 
 const yaml = (address: string, seeds: string, extra = '') => `cluster_name: prod
 num_tokens: 16

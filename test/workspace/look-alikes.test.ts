@@ -3,7 +3,7 @@
  */
 import { expect, test } from 'vitest'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { describeFixturesAndCorpus } from '../corpus-suites.ts'
+import { describeFixturesAndCorpus } from '../support/corpus-suites.ts'
 
 describeFixturesAndCorpus('look-alikes', collection => {
   test.each(collection.read('negative'))('$path', file => {

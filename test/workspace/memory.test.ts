@@ -9,8 +9,8 @@ import { describe, expect, test } from 'vitest'
 import { offsetToPosition } from '../../server/src/core/source/line-index.ts'
 import { baseName, type SourceFile } from '../../server/src/core/source/source-file.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { readFolder } from '../read-corpus.ts'
-import { share } from '../test-size.ts'
+import { readFolder } from '../support/read-corpus.ts'
+import { share } from '../support/test-size.ts'
 
 setFlagsFromString('--expose-gc')
 const collectGarbage = runInNewContext('gc') as () => void

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { countSetsByWeight } from '../../../server/src/core/analysis/cut-sets/distinct-set-counter.ts'
 import { enumerateChoices } from '../../../server/src/core/collections/combinations.ts'
 import { sum } from '../../../server/src/core/collections/lists.ts'
-import { shareOfRuns } from '../../test-size.ts'
+import { shareOfRuns } from '../../support/test-size.ts'
 
 test('counts as many sets as there are with enough weight', () => {
   const weightLists = fc.array(fc.integer({ min: 1, max: 4 }), { maxLength: 9 })

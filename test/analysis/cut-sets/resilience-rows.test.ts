@@ -12,7 +12,7 @@ import { type NetworkModel, routeCodes } from '../../../server/src/core/analysis
 import type { ConsistencyLevel } from '../../../server/src/core/analysis/requests/consistency-level.ts'
 import { createTopology, type RingReplication } from '../../../server/src/core/analysis/ring/cluster-topology.ts'
 import { buildTokenRing, type TokenRing } from '../../../server/src/core/analysis/ring/token-ring.ts'
-import { shareOfRuns } from '../../test-size.ts'
+import { shareOfRuns } from '../../support/test-size.ts'
 import { createPairwiseRoutes } from '../constructors.ts'
 import { randomCluster, randomNetwork, randomReplication } from '../random-clusters.ts'
 import { isCutSet, listCombinations, listFailureUnits } from './brute-force.ts'

@@ -10,7 +10,7 @@ import type { SimulatedCluster } from '../../../server/src/core/analysis/failure
 import { resolveFailureUnits, routeCodes } from '../../../server/src/core/analysis/network/reachability.ts'
 import { createTopology, type RingReplication } from '../../../server/src/core/analysis/ring/cluster-topology.ts'
 import { buildTokenRing } from '../../../server/src/core/analysis/ring/token-ring.ts'
-import { shareOfRuns } from '../../test-size.ts'
+import { shareOfRuns } from '../../support/test-size.ts'
 import { createFullMesh, createPairwiseRoutes, simulateFailure } from '../constructors.ts'
 import { randomCluster, randomNetwork, randomReplication } from '../random-clusters.ts'
 

@@ -16,7 +16,7 @@ import type { RequestOperation } from '../../../server/src/core/analysis/request
 import { createTopology } from '../../../server/src/core/analysis/ring/cluster-topology.ts'
 import { buildTokenRing } from '../../../server/src/core/analysis/ring/token-ring.ts'
 import type { ExplainedOutcome } from '../../../server/src/core/simulation/assessment/simulate-failure.ts'
-import { shareOfRuns } from '../../test-size.ts'
+import { shareOfRuns } from '../../support/test-size.ts'
 import { simulateFailure } from '../constructors.ts'
 import { randomCluster, randomNetwork, randomReplication } from '../random-clusters.ts'
 

@@ -13,7 +13,7 @@ import { getRequestRequirements } from '../../../server/src/core/analysis/reques
 import { createTopology, type RingReplication } from '../../../server/src/core/analysis/ring/cluster-topology.ts'
 import { createSplitMix64 } from '../../../server/src/core/analysis/ring/sampled-rings.ts'
 import { buildTokenRing } from '../../../server/src/core/analysis/ring/token-ring.ts'
-import { shareOfRuns } from '../../test-size.ts'
+import { shareOfRuns } from '../../support/test-size.ts'
 import { createPairwiseRoutes } from '../constructors.ts'
 
 const replications: readonly RingReplication[] = [

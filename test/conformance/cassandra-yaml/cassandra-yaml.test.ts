@@ -8,8 +8,8 @@ import { allVersionSeries, type VersionSeries } from '../../../server/src/core/c
 import { parseCassandraYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
 import { findSettingLoadErrors } from '../../../server/src/core/validation/cassandra-yaml/load/load-settings.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
-import { describeCorpus } from '../../corpus-suites.ts'
-import { share } from '../../test-size.ts'
+import { describeCorpus } from '../../support/corpus-suites.ts'
+import { share } from '../../support/test-size.ts'
 import { validateStartup } from '../../validation/validators.ts'
 import {
   loadCommittedFiles,

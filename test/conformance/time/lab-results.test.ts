@@ -12,7 +12,7 @@ import {
   readLabResults,
   renderMeasuredTimesPage,
 } from '../../lab/measured-times-page.ts'
-import { unwrap } from '../../unwrap.ts'
+import { unwrap } from '../../support/unwrap.ts'
 
 const results = readLabResults()
 

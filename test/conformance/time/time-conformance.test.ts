@@ -7,7 +7,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { runCalculation } from '../../../server/src/core/calculator/run-calculation.ts'
-import { unwrap } from '../../unwrap.ts'
+import { unwrap } from '../../support/unwrap.ts'
 
 interface WorkedExample {
   readonly id: string

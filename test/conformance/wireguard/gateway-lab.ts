@@ -18,7 +18,7 @@ import {
   mistakes,
   type NetworkOptions,
   writeNetwork,
-} from '../../gateway-networks.ts'
+} from '../../support/gateway-networks.ts'
 
 type Mutation = readonly [mistake: keyof typeof mistakes, host: string, peer: string]
 

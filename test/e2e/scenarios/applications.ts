@@ -1,7 +1,7 @@
 /** A driver in Python code and a crontab get findings, a hover and a fix, although the extension owns neither type. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { healthyCluster } from '../../fixture.ts'
+import { healthyCluster } from '../../support/fixture.ts'
 import { findWholeHover } from './remedies.ts'
 import type { Stage } from './stage-types.ts'
 

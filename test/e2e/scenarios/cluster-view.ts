@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
-import { createRunningNodes, formatStatus } from '../../saved-outputs.ts'
+import { createRunningNodes, formatStatus } from '../../support/saved-outputs.ts'
 import type { Stage } from './stage-types.ts'
 
 export const findIcon = (page: Page) => page.locator('.activitybar').getByRole('tab', { name: 'Foretell' })

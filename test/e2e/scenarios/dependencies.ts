@@ -1,7 +1,7 @@
 /** A materialized view and an unknown `system_auth` show in the lens and in the what-if panel. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { healthyCluster } from '../../fixture.ts'
+import { healthyCluster } from '../../support/fixture.ts'
 import type { Stage } from './stage-types.ts'
 
 const schema = `CREATE KEYSPACE billing WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};

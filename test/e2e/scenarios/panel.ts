@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { createRunningNodes, formatStatus } from '../../saved-outputs.ts'
+import { createRunningNodes, formatStatus } from '../../support/saved-outputs.ts'
 import { findIcon } from './cluster-view.ts'
 import { findWholeHover } from './remedies.ts'
 import type { Stage } from './stage-types.ts'

@@ -6,7 +6,7 @@ import assert from 'node:assert/strict'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { Locator, Page } from 'playwright-core'
-import { healthyCluster } from '../../fixture.ts'
+import { healthyCluster } from '../../support/fixture.ts'
 import { findIcon } from './cluster-view.ts'
 import type { Stage } from './stage-types.ts'
 

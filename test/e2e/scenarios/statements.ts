@@ -1,7 +1,7 @@
 /** A transaction in Python code has a finding and a hover, and the what-if panel leads back to its line. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { healthyCluster } from '../../fixture.ts'
+import { healthyCluster } from '../../support/fixture.ts'
 import { findWholeHover } from './remedies.ts'
 import type { Stage } from './stage-types.ts'
 

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { createNetwork, type Files, findHost, mistakes, writeNetwork } from '../../gateway-networks.ts'
+import { createNetwork, type Files, findHost, mistakes, writeNetwork } from '../../support/gateway-networks.ts'
 import type { Stage } from './stage-types.ts'
 
 function writeFiles(folder: string, files: Files): void {

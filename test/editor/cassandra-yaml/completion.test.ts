@@ -9,8 +9,8 @@ import { getSettingSnippet, snippets } from '../../../server/src/core/editor/cas
 import { getCompletions } from '../../../server/src/core/editor/completion.ts'
 import type { CompletionItem } from '../../../server/src/core/editor/editor-types.ts'
 import { getSpanText } from '../../../server/src/core/source/span.ts'
-import { buildSnapshot } from '../../check.ts'
-import { parseFixture } from '../../fixture.ts'
+import { buildSnapshot } from '../../support/check.ts'
+import { parseFixture } from '../../support/fixture.ts'
 
 const preamble = 'cluster_name: prod\npartitioner: org.apache.cassandra.dht.Murmur3Partitioner\n'
 

@@ -6,10 +6,10 @@ import { describe, expect, test } from 'vitest'
 import { getHover } from '../../../server/src/core/editor/hover.ts'
 import { getSpanText } from '../../../server/src/core/source/span.ts'
 import type { YamlEntry, YamlNode } from '../../../server/src/core/syntax/yaml/yaml-tree.ts'
-import { buildSnapshot } from '../../check.ts'
-import { describeFixturesAndCorpus } from '../../corpus-suites.ts'
-import { parseFixture } from '../../fixture.ts'
-import { readDefaultYamlFiles } from '../../read-corpus.ts'
+import { buildSnapshot } from '../../support/check.ts'
+import { describeFixturesAndCorpus } from '../../support/corpus-suites.ts'
+import { parseFixture } from '../../support/fixture.ts'
+import { readDefaultYamlFiles } from '../../support/read-corpus.ts'
 
 function* walkEntries(node: YamlNode | undefined): Iterable<YamlEntry> {
   if (node?.kind === 'mapping')

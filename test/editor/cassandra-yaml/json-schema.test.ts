@@ -4,8 +4,8 @@ import { describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { allVersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
 import { buildSettingsSchema } from '../../../server/src/core/editor/cassandra-yaml/json-schema.ts'
-import { describeFixturesAndCorpus } from '../../corpus-suites.ts'
-import { readDefaultYamlFiles } from '../../read-corpus.ts'
+import { describeFixturesAndCorpus } from '../../support/corpus-suites.ts'
+import { readDefaultYamlFiles } from '../../support/read-corpus.ts'
 
 const validators = new Map(
   allVersionSeries.map(series => [

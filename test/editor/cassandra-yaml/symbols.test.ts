@@ -7,8 +7,8 @@ import { getHover } from '../../../server/src/core/editor/hover.ts'
 import { getInlayHints } from '../../../server/src/core/editor/inlay-hints.ts'
 import { getSignatureHelp } from '../../../server/src/core/editor/signature-help.ts'
 import { offsetToPosition } from '../../../server/src/core/source/line-index.ts'
-import { buildSnapshot } from '../../check.ts'
-import { parseFixture } from '../../fixture.ts'
+import { buildSnapshot } from '../../support/check.ts'
+import { parseFixture } from '../../support/fixture.ts'
 
 const preamble = 'cluster_name: prod\npartitioner: org.apache.cassandra.dht.Murmur3Partitioner\n'
 

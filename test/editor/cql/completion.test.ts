@@ -1,8 +1,8 @@
 /** Tests the completion of functions, batches, keys and indexes. */
 import { expect, test } from 'vitest'
 import { getCompletions } from '../../../server/src/core/editor/completion.ts'
-import { buildSnapshot } from '../../check.ts'
-import { parseFixture } from '../../fixture.ts'
+import { buildSnapshot } from '../../support/check.ts'
+import { parseFixture } from '../../support/fixture.ts'
 
 const schema = `CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 CREATE TYPE shop.address (street text, zip int);

@@ -14,9 +14,9 @@ import { computeRename } from '../../../server/src/core/editor/rename/rename.ts'
 import { getSpanText } from '../../../server/src/core/source/span.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
 import { parseCql } from '../../../server/src/core/syntax/cql/parser.ts'
-import { buildSnapshot } from '../../check.ts'
-import { parseFixture } from '../../fixture.ts'
-import { unwrap } from '../../unwrap.ts'
+import { buildSnapshot } from '../../support/check.ts'
+import { parseFixture } from '../../support/fixture.ts'
+import { unwrap } from '../../support/unwrap.ts'
 
 /** Opens a schema, with the cursor at `$0`, in a cluster of two datacenters with three nodes each. */
 function openSchema(schema: string) {

@@ -5,8 +5,8 @@ import { findDefinition, findReferences } from '../../../server/src/core/editor/
 import { getHover } from '../../../server/src/core/editor/hover.ts'
 import { getSpanText, type Span } from '../../../server/src/core/source/span.ts'
 import { toCommandUri } from '../../../server/src/lsp/to-lsp.ts'
-import { buildSnapshot } from '../../check.ts'
-import { parseFixture } from '../../fixture.ts'
+import { buildSnapshot } from '../../support/check.ts'
+import { parseFixture } from '../../support/fixture.ts'
 
 const schema = `CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 CREATE TABLE shop.prices ("Note" text, price int, day date, region text, sku text, PRIMARY KEY ((sku, region), day))

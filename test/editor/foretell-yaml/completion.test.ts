@@ -3,8 +3,8 @@ import { expect, test } from 'vitest'
 import { getCompletions } from '../../../server/src/core/editor/completion.ts'
 import { getSpanText } from '../../../server/src/core/source/span.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
-import { buildSnapshot } from '../../check.ts'
-import { parseFixture } from '../../fixture.ts'
+import { buildSnapshot } from '../../support/check.ts'
+import { parseFixture } from '../../support/fixture.ts'
 
 const preamble = `#- cluster: 2x3
 #- schema.cql

@@ -1,8 +1,8 @@
 /** Tests hovers in foretell.yaml at the cursor (`$0`). */
 import { expect, test } from 'vitest'
 import { getHover } from '../../../server/src/core/editor/hover.ts'
-import { buildSnapshot } from '../../check.ts'
-import { parseFixture } from '../../fixture.ts'
+import { buildSnapshot } from '../../support/check.ts'
+import { parseFixture } from '../../support/fixture.ts'
 
 const preamble = `#- cluster: 2x3
 #- schema.cql

@@ -13,7 +13,7 @@ import type { RenameTarget } from '../../../server/src/core/refactorings/rename-
 import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
 import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
-import { share, sparse } from '../../test-size.ts'
+import { share, sparse } from '../../support/test-size.ts'
 
 const samplesFolder = join(import.meta.dirname, '../../../samples')
 

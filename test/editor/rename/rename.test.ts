@@ -9,8 +9,8 @@ import { computeRename, prepareRename } from '../../../server/src/core/editor/re
 import { offsetToPosition } from '../../../server/src/core/source/line-index.ts'
 import { resolveOrigin } from '../../../server/src/core/source/rendered-file.ts'
 import { getSpanText } from '../../../server/src/core/source/span.ts'
-import { buildSnapshot } from '../../check.ts'
-import { parseFixture } from '../../fixture.ts'
+import { buildSnapshot } from '../../support/check.ts'
+import { parseFixture } from '../../support/fixture.ts'
 
 function rename(text: string, newName: string): readonly string[] | string {
   const fixture = parseFixture(text)

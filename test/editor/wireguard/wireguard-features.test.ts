@@ -12,9 +12,9 @@ import { getInlayHints } from '../../../server/src/core/editor/inlay-hints.ts'
 import { getSemanticTokens } from '../../../server/src/core/editor/semantic-tokens.ts'
 import { offsetToPosition } from '../../../server/src/core/source/line-index.ts'
 import { getSpanText, type Span } from '../../../server/src/core/source/span.ts'
-import { buildSnapshot } from '../../check.ts'
-import { exampleKeys, exampleMesh } from '../../example-mesh.ts'
-import { parseFixture } from '../../fixture.ts'
+import { buildSnapshot } from '../../support/check.ts'
+import { exampleKeys, exampleMesh } from '../../support/example-mesh.ts'
+import { parseFixture } from '../../support/fixture.ts'
 
 const mesh = exampleMesh(
   3,

@@ -2,7 +2,7 @@
  * Fixtures for the protocol probes: a small cluster with a file of every format, and a client with full capabilities.
  */
 import type { ClientCapabilities } from 'vscode-languageserver'
-import { exampleHostConfig } from '../../example-mesh.ts'
+import { exampleHostConfig } from '../../support/example-mesh.ts'
 import { createTwoDcFiles } from '../two-datacenters.ts'
 
 export function createFilesOfEveryFormat(): Record<string, string> {

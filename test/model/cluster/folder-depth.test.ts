@@ -3,9 +3,9 @@ import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
-import { describeFixturesAndCorpus } from '../../corpus-suites.ts'
-import { readFolder } from '../../read-corpus.ts'
-import { share } from '../../test-size.ts'
+import { describeFixturesAndCorpus } from '../../support/corpus-suites.ts'
+import { readFolder } from '../../support/read-corpus.ts'
+import { share } from '../../support/test-size.ts'
 import { summarizeAtDepth } from './grouping-fixtures.ts'
 
 const deploymentKinds = ['ansible', 'compose', 'kubernetes']

@@ -4,7 +4,7 @@ import { getNodeCassandraYamlPath } from '../../../server/src/core/model/cluster
 import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
 import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
-import { parseFixture } from '../../fixture.ts'
+import { parseFixture } from '../../support/fixture.ts'
 
 /** Returns the fixture text of a complete cassandra.yaml at `path`. */
 export function createNodeFixture(path: string, address: string, seeds: string, clusterName = 'shop'): string {

@@ -1,7 +1,7 @@
 /** Tests files and containers that look like nodes but are not, and the real nodes that resemble them. */
 
 import { describe, expect, test } from 'vitest'
-import { getFindings } from '../../check.ts'
+import { getFindings } from '../../support/check.ts'
 import { analyzeGrouping, createNodeFixture } from './grouping-fixtures.ts'
 
 const twoServices = `#- compose.yaml

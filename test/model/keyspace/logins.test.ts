@@ -1,9 +1,9 @@
 /** Tests the consistency level and keyspace that logins depend on, by version and setting. */
 import { expect, test } from 'vitest'
 import { findLoginWorkload } from '../../../server/src/core/model/keyspace/logins.ts'
-import { buildSnapshot } from '../../check.ts'
-import { exampleCluster } from '../../example-cluster.ts'
-import { parseFixture } from '../../fixture.ts'
+import { buildSnapshot } from '../../support/check.ts'
+import { exampleCluster } from '../../support/example-cluster.ts'
+import { parseFixture } from '../../support/fixture.ts'
 
 function analyzeLogins(version: string, settings: Record<string, string> = {}, schema = '') {
   const node = { authenticator: 'PasswordAuthenticator', ...settings }

@@ -7,9 +7,9 @@ import { canNodesCommunicate } from '../../../server/src/core/analysis/network/c
 import { type NetworkModel, routeCodes } from '../../../server/src/core/analysis/network/reachability.ts'
 import { getRouteBetweenNodes } from '../../../server/src/core/analysis/network/route-table.ts'
 import { getClusterAnalysisInput } from '../../../server/src/core/simulation/scenario/cluster-projection.ts'
-import { buildSnapshot } from '../../check.ts'
-import { exampleMesh } from '../../example-mesh.ts'
-import { healthyCluster, parseFixture } from '../../fixture.ts'
+import { buildSnapshot } from '../../support/check.ts'
+import { exampleMesh } from '../../support/example-mesh.ts'
+import { healthyCluster, parseFixture } from '../../support/fixture.ts'
 
 function buildFixtureNetwork(text: string) {
   const [cluster] = buildSnapshot(parseFixture(text)).clusters

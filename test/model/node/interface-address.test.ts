@@ -4,8 +4,8 @@
  */
 import { describe, expect, test } from 'vitest'
 import { knownValue } from '../../../server/src/core/source/fact.ts'
-import { buildSnapshot, getFindings } from '../../check.ts'
-import { parseFixture } from '../../fixture.ts'
+import { buildSnapshot, getFindings } from '../../support/check.ts'
+import { parseFixture } from '../../support/fixture.ts'
 
 function resolveAddresses(setting: string, ...wireguard: readonly string[]) {
   const text = `#- db1/cassandra.yaml\ncluster_name: one\n${setting}\n#- db1/wg0.conf\n[Interface]\n${wireguard.join('\n')}\n`

@@ -3,9 +3,9 @@
 import { expect, test } from 'vitest'
 import { formatBytes } from '../../../server/src/core/format/text-format.ts'
 import { getJvmFacts, parseJvmSize } from '../../../server/src/core/model/node/jvm-facts.ts'
-import { buildSnapshot } from '../../check.ts'
-import { exampleCluster } from '../../example-cluster.ts'
-import { parseFixture } from '../../fixture.ts'
+import { buildSnapshot } from '../../support/check.ts'
+import { exampleCluster } from '../../support/example-cluster.ts'
+import { parseFixture } from '../../support/fixture.ts'
 
 function summarizeJvm(files: Readonly<Record<string, string>>, version = '4.1') {
   const jvmFiles = Object.entries(files).map(

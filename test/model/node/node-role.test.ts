@@ -1,7 +1,7 @@
 /** Tests which files count as a node or host, how nodes are named, and how the other files are reported to the user. */
 import { describe, expect, test } from 'vitest'
-import { buildSnapshot, checkOnly, getFindings } from '../../check.ts'
-import { parseFixture } from '../../fixture.ts'
+import { buildSnapshot, checkOnly, getFindings } from '../../support/check.ts'
+import { parseFixture } from '../../support/fixture.ts'
 
 /** Returns a complete cassandra.yaml. */
 const createYaml = (address: string, cluster = 'shop') => `cluster_name: ${cluster}

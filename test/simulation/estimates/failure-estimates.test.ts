@@ -5,10 +5,10 @@
 
 import { describe, expect, test } from 'vitest'
 import { buildFailureReport, type FailureRequest } from '../../../server/src/core/reports/failure-report.ts'
-import { buildSnapshot } from '../../check.ts'
-import { parseFixture } from '../../fixture.ts'
 import { createClusterState, readSampleFiles } from '../../plans/plan-fixtures.ts'
-import { unwrap } from '../../unwrap.ts'
+import { buildSnapshot } from '../../support/check.ts'
+import { parseFixture } from '../../support/fixture.ts'
+import { unwrap } from '../../support/unwrap.ts'
 
 interface FixtureOptions {
   readonly workload?: string

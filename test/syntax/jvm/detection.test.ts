@@ -4,8 +4,8 @@
  */
 import { expect, test } from 'vitest'
 import { parseFile } from '../../../server/src/core/syntax/file-kind.ts'
-import { buildSnapshot, check } from '../../check.ts'
-import { parseFixture } from '../../fixture.ts'
+import { buildSnapshot, check } from '../../support/check.ts'
+import { parseFixture } from '../../support/fixture.ts'
 
 test.each([
   ['by its folder', 'docker/elasticsearch/config/jvm.options', '-Xms1g\n-Xmx1g\n'],

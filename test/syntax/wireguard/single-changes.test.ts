@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { parseWireGuard } from '../../../server/src/core/syntax/wireguard/parser.ts'
 import { validateWgSetconf } from '../../../server/src/core/validation/wireguard/wg-setconf.ts'
-import { getFindings } from '../../check.ts'
+import { getFindings } from '../../support/check.ts'
 
 const keysByName: Record<string, string> = {
   A_PRIV: 'foretellExampleKeyOfDb1///////////////////A=',

@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest'
 import { parseFile } from '../../../server/src/core/syntax/file-kind.ts'
-import { check } from '../../check.ts'
+import { check } from '../../support/check.ts'
 
 const detectKind = (text: string, path = 'conf/cassandra.yaml') => parseFile({ path, text }).kind
 

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { parseToolYaml } from '../../../server/src/core/syntax/yaml/tool-yaml.ts'
 import { composeBlocks } from '../../../server/src/core/syntax/yaml/tool-yaml-blocks.ts'
 import { yamlDialects } from '../../../server/src/core/syntax/yaml/tool-yaml-dialects.ts'
-import { shareOfRuns } from '../../test-size.ts'
+import { shareOfRuns } from '../../support/test-size.ts'
 
 const service = (index: number) => `  db${index}: # a node
     image: "cassandra:4.1"

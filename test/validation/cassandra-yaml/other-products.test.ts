@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest'
 import { parseCassandraYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
 import { detectOtherProduct } from '../../../server/src/core/validation/cassandra-yaml/other-products.ts'
-import { checkOnly } from '../../check.ts'
+import { checkOnly } from '../../support/check.ts'
 
 test.each([
   ['continuous_paging:\n  max_concurrent_sessions: 60\n', 'DataStax Enterprise'],

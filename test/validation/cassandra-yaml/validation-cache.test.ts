@@ -6,7 +6,7 @@ import { allVersionSeries, type VersionSeries } from '../../../server/src/core/c
 import { createYamlBlockCache, type YamlBlockCache } from '../../../server/src/core/syntax/yaml/block-cache.ts'
 import { parseCassandraYaml } from '../../../server/src/core/syntax/yaml/cassandra-yaml.ts'
 import { findSettingLoadErrors } from '../../../server/src/core/validation/cassandra-yaml/load/load-settings.ts'
-import { share } from '../../test-size.ts'
+import { share } from '../../support/test-size.ts'
 import { validateStartup } from '../validators.ts'
 
 const validYaml = `commitlog_sync: periodic
