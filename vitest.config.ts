@@ -3,35 +3,25 @@ import { defineConfig } from 'vitest/config'
 import { compiledFolderPattern, compileSources } from './tasks/compiled-sources.ts'
 import { packageDefines, root } from './tasks/load-sources.mjs'
 
-/** They put another module in the place of one of the sources. */
-const withMocks = ['test/findings/failed-rule.test.ts']
-const common = {
-  testTimeout: 180_000,
-  hookTimeout: 180_000,
-  setupFiles: ['test/properties.ts'],
-  // Most snapshots then die young, instead of being copied to the old generation.
-  execArgv: ['--max-semi-space-size=128'],
-}
-
 export default defineConfig({
+  define: packageDefines,
+  plugins: [compileSources(root)],
   test: {
+    include: ['test/**/*.test.ts'],
+    exclude: ['test/e2e/**', '**/node_modules/**'],
+    testTimeout: 180_000,
+    hookTimeout: 180_000,
+    setupFiles: ['test/support/properties.ts'],
+    execArgv: [
+      // Most snapshots then die young, instead of being copied to the old generation.
+      '--max-semi-space-size=128',
+      // V8 then optimizes only code that runs often, which saves more than it costs.
+      '--interrupt-budget=1000000',
+    ],
     // By default, vitest leaves one core unused, which doubles the time on two cores.
     maxWorkers: '100%',
-    projects: [
-      {
-        define: packageDefines,
-        plugins: [compileSources(root)],
-        test: {
-          ...common,
-          name: 'sources',
-          include: ['test/**/*.test.ts'],
-          exclude: ['test/e2e/**', '**/node_modules/**', ...withMocks],
-          // The core is pure, and loading it for each file took longer than all tests.
-          isolate: false,
-          server: { deps: { external: [compiledFolderPattern] } },
-        },
-      },
-      { test: { ...common, name: 'mocked', include: withMocks } },
-    ],
+    // The core is pure, and loading it for each file took longer than all tests.
+    isolate: false,
+    server: { deps: { external: [compiledFolderPattern] } },
   },
 })

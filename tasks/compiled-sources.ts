@@ -2,7 +2,7 @@
  * Lets tests import the sources as native modules. Vitest's module runner turns every use of an import into a call of
  * a getter, which makes the analysis much slower than it is in the product.
  */
-import { readdirSync } from 'node:fs'
+import { readdirSync, statSync } from 'node:fs'
 import { dirname, join, relative, resolve } from 'node:path'
 import * as esbuild from 'esbuild'
 import type { Plugin } from 'vitest/config'
@@ -19,11 +19,19 @@ export function compileSources(root: string): Plugin {
         kind === 'entry-point' || path.endsWith('.json') ? undefined : { path: toScript(path), external: true },
       ),
   }
+  const getChangeTime = (path: string): number => statSync(path, { throwIfNoEntry: false })?.ctimeMs ?? 0
+  const listChangedSources = (): readonly string[] => {
+    const paths = readdirSync(sources, { recursive: true, encoding: 'utf8' })
+    // JSON is bundled into the modules that import it, so a change of it, or of the options here, outdates them all.
+    const data = paths.filter(path => path.endsWith('.json')).map(path => join(sources, path))
+    const shared = Math.max(...[...data, join(root, 'tasks/compiled-sources.ts')].map(getChangeTime))
+    const isOutdated = (path: string): boolean =>
+      Math.max(shared, getChangeTime(join(sources, path))) >= getChangeTime(join(output, toScript(path)))
+    return paths.filter(path => path.endsWith('.ts') && isOutdated(path)).map(path => join(sources, path))
+  }
   const compile = (): Promise<unknown> =>
     esbuild.build({
-      entryPoints: readdirSync(sources, { recursive: true, encoding: 'utf8' })
-        .filter(path => path.endsWith('.ts'))
-        .map(path => join(sources, path)),
+      entryPoints: [...listChangedSources()],
       outbase: sources,
       outdir: output,
       outExtension: { '.js': '.mjs' },

@@ -2,49 +2,57 @@
  * Tests error isolation: a rule, parser or fix that throws loses only its own results, and the CLI and the editor
  * report the error.
  */
-import { expect, test, vi } from 'vitest'
-import type { FileSubject } from '../../server/src/core/model/file-subject.ts'
-import type { AnyRule } from '../../server/src/core/rules/rule.ts'
-import { createSpan } from '../../server/src/core/source/span.ts'
-import { runCommand } from '../cli/run-command.ts'
-import { startLspSession } from '../lsp/lsp-session.ts'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import * as esbuild from 'esbuild'
+import { expect, test } from 'vitest'
+import { repositoryRoot } from '../support/source-files.ts'
 
-vi.mock('../../server/src/core/rules/all-rules.ts', async importOriginal => {
-  const { allRules } = await importOriginal<{ readonly allRules: readonly AnyRule[] }>()
-  const createFailingRule = (scope: string) => ({
-    ...allRules[0]!,
-    id: `broken/${scope}`,
-    scope,
-    versions: 'all',
-    checkFile: undefined,
-    check: () => {
-      throw new TypeError('hunter2 of a file')
-    },
-  })
-  const scopes = ['file', 'node', 'datacenter', 'cluster', 'keyspace', 'mesh', 'foretell']
-  const ruleWithFailingFix = {
-    ...createFailingRule('file'),
+const crash = (type: string) => `() => { throw new ${type}('hunter2 of a file') }`
+const failingRules = `
+  const failing = scope =>
+    ({ ...allRules[0], id: 'broken/' + scope, scope, versions: 'all', checkFile: undefined, check: ${crash('TypeError')} })
+  allRules.unshift(...['file', 'node', 'datacenter', 'cluster', 'keyspace', 'mesh', 'foretell'].map(failing), {
+    ...failing('file'),
     id: 'broken/fix',
-    *check({ parsed }: FileSubject) {
-      if (parsed.kind !== 'cassandra-yaml') return
-      const fixes = () => {
-        throw new TypeError('hunter2 of a file')
-      }
-      yield { span: createSpan(parsed.file, 0, 1), headline: 'This one cannot be fixed', help: 'Edit it', fixes }
+    *check({ parsed: { kind, file } }) {
+      const [span, fixes] = [{ file, start: 0, end: 1 }, ${crash('TypeError')}]
+      if (kind === 'cassandra-yaml') yield { span, headline: 'This one cannot be fixed', help: 'Edit it', fixes }
     },
-  }
-  return { allRules: [...scopes.map(createFailingRule), ruleWithFailingFix, ...allRules] }
+  })`
+
+/** The code that is appended to a module of the core to break it. */
+const faults = {
+  'rules/all-rules.ts': failingRules,
+  'syntax/cql/parser.ts': `parseCql = ${crash('RangeError')}`,
+  'deployments/ansible/ansible-deployments.ts': `readAnsibleDeployments = ${crash('RangeError')}`,
+}
+
+// A bundle takes a second to build. With `vi.mock`, the runner would transform every source file instead.
+const outfile = join(repositoryRoot, '.cache/compiled/with-faults.mjs')
+await esbuild.build({
+  stdin: {
+    contents: "export * from '../cli/run-command.ts'; export * from '../lsp/lsp-session.ts'",
+    resolveDir: import.meta.dirname,
+  },
+  outfile,
+  bundle: true,
+  format: 'esm',
+  platform: 'node',
+  packages: 'external',
+  logLevel: 'error',
+  plugins: Object.entries(faults).map(([module, fault]) => ({
+    name: module,
+    setup: ({ onLoad }) =>
+      onLoad({ filter: new RegExp(`core.${module.replaceAll('/', '.')}$`) }, ({ path }) => ({
+        contents: `${readFileSync(path, 'utf8')}\n;${fault}`,
+        loader: 'ts',
+      })),
+  })),
 })
-vi.mock('../../server/src/core/syntax/cql/parser.ts', () => ({
-  parseCql: () => {
-    throw new RangeError('hunter2 of a file')
-  },
-}))
-vi.mock('../../server/src/core/deployments/ansible/ansible-deployments.ts', () => ({
-  readAnsibleDeployments: () => {
-    throw new RangeError('hunter2 of a file')
-  },
-}))
+const { runCommand, startLspSession }: typeof import('../cli/run-command.ts') & typeof import('../lsp/lsp-session.ts') =
+  await import(pathToFileURL(outfile).href)
 
 const yaml = 'cluster_name: prod\nnum_tokens: 16\nnothing_known: 1\n'
 const wireguard = '[Interface]\nAddress = 10.0.0.1/24\n'
