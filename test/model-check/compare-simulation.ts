@@ -58,6 +58,7 @@ export function compareSimulation(
           continue
         }
         if (outcome.verdict === 'unknown' && hasEmptyReplicas(cluster, keyspace)) continue
+        if (outcome.routeDoubt === 'unconfirmed' && hasUnknownRoutes(cluster)) continue
         const expectations = models.map(model =>
           computeOutcome(model, keyspace, request, resolveFailure(model, failedUnits)),
         )
@@ -109,6 +110,10 @@ const isUnsupported = (keyspace: KeyspaceSpec, { operation, level }: Request) =>
  */
 export const hasEmptyReplicas = ({ joiningDatacenter }: ClusterSpec, { strategy }: KeyspaceSpec): boolean =>
   joiningDatacenter !== undefined && strategy === 'SimpleStrategy'
+
+/** The model takes a host without a WireGuard file for reachable. Foretell may leave that open. */
+const hasUnknownRoutes = ({ nodes, interfaces }: ClusterSpec): boolean =>
+  nodes.some(({ name }) => !interfaces.some(({ host }) => host === name)) && interfaces.length > 0
 
 export const isOutcomeForRequest = (outcome: ReportedOutcome, keyspace: KeyspaceSpec, request: Request) =>
   outcome.keyspace === keyspace.name &&

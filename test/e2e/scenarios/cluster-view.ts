@@ -106,7 +106,7 @@ export async function clusterView({ editor, folder, step, picture, status, whatI
   await step('Create foretell.yaml writes the file once', async () => {
     await runCommand('Foretell: Create foretell.yaml')
     await page.locator('.tab.active', { hasText: 'foretell.yaml' }).waitFor()
-    assert.match(readFileSync(join(folder, 'foretell.yaml'), 'utf8'), /db1: \{ address/)
+    assert.match(readFileSync(join(folder, 'foretell.yaml'), 'utf8'), /# assertions:/)
     await runCommand('Foretell: Create foretell.yaml')
     await page.locator('.notification-toast', { hasText: 'already exists' }).waitFor()
   })
