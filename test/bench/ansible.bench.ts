@@ -32,16 +32,37 @@ const describeService = (name: string): Readonly<Record<string, string>> => ({
 })
 
 function writeProject(serviceCount: number): string {
-  const folder = resolve(`.cache/bench/ansible-${serviceCount}`)
   const names = Array.from({ length: serviceCount }, (_, i) => `service${i}`)
   const groups = names.map(name => `[${name}]\n${name}-[1:3]\n`).join('')
   const hosts = `[cassandra]\ndb[1:6]\n${groups}[all:vars]\nstage=prod\n`
+  return writeFiles(String(serviceCount), Object.assign({ hosts }, ...names.map(describeService)))
+}
+
+function writeFiles(name: string, files: Record<string, string>): string {
+  const folder = resolve(`.cache/bench/ansible-${name}`)
   rmSync(folder, { recursive: true, force: true })
-  for (const { path, text } of createProject(Object.assign({ hosts }, ...names.map(describeService)))) {
+  for (const { path, text } of createProject(files)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true })
     writeFileSync(join(folder, path), text)
   }
   return folder
+}
+
+/**
+ * The shape of a large installer: every playbook starts with a role that sets many facts, and few of them add
+ * Cassandra.
+ */
+function writeSharedRoles(): string {
+  const names = Array.from({ length: 150 }, (_, i) => `service${i}`)
+  const hosts = `[cassandra]\ndb[1:3]\n${names.map(name => `[${name}]\ndb1\n`).join('')}[all:vars]\nstage=prod\n`
+  const facts = repeat(60, i => `- set_fact: { fact${i}: "{{ stage }}-${i}" }\n  when: ansible_os_family == 'Debian'\n`)
+  const files: Record<string, string> = { hosts, 'roles/common/tasks/main.yml': facts }
+  for (const [i, name] of names.entries())
+    Object.assign(files, describeService(name), {
+      [`${name}.yml`]: `- hosts: ${name}\n  roles: [common, ${i % 50 === 0 ? 'cassandra, ' : ''}${name}]\n`,
+    })
+  for (let i = 1; i < 30; i++) files[`inventories/site${i}/hosts`] = hosts
+  return writeFiles('shared-roles', files)
 }
 
 const check = (folder: string) => processorOfCommand(folder, ['check'])
@@ -54,6 +75,9 @@ const growth = measure(() => check(among100) / check(alone))
 printRatio('`check` on six nodes among 100 unrelated playbooks (CPU time)', 'the six nodes alone', growth)
 const againstParsing = measure(() => check(among500) / parse(among500))
 printRatio('`check` on six nodes among 500 unrelated playbooks (CPU time)', parsing, againstParsing)
+const shared = writeSharedRoles()
+const againstShared = measure(() => check(shared) / parse(shared))
+printRatio('`check` on 30 inventories and 150 playbooks with shared roles (CPU time)', parsing, againstShared)
 const { REPOSITORY: repository } = process.env
 if (repository) {
   const ratios = measure(() => check(repository) / parse(repository))

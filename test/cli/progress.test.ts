@@ -17,7 +17,9 @@ function createTerminal(columns: number | undefined) {
 test('appears after a delay, overwrites itself at intervals, and leaves nothing behind', () => {
   const { terminal, line } = createTerminal(80)
   line.show('Reading')
-  terminal.millis = 1000
+  terminal.millis = 1999
+  line.show('Reading')
+  terminal.millis = 2000
   line.show('Simulating', '1 of 3')
   line.show('Simulating', '2 of 3')
   line.show('Writing')
@@ -36,7 +38,7 @@ test('writes nothing unless the output is a terminal', () => {
 
 test('stays on one line and passes no control characters from file names', () => {
   const { terminal, line } = createTerminal(20)
-  terminal.millis = 1000
+  terminal.millis = 2000
   line.show('Reading', `a\n\u001b[2J${'x'.repeat(50)}`)
   const text = terminal.written[0]!.slice(1)
   expect(text).toHaveLength(19)

@@ -210,4 +210,5 @@ ${repeat(size, i => `      a${i}: b\n`)}`,
     size => playbook({ [mainTasks]: repeat(size, i => `- set_fact: { a${i}: "{{ ${i} + 1 }}" }\n`) + configure }),
     indirect(200),
   ),
+  ansibleWork: inMemory(size => playbook({ [mainTasks]: configure.repeat(size) }), indirect(100)),
 }

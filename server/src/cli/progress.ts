@@ -28,7 +28,7 @@ export interface ProgressLine {
 }
 
 /** A command that ends sooner shows no progress. */
-const initialDelayMillis = 300
+export const progressDelayMillis = 2000
 const redrawIntervalMillis = 100
 
 /** Creates a line that overwrites itself. It uses no escape sequences, so it works on every terminal. */
@@ -37,7 +37,7 @@ export function createProgressLine({ getElapsedMillis, getColumns, write }: Prog
   return {
     show(phase, step) {
       const millis = getElapsedMillis()
-      if (millis < initialDelayMillis) return
+      if (millis < progressDelayMillis) return
       if (shown?.phase === phase && millis - shown.millis < redrawIntervalMillis) return
       const columns = getColumns()
       if (columns === undefined) return

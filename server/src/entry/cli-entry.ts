@@ -4,13 +4,13 @@ import { realpathSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { runCommandLine } from '../cli/main.ts'
-import { createProgressLine } from '../cli/progress.ts'
 import { toolVersion } from '../cli/tool-version.ts'
 import { enableCompileCache } from './compile-cache.ts'
 import { decodeFileText, type FileText } from './file-text.ts'
 import { createNodeJsCliHost } from './node-host.ts'
 import { createSandboxedCliRunner } from './sandboxed-host.ts'
 import { getStderr, getStdout, getTerminalStream, writeStdout } from './standard-streams.ts'
+import { createTerminalProgress } from './terminal-progress.ts'
 
 function shouldUseColors(): boolean {
   const { NO_COLOR, FORCE_COLOR, TERM } = process.env
@@ -39,11 +39,7 @@ async function readStdin(): Promise<FileText> {
 
 const output: string[] = []
 
-const progress = createProgressLine({
-  getElapsedMillis: () => process.uptime() * 1000,
-  getColumns: () => (getStderr().isTTY && process.env.TERM !== 'dumb' ? getStderr().columns || 80 : undefined),
-  write: text => void getStderr().write(text),
-})
+const progress = createTerminalProgress()
 
 /** Loads a server from its own bundle. Servers write to the standard streams directly. */
 function loadServer(file: string): unknown {

@@ -65,9 +65,12 @@ export function applyChange(target: ChangeTarget, change: RemedyChange): Keyspac
   const { replication, authReplication, authRead, addNodes = [] } = change
   const datacenters: Datacenter[] = []
   const keyspaces: Keyspace[] = []
+  const workloads = changeWorkloads(target, change)
+  const hasSameClients = Object.keys(workloads).length + addNodes.length === 0
   const cluster: Cluster = {
     ...original,
-    ...changeWorkloads(target, change),
+    ...workloads,
+    sameClientsAs: hasSameClients ? (original.sameClientsAs ?? original) : undefined,
     ...(authRead && { authReadLevel: authRead }),
     ...(addNodes.length > 0 && {
       nodes: [...original.nodes, ...addNodes.map((added, index) => createAddedNode(original, added, index))],

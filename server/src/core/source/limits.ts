@@ -62,6 +62,7 @@ export const inputLimits = {
   ansibleIncludeDepth: { max: 100, counted: 'levels of Ansible roles, includes and imported playbooks' },
   ansibleTasks: { max: 100_000, counted: 'tasks in one run of an Ansible playbook' },
   ansibleEvaluationSteps: { max: 100_000_000, counted: 'Jinja evaluation steps in one run of an Ansible playbook' },
+  ansibleWork: { max: 500_000, counted: 'Ansible tasks to evaluate, over all inventories, playbooks and hosts' },
 } as const satisfies Record<string, InputLimit>
 
 /** Returns a phrase such as "more than 10,000 declared nodes". */

@@ -44,7 +44,7 @@ import { findDriverDependency, isDependencyList, mentionsDriver } from './source
 import { detectProgrammingLanguage } from './source-code/languages.ts'
 import { findDemandingStatements } from './source-code/query-files.ts'
 import { hasSourceKeyword, mentionsRequests } from './source-code/request-mentions.ts'
-import { classifySourceCodeFile, isVendored } from './source-code/source-role.ts'
+import { classifySourceCodeFile, isMinified, isVendored } from './source-code/source-role.ts'
 import { mayHaveStartCommand, passesExtraVariables, startsDeployment } from './start-commands.ts'
 import { detectUnreadForm, isUnreadFormCandidate } from './unread-forms.ts'
 import { looksLikeWireGuard } from './wireguard/detection.ts'
@@ -140,6 +140,7 @@ export function isSearchedToEnd(path: string, start: string): boolean {
 
 /** Returns whether a schema candidate has a schema, a driver or requests, or reads the keys of a client. */
 export function isRelevantSource(path: string, text: string): boolean {
+  if (isMinified({ path, text })) return false
   // A longer one is kept only for its statements, because it is more likely to be a dump.
   if (isNumberedSql(path) && text.length < candidateStartLength && !isOtherDatabaseDump(text)) return true
   const language = detectProgrammingLanguage(path)

@@ -5,6 +5,7 @@
 
 import { unique } from '../../collections/lists.ts'
 import { formatList } from '../../format/text-format.ts'
+import { describeLimit, inputLimits, LimitExceededError } from '../../source/limits.ts'
 import { isRendered, resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName, dirName, isInFolder, type SourceFile } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
@@ -29,6 +30,7 @@ import {
   readInventory,
 } from './inventory/inventory-sources.ts'
 import { followsVaultConvention, listVaultUserFolders } from './inventory/vault-convention.ts'
+import type { InventoryRunInput } from './inventory-runs.ts'
 import { type PlaybookSurvey, type ProbedPlaybook, probePlaybooks, runPlaybooksOnInventory } from './inventory-runs.ts'
 import type { JinjaValue } from './jinja/value.ts'
 import type { PlaybookRun } from './plays/playbook-run.ts'
@@ -48,7 +50,7 @@ export function readAnsibleDeployments({ byPath, cache }: DeploymentSources): re
     const userFolders = listVaultUserFolders(files.all)
     const vaultUserFolders = cache.getOrCompute('users of vaults', userFolders, () => userFolders)
     const listReadFiles = () => [...reads.values()].filter(file => file !== undefined)
-    const repository = { ...files, cache, paths, vaultUserFolders, variableSources, readFile }
+    const repository = { ...files, cache, paths, vaultUserFolders, variableSources, readFile, work: { evaluations: 0 } }
     return { reads, ...readDeployments(repository, listReadFiles) }
   }
   const { deployments, results, vaults } = cache.getOrCompute(
@@ -188,6 +190,22 @@ function listPlaysWithoutHosts(
 const isEmptyGroup = (hosts: JinjaValue, { inventory, files }: PlaybookRun): boolean =>
   hosts.kind === 'text' && inventory.groups.has(hosts.text) && files.size > 0
 
+/** An inventory is evaluated whole or not at all, because half of its playbooks would give its nodes wrong files. */
+function runWithinWorkLimit(
+  input: InventoryRunInput,
+  survey: PlaybookSurvey,
+): { readonly runs: readonly PlaybookRun[]; readonly skipped: readonly SkippedInput[] } {
+  if (input.inventory.hosts.size === 0) return { runs: [], skipped: [] }
+  const isOverLimit = (): boolean => input.repository.work.evaluations > inputLimits.ansibleWork.max
+  try {
+    if (!isOverLimit()) return { runs: runPlaybooksOnInventory(input, survey), skipped: [] }
+  } catch (error) {
+    if (!(error instanceof LimitExceededError && isOverLimit())) throw error
+  }
+  const reason = `This inventory was skipped, because the repository has ${describeLimit(inputLimits.ansibleWork)}. \`exclude\` the playbooks and inventories of other software.`
+  return { runs: [], skipped: [{ span: createSpan(input.source.files[0]!, 0, 0), reason }] }
+}
+
 function readInventoryNodes(
   source: InventorySource,
   survey: PlaybookSurvey,
@@ -196,14 +214,14 @@ function readInventoryNodes(
   const { cache } = repository
   const { entries, gaps: inventoryGaps } = readInventory(source, cache)
   const inventory = assembleInventory(entries)
-  const runs =
-    inventory.hosts.size === 0 ? [] : runPlaybooksOnInventory({ repository, source, entries, inventory }, survey)
+  const { runs, skipped } = runWithinWorkLimit({ repository, source, entries, inventory }, survey)
   const installation = findUntouchedInstallation(runs)
   const hosts = [...inventory.hosts.values()].map(host => {
     const files = runs.flatMap(run => [...(run.files.get(host.name)?.values() ?? [])])
     return buildAnsibleHostNode(host, files, { path: source.path, installation }, cache)
   })
   const gaps = [
+    ...skipped,
     ...runs.flatMap(run => [...run.gaps, ...(run.writingPlays.size > 0 ? run.hostGaps : [])]),
     ...hosts.flatMap(host => host.gaps),
   ]

@@ -7,6 +7,7 @@ import { findAnsibleConfig } from './inventory/ansible-config.ts'
 import { assembleInventory } from './inventory/inventory.ts'
 import type { InventoryEntry } from './inventory/inventory-entries.ts'
 import { guessCassandraInventoryHosts, inferAnsibleFileTasks } from './plays/conventions.ts'
+import type { PlayStep, TaskScope } from './plays/playbook-run.ts'
 import { createPlaybookRun, type PlaybookRun } from './plays/playbook-run.ts'
 import { parsePlaybook } from './plays/playbooks.ts'
 import { type AnsibleRepository, workspaceRoot } from './plays/repository.ts'
@@ -31,18 +32,23 @@ export function probePlaybooks(repository: AnsibleRepository): PlaybookSurvey {
   const imported = new Set(imports.map(entry => findImportedPlaybook(entry, repository)))
   const probed = repository.playbooks.flatMap(playbook => {
     if (imported.has(playbook)) return []
-    const survey = probePlaybook(playbook, repository, 'survey')
-    return [{ playbook, probe: hasEffect(survey) ? probePlaybook(playbook, repository, 'plays') : survey }]
+    const survey = probePlaybook(playbook, repository, { probe: 'survey' })
+    const neededSteps = getNeededSteps(survey)
+    const probe = hasEffect(survey) ? probePlaybook(playbook, repository, { probe: 'plays', neededSteps }) : survey
+    return [{ playbook, probe, survey }]
   })
   const isUnused = (folder: string) =>
     probed.length > 0 &&
     baseName(dirName(folder)) === 'roles' &&
-    !probed.some(({ probe }) => probe.usedRoles.has(folder))
+    !probed.some(({ probe, survey }) => probe.usedRoles.has(folder) || survey.usedRoles.has(folder))
   return {
     playbooks: probed.filter(({ probe }) => hasEffect(probe)),
     unusedRoles: new Set([...repository.roles.keys()].filter(isUnused)),
   }
 }
+
+const getNeededSteps = ({ steps, neededStepCount }: PlaybookRun): ReadonlySet<PlayStep> =>
+  new Set(steps.slice(0, neededStepCount))
 
 const hasEffect = ({ mayWriteFiles, writingPlays, gaps, cronTasks }: PlaybookRun): boolean =>
   mayWriteFiles || writingPlays.size + gaps.length + cronTasks.length > 0
@@ -50,7 +56,7 @@ const hasEffect = ({ mayWriteFiles, writingPlays, gaps, cronTasks }: PlaybookRun
 function probePlaybook(
   playbook: SourceFile,
   repository: AnsibleRepository,
-  probe: NonNullable<PlaybookRun['probe']>,
+  options: Pick<PlaybookRun, 'probe' | 'neededSteps'>,
 ): PlaybookRun {
   const { path } = playbook
   const span = repository.cache.getOrCompute(`probe host of ${path}`, [playbook], () => createSpan(playbook, 0, 0))
@@ -58,11 +64,11 @@ function probePlaybook(
     { kind: 'hosts', group: 'all', names: ['probe'], variables: new Map(), span },
   ]
   const run = createPlaybookRun({
-    key: `probe (${probe}) of ${path}`,
+    key: `probe (${options.probe}) of ${path}`,
     repository,
     source: { path, folders: [], files: [] },
     config: findAnsibleConfig(repository.configs, dirName(path)),
-    probe,
+    ...options,
     entries,
     inventory: assembleInventory(entries),
   })
@@ -101,6 +107,7 @@ export function runPlaybooksOnInventory(
         ...input,
         key: `${playbook.path} on ${source.path}`,
         config: probe.config,
+        neededSteps: getNeededSteps(probe),
       })
       runPlaybook(playbook, run)
       runs.push(run)
@@ -144,11 +151,11 @@ function runInferredTasks(
   const hosts = guessCassandraInventoryHosts(inventory, inferred.templates)
   const targets = hosts.map(({ name }) => ({ host: name, parameters: [] }))
   return inferred.roles.map(({ role, tasks }) => {
-    const createScope = (kind: string) => {
+    const createScope = (kind: string): TaskScope => {
       const key = `${kind} of ${role.folder} on ${source.path}`
       const run = createPlaybookRun({ ...input, key, config })
       // The playbook is missing, and with it the variables of its plays.
-      return { ...createRootScope({ ...run, mayDefineVariables: true }, inferred.projectFolder), concernsNodes: true }
+      return { ...createRootScope({ ...run, mayDefineVariables: true }, inferred.projectFolder), nodeTasks: 'all' }
     }
     // The role's own tasks come first, because they may set variables or edit the files.
     const roleScope = createScope('tasks')

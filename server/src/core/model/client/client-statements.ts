@@ -137,7 +137,7 @@ const indexStatements = memoize((cluster: Cluster) =>
 )
 
 export const listClientStatements = (cluster: Cluster, client: Client): readonly ClientStatement[] =>
-  indexStatements(cluster)(client)
+  indexStatements(cluster.sameClientsAs ?? cluster)(client)
 
 const indexKeyspaces = memoize((statements: readonly ClientStatement[]) => {
   const byLevel = new Map<Span | 'all', Set<string | undefined>>()

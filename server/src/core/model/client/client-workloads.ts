@@ -37,7 +37,7 @@ export interface ClientProfile {
  * that no such workload describes.
  */
 export const listWorkloadConfigs = (cluster: Cluster): readonly EffectiveWorkloadConfig[] =>
-  getWorkloadConfigs(cluster).all
+  getWorkloadConfigs(cluster.sameClientsAs ?? cluster).all
 
 const getWorkloadConfigs = memoize((cluster: Cluster) => {
   // Of two equal workloads the first is kept, and that should be the certain one.
@@ -61,7 +61,7 @@ export function listDescribingWorkloads(
   kind: 'read' | 'write' | 'serial',
   keyspace: string | undefined,
 ): readonly { readonly config: EffectiveWorkloadConfig; readonly clients: readonly string[] }[] {
-  const { declared, addedByKey } = getWorkloadConfigs(cluster)
+  const { declared, addedByKey } = getWorkloadConfigs(cluster.sameClientsAs ?? cluster)
   const own =
     keyspace === undefined
       ? listProfileWorkloads(cluster, source)

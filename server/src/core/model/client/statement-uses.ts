@@ -90,7 +90,10 @@ function placeLooseLevel(cluster: Cluster, source: ClientProfile): readonly Plac
   return (['read', 'write'] as const).flatMap(operation => placeRequest(cluster, source, operation))
 }
 
-export const listStatementUses = memoize((cluster: Cluster): readonly StatementUse[] =>
+export const listStatementUses = (cluster: Cluster): readonly StatementUse[] =>
+  placeStatements(cluster.sameClientsAs ?? cluster)
+
+const placeStatements = memoize((cluster: Cluster): readonly StatementUse[] =>
   cluster.clients.flatMap(client => [
     ...listClientStatements(cluster, client).flatMap(statement =>
       placeStatement(cluster, statement).map(placement => ({ ...placement, statement, span: statement.span })),

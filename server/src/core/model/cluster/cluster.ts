@@ -50,6 +50,8 @@ export interface Cluster {
   readonly config: ProjectConfig
   /** Replaces `auth_read_consistency_level` on every node, in the copy that a remedy is tried on. */
   readonly authReadLevel?: ConsistencyLevel
+  /** Set on such a copy if only its replication or roles differ from this cluster, so that its clients are the same. */
+  readonly sameClientsAs?: Cluster | undefined
   /** What saved output says about the running cluster. Undefined if no output belongs to it. */
   readonly observed?: ObservedCluster | undefined
   /**

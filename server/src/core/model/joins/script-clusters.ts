@@ -106,11 +106,13 @@ const getServiceFolder = memoize(({ application, codeFile, span }: Client): stri
   return folders.slice(0, end < 0 ? undefined : end).join('/')
 })
 
+const listServiceFolders = memoize((clients: readonly Client[]) => unique(clients.map(getServiceFolder)))
+
 /** Selects the clusters that the clients of the script's own service connect to. */
 export function selectByService(script: ParsedCql, candidates: Clusters): Clusters {
   const path = getCqlSchemaPath(script)
   const depths = candidates.map(({ clients }) =>
-    Math.max(0, ...clients.map(getServiceFolder).map(folder => (isInFolder(path, folder) ? folder.length : 0))),
+    Math.max(0, ...listServiceFolders(clients).map(folder => (isInFolder(path, folder) ? folder.length : 0))),
   )
   const best = Math.max(1, ...depths)
   return candidates.filter((_, i) => depths[i] === best)

@@ -3,13 +3,14 @@
  * file name.
  */
 
+import { memoize } from '../../cache/memoize.ts'
 import { sumBy } from '../../collections/lists.ts'
 import { knownValue } from '../../source/fact.ts'
 import { getEmbedding } from '../../source/rendered-file.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { findCqlProperty, readReplication } from '../../validation/cql/replication-map.ts'
 import type { Client } from '../client/client.ts'
-import { countCommonFolders, getNodeCassandraYamlPath } from '../cluster/gather-clusters.ts'
+import { getNodeCassandraYamlPath } from '../cluster/gather-clusters.ts'
 import type { Environment } from '../joins/cluster-names.ts'
 import { detectEnvironment } from '../joins/cluster-names.ts'
 import type { Node } from '../node/node.ts'
@@ -91,14 +92,22 @@ export function namesCustomDatacenter(schema: ParsedCql): boolean {
   return listSchemaDatacenters(schema).some(name => name !== 'datacenter1')
 }
 
+/** Lists `a` and `a/b` for `a/b/c.cql`. */
+const listLeadingFolders = (path: string): readonly string[] =>
+  path.startsWith('/') ? [] : Array.from(path.matchAll(/\//g), ({ index }) => path.slice(0, index))
+
+const collectFolders = memoize(
+  (nodes: readonly Node[]): ReadonlySet<string> =>
+    new Set(nodes.flatMap(node => listLeadingFolders(getNodeCassandraYamlPath(node)))),
+)
+
 /** Finds the clusters that share the most leading folders with the schema, or all clusters if none shares any. */
 export function findNearest(
   { file }: ParsedCql,
   clusters: readonly SchemaMatchCluster[],
 ): readonly SchemaMatchCluster[] {
-  const depths = clusters.map(({ nodes }) =>
-    nodes.reduce((max, node) => Math.max(max, countCommonFolders(file.path, getNodeCassandraYamlPath(node))), 0),
-  )
+  const folders = listLeadingFolders(file.path)
+  const depths = clusters.map(({ nodes }) => folders.findLastIndex(folder => collectFolders(nodes).has(folder)))
   const maxDepth = Math.max(...depths)
   return clusters.filter((_, i) => depths[i] === maxDepth)
 }

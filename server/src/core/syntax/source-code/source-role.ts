@@ -51,10 +51,14 @@ export function classifySourceCodeFile({ path, text }: SourceFile, base: string)
     folders.some(folder => outputFolderPattern.test(folder)) ||
     generatedNamePattern.test(name) ||
     generatedHeaderPattern.test(text.slice(0, headerLength)) ||
-    (name.endsWith('js') &&
-      (text.length > minBundleLength || text.length / text.split('\n').length > minMinifiedLineLength))
+    isMinified({ path, text })
   return isGenerated ? 'generated' : 'application'
 }
+
+/** Checks for a bundle or minified JavaScript. Such a file is not searched at all. */
+export const isMinified = ({ path, text }: SourceFile): boolean =>
+  path.endsWith('js') &&
+  (text.length > minBundleLength || text.length / text.split('\n').length > minMinifiedLineLength)
 
 /** Checks for a file that only shows how something is used. `base` is the same as in `classifySourceCodeFile`. */
 export function isExample(path: string, base: string): boolean {

@@ -21,7 +21,15 @@ import {
   spliceFile,
 } from './host-file.ts'
 import { editModules, fileModuleArguments } from './keywords.ts'
-import { evaluateForHost, getSearchPath, type HostEvaluation, type TaskScope, type TaskTarget } from './playbook-run.ts'
+import {
+  evaluateForHost,
+  getSearchPath,
+  type HostEvaluation,
+  keepStepsSoFar,
+  type TaskScope,
+  type TaskTarget,
+} from './playbook-run.ts'
+import { concernsNodes } from './relevance.ts'
 import { findMatchingFiles, workspaceRoot } from './repository.ts'
 import { createStockRackdc } from './stock-rackdc.ts'
 import {
@@ -40,6 +48,8 @@ interface FileTaskResult {
   readonly changed: HostFiles
   /** The task may write a file of a node, but its name is unknown. */
   readonly gaps: readonly SkippedInput[]
+  /** Another host or inventory may get another result. */
+  readonly readsVariables: boolean
 }
 
 /** Checks whether a task may change a file of a node, without evaluating anything. */
@@ -51,15 +61,20 @@ const mayChangeNodeFile = memoize((task: AnsibleTask): boolean => {
 
 export function runFileTask(task: AnsibleTask, scope: TaskScope, targets: readonly TaskTarget[]): void {
   const { run, play } = scope
-  if (installsCassandra(task)) run.installation ??= task.span
-  if (!mayChangeNodeFile(task)) return
-  const isModeled = fileModuleArguments.has(task.module)
-  run.mayWriteFiles ||= isModeled || run.probe === 'survey' || mentionsNodeSoftware(getSpanText(task.span))
-  if (run.probe === 'survey') return
+  if (installsCassandra(task)) {
+    run.installation ??= task.span
+    keepStepsSoFar(run)
+  }
+  if (!mayChangeNodeFile(task) || !concernsNodes(task.span, scope)) return
+  if (run.probe === 'survey') {
+    run.mayWriteFiles = true
+    keepStepsSoFar(run)
+    return
+  }
   for (const target of targets) {
     const files = run.files.get(target.host) ?? new Map<string, AnsibleHostFile>()
     const inputs = [task, ...files.values()]
-    const { changed, gaps } = evaluateForHost<FileTaskResult>(
+    const { changed, gaps, readsVariables } = evaluateForHost<FileTaskResult>(
       scope,
       target,
       { kind: 'file', span: task.span, inputs },
@@ -67,17 +82,20 @@ export function runFileTask(task: AnsibleTask, scope: TaskScope, targets: readon
     )
     for (const [name, file] of changed) run.files.set(target.host, files.set(name, file))
     run.gaps.push(...gaps)
+    if (changed.size === 0 && !readsVariables && gaps.length === 0) continue
+    keepStepsSoFar(run)
+    run.mayWriteFiles ||= fileModuleArguments.has(task.module) || mentionsNodeSoftware(getSpanText(task.span))
     if (play && changed.size + gaps.length > 0 && !deletesFiles(task)) run.writingPlays.add(play)
   }
 }
 
 /** Keeps the object of each file that rendered identically, so that the file is not parsed or checked again. */
-function reuseUnchangedFiles({ changed, gaps }: FileTaskResult, outdated: FileTaskResult | undefined): FileTaskResult {
+function reuseUnchangedFiles(result: FileTaskResult, outdated: FileTaskResult | undefined): FileTaskResult {
   const reuse = (name: string, current: AnsibleHostFile): AnsibleHostFile => {
     const old = outdated?.changed.get(name)?.file
     return current.file && old && isSameRenderedFile(current.file, old) ? { ...current, file: old } : current
   }
-  return { changed: new Map([...changed].map(([name, file]) => [name, reuse(name, file)])), gaps }
+  return { ...result, changed: new Map([...result.changed].map(([name, file]) => [name, reuse(name, file)])) }
 }
 
 /** One file that one iteration of a task changes. */
@@ -93,7 +111,7 @@ interface FileChange {
 function computeChanges(task: AnsibleTask, evaluation: HostEvaluation, files: HostFiles): FileTaskResult {
   const changed = new Map<string, AnsibleHostFile>()
   const gaps: SkippedInput[] = []
-  const { host } = evaluation.variables
+  const { host, reads } = evaluation.variables
   for (const iteration of iterateTask(task, evaluation)) {
     const destinations = withGaps(iteration, task.span, () => listDestinations(task, iteration)).value
     if (!destinations && mayConcernNodes(task)) {
@@ -110,7 +128,7 @@ function computeChanges(task: AnsibleTask, evaluation: HostEvaluation, files: Ho
       changed.set(target.name, applyChange({ task, iteration, target, sourcePath, location, previous }))
     }
   }
-  return { changed, gaps }
+  return { changed, gaps, readsVariables: reads.local.size + reads.crossHost.size > 0 }
 }
 
 const mayConcernNodes = ({ span }: AnsibleTask): boolean =>

@@ -4,7 +4,8 @@ import { addToGroup } from '../../../collections/group-by.ts'
 import { inputLimits, throwIfOverLimit } from '../../../source/limits.ts'
 import type { Span } from '../../../source/span.ts'
 import type { JinjaValue } from '../jinja/value.ts'
-import { combineUncertainty, evaluateForHost, type TaskScope, type TaskTarget } from './playbook-run.ts'
+import { combineUncertainty, evaluateForHost, keepStepsSoFar, type TaskScope, type TaskTarget } from './playbook-run.ts'
+import { concernsNodes } from './relevance.ts'
 import { isKnownPath, iterateTask, mentionsPlatformFact, renderPath, withGaps } from './task-iterations.ts'
 import { type AnsibleTask, getIncludedName } from './tasks.ts'
 
@@ -25,6 +26,8 @@ export function listInclusions(
   const isUnconditional = scope.conditions.length === 0 || scope.run.probe !== undefined
   if (name?.kind === 'text' && !task.loop && isUnconditional) return [{ name: name.text, targets }]
   const isPlatformOnly = [name, task.loop?.items].some(value => value && mentionsPlatformFact(value))
+  // An inventory may give the variables in the name other values than a probe sees.
+  if (name?.kind === 'template' && !isPlatformOnly) keepStepsSoFar(scope.run)
   const byName = new Map<string, { readonly index: number; readonly name: string; readonly target: TaskTarget }[]>()
   for (const target of targets) {
     const iterations = evaluateForHost(
@@ -66,7 +69,7 @@ export function listIncludedNames(
  * conditions itself, and its variables become parameters.
  */
 export function enterInclude({ module, variables, span }: AnsibleTask, scope: TaskScope): TaskScope {
-  const entered = descend(scope, span)
+  const entered: TaskScope = { ...descend(scope, span), nodeTasks: concernsNodes(span, scope) ? 'all' : 'none' }
   if (module.startsWith('import_')) return entered
   return {
     ...entered,

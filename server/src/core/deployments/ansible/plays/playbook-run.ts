@@ -26,8 +26,12 @@ import { type AnsibleVariableSet, readVariablesFile } from '../inventory/variabl
 import { createJinjaBudget } from '../jinja/evaluation-context.ts'
 import type { JinjaValue } from '../jinja/value.ts'
 import type { AnsibleHostFile } from './host-file.ts'
-import type { Play } from './playbooks.ts'
+import type { Play, RoleReference } from './playbooks.ts'
 import type { AnsibleRepository, FileReader } from './repository.ts'
+import type { AnsibleTask } from './tasks.ts'
+
+/** A task or a role at the top level of a play. The play itself stands for its handlers. */
+export type PlayStep = AnsibleTask | RoleReference | Play
 
 export interface PlaybookRun {
   /** Identifies the run in the cache. */
@@ -40,6 +44,12 @@ export interface PlaybookRun {
    * `survey` also leaves out the variables of unrelated tasks, and only finds out whether any play can.
    */
   readonly probe?: 'plays' | 'survey'
+  /** The steps that a probe found necessary. Without them, all steps run. */
+  readonly neededSteps?: ReadonlySet<PlayStep>
+  /** The steps that have started, in order. */
+  readonly steps: PlayStep[]
+  /** The number of steps up to the last one that may affect a node. */
+  neededStepCount: number
   /** The inventory and its entries, including the groups that tasks have added. */
   entries: readonly InventoryEntry[]
   inventory: Inventory
@@ -70,10 +80,15 @@ export interface PlaybookRun {
 }
 
 export function createPlaybookRun(
-  input: Pick<PlaybookRun, 'key' | 'repository' | 'source' | 'config' | 'probe' | 'entries' | 'inventory'>,
+  input: Pick<
+    PlaybookRun,
+    'key' | 'repository' | 'source' | 'config' | 'probe' | 'neededSteps' | 'entries' | 'inventory'
+  >,
 ): PlaybookRun {
   return {
     ...input,
+    steps: [],
+    neededStepCount: 0,
     stores: new Map(),
     facts: createFactStore(input.key, input.repository.cache),
     files: new Map(),
@@ -88,6 +103,11 @@ export function createPlaybookRun(
     taskCount: 0,
     stepCount: 0,
   }
+}
+
+/** Records that the current step may affect a node. It may depend on any earlier step, but on no later one. */
+export function keepStepsSoFar(run: PlaybookRun): void {
+  run.neededStepCount = run.steps.length
 }
 
 export function extendInventory(run: PlaybookRun, entries: readonly InventoryEntry[]): void {
@@ -133,8 +153,8 @@ export interface TaskScope {
   /** The task files that led to the task, outermost first. */
   readonly taskFiles: readonly SourceFile[]
   readonly depth: number
-  /** See `relevance.ts`. */
-  readonly concernsNodes: boolean
+  /** Which of the tasks in this scope concern the nodes. See `relevance.ts`. */
+  readonly nodeTasks: 'none' | 'some' | 'all'
 }
 
 export interface PlayState {
@@ -251,6 +271,7 @@ export function evaluateForHost<T>(
   const key = `${kind} task ${run.taskCount} for ${target.host} in ${run.key}`
   const entry = cache.getOrCompute(key, allInputs, createEntry, isValid)
   run.stepCount += entry.stepCount
+  throwIfOverLimit(inputLimits.ansibleWork, ++run.repository.work.evaluations, span)
   throwIfOverLimit(inputLimits.ansibleEvaluationSteps, run.stepCount, span)
   return entry.value
 }

@@ -9,8 +9,9 @@
  *
  * The roles of programs with files of the same names, such as Elasticsearch, concern them only by naming Cassandra.
  *
- * Elsewhere, only the tasks that include others or set variables run. A first run only follows the includes. If it
- * finds nothing for the nodes, the playbook is never run on an inventory.
+ * Within such a file, each task that may write a file is judged in the same way. Elsewhere, only the tasks that include
+ * others or set variables run. A first run, the survey, only follows the includes. If it finds nothing for the nodes,
+ * the playbook is never run on an inventory. Otherwise it runs up to the last step that may affect a node.
  */
 
 import { memoize } from '../../../cache/memoize.ts'
@@ -30,11 +31,11 @@ const surveyRepository = memoize(({ variableSources, paths }: AnsibleRepository)
 /** A part of the name of each role, package and job that the tasks are searched for. */
 const nodeWordPattern = /cassandra|wireguard|nodetool|repair|(?<![a-z])(?:wg|cass)(?![a-z])/i
 
-/** `span` is the text of a play or of a file of tasks, and `scope` is what leads to it. */
+/** `span` is the text of a play, a file of tasks or a task, and `scope` is what leads to it. */
 export function concernsNodes(span: Span, scope: TaskScope): boolean {
   const { file } = span
   const text = getSpanText(span)
-  if (scope.concernsNodes || nodeWordPattern.test(file.path) || nodeWordPattern.test(text)) return true
+  if (scope.nodeTasks === 'all' || nodeWordPattern.test(file.path) || nodeWordPattern.test(text)) return true
   if (otherServerPattern.test(file.path.split('/').slice(-3).join('/'))) return false
   const { nodeVariables, nodeFiles } = surveyRepository(scope.run.repository)
   if (mayNameNodeFile(span, nodeVariables)) return true
@@ -53,7 +54,9 @@ const stateChangePattern = /set_fact|include_vars|group_by|add_host|_facts\b|(?:
 
 /** Checks whether a task, or a file of tasks, must run. */
 export const mayAffectNodes = (text: string, scope: TaskScope): boolean =>
-  scope.concernsNodes || includePattern.test(text) || (scope.run.probe !== 'survey' && stateChangePattern.test(text))
+  scope.nodeTasks !== 'none' ||
+  includePattern.test(text) ||
+  (scope.run.probe !== 'survey' && stateChangePattern.test(text))
 
 /** The only trace of a file that is not parsed is that these variables become unknown. */
 export const listRegisteredNames = (text: string): readonly string[] =>

@@ -18,6 +18,8 @@ export interface AnsibleRepository extends AnsibleFiles, FileReader, VaultEviden
   readonly cache: GenerationalCache
   /** The files that may define a variable. */
   readonly variableSources: readonly SourceFile[]
+  /** Counts the work of all runs, to limit it. */
+  readonly work: { evaluations: number }
 }
 
 /** Stands for the root of the workspace in variables such as `role_path`, whose real values are not known. */

@@ -9,9 +9,11 @@ import { createJinjaList, createJinjaString, jinjaUndefinedValue } from '../jinj
 import { renderJinjaValue } from '../jinja/value-rendering.ts'
 import { guessCassandraInventoryHosts } from './conventions.ts'
 import { descend } from './inclusions.ts'
+import type { PlayStep } from './playbook-run.ts'
 import {
   createPlayState,
   evaluateForHost,
+  keepStepsSoFar,
   type PlaybookRun,
   startTask,
   type TaskScope,
@@ -39,7 +41,7 @@ export function createRootScope(run: PlaybookRun, playbookFolder: string): TaskS
     playState: createPlayState(),
     taskFiles: [],
     depth: 0,
-    concernsNodes: false,
+    nodeTasks: 'none',
   }
 }
 
@@ -84,7 +86,7 @@ function runPlay(play: Play, imports: TaskScope): void {
     play,
     conditions: imports.conditions,
     unsupported: play.unsupported,
-    concernsNodes: concernsNodes(play.body, imports),
+    nodeTasks: concernsNodes(play.body, imports) ? 'some' : 'none',
   }
   const targets = hosts.map(({ name }): TaskTarget => ({ host: name, parameters: [] }))
   // Ansible loads these roles with the play, so even earlier tasks see their variables.
@@ -98,15 +100,26 @@ function runPlay(play: Play, imports: TaskScope): void {
     if (name?.kind === 'text') exposeRole({ name: name.text, span, entryPoints: {} }, scope)
   scope.playState.loadVariables = () =>
     loadPlayVariables(play, scope, targets, [...playVariables, createHostListVariables(hosts, run)])
-  runTasks(play.preTasks, scope, targets)
-  runRoles(play.roles, { ...scope, concernsNodes: false }, targets)
-  runTasks(play.tasks, scope, targets)
-  for (const runRoleHandlers of [...scope.playState.handlers]) runRoleHandlers()
-  runHandlers(play.handlers, scope, targets)
+  for (const task of play.preTasks) runStep(task, run, () => runTasks([task], scope, targets))
+  for (const role of play.roles) runStep(role, run, () => runRoles([role], scope, targets))
+  for (const task of play.tasks) runStep(task, run, () => runTasks([task], scope, targets))
+  runStep(play, run, () => {
+    for (const runRoleHandlers of [...scope.playState.handlers]) runRoleHandlers()
+    runHandlers(play.handlers, scope, targets)
+  })
   if (isGuessed && run.writingPlays.has(play)) {
     const reason = 'The hosts of this play are only known at run time. Foretell chose them by the names of the groups.'
     run.gaps.push({ span: play.span, reason })
   }
+}
+
+function runStep(step: PlayStep, run: PlaybookRun, runItsTasks: () => void): void {
+  if (run.neededSteps?.has(step) === false) return
+  const countResults = (): number => run.gaps.length + run.cronTasks.length
+  const before = countResults()
+  run.steps.push(step)
+  runItsTasks()
+  if (countResults() > before) keepStepsSoFar(run)
 }
 
 /** Gives each host the play's variables, and then its `vars_files`, whose names may depend on the host. */

@@ -62,7 +62,8 @@ export function runTasks(tasks: readonly AnsibleTask[], scope: TaskScope, target
     const runner = taskRunners.get(task.module)
     if (runner && (task.module === 'block' || mayAffectNodes(getSpanText(task.span), scope)))
       runner(task, inherit(scope, task), active)
-    else if (scope.concernsNodes) runFileTask(task, inherit(scope, task), task.runsOnce ? active.slice(0, 1) : active)
+    else if (scope.nodeTasks !== 'none')
+      runFileTask(task, inherit(scope, task), task.runsOnce ? active.slice(0, 1) : active)
     if (task.register) for (const { host } of active) run.facts.set(host, task.register, registeredResult)
   }
 }
@@ -148,8 +149,8 @@ function withInlineParameters(task: AnsibleTask): AnsibleTask {
 
 /** Returns the scope of the tasks in a file, or undefined if they need not run. */
 function enterTaskFile(file: SourceFile, outer: TaskScope, targets: readonly TaskTarget[]): TaskScope | undefined {
-  if (outer.run.probe === 'survey' && outer.run.mayWriteFiles) return undefined
-  const scope = { ...outer, concernsNodes: concernsNodes(createSpan(file, 0, file.text.length), outer) }
+  const isConcerned = concernsNodes(createSpan(file, 0, file.text.length), outer)
+  const scope: TaskScope = outer.nodeTasks === 'all' ? outer : { ...outer, nodeTasks: isConcerned ? 'some' : 'none' }
   if (mayAffectNodes(file.text, scope)) return scope
   for (const name of listRegisteredNames(file.text))
     for (const { host } of targets) scope.run.facts.set(host, name, registeredResult)
@@ -259,7 +260,9 @@ export function exposeRole(use: RoleUse, scope: TaskScope): void {
   playState.roleVariables.unshift(...roles.flatMap(({ variables }) => variables))
   const known = role ? undefined : findKnownRole(use, scope)
   if (known) exposeKnownRole(known, playState)
-  if (role || known || !mayConfigureNodes(use.name)) return
+  if (role || known) return
+  run.mayDefineVariables = true
+  if (!mayConfigureNodes(use.name)) return
   // The missing role is reported when it runs, so its defaults need no gap of their own.
   playState.defaults.push({ values: new Map(), fallback: createUncertainValue([]) })
 }
@@ -311,7 +314,7 @@ function runKnownRole(role: KnownRole, scope: TaskScope, targets: readonly TaskT
   scope.run.gaps.push(...gaps)
   const defaults = [role.defaults, ...variables.defaults]
   const supported = targets.filter(({ host }) => !blockedHosts.has(host))
-  runTasks(role.tasks, { ...scope, variables: { ...variables, defaults }, concernsNodes: true }, supported)
+  runTasks(role.tasks, { ...scope, variables: { ...variables, defaults }, nodeTasks: 'all' }, supported)
 }
 
 function skipMissingRole(

@@ -36,6 +36,7 @@ import {
 import { type AnsibleTask, getIncludedName } from './tasks.ts'
 
 export function runSetFact(task: AnsibleTask, scope: TaskScope, targets: readonly TaskTarget[]): void {
+  if (scope.run.probe === 'survey') return
   const evaluate = (target: TaskTarget) =>
     evaluateForHost(scope, target, { kind: 'fact', span: task.span, inputs: [task] }, evaluation =>
       computeFacts(task, evaluation),
@@ -51,17 +52,18 @@ function computeFacts(task: AnsibleTask, evaluation: HostEvaluation): ReadonlyMa
   const assignments = [...task.args].filter(([name]) => name !== 'cacheable' && name !== '')
   for (const iteration of iterateTask(task, evaluation, facts))
     for (const [name, expression] of assignments) {
-      const { value, gaps } = withGaps(iteration, task.span, () => renderJinjaValue(expression, iteration.context))
-      const factName = renderPath(toJinjaStringOrTemplate(name, task.span), iteration)
-      if (iteration.uncertainty) facts.set(factName, createUncertainValue(iteration.uncertainty.gaps))
-      else if (containsObject(value))
-        facts.set(factName, {
-          kind: 'unknown',
-          gaps: [{ span: task.span, reason: describeUnsupported('a fact that holds `hostvars`') }],
-        })
-      else facts.set(factName, gaps.length > 0 && containsUnknownJinjaValue(value) ? { kind: 'unknown', gaps } : value)
+      const factName = name.includes('{') ? renderPath(toJinjaStringOrTemplate(name, task.span), iteration) : name
+      facts.set(factName, computeFact(expression, task.span, iteration))
     }
   return facts
+}
+
+function computeFact(expression: JinjaValue, span: Span, iteration: TaskIteration): JinjaValue {
+  if (iteration.uncertainty) return createUncertainValue(iteration.uncertainty.gaps)
+  const { value, gaps } = withGaps(iteration, span, () => renderJinjaValue(expression, iteration.context))
+  if (containsObject(value))
+    return { kind: 'unknown', gaps: [{ span, reason: describeUnsupported('a fact that holds `hostvars`') }] }
+  return gaps.length > 0 && containsUnknownJinjaValue(value) ? { kind: 'unknown', gaps } : value
 }
 
 /** Checks for values such as `hostvars`, which look up variables later and so cannot be stored. */
