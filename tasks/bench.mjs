@@ -4,7 +4,7 @@
  */
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { cpus, loadavg } from 'node:os'
+import { cpus } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
@@ -52,7 +52,7 @@ for (const [name, run] of Object.entries(parts)) {
   console.log(`\n${name}`)
   const start = performance.now()
   const printed = await run()
-  const machine = `Node ${process.version} on ${cpus().length} × ${cpus()[0].model.trim()}, load ${loadavg()[0].toFixed(1)}`
+  const machine = `Node ${process.version} on ${cpus().length} × ${cpus()[0].model.trim()}`
   if (isOnPage) printed.push(`| \`${name}\` | ${Math.ceil((performance.now() - start) / 60_000)} min | ${machine} |`)
   console.log(printed.join('\n'))
   if (!process.env.UPDATE || !isOnPage) continue

@@ -68,7 +68,7 @@ test.each([
     8,
     'stop_grace_period',
   ],
-  ['a data statement', composeFiles, '002.cql', '', 'DELETE FROM shop.orders WHERE id = uuid();\n', 1, 'DELETE'],
+  ['a data statement', composeFiles, '002.cql', '', 'INSERT INTO shop.orders (id) VALUES (uuid());\n', 1, 'INSERT'],
   ['a line of a script', hostFiles, 'dc1/db1/cassandra-env.sh', /$/, 'ulimit -n 64\n', 3, 'A line was added'],
   [
     'a snitch option',

@@ -49,6 +49,7 @@ edits need no review, and pass \`--require-complete\`:
 Foretell runs the new statements on top of the schema of the base revision, even in a repository without nodes.
 Statements that a Job, a Compose service or an Ansible task passes to \`cqlsh\` count too. Rollback scripts are listed, but
 not reviewed. Replication changes go through the same [data-safety check](#data-safety) as plans.
+[Migrations](migrations.md) explains how a numbered folder is read.
 
 A plain \`CREATE\` in a file without a number is read as the intended schema, so its edits are listed with the \`ALTER\`
 statement that they need. A statement that deletes data [needs a confirming comment](rules/change.md#changedata-dropped).`

@@ -34,10 +34,20 @@ A plan never edits a CQL script, because the script has already run. It adds the
 
 ### Disk space
 
-If nodes leave or a keyspace gets more replicas, plans and \`diff\` forecast the load of the fullest node in each datacenter.
+If nodes join or leave, or a keyspace gets more replicas, plans and \`diff\` forecast the load of the fullest node in each
+datacenter, including new and empty nodes. Remedies use the same forecast, and add space first where the data does not fit.
 [\`change/disk-overfilled\`](rules/change.md#changedisk-overfilled) has the inputs and thresholds. A step gets a ✗ if the data
 cannot fit, and a ? for that rule's other findings or a scale-down that cass-operator would refuse. It gets a ☐ without the
 inputs, or if the data may fill over 50 %, which can be too much for size-tiered compaction.
 
 Without tokens, the forecast spreads the data evenly, over each rack if there
-are as many racks as replicas. Snapshots and the commit log are not counted.`
+are as many racks as replicas. Snapshots and the commit log are not counted.
+
+### Tunnels for new hosts
+
+In a WireGuard mesh, a plan that adds a host also writes its tunnel file and its [Peer] sections. Its commands generate the key
+on the new host, reload each peer without dropping a tunnel, and enable the tunnel at boot. A reload adds no routes, so the plan
+also prints an \`ip route replace\` for each peer that needs one.
+
+Stopping a node while it joins can make writes fail for minutes, and the node may still join before it exits. Retry and Undo
+say which writes are at risk, and how to check that the node has not joined before you empty its directories.`

@@ -64,6 +64,7 @@ export const harmlessLimits: Readonly<Record<string, readonly string[]>> = {
     'workspace/check-subjects maxCountedFindings',
   ],
   'It shortens or masks output, or leaves out a name, a suggestion or a quick fix.': [
+    'entry/cluster-writer 50',
     'deployments/embedded-cql/cql-in-source 300',
     'deployments/image/ignored-variables 5 12',
     'model/client/ignored-settings 6',
@@ -81,6 +82,7 @@ export const harmlessLimits: Readonly<Record<string, readonly string[]>> = {
     'entry/cli-entry 160 40',
   ],
   'The context around a match, which is far longer than what is looked for.': [
+    'syntax/source-code/query-files maxStatementLength',
     'deployments/ansible/jinja/rendering 200',
     'deployments/ansible/undefined-variables maxContextLength',
     'deployments/embedded-cql/shell-constants 20 200',

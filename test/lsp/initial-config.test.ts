@@ -13,17 +13,17 @@ afterEach(async () => {
 const requestText = async (folder: string) =>
   (await lsp.request<InitialConfigResponse>(initialConfigRequest, { folder })).text
 
-test('describes the nodes and keyspaces of the folder', async () => {
+test('describes the datacenters and keyspaces of the folder', async () => {
   lsp = await startLspSession(createTwoDcFiles())
   const text = await requestText(lsp.uri(''))
-  expect(text).toContain('db23: { address: "10.20.2.3" }')
+  expect(text).toContain('dc2: { role')
   expect(text).toContain('keyspace: shop')
   expect(await requestText('file:///elsewhere')).toBe('')
 })
 
-test('leaves out the nodes of other workspace folders', async () => {
+test('leaves out the datacenters of other workspace folders', async () => {
   lsp = await startLspSession(createTwoDcFiles(), { folders: ['dc1', 'dc2'] })
   const text = await requestText(lsp.uri('dc2'))
-  expect(text).toContain('db21:')
-  expect(text).not.toContain('db11:')
+  expect(text).toContain('dc2: { role')
+  expect(text).not.toContain('dc1: { role')
 })

@@ -48,7 +48,10 @@ describe('the undo of ALTER KEYSPACE', () => {
     )
     const step = getStep(text, 'Replicate the keyspaces')
     expect(getUndo(text, 'Replicate the keyspaces')).toContain(alter('shop', "'dc1': 3"))
-    expect(step).not.toContain('from dc2')
+    expect(step).toContain(
+      'Reads in keyspace `shop` at LOCAL_QUORUM from dc2 succeed, but can return no rows until the rebuild has finished.',
+    )
+    expect(step).not.toContain('Requests to keyspace `shop` at LOCAL_QUORUM from dc2')
   })
 })
 

@@ -1,8 +1,10 @@
 /** Tests the discovery of keyspace statements in the string literals of source code. */
+
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { offsetToPosition } from '../../server/src/core/source/line-index.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
+import { isRelevantSource } from '../../server/src/core/syntax/file-kind.ts'
 import { runCommand } from '../cli/run-command.ts'
 import { isFullSize } from '../support/test-size.ts'
 import {
@@ -207,4 +209,10 @@ login("admin", "below-4711")
     const { output } = await runCommand(['check', '--isolated', 'db.py'], [['db.py', text]])
     expect(output).toContain('replication/statement-refused')
   })
+})
+
+test('a bundle is not searched for a schema', () => {
+  const statement = `run("CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy'}");`
+  expect(isRelevantSource('tools/app.cjs', statement)).toBe(true)
+  expect(isRelevantSource('tools/app.cjs', statement.repeat(100))).toBe(false)
 })

@@ -23,7 +23,7 @@ test('the hover and the code lenses describe the real cluster', () => {
     'prod: LOCAL_QUORUM tolerates one node or rack down',
     'Simulate failure…',
   ])
-  expect(getHover(snapshot, 'db/schema.cql', 'CREATE KEYSPACE s'.length)?.markdown).toContain('in cluster **prod**')
+  expect(getHover(snapshot, 'db/schema.cql', 'CREATE KEYSPACE s'.length)?.markdown).toContain('for cluster **prod**')
 })
 
 test.each(['simulate --lose east1', 'resilience'])('%s names a keyspace that fits no cluster', async command => {

@@ -28,6 +28,7 @@ const expectedRejections: Readonly<Record<string, readonly RegExp[]>> = {
   course: [/^Keyspace `system_auth` is a system keyspace/, /would also change node before\//],
   failover: [/^Keyspace `system_auth` is a system keyspace/],
   'lost-quorum': [/^Keyspace `system_auth` is a system keyspace/],
+  'two-clusters': [/^Keyspace `system_auth` is a system keyspace/],
   'site-gateways': [/^Keyspace `system_auth` is a system keyspace/],
   'two-datacenters': [/^Keyspace `system_auth` is a system keyspace/],
   'two-hours-apart': [/^Keyspace `system_auth` is a system keyspace/],

@@ -11,6 +11,7 @@ import type { LocalityAssertion, SurvivalAssertion } from '../model/project-conf
 import type { RequestSelection } from '../simulation/requests/select-requests.ts'
 import { selectKeyspaceRequests } from '../simulation/requests/select-requests.ts'
 import type { KeyspaceRequest } from '../simulation/requests/workload-requests.ts'
+import { omitAssumedInJoining } from '../simulation/requests/workload-requests.ts'
 import { requestOperationNouns } from '../simulation/wording/operation-nouns.ts'
 
 /** The expected requests of the keyspace, with what the assertion names in place of theirs. */
@@ -19,7 +20,9 @@ export function listAssertedRequests(
   assertion: SurvivalAssertion | LocalityAssertion,
 ): Result<readonly KeyspaceRequest[]> {
   const { operation, level } = assertion
-  const requests = selectKeyspaceRequests(keyspace, toRequestSelection(assertion))
+  const all = selectKeyspaceRequests(keyspace, toRequestSelection(assertion))
+  const served = keyspace.cluster ? omitAssumedInJoining(keyspace.cluster, all) : all
+  const requests = served.length > 0 ? served : all
   if (requests.length > 0 && (level || getWorkloads(keyspace).length > 0)) return ok(requests)
   const operationClause = operation ? ` for ${requestOperationNouns[operation]}` : ''
   return err(`it names no consistency level, and keyspace ${code(keyspace)} has no known workload${operationClause}`)

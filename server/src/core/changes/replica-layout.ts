@@ -8,6 +8,7 @@ import { type Cluster, isClusterComplete, type Keyspace } from '../model/cluster
 import { authKeyspaceName, findLoginWorkload } from '../model/keyspace/logins.ts'
 import { getRingReplication, getWorkloads, listReplicaDatacenters } from '../model/keyspace/workload.ts'
 import { selectKeyspaceRequests } from '../simulation/requests/select-requests.ts'
+import { omitAssumedInJoining } from '../simulation/requests/workload-requests.ts'
 import { findJoiningNodes } from '../simulation/scenario/joining-nodes.ts'
 
 /** The reads or writes that the clients of one datacenter make at one consistency level. */
@@ -63,16 +64,13 @@ export const getReplicaLayout: (cluster: Cluster) => ReplicaLayout = memoize(clu
 
 function listAccesses(cluster: Cluster, keyspace: Keyspace, operation: 'read' | 'write'): readonly ClientAccess[] {
   if (getWorkloads(keyspace).length === 0) return []
-  const joining = findJoiningNodes(cluster).datacenters
-  return selectKeyspaceRequests(keyspace, { operations: [operation] })
-    .filter(({ client, isLocationAssumed }) => !isLocationAssumed || !joining.has(client))
-    .map(
-      ({ level, client, source, workload }): ClientAccess => ({
-        level,
-        datacenter: client,
-        origin: source === 'default' || workload.levelsAssumed ? 'assumed' : 'declared',
-      }),
-    )
+  return omitAssumedInJoining(cluster, selectKeyspaceRequests(keyspace, { operations: [operation] })).map(
+    ({ level, client, source, workload }): ClientAccess => ({
+      level,
+      datacenter: client,
+      origin: source === 'default' || workload.levelsAssumed ? 'assumed' : 'declared',
+    }),
+  )
 }
 
 /** Roles are written at LOCAL_ONE before 4.1, and since then at `auth_write_consistency_level` (EACH_QUORUM). */

@@ -12,6 +12,6 @@ export const isPrivateKeyName = (path: string): boolean => /^(?:wg\d{1,9}\.|priv
 
 export function findFileKey(file: SourceFile): Span | undefined {
   if (!isPrivateKeyName(file.path)) return undefined
-  const key = file.text.trimEnd()
+  const key = file.text.split('\n', 1)[0]!.trimEnd()
   return wireguardKeyPattern.test(key) ? createSpan(file, 0, key.length) : undefined
 }

@@ -88,7 +88,7 @@ export const hasDefaultCommitLevel = (request: {
 
 /**
  * The client and failover datacenters of a workload. Clients that foretell.yaml does not declare are assumed to be in
- * every datacenter with replicas that is not joining, and to fail over to any of the others.
+ * every datacenter with replicas, and to fail over to any of the others.
  */
 export interface ClientDatacenters {
   readonly clients: readonly string[]
@@ -107,14 +107,24 @@ export function resolveClientDatacenters(
   const routing = workload.config?.failoverFrom?.profile.loadBalancing
   const failover = routing && hasUnknownFailover(routing) ? withReplicas : keepExisting(workload.failover)
   if (workload.config && workload.clients.length > 0) return { clients, failover, isLocationAssumed: false }
-  const joining = findJoiningNodes(cluster).datacenters
-  const assumed = workload.config ? withReplicas : clients
   return {
-    clients: assumed.filter(name => !joining.has(name)),
+    clients: workload.config ? withReplicas : clients,
     // A driver that is tried in each datacenter stays there, as it would in a known one.
     failover: workload.failover.length > 0 || routing ? failover : withReplicas,
     isLocationAssumed: true,
   }
+}
+
+/**
+ * Leaves out the clients that are only assumed in a datacenter that is still empty. A simulation keeps them, because it
+ * must warn that reads there return no rows.
+ */
+export function omitAssumedInJoining<R extends ExpectedRequest>(
+  cluster: Cluster,
+  requests: readonly R[],
+): readonly R[] {
+  const joining = findJoiningNodes(cluster).datacenters
+  return requests.filter(({ client, isLocationAssumed }) => !isLocationAssumed || !joining.has(client))
 }
 
 /** Returns true if all nodes are known and none of them is in this datacenter. */
