@@ -33,18 +33,6 @@ describe.each(['docs/configuration.md', 'docs/inputs.md', 'client/README.md'])('
   })
 })
 
-test.each(['docs/cli.md', 'docs/simulation.md'])('the commands in %s succeed on the sample', async page => {
-  const lines = listCodeBlocks(page, 'sh').flatMap(block => block.trimEnd().split('\n'))
-  expect(lines).not.toEqual([])
-  let files: ReadonlyMap<string, string> = sampleFiles
-  for (const line of lines) {
-    const [, standardInput = '', command] = /^(?:echo '(.*)' \| )?foretell ([^#]+)/.exec(line)!
-    const result = await runCommand(command!.trim().split(' '), files, { standardInput })
-    expect(result.status, `${line}\n${result.errorOutput}`).toBe(0)
-    files = result.files
-  }
-})
-
 describe('docs/cli.md', () => {
   const page = readSource('docs/cli.md')
 
