@@ -1,6 +1,6 @@
 /**
- * Loads a TypeScript file of this repository into a task: bundled with what it imports into .cache/, which takes a
- * second, where a test runner transforms 700 files one by one. Nothing of vitest is in it.
+ * Loads a TypeScript file of this repository into a task. The file is bundled with its imports into .cache/, which is
+ * much faster than a test runner that transforms each source file on its own. The bundle contains nothing of Vitest.
  */
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'

@@ -11,7 +11,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { runCommand } from '../cli/run-command.ts'
-import { listSourceFiles, readSource, repositoryRoot } from '../source-files.ts'
+import { listSourceFiles, readSource, repositoryRoot } from '../support/source-files.ts'
 
 /** Matches a heading, or a code block with the comment above it. */
 const partPattern = /^#+ .*$|^(?:<!-- example(.*) -->\n)?```\w+\n([\s\S]*?)^```$/gm
