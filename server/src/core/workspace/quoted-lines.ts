@@ -19,7 +19,7 @@ import { detectProgrammingLanguage } from '../syntax/source-code/languages.ts'
 import { tokenizeSourceCode } from '../syntax/source-code/source-lexer.ts'
 import { looksLikeCassandraYaml } from '../syntax/yaml/cassandra-yaml-detection.ts'
 import { maskOtherArguments } from './quoted-commands.ts'
-import { maskQueryValues } from './quoted-queries.ts'
+import { listValueRanges, maskQueryValues } from './quoted-queries.ts'
 
 /** Offsets within a line. */
 export interface LineRange {
@@ -88,16 +88,21 @@ function maskOtherLiterals(file: SourceFile, line: number, subject: LineRange | 
   return masked + maskSecret(text.slice(masked.length))
 }
 
-/** Returns the source of a statement without its text values and its expressions. */
+/** Returns the source of a statement without its values, its comments and its expressions. */
 const maskCqlValues = memoize(({ span, string }: CodeStatement): string => {
   const characters = getSpanText(span).split('')
-  let quote: string | undefined
-  for (const { kind, start, end } of string?.parts ?? [])
-    for (let offset = start; offset < end; offset++) {
-      const mark = ["'", '$$'].find(candidate => span.file.text.startsWith(candidate, offset))
-      if (kind === 'text' && mark !== undefined && (quote ?? mark) === mark) quote = quote ? undefined : mark
-      else if (quote || kind === 'expression') characters[offset - span.start] = '•'
-    }
+  // The CQL at the offsets of the source, with spaces in place of the quotes and operators of the language.
+  const cql = characters.map(() => ' ')
+  for (const part of string?.parts ?? []) {
+    const [start, end] = [part.start - span.start, part.end - span.start]
+    if (part.kind === 'text') for (let offset = start; offset < end; offset++) cql[offset] = characters[offset]!
+    else if (part.kind === 'escape') cql[end - 1] = part.value[0] ?? ' '
+    else characters.fill('•', start, end)
+  }
+  for (const { start, end } of listValueRanges(cql.join(''), { start: 0, end: cql.length })) {
+    const quotes = Number(cql[start] === cql[end - 1] && ["'", '"'].includes(cql[start]!))
+    characters.fill('•', start + quotes, end - quotes)
+  }
   return characters.join('')
 })
 
