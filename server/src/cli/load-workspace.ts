@@ -16,6 +16,7 @@ import {
   type SourceFile,
 } from '../core/source/source-file.ts'
 import { collectNamedFiles } from '../core/syntax/named-files.ts'
+import { listUnreadBundleParts } from '../core/workspace/diagnostics-bundles.ts'
 import { listDeploymentErrorFindings, listLimitFindings } from '../core/workspace/internal-error-findings.ts'
 import { isExcludedByConfig, loadProjectConfig } from '../core/workspace/project-config-file.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
@@ -137,16 +138,19 @@ function findUnreadCaptures(
   host: CliHost,
 ): readonly NotAnalyzed[] {
   const piped = host.pipedInput ? [host.toRootRelativePath(root, host.pipedInput.file.path)] : []
-  return listUnreadCaptures(snapshot, {
+  const isExcluded = (path: string): boolean =>
+    snapshot.configs.all.some(config => isExcludedByConfig(config, path, explicitFile && ''))
+  const captures = listUnreadCaptures(snapshot, {
     seenPaths: outputCandidates,
     skippedPaths: new Set(skipped.map(({ path }) => path)),
     namedPaths: new Set([...explicitFiles, ...piped]),
     read: path => {
-      if (snapshot.configs.all.some(config => isExcludedByConfig(config, path, explicitFile && ''))) return undefined
+      if (isExcluded(path)) return undefined
       const result = host.readFile(root, path)
       return result.ok ? result.value : undefined
     },
   })
+  return [...captures, ...listUnreadBundleParts(snapshot, outputCandidates, isExcluded)]
 }
 
 /** Lists the input that exceeds a limit or crashed a reader. Either ends the run with status 2. */
