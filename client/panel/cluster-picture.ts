@@ -119,13 +119,21 @@ function renderSite(site: ClusterMapDatacenter, context: SiteContext): HTMLEleme
       ...[...mixedZones].sort().map(zone => renderZone(zone, `zone ${zone}`)),
       ...site.gateways.map(host => renderTargetButton(`gateway:${host}`, 'gateway', `⇄ ${host}`, `gateway ${host}`)),
       ...(dead.length < nodes.length ? dead : []).map((node, index) =>
-        renderDeadNode(node.name, index === 0 ? map.snapshot!.startAdvice : undefined, events),
+        renderDeadNode(
+          node.name,
+          index === 0 ? map.snapshot!.startAdvice : undefined,
+          map.snapshot!.isReplaceable ? events.planReplacement : undefined,
+        ),
       ),
     ),
   )
 }
 
-function renderDeadNode(name: string, advice: string | undefined, { planReplacement }: PictureEvents): HTMLElement {
+function renderDeadNode(
+  name: string,
+  advice: string | undefined,
+  planReplacement: PictureEvents['planReplacement'],
+): HTMLElement {
   const attributes = { type: 'button', class: 'plain', 'aria-label': `Plan replacement of ${name}` }
   return createElement(
     'p',

@@ -11,12 +11,12 @@ import type { WhatIfPanel } from './what-if-panel.ts'
 
 export const pasteScheme = 'foretell-paste'
 const pasteUri = vscode.Uri.from({ scheme: pasteScheme, path: '/Pasted output' })
-const captureCommand = 'nodetool status; nodetool describecluster; nodetool ring'
+const captureCommand = 'nodetool status; nodetool describecluster; nodetool ring; nodetool info'
 
 export interface PastedOutput extends vscode.Disposable {
   /**
    * Analyzes the selected text or the clipboard. Output of nodetool replaces the previous paste and opens the what-if
-   * panel. An error message is diagnosed with that paste.
+   * panel. An error message is diagnosed with that paste, or with the output beside it.
    */
   analyze(): Promise<void>
   save(): Promise<void>
@@ -57,10 +57,10 @@ export function createPastedOutput(
       const ofLine = !isWhole && selected.trim().includes(' ') ? await send(selected) : undefined
       const output = isWhole ? selected : await vscode.env.clipboard.readText()
       const { problem, clusters, explanation } = ofLine?.explanation ? ofLine : await send(output)
+      if (clusters.length > 0) await setText(output)
       if (explanation !== undefined) return reports.show('Diagnosis', explanation)
       if (problem !== undefined)
         return showProblem(`Cannot analyze the ${isWhole ? 'selection' : 'clipboard'}. ${problem}`)
-      await setText(output)
       whatIf.show({ cluster: clusters[0]!, lose: [] })
     },
     save: async () => (text === undefined ? undefined : saveOutput(text)),

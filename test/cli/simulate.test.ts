@@ -154,8 +154,8 @@ describe('workloads', () => {
       ['schema.cql', files.get('schema.cql')!.replace("'dc2': 3", "'dc2': 0")] as const,
     ])
     const { output } = await runCommand(['simulate', '--lose', 'node:db1'], filesWithoutReplicas, { columns: 300 })
-    expect(output.replaceAll('\n      ', ' ').split('\n')[1]).toBe(
-      'FAIL  Keyspace shop, clients in dc2: LOCAL_QUORUM reads fail (1 replica needed, 0 up). They fail even with all nodes up.',
+    expect(output.replaceAll('\n      ', ' ').split('\n')[0]).toBe(
+      'FAIL  With node db1 down, nothing fails that works with all nodes up. As before, LOCAL_QUORUM reads of keyspace shop in dc2 fail.',
     )
   })
 })

@@ -101,7 +101,7 @@ test('without a saved state, it names the smallest failures', async () => {
 
 test('a saved state that does not give the numbers is not blamed', async () => {
   const answer = await explain(formatUnavailable('LOCAL_QUORUM', 2, 1), { ...twoSites, ...createStatus('east1') })
-  expect(answer).toContain('The saved state (status.txt) does not show that')
+  expect(answer).toContain('The error contradicts the saved state (status.txt)')
   expect(answer).not.toContain('because east1')
 })
 

@@ -108,5 +108,7 @@ test('a failed gateway shows its link and its tunnel as down', () => {
 test('a node that is down now is to be started before it is replaced', () => {
   const { read } = openPage(readFolder('samples/running-cluster'))
   expect(read('.node.dead')).toHaveLength(1)
-  expect(read('.down-now')).toEqual([expect.stringMatching(/Start it again, unless .* 10 d .*Plan replacement$/)])
+  expect(read('.down-now')).toEqual([
+    expect.stringMatching(/Start 10.1.0.12 again, unless .* 10 d .*Plan replacement$/),
+  ])
 })

@@ -77,9 +77,15 @@ describe('a log', () => {
   test.each([
     ['db-1 exited with code 137', 'was killed'],
     ['java.lang.OutOfMemoryError: Java heap space', 'heap is full'],
-    [log('INFO ', 'Startup complete'), 'does not resolve'],
   ])('with a warning and then %j', (line, words) => {
     expect(read(seedWarning, line).meaning).toContain(words)
+  })
+
+  test('with a warning and then a successful start has no failure, and keeps the warning', () => {
+    expect(read(seedWarning, log('INFO ', 'Startup complete'))).toMatchObject({
+      run: { subject: 'none' },
+      warnings: [{ meaning: expect.stringContaining('does not resolve') }],
+    })
   })
 
   test('is not explained by what the node does after the error', () => {

@@ -45,7 +45,8 @@ test('in an empty window, the pasted text is the cluster', async () => {
       down: ['10.20.1.12'],
       unsafeToRestart: ['10.20.1.11', '10.20.1.13'],
       isPasted: true,
-      startAdvice: 'Start it again, unless it has been down for more than 10 d (gc_grace_seconds).',
+      startAdvice: 'Start 10.20.1.12 again, unless it has been down for more than 10 d (gc_grace_seconds).',
+      isReplaceable: true,
     },
   ])
   const params = { output, cluster: clusters[0]!.cluster, lose: ['node:10.20.1.13'] }
@@ -194,4 +195,21 @@ test('an error message is diagnosed with the previous paste and the entered repl
   expect(await diagnose('dc1:2')).toContain('because 10.1.0.2 is down (Pasted output)')
   expect(await diagnose('dc1:3')).toContain('does not show that')
   expect(await diagnose('gone:3')).not.toContain('you entered')
+})
+
+test('output and an error in one text give one answer, and no OK', async () => {
+  lsp = await startLspSession(createFiles())
+  const error = 'Not enough replicas available for query at consistency LOCAL_QUORUM (2 required but only 1 alive)'
+  const params = { output: `${output}\n${error}\n`, uri: 'foretell-paste:/Pasted' }
+  const { clusters, explanation } = await lsp.request<PasteResponse>('foretell/paste', params)
+  expect(explanation).toContain('The error contradicts the saved state')
+  const { report } = await lsp.request<SimulateResponse>('foretell/simulate', { cluster: clusters[0], lose: [] })
+  expect((report as FailureReport).clusters[0]).toMatchObject({ result: 'unknown', lost: { nodes: ['db2'] } })
+})
+
+test('the map offers no replacement for a node that has the only copy', async () => {
+  const schema = "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 1};"
+  lsp = await startLspSession({ 'schema.cql': schema })
+  const [map] = (await requestMaps({ output })).clusters
+  expect(map!.snapshot).toMatchObject({ isReplaceable: false, startAdvice: expect.stringContaining('Do not replace') })
 })

@@ -113,7 +113,7 @@ describe('a plan for dead nodes', () => {
 
   test('does not suggest a plan that needs every node', () => {
     const text = planText(twoDatacenters, 'remove-node', '--node a3')
-    expect(text).toContain('Replace the node instead')
+    expect(text).toContain('replace-node --node a3')
     expect(text).not.toContain('change-factor')
   })
 
@@ -164,7 +164,7 @@ describe('switch-clients', () => {
 
   test('does not wipe the only replicas of a keyspace', () => {
     const text = plan(864000, { reports: [3, 0] })
-    expect(text).toContain('Do not remove or replace')
+    expect(text).toContain('Do not replace or remove')
     expect(text).not.toMatch(/wipe|empty nodes/i)
   })
 })

@@ -57,7 +57,7 @@ test.each<[string, Record<string, number> | number]>([
     { ...twoDatacenters(), 'schema.cql': createKeyspace('shop', replication) },
     `${down} --for 11d`,
   )
-  expect(output).toContain('Keyspace shop may have data with no other replica.')
+  expect(output).toMatch(/Do not replace or remove .*, which can lose part of keyspace shop\./)
   expect(output).not.toMatch(/replace_address|rebuild/)
 })
 

@@ -91,6 +91,7 @@ export function toScenarioRequest(values: CliCommandOptions<'resilience'>): Scen
     level,
     operation,
     replication,
+    ignoreKeyspace: values['ignore-keyspace'],
     clientDatacenter: values['client-dc'],
     allUp: values['all-up'],
     noAuth: values['no-auth'],

@@ -9,6 +9,7 @@ import { applyBaseline } from '../core/findings/baseline.ts'
 import type { Finding } from '../core/findings/finding.ts'
 import { reportUnusedBaselineEntries } from '../core/findings/suppressions.ts'
 import { escapeCiCommands } from '../core/format/escape.ts'
+import { addUnexplainedErrors } from '../core/reports/diagnosis/saved-errors.ts'
 import { resolveOrigin } from '../core/source/rendered-file.ts'
 import { compareByLocation } from '../core/workspace/finding-order.ts'
 import { internalErrorRuleId } from '../core/workspace/internal-error-findings.ts'
@@ -57,7 +58,7 @@ export async function runCheckCommand(argv: readonly string[], host: CliHost): P
   const hasInternalErrors = reportInternalErrors(findings, run)
   if (workspace.incomplete || failedWrites > 0 || emptyError !== undefined || hasInternalErrors) return 2
   if (findings.some(({ severity }) => meetsSeverityThreshold(severity, request.failOn))) return 1
-  return getCoverageStatus(snapshot.coverage, request.requireComplete)
+  return getCoverageStatus(addUnexplainedErrors(snapshot, snapshot.coverage), request.requireComplete)
 }
 
 async function loadCheckWorkspace(request: CheckRequest, host: CliHost): Promise<LoadedWorkspace> {

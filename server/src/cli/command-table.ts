@@ -54,6 +54,7 @@ export const scenarioOptions = {
       '"3" (RF 3 in every datacenter) or "SimpleStrategy:3"',
   ),
   keyspace: { ...value('NAME', 'Analyze only this keyspace'), multiple: true },
+  'ignore-keyspace': { ...value('NAME', 'Leave out this keyspace, and say so in the result'), multiple: true },
   level: { ...value('LEVEL', 'Analyze this consistency level instead of those in use'), multiple: true },
   operation: {
     ...value('OPERATION', 'Analyze only this operation'),

@@ -1,10 +1,14 @@
 /** `foretell explain`: prints the documentation of a rule, or diagnoses an error message or a log. */
-import { type ErrorReading, readError, recognizeError } from '../core/help/errors/recognize-error.ts'
+
+import { readError, recognizeError } from '../core/help/errors/recognize-error.ts'
 import { buildRulePage, findRuleById, listRuleTitles, renderRulePage } from '../core/help/rule-page.ts'
-import { buildDiagnosisDocument } from '../core/reports/diagnosis/diagnosis-document.ts'
+import { explainText } from '../core/reports/diagnosis/diagnosis-document.ts'
 import { buildReportListBlock, type ReportBlock, renderMarkdown } from '../core/reports/document.ts'
 import { selectScenarios } from '../core/reports/select-scenarios.ts'
+import { baseName, pastedFileName } from '../core/source/source-file.ts'
 import { findClosestName } from '../core/strings/closest-name.ts'
+import { findPastedState } from '../core/workspace/pasted-output.ts'
+import { createWorkspace } from '../core/workspace/workspace.ts'
 import { parseCliArguments } from './arguments.ts'
 import { type CliHost, stdinPath } from './host.ts'
 import { type LoadedWorkspace, loadWorkspace } from './load-workspace.ts'
@@ -26,18 +30,19 @@ export async function runExplainCommand(argv: readonly string[], host: CliHost):
     )
     return 0
   }
-  const document = await explainText(query, values.replication, host)
+  const document = await explainArgument(query, values.replication, host)
   host.write(isMarkdown ? renderMarkdown(document) : renderTerminalDocument(document, layout))
   return 0
 }
 
-async function explainText(
+async function explainArgument(
   query: string,
   replication: string | undefined,
   host: CliHost,
 ): Promise<readonly ReportBlock[]> {
   const log = await readLog(query, host)
-  const error = readError(log ?? query)
+  const text = log ?? query
+  const error = readError(text)
   // A word such as "keepalive" is a search, even if an error message also contains it.
   const matches = log === undefined ? findRulesByName(query) : []
   if (matches.length > 0 && error.source !== 'none')
@@ -46,28 +51,49 @@ async function explainText(
       matches.map(({ id, title }) => `${id}: ${title}`),
     )
   const isSearch = matches.length > 0 || (error.source === 'none' && !error.entry.includes(' '))
-  const document = isSearch ? undefined : diagnoseInWorkspace(error, host, replication)
+  const document = isSearch
+    ? undefined
+    : diagnoseInWorkspace(text, host, { replication, source: log === undefined ? 'the text' : nameSource(query) })
   if (document) return document
   if (log === undefined) throw createUnknownRuleError(query)
-  const source = query === stdinPath ? 'standard input' : query
-  throw new UsageError(`No error or warning of Cassandra, a driver or WireGuard was found in ${source}.`)
+  throw new UsageError(`No error or warning of Cassandra, a driver or WireGuard was found in ${nameSource(query)}.`)
+}
+
+const nameSource = (path: string): string => (path === stdinPath ? 'standard input' : path)
+
+/** How each kind of compressed file starts, once it is decoded as UTF-8. Cassandra rotates its logs with zip. */
+const archives = [
+  { start: '\u001f\ufffd\u0008', format: 'gzip', command: 'zcat' },
+  { start: 'PK\u0003\u0004', format: 'zip', command: 'unzip -p' },
+] as const
+
+function createArchiveError(source: string, text: string, path = 'FILE'): UsageError | undefined {
+  const archive = archives.find(({ start }) => text.startsWith(start))
+  if (!archive) return undefined
+  const file = /^[\w./-]+$/.test(path) && path !== stdinPath ? path : 'FILE'
+  return new UsageError(
+    `${source} is compressed with ${archive.format}. To read the log in it, run: ${archive.command} ${file} | foretell explain -`,
+  )
 }
 
 /** Returns the text of standard input or of a file, or undefined if the argument names neither. */
 async function readLog(query: string, host: CliHost): Promise<string | undefined> {
   const isStdin = query === stdinPath
-  const looksLikeLog = /^\S{1,1000}\.(?:log|txt|out)(?:\.\d{1,3})?$/.test(query)
+  const looksLikeLog = /^\S{1,1000}\.(?:log|txt|out)(?:\.\d{1,3})?(?:\.gz|\.zip)?$/.test(query)
   const file = isStdin ? { ok: true as const, value: await host.readStdin() } : host.readFile('', query)
   if (!file.ok && !looksLikeLog) return undefined
   const reason = file.ok ? file.value.readError : file.error.reason
-  if (file.ok && reason === undefined) return file.value.text
-  throw new UsageError(`Cannot read ${isStdin ? 'standard input' : query}: ${reason}`)
+  if (!file.ok || reason !== undefined) throw new UsageError(`Cannot read ${nameSource(query)}: ${reason}`)
+  const archiveError = createArchiveError(isStdin ? 'Standard input' : query, file.value.text, query)
+  if (archiveError) throw archiveError
+  return file.value.text
 }
 
 /** Returns the error for a command that got a log instead of configuration, or undefined for any other text. */
 export function createLogInputError(source: string, text: string, host: CliHost): UsageError | undefined {
-  const error = recognizeError(text)
-  const document = error && diagnoseInWorkspace(error, host)
+  const archiveError = createArchiveError(source, text, source)
+  if (archiveError) return archiveError
+  const document = recognizeError(text) && diagnoseInWorkspace(text, host, { source })
   if (!document) return undefined
   const answer = renderTerminalDocument(document, createTerminalLayout({ ...host.terminal, colors: false }))
   return new UsageError(
@@ -77,16 +103,20 @@ export function createLogInputError(source: string, text: string, host: CliHost)
   )
 }
 
+/** `source` names the text in the answer, if it has saved output. */
 function diagnoseInWorkspace(
-  error: ErrorReading,
+  text: string,
   host: CliHost,
-  replication?: string,
+  { replication, source }: { readonly replication?: string | undefined; readonly source: string },
 ): readonly ReportBlock[] | undefined {
   const workspace = loadWorkingDirectory(host)
-  const selected = workspace && replication !== undefined && selectScenarios(workspace.snapshot, { replication })
+  const snapshot = workspace?.snapshot ?? createWorkspace({ today: host.today() }).snapshot()
+  const selected =
+    replication !== undefined && selectScenarios(findPastedState(snapshot, text)?.snapshot ?? snapshot, { replication })
   if (selected && !selected.ok) throw new UsageError(selected.error)
-  const formatPath = (path: string) => host.formatPath(workspace!.root, path)
-  return buildDiagnosisDocument(error, workspace?.snapshot, { replication, formatPath })
+  const formatPath = (path: string) =>
+    baseName(path) === pastedFileName ? source : host.formatPath(workspace?.root ?? '', path)
+  return explainText(text, snapshot, { replication, formatPath })
 }
 
 /** Problems with the files are left to `check`. */

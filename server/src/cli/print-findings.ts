@@ -5,6 +5,7 @@ import type { Finding } from '../core/findings/finding.ts'
 import { escapeCiCommands, escapeControlCharacters } from '../core/format/escape.ts'
 import { addRemedies } from '../core/remedies/finding-remedies.ts'
 import { formatSnapshotNotes } from '../core/reports/coverage-text.ts'
+import { addUnexplainedErrors } from '../core/reports/diagnosis/saved-errors.ts'
 import { type Coverage, mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { omitClientNotices } from '../core/workspace/coverage.ts'
 import { listConfigurationPaths, listSnapshotPaths } from '../core/workspace/snapshot.ts'
@@ -77,7 +78,7 @@ function printInFormat(findings: readonly Finding[], run: CheckRun): string {
 /** Programs get the whole coverage, and so does a user who asks for details or for a complete analysis. */
 function selectCoverage({ snapshot, request: { format, verbose, requireComplete } }: CheckRun): Coverage {
   const listsAll = format === 'json' || format === 'sarif' || verbose || requireComplete
-  return listsAll ? snapshot.coverage : omitClientNotices(snapshot)
+  return addUnexplainedErrors(snapshot, listsAll ? snapshot.coverage : omitClientNotices(snapshot))
 }
 
 function buildSummary(run: CheckRun): CheckSummary {

@@ -11,9 +11,8 @@ import { lazy } from '../core/cache/memoize.ts'
 import { parseCassandraVersion } from '../core/catalog/cassandra-version.ts'
 import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
 import type { Result } from '../core/control-flow/result.ts'
-import { readError } from '../core/help/errors/recognize-error.ts'
 import { sketchCluster, sketchScenario } from '../core/new-cluster/sketch.ts'
-import { buildDiagnosisDocument } from '../core/reports/diagnosis/diagnosis-document.ts'
+import { explainText } from '../core/reports/diagnosis/diagnosis-document.ts'
 import { renderMarkdown } from '../core/reports/document.ts'
 import { buildFailureReport, type FailureReport, type FailureRequest } from '../core/reports/failure-report.ts'
 import { selectMeshes } from '../core/reports/mesh/select-meshes.ts'
@@ -119,7 +118,7 @@ export function analyse(files: Iterable<File>, options: Options = {}): Analysis 
     resilience: (request = {}) => unwrap(buildResilienceReport(...selectInput(request))).report,
     explain(text, { replication } = {}) {
       unwrap(selectScenarios(snapshot, { replication }))
-      const document = buildDiagnosisDocument(readError(text), snapshot, { replication })
+      const document = explainText(text, snapshot, { replication })
       return document && renderMarkdown(document)
     },
   }

@@ -7,7 +7,8 @@ import { runToCompletion } from '../core/control-flow/task.ts'
 import { recognizeError } from '../core/help/errors/recognize-error.ts'
 import { sketchCluster } from '../core/new-cluster/sketch.ts'
 import { buildClusterMaps, type ClusterMap } from '../core/reports/cluster-map.ts'
-import { buildDiagnosisDocument } from '../core/reports/diagnosis/diagnosis-document.ts'
+import { explainText } from '../core/reports/diagnosis/diagnosis-document.ts'
+import { addUnexplainedErrors } from '../core/reports/diagnosis/saved-errors.ts'
 import { renderMarkdown } from '../core/reports/document.ts'
 import { findSmallestFailure, type SmallestFailure } from '../core/reports/smallest-failure.ts'
 import { askWhatIf, type WhatIfQuestion } from '../core/reports/what-if/ask-what-if.ts'
@@ -42,7 +43,8 @@ self.onmessage = ({ data: request }) => {
     const workspace = createWorkspace({ today: today() })
     workspace.apply({ set: request.files.map(removeByteOrderMark) })
     snapshot = workspace.snapshot()
-    const check = buildCheckReport(snapshot.findings, summarizeCheckScope(snapshot), toolVersion, path => path)
+    const scope = { ...summarizeCheckScope(snapshot), coverage: addUnexplainedErrors(snapshot, snapshot.coverage) }
+    const check = buildCheckReport(snapshot.findings, scope, toolVersion, path => path)
     self.postMessage({ sample: request.sample, check, explanation: explainPaste(request.files, snapshot) })
     if (request.lose) question = { cluster: '', lose: request.lose }
     postAnswer(snapshot, buildClusterMaps(snapshot))
@@ -59,9 +61,13 @@ self.onmessage = ({ data: request }) => {
 
 /** Returns the meaning and causes of a pasted error message, as Markdown. */
 function explainPaste(files: readonly File[], current: Snapshot): string | undefined {
-  const error = files.length === 1 && current.clusters.length === 0 && recognizeError(files[0]!.text)
-  const document = error && buildDiagnosisDocument(error, undefined)
-  return document ? renderMarkdown(document.slice(0, -1)) : undefined
+  const text =
+    files.length === 1 && (current.clusters.length === 0 || current.parsed.get(files[0]!.path)?.kind === 'saved-output')
+      ? files[0]!.text
+      : ''
+  const isKnown = current.clusters.length > 0 || recognizeError(text) !== undefined
+  const document = !isKnown ? undefined : explainText(text, createWorkspace({ today: today() }).snapshot())
+  return document && renderMarkdown(document.filter(({ kind }) => kind !== 'footnote'))
 }
 
 /** After an edit, `clusters` has the new maps. A target that the edit has removed gives an error, and can be reset. */

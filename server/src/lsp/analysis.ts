@@ -2,8 +2,9 @@
  * What the editor shows of the workspace folders. It differs from the files in two ways: an open document that does not
  * parse keeps its last good text, and pasted output counts as a file.
  */
-import { placePastedOutput } from '../core/editor/pasted-output.ts'
+
 import type { LastGoodAnalysis } from '../core/workspace/last-good-files.ts'
+import { placePastedOutput } from '../core/workspace/pasted-output.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { toWorkspaceVersionOptions } from './client-settings.ts'
 import type { LanguageServerSession } from './session-state.ts'

@@ -1,14 +1,12 @@
 /**
  * Handler for `foretell/paste`, which adds output of nodetool to the session as if it were a file, or removes it. It
- * diagnoses any other text as an error message.
+ * diagnoses an error message, whether that is alone or beside such output.
  */
-import { addPastedOutput } from '../core/editor/pasted-output.ts'
-import { readError } from '../core/help/errors/recognize-error.ts'
-import { buildDiagnosisDocument } from '../core/reports/diagnosis/diagnosis-document.ts'
+import { explainText } from '../core/reports/diagnosis/diagnosis-document.ts'
 import { renderMarkdown } from '../core/reports/document.ts'
 import { selectScenarios } from '../core/reports/select-scenarios.ts'
-import { baseName, pastedFileName } from '../core/source/source-file.ts'
 import type { Span } from '../core/source/span.ts'
+import { addPastedOutput } from '../core/workspace/pasted-output.ts'
 import { getAnalysis, getLastGoodAnalysis } from './analysis.ts'
 import type { PasteResponse } from './custom-requests.ts'
 import { findJsonStringProperty } from './from-lsp.ts'
@@ -32,18 +30,25 @@ export function handlePaste(session: LanguageServerSession, params: unknown): Pa
   if (!uri) return { clusters: [], problem: 'The request has no `uri` for the pasted text.' }
   const { snapshot } = getLastGoodAnalysis(session)
   const result = addPastedOutput(snapshot, text)
-  if (!result.ok) {
-    const explanation = diagnose(session, text, replication)
-    return { clusters: [], problem: result.error, ...(explanation && { explanation }) }
+  if (result.ok) setPaste(session, { uri, text })
+  const explanation = diagnose(session, text, replication, result.ok)
+  return {
+    ...(result.ok
+      ? { clusters: result.value.clusters.map(({ name }) => name) }
+      : { clusters: [], problem: result.error }),
+    ...(explanation && { explanation }),
   }
-  setPaste(session, { uri, text })
-  return { clusters: result.value.clusters.map(({ name }) => name) }
 }
 
 /** The replication may have been entered for a cluster that is gone, and is then ignored. */
-function diagnose(session: LanguageServerSession, text: string, entered: string | undefined): string | undefined {
+function diagnose(
+  session: LanguageServerSession,
+  text: string,
+  entered: string | undefined,
+  hasOutput: boolean,
+): string | undefined {
   const analysis = getAnalysis(session)
-  const { snapshot } = analysis
+  const { snapshot } = hasOutput ? getLastGoodAnalysis(session) : analysis
   const { toUri } = session.main
   const toLink = (span: Span) => {
     const location = shiftLspPositions(analysis, toUri, toLspLocation(span, toUri))
@@ -51,9 +56,8 @@ function diagnose(session: LanguageServerSession, text: string, entered: string 
       location && toCommandUri({ name: 'foretell.showPlaces', arguments: [location.uri, location.range.start, []] })
     )
   }
-  const document = buildDiagnosisDocument(readError(text), snapshot, {
+  const document = explainText(text, snapshot, {
     replication: entered && selectScenarios(snapshot, { replication: entered }).ok ? entered : undefined,
-    formatPath: path => (baseName(path) === pastedFileName ? 'Pasted output' : path),
     toLink,
   })
   return document && withStaleNotice(analysis, { markdown: renderMarkdown(document) }).markdown

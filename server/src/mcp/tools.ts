@@ -36,6 +36,7 @@ const workspaceInputs = {
 const scenarioInputs = {
   sketch: optionalString('Analyze a cluster without files instead, with these nodes per datacenter: east:3,west:3.'),
   keyspace: optionalString('Only this keyspace.'),
+  ignoreKeyspace: z.optional(z.array(z.string()).check(z.describe('Keyspaces to leave out.'))),
   level: optionalString('Only this consistency level, such as LOCAL_QUORUM.'),
   operation: z.optional(z.enum(['read', 'write', 'lwt', 'counter', 'batch', 'scan'])),
   clientDatacenter: optionalString('Only clients in this datacenter.'),
@@ -51,6 +52,7 @@ const optionInputKeys: readonly (readonly [option: string, key: string])[] = [
   ['--cassandra', 'cassandra'],
   ['--cluster', 'cluster'],
   ['--keyspace', 'keyspace'],
+  ['--ignore-keyspace', 'ignoreKeyspace'],
   ['--level', 'level'],
   ['--operation', 'operation'],
   ['--client-dc', 'clientDatacenter'],

@@ -252,7 +252,7 @@ onUnmounted(() => {
         <h2 v-if="current?.text.trim()">This text lists no Cassandra nodes</h2>
         <h2 v-else>What fails now, and what if one more node goes down?</h2>
         <p>Run this on any node, and paste the whole output:</p>
-        <p><code>nodetool status; nodetool describecluster; nodetool ring</code></p>
+        <p><code>nodetool status; nodetool describecluster; nodetool ring; nodetool info</code></p>
         <button type="button" class="example" :disabled="samples.length === 0" @click="pasteExample">
           Try an example
         </button>

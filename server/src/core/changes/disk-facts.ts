@@ -9,7 +9,7 @@ import { listStorageLocations } from './deployment/storage-changes.ts'
 /** Bytes by node name. A node is missing if its load is unknown. */
 export type NodeLoads = ReadonlyMap<string, number>
 
-const findObservedLoad = ({ observed }: Node): number | undefined =>
+export const findObservedLoad = ({ observed }: Node): number | undefined =>
   observed?.views.find(({ record }) => record.loadBytes !== undefined)?.record.loadBytes
 
 /** Takes a node's own load in saved output, or the mean of its datacenter there, or `load` of foretell.yaml. */

@@ -36,7 +36,7 @@ export type DiskVerdict = (typeof verdicts)[number]
 /** A size-tiered compaction needs as much free space as the SSTables that it merges, which can be all of them. */
 const safeShare = 0.5
 /** The usual limit, between that worst case and the tenth of the disk that leveled compaction needs. */
-const tightShare = 0.7
+export const tightShare = 0.7
 
 /** Sizes in bytes. `low` and `high` are the bounds of the load after the change. */
 export interface DiskUse {

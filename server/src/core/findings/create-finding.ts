@@ -40,6 +40,7 @@ export function createFinding(rule: RuleMetadata, violation: Violation, subject:
     relatedEntities: violation.relatedEntities ?? [],
     ...(violation.cause === undefined ? {} : { cause: violation.cause }),
     ...(violation.goal && { goal: violation.goal }),
+    ...(violation.query && { query: violation.query }),
     ...(plan && { plan }),
     fixes: context => buildFixes(rule.id, violation, context),
   }

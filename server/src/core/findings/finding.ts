@@ -7,6 +7,7 @@ import type {
   Fix,
   FixContext,
   MissedGoal,
+  QueryMistake,
   RelatedLocation,
   RequiredFixes,
   RuleApplicability,
@@ -43,6 +44,7 @@ export interface RawFinding {
   /** The cause, as the rule's violation states it. */
   readonly cause?: string
   readonly goal?: MissedGoal
+  readonly query?: QueryMistake
   readonly restsOn?: Joined
   /** The guesses that the finding rests on. Absent if its input is certain. */
   readonly assumptions?: readonly Assumption[]

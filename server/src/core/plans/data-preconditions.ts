@@ -6,6 +6,8 @@ import type { Cluster } from '../model/cluster/cluster.ts'
 import { findLoginWorkload } from '../model/keyspace/logins.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
 import type { Node } from '../model/node/node.ts'
+import type { DownNodeAdvice } from '../simulation/recovery/down-node-advice.ts'
+import { adviseOnNodes } from '../simulation/recovery/down-node-advice.ts'
 import type { PlanPrecondition } from './procedure.ts'
 import { getRfIn } from './replication-edits.ts'
 
@@ -41,6 +43,15 @@ export function listAssumedAuthPreconditions(cluster: Cluster): readonly PlanPre
   return [{ description, query: listKeyspacesQuery }]
 }
 
+const adviseOnLostNodes = (cluster: Cluster, nodes: readonly Node[]): DownNodeAdvice =>
+  adviseOnNodes(cluster, node => nodes.some(({ name }) => name === node.name))
+
+/** A plan gives up a dead node only if starting it is no option. */
+export function checkCannotStart(cluster: Cluster, node: Node): PlanPrecondition {
+  const { start } = adviseOnLostNodes(cluster, [node])
+  return { description: `${start}. Go on only if you cannot.` }
+}
+
 /** Checks that each datacenter keeps as many nodes as its highest replication factor. */
 export function checkRemainingNodes(
   cluster: Cluster,
@@ -49,7 +60,7 @@ export function checkRemainingNodes(
 ): readonly PlanPrecondition[] {
   // Lowering the RF needs a repair, which fails while a replica is down.
   const remedy = areDead
-    ? `Replace the node instead of removing it. Use ${code('foretell plan replace-node')}.`
+    ? `${adviseOnLostNodes(cluster, leaving).fallback}.`
     : `Lower the RF first with ${code('foretell plan change-factor')}.`
   return cluster.datacenters.flatMap(({ name, nodes }): readonly PlanPrecondition[] => {
     const remaining = nodes.filter(node => !leaving.includes(node)).length

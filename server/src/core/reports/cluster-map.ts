@@ -10,15 +10,14 @@ import {
   listUsedTunnels,
   locateHosts,
   type NetworkModel,
-  noFailure,
 } from '../analysis/network/reachability.ts'
+import { joinSentences } from '../format/message-template.ts'
 import { canFailOver, listLocalDatacenters } from '../model/client/client-routing.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { listStandaloneMeshes } from '../model/mesh/standalone-meshes.ts'
 import type { Node } from '../model/node/node.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
-import { addDownNodes } from '../simulation/assessment/down-node-impact.ts'
-import { adviseStart } from '../simulation/recovery/recovery-advice.ts'
+import { adviseOnSavedState } from '../simulation/recovery/down-node-advice.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { buildScenario } from '../simulation/scenario/scenario.ts'
 import { describeSnapshotSource, getSnapshotState } from '../simulation/scenario/snapshot-state.ts'
@@ -51,6 +50,8 @@ export interface ClusterMapSnapshot {
   readonly isPasted: boolean
   /** What to try first with a node that is down. */
   readonly startAdvice?: string
+  /** Some node has stopped, and no data is known to depend on it alone. */
+  readonly isReplaceable?: boolean
 }
 
 export interface ClusterMapClient {
@@ -143,8 +144,11 @@ function toSnapshotField(cluster: Cluster): Pick<ClusterMap, 'snapshot'> {
   const isPasted = state.files.some(path => baseName(path) === pastedFileName)
   const down = state.down.map(({ name }) => name)
   const unsafeToRestart = down.length > 0 ? getRestartPlan(cluster).blockedNodes : []
-  const scenario = buildScenario(cluster)
-  const advice = down.length > 0 && { startAdvice: adviseStart(scenario, addDownNodes(scenario, noFailure)) }
+  const next = adviseOnSavedState(buildScenario(cluster))
+  const advice = next && {
+    startAdvice: joinSentences(`${next.start}.`, next.copies === 'only-here' && `${next.fallback}.`),
+    isReplaceable: next.copies !== 'only-here',
+  }
   return { snapshot: { source: describeSnapshotSource(state), down, unsafeToRestart, isPasted, ...advice } }
 }
 

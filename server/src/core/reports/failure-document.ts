@@ -10,6 +10,7 @@ import { formatEstimate } from '../format/estimate.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
 import { capitalize } from '../format/text-format.ts'
 import { needsAssumedRole, verdictOrder } from '../simulation/assessment/assess-request.ts'
+import { adviseOnSavedState, hasOnlySingleReplicas } from '../simulation/recovery/down-node-advice.ts'
 import { summarizeRecovery } from '../simulation/recovery/recovery-advice.ts'
 import { canLeaveLiveDatacenter } from '../simulation/requests/workload-requests.ts'
 import { listSnapshotNotices } from '../simulation/scenario/snapshot-state.ts'
@@ -21,7 +22,12 @@ import {
   type SummarizedResult,
   statusByVerdict,
 } from '../simulation/wording/summary-lines.ts'
-import { describeHowToSettle, selectWorstResults } from '../simulation/wording/verdict-messages.ts'
+import {
+  describeChronicFailures,
+  describeHowToSettle,
+  describeIgnoredKeyspaces,
+  selectWorstResults,
+} from '../simulation/wording/verdict-messages.ts'
 import { renderCoverageMarkdown } from './coverage-text.ts'
 import { buildReportListBlock, limitStatusLines, noClusterText, type ReportBlock, renderMarkdown } from './document.ts'
 import { buildFailingStatementBlocks } from './failing-statements.ts'
@@ -86,18 +92,19 @@ function buildClusterBlocks(
     lines.map(({ status, says }) => ({ status, text: says })),
     verbose ? Number.POSITIVE_INFINITY : maxLinesPerStatus,
   )
+  const chronic = verbose || hasGate ? [] : listChronicLine(page).map(({ status, says }) => ({ status, text: says }))
   const shown = buildOutcomeTables(page, verbose)
   const isLong = verbose || showsTimeline
   const repair = !isLong && summarizeRecovery(scenario, page.failure, page.subject.selection.keyspaces)
-  const closing = joinSentences(!verbose && describeUnaffected(page), repair)
+  const closing = joinSentences(!verbose && describeUnaffected(page), !hasGate && describeScopeAndStart(page), repair)
   const footnote = joinSentences(
     shown.length > 0 && '* used by your clients, or assumed.',
     !verbose && scenario.snapshot && listSnapshotNotices(scenario.snapshot).join(' '),
     scenario.assumedKeyspaces.size > 0 && 'For real results, add the schema, or try `--replication`.',
-    !verbose && `Use ${isLong || !repair ? '' : '`--for DURATION` for a timeline, or '}\`--verbose\` for all details.`,
+    !verbose && describeMoreDetails(Boolean(repair)),
   )
   return [
-    { kind: 'statuses', lines: [verdict, ...further] },
+    { kind: 'statuses', lines: [verdict, ...further, ...chronic] },
     ...buildFailingStatementBlocks(failure.statements ?? [], verbose, formatPath),
     ...shown,
     ...(closing === '' ? [] : [{ kind: 'paragraph', text: closing } as const]),
@@ -107,7 +114,26 @@ function buildClusterBlocks(
   ]
 }
 
-/** Selects the problems that the verdict does not state. */
+const describeMoreDetails = (hasTimeline: boolean): string =>
+  `Use ${hasTimeline ? '`--for DURATION` for a timeline, or ' : ''}\`--verbose\` for all details.`
+
+function describeScopeAndStart({ subject, targets }: FailureTextReportData): string {
+  const advice = targets.length === 0 && adviseOnSavedState(subject.scenario)
+  return joinSentences(describeIgnoredKeyspaces(subject), advice && `${advice.start}.`)
+}
+
+/** Lists the one line for what fails with all nodes up too, unless the verdict has said all of that. */
+export function listChronicLine({
+  assessment,
+}: FailureTextReportData): readonly Pick<SimulationSummaryLine, 'status' | 'says'>[] {
+  const stated = selectWorstResults(assessment)
+  const isStated = (result: RequestResult): boolean =>
+    !result.chronic || (result.chronic === 'same' && stated.includes(result))
+  const says = !assessment.results.every(isStated) && describeChronicFailures(assessment)
+  return says ? [{ status: 'FAIL', says }] : []
+}
+
+/** Selects the problems that neither the verdict nor `listChronicLine` states. */
 export function selectFurtherProblems(page: FailureTextReportData): readonly SimulationSummaryLine[] {
   const { lines, assessment, failure } = page
   const stated = selectWorstResults(assessment)
@@ -118,6 +144,7 @@ export function selectFurtherProblems(page: FailureTextReportData): readonly Sim
     const { status, results } = line
     if (line === doubts[0] && (assessment.result === 'unknown' || assessment.doubts.some(isSplitDoubt))) return false
     if (status === 'OK') return results.length === 0 || results.some(hasCaveat)
+    if (results.length > 0 && results.every(({ chronic }) => chronic)) return false
     // The line about logins stands for these.
     if (results.some(needsAssumedRole)) return false
     if (results.some(result => result.unmet && canLeaveLiveDatacenter(result))) return true
@@ -165,11 +192,15 @@ function listUnaffected(results: readonly RequestResult[], by: 'client' | 'keysp
   )
 }
 
-function buildRecoveryBlocks({ advice, costNotes, timeline }: FailureTextReportData): readonly ReportBlock[] {
+function buildRecoveryBlocks({ advice, costNotes, timeline, subject }: FailureTextReportData): readonly ReportBlock[] {
+  // The later events are deadlines for a repair.
+  const events = hasOnlySingleReplicas(subject.scenario)
+    ? timeline.filter(({ event }) => ['convicted', 'stays-up', 'driver-failover'].includes(event))
+    : timeline
   return [
     ...buildReportListBlock('What to do', advice),
     ...buildReportListBlock('Load and recovery time', costNotes),
-    ...buildTimeline(timeline),
+    ...buildTimeline(events),
   ]
 }
 

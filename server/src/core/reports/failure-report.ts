@@ -52,7 +52,7 @@ import { buildOutageGate, type OutageGate } from './gate-report.ts'
 import { buildMeshFailureReport, type MeshFailureReport } from './mesh/mesh-failure-report.ts'
 import { describeUnknownMeshTarget, selectMeshes } from './mesh/select-meshes.ts'
 import { type ReportedSnapshot, reportSnapshot } from './scenario-lines.ts'
-import { type ScenarioRequest, selectScenarios, toScenarioOptions } from './select-scenarios.ts'
+import { type ScenarioRequest, selectScenarios, toScenarioOptions, toTableFilter } from './select-scenarios.ts'
 
 /** If `cluster` is not set, every cluster that contains one of the targets in `lose` is simulated. */
 export interface FailureRequest extends ScenarioRequest {
@@ -75,6 +75,8 @@ export interface ClusterFailureReport {
   readonly headline: string
   /** Set if the results rest on saved output. */
   readonly snapshot?: ReportedSnapshot
+  /** The keyspaces that the request left out, if there are any. */
+  readonly ignoredKeyspaces?: readonly string[]
   /** Everything that is down in the simulation, including the nodes that the snapshot shows as down. */
   readonly lost: {
     readonly nodes: readonly string[]
@@ -255,7 +257,7 @@ function* simulateCluster(
   const { cluster } = scenario
   const failure = isAnythingDown(namedFailure.failure) ? namedFailure.failure : noFailure
   const projection = getClusterAnalysisInput(cluster)
-  const simulation = yield* simulateScenario(scenario, failure, selection)
+  const simulation = yield* simulateScenario(scenario, failure, toTableFilter(subject))
   const { representatives } = simulation
   const outcomes = yield* addHealthyVerdicts(scenario, simulation.outcomes)
   const kinds = failureKinds.filter(kind => request.targets.some(target => getTargetKind(target) === kind))
@@ -285,6 +287,7 @@ function* simulateCluster(
       describeIndexQueries(assessment.results),
     ),
     ...reportSnapshot(scenario),
+    ...(selection.ignoredKeyspaces && { ignoredKeyspaces: selection.ignoredKeyspaces }),
     lost: {
       nodes: namedFailure.nodes,
       tunnels: namedFailure.tunnels,

@@ -36,7 +36,13 @@ import type { Snapshot } from '../workspace/snapshot.ts'
 import { buildMeshResilience, type MeshResilience } from './mesh/mesh-resilience-report.ts'
 import { selectMeshes } from './mesh/select-meshes.ts'
 import { type ReportedSnapshot, reportSnapshot } from './scenario-lines.ts'
-import { type ScenarioRequest, type SelectedScenario, selectScenarios, toScenarioOptions } from './select-scenarios.ts'
+import {
+  type ScenarioRequest,
+  type SelectedScenario,
+  selectScenarios,
+  toScenarioOptions,
+  toTableFilter,
+} from './select-scenarios.ts'
 
 export interface ResilienceRowWithLatency extends ResilienceRow {
   /** The minimum latency from cross-datacenter round trips, if foretell.yaml declares them. */
@@ -57,6 +63,8 @@ export interface ClusterResilience {
   readonly scorecard: readonly ScorecardEntry[]
   /** Set if the results rest on saved output. The tolerated failures are in addition to its down nodes. */
   readonly snapshot?: ReportedSnapshot
+  /** The keyspaces that the request left out, if there are any. */
+  readonly ignoredKeyspaces?: readonly string[]
   readonly rows: readonly ResilienceRowWithLatency[]
   /** Only after `limitResilienceRows`. Maps each keyspace that has no rows to the keyspace whose rows apply to it. */
   readonly sameReplicationAs?: Readonly<Record<string, string>>
@@ -107,7 +115,16 @@ export function* buildResilienceReportTask(
   const pages: ResilienceTextReportData[] = []
   for (const selected of selection.value) pages.push(yield* analyzeCluster(selected, request))
   const clusters = pages.map(
-    ({ scenario, scorecard, rows, representatives, workloads, restartPlan, assuming }): ClusterResilience => {
+    ({
+      scenario,
+      selection: { ignoredKeyspaces },
+      scorecard,
+      rows,
+      representatives,
+      workloads,
+      restartPlan,
+      assuming,
+    }): ClusterResilience => {
       // The rows of every keyspace are expanded lazily, because only programs read them.
       const getAllRows = lazy(() => expandToAllKeyspaces(rows, representatives))
       return {
@@ -118,6 +135,7 @@ export function* buildResilienceReportTask(
           example: assessment.result === 'fails' && unit ? [formatFailureTarget(unit)] : null,
         })),
         ...reportSnapshot(scenario),
+        ...(ignoredKeyspaces && { ignoredKeyspaces }),
         get rows() {
           return getAllRows()
         },
@@ -148,7 +166,7 @@ function* analyzeCluster(selected: SelectedScenario, request: ResilienceRequest)
   const { original, scenario, selection: filter } = selected
   const { cluster, logins, notices, hasUnplacedNodes } = scenario
   const projection = getClusterAnalysisInput(cluster)
-  const table = yield* computeScenarioTable(selected, projection.keyspaces, filter)
+  const table = yield* computeScenarioTable(selected, projection.keyspaces, toTableFilter(selected))
   const { representatives } = table
   const rows = table.rows
     .filter(({ clientDatacenter }) => !hasUnplacedNodes || clientDatacenter !== unknownDatacenter)
@@ -171,7 +189,7 @@ function* analyzeCluster(selected: SelectedScenario, request: ResilienceRequest)
     rows,
     representatives,
     workloads,
-    restartPlan: getRestartPlan(original, toScenarioOptions(request)),
+    restartPlan: getRestartPlan(original, toScenarioOptions(request), filter.ignoredKeyspaces),
     assuming: unique(assuming),
   }
 }

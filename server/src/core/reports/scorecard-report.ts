@@ -14,6 +14,7 @@ import {
 } from '../simulation/wording/scorecard-messages.ts'
 import { statusByVerdict } from '../simulation/wording/summary-lines.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
+import { addSavedErrors } from './diagnosis/saved-errors.ts'
 import type { FailureOverviewLine } from './failure-overview.ts'
 import type { ResilienceTextReportData } from './resilience-report.ts'
 
@@ -23,7 +24,7 @@ export interface ClusterScorecard extends ScorecardText {
 }
 
 export function buildClusterScorecard(cluster: Cluster, snapshot: Snapshot): ClusterScorecard {
-  const subject = prepareAssessment(buildScenario(cluster), {}, snapshot)
+  const subject = addSavedErrors(prepareAssessment(buildScenario(cluster), {}, snapshot), snapshot, cluster)
   const text = describeScorecard(subject, runToCompletion(computeScorecard(subject)))
   return { ...text, result: findWorstVerdict(listScorecardLines(text).map(({ result }) => result)) }
 }

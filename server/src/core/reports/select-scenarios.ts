@@ -2,6 +2,7 @@
  * Validates the options that `simulate` and `resilience` share, and builds the scenario of each cluster they select.
  */
 
+import type { SimulationFilter } from '../analysis/failure/failure-simulation.ts'
 import { consistencyLevels, isConsistencyLevel, requestOperations } from '../analysis/requests/consistency-level.ts'
 import { unknownDatacenter } from '../analysis/ring/cluster-topology.ts'
 import { unique } from '../collections/lists.ts'
@@ -12,16 +13,20 @@ import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import { listStandaloneMeshes } from '../model/mesh/standalone-meshes.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import type { RequestSelection } from '../simulation/requests/select-requests.ts'
-import { parseReplicationOption } from '../simulation/scenario/replication-option.ts'
+import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { buildScenario, type Scenario, type ScenarioOptions } from '../simulation/scenario/scenario.ts'
 import { type AssessedCluster, prepareAssessment } from '../simulation/verdict/assess-failure.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
+import { addSavedErrors } from './diagnosis/saved-errors.ts'
+import { selectByReplication } from './select-by-replication.ts'
 
 type OneOrMore = string | readonly string[] | undefined
 
 export interface ScenarioRequest {
   readonly cluster?: string | undefined
   readonly keyspace?: OneOrMore
+  /** Keyspaces to leave out, such as one that a load test left behind. */
+  readonly ignoreKeyspace?: OneOrMore
   readonly level?: OneOrMore
   readonly operation?: OneOrMore
   readonly clientDatacenter?: OneOrMore
@@ -53,7 +58,7 @@ export function selectScenarios(snapshot: Snapshot, request: ScenarioRequest): R
     const names = [...snapshot.clusters, ...listStandaloneMeshes(snapshot)].map(({ name }) => name)
     if (!names.includes(request.cluster)) return err(formatUnknownName('cluster', request.cluster, names))
   }
-  const matching = request.replication === undefined ? ok(named) : selectByReplication(named, request.replication)
+  const matching = selectByReplication(named, request.replication)
   if (!matching.ok) return matching
   const clusters = matching.value
   const keyspaceError = checkKeyspace(clusters, request)
@@ -62,44 +67,40 @@ export function selectScenarios(snapshot: Snapshot, request: ScenarioRequest): R
   const selection = parseSelection(request, scenarios)
   if (!selection.ok) return selection
   return ok(
-    scenarios.map((scenario, index) => ({
-      original: clusters[index]!,
-      ...prepareAssessment(scenario, selection.value, snapshot),
-    })),
+    scenarios.map((scenario, index) => {
+      const ignoredKeyspaces = toList(request.ignoreKeyspace).filter(name => listKeyspaceNames(scenario).includes(name))
+      const own = { ...selection.value, ...(ignoredKeyspaces.length > 0 && { ignoredKeyspaces }) }
+      const subject = { original: clusters[index]!, ...prepareAssessment(scenario, own, snapshot) }
+      return request.allUp ? subject : addSavedErrors(subject, snapshot, subject.original)
+    }),
   )
 }
 
-/** Selects the clusters that have, or may have, every datacenter that the replication names. */
-function selectByReplication(clusters: readonly Cluster[], text: string): Result<readonly Cluster[]> {
-  const parsed = parseReplicationOption(text)
-  if (!parsed.ok) return parsed
-  const replication = parsed.value
-  if (replication.kind !== 'networkTopology' || clusters.length === 0) return ok(clusters)
-  const findMissing = ({ datacenters, nodesWithoutDatacenter }: Cluster) =>
-    [...replication.rfByDatacenter.keys()].find(
-      name => nodesWithoutDatacenter.length === 0 && !datacenters.some(datacenter => datacenter.name === name),
-    )
-  const matching = clusters.filter(cluster => findMissing(cluster) === undefined)
-  if (matching.length > 0) return ok(matching)
-  const largest = clusters.reduce((a, b) => (b.datacenters.length > a.datacenters.length ? b : a))
-  const names = largest.datacenters.map(({ name }) => name)
-  return err(formatUnknownName('datacenter', findMissing(largest)!, names))
+const listKeyspaceNames = ({ cluster, skippedKeyspaces, logins }: Scenario): readonly string[] => [
+  ...cluster.keyspaces.map(({ name }) => name),
+  ...skippedKeyspaces.keys(),
+  ...(logins ? [authKeyspaceName] : []),
+]
+
+/** Returns the filter for the tables of a report, which leave out the ignored keyspaces too. */
+export function toTableFilter({ scenario, selection }: AssessedCluster): SimulationFilter {
+  const { ignoredKeyspaces, ...filter } = selection
+  if (!ignoredKeyspaces) return selection
+  const names = filter.keyspaces ?? getClusterAnalysisInput(scenario.cluster).keyspaces.map(({ name }) => name)
+  return { ...filter, keyspaces: names.filter(name => !ignoredKeyspaces.includes(name)) }
 }
 
-function checkKeyspace(clusters: readonly Cluster[], { keyspace, replication }: ScenarioRequest): Err | undefined {
-  if (toList(keyspace).length === 0) return undefined
+function checkKeyspace(clusters: readonly Cluster[], request: ScenarioRequest): Err | undefined {
+  const { keyspace, replication } = request
+  const ignored = toList(request.ignoreKeyspace)
+  if (toList(keyspace).length + ignored.length === 0) return undefined
+  if (ignored.includes(authKeyspaceName)) return err('Keyspace system_auth cannot be left out, because logins read it.')
   const scenarios = clusters.map(cluster => buildScenario(cluster))
-  const names = new Set(
-    scenarios.flatMap(({ cluster, skippedKeyspaces, logins }) => [
-      ...cluster.keyspaces.map(({ name }) => name),
-      ...skippedKeyspaces.keys(),
-      ...(logins ? [authKeyspaceName] : []),
-    ]),
-  )
+  const names = new Set(scenarios.flatMap(listKeyspaceNames))
   // Without a schema there is nothing to misspell, and the name is only a label for the replication.
   const isLabel = replication !== undefined && scenarios.every(({ assumedKeyspaces }) => assumedKeyspaces.size > 0)
-  const unknown = toList(keyspace).find(name => !names.has(name))
-  return unknown === undefined || isLabel ? undefined : err(formatUnknownName('keyspace', unknown, names))
+  const unknown = [...(isLabel ? [] : toList(keyspace)), ...ignored].find(name => !names.has(name))
+  return unknown === undefined ? undefined : err(formatUnknownName('keyspace', unknown, names))
 }
 
 function parseSelection(request: ScenarioRequest, scenarios: readonly Scenario[]): Result<RequestSelection> {

@@ -171,6 +171,7 @@ import jvmReplaceAddressLeft from './jvm/replace-address-left.ts'
 import jvmSizeWithoutUnit from './jvm/size-without-unit.ts'
 import jvmStartupRefused from './jvm/startup-refused.ts'
 import jvmYoungGenerationFillsHeap from './jvm/young-generation-fills-heap.ts'
+import liveDiskFilling from './live/disk-filling.ts'
 import liveDriftIdentity from './live/drift-identity.ts'
 import liveDriftKeyspace from './live/drift-keyspace.ts'
 import liveDriftMemberCount from './live/drift-member-count.ts'
@@ -193,7 +194,9 @@ import liveSingleMetadataMember from './live/single-metadata-member.ts'
 import liveTopologyChanging from './live/topology-changing.ts'
 import liveTunnelDown from './live/tunnel-down.ts'
 import liveTunnelNeverUp from './live/tunnel-never-up.ts'
+import liveUnevenLoad from './live/uneven-load.ts'
 import liveUnevenOwnership from './live/uneven-ownership.ts'
+import liveUpButUnreachable from './live/up-but-unreachable.ts'
 import liveViewsDiffer from './live/views-differ.ts'
 import loadSurvivorsOverloaded from './load/survivors-overloaded.ts'
 import meshAddressNotAllowed from './mesh/address-not-allowed.ts'
@@ -537,6 +540,7 @@ export const allRules: readonly AnyRule[] = [
   jvmSizeWithoutUnit,
   jvmStartupRefused,
   jvmYoungGenerationFillsHeap,
+  liveDiskFilling,
   liveDriftIdentity,
   liveDriftKeyspace,
   liveDriftMemberCount,
@@ -559,7 +563,9 @@ export const allRules: readonly AnyRule[] = [
   liveTopologyChanging,
   liveTunnelDown,
   liveTunnelNeverUp,
+  liveUnevenLoad,
   liveUnevenOwnership,
+  liveUpButUnreachable,
   liveViewsDiffer,
   loadSurvivorsOverloaded,
   meshAddressNotAllowed,

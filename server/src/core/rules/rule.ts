@@ -2,6 +2,7 @@
  * The types that define a rule. A rule is one object with its check, its documentation, its sources and its examples.
  */
 
+import type { QueryErrorKind } from '../catalog/cql-query-errors.ts'
 import type { VersionSeries } from '../catalog/versions/version-series.ts'
 import type { ChangedCluster, ClusterEdit, ModelComparison } from '../changes/comparison.ts'
 import type { BeforeAfter } from '../changes/match-by-keys.ts'
@@ -180,6 +181,7 @@ export interface Violation extends ViolationText {
    */
   readonly cause?: string | undefined
   readonly goal?: MissedGoal | undefined
+  readonly query?: QueryMistake
   /**
    * The client, container or site whose place in the cluster it relies on, unless `goal` names it. The severity and the
    * fixes follow from how sure that place is (`findings/weigh-findings.ts`).
@@ -187,6 +189,14 @@ export interface Violation extends ViolationText {
   readonly restsOn?: Joined | undefined
   /** Creates the fixes on demand. */
   readonly fixes?: (context: FixContext) => readonly Fix[]
+}
+
+/** What a finding about a query is about, so that it can be compared with an error message. */
+export interface QueryMistake {
+  readonly kind: QueryErrorKind
+  readonly keyspace: string | undefined
+  readonly table: string
+  readonly columns: readonly string[]
 }
 
 export interface Rule<S extends RuleScope> {

@@ -1,8 +1,11 @@
 /** Reads the values in an error message, in the spellings of Cassandra, cqlsh and the drivers. */
+
 import { unique } from '../../collections/lists.ts'
 import { parseIpAddress } from '../../ip/ip-network.ts'
 import { redactLine } from '../../source/redact-secrets.ts'
 import { containsAnyPhrase, isRunAt, splitWords } from './phrases.ts'
+import type { QuotedStatement } from './quoted-statement.ts'
+import { emptyStatementStrings, findQuotedStatement } from './quoted-statement.ts'
 
 export interface ErrorFacts {
   readonly level: (typeof levels)[number] | undefined
@@ -15,7 +18,12 @@ export interface ErrorFacts {
   readonly writeType: string | undefined
   readonly keyspace: string | undefined
   readonly table: string | undefined
+  /** A column that the table does not have. */
+  readonly column: string | undefined
+  readonly statement: QuotedStatement | undefined
   readonly role: string | undefined
+  /** The words in snake case that are no other value, which are probably settings. */
+  readonly settings: readonly string[]
   /** The datacenter that the request or the client named, which may not exist. */
   readonly datacenter: string | undefined
   /** The datacenters that the message says the nodes are in. */
@@ -98,6 +106,7 @@ const contexts = {
     'permission on table *',
     'in table *',
   ],
+  column: ['undefined column name *', 'undefined name * in', 'unknown identifier *'],
   role: ['provided username * and', 'user * has no', 'authentication of user *', '* is not permitted to log'],
   datacenter: [
     'in dc *',
@@ -105,6 +114,7 @@ const contexts = {
     'strategy option * passed',
     'localdatacenter was configured as *',
     'datacenter * was not found',
+    'data center s * not found',
     'provided datacenter * is not',
     'center local dc *',
   ],
@@ -123,10 +133,13 @@ const driverPhrases = {
 const datacenterListPattern = /(?:in data centers|DCs are|in this cluster are|available datacenters are): \[?([\w, -]+)/
 /** The Java drivers follow each contact point with its datacenter: `Node(…)=east`, `/10.0.0.1:9042 (east)`. */
 const contactPointPattern = /(?:\)=|:\d{4,5}=|:\d{4,5} \()([\w-]+)/g
+const settingPattern = /^[a-z]{2,40}_[a-z\d_]{1,80}$/
 const filePattern = /\.(?:yaml|yml|conf|properties|options)$/
 
 /** `messages` has no stack frames. `fullText` has them, and shows the driver. */
-export function readErrorFacts(messages: string, fullText: string): ErrorFacts {
+export function readErrorFacts(quoted: string, fullText: string): ErrorFacts {
+  const statement = findQuotedStatement(quoted)
+  const messages = emptyStatementStrings(quoted)
   const words = messages.split(/[^\w.-]/).flatMap(word => (word.endsWith('.') ? word.slice(0, -1) : word) || [])
   const lowerCased = words.map(word => word.toLowerCase())
   const read = (name: keyof typeof contexts): readonly string[] =>
@@ -139,16 +152,20 @@ export function readErrorFacts(messages: string, fullText: string): ErrorFacts {
   const [table, tableKeyspace] = read('table')[0]?.split('.').reverse() ?? []
   const writeType = read('writeType').find(word => writeTypes.has(word))
   const quotedLine = /Line unrecognized: [`'"]?([^'"`]+)/.exec(messages)?.[1]
+  const names = [table, tableKeyspace, ...read('keyspace'), ...read('datacenter'), ...read('role')]
   const allWords = splitWords(fullText)
   return {
     level: read('level').flatMap(word => findLevel(word) ?? [])[0],
     required: readCounts('required')[0],
     available: readCounts('available')[0],
-    operation: writeType ? 'write' : readOperation(splitWords(messages)),
+    operation: writeType ? 'write' : (readOperation(splitWords(messages)) ?? getStatementOperation(statement)),
     writeType,
-    keyspace: read('keyspace').find(word => word !== 'name' && word !== 'cf') ?? tableKeyspace,
-    table,
+    keyspace: read('keyspace').find(word => word !== 'name' && word !== 'cf') ?? tableKeyspace ?? statement?.keyspace,
+    table: table ?? statement?.table,
+    column: read('column')[0],
+    statement,
     role: read('role')[0],
+    settings: unique(messages.split(/[^\w./-]/).filter(word => settingPattern.test(word) && !names.includes(word))),
     datacenter: read('datacenter')[0],
     actualDatacenters: readActualDatacenters(messages),
     addresses,
@@ -161,6 +178,9 @@ export function readErrorFacts(messages: string, fullText: string): ErrorFacts {
     ),
   }
 }
+
+const getStatementOperation = (statement: QuotedStatement | undefined): ErrorFacts['operation'] =>
+  statement && (statement.verb === 'select' ? 'read' : 'write')
 
 function readOperation(words: readonly string[]): ErrorFacts['operation'] {
   return (['write', 'read'] as const).find(name =>

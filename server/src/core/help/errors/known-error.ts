@@ -23,9 +23,30 @@ export type ErrorKind =
   | 'wireguard'
   | 'unknown'
 
+/** The causes that the members of a cluster, their names, their snitch or their tunnels bear on. */
+export type MembershipTag =
+  | 'datacenter-not-joined'
+  | 'datacenter-misnamed'
+  | 'snitch-ignores-name'
+  | 'public-broadcast'
+  | 'address-is-member'
+  | 'address-is-no-member'
+  | 'address-not-on-host'
+  | 'tunnel-not-up'
+  | 'topology-changing'
+  | 'no-source-replicas'
+  | 'source-replicas-down'
+  | 'auth-replication-changed'
+  | 'mixed-versions'
+  | 'schemas-differ'
+  /** With the files of all nodes, the rules of the cause would report it. */
+  | 'visible-in-files'
+
 /** The causes that a workspace can prove or disprove. */
 export type CauseTag =
+  | MembershipTag
   | 'nodes-down'
+  | 'pending-replica'
   | 'no-local-replicas'
   | 'factor-exceeds-nodes'
   | 'simple-strategy'
@@ -42,7 +63,6 @@ export type CauseTag =
   | 'missing-table'
   | 'tls-mismatch'
   | 'wrong-port'
-  | 'mixed-versions'
 
 export interface KnownCause {
   readonly text: string
@@ -53,6 +73,10 @@ export interface KnownCause {
   /** The rules that report the cause, with the most typical one first. */
   readonly rules: readonly string[]
   readonly tag?: CauseTag
+  /** The mistakes in a query that give this error, by the start of their kind. */
+  readonly queryErrors?: readonly string[]
+  /** Adds to `next` whether the node can be replaced, which depends on who else has its data. */
+  readonly losesNode?: true
   /** Returns false if the values in the message rule the cause out. */
   readonly when?: (facts: ErrorFacts) => boolean
 }
@@ -88,6 +112,8 @@ export const cause = (text: string, next: string, ...rules: readonly string[]): 
 export function describeCauseStep({ next, reloadsTunnel }: KnownCause, meshes: readonly Mesh[] = []): string {
   return reloadsTunnel ? `${next} ${describeReload(meshes.flatMap(({ interfaces }) => interfaces))}` : next
 }
+
+export const tagged = (tag: CauseTag, base: KnownCause): KnownCause => ({ ...base, tag })
 
 /** Formats `keyspace shop`, or `the keyspace` if the message does not name it. */
 export const nameOrThe = (noun: string, name: string | undefined): string =>

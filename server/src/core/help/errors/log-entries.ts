@@ -7,10 +7,13 @@ export interface LogEntry {
   readonly messages: readonly string[]
   /** All lines, with the stack frames, which show the program that printed them. */
   readonly text: string
+  /** Tells the containers, hosts or files of a combined log apart. Empty in the log of one node. */
+  readonly origin: string
+  /** Such as `2026-01-05 10:00:01`. */
+  readonly time: string | undefined
 }
 
-interface OpenEntry {
-  readonly severity: LogEntry['severity']
+interface OpenEntry extends Pick<LogEntry, 'severity' | 'origin' | 'time'> {
   readonly messages: string[][]
   readonly lines: string[]
   /** The message that further lines continue. A stack frame of Java ends it. */
@@ -29,13 +32,21 @@ const severities: Readonly<Record<string, LogEntry['severity']>> = {
   critical: 'error',
 }
 
-/** What Compose, journald, a quotation and `kubectl logs --timestamps` put before every line. */
+/** What Compose, journald, a quotation, grep and `kubectl logs` put before every line. */
 const linePrefixPattern =
-  /^(?:[\w.-]{1,80} {1,40}\| ?|[A-Z][a-z]{2} [ \d]\d [\d:]{8} (?:[\w.-]{1,80} )?[^\s:]{1,80}: |> |[\d-]{10}T[\d:]{8}\.\d{9}Z )/
+  /^(?:[\w.-]{1,80} {1,40}\| ?|[A-Z][a-z]{2} [ \d]\d [\d:]{8} (?:[\w.-]{1,80} )?[^\s:]{1,80}: |> |[\d-]{10}T[\d:]{8}\.\d{9}Z |\[pod\/\S{1,200}\] |\S{1,200}\.log(?:\.\d{1,3})?:(?:\d{1,9}:)?)/
+/** The parts of a prefix that change within the log of one node: a time, a process id, and a file that is rotated. */
+const changingPrefixPattern =
+  /^[A-Z][a-z]{2} [ \d]\d [\d:]{8}|^[\d-]{10}T\S{1,30}|\[\d{1,9}\]|\.log[.:\d]{1,20}$|[\s>]/g
+/** What `tail` prints above each file. */
+const fileHeaderPattern = /^==> \S{1,200} <==$/
+const timePattern = /\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d/
 const severityPattern = /\b(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL|SEVERE|CRITICAL)\b/
 const severityFieldPattern = /\blevel"?[=:] ?"?([a-z]{4,8})\b/
 /** The warnings of Java and wg-quick, which have no further lines. */
 const toolWarningPattern = /^Warning: |VM warning: (?!INFO)/
+const promptPattern = /^(?:\w{1,64}@)?cqlsh(?::\w{1,48})?> /
+const announcementPattern = /failed to connect$|channel closed by provider$|[Uu]nexpected exception during request/
 const maxHeaderLength = 120
 
 const framePattern = /^(?:at [\w$./<>@-]{1,300} ?\(|at (?:async|new|\/)|\.\.\. \d{1,5} (?:more|common frames))/
@@ -52,21 +63,27 @@ export const exceptionNamePattern = /\b[A-Z]\w{1,80}(?:Exception|Error)\b/g
 export function splitLogEntries(lines: readonly string[]): readonly LogEntry[] {
   const entries: OpenEntry[] = []
   let previous = ''
+  let file = ''
   for (const prefixed of lines) {
     const indented = prefixed.replace(linePrefixPattern, '')
     const line = indented.trim()
-    if (line === '') continue
+    if (fileHeaderPattern.test(line)) file = line
+    if (line === '' || line === file) continue
+    const origin = file + prefixed.slice(0, prefixed.length - indented.length).replace(changingPrefixPattern, '')
     const isPythonCode = pythonFramePattern.test(previous) && indented.startsWith('    ')
     const entry = entries.at(-1)
     if (entry && (isPythonCode || continueEntry(entry, line, previous))) entry.lines.push(line)
     else {
       const open = isStackFrame(line) ? [] : [line]
-      entries.push({ severity: readSeverity(line), messages: [open], lines: [line], open })
+      const time = timePattern.exec(prefixed.slice(0, 2 * maxHeaderLength))?.[0].replace('T', ' ')
+      entries.push({ severity: readSeverity(line), origin, time, messages: [open], lines: [line], open })
     }
     previous = line
   }
-  return entries.map(({ severity, messages, lines }) => ({
+  return entries.map(({ severity, origin, time, messages, lines }) => ({
     severity,
+    origin,
+    time,
     messages: messages
       .flatMap(parts => parts.join(' ').split(causePattern))
       .flatMap(message => message.replace(/\s+/g, ' ').trim() || []),
@@ -96,11 +113,13 @@ function continueEntry(entry: OpenEntry, line: string, previous: string): boolea
   }
   if (line.startsWith('Traceback')) return entry.severity === 'error' || pythonChainPattern.test(previous)
   if (pythonFramePattern.test(line)) return true
-  if (readSeverity(line) !== undefined || toolWarningPattern.test(previous)) return false
+  if (readSeverity(line) !== undefined || toolWarningPattern.test(previous) || promptPattern.test(line)) return false
   const isFailure = failurePattern.test(line)
   if (entry.open === undefined) return !isFailure && !namesException(line) && frameRestPattern.test(line)
   if (entry.severity === 'warning' && isFailure) return false
-  if (entry.severity === 'info' && (isFailure || namesException(line.split(' ', 1)[0]!))) return false
+  // The stack trace below "INFO … failed to connect" is part of that notice.
+  const isUnannounced = namesException(line.split(' ', 1)[0]!) && !announcementPattern.test(previous)
+  if (entry.severity === 'info' && (isFailure || isUnannounced)) return false
   entry.open.push(line)
   return true
 }

@@ -1,8 +1,11 @@
 /** Finds the row of the tables that explains one entry of a log. */
+
 import { type KnownError, precedences } from './known-error.ts'
-import { exceptionNamePattern, type LogEntry } from './log-entries.ts'
+import { exceptionNamePattern } from './log-entries.ts'
 import { containsAnyPhrase, findPhraseEnd, parsePhrase, splitWords } from './phrases.ts'
+import { emptyStatementStrings, findQuotedStatement } from './quoted-statement.ts'
 import { knownErrors } from './tables/all-errors.ts'
+import { truncateFailure } from './tables/requests.ts'
 
 export interface RowMatch {
   readonly row: KnownError
@@ -26,12 +29,13 @@ const carriers = new Set(
 )
 
 /** The strongest precedence wins, then the innermost cause, then the longest phrase, then the earlier row. */
-export function matchLogEntry({ messages }: LogEntry): RowMatch | undefined {
-  const messageWords = messages.map(splitWords)
+export function matchLogEntry(messages: readonly string[]): RowMatch | undefined {
+  const verb = findQuotedStatement(messages.join(' '))?.verb
+  const messageWords = messages.map(emptyStatementStrings).map(splitWords)
   const words = messageWords.flat()
   const depths = messageWords.flatMap((message, depth) => message.map(() => depth))
   const present = new Set(words)
-  const [best] = rowPhrases
+  const matches = rowPhrases
     .filter(({ literals }) => literals.every(word => present.has(word)))
     .filter(({ row: { within } }) => !within || containsAnyPhrase(words, within))
     .flatMap(candidate => {
@@ -41,8 +45,16 @@ export function matchLogEntry({ messages }: LogEntry): RowMatch | undefined {
       const repeated = messageWords.findLastIndex(message => findPhraseEnd(message, candidate.phrase) !== undefined)
       return { ...candidate, end, depth: Math.max(depths[end - 1]!, repeated) }
     })
+  // A harmless message may start with the words of a fatal one.
+  const notices = matches.filter(({ row }) => row.precedence === 'notice')
+  const [best] = matches
+    .filter(({ row, phrase }) =>
+      notices.every(notice => row.precedence === 'notice' || findPhraseEnd(notice.literals, phrase) === undefined),
+    )
     .sort((a, b) => a.rank - b.rank || b.depth - a.depth || b.literals.length - a.literals.length)
   if (!best) return undefined
+  const isTruncation = ['unavailable', 'timeout'].includes(best.row.kind) && verb === 'truncate'
+  if (isTruncation) return { row: truncateFailure, hasUnknownCause: false }
   const innerWords = new Set(words.slice(best.end))
   const exceptions = splitWords(messages.join(' ').match(exceptionNamePattern)?.join(' ') ?? '')
   const hasUnknownCause =

@@ -1,12 +1,16 @@
 /** Reads an error message, a log or a stack trace: which entry matters, what it means, and what can cause it. */
+
 import { groupBy } from '../../collections/group-by.ts'
 import { redactLine } from '../../source/redact-secrets.ts'
 import { findRulesByError } from '../error-search.ts'
 import { type ErrorFacts, readErrorFacts } from './error-facts.ts'
 import type { ErrorKind, KnownCause, KnownError } from './known-error.ts'
 import { type LogEntry, namesException, splitLogEntries, unwrapLines } from './log-entries.ts'
+import type { EntryPhase, LogRuns } from './log-runs.ts'
+import { divideIntoRuns, isInShutdownHook, isStartupFailure } from './log-runs.ts'
 import { matchLogEntry, type RowMatch } from './match-error.ts'
 import { containsAnyPhrase, splitWords } from './phrases.ts'
+import { hideStatementValues } from './quoted-statement.ts'
 
 export interface ErrorReading {
   /**
@@ -26,8 +30,22 @@ export interface ErrorReading {
   readonly causes: readonly KnownCause[]
   /** Without a row, the rules that list a similar message. They are not causes. */
   readonly relatedRules: readonly { readonly id: string; readonly title: string }[]
+  /** False for a notice, an unknown warning, and any other text. */
+  readonly isError: boolean
   /** The other warnings and errors of a log, the latest first. */
   readonly warnings: readonly LogWarning[]
+  /** Set if the log has a start that succeeded, and no error after it. The chosen entry is then no current failure. */
+  readonly run: HealthyRun | undefined
+}
+
+export interface HealthyRun {
+  readonly startTime: string | undefined
+  /** Set if the node has shut down since. */
+  readonly shutdown: { readonly time: string | undefined } | undefined
+  /** The chosen entry: a warning since the start, an error before it, or none. */
+  readonly subject: 'warning' | 'earlier-error' | 'none'
+  /** The other errors of earlier runs, the latest first. */
+  readonly earlierErrors: readonly LogWarning[]
 }
 
 export interface LogWarning {
@@ -39,6 +57,7 @@ export interface LogWarning {
 interface MatchedEntry extends LogEntry {
   readonly match: RowMatch | undefined
   readonly isForeign: boolean
+  readonly phase: EntryPhase
 }
 
 /** Only the end of a longer log, and the start of a longer line, is read. */
@@ -51,16 +70,6 @@ const ownProgramPattern =
   /cassandra|scylla|datastax|cql|nodetool|keyspace|sstable|commit ?log|gossip|consistency|contact point|no(?:host|node)available|node was available|local dc|tried for query|wireguard|\b(?:dse|wg\d{0,3}|9042|7199)\b|\.java:\d{1,5} - /i
 const otherProgramPattern =
   /kafka|zookeeper|postgres|mysql|mariadb|redis|mongo|elasticsearch|opensearch|rabbitmq|hadoop|hbase|neo4j|jdbc|sqlite|nginx|servlet|catalina|gradle|maven|jenkins|minecraft|openvpn|grpc|spark|trino|presto|clickhouse|\b(?:gax|hive|npm|pip|dpkg|ssh|smtp|ldap)\b|\b(?:http|sql)|\bERROR \d{4} \(/i
-
-/** What a node logs after the error that stops it. */
-const aftermath = ['Stopping gossiper', 'Stopping native transport', 'Stopping RPC server', 'Stopping transports as']
-const startupPhrases = [
-  'encountered during startup',
-  'Fatal configuration error',
-  'Fatal exception during initialization',
-  'ERROR [main] … CassandraDaemon.java',
-  'Could not create the Java Virtual Machine',
-]
 
 /** Returns the reading of a text that is an error of Cassandra, a driver or WireGuard. */
 export function recognizeError(text: string): ErrorReading | undefined {
@@ -80,7 +89,7 @@ export function readError(text: string): ErrorReading {
     .map(line => line.slice(0, maxLineLength))
   const asWritten = readLines(lines)
   const unwrapped = unwrapLines(lines)
-  if (!unwrapped) return asWritten
+  if (!unwrapped || asWritten.run) return asWritten
   const joined = readLines(unwrapped.lines)
   const gain = countKnown(joined) - countKnown(asWritten)
   return gain > 0 || (gain === 0 && unwrapped.isLikely) ? joined : asWritten
@@ -89,18 +98,64 @@ export function readError(text: string): ErrorReading {
 const countKnown = ({ source, facts }: ErrorReading): number =>
   Number(source === 'table') + Object.values(facts).filter(value => value !== undefined).length
 
+const noEntry: MatchedEntry = {
+  severity: undefined,
+  messages: [],
+  text: '',
+  origin: '',
+  time: undefined,
+  match: undefined,
+  isForeign: true,
+  phase: 'current',
+}
+
 function readLines(lines: readonly string[]): ErrorReading {
-  const entries = splitLogEntries(lines).map((entry): MatchedEntry => {
+  const split = splitLogEntries(lines)
+  const runs = divideIntoRuns(split)
+  const entries = split.map((entry): MatchedEntry => {
     const isForeign = otherProgramPattern.test(entry.text) && !ownProgramPattern.test(entry.text)
-    return { ...entry, isForeign, match: isForeign ? undefined : matchLogEntry(entry) }
+    const match = isForeign ? undefined : matchLogEntry(entry.messages)
+    return { ...entry, isForeign, match, phase: runs.getPhase(entry) }
   })
-  const chosen = chooseEntry(entries) ?? {
-    severity: undefined,
-    messages: [],
-    text: '',
-    match: undefined,
-    isForeign: true,
+  const current = entries.filter(({ phase }) => phase !== 'earlier-run')
+  const isHealthy = runs.start && !current.some(entry => isFailure(entry) && entry.phase !== 'aftermath')
+  if (isHealthy && entries.some(entry => isProblem(entry) || entry.match)) return readHealthyRun(entries, runs, lines)
+  return readEntry(chooseEntry(current) ?? noEntry, current, lines)
+}
+
+/** A start settles the failure of an earlier start. It does not settle a crash, which can happen again. */
+function readHealthyRun(
+  entries: readonly MatchedEntry[],
+  { start, shutdown }: LogRuns,
+  lines: readonly string[],
+): ErrorReading {
+  const known = entries.filter(entry => entry.match && !isNotice(entry))
+  const warning = known.findLast(entry => entry.phase === 'current' && !isPeerBack(entry, entries))
+  const earlier = entries.filter(entry => entry.phase === 'earlier-run' && isFailure(entry))
+  const last = chooseEntry(earlier)
+  const crash = last && !isStartupFailure(last) && last.match?.row.kind !== 'startup' ? last : undefined
+  const chosen = warning ?? crash ?? noEntry
+  // Every start logs warnings that mean nothing.
+  const others = entries.filter(entry => entry.phase === 'current' || (entry.phase === 'startup' && entry.match))
+  const reading = readEntry(chosen, others, lines)
+  const run: HealthyRun = {
+    startTime: start!.time,
+    shutdown: shutdown && { time: shutdown.time },
+    subject: (warning && 'warning') ?? (crash ? 'earlier-error' : 'none'),
+    earlierErrors: listWarnings(earlier, chosen),
   }
+  return chosen === noEntry
+    ? { ...reading, source: 'log', quote: undefined, run }
+    : { ...reading, quote: quoteEntry(chosen), run }
+}
+
+/** Checks for "InetAddress … is now DOWN" about a peer that has come back. */
+function isPeerBack(entry: MatchedEntry, entries: readonly MatchedEntry[]): boolean {
+  const peer = /InetAddress \S{1,100} is now (?=DOWN)/.exec(entry.text)?.[0]
+  return peer !== undefined && entries.findLast(({ text }) => text.includes(peer))!.text.includes(`${peer}UP`)
+}
+
+function readEntry(chosen: MatchedEntry, entries: readonly MatchedEntry[], lines: readonly string[]): ErrorReading {
   const { match, messages } = chosen
   const entry = messages.join(' ')
   const facts = readErrorFacts(entry, chosen.text)
@@ -112,7 +167,11 @@ function readLines(lines: readonly string[]): ErrorReading {
     causes: [],
     relatedRules: [],
     warnings: listWarnings(entries, chosen),
+    run: undefined,
+    isError: isFailure(chosen) || (match !== undefined && !isNotice(chosen)),
   }
+  if (isFailure(chosen) && isInShutdownHook(chosen) && !match)
+    return { ...common, source: 'log', meaning: shutdownHookMeaning }
   if (match && !match.hasUnknownCause)
     return {
       ...common,
@@ -126,11 +185,15 @@ function readLines(lines: readonly string[]): ErrorReading {
   if (chosen.isForeign) return { ...common, source: 'none', kind: 'unknown', meaning: '' }
   const relatedRules = findRelatedRules(entry)
   if (relatedRules.length > 0) return { ...common, source: 'rules', meaning: unknown, relatedRules }
-  const isProblem = isFailure(chosen) || chosen.severity === 'warning'
-  return common.kind === 'startup' || (isProblem && lines.some(line => ownProgramPattern.test(line)))
+  return common.kind === 'startup' || (isProblem(chosen) && lines.some(line => ownProgramPattern.test(line)))
     ? { ...common, source: 'log', meaning: unknown }
     : { ...common, source: 'none', meaning: '' }
 }
+
+const shutdownHookMeaning =
+  'The node was already shutting down when it logged this error. Look for the reason earlier in its log.'
+
+const isProblem = (entry: MatchedEntry): boolean => isFailure(entry) || entry.severity === 'warning'
 
 const isNotice = ({ match }: MatchedEntry): boolean => match?.row.precedence === 'notice'
 
@@ -143,6 +206,7 @@ function isFailure(entry: MatchedEntry): boolean {
 function chooseEntry(entries: readonly MatchedEntry[]): MatchedEntry | undefined {
   const preferences: readonly ((entry: MatchedEntry) => boolean)[] = [
     entry => isFailure(entry) && isOwn(entry) && !isAftermath(entry),
+    entry => isFailure(entry) && !isInShutdownHook(entry),
     isFailure,
     entry => entry.match !== undefined && !isNotice(entry),
     entry => entry.severity === 'warning',
@@ -155,16 +219,16 @@ function chooseEntry(entries: readonly MatchedEntry[]): MatchedEntry | undefined
 const isOwn = ({ severity, match, text, isForeign }: MatchedEntry): boolean =>
   severity === undefined ? match !== undefined || ownProgramPattern.test(text) : !isForeign
 
-const isAftermath = ({ text }: LogEntry): boolean => containsAnyPhrase(splitWords(text), aftermath)
+const isAftermath = ({ phase }: MatchedEntry): boolean => phase === 'aftermath'
 
-function findKind({ match, text }: MatchedEntry, { driver }: ErrorFacts): ErrorKind {
+function findKind(entry: MatchedEntry, { driver }: ErrorFacts): ErrorKind {
+  const { match, text } = entry
   const kind = match?.row.kind ?? 'unknown'
   if (kind !== 'unknown' && kind !== 'node') return kind
-  const words = splitWords(text)
-  if (containsAnyPhrase(words, startupPhrases)) return 'startup'
+  if (isStartupFailure(entry)) return 'startup'
   if (match) return kind
   if (driver) return 'client'
-  return containsAnyPhrase(words, ['wg', 'wireguard']) ? 'wireguard' : 'unknown'
+  return containsAnyPhrase(splitWords(text), ['wg', 'wireguard']) ? 'wireguard' : 'unknown'
 }
 
 const formatMeaning = ({ meaning }: KnownError, facts: ErrorFacts): string =>
@@ -180,7 +244,7 @@ function findRelatedRules(entry: string): ErrorReading['relatedRules'] {
 
 /** Quotes the innermost cause without the header of Cassandra's log. A long one keeps both of its ends. */
 function quoteEntry({ messages }: LogEntry): string {
-  const message = messages.at(-1) ?? ''
+  const message = hideStatementValues(messages).at(-1) ?? ''
   const header = /\.java:\d{1,5} - /.exec(message.slice(0, maxQuoteLength))
   const quote = redactLine(message.slice(header ? header.index + header[0].length : 0))
   const half = maxQuoteLength / 2
@@ -190,9 +254,7 @@ function quoteEntry({ messages }: LogEntry): string {
 function listWarnings(entries: readonly MatchedEntry[], chosen: MatchedEntry): readonly LogWarning[] {
   // Entries are the same if they have the same row, or differ only in numbers.
   const identify = (entry: MatchedEntry) => entry.match?.row ?? quoteEntry(entry).replace(/\d+/g, '')
-  const others = entries
-    .filter(entry => (entry.severity === 'warning' || isFailure(entry)) && !isNotice(entry) && !isAftermath(entry))
-    .reverse()
+  const others = entries.filter(entry => isProblem(entry) && !isNotice(entry) && !isAftermath(entry)).reverse()
   const groups = new Map(groupBy(others, identify))
   groups.delete(identify(chosen))
   return [...groups.values()].slice(0, maxWarnings).map(group => {

@@ -6,7 +6,7 @@ import type { ClusterOutput } from '../../syntax/saved-output/saved-output.ts'
 import { findShortNameKey, getKeyKind, toHostKey } from './identity-keys.ts'
 import { listHostHints } from './keyed-outputs.ts'
 import type { NodeRecords } from './match-records.ts'
-import type { ObservedNode, StateDoubt } from './observed.ts'
+import type { NodeView, ObservedCluster, ObservedNode, StateDoubt } from './observed.ts'
 
 interface StateEvidence {
   readonly outputs: readonly ClusterOutput[]
@@ -30,6 +30,35 @@ export function findStateDoubts(evidence: StateEvidence): ReadonlyMap<ObservedNo
 
 export const hasGossipOff = ({ views }: Pick<ObservedNode, 'views'>): boolean =>
   views.some(({ record }) => record.isGossipActive?.value === false)
+
+/** Checks that no list of states has a `nodetool info` beside it, which would show that its node still gossips. */
+export function lacksOwnInfo({ observed }: { readonly observed?: ObservedCluster | undefined }): boolean {
+  const listFolders = (...kinds: readonly string[]): readonly string[] =>
+    (observed?.outputs ?? []).flatMap(({ kind, span }) => (kinds.includes(kind) ? dirName(span.file.path) : []))
+  const infos = new Set(listFolders('info'))
+  const views = listFolders('status', 'ring', 'describecluster')
+  return views.length > 0 && !views.some(folder => infos.has(folder))
+}
+
+/**
+ * Finds the entry of `describecluster` for a node that gossips, but answers no request. A node that has stopped between
+ * two commands is also counted as down there, from Cassandra 4.0.
+ */
+export function findUnansweredView(node: ObservedNode | undefined): NodeView | undefined {
+  if (node?.state !== 'down' || node.mode === 'joining' || hasGossipOff(node)) return undefined
+  const rows = node.views.filter(({ output }) => output.kind === 'status' || output.kind === 'ring')
+  if (rows.length === 0 || rows.some(({ record }) => record.state?.value !== 'up')) return undefined
+  const name = node.datacenter?.value
+  const downCount = rows[0]!.output.nodes.filter(
+    ({ state, datacenter }) => state?.value === 'down' && datacenter?.value === name,
+  ).length
+  return node.views.find(
+    ({ output: { kind, datacenters = [] }, record }) =>
+      kind === 'describecluster' &&
+      record.state?.value === 'down' &&
+      datacenters.every(datacenter => datacenter.name.value !== name || datacenter.down <= downCount),
+  )
+}
 
 /** A joining node starts its native transport only after the bootstrap. */
 export function findStoppedTransport({ views, mode }: ObservedNode): Span | undefined {

@@ -6,6 +6,7 @@ import { createUnknownNameError } from '../../help/unknown-name.ts'
 import type { Node } from '../../model/node/node.ts'
 import { buildConfirmDeadAction, listRemoveNodeActions } from '../data-commands.ts'
 import {
+  checkCannotStart,
   checkRemainingNodes,
   listAssumedAuthPreconditions,
   listCmsPreconditions,
@@ -51,6 +52,7 @@ const createRemoveStep = (node: Node, { hostIds }: PlanRequest): PlanStep => ({
   title: `Remove node ${node.name} from the ring`,
   guarantee: 'any one node',
   preconditions: state => [
+    checkCannotStart(state.cluster, node),
     {
       description: joinSentences(
         `Every node except ${node.name} is up (UN).`,

@@ -15,7 +15,12 @@ import { knownValue } from '../../source/fact.ts'
 import { isRendered } from '../../source/rendered-file.ts'
 import { applyEdits, type TextEdit } from '../../source/text-edit.ts'
 import { buildConfirmDeadAction, buildNodeRepairAction, buildStreamingStartAction } from '../data-commands.ts'
-import { listAssumedAuthPreconditions, listCmsPreconditions, noRepairPrecondition } from '../data-preconditions.ts'
+import {
+  checkCannotStart,
+  listAssumedAuthPreconditions,
+  listCmsPreconditions,
+  noRepairPrecondition,
+} from '../data-preconditions.ts'
 import { validateDeadNodes } from '../dead-nodes.ts'
 import { needsAddresses } from '../deployed/adapt-plan.ts'
 import { createPlanFileDrafts, draftSettingEdit, type PlanFileDrafts, validateNodesEditable } from '../file-drafts.ts'
@@ -137,6 +142,7 @@ function createReplaceStep(replacement: Replacement): PlanStep {
     title: `Start an empty node in place of ${name}`,
     guarantee: 'as before',
     preconditions: state => [
+      checkCannotStart(state.cluster, node),
       buildOutagePrecondition(state, `node ${name}`, [`node:${name}`]),
       { description: `Every node except ${name} is up (UN).`, verifyWith: nodetoolCommands.status },
       noRepairPrecondition,

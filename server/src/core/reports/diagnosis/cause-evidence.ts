@@ -1,14 +1,15 @@
 /** What the workspace shows about each tagged cause of an error. */
+
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { getDatacenterRf, getTotalRf } from '../../analysis/ring/cluster-topology.ts'
-import type { ErrorFacts } from '../../help/errors/error-facts.ts'
 import type { CauseTag } from '../../help/errors/known-error.ts'
 import { isStated } from '../../model/client/client.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
 import { superuserReadLevel } from '../../model/keyspace/logins.ts'
 import { findKeyspaceViews } from '../../model/keyspace/views.ts'
 import { getRunningCluster } from '../../model/observed/running-cluster.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { Evidence, MembershipContext } from './membership-evidence.ts'
+import { judgeDownNodes, membershipJudges, selectErrorClusters } from './membership-evidence.ts'
 import {
   countReplicas,
   findWorkingRequests,
@@ -17,11 +18,7 @@ import {
   worksInstead,
 } from './request-shortages.ts'
 
-export type Evidence = 'proven' | 'open' | 'disproved'
-
-export interface CauseContext {
-  readonly snapshot: Snapshot
-  readonly facts: ErrorFacts
+export interface CauseContext extends MembershipContext {
   readonly request: RequestDiagnosis | undefined
 }
 
@@ -95,14 +92,36 @@ const judgeAuthReplication = ofShortage(
   shortage => isRoleRead(shortage) && (shortage.state === 'unknown' || !failsForSuperuser(shortage)),
 )
 
+// A replication that fails for some of the data leaves the rest to the nodes that are down.
+const judgeMissingReplicas = ofShortage(
+  shortage =>
+    needsFailure(shortage) || (shortage.extent !== 'all' && !!shortage.subject.scenario.snapshot?.down.length),
+)
+
+/** A level that needs 2 replicas stands for RF 3 at most, so datacenters of 3 nodes are large enough. */
+function hasNodesForAnyFactor(context: CauseContext): boolean {
+  const clusters = selectErrorClusters(context).map(getRunningCluster)
+  const { required = Number.POSITIVE_INFINITY } = context.facts
+  const sizes = clusters.flatMap(({ datacenters }) => datacenters.map(({ nodes }) => nodes.length))
+  return sizes.length > 0 && sizes.every(size => size >= 2 * required - 1)
+}
+
 const judges: { readonly [T in CauseTag]: Judge } = {
-  // A replication that fails for some of the data leaves the rest to the nodes that are down.
-  'nodes-down': ofShortage(
-    shortage =>
-      needsFailure(shortage) || (shortage.extent !== 'all' && !!shortage.subject.scenario.snapshot?.down.length),
-  ),
+  ...membershipJudges,
+  'nodes-down': context => (context.request ? judgeMissingReplicas(context) : judgeDownNodes(context)),
+  'pending-replica': context => {
+    const { shortages } = context.request ?? {}
+    if (shortages?.some(({ count }) => count.pending)) return 'proven'
+    if (shortages?.length) return 'disproved'
+    // Nothing else makes a write need more replicas than its keyspace has.
+    const evidence = membershipJudges['topology-changing'](context)
+    return shortages && evidence === 'open' ? 'supported' : evidence
+  },
   'no-local-replicas': ofShortage(lacksDatacenter),
-  'factor-exceeds-nodes': ofShortage(exceedsNodes),
+  'factor-exceeds-nodes': context => {
+    const evidence = ofShortage(exceedsNodes)(context)
+    return evidence === 'open' && hasNodesForAnyFactor(context) ? 'doubted' : evidence
+  },
   'simple-strategy': ofShortage(
     ({ subject, request: { replication, level } }) =>
       replication.kind === 'simple' && isLocalLevel(level) && subject.scenario.cluster.datacenters.length > 1,
@@ -153,5 +172,4 @@ const judges: { readonly [T in CauseTag]: Judge } = {
   'missing-table': () => 'open',
   'tls-mismatch': () => 'open',
   'wrong-port': () => 'open',
-  'mixed-versions': () => 'open',
 }

@@ -1,11 +1,14 @@
 /** Joins an error message to a workspace: the failure behind its numbers, its findings and lines, and its causes. */
+import type { FindingOccurrence } from '../../findings/finding.ts'
 import type { KnownCause } from '../../help/errors/known-error.ts'
 import type { ErrorReading } from '../../help/errors/recognize-error.ts'
 import type { Span } from '../../source/span.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { judgeCause } from './cause-evidence.ts'
 import { type MatchingFindings, matchFindings } from './matching-findings.ts'
+import type { Evidence } from './membership-evidence.ts'
 import { createLineScorer, findNamedLines } from './message-words.ts'
+import { checkQuotedStatement } from './quoted-statement-check.ts'
 import { diagnoseRequest, type RequestDiagnosis } from './request-shortages.ts'
 
 export interface Diagnosis {
@@ -18,12 +21,22 @@ export interface Diagnosis {
   readonly causes: readonly KnownCause[]
   /** The workspace proves all of them. */
   readonly isProven: boolean
+  /** The mistakes in the statement that the message quotes. */
+  readonly statementFindings: readonly FindingOccurrence[]
+  /**
+   * The error means that nodes are down, and saved output shows all as up. Errors of requests have shortages instead.
+   */
+  readonly contradictsState: boolean
 }
 
+/** A finding of one of its rules adds `findingWeight` to a cause. */
+const weights: { readonly [E in Evidence]: number } = { proven: 8, supported: 1, open: 0, doubted: -1, disproved: 0 }
+const findingWeight = 4
+
 /** `replication` replaces that of the schema, as in a simulation. */
-export function diagnoseError(error: ErrorReading, snapshot: Snapshot | undefined, replication?: string): Diagnosis {
+export function diagnoseError(error: ErrorReading, snapshot: Snapshot, replication?: string): Diagnosis {
   const { facts } = error
-  if (!snapshot)
+  if (error.run?.subject === 'none')
     return {
       error,
       request: undefined,
@@ -31,6 +44,8 @@ export function diagnoseError(error: ErrorReading, snapshot: Snapshot | undefine
       lines: [],
       causes: error.causes,
       isProven: false,
+      statementFindings: [],
+      contradictsState: false,
     }
   const request = diagnoseRequest(snapshot, error, replication)
   const shortages = request?.shortages ?? []
@@ -52,10 +67,16 @@ export function diagnoseError(error: ErrorReading, snapshot: Snapshot | undefine
     .filter(id => !areDownNodesHarmless || id !== 'live/nodes-down')
   const findings = matchFindings(snapshot, { error, causeRules: rules, keyspaces, score })
   const rank = ({ cause, evidence }: (typeof judged)[number]): number =>
-    2 * Number(evidence === 'proven') + Number(findings.causing.some(({ rule }) => cause.rules.includes(rule)))
+    weights[evidence] + findingWeight * Number(findings.causing.some(({ rule }) => cause.rules.includes(rule)))
   const causes = remaining.toSorted((a, b) => rank(b) - rank(a)).map(({ cause }) => cause)
-  const common = { error, request, causes, isProven: remaining === proven }
+  const statementFindings = checkQuotedStatement(snapshot, error)
+  const contradictsState = !request && judged[0]?.cause.tag === 'nodes-down' && judged[0].evidence === 'doubted'
+  const common = { error, request, causes, isProven: remaining === proven, statementFindings, contradictsState }
   // The words of a failed request, such as its level, are on many lines that have nothing to do with it.
   if (facts.level !== undefined || request) return { ...common, findings: { ...findings, named: [] }, lines: [] }
-  return { ...common, findings, lines: findings.causing.length > 0 ? [] : findNamedLines(snapshot, score) }
+  return {
+    ...common,
+    findings,
+    lines: findings.causing.length + statementFindings.length > 0 ? [] : findNamedLines(snapshot, score),
+  }
 }

@@ -3,17 +3,24 @@
 import { groupBy } from '../../collections/group-by.ts'
 import type { FindingOccurrence } from '../../findings/finding.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
-import type { ErrorKind } from '../../help/errors/known-error.ts'
-import { describeCauseStep } from '../../help/errors/known-error.ts'
-import type { ErrorReading, LogWarning } from '../../help/errors/recognize-error.ts'
-import { offsetToPosition } from '../../source/line-index.ts'
+import { formatList } from '../../format/text-format.ts'
+import type { ErrorFacts } from '../../help/errors/error-facts.ts'
+import { describeCauseStep, type ErrorKind } from '../../help/errors/known-error.ts'
+import type { ErrorReading, HealthyRun, LogWarning } from '../../help/errors/recognize-error.ts'
+import { readError } from '../../help/errors/recognize-error.ts'
+import { adviseOnDownNodes, adviseOnNodes } from '../../simulation/recovery/down-node-advice.ts'
+import { getLineText, offsetToPosition } from '../../source/line-index.ts'
 import { redactMessage } from '../../source/redact-secrets.ts'
+import { baseName, pastedFileName } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
+import { findPastedState } from '../../workspace/pasted-output.ts'
 import { redactQuotedLine } from '../../workspace/quoted-lines.ts'
-import { listConfigurationPaths, type Snapshot } from '../../workspace/snapshot.ts'
+import { listConfigurationPaths, listSnapshotPaths, type Snapshot } from '../../workspace/snapshot.ts'
 import { buildReportListBlock, type ReportBlock } from '../document.ts'
 import { type Diagnosis, diagnoseError } from './diagnose-error.ts'
-import { describeShortages } from './shortage-messages.ts'
+import { isNamedNode, selectErrorClusters } from './membership-evidence.ts'
+import { readErrorBesideOutput } from './saved-errors.ts'
+import { describeContradiction, describeShortages } from './shortage-messages.ts'
 
 export interface DiagnosisOptions {
   /** Replaces the replication of the schema, in the syntax of `simulate --replication`. */
@@ -26,19 +33,45 @@ export interface DiagnosisOptions {
 const maxItems = 3
 const maxQuotedLength = 120
 
-/** Returns undefined if neither the tables, the rules nor the workspace know anything about the text. */
-export function buildDiagnosisDocument(
+/**
+ * Explains a text. Saved output in it replaces that of the workspace, and the rest is read as an error. Returns
+ * undefined if neither the tables, the rules nor the workspace know anything about the error.
+ */
+export function explainText(
+  text: string,
+  workspace: Snapshot,
+  given: DiagnosisOptions = {},
+): readonly ReportBlock[] | undefined {
+  const options = {
+    formatPath: (path: string) => (baseName(path) === pastedFileName ? 'Pasted output' : path),
+    ...given,
+  }
+  const paste = findPastedState(workspace, text)
+  if (!paste) return buildDiagnosisDocument(readError(text), workspace, options)
+  const error = readErrorBesideOutput(paste.parsed)
+  return error && buildDiagnosisDocument(error, paste.snapshot, options)
+}
+
+function buildDiagnosisDocument(
   error: ErrorReading,
-  snapshot: Snapshot | undefined,
-  options: DiagnosisOptions = {},
+  snapshot: Snapshot,
+  options: DiagnosisOptions,
 ): readonly ReportBlock[] | undefined {
   const diagnosis = diagnoseError(error, snapshot, options.replication)
-  const { findings, request } = diagnosis
+  const { findings, request, statementFindings } = diagnosis
   // A single word is a search, and a line alone does not make a text an error.
-  if (error.source === 'none' && (findings.causing.length === 0 || !error.entry.includes(' '))) return undefined
+  if (
+    error.source === 'none' &&
+    (findings.causing.length + statementFindings.length === 0 || !error.entry.includes(' '))
+  )
+    return undefined
   const otherFindings = kindHeadings[error.kind]
   return [
     ...listParagraphs(diagnosis, snapshot, options).map((text): ReportBlock => ({ kind: 'paragraph', text })),
+    ...buildReportListBlock(
+      'Mistakes in the quoted statement',
+      statementFindings.slice(0, maxItems).map(describeFinding),
+    ),
     ...buildPlacesBlock('Findings in your files that can cause it', findings.causing.map(toFindingPlace), options),
     ...buildPlacesBlock(
       `${findings.causing.length > 0 ? 'Other findings' : 'Findings'} ${otherFindings}`,
@@ -47,21 +80,26 @@ export function buildDiagnosisDocument(
     ),
     ...buildPlacesBlock('Named in the message', listNamedPlaces(diagnosis), options),
     ...buildPlacesBlock('Where the level is set', listLevelPlaces(diagnosis), options),
-    ...buildCausesBlock(diagnosis, snapshot),
+    ...(statementFindings.length > 0 ? [] : buildCausesBlock(diagnosis, snapshot)),
     ...buildReportListBlock(
       'Related rules',
-      findings.causing.length > 0
+      findings.causing.length + statementFindings.length > 0
         ? []
         : error.relatedRules.slice(0, maxItems).map(({ id, title }) => `${id}: ${title}`),
     ),
     ...buildReportListBlock('Also in the log', error.warnings.map(describeWarning)),
-    {
-      kind: 'footnote',
-      text: describeNextStep(
-        snapshot,
-        request?.shortages.some(({ isAssumed }) => isAssumed),
-      ),
-    },
+    ...buildReportListBlock('Errors before that start', (error.run?.earlierErrors ?? []).map(describeWarning)),
+    ...(error.run?.subject === 'none'
+      ? []
+      : [
+          {
+            kind: 'footnote',
+            text: describeNextStep(
+              snapshot,
+              request?.shortages.some(({ isAssumed }) => isAssumed),
+            ),
+          } as const,
+        ]),
   ]
 }
 
@@ -75,21 +113,26 @@ const kindHeadings: { readonly [K in ErrorKind]?: string } = {
 const quote = (text: string): string => `\`${text.replaceAll('`', "'")}\``
 
 function listParagraphs(
-  { error, request, findings, causes }: Diagnosis,
-  snapshot: Snapshot | undefined,
+  { error, request, findings, causes, statementFindings, contradictsState }: Diagnosis,
+  snapshot: Snapshot,
   { formatPath = path => path, replication }: DiagnosisOptions,
 ): readonly string[] {
   const context = {
     isTimeout: error.kind === 'timeout',
-    namesClusters: (snapshot?.clusters.length ?? 0) > 1,
+    namesClusters: snapshot.clusters.length > 1,
     formatPath,
   }
   const shortages = describeShortages(request?.shortages ?? [], context)
-  const isFound = error.source !== 'table' && findings.causing.length > 0
+  const isFound = error.source !== 'table' && findings.causing.length + statementFindings.length > 0
   const meaning = isFound ? 'Your files have a problem that fits this error.' : error.meaning
   return [
+    error.run && describeRun(error.run),
+    error.run &&
+      error.quote &&
+      `${error.run.subject === 'warning' ? 'After that start, it logged' : 'Before that start, it logged'} ${quote(error.quote)}`,
     !(error.kind === 'unavailable' && request?.isShown) && redactMessage(meaning),
-    error.quote && `The error is ${quote(error.quote)}`,
+    !error.run && error.quote && `The error is ${quote(error.quote)}`,
+    contradictsState && describeContradiction(formatList(listSnapshotPaths(snapshot.clusters).map(formatPath))),
     ...shortages,
     replication && request && `This uses the replication that you entered (${replication}).`,
     request?.shortages.length === 0 &&
@@ -101,6 +144,19 @@ function listParagraphs(
   ].flatMap(text => text || [])
 }
 
+function describeRun({ startTime, shutdown, subject, earlierErrors }: HealthyRun): string {
+  const at = (time: string | undefined): string => (time === undefined ? '' : ` at ${time}`)
+  const isAgain = subject === 'earlier-error' || earlierErrors.length > 0
+  const started = `started${isAgain ? ' again' : ''}${at(startTime)}.`
+  const noFailureText = isAgain
+    ? `The log shows no failure since the node ${started}`
+    : `The log shows no failure. The node ${started}`
+  return joinSentences(
+    subject === 'warning' ? `The node ${started}` : noFailureText,
+    shutdown && `It was shut down${at(shutdown.time)}.`,
+  )
+}
+
 interface Place {
   readonly span: Span
   readonly text: string
@@ -108,19 +164,22 @@ interface Place {
 
 const getLine = ({ file, start }: Span): number => offsetToPosition(file, start).line
 
-const toFindingPlace = ({ span, headline, help, rule }: FindingOccurrence): Place => ({
-  span,
-  text: `${headline}. ${help}. (${rule})`,
-})
+const describeFinding = ({ headline, help, rule }: FindingOccurrence): string => `${headline}. ${help}. (${rule})`
 
-/** No part of the line is the subject of a finding, so a value that may be a secret stays masked. */
-const quoteLine = (span: Span): string =>
-  quote(redactQuotedLine(span.file, getLine(span), { start: 0, end: 0 }).trim().slice(0, maxQuotedLength))
+const toFindingPlace = (finding: FindingOccurrence): Place => ({ span: finding.span, text: describeFinding(finding) })
 
-function listNamedPlaces({ findings, lines }: Diagnosis): readonly Place[] {
+/** Any value may be a secret, except a name that the message itself has. */
+function quoteLine(span: Span, { keyspace, table, datacenter }: ErrorFacts): string {
+  const text = getLineText(span.file, getLine(span))
+  const name = [...text.matchAll(/[\w-]+/g)].find(([word]) => [keyspace, table, datacenter].includes(word))
+  const subject = { start: name?.index ?? 0, end: name ? name.index + name[0].length : 0 }
+  return quote(redactQuotedLine(span.file, getLine(span), subject).trim().slice(0, maxQuotedLength))
+}
+
+function listNamedPlaces({ findings, lines, error }: Diagnosis): readonly Place[] {
   const isReported = (span: Span): boolean =>
     findings.named.some(other => other.span.file.path === span.file.path && getLine(other.span) === getLine(span))
-  const quoted = lines.filter(span => !isReported(span)).map(span => ({ span, text: quoteLine(span) }))
+  const quoted = lines.filter(span => !isReported(span)).map(span => ({ span, text: quoteLine(span, error.facts) }))
   const distinct = [...groupBy(quoted, ({ text }) => text).values()].map(([first, ...rest]) => {
     const count = new Set(rest.map(({ span }) => span.file.path).filter(path => path !== first!.span.file.path)).size
     return { ...first!, text: joinSentences(first!.text, count > 0 && msg`(and ${count} more [file|files])`) }
@@ -153,25 +212,38 @@ function buildPlacesBlock(
 }
 
 function buildCausesBlock(
-  { causes, findings, isProven }: Diagnosis,
-  snapshot: Snapshot | undefined,
+  { causes, findings, isProven, error }: Diagnosis,
+  snapshot: Snapshot,
 ): readonly ReportBlock[] {
   const headings = isProven ? ['Cause', 'Causes'] : ['Likely cause', 'Likely causes, in order']
   const items = causes.slice(0, maxItems).map(cause => {
-    const { text, rules } = cause
+    const { text, rules, losesNode } = cause
     const shown = rules.find(id => findings.causing.slice(0, maxItems).some(({ rule }) => rule === id))
     const rule = shown ?? rules[0]
     // A proven cause needs no confirmation, and its finding has the next step.
-    return joinSentences(text, !(isProven && shown) && describeCauseStep(cause, snapshot?.meshes), rule && `(${rule})`)
+    return joinSentences(
+      text,
+      !(isProven && shown) && describeCauseStep(cause, snapshot.meshes),
+      losesNode && adviseOnLostNode(snapshot, error.facts),
+      rule && `(${rule})`,
+    )
   })
   return buildReportListBlock(headings[Number(items.length > 1)]!, items)
+}
+
+/** The node is the one that the message names, or else those that are down, or else any. */
+function adviseOnLostNode(snapshot: Snapshot, facts: ErrorFacts): string {
+  const clusters = selectErrorClusters({ snapshot, facts })
+  const advice = clusters.map(cluster => adviseOnNodes(cluster, node => isNamedNode(node, facts)))
+  const atRisk = advice.find(({ copies }) => copies === 'only-here')
+  return `${(atRisk ?? (advice.length === 1 ? advice[0]! : adviseOnDownNodes(undefined))).fallback}.`
 }
 
 const describeWarning = ({ quote: text, meaning, count }: LogWarning): string =>
   joinSentences(quote(text), count > 1 && `(${count} times)`, meaning && redactMessage(meaning))
 
-function describeNextStep(snapshot: Snapshot | undefined, isAssumed: boolean | undefined): string {
-  if (!snapshot || (listConfigurationPaths(snapshot).length === 0 && snapshot.clients.length === 0))
+function describeNextStep(snapshot: Snapshot, isAssumed: boolean | undefined): string {
+  if (listConfigurationPaths(snapshot).length === 0 && snapshot.clients.length === 0)
     return 'No configuration was found. In the folder of your files, Foretell also looks for the cause there.'
   return joinSentences(
     isAssumed && 'Add the output of `DESCRIBE FULL SCHEMA` to use the real replication.',

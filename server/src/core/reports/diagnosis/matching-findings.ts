@@ -1,14 +1,20 @@
 /** Selects the findings that bear on an error: by the rules of its causes, by its words, and by its kind. */
-import { unique } from '../../collections/lists.ts'
+
 import type { Finding, FindingOccurrence } from '../../findings/finding.ts'
 import { getRuleGroup } from '../../help/documentation-url.ts'
-import type { ErrorFacts } from '../../help/errors/error-facts.ts'
 import type { ErrorKind } from '../../help/errors/known-error.ts'
 import type { ErrorReading } from '../../help/errors/recognize-error.ts'
-import { getDriver } from '../../model/client/client.ts'
-import type { Entity } from '../../model/entity.ts'
 import { offsetToPosition } from '../../source/line-index.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
+import {
+  concernsOtherDriver,
+  concernsOtherKeyspace,
+  concernsOtherNode,
+  concernsOtherSetting,
+  concernsOtherTable,
+  getEntityName,
+  listEntities,
+} from './finding-subjects.ts'
 import { type LineScorer, namedScore } from './message-words.ts'
 
 export interface MatchingFindings {
@@ -29,31 +35,46 @@ export interface FindingQuery {
   readonly score: LineScorer
 }
 
-export function matchFindings(
-  snapshot: Snapshot,
-  { error, causeRules, keyspaces, score }: FindingQuery,
-): MatchingFindings {
+export function matchFindings(snapshot: Snapshot, query: FindingQuery): MatchingFindings {
+  const { error, causeRules, keyspaces, score } = query
   const rules = [...causeRules, ...error.relatedRules.map(({ id }) => id)]
   const matches = snapshot.findings
-    .filter(
-      finding => !concernsOtherKeyspace(finding, keyspaces) && !concernsOtherDriver(finding, snapshot, error.facts),
-    )
-    .map(finding => {
-      const names = listEntities(finding).flatMap(getName)
-      const scored = finding.occurrences.map(occurrence => {
-        const { file, start } = occurrence.span
-        return { occurrence, points: score(file, offsetToPosition(file, start).line, names) }
-      })
-      const best = scored.reduce((a, b) => (b.points > a.points ? b : a))
+    .flatMap(finding => {
       const isOfKind = kindFilters[error.kind]?.(finding, snapshot) ?? false
-      return { ...best, isOfKind, isNamed: best.points >= namedScore, position: rules.indexOf(finding.rule) }
+      const scored = finding.occurrences
+        .filter(
+          occurrence =>
+            !concernsOtherKeyspace(occurrence, keyspaces) &&
+            !concernsOtherDriver(occurrence, snapshot, error) &&
+            !concernsOtherTable(occurrence, error),
+        )
+        .map(occurrence => {
+          const { file, start } = occurrence.span
+          const points = score(
+            file,
+            offsetToPosition(file, start).line,
+            listEntities(occurrence).flatMap(getEntityName),
+          )
+          // It may still stop another node, or stop this one next.
+          const isElsewhere =
+            concernsOtherNode(occurrence, snapshot, error) ||
+            (points < namedScore && concernsOtherSetting(occurrence, error))
+          return { occurrence, points: isElsewhere ? -1 : points }
+        })
+      const [best] = scored.sort((a, b) => b.points - a.points)
+      if (!best) return []
+      const position = best.points < 0 ? -1 : findPosition(best.occurrence, rules, error)
+      return { ...best, isOfKind, isNamed: best.points >= namedScore, position }
     })
     .filter(({ isOfKind, isNamed, position }) => isOfKind || isNamed || position >= 0)
     .sort((a, b) => Number(a.position < 0) - Number(b.position < 0) || a.position - b.position)
     .sort((a, b) => b.points - a.points)
   const causing = matches.filter(
     ({ occurrence, isOfKind, isNamed, position }) =>
-      position >= 0 || (isNamed && (isOfKind || (error.kind === 'unknown' && occurrence.severity === 'error'))),
+      position >= 0 ||
+      (isNamed &&
+        !(occurrence.query && error.source === 'table') &&
+        (isOfKind || (error.kind === 'unknown' && occurrence.severity === 'error'))),
   )
   const rest = matches.filter(match => !causing.includes(match))
   const toFindings = (list: typeof matches) => list.map(({ occurrence }) => occurrence)
@@ -62,6 +83,13 @@ export function matchFindings(
     ofKind: toFindings(rest.filter(({ isOfKind }) => isOfKind)),
     named: toFindings(rest.filter(({ occurrence, isOfKind }) => !isOfKind && isSerious(occurrence))),
   }
+}
+
+/** One rule reports many kinds of mistake in a query, so there the kind decides. */
+function findPosition({ rule, query }: FindingOccurrence, rules: readonly string[], error: ErrorReading): number {
+  if (!query || error.source !== 'table') return rules.indexOf(rule)
+  const isCause = error.causes.some(({ queryErrors }) => queryErrors?.some(start => query.kind.startsWith(start)))
+  return isCause ? 0 : -1
 }
 
 const isSerious = ({ severity }: FindingOccurrence): boolean => severity === 'error' || severity === 'warning'
@@ -81,26 +109,4 @@ const kindFilters: { readonly [K in ErrorKind]?: (finding: Finding, snapshot: Sn
   wireguard: (finding, snapshot) =>
     finding.severity === 'error' &&
     (isInGroup(finding, 'wireguard', 'mesh', 'mtu') || getFileKind(finding, snapshot) === 'wireguard'),
-}
-
-function concernsOtherKeyspace(finding: Finding, keyspaces: readonly string[]): boolean {
-  const isKeyspace = (entity: Entity) => (entity.kind === 'missing' ? entity.expectedKind : entity.kind) === 'keyspace'
-  const names = keyspaces.length > 0 ? listEntities(finding).filter(isKeyspace).flatMap(getName) : []
-  return names.length > 0 && !names.some(name => keyspaces.includes(name))
-}
-
-function concernsOtherDriver(finding: Finding, { clients }: Snapshot, { driver }: ErrorFacts): boolean {
-  if (!driver || !isInGroup(finding, 'client')) return false
-  const owners = clients.filter(({ span }) => span.file.path === finding.span.file.path)
-  return owners.length > 0 && owners.every(client => getDriver(client).family !== driver)
-}
-
-const listEntities = ({ occurrences }: Finding): readonly Entity[] =>
-  unique(occurrences.flatMap(({ entities, relatedEntities }) => [...entities, ...relatedEntities]))
-
-/** Returns the name by which a message may mention an entity. */
-function getName(entity: Entity): string | readonly never[] {
-  if (entity.kind === 'table') return entity.table.name.value
-  if ('text' in entity) return entity.text
-  return 'name' in entity && typeof entity.name === 'string' ? entity.name : []
 }

@@ -25,7 +25,7 @@ const removeSpaces = (text: string): string => text.replace(/\s/g, '')
 
 export function createLineScorer({ entry, facts }: ErrorReading): LineScorer {
   const words = new Set(splitWords(entry))
-  const named = new Set([facts.keyspace, facts.table, facts.datacenter])
+  const named = new Set([facts.keyspace, facts.table, facts.column, facts.datacenter])
   const weigh = (word: string): number => {
     if (!words.has(word)) return 0
     // A setting says more than its value, which other lines may have too.

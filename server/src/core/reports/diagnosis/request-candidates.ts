@@ -1,15 +1,18 @@
 /** The requests that an error message may be about: its level, on each keyspace whose replication fits its numbers. */
+
 import { noFailure } from '../../analysis/network/reachability.ts'
-import { type ConsistencyLevel, isLocalLevel } from '../../analysis/requests/consistency-level.ts'
+import { type ConsistencyLevel, isLocalLevel, isSerialLevel } from '../../analysis/requests/consistency-level.ts'
 import type { RequirementCount } from '../../analysis/requests/range-evaluation.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import type { ErrorFacts } from '../../help/errors/error-facts.ts'
 import type { ErrorReading } from '../../help/errors/recognize-error.ts'
 import { authKeyspaceName, superuserReadLevel } from '../../model/keyspace/logins.ts'
-import { findOutcome } from '../../simulation/assessment/simulated-failure.ts'
+import { addDownNodes } from '../../simulation/assessment/down-node-impact.ts'
+import { findOutcome, listRequestChanges } from '../../simulation/assessment/simulated-failure.ts'
 import { listLoginRequests } from '../../simulation/requests/expected-requests.ts'
 import { listClientDatacenters, selectKeyspaceRequests } from '../../simulation/requests/select-requests.ts'
 import type { ExpectedRequest } from '../../simulation/requests/workload-requests.ts'
+import type { Scenario } from '../../simulation/scenario/scenario.ts'
 import type { AssessedCluster } from '../../simulation/verdict/assess-failure.ts'
 import type { Span } from '../../source/span.ts'
 
@@ -48,10 +51,9 @@ export function listRequestCandidates(subject: AssessedCluster, error: ErrorRead
   const distinct = groupBy(requests, ({ keyspace, level, client }) => [keyspace, level, client].join('\0'))
   const sentByKeyspace = groupBy([...expected.requests, ...expected.leftOut], ({ keyspace }) => keyspace)
   return [...distinct.values()].flatMap(([first]): RequestCandidate | [] => {
-    const request = { ...first!, failover: [] }
-    const healthy = findOutcome({ basis: scenario, failure: noFailure }, request, request.client)
-    const counts = (healthy?.required ?? []).filter(count => fitsRequirement(count, request.level, facts))
-    if (counts.length === 0) return []
+    const fitting = fitRequest(scenario, { ...first!, failover: [] }, facts)
+    if (!fitting) return []
+    const { request, counts } = fitting
     const sent = request.source === 'login' ? expected.requests : (sentByKeyspace.get(request.keyspace) ?? [])
     const local = sent.filter(({ client, failover }) => [client, ...failover].includes(request.client))
     return {
@@ -64,6 +66,32 @@ export function listRequestCandidates(subject: AssessedCluster, error: ErrorRead
     }
   })
 }
+
+/** An Unavailable error does not say what was requested, but only a write counts pending replicas. */
+function fitRequest(
+  scenario: Scenario,
+  request: ExpectedRequest,
+  facts: ErrorFacts,
+): Pick<RequestCandidate, 'request' | 'counts'> | undefined {
+  const healthy = findOutcome({ basis: scenario, failure: noFailure }, request, request.client)?.required ?? []
+  const selectFitting = (counts: readonly RequirementCount[]) =>
+    counts.filter(count => fitsRequirement(count, request.level, facts))
+  if (selectFitting(healthy).length > 0) return { request, counts: selectFitting(healthy) }
+  if (facts.operation === 'read' || request.source === 'login') return undefined
+  const write: ExpectedRequest = isSerialLevel(request.level)
+    ? { ...request, operation: 'lwt', commitLevel: 'ANY' }
+    : { ...request, operation: 'write' }
+  const changes = listRequestChanges(scenario, write, addDownNodes(scenario, noFailure))
+  const counts = selectFitting(changes.flatMap((_, index) => healthy.map(count => raiseByPending(count, index + 1))))
+  return counts.length > 0 ? { request: write, counts } : undefined
+}
+
+export const raiseByPending = (count: RequirementCount, pending: number): RequirementCount => ({
+  ...count,
+  needed: count.needed + pending,
+  alive: count.alive + pending,
+  pending,
+})
 
 /** Without a level in the message, these are the requests that clients are expected to send. */
 function listUserRequests(

@@ -2,6 +2,7 @@
  * Finds the failures that give the numbers in an error message. Each candidate request is put to the shared assessment
  * with all nodes up, in the saved state, and with each single failure.
  */
+
 import { failureKinds } from '../../analysis/network/failure-kinds.ts'
 import { type Failure, type FailureUnit, noFailure } from '../../analysis/network/reachability.ts'
 import { type ConsistencyLevel, isSerialLevel } from '../../analysis/requests/consistency-level.ts'
@@ -10,16 +11,19 @@ import { getDatacenterRf, getReplicationKey, getTotalRf } from '../../analysis/r
 import { groupBy } from '../../collections/group-by.ts'
 import { sumBy } from '../../collections/lists.ts'
 import type { ErrorReading } from '../../help/errors/recognize-error.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { getRunningCluster } from '../../model/observed/running-cluster.ts'
 import { addDownNodes } from '../../simulation/assessment/down-node-impact.ts'
 import { getSimulatedCluster, type SimulatedFailure } from '../../simulation/assessment/simulated-failure.ts'
 import { isOnlyUnit, listSingleFailures, type UnitFailure } from '../../simulation/assessment/single-failures.ts'
 import { listClientDatacenters } from '../../simulation/requests/select-requests.ts'
 import type { ExpectedRequest } from '../../simulation/requests/workload-requests.ts'
-import { assessRequests, type RequestResult } from '../../simulation/verdict/assess-failure.ts'
+import { buildScenario } from '../../simulation/scenario/scenario.ts'
+import { assessRequests, prepareAssessment, type RequestResult } from '../../simulation/verdict/assess-failure.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { selectScenarios } from '../select-scenarios.ts'
-import { listRequestCandidates, type RequestCandidate } from './request-candidates.ts'
+import { selectByReplication } from '../select-by-replication.ts'
+import { listRequestCandidates, type RequestCandidate, raiseByPending } from './request-candidates.ts'
 
 export interface Shortage extends RequestCandidate {
   /**
@@ -54,8 +58,10 @@ export function diagnoseRequest(
 ): RequestDiagnosis | undefined {
   if (error.kind !== 'unavailable' && error.kind !== 'timeout' && error.kind !== 'auth-unavailable') return undefined
   const select = (tried: string | undefined) => {
-    const result = selectScenarios(snapshot, { replication: tried })
-    return result.ok ? result.value : []
+    const clusters = selectByReplication(snapshot.clusters.map(getRunningCluster), tried)
+    const prepare = (cluster: Cluster) =>
+      prepareAssessment(buildScenario(cluster, { replication: tried }), {}, snapshot)
+    return clusters.ok ? clusters.value.map(prepare) : []
   }
   const subjects = select(replication)
   if (subjects.length === 0) return undefined
@@ -134,10 +140,14 @@ function tryState(candidate: RequestCandidate, state: 'all-up' | 'saved', spare:
 /** Finds the requirement of the message in a result, if it has fewer than `spare` replicas to spare. */
 function findShortCount({ counts }: RequestCandidate, result: RequestResult, spare = 0): RequirementCount | undefined {
   if (result.hasNoCoordinator || result.isDoubted) return undefined
-  return result.outcome.required.find(
-    ({ datacenter, needed, alive }) =>
-      alive < needed + spare && counts.some(count => count.datacenter === datacenter && count.needed === needed),
-  )
+  // An outcome counts pending replicas only if they decide it.
+  const { pending } = counts[0]!
+  return result.outcome.required
+    .map(count => (pending && !count.pending ? raiseByPending(count, pending) : count))
+    .find(
+      ({ datacenter, needed, alive }) =>
+        alive < needed + spare && counts.some(count => count.datacenter === datacenter && count.needed === needed),
+    )
 }
 
 function findPossibleFailures(
@@ -168,9 +178,11 @@ function findPossibleFailures(
   return { state: 'unknown', count, failure, extent: 'all', lostReplicas, units: singles.map(({ unit }) => unit) }
 }
 
-/** Returns the replication factor of the datacenters that a requirement counts. */
+/** Returns the replication factor of the datacenters that a requirement counts, plus the pending replicas. */
 export const countReplicas = ({ request, count }: Pick<Shortage, 'request' | 'count'>): number =>
-  count.datacenter === null ? getTotalRf(request.replication) : getDatacenterRf(request.replication, count.datacenter)
+  (count.datacenter === null
+    ? getTotalRf(request.replication)
+    : getDatacenterRf(request.replication, count.datacenter)) + (count.pending ?? 0)
 
 /** Lists the single failures of all kinds but nodes, without those that have the same effect as an earlier one. */
 function listFailuresBeyondNodes({ subject }: RequestCandidate): readonly UnitFailure[] {

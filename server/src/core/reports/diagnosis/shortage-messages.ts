@@ -1,16 +1,19 @@
 /** Says how many replicas a failed request needs, why they are missing, and what still works. */
+
 import { summarizeFailure } from '../../analysis/failure/failure-summary.ts'
 import { failureKinds } from '../../analysis/network/failure-kinds.ts'
-import { isAnythingDown } from '../../analysis/network/reachability.ts'
+import { isAnythingDown, noFailure } from '../../analysis/network/reachability.ts'
 import { isLocalLevel, isStronglyConsistent } from '../../analysis/requests/consistency-level.ts'
 import { unknownDatacenter } from '../../analysis/ring/cluster-topology.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
-import { getSimulatedCluster } from '../../simulation/assessment/simulated-failure.ts'
+import { addDownNodes } from '../../simulation/assessment/down-node-impact.ts'
+import { getSimulatedCluster, listRequestChanges } from '../../simulation/assessment/simulated-failure.ts'
 import { formatReplication } from '../../simulation/scenario/replication-option.ts'
 import { assumedKeyspaceName } from '../../simulation/scenario/scenario.ts'
+import { describeTopologyChanges, nameTopologyChanges } from '../../simulation/wording/topology-changes.ts'
 import { describeFailureUnit, formatUnitName } from '../../simulation/wording/unit-names.ts'
 import { compareAscending } from '../../strings/compare-strings.ts'
 import { countReplicas, findWorkingRequests, type Shortage } from './request-shortages.ts'
@@ -65,6 +68,7 @@ function describeGroup(group: readonly Shortage[], context: ShortageContext): st
   const shortage = group[0]!
   return joinSentences(
     describeRequirement(group, context),
+    shortage.count.pending !== undefined && describePendingReplicas(shortage),
     shortage.state === 'unknown' ? describePossibleFailures(group, context) : describeState(shortage, context),
     // The nodes choose the level at which they read roles.
     shortage.request.source !== 'login' && describeWorkingRequests(group, context),
@@ -94,6 +98,12 @@ function describeRequirement(group: readonly Shortage[], { namesClusters }: Shor
   return `${start}${subjectText} ${target} needs ${needed}${datacenters.length > 0 ? ` in ${formatAlternatives(datacenters)}` : ''}.`
 }
 
+function describePendingReplicas({ subject: { scenario }, request, count }: Shortage): string {
+  const changes = listRequestChanges(scenario, request, addDownNodes(scenario, noFailure))
+  const named = nameTopologyChanges(getSimulatedCluster(scenario).topology, changes)
+  return msg`That is ${count.pending!} more than usual, because ${describeTopologyChanges(named)}.`
+}
+
 function describeState(
   { subject, request, state, count, extent, failure }: Shortage,
   context: ShortageContext,
@@ -121,6 +131,9 @@ function nameSavedOutput({ scenario }: Shortage['subject'], { formatPath }: Shor
   return formatList(scenario.snapshot!.files.map(formatPath))
 }
 
+export const describeContradiction = (source: string): string =>
+  `The error contradicts the saved state (${source}), which does not show that. Run \`nodetool status\` again.`
+
 function describePossibleFailures(group: readonly Shortage[], context: ShortageContext): string {
   const { subject, lostReplicas } = group[0]!
   const units = group.flatMap(other => other.units)
@@ -133,8 +146,7 @@ function describePossibleFailures(group: readonly Shortage[], context: ShortageC
   if (context.isTimeout) return singles ? `Besides slow replicas, a failure of ${singles} leaves too few of them.` : ''
   return joinSentences(
     msg`It fails like this with ${lostReplicas} [node|nodes] down or cut off${singles && `, or with a failure of ${singles}`}.`,
-    subject.scenario.snapshot &&
-      `The saved state (${nameSavedOutput(subject, context)}) does not show that, so run \`nodetool status\` again.`,
+    subject.scenario.snapshot && describeContradiction(nameSavedOutput(subject, context)),
   )
 }
 

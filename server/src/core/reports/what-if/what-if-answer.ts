@@ -22,7 +22,7 @@ import type { ReportStatus } from '../../simulation/wording/summary-lines.ts'
 import { formatFailureTarget } from '../../simulation/wording/unit-names.ts'
 import { describeHowToSettle, selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import type { FailingStatement } from '../failing-statements.ts'
-import { describeUnaffected, selectFurtherProblems } from '../failure-document.ts'
+import { describeUnaffected, listChronicLine, selectFurtherProblems } from '../failure-document.ts'
 import type { ClusterFailureReport, ComparedOutcome, FailureTextReportData } from '../failure-report.ts'
 import type { MeshFailureReport } from '../mesh/mesh-failure-report.ts'
 import { listOutageAdvice, type OutageAdvice } from '../outage-advice.ts'
@@ -101,7 +101,7 @@ export function buildClusterAnswer(
     lose: page.targets,
     result,
     headline: failure.headline,
-    lines: selectFurtherProblems(page).map(({ status, says }) => ({ status, says })),
+    lines: [...selectFurtherProblems(page), ...listChronicLine(page)].map(({ status, says }) => ({ status, says })),
     ...(failure.statements && { statements: failure.statements }),
     closing: joinSentences(
       help,

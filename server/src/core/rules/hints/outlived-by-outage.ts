@@ -7,6 +7,7 @@ import { joinTexts, text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNodeSettingName, getNumberSetting } from '../../model/node/setting.ts'
+import { generalDownNodeAdvice } from '../../simulation/recovery/down-node-advice.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 
@@ -29,14 +30,8 @@ export default defineRule({
   ),
   remedy: joinParagraphs(
     'To prepare for an outage, raise max_hint_window. This needs more disk space on the coordinators.',
-    'After an outage, check how long each node was down:',
-    bulletList(
-      joinSentences(
-        'Longer than gc_grace_seconds: replace it with an empty node.',
-        'Do not repair it, because a repair can bring deleted rows back.',
-      ),
-      'Longer than max_hint_window, but less than gc_grace_seconds: repair it before it serves clients again.',
-    ),
+    'After an outage:',
+    bulletList(...generalDownNodeAdvice),
   ),
   sources: [
     'Cassandra: StorageProxy.shouldHint',
@@ -85,7 +80,7 @@ longestOutage: 2h
       ),
       help:
         tablesAtRisk.length > 0
-          ? 'Repair a returning node before it serves clients; if it was down longer than gc_grace_seconds, replace it with an empty node instead'
+          ? 'Raise gc_grace_seconds above longestOutage, and repair a returning node before it serves clients'
           : `Raise ${getNodeSettingName(minWindowNode, 'max_hint_window')}, or repair nodes that were down for longer before they serve clients again`,
       related:
         setting.kind === 'known' && setting.span

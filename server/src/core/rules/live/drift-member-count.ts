@@ -1,7 +1,14 @@
 /** Reports a ring that has more or fewer members than a deployment has pods or containers. */
+
+import { noFailure } from '../../analysis/network/reachability.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import type { Node } from '../../model/node/node.ts'
 import { compareMemberCounts } from '../../model/observed/cluster-membership.ts'
+import { addDownNodes } from '../../simulation/assessment/down-node-impact.ts'
+import { adviseOnDownNodes } from '../../simulation/recovery/down-node-advice.ts'
+import { buildScenario } from '../../simulation/scenario/scenario.ts'
 import { defineRule } from '../rule.ts'
 
 const compose = `
@@ -34,7 +41,7 @@ export default defineRule({
     'A pod that is missing from the ring has not started, or has formed a cluster of its own.',
   ),
   remedy: bulletList(
-    'If a down member is gone for good, remove it with `nodetool removenode HOST_ID`, and run a full repair. Check first that its volume is gone too.',
+    'If a down member is gone for good, and live nodes have replicas of all its data, remove it with `nodetool removenode HOST_ID` and run a full repair. Check first that its volume is gone too.',
     'If a pod is missing, save `nodetool status` from every pod, and compare the outputs.',
   ),
   sources: ['Measured: nodetool status lists every member, up or down, 3.11.19 to 6.0-alpha2'],
@@ -76,7 +83,7 @@ DN  172.18.0.3  12 GiB  16      100.0%            ...      rack1
           headline: text`Down [member|members] ${leftovers} [is|are] probably left over from earlier pods or containers`,
           detail: `${place} has ${counts}, and as many are up. The others still own ranges, which lack a replica.`,
           // A plan needs every member to match a node of the files.
-          help: 'If their data is gone for good, remove each with `nodetool removenode HOST_ID`, then run a full repair',
+          help: adviseOnLeftovers(cluster, leftovers),
         }
       else if (members.length > declared.length)
         yield {
@@ -95,3 +102,9 @@ DN  172.18.0.3  12 GiB  16      100.0%            ...      rack1
     }
   },
 })
+
+function adviseOnLeftovers(cluster: Cluster, nodes: readonly Node[]): string {
+  const scenario = buildScenario(cluster)
+  const options = { nodes, removes: true, omitsNames: true }
+  return adviseOnDownNodes(scenario, addDownNodes(scenario, noFailure), options).fallback
+}

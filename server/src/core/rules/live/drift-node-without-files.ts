@@ -21,7 +21,7 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Add the configuration files of the node.',
-    'If the node is permanently gone, remove it with `nodetool removenode`.',
+    'If the node is permanently gone, use `foretell plan remove-node --node NODE`, which checks that live nodes have all its data.',
   ),
   sources: ['Measured: nodetool status lists every member, up or down, 3.11.19 to 6.0-alpha2'],
   invalid: `

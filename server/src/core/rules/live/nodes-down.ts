@@ -7,9 +7,11 @@ import { formatList } from '../../format/text-format.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import type { Node } from '../../model/node/node.ts'
 import { compareMemberCounts } from '../../model/observed/cluster-membership.ts'
-import { isUnreachableJoiner } from '../../model/observed/state-doubts.ts'
+import { findUnansweredView, isUnreachableJoiner } from '../../model/observed/state-doubts.ts'
 import type { Verdict } from '../../simulation/assessment/assess-request.ts'
 import { type DownNodeImpact, evaluateDownNodes } from '../../simulation/assessment/down-node-impact.ts'
+import type { DownNodeAdvice } from '../../simulation/recovery/down-node-advice.ts'
+import { adviseOnSavedState, generalDownNodeAdvice } from '../../simulation/recovery/down-node-advice.ts'
 import { listExpectedRequests, listLoginRequests } from '../../simulation/requests/expected-requests.ts'
 import type { ExpectedRequest } from '../../simulation/requests/workload-requests.ts'
 import { formatReplication } from '../../simulation/scenario/replication-option.ts'
@@ -39,12 +41,7 @@ export default defineRule({
   ),
   remedy: joinParagraphs(
     'Bring the down node back before you restart another node:',
-    bulletList(
-      'If it has been down for longer than gc_grace_seconds, replace it. Starting it can bring deleted data back.',
-      'If it has been down for longer than max_hint_window (3 hours by default), start it and run ' +
-        '`nodetool repair --full` on it. Hints cover only the writes within that window.',
-      'Otherwise, start it. It gets the missed writes from hints, unless hinted handoff is disabled.',
-    ),
+    bulletList(...generalDownNodeAdvice),
     'To see which requests fail, run `foretell simulate`. If the node is already up again, save new nodetool output.',
   ),
   sources: ['Measured: reads on clusters of 3.11 to 6.0 with one and two nodes killed'],
@@ -126,10 +123,15 @@ UN  10.1.0.13  1.22 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-00000
     // A request that may fail with all nodes up has no impact, and is no evidence either way.
     const isHarmless =
       isKnown && impacts.length === requests.length && failing.length + uncertain.length + atRisk.length === 0
+    const advice = adviseOnSavedState(scenario, { omitsNames: true })
+    // `live/up-but-unreachable` says the rest.
+    if (failing.length === 0 && down.every(isUnanswered)) return
     const state = first.observed!.views.find(({ record }) => record.state?.value === 'down')?.record.state
     yield {
       span: (state ?? first.observed!).span,
-      effect: isFailureCertain ? 'never-works' : (isHarmless && 'informs') || 'breaks-later',
+      effect: isFailureCertain
+        ? 'never-works'
+        : (isHarmless && advice?.copies !== 'only-here' && 'informs') || 'breaks-later',
       headline: describeDownNodes(down, failing),
       detail: joinSentences(
         failing.length > 0 && `Right now, ${describeRequests(failing)} are failing for some or all data.`,
@@ -139,8 +141,9 @@ UN  10.1.0.13  1.22 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-00000
           `Do not restart ${formatList(critical, 6).replace(' and ', ' or ')}, because ${describeRequests(atRisk)} could then fail.`,
         derived && `The \`Owns\` column shows ${formatReplication(derived.replication)}.`,
         !isKnown && 'Restarting another node may make data unavailable.',
+        advice && `${advice.fallback}.`,
       ),
-      help: adviseOnDownNodes(cluster, down),
+      help: describeNextStep(cluster, down, advice),
       entities: [first.declared!],
       relatedEntities: down.map(node => node.declared!),
     }
@@ -152,7 +155,7 @@ function describeDownNodes(down: readonly Node[], failing: readonly DownNodeImpa
   if (down.length === 1 && first.observed!.isReplacement && !isUnreachableJoiner(first.observed!))
     return text`Node ${first} is still replacing ${describeDeadNode(first)}, so it serves no reads`
   const noun = failing.some(({ assessment }) => !assessment.outcome.changingNodes) ? 'requests' : 'writes'
-  return text`[Node|Nodes] ${down} [is|are] down according to saved nodetool output${failing.length > 0 && `, and ${noun} fail`}`
+  return text`[Node|Nodes] ${down} [is|are] ${down.every(isUnanswered) ? 'unreachable' : 'down'} according to saved nodetool output${failing.length > 0 && `, and ${noun} fail`}`
 }
 
 const isFullyKnown = ({ snapshot, assumedKeyspaces, cluster }: Scenario): boolean =>
@@ -162,14 +165,20 @@ const isFullyKnown = ({ snapshot, assumedKeyspaces, cluster }: Scenario): boolea
 const findCertainDerivation = ({ derived, snapshot }: Scenario): Scenario['derived'] =>
   snapshot!.isPartial || derived?.mayBeSystem || derived?.isLowerBound ? undefined : derived
 
-function adviseOnDownNodes(cluster: Scenario['cluster'], down: Scenario['cluster']['nodes']): string {
+const isUnanswered = ({ observed }: Node): boolean => findUnansweredView(observed) !== undefined
+
+function describeNextStep(
+  cluster: Scenario['cluster'],
+  down: readonly Node[],
+  advice: DownNodeAdvice | undefined,
+): string {
   if (down.every(({ observed }) => isUnreachableJoiner(observed!)))
     return 'Restart no other node; start the joining node again, or abort its join'
   if (down[0]!.observed!.isReplacement) return 'Restart no other node until the replacement has finished'
   const leftovers = compareMemberCounts(cluster).flatMap(count => count.leftovers)
   if (down.every(({ declared }) => leftovers.includes(declared!)))
-    return 'Restart no other node until the leftover members are removed'
-  return `Restart no other node; start and repair ${down.length === 1 ? 'this one' : 'each'}, or replace it if it was down for longer than gc_grace_seconds`
+    return 'Restart no other node while the leftover members are in the ring'
+  return advice ? `${advice.start}; restart no other node` : 'Restart no other node until every node answers again'
 }
 
 function listRequests({ cluster, logins }: Scenario): readonly ExpectedRequest[] {

@@ -29,7 +29,10 @@ const offerReplacement = (span: Span, newText: string | undefined): readonly Fix
 
 /** `span` is the range of the error in its file. */
 export function toQueryViolation(error: QueryError, span: Span): Violation {
-  return { span, ...describeQueryError(error), fixes: () => offerReplacement(span, error.replacement) }
+  const { kind, table, name, others = [] } = error
+  const columns = kind === 'missing-key' ? others : [name ?? []].flat()
+  const query = { kind, keyspace: table.keyspace, table: table.name, columns }
+  return { span, ...describeQueryError(error), query, fixes: () => offerReplacement(span, error.replacement) }
 }
 
 export function* reportQueryErrors(subject: FileSubject, group: QueryErrorGroup): Iterable<Violation> {

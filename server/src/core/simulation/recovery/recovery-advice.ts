@@ -4,27 +4,22 @@
  */
 
 import { type FailureSummary, summarizeFailure } from '../../analysis/failure/failure-summary.ts'
-import { omitNetwork } from '../../analysis/failure/simulated-cluster.ts'
 import { type Failure, isAnythingDown } from '../../analysis/network/reachability.ts'
-import { omitDatacenters } from '../../analysis/ring/cluster-topology.ts'
-import { memoizeWithKey } from '../../cache/memoize.ts'
-import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { isSketch } from '../../model/cluster/cluster.ts'
 import { getResolvedSeedMap, getSeedNodes } from '../../model/cluster/seed-map.ts'
-import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import { getRingReplication, listReplicaDatacenters } from '../../model/keyspace/workload.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNumberSetting, getStringSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
-import { simulateRequestIfCertain } from '../assessment/simulate-failure.ts'
 import { forecastHints } from '../estimates/hint-forecast.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import { findJoiningNodes } from '../scenario/joining-nodes.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import { adviseOnDownNodes, findGraceSeconds, hasOnlySingleReplicas, toArgument } from './down-node-advice.ts'
 import { getOutageSettings, type OutageSettings } from './failure-timeline.ts'
 import {
   conflictWarning,
@@ -64,6 +59,10 @@ export function adviseRecovery(
   const outage = buildOutage(scenario, failure, keyspaces, forSeconds)
   const { downNodes, settings, partition } = outage
   if (isClusterDown(outage)) return [joinSentences(clusterDownText, downNodes.length > 1 && describeCrash(downNodes))]
+  if (needsNoRepair(outage)) {
+    const { fallback } = adviseOnDownNodes(scenario, failure)
+    return [`Restart with the old data, however long the outage lasts. ${noRepairText}`, `${fallback}.`]
+  }
   const advice = forSeconds === undefined ? adviseAnyDuration(outage) : adviseDuration(outage, forSeconds)
   return [
     partition.silentNodes.length > 0 && restartAdvice,
@@ -83,6 +82,7 @@ export function summarizeRecovery(
   if (!isAnythingDown(failure)) return false
   const outage = buildOutage(scenario, failure, keyspaces, undefined)
   if (isClusterDown(outage)) return clusterDownText
+  if (needsNoRepair(outage)) return noRepairText
   const { partition } = outage
   return joinSentences(
     partition.silentNodes.length > 0 && `${describeSilentNodes(partition)}.`,
@@ -98,12 +98,6 @@ function omitJoiningNodes({ cluster }: Scenario, failure: Failure): Failure {
   return hosts.length === failure.hosts.size ? failure : { ...failure, hosts: new Set(hosts) }
 }
 
-/** Says until when nodes that are down now may simply be started again. */
-export function adviseStart(scenario: Scenario, failure: Failure): string {
-  const grace = formatDuration(buildOutage(scenario, failure, undefined, undefined).graceSeconds * 1000, 'rounded')
-  return `Start it again, unless it has been down for more than ${grace} (gc_grace_seconds).`
-}
-
 function describeRepairNeed({ down, downNodes, hintSeconds, settings }: Outage): string {
   const needs = down.kind === 'way' ? 'both sides need a repair' : msg`${down.names} [needs|need] a repair`
   if (hintSeconds === 0) return `After any outage, ${needs}, because some writes get no hints.`
@@ -113,6 +107,11 @@ function describeRepairNeed({ down, downNodes, hintSeconds, settings }: Outage):
 }
 
 const clusterDownText = 'Nothing is written while every node is down, so a clean restart needs no repair.'
+
+const noRepairText = 'With RF 1, there is nothing to repair.'
+
+const needsNoRepair = ({ scenario, failure, down }: Outage): boolean =>
+  down.kind !== 'way' && hasOnlySingleReplicas(scenario) && adviseOnDownNodes(scenario, failure).copies === 'only-here'
 
 const isClusterDown = ({ downNodes, scenario }: Outage): boolean =>
   downNodes.length === getClusterAnalysisInput(scenario.cluster).nodes.length
@@ -147,17 +146,6 @@ function buildOutage(
     isHintStorageFull: fullAfter < window,
     graceSeconds,
   }
-}
-
-/**
- * Returns the shortest gc_grace_seconds above 0. A keyspace whose tables are not in the files is assumed to use the
- * default.
- */
-function findGraceSeconds({ keyspaces }: Cluster, { tables = [] }: OutageSettings): number {
-  const graces = tables.map(({ gcGraceSeconds }) => gcGraceSeconds).filter(seconds => seconds > 0)
-  const hasUnseenTables =
-    graces.length === 0 || keyspaces.some(keyspace => !keyspace.isSystem && keyspace.tables.length === 0)
-  return Math.min(...graces, hasUnseenTables ? defaultGcGraceSeconds : Number.POSITIVE_INFINITY)
 }
 
 /**
@@ -258,17 +246,12 @@ function adviseAfterGrace(outage: Outage): readonly string[] {
       'Do not reconnect the two sides as they are, because deleted data can come back.',
       'Writes that only one side has must be copied out before you remove that side and add it again with empty nodes.',
     ]
-  const atRisk = getKeyspacesAtRisk(scenario.cluster, outage.failure)
-  if (atRisk.length > 0)
-    return [
-      msg`Do not remove or replace ${names}. [Keyspace|Keyspaces] ${atRisk} may have data with no other replica.`,
-      describeRestartWithOldData(outage, atRisk),
-    ]
-  const isUnverified = scenario.assumedKeyspaces.size > 0 || scenario.skippedKeyspaces.size > 0
+  const { copies, keyspacesAtRisk, fallback } = adviseOnDownNodes(scenario, outage.failure)
+  if (copies === 'only-here') return [describeRestartWithOldData(outage, keyspacesAtRisk), `${fallback}.`]
   return [
     joinSentences(
       `Do not restart ${names} with the old data, because deleted data can come back.`,
-      isUnverified && 'Keep the disks until you have checked that every keyspace has replicas elsewhere.',
+      copies === 'unverified' && 'Keep the disks until you have checked that every keyspace has replicas elsewhere.',
     ),
     down.kind === 'datacenter' ? describeRebuild(outage) : describeReplacement(scenario.cluster, downNodes),
   ]
@@ -295,31 +278,6 @@ function describeRestartWithOldData({ scenario, down }: Outage, atRisk: readonly
     'Then start the nodes and run a full repair. Until it ends, read only in other datacenters, at LOCAL levels.',
     msg`Expect some deleted data of ${atRisk} to come back.`,
   )
-}
-
-const getKeyspacesAtRisk = memoizeWithKey(findKeyspacesAtRisk, (cluster, failure) => [cluster, failure])
-
-/**
- * Lists the keyspaces for which it is not certain that every range has a replica on a node that is up. The network is
- * ignored.
- */
-function findKeyspacesAtRisk(cluster: Cluster, failure: Failure): readonly string[] {
-  const simulated = omitNetwork(getClusterAnalysisInput(cluster).simulated)
-  const joining = [...(simulated.joiningDatacenters ?? [])]
-  const survivor = simulated.topology.nodes.find(
-    (node, index) => !failure.hosts.has(index) && !joining.includes(node.datacenter),
-  )
-  return cluster.keyspaces.flatMap(keyspace => {
-    const replication = getRingReplication(keyspace)
-    if (!replication || (keyspace.isSystem && keyspace.name !== authKeyspaceName)) return []
-    if (listReplicaDatacenters(cluster, replication).every(name => joining.includes(name))) return []
-    // Replicas in a joining datacenter are still empty.
-    const populated = joining.length > 0 ? omitDatacenters(replication, joining) : replication
-    const read = survivor && ({ operation: 'read', level: 'ONE', datacenter: survivor.datacenter } as const)
-    return read && simulateRequestIfCertain(simulated, populated, read, failure)?.verdict === 'survives'
-      ? []
-      : keyspace.name
-  })
 }
 
 function describeRebuild({ scenario: { cluster }, down, downNodes }: Outage): string {
@@ -381,6 +339,3 @@ function describeReplacement(cluster: Cluster, nodes: readonly Node[]): string {
     'To continue with fewer nodes, use the `remove-node` plan instead.',
   )
 }
-
-/** Returns a name for a command that can be pasted. A name that a shell could misread is left to the reader. */
-const toArgument = (name = ''): string => (/^\w[\w.-]*$/.test(name) ? name : 'NAME')

@@ -34,14 +34,15 @@ export interface UnresolvedName {
 }
 
 export function listExpectedRequests(cluster: Cluster, selection: RequestSelection = {}): ExpectedRequests {
-  const { keyspaces, levels } = selection
+  const { keyspaces, levels, ignoredKeyspaces = [] } = selection
   const declared = new Set<string>(listWorkloadConfigs(cluster).map(({ keyspace }) => keyspace))
   const internal = new Set<string>(
     cluster.keyspaces.flatMap(({ name, isSystem, replication }) =>
       isSystem || replication.kind === 'local' ? name : [],
     ),
   )
-  const isSelected = (name: string): boolean => keyspaces?.includes(name) ?? (declared.has(name) || !internal.has(name))
+  const isSelected = (name: string): boolean =>
+    !ignoredKeyspaces.includes(name) && (keyspaces?.includes(name) ?? (declared.has(name) || !internal.has(name)))
   const isLimited =
     !keyspaces &&
     !levels &&
@@ -55,7 +56,9 @@ export function listExpectedRequests(cluster: Cluster, selection: RequestSelecti
     requests: all.filter(({ keyspace }) => coversKeyspace(keyspace)),
     leftOut: all.filter(({ keyspace }) => !coversKeyspace(keyspace)),
     coversKeyspace,
-    unresolved: listUnresolvedNames(cluster, selection).filter(({ keyspace }) => keyspaces?.includes(keyspace) ?? true),
+    unresolved: listUnresolvedNames(cluster, selection).filter(
+      ({ keyspace }) => !ignoredKeyspaces.includes(keyspace) && (keyspaces?.includes(keyspace) ?? true),
+    ),
   }
 }
 

@@ -26,7 +26,10 @@ import {
 } from './workload-requests.ts'
 
 /** Each list replaces what it names. */
-export type RequestSelection = Pick<SimulationFilter, 'keyspaces' | 'levels' | 'operations' | 'clientDatacenters'>
+export type RequestSelection = Pick<SimulationFilter, 'keyspaces' | 'levels' | 'operations' | 'clientDatacenters'> & {
+  /** Keyspaces whose requests do not count. */
+  readonly ignoredKeyspaces?: readonly string[]
+}
 
 export function selectKeyspaceRequests(keyspace: Keyspace, selection: RequestSelection): readonly KeyspaceRequest[] {
   const { levels, operations, clientDatacenters } = selection

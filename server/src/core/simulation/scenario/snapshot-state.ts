@@ -62,12 +62,13 @@ export function getSnapshotState(cluster: Cluster, allUp: boolean): SnapshotStat
   }
 }
 
+export function nameSavedFile(path: string): string {
+  if (baseName(path) === pastedFileName) return 'the pasted text'
+  return baseName(path).startsWith('<stdin>') ? 'standard input' : path
+}
+
 export function describeSnapshotSource({ files }: Pick<SnapshotState, 'files'>): string {
-  const sources = files.map(path => {
-    if (baseName(path) === pastedFileName) return 'the pasted text'
-    return baseName(path).startsWith('<stdin>') ? 'standard input' : path
-  })
-  return `These results are based on the saved output in ${formatList(sources)}, which may be out of date.`
+  return `These results are based on the saved output in ${formatList(files.map(nameSavedFile))}, which may be out of date.`
 }
 
 export function describeUnpairedNodes(names: readonly string[]): string {

@@ -5,7 +5,7 @@
 
 import type { FailureKind } from '../../analysis/network/failure-kinds.ts'
 import type { Failure } from '../../analysis/network/reachability.ts'
-import { isAnythingDown } from '../../analysis/network/reachability.ts'
+import { isAnythingDown, noFailure } from '../../analysis/network/reachability.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { listClusterAssumptions } from '../../model/joins/describe-basis.ts'
 import { getNodeKeyspaceSettings } from '../../model/keyspace/keyspace-settings.ts'
@@ -64,6 +64,8 @@ export function addKindDoubts(subject: AssessedCluster, kinds: readonly FailureK
 export interface RequestResult extends ExpectedRequest, RequestAssessment {
   /** The request fails as far as the input shows, but something unknown may change that. */
   readonly isDoubted: boolean
+  /** Set in an outage if the request also fails with all nodes up: for the same share of the data, or for less. */
+  readonly chronic?: 'same' | 'worsened'
 }
 
 export interface Assessment {
@@ -88,13 +90,19 @@ export function assessFailure(subject: AssessedCluster, failure: Failure, onlyCe
       .filter(({ hasNoCoordinator, client }) => !hasNoCoordinator || !moved.some(other => other.client === client))
       .map(login => (logins.isAssumed ? castDoubt(login) : login))
   }
-  const results = [...requests, ...(scenario.logins ? assessLogins(scenario.logins) : [])]
+  const results = [...requests, ...(scenario.logins ? assessLogins(scenario.logins) : [])].map(result =>
+    markChronic(subject, simulated, result),
+  )
   const possible = isAnythingDown(failure) ? scenario.possibleLogins : undefined
   const mayBlockLogins = possible !== undefined && (possible.isAssumed || judgeResults(assessLogins(possible)) !== 'ok')
   const withoutZone = listNodesWithoutZone(getClusterAnalysisInput(scenario.cluster).topology, failure)
   const failsForPendingReplicas = requests.some(({ result, outcome }) => result === 'fails' && outcome.changingNodes)
   const doubts: readonly Doubt[] = [
-    ...subject.doubts.filter(({ reason }) => reason !== 'stalled-join' || !failsForPendingReplicas),
+    ...subject.doubts.filter(doubt =>
+      doubt.reason === 'saved-error'
+        ? !doubt.isExplained || judgeResults(results) !== 'fails'
+        : doubt.reason !== 'stalled-join' || !failsForPendingReplicas,
+    ),
     // Saved output never shows the authenticator, so a scenario states it as an assumption instead.
     ...(mayBlockLogins && hasUnknownAuthenticator(scenario.cluster)
       ? [{ reason: 'unknown-authentication' } as const]
@@ -107,6 +115,22 @@ export function assessFailure(subject: AssessedCluster, failure: Failure, onlyCe
   const assumesOrdinaryRole = result === 'ok' && !mayBlockLogins && failsForSuperuser(scenario, simulated, requests)
   return { result, results, doubts, mayBlockLogins, assumesOrdinaryRole }
 }
+
+function markChronic(subject: AssessedCluster, simulated: SimulatedFailure, result: RequestResult): RequestResult {
+  if (result.result !== 'fails' || !isAnythingDown(simulated.failure)) return result
+  const { unmet, ...request } = result
+  const [healthy] = assessRequests(subject, { ...simulated, failure: noFailure }, [request])
+  if (healthy?.result !== 'fails') return result
+  const getEffect = ({ outcome }: RequestResult, dependency: RequestResult['unmet']): string =>
+    [outcome, dependency?.outcome].map(each => [each?.verdict, each?.ring.fraction?.toFixed(6)]).join()
+  const isSame =
+    getEffect(healthy, healthy.unmet) === getEffect(result, unmet) && healthy.unmet?.verdict === unmet?.verdict
+  return { ...result, chronic: isSame ? 'same' : 'worsened' }
+}
+
+/** Checks whether a request fails that works with all nodes up. */
+export const isNewFailure = (result: RequestResult): boolean =>
+  result.result === 'fails' && !result.chronic && countsForVerdict(result)
 
 function failsForSuperuser(
   scenario: Scenario,

@@ -10,7 +10,7 @@ import { type Cluster, isClusterComplete } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName, findLoginWorkload } from '../../model/keyspace/logins.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { findKeyspaceListProblem, type KeyspaceListProblem } from '../../model/observed/keyspace-evidence.ts'
-import { isUnreachableJoiner } from '../../model/observed/state-doubts.ts'
+import { findUnansweredView, isUnreachableJoiner } from '../../model/observed/state-doubts.ts'
 import { knownValue } from '../../source/fact.ts'
 import { type Aspect, listGapsAffecting, type NotAnalyzed } from '../../source/not-analyzed.ts'
 import { addDownNodes } from '../assessment/down-node-impact.ts'
@@ -24,8 +24,17 @@ import type { Scenario } from '../scenario/scenario.ts'
 import { listClusterGaps, type WorkspaceContext } from './cluster-gaps.ts'
 import { listSplitDoubts, type NetworkDoubt } from './network-doubts.ts'
 
+/** An error in the same file as the saved output. It is explained if the saved state gives that error. */
+export interface SavedErrorDoubt {
+  readonly reason: 'saved-error'
+  readonly file: string
+  readonly level: string | undefined
+  readonly isExplained: boolean
+}
+
 export type Doubt =
   | NetworkDoubt
+  | SavedErrorDoubt
   | ({ readonly reason: 'unresolved-name' } & UnresolvedName)
   | { readonly reason: 'skipped-keyspace'; readonly keyspace: string; readonly cause: string }
   | { readonly reason: 'unassigned-keyspace'; readonly keyspace: string; readonly file: string }
@@ -34,7 +43,7 @@ export type Doubt =
   | { readonly reason: 'missing-datacenters'; readonly names: readonly string[] }
   | { readonly reason: 'not-analyzed'; readonly entries: readonly NotAnalyzed[] }
   | { readonly reason: 'unknown-authentication' }
-  | { readonly reason: 'stalled-join'; readonly nodes: readonly string[] }
+  | { readonly reason: 'stalled-join' | 'unanswered'; readonly nodes: readonly string[] }
   | { readonly reason: 'unknown-zones'; readonly nodes: readonly string[] }
   | { readonly reason: 'no-request' | 'no-replicas' | 'unknown-strategy' }
 
@@ -48,10 +57,12 @@ export function listDoubts(
   const { cluster, snapshot } = scenario
   const entries = listClusterGaps(cluster, workspace).filter(({ kind }) => kind !== 'client' || !selection.levels)
   const names = snapshot ? listMissingDatacenters(cluster) : []
+  const silent = (snapshot?.down ?? []).filter(({ observed }) => findUnansweredView(observed))
   const doubts: readonly (Doubt | false)[] = [
     ...listSplitDoubts(cluster, expected.requests),
     ...listKeyspaceDoubts(scenario, expected, workspace),
     findStalledJoin(scenario, expected),
+    silent.length > 0 && { reason: 'unanswered', nodes: silent.map(({ name }) => name) },
     !isClusterComplete({ ...cluster, nodesWithoutDatacenter: [] }) && {
       reason: 'missing-nodes',
       knownCount: cluster.nodes.length,

@@ -12,7 +12,7 @@ import {
 } from '../../analysis/cut-sets/restart-batches.ts'
 import { resolveFailureUnits } from '../../analysis/network/reachability.ts'
 import { getDatacenterRf, getTotalRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
-import { memoize } from '../../cache/memoize.ts'
+import { memoizeWithKey } from '../../cache/memoize.ts'
 import { msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
@@ -67,17 +67,21 @@ export interface ClusterRestartPlan {
  * LOCAL_QUORUM and QUORUM on keyspaces whose levels foretell.yaml does not declare, because code can raise the level of
  * a client and other applications may use the keyspace.
  */
-export function getRestartPlan(original: Cluster, options: ScenarioOptions = {}): ClusterRestartPlan {
+export function getRestartPlan(
+  original: Cluster,
+  options: ScenarioOptions = {},
+  ignoredKeyspaces: readonly string[] = [],
+): ClusterRestartPlan {
   const running = getRunningCluster(original)
   const entered = enterMissingReplication(running, options)
   const isContradicted = entered !== undefined && contradictsOwnership(running, entered.substitute!)
   const cluster = entered && !isContradicted ? entered.cluster : running
   const scenario = buildScenario(cluster, { allUp: options.allUp })
-  const { protectedRequests: _, interruptedRequests: __, ...healthy } = getHealthyRestartPlan(cluster)
+  const { protectedRequests: _, interruptedRequests: __, ...healthy } = getHealthyRestartPlan(cluster, ignoredKeyspaces)
   const plan = { ...healthy, isReplicationEntered: cluster !== running }
   const down = scenario.snapshot?.down ?? []
   if (down.length === 0) return { ...plan, blockedNodes: [], criticalNodes: [] }
-  const { protectedRequests, interruptedRequests } = getHealthyRestartPlan(scenario.cluster)
+  const { protectedRequests, interruptedRequests } = getHealthyRestartPlan(scenario.cluster, ignoredKeyspaces)
   const findCritical = (requests: readonly ExpectedRequest[]): ReadonlySet<Node> =>
     new Set(evaluateDownNodes(scenario, requests).flatMap(impact => impact.criticalNodes))
   const [unsafe, interrupting] = [findCritical(protectedRequests), findCritical(interruptedRequests)]
@@ -135,15 +139,17 @@ interface HealthyRestartPlan extends Pick<ClusterRestartPlan, 'batches' | 'inter
   readonly interruptedRequests: readonly ExpectedRequest[]
 }
 
-const getHealthyRestartPlan = memoize((cluster: Cluster): HealthyRestartPlan => {
+const getHealthyRestartPlan = memoizeWithKey(planHealthyRestart, (cluster, ignored) => [cluster, ignored.join()])
+
+function planHealthyRestart(cluster: Cluster, ignoredKeyspaces: readonly string[]): HealthyRestartPlan {
   const { simulated, keyspaces } = getClusterAnalysisInput(cluster)
-  const { requests, leftOut } = listExpectedRequests(cluster)
+  const { requests, leftOut } = listExpectedRequests(cluster, { ignoredKeyspaces })
   const clientRequests = [...requests, ...leftOut]
   const clientWorkloads = clientRequests.map(toRestartWorkload)
   const declared = new Set(requests.flatMap(({ source, keyspace }) => (source === 'workload' ? keyspace : [])))
   const precautions = listDefaultRestartWorkloads(
     simulated,
-    keyspaces.filter(({ name }) => !declared.has(name)),
+    keyspaces.filter(({ name }) => !declared.has(name) && !ignoredKeyspaces.includes(name)),
   )
   const { logins } = buildScenario(cluster)
   const loginRequests = logins ? listLoginRequests(cluster, logins) : []
@@ -185,7 +191,7 @@ const getHealthyRestartPlan = memoize((cluster: Cluster): HealthyRestartPlan => 
   if (sequentialReason === undefined) return { ...common, batches: plan.batches }
   const names = cluster.nodes.map(({ name }) => name).sort(compareAscending)
   return { ...common, batches: names.map(name => [name]) }
-})
+}
 
 /** Returns undefined if the request tolerates the restart of any node. Logins stand for the roles of all requests. */
 function findInterruption(

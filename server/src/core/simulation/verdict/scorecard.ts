@@ -9,13 +9,17 @@ import { addDownNodes } from '../assessment/down-node-impact.ts'
 import { distinguishesNodes, isOnlyUnit, listSingleFailures, type UnitFailure } from '../assessment/single-failures.ts'
 import { listLoginRequests } from '../requests/expected-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
+import type { Scenario } from '../scenario/scenario.ts'
 import { computeTolerance } from '../tolerance/compute-tolerance.ts'
 import {
   type AssessedCluster,
   type Assessment,
   addKindDoubts,
   assessFailure,
+  countsForVerdict,
   isAssumedToSwitch,
+  isNewFailure,
+  type RequestResult,
 } from './assess-failure.ts'
 import { isSplitDoubt } from './network-doubts.ts'
 
@@ -49,7 +53,8 @@ export function* computeScorecard(subject: AssessedCluster): Task<Scorecard> {
   const dependsOnTokens = requests.some(request => distinguishesNodes(scenario, request))
   const current = assessFailure(subject, addDownNodes(scenario, noFailure))
   // If a request fails already, the first failure is likely to show that too.
-  const passes = current.result === 'fails' ? [false] : [true, false]
+  const seeksNew = failsOnlyAsAlways(scenario, current)
+  const passes = current.result === 'fails' && !seeksNew ? [false] : [true, false]
   const rows: ScorecardRow[] = []
   for (const kind of failureKinds) {
     const { failures, isTruncated } = listSingleFailures(simulated, kind, dependsOnTokens)
@@ -64,6 +69,7 @@ export function* computeScorecard(subject: AssessedCluster): Task<Scorecard> {
       doubted,
       failures.map(({ unit, failure }) => ({ unit, failure: addDownNodes(scenario, failure) })),
       passes,
+      ({ result, results }) => (seeksNew ? results.some(isNewFailure) : result === 'fails'),
     )
     const worst = assessed.reduce((a, b) => (rankAssessment(b) > rankAssessment(a) ? b : a))
     const ofSingles = findWorstVerdict([worst.assessment.result, isTruncated ? 'unknown' : 'ok'])
@@ -74,6 +80,12 @@ export function* computeScorecard(subject: AssessedCluster): Task<Scorecard> {
   }
   return { current, rows }
 }
+
+/** Checks that some requests work now, and that the others fail with all nodes up too, as to a leftover keyspace. */
+export const failsOnlyAsAlways = ({ snapshot }: Scenario, { result, results }: Assessment): boolean =>
+  result === 'fails' &&
+  results.some(request => request.result === 'ok' && request.source !== 'login') &&
+  !(snapshot?.down.length && results.some(isNewFailure))
 
 /** The tokens or the missing nodes may leave open only which unit it is that a request cannot do without. */
 function mustSomeFail({ scenario }: AssessedCluster, { results, doubts }: Assessment, kind: FailureKind): boolean {
@@ -93,11 +105,15 @@ function mustSomeFail({ scenario }: AssessedCluster, { results, doubts }: Assess
   )
 }
 
+export const mayBeNewFailure = (result: RequestResult): boolean =>
+  result.result !== 'ok' && !result.chronic && countsForVerdict(result)
+
 type AssessedUnit = Pick<ScorecardRow, 'unit' | 'assessment'>
 
 /** Of the failures with an unknown result, one that may break a request tells the most. */
 function rankAssessment({ assessment: { result, results, assumesOrdinaryRole } }: AssessedUnit): number {
-  if (result !== 'unknown') return result === 'ok' ? Number(assumesOrdinaryRole) : 4
+  if (result === 'ok') return Number(assumesOrdinaryRole)
+  if (result === 'fails') return 4 + Number(results.some(mayBeNewFailure)) + Number(results.some(isNewFailure))
   return results.every(request => request.result === 'ok') ? 2 : 3
 }
 
@@ -106,6 +122,7 @@ function* assessUntilFailure(
   subject: AssessedCluster,
   failures: readonly UnitFailure[],
   passes: readonly boolean[],
+  isDecisive: (assessment: Assessment) => boolean,
 ): Task<readonly AssessedUnit[]> {
   const assessed: AssessedUnit[] = []
   for (const onlyCertain of passes)
@@ -114,7 +131,7 @@ function* assessUntilFailure(
       yield `${unit.kind} failures`
       const assessment = assessFailure(subject, failure, onlyCertain)
       assessed[index] = { unit, assessment }
-      if (assessment.result === 'fails') return assessed
+      if (isDecisive(assessment)) return assessed
     }
   return assessed
 }

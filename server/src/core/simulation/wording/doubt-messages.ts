@@ -7,7 +7,8 @@ import { renderText } from '../../format/text.ts'
 import { capitalize } from '../../format/text-format.ts'
 import { baseName } from '../../source/source-file.ts'
 import type { UnresolvedName } from '../requests/expected-requests.ts'
-import type { Doubt } from '../verdict/doubts.ts'
+import { nameSavedFile } from '../scenario/snapshot-state.ts'
+import type { Doubt, SavedErrorDoubt } from '../verdict/doubts.ts'
 import { isSplitDoubt } from '../verdict/network-doubts.ts'
 import { describeRouteFault } from './route-messages.ts'
 
@@ -95,21 +96,46 @@ function describeDoubt(doubt: Doubt, keyspaces: readonly string[]): DoubtText {
         help: 'Without authentication, add `--no-auth`.',
       }
     case 'stalled-join':
-      return {
-        cause: msg`writes wait for the joining [node|nodes] ${doubt.nodes}, which [is|are] down`,
-        help: 'Each counts as a replica that is down, until it is up again or has left the ring.',
-      }
+    case 'unanswered':
     case 'unknown-zones':
-      return {
-        cause: msg`no file states the zone of [node|nodes] ${doubt.nodes}`,
-        help: 'Set `nodes.NAME.zone` in foretell.yaml.',
-      }
+      return describeNodeDoubt[doubt.reason](doubt.nodes)
+    case 'saved-error':
+      return describeSavedError(doubt)
     case 'unknown-strategy':
       return { cause: 'the `Owns` column also fits SimpleStrategy, which ignores racks', help: addKeyspaces }
     case 'no-replicas':
       return { cause: 'every node owns 0 %, so the keyspace has no replicas', help: 'Run `foretell check`.' }
     case 'no-request':
       return { cause: 'no request matches these options' }
+  }
+}
+
+const describeNodeDoubt = {
+  'stalled-join': (nodes: readonly string[]): DoubtText => ({
+    cause: msg`writes wait for the joining [node|nodes] ${nodes}, which [is|are] down`,
+    help: 'Each counts as a replica that is down, until it is up again or has left the ring.',
+  }),
+  unanswered: (nodes: readonly string[]): DoubtText => ({
+    cause: msg`[node|nodes] ${nodes} [is|are] up in \`nodetool status\` but [answers|answer] no request`,
+    help: 'Coordinators still wait for such a node, and writes may not reach it. Check the MTU between the nodes.',
+  }),
+  'unknown-zones': (nodes: readonly string[]): DoubtText => ({
+    cause: msg`no file states the zone of [node|nodes] ${nodes}`,
+    help: 'Set `nodes.NAME.zone` in foretell.yaml.',
+  }),
+}
+
+function describeSavedError({ file, level, isExplained }: SavedErrorDoubt): DoubtText {
+  const error = `the error in ${nameSavedFile(file)}`
+  const explain = baseName(file).startsWith('<') ? false : `\`foretell explain ${file}\` lists its causes.`
+  if (!isExplained)
+    return {
+      cause: `the saved state does not explain ${error}`,
+      help: joinSentences('Run `nodetool status` again.', explain),
+    }
+  return {
+    cause: `${error} shows that ${level ? 'other' : 'some'} requests fail in this state`,
+    help: joinSentences(level && `Use \`--level ${level}\` to simulate them.`, explain),
   }
 }
 

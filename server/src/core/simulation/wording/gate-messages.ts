@@ -8,6 +8,7 @@ import { formatList } from '../../format/text-format.ts'
 import { describeClient } from '../../model/client/client.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { isKeyspaceListWhole } from '../../model/observed/keyspace-evidence.ts'
+import { lacksOwnInfo } from '../../model/observed/state-doubts.ts'
 import { needsAssumedRole } from '../assessment/assess-request.ts'
 import { refusesClients } from '../assessment/simulated-failure.ts'
 import type { Scenario, ScenarioOptions } from '../scenario/scenario.ts'
@@ -22,13 +23,17 @@ import {
 import { describeDoubts, formatDoubt } from './doubt-messages.ts'
 import { nameTruncation, requestOperationNouns } from './operation-nouns.ts'
 import { describeKeyspaces, describeNoCoordinator } from './summary-lines.ts'
+import { describeChronicFailures, describeIgnoredKeyspaces } from './verdict-messages.ts'
 
 type Sentences = readonly (string | false)[]
 
 export function describeGateProblems(input: GateInput, obstacles: readonly GateObstacle[]): readonly string[] {
   const { subject, assessment } = input
   const hasOneDatacenter = subject.scenario.cluster.datacenters.length === 1
-  const failing = assessment.results.filter(result => result.result !== 'ok' && countsForVerdict(result))
+  const failing = assessment.results.filter(
+    result => result.result !== 'ok' && !result.chronic && countsForVerdict(result),
+  )
+  const chronic = describeChronicFailures(assessment)
   const login = failing.find(({ source }) => source === 'login')
   const groups = groupBy(
     failing.filter(result => result.source !== 'login' && !needsAssumedRole(result)),
@@ -42,6 +47,7 @@ export function describeGateProblems(input: GateInput, obstacles: readonly GateO
       ([effect, group]) => `${describeKeyspaces(unique(group.map(({ keyspace }) => keyspace)))}: ${effect}.`,
     ),
     ...(login && !obstacles.some(({ kind }) => kind === 'assumed-logins') ? [`Logins ${describeEffect(login)}.`] : []),
+    ...(chronic ? [chronic] : []),
     ...describeDoubts(assessment.doubts.filter(({ reason }) => reason !== 'unknown-authentication')).map(formatDoubt),
     ...new Set(obstacles.map(obstacle => describeObstacle(obstacle, subject.scenario))),
   ]
@@ -119,6 +125,10 @@ export function listPassNotes({ subject, assessment }: GateInput, { allUp }: Sce
       ? msg`This does not hold now, because \`--all-up\` ignores that [node|nodes] ${ignored} [is|are] down.`
       : allUp === true && 'This holds only if all other nodes are up (`--all-up`).',
     assessment.assumesOrdinaryRole && `This assumes ${ordinaryRoleAssumption}, whose requests would fail.`,
+    !allUp &&
+      lacksOwnInfo(scenario.cluster) &&
+      'Without the output of `nodetool info`, Foretell cannot see whether the node that ran nodetool has stopped gossiping. Such a node shows all as up.',
+    describeIgnoredKeyspaces(subject),
     leftOut.length > 0 &&
       `Not checked, because foretell.yaml has workloads only for others: ${formatList(leftOut, 20)}.`,
     !isLimited &&
@@ -148,7 +158,8 @@ export function listFailureHints({ subject, assessment }: GateInput): Sentences 
       failing.some(({ isDeclared }) => !isDeclared) &&
       joinSentences(
         'If no client makes these requests, declare the real `workloads` in foretell.yaml,',
-        'or use `--keyspace`, `--level` or `--client-dc`.',
+        'or use `--ignore-keyspace`, `--keyspace`, `--level` or `--client-dc`.',
       ),
+    describeIgnoredKeyspaces(subject),
   ]
 }

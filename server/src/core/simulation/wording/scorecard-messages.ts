@@ -10,13 +10,21 @@ import type { Verdict } from '../assessment/assess-request.ts'
 import { needsAssumedRole } from '../assessment/assess-request.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import type { AssessedCluster, Assessment } from '../verdict/assess-failure.ts'
+import { isNewFailure } from '../verdict/assess-failure.ts'
 import { type FailureSpread, findFailureSpread } from '../verdict/failure-spread.ts'
 import type { Scorecard, ScorecardRow } from '../verdict/scorecard.ts'
+import { failsOnlyAsAlways, mayBeNewFailure } from '../verdict/scorecard.ts'
 import { stateAuthReplication } from './dependency-messages.ts'
 import { describeDoubts, describeSplit, formatDoubt } from './doubt-messages.ts'
 import { describeOversizedTunnels } from './network-messages.ts'
 import { describeFailureUnit, formatFailureTarget, formatUnitName } from './unit-names.ts'
-import { describeWorstProblem, listVerdictAssumptions, selectWorstResults } from './verdict-messages.ts'
+import {
+  describeChronicFailures,
+  describeIgnoredKeyspaces,
+  describeWorstProblem,
+  listVerdictAssumptions,
+  selectWorstResults,
+} from './verdict-messages.ts'
 import { describeWeakestPoint } from './weakest-point.ts'
 
 export interface ScorecardLine {
@@ -72,6 +80,7 @@ export function describeScorecard(subject: AssessedCluster, { current, rows }: S
         ? describeWeakestPoint(subject.scenario, weakest.unit, weakest.assessment)
         : `a ${weakest.kind} that the tokens decide`),
     notes: [
+      ...[describeChronicFailures(current), describeIgnoredKeyspaces(subject)].filter(text => text !== false),
       ...new Set(doubts),
       ...(assessments.some(({ results }) => results.some(needsAssumedRole)) ? [`${stateAuthReplication}.`] : []),
       ...(keyspaces.length > 0
@@ -123,11 +132,18 @@ function describeRowParts(subject: AssessedCluster, row: ScorecardRow, current: 
   if (result === 'fails' && assessment.result !== 'fails')
     return { units: `a certain ${kind}`, effect: `requests fail, and the tokens decide which ${kind} that is` }
   // A problem that exists without the failure is stated once.
-  if (current.result === result && selectWorstResults(current).length > 0)
+  const isChronic = failsOnlyAsAlways(subject.scenario, current)
+  const addsFailure = isChronic && affected.some(isNewFailure)
+  const isCertain = assessment.doubts.length === 0 && !row.isTruncated && !row.needsSwitch
+  const failing =
+    isChronic && isCertain && !assessment.results.some(mayBeNewFailure)
+      ? 'those requests still fail, and no others'
+      : 'requests still fail'
+  if (current.result === result && selectWorstResults(current).length > 0 && !addsFailure)
     return {
       article: 'a',
       units: kind,
-      effect: result === 'fails' ? 'requests still fail' : 'the result is still unknown',
+      effect: result === 'fails' ? failing : 'the result is still unknown',
       isUnchanged: true,
     }
   const spread = findFailureSpread(subject.scenario, { ...row, unit }, affected)

@@ -4,7 +4,7 @@ import { hasHiddenTimeouts } from '../../analysis/failure/outcome.ts'
 import { unique } from '../../collections/lists.ts'
 import { msg } from '../../format/message-template.ts'
 import { formatUnavailableShare } from '../../format/percent.ts'
-import { formatList } from '../../format/text-format.ts'
+import { capitalize, formatList } from '../../format/text-format.ts'
 import { listAssumedClientSettings } from '../../model/client/assumed-settings.ts'
 import { isGuessed } from '../../source/basis.ts'
 import { findWorstVerdict, needsAssumedRole } from '../assessment/assess-request.ts'
@@ -41,6 +41,11 @@ export function describeVerdict(situation: string, subject: AssessedCluster, ass
   if (result === 'ok') return `${situation}, ${describeSuccess(subject, assessment)}${assuming}.`
   const split = describeSplit(doubts)
   if (split && problem) return `${split}. ${situation}, ${problem}${assuming}.`
+  const [first] = selectWorstResults(assessment)
+  if (first?.chronic === 'same')
+    return `${situation}, nothing fails that works with all nodes up. As before, ${problem}${assuming}.`
+  if (result === 'fails' && first?.result === 'unknown')
+    return `${situation}, ${problem}${assuming}. Other requests fail in any case.`
   if (result === 'fails' || doubts.length === 0)
     return `${situation}, ${problem ?? 'some requests cannot be simulated'}${assuming}.`
   const { cause } = describeDoubts(doubts)[0]!
@@ -54,21 +59,57 @@ export function nameKeyspaces(results: readonly Pick<RequestResult, 'keyspace'>[
   return names.includes(assumedKeyspaceName) ? 'the assumed keyspace' : msg`[keyspace|keyspaces] ${names}`
 }
 
-function describeSuccess({ expected }: AssessedCluster, { results }: Assessment): string {
+function describeSuccess({ expected, selection }: AssessedCluster, { results }: Assessment): string {
   const requests = results.filter(({ source }) => source !== 'login')
   const logins = requests.length < results.length && ' and logins'
   const switching = distinct(requests.filter(isAssumedToSwitch).map(({ client }) => client))
   const condition = switching.length > 0 && msg` if clients in ${switching} switch to another datacenter`
-  const leftOut = expected.leftOut.length > 0 && ` (not counting ${nameKeyspaces(expected.leftOut)})`
+  const omitted = [...(selection.ignoredKeyspaces ?? []).map(keyspace => ({ keyspace })), ...expected.leftOut]
+  const leftOut = omitted.length > 0 && ` (not counting ${nameKeyspaces(omitted)})`
   return msg`requests to ${nameKeyspaces(requests)}${logins} succeed${condition}${leftOut}`
 }
 
 const getAvailableShare = ({ unmet, outcome }: RequestResult): number =>
   unmet?.verdict === 'fails' ? 0 : (outcome.ring.fraction ?? 0.5)
 
-/** Selects the requests with the worst result. Those that the clients declare come first, then the widest effect. */
+/** Leaves out what fails with all nodes up too, if the outage adds anything to that. */
+function selectAddedResults(results: readonly RequestResult[]): readonly RequestResult[] {
+  if (!results.some(({ chronic }) => chronic)) return results
+  const isGuess = (result: RequestResult): boolean =>
+    result.result === 'unknown' && (result.isDoubted || result.source === 'login' || needsAssumedRole(result))
+  const added = results.filter(result => result.result !== 'ok' && !result.chronic && !isGuess(result))
+  return [added, results.filter(({ chronic }) => chronic === 'worsened')].find(({ length }) => length > 0) ?? results
+}
+
+/** Says in one sentence which requests of an outage fail without it too. Returns false if there are none. */
+export function describeChronicFailures({ results }: Assessment): string | false {
+  const chronic = results.filter(result => result.chronic && countsForVerdict(result))
+  const requests = chronic.filter(({ source }) => source !== 'login')
+  const levels = distinct(requests.map(({ level }) => level))
+  const parts = [
+    ...(requests.length > 0 ? [msg`${levels} requests to ${nameKeyspaces(requests)}`] : []),
+    ...(requests.length < chronic.length ? ['logins'] : []),
+  ]
+  const isTotal = chronic.every(
+    ({ chronic: kind, outcome, unmet }) => kind === 'same' && (unmet ?? outcome).verdict === 'fails',
+  )
+  const clients = distinct(chronic.map(({ client }) => client))
+  const where = results.some(({ client }) => !clients.includes(client)) && msg` in ${clients}`
+  return (
+    parts.length > 0 &&
+    capitalize(msg`${!isTotal && 'some '}${parts.join(' and ')}${where} fail even with all nodes up.`)
+  )
+}
+
+export const describeIgnoredKeyspaces = ({ selection: { ignoredKeyspaces: names } }: AssessedCluster): string | false =>
+  names !== undefined && `Not checked, because of \`--ignore-keyspace\`: ${formatList(names, names.length)}.`
+
+/**
+ * Selects the requests with the worst result among those that the outage adds. Those that the clients declare come
+ * first, then the widest effect.
+ */
 export function selectWorstResults({ results }: Assessment): readonly RequestResult[] {
-  const counted = results.filter(countsForVerdict)
+  const counted = selectAddedResults(results.filter(countsForVerdict))
   const worst = findWorstVerdict(counted.map(({ result }) => result))
   if (worst === 'ok') return []
   const [first] = counted

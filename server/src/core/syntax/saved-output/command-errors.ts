@@ -6,7 +6,7 @@ const toolErrorPattern =
 
 /** The node could not be reached. Any other remote command fails with the same words. */
 const connectionErrorPattern =
-  /^(?:ssh: (?:connect to host|Could not resolve hostname) |kex_exchange_identification: |Host key verification failed|Error from server|Error response from daemon|error: unable to upgrade connection)|Permission denied \(publickey/m
+  /^(?:ssh: (?:connect to host|Could not resolve hostname) |kex_exchange_identification: |Host key verification failed|Error from server(?!: code=)|Error response from daemon|error: unable to upgrade connection)|Permission denied \(publickey/m
 
 export interface CommandError {
   readonly offset: number

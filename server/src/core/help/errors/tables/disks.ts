@@ -148,10 +148,13 @@ export const diskErrors: readonly KnownError[] = [
     ],
     meaning: 'The node will not start, because its SSTables do not match the log of an unfinished compaction.',
     causes: [
-      cause(
-        'A crash damaged files, or some were removed or restored by hand.',
-        'If other replicas have the data, use `foretell plan replace-node --node NODE`. Deleting the files in the message can lose data or bring back deleted rows.',
-      ),
+      {
+        ...cause(
+          'A crash damaged files, or some were removed or restored by hand.',
+          'Deleting the files in the message can lose data or bring back deleted rows.',
+        ),
+        losesNode: true,
+      },
     ],
   },
   {
@@ -213,14 +216,14 @@ export const diskErrors: readonly KnownError[] = [
   },
   {
     kind: 'node',
-    messages: ['Input/output error', 'Stale file handle', 'a fault occurred in a recent unsafe memory access'],
-    within: nodeFiles,
+    messages: ['Input/output error', 'Stale file handle', 'a fault occurred in … unsafe memory access'],
+    within: [...nodeFiles, 'InternalError'],
     meaning: 'The disk or the file system failed a read or a write.',
     causes: [
-      cause(
-        'The disk is failing or full, or the volume was detached.',
-        'Check `dmesg` and `df -h`. For a failed disk, use `foretell plan replace-node --node NODE`.',
-      ),
+      {
+        ...cause('The disk is failing or full, or the volume was detached.', 'Check `dmesg` and `df -h`.'),
+        losesNode: true,
+      },
     ],
   },
 ]

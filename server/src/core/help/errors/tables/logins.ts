@@ -1,5 +1,5 @@
 /** Logins and permissions. */
-import { cause, type KnownError, nameOrThe } from '../known-error.ts'
+import { cause, type KnownError, nameOrThe, tagged } from '../known-error.ts'
 import { nodesDown, overloaded } from './shared-causes.ts'
 
 const roleReads = [
@@ -80,9 +80,12 @@ export const loginErrors: readonly KnownError[] = [
         'The role does not exist yet, because the cluster has only just started.',
         'Wait for "Created default superuser role" in the log.',
       ),
-      cause(
-        'The replication of `system_auth` or the set of nodes changed without a repair.',
-        'Run `nodetool repair --full system_auth` on every node.',
+      tagged(
+        'auth-replication-changed',
+        cause(
+          'The replication of `system_auth` or the set of nodes changed without a repair.',
+          'Run `nodetool repair --full system_auth` on every node.',
+        ),
       ),
     ],
   },
@@ -125,9 +128,12 @@ export const loginErrors: readonly KnownError[] = [
     meaning: ({ role }) => `The request needs a permission that ${nameOrThe('role', role)} does not have.`,
     causes: [
       cause('The permission was never granted.', 'Check `LIST ALL PERMISSIONS OF` the role, and `GRANT` it.'),
-      cause(
-        'Some replicas of `system_auth` lack the grant, after a change of replication.',
-        'Run `nodetool repair --full system_auth` on every node.',
+      tagged(
+        'auth-replication-changed',
+        cause(
+          'Some replicas of `system_auth` lack the grant, after a change of replication.',
+          'Run `nodetool repair --full system_auth` on every node.',
+        ),
       ),
     ],
   },

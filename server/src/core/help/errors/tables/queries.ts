@@ -55,11 +55,14 @@ export const queryErrors: readonly KnownError[] = [
     ],
     meaning: 'The WHERE clause does not follow the primary key of the table.',
     causes: [
-      cause(
-        'It lacks a part of the partition key, skips a clustering column, or restricts a column without an index.',
-        'Give the whole partition key, or add a table or an index for this query. `ALLOW FILTERING` may read the whole table.',
-        'cql/query-needs-filtering',
-      ),
+      {
+        ...cause(
+          'It lacks a part of the partition key, skips a clustering column, or restricts a column without an index.',
+          'Give the whole partition key, or add a table or an index for this query. `ALLOW FILTERING` may read the whole table.',
+          'cql/query-needs-filtering',
+        ),
+        queryErrors: ['filtered-'],
+      },
     ],
   },
   {
@@ -75,11 +78,14 @@ export const queryErrors: readonly KnownError[] = [
     ],
     meaning: 'The statement has no value for a column that selects the row.',
     causes: [
-      cause(
-        'The column is left out, or its variable is null or unset.',
-        'Give a value for each column of the primary key in `DESCRIBE TABLE`.',
-        'cql/query-rejected',
-      ),
+      {
+        ...cause(
+          'The column is left out, or its variable is null or unset.',
+          'Give a value for each column of the primary key in `DESCRIBE TABLE`.',
+          'cql/query-rejected',
+        ),
+        queryErrors: ['missing-key', 'null-key'],
+      },
     ],
   },
   {
@@ -92,11 +98,14 @@ export const queryErrors: readonly KnownError[] = [
     ],
     meaning: 'Cassandra cannot sort the result of this query.',
     causes: [
-      cause(
-        'Rows are sorted only within one partition, by its clustering columns.',
-        'Select one partition and order by those columns, or sort in the client.',
-        'cql/query-rejected',
-      ),
+      {
+        ...cause(
+          'Rows are sorted only within one partition, by its clustering columns.',
+          'Select one partition and order by those columns, or sort in the client.',
+          'cql/query-rejected',
+        ),
+        queryErrors: ['order-'],
+      },
     ],
   },
   {
@@ -125,10 +134,13 @@ export const queryErrors: readonly KnownError[] = [
     ],
     meaning: 'A value does not have the type of its column.',
     causes: [
-      cause(
-        'The client sends another type, often because it must guess the types of an unprepared statement.',
-        'Compare the value with `DESCRIBE TABLE`, and prepare the statement. In Node.js, pass `{ prepare: true }`.',
-      ),
+      {
+        ...cause(
+          'The client sends another type, often because it must guess the types of an unprepared statement.',
+          'Compare the value with `DESCRIBE TABLE`, and prepare the statement. In Node.js, pass `{ prepare: true }`.',
+        ),
+        queryErrors: ['wrong-type', 'invalid-value'],
+      },
     ],
   },
   {
@@ -194,11 +206,14 @@ export const queryErrors: readonly KnownError[] = [
     messages: ['Non PRIMARY KEY columns found in where clause', 'PRIMARY KEY part * found in SET part'],
     meaning: 'UPDATE and DELETE select rows by their primary key only, and cannot change it.',
     causes: [
-      cause(
-        'The statement has another column in WHERE, or a key column in SET.',
-        'Read the keys first, or use `IF` for a condition. To change a key, insert a new row.',
-        'cql/query-rejected',
-      ),
+      {
+        ...cause(
+          'The statement has another column in WHERE, or a key column in SET.',
+          'Read the keys first, or use `IF` for a condition. To change a key, insert a new row.',
+          'cql/query-rejected',
+        ),
+        queryErrors: ['non-key-restriction', 'key-changed'],
+      },
     ],
   },
   {
@@ -206,11 +221,14 @@ export const queryErrors: readonly KnownError[] = [
     messages: ['Batch with conditions cannot span multiple'],
     meaning: 'A batch with `IF` must stay within one partition of one table.',
     causes: [
-      cause(
-        'It also writes elsewhere.',
-        'Run the conditional statement first, and the others if it was applied.',
-        'cql/query-rejected',
-      ),
+      {
+        ...cause(
+          'It also writes elsewhere.',
+          'Run the conditional statement first, and the others if it was applied.',
+          'cql/query-rejected',
+        ),
+        queryErrors: ['batch-conditions'],
+      },
     ],
   },
   {

@@ -1,6 +1,7 @@
 /** The errors of `nodetool repair`, and of the replicas that take part in it. */
+
 import { cause, type KnownError } from '../known-error.ts'
-import { mixedVersions, nodesDown, overloaded, storagePortBlocked } from './shared-causes.ts'
+import { largePacketsLost, mixedVersions, nodesDown, overloaded, storagePortBlocked } from './shared-causes.ts'
 
 const overlappingRepairs = cause(
   'Another repair works on the same data.',
@@ -39,6 +40,7 @@ export const repairErrors: readonly KnownError[] = [
         'A replica is overloaded, or failed while it prepared.',
         'Read its log at that time, and check `nodetool tpstats` and `nodetool compactionstats` there.',
       ),
+      largePacketsLost,
       mixedVersions,
       storagePortBlocked,
     ],
@@ -68,6 +70,7 @@ export const repairErrors: readonly KnownError[] = [
     meaning: 'Two replicas could not stream their differences to each other.',
     causes: [
       cause('One of them hit an error, or their connection broke.', 'Search the logs of both for "Stream #".'),
+      largePacketsLost,
       storagePortBlocked,
     ],
   },

@@ -1,8 +1,9 @@
 /** Requests that reached a coordinator, and failed because of its replicas. */
+
 import { pluralize } from '../../../format/text-format.ts'
 import type { ErrorFacts } from '../error-facts.ts'
 import { cause, type KnownCause, type KnownError } from '../known-error.ts'
-import { mixedVersions, nodesDown, overloaded, schemasDiffer, tombstones } from './shared-causes.ts'
+import { largePacketsLost, mixedVersions, nodesDown, overloaded, schemasDiffer, tombstones } from './shared-causes.ts'
 
 const needsOneReplica = ({ level, required }: ErrorFacts) => required === 1 || level === 'ONE' || level === 'LOCAL_ONE'
 const isTransaction = ({ level, writeType }: ErrorFacts) => writeType === 'CAS' || level?.endsWith('SERIAL') === true
@@ -23,6 +24,16 @@ const serialLevel = cause(
   'Restore the missing nodes. A serial consistency of LOCAL_SERIAL avoids this, but is safe only if one datacenter writes each partition.',
   'client/default-serial-level',
 )
+
+const pendingReplica: KnownCause = {
+  ...cause(
+    'A node is joining, leaving or moving, so writes need one more replica, and wait for it even if it is down.',
+    'Look for J, L or M in `nodetool status`, and keep all nodes up until that has finished.',
+    'live/topology-changing',
+  ),
+  tag: 'pending-replica',
+  when: ({ operation, required = 0 }) => operation !== 'read' && required > 1,
+}
 
 const unavailableCauses: readonly KnownCause[] = [
   {
@@ -120,6 +131,7 @@ const unavailableCauses: readonly KnownCause[] = [
     when: ({ level, keyspace = 'system_auth' }) =>
       keyspace === 'system_auth' && ['LOCAL_ONE', 'QUORUM', 'LOCAL_QUORUM'].includes(level ?? 'QUORUM'),
   },
+  pendingReplica,
 ]
 
 const viewReplicaDown: KnownCause = {
@@ -142,6 +154,15 @@ const contention = cause(
   'Send fewer at once to each partition, and retry after a pause. `nodetool proxyhistograms` shows their latency.',
   'timeouts/never-covers',
 )
+
+/** It also explains any shortage of replicas whose message quotes a TRUNCATE. */
+export const truncateFailure: KnownError = {
+  kind: 'replica-failure',
+  precedence: 'outer',
+  messages: ['Error during truncate', 'TruncateException'],
+  meaning: 'TRUNCATE needs an answer from every node, whatever the consistency level, and did not get one.',
+  causes: [nodesDown, overloaded],
+}
 
 export const requestErrors: readonly KnownError[] = [
   {
@@ -204,8 +225,9 @@ export const requestErrors: readonly KnownError[] = [
         'timeouts/shorter-than-round-trip',
         'timeouts/never-covers',
         'live/nodes-down',
-        'mtu/above-underlay',
+        ...largePacketsLost.rules,
       ),
+      pendingReplica,
     ],
   },
   {
@@ -322,13 +344,7 @@ export const requestErrors: readonly KnownError[] = [
       ),
     ],
   },
-  {
-    kind: 'replica-failure',
-    precedence: 'outer',
-    messages: ['Error during truncate', 'TruncateException'],
-    meaning: 'TRUNCATE needs an answer from every node, and did not get one.',
-    causes: [nodesDown, overloaded],
-  },
+  truncateFailure,
   {
     kind: 'replica-failure',
     messages: ['Too many in flight hints'],

@@ -1,6 +1,6 @@
 /** What a running node logs about its load, its peers and its host. */
-import { cause, type KnownError } from '../known-error.ts'
-import { nodesDown, overloaded, storagePortBlocked, tombstones } from './shared-causes.ts'
+import { cause, type KnownError, tagged } from '../known-error.ts'
+import { brokenTunnelRules, nodesDown, overloaded, storagePortBlocked, tombstones } from './shared-causes.ts'
 
 export const runningNodeErrors: readonly KnownError[] = [
   {
@@ -63,11 +63,11 @@ export const runningNodeErrors: readonly KnownError[] = [
     messages: ['InetAddress … is now DOWN'],
     meaning: 'The node no longer hears from another node.',
     causes: [
-      cause('That node stopped or paused.', 'Read its log at that time.', 'live/nodes-down'),
+      tagged('nodes-down', cause('That node stopped or paused.', 'Read its log at that time.', 'live/nodes-down')),
       cause(
         'The network between them failed.',
         'Compare `nodetool status` on both.',
-        'live/tunnel-down',
+        ...brokenTunnelRules,
         'detection/convicts-during-rekey',
         'detection/hasty-phi',
       ),
@@ -123,9 +123,10 @@ export const runningNodeErrors: readonly KnownError[] = [
     messages: ['received an invalid gossip generation for peer'],
     meaning: 'The node ignores a peer whose start time is far ahead of what it expects.',
     causes: [
+      cause('The clock of this node is behind.', 'Compare `date` on both, and correct it.'),
       cause(
-        'The clock of one of them is or was wrong.',
-        'Compare `date` on both, correct it, and restart the nodes one at a time.',
+        "The peer's clock is or was ahead. It keeps the generation from that time, so a restart does not help.",
+        'Correct its clock. Then set `gossip_generation` in its `system.local` to the current Unix time, and restart it.',
       ),
     ],
   },
@@ -137,6 +138,18 @@ export const runningNodeErrors: readonly KnownError[] = [
       cause(
         'A client prepares statements with values in their text.',
         'Use bind markers. `system.prepared_statements` shows the texts.',
+      ),
+    ],
+  },
+  {
+    kind: 'node',
+    precedence: 'notice',
+    messages: ['Maximum memory usage reached … for networking buffer pool, cannot allocate chunk'],
+    meaning: 'The buffer pool for connections is full, so the node allocates outside it. Nothing has failed.',
+    causes: [
+      cause(
+        'The node has many connections or large messages.',
+        'Ignore it, or raise `networking_cache_size` if the host has free memory.',
       ),
     ],
   },
@@ -162,6 +175,7 @@ export const runningNodeErrors: readonly KnownError[] = [
       'jemalloc shared library could not be preloaded',
       'JMX is not enabled to receive remote connections',
       'Non-Oracle JVM detected',
+      'Cannot initialize un-mmaper',
       'OpenJDK is not recommended',
       'free across all data volumes',
       'Small * volume detected at',

@@ -1,6 +1,7 @@
 /** Keyspaces and tables that are missing, rejected, or not the same on all nodes. */
+
 import { capitalize } from '../../../format/text-format.ts'
-import { cause, type KnownError, nameOrThe } from '../known-error.ts'
+import { cause, type KnownError, nameOrThe, tagged } from '../known-error.ts'
 import { missingKeyspace, mixedVersions, nodesDown, schemasDiffer } from './shared-causes.ts'
 
 export const schemaErrors: readonly KnownError[] = [
@@ -68,11 +69,14 @@ export const schemaErrors: readonly KnownError[] = [
     ],
     meaning: 'The table does not have a column that the statement names.',
     causes: [
-      cause(
-        'A migration has not run, or the name is spelled differently.',
-        'Compare it with `DESCRIBE TABLE`. Names need double quotes to keep capitals, and strings need single quotes.',
-        'cql/unknown-column',
-      ),
+      {
+        ...cause(
+          'A migration has not run, or the name is spelled differently.',
+          'Compare it with `DESCRIBE TABLE`. Names need double quotes to keep capitals, and strings need single quotes.',
+          'cql/unknown-column',
+        ),
+        queryErrors: ['unknown-column'],
+      },
       schemasDiffer,
     ],
   },
@@ -101,17 +105,26 @@ export const schemaErrors: readonly KnownError[] = [
     meaning: ({ datacenter }) =>
       `${capitalize(nameOrThe('datacenter', datacenter))} in the replication of the keyspace has no node.`,
     causes: [
-      cause(
-        'The nodes have another datacenter name.',
-        'Use the one in `nodetool status`, including case.',
-        'replication/unknown-datacenter',
+      tagged(
+        'datacenter-misnamed',
+        cause(
+          'The nodes have another datacenter name.',
+          'Use the one in `nodetool status`, including case.',
+          'replication/unknown-datacenter',
+        ),
       ),
-      cause(
-        'The snitch ignores the configured name. SimpleSnitch always uses `datacenter1`.',
-        'Check the snitch in `nodetool describecluster`.',
-        'snitch/file-ignored',
+      tagged(
+        'snitch-ignores-name',
+        cause(
+          'The snitch ignores the configured name. SimpleSnitch always uses `datacenter1`.',
+          'Check the snitch in `nodetool describecluster`.',
+          'snitch/file-ignored',
+        ),
       ),
-      cause('The nodes of the datacenter have not joined yet.', 'Change the keyspace after they have.'),
+      tagged(
+        'datacenter-not-joined',
+        cause('The nodes of the datacenter have not joined yet.', 'Change the keyspace after they have.'),
+      ),
     ],
   },
   {
@@ -246,12 +259,15 @@ export const schemaErrors: readonly KnownError[] = [
     ],
     meaning: 'The statement treats a counter like an ordinary column.',
     causes: [
-      cause(
-        'Counters need their own table and batch, and can only be increased or decreased.',
-        'Use `UPDATE … SET c = c + 1`, alone or in a `COUNTER BATCH`.',
-        'cql/schema-rejected',
-        'cql/query-rejected',
-      ),
+      {
+        ...cause(
+          'Counters need their own table and batch, and can only be increased or decreased.',
+          'Use `UPDATE … SET c = c + 1`, alone or in a `COUNTER BATCH`.',
+          'cql/schema-rejected',
+          'cql/query-rejected',
+        ),
+        queryErrors: ['counter-', 'batch-counters', 'batch-non-counters'],
+      },
     ],
   },
   {

@@ -1,5 +1,28 @@
 /** The causes that errors of several families share. */
-import { cause, type KnownCause } from '../known-error.ts'
+import { cause, type KnownCause, tagged } from '../known-error.ts'
+
+/** The rules that report a tunnel or a route that carries no traffic. */
+export const brokenTunnelRules: readonly string[] = [
+  'live/tunnel-down',
+  'live/tunnel-never-up',
+  'live/peer-without-allowed-ips',
+  'reach/broken-route',
+  'reach/missing-path',
+  'mesh/address-not-allowed',
+  'mesh/missing-route',
+  'mesh/one-sided-peer',
+  'mesh/preshared-key-mismatch',
+  'mesh/wrong-endpoint-port',
+  'mesh/wrong-public-key',
+]
+
+export const largePacketsLost = cause(
+  'The network drops large packets, because the MTU of a tunnel is too large. Gossip still works, so all nodes are UN.',
+  'Try `ping -M do -s SIZE ADDRESS` between the nodes, with the MTU of the interface minus 28 as SIZE.',
+  'live/up-but-unreachable',
+  'mtu/above-underlay',
+  'mtu/clamp-too-large',
+)
 
 export const nodesDown: KnownCause = {
   ...cause(
@@ -7,7 +30,7 @@ export const nodesDown: KnownCause = {
     'Look for DN in `nodetool status`, and start those nodes.',
     'live/nodes-down',
     'live/views-differ',
-    'live/tunnel-down',
+    ...brokenTunnelRules,
   ),
   tag: 'nodes-down',
 }
@@ -24,10 +47,13 @@ export const tombstones = cause(
   'cql/risky-data-model',
 )
 
-export const schemasDiffer = cause(
-  'The nodes have different schemas.',
-  '`nodetool describecluster` shows which differ. Restart those, one at a time.',
-  'live/schema-disagreement',
+export const schemasDiffer = tagged(
+  'schemas-differ',
+  cause(
+    'The nodes have different schemas.',
+    '`nodetool describecluster` shows which differ. Restart those, one at a time.',
+    'live/schema-disagreement',
+  ),
 )
 
 export const mixedVersions: KnownCause = {
@@ -84,4 +110,5 @@ export const storagePortBlocked = cause(
   'reach/seed-not-covered',
   'reach/nobody-listens',
   'identity/storage-port-differs',
+  ...brokenTunnelRules,
 )

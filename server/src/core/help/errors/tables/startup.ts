@@ -1,5 +1,5 @@
 /** A node does not start because its configuration does not fit its data, its host or its seeds. */
-import { cause, type KnownError } from '../known-error.ts'
+import { cause, type KnownError, tagged } from '../known-error.ts'
 import { storagePortBlocked } from './shared-causes.ts'
 
 export const startupErrors: readonly KnownError[] = [
@@ -63,10 +63,13 @@ export const startupErrors: readonly KnownError[] = [
     messages: ['ClusterName mismatch from'],
     meaning: 'The node ignores gossip from a node with another `cluster_name`.',
     causes: [
-      cause(
-        'The nodes of one cluster have different names for it.',
-        'Give the new node the name that `nodetool describecluster` shows on the others.',
-        'identity/cluster-name-differs',
+      tagged(
+        'visible-in-files',
+        cause(
+          'The nodes of one cluster have different names for it.',
+          'Give the new node the name that `nodetool describecluster` shows on the others.',
+          'identity/cluster-name-differs',
+        ),
       ),
       cause(
         'A seed or a reused address belongs to another cluster.',
@@ -85,10 +88,13 @@ export const startupErrors: readonly KnownError[] = [
         'Try `getent hosts NAME` on the node.',
         'deploy/seed-unresolvable',
       ),
-      cause(
-        'The list is not separated by commas.',
-        'Write it as one string, such as `"a,b"`.',
-        'seeds/wrong-separator',
+      tagged(
+        'visible-in-files',
+        cause(
+          'The list is not separated by commas.',
+          'Write it as one string, such as `"a,b"`.',
+          'seeds/wrong-separator',
+        ),
       ),
     ],
   },
@@ -102,50 +108,100 @@ export const startupErrors: readonly KnownError[] = [
         'Try `getent hosts NAME` on the node. In Kubernetes, the headless service needs `publishNotReadyAddresses`.',
         'deploy/seed-unresolvable',
       ),
-      cause(
-        'The list is empty, or is not separated by commas.',
-        'Write it as one string, such as `"a,b"`.',
-        'seeds/wrong-separator',
-        'settings/missing-key',
+      tagged(
+        'visible-in-files',
+        cause(
+          'The list is empty, or is not separated by commas.',
+          'Write it as one string, such as `"a,b"`.',
+          'seeds/wrong-separator',
+          'settings/missing-key',
+        ),
       ),
     ],
   },
   {
     kind: 'startup',
-    messages: ['Unable to gossip with any peers', 'Unable to gossip with any seeds', 'Unable to contact any seeds'],
+    messages: [
+      'Unable to gossip with any peers',
+      'Unable to gossip with any seeds',
+      'Unable to contact any seeds',
+      'Found no candidates during initialization',
+    ],
     meaning: 'The node stopped at startup, because no seed answered.',
     causes: [
-      cause(
-        'The seed list does not have the broadcast address of a running node.',
-        'List a node that is up, by its `broadcast_address` or else its `listen_address`. The first node must list itself.',
-        'seeds/seed-is-no-node',
-        'seeds/not-the-broadcast-address',
-        'identity/loopback-in-cluster',
-        'seeds/port-mismatch',
+      tagged(
+        'visible-in-files',
+        cause(
+          'The seed list does not have the broadcast address of a running node.',
+          'List a node that is up, by the address that `nodetool status` shows for it. The first node must list itself.',
+          'seeds/seed-is-no-node',
+          'seeds/not-the-broadcast-address',
+          'identity/loopback-in-cluster',
+          'seeds/port-mismatch',
+        ),
       ),
       storagePortBlocked,
+      tagged(
+        'visible-in-files',
+        cause(
+          'The seeds have another cluster name, partitioner or encryption setting.',
+          'Look for a warning about this node in the log of a seed.',
+          'identity/cluster-name-differs',
+          'identity/partitioner-differs',
+          'security/internode-encryption-differs',
+          'deploy/names-collide',
+        ),
+      ),
+      tagged(
+        'public-broadcast',
+        cause(
+          'Ec2MultiRegionSnitch broadcasts public addresses, so a private one is no seed.',
+          'List the seeds by their public addresses, and open the storage port for those.',
+        ),
+      ),
+    ],
+  },
+  {
+    kind: 'node',
+    precedence: 'notice',
+    messages: [
+      'Unable to gossip with any peers but continuing anyway',
+      'Unable to gossip with any seeds but continuing',
+    ],
+    meaning: 'This seed found no other node, and goes on with its start. Nothing has failed.',
+    causes: [
       cause(
-        'The seeds have another cluster name, partitioner or encryption setting.',
-        'Look for a warning about this node in the log of a seed.',
-        'identity/cluster-name-differs',
-        'identity/partitioner-differs',
-        'security/internode-encryption-differs',
-        'deploy/names-collide',
+        'It is the first node of its cluster to start.',
+        'If other nodes were already up, check that `nodetool status` lists them.',
+        'live/separate-rings',
       ),
     ],
   },
   {
     kind: 'startup',
     precedence: 'outer',
-    messages: ['Unable to bind to address', 'Failed to bind port … Cannot assign requested address'],
+    messages: [
+      'Unable to bind to address',
+      'Failed to bind port … Cannot assign requested address',
+      'failed to bind to … Cannot assign requested address',
+    ],
     meaning: 'The node cannot listen on its configured address.',
     causes: [
-      cause(
-        '`listen_address` or `rpc_address` is not an address of this host or container.',
-        'Use one from `ip address`. A public address belongs in `broadcast_address` and `broadcast_rpc_address`.',
-        'reach/address-not-on-node',
+      tagged(
+        'address-not-on-host',
+        cause(
+          '`listen_address` or `rpc_address` is not an address of this host or container.',
+          'Use one from `ip address`. A public address belongs in `broadcast_address` and `broadcast_rpc_address`.',
+          'reach/address-not-on-node',
+        ),
       ),
-      cause('The interface that has the address is not up yet.', 'Start Cassandra after it.'),
+      tagged(
+        'tunnel-not-up',
+        cause(
+          'The interface that has the address, such as a WireGuard tunnel, is not up yet.',
+          'Check `ip address`, and order the service of Cassandra after that of the interface, such as `wg-quick@wg0`.',
+        ),
+      ),
     ],
   },
   {

@@ -1,6 +1,6 @@
 /** Joining, replacing, rebuilding and removing nodes, and the streams that these need. */
-import { cause, type KnownError, nameOrThe } from '../known-error.ts'
-import { mixedVersions, nodesDown, schemasDiffer, storagePortBlocked } from './shared-causes.ts'
+import { cause, type KnownError, nameOrThe, tagged } from '../known-error.ts'
+import { largePacketsLost, mixedVersions, nodesDown, schemasDiffer, storagePortBlocked } from './shared-causes.ts'
 
 const brokenStream = [
   cause(
@@ -11,7 +11,7 @@ const brokenStream = [
   cause(
     'The network drops long or idle connections, or large packets.',
     'Set `net.ipv4.tcp_keepalive_time` below the idle timeout of the firewall, and check the MTU.',
-    'mtu/above-underlay',
+    ...largePacketsLost.rules,
   ),
   mixedVersions,
 ]
@@ -22,11 +22,10 @@ export const topologyErrors: readonly KnownError[] = [
     messages: ['A node with address … already exists, cancelling join'],
     meaning: 'A node without data tried to join with the address of an existing member.',
     causes: [
-      cause(
-        'The node lost its data and kept its address.',
-        'Restore the volume, or use `foretell plan replace-node --node NODE`.',
-        'deploy/data-not-persistent',
-      ),
+      {
+        ...cause('The node lost its data and kept its address.', 'Restore its volume.', 'deploy/data-not-persistent'),
+        losesNode: true,
+      },
       cause(
         'A new node or pod got the address of another member.',
         'Give it an address that `nodetool status` does not list.',
@@ -43,10 +42,13 @@ export const topologyErrors: readonly KnownError[] = [
     meaning: 'The node cannot join, because a node that must stream data to it is down.',
     causes: [
       nodesDown,
-      cause(
-        'A node that is gone for good is still a member.',
-        'Use `foretell plan replace-node --node NODE` instead of adding a node.',
-      ),
+      {
+        ...cause(
+          'A node that is gone for good is still a member.',
+          'No node can be added until it is back or replaced.',
+        ),
+        losesNode: true,
+      },
     ],
   },
   {
@@ -57,18 +59,25 @@ export const topologyErrors: readonly KnownError[] = [
     ],
     meaning: ({ keyspace }) => `No usable replica can stream a range of ${nameOrThe('keyspace', keyspace)}.`,
     causes: [
-      cause(
-        'The keyspace has no replica of the range in the source datacenter, as with SimpleStrategy.',
-        'Check `DESCRIBE KEYSPACE`, and use `foretell plan change-strategy`.',
-        'replication/simple-strategy',
-        'replication/system-keyspace-not-per-datacenter',
+      tagged(
+        'no-source-replicas',
+        cause(
+          'The keyspace has no replica of the range in the source datacenter, as with SimpleStrategy.',
+          'Check `DESCRIBE KEYSPACE`, and use `foretell plan change-strategy`.',
+          'replication/simple-strategy',
+          'replication/system-keyspace-not-per-datacenter',
+        ),
       ),
-      cause(
-        'The only replicas of the range are down.',
-        'Start the nodes that are DN in `nodetool status`.',
-        'replication/single-copy',
-        'live/nodes-down',
-      ),
+      {
+        ...cause(
+          'The only replicas of the range are down. If one is the node that is being replaced, its data exists nowhere else.',
+          'Start the nodes that are DN in `nodetool status`, with their data.',
+          'replication/single-copy',
+          'live/nodes-down',
+        ),
+        tag: 'source-replicas-down',
+        losesNode: true,
+      },
     ],
   },
   {
@@ -81,7 +90,10 @@ export const topologyErrors: readonly KnownError[] = [
         'Start each after the last is UN in `nodetool status`.',
         'deploy/concurrent-bootstrap',
       ),
-      cause('An earlier change is stuck.', 'Look for UJ, UL or UM in `nodetool status`.', 'live/topology-changing'),
+      tagged(
+        'topology-changing',
+        cause('An earlier change is stuck.', 'Look for UJ, UL or UM in `nodetool status`.', 'live/topology-changing'),
+      ),
     ],
   },
   {
@@ -96,7 +108,7 @@ export const topologyErrors: readonly KnownError[] = [
       ),
       cause(
         '`initial_token` was copied from another node.',
-        'Remove it, or use `foretell plan replace-node --node NODE` if that node is dead.',
+        'Remove it. A node takes over the tokens of a dead one only as its replacement.',
         'tokens/repeated-token',
       ),
     ],
@@ -111,10 +123,10 @@ export const topologyErrors: readonly KnownError[] = [
         'Remove it, or use `replace_address_first_boot`.',
         'jvm/replace-address-left',
       ),
-      cause(
-        'The new node has data from an earlier start.',
-        'Follow `foretell plan replace-node --node NODE`, which needs an empty node.',
-      ),
+      {
+        ...cause('The new node has data from an earlier start.', 'A replacement needs an empty node.'),
+        losesNode: true,
+      },
     ],
   },
   {
@@ -126,11 +138,20 @@ export const topologyErrors: readonly KnownError[] = [
     ],
     meaning: 'The cluster does not know the node that this one should replace.',
     causes: [
-      cause(
-        'The address is wrong, or that node was already removed.',
-        'Use the address that is DN in `nodetool status`. If there is none, join without the flag.',
+      tagged(
+        'address-is-no-member',
+        cause(
+          'The address is wrong, or that node was already removed.',
+          'Use the address that is DN in `nodetool status`. If there is none, join without the flag.',
+        ),
       ),
-      cause('The seeds do not know the dead node.', 'Compare `nodetool gossipinfo` on the seeds.'),
+      tagged(
+        'address-is-member',
+        cause(
+          'The seeds have no gossip about the dead node, as after a restart of all nodes.',
+          'Compare `nodetool gossipinfo` on the live nodes, and use one that has its STATUS as the seed. If none has, start the old node once.',
+        ),
+      ),
     ],
   },
   {
@@ -149,8 +170,14 @@ export const topologyErrors: readonly KnownError[] = [
     messages: ['Replacing a node without bootstrapping risks invalidating consistency'],
     meaning: 'The node will not replace another, because it would not stream any data.',
     causes: [
-      cause('It is in its own seed list.', 'Remove it from the list until it has joined.', 'seeds/every-node-a-seed'),
-      cause('`auto_bootstrap` is false.', 'Remove that setting.', 'seeds/auto-bootstrap-off'),
+      tagged(
+        'visible-in-files',
+        cause('It is in its own seed list.', 'Remove it from the list until it has joined.', 'seeds/every-node-a-seed'),
+      ),
+      tagged(
+        'visible-in-files',
+        cause('`auto_bootstrap` is false.', 'Remove that setting.', 'seeds/auto-bootstrap-off'),
+      ),
     ],
   },
   {
@@ -186,10 +213,13 @@ export const topologyErrors: readonly KnownError[] = [
     ],
     meaning: 'The node will not join, because it could not fetch every schema version that gossip lists.',
     causes: [
-      cause(
-        'A node that is down or removed still has an old version in gossip.',
-        'Find it in `nodetool describecluster` and `nodetool gossipinfo`, and start it if you can.',
-        'live/nodes-down',
+      tagged(
+        'nodes-down',
+        cause(
+          'A node that is down or removed still has an old version in gossip.',
+          'Find it in `nodetool describecluster` and `nodetool gossipinfo`, and start it if you can.',
+          'live/nodes-down',
+        ),
       ),
       schemasDiffer,
     ],
@@ -252,10 +282,13 @@ export const topologyErrors: readonly KnownError[] = [
     ],
     meaning: 'The node refuses the command, because an earlier change of topology has not ended.',
     causes: [
-      cause(
-        'That change still streams data, or is stuck.',
-        'Wait while `nodetool netstats` shows progress. Forcing a removal skips the streams, so replicas lack data until a repair.',
-        'live/topology-changing',
+      tagged(
+        'topology-changing',
+        cause(
+          'That change still streams data, or is stuck.',
+          'Wait while `nodetool netstats` shows progress. Forcing a removal skips the streams, so replicas lack data until a repair.',
+          'live/topology-changing',
+        ),
       ),
     ],
   },
@@ -263,7 +296,16 @@ export const topologyErrors: readonly KnownError[] = [
     kind: 'operation',
     messages: ['Provided datacenter … is not a valid datacenter', 'data center(s) … not found'],
     meaning: 'The command names a datacenter that the cluster does not have.',
-    causes: [cause('The name is misspelled.', 'Use the one in `nodetool status`, including case.')],
+    causes: [
+      tagged(
+        'datacenter-misnamed',
+        cause('The name is misspelled.', 'Use the one in `nodetool status`, including case.'),
+      ),
+      tagged(
+        'datacenter-not-joined',
+        cause('No node of that datacenter has joined yet.', 'Run the command after they have.'),
+      ),
+    ],
   },
   {
     kind: 'operation',

@@ -6,8 +6,10 @@ import type { Cluster } from '../model/cluster/cluster.ts'
 import { isSnapshotNode } from '../model/observed/cluster-membership.ts'
 import { knownValue } from '../source/fact.ts'
 import { dirName, joinPath, pastedFileName } from '../source/source-file.ts'
-import { listMemberListPaths } from '../workspace/named-captures.ts'
-import type { Snapshot } from '../workspace/snapshot.ts'
+import type { ParsedFile } from '../syntax/parsed-file.ts'
+import { recognizeSavedOutput } from '../syntax/saved-output/recognize.ts'
+import { listMemberListPaths, listsMembers } from './named-captures.ts'
+import type { Snapshot } from './snapshot.ts'
 
 interface Paste {
   readonly path: string
@@ -18,7 +20,7 @@ interface Paste {
 }
 
 const instructions =
-  'Run `nodetool status; nodetool describecluster; nodetool ring` on any node, and copy the whole output.'
+  'Run `nodetool status; nodetool describecluster; nodetool ring; nodetool info` on any node, and copy the whole output.'
 
 /** Adds the text to the workspace, beside the files of its cluster and in place of older output. */
 export const placePastedOutput: (snapshot: Snapshot, text: string) => Paste = memoizeByKey(
@@ -32,14 +34,25 @@ export const placePastedOutput: (snapshot: Snapshot, text: string) => Paste = me
 export const addPastedOutput: (snapshot: Snapshot, text: string) => Result<Snapshot> = memoizeByKey(
   (workspace: Snapshot, text: string) => {
     const paste = placePastedOutput(workspace, text)
-    if (!listsMembers(paste)) return err(`${explainMissingCluster(paste)} ${instructions}`)
+    if (!hasMemberList(paste)) return err(`${explainMissingCluster(paste)} ${instructions}`)
     // A spread would evaluate the lazy findings.
     return ok<Snapshot>(Object.create(paste.snapshot, { clusters: { value: paste.clusters }, meshes: { value: [] } }))
   },
 )
 
+/** Returns undefined unless the text lists the members of a cluster. A log is not analyzed for that. */
+export function findPastedState(
+  workspace: Snapshot,
+  text: string,
+): { readonly snapshot: Snapshot; readonly parsed: ParsedFile } | undefined {
+  if (!recognizeSavedOutput({ path: pastedFileName, text })?.outputs.some(listsMembers)) return undefined
+  const result = addPastedOutput(workspace, text)
+  if (!result.ok) return undefined
+  return { snapshot: result.value, parsed: result.value.parsed.get(placePastedOutput(workspace, text).path)! }
+}
+
 /** A text without nodes, such as a version, would show the files' cluster as if it had been observed. */
-function listsMembers({ clusters, path }: Paste): boolean {
+function hasMemberList({ clusters, path }: Paste): boolean {
   return clusters.some(cluster => listMemberListPaths(cluster).includes(path))
 }
 
