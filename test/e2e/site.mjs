@@ -184,6 +184,10 @@ await step('the playground simulates pasted output', async () => {
   await panel.getByRole('button', { name: /^node 10\.1\.0\.13.*do not restart/ }).click()
   await panel.locator('.ring.fail').waitFor()
   await page.screenshot({ path: join(pictures, 'playground-pasted.png') })
+  const error = 'Not enough replicas available for query at consistency LOCAL_QUORUM (2 required but only 1 alive)'
+  await box.fill(`${await box.inputValue()}\n${error}\n`)
+  await page.locator('.playground section', { hasText: 'contradicts the saved state' }).waitFor()
+  await panel.locator('.sentence.ok').waitFor({ state: 'detached' })
 })
 
 await step('the playground simulates a sketch', async () => {

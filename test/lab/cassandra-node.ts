@@ -88,6 +88,8 @@ export interface LaunchOptions {
   /** A command prefix that runs the JVM in a network namespace. */
   readonly inside?: readonly string[]
   readonly javaOptions?: readonly string[]
+  /** Also appends to system.log, in the format that Cassandra ships with. */
+  readonly keepsSystemLog?: boolean
 }
 
 /** Options for where a node runs, and its settings in addition to the lab's defaults. */
@@ -153,15 +155,20 @@ ${settings.map(line => `${line}\n`).join('')}`
   return { 'cassandra.yaml': yaml, 'cassandra-rackdc.properties': `dc=${node.datacenter}\nrack=${node.rack}\n` }
 }
 
+const consoleAppender =
+  '<appender name="O" class="ch.qos.logback.core.ConsoleAppender"><encoder><pattern>%date %-5level %msg%n</pattern></encoder></appender>'
+const fileAppender =
+  '<appender name="F" class="ch.qos.logback.core.FileAppender"><file>system.log</file><encoder><pattern>%-5level [%thread] %date{ISO8601} %F:%L - %msg%n</pattern></encoder></appender>'
+
 /** Starts a node with the configuration and data in a folder. Its output goes to output.txt in that folder. */
 export function launchNode(
   version: string,
   folder: string,
-  { jmxPort, inside = [], javaOptions = [] }: LaunchOptions,
+  { jmxPort, inside = [], javaOptions = [], keepsSystemLog }: LaunchOptions,
 ): ChildProcess {
   writeFileSync(
     join(folder, 'logback.xml'),
-    '<configuration><appender name="O" class="ch.qos.logback.core.ConsoleAppender"><encoder><pattern>%date %-5level %msg%n</pattern></encoder></appender><root level="INFO"><appender-ref ref="O"/></root></configuration>\n',
+    `<configuration>${consoleAppender}${keepsSystemLog ? fileAppender : ''}<root level="INFO"><appender-ref ref="O"/>${keepsSystemLog ? '<appender-ref ref="F"/>' : ''}</root></configuration>\n`,
   )
   const jars = fetchJars(version)
   const jamm = readdirSync(jars).find(name => /^jamm-.*\.jar$/.test(name))

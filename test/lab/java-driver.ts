@@ -50,10 +50,17 @@ datastax-java-driver {
 
 const resourcesPath = 'app/src/main/resources'
 
-/** Writes the files of the cluster and one client. */
-export function writeWorkspace(folder: string, version: string, cluster: ClusterDescription, client: LabClient): void {
+/** Writes the files of the cluster and one client. `options` are further lines of the driver's configuration. */
+export function writeWorkspace(
+  folder: string,
+  version: string,
+  cluster: ClusterDescription,
+  client: LabClient,
+  options: readonly string[] = [],
+): void {
   writeClusterFiles(folder, version, cluster)
-  writeFiles(join(folder, resourcesPath), { 'application.conf': formatApplicationConf(client) })
+  const further = options.map(line => `datastax-java-driver.${line}\n`).join('')
+  writeFiles(join(folder, resourcesPath), { 'application.conf': formatApplicationConf(client) + further })
 }
 
 export interface DriverResponse {

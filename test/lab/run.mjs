@@ -8,6 +8,8 @@
  * `--joining`: a joining node that is killed instead (joining-lab.ts).
  * `--new`: the files of `foretell new` behind real gateways instead (new-cluster-lab.ts).
  * `--new-mesh`: a mesh of `foretell new` that is reloaded and gets a node instead (new-mesh-lab.ts).
+ * `--logs`: what `explain` says about the logs of real starts instead (log-lab.ts).
+ * `--gate`: a rolling restart that the gate drives, under load, instead (gate-lab.ts).
  * `--small` leaves out the slow link and the slowest partition.
  * `--changes`: edits and plans instead (changes-lab.ts). Signals reach it, so that it can end its nodes.
  */
@@ -72,6 +74,8 @@ if (['--authentication', '--views'].some(part => process.argv.includes(part)))
 if (process.argv.includes('--joining')) process.exit(await run('joining-lab', [], releases))
 if (process.argv.includes('--new')) process.exit(await runTunnels('new-cluster-lab'))
 if (process.argv.includes('--new-mesh')) process.exit(await runTunnels('new-mesh-lab'))
+if (process.argv.includes('--logs')) process.exit(await run('log-lab', [], releases))
+if (process.argv.includes('--gate')) process.exit(await run('gate-lab', [], releases))
 if (onlyLatency) process.exit(await run('latency-lab', [], releases))
 const killed = onlyTunnels ? 0 : await run('lab', [], releases)
 process.exit(

@@ -37,7 +37,7 @@ export async function emptyState({ editor, folder, step, picture, status, whatIf
     const output = formatStatus(createRunningNodes(['UN', 'DN', 'UN']))
     await page.evaluate(`navigator.clipboard.writeText(${JSON.stringify(output)})`)
     await findButton('Diagnose Error or nodetool Output…').click()
-    await whatIf.locator('.down-now', { hasText: 'Start it again' }).waitFor()
+    await whatIf.locator('.down-now', { hasText: /Start \S+ again/ }).waitFor()
     await whatIf.getByRole('button', { name: /^node 10\.1\.0\.3/ }).click()
     await whatIf.locator('.sentence.fail').waitFor()
     await picture('pasted')

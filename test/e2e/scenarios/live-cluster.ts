@@ -132,6 +132,28 @@ export async function pastedOutput({ editor, folder, step, picture, whatIf, stat
     await page.locator('.markers-panel-container .monaco-list-row', { hasText: 'nodetool-output.txt' }).waitFor()
     assert.equal(readFileSync(join(folder, 'nodetool-output.txt'), 'utf8'), output)
   })
+  await step('a status and an error in one paste give one answer, and no green OK', async () => {
+    const error = 'Not enough replicas available for query at consistency LOCAL_QUORUM (2 required but only 1 alive)'
+    await runCommand('View: Close All Editors')
+    await runCommand('Foretell: Show Cluster Map')
+    await whatIf.locator('[data-id="replication"]').fill('dc1:3')
+    await page.keyboard.press('Enter')
+    await whatIf.getByText('replication you entered').first().waitFor({ state: 'attached' })
+    await runCommand('View: Close All Editors')
+    await page
+      .locator('.editor-group-container')
+      .first()
+      .click({ position: { x: 20, y: 60 } })
+    await page.evaluate(`navigator.clipboard.writeText(${JSON.stringify(`${output}\n${error}\n`)})`)
+    await runCommand('Foretell: Diagnose Error or nodetool Output')
+    await whatIf.getByText('The error contradicts the saved state').waitFor()
+    await picture('both')
+    await runCommand('View: Close All Editors')
+    await runCommand('Foretell: Show Cluster Map')
+    await whatIf.getByRole('button', { name: 'Reset failures' }).click()
+    await whatIf.getByText('the error in the pasted text').first().waitFor()
+    assert.equal(await whatIf.locator('.sentence.ok').count(), 0)
+  })
 }
 
 /** Runs in a copy of samples/failover. */
