@@ -24,7 +24,7 @@ describe('advice on a node that is down', () => {
   test.each(commands)('%s does not give up the only copy', async command => {
     const { text } = await run(command, createCapture('UN DN UN', { shop: 'dc1=3', notes: 'dc1=1' }) + error)
     expect(text).toMatch(/Do not replace or remove (?:10.1.0.2|the node), which can lose part of keyspace notes/)
-    expect(text).not.toContain('replace-node --node')
+    expect(text).not.toMatch(/cannot come back|replace-node --node 10/)
   })
 
   test.each(commands)('%s names the replacement if other nodes have the data', async command => {

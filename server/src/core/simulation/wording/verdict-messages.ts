@@ -84,7 +84,8 @@ function selectAddedResults(results: readonly RequestResult[]): readonly Request
 /** Says in one sentence which requests of an outage fail without it too. Returns false if there are none. */
 export function describeChronicFailures({ results }: Assessment): string | false {
   const chronic = results.filter(result => result.chronic && countsForVerdict(result))
-  const requests = chronic.filter(({ source }) => source !== 'login')
+  // Logins stand for the requests that lack only their role.
+  const requests = chronic.filter(({ source, unmet }) => source !== 'login' && unmet?.dependency.kind !== 'role')
   const levels = distinct(requests.map(({ level }) => level))
   const parts = [
     ...(requests.length > 0 ? [msg`${levels} requests to ${nameKeyspaces(requests)}`] : []),
