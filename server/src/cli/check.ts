@@ -6,6 +6,7 @@
 
 import { unique } from '../core/collections/lists.ts'
 import { applyBaseline } from '../core/findings/baseline.ts'
+import { dropIdleCauses } from '../core/findings/consequences.ts'
 import type { Finding } from '../core/findings/finding.ts'
 import { reportUnusedBaselineEntries } from '../core/findings/suppressions.ts'
 import { escapeCiCommands } from '../core/format/escape.ts'
@@ -125,15 +126,19 @@ function collectClusterPaths(snapshot: Snapshot, name: string): ReadonlySet<stri
 function selectFindings(run: CheckRun, isSelected: (finding: Finding) => boolean): readonly Finding[] {
   const { request, snapshot, host, formatPath } = run
   const { baseline } = request
+  // An ignored finding is no reason to report its cause.
+  const findings = dropIdleCauses(snapshot.findings.filter(({ rule }) => !matchesRuleSelector(rule, request.ignore)))
+  const isIdle = (finding: Finding) => finding.isInferred && !findings.includes(finding)
+  const isShown = (finding: Finding) => isSelected(finding) && !isIdle(finding)
   if (request.updateBaseline) {
     updateBaseline(snapshot.findings, isSelected, run)
     return []
   }
-  if (baseline === undefined) return sortByDisplayPath(snapshot.findings.filter(isSelected), formatPath)
+  if (baseline === undefined) return sortByDisplayPath(snapshot.findings.filter(isShown), formatPath)
   const baselineResult = applyBaseline(snapshot.findings, readBaseline(baseline, host))
   const isPartialRun = !run.workspace.isRequested('') || request.cluster !== undefined || request.select.length > 0
   const unusedEntries = isPartialRun ? [] : reportUnusedBaselineEntries(baselineResult.unused)
-  return sortByDisplayPath([...baselineResult.shown.filter(isSelected), ...unusedEntries], formatPath)
+  return sortByDisplayPath([...baselineResult.shown.filter(isShown), ...unusedEntries], formatPath)
 }
 
 /** Returns an error message if there is nothing to check, because such a CI job would always pass. */

@@ -6,7 +6,7 @@ import type { RevisionChange } from '../core/changes/change.ts'
 import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { toOneBasedRange } from '../core/source/one-based-range.ts'
 import type { FileAccessError } from './host.ts'
-import { findingToJson } from './print-json.ts'
+import { findingsToJson } from './print-json.ts'
 
 export interface DiffOutputContext {
   /** The base as the user specified it. */
@@ -17,7 +17,7 @@ export interface DiffOutputContext {
 }
 
 export function changeReportToJson(report: ChangeReport, { base, missing, formatPath }: DiffOutputContext) {
-  const toJson = (findings: ChangeReport['added']) => findings.map(finding => findingToJson(finding, formatPath))
+  const toJson = (findings: ChangeReport['added']) => findingsToJson(findings, formatPath)
   return {
     version: 1,
     base,

@@ -8,6 +8,7 @@ import {
   summarizeChangeReport,
 } from '../core/change-review/change-groups.ts'
 import type { ChangeReport } from '../core/change-review/change-report.ts'
+import { foldConsequences } from '../core/findings/consequences.ts'
 import { escapeControlCharacters } from '../core/format/escape.ts'
 import { code } from '../core/format/message-template.ts'
 import { pluralize } from '../core/format/text-format.ts'
@@ -17,7 +18,7 @@ import { offsetToPosition } from '../core/source/line-index.ts'
 import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import type { Span } from '../core/source/span.ts'
 import { printCoverage } from './coverage.ts'
-import { formatOtherOccurrences, printHeadline, printNote } from './print-finding-text.ts'
+import { formatOtherOccurrences, printConsequences, printHeadline, printNote } from './print-finding-text.ts'
 import { formatLabeledLines, replaceControlCharacters, type TerminalLayout, wordWrap } from './terminal-text.ts'
 
 export function printChanges(
@@ -40,7 +41,7 @@ export function printChanges(
   const hidesDetails = !verbose && report.added.some(({ detail }) => detail !== '')
   const lines = [
     paint.bold(replaceControlCharacters(escapeControlCharacters(summarizeChangeReport(report)))),
-    ...groupChanges(report).flatMap(printGroup),
+    ...groupChanges(verbose ? report : { ...report, added: foldConsequences(report.added) }).flatMap(printGroup),
     ...printFooter(report, layout),
     ...(hidesDetails ? ['', paint.faint('For details and conditions, use --verbose.')] : []),
     ...formatSnapshotNotes(report.snapshots, path => escapeControlCharacters(formatPath(path))).flatMap(note => [
@@ -63,6 +64,7 @@ function printRow(
       ...printHeadline(finding, layout),
       `  ${paint.faint(location + formatOtherOccurrences(finding))}`,
       ...printNote('note', verbose ? finding.detail : '', layout),
+      ...printConsequences(finding, layout),
       ...printNote('help', finding.help, layout),
       ...printNote('note', note, layout),
     ]

@@ -1,5 +1,6 @@
 /** The text of a finding on a terminal, which `foretell check` and `foretell diff` share. */
 
+import { describeConsequences } from '../core/findings/consequences.ts'
 import type { Finding } from '../core/findings/finding.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import type { Severity } from '../core/rules/rule.ts'
@@ -17,6 +18,13 @@ export function printHeadline({ severity, rule, headline }: Finding, { paint, wi
     paint.bold(getSeverityColor(severity, paint)(severity) + first.slice(severity.length)),
     ...rest.map(line => `  ${paint.bold(line)}`),
   ]
+}
+
+/** Says what a finding breaks, with the most severe of its consequences. */
+export function printConsequences({ consequences }: Finding, layout: TerminalLayout): string[] {
+  if (!consequences) return []
+  const text = `${describeConsequences(consequences)}${consequences.length > 1 ? ', such as' : ''}: ${consequences[0]!.headline}`
+  return printNote('note', replaceControlCharacters(text), layout)
 }
 
 export function formatOtherOccurrences({ occurrences }: Finding): string {

@@ -1,5 +1,6 @@
 /** JSON output of `foretell check`, version 1. Scripts rely on this format, so any change to it needs a new version. */
 
+import { createCauseLookup } from '../core/findings/consequences.ts'
 import type { Finding } from '../core/findings/finding.ts'
 import { stringifyCiSafeJson } from '../core/format/escape.ts'
 import { listPlanArguments } from '../core/format/plan-link.ts'
@@ -60,14 +61,19 @@ export function buildCheckReport(
       infos: countSeverity('info'),
       hints: countSeverity('hint'),
     },
-    findings: findings.map(finding => findingToJson(finding, formatPath)),
+    findings: findingsToJson(findings, formatPath),
     coverage: mapCoveragePaths(coverage, formatPath),
     ...(queries?.found ? { queries } : {}),
     ...(snapshots.length > 0 && { snapshot: { files: snapshots.map(formatPath) } }),
   }
 }
 
-export function findingToJson(reported: Finding, formatPath: PathFormatter) {
+export function findingsToJson(findings: readonly Finding[], formatPath: PathFormatter) {
+  const findCause = createCauseLookup(findings)
+  return findings.map(finding => findingToJson(finding, findCause(finding), formatPath))
+}
+
+function findingToJson(reported: Finding, causedBy: string | undefined, formatPath: PathFormatter) {
   const finding = addRemedies(reported)
   const toLocation = (span: Span) => ({ file: formatPath(span.file.path), range: toOneBasedRange(span) })
   return {
@@ -89,6 +95,7 @@ export function findingToJson(reported: Finding, formatPath: PathFormatter) {
     })),
     docs: getRuleDocsLocation(finding.rule),
     id: finding.id,
+    ...(causedBy !== undefined && { causedBy }),
     about: finding.names(),
     fixes: listPrintableFixes(finding).map(({ title, safe, edits }) => ({
       title,

@@ -4,6 +4,7 @@
  */
 
 import { addToGroup } from '../core/collections/group-by.ts'
+import { foldConsequences } from '../core/findings/consequences.ts'
 import type { Finding, RawFinding } from '../core/findings/finding.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import { parseProse } from '../core/help/page-blocks.ts'
@@ -17,7 +18,13 @@ import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import type { Span } from '../core/source/span.ts'
 import { printCoverage } from './coverage.ts'
 import { summarizeFixes } from './fix-files.ts'
-import { formatOtherOccurrences, getSeverityColor, printHeadline, printNote } from './print-finding-text.ts'
+import {
+  formatOtherOccurrences,
+  getSeverityColor,
+  printConsequences,
+  printHeadline,
+  printNote,
+} from './print-finding-text.ts'
 import { type CheckSummary, describeCheckScope, describeEmptyCheck } from './print-json.ts'
 import { printProseBlock } from './print-prose.ts'
 import { printSourceExcerpt } from './source-excerpt.ts'
@@ -54,7 +61,8 @@ const maxListedLocations = 5
 
 const severityOrder: readonly Severity[] = ['error', 'warning', 'info', 'hint']
 
-export function printPrettyReport(report: PrettyReport): string {
+export function printPrettyReport(complete: PrettyReport): string {
+  const report = complete.verbose ? complete : { ...complete, findings: foldConsequences(complete.findings) }
   const layout = createTerminalLayout(report)
   const lines = listParagraphs(report, layout).flatMap(paragraph => [...paragraph, ''])
   if (report.quiet) return lines.length === 0 ? '' : `${lines.join('\n')}\n`
@@ -102,6 +110,7 @@ function printFinding(finding: Finding, explain: boolean, report: PrettyReport, 
     `  ${paint.faint(formatLocation(span, report) + formatOtherOccurrences(finding))}`,
     ...(hasExcerpt ? printSourceExcerpt(subject, width, paint, getSeverityColor(severity, paint)) : []),
     ...printNote('note', report.verbose ? detail : obstacle, layout),
+    ...printConsequences(finding, layout),
     ...printNote('help', help, layout),
     ...printCost(recommended),
     ...alternatives.flatMap(remedy => [...printNote('or', remedy.help, layout), ...printCost(remedy)]),
@@ -191,7 +200,9 @@ function printSummary(report: PrettyReport, { paint, width }: TerminalLayout): s
   if (report.verbose && found > 0) lines.push(`Checked ${checked} of ${pluralize(found, 'query', 'queries')} in code.`)
   for (const note of formatSnapshotNotes(report.snapshots, report.formatPath))
     lines.push(...wordWrap(replaceControlCharacters(note), report.columns))
-  const fixable = report.findings.filter(finding => finding.fixes().some(fix => fix.safe)).length
+  const fixable = report.findings.filter(
+    finding => finding.hasSafeFix?.() ?? finding.fixes().some(fix => fix.safe),
+  ).length
   if (report.fixCount !== undefined) lines.push(...summarizeFixes(report.fixCount, report.findings))
   else if (fixable > 0)
     lines.push(paint.faint(`Run \`foretell check --fix\` to fix ${pluralize(fixable, 'finding')} automatically.`))

@@ -2,6 +2,7 @@
 
 import type { Log, MultiformatMessageString, Notification, ReportingDescriptor, Result } from 'sarif'
 import { unique } from '../core/collections/lists.ts'
+import { createCauseLookup } from '../core/findings/consequences.ts'
 import { expandOccurrences, type Finding } from '../core/findings/finding.ts'
 import type { SuppressedFinding } from '../core/findings/suppressions.ts'
 import { encodePathAsUri, stringifyCiSafeJson } from '../core/format/escape.ts'
@@ -45,9 +46,10 @@ export function printSarif(report: SarifReport): string {
   const findings = keepMostSevere(places)
   const suppressed = report.suppressed.slice(0, maxResults - findings.length)
   const ruleIds = unique([...findings, ...suppressed.map(({ finding }) => finding)].map(({ rule }) => rule)).sort()
+  const findCause = createCauseLookup(findings)
   const toIndexedResult = (finding: Finding): Result => ({
     ruleIndex: ruleIds.indexOf(finding.rule),
-    ...toSarifResult(finding, report),
+    ...toSarifResult(finding, findCause(finding), report),
   })
   const informationUri = getOnlineUrl('docs')
   const driver = {
@@ -146,7 +148,7 @@ function toSarifHelp(rule: AnyRule): MultiformatMessageString {
   return { text: paragraphs.filter(Boolean).join('\n\n'), markdown: renderRulePage(rule) }
 }
 
-function toSarifResult(finding: Finding, { formatPath }: SarifReport): Result {
+function toSarifResult(finding: Finding, causedBy: string | undefined, { formatPath }: SarifReport): Result {
   const toUri = (path: string) => encodePathAsUri(formatPath(path))
   const toLocation = (span: Span) => ({
     physicalLocation: { artifactLocation: { uri: toUri(span.file.path) }, region: toSarifRegion(span) },
@@ -165,7 +167,7 @@ function toSarifResult(finding: Finding, { formatPath }: SarifReport): Result {
     partialFingerprints: { 'foretellId/v1': finding.id },
     ...(related.length > 0 ? { relatedLocations: related } : {}),
     ...(fixes.length > 0 ? { fixes: fixes.map(fix => toSarifFix(fix, toUri)) } : {}),
-    properties: { effect: finding.effect, certainty: finding.certainty },
+    properties: { effect: finding.effect, certainty: finding.certainty, ...(causedBy && { causedBy }) },
   }
 }
 

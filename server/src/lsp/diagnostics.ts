@@ -3,6 +3,7 @@
 import type { Diagnostic } from 'vscode-languageserver'
 import { addToGroup } from '../core/collections/group-by.ts'
 import type { RuleUrlResolver } from '../core/editor/document-links.ts'
+import { foldConsequences } from '../core/findings/consequences.ts'
 import { expandOccurrences, type Finding, type FindingAtOccurrence } from '../core/findings/finding.ts'
 import type { Span } from '../core/source/span.ts'
 import { compareByLocation } from '../core/workspace/finding-order.ts'
@@ -14,7 +15,7 @@ export function groupDiagnosticsByUri(
   getDocsUrl: RuleUrlResolver,
 ): ReadonlyMap<string, readonly Diagnostic[]> {
   const byUri = new Map<string, FindingAtOccurrence[]>()
-  for (const finding of findings.flatMap(expandOccurrences)) {
+  for (const finding of foldConsequences(findings).flatMap(expandOccurrences)) {
     const uri = toUri(finding.span.file.path)
     if (uri === undefined) continue
     addToGroup(byUri, uri, finding)

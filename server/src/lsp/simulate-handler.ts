@@ -2,6 +2,7 @@
 
 import { sumBy } from '../core/collections/lists.ts'
 import type { Task } from '../core/control-flow/task.ts'
+import { foldConsequences } from '../core/findings/consequences.ts'
 import { escapeMarkdownText, renderMarkdownText } from '../core/format/escape.ts'
 import type { Keyspace } from '../core/model/cluster/cluster.ts'
 import { renderMarkdown } from '../core/reports/document.ts'
@@ -64,7 +65,7 @@ function renderKeyspacePage(snapshot: Snapshot, keyspace: Keyspace): string {
 
 export function computeWorkspaceStatus(snapshot: Snapshot): WorkspaceStatus {
   const counts = { error: 0, warning: 0, info: 0, hint: 0 }
-  for (const finding of snapshot.findings) counts[finding.severity]++
+  for (const finding of foldConsequences(snapshot.findings)) counts[finding.severity]++
   const versions = new Set(snapshot.clusters.map(({ version }) => `${version.series}${version.stated ? '' : '?'}`))
   return {
     clusters: snapshot.clusters.length,

@@ -12,6 +12,7 @@ import type { SourceFile } from '../source/source-file.ts'
 import { createSpan, type Span } from '../source/span.ts'
 import { matchesStarPattern } from '../strings/wildcards.ts'
 import { keepParts, listParts } from './client-lines.ts'
+import { dropIdleCauses } from './consequences.ts'
 import type { Finding } from './finding.ts'
 import { applyLegacyEntries, type LegacyBaselineEntry, parseLegacyEntries } from './legacy-baseline.ts'
 
@@ -19,7 +20,7 @@ const baselineVersion = 2
 
 /** Returns the text of a baseline that lists these findings. */
 export function serializeBaseline(findings: readonly Finding[]): string {
-  const ids = unique(listParts(findings).map(({ id }) => id)).sort()
+  const ids = unique(listParts(findings.filter(({ isInferred }) => !isInferred)).map(({ id }) => id)).sort()
   const lines = ids.map(id => `\n    ${JSON.stringify(id)}`)
   return `{\n  "version": ${baselineVersion},\n  "findings": [${lines.join(',')}${lines.length === 0 ? '' : '\n  '}]\n}\n`
 }
@@ -60,7 +61,7 @@ export function applyBaseline(
   if ('entries' in parsed.value) {
     const { shown, unused } = applyLegacyEntries(findings, parsed.value.entries)
     return {
-      shown: keepParts(merged, shown),
+      shown: dropIdleCauses(keepParts(merged, shown)),
       unused: unused.map(entry => ({ rule: entry.rule, span: locateEntry(baseline, entry) })),
     }
   }
@@ -82,7 +83,7 @@ export function applyBaseline(
   })
   const unusedIds = ids.filter(id => !usedIds.has(id))
   const unused = unusedIds.map(id => ({ rule: id.split(' ')[0]!, span: locateEntry(baseline, id) }))
-  return { shown: keepParts(merged, shown), unused }
+  return { shown: dropIdleCauses(keepParts(merged, shown)), unused }
 }
 
 function parseBaseline(

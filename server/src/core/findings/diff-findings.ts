@@ -7,6 +7,7 @@
 
 import type { Entity } from '../model/entity.ts'
 import { keepParts, listParts } from './client-lines.ts'
+import { dropIdleCauses } from './consequences.ts'
 import { type EntityResolver, escapeEntityNameSegment } from './entity-names.ts'
 import type { Finding, RawFinding } from './finding.ts'
 
@@ -48,7 +49,7 @@ export function subtractFindings(
   const messages = new Set(known.map(({ rule, message }) => `${rule} ${message}`))
   const hasSameMessage = ({ rule, message }: Finding) => messages.has(`${rule} ${message}`)
   const ordered = [...parts.filter(hasSameMessage), ...parts.filter(finding => !hasSameMessage(finding))]
-  return keepParts(candidates.findings, ordered.filter(isMissing))
+  return dropIdleCauses(keepParts(candidates.findings, ordered.filter(isMissing)))
 }
 
 /**

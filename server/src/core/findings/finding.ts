@@ -43,7 +43,7 @@ export interface RawFinding {
   readonly fixes: (context: FixContext) => readonly Fix[]
   /** The cause, as the rule's violation states it. */
   readonly cause?: string
-  readonly goal?: MissedGoal
+  readonly goal?: MissedGoal | undefined
   readonly query?: QueryMistake
   readonly restsOn?: Joined
   /** The guesses that the finding rests on. Absent if its input is certain. */
@@ -51,6 +51,8 @@ export interface RawFinding {
   /** The plan that the help names. */
   readonly plan?: PlanLink | undefined
 }
+
+export const isErrorOrWarning = ({ severity }: RawFinding): boolean => severity === 'error' || severity === 'warning'
 
 /** One occurrence of a problem, with its own span and message. */
 export interface FindingOccurrence extends RawFinding {
@@ -76,6 +78,14 @@ export interface Finding extends FindingOccurrence {
   readonly names: () => readonly string[]
   /** Set if it stands for several findings on one line of a client (`client-lines.ts`). */
   readonly parts?: readonly Finding[]
+  /** The id of the finding whose fix removes this one. */
+  readonly causedBy?: string
+  /** Set if it is reported only because of the findings that it causes. */
+  readonly isInferred?: true
+  /** Set where consequences are folded (`consequences.ts`): the findings that it stands for, the most severe first. */
+  readonly consequences?: readonly Finding[]
+  /** Set if `fixes` tries each fix on a copy of the workspace, which this avoids where it can. */
+  readonly hasSafeFix?: () => boolean
 }
 
 /** A finding as shown at one of its occurrences, with the message, related locations and fixes of that occurrence. */

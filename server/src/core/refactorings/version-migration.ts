@@ -48,7 +48,7 @@ export function computeVersionMigration(
   version: CassandraVersion,
   today: string | undefined,
 ): VersionMigration {
-  const workspace = createWorkspace({ versionOverride: version, ...omitUndefined({ today }) })
+  const workspace = createWorkspace({ versionOverride: version, skipsCauses: true, ...omitUndefined({ today }) })
   const original = new Map([...snapshot.parsed.values()].map(({ file }) => [file.path, file] as const))
   workspace.apply({ set: [...original.values()] })
   const existingKeys = new Set(snapshot.findings.map(getFindingKey))

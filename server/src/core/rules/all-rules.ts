@@ -136,6 +136,7 @@ import diskFailuresIgnored from './disk/failures-ignored.ts'
 import driftDiffersInCluster from './drift/differs-in-cluster.ts'
 import driftDiffersInDatacenter from './drift/differs-in-datacenter.ts'
 import driftFileMissing from './drift/file-missing.ts'
+import driftOddOneOut from './drift/odd-one-out.ts'
 import failureDataInOneRack from './failure/data-in-one-rack.ts'
 import failureDrainEvictsTooMany from './failure/drain-evicts-too-many.ts'
 import failureFailsWithAllNodesUp from './failure/fails-with-all-nodes-up.ts'
@@ -505,6 +506,7 @@ export const allRules: readonly AnyRule[] = [
   driftDiffersInCluster,
   driftDiffersInDatacenter,
   driftFileMissing,
+  driftOddOneOut,
   failureDataInOneRack,
   failureDrainEvictsTooMany,
   failureFailsWithAllNodesUp,

@@ -13,8 +13,8 @@ import type { Cluster } from '../model/cluster/cluster.ts'
 import type { FileSubject } from '../model/file-subject.ts'
 import type { FileJoins } from '../model/joins/file-joins.ts'
 import type { ProjectConfig } from '../model/project-config/project-config.ts'
-import type { WorkspaceContext } from '../simulation/verdict/doubts.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
+import { traceCauses } from './causes/trace-causes.ts'
 import {
   runClusterRules,
   runFileRules,
@@ -27,7 +27,7 @@ import {
 import { createFileSubjects } from './file-subjects.ts'
 import { type CheckResult, finalizeFindings } from './finalize-findings.ts'
 import { listDeploymentErrorFindings, listParserErrorFindings } from './internal-error-findings.ts'
-import type { FixSources } from './source-fixes/source-fixes.ts'
+import type { Snapshot } from './snapshot.ts'
 import type { WorkspaceOptions } from './workspace-options.ts'
 
 export interface CheckedModel extends CheckResult {
@@ -51,7 +51,7 @@ export function* checkModel(
     snapshot,
   }: {
     readonly subjectCache: GenerationalCache
-    readonly snapshot: WorkspaceContext & Pick<FixSources, 'withTexts'> & Pick<CheckedModel, 'joins'>
+    readonly snapshot: Snapshot
   },
 ): Task<CheckedModel> {
   const { withTexts, joins } = snapshot
@@ -93,8 +93,9 @@ export function* checkModel(
     hasMissingNodes: (config: ProjectConfig) => hasMissingNodes(model, config),
     joins,
   }
+  const finalize = (oddFindings?: readonly RawFinding[]) => finalizeFindings(rawFindings, context, oddFindings)
   return {
-    ...finalizeFindings(rawFindings, context),
+    ...(yield* traceCauses({ snapshot, options, names, rawFindings, finalize })),
     names,
     subjects,
     joins,

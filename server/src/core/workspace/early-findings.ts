@@ -57,7 +57,7 @@ export function mayDeployFiles(file: SourceFile): boolean {
 
 /** Returns the snapshot of a few files without their workspace. Only its syntax and its early findings are reliable. */
 export function takeEarlySnapshot(files: readonly SourceFile[]): Snapshot {
-  const workspace = createWorkspace({ versionOverride: unspecifiedVersion })
+  const workspace = createWorkspace({ versionOverride: unspecifiedVersion, skipsCauses: true })
   workspace.apply({ set: files })
   return workspace.snapshot()
 }

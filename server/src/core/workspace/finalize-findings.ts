@@ -54,10 +54,14 @@ export interface FinalizeFindingsContext {
   readonly hasMissingNodes?: (config: ProjectConfig) => boolean
 }
 
-/** Applies supersession and suppressions, groups the findings by cause, and sorts them by file, position and rule. */
+/**
+ * Applies supersession and suppressions, groups the findings by cause, and sorts them by file, position and rule.
+ * `oddFindings` neither supersede others nor are superseded.
+ */
 export function finalizeFindings(
   rawFindings: readonly RawFinding[],
   finalizeContext: FinalizeFindingsContext,
+  oddFindings: readonly RawFinding[] = [],
 ): CheckResult {
   const { files, configs, names, today, isolated, sources } = finalizeContext
   const { findings: allFindings, failedRules } = deduplicateInternalErrors(rawFindings)
@@ -71,7 +75,7 @@ export function finalizeFindings(
       )
     : readable
   const distinct = deduplicateFindings(dropFixesOfSavedOutput(mapped, files))
-  const unsuperseded = lowerAndSupersede(distinct, finalizeContext).map(stateAssumptions)
+  const unsuperseded = [...lowerAndSupersede(distinct, finalizeContext).map(stateAssumptions), ...oddFindings]
   const scopes = listConfigScopes(files, configs)
   const context = {
     today,

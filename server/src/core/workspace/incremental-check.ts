@@ -7,6 +7,7 @@
 
 import { memoize } from '../cache/memoize.ts'
 import { addToGroup } from '../collections/group-by.ts'
+import { addConsequences } from '../findings/consequences.ts'
 import { expandOccurrences, type FindingAtOccurrence, type RawFinding } from '../findings/finding.ts'
 import { includeSupersedingRules } from '../findings/supersession.ts'
 import type { Model } from '../model/build-model.ts'
@@ -16,6 +17,7 @@ import { indexNodesByFile, type Node } from '../model/node/node.ts'
 import { listOriginFiles } from '../source/rendered-file.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import type { Span } from '../source/span.ts'
+import { getSpanText } from '../source/span.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { CheckedModel } from './check-model.ts'
 import { runFileRules, runNodeRules, runNodeTemplateRules } from './check-subjects.ts'
@@ -93,20 +95,24 @@ export function checkIncrementally(
   const { configs } = lastPass.model
   const { names, joins } = lastPass.checked
   const { today, isolated = false } = lastPass.options
-  const { findings } = finalizeFindings(rawFindings, {
-    files,
-    configs,
-    names,
-    today,
-    isolated,
-    joins,
+  const previous = [...paths].flatMap(path => lastPass.getFileFindings(path))
+  const oddFindings = previous.flatMap(({ isInferred, id }) => {
+    const odd = isInferred ? indexFindings(lastPass.checked).get(id)!.occurrences[0] : undefined
+    return odd && getSpanText(mapSpan(odd.span)) === getSpanText(odd.span) ? moveFinding(odd, mapSpan) : []
   })
-  const occurrences = findings.flatMap(expandOccurrences)
+  const { findings } = finalizeFindings(rawFindings, { files, configs, names, today, isolated, joins }, oddFindings)
+  // What was folded stays so until the next full pass.
+  const consequences = new Map(previous.map(({ id, consequences }) => [id, consequences]))
+  const occurrences = findings
+    .filter(({ id }) => indexFindings(lastPass.checked).get(id)?.causedBy === undefined)
+    .flatMap(finding => expandOccurrences(addConsequences(finding, consequences.get(finding.id))))
   const filterByPath = (path: string) => occurrences.filter(({ span }) => span.file.path === path)
   return new Map(
     [...paths].map(path => [path, reconcileFindings(filterByPath(path), lastPass.getFileFindings(path), mapSpan)]),
   )
 }
+
+const indexFindings = memoize(({ findings }: CheckedModel) => new Map(findings.map(finding => [finding.id, finding])))
 
 function reconcileFindings(
   findings: readonly FindingAtOccurrence[],

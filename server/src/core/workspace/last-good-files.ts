@@ -65,7 +65,7 @@ export function createLastGoodTracker() {
         changedPaths &&
         staleFiles.size === previous?.staleFiles.size &&
         [...changedPaths, ...previous.staleFiles.keys()].every(path => staleFiles.has(path))
-      const getLastGood = () => (previous && isSame ? previous.snapshot : current.withTexts(texts))
+      const getLastGood = () => (previous && isSame ? previous.snapshot : current.withTexts(texts, true))
       previous = { snapshot: staleFiles.size === 0 ? current : getLastGood(), staleFiles }
       changedPaths = new Set()
       return previous

@@ -68,7 +68,7 @@ function pasteBesideFiles(workspace: Snapshot, text: string): Paste {
   const folders = new Set(['', ...workspace.configs.all.map(({ file }) => dirName(file?.path ?? ''))])
   const pastes = [...folders].map(folder => {
     const path = joinPath(folder, pastedFileName)
-    return findPaste(workspace.withTexts(new Map([[path, text]])), path)
+    return findPaste(workspace.withTexts(new Map([[path, text]]), true), path)
   })
   const joined = pastes.filter(paste => listDeclaredNodes(paste).length > 0)
   const sameName = joined.filter(paste =>
@@ -103,7 +103,7 @@ function replaceOlderOutput(paste: Paste): Paste {
     return paths.includes(paste.path) ? paths.filter(path => path !== paste.path) : []
   })
   if (outdated.length === 0) return paste
-  return findPaste(paste.snapshot.withTexts(new Map(outdated.map(path => [path, undefined]))), paste.path)
+  return findPaste(paste.snapshot.withTexts(new Map(outdated.map(path => [path, undefined])), true), paste.path)
 }
 
 function explainMissingCluster({ snapshot, path }: Paste): string {

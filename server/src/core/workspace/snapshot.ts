@@ -96,13 +96,16 @@ export interface Snapshot {
   check(): Task<void>
   /** Returns the checked snapshot that the edits would produce. This snapshot and the workspace are not changed. */
   withEdits(edits: readonly TextEdit[]): Task<Snapshot>
-  /** Returns the snapshot in which the files at these paths have these texts. An undefined text deletes the file. */
-  withTexts(texts: ReadonlyMap<string, string | undefined>): Snapshot
+  /**
+   * Returns the snapshot in which the files at these paths have these texts. An undefined text deletes the file. The
+   * causes of its findings are traced only if it `isShown` to the user.
+   */
+  withTexts(texts: ReadonlyMap<string, string | undefined>, isShown?: boolean): Snapshot
   /** Returns the snapshot in which each deployment that the files declare is replaced by its revision. */
   withDeployments(revise: (deployment: Deployment) => Deployment): Snapshot
   /** Returns the snapshot in which the files are moved to other paths. */
   withPaths(mapPath: (path: string) => string): Snapshot
-  /** Returns the findings of a file as an editor shows them, with one entry for each occurrence. */
+  /** Returns the findings of a file as an editor shows them: consequences folded, and one entry for each occurrence. */
   getFileFindings(path: string): readonly FindingAtOccurrence[]
 }
 

@@ -28,6 +28,8 @@ export interface WorkspaceOptions {
   readonly unreadCaptures?: readonly NotAnalyzed[]
   /** For a file that belongs to another foretell.yaml than the one above it, the path of that foretell.yaml. */
   readonly configPaths?: ReadonlyMap<string, string>
+  /** Do not search for the causes of findings, because nobody is shown them. */
+  readonly skipsCauses?: boolean
   /** Revises each deployment after it is read. Plans use this to simulate edits that they cannot write to a file. */
   readonly reviseDeployment?: (deployment: Deployment) => Deployment
 }

@@ -10,6 +10,7 @@ import { GenerationalCache } from '../cache/generational-cache.ts'
 import { lazy, memoize } from '../cache/memoize.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { runToCompletion, type Task } from '../control-flow/task.ts'
+import { foldConsequences } from '../findings/consequences.ts'
 import { expandOccurrences, type Finding, type FindingAtOccurrence } from '../findings/finding.ts'
 import { buildModel, type Model, type VersionOverride } from '../model/build-model.ts'
 import { countQueries } from '../model/client/checked-statements.ts'
@@ -26,7 +27,6 @@ import {
 } from '../model/project-config/project-config-index.ts'
 import { certain, isUsable } from '../source/basis.ts'
 import { baseName, type SourceFile } from '../source/source-file.ts'
-import { applyEdits, type TextEdit } from '../source/text-edit.ts'
 import { compareAscending } from '../strings/compare-strings.ts'
 import { isContentCandidate, isIrrelevantFile, isSavedOutputCandidate, parseFile } from '../syntax/file-kind.ts'
 import { collectNamedFiles } from '../syntax/named-files.ts'
@@ -37,6 +37,7 @@ import { parseForetellYaml } from '../syntax/yaml/foretell-yaml.ts'
 import { type CheckedModel, checkModel } from './check-model.ts'
 import { computeCoverage } from './coverage.ts'
 import { ignoreForeignJvmOptions, toUnrecognized } from './foreign-jvm-options.ts'
+import { editFiles, moveFiles, replaceTexts } from './hypothetical-files.ts'
 import { applyImageScripts } from './image-files.ts'
 import { checkIncrementally, type FullCheckResult } from './incremental-check.ts'
 import { createLastGoodTracker, type LastGoodAnalysis } from './last-good-files.ts'
@@ -227,7 +228,7 @@ function takeSnapshot(
   files: readonly SourceFile[],
   options: WorkspaceOptions,
   caches: WorkspaceCaches,
-  onChecked: (pass: FullCheckResult) => void,
+  onChecked?: (pass: FullCheckResult) => void,
 ): Snapshot {
   const { model, workspaceFiles, checkedFiles, excluded, duplicates, duplicateFiles } = readFiles(
     files,
@@ -245,7 +246,7 @@ function takeSnapshot(
     checked = yield* checkModel(model, checkedFiles, options, { subjectCache: caches.subjects, snapshot })
     yield 'sorting findings by file'
     getFindingsByPath()
-    onChecked({ model, checked, parsed: filesByPath, options, getFileFindings })
+    onChecked?.({ model, checked, parsed: filesByPath, options, getFileFindings })
     return checked
   }
   // Findings are computed lazily: rules take most of the time, and a caller that only simulates a failure never reads
@@ -254,6 +255,7 @@ function takeSnapshot(
   const getOmitted = lazy(() => listOmittedFiles(model, workspaceFiles, { excluded, duplicates }, joins))
   const getCoverage = lazy(() => computeCoverage(model, checkedFiles, options, joins))
   const getAllFilesByPath = lazy(() => indexByPath([...workspaceFiles, ...model.renderedFiles]))
+  const forkOptions = { ...options, skipsCauses: true }
   const snapshot: Snapshot = {
     parsed: filesByPath,
     ...model,
@@ -281,13 +283,14 @@ function takeSnapshot(
     },
     getFileFindings,
     *withEdits(edits) {
-      const after = takeForkedSnapshot(files, editFiles(files, edits), options, caches)
+      const after = takeForkedSnapshot(files, editFiles(files, edits), forkOptions, caches)
       yield* after.check()
       return after
     },
-    withTexts: texts => takeForkedSnapshot(files, replaceTexts(files, texts), options, caches),
-    withDeployments: reviseDeployment => takeForkedSnapshot(files, files, { ...options, reviseDeployment }, caches),
-    withPaths: mapPath => takeForkedSnapshot(files, moveFiles(files, mapPath), options, caches),
+    withTexts: (texts, isShown) =>
+      takeForkedSnapshot(files, replaceTexts(files, texts), isShown ? options : forkOptions, caches),
+    withDeployments: reviseDeployment => takeForkedSnapshot(files, files, { ...forkOptions, reviseDeployment }, caches),
+    withPaths: mapPath => takeForkedSnapshot(files, moveFiles(files, mapPath), forkOptions, caches),
     *check() {
       yield* check()
     },
@@ -316,27 +319,7 @@ function takeForkedSnapshot(
   const existing = new Set(before)
   const changed = new Set(files.flatMap(file => (existing.has(file) ? [] : file.path)))
   const fork = { ...caches, model: forkModelCaches(caches.model, changed), subjects: caches.subjects.fork() }
-  return takeSnapshot(files, options, fork, () => undefined)
-}
-
-function replaceTexts(
-  files: readonly SourceFile[],
-  texts: ReadonlyMap<string, string | undefined>,
-): readonly SourceFile[] {
-  const replacements = [...texts].flatMap(([path, text]) => (text === undefined ? [] : [{ path, text }]))
-  return [...files.filter(({ path }) => !texts.has(path)), ...replacements]
-}
-
-function moveFiles(files: readonly SourceFile[], mapPath: (path: string) => string): readonly SourceFile[] {
-  return files.map(file => {
-    const path = mapPath(file.path)
-    return path === file.path ? file : { ...file, path }
-  })
-}
-
-function editFiles(files: readonly SourceFile[], edits: readonly TextEdit[]): readonly SourceFile[] {
-  const edited = new Set(edits.map(({ span }) => span.file.path))
-  return files.map(file => (edited.has(file.path) ? { ...file, text: applyEdits(file, edits) } : file))
+  return takeSnapshot(files, options, fork)
 }
 
 /** Parses a file. An exception is a bug in Foretell: it affects only this file, and it is reported as a finding. */
@@ -394,5 +377,5 @@ function subtract<T>(items: readonly T[], removed: readonly T[]): readonly T[] {
 }
 
 function groupFindingsByPath(findings: readonly Finding[]): ReadonlyMap<string, readonly FindingAtOccurrence[]> {
-  return groupBy(findings.flatMap(expandOccurrences), finding => finding.span.file.path)
+  return groupBy(foldConsequences(findings).flatMap(expandOccurrences), finding => finding.span.file.path)
 }

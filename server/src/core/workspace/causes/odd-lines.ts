@@ -1,0 +1,272 @@
+/**
+ * The shared source of intended values: lines on which one host disagrees with the other files. Each is only a
+ * suspicion, because hosts may differ on purpose. `trace-causes.ts` keeps those whose correction removes a finding.
+ */
+
+import { memoize } from '../../cache/memoize.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import { keepBest } from '../../collections/lists.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import type { Mesh, MeshInterface } from '../../model/mesh/mesh.ts'
+import type { Node } from '../../model/node/node.ts'
+import type { OddLine } from '../../rules/drift/odd-one-out.ts'
+import { knownValue } from '../../source/fact.ts'
+import { containsSecret } from '../../source/redact-secrets.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
+import { baseName } from '../../source/source-file.ts'
+import { createSpan, getSpanKey, type Span, toAnchorSpan } from '../../source/span.ts'
+import { computeEditDistance } from '../../strings/closest-name.ts'
+import { getSettingLineText, getValueSpan, readSettingSections, type SettingLine } from './setting-lines.ts'
+
+/** The lines of a host or of one of its peers. Siblings have the same setting under the same name. */
+interface Sibling {
+  readonly host: string
+  readonly lines: ReadonlyMap<string, SettingLine>
+}
+
+interface HostLine {
+  readonly sibling: Sibling
+  readonly line: SettingLine
+}
+
+/** Lists the odd lines of a cluster, the best evidence first. */
+export const listOddNodeLines = memoize(({ nodes, datacenters }: Cluster): readonly OddLine[] => {
+  const all = nodes.map(readNode)
+  const local = datacenters.length > 1 ? datacenters.map(datacenter => datacenter.nodes.map(readNode)) : []
+  return [
+    ...local.flatMap(siblings => compareValues(siblings, 'the other nodes have', all)),
+    ...compareValues(all, 'the other nodes have'),
+    ...compareTwins(all),
+    ...compareKeys(all, 'the other nodes have'),
+    ...compareSubnets(nodes),
+  ]
+})
+
+/** Lists the odd lines of a mesh, the best evidence first. */
+export const listOddMeshLines = memoize((mesh: Mesh): readonly OddLine[] => {
+  const interfaces = mesh.interfaces.map(iface => readSections(iface, false)[0] ?? { host: '', lines: new Map() })
+  const peers = mesh.interfaces.flatMap(iface => readSections(iface, true))
+  return [
+    ...comparePeers(peers),
+    ...compareWithRemotes(mesh, interfaces, peers),
+    ...compareValues(interfaces, 'the other hosts have'),
+    ...compareKeys(interfaces, 'the other hosts have'),
+  ]
+})
+
+const readNode = memoize(({ name, yaml, rackdc, environmentScript, jvmOptions, wireguard }: Node): Sibling => {
+  const lines = new Map<string, SettingLine>()
+  for (const parsed of [yaml, rackdc, environmentScript, ...jvmOptions]) {
+    const role = parsed && (jvmOptions.some(other => other === parsed) ? baseName(parsed.file.path) : parsed.kind)
+    if (parsed)
+      for (const [path, line] of readSettingSections(parsed.file)[0]!.lines) lines.set(`${role} ${path}`, line)
+  }
+  const address = wireguard[0] && readSettingSections(wireguard[0].file)[1]?.lines.get('Address')
+  return { host: name, lines: address ? lines.set('wireguard Address', address) : lines }
+})
+
+function readSections({ file, host }: MeshInterface, arePeers: boolean): readonly Sibling[] {
+  return readSettingSections(file.file)
+    .filter(({ header }) => header !== '' && header.includes('Peer') === arePeers)
+    .map(({ lines }) => ({ host: host.name, lines }))
+}
+
+function listColumns(siblings: readonly Sibling[]): ReadonlyMap<string, readonly HostLine[]> {
+  const columns = new Map<string, HostLine[]>()
+  for (const sibling of siblings)
+    for (const [name, line] of sibling.lines)
+      (columns.get(name) ?? columns.set(name, []).get(name)!).push({ sibling, line })
+  return columns
+}
+
+/** Finds the line that more than half of the others agree on. */
+function findConsensus(column: readonly HostLine[], others: number): SettingLine | undefined {
+  const [largest = []] = keepBest([...groupBy(column, ({ line }) => line.value).values()], ({ length }) => length)
+  return largest.length > others / 2 ? largest[0]?.line : undefined
+}
+
+/** Lists the lines whose value is written only once. A line of a template or an anchor may reach several hosts. */
+function listLoners(column: readonly HostLine[]): readonly HostLine[] {
+  const getOrigin = ({ line }: HostLine) => getSpanKey(resolveOrigin(getValueSpan(line)))
+  return [...groupBy(column, ({ line }) => line.value).values()].flatMap(([first, ...rest]) =>
+    rest.length < column.length / 2 && rest.every(other => getOrigin(other) === getOrigin(first!)) ? first! : [],
+  )
+}
+
+/** Most nodes being in one datacenter or rack does not show that all should be. */
+const isLocation = ({ key }: SettingLine) => key === 'dc' || key === 'rack'
+
+/** One value differs from that of most siblings. If a host among `all` has it too, it is no slip. */
+function compareValues(siblings: readonly Sibling[], evidence: string, all?: readonly Sibling[]): readonly OddLine[] {
+  return [...listColumns(siblings)].flatMap(([name, column]) => {
+    const [first] = column
+    if (column.length < 3 || isLocation(first!.line) || column.every(({ line }) => line.value === first!.line.value))
+      return []
+    const consensus = findConsensus(column, siblings.length - 1)
+    if (!consensus) return []
+    return listLoners(column)
+      .filter(
+        ({ sibling, line }) => !all?.some(other => other !== sibling && other.lines.get(name)?.value === line.value),
+      )
+      .flatMap(odd => replaceValue(odd, consensus.value, evidence, getValueSpan(consensus)))
+  })
+}
+
+/** A key that all siblings have is missing: it is misspelled, commented out or deleted. */
+function compareKeys(siblings: readonly Sibling[], evidence: string): readonly OddLine[] {
+  const columns = listColumns(siblings)
+  return [...columns].flatMap(([name, column]) => {
+    if (column.length < 2 || column.length !== siblings.length - 1) return []
+    const { host, lines } = siblings.find(sibling => !sibling.lines.has(name))!
+    const { sibling, line: model } = column[0]!
+    const listNames = ({ lines }: Pick<Sibling, 'lines'>) =>
+      [...lines.keys()].filter(other => getRole(other) === getRole(name))
+    const [theirs, own] = [listNames(sibling), listNames({ lines })]
+    const previous = theirs[theirs.indexOf(name) - 1] ?? ''
+    const next = own[own.indexOf(previous) + 1] ?? ''
+    const base = { host, key: model.key, found: undefined, evidence, witness: getValueSpan(model) }
+    const stranger = columns.get(next)?.length === 1 ? lines.get(next) : undefined
+    if (stranger) {
+      const span = createSpan(stranger.file, stranger.keyStart, stranger.keyStart + stranger.key.length)
+      return { ...base, span, edit: { span, newText: model.key }, writtenKey: stranger.key, expected: model.key }
+    }
+    const isCopyable = !isLocation(model) && isQuotable(model) && model.value !== '' && !weakens(model, model.value)
+    if (!isCopyable || column.some(({ line }) => line.value !== model.value)) return []
+    const restored = restoreLine(getSettingLineText(model), lines.get(previous), lines.get(next))
+    return restored ? { ...base, ...restored, expected: model.value } : []
+  })
+}
+
+/** The lines of a node are named by the kind of their file, a space and their path. */
+const getRole = (name: string) => name.slice(0, name.indexOf(' ') + 1)
+
+/** Uncomments a line, or else inserts it between the lines that surround it on other hosts. */
+function restoreLine(
+  text: string,
+  previous?: SettingLine,
+  next?: SettingLine,
+): Pick<OddLine, 'span' | 'edit'> | undefined {
+  const neighbor = previous ?? next
+  if (!neighbor) return undefined
+  const { file, start, end } = neighbor
+  const comment = findCommentedLine(file.text, text)
+  if (comment)
+    return { span: createSpan(file, ...comment), edit: { span: createSpan(file, ...comment), newText: text } }
+  const [offset, newText] = previous ? [end, `\n${text}`] : [start, `${text}\n`]
+  return { span: toAnchorSpan(createSpan(file, start, end)), edit: { span: createSpan(file, offset, offset), newText } }
+}
+
+function findCommentedLine(text: string, line: string): readonly [start: number, end: number] | undefined {
+  const index = Math.max(text.indexOf(`#${line.trim()}`), text.indexOf(`# ${line.trim()}`), text.indexOf(`#${line}`))
+  if (index < 0) return undefined
+  const start = text.lastIndexOf('\n', index) + 1
+  const end = text.indexOf(line.trim(), index) + line.trim().length
+  return text.slice(start, index).trim() === '' && (text[end] ?? '').trim() === '' ? [start, end] : undefined
+}
+
+const getAddress = (line: SettingLine | undefined) => line?.value.split('/')[0]
+
+/** Two settings are equal on every node but one, as `listen_address` and `rpc_address` often are. */
+function compareTwins(siblings: readonly Sibling[]): readonly OddLine[] {
+  const names = [...listColumns(siblings.slice(0, 2)).keys()].filter(name => /address$/i.test(name))
+  return names.flatMap(name =>
+    names.flatMap(twinName => {
+      const pairs = siblings.map(sibling => ({
+        sibling,
+        line: sibling.lines.get(name),
+        twin: sibling.lines.get(twinName),
+      }))
+      const [odd, ...more] = pairs.filter(({ line, twin }) => !line || getAddress(line) !== getAddress(twin))
+      if (siblings.length < 3 || !odd?.line || !odd.twin || more.length > 0) return []
+      const { sibling, line, twin } = odd
+      const expected = getAddress(twin) + line.value.slice(getAddress(line)!.length)
+      return replaceValue({ sibling, line }, expected, `its ${twin.key} implies`, getValueSpan(twin))
+    }),
+  )
+}
+
+/** Each datacenter has a subnet of its own, apart from one node that names the datacenter of another subnet. */
+function compareSubnets(nodes: readonly Node[]): readonly OddLine[] {
+  const lines = nodes.flatMap(node => {
+    const [sibling, address] = [readNode(node), knownValue(node.addresses.effectiveBroadcast)]
+    const line = sibling.lines.get('rackdc dc')
+    return line && address?.includes('.') ? [{ sibling, line, subnet: address.slice(0, address.lastIndexOf('.')) }] : []
+  })
+  const subnets = [...groupBy(lines, ({ subnet }) => subnet).values()]
+  const owners = subnets.map(column => (column.length > 1 ? findConsensus(column, column.length) : undefined))
+  const names = new Set(owners.map(owner => owner?.value))
+  return subnets.flatMap((column, index) => {
+    const owner = owners[index]
+    const strays = owner ? listLoners(column).filter(({ line }) => names.has(line.value)) : []
+    return strays.flatMap(odd =>
+      replaceValue(odd, owner!.value, 'the other nodes of its subnet have', getValueSpan(owner!)),
+    )
+  })
+}
+
+const peerKeys = ['PublicKey', 'AllowedIPs', 'Endpoint']
+
+/** Sections that agree on two of the keys describe the same peer, so they should agree on the third. */
+function comparePeers(peers: readonly Sibling[]): readonly OddLine[] {
+  return peerKeys.flatMap(key => {
+    const others = peerKeys.filter(other => other !== key)
+    const groups = groupBy(peers, ({ lines }) => others.map(other => lines.get(other)?.value ?? '').join('\n'))
+    return [...groups.values()].flatMap(group => {
+      const column = group.flatMap(sibling =>
+        sibling.lines.has(key) ? { sibling, line: sibling.lines.get(key)! } : [],
+      )
+      const loners = listLoners(column)
+      return (column.length > 2 && loners.length > column.length / 2 ? [] : loners).flatMap(odd => {
+        const consensus = findConsensus(
+          column.filter(other => other !== odd),
+          column.length - 1,
+        )
+        return consensus ? replaceValue(odd, consensus.value, 'other hosts have', getValueSpan(consensus)) : []
+      })
+    })
+  })
+}
+
+/** A host and its peers disagree on its port or on its key. */
+function compareWithRemotes(mesh: Mesh, interfaces: readonly Sibling[], peers: readonly Sibling[]): readonly OddLine[] {
+  const callers = groupBy(
+    mesh.interfaces.flatMap(iface => iface.peers),
+    ({ remote }) => remote,
+  )
+  const ports = mesh.interfaces.flatMap((iface, index) => {
+    const [first, ...rest] = callers.get(iface)?.flatMap(({ endpoint }) => endpoint ?? []) ?? []
+    const sibling = interfaces[index]!
+    const line = sibling.lines.get('ListenPort')
+    if (!line || !first || rest.length === 0 || rest.some(({ port }) => port !== first.port)) return []
+    return replaceValue({ sibling, line }, String(first.port), 'its peers connect to', first.portSpan)
+  })
+  const keys = peers.flatMap(sibling => {
+    const line = sibling.lines.get('PublicKey')
+    if (!line || mesh.interfacesByKey.has(line.value)) return []
+    const owner = mesh.interfaces.find(({ publicKey = '' }) => computeEditDistance(publicKey, line.value, 4) < 4)
+    return owner?.publicKey
+      ? replaceValue({ sibling, line }, owner.publicKey, `${owner.host.name} has`, owner.span)
+      : []
+  })
+  return [...ports, ...keys]
+}
+
+const isQuotable = (line: SettingLine) => line.key === 'PublicKey' || !containsSecret(getSettingLineText(line))
+
+/** The first node to get a login or encryption is ahead of the others, not mistaken. */
+const weakens = ({ path }: SettingLine, value: string) =>
+  /auth|encryption/.test(path) && /AllowAll|^none$|^false$/.test(value)
+
+function replaceValue(
+  { sibling, line }: HostLine,
+  expected: string,
+  evidence: string,
+  witness: Span,
+): readonly OddLine[] {
+  const { key, value: found } = line
+  if (found === expected || found === '' || expected === '' || !isQuotable(line) || weakens(line, expected)) return []
+  if (key !== 'PublicKey' && containsSecret(`${key}: ${expected}`)) return []
+  const span = getValueSpan(line)
+  const edit = { span, newText: expected }
+  return [{ span, edit, host: sibling.host, key, found, expected, evidence, witness }]
+}

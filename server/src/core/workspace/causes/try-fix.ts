@@ -1,0 +1,87 @@
+/** Applies a fix to a copy of the workspace, and reports which findings go and which come. */
+
+import type { Task } from '../../control-flow/task.ts'
+import type { Finding, RawFinding } from '../../findings/finding.ts'
+import { isErrorOrWarning } from '../../findings/finding.ts'
+import type { Fix } from '../../rules/rule.ts'
+import { getLineText, offsetToPosition } from '../../source/line-index.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
+import { getSpanText } from '../../source/span.ts'
+import { applyEdits } from '../../source/text-edit.ts'
+import { computeEditDistance } from '../../strings/closest-name.ts'
+import type { Snapshot } from '../snapshot.ts'
+
+export interface Trial {
+  readonly removed: ReadonlySet<Finding>
+  /** The number of new errors and warnings. One that another finding only superseded is not new. */
+  readonly added: number
+}
+
+/**
+ * An id can change with a fix, for example with the name of the cluster. So a finding is also recognized by its rule
+ * and its line, whether that line has moved or was edited.
+ */
+function listPlaceKeys({ rule, span }: RawFinding): readonly string[] {
+  const { file, start } = resolveOrigin(span)
+  const { line } = offsetToPosition(file, start)
+  return [`${rule} ${file.path} ${line}`, `${rule} ${file.path}\n${getLineText(file, line).slice(0, 200)}`]
+}
+
+const listKeys = ({ occurrences }: Finding) => occurrences.flatMap(listPlaceKeys)
+
+/** Returns a function that tries a fix. `raw` has the findings before any of them superseded another. */
+export function createFixTrials(
+  findings: readonly Finding[],
+  raw: readonly RawFinding[],
+  { withEdits }: Pick<Snapshot, 'withEdits'>,
+): (fix: Fix) => Task<Trial> {
+  const trials = new Map<string, Trial>()
+  return function* (fix) {
+    const key = getResultKey(fix)
+    if (!trials.has(key)) trials.set(key, compareFindings(findings, raw, (yield* withEdits(fix.edits)).findings))
+    return trials.get(key)!
+  }
+}
+
+function compareFindings(before: readonly Finding[], raw: readonly RawFinding[], after: readonly Finding[]): Trial {
+  const isAmong = (others: readonly Finding[], own: readonly Finding[]) => {
+    const [keys, ownKeys] = [new Set(others.flatMap(listKeys)), new Set(own.flatMap(listKeys))]
+    // The second of two findings with one name takes over the id of the first.
+    const ids = new Set(others.flatMap(other => (listKeys(other).some(key => ownKeys.has(key)) ? [] : other.id)))
+    return (finding: Finding) => ids.has(finding.id) || listKeys(finding).some(key => keys.has(key))
+  }
+  const [stays, staysMajor] = [isAmong(after, before), isAmong(after.filter(isErrorOrWarning), before)]
+  const unknown = after.filter(isErrorOrWarning).filter(negate(isAmong(before.filter(isErrorOrWarning), after)))
+  const rules = new Set(unknown.map(({ rule }) => rule))
+  const hidden = new Set(
+    raw.filter(finding => rules.has(finding.rule) && isErrorOrWarning(finding)).flatMap(listPlaceKeys),
+  )
+  return {
+    removed: new Set(before.filter(finding => !(isErrorOrWarning(finding) ? staysMajor : stays)(finding))),
+    added: unknown.filter(finding => !listKeys(finding).some(key => hidden.has(key))).length,
+  }
+}
+
+const negate = (test: (finding: Finding) => boolean) => (finding: Finding) => !test(finding)
+
+/** Is equal for fixes that lead to the same files, however their edits are cut. */
+export function getResultKey({ edits }: Fix): string {
+  const files = new Map(edits.map(({ span }) => [span.file.path, span.file]))
+  return [...files].map(([path, file]) => `${path}\n${applyEdits(file, edits)}`).join('\0')
+}
+
+export const getDigits = (text: string): string => text.replace(/\D/g, '')
+
+/** Checks for a fix that only corrects the spelling of a name. */
+export function isRespelling({ edits }: Fix): boolean {
+  return edits.every(({ span, newText }) => {
+    const written = getSpanText(span)
+    const isNear = computeEditDistance(written.toLowerCase(), newText.toLowerCase(), 3) < 3
+    return isNear && written.length > 2 && getDigits(written) === getDigits(newText)
+  })
+}
+
+/** Input that was rejected or not understood may have further problems, which its fix reveals but does not cause. */
+export function mayReveal({ effect, rule }: RawFinding, fix: Fix): boolean {
+  return effect === 'refuses' || rule.startsWith('syntax/') || rule === 'assertions/undecidable' || isRespelling(fix)
+}
