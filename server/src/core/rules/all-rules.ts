@@ -202,6 +202,7 @@ import liveViewsDiffer from './live/views-differ.ts'
 import loadSurvivorsOverloaded from './load/survivors-overloaded.ts'
 import meshAddressNotAllowed from './mesh/address-not-allowed.ts'
 import meshDuplicateAddress from './mesh/duplicate-address.ts'
+import meshEndpointDiffers from './mesh/endpoint-differs.ts'
 import meshEndpointOnNeitherSide from './mesh/endpoint-on-neither-side.ts'
 import meshEndpointOutOfReach from './mesh/endpoint-out-of-reach.ts'
 import meshLeaksAroundTheTunnel from './mesh/leaks-around-the-tunnel.ts'
@@ -572,6 +573,7 @@ export const allRules: readonly AnyRule[] = [
   loadSurvivorsOverloaded,
   meshAddressNotAllowed,
   meshDuplicateAddress,
+  meshEndpointDiffers,
   meshEndpointOnNeitherSide,
   meshEndpointOutOfReach,
   meshLeaksAroundTheTunnel,

@@ -66,6 +66,8 @@ export interface OddLine {
   /** Where the intended value is, worded to precede it: `the other nodes have`. */
   readonly evidence: string
   readonly witness: Span
+  /** The evidence is enough to choose the fix for a finding on this line, but not for a finding of its own. */
+  readonly isWeak?: true
 }
 
 /** Cassandra stores these on the first start, or places data by them. */

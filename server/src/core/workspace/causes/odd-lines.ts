@@ -5,16 +5,19 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
-import { keepBest } from '../../collections/lists.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
+import { keepBest, unique } from '../../collections/lists.ts'
+import { formatIpPrefix, prefixContains, toIpPrefix } from '../../ip/ip-network.ts'
+import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
+import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import type { Mesh, MeshInterface } from '../../model/mesh/mesh.ts'
 import type { Node } from '../../model/node/node.ts'
 import type { OddLine } from '../../rules/drift/odd-one-out.ts'
+import { findReplicationMapEntry } from '../../rules/shared/replication-maps.ts'
 import { knownValue } from '../../source/fact.ts'
 import { containsSecret } from '../../source/redact-secrets.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName } from '../../source/source-file.ts'
-import { createSpan, getSpanKey, type Span, toAnchorSpan } from '../../source/span.ts'
+import { createSpan, getSpanKey, getSpanText, type Span, toAnchorSpan } from '../../source/span.ts'
 import { computeEditDistance } from '../../strings/closest-name.ts'
 import { getSettingLineText, getValueSpan, readSettingSections, type SettingLine } from './setting-lines.ts'
 
@@ -27,10 +30,12 @@ interface Sibling {
 interface HostLine {
   readonly sibling: Sibling
   readonly line: SettingLine
+  /** Other hosts get the same line from a template or an anchor, as a group that differs on purpose does. */
+  readonly isShared?: boolean
 }
 
 /** Lists the odd lines of a cluster, the best evidence first. */
-export const listOddNodeLines = memoize(({ nodes, datacenters }: Cluster): readonly OddLine[] => {
+export const listOddNodeLines = memoize(({ nodes, datacenters, keyspaces }: Cluster): readonly OddLine[] => {
   const all = nodes.map(readNode)
   const local = datacenters.length > 1 ? datacenters.map(datacenter => datacenter.nodes.map(readNode)) : []
   return [
@@ -39,6 +44,7 @@ export const listOddNodeLines = memoize(({ nodes, datacenters }: Cluster): reado
     ...compareTwins(all),
     ...compareKeys(all, 'the other nodes have'),
     ...compareSubnets(nodes),
+    ...keyspaces.flatMap(compareFactors),
   ]
 })
 
@@ -51,6 +57,8 @@ export const listOddMeshLines = memoize((mesh: Mesh): readonly OddLine[] => {
     ...compareWithRemotes(mesh, interfaces, peers),
     ...compareValues(interfaces, 'the other hosts have'),
     ...compareKeys(interfaces, 'the other hosts have'),
+    ...(interfaces.length === 2 ? comparePair(interfaces) : []),
+    ...mesh.interfaces.flatMap(iface => listMistypedRanges(mesh, iface)),
   ]
 })
 
@@ -89,7 +97,9 @@ function findConsensus(column: readonly HostLine[], others: number): SettingLine
 function listLoners(column: readonly HostLine[]): readonly HostLine[] {
   const getOrigin = ({ line }: HostLine) => getSpanKey(resolveOrigin(getValueSpan(line)))
   return [...groupBy(column, ({ line }) => line.value).values()].flatMap(([first, ...rest]) =>
-    rest.length < column.length / 2 && rest.every(other => getOrigin(other) === getOrigin(first!)) ? first! : [],
+    rest.length < column.length / 2 && rest.every(other => getOrigin(other) === getOrigin(first!))
+      ? { ...first!, isShared: rest.length > 0 }
+      : [],
   )
 }
 
@@ -251,6 +261,65 @@ function compareWithRemotes(mesh: Mesh, interfaces: readonly Sibling[], peers: r
   return [...ports, ...keys]
 }
 
+/** With two hosts, only a finding can tell which of them is right. */
+function comparePair(siblings: readonly Sibling[]): readonly OddLine[] {
+  const columns = [...listColumns(siblings)].filter(([name, { length }]) => length === 2 && name !== 'Address')
+  return columns.flatMap(([, column]) =>
+    column.flatMap((odd, index) => {
+      const { sibling, line } = column[1 - index]!
+      return replaceValue(odd, line.value, `${sibling.host} has`, getValueSpan(line)).map(weak => ({
+        ...weak,
+        isWeak: true,
+      }))
+    }),
+  )
+}
+
+const suggest = (span: Span, host: string, key: string, expected: string): OddLine => ({
+  span,
+  edit: { span, newText: expected },
+  host,
+  key,
+  found: getSpanText(span),
+  expected,
+  evidence: 'the other files show',
+  witness: span,
+  isWeak: true,
+})
+
+/** A range of AllowedIPs has no known address, but would have one without a stray, missing or swapped digit. */
+function listMistypedRanges({ lanAddresses, interfaces }: Mesh, { host, peers }: MeshInterface): readonly OddLine[] {
+  if (interfaces.length > 3) return []
+  const known = [...lanAddresses, ...interfaces.flatMap(({ addresses }) => addresses.map(({ address }) => address))]
+  const sort = (text: string) => [...text].sort().join('')
+  return peers
+    .flatMap(({ prefixes }) => prefixes)
+    .filter(({ prefix }) => !known.some(address => prefixContains(prefix, address)))
+    .flatMap(({ prefix, entry }) => {
+      const found = formatIpPrefix(prefix)
+      // 10.0.1.0/24 beside 10.0.2.0/24 may well be another network.
+      const isSlip = (range: string) =>
+        computeEditDistance(range, found, 2) === 1 && (range.length !== found.length || sort(range) === sort(found))
+      const ranges = known.flatMap(address =>
+        address.family === prefix.family ? formatIpPrefix(toIpPrefix(address, prefix.length)) : [],
+      )
+      return unique(ranges)
+        .filter(isSlip)
+        .map(range => suggest(entry.span, host.name, 'this range', range))
+    })
+}
+
+/** A datacenter has a higher RF than the others, which agree. */
+function compareFactors(keyspace: Keyspace): readonly OddLine[] {
+  const factors = [...(getReplicationFactors(keyspace) ?? [])].sort(([, a], [, b]) => b.total - a.total)
+  const [[name, { total }] = ['', { total: 0 }], ...others] = factors
+  const [usual, ...more] = unique(others.map(([, factor]) => factor.total))
+  const span = findReplicationMapEntry(keyspace, name)?.value?.span
+  const nodes = keyspace.cluster?.datacenters.find(datacenter => datacenter.name === name)?.nodes ?? []
+  if (!span || !usual || more.length > 0 || total <= Math.max(usual, nodes.length)) return []
+  return [suggest(span, name, 'the replication factor', getSpanText(span).replace(String(total), String(usual)))]
+}
+
 const isQuotable = (line: SettingLine) => line.key === 'PublicKey' || !containsSecret(getSettingLineText(line))
 
 /** The first node to get a login or encryption is ahead of the others, not mistaken. */
@@ -258,7 +327,7 @@ const weakens = ({ path }: SettingLine, value: string) =>
   /auth|encryption/.test(path) && /AllowAll|^none$|^false$/.test(value)
 
 function replaceValue(
-  { sibling, line }: HostLine,
+  { sibling, line, isShared }: HostLine,
   expected: string,
   evidence: string,
   witness: Span,
@@ -267,6 +336,10 @@ function replaceValue(
   if (found === expected || found === '' || expected === '' || !isQuotable(line) || weakens(line, expected)) return []
   if (key !== 'PublicKey' && containsSecret(`${key}: ${expected}`)) return []
   const span = getValueSpan(line)
-  const edit = { span, newText: expected }
-  return [{ span, edit, host: sibling.host, key, found, expected, evidence, witness }]
+  // A key may be printed only after its name (`listPrintableFixes`).
+  const head = createSpan(span.file, key === 'PublicKey' ? line.keyStart : span.start, span.start)
+  const edit = { span: { ...head, end: span.end }, newText: getSpanText(head) + expected }
+  return [
+    { span, edit, host: sibling.host, key, found, expected, evidence, witness, ...(isShared && { isWeak: true }) },
+  ]
 }

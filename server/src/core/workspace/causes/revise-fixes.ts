@@ -1,14 +1,14 @@
 /** Changes the fixes and the help of findings, once trials have shown what each fix does. */
 
 import { lazy } from '../../cache/memoize.ts'
-import { runToCompletion, type Task } from '../../control-flow/task.ts'
+import { runToCompletion } from '../../control-flow/task.ts'
 import type { Finding, FindingOccurrence } from '../../findings/finding.ts'
 import { isErrorOrWarning } from '../../findings/finding.ts'
 import { renderText } from '../../format/text.ts'
 import { composeMessage } from '../../rules/compose-message.ts'
 import type { Fix } from '../../rules/rule.ts'
 import { getSpanText } from '../../source/span.ts'
-import { getDigits, getResultKey, mayReveal, type Trial } from './try-fix.ts'
+import { getDigits, getResultKey, mayReveal, type TryFix } from './try-fix.ts'
 
 type Revision = (occurrence: FindingOccurrence) => Partial<Finding>
 
@@ -58,8 +58,11 @@ export function putFixFirst(finding: Finding, restoring: Fix, isConditional: boo
   }))
 }
 
-/** Withdraws the fixes that bring a new error or warning. They are tried when they are first asked for. */
-export function vetFixes(finding: Finding, tryFix: (fix: Fix) => Task<Trial>): Finding {
+/**
+ * Withdraws the fixes that bring a new error or warning. They are tried when they are first asked for: by the editor,
+ * and if `inReports` is set, by anyone.
+ */
+export function vetFixes(finding: Finding, tryFix: TryFix, inReports: boolean): Finding {
   const listHarmful = lazy(() => {
     const fixes = finding.fixes()
     const added = fixes.map(fix => (fix.safe && !isErrorOrWarning(finding) ? 0 : runToCompletion(tryFix(fix)).added))
@@ -67,6 +70,10 @@ export function vetFixes(finding: Finding, tryFix: (fix: Fix) => Task<Trial>): F
   })
   // The fixes of a finding correspond to those of its occurrences by position.
   const keepHarmless = (fixes: readonly Fix[]) => fixes.filter((_, index) => !listHarmful()[index])
+  if (!inReports)
+    return revise(finding, ({ requireFixes }) => ({
+      requireFixes: required => (required === 'all' ? keepHarmless(requireFixes(required)) : requireFixes(required)),
+    }))
   const vetted = revise(finding, occurrence => mapFixes(occurrence, keepHarmless))
   const hasSafeFix = (other: Finding) => other.fixes().some(({ safe }) => safe)
   return { ...vetted, hasSafeFix: () => hasSafeFix(finding) && hasSafeFix(vetted) }

@@ -5,8 +5,9 @@
  * number shrinks as it grows. A finding that is left out is shown on its own, with the fixes of its rule.
  */
 
+import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
-import { keepBest, sumBy } from '../../collections/lists.ts'
+import { keepBest, sumBy, unique } from '../../collections/lists.ts'
 import type { Task } from '../../control-flow/task.ts'
 import { createFinding } from '../../findings/create-finding.ts'
 import type { EntityResolver } from '../../findings/entity-names.ts'
@@ -24,7 +25,7 @@ import { mapFixesToSources } from '../source-fixes/source-fixes.ts'
 import type { WorkspaceOptions } from '../workspace-options.ts'
 import { listOddMeshLines, listOddNodeLines } from './odd-lines.ts'
 import { markConsequence, putFixFirst, vetFixes } from './revise-fixes.ts'
-import { createFixTrials, getResultKey, isRespelling, mayReveal, type Trial } from './try-fix.ts'
+import { createFixTrials, getResultKey, isRespelling, mayReveal, type Trial, type TryFix } from './try-fix.ts'
 
 export interface CauseContext {
   readonly snapshot: Snapshot
@@ -48,42 +49,63 @@ interface Cause extends Suspect, Trial {
   readonly owner: Finding | undefined
 }
 
-/** A try takes about as long as its nodes, files and text take to check. */
-function countTries({ nodes, parsed, meshes }: Snapshot): number {
+/** Estimates the cost of a try, in nodes. */
+function estimateSize({ nodes, parsed, meshes, renderedFiles }: Snapshot): number {
   const peers = sumBy(meshes, ({ interfaces }) => sumBy(interfaces, ({ peers }) => peers.length))
   const scripts = sumBy(parsed.values(), ({ kind, file }) => (kind === 'cql' ? file.text.length : 0))
-  const size = nodes.length + parsed.size / 10 + peers / 50 + scripts / 2000
-  return size > 3000 ? 0 : Math.max(1, Math.min(12, Math.floor(600 / size)))
+  return nodes.length + parsed.size / 10 + renderedFiles.length / 2 + peers / 50 + scripts / 2000
 }
+
+const maxSize = 3000
+const maxTries = 12
+/** Up to this size, the light bulb waits for a try of each fix. */
+const maxInteractiveSize = 600
 
 export function* traceCauses(context: CauseContext): Task<CheckResult> {
   const result = context.finalize()
-  const tries = context.options.skipsCauses ? 0 : countTries(context.snapshot)
-  if (tries === 0 || result.findings.length === 0) return result
+  if (context.options.skipsCauses || result.findings.length === 0) return result
+  const size = estimateSize(context.snapshot)
+  if (size > maxSize) return result
+  const tries = Math.max(2, Math.min(maxTries, Math.floor(1000 / size)))
   const tryFix = createFixTrials(result.findings, context.rawFindings, context.snapshot)
-  const causes: Cause[] = []
-  const explained = new Set<Finding>()
-  const tried = new Set<string>()
-  for (const suspect of listSuspects(result.findings, context).slice(0, 3 * tries)) {
-    if (tried.size === tries || result.findings.every(finding => !isErrorOrWarning(finding) || explained.has(finding)))
-      break
-    const fix = suspect.getFix()
-    if (!fix) continue
-    tried.add(getResultKey(fix))
-    const cause = judge(suspect, fix, yield* tryFix(fix))
-    if (cause) causes.push(cause)
-    // A rule's fix may remove the same findings at the wrong end, so it does not end the search.
-    if (cause?.odd) for (const finding of cause.removed) explained.add(finding)
-  }
-  const chosen = chooseCauses(causes)
-  const oddFindings = chosen.flatMap(({ owner, finding }) => (owner ? [] : finding))
+  const causes = chooseCauses(yield* findCauses(listSuspects(result.findings, context), result.findings, tryFix, tries))
+  const oddFindings = causes.flatMap(({ owner, finding }) => (owner ? [] : finding))
   const final = oddFindings.length > 0 ? context.finalize(oddFindings) : result
-  const findings = markCauses(final.findings, chosen)
-  const vetted = new Set(
-    findings.toSorted((a, b) => Number(isErrorOrWarning(b)) - Number(isErrorOrWarning(a))).slice(0, 2 * tries - 1),
-  )
-  const vet = (finding: Finding) => (vetted.has(finding) ? vetFixes(finding, tryFix) : finding)
+  const findings = markCauses(final.findings, causes)
+  const major = findings.filter(finding => isErrorOrWarning(finding) && !finding.causedBy)
+  const vetted = new Set(tries === maxTries ? [...major, ...findings].slice(0, 4 * tries) : major.slice(0, tries - 1))
+  const vet = (finding: Finding) =>
+    vetted.has(finding) || size <= maxInteractiveSize ? vetFixes(finding, tryFix, vetted.has(finding)) : finding
   return { ...final, findings: findings.map(vet) }
+}
+
+function* findCauses(
+  suspects: readonly Suspect[],
+  findings: readonly Finding[],
+  tryFix: TryFix,
+  tries: number,
+): Task<readonly Cause[]> {
+  const causes: Cause[] = []
+  const unexplained = new Set(findings.filter(isErrorOrWarning))
+  const tried = new Set<string | Suspect>()
+  for (const suspect of suspects) {
+    if (tried.size === tries || unexplained.size === 0) break
+    const fix = suspect.getFix()
+    // An odd line has no fix only if rendering showed that its source cannot be edited, which costs as much as a try.
+    if (fix || suspect.odd) tried.add(fix ? getResultKey(fix) : suspect)
+    const cause = fix && judge(suspect, fix, yield* tryFix(fix))
+    if (!cause) continue
+    causes.push(cause)
+    // Any other fix may remove the same findings at the wrong end, so the search goes on.
+    if (rankEvidence(cause) === 0) for (const finding of cause.removed) unexplained.delete(finding)
+  }
+  return causes
+}
+
+/** Best is a slip that a rule reports too, then an odd line alone, then any other fix. */
+function rankEvidence({ odd, owner, fix, added }: Cause): number {
+  if (owner && added === 0 && (odd || isRespelling(fix))) return 0
+  return odd ? 1 : 2
 }
 
 const getLine = ({ file, start }: Span, offset = start) => offsetToPosition(file, offset).line
@@ -97,31 +119,48 @@ function isOnLine({ occurrences }: Finding, line: Span): boolean {
 
 /** Lists what may be a cause, the most likely first. */
 function listSuspects(findings: readonly Finding[], context: CauseContext): readonly Suspect[] {
-  // Advice on hardening neither follows from a slip elsewhere nor causes other findings.
-  const major = findings.filter(isErrorOrWarning)
-  const failures = major.filter(({ effect }) => effect !== 'exposes')
+  const major = findings.filter(isErrorOrWarning).slice(0, 200)
   if (major.length === 0) return []
+  // Advice on hardening causes nothing, and is no reason to suspect a line elsewhere.
+  const failures = major.filter(({ effect }) => effect !== 'exposes')
   const odd = listOddSuspects(major, context)
-  const findingsByPath = groupBy(major, ({ span }) => span.file.path)
-  const isMarked = ({ finding: { span } }: Suspect) =>
-    findingsByPath.get(span.file.path)?.some(other => isOnLine(other, span))
-  const occurrences = failures.flatMap(finding => finding.occurrences)
-  const paths = new Set(
-    occurrences
-      .flatMap(({ span, related }) => [span, ...related.map(other => other.span)])
-      .map(({ file }) => file.path),
+  const marked = odd.filter(({ finding }) => major.some(other => isOnLine(other, finding.span)))
+  const unmarked = odd.filter(suspect => !suspect.odd!.isWeak && !marked.includes(suspect))
+  const spans = failures.flatMap(({ occurrences }) =>
+    occurrences.flatMap(({ span, related }) => [span, ...related.map(other => other.span)]),
   )
-  const isCited = ({ finding }: Suspect) => paths.has(finding.span.file.path)
-  const own = (findings.length > 1 ? failures : []).map(finding => ({ finding, getFix: () => finding.fixes()[0] }))
-  const isRejected = ({ finding }: Suspect) => finding.effect === 'refuses'
-  const unmarked = failures.length > 0 ? odd.filter(suspect => !isMarked(suspect)) : []
+  const paths = new Set(spans.map(({ file }) => file.path))
+  const cited = unmarked.filter(({ finding }) => paths.has(finding.span.file.path))
+  const errors = failures.filter(({ severity }) => severity === 'error')
+  const uncited = unmarked.filter(
+    suspect => !cited.includes(suspect) && (suspect.odd!.key === 'dc' ? failures : errors).length > 0,
+  )
+  const toSuspect = (finding: Finding): Suspect => ({ finding, getFix: () => finding.fixes()[0] })
   return [
-    ...odd.filter(isMarked),
-    ...unmarked.filter(isCited).slice(0, 3),
-    ...own.filter(isRejected),
-    ...unmarked.filter(suspect => !isCited(suspect)).slice(0, 3),
-    ...own.filter(suspect => !isRejected(suspect)),
+    ...marked,
+    ...cited.slice(0, 3),
+    ...(findings.length > 1 ? errors.filter(({ effect }) => effect === 'refuses') : []).map(toSuspect),
+    ...uncited.slice(0, 3),
+    ...listConnected(failures, findings).map(toSuspect),
   ]
+}
+
+/** Lists the failures that share a file or an entity with other findings, those with the most first. */
+function listConnected(failures: readonly Finding[], findings: readonly Finding[]): readonly Finding[] {
+  const listTopics = memoize(({ names, span, related }: Finding) =>
+    [...names(), ...[span, ...related.map(other => other.span)].map(({ file }) => file.path)].filter(
+      name => !name.startsWith('cluster:'),
+    ),
+  )
+  const pairs = findings.slice(0, 200).flatMap(finding => listTopics(finding).map(topic => ({ topic, finding })))
+  const byTopic = groupBy(pairs, ({ topic }) => topic)
+  const count = memoize((finding: Finding) => {
+    const others = unique(listTopics(finding).flatMap(topic => byTopic.get(topic)?.map(pair => pair.finding) ?? []))
+    return sumBy(others, other => Number(other !== finding) * (isErrorOrWarning(other) ? 10 : 1))
+  })
+  return failures
+    .filter(finding => count(finding) > 0 || (finding.severity === 'error' && findings.length > 1))
+    .sort((a, b) => count(b) - count(a))
 }
 
 /** Lists the odd lines of the clusters and meshes that have findings, as findings in the files that the user edits. */
@@ -161,7 +200,9 @@ function judge(suspect: Suspect, fix: Fix, trial: Trial): Cause | undefined {
     ({ severity }) => severity === 'error',
   )
   const isClean = trial.added === 0 || (owner && (suspect.odd ? isRespelling(fix) : mayReveal(owner, fix)))
-  return isClean && (owner || (suspect.odd && removed.length > 0)) ? { ...suspect, ...trial, fix, owner } : undefined
+  return isClean && (owner || (suspect.odd && !suspect.odd.isWeak && removed.length > 0))
+    ? { ...suspect, ...trial, fix, owner }
+    : undefined
 }
 
 /** Gives each finding to the cause that explains the most. Among equals, the one that was tried first wins. */
@@ -169,7 +210,7 @@ function chooseCauses(causes: readonly Cause[]): readonly Cause[] {
   const count = ({ removed }: Cause) => [...removed].filter(isErrorOrWarning).length
   const taken = new Set<Finding>()
   return causes
-    .toSorted((a, b) => count(b) - count(a) || Number(!a.odd) - Number(!b.odd))
+    .toSorted((a, b) => count(b) - count(a) || rankEvidence(a) - rankEvidence(b))
     .flatMap(cause => {
       const removed = [...cause.removed].filter(finding => !taken.has(finding))
       if (cause.owner ? taken.has(cause.owner) : !removed.some(isErrorOrWarning)) return []

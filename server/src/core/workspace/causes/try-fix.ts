@@ -11,6 +11,8 @@ import { applyEdits } from '../../source/text-edit.ts'
 import { computeEditDistance } from '../../strings/closest-name.ts'
 import type { Snapshot } from '../snapshot.ts'
 
+export type TryFix = (fix: Fix) => Task<Trial>
+
 export interface Trial {
   readonly removed: ReadonlySet<Finding>
   /** The number of new errors and warnings. One that another finding only superseded is not new. */
@@ -34,7 +36,7 @@ export function createFixTrials(
   findings: readonly Finding[],
   raw: readonly RawFinding[],
   { withEdits }: Pick<Snapshot, 'withEdits'>,
-): (fix: Fix) => Task<Trial> {
+): TryFix {
   const trials = new Map<string, Trial>()
   return function* (fix) {
     const key = getResultKey(fix)
