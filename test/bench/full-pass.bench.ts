@@ -39,11 +39,26 @@ function measureStatements(count: number): number {
   return processorOfCommand(folder, ['check'])
 }
 
+/** Returns the CPU time of `check` with the wrong snitch on one node, divided by that without. */
+function measureMistake(folder: string): number {
+  const path = join(folder, editedPath)
+  const text = readFileSync(path, 'utf8')
+  const healthy = processorOfCommand(folder, ['check'])
+  writeFileSync(path, text.replace(/^endpoint_snitch: .*/m, 'endpoint_snitch: SimpleSnitch'))
+  try {
+    return processorOfCommand(folder, ['check']) / healthy
+  } finally {
+    writeFileSync(path, text)
+  }
+}
+
 const passes: (readonly number[])[] = []
 for (let round = 0; round < rounds; round++) passes.push(await measurePasses(workspaceOf(1000, true)))
 const firstRatios = passes.map(([first]) => first!)
 const laterRatios = passes.map(ratios => median(ratios.slice(keystrokeCount / 2)))
 const statementRatios = Array.from({ length: rounds }, () => measureStatements(900) / measureStatements(225))
+const mistakeRatios = Array.from({ length: rounds }, () => measureMistake(workspaceOf(1000, true)))
+printRatio('`check` with one mistake among 1,000 nodes (CPU time)', 'without the mistake', mistakeRatios)
 printRatio('Full pass after the first keystroke at 1,000 nodes (CPU time)', 'the first pass', firstRatios)
 printRatio('Full pass after keystrokes 6 to 10 (CPU time)', 'the first pass', laterRatios)
 printRatio('`check` on a Java file with 900 keyspace statements (CPU time)', '225 statements', statementRatios)

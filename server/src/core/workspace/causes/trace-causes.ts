@@ -68,7 +68,9 @@ export function* traceCauses(context: CauseContext): Task<CheckResult> {
   if (size > maxSize) return result
   const tries = Math.max(2, Math.min(maxTries, Math.floor(1000 / size)))
   const tryFix = createFixTrials(result.findings, context.rawFindings, context.snapshot)
-  const causes = chooseCauses(yield* findCauses(listSuspects(result.findings, context), result.findings, tryFix, tries))
+  const causes = chooseCauses(
+    yield* findCauses(listSuspects(result.findings, context, tries < maxTries), result.findings, tryFix, tries),
+  )
   const oddFindings = causes.flatMap(({ owner, finding }) => (owner ? [] : finding))
   const final = oddFindings.length > 0 ? context.finalize(oddFindings) : result
   const findings = markCauses(final.findings, causes)
@@ -118,7 +120,7 @@ function isOnLine({ occurrences }: Finding, line: Span): boolean {
 }
 
 /** Lists what may be a cause, the most likely first. */
-function listSuspects(findings: readonly Finding[], context: CauseContext): readonly Suspect[] {
+function listSuspects(findings: readonly Finding[], context: CauseContext, isLarge: boolean): readonly Suspect[] {
   const major = findings.filter(isErrorOrWarning).slice(0, 200)
   if (major.length === 0) return []
   // Advice on hardening causes nothing, and is no reason to suspect a line elsewhere.
@@ -141,8 +143,22 @@ function listSuspects(findings: readonly Finding[], context: CauseContext): read
     ...cited.slice(0, 3),
     ...(findings.length > 1 ? errors.filter(({ effect }) => effect === 'refuses') : []).map(toSuspect),
     ...uncited.slice(0, 3),
-    ...listConnected(failures, findings).map(toSuspect),
+    ...listConnected(failures, findings)
+      .filter(finding => !isLarge || isLikelyCause(finding, errors, context))
+      .map(toSuspect),
   ]
+}
+
+/** The warnings of a large workspace are mostly unrelated. This asks the rule, because mapping a fix renders nodes. */
+function isLikelyCause(
+  { rule, headline, entities }: Finding,
+  errors: readonly Finding[],
+  { rawFindings, names }: CauseContext,
+): boolean {
+  const findCluster = ([subject]: Finding['entities']) => subject && names.findCluster(subject)
+  if (errors.some(error => findCluster(error.entities) === findCluster(entities))) return true
+  const [fix] = rawFindings.find(raw => raw.rule === rule && raw.headline === headline)?.fixes(names) ?? []
+  return fix !== undefined && isRespelling(fix)
 }
 
 /** Lists the failures that share a file or an entity with other findings, those with the most first. */
