@@ -137,46 +137,28 @@ function listSuspects(findings: readonly Finding[], context: CauseContext, isLar
   const uncited = unmarked.filter(
     suspect => !cited.includes(suspect) && (suspect.odd!.key === 'dc' ? failures : errors).length > 0,
   )
-  const toSuspect = (finding: Finding): Suspect => ({ finding, getFix: () => finding.fixes()[0] })
-  return [
+  const findCluster = ({ entities: [subject] }: Finding) => subject && context.names.findCluster(subject)
+  const broken = new Set(errors.map(findCluster))
+  const own = findings.length > 1 ? failures : []
+  const misspelled = own.filter(finding => hasRespelling(finding, context))
+  const rejected = own.filter(({ effect }) => effect === 'refuses')
+  // The warnings of a large workspace are mostly unrelated.
+  const others = own.filter(finding => !isLarge || broken.has(findCluster(finding)))
+  const toSuspect = memoize((finding: Finding): Suspect => ({ finding, getFix: () => finding.fixes()[0] }))
+  return unique([
     ...marked,
+    ...misspelled.map(toSuspect),
     ...cited.slice(0, 3),
-    ...(findings.length > 1 ? errors.filter(({ effect }) => effect === 'refuses') : []).map(toSuspect),
+    ...rejected.map(toSuspect),
     ...uncited.slice(0, 3),
-    ...listConnected(failures, findings)
-      .filter(finding => !isLarge || isLikelyCause(finding, errors, context))
-      .map(toSuspect),
-  ]
+    ...others.map(toSuspect),
+  ])
 }
 
-/** The warnings of a large workspace are mostly unrelated. This asks the rule, because mapping a fix renders nodes. */
-function isLikelyCause(
-  { rule, headline, entities }: Finding,
-  errors: readonly Finding[],
-  { rawFindings, names }: CauseContext,
-): boolean {
-  const findCluster = ([subject]: Finding['entities']) => subject && names.findCluster(subject)
-  if (errors.some(error => findCluster(error.entities) === findCluster(entities))) return true
+/** Asks for the rule's own fix, because mapping that to a template or a manifest renders the nodes again. */
+function hasRespelling({ rule, headline }: Finding, { rawFindings, names }: CauseContext): boolean {
   const [fix] = rawFindings.find(raw => raw.rule === rule && raw.headline === headline)?.fixes(names) ?? []
   return fix !== undefined && isRespelling(fix)
-}
-
-/** Lists the failures that share a file or an entity with other findings, those with the most first. */
-function listConnected(failures: readonly Finding[], findings: readonly Finding[]): readonly Finding[] {
-  const listTopics = memoize(({ names, span, related }: Finding) =>
-    [...names(), ...[span, ...related.map(other => other.span)].map(({ file }) => file.path)].filter(
-      name => !name.startsWith('cluster:'),
-    ),
-  )
-  const pairs = findings.slice(0, 200).flatMap(finding => listTopics(finding).map(topic => ({ topic, finding })))
-  const byTopic = groupBy(pairs, ({ topic }) => topic)
-  const count = memoize((finding: Finding) => {
-    const others = unique(listTopics(finding).flatMap(topic => byTopic.get(topic)?.map(pair => pair.finding) ?? []))
-    return sumBy(others, other => Number(other !== finding) * (isErrorOrWarning(other) ? 10 : 1))
-  })
-  return failures
-    .filter(finding => count(finding) > 0 || (finding.severity === 'error' && findings.length > 1))
-    .sort((a, b) => count(b) - count(a))
 }
 
 /** Lists the odd lines of the clusters and meshes that have findings, as findings in the files that the user edits. */
