@@ -106,7 +106,7 @@ test('a secret of another node is never copied', () => {
 test('a lower RF that would fail with one node down is not offered', () => {
   const schema =
     "#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n"
-  const goals = '#- foretell.yaml\nworkloads:\n  - { keyspace: shop, read: THREE, write: ONE }\n'
+  const goals = '#- foretell.yaml\nworkloads:\n  - { keyspace: shop, read: QUORUM, write: QUORUM }\n'
   const finding = listFailures(exampleCluster('1x2', {}, schema + goals)).find(
     ({ rule }) => rule === 'replication/factor-exceeds-nodes',
   )

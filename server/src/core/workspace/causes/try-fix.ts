@@ -15,7 +15,7 @@ export type TryFix = (fix: Fix) => Task<Trial>
 
 export interface Trial {
   readonly removed: ReadonlySet<Finding>
-  /** The number of new errors and warnings. One that another finding only superseded is not new. */
+  /** The number of new errors and warnings. One that was only superseded, with the same message, is not new. */
   readonly added: number
 }
 
@@ -53,18 +53,13 @@ function compareFindings(before: readonly Finding[], raw: readonly RawFinding[],
     return (finding: Finding) => ids.has(finding.id) || listKeys(finding).some(key => keys.has(key))
   }
   const [stays, staysMajor] = [isAmong(after, before), isAmong(after.filter(isErrorOrWarning), before)]
-  const unknown = after.filter(isErrorOrWarning).filter(negate(isAmong(before.filter(isErrorOrWarning), after)))
-  const rules = new Set(unknown.map(({ rule }) => rule))
-  const hidden = new Set(
-    raw.filter(finding => rules.has(finding.rule) && isErrorOrWarning(finding)).flatMap(listPlaceKeys),
-  )
+  const wasShown = isAmong(before.filter(isErrorOrWarning), after)
+  const wasHidden = ({ rule, message }: Finding) => raw.some(other => other.rule === rule && other.message === message)
   return {
     removed: new Set(before.filter(finding => !(isErrorOrWarning(finding) ? staysMajor : stays)(finding))),
-    added: unknown.filter(finding => !listKeys(finding).some(key => hidden.has(key))).length,
+    added: after.filter(finding => isErrorOrWarning(finding) && !wasShown(finding) && !wasHidden(finding)).length,
   }
 }
-
-const negate = (test: (finding: Finding) => boolean) => (finding: Finding) => !test(finding)
 
 /** Is equal for fixes that lead to the same files, however their edits are cut. */
 export function getResultKey({ edits }: Fix): string {
