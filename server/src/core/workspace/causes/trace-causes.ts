@@ -50,10 +50,12 @@ interface Cause extends Suspect, Trial {
 }
 
 /** Estimates the cost of a try, in nodes. */
-function estimateSize({ nodes, parsed, meshes, renderedFiles }: Snapshot): number {
+function estimateSize({ snapshot, rawFindings }: CauseContext): number {
+  const { nodes, parsed, meshes, renderedFiles } = snapshot
   const peers = sumBy(meshes, ({ interfaces }) => sumBy(interfaces, ({ peers }) => peers.length))
-  const scripts = sumBy(parsed.values(), ({ kind, file }) => (kind === 'cql' ? file.text.length : 0))
-  return nodes.length + parsed.size / 10 + renderedFiles.length / 2 + peers / 50 + scripts / 2000
+  // A node's files are smaller than this, even with all their comments.
+  const text = sumBy(parsed.values(), ({ kind, file: { text } }) => (kind === 'cql' || text.length > 150_000 ? text.length : 0))
+  return nodes.length + parsed.size / 10 + renderedFiles.length / 2 + peers / 50 + text / 500 + rawFindings.length / 10
 }
 
 const maxSize = 3000
@@ -64,7 +66,7 @@ const maxInteractiveSize = 600
 export function* traceCauses(context: CauseContext): Task<CheckResult> {
   const result = context.finalize()
   if (context.options.skipsCauses || result.findings.length === 0) return result
-  const size = estimateSize(context.snapshot)
+  const size = estimateSize(context)
   if (size > maxSize) return result
   const tries = Math.max(2, Math.min(maxTries, Math.floor(1000 / size)))
   const tryFix = createFixTrials(result.findings, context.rawFindings, context.snapshot)
