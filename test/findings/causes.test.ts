@@ -6,12 +6,12 @@ import { createCauseLookup, foldConsequences } from '../../server/src/core/findi
 import { type Finding, isErrorOrWarning } from '../../server/src/core/findings/finding.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { buildSnapshot } from '../support/check.ts'
+import { buildTracedSnapshot } from '../support/check.ts'
 import { exampleCluster } from '../support/example-cluster.ts'
 import { parseFixture } from '../support/fixture.ts'
 
 const listFailures = (text: string) =>
-  buildSnapshot(parseFixture(text)).findings.filter(
+  buildTracedSnapshot(parseFixture(text)).findings.filter(
     finding => isErrorOrWarning(finding) && finding.effect !== 'exposes',
   )
 const describeFinding = ({ severity, rule, span }: Finding) => `${severity} ${rule} ${span.file.path}`
@@ -46,7 +46,7 @@ describe('an odd line that causes findings elsewhere', () => {
 
   test('can be suppressed, which gives the other findings back', () => {
     const config = '#- foretell.yaml\nsuppress:\n  - { rule: drift/odd-one-out, reason: moving }\n'
-    const { findings: shown } = buildSnapshot(parseFixture(copiedAddress + config))
+    const { findings: shown } = buildTracedSnapshot(parseFixture(copiedAddress + config))
     expect(shown.filter(({ causedBy, rule }) => causedBy || /^(?:drift|suppressions)\//.test(rule))).toEqual([])
     expect(shown.map(({ rule }) => rule)).toContain('identity/duplicate-address')
   })
@@ -94,7 +94,7 @@ test('a secret of another node is never copied', () => {
     'dc1/db2': options('hunter22'),
     'dc1/db3': options('hunter22'),
   })
-  const { findings } = buildSnapshot(parseFixture(text))
+  const { findings } = buildTracedSnapshot(parseFixture(text))
   const texts = findings.flatMap(({ message, fixes }) => [
     message,
     ...fixes().flatMap(({ edits }) => edits.map(edit => edit.newText)),
@@ -111,4 +111,13 @@ test('a lower RF that would fail with one node down is not offered', () => {
     ({ rule }) => rule === 'replication/factor-exceeds-nodes',
   )
   expect(listTitles(finding)).toEqual([])
+})
+
+test.each([
+  [{ concurrent_writes: '64' }, { concurrent_writes: '128' }],
+  [{ cdc_enabled: 'false' }, { cdc_enabled: 'true' }],
+  [{ authenticator: 'AllowAllAuthenticator' }, { authenticator: 'PasswordAuthenticator' }],
+])('%o is not copied to a node with %o', (usual, own) => {
+  const text = exampleCluster('1x3', { 'dc1/db1': own, 'dc1/db2': usual, 'dc1/db3': usual })
+  expect(listFailures(text).filter(({ isInferred, fixes }) => isInferred || fixes().length > 0)).toEqual([])
 })

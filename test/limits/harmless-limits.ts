@@ -78,6 +78,8 @@ export const harmlessLimits: Readonly<Record<string, readonly string[]>> = {
     'syntax/wireguard/line-parser 32',
     'syntax/wireguard/parser 200',
     'syntax/wireguard/peer-name 60',
+    'workspace/causes/trace-causes 150000 maxSize maxTries maxInteractiveSize 200 5',
+    'workspace/causes/try-fix 200',
     'workspace/source-fixes/source-fixes maxRenderedCharacters',
     'entry/cli-entry 160 40',
   ],

@@ -28,9 +28,20 @@ export function analyzeFixture(fixture: Fixture): Pick<Snapshot, 'findings'> {
   }
 }
 
-/** Loads the files of a fixture into a new workspace and returns its snapshot. */
+/**
+ * Loads the files of a fixture into a new workspace and returns its snapshot. Its findings are as their rules report
+ * them, unless the fixture marks a traced cause.
+ */
 export function buildSnapshot(fixture: Fixture): Snapshot {
+  return takeSnapshot(fixture, !fixture.marks.some(({ rule }) => rule === 'drift/odd-one-out'))
+}
+
+/** Like `buildSnapshot`, but with the causes and the tried fixes that users see. */
+export const buildTracedSnapshot = (fixture: Fixture): Snapshot => takeSnapshot(fixture, false)
+
+function takeSnapshot(fixture: Fixture, skipsCauses: boolean): Snapshot {
   const options: WorkspaceOptions = {
+    skipsCauses,
     today: fixture.today ?? defaultToday,
     isolated: fixture.isolated,
     ...(fixture.version ? { versionOverride: fixture.version } : {}),

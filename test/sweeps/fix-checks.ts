@@ -25,6 +25,8 @@ export function findFixProblems(fixture: Fixture, ruleOrGroup = ''): readonly st
   const workspace = createWorkspace({
     today: fixture.today ?? '2026-06-01',
     isolated: fixture.isolated,
+    // Tracing would withdraw the very fixes that this is to find.
+    skipsCauses: true,
     ...(fixture.version ? { versionOverride: fixture.version } : {}),
   })
   workspace.apply({ set: fixture.files })

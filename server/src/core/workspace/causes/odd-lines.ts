@@ -18,7 +18,7 @@ import { containsSecret } from '../../source/redact-secrets.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName } from '../../source/source-file.ts'
 import { createSpan, getSpanKey, getSpanText, type Span, toAnchorSpan } from '../../source/span.ts'
-import { computeEditDistance } from '../../strings/closest-name.ts'
+import { computeEditDistance, findClosestName } from '../../strings/closest-name.ts'
 import { getSettingLineText, getValueSpan, readSettingSections, type SettingLine } from './setting-lines.ts'
 
 /** The lines of a host or of one of its peers. Siblings have the same setting under the same name. */
@@ -136,7 +136,8 @@ function compareKeys(siblings: readonly Sibling[], evidence: string): readonly O
     const next = own[own.indexOf(previous) + 1] ?? ''
     const base = { host, key: model.key, found: undefined, evidence, witness: getValueSpan(model) }
     const stranger = columns.get(next)?.length === 1 ? lines.get(next) : undefined
-    if (stranger) {
+    const hasUsualValue = column.some(({ line }) => line.value === stranger?.value)
+    if (stranger && (hasUsualValue || findClosestName(stranger.key, [model.key]))) {
       const span = createSpan(stranger.file, stranger.keyStart, stranger.keyStart + stranger.key.length)
       return { ...base, span, edit: { span, newText: model.key }, writtenKey: stranger.key, expected: model.key }
     }

@@ -54,7 +54,9 @@ function estimateSize({ snapshot, rawFindings }: CauseContext): number {
   const { nodes, parsed, meshes, renderedFiles } = snapshot
   const peers = sumBy(meshes, ({ interfaces }) => sumBy(interfaces, ({ peers }) => peers.length))
   // A node's files are smaller than this, even with all their comments.
-  const text = sumBy(parsed.values(), ({ kind, file: { text } }) => (kind === 'cql' || text.length > 150_000 ? text.length : 0))
+  const text = sumBy(parsed.values(), ({ kind, file: { text } }) =>
+    kind === 'cql' || text.length > 150_000 ? text.length : 0,
+  )
   return nodes.length + parsed.size / 10 + renderedFiles.length / 2 + peers / 50 + text / 500 + rawFindings.length / 10
 }
 
@@ -112,13 +114,11 @@ function rankEvidence({ odd, owner, fix, added }: Cause): number {
   return odd ? 1 : 2
 }
 
-const getLine = ({ file, start }: Span, offset = start) => offsetToPosition(file, offset).line
+const getLine = ({ file, start, isAnchor }: Span) => (isAnchor ? undefined : offsetToPosition(file, start).line)
 
+/** The findings about what a file lacks count as being on one line. */
 function isOnLine({ occurrences }: Finding, line: Span): boolean {
-  return occurrences.some(
-    ({ span }) =>
-      span.file.path === line.file.path && getLine(span) === getLine(line) && !span.isAnchor === !line.isAnchor,
-  )
+  return occurrences.some(({ span }) => span.file.path === line.file.path && getLine(span) === getLine(line))
 }
 
 /** Lists what may be a cause, the most likely first. */
@@ -199,6 +199,8 @@ function judge(suspect: Suspect, fix: Fix, trial: Trial): Cause | undefined {
     ({ effect }) => effect === 'refuses',
     ({ severity }) => severity === 'error',
   )
+  // The rules that compare settings know which values are safe to copy.
+  if (suspect.odd && removed.every(({ rule }) => rule.startsWith('drift/'))) return undefined
   const isClean = trial.added === 0 || (owner && (suspect.odd ? isRespelling(fix) : mayReveal(owner, fix)))
   return isClean && (owner || (suspect.odd && !suspect.odd.isWeak && removed.length > 0))
     ? { ...suspect, ...trial, fix, owner }

@@ -78,7 +78,12 @@ export function isRespelling({ edits }: Fix): boolean {
   })
 }
 
-/** Input that was rejected or not understood may have further problems, which its fix reveals but does not cause. */
+/**
+ * Input that was rejected or not understood may have further problems, which its fix reveals but does not cause. So may
+ * the state of a running cluster, once the files catch up with it.
+ */
 export function mayReveal({ effect, rule }: RawFinding, fix: Fix): boolean {
-  return effect === 'refuses' || rule.startsWith('syntax/') || rule === 'assertions/undecidable' || isRespelling(fix)
+  return (
+    effect === 'refuses' || /^(?:syntax|live)\//.test(rule) || rule === 'assertions/undecidable' || isRespelling(fix)
+  )
 }
