@@ -30,8 +30,8 @@ interface Sibling {
 interface HostLine {
   readonly sibling: Sibling
   readonly line: SettingLine
-  /** Other hosts get the same line from a template or an anchor, as a group that differs on purpose does. */
-  readonly isShared?: boolean
+  /** See `OddLine.isWeak`. */
+  readonly isWeak?: boolean | undefined
 }
 
 /** Lists the odd lines of a cluster, the best evidence first. */
@@ -93,12 +93,15 @@ function findConsensus(column: readonly HostLine[], others: number): SettingLine
   return largest.length > others / 2 ? largest[0]?.line : undefined
 }
 
-/** Lists the lines whose value is written only once. A line of a template or an anchor may reach several hosts. */
+/**
+ * Lists the lines whose value is written only once. A line that reaches several hosts through a template or an anchor
+ * is weak evidence, because groups differ on purpose.
+ */
 function listLoners(column: readonly HostLine[]): readonly HostLine[] {
   const getOrigin = ({ line }: HostLine) => getSpanKey(resolveOrigin(getValueSpan(line)))
   return [...groupBy(column, ({ line }) => line.value).values()].flatMap(([first, ...rest]) =>
     rest.length < column.length / 2 && rest.every(other => getOrigin(other) === getOrigin(first!))
-      ? { ...first!, isShared: rest.length > 0 }
+      ? { ...first!, isWeak: rest.length > 0 }
       : [],
   )
 }
@@ -232,7 +235,15 @@ function comparePeers(peers: readonly Sibling[]): readonly OddLine[] {
           column.filter(other => other !== odd),
           column.length - 1,
         )
-        return consensus ? replaceValue(odd, consensus.value, 'other hosts have', getValueSpan(consensus)) : []
+        if (!consensus) return []
+        // With one section against another, only a slip of a few characters shows that one of them is wrong.
+        const isWeak = column.length === 2 && computeEditDistance(odd.line.value, consensus.value, 4) > 3
+        return replaceValue(
+          { ...odd, isWeak: isWeak || odd.isWeak },
+          consensus.value,
+          'other hosts have',
+          getValueSpan(consensus),
+        )
       })
     })
   })
@@ -268,10 +279,7 @@ function comparePair(siblings: readonly Sibling[]): readonly OddLine[] {
   return columns.flatMap(([, column]) =>
     column.flatMap((odd, index) => {
       const { sibling, line } = column[1 - index]!
-      return replaceValue(odd, line.value, `${sibling.host} has`, getValueSpan(line)).map(weak => ({
-        ...weak,
-        isWeak: true,
-      }))
+      return replaceValue({ ...odd, isWeak: true }, line.value, `${sibling.host} has`, getValueSpan(line))
     }),
   )
 }
@@ -327,20 +335,16 @@ const isQuotable = (line: SettingLine) => line.key === 'PublicKey' || !containsS
 const weakens = ({ path }: SettingLine, value: string) =>
   /auth|encryption/.test(path) && /AllowAll|^none$|^false$/.test(value)
 
-function replaceValue(
-  { sibling, line, isShared }: HostLine,
-  expected: string,
-  evidence: string,
-  witness: Span,
-): readonly OddLine[] {
+function replaceValue(odd: HostLine, expected: string, evidence: string, witness: Span): readonly OddLine[] {
+  const { sibling, line } = odd
   const { key, value: found } = line
   if (found === expected || found === '' || expected === '' || !isQuotable(line) || weakens(line, expected)) return []
   if (key !== 'PublicKey' && containsSecret(`${key}: ${expected}`)) return []
   const span = getValueSpan(line)
+  // A longer list may be the only complete one.
+  const isWeak = odd.isWeak || found.split(',').length > expected.split(',').length
   // A key may be printed only after its name (`listPrintableFixes`).
   const head = createSpan(span.file, key === 'PublicKey' ? line.keyStart : span.start, span.start)
   const edit = { span: { ...head, end: span.end }, newText: getSpanText(head) + expected }
-  return [
-    { span, edit, host: sibling.host, key, found, expected, evidence, witness, ...(isShared && { isWeak: true }) },
-  ]
+  return [{ span, edit, host: sibling.host, key, found, expected, evidence, witness, ...(isWeak && { isWeak }) }]
 }

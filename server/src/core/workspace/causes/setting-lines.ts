@@ -32,6 +32,9 @@ const contentPattern = /^[ \t]{0,80}[^\s#][^\r\n]*/gm
 const keyPattern =
   /^([ \t]{0,80}(?:- |export )?)(-Xm[nsx]|-Xss|(?:-XX:)?[\w.-]{1,80}(?= {0,40}[:=])) {0,40}[:=]? {0,40}/
 
+/** Each such line adds to the others, so it has no counterpart on another host. */
+const repeatedKeyPattern = /^(?:-XX|JVM_OPTS|JVM_EXTRA_OPTS|PreUp|PostUp|PreDown|PostDown)$/
+
 export const readSettingSections = memoize((file: SourceFile): readonly SettingSection[] => {
   const sections = [{ header: '', lines: new Map<string, SettingLine>() }]
   const parents: SettingLine[] = []
@@ -39,7 +42,7 @@ export const readSettingSections = memoize((file: SourceFile): readonly SettingS
   for (const { 0: text, index: start } of file.text.matchAll(contentPattern)) {
     if (text.startsWith('[')) sections.push({ header: text.trim(), lines: new Map() })
     const [head, indent = '', key] = keyPattern.exec(text) ?? []
-    if (!head || !key || key === '-XX') continue
+    if (!head || !key || repeatedKeyPattern.test(key)) continue
     while (parents.length > 0 && parents.at(-1)!.keyStart - parents.at(-1)!.start >= indent.length) parents.pop()
     const written = text.slice(head.length).split(' #')[0]!.trimEnd()
     const isQuoted = written.length > 1 && `'"`.includes(written[0]!) && written.endsWith(written[0]!)
