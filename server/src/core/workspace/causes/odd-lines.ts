@@ -54,6 +54,7 @@ export const listOddMeshLines = memoize((mesh: Mesh): readonly OddLine[] => {
   const peers = mesh.interfaces.flatMap(iface => readSections(iface, true))
   return [
     ...comparePeers(peers),
+    ...compareKeys(peers, 'the other peers have'),
     ...compareWithRemotes(mesh, interfaces, peers),
     ...compareValues(interfaces, 'the other hosts have'),
     ...compareKeys(interfaces, 'the other hosts have'),
@@ -144,38 +145,46 @@ function compareKeys(siblings: readonly Sibling[], evidence: string): readonly O
       const span = createSpan(stranger.file, stranger.keyStart, stranger.keyStart + stranger.key.length)
       return { ...base, span, edit: { span, newText: model.key }, writtenKey: stranger.key, expected: model.key }
     }
-    const isCopyable = !isLocation(model) && isQuotable(model) && model.value !== '' && !weakens(model, model.value)
-    if (!isCopyable || column.some(({ line }) => line.value !== model.value)) return []
-    const restored = restoreLine(getSettingLineText(model), lines.get(previous), lines.get(next))
-    return restored ? { ...base, ...restored, expected: model.value } : []
+    const neighbors = [lines.get(previous), lines.get(next)] as const
+    const restored = uncomment(model, ...neighbors) ?? copyLine(column, ...neighbors)
+    return restored && !weakens(model, restored.expected) ? { ...base, ...restored } : []
   })
 }
 
 /** The lines of a node are named by the kind of their file, a space and their path. */
 const getRole = (name: string) => name.slice(0, name.indexOf(' ') + 1)
 
-/** Uncomments a line, or else inserts it between the lines that surround it on other hosts. */
-function restoreLine(
-  text: string,
+type RestoredLine = Pick<OddLine, 'span' | 'edit' | 'expected'> & { readonly evidence?: string }
+
+/** Finds the only commented line with the key, between the lines that surround that key on other hosts. */
+function uncomment(
+  { key, start, keyStart, file: model }: SettingLine,
   previous?: SettingLine,
   next?: SettingLine,
-): Pick<OddLine, 'span' | 'edit'> | undefined {
-  const neighbor = previous ?? next
-  if (!neighbor) return undefined
-  const { file, start, end } = neighbor
-  const comment = findCommentedLine(file.text, text)
-  if (comment)
-    return { span: createSpan(file, ...comment), edit: { span: createSpan(file, ...comment), newText: text } }
-  const [offset, newText] = previous ? [end, `\n${text}`] : [start, `${text}\n`]
-  return { span: toAnchorSpan(createSpan(file, start, end)), edit: { span: createSpan(file, offset, offset), newText } }
+): RestoredLine | undefined {
+  const file = (previous ?? next)?.file
+  if (!file) return undefined
+  const offset = previous?.end ?? 0
+  const comments = [...file.text.slice(offset, next?.start).matchAll(commentPattern)].filter(match => match[2] === key)
+  const [match] = comments
+  if (!match || comments.length > 1 || (key !== 'PublicKey' && containsSecret(match[1]!))) return undefined
+  const span = createSpan(file, offset + match.index, offset + match.index + match[0].length)
+  const edit = { span, newText: model.text.slice(start, keyStart) + match[1] }
+  return { span, edit, expected: match[3]!, evidence: 'this comment has' }
 }
 
-function findCommentedLine(text: string, line: string): readonly [start: number, end: number] | undefined {
-  const index = Math.max(text.indexOf(`#${line.trim()}`), text.indexOf(`# ${line.trim()}`), text.indexOf(`#${line}`))
-  if (index < 0) return undefined
-  const start = text.lastIndexOf('\n', index) + 1
-  const end = text.indexOf(line.trim(), index) + line.trim().length
-  return text.slice(start, index).trim() === '' && (text[end] ?? '').trim() === '' ? [start, end] : undefined
+const commentPattern = /^ {0,80}#[ -]{0,80}((\w{1,80}) ?[:=] ?([^\s][^\r\n]{0,500}))/gm
+
+/** Inserts a line that is the same on all other hosts. */
+function copyLine(column: readonly HostLine[], previous?: SettingLine, next?: SettingLine): RestoredLine | undefined {
+  const [neighbor, model] = [previous ?? next, column[0]!.line]
+  if (!neighbor || column.length < 2 || isLocation(model) || !isQuotable(model) || model.value === '') return undefined
+  if (column.some(({ line }) => line.value !== model.value)) return undefined
+  const { file, start, end } = neighbor
+  const text = getSettingLineText(model)
+  const [offset, newText] = previous ? [end, `\n${text}`] : [start, `${text}\n`]
+  const edit = { span: createSpan(file, offset, offset), newText }
+  return { span: toAnchorSpan(createSpan(file, start, end)), edit, expected: model.value }
 }
 
 const getAddress = (line: SettingLine | undefined) => line?.value.split('/')[0]
