@@ -121,3 +121,10 @@ test.each([
   const text = exampleCluster('1x3', { 'dc1/db1': own, 'dc1/db2': usual, 'dc1/db3': usual })
   expect(listFailures(text).filter(({ isInferred, fixes }) => isInferred || fixes().length > 0)).toEqual([])
 })
+
+test('a line that is commented out on one node is restored', () => {
+  const text = exampleCluster('1x3', {}, '#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\n# rack=r3\n')
+  const [finding, ...others] = foldConsequences(listFailures(text))
+  expect(others).toEqual([])
+  expect(applyEdits(finding!.span.file, finding!.fixes()[0]!.edits)).toContain('dc=dc1\nrack=r3\n')
+})

@@ -164,16 +164,21 @@ function uncomment(
 ): RestoredLine | undefined {
   const file = (previous ?? next)?.file
   if (!file) return undefined
-  const offset = previous?.end ?? 0
-  const comments = [...file.text.slice(offset, next?.start).matchAll(commentPattern)].filter(match => match[2] === key)
-  const [match] = comments
-  if (!match || comments.length > 1 || (key !== 'PublicKey' && containsSecret(match[1]!))) return undefined
-  const span = createSpan(file, offset + match.index, offset + match.index + match[0].length)
-  const edit = { span, newText: model.text.slice(start, keyStart) + match[1] }
-  return { span, edit, expected: match[3]!, evidence: 'this comment has' }
+  const from = previous?.end ?? 0
+  const between = file.text.slice(from, next?.start)
+  const [comment, ...more] = between.split('\n').filter(line => {
+    const text = line.trim().slice(1).trim()
+    return line.trim().startsWith('#') && [':', '=', ' ='].some(separator => text.startsWith(key + separator))
+  })
+  if (comment === undefined || more.length > 0) return undefined
+  const text = comment.slice(comment.indexOf(key)).trimEnd()
+  const expected = text.slice(key.length).trim().slice(1).trim()
+  if (expected === '' || (key !== 'PublicKey' && containsSecret(text))) return undefined
+  const offset = from + between.indexOf(comment)
+  const span = createSpan(file, offset, offset + comment.trimEnd().length)
+  const edit = { span, newText: model.text.slice(start, keyStart) + text }
+  return { span, edit, expected, evidence: 'this comment has' }
 }
-
-const commentPattern = /^ {0,80}#[ -]{0,80}((\w{1,80}) ?[:=] ?([^\s][^\r\n]{0,500}))/gm
 
 /** Inserts a line that is the same on all other hosts. */
 function copyLine(column: readonly HostLine[], previous?: SettingLine, next?: SettingLine): RestoredLine | undefined {
