@@ -4,6 +4,7 @@
  */
 
 import { type CodeAction, type CodeActionContext, CodeActionKind, type Diagnostic } from 'vscode-languageserver'
+import { unique } from '../core/collections/lists.ts'
 import type { QuickFix } from '../core/editor/editor-types.ts'
 import { getQuickFixes, getSuppressionAction, nameRules } from '../core/editor/quick-fix.ts'
 import { getRemedyActions } from '../core/editor/remedy-actions.ts'
@@ -39,7 +40,9 @@ export function getCodeActions(
     // A remedy says what it gives up, so it replaces a fix that makes the same edits.
     const isRemedy = ({ edits }: QuickFix) =>
       remedies.some(remedy => 'edits' in remedy && getEditsKey(remedy.edits) === getEditsKey(edits))
-    for (const fix of [...getQuickFixes(findingsInRange).filter(other => !isRemedy(other)), ...remedies]) {
+    const first = remedies.filter(remedy => 'plan' in remedy && remedy.isDeployed)
+    const fixes = getQuickFixes(findingsInRange).filter(other => !isRemedy(other))
+    for (const fix of unique([...first, ...fixes, ...remedies])) {
       const { title, rule } = fix
       if ('edits' in fix) addAction(toCodeAction(fix, getDiagnostics(rule), toUri))
       else {

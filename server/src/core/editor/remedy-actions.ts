@@ -20,19 +20,22 @@ export interface PlanAction {
   readonly title: string
   readonly rule: string
   readonly plan: PlanToOpen
+  /** Saved output shows that the cluster runs, so the plan comes before any edit. */
+  readonly isDeployed: boolean
 }
 
 /** More findings than this come from a selection, and each may need a search. */
 const maxFindings = 10
 
-/** A change of replication or topology is never an edit, because the order of its steps matters. */
+/** A remedy that changes replication or topology is never an edit, because the order of its steps matters. */
 export function getRemedyActions(snapshot: Snapshot, findings: readonly Finding[]): readonly (QuickFix | PlanAction)[] {
   const actions = findings.slice(0, maxFindings).flatMap(finding => {
     const { rule, span, remedies = [], plan: link } = addRemedies(finding)
-    const cluster = findCluster(snapshot, finding)?.name
+    const { name: cluster, observed } = findCluster(snapshot, finding) ?? {}
     const toAction = (title: string, link: PlanLink): PlanAction => ({
       title: `Plan: ${title}…`,
       rule,
+      isDeployed: observed !== undefined,
       plan: { link, answers: toPlanAnswers(link), ...(cluster !== undefined && { cluster }) },
     })
     const procedure = snapshot.clusters.length > 0 && allProcedures.find(({ name }) => name === link?.procedure)

@@ -32,7 +32,7 @@ export function createFinding(rule: RuleMetadata, violation: Violation, subject:
     severity: severityByEffect[effect],
     effect,
     certainty: violation.certainty ?? rule.certainty,
-    ...omitUndefined({ appliesTo, restsOn }),
+    ...omitUndefined({ appliesTo, restsOn, formerSpan: violation.formerSpan }),
     ...renderViolation(violation),
     span: violation.span,
     related: (violation.related ?? []).map(({ span, message }) => ({ span, message: sanitizeMessage(message) })),

@@ -35,6 +35,7 @@ export interface RawFinding {
   /** Returns the message with placeholders for these names, and for the paths of files in folders. */
   readonly renderWithout: (names: readonly string[]) => string
   readonly span: Span
+  readonly formerSpan?: Span
   readonly related: readonly RelatedLocation[]
   /** The entities that have the problem. Together with the rule they determine the id of the finding. */
   readonly entities: readonly Entity[]

@@ -5,6 +5,7 @@
 
 import { groupBy } from '../collections/group-by.ts'
 import { sumBy, unique } from '../collections/lists.ts'
+import { resolveOrigin } from '../source/rendered-file.ts'
 import type { Finding, FindingOccurrence } from './finding.ts'
 
 export interface LegacyBaselineEntry {
@@ -31,7 +32,7 @@ export function applyLegacyEntries(
   const entriesByKey = groupBy(entries, getKey)
   const occurrencesByKey = groupBy(
     findings.flatMap(({ occurrences }) => occurrences),
-    ({ rule, span }) => `${rule} ${span.file.path}`,
+    ({ rule, span, formerSpan }) => `${rule} ${(formerSpan ? resolveOrigin(formerSpan) : span).file.path}`,
   )
   const covered = new Set(
     [...occurrencesByKey].flatMap(([key, occurrences]) => selectKnown(occurrences, entriesByKey.get(key) ?? [])),

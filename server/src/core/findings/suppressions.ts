@@ -17,6 +17,7 @@ import invalidDate from '../rules/suppressions/invalid-date.ts'
 import needless, { reportAmbiguousSuppression, reportUnusedSuppression } from '../rules/suppressions/needless.ts'
 import unknownRule, { reportUnknownRule, reportWildcardErrorSuppression } from '../rules/suppressions/unknown-rule.ts'
 import withoutReason from '../rules/suppressions/without-reason.ts'
+import { resolveOrigin } from '../source/rendered-file.ts'
 import type { Span } from '../source/span.ts'
 import { findClosestName } from '../strings/closest-name.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
@@ -183,7 +184,9 @@ function fromComment(parsed: ParsedFile, comment: SuppressionComment): Suppressi
     removal: comment.lineSpan,
     isInSource: true,
     reason: comment.reason,
-    covers: ({ span }) => isSpanCovered(parsed, comment, span),
+    covers: ({ span, formerSpan }) =>
+      isSpanCovered(parsed, comment, span) ||
+      (!!formerSpan && isSpanCovered(parsed, comment, resolveOrigin(formerSpan))),
   }
 }
 

@@ -158,6 +158,8 @@ export interface MissedGoal {
 /** A problem as a rule reports it. Combined with the rule's metadata, it becomes a finding. */
 export interface Violation extends ViolationText {
   readonly span: Span
+  /** Where an earlier release reported it. A suppression comment there, or a baseline by file, still hides it. */
+  readonly formerSpan?: Span | undefined
   /** Required if the rule has several effects. Defaults to the rule's only effect. */
   readonly effect?: FindingEffect
   /** Overrides the rule's certainty. */

@@ -21,6 +21,29 @@ export function findClosestName(name: string, candidates: Iterable<string>): str
 }
 
 /**
+ * Checks whether `name` looks like a slip of the finger for `known`, and not like the next name of a series. They
+ * differ by one letter or separator, in a word of at least `minLength` letters. `helsinky` is a typo of `helsinki`,
+ * but `us-east-2`, `zone-b` and `rackb` are no typos of `us-east-1`, `zone-a` and `racka`.
+ */
+export function isTypoOf(name: string, known: string, minLength = 4): boolean {
+  if (name.length > 100 || computeEditDistance(name.toLowerCase(), known.toLowerCase(), 2) !== 1) return false
+  const [written, intended] = [name, known].map(splitName) as [string[], string[]]
+  const listNumbers = (words: readonly string[]) => words.filter(word => /\d/.test(word)).join()
+  if (listNumbers(written) !== listNumbers(intended)) return false
+  if (written.join('') === intended.join('')) return true
+  const index = intended.findIndex((word, i) => word !== written[i])
+  const [word = '', meant = ''] = [written[index], intended[index]]
+  const isSeries =
+    word.slice(0, -1) === meant.slice(0, -1) &&
+    ['abcdef', 'nsew', 'xyz'].some(letters => letters.includes(word.at(-1)!) && letters.includes(meant.at(-1)!))
+  return written.length === intended.length && meant.length >= minLength && !isSeries
+}
+
+/** Splits `usEast-1a` into `us`, `east`, `1` and `a`. */
+export const splitName = (name: string): string[] =>
+  (name.match(/\p{Lu}?\p{Ll}+|\p{Lu}+|\p{Lo}|\d+/gu) ?? []).map(word => word.toLowerCase())
+
+/**
  * Finds the one candidate that `name` stands for: the same name in other case or with other separators, else a longer
  * or shorter form of it (`hel` for `helsinki`), else a misspelling. Returns undefined if several fit equally well.
  */

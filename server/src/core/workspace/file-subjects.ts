@@ -14,7 +14,6 @@ import { listDriverModules } from '../model/client/driver-modules.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import type { FileSubject, UnreadableFile } from '../model/file-subject.ts'
 import { getSequence } from '../model/keyspace/migration-name.ts'
-import { isNumberedScript } from '../model/keyspace/schema-scripts.ts'
 import { hasVariantForSeries } from '../model/keyspace/schema-variants.ts'
 import type { SelectedKeyspaces } from '../model/keyspace/scripted-operations.ts'
 import { createTableCatalog, replaceCatalogFile } from '../model/keyspace/table-catalog.ts'
@@ -24,7 +23,6 @@ import { findSetupProblems } from '../model/setup/find-setup-problems.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import { dirName } from '../source/source-file.ts'
 import type { Span } from '../source/span.ts'
-import { mayHaveQueries } from '../syntax/cql/query-ranges.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 
 /**
@@ -152,9 +150,7 @@ function createCatalogFinder(
   })
   return (parsed, base) => {
     const { kind, file } = parsed
-    const needsTables =
-      kind === 'cql' ? mayHaveQueries(parsed) || isNumberedScript(file.path) : hasApplicationStatements(file, base)
-    if (!needsTables) return {}
+    if (kind !== 'cql' && !hasApplicationStatements(file, base)) return {}
     if (isolated) return { tables: { ...createTableCatalog([parsed]), isPartial: true } }
     return { tables: getShared(), driverModules: parsed.kind === 'cql' ? undefined : getDriverModules() }
   }

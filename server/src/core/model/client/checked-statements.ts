@@ -1,4 +1,5 @@
 /** Checks the queries in a source file against their tables, and counts those that cannot be checked. */
+
 import { memoize } from '../../cache/memoize.ts'
 import type { QueryErrorKind } from '../../catalog/cql-query-errors.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
@@ -17,6 +18,8 @@ import {
 import type { TableLookup } from '../../validation/cql/query/query-table.ts'
 import { findQueryRejection, type QueryRejection } from '../../validation/cql/query/validate-query.ts'
 import type { FileSubject } from '../file-subject.ts'
+import type { MisspelledName } from '../keyspace/misspelled-names.ts'
+import { findMisspelledQueryNames } from '../keyspace/misspelled-names.ts'
 import { createVariantLookups, resolveTable } from '../keyspace/table-lookup.ts'
 import { isDriverModule } from './driver-modules.ts'
 import { toStoredName } from './driver-settings.ts'
@@ -30,6 +33,7 @@ export interface CheckedStatement {
   /** False if its table, its recipient or a part of its text is unknown, and no error was found in the rest. */
   readonly isChecked: boolean
   readonly rejection?: QueryRejection | undefined
+  readonly typos?: readonly MisspelledName[]
 }
 
 export interface QueryCount {
@@ -109,7 +113,12 @@ function checkStatement(statement: CodeStatement, subject: Subject, keyspace?: s
   const isKnown = parts.length > 0 && resolved.filter(table => table.variants.length > 0).length === parts.length
   // A migration that is written in code runs before the later ones.
   const isOutdated = /migrat|upgrade/i.test(parsed.file.path) && resolved.some(({ variants }) => variants[0]?.droppedAt)
-  if (!isKnown || isOutdated || hasOtherProductSyntax(text) || containsControlStructure(text)) return unchecked
+  if (!isKnown) {
+    const typos = findMisspelledQueryNames(text, tables!, version.series, keyspace)
+    // The last word of an unfinished query may be only the start of a name.
+    return { ...unchecked, typos: typos.filter(({ end }) => statement.isWhole || end < text.length) }
+  }
+  if (isOutdated || hasOtherProductSyntax(text) || containsControlStructure(text)) return unchecked
   const isWhole = statement.isWhole && !hasAttachedField(text)
   const error = result.error && classifySyntaxError(text, result.error, isWhole)
   if (error === 'doubtful') return unchecked

@@ -3,13 +3,14 @@
  * workspace.
  */
 
-import { memoize } from '../../cache/memoize.ts'
-import { addToGroup } from '../../collections/group-by.ts'
+import { memoize, memoizeByKey } from '../../cache/memoize.ts'
+import { addToGroup, groupBy } from '../../collections/group-by.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { isDeploymentDefault } from '../../source/rendered-file.ts'
 import type { Located } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
+import { isTypoOf } from '../../strings/closest-name.ts'
 import type { Node, SeedEntry } from '../node/node.ts'
 import type { Cluster, Datacenter } from './cluster.ts'
 import { createEndpointLookup, createHostNameResolver, indexNodesByAddress } from './seed-targets.ts'
@@ -83,6 +84,47 @@ export const getResolvedSeedMap: (cluster: Cluster) => SeedMap = memoize(cluster
   }
   return { editableLists, allLists, isComplete }
 })
+
+/** Lists the hosts that some seed list has for a node, the most frequent first. */
+const listUsualSeeds = memoize((cluster: Cluster): readonly string[] => {
+  const seeds = [...getResolvedSeedMap(cluster).editableLists.values()].flat()
+  const resolved = seeds.filter(({ target }) => typeof target !== 'string')
+  return [...groupBy(resolved, ({ entry }) => entry.value.host)]
+    .sort((a, b) => b[1].length - a[1].length)
+    .map(([host]) => host)
+})
+
+/**
+ * Lists the hosts that a wrong entry in a node's seed list may stand for: the other lists' seeds, and then all nodes.
+ */
+export function listMissingSeeds(cluster: Cluster, node: Node): readonly [usual: string[], others: string[]] {
+  const own = new Set(knownValue(node.seeds)?.map(({ value }) => value.host))
+  const hosts = cluster.nodes.flatMap(({ addresses, broadcastHostName, deployed }) =>
+    [knownValue(addresses.effectiveBroadcast) ?? [], broadcastHostName ?? [], deployed?.hostNames ?? []].flat(),
+  )
+  return [listUsualSeeds(cluster).filter(host => !own.has(host)), hosts.filter(host => !own.has(host))]
+}
+
+/** Finds the host name of a node that a seed is a typo of. */
+export function findIntendedSeedName(
+  cluster: Cluster,
+  node: Node,
+  { entry, target }: ResolvedSeed,
+): string | undefined {
+  if (target !== 'name') return undefined
+  const names = findSimilarHostNames(cluster, entry.value.host)
+  return names.length === 0
+    ? undefined
+    : listMissingSeeds(cluster, node)
+        .flat()
+        .find(host => names.includes(host))
+}
+
+const findSimilarHostNames = memoizeByKey((cluster: Cluster, host: string): readonly string[] =>
+  cluster.nodes
+    .flatMap(({ broadcastHostName, deployed }) => [broadcastHostName ?? [], deployed?.hostNames ?? []].flat())
+    .filter(name => isTypoOf(host, name, 2)),
+)
 
 /** Returns the distinct nodes that a seed list refers to. */
 export function getSeedNodes(seedList: readonly ResolvedSeed[]): ReadonlySet<Node> {

@@ -1,8 +1,19 @@
-/** Reports a name in a migration that no earlier script creates. */
+/** Reports a misspelled name, and a name in a migration that no earlier script creates. */
 
-import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
+import { formatCqlIdentifier } from '../../catalog/cql-keywords.ts'
+import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
+import { checkStatements } from '../../model/client/checked-statements.ts'
+import { locateInStatement } from '../../model/client/statement-text.ts'
+import { statementEntity } from '../../model/entity.ts'
+import type { MisspelledName } from '../../model/keyspace/misspelled-names.ts'
+import { findMisspelledNames } from '../../model/keyspace/misspelled-names.ts'
 import { listSchemaErrors } from '../../model/keyspace/replay-history.ts'
+import type { Span } from '../../source/span.ts'
+import { createSpan } from '../../source/span.ts'
+import type { ParsedFile } from '../../syntax/parsed-file.ts'
+import type { Violation } from '../rule.ts'
 import { defineRule } from '../rule.ts'
+import { offerReplacement } from '../shared/line-edits.ts'
 import { isAboutUnknownName, toSchemaViolation } from './schema-error-messages.ts'
 
 export default defineRule({
@@ -11,10 +22,16 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'name in a migration that no script creates',
+  title: 'name that no script creates',
   description: joinParagraphs(
-    'Reports a table, column, type, field or index that a migration needs, and that no earlier script creates.',
-    'The rule applies only to a complete history, and not to one that builds on a schema from elsewhere.',
+    joinSentences(
+      'Reports a keyspace, table or type that no script creates, if its name is a typo of one that exists, as in `FROM ordres` or `amount decmal`.',
+      'Names that differ in a number, such as `orders2`, are not reported.',
+    ),
+    joinSentences(
+      'In a complete history of migrations, it reports every table, column, type, field or index that no earlier script creates.',
+      'A history that builds on a schema from elsewhere is not complete.',
+    ),
   ),
   rationale: joinSentences(
     'Cassandra rejects the statement, unless someone has created the object by other means.',
@@ -39,8 +56,41 @@ CREATE TABLE orders (id uuid PRIMARY KEY, total int);
 #- migrations/V2__note.cql
 ALTER TABLE orders ADD note text;
 `,
-  check({ parsed, tables }) {
-    const errors = parsed.kind === 'cql' && !parsed.isSchemaDump ? listSchemaErrors(parsed, tables) : []
-    return errors.filter(isAboutUnknownName).map(error => toSchemaViolation(error, 'Cassandra'))
+  *check(subject) {
+    const { parsed, tables, version } = subject
+    for (const { statement, typos } of checkStatements(subject))
+      for (const typo of typos ?? []) yield reportTypo(parsed, typo, locateInStatement(statement, typo))
+    if (parsed.kind !== 'cql' || parsed.isSchemaDump) return
+    const typos = (tables ? findMisspelledNames(parsed, tables, version.series) : []).map(typo => ({
+      name: typo.name,
+      violation: reportTypo(parsed, typo, createSpan(parsed.file, typo.start, typo.end)),
+    }))
+    const errors = listSchemaErrors(parsed, tables)
+    for (const error of errors.filter(isAboutUnknownName)) {
+      const { start, end } = error.operation.span
+      const typo = typos.find(
+        ({ name, violation: { span } }) => name === error.name && span.start > start && span.end <= end,
+      )
+      yield {
+        ...toSchemaViolation(error, 'Cassandra'),
+        ...(typo && { help: typo.violation.help, fixes: typo.violation.fixes! }),
+      }
+    }
+    for (const { name, violation } of typos) if (!errors.some(error => error.name === name)) yield violation
   },
 })
+
+function reportTypo(parsed: ParsedFile, { kind, name, intended, isDefinition }: MisspelledName, span: Span): Violation {
+  const newText = formatCqlIdentifier(intended)
+  return {
+    span,
+    headline: isDefinition
+      ? `This creates keyspace ${name}, but the other statements use ${intended}`
+      : `No script creates ${kind} ${name}`,
+    detail: `Cassandra will reject each statement that needs ${isDefinition ? intended : name}, unless it is created elsewhere.`,
+    help: `Did you mean ${code(newText)}?`,
+    entities: [statementEntity(parsed, `misspelled ${kind} ${name}`)],
+    // In source code, a quote would need the escaping of the string that it goes into.
+    fixes: () => (parsed.kind === 'cql' || newText === intended ? offerReplacement(span, newText) : []),
+  }
+}

@@ -2,11 +2,13 @@
  * The reasons why a container cannot resolve the host name of a seed. A name that may belong to a host outside the
  * workspace has no problem.
  */
+
 import { groupBy } from '../../collections/group-by.ts'
 import type { ComposeServiceFacts, PodFacts } from '../../deployments/runtime-facts.ts'
 import { code, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { ResolvedSeed } from '../../model/cluster/seed-map.ts'
+import { findIntendedSeedName } from '../../model/cluster/seed-map.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Located } from '../../source/span.ts'
@@ -26,9 +28,9 @@ export interface SeedNameProblem {
 
 export type SeedNameChecker = (node: Node, seed: ResolvedSeed) => SeedNameProblem | undefined
 
-export function createSeedNameChecker({ nodes }: Cluster): SeedNameChecker {
+export function createSeedNameChecker(cluster: Cluster): SeedNameChecker {
   const workloads = groupBy(
-    nodes.filter(node => node.deployed?.pod),
+    cluster.nodes.filter(node => node.deployed?.pod),
     node => node.deployed!.pod!.workloadName,
   )
   return (node, seed) => {
@@ -37,9 +39,16 @@ export function createSeedNameChecker({ nodes }: Cluster): SeedNameChecker {
     const { pod, container } = node.deployed ?? {}
     if (pod) return pod.hasCustomDns ? undefined : checkPodSeed(pod, seed, workloads)
     const service = container?.composeService
-    return service && !service.hasCustomDns ? checkServiceSeed(node, service, seed) : undefined
+    if (!service || service.hasCustomDns) return undefined
+    const replacement = node.deployment!.nonNodeNames.includes(host)
+      ? undefined
+      : findIntendedSeedName(cluster, node, seed)
+    if (replacement === undefined) return checkServiceSeed(node, service, seed)
+    return { reason: noSuchService, help: msg`Did you mean ${code(replacement)}?`, replacement }
   }
 }
+
+const noSuchService = 'No Cassandra service in this Compose project has that name.'
 
 function checkServiceSeed(node: Node, service: ComposeServiceFacts, seed: ResolvedSeed): SeedNameProblem | undefined {
   const { entry, target } = seed
@@ -69,7 +78,7 @@ function checkUnknownService(node: Node, service: ComposeServiceFacts, host: str
   const isOtherService = node.deployment!.nonNodeNames.includes(host)
   if (!service.bridgeNetworks || isPublished || isOtherService || host.includes('.')) return undefined
   return {
-    reason: 'No Cassandra service in this Compose project has that name.',
+    reason: noSuchService,
     help: msg`Use the name of a service, such as ${code(node.deployment!.firstServiceName!)}`,
     mayBeExternal: true,
   }

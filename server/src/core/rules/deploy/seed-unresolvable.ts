@@ -1,6 +1,8 @@
 /** Reports a seed whose host name Docker or Kubernetes will not resolve to a node. */
+
 import { groupBy } from '../../collections/group-by.ts'
-import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
+import { unique } from '../../collections/lists.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { getResolvedSeedMap } from '../../model/cluster/seed-map.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -21,7 +23,7 @@ export default defineRule({
     'Reports a seed name that will not resolve inside a container. These causes are typical:',
     bulletList(
       'Kubernetes: the seed name has a different namespace than the Cassandra pods.',
-      'Compose: the seed container is on a different network.',
+      'Compose: the seed container is on a different network, or its name is misspelled.',
     ),
   ),
   rationale: 'Cassandra will not start if none of its seeds resolves. If only some resolve, it skips the others.',
@@ -120,7 +122,11 @@ function createRenameFix(nodes: readonly Node[], replacements: ReadonlyMap<strin
       const newText = replacements.get(host)
       return newText === undefined ? [] : [{ span: createSpan(file, start, start + host.length), newText }]
     })
-  return { title: 'Replace the seeds with the DNS names of the pods', safe: false, edits }
+  const names = unique(edits.map(({ newText }) => newText))
+  const title = nodes[0]!.deployed!.pod
+    ? 'Replace the seeds with the DNS names of the pods'
+    : msg`Replace with ${names}`
+  return { title, safe: false, edits }
 }
 
 function describeEffect({ mayResolve }: SeedNameProblem, hasUsableSeed: boolean): string {

@@ -6,8 +6,11 @@ import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/mes
 import { capitalize } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { isLabCluster } from '../../model/cluster/single-node.ts'
+import type { Workload } from '../../model/keyspace/workload.ts'
 import { getRingReplication, getWorkloads } from '../../model/keyspace/workload.ts'
 import { evaluateWorkloadUses } from '../../simulation/tolerance/workload-tolerance.ts'
+import { getSpanKey } from '../../source/span.ts'
+import type { Violation } from '../rule.ts'
 import { defineRule } from '../rule.ts'
 import {
   adviseOnNodeFailure,
@@ -17,6 +20,7 @@ import {
 } from '../shared/replica-advice.ts'
 import { listClientFacingDatacenters } from '../shared/replication-maps.ts'
 import { supersededByFailedAssertion, supersededByLocationName } from '../shared/supersessions.ts'
+import { locateWeakFactors } from '../shared/weak-factors.ts'
 import {
   getFailureEntities,
   groupBySmallestFailure,
@@ -41,7 +45,8 @@ export default defineRule({
   description: joinParagraphs(
     'Reports client requests that fail for some or all of the data when a single node is down.',
     'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
-    'Without them, LOCAL_QUORUM is assumed. RF 2 is then a warning, except in a lab or in a datacenter for analytics or search.',
+    'Without them, LOCAL_QUORUM is assumed. RF 1 or 2 is then a warning, except in a lab or in a datacenter for analytics or search.',
+    'If the RF is 1 or 2, the finding is on that number. Its quick fix changes the number to 3, which is right only for a keyspace that is not deployed yet.',
   ),
   rationale: joinParagraphs(
     'Even a restart of one node causes errors at the following consistency levels, because they need every replica:',
@@ -70,25 +75,25 @@ export default defineRule({
 #- cluster: 1x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2};
+--                                                                                  ^ 💡 warning[failure/lost-with-one-node]: when one node is down
 #- foretell.yaml
 workloads:
   - { keyspace: shop, read: LOCAL_QUORUM, write: ONE, clients: [dc1] }
-#                           ^^^^^^^^^^^^ warning[failure/lost-with-one-node]: when one node is down
 `,
   moreInvalid: [
     `
 #- cluster: 1x3
 #- schema.cql
 CREATE KEYSPACE shop
---^^^^^^^^^^^^^^^^^^ warning[failure/lost-with-one-node]: LOCAL_QUORUM is assumed
 WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2};
+--                                                             ^ warning[failure/lost-with-one-node]: LOCAL_QUORUM is assumed
 `,
     `
 #- cluster: 2x3
 #- schema.cql
 CREATE KEYSPACE shop
---^^^^^^^^^^^^^^^^^^ info[failure/lost-with-one-node]: in dc2
 WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 2};
+--                                                                       ^ info[failure/lost-with-one-node]: in dc2
 #- foretell.yaml
 datacenters:
   dc2: { role: analytics }
@@ -123,9 +128,9 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
       const advice = worst.isOnlyCoordinator
         ? { help: `Add nodes to ${worst.datacenter}, or let its clients fail over to another datacenter` }
         : adviseOnNodeFailure(request, shortages)
-      yield {
+      const violation: Violation = {
         ...locateWorkloadUse(uses[0]!),
-        effect: isUncertain || (isAssumed && !isUnexplainedRfTwo(keyspace, datacenters)) ? 'informs' : 'breaks-later',
+        effect: isUncertain || (isAssumed && !isUnexplainedWeakRf(keyspace, datacenters)) ? 'informs' : 'breaks-later',
         headline: msg`${nameWorkloadUse(workload, use)} ${isUncertain ? 'may fail' : 'fails'} when one node${where} is down`,
         detail: joinSentences(
           `${describeAffectedData(keyspace, failures)} ${modal} be unavailable${formatAffectedClientClause(uses)}.`,
@@ -139,18 +144,47 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
         help: advice.help,
         ...getFailureEntities(keyspace, uses, failures),
       }
+      const isAboutRf = !worst.isOnlyCoordinator && use.level !== 'ALL'
+      yield* moveToWeakFactor(violation, workload, isAboutRf ? datacenters : undefined)
     }
   },
 })
 
-/** RF 2 is rarely a choice, so it is a warning until a file says how the keyspace is used. */
-function isUnexplainedRfTwo(keyspace: Keyspace, failingDatacenters: readonly string[]): boolean {
+/** The level of a client stays underlined too, because its file may be the one to change. */
+function moveToWeakFactor(
+  violation: Violation,
+  { keyspace, config }: Workload,
+  datacenters: readonly string[] | undefined,
+): readonly Violation[] {
+  const weak = datacenters && locateWeakFactors(keyspace, datacenters)
+  if (!weak) return [violation]
+  const { span } = violation
+  const moved = {
+    ...violation,
+    ...weak,
+    formerSpan: span,
+    related: config ? [{ span, message: 'the consistency level' }] : [],
+  }
+  if (!config?.levelsFrom) return [moved]
+  const cause = `${keyspace.name} ${getSpanKey(span)} ${violation.goal?.use?.level}`
+  return [
+    { ...violation, cause },
+    { ...moved, cause },
+  ]
+}
+
+/** One replica is common in a datacenter that only runs batch jobs, even if foretell.yaml does not say so. */
+const batchDatacenterPattern = /analy|search|spark|solr|backup|report|olap/i
+
+/** RF 1 or 2 is rarely a choice, so it is a warning until a file says how the keyspace is used. */
+function isUnexplainedWeakRf(keyspace: Keyspace, failingDatacenters: readonly string[]): boolean {
   const cluster = keyspace.cluster!
   const replication = getRingReplication(keyspace)!
   const hasLevels = getWorkloads(keyspace).some(({ config, levelsAssumed }) => config?.levelsFrom || !levelsAssumed)
   if (hasLevels || isLabCluster(cluster)) return false
+  const isWeak = (rf: number, name: string) => rf === 2 || (rf === 1 && !batchDatacenterPattern.test(name))
   return listClientFacingDatacenters(cluster).some(
-    ({ name }) => failingDatacenters.includes(name) && getCurrentRf(replication, name) === 2,
+    ({ name }) => failingDatacenters.includes(name) && isWeak(getCurrentRf(replication, name), name),
   )
 }
 

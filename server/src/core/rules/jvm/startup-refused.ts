@@ -9,6 +9,7 @@ import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import type { Span } from '../../source/span.ts'
 import type { JavaOptionError } from '../../validation/java/java-option.ts'
+import { findJavaOptionSlip } from '../../validation/slips/line-slips.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
 import {
   explainJavaOptionError,
@@ -18,17 +19,18 @@ import {
   type JvmRefusal,
 } from '../shared/java-option-messages.ts'
 import { getJavaOptionName } from '../shared/java-option-name.ts'
-import { findJavaSupport } from '../shared/java-support.ts'
-import { insertLineAbove } from '../shared/line-edits.ts'
+import { findJavaSupport, listJavaVersionsForFlag } from '../shared/java-support.ts'
+import { insertLineAbove, offerReplacement } from '../shared/line-edits.ts'
 import { nameNode } from '../shared/node-messages.ts'
 import { findRejectedJavaOptions, type RejectedJavaOption } from '../shared/rejected-java-options.ts'
+import { createSlipFixes } from '../shared/slip-fixes.ts'
 import { findHeapConflicts } from './find-heap-conflicts.ts'
 import { findSystemPropertyErrors } from './find-property-errors.ts'
 
 export default defineRule({
   id: 'jvm/startup-refused',
   scope: 'node',
-  effects: ['refuses'],
+  effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
   title: 'JVM options that prevent startup',
@@ -115,6 +117,7 @@ export default defineRule({
 function createViolation(node: Node, span: Span, { reason, detail, help }: JvmRefusal): Violation {
   return {
     span,
+    effect: 'refuses',
     headline: `Cassandra will not start because ${reason}`,
     detail: joinTexts(detail, text`This affects ${nameNode(node)}.`),
     help,
@@ -134,7 +137,18 @@ function* checkRejectedOptions(node: Node, flags: readonly JvmFlag[]): Generator
     const linePrefix = getLinePrefix(flag)
     if (error.kind !== 'gone' || linePrefix) {
       const refusal = linePrefix ? explainSplitJvmOption(flag.text, linePrefix) : explainJavaOptionError(error, java)
-      yield { ...createViolation(node, flag.span, refusal), fixes: () => (linePrefix ? [] : createFixes(rejected)) }
+      const violation = {
+        ...createViolation(node, flag.span, refusal),
+        fixes: () => (linePrefix ? [] : createFixes(rejected, node)),
+      }
+      yield error.kind === 'misspelt' && error.isSuspected
+        ? {
+            ...violation,
+            effect: 'breaks-later',
+            headline: `Cassandra will probably not start because ${refusal.reason}`,
+          }
+        : violation
+
       continue
     }
     const key = `${java} ${flag.file.path}`
@@ -163,7 +177,7 @@ function getLinePrefix(flag: JvmFlag): string {
   return flag.fromScript ? '' : flag.span.file.text.slice(getLineStart(flag), flag.span.start).trim()
 }
 
-function createFixes({ flag, error }: RejectedJavaOption): readonly Fix[] {
+function createFixes({ flag, error }: RejectedJavaOption, node: Node): readonly Fix[] {
   if (flag.fromScript) return []
   if (error.kind === 'locked') {
     const unlock = getUnlockFlag(error.lock)
@@ -171,8 +185,8 @@ function createFixes({ flag, error }: RejectedJavaOption): readonly Fix[] {
   }
   const corrected = suggestOption(flag.text, error)
   return corrected === undefined
-    ? []
-    : [{ title: `Replace with ${corrected}`, safe: false, edits: [{ span: flag.span, newText: corrected }] }]
+    ? createSlipFixes(findJavaOptionSlip(flag.span, listJavaVersionsForFlag(node, flag)))
+    : offerReplacement(flag.span, corrected)
 }
 
 /** Returns the corrected option if only its spelling or unit is wrong. */
@@ -186,7 +200,7 @@ function suggestOption(text: string, error: JavaOptionError): string | undefined
     case 'malformed-size': {
       // `300ms`, `70%`, `16MB`, `8GB`
       const [, digits, unit = ''] = /^(\d+) *(?:ms|%|([kmgt])i?b)$/i.exec(error.value) ?? []
-      return digits && text.slice(0, text.length - error.value.length) + digits + unit.toLowerCase()
+      return digits && text.slice(0, text.length - error.value.length) + digits + unit
     }
     default:
       return undefined

@@ -1,6 +1,7 @@
 /** Reports table options that the Cassandra version rejects, such as the read repair options that 4.0 removed. */
 
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
+import { formatCqlIdentifier } from '../../catalog/cql-keywords.ts'
 import { acceptsTableOption, listTableOptionNames } from '../../catalog/cql-table-options.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
@@ -11,6 +12,7 @@ import type { CqlTableStatement } from '../../syntax/cql/syntax-tree.ts'
 import { validateCqlSyntax } from '../../validation/cql/grammar/validate-syntax.ts'
 import { type CqlTableError, validateTableStatement } from '../../validation/cql/validate-table.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
+import { offerReplacement } from '../shared/line-edits.ts'
 import { formatCassandraWithVersion } from '../shared/replication-maps.ts'
 import { describeTableError, suggestTableMapOption } from '../shared/table-error-messages.ts'
 
@@ -119,16 +121,23 @@ function classifyError(
 
 function buildFixes(
   error: CqlTableError,
-  { properties, span }: CqlTableStatement,
+  { properties, span, columns }: CqlTableStatement,
   series: VersionSeries,
 ): readonly Fix[] {
   const { kind, option, property, span: errorSpan, keySpan } = error
   const key = suggestTableMapOption(error)
   if (key && keySpan && !acceptsTableOption(error.key!, series))
     return [{ title: `Replace with '${key}'`, safe: false, edits: [{ span: keySpan, newText: `'${key}'` }] }]
+  if (kind === 'unknown-key-column' || kind === 'clustering-order') {
+    const column = findClosestName(
+      option,
+      columns.map(({ name }) => name.text),
+    )
+    return offerReplacement(errorSpan, column && formatCqlIdentifier(column))
+  }
   if (kind === 'unknown-option') {
     const name = findClosestName(option, listTableOptionNames(series))
-    if (name) return [{ title: `Replace with ${name}`, safe: false, edits: [{ span: errorSpan, newText: name }] }]
+    if (name) return offerReplacement(errorSpan, name)
   }
   if (!property || kind === 'bad-value' || kind === 'unknown-map-option') return []
   const { text } = span.file

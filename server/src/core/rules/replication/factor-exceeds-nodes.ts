@@ -15,6 +15,7 @@ import { getReplicationFactors } from '../../model/keyspace/replication-factors.
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
+import { recommendedRf } from '../shared/replica-advice.ts'
 import { findReplicationMapEntry } from '../shared/replication-maps.ts'
 import { supersededByLocationName } from '../shared/supersessions.ts'
 
@@ -68,20 +69,21 @@ CREATE KEYSPACE shop WITH replication =
     ]) {
       const { rf, nodeCount, datacenter, span, isLiteral } = shortage
       const [scope, level] = datacenter ? [`datacenter ${datacenter}`, 'LOCAL_QUORUM'] : ['the cluster', 'QUORUM']
+      const target = findIntendedFactor(keyspace, shortage) ?? nodeCount
       yield {
         span,
         headline: `Keyspace ${name} has RF ${rf}, but ${scope} has only ${pluralize(nodeCount, 'node')}`,
         detail: `${level} needs ${computeQuorum(rf)} replicas${describeOutcome(computeQuorum(rf), nodeCount)}.`,
-        help: `${keyspace.cluster?.nodes.length === 1 ? 'Lower' : 'Add nodes, or lower'} the replication factor to ${nodeCount}`,
+        help: `${keyspace.cluster?.nodes.length === 1 ? 'Lower' : 'Add nodes, or lower'} the replication factor to ${target}`,
         entities: [keyspace, ...(datacenter ? keyspaceDatacenterEntities(keyspace, datacenter) : [])],
         relatedEntities: datacenter ? [] : (keyspace.cluster?.datacenters ?? []),
         fixes: () =>
           isLiteral
             ? [
                 {
-                  title: `Set the replication factor to ${nodeCount}`,
+                  title: `Set the replication factor to ${target}`,
                   safe: false,
-                  edits: [{ span, newText: String(nodeCount) }],
+                  edits: [{ span, newText: String(target) }],
                 },
               ]
             : [],
@@ -89,6 +91,12 @@ CREATE KEYSPACE shop WITH replication =
     }
   },
 })
+
+/** The usual factor of the other datacenters is better than one replica on every node, and `33` is a typo of `3`. */
+function findIntendedFactor(keyspace: Keyspace, { rf, nodeCount }: NodeShortage): number | undefined {
+  const others = [...(getReplicationFactors(keyspace)?.values() ?? [])].map(({ total }) => total)
+  return [...others, ...(rf >= 10 ? [recommendedRf] : [])].find(other => other >= recommendedRf && other <= nodeCount)
+}
 
 function describeOutcome(quorum: number, nodeCount: number): string {
   if (quorum > nodeCount) return ' and will always fail'

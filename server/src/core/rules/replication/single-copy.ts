@@ -9,6 +9,7 @@ import { knownValue } from '../../source/fact.ts'
 import { getEffectiveReplicationFactors } from '../../validation/cql/replication-map.ts'
 import { defineRule } from '../rule.ts'
 import { adviseOnRf, adviseOnRfWithoutPlan, type ReplicaAdvice, recommendedRf } from '../shared/replica-advice.ts'
+import { locateWeakFactors } from '../shared/weak-factors.ts'
 
 export default defineRule({
   id: 'replication/single-copy',
@@ -36,7 +37,7 @@ export default defineRule({
 #- schema.cql
 CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 1};
---  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[replication/single-copy]: RF 1
+--                                              ^ 💡 warning[replication/single-copy]: RF 1
 `,
   valid: `
 #- cluster: 1x3
@@ -48,17 +49,21 @@ CREATE KEYSPACE shop WITH replication =
     const { replication, isSystem, name, version } = keyspace
     if (isSystem || !isReplicationStatementAccepted(keyspace)) return
     let replicas: number | undefined
+    let datacenters: readonly string[] = []
     if (replication.kind === 'simple') replicas = knownValue(replication.rf)?.total
     if (replication.kind === 'network-topology') {
       const nodeCounts = countNodesByDatacenter(keyspace.cluster)
       if (replication.otherDatacenters.kind !== 'absent' && !nodeCounts) return
       const factors = getEffectiveReplicationFactors(replication, nodeCounts?.keys() ?? [], version.series)
       replicas = factors && sumBy([...factors.values()], ({ total }) => total)
+      datacenters = [...(factors?.keys() ?? [])]
     }
     if (replicas !== 1) return
     const advice = adviseOnKeyspace(keyspace)
     yield {
       span: replication.span,
+      ...locateWeakFactors(keyspace, datacenters),
+      formerSpan: replication.span,
       headline: `Keyspace ${name} has RF 1, so a disk failure will lose data`,
       detail: joinSentences('Part of the data will be unavailable whenever a node is down.', advice.detail),
       help: advice.help,

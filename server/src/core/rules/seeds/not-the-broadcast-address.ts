@@ -4,11 +4,14 @@
 
 import { joinSentences } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
+import { classifyIpAddress, parseIpAddress } from '../../ip/ip-network.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
 import { formatSeedEntry, getResolvedSeedMap } from '../../model/cluster/seed-map.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node, SeedEntry } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Located } from '../../source/span.ts'
+import type { Violation } from '../rule.ts'
 import { defineRule } from '../rule.ts'
 import { replaceSpan } from '../shared/line-edits.ts'
 import { supersededByLoopback } from '../shared/supersessions.ts'
@@ -20,15 +23,21 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'seed listed by its listen address instead of its broadcast address',
-  description:
+  description: joinSentences(
     'Reports a seed list that names a node by its listen_address, although the node has a different broadcast_address.',
+    'Also reports a private seed address with Ec2MultiRegionSnitch, which broadcasts the public address.',
+  ),
   rationale: joinSentences(
     'The node does not recognize itself as a seed, because it looks only for its broadcast address in the seed list.',
     'If all nodes start at the same time, this node has to wait until another seed is up.',
   ),
   remedy: 'Replace the listen address in the seed list with the broadcast address.',
   errorMessages: ['Unable to gossip with any peers'],
-  sources: ['Cassandra: StorageService.isSeed', 'Cassandra: FBUtilities.getBroadcastAddressAndPort'],
+  sources: [
+    'Cassandra: StorageService.isSeed',
+    'Cassandra: FBUtilities.getBroadcastAddressAndPort',
+    'Cassandra: Ec2MultiRegionSnitch',
+  ],
   supersededBy: [supersededByLoopback],
   invalid: `
 #- cluster: 1x3
@@ -43,10 +52,11 @@ seed_provider:
 `,
   valid: '#- cluster: 1x3',
   *check(cluster) {
+    yield* checkMultiRegionSeeds(cluster)
     const seedsByAddress = new Map<string, { readonly target: Node; readonly entries: Located<SeedEntry>[] }>()
     for (const seeds of getResolvedSeedMap(cluster).editableLists.values())
       for (const { entry, target } of seeds) {
-        if (typeof target === 'string') continue
+        if (typeof target === 'string' || broadcastsPublicAddress(target)) continue
         const { listen, broadcast } = target.addresses
         const address = entry.value.address
         if (
@@ -86,3 +96,26 @@ seed_provider:
     }
   },
 })
+
+const broadcastsPublicAddress = (node: Node): boolean => knownValue(node.snitch) === 'Ec2MultiRegionSnitch'
+
+/** There is no fix, because only AWS knows the public addresses. */
+function* checkMultiRegionSeeds(cluster: Cluster): Generator<Violation> {
+  for (const [node, seeds] of getResolvedSeedMap(cluster).editableLists) {
+    if (!broadcastsPublicAddress(node)) continue
+    const seed = seeds.find(({ entry }) => {
+      const address = parseIpAddress(entry.value.address ?? '')
+      return address && classifyIpAddress(address) === 'private'
+    })
+    if (seed)
+      yield {
+        span: seed.entry.span,
+        headline: `Seed ${seed.entry.value.host} is a private address, but Ec2MultiRegionSnitch broadcasts public ones`,
+        detail:
+          'No node will recognize itself as this seed, so a new cluster may fail with "Unable to gossip with any peers".',
+        help: 'List each seed by its public IP address, and open the storage port for the public addresses of the nodes',
+        entities: [nodeSettingEntity(node, 'seed_provider')],
+        relatedEntities: [node],
+      }
+  }
+}

@@ -1,17 +1,23 @@
 /** Reports a seed address that belongs to no node, in a list that also names known nodes. */
 
 import { unique } from '../../collections/lists.ts'
-import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { formatSeedEntry, getResolvedSeedMap } from '../../model/cluster/seed-map.ts'
+import {
+  findIntendedSeedName,
+  formatSeedEntry,
+  getResolvedSeedMap,
+  listMissingSeeds,
+} from '../../model/cluster/seed-map.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
+import type { Violation } from '../rule.ts'
 import { defineRule, type Fix } from '../rule.ts'
-import { replaceSpan } from '../shared/line-edits.ts'
+import { offerReplacement, replaceSpan } from '../shared/line-edits.ts'
 import { supersededByLoopback } from '../shared/supersessions.ts'
 
 export default defineRule({
@@ -27,6 +33,7 @@ export default defineRule({
       'The rule applies only when Foretell knows the addresses of all nodes.',
       'It checks only seed lists that contain at least one known node.',
     ),
+    'A host name is reported only if it is a typo of the name of a node.',
   ),
   rationale: joinSentences(
     'A new node gets no answer from a wrong seed address.',
@@ -51,6 +58,7 @@ seed_provider:
 `,
   valid: '#- cluster: 1x3',
   *check(cluster) {
+    yield* checkHostNames(cluster)
     // With only one node in the workspace, the addresses of the other nodes are unknown.
     if (cluster.nodes.length < 2 || cluster.templates.length > 0) return
     if (cluster.nodes.some(node => node.addresses.effectiveBroadcast.kind !== 'known')) return
@@ -68,7 +76,7 @@ seed_provider:
         .map(location => ({ span: location.span, message: 'another seed entry that matches no node' })),
       entities: [cluster],
       relatedEntities: unique(locations.map(location => location.node)),
-      fixes: () => buildFixes(cluster, addresses, locations),
+      fixes: () => buildFixes(cluster, unknownSeeds),
     }
   },
 })
@@ -100,27 +108,35 @@ function findUnknownSeeds(cluster: Cluster): ReadonlyMap<string, readonly SeedLo
   return unknownSeeds
 }
 
-/** Suggests the most similar node address that no seed list contains yet. */
-function buildFixes(
-  cluster: Cluster,
-  addresses: readonly string[],
-  locations: readonly SeedLocation[],
-): readonly Fix[] {
-  const listed = new Set(
-    [...getResolvedSeedMap(cluster).editableLists.values()].flatMap(seeds =>
-      seeds.map(({ entry }) => entry.value.address),
-    ),
+/** Suggests the seed that the other lists have in its place, or else the most similar address of a node. */
+function buildFixes(cluster: Cluster, unknownSeeds: ReadonlyMap<string, readonly SeedLocation[]>): readonly Fix[] {
+  const changes = [...unknownSeeds].flatMap(([address, locations]) => {
+    const [usual, others] = listMissingSeeds(cluster, locations[0]!.node)
+    const host = findClosestName(address, usual) ?? findClosestName(address, others)
+    return host === undefined ? [] : { host, locations }
+  })
+  const hosts = unique(changes.map(({ host }) => host))
+  if (hosts.length < unknownSeeds.size) return []
+  const edits = changes.flatMap(({ host, locations }) =>
+    locations.map(({ span, port }) => replaceSpan(span, formatSeedEntry(host, port))),
   )
-  const unlisted = cluster.nodes
-    .flatMap(node => knownValue(node.addresses.effectiveBroadcast) ?? [])
-    .filter(address => !listed.has(address))
-  const suggestion = addresses.length === 1 ? findClosestName(addresses[0]!, unlisted) : undefined
-  if (suggestion === undefined) return []
-  return [
-    {
-      title: msg`Change the seed address to ${suggestion}`,
-      safe: false,
-      edits: locations.map(({ span, port }) => replaceSpan(span, formatSeedEntry(suggestion, port))),
-    },
-  ]
+  return [{ title: msg`Change the seed [address|addresses] to ${hosts}`, safe: false, edits }]
+}
+
+/** The names of containers are left to `deploy/seed-unresolvable`. */
+function* checkHostNames(cluster: Cluster): Generator<Violation> {
+  for (const [node, seeds] of getResolvedSeedMap(cluster).editableLists)
+    for (const seed of node.deployed?.container ? [] : seeds) {
+      const host = findIntendedSeedName(cluster, node, seed)
+      if (host === undefined) continue
+      const { span, value } = seed.entry
+      yield {
+        span,
+        headline: msg`No node in the checked files has the seed name ${value.host}`,
+        help: msg`Did you mean ${code(host)}?`,
+        entities: [nodeSettingEntity(node, 'seed_provider')],
+        relatedEntities: [node],
+        fixes: () => offerReplacement(span, formatSeedEntry(host, value.port)),
+      }
+    }
 }

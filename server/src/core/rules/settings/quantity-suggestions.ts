@@ -88,7 +88,7 @@ for (const [symbol, millis, ...spellings] of [
   ['ms', 1, 'msec', 'millis'],
   ['s', 1e3, 'sec', 'secs', 'seconds'],
   ['m', 6e4, 'min', 'mins', 'minutes'],
-  ['h', 36e5, 'hour', 'hours'],
+  ['h', 36e5, 'hr', 'hrs', 'hour', 'hours'],
   ['d', 864e5, 'day', 'days'],
 ] as const)
   for (const spelling of [symbol, ...spellings]) durationUnits[spelling] = { symbol, millis }

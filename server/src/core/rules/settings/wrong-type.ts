@@ -10,9 +10,11 @@ import { computeEditDistance } from '../../strings/closest-name.ts'
 import type { SettingLoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
 import type { StartupError } from '../../validation/cassandra-yaml/startup/startup-error.ts'
 import { describeExpectedSetting } from '../../validation/cassandra-yaml/startup/startup-messages.ts'
+import { findSpaceSlip } from '../../validation/slips/line-slips.ts'
 import { defineRule, type Fix, type ViolationText } from '../rule.ts'
 import { replaceSpan } from '../shared/line-edits.ts'
 import { describeExpectedType, formatSettingValue } from '../shared/setting-values.ts'
+import { createSlipFixes } from '../shared/slip-fixes.ts'
 
 export default defineRule({
   id: 'settings/wrong-type',
@@ -136,10 +138,12 @@ function buildFixes(error: SettingLoadError, series: VersionSeries): readonly Fi
   const { text, type, span, kind } = error
   if (kind === 'never-converted') return []
   if (text === undefined || type === undefined)
-    return type === 'String' && error.node?.kind === 'sequence' ? buildJoinFix(error) : []
+    return type === 'String' && error.node?.kind === 'sequence'
+      ? buildJoinFix(error)
+      : createSlipFixes(findSpaceSlip(span))
   if (type === 'String[]' || type === 'List' || type === 'Set')
     return [{ title: 'Convert the value to a list', safe: false, edits: [replaceSpan(span, `[${getSpanText(span)}]`)] }]
-  const constants = findEnumConstants(series, type) ?? []
+  const constants = findEnumConstants(series, type) ?? (type.toLowerCase() === 'boolean' ? ['true', 'false'] : [])
   const caseMatch = constants.find(constant => constant.toLowerCase() === text.toLowerCase())
   if (caseMatch) return [{ title: `Replace with ${caseMatch}`, safe: true, edits: [replaceSpan(span, caseMatch)] }]
   const suggestion = findSimilarValue(text, constants)

@@ -4,6 +4,7 @@ import { offsetToPosition } from '../../source/line-index.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
+import type { Fix } from '../rule.ts'
 
 /** Returns the one-based number of the line on which a span starts. */
 export function getLineNumber(span: Span): number {
@@ -100,3 +101,7 @@ export function appendLines(span: Span, ...lines: readonly string[]): TextEdit {
     newText: `${text === '' || text.endsWith('\n') ? '' : '\n'}${lines.join('\n')}\n`,
   }
 }
+
+/** The fix is not safe, because the replacement is a guess, and puts into effect what did nothing before. */
+export const offerReplacement = (span: Span, newText: string | undefined): readonly Fix[] =>
+  newText === undefined ? [] : [{ title: `Replace with ${newText}`, safe: false, edits: [{ span, newText }] }]

@@ -1,4 +1,5 @@
 /** Turns the errors of queries into violations, and decides which rule reports each. */
+
 import { canBeCqlIdentifier } from '../../catalog/cql-keywords.ts'
 import type { QueryErrorKind } from '../../catalog/cql-query-errors.ts'
 import { latestSeries } from '../../catalog/versions/version-series.ts'
@@ -9,8 +10,11 @@ import { createSpan, type Span } from '../../source/span.ts'
 import { findIntendedKeyword } from '../../validation/cql/grammar/parse-query.ts'
 import type { CqlSyntaxError } from '../../validation/cql/grammar/parser-primitives.ts'
 import type { QueryError } from '../../validation/cql/query/query-error.ts'
-import type { Fix, Violation } from '../rule.ts'
+import { findCqlSlip, maxSlipSearches } from '../../validation/slips/cql-slips.ts'
+import type { Violation } from '../rule.ts'
+import { offerReplacement } from './line-edits.ts'
 import { describeQueryError } from './query-error-messages.ts'
+import { addSlip } from './slip-fixes.ts'
 
 type QueryErrorGroup = 'name' | 'filtering' | 'other'
 
@@ -22,10 +26,6 @@ const groupsByKind: { readonly [Kind in QueryErrorKind]?: QueryErrorGroup } = {
   'filtered-column': 'filtering',
   'filtered-indexes': 'filtering',
 }
-
-/** No fix is safe, because it makes a statement run that did nothing before. */
-const offerReplacement = (span: Span, newText: string | undefined): readonly Fix[] =>
-  newText === undefined ? [] : [{ title: `Replace with ${newText}`, safe: false, edits: [{ span, newText }] }]
 
 /** `span` is the range of the error in its file. */
 export function toQueryViolation(error: QueryError, span: Span): Violation {
@@ -83,16 +83,17 @@ export function toQuerySyntaxViolation(text: string, error: CqlSyntaxError, span
 }
 
 export function* reportQuerySyntaxErrors(subject: FileSubject): Iterable<Violation> {
-  for (const {
-    span: { file, start, end },
-    query,
-    syntaxError,
-  } of listRejectedQueries(subject)) {
+  let attempts = 0
+  for (const { span: statement, query, syntaxError } of listRejectedQueries(subject)) {
     if (!syntaxError) continue
+    const { file, start, end } = statement
     const span = createSpan(file, start + Math.min(syntaxError.start, syntaxError.end - 1), start + syntaxError.end)
-    yield {
+    const violation = {
       ...toQuerySyntaxViolation(file.text.slice(start, end), syntaxError, span),
       entities: [statementEntity(subject.parsed, `${query.kind} ${query.table?.name.text ?? ''}`.trim())],
     }
+    const isOpen = !findIntendedKeyword(file.text.slice(start, end), syntaxError) && attempts++ < maxSlipSearches
+    const slip = isOpen ? findCqlSlip(statement, span, subject.version.series) : undefined
+    yield addSlip(violation, slip, 'Cassandra will reject this query')
   }
 }

@@ -10,6 +10,7 @@ import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import { baseName } from '../../source/source-file.ts'
 import { toAnchorSpan } from '../../source/span.ts'
+import { findClosestName } from '../../strings/closest-name.ts'
 import {
   findPropertyEntry,
   type ParsedSnitchProperties,
@@ -75,15 +76,26 @@ interface Misspelling {
   readonly entry: PropertiesFileEntry
 }
 
-/** Finds a variant of the key, such as `DC`, ` rack` or a key after a byte order mark. */
+const normalizeKey = ({ key }: PropertiesFileEntry): string => key.replace(/^ï»¿/, '').trim().toLowerCase()
+
+const spellings = { dc: ['dc', 'dc_name', 'datacenter'], rack: ['rack', 'rack_name'] } as const
+
+/** Finds a variant of the key, such as `DC`, `rakc`, `datacenter` or a key after a byte order mark. */
 function findMisspelling({ entries }: ParsedSnitchProperties, key: RequiredKey): Misspelling | undefined {
-  const entry = entries.findLast(candidate => candidate.key.replace(/^ï»¿/, '').trim().toLowerCase() === key)
+  const entry =
+    entries.findLast(other => normalizeKey(other) === key) ??
+    entries.findLast(other => findClosestName(normalizeKey(other), spellings[key]))
   return entry && { key, entry }
 }
 
-function reportMisspelledKey(node: Node, { file }: ParsedSnitchProperties, { key, entry }: Misspelling): Violation {
+function reportMisspelledKey(
+  node: Node,
+  { file, entries }: ParsedSnitchProperties,
+  { key, entry }: Misspelling,
+): Violation {
   return {
     span: entry.keySpan,
+    formerSpan: entries[0]!.span,
     headline: text`Node ${node} will not start because ${baseName(file.path)} has no key "${key}"`,
     detail: entry.key.startsWith('ï»¿')
       ? 'The file begins with a byte order mark, which becomes part of the first key.'
@@ -93,7 +105,13 @@ function reportMisspelledKey(node: Node, { file }: ParsedSnitchProperties, { key
       : msg`Change the line to ${code(`${key}=…`)}`,
     entities: [fileEntity(file)],
     relatedEntities: [node, claimedDatacenterEntity(node)],
-    fixes: () => [{ title: msg`Rename the key to ${key}`, safe: true, edits: [replaceSpan(entry.keySpan, key)] }],
+    fixes: () => [
+      {
+        title: msg`Rename the key to ${key}`,
+        safe: normalizeKey(entry) === key,
+        edits: [replaceSpan(entry.keySpan, key)],
+      },
+    ],
   }
 }
 

@@ -2,13 +2,18 @@
 
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { statementEntity } from '../../model/entity.ts'
+import type { FileSubject } from '../../model/file-subject.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
+import { findClosestName } from '../../strings/closest-name.ts'
 import { findConsistencyClauses } from '../../syntax/cql/consistency-clauses.ts'
 import type { CqlStatement } from '../../syntax/cql/syntax-tree.ts'
 import { type CqlSyntaxResult, validateCqlSyntax } from '../../validation/cql/grammar/validate-syntax.ts'
+import { findCqlSlip, maxSlipSearches } from '../../validation/slips/cql-slips.ts'
+import type { Violation } from '../rule.ts'
 import { defineRule, type Fix } from '../rule.ts'
 import { reportQuerySyntaxErrors } from '../shared/query-violations.ts'
+import { addSlip } from '../shared/slip-fixes.ts'
 import { quoteToken } from './yaml-problem-messages.ts'
 
 type CqlSyntaxError = Extract<CqlSyntaxResult, { accepted: false }>
@@ -60,32 +65,44 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
     const { parsed, version } = subject
     if (parsed.kind !== 'cql') return
     yield* reportQuerySyntaxErrors(subject)
+    let attempts = 0
     for (const statement of parsed.statements) {
       const result = validateCqlSyntax(statement, version.series)
       if (result.accepted !== false) continue
       if (/keyspace/.test(statement.kind) && result.reason !== 'grammar') continue
       if (!version.candidates.every(series => validateCqlSyntax(statement, series).accepted === false)) continue
       if (findConsistencyClauses(parsed.file.text, statement.span.start, statement.span.end).length > 0) continue
-      const { text } = parsed.file
-      const tokenText =
-        result.start === result.end ? 'its end' : quoteToken(truncate(text.slice(result.start, result.end)))
-      const span = getErrorSpan(statement, result)
-      const versionSuffix = version.candidates.length === 1 ? ` ${version.series}` : ''
-      yield {
-        span,
-        headline: `Cassandra${versionSuffix} will reject this statement because of a syntax error at ${tokenText}`,
-        detail: result.note && `Expected ${result.expected}.`,
-        help:
-          result.mistake === 'trailing-comma'
-            ? 'Remove the comma before `}`'
-            : `Correct the statement: ${result.note ?? `expected ${result.expected}`}`,
-        entities: [statementEntity(parsed, getStatementName(statement))],
-        cause: findSharedCause(span),
-        fixes: () => buildFixes(statement, result, span),
-      }
+      yield reportError(subject, statement, result, attempts++ < maxSlipSearches)
     }
   },
 })
+
+function reportError(
+  { parsed, version }: FileSubject,
+  statement: CqlStatement,
+  result: CqlSyntaxError,
+  looksForSlip: boolean,
+): Violation {
+  const { text } = parsed.file
+  const tokenText = result.start === result.end ? 'its end' : quoteToken(truncate(text.slice(result.start, result.end)))
+  const span = getErrorSpan(statement, result)
+  const fixes = buildFixes(statement, result, span)
+  const versionSuffix = version.candidates.length === 1 ? ` ${version.series}` : ''
+  const violation = {
+    span,
+    headline: `Cassandra${versionSuffix} will reject this statement because of a syntax error at ${tokenText}`,
+    detail: result.note && `Expected ${result.expected}.`,
+    help:
+      result.mistake === 'trailing-comma'
+        ? 'Remove the comma before `}`'
+        : `Correct the statement: ${result.note ?? `expected ${result.expected}`}`,
+    entities: [statementEntity(parsed, getStatementName(statement))],
+    cause: findSharedCause(span),
+    fixes: () => fixes,
+  }
+  const slip = fixes.length === 0 && looksForSlip ? findCqlSlip(statement.span, span, version.series) : undefined
+  return addSlip(violation, slip, `Cassandra${versionSuffix} will reject this statement`)
+}
 
 /** All `#` comments of a file are one mistake. */
 const findSharedCause = ({ file, start }: Span): string | undefined =>
@@ -132,7 +149,7 @@ function buildFixes(statement: CqlStatement, error: CqlSyntaxError, span: Span):
       },
     ]
   const insertionPoint = createSpan(span.file, span.start, span.start)
-  if (error.expected === '`WITH`' && !isAtEnd && /^\w/.test(token))
+  if (error.expected === '`WITH`' && !isAtEnd && /^\w/.test(token) && !findClosestName(token, ['with']))
     return [{ title: 'Insert WITH', safe: false, edits: [{ span: insertionPoint, newText: 'WITH ' }] }]
   if (error.mistake === 'missing-colon' && token === '=')
     return [buildWholeMapFix(statement, 'Replace = with a colon', { span, newText: ':' })]
@@ -180,12 +197,12 @@ function buildMapFixes(statement: CqlStatement, error: CqlSyntaxError, span: Spa
   }
   const isEntry = /^(?:'[^']*'|\w+)\s*:/.test(text.slice(span.start, span.start + 200))
   if (!isEntry) return []
-  return [
-    buildWholeMapFix(statement, 'Insert the missing comma', {
-      span: createSpan(span.file, span.start, span.start),
-      newText: ', ',
-    }),
-  ]
+  const gap = createSpan(
+    span.file,
+    span.start - (/\S /.test(text.slice(span.start - 2, span.start)) ? 1 : 0),
+    span.start,
+  )
+  return [buildWholeMapFix(statement, 'Insert the missing comma', { span: gap, newText: ', ' })]
 }
 
 /** Extends a fix to the remaining keys, colons and commas of a map, because the parser reports only the first error. */

@@ -3,7 +3,9 @@
 import type { IniInventoryProblem, UnreadableDeploymentFile } from '../../deployments/unreadable/unreadable-file.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { fileEntity } from '../../model/entity.ts'
+import { findYamlSlip } from '../../validation/slips/line-slips.ts'
 import { defineRule } from '../rule.ts'
+import { addSlip } from '../shared/slip-fixes.ts'
 import { describeYamlProblem, type SyntaxProblemText } from './yaml-problem-messages.ts'
 
 const toolNames: Readonly<Record<UnreadableDeploymentFile['tool'], string>> = {
@@ -86,12 +88,14 @@ services:
     const { tool, problem } = unreadableDeployment
     if (problem.kind === 'merge-conflict') return
     const [reason, help] = problem.kind === 'ini' ? iniMessages[problem.error] : describeYamlProblem(problem)
-    yield {
+    const violation = {
       span: problem.span,
       headline: `${toolNames[tool]} cannot read this file because ${reason}`,
       detail: 'The nodes that depend on this file are not checked until you fix it.',
       help,
       entities: [fileEntity(parsed.file)],
     }
+    const slip = problem.kind === 'ini' ? undefined : findYamlSlip(problem.span, 'tool')
+    yield addSlip(violation, slip, `${toolNames[tool]} cannot read this file`)
   },
 })

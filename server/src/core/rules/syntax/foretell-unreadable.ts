@@ -13,7 +13,10 @@ import type { ProjectConfigProblem } from '../../model/project-config/project-co
 import { fileNotFoundError } from '../../source/source-file.ts'
 import { createSpan, getSpanText } from '../../source/span.ts'
 import type { YamlErrorDetail } from '../../syntax/yaml/yaml-problem.ts'
+import { findYamlSlip } from '../../validation/slips/line-slips.ts'
 import { defineRule, type Violation, type ViolationText } from '../rule.ts'
+import { offerReplacement } from '../shared/line-edits.ts'
+import { addSlip } from '../shared/slip-fixes.ts'
 import { describeYamlProblem } from './yaml-problem-messages.ts'
 
 /** Finds the likely replacement for the text at the problem's span. */
@@ -119,24 +122,16 @@ network:
     for (const problem of getProjectConfig(parsed).problems) {
       if (problem.kind === 'merge-conflict' || problem.kind === 'over-limit') continue
       const suggestion = findSuggestion(problem)
-      yield {
+      const violation = {
         span: problem.span,
         ...('wording' in problem ? problem.wording : describeInvalidYaml(problem)),
         ...('setting' in problem && problem.setting !== undefined
           ? { entities: [settingEntity(parsed, problem.setting)] }
           : {}),
-        ...(suggestion
-          ? {
-              fixes: () => [
-                {
-                  title: `Replace with ${suggestion}`,
-                  safe: false,
-                  edits: [{ span: problem.span, newText: suggestion }],
-                },
-              ],
-            }
-          : {}),
+        fixes: () => offerReplacement(problem.span, suggestion),
       }
+      const slip = 'wording' in problem ? undefined : findYamlSlip(problem.span, 'tool')
+      yield addSlip(violation, slip, 'Foretell cannot read this file')
     }
   },
 })

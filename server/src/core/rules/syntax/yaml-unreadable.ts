@@ -2,7 +2,9 @@
 
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { fileEntity } from '../../model/entity.ts'
+import { findYamlSlip } from '../../validation/slips/line-slips.ts'
 import { defineRule } from '../rule.ts'
+import { addSlip } from '../shared/slip-fixes.ts'
 import { describeYamlProblem } from './yaml-problem-messages.ts'
 
 /** Enough to show what is wrong. Later errors follow from the first ones. */
@@ -39,16 +41,22 @@ partitioner: a: b
   valid: '#- cluster: 1x1',
   *check({ parsed }) {
     if (parsed.kind !== 'cassandra-yaml') return
+    const [first] = parsed.problems
     for (const problem of parsed.problems.slice(0, maxReportedProblems)) {
       if (problem.kind === 'merge-conflict' || problem.kind === 'over-limit') continue
       const [reason, help] = describeYamlProblem(problem)
-      yield {
+      const violation = {
         span: problem.span,
         headline: `Cassandra will not start because ${reason}`,
         detail: 'It cannot parse this file.',
         help,
         entities: [fileEntity(parsed.file)],
       }
+      yield addSlip(
+        violation,
+        problem === first ? findYamlSlip(problem.span, 'cassandra') : undefined,
+        'Cassandra will not start',
+      )
     }
   },
 })

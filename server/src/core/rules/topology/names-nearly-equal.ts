@@ -6,11 +6,12 @@
 
 import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
-import type { Datacenter, Rack } from '../../model/cluster/cluster.ts'
+import type { Cluster, Datacenter, Rack } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { type Fact, knownValue } from '../../source/fact.ts'
 import { defineRule, type Violation } from '../rule.ts'
+import { findMisspelledPlaces } from './misspelled-places.ts'
 
 export default defineRule({
   id: 'topology/names-nearly-equal',
@@ -22,6 +23,8 @@ export default defineRule({
   description: joinSentences(
     'Reports two datacenter names that differ only in case, spaces, hyphens or underscores, such as `DC1` and `dc1`.',
     'Rack names within a datacenter are compared in the same way.',
+    'Also reports a typo, such as `helsinky` on one node beside `helsinki`, unless a keyspace or foretell.yaml uses that name.',
+    'Names of a series, such as `us-east-1` and `us-east-2`, are not reported.',
   ),
   rationale: joinSentences(
     'Cassandra compares names exactly, so `DC1` and `dc1` are separate datacenters.',
@@ -57,6 +60,7 @@ rack=r3
         { nodes: datacenter.nodes, kind: 'rack', entities: datacenter.racks, parent: datacenter },
         node => node.location.rack,
       )
+    yield* checkTypos(cluster)
   },
 })
 
@@ -96,6 +100,21 @@ function groupSpellings(nodes: readonly Node[], getName: NameGetter): readonly R
     groups.set(normalizeName(name), (groups.get(normalizeName(name)) ?? new Map<string, Node[]>()).set(name, members))
   }
   return [...groups.values()].filter(({ size }) => size > 1)
+}
+
+/** A typo supersedes nothing, because it is only a suspicion. What follows from it is folded under it. */
+function* checkTypos(cluster: Cluster): Generator<Violation> {
+  for (const { place, intended } of findMisspelledPlaces(cluster)) {
+    const { kind, name, nodes } = place
+    const spelling = { name, expected: intended.name, reference: intended.nodes[0]! }
+    for (const node of nodes)
+      yield {
+        ...reportVariant({ nodes, kind, entities: [] }, node, ({ location }) => location[kind], spelling),
+        ...(nodes.length === 1 && { headline: text`Node ${node} is alone in ${kind} ${name}` }),
+        detail: msg`Cassandra treats ${name} and ${intended.name} as two different ${kind}s.`,
+        help: msg`Did you mean ${intended.name}? If the node already has data, decommission it before you change the name`,
+      }
+  }
 }
 
 function reportVariant(

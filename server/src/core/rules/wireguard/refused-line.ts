@@ -3,10 +3,13 @@
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { fileEntity, settingEntity } from '../../model/entity.ts'
 import { createSpan, getSpanText } from '../../source/span.ts'
+import { findClosestName } from '../../strings/closest-name.ts'
 import type { ParsedWireGuard, WireGuardError } from '../../syntax/wireguard/syntax-tree.ts'
+import { findWireGuardSlip } from '../../validation/slips/line-slips.ts'
 import { isUnfilledWireGuardValue } from '../../validation/wireguard/unfilled-values.ts'
 import { defineRule, type Fix } from '../rule.ts'
-import { deleteLines, replaceSpan } from '../shared/line-edits.ts'
+import { deleteLines, offerReplacement, replaceSpan } from '../shared/line-edits.ts'
+import { createSlipFixes } from '../shared/slip-fixes.ts'
 import { describeRejectedWireGuardLine, suggestWireGuardSettingName } from './rejected-line-messages.ts'
 
 export default defineRule({
@@ -128,7 +131,7 @@ function buildFixes(error: WireGuardError, parsed: ParsedWireGuard): readonly Fi
     case 'invisible-character':
       return buildReplaceFix('Delete invisible characters', stripInvisible(getSpanText(span)), true, span)
     case 'no-equals':
-      return buildColonFix(error)
+      return [...buildColonFix(error), ...createSlipFixes(findWireGuardSlip(span))]
     case 'empty-value':
       return [{ title: 'Delete the line that has no value', safe: false, edits: [deleteLines(span)] }]
     default:
@@ -145,10 +148,8 @@ function buildSpellingFix(error: WireGuardError, parsed: ParsedWireGuard): reado
 }
 
 function buildSectionFix({ span }: WireGuardError): readonly Fix[] {
-  if (/^\[\s*peers?\b/i.test(getSpanText(span))) return buildReplaceFix('Replace with [Peer]', '[Peer]', false, span)
-  return /^\[\s*interface?s?\b/i.test(getSpanText(span))
-    ? buildReplaceFix('Replace with [Interface]', '[Interface]', false, span)
-    : []
+  const name = findClosestName(/\w+/.exec(getSpanText(span))?.[0] ?? '', ['Peer', 'Interface'])
+  return offerReplacement(span, name && `[${name}]`)
 }
 
 function stripInvisible(text: string): string {

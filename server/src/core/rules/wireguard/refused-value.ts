@@ -6,10 +6,12 @@ import { knownValue } from '../../source/fact.ts'
 import { baseName, dirName } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
 import type { ParsedWireGuard, WireGuardError, WireGuardErrorKind } from '../../syntax/wireguard/syntax-tree.ts'
+import { findWireGuardSlip } from '../../validation/slips/line-slips.ts'
 import { isUnfilledAddress, isUnfilledWireGuardValue } from '../../validation/wireguard/unfilled-values.ts'
 import { findWgQuickUpErrors, type WgQuickUpError } from '../../validation/wireguard/wg-quick-up.ts'
 import { defineRule, type Fix, type Violation, type ViolationText } from '../rule.ts'
 import { replaceSpan } from '../shared/line-edits.ts'
+import { createSlipFixes } from '../shared/slip-fixes.ts'
 
 const formatHints: Partial<Record<WireGuardErrorKind, string>> = {
   'key-format': 'Use a key of 43 base64 characters followed by `=`, as printed by `wg genkey` or `wg pubkey`',
@@ -116,7 +118,10 @@ PersistentKeepalive = 25
         detail: quoteValue(error),
         help: hint,
         entities: [settingEntity(parsed, error.word)],
-        fixes: () => buildFixes(error),
+        fixes: () => {
+          const fixes = buildFixes(error)
+          return fixes.length > 0 ? fixes : createSlipFixes(findWireGuardSlip(error.span))
+        },
       }
     }
     yield* checkIpValues(parsed)
@@ -169,7 +174,7 @@ function* checkIpValues(parsed: ParsedWireGuard): Generator<Violation> {
       fixes: () =>
         kind === 'table'
           ? [{ title: `Set Table to ${table}`, safe: suggestion !== undefined, edits: [replaceSpan(span, table)] }]
-          : [],
+          : createSlipFixes(findWireGuardSlip(span)),
     }
   }
 }

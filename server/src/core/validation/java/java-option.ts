@@ -16,12 +16,15 @@ import {
 import { addToGroup } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { omitUndefined } from '../../collections/omit-undefined.ts'
-import { computeEditDistance } from '../../strings/closest-name.ts'
+import { computeEditDistance, isTypoOf } from '../../strings/closest-name.ts'
 import { type JavaLauncherOptionError, validateLauncherOption } from './launcher-option.ts'
 
 export type JavaOptionError =
-  /** No Java version has the option, but one has a similar name. */
-  | { readonly kind: 'misspelt'; readonly name: string; readonly nearest: string }
+  /**
+   * No Java version has the option, but one has a similar name. For Java 8, whose flags are not all known, it is
+   * suspected.
+   */
+  | { readonly kind: 'misspelt'; readonly name: string; readonly nearest: string; readonly isSuspected?: true }
   /** An older Java version had the option. */
   | { readonly kind: 'gone'; readonly name: string }
   | { readonly kind: 'too-new'; readonly name: string; readonly since: number }
@@ -75,7 +78,7 @@ function validateForVersion(
   const [, sign = '', name = '', value] = match
   const flag = getJavaFlagStatus(javaVersion, name)
   if (flag === 'ignored' || (typeof flag === 'string' && isBuildDependentFlag(name))) return undefined
-  if (flag === 'unknown') return preceding.ignoresUnknown || javaVersion < 11 ? undefined : findMisspelling(name)
+  if (flag === 'unknown') return preceding.ignoresUnknown ? undefined : findMisspelling(name, javaVersion)
   if (flag === 'none') return preceding.ignoresUnknown ? undefined : createMissingFlagError(javaVersion, name)
   if (flag.lock && !preceding.unlocked.has(flag.lock)) return { kind: 'locked', name, lock: flag.lock }
   if (value === undefined && optionalValueFlags.has(name)) return undefined
@@ -109,9 +112,11 @@ function createMissingFlagError(javaVersion: number, name: string): JavaOptionEr
  * Reports a flag that no Java version has, but only if a similar name exists, because some vendors' builds have their
  * own flags.
  */
-function findMisspelling(name: string): JavaOptionError | undefined {
+function findMisspelling(name: string, javaVersion: number): JavaOptionError | undefined {
   const nearest = name.length > 60 ? '' : findClosestFlag(name)
-  return nearest === '' ? undefined : { kind: 'misspelt', name, nearest }
+  if (nearest === '') return undefined
+  if (javaVersion >= 11) return { kind: 'misspelt', name, nearest }
+  return isTypoOf(name, nearest, 3) ? { kind: 'misspelt', name, nearest, isSuspected: true } : undefined
 }
 
 /**

@@ -11,7 +11,7 @@ import { ddlObjectKeywords, hasCqlConstruct } from '../../../catalog/cql-grammar
 import type { VersionSeries } from '../../../catalog/versions/version-series.ts'
 import { containsControlStructure, containsPlaceholder } from '../../../source/placeholder.ts'
 import { getSpanText } from '../../../source/span.ts'
-import { findClosestName } from '../../../strings/closest-name.ts'
+import { findClosestName, isTypoOf } from '../../../strings/closest-name.ts'
 import {
   consumeCqlSymbol,
   consumeCqlWord,
@@ -86,13 +86,24 @@ function validateEnd(statement: CqlStatement): CqlSyntaxResult {
   }
 }
 
-/** Validates a statement that has no token tree. Reports only two typos that cannot be part of any other statement. */
+/** Validates a statement that has no token tree. Reports only typos that cannot be part of any other statement. */
 function validateUnparsed(statement: CqlStatement): CqlSyntaxResult {
   const { file, start, end } = statement.span
   const text = file.text.slice(start, Math.min(end, start + 1000))
   if (containsPlaceholder(text)) return notValidated
+  const verb = statement.kind === 'broken' ? findMisspelledVerb(text) : undefined
+  if (verb)
+    return { accepted: false, reason: 'grammar', start, end: start + text.search(/\s/), expected: `\`${verb}\`` }
   if (statement.kind === 'broken') return validateTrailingText(text, file.text.slice(statement.from, start), start)
   return statement.kind === 'other' ? validateObjectType(text, start) : notValidated
+}
+
+/** Finds CREATE in `CRAETE TABLE shop.orders (`, but not in prose such as `Created table orders (see above)`. */
+function findMisspelledVerb(text: string): string | undefined {
+  const word = /^(\w{3,7})\s{1,9}(?:table|keyspace|type)\s{1,9}(?:if\s|[\w.]{1,99}\s{0,9}(?:\(|with\s|add\s))/i.exec(
+    text,
+  )?.[1]
+  return word && !/e[ds]$|^after$/i.test(word) ? ['CREATE', 'ALTER'].find(verb => isTypoOf(word, verb)) : undefined
 }
 
 /**
