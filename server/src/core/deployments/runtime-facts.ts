@@ -69,6 +69,8 @@ export interface ServiceDependency {
   readonly service: string
   /** Otherwise, Compose only waits until the container has been started. */
   readonly waitsUntilReady: boolean
+  /** No service has that name, which is a typo of this one. */
+  readonly intended?: string
 }
 
 /** How a pod of a plain manifest is named and started. */

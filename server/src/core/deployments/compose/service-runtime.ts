@@ -1,8 +1,10 @@
 /** Reads how Docker runs a Compose service: its memory limit, its networks, and the services that it waits for. */
 
 import { unique } from '../../collections/lists.ts'
+import { omitUndefined } from '../../collections/omit-undefined.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import type { Located, Span } from '../../source/span.ts'
+import { isTypoOf } from '../../strings/closest-name.ts'
 import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import { locateFields } from '../kubernetes/flatten-fields.ts'
 import type { ComposeServiceFacts, ServiceDependency } from '../runtime-facts.ts'
@@ -54,7 +56,7 @@ export function readComposeServiceFacts({ service, files }: ServiceInProject): C
     containerPortsByHostPort: mapHostPorts(service),
     mayStartSeparately: isSwarmService || has('profiles'),
     restartsOnFailure: (getServiceScalar(service, 'restart')?.text ?? 'no') !== 'no' || has('deploy', 'restart_policy'),
-    dependencies: readDependencies(service),
+    dependencies: readDependencies(service, files),
     dependenciesSpan: findSpan('depends_on'),
   }
 }
@@ -70,13 +72,23 @@ function isLocalBridge(name: string, files: readonly ComposeFile[]): boolean {
   })
 }
 
-function readDependencies(service: ComposeService): readonly ServiceDependency[] {
+function findIntendedService(name: string, files: readonly ComposeFile[]): string | undefined {
+  const lists = files.flatMap(({ root }) => findChildMapping(root, 'services') ?? [])
+  if (lists.some(services => findYamlEntry(services, name))) return undefined
+  return lists.flatMap(({ entries }) => entries.map(({ key }) => key.text)).find(other => isTypoOf(name, other, 2))
+}
+
+function readDependencies(service: ComposeService, files: readonly ComposeFile[]): readonly ServiceDependency[] {
   const withConditions = getComposeLayerValues(service, 'depends_on').flatMap(({ node }) =>
     node.kind === 'mapping' ? node.entries.map(({ key }) => key.text) : [],
   )
   const linked = readServiceList(service, 'links').map(link => link.split(':')[0]!)
   return unique([...readServiceList(service, 'depends_on'), ...linked, ...withConditions]).map(name => {
     const condition = getServiceScalar(service, 'depends_on', name, 'condition')?.text ?? 'service_started'
-    return { service: name, waitsUntilReady: condition !== 'service_started' }
+    return {
+      service: name,
+      waitsUntilReady: condition !== 'service_started',
+      ...omitUndefined({ intended: findIntendedService(name, files) }),
+    }
   })
 }

@@ -7,7 +7,9 @@ import { memoizeByText } from '../../cache/lru-cache.ts'
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
 import { absent, type Fact, known, knownValue, unknown } from '../../source/fact.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
+import type { Span } from '../../source/span.ts'
 import { createSpan, type Located, located } from '../../source/span.ts'
+import { isTypoOf } from '../../strings/closest-name.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode, type YamlScalar } from '../../syntax/yaml/yaml-tree.ts'
@@ -29,6 +31,27 @@ function findSeedsYamlNode(root: YamlMapping | undefined): YamlNode | undefined 
   const parameters = findYamlEntry(mapping, 'parameters')?.value
   const first = parameters?.kind === 'sequence' ? parameters.items[0] : parameters
   return first?.kind === 'mapping' ? findYamlEntry(first, 'seeds')?.value : undefined
+}
+
+/** Finds a misspelled key inside `seed_provider`. Cassandra ignores unknown keys there. */
+export function findMisspelledProviderKey(
+  yaml: ParsedCassandraYaml | undefined,
+): { readonly span: Span; readonly intended: string } | undefined {
+  const provider = findYamlEntry(yaml?.root, 'seed_provider')?.value
+  const getFirst = (node: YamlNode | undefined) => (node?.kind === 'sequence' ? node.items[0] : node)
+  const mapping = getFirst(provider)
+  if (mapping?.kind !== 'mapping') return undefined
+  const parameters = getFirst(findYamlEntry(mapping, 'parameters')?.value)
+  for (const [owner, intended] of [
+    [mapping, 'class_name'],
+    [mapping, 'parameters'],
+    [parameters, 'seeds'],
+  ] as const) {
+    if (owner?.kind !== 'mapping' || findYamlEntry(owner, intended)) continue
+    const entry = owner.entries.find(({ key }) => isTypoOf(key.text, intended))
+    if (entry) return { span: entry.key.span, intended }
+  }
+  return undefined
 }
 
 /** The seed providers that use the nodes in their `seeds` parameter. */

@@ -1,7 +1,11 @@
 /** Reports a name that an operator rejects because it cannot derive Kubernetes object names from it. */
-import { joinSentences } from '../../format/message-template.ts'
+
+import { code, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
+import type { Node } from '../../model/node/node.ts'
+import type { Violation } from '../rule.ts'
 import { defineRule } from '../rule.ts'
+import { findWordSpan, offerReplacement } from '../shared/line-edits.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'
 
 const helpByAllowed = {
@@ -16,8 +20,11 @@ export default defineRule({
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'name that the Kubernetes operator rejects',
-  description: 'Reports a datacenter or rack name that the Kubernetes operator rejects, such as `dc-1` with CassKop.',
+  title: 'name that the Kubernetes operator or Compose rejects',
+  description: joinSentences(
+    'Reports a datacenter or rack name that the Kubernetes operator rejects, such as `dc-1` with CassKop.',
+    'Also reports a misspelled service in the `depends_on` of a node in Compose.',
+  ),
   rationale: joinSentences(
     'The Kubernetes operator builds the names of Kubernetes objects from datacenter and rack names.',
     'It rejects a name if the result is invalid.',
@@ -75,6 +82,7 @@ spec:
         rack: [{ name: r1 }]
 `,
   *check(node) {
+    yield* checkDependencies(node)
     for (const { span, name, allowed } of listDeploymentFaults(node, 'name-refused'))
       yield allowed === 'shorter'
         ? {
@@ -93,3 +101,20 @@ spec:
           }
   },
 })
+
+/** It is a warning, because a file that Foretell has not read may add the service. */
+function* checkDependencies({ deployed }: Node): Generator<Violation> {
+  const { dependencies = [], dependenciesSpan: list } = deployed?.container?.composeService ?? {}
+  for (const { service, intended } of dependencies) {
+    const span = intended && list && findWordSpan(list, service)
+    if (span)
+      yield {
+        span,
+        effect: 'breaks-later',
+        headline: `No service in this Compose project has the name ${service}`,
+        detail: 'Compose rejects a project in which a service depends on an undefined one.',
+        help: `Did you mean ${code(intended)}?`,
+        fixes: () => offerReplacement(span, intended),
+      }
+  }
+}

@@ -1,5 +1,7 @@
 /** Combinations of heap sizes and garbage collectors that the startup script or the JVM rejects. */
+
 import { isCertainlyBefore, isSeriesBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
+import { msg } from '../../format/message-template.ts'
 import { type GarbageCollector, getJvmFacts, type JvmFlag, parseJvmSize } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -7,6 +9,7 @@ import type { Span } from '../../source/span.ts'
 import { validateJavaOption } from '../../validation/java/java-option.ts'
 import type { Violation } from '../rule.ts'
 import type { JvmRefusal } from '../shared/java-option-messages.ts'
+import { findWordSpan, replaceSpan } from '../shared/line-edits.ts'
 
 export interface HeapConflict extends JvmRefusal, Pick<Violation, 'related' | 'fixes' | 'restsOn'> {
   readonly span: Span
@@ -143,6 +146,18 @@ function* checkHeapUnits(node: Node, flags: readonly JvmFlag[]): Generator<HeapC
     reason: `Java rejects the heap ${second ? `sizes ${first.value} and ${second.value}` : `size ${first.value}`}`,
     detail: 'Java takes only an integer followed by K, M or G.',
     help: corrected.includes(undefined) ? 'Use an integer followed by M or G' : `Use ${corrected.join(' and ')}`,
+    fixes: () =>
+      corrected.includes(undefined)
+        ? []
+        : [
+            {
+              title: msg`Replace with ${corrected as string[]}`,
+              safe: false,
+              edits: rejected.map(({ valueSpan, value }, i) =>
+                replaceSpan(findWordSpan(valueSpan, value) ?? valueSpan, corrected[i]!),
+              ),
+            },
+          ],
   }
 }
 

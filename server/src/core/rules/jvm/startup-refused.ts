@@ -92,6 +92,15 @@ export default defineRule({
 #                           ^^ error[jvm/startup-refused]: ExitOnOutOfMemoryError
 --add-exports java.base/jdk.internal.misc=ALL-UNNAMED
 `,
+  moreInvalid: [
+    `
+#- cluster: 1x1
+#- cassandra: 4.1
+#- dc1/db1/jvm-server.options
+-XX:+HeapDumpOnOutOfMemroyError
+#^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[jvm/startup-refused]: HeapDumpOnOutOfMemoryError
+`,
+  ],
   valid: `
 #- cluster: 1x1
 #- dc1/db1/jvm-server.options

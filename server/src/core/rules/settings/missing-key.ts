@@ -1,18 +1,21 @@
 /** Reports a cassandra.yaml that lacks a setting required for startup. */
+
 import { isSince } from '../../catalog/cassandra-version.ts'
 import { listSettingAliases } from '../../catalog/settings-catalog.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { fileEntity, nodeSettingEntity } from '../../model/entity.ts'
+import { findMisspelledProviderKey } from '../../model/node/identity-settings.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNodeStartupErrors, type WithVersionNote } from '../../model/node/settings-validation.ts'
 import { knownValue } from '../../source/fact.ts'
 import { isWholeFile } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
+import { getSpanText } from '../../source/span.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import type { StartupError } from '../../validation/cassandra-yaml/startup/startup-error.ts'
 import { defineRule, type Fix, type FixContext, type Violation } from '../rule.ts'
-import { appendLines } from '../shared/line-edits.ts'
+import { appendLines, offerReplacement } from '../shared/line-edits.ts'
 import { findMostCommonSettingLines } from '../shared/neighbor-values.ts'
 import { getMisspelledSettings } from './key-suggestions.ts'
 
@@ -25,6 +28,7 @@ function reportEmptyFile(file: SourceFile): Violation {
   const firstLine = /\S[^\n]{0,200}/.exec(file.text.slice(0, 10_000))
   const start = firstLine?.index ?? 0
   return {
+    effect: 'refuses',
     span: { file, start, end: start + (firstLine?.[0].trimEnd().length ?? 0) },
     headline: 'Cassandra will not start because this file has no settings',
     help: 'Add at least partitioner, commitlog_sync, a snitch and seeds, or remove the file',
@@ -35,13 +39,13 @@ function reportEmptyFile(file: SourceFile): Violation {
 export default defineRule({
   id: 'settings/missing-key',
   scope: 'node',
-  effects: ['refuses'],
+  effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
   title: 'missing required setting',
   description: joinSentences(
     'Reports a cassandra.yaml without a setting that Cassandra needs to start, such as partitioner.',
-    'Also reports an empty cassandra.yaml, and a seed list with no usable seed.',
+    'Also reports an empty cassandra.yaml, a seed list with no usable seed, and a misspelled key inside seed_provider.',
   ),
   rationale: joinSentences(
     'Cassandra will not start without a partitioner, commitlog_sync, a snitch and at least one seed.',
@@ -72,6 +76,18 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
+  moreInvalid: [
+    `
+#- cluster: 1x1
+#- cassandra: 5.0
+#- dc1/db1/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seed: "10.20.1.11"
+#       ^^^^ 💡 warning[settings/missing-key]: seeds
+`,
+  ],
   valid: '#- cluster: 1x1',
   *check(node) {
     if (node.yaml?.template && !isWholeFile(node.yaml.file)) return
@@ -82,18 +98,34 @@ seed_provider:
       ({ check, settings }) => Object.hasOwn(defaultLines, check) && !misspelled.has(settings[0]!),
     )
     if (fixable.length > 0) yield reportMissingSettings(node, fixable)
+    const typo = findMisspelledProviderKey(node.yaml)
+    const atTypo = typo && {
+      span: typo.span,
+      help: `Did you mean ${code(typo.intended)}?`,
+      fixes: () => offerReplacement(typo.span, typo.intended),
+    }
+    const isAboutProvider = ({ settings }: StartupError) => settings[0]!.startsWith('seed_provider.')
+    if (atTypo && !missing.some(isAboutProvider))
+      yield {
+        ...atTypo,
+        effect: 'breaks-later',
+        headline: `The seed provider will ignore the key ${getSpanText(atTypo.span)}, so it has no seed list`,
+        entities: [nodeSettingEntity(node, 'seed_provider')],
+      }
     for (const error of missing) {
       if (Object.hasOwn(defaultLines, error.check)) continue
       const name = error.settings[0]!
       const isSeedList = error.check === 'no-seed'
       yield {
         span: error.span,
+        effect: 'refuses',
         headline: isSeedList
           ? `Cassandra will not start because the seed list "${error.actual}" has no valid address or host name`
           : `Cassandra will not start without the setting ${name}`,
         detail: error.versionNote,
         help: isSeedList ? 'List the addresses of the seed nodes, separated by commas' : `Add ${name}`,
         entities: [nodeSettingEntity(node, name)],
+        ...(atTypo && isAboutProvider(error) && { ...atTypo, formerSpan: error.span }),
       }
     }
   },
@@ -105,6 +137,7 @@ function reportMissingSettings(node: Node, missing: readonly WithVersionNote<Sta
   const { span, versionNote } = missing[0]!
   return {
     span,
+    effect: 'refuses',
     headline: `Cassandra will not start without the ${names.length === 1 ? 'setting' : 'settings'} ${formatList(names, 5)}`,
     detail: versionNote,
     help: `Add ${names.length === 1 ? 'it, with the value' : 'them, with the values'} that the cluster already uses, if any`,

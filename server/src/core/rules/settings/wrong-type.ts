@@ -6,13 +6,13 @@ import { bulletList, joinParagraphs } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNodeSettingLoadErrors, getNodeStartupErrors } from '../../model/node/settings-validation.ts'
 import { getSpanText } from '../../source/span.ts'
-import { computeEditDistance } from '../../strings/closest-name.ts'
+import { computeEditDistance, findClosestName } from '../../strings/closest-name.ts'
 import type { SettingLoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
 import type { StartupError } from '../../validation/cassandra-yaml/startup/startup-error.ts'
 import { describeExpectedSetting } from '../../validation/cassandra-yaml/startup/startup-messages.ts'
 import { findSpaceSlip } from '../../validation/slips/line-slips.ts'
 import { defineRule, type Fix, type ViolationText } from '../rule.ts'
-import { replaceSpan } from '../shared/line-edits.ts'
+import { findWordSpan, offerReplacement, replaceSpan } from '../shared/line-edits.ts'
 import { describeExpectedType, formatSettingValue } from '../shared/setting-values.ts'
 import { createSlipFixes } from '../shared/slip-fixes.ts'
 
@@ -92,10 +92,11 @@ sstable:
         ...describeStartupError(error),
         detail: error.versionNote,
         entities: [nodeSettingEntity(node, error.settings[0]!)],
-        fixes: () =>
-          suggestion && getSpanText(error.span) === error.actual
-            ? [{ title, safe: false, edits: [replaceSpan(error.span, suggestion)] }]
-            : [],
+        fixes: () => {
+          const span =
+            getSpanText(error.span) === error.actual ? error.span : findWordSpan(error.span, error.actual ?? '')
+          return suggestion && span ? [{ title, safe: false, edits: [replaceSpan(span, suggestion)] }] : []
+        },
       }
     }
   },
@@ -146,10 +147,7 @@ function buildFixes(error: SettingLoadError, series: VersionSeries): readonly Fi
   const constants = findEnumConstants(series, type) ?? (type.toLowerCase() === 'boolean' ? ['true', 'false'] : [])
   const caseMatch = constants.find(constant => constant.toLowerCase() === text.toLowerCase())
   if (caseMatch) return [{ title: `Replace with ${caseMatch}`, safe: true, edits: [replaceSpan(span, caseMatch)] }]
-  const suggestion = findSimilarValue(text, constants)
-  return suggestion
-    ? [{ title: `Replace with ${suggestion}`, safe: false, edits: [replaceSpan(span, suggestion)] }]
-    : []
+  return offerReplacement(span, findSimilarValue(text, constants) ?? /^(\d{1,19})[,;]$/.exec(text)?.[1])
 }
 
 /** Builds a fix for a list where a string is expected. Joins the items with commas, as in a seed list. */
@@ -167,9 +165,8 @@ function buildJoinFix(error: SettingLoadError): readonly Fix[] {
 }
 
 function findSimilarValue(text: string, candidates: readonly string[]): string | undefined {
-  if (text.length > 100) return undefined
-  const simpleName = text.slice(text.lastIndexOf('.') + 1).toLowerCase()
-  return candidates.find(
-    candidate => computeEditDistance(simpleName, candidate.slice(candidate.lastIndexOf('.') + 1).toLowerCase(), 3) <= 2,
-  )
+  const getSimpleName = (name: string) => name.slice(name.lastIndexOf('.') + 1).toLowerCase()
+  const closest = findClosestName(getSimpleName(text), candidates.map(getSimpleName))
+  const isClose = closest !== undefined && computeEditDistance(getSimpleName(text), closest, 3) <= 2
+  return isClose ? candidates.find(candidate => getSimpleName(candidate) === closest) : undefined
 }

@@ -47,7 +47,7 @@ function describeReplicationError(
     case 'no-class':
       return {
         headline: "Cassandra will reject this replication map because it has no 'class' key",
-        detail: text === '' ? undefined : `Keys are case-sensitive, so '${text}' does not match.`,
+        detail: text === '' ? undefined : `Keys must match exactly, including case, so '${text}' does not count.`,
         help: "Add `'class': 'NetworkTopologyStrategy'`",
       }
     case 'strategy':
@@ -203,7 +203,13 @@ export function buildKeyspaceErrorFixes(
       const keyOffset = mapText.indexOf(`'${text}'`)
       if (keyOffset < 0) return []
       const keySpan = createSpan(span.file, span.start + keyOffset, span.start + keyOffset + text.length + 2)
-      return [{ title: "Rename the key to 'class'", safe: true, edits: [{ span: keySpan, newText: "'class'" }] }]
+      return [
+        {
+          title: "Rename the key to 'class'",
+          safe: text.toLowerCase() === 'class',
+          edits: [{ span: keySpan, newText: "'class'" }],
+        },
+      ]
     }
     case 'factor-option-in-network-topology': {
       const names = listKnownDatacenterNames(keyspace)

@@ -105,3 +105,9 @@ export function appendLines(span: Span, ...lines: readonly string[]): TextEdit {
 /** The fix is not safe, because the replacement is a guess, and puts into effect what did nothing before. */
 export const offerReplacement = (span: Span, newText: string | undefined): readonly Fix[] =>
   newText === undefined ? [] : [{ title: `Replace with ${newText}`, safe: false, edits: [{ span, newText }] }]
+
+/** Finds the first place in a span where a name stands as a whole. */
+export function findWordSpan(span: Span, word: string): Span | undefined {
+  const index = [...getSpanText(span).matchAll(/[\w.-]+/g)].find(([text]) => text === word)?.index
+  return index === undefined ? undefined : createSpan(span.file, span.start + index, span.start + index + word.length)
+}

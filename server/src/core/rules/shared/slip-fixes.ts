@@ -35,7 +35,12 @@ export function addSlip(violation: Violation, slip: Slip | undefined, subject: s
   const [{ span }] = slip
   const fixed = { ...violation, fixes: () => createSlipFixes(slip) }
   const line = getLineSpan(span)
-  if (line.start === getLineSpan(violation.span).start) return fixed
+  // An open quote would otherwise be underlined to the end of the file.
+  if (line.start === getLineSpan(violation.span).start)
+    return {
+      ...fixed,
+      span: { ...violation.span, end: Math.min(violation.span.end, Math.max(line.end, violation.span.start + 1)) },
+    }
   // An insertion is underlined at the character before it.
   const start = span.start === span.end ? Math.max(line.start, span.start - 1) : span.start
   return {

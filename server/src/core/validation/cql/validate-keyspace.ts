@@ -18,6 +18,7 @@ import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { sum } from '../../collections/lists.ts'
 import { type Fact, knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
+import { findClosestName } from '../../strings/closest-name.ts'
 import type { CqlConstant, CqlKeyspaceStatement, CqlMap } from '../../syntax/cql/syntax-tree.ts'
 import { validateCqlSyntax } from './grammar/validate-syntax.ts'
 import type { KeyspaceError, KeyspaceValidationResult, KeyspaceWarning } from './keyspace-result.ts'
@@ -140,8 +141,8 @@ function validateMap(statement: CqlKeyspaceStatement, map: CqlMap, server: CqlSe
   const strategy = findCqlMapValue(map, 'class')
   if (!strategy) {
     if (map.entries.some(({ key }) => key.placeholder)) return []
-    const miscased = map.entries.find(({ key }) => /^class$/i.test(key.text))
-    return [{ kind: 'no-class', span: map.span, text: miscased?.key.text ?? '' }]
+    const misspelled = map.entries.find(({ key }) => findClosestName(key.text, ['class']))
+    return [{ kind: 'no-class', span: map.span, text: misspelled?.key.text ?? '' }]
   }
   if (strategy.placeholder) return []
   const status = getReplicationStrategyStatus(strategy.text, server.series)
