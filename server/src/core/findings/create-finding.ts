@@ -32,7 +32,7 @@ export function createFinding(rule: RuleMetadata, violation: Violation, subject:
     severity: severityByEffect[effect],
     effect,
     certainty: violation.certainty ?? rule.certainty,
-    ...omitUndefined({ appliesTo, restsOn, formerSpan: violation.formerSpan }),
+    ...omitUndefined({ appliesTo, restsOn, formerSpan: violation.formerSpan, locatesCause: violation.locatesCause }),
     ...renderViolation(violation),
     span: violation.span,
     related: (violation.related ?? []).map(({ span, message }) => ({ span, message: sanitizeMessage(message) })),

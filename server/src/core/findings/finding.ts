@@ -36,6 +36,9 @@ export interface RawFinding {
   readonly renderWithout: (names: readonly string[]) => string
   readonly span: Span
   readonly formerSpan?: Span
+  readonly locatesCause?: true
+  /** Set if only failed assertions supersede it. */
+  readonly needsAssertion?: true
   readonly related: readonly RelatedLocation[]
   /** The entities that have the problem. Together with the rule they determine the id of the finding. */
   readonly entities: readonly Entity[]

@@ -160,6 +160,10 @@ export interface Violation extends ViolationText {
   readonly span: Span
   /** Where an earlier release reported it. A suppression comment there, or a baseline by file, still hides it. */
   readonly formerSpan?: Span | undefined
+  /**
+   * A failed assertion that supersedes it does not show this place, so both are shown (`findings/assertion-causes.ts`).
+   */
+  readonly locatesCause?: true
   /** Required if the rule has several effects. Defaults to the rule's only effect. */
   readonly effect?: FindingEffect
   /** Overrides the rule's certainty. */

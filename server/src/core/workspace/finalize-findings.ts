@@ -8,6 +8,7 @@
 import { memoize } from '../cache/memoize.ts'
 import { unique } from '../collections/lists.ts'
 import { isAdviceForLab, isFindingApplicable, isWorthReporting } from '../findings/applicability.ts'
+import { dropHiddenAssertionCauses, keepAssertionCauses } from '../findings/assertion-causes.ts'
 import { mergeClientLines } from '../findings/client-lines.ts'
 import { createFindingsWithIds, listFindingEntityNames } from '../findings/create-finding.ts'
 import type { EntityResolver } from '../findings/entity-names.ts'
@@ -75,7 +76,10 @@ export function finalizeFindings(
       )
     : readable
   const distinct = deduplicateFindings(dropFixesOfSavedOutput(mapped, files))
-  const unsuperseded = [...lowerAndSupersede(distinct, finalizeContext).map(stateAssumptions), ...oddFindings]
+  const unsuperseded = [
+    ...keepAssertionCauses(distinct, some => lowerAndSupersede(some, finalizeContext)).map(stateAssumptions),
+    ...oddFindings,
+  ]
   const scopes = listConfigScopes(files, configs)
   const context = {
     today,
@@ -93,7 +97,7 @@ export function finalizeFindings(
     failedRules,
     findings: scopes
       .flatMap(scope =>
-        applyConfiguredBaseline(scope.filterFindings(named), scope).filter(
+        dropHiddenAssertionCauses(applyConfiguredBaseline(scope.filterFindings(named), scope)).filter(
           ({ rule }) => rule !== 'suppressions/needless' || !finalizeContext.hasMissingNodes?.(scope.config),
         ),
       )

@@ -159,10 +159,11 @@ function moveToWeakFactor(
   const weak = datacenters && locateWeakFactors(keyspace, datacenters)
   if (!weak) return [violation]
   const { span } = violation
-  const moved = {
+  const moved: Violation = {
     ...violation,
     ...weak,
     formerSpan: span,
+    locatesCause: true,
     related: config ? [{ span, message: 'the consistency level' }] : [],
   }
   if (!config?.levelsFrom) return [moved]
