@@ -34,6 +34,7 @@ const documentationPictures = {
   simulate: 'panel',
   comparison: 'comparison',
   sketch: 'first-sketch',
+  typo: 'misspelled-datacenter',
 }
 
 /** Longer than any good run; a hung one ends. */
@@ -65,6 +66,7 @@ const { clusterView, emptyState, planWizard, writeDownNode } = await loadSources
 const { headComparison } = await loadSources('test/e2e/scenarios/head-comparison.ts')
 const { clientFiles, nodetoolOutput, pastedOutput } = await loadSources('test/e2e/scenarios/live-cluster.ts')
 const { queries, writeQueryWorkspace } = await loadSources('test/e2e/scenarios/queries.ts')
+const { typo, writeTypoWorkspace } = await loadSources('test/e2e/scenarios/typo.ts')
 const { remedies, writeRfTwo } = await loadSources('test/e2e/scenarios/remedies.ts')
 const { applications, writeApplications } = await loadSources('test/e2e/scenarios/applications.ts')
 const wireguard = await loadSources('test/e2e/scenarios/wireguard.ts')
@@ -126,6 +128,7 @@ const scenarios = {
   'new-cluster': { ...(await loadSources('test/e2e/scenarios/new-cluster.ts')) },
   'first-look-dark': firstLookIn('dark'),
   'first-look-light': { ...firstLookIn('light'), settings: inLight },
+  typo: { write: writeTypoWorkspace, run: typo },
   remedies: { write: writeRfTwo, run: remedies },
   'live-applications': { write: writeApplications, run: applications },
   'wireguard-peers': { write: wireguard.writePeerlessNodes, run: wireguard.fillInMesh },

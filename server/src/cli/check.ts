@@ -5,6 +5,7 @@
  */
 
 import { unique } from '../core/collections/lists.ts'
+import { dropHiddenAssertionCauses } from '../core/findings/assertion-causes.ts'
 import { applyBaseline } from '../core/findings/baseline.ts'
 import { dropIdleCauses } from '../core/findings/consequences.ts'
 import type { Finding } from '../core/findings/finding.ts'
@@ -138,7 +139,10 @@ function selectFindings(run: CheckRun, isSelected: (finding: Finding) => boolean
   const baselineResult = applyBaseline(snapshot.findings, readBaseline(baseline, host))
   const isPartialRun = !run.workspace.isRequested('') || request.cluster !== undefined || request.select.length > 0
   const unusedEntries = isPartialRun ? [] : reportUnusedBaselineEntries(baselineResult.unused)
-  return sortByDisplayPath([...baselineResult.shown.filter(isShown), ...unusedEntries], formatPath)
+  return sortByDisplayPath(
+    [...dropHiddenAssertionCauses(baselineResult.shown).filter(isShown), ...unusedEntries],
+    formatPath,
+  )
 }
 
 /** Returns an error message if there is nothing to check, because such a CI job would always pass. */

@@ -37,11 +37,13 @@ export async function remedies({ editor, folder, step, picture, status, whatIf: 
   const { page, openFile, goTo, openQuickFix, runCommand } = editor
   await step('the light bulb of the warning opens the plan without a question', async () => {
     await status('3 nodes')
-    await openFile('foretell.yaml')
+    await openFile('schema.cql')
     await page.locator('.squiggly-warning').first().waitFor()
-    await goTo('3:31')
+    await goTo('1:85')
     await openQuickFix('Plan: Raise the RF of shop to 3')
     await picture('light-bulb')
+    await page.locator('.action-widget .monaco-list-row.focused', { hasText: 'Change 2 to 3' }).waitFor()
+    await page.keyboard.press('ArrowDown')
     await page.locator('.action-widget .monaco-list-row.focused', { hasText: 'Plan: Raise the RF' }).waitFor()
     await page.keyboard.press('Enter')
     await view.getByRole('heading', { name: /RF of keyspace shop in datacenter dc1 from 2 to 3/ }).waitFor()
