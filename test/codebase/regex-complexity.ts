@@ -28,7 +28,8 @@ export async function checkRegexComplexity(expression: string): Promise<RegexVer
   // Avoid `import`, so that type checking works where `recheck` is not installed.
   const { check } = createRequire(import.meta.url)('recheck') as Recheck
   const closingSlash = expression.lastIndexOf('/')
-  const [source, flags] = [expression.slice(1, closingSlash), expression.slice(closingSlash + 1)]
+  // `recheck` does not know the flag `d`, which only adds offsets to a match.
+  const [source, flags] = [expression.slice(1, closingSlash), expression.slice(closingSlash + 1).replace('d', '')]
   const result = await check(source, flags, { timeout: 30_000 })
   if (result.status === 'vulnerable') return 'slow'
   if (result.status === 'safe' && result.checker === 'automaton') return 'proven'

@@ -65,6 +65,9 @@ export const harmlessLimits: Readonly<Record<string, readonly string[]>> = {
   ],
   'It shortens or masks output, or leaves out a name, a suggestion or a quick fix.': [
     'entry/cluster-writer 50',
+    'validation/slips/cql-slips maxSlipSearches maxStatementLength 10 101',
+    'validation/slips/line-slips maxLinesBack maxYamlAttempts maxYamlLength',
+    'validation/slips/slip maxLineLength',
     'deployments/embedded-cql/cql-in-source 300',
     'deployments/image/ignored-variables 5 12',
     'model/client/ignored-settings 6',
@@ -85,6 +88,7 @@ export const harmlessLimits: Readonly<Record<string, readonly string[]>> = {
   ],
   'The context around a match, which is far longer than what is looked for.': [
     'syntax/source-code/query-files maxStatementLength',
+    'model/keyspace/misspelled-names 200',
     'deployments/ansible/jinja/rendering 200',
     'deployments/ansible/undefined-variables maxContextLength',
     'deployments/embedded-cql/shell-constants 20 200',

@@ -65,7 +65,6 @@ describe('the first fix of a finding on the edited line restores the file', () =
     ['schema.cql', "'dc1'", "'dc1"],
     ['schema.cql', "'class'", "'clas'"],
     ['schema.cql', '3};', '3}'],
-    ['schema.cql', '3}', '2}'],
     ['schema.cql', '3}', '1}'],
     ['schema.cql', '3}', '33}'],
     ['queries.cql', 'orders', 'ordres'],

@@ -4,7 +4,6 @@ import type { ReplicaShortage } from '../../analysis/failure/single-points-of-fa
 import { unique } from '../../collections/lists.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
-import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { isLabCluster } from '../../model/cluster/single-node.ts'
 import type { Workload } from '../../model/keyspace/workload.ts'
 import { getRingReplication, getWorkloads } from '../../model/keyspace/workload.ts'
@@ -130,7 +129,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
         : adviseOnNodeFailure(request, shortages)
       const violation: Violation = {
         ...locateWorkloadUse(uses[0]!),
-        effect: isUncertain || (isAssumed && !isUnexplainedWeakRf(keyspace, datacenters)) ? 'informs' : 'breaks-later',
+        effect: isUncertain || (isAssumed && !isUnexplainedWeakRf(workload, datacenters)) ? 'informs' : 'breaks-later',
         headline: msg`${nameWorkloadUse(workload, use)} ${isUncertain ? 'may fail' : 'fails'} when one node${where} is down`,
         detail: joinSentences(
           `${describeAffectedData(keyspace, failures)} ${modal} be unavailable${formatAffectedClientClause(uses)}.`,
@@ -177,12 +176,15 @@ function moveToWeakFactor(
 /** One replica is common in a datacenter that only runs batch jobs, even if foretell.yaml does not say so. */
 const batchDatacenterPattern = /analy|search|spark|solr|backup|report|olap/i
 
-/** RF 1 or 2 is rarely a choice, so it is a warning until a file says how the keyspace is used. */
-function isUnexplainedWeakRf(keyspace: Keyspace, failingDatacenters: readonly string[]): boolean {
+/** RF 1 or 2 is rarely a choice, so it is a warning unless a file says that the keyspace is used at other levels. */
+function isUnexplainedWeakRf(
+  { keyspace, levelsAssumed: isLevelAssumed }: Workload,
+  failingDatacenters: readonly string[],
+): boolean {
   const cluster = keyspace.cluster!
   const replication = getRingReplication(keyspace)!
   const hasLevels = getWorkloads(keyspace).some(({ config, levelsAssumed }) => config?.levelsFrom || !levelsAssumed)
-  if (hasLevels || isLabCluster(cluster)) return false
+  if ((hasLevels && isLevelAssumed) || isLabCluster(cluster)) return false
   const isWeak = (rf: number, name: string) => rf === 2 || (rf === 1 && !batchDatacenterPattern.test(name))
   return listClientFacingDatacenters(cluster).some(
     ({ name }) => failingDatacenters.includes(name) && isWeak(getCurrentRf(replication, name), name),

@@ -9,6 +9,7 @@ import { getReplicationFactors } from '../../model/keyspace/replication-factors.
 import { defineRule } from '../rule.ts'
 import { listClientFacingDatacenters } from '../shared/replication-maps.ts'
 import { supersededByLocationName } from '../shared/supersessions.ts'
+import { locateWeakFactors } from '../shared/weak-factors.ts'
 
 export default defineRule({
   id: 'replication/uneven-factors',
@@ -46,7 +47,7 @@ export default defineRule({
 #- schema.cql
 CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 2};
---  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info[replication/uneven-factors]: RF 3 in dc1
+--                                                        ^ info[replication/uneven-factors]: RF 3 in dc1
 `,
   valid: `
 #- cluster: 2x3
@@ -70,7 +71,8 @@ CREATE KEYSPACE shop WITH replication =
     const highest = replicated.reduce((a, b) => (b.total > a.total ? b : a))
     const factorLabels = replicated.map(({ name, total }) => `RF ${total} in ${name}`)
     yield {
-      span: keyspace.replication.span,
+      span: locateWeakFactors(keyspace, [lowest.name])?.span ?? keyspace.replication.span,
+      formerSpan: keyspace.replication.span,
       headline: `Keyspace ${keyspace.name} has ${formatList(factorLabels, 6)}`,
       detail: joinSentences(
         compareTolerance(lowest, highest),
