@@ -39,7 +39,7 @@ session.execute("SELECT amount FROM orders WHERE customer = %s", [1])
 `)
 
 const service = (name: string, more = '') => `  ${name}:
-    image: cassandra:5.0
+    image: "cassandra:5.0"
     environment:
       CASSANDRA_SEEDS: db1,db2
       MAX_HEAP_SIZE: 2G
@@ -75,7 +75,6 @@ describe('the first fix of a finding on the edited line restores the file', () =
     ['db2/cassandra.yaml', 'cluster_name: ', 'cluster_name:'],
     ['db2/cassandra.yaml', 'num_tokens: ', 'num_tokens = '],
     ['db2/cassandra.yaml', 'rpc_address', ' rpc_address'],
-    ['db2/cassandra.yaml', '.12"', '.12'],
     ['db2/cassandra.yaml', '- seeds', '- seed'],
     ['db3/cassandra.yaml', '"10.20.1.11', '"10.20.1.21'],
     ['db2/cassandra-rackdc.properties', 'dc=', 'datacenter='],
@@ -91,6 +90,7 @@ describe('the first fix of a finding on the edited line restores the file', () =
     ['compose.yaml', '[db1]', '[dbb1]'],
     ['compose.yaml', '[db1]', '[db1'],
     ['compose.yaml', '2G', '2GB'],
+    ['compose.yaml', '5.0"', '5.0'],
   ])('%s: %s → %s', (name, from, to) => {
     const fixture = name === 'compose.yaml' ? containers : hosts
     const healthy = fixture.files.find(({ path }) => path.endsWith(name))!
