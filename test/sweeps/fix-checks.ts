@@ -98,7 +98,7 @@ const successorRules: Readonly<Record<string, string>> = {
  */
 function wasHiddenBy({ rule: id }: Finding, { rule: fixed }: Finding): boolean {
   if (successorRules[fixed] === id) return true
-  if (/^syntax\/(?:merge-conflict|yaml-unreadable)$/.test(fixed)) return true
+  if (/^syntax\/(?:merge-conflict|yaml-unreadable|deployment-unreadable)$/.test(fixed)) return true
   const group = fixed.slice(0, fixed.indexOf('/'))
   const { supersededBy = [] } = allRules.find(rule => rule.id === id) ?? {}
   return supersededBy.some(({ rule }) => rule === fixed || rule === `${group}/*` || rule === '*')

@@ -20,6 +20,7 @@ function describeSlip(slip: Slip): string {
   const name = (text: string) => symbolNames[text.trim()] ?? text.trim()
   const old = getSpanText(span)
   if ((old + newText).trim() === '' && getLineSpan(span).start === span.start) return 'Correct the indentation'
+  if (newText === ' ' && old !== '') return 'Replace with an ordinary space'
   if (old === '') return `Insert the missing ${name(newText)}`
   if (newText === '') return `Remove the ${name(old)}${slip.length > 1 ? 's' : ''}`
   return /\w/.test(newText) ? `Replace with ${newText}` : `Replace "${old.trim() || ' '}" with "${newText.trim()}"`

@@ -23,6 +23,7 @@ const yamlRewrites: readonly Rewrite[] = [
   [/^[^[#]{1,200}\[[^\]#]{0,500}()$/d, ']'],
   [/^[^{#]{1,200}\{[^}#]{0,500}()$/d, ' }'],
   [/["']() ["']/d, ','],
+  [/(\u00a0)/dg, ' '],
 ]
 
 /** An unclosed quote is noticed only at the next quote, which may be in a comment far below. */
@@ -52,6 +53,8 @@ export function findYamlSlip(error: Span, reader: keyof typeof yamlCheckers): Sl
 /** Aligns the line of the error, or the one before it, with the keys above. The smallest shift comes first. */
 function listIndentations(lines: readonly Span[]): readonly Slip[] {
   const measure = (line: Span, pattern: RegExp) => Math.max(0, getSpanText(line).search(pattern))
+  // A line without a key would become valid as the continuation of a value.
+  if (!lines[0] || !/^\s{0,99}(?:- |[\w.-]{1,99}:(?: |$))/.test(getSpanText(lines[0]))) return []
   return lines.slice(0, 2).flatMap((line, index) => {
     const span = createSpan(line.file, line.start, line.start + measure(line, /\S/))
     const own = getSpanText(span).replaceAll('\t', '    ').length
