@@ -154,6 +154,22 @@ describe('a paste for the session', () => {
     expect(actions.filter(({ edit }) => edit)).toEqual([])
   })
 
+  test('puts the plan for a weak RF before the edit, which is only right for a new cluster', async () => {
+    const schema = "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2};\n"
+    lsp = await startLspSession({ ...createFiles(), 'schema.cql': schema })
+    await lsp.open('schema.cql', schema)
+    const position = getPosition(schema, '2}')
+    const listTitles = async () => {
+      const params = { textDocument: { uri: lsp.uri('schema.cql') }, range: { start: position, end: position } }
+      const actions = await lsp.request<CodeAction[]>('textDocument/codeAction', { ...params, context: {} })
+      return actions.slice(0, 2).map(({ title }) => title)
+    }
+    const titles = ['Change 2 to 3 (only if not deployed yet)', expect.stringMatching(/^Plan: Raise the RF/)]
+    expect(await listTitles()).toEqual(titles)
+    await paste(formatOutput('UN', 'UN', 'UN'))
+    expect(await listTitles()).toEqual(titles.toReversed())
+  })
+
   test('joins its files, follows their edits, and outlasts a text that is no output', async () => {
     lsp = await startLspSession({ ...createFiles(), 'status.txt': formatOutput('DN', 'UN', 'UN') })
     expect(listRules('status.txt')).toContain('live/nodes-down')

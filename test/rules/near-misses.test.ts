@@ -18,6 +18,7 @@ const hosts = parseFixture(`#- cluster: 1x4
 #- cassandra: 4.1
 #- dc1/db1/jvm-server.options
 -Xmx8G
+-Dcassandra.ring_delay_ms=30000
 -XX:+HeapDumpOnOutOfMemoryError
 #- schema.cql
 ${keyspace("'dc1': 3")}
@@ -81,6 +82,7 @@ describe('the first fix of a finding on the edited line restores the file', () =
     ['db2/cassandra-rackdc.properties', 'rack=', 'rakc='],
     ['jvm-server.options', '8G', '8GB'],
     ['jvm-server.options', 'Xmx', 'Xmx '],
+    ['jvm-server.options', 'delay', 'dealy'],
     ['jvm-server.options', ':+', ':'],
     ['jvm-server.options', 'Memory', 'Memroy'],
     ['db2/wg0.conf', 'ListenPort =', 'ListenPort'],

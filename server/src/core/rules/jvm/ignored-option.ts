@@ -1,14 +1,17 @@
 /** Reports lines in JVM option files that have no effect. */
 
+import { memoizeByText } from '../../cache/lru-cache.ts'
 import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
-import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { fileEntity, settingEntity } from '../../model/entity.ts'
 import { getJvmFacts, isJvmOptionsFileReadByNode, redactJvmFlag } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { baseName } from '../../source/source-file.ts'
+import { isTypoOf } from '../../strings/closest-name.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { getJavaOptionName } from '../shared/java-option-name.ts'
+import { findWordSpan, offerReplacement } from '../shared/line-edits.ts'
 
 export default defineRule({
   id: 'jvm/ignored-option',
@@ -22,6 +25,7 @@ export default defineRule({
     bulletList(
       'Its line does not start with `-`.',
       'A later line in the same file sets the option to another value.',
+      'It is a typo of a common `-Dcassandra.*` property, such as `-Dcassandra.replace_adress`.',
       'It is in jvm.options, which Cassandra 4.0 and later do not read.',
       'It is a `-Dcassandra.settings.*` property, but `-Dcassandra.config.allow_system_properties=true` is not set.',
     ),
@@ -36,6 +40,7 @@ export default defineRule({
     'The fix depends on the cause:',
     bulletList(
       'Line does not start with `-`: remove any indentation, and add the `-` if it is missing.',
+      'Misspelled property: correct the name.',
       'Option set twice: remove one of the lines.',
       'Option in jvm.options: move it to jvm-server.options (Cassandra 4.0 and later).',
       '`-Dcassandra.settings.*` property: also add `-Dcassandra.config.allow_system_properties=true`.',
@@ -97,6 +102,7 @@ Xss1m
     }
     yield* checkOverriddenFlags(node)
     yield* checkSettingProperties(node)
+    yield* checkPropertyNames(node)
   },
 })
 
@@ -164,4 +170,30 @@ function* checkSettingProperties(node: Node): Generator<Violation> {
         entities: [settingEntity(node, getJavaOptionName(flag.span))],
         relatedEntities: [node],
       }
+}
+
+/** Cassandra has hundreds of properties. These are the ones that operators type. */
+const commonProperties =
+  `allow_unsafe_replace auto_bootstrap available_processors consistent.rangemovement ignore_dc ignore_rack
+  initial_token jmx.local.port jmx.remote.port join_ring load_ring_state native_transport_port replace_address
+  replace_address_first_boot ring_delay_ms skip_wait_for_gossip_to_settle storage_port write_survey`
+    .split(/\s+/)
+    .map(name => `cassandra.${name}`)
+
+const findIntendedProperty = memoizeByText(10_000, name => commonProperties.find(known => isTypoOf(name, known)))
+
+function* checkPropertyNames(node: Node): Generator<Violation> {
+  for (const [name, flag] of getJvmFacts(node).properties) {
+    const intended = findIntendedProperty(name)
+    const span = intended && findWordSpan(flag.span, `-D${name}`)
+    if (span)
+      yield {
+        span,
+        headline: `Cassandra will ignore the unknown property ${name}`,
+        help: `Did you mean ${code(intended)}?`,
+        entities: [settingEntity(node, getJavaOptionName(flag.span))],
+        relatedEntities: [node],
+        fixes: () => offerReplacement(span, `-D${intended}`),
+      }
+  }
 }
