@@ -8,6 +8,7 @@ import { unique } from '../core/collections/lists.ts'
 import type { QuickFix } from '../core/editor/editor-types.ts'
 import { getQuickFixes, getSuppressionAction, nameRules } from '../core/editor/quick-fix.ts'
 import { getRemedyActions } from '../core/editor/remedy-actions.ts'
+import type { FindingAtOccurrence } from '../core/findings/finding.ts'
 import { collectSafeFixEdits } from '../core/findings/safe-fixes.ts'
 import type { Span } from '../core/source/span.ts'
 import { listFindingsInRange } from './diagnostics.ts'
@@ -24,7 +25,9 @@ export function getCodeActions(
   const isRequested = (kind: string) =>
     !context.only || context.only.some(only => only === '' || kind === only || kind.startsWith(`${only}.`))
   const findings = listFindings()
-  const findingsInRange = listFindingsInRange(findings, range)
+  // A finding on one value says more about the cursor than one on the whole statement.
+  const getLength = ({ span }: FindingAtOccurrence) => span.end - span.start
+  const findingsInRange = listFindingsInRange(findings, range).toSorted((a, b) => getLength(a) - getLength(b))
   const actions: CodeAction[] = []
   const addAction = (action: CodeAction | undefined) => {
     if (action) actions.push(action)
