@@ -65,9 +65,6 @@ export const harmlessLimits: Readonly<Record<string, readonly string[]>> = {
   ],
   'It shortens or masks output, or leaves out a name, a suggestion or a quick fix.': [
     'entry/cluster-writer 50',
-    'validation/slips/cql-slips maxSlipSearches maxStatementLength 10 101',
-    'validation/slips/line-slips maxLinesBack maxYamlAttempts maxYamlLength',
-    'validation/slips/slip maxLineLength',
     'deployments/embedded-cql/cql-in-source 300',
     'deployments/image/ignored-variables 5 12',
     'model/client/ignored-settings 6',

@@ -45,7 +45,10 @@ export function getCodeActions(
       remedies.some(remedy => 'edits' in remedy && getEditsKey(remedy.edits) === getEditsKey(edits))
     const first = remedies.filter(remedy => 'plan' in remedy && remedy.isDeployed)
     const fixes = getQuickFixes(findingsInRange).filter(other => !isRemedy(other))
-    for (const fix of unique([...first, ...fixes, ...remedies])) {
+    // The plan of a finding stands beside its fixes.
+    const order = unique([...fixes, ...remedies].map(({ rule }) => rule))
+    const others = [...fixes, ...remedies].sort((a, b) => order.indexOf(a.rule) - order.indexOf(b.rule))
+    for (const fix of unique([...first, ...others])) {
       const { title, rule } = fix
       if ('edits' in fix) addAction(toCodeAction(fix, getDiagnostics(rule), toUri))
       else {
