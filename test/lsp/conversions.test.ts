@@ -4,6 +4,7 @@
  */
 import { describe, expect, test } from 'vitest'
 import { createDiagnosticsPublisher } from '../../server/src/lsp/diagnostics-publisher.ts'
+import { parseWhatIfParams } from '../../server/src/lsp/from-lsp.ts'
 import { stripTabStops } from '../../server/src/lsp/to-lsp.ts'
 import {
   canonicalizeUri,
@@ -106,4 +107,9 @@ test('publishes only changed diagnostics and clears those that are gone', () => 
     ]),
   )
   expect(sent).toEqual(['a 1', 'b 2', 'b 3', 'a '])
+})
+
+test('a trial keeps the keyspace for which its remedy was offered', () => {
+  const trial = { title: 'Raise the RF of carts to 3', lose: ['node:db1'], keyspace: 'carts' }
+  expect(parseWhatIfParams({ lose: [], trial }).trial).toEqual(trial)
 })

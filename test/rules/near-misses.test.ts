@@ -88,6 +88,7 @@ describe('the first fix of a finding on the edited line restores the file', () =
     ['db2/wg0.conf', 'ListenPort =', 'ListenPort'],
     ['db2/wg0.conf', '[Peer]', '[Pere]'],
     ['db2/wg0.conf', ':51820', ' 51820'],
+    ['db2/wg0.conf', ':51820', '.51820'],
     ['compose.yaml', 'db1,db2', 'db-1,db2'],
     ['compose.yaml', '[db1]', '[dbb1]'],
     ['compose.yaml', '[db1]', '[db1'],
@@ -201,4 +202,10 @@ describe('a weak RF', () => {
     const text = `${build('1x3', "'dc1': 2", assertion)}baseline: known.json\n#- known.json\n${serializeBaseline(known)}`
     expect(findAll(text)).toEqual([])
   })
+})
+
+test('the last part of an address is not taken for a missing port', () => {
+  const { findings } = buildSnapshot(parseFixture('#- wg0.conf\n[Interface]\n[Peer]\nEndpoint = 203.0.113.111\n'))
+  expect(findings.map(({ span }) => offsetToPosition(span.file, span.start).line)).toContain(2)
+  expect(findings.flatMap(({ fixes }) => fixes()).filter(({ title }) => title.includes('":"'))).toEqual([])
 })

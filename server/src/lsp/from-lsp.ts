@@ -51,12 +51,13 @@ export function parseWhatIfParams(value: unknown): WhatIfParams {
   const { cluster = '', lose, replication } = parseSimulateParams(value)
   const trial = isRecord(value) ? value.trial : undefined
   const title = findJsonStringProperty(trial, 'title')
+  const keyspace = findJsonStringProperty(trial, 'keyspace')
   const weakest = isRecord(value) ? value.weakest : undefined
   return {
     cluster,
     lose,
     replication,
-    ...(title && { trial: { title, lose: parseSimulateParams(trial).lose } }),
+    ...(title && { trial: { title, lose: parseSimulateParams(trial).lose, ...(keyspace && { keyspace }) } }),
     ...(isRecord(weakest) && { weakest: { keyspace: findJsonStringProperty(weakest, 'keyspace') } }),
   }
 }
