@@ -124,7 +124,7 @@ function prepareStatement(
   return { ...subject, expected: { ...subject.expected, requests } }
 }
 
-/** Returns the paragraphs about the replicas, the failures and the assumptions. */
+/** Returns the paragraphs about the replicas, and about the failures with their assumptions. */
 function renderAssessment(subject: AssessedCluster): readonly string[] {
   const scorecard = runToCompletion(computeScorecard(subject))
   const { now, warning, assumptions, notes } = describeScorecard(subject, scorecard)
@@ -143,7 +143,8 @@ function renderAssessment(subject: AssessedCluster): readonly string[] {
     assumptions.length > 0 && `Assuming ${formatList(assumptions, assumptions.length)}.`,
     ...notes,
   )
-  return [renderMarkdownText(needs || 'Its replicas are unknown.'), lines.join('  \n'), renderMarkdownText(caveats)]
+  const results = [...lines, renderMarkdownText(caveats)].filter(Boolean).join('  \n')
+  return [renderMarkdownText(needs || 'Its replicas are unknown.'), results]
 }
 
 function explainRequests(subject: AssessedCluster, results: readonly RequestResult[]): readonly string[] {
