@@ -34,7 +34,7 @@ describe('fixes of seed addresses', () => {
 
   test('a mistyped seed keeps its port', () => {
     const patch = seeds('10.20.1.11,10.20.1.113:7100')
-    expect(listReplacements('seeds/seed-is-no-node', patch)).toEqual(['10.20.1.13:7100'])
+    expect(listReplacements('seeds/seed-is-no-node', patch)).toEqual(['10.20.1.12:7100'])
   })
 })
 

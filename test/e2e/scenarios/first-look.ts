@@ -67,7 +67,7 @@ export async function run(stage: Stage, checkAccessibility: () => Promise<void>)
     await runCommand('File: Revert File')
   })
   await step('the lens of a failure leads to Try it and to the plan, without scrolling', async () => {
-    await page.locator('.codelens-decoration a', { hasText: 'fails with one node down' }).click()
+    await page.locator('.codelens-decoration a', { hasText: 'fails with one node down' }).last().click()
     await expectInView(whatIf.getByRole('button', { name: 'Try it' }).first())
     await picture('try-it')
   })

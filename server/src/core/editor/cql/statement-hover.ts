@@ -143,8 +143,8 @@ function renderAssessment(subject: AssessedCluster): readonly string[] {
     assumptions.length > 0 && `Assuming ${formatList(assumptions, assumptions.length)}.`,
     ...notes,
   )
-  const results = [...lines, renderMarkdownText(caveats)].filter(Boolean).join('  \n')
-  return [renderMarkdownText(needs || 'Its replicas are unknown.'), results]
+  const failures = [...lines, renderMarkdownText(caveats)].filter(Boolean).join('  \n')
+  return [renderMarkdownText(needs || 'Its replicas are unknown.'), failures]
 }
 
 function explainRequests(subject: AssessedCluster, results: readonly RequestResult[]): readonly string[] {

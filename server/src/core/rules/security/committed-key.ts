@@ -1,7 +1,6 @@
 /** Reports WireGuard private and preshared keys that are written in a shared configuration file. */
 
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
-import { namePlan, text } from '../../format/text.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { knownValue } from '../../source/fact.ts'
 import { findFileKey } from '../../source/key-file.ts'
@@ -96,7 +95,7 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
         span: fileKey,
         headline: 'This private key file is in the repository',
         detail: 'Git tracks the file, or does not ignore it. A key that was committed stays in the history.',
-        help: text`Untrack the file and add it to .gitignore, and if it was committed, replace the key with ${namePlan('rotate-key')}`,
+        help: 'Untrack the file and add it to .gitignore, and if it was committed, generate a new key on its host',
       }
     if (parsed.kind !== 'wireguard') return
     const { privateKey } = parsed.interface

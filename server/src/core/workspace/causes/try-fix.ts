@@ -35,12 +35,18 @@ const listKeys = ({ occurrences }: Finding) => occurrences.flatMap(listPlaceKeys
 export function createFixTrials(
   findings: readonly Finding[],
   raw: readonly RawFinding[],
-  { withEdits }: Pick<Snapshot, 'withEdits'>,
+  { withEdits, nodes, clusters }: Pick<Snapshot, 'withEdits' | 'nodes' | 'clusters'>,
 ): TryFix {
   const trials = new Map<string, Trial>()
   return function* (fix) {
     const key = getResultKey(fix)
-    if (!trials.has(key)) trials.set(key, compareFindings(findings, raw, (yield* withEdits(fix.edits)).findings))
+    if (!trials.has(key)) {
+      const after = yield* withEdits(fix.edits)
+      const trial = compareFindings(findings, raw, after.findings)
+      // Findings also go when nodes are no longer compared, as when all get one address. That explains nothing.
+      const isSplit = after.nodes.length < nodes.length || after.clusters.length > clusters.length
+      trials.set(key, isSplit ? { ...trial, removed: new Set() } : trial)
+    }
     return trials.get(key)!
   }
 }
