@@ -185,7 +185,7 @@ await step('the playground simulates pasted output', async () => {
   await panel.locator('.ring.fail').waitFor()
   await page.screenshot({ path: join(pictures, 'playground-pasted.png') })
   const error = 'Not enough replicas available for query at consistency LOCAL_QUORUM (2 required but only 1 alive)'
-  await box.fill(`${await box.inputValue()}\n${error}\n`)
+  await box.fill(`${readFileSync(join(root, 'samples/running-cluster/cluster.txt'), 'utf8')}\n${error}\n`)
   await page.locator('.playground section', { hasText: 'contradicts the saved state' }).waitFor()
   await panel.locator('.sentence.ok').waitFor({ state: 'detached' })
 })
