@@ -61,20 +61,27 @@ export function putFixFirst(finding: Finding, restoring: Fix, isConditional: boo
 /**
  * Withdraws the fixes that bring a new error or warning. They are tried when they are first asked for: by the editor,
  * and if `inReports` is set, by anyone.
+ *
+ * Repairing rejected input can reveal findings that were there all along. Such a fix is left to someone who asks for
+ * it, as in the light bulb, unless it is safe. Programs apply the fixes of a report unseen.
  */
 export function vetFixes(finding: Finding, tryFix: TryFix, inReports: boolean): Finding {
-  const listHarmful = lazy(() => {
+  const listEffects = lazy(() => {
     const fixes = finding.fixes()
     const added = fixes.map(fix => (fix.safe && !isErrorOrWarning(finding) ? 0 : runToCompletion(tryFix(fix)).added))
-    return fixes.map((fix, index) => added[index]! > (mayReveal(finding, fix) ? Math.min(...added) : 0))
+    return fixes.map((fix, index) => {
+      if (added[index]! > (mayReveal(finding, fix) ? Math.min(...added) : 0)) return 'harms'
+      return added[index]! > 0 && !fix.safe ? 'reveals' : undefined
+    })
   })
   // The fixes of a finding correspond to those of its occurrences by position.
-  const keepHarmless = (fixes: readonly Fix[]) => fixes.filter((_, index) => !listHarmful()[index])
-  if (!inReports)
-    return revise(finding, ({ requireFixes }) => ({
-      requireFixes: required => (required === 'all' ? keepHarmless(requireFixes(required)) : requireFixes(required)),
-    }))
-  const vetted = revise(finding, occurrence => mapFixes(occurrence, keepHarmless))
+  const keepHarmless = (fixes: readonly Fix[]) => fixes.filter((_, index) => listEffects()[index] !== 'harms')
+  const vetted = revise(finding, ({ fixes, requireFixes }) => ({
+    ...(inReports && { fixes: lazy(() => fixes().filter((_, index) => !listEffects()[index])) }),
+    requireFixes: required =>
+      inReports || required === 'all' ? keepHarmless(requireFixes(required)) : requireFixes(required),
+  }))
+  if (!inReports) return vetted
   const hasSafeFix = (other: Finding) => other.fixes().some(({ safe }) => safe)
   return { ...vetted, hasSafeFix: () => hasSafeFix(finding) && hasSafeFix(vetted) }
 }
