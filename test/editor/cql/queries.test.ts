@@ -93,8 +93,7 @@ test('a statement uses the level of the workload, or says what it assumes', () =
     "**Scans the whole table.** It may need replicas in every token range. Each row has 3 replicas (copies) in each datacenter. LOCAL_QUORUM needs a majority, 2. A majority is ⌊3/2⌋ + 1 = 2.
 
     **OK** One failed node, rack or link is tolerated.  
-    **OK** One failed datacenter is tolerated once the clients switch to another datacenter.
-
+    **OK** One failed datacenter is tolerated once the clients switch to another datacenter.  
     Assuming LOCAL_QUORUM."
   `)
 })
