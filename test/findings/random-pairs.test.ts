@@ -105,3 +105,8 @@ describe('two workspaces side by side have the same findings as each alone', () 
     fc.assert(property, { numRuns: pairCount, seed })
   }, 3_600_000)
 })
+
+test('the keyspaces that an operator replicates stay with its cluster, beside a namesake', () => {
+  const find = (sample: string) => samples.find(({ name }) => name === `samples/${sample}`)!
+  expectUnion(find('ansible-mesh'), find('k8ssandra-two-datacenters'))
+})

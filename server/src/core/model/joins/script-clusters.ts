@@ -44,7 +44,12 @@ export function createTargetFinder(
     if (!isRendered(file) || file.embedding) return getByPath().get(file.path) ?? []
     const origin = resolveOrigin(file.declaration)
     const command = listCommands(origin.file).findLast(({ start }) => start <= origin.start)
-    return command ? [findAddressedClusters(command, origin.file, clusters)] : []
+    // What an operator's resource implies is for its own cluster, whoever else has that name.
+    const managed = clusters.filter(({ nodes }) =>
+      nodes.some(node => node.deployed?.operator && getDeclaringPath(node) === origin.file.path),
+    )
+    const candidates = managed.length > 0 && !command?.text.includes('cqlsh') ? managed : clusters
+    return command ? [findAddressedClusters(command, origin.file, candidates)] : []
   }
   return memoize((script: ParsedCql) => {
     const targets = listTargets(script)

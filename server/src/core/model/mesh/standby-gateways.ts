@@ -47,7 +47,10 @@ const identify = ({ addresses, publicKey, file }: MeshInterface): string =>
     addresses.map(({ address }) => toAddressKey(address)),
     publicKey,
     knownValue(file.interface.listenPort),
-    file.peers.map(peer => knownValue(peer.publicKey)).sort(),
+    // Two placeholders need not stand for one key, so such peers must be written alike.
+    file.peers
+      .map(({ publicKey, allowedIps }) => knownValue(publicKey) ?? allowedIps.map(formatIpPrefix).join())
+      .sort(),
   ])
 
 const listSubnets = ({ allowedIps }: WireGuardPeer) =>
