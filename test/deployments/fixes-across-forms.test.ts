@@ -65,12 +65,14 @@ describe.each(Object.entries(exampleForms))('%s', (name, toForm) => {
   }, 120_000)
 
   test('the Suppress action hides its finding and changes no configuration', () => {
-    const problems = cases.flatMap(({ id, snapshot }) => {
+    const problems = cases.flatMap(({ id, fixture, snapshot }) => {
       const [finding] = id.startsWith('suppressions/') ? [] : listOccurrences(snapshot, id)
       if (!finding) return []
       const action = getSuppressionAction(snapshot, finding.span.file.path, [finding])
       if (!action) return [`${id}: no action`]
-      const after = applyToSnapshot(snapshot, action.edits)
+      // A fork does not trace causes, so it would have no odd line to suppress.
+      const files = fixture.files.map(file => ({ ...file, text: applyEdits(file, action.edits) }))
+      const after = buildSnapshot({ ...fixture, files })
       expect(summarize(after), id).toEqual(summarize(snapshot))
       return after.suppressed.some(({ finding }) => finding.rule === id) ? [] : [`${id}: not suppressed`]
     })
