@@ -5,7 +5,6 @@ import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { createRunningNodes, formatStatus } from '../../support/saved-outputs.ts'
 import { findIcon, selectInContextMenu } from './cluster-view.ts'
-import { findWholeHover } from './remedies.ts'
 import type { Stage } from './stage-types.ts'
 
 const findLens = (page: Page, text: string) => page.locator('.codelens-decoration a', { hasText: text }).first()
@@ -164,7 +163,8 @@ export async function clientFiles({ editor, step, picture, whatIf, status }: Sta
     await openFile('application.yml')
     await findLens(page, 'Simulate failure').waitFor()
     await runAt(editor, '7:21', 'Show or Focus Hover')
-    await findWholeHover(page, 'Each row has 3 replicas')
+    // VS Code lists the three findings of this line above the text, so this hover scrolls.
+    await page.locator('.monaco-hover', { hasText: 'Each row has 3 replicas' }).first().waitFor()
     await picture('hover')
     await runAt(editor, '4:26', 'Trigger Suggest')
     await page.locator('.suggest-widget .monaco-list-row', { hasText: 'us-west' }).first().waitFor()
