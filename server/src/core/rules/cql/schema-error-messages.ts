@@ -9,6 +9,7 @@ import { baseName } from '../../source/source-file.ts'
 import type { ReplayError } from '../../validation/cql/schema/replay-schema.ts'
 import type { SchemaError } from '../../validation/cql/schema/schema-state.ts'
 import type { Violation } from '../rule.ts'
+import { offerReplacement } from '../shared/line-edits.ts'
 
 /** The reason is plain text that follows "because". */
 type Describe = (
@@ -278,7 +279,6 @@ export function toSchemaViolation(error: ReplayError, serverName: string): Viola
     help,
     related: earlier ? [{ span: earlier, message: 'the earlier statement' }] : [],
     entities: [statementEntity(operation.script, `${operation.objectKind} ${operation.name.value} ${name} ${kind}`)],
-    fixes: () =>
-      newText && isAtName ? [{ title: `Replace with ${newText}`, safe: false, edits: [{ span, newText }] }] : [],
+    fixes: () => (isAtName ? offerReplacement(span, newText) : []),
   }
 }

@@ -4,7 +4,7 @@
  */
 
 import { memoize } from '../../cache/memoize.ts'
-import { groupBy } from '../../collections/group-by.ts'
+import { addToGroup, groupBy } from '../../collections/group-by.ts'
 import { keepBest, unique } from '../../collections/lists.ts'
 import { formatIpPrefix, prefixContains, toIpPrefix } from '../../ip/ip-network.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
@@ -82,9 +82,7 @@ function readSections({ file, host }: MeshInterface, arePeers: boolean): readonl
 
 function listColumns(siblings: readonly Sibling[]): ReadonlyMap<string, readonly HostLine[]> {
   const columns = new Map<string, HostLine[]>()
-  for (const sibling of siblings)
-    for (const [name, line] of sibling.lines)
-      (columns.get(name) ?? columns.set(name, []).get(name)!).push({ sibling, line })
+  for (const sibling of siblings) for (const [name, line] of sibling.lines) addToGroup(columns, name, { sibling, line })
   return columns
 }
 
