@@ -9,6 +9,7 @@
 import { parseArgs } from 'node:util'
 import { writeHeapSnapshot } from 'node:v8'
 import { CancellationTokenSource } from 'vscode-languageserver/node'
+import { foldConsequences } from '../../server/src/core/findings/consequences.ts'
 import { expandOccurrences } from '../../server/src/core/findings/finding.ts'
 import { offsetToPosition } from '../../server/src/core/source/line-index.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
@@ -132,9 +133,8 @@ function compareDiagnostics({ session, openDocuments }: StressContext): readonly
     code: unknown,
     message: string,
   ) => `${path}:${position.line}:${position.character} ${code} ${message}`
-  const fresh = workspace
-    .snapshot()
-    .findings.flatMap(expandOccurrences)
+  const fresh = foldConsequences(workspace.snapshot().findings)
+    .flatMap(expandOccurrences)
     .map(({ span, rule, headline }) => {
       const { line: row, column } = offsetToPosition(span.file, getUnderlinedSpan(span).start)
       return formatDiagnostic(span.file.path, { line: row, character: column }, rule, headline)
