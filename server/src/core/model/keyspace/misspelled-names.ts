@@ -190,12 +190,13 @@ const nativeTypes = lazy(() =>
 function checkTypes(operation: ScriptedOperation, catalog: TableCatalog): readonly MisspelledName[] {
   const { script, span } = operation
   const isKnown = (key: string) => indexScript(script).has(key) || indexCatalog(catalog).creations.has(key)
-  const getTokens = lazy(() => tokenizeCql(span.file.text, span.start, span.end))
-  return (parseColumnDefinitions(operation) ?? []).flatMap(column =>
-    flattenCqlType(column.type).flatMap(({ kind, name }): readonly MisspelledName[] => {
+  return (parseColumnDefinitions(operation) ?? []).flatMap((column, position, columns) => {
+    const end = columns[position + 1]?.span.start ?? span.end
+    const getTokens = lazy(() => tokenizeCql(span.file.text, column.span.end, end))
+    return flattenCqlType(column.type).flatMap(({ kind, name }): readonly MisspelledName[] => {
       if (kind !== 'user' || cqlTypeByForeignName.has(name) || isKnown(`type ${name}`)) return []
       const tokens = getTokens()
-      const index = tokens.findIndex(({ text, start }) => text === name && start >= column.span.end)
+      const index = tokens.findIndex(({ text }) => text === name)
       // `frozen<blog>` cannot mean `blob`.
       const mayBeNative = tokens[index - 2]?.text !== 'frozen' && tokens[index - 1]?.text !== '.'
       const intended =
@@ -203,8 +204,8 @@ function checkTypes(operation: ScriptedOperation, catalog: TableCatalog): readon
         nativeTypes().find(other => mayBeNative && isTypoOf(name, other, 3))
       const token = tokens[index]
       return intended && token ? [{ kind: 'type', name, intended, start: token.start, end: token.end }] : []
-    }),
-  )
+    })
+  })
 }
 
 function checkCreatedKeyspace({ name, script }: ScriptedOperation, catalog: TableCatalog): readonly MisspelledName[] {
