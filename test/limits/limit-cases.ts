@@ -207,7 +207,8 @@ ${repeat(size, i => `      a${i}: b\n`)}`,
   ),
   ansibleTasks: inMemory(size => playbook({ [mainTasks]: configure.repeat(size) }), indirect(50)),
   ansibleEvaluationSteps: inMemory(
-    size => playbook({ [mainTasks]: repeat(size, i => `- set_fact: { a${i}: "{{ ${i} + 1 }}" }\n`) + configure }),
+    size =>
+      playbook({ [mainTasks]: repeat(size, i => `- set_fact: { "a{{ ${i} }}": "{{ ${i} + 1 }}" }\n`) + configure }),
     indirect(200),
   ),
   ansibleWork: inMemory(size => playbook({ [mainTasks]: configure.repeat(size) }), indirect(100)),

@@ -79,6 +79,7 @@ export function isInFolder(path: string, folder: string): boolean {
  */
 export function joinPath(folder: string, path: string): string {
   const fullPath = folder === '' || path.startsWith('/') ? path : `${folder}/${path}`
+  if (!/\/\/|(?:^|\/)\.{1,2}(?:\/|$)|\/$/.test(fullPath)) return fullPath
   const parts: string[] = []
   for (const part of fullPath.split('/')) {
     if (part === '' || part === '.') continue

@@ -48,7 +48,7 @@ function listVariableSets(
 ): readonly AnsibleVariableSet[] {
   return [
     ...variables.parameters,
-    ...run.facts.list(host),
+    ...run.facts.getCurrent().list(host),
     ...variables.overrides,
     ...roleVariables.own,
     ...(playState.variables.get(host) ?? []),

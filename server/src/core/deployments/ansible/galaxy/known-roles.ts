@@ -48,8 +48,7 @@ export function findKnownRole({ name, span, entryPoints }: RoleUse, scope: TaskS
 
 /** Makes the defaults of a role visible to the whole play. */
 export function exposeKnownRole({ defaults, otherDefaults }: KnownRole, playState: PlayState): void {
-  playState.defaults.unshift(defaults)
-  playState.defaults.push(...otherDefaults)
+  playState.defaults = [defaults, ...playState.defaults, ...otherDefaults]
 }
 
 interface Requirement {

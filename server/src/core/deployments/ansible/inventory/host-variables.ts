@@ -22,7 +22,7 @@ import {
 } from '../jinja/value.ts'
 import { renderJinjaValue } from '../jinja/value-rendering.ts'
 import type { AnsibleConfig } from './ansible-config.ts'
-import type { FactStore } from './fact-store.ts'
+import type { Facts } from './fact-store.ts'
 import type { InventoryHost } from './inventory.ts'
 import type { AnsibleVariableStore } from './variable-store.ts'
 import { type AnsibleVariableSet, findVariable } from './variables-file.ts'
@@ -48,7 +48,7 @@ export interface TaskVariables {
 /** Everything that determines the variables of a host at one task. */
 export interface HostVariableSources {
   readonly store: AnsibleVariableStore
-  readonly facts: FactStore
+  readonly facts: Facts
   readonly config: AnsibleConfig
   readonly host: InventoryHost
   /** Undefined for a lookup through `hostvars`, which does not include role and play variables. */

@@ -3,6 +3,7 @@
  * all its hosts before the next one starts.
  */
 
+import { lazy } from '../../../cache/memoize.ts'
 import { unique } from '../../../collections/lists.ts'
 import { inputLimits, throwIfOverLimit } from '../../../source/limits.ts'
 import { joinPath, type SourceFile } from '../../../source/source-file.ts'
@@ -159,8 +160,8 @@ export interface TaskScope {
 
 export interface PlayState {
   /** The defaults and variables of the roles that the whole play sees, from highest to lowest precedence. */
-  readonly defaults: AnsibleVariableSet[]
-  readonly roleVariables: AnsibleVariableSet[]
+  defaults: readonly AnsibleVariableSet[]
+  roleVariables: readonly AnsibleVariableSet[]
   /** The play's own variables and `vars_files`, by host. */
   readonly variables: Map<string, readonly AnsibleVariableSet[]>
   /** Fills `variables`. The first task that is evaluated calls it, and most plays have none. */
@@ -230,72 +231,77 @@ const computeStepLimit = (hostCount: number): number =>
  * Evaluates the current task for one host. The result is reused while `inputs`, and every variable and file that it
  * read, are unchanged. `compute` also receives the outdated result. Each `kind` must be used with one type of result.
  */
-export function evaluateForHost<T>(
+export const evaluateForHost = <T>(...args: Parameters<typeof prepareEvaluation<T>>): T => prepareEvaluation(...args)()
+
+/** Like `evaluateForHost`, but returns a function that evaluates later, with the variables as they are now. */
+export function prepareEvaluation<T>(
   scope: TaskScope,
   target: TaskTarget,
   { kind, span, inputs }: { readonly kind: string; readonly span: Span; readonly inputs: readonly unknown[] },
   compute: (evaluation: HostEvaluation, outdated: T | undefined) => T,
-): T {
+): () => T {
   const { run, folder, playbookFolder, playState } = scope
   const { loadVariables } = playState
   playState.loadVariables = undefined
   loadVariables?.()
-  const { cache, readFile, paths, vaultUserFolders } = run.repository
-  const sources = getVariableSources(scope, target)
-  const steps = computeStepLimit(run.inventory.hosts.size)
-  const createEntry = (outdated: CacheEntry<T> | undefined): CacheEntry<T> => {
-    const reads: AnsibleVariableReads = { local: new Map(), crossHost: new Map() }
-    const fileReads = new Map<string, SourceFile | undefined>()
-    const budget = createJinjaBudget(steps)
-    const variables = { ...sources, locals: new Map(), reads, budget }
-    const recordRead = (path: string) => fileReads.set(path, readFile(path)).get(path)
-    const value = compute({ scope, target, variables, paths, readFile: recordRead }, outdated?.value)
-    return { value, reads, fileReads, stepCount: steps - budget.steps }
-  }
-  const isValid = ({ reads, fileReads }: CacheEntry<T>) =>
-    areVariableReadsUnchanged(reads, sources) && [...fileReads].every(([path, file]) => readFile(path) === file)
-  const { uncertainty } = target
-  const allInputs = [
-    ...[
-      paths,
-      vaultUserFolders,
-      steps,
-      run.config,
-      sources.host.span,
-      folder,
-      playbookFolder,
-      uncertainty?.isPlatformOnly,
-    ],
-    ...[inputs, scope.roleFolders, scope.conditions, scope.unsupported, uncertainty?.gaps ?? []].flat(),
-  ]
-  const key = `${kind} task ${run.taskCount} for ${target.host} in ${run.key}`
-  const entry = cache.getOrCompute(key, allInputs, createEntry, isValid)
-  run.stepCount += entry.stepCount
-  throwIfOverLimit(inputLimits.ansibleWork, ++run.repository.work.evaluations, span)
-  throwIfOverLimit(inputLimits.ansibleEvaluationSteps, run.stepCount, span)
-  return entry.value
+  const getSources = captureVariableSources(scope, target)
+  const { taskCount, inventory } = run
+  return lazy(() => {
+    const { cache, readFile, paths, vaultUserFolders } = run.repository
+    const sources = getSources()
+    const steps = computeStepLimit(inventory.hosts.size)
+    const createEntry = (outdated: CacheEntry<T> | undefined): CacheEntry<T> => {
+      const reads: AnsibleVariableReads = { local: new Map(), crossHost: new Map() }
+      const fileReads = new Map<string, SourceFile | undefined>()
+      const budget = createJinjaBudget(steps)
+      const variables = { ...sources, locals: new Map(), reads, budget }
+      const recordRead = (path: string) => fileReads.set(path, readFile(path)).get(path)
+      const value = compute({ scope, target, variables, paths, readFile: recordRead }, outdated?.value)
+      return { value, reads, fileReads, stepCount: steps - budget.steps }
+    }
+    const isValid = ({ reads, fileReads }: CacheEntry<T>) =>
+      areVariableReadsUnchanged(reads, sources) && [...fileReads].every(([path, file]) => readFile(path) === file)
+    const { uncertainty } = target
+    const allInputs = [
+      ...[
+        paths,
+        vaultUserFolders,
+        steps,
+        run.config,
+        sources.host.span,
+        folder,
+        playbookFolder,
+        uncertainty?.isPlatformOnly,
+      ],
+      ...[inputs, scope.roleFolders, scope.conditions, scope.unsupported, uncertainty?.gaps ?? []].flat(),
+    ]
+    const key = `${kind} task ${taskCount} for ${target.host} in ${run.key}`
+    const entry = cache.getOrCompute(key, allInputs, createEntry, isValid)
+    run.stepCount += entry.stepCount
+    throwIfOverLimit(inputLimits.ansibleWork, ++run.repository.work.evaluations, span)
+    throwIfOverLimit(inputLimits.ansibleEvaluationSteps, run.stepCount, span)
+    return entry.value
+  })
 }
 
-function getVariableSources(
+function captureVariableSources(
   { run, playbookFolder, variables, roleVariables, playState }: TaskScope,
   target: TaskTarget,
-): HostVariableSources {
-  return {
-    store: getVariableStore(run, playbookFolder),
-    facts: run.facts,
+): () => HostVariableSources {
+  const [store, facts] = [getVariableStore(run, playbookFolder), run.facts.getCurrent()]
+  const { defaults, roleVariables: exposedVariables } = playState
+  const playVariables = playState.variables.get(target.host) ?? []
+  return () => ({
+    store,
+    facts,
     config: run.config,
-    host: run.inventory.hosts.get(target.host)!,
+    host: store.inventory.hosts.get(target.host)!,
     task: {
       parameters: [...target.parameters, ...variables.parameters],
-      overrides: [
-        ...variables.overrides,
-        ...roleVariables.own,
-        ...playState.roleVariables,
-        ...(playState.variables.get(target.host) ?? []),
-      ],
-      defaults: [...variables.defaults, ...playState.defaults],
+      overrides: [...variables.overrides, ...roleVariables.own, ...exposedVariables, ...playVariables],
+      defaults: [...variables.defaults, ...defaults],
     },
-  }
+  })
 }
 
 /** Counts a task. Call it before each round of `evaluateForHost`. */

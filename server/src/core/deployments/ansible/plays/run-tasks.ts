@@ -4,6 +4,7 @@ import { dirName, joinPath, type SourceFile } from '../../../source/source-file.
 import { createSpan, getSpanText, type Span } from '../../../source/span.ts'
 import { checkKnownRoleVariables } from '../galaxy/known-role-variables.ts'
 import { exposeKnownRole, findKnownRole, type KnownRole } from '../galaxy/known-roles.ts'
+import type { FactValues } from '../inventory/fact-store.ts'
 import { createUncertainValue, noVariables } from '../inventory/variables-file.ts'
 import type { JinjaValue } from '../jinja/value.ts'
 import { runCronTask } from './cron-tasks.ts'
@@ -51,6 +52,7 @@ const taskRunners: ReadonlyMap<string, TaskRunner> = new Map<string, TaskRunner>
 
 /** The result of a task is only known at run time. */
 const registeredResult: JinjaValue = { kind: 'unknown' }
+const getRegistered = (): FactValues => ({ get: () => registeredResult })
 
 export function runTasks(tasks: readonly AnsibleTask[], scope: TaskScope, targets: readonly TaskTarget[]): void {
   const { run, playState } = scope
@@ -64,7 +66,7 @@ export function runTasks(tasks: readonly AnsibleTask[], scope: TaskScope, target
       runner(task, inherit(scope, task), active)
     else if (scope.nodeTasks !== 'none')
       runFileTask(task, inherit(scope, task), task.runsOnce ? active.slice(0, 1) : active)
-    if (task.register) for (const { host } of active) run.facts.set(host, task.register, registeredResult)
+    if (task.register) for (const { host } of active) run.facts.set(host, [task.register], getRegistered)
   }
 }
 
@@ -74,6 +76,7 @@ function excludeEnded(target: TaskTarget, { playState }: TaskScope): readonly Ta
 }
 
 export function inherit(scope: TaskScope, { conditions, unsupported, variables }: AnsibleTaskContext): TaskScope {
+  if (conditions.length === 0 && unsupported.length === 0 && variables === noVariables) return scope
   return {
     ...scope,
     conditions: [...scope.conditions, ...conditions],
@@ -152,8 +155,7 @@ function enterTaskFile(file: SourceFile, outer: TaskScope, targets: readonly Tas
   const isConcerned = concernsNodes(createSpan(file, 0, file.text.length), outer)
   const scope: TaskScope = outer.nodeTasks === 'all' ? outer : { ...outer, nodeTasks: isConcerned ? 'some' : 'none' }
   if (mayAffectNodes(file.text, scope)) return scope
-  for (const name of listRegisteredNames(file.text))
-    for (const { host } of targets) scope.run.facts.set(host, name, registeredResult)
+  for (const { host } of targets) scope.run.facts.set(host, listRegisteredNames(file.text), getRegistered)
   return undefined
 }
 
@@ -256,15 +258,15 @@ export function exposeRole(use: RoleUse, scope: TaskScope): void {
   if (run.config.hasPrivateRoleVariables) return
   const role = findRole(use, scope)
   const roles = role ? listWithDependencies(role, scope) : []
-  playState.defaults.unshift(...roles.flatMap(({ defaults }) => defaults))
-  playState.roleVariables.unshift(...roles.flatMap(({ variables }) => variables))
+  playState.defaults = [...roles.flatMap(({ defaults }) => defaults), ...playState.defaults]
+  playState.roleVariables = [...roles.flatMap(({ variables }) => variables), ...playState.roleVariables]
   const known = role ? undefined : findKnownRole(use, scope)
   if (known) exposeKnownRole(known, playState)
   if (role || known) return
   run.mayDefineVariables = true
   if (!mayConfigureNodes(use.name)) return
   // The missing role is reported when it runs, so its defaults need no gap of their own.
-  playState.defaults.push({ values: new Map(), fallback: createUncertainValue([]) })
+  playState.defaults = [...playState.defaults, { values: new Map(), fallback: createUncertainValue([]) }]
 }
 
 export function runRole(use: RoleUse, scope: TaskScope, targets: readonly TaskTarget[]): void {

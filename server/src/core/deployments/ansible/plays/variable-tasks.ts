@@ -20,6 +20,7 @@ import {
   extendInventory,
   getSearchPath,
   type HostEvaluation,
+  prepareEvaluation,
   type TaskScope,
   type TaskTarget,
 } from './playbook-run.ts'
@@ -37,14 +38,18 @@ import { type AnsibleTask, getIncludedName } from './tasks.ts'
 
 export function runSetFact(task: AnsibleTask, scope: TaskScope, targets: readonly TaskTarget[]): void {
   if (scope.run.probe === 'survey') return
-  const evaluate = (target: TaskTarget) =>
-    evaluateForHost(scope, target, { kind: 'fact', span: task.span, inputs: [task] }, evaluation =>
+  const prepare = (target: TaskTarget) =>
+    prepareEvaluation(scope, target, { kind: 'fact', span: task.span, inputs: [task] }, evaluation =>
       computeFacts(task, evaluation),
     )
-  // All hosts are evaluated first, so that none of them sees a fact of this task through `hostvars`.
-  const results = (task.runsOnce ? targets.slice(0, 1) : targets).map(evaluate)
-  for (const [i, { host }] of targets.entries())
-    for (const [name, value] of results[i] ?? results[0]!) scope.run.facts.set(host, name, value)
+  // All hosts are prepared first, so that none of them sees a fact of this task through `hostvars`.
+  const results = (task.runsOnce ? targets.slice(0, 1) : targets).map(prepare)
+  const names = [...task.args.keys()]
+  const hasComputedName = names.some(name => name.includes('{'))
+  for (const [i, { host }] of targets.entries()) {
+    const getFacts = results[i] ?? results[0]!
+    scope.run.facts.set(host, hasComputedName ? getFacts().keys() : names, getFacts)
+  }
 }
 
 function computeFacts(task: AnsibleTask, evaluation: HostEvaluation): ReadonlyMap<string, JinjaValue> {
