@@ -34,6 +34,39 @@ describe('per-node files', () => {
     expect(new Set(names).size).toBe(2)
   })
 
+  const announcing = (path: string, listen: string, broadcast = '10.0.0.1', name = 'shop') =>
+    `${createNodeFixture(`${path}/cassandra.yaml`, listen, `${broadcast},10.0.0.2`, name)}broadcast_address: ${broadcast}\n`
+
+  test.each([
+    ['shop', '172.20.0.#', '10.0.0.1'],
+    ['Test Cluster', '172.20.0.#', '10.0.0.1'],
+    ['shop', 'db#.lan', '10.0.0.1'],
+    ['shop', '172.20.0.#', 'db1.example.com'],
+  ])('nodes of %s that listen on %s and all announce %s are one cluster with an error', (name, listen, broadcast) => {
+    const files = ['1', '2', '3'].map(n => announcing(`hosts/db${n}`, listen.replace('#', n), broadcast, name))
+    const { sizes, errors } = analyzeGrouping(...files)
+    expect(sizes).toEqual([3])
+    expect(errors).toContain('identity/duplicate-address')
+  })
+
+  test('a copied broadcast_address is found in another datacenter', () => {
+    const files = ['1', '2'].map(
+      n => announcing(`site${n}/db${n}`, `172.20.${n}.1`) + rackdc(`site${n}/db${n}`, `d${n}`),
+    )
+    expect(analyzeGrouping(...files).errors).toContain('identity/duplicate-address')
+  })
+
+  test.each([
+    ['tuned', '172.20.0.1', 'plain', '172.20.0.1'],
+    ['dev', '172.20.0.1', 'prod', '172.21.0.1'],
+    ['laptop', 'localhost', 'server', '172.20.0.1'],
+    ['nat/db1', '172.20.0.1', 'direct/db1', '10.0.0.1'],
+  ])('%s on %s and %s on %s are alternatives of one node', (first, firstListen, second, secondListen) => {
+    const { sizes, rules } = analyzeGrouping(announcing(first, firstListen), announcing(second, secondListen))
+    expect(sizes).toEqual([1, 1])
+    expect(rules).not.toContain('identity/duplicate-address')
+  })
+
   test('one file per environment makes one cluster per environment', () => {
     const prod = createNodeFixture('prod/cassandra.yaml', '10.0.0.1', '10.0.0.1')
     expect(analyzeGrouping(prod, createNodeFixture('staging/cassandra.yaml', '10.0.1.1', '10.0.1.1')).sizes).toEqual([

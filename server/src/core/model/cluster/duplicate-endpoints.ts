@@ -3,7 +3,9 @@
 import { memoize } from '../../cache/memoize.ts'
 import { isCertainlyBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
-import type { Span } from '../../source/span.ts'
+import type { Located, Span } from '../../source/span.ts'
+import { getSpanText } from '../../source/span.ts'
+import { trimChars } from '../../strings/trim.ts'
 import type { Node } from '../node/node.ts'
 import type { Cluster } from './cluster.ts'
 
@@ -19,8 +21,8 @@ export const findDuplicateNodeAddresses: (cluster: Cluster) => readonly Duplicat
   const firstByEndpoint = new Map<string, Node>()
   const duplicates: DuplicateNodeAddress[] = []
   for (const node of cluster.nodes) {
-    const address = node.addresses.effectiveBroadcast
-    if (address.kind !== 'known' || isLoopback(address.value)) continue
+    const address = findAnnouncedAddress(node)
+    if (!address) continue
     const key = findEndpointKey(node, address.value)
     if (key === undefined) continue
     const first = firstByEndpoint.get(key)
@@ -30,6 +32,18 @@ export const findDuplicateNodeAddresses: (cluster: Cluster) => readonly Duplicat
   }
   return duplicates
 })
+
+/** Returns the address that a node gives its peers, unless each host may resolve it to itself, as with `localhost`. */
+export function findAnnouncedAddress({
+  addresses,
+  broadcastHostName: name,
+  deployed,
+}: Node): { readonly value: string; readonly span?: Span | undefined } | undefined {
+  const { effectiveBroadcast: address, broadcast } = addresses
+  if (address.kind === 'known') return isLoopback(address.value) ? undefined : address
+  const isGlobal = !deployed && name?.includes('.') && !name.startsWith('localhost')
+  return isGlobal && broadcast.kind === 'unknown' ? { value: name!, span: broadcast.span } : undefined
+}
 
 /**
  * Returns a key that identifies the node's endpoint, which includes the storage port since 4.0. Returns undefined if
@@ -41,4 +55,11 @@ function findEndpointKey(node: Node, address: string): string | undefined {
   return !isVersionCertainlySince(node.version, '4.0') && node.storagePort.value !== 7000
     ? undefined
     : `${address} ${node.storagePort.value}`
+}
+
+/** Returns `listen_address` if it is a host name. */
+export function findListenName({ addresses: { listen } }: Node): Located<string> | undefined {
+  if (listen.kind !== 'unknown' || !listen.span) return undefined
+  const value = trimChars(getSpanText(listen.span), `"'`).toLowerCase()
+  return /^[a-z][a-z\d.-]*$/.test(value) ? { value, span: listen.span } : undefined
 }

@@ -3,12 +3,13 @@
  * partly in the workspace. Showing it as several healthy clusters would hide that.
  */
 
-import { addToGroup } from '../../collections/group-by.ts'
+import { addToGroup, groupBy } from '../../collections/group-by.ts'
 import { isLoopback, normalizeIpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { hasOnlyLoopbackSeeds, hasReachableAddress, isLoopbackOnlyNode } from '../node/loopback-seeds.ts'
 import type { Node } from '../node/node.ts'
 import { defaultClusterName, findCustomClusterName } from './cluster-name.ts'
+import { findAnnouncedAddress, findListenName } from './duplicate-endpoints.ts'
 import type { NodeClusteringState } from './merge-by-seeds.ts'
 import type { ExclusiveClaimKind } from './node-groups.ts'
 import { isNamedAfterDatacenter } from './node-layout.ts'
@@ -21,6 +22,7 @@ export function mergeNodesByClusterName(
   mergeSiblings(grouping)
   mergeDefaultSeedSiblings(grouping)
   mergeDatacenters(grouping)
+  mergeCopiedBroadcasts(grouping)
 }
 
 /** Groups nodes that have the same cluster name, the same variant and one of the given keys in common. */
@@ -122,6 +124,39 @@ function mergeDatacenters(grouping: NodeClusteringState): void {
     return isOneDatacenter || isOperatorManaged(node) || isNamedAfterDatacenter(node) ? getKeys(node) : []
   })
   mergeBuckets(grouping, partialBuckets, ['endpoints', 'datacenters', 'services'])
+}
+
+/**
+ * Merges nodes that announce one address but listen on different ones. They are different hosts with a copied
+ * `broadcast_address`, whereas the alternative files of one host have the same `listen_address`.
+ */
+function mergeCopiedBroadcasts(grouping: NodeClusteringState): void {
+  const listBuckets = (getFolderKeys: (node: Node) => readonly string[]) => {
+    const buckets = bucketNodes(grouping, node => {
+      const address = findAnnouncedAddress(node)?.value
+      return address && identifyListeningHost(node) ? getFolderKeys(node).map(key => `${address}\n${key}`) : []
+    })
+    return Array.from(buckets, bucket => [...groupBy(bucket, identifyListeningHost).values()].map(([first]) => first!))
+  }
+  const { getPosition } = grouping
+  mergeBuckets(
+    grouping,
+    listBuckets(node => getPosition(node).siblingKeys),
+    ['services'],
+  )
+  // Cousins in one datacenter may be two layouts of the same cluster, such as `nat/db1` and `direct/db1`.
+  const listCousinKeys = (node: Node) =>
+    findCustomClusterName(node) && node.location.datacenter.kind === 'known' ? getPosition(node).cousinKeys : []
+  mergeBuckets(grouping, listBuckets(listCousinKeys), ['services', 'datacenters'])
+}
+
+/** Returns `listen_address` if it tells one host from another. The address of a container on a bridge does not. */
+function identifyListeningHost(node: Node): string | undefined {
+  if (node.deployed && !node.deployed.container?.composeService?.hostNetworkSpan) return undefined
+  const listen = knownValue(node.addresses.listen) ?? findListenName(node)?.value
+  return listen === undefined || isLoopback(listen) || ['localhost', '0.0.0.0', '::'].includes(listen)
+    ? undefined
+    : listen
 }
 
 function isOperatorManaged({ deployment }: Node): boolean {

@@ -3,11 +3,9 @@
 import { groupBy } from '../../collections/group-by.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
-import { findDuplicateNodeAddresses } from '../../model/cluster/duplicate-endpoints.ts'
+import { findDuplicateNodeAddresses, findListenName } from '../../model/cluster/duplicate-endpoints.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { getSpanText } from '../../source/span.ts'
-import { trimChars } from '../../strings/trim.ts'
 import { defineRule, type Violation } from '../rule.ts'
 
 export default defineRule({
@@ -46,7 +44,7 @@ listen_address: 10.20.1.12
         detail: 'The node that starts second will not be able to join the cluster.',
         help: text`Give ${node} its own address`,
         related:
-          firstAddress.kind === 'known' && firstAddress.span
+          firstAddress.kind !== 'absent' && firstAddress.span
             ? [{ span: firstAddress.span, message: `address of node ${first.name}` }]
             : [],
         entities: [node, first],
@@ -86,10 +84,4 @@ function identifyListenName(node: Node): string | undefined {
   const name = findListenName(node)?.value
   // The same name is another pod in another namespace or Kubernetes cluster.
   return name && `${pod ? `${span!.file.path} ${pod.namespace}` : node.deployment?.scope} ${name}`
-}
-
-function findListenName({ addresses: { listen } }: Node) {
-  if (listen.kind !== 'unknown' || !listen.span) return undefined
-  const value = trimChars(getSpanText(listen.span), `"'`).toLowerCase()
-  return /^[a-z][a-z\d.-]*$/.test(value) ? { value, span: listen.span } : undefined
 }
