@@ -1,6 +1,7 @@
 /** Hides the values in the lines of queries. Any row may hold a password, and no pattern recognizes it in VALUES. */
 
 import { memoize } from '../cache/memoize.ts'
+import { getSuppressionComments } from '../model/project-config/suppression-comment.ts'
 import { getLineStarts } from '../source/line-index.ts'
 import { maskSecret } from '../source/redact-secrets.ts'
 import type { SourceFile } from '../source/source-file.ts'
@@ -37,12 +38,12 @@ const countKeywords: ReadonlySet<string | undefined> = new Set(['limit', 'ttl', 
 const isLongNumber = ({ kind, text }: CqlToken, previous: CqlToken | undefined): boolean =>
   (kind === 'integer' || kind === 'float') && text.length > 3 && !countKeywords.has(previous?.text)
 
-/** Lists the text between tokens that is not blank. A suppression comment may be the subject of a finding. */
+/** Lists the text between tokens that is not blank. */
 function listComments(text: string, tokens: readonly CqlToken[], end: number): readonly CqlRange[] {
   return tokens.flatMap((token, index) => {
     const gap = text.slice(token.end, tokens[index + 1]?.start ?? end)
     const start = token.end + gap.length - gap.trimStart().length + 2
-    return gap.trim() === '' || gap.includes('foretell-') ? [] : { start, end: token.end + gap.trimEnd().length }
+    return gap.trim() === '' ? [] : { start, end: token.end + gap.trimEnd().length }
   })
 }
 
@@ -69,6 +70,8 @@ export function listValueRanges(text: string, { start, end }: CqlRange): readonl
 
 export function maskQueryValues(file: SourceFile, line: number, text: string): string {
   const lineStart = getLineStarts(file)[line] ?? 0
+  // A suppression comment may be the subject of a finding.
+  if (getSuppressionComments(file).some(({ lineSpan }) => lineSpan.start === lineStart)) return text
   const isOnLine = ({ start, end }: CqlRange) => end > lineStart && start < lineStart + text.length
   return listQueries(file)
     .filter(isOnLine)

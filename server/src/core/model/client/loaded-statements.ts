@@ -1,7 +1,7 @@
 /** The statements that a client's code loads from other files. They count as if they stood in that code. */
 
 import { memoize } from '../../cache/memoize.ts'
-import { unique } from '../../collections/lists.ts'
+import { keepBest, unique } from '../../collections/lists.ts'
 import type { SkippedInput } from '../../deployments/skipped-input.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { baseName, dirName } from '../../source/source-file.ts'
@@ -101,8 +101,7 @@ function findNamedFiles(code: SourceFile, name: string, holders: readonly Parsed
       ['/', '"', "'"].some(after => code.text.includes(folder + after))
     )
   })
-  const depths = matches.map(({ file }) => countCommonFolders(code.path, file.path))
-  return matches.filter((_, index) => depths[index] === Math.max(...depths))
+  return keepBest(matches, ({ file }) => countCommonFolders(code.path, file.path))
 }
 
 const loaded = { levels: [], isWhole: true, isBesideDriver: true, recipient: { kind: 'cassandra' } } as const
