@@ -1,5 +1,7 @@
 /** Splits a log, a stack trace or a single message into entries, each with its chain of causes. */
 
+import { startsWithCqlshPrompt } from '../../syntax/cql/hidden-statements.ts'
+
 export interface LogEntry {
   /** Undefined for text without a level, such as the output of a command. */
   readonly severity: 'error' | 'warning' | 'info' | undefined
@@ -45,7 +47,6 @@ const severityPattern = /\b(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL|SEVERE|C
 const severityFieldPattern = /\blevel"?[=:] ?"?([a-z]{4,8})\b/
 /** The warnings of Java and wg-quick, which have no further lines. */
 const toolWarningPattern = /^Warning: |VM warning: (?!INFO)/
-const promptPattern = /^(?:\w{1,64}@)?cqlsh(?::\w{1,48})?> /
 const announcementPattern = /failed to connect$|channel closed by provider$|[Uu]nexpected exception during request/
 const maxHeaderLength = 120
 
@@ -113,7 +114,7 @@ function continueEntry(entry: OpenEntry, line: string, previous: string): boolea
   }
   if (line.startsWith('Traceback')) return entry.severity === 'error' || pythonChainPattern.test(previous)
   if (pythonFramePattern.test(line)) return true
-  if (readSeverity(line) !== undefined || toolWarningPattern.test(previous) || promptPattern.test(line)) return false
+  if (readSeverity(line) !== undefined || toolWarningPattern.test(previous) || startsWithCqlshPrompt(line)) return false
   const isFailure = failurePattern.test(line)
   if (entry.open === undefined) return !isFailure && !namesException(line) && frameRestPattern.test(line)
   if (entry.severity === 'warning' && isFailure) return false

@@ -3,7 +3,7 @@
 import { groupBy } from '../../collections/group-by.ts'
 import { sumBy, unique } from '../../collections/lists.ts'
 import type { Cluster, Datacenter, Rack } from '../../model/cluster/cluster.ts'
-import { knownValue } from '../../source/fact.ts'
+import { findNodeSubnet } from '../../model/node/node-subnet.ts'
 import { isTypoOf, splitName } from '../../strings/closest-name.ts'
 
 type Place = Datacenter | Rack
@@ -67,8 +67,7 @@ function countNodesByStem(places: readonly Place[]): (place: Place) => number {
 
 /** A node outside the one /24 of the other datacenter is probably at another site. */
 function isInOtherSubnet({ place, intended }: MisspelledPlace): boolean {
-  const listSubnets = ({ nodes }: Place) =>
-    unique(nodes.map(node => knownValue(node.addresses.effectiveBroadcast)?.split('.').slice(0, -1).join('.')))
+  const listSubnets = ({ nodes }: Place) => unique(nodes.map(findNodeSubnet))
   const [subnet, second] = listSubnets(intended)
   return !!subnet && !second && listSubnets(place).every(other => !!other && other !== subnet)
 }

@@ -22,6 +22,9 @@ const statementLinePattern = new RegExp(
   'gim',
 )
 const promptLinePattern = new RegExp(String.raw`^[ \t]*${prompt}\w`, 'm')
+const promptStartPattern = new RegExp(`^${prompt}`)
+
+export const startsWithCqlshPrompt = (line: string): boolean => promptStartPattern.test(line)
 
 export const hasCqlshPrompt = (text: string): boolean => promptLinePattern.test(text)
 

@@ -1,5 +1,7 @@
 /** Finds the host that printed an output and its arguments, from the prompt or command line above it. */
 
+import { startsWithCqlshPrompt } from '../cql/hidden-statements.ts'
+
 const commandPattern = /\b(?:nodetool|cqlsh|ccm|wg)\b|\| rc=\d/
 
 /** In order of precedence: a command that names its target runs somewhere else than its prompt says. */
@@ -21,7 +23,8 @@ export function findCommandLine(textAbove: string): string | undefined {
   return lines.findLast(
     text =>
       commandPattern.test(text) &&
-      !/^(?:\w{1,64}@)?cqlsh[:>]|^WARNING:|^\[cqlsh |^To disable|^See |^ATTENTION:/.test(text),
+      !startsWithCqlshPrompt(text) &&
+      !/^WARNING:|^\[cqlsh |^To disable|^See |^ATTENTION:/.test(text),
   )
 }
 

@@ -11,9 +11,9 @@ import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import type { Mesh, MeshInterface } from '../../model/mesh/mesh.ts'
 import type { Node } from '../../model/node/node.ts'
+import { findNodeSubnet } from '../../model/node/node-subnet.ts'
 import type { OddLine } from '../../rules/drift/odd-one-out.ts'
 import { findReplicationMapEntry } from '../../rules/shared/replication-maps.ts'
-import { knownValue } from '../../source/fact.ts'
 import { containsSecret } from '../../source/redact-secrets.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName } from '../../source/source-file.ts'
@@ -214,9 +214,9 @@ function compareTwins(siblings: readonly Sibling[]): readonly OddLine[] {
 /** Each datacenter has a subnet of its own, apart from one node that names the datacenter of another subnet. */
 function compareSubnets(nodes: readonly Node[]): readonly OddLine[] {
   const lines = nodes.flatMap(node => {
-    const [sibling, address] = [readNode(node), knownValue(node.addresses.effectiveBroadcast)]
+    const [sibling, subnet] = [readNode(node), findNodeSubnet(node)]
     const line = sibling.lines.get('rackdc dc')
-    return line && address?.includes('.') ? [{ sibling, line, subnet: address.slice(0, address.lastIndexOf('.')) }] : []
+    return line && subnet ? [{ sibling, line, subnet }] : []
   })
   const subnets = [...groupBy(lines, ({ subnet }) => subnet).values()]
   const owners = subnets.map(column => (column.length > 1 ? findConsensus(column, column.length) : undefined))

@@ -37,6 +37,7 @@ import {
   type SchemaState,
   type SchemaTable,
   type ScriptOperation,
+  selectObjects,
 } from './schema-state.ts'
 import { validateAlteration, validateDroppedTable } from './validate-alteration.ts'
 import { isCounterColumn, validateColumnType, validateFields, validateNewTable } from './validate-columns.ts'
@@ -163,8 +164,7 @@ function useTypes(
 }
 
 function remove(namespace: SchemaNamespace, { value, span }: Located<string>, state: SchemaState): void {
-  const objects = { table: state.tables, index: state.indexes, type: state.types }[namespace]
-  if (objects.delete(value)) state.removals.set(`${namespace} ${value}`, { span })
+  if (selectObjects(state, namespace).delete(value)) state.removals.set(`${namespace} ${value}`, { span })
 }
 
 function dropKeyspace({ name: { span } }: ScriptOperation, state: SchemaState): readonly SchemaError[] {

@@ -48,6 +48,9 @@ export type SchemaNamespace = 'table' | 'index' | 'type'
 export const getNamespace = ({ objectKind }: SchemaOperation): SchemaNamespace =>
   objectKind === 'index' || objectKind === 'type' ? objectKind : 'table'
 
+export const selectObjects = ({ tables, indexes, types }: SchemaState, namespace: SchemaNamespace) =>
+  ({ table: tables, index: indexes, type: types })[namespace]
+
 /** Identifies an object, or with a dot a column or field: `table orders`, `type address.zip`. */
 export type SchemaKey = `${SchemaNamespace} ${string}`
 

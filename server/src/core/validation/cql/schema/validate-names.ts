@@ -11,10 +11,8 @@ import {
   type SchemaTable,
   type SchemaType,
   type ScriptOperation,
+  selectObjects,
 } from './schema-state.ts'
-
-const selectObjects = ({ tables, indexes, types }: SchemaState, namespace: SchemaNamespace) =>
-  ({ table: tables, index: indexes, type: types })[namespace]
 
 export function* validateNewName(operation: ScriptOperation, state: SchemaState): Iterable<SchemaError> {
   const { value: name, span } = operation.name
