@@ -114,6 +114,17 @@ test('a lower RF that would fail with one node down is not offered', () => {
 })
 
 test.each([
+  ["'dc1': 5, 'dc2': 2", ['Set the replication factor to 3']],
+  ["'dc1': 1, 'dc2': 5", ['Set the replication factor to 3']],
+  ["'dc1': 5, 'DC2': 3", ['Set the replication factor to 3', "Change the datacenter name to 'dc2'"]],
+  ["'dc1': 3, 'DC2': 5", ["Change the datacenter name to 'dc2'"]],
+])('with two mistakes in %s, the light bulb has a fix for each that is reported', (factors, titles) => {
+  const schema = `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${factors}};\n`
+  const fixes = listFailures(exampleCluster('2x3', {}, schema)).flatMap(({ requireFixes }) => requireFixes('all'))
+  expect(fixes.map(({ title }) => title)).toEqual(titles)
+})
+
+test.each([
   [{ concurrent_writes: '64' }, { concurrent_writes: '128' }],
   [{ cdc_enabled: 'false' }, { cdc_enabled: 'true' }],
   [{ authenticator: 'AllowAllAuthenticator' }, { authenticator: 'PasswordAuthenticator' }],

@@ -13,6 +13,7 @@ import type { Mesh, MeshInterface } from '../../model/mesh/mesh.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findNodeSubnet } from '../../model/node/node-subnet.ts'
 import type { OddLine } from '../../rules/drift/odd-one-out.ts'
+import { recommendedRf } from '../../rules/shared/replica-advice.ts'
 import { findReplicationMapEntry } from '../../rules/shared/replication-maps.ts'
 import { containsSecret } from '../../source/redact-secrets.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
@@ -330,14 +331,14 @@ function listMistypedRanges({ lanAddresses, interfaces }: Mesh, { host, peers }:
     })
 }
 
-/** A datacenter has a higher RF than the others, which agree. */
+/** A datacenter has a higher RF than the others, which agree. A weak RF is a mistake of its own, and is not copied. */
 function compareFactors(keyspace: Keyspace): readonly OddLine[] {
   const factors = [...(getReplicationFactors(keyspace) ?? [])].sort(([, a], [, b]) => b.total - a.total)
   const [[name, { total }] = ['', { total: 0 }], ...others] = factors
   const [usual, ...more] = unique(others.map(([, factor]) => factor.total))
   const span = findReplicationMapEntry(keyspace, name)?.value?.span
   const nodes = keyspace.cluster?.datacenters.find(datacenter => datacenter.name === name)?.nodes ?? []
-  if (!span || !usual || more.length > 0 || total <= Math.max(usual, nodes.length)) return []
+  if (!span || !usual || usual < recommendedRf || more.length > 0 || total <= Math.max(usual, nodes.length)) return []
   return [suggest(span, name, 'the replication factor', getSpanText(span).replace(String(total), String(usual)))]
 }
 

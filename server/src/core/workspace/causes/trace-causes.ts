@@ -71,7 +71,7 @@ export function* traceCauses(context: CauseContext): Task<CheckResult> {
   const size = estimateSize(context)
   if (size > maxSize) return result
   const tries = Math.max(2, Math.min(maxTries, Math.floor(1000 / size)))
-  const tryFix = createFixTrials(result.findings, context.rawFindings, context.snapshot)
+  const tryFix = createFixTrials(result.findings, context.rawFindings, context.snapshot, context.names)
   const causes = chooseCauses(
     yield* findCauses(listSuspects(result.findings, context, tries < maxTries), result.findings, tryFix, tries),
   )
@@ -158,8 +158,9 @@ function listSuspects(findings: readonly Finding[], context: CauseContext, isLar
 }
 
 /** Asks for the rule's own fix, because mapping that to a template or a manifest renders the nodes again. */
-function hasRespelling({ rule, headline }: Finding, { rawFindings, names }: CauseContext): boolean {
-  const [fix] = rawFindings.find(raw => raw.rule === rule && raw.headline === headline)?.fixes(names) ?? []
+function hasRespelling({ rule, span }: Finding, { rawFindings, names }: CauseContext): boolean {
+  const isOwn = (raw: RawFinding) => raw.rule === rule && getSpanKey(resolveOrigin(raw.span)) === getSpanKey(span)
+  const [fix] = rawFindings.find(isOwn)?.fixes(names) ?? []
   return fix !== undefined && isRespelling(fix)
 }
 

@@ -1,6 +1,8 @@
 /** Applies a fix to a copy of the workspace, and reports which findings go and which come. */
 
 import type { Task } from '../../control-flow/task.ts'
+import { listFindingEntityNames } from '../../findings/create-finding.ts'
+import type { EntityResolver } from '../../findings/entity-names.ts'
 import type { Finding, RawFinding } from '../../findings/finding.ts'
 import { isErrorOrWarning } from '../../findings/finding.ts'
 import type { Fix } from '../../rules/rule.ts'
@@ -15,7 +17,7 @@ export type TryFix = (fix: Fix) => Task<Trial>
 
 export interface Trial {
   readonly removed: ReadonlySet<Finding>
-  /** The number of new errors and warnings. One that was only superseded, with the same message, is not new. */
+  /** The number of new errors and warnings. One that was only superseded is not new. */
   readonly added: number
 }
 
@@ -36,13 +38,14 @@ export function createFixTrials(
   findings: readonly Finding[],
   raw: readonly RawFinding[],
   { withEdits, nodes, clusters }: Pick<Snapshot, 'withEdits' | 'nodes' | 'clusters'>,
+  names: EntityResolver,
 ): TryFix {
   const trials = new Map<string, Trial>()
   return function* (fix) {
     const key = getResultKey(fix)
     if (!trials.has(key)) {
       const after = yield* withEdits(fix.edits)
-      const trial = compareFindings(findings, raw, after.findings)
+      const trial = compareFindings(findings, after.findings, finding => isAmongRaw(finding, raw, names))
       // Findings also go when nodes are no longer compared, as when all get one address. That explains nothing.
       const isSplit = after.nodes.length < nodes.length || after.clusters.length > clusters.length
       trials.set(key, isSplit ? { ...trial, removed: new Set() } : trial)
@@ -51,7 +54,25 @@ export function createFixTrials(
   }
 }
 
-function compareFindings(before: readonly Finding[], raw: readonly RawFinding[], after: readonly Finding[]): Trial {
+/** Checks whether the rule reported the same effect on the same line before the fix, and for all of its subjects. */
+function isAmongRaw(finding: Finding, raw: readonly RawFinding[], resolver: EntityResolver): boolean {
+  const keys = new Set(listKeys(finding))
+  const earlier = raw.filter(
+    other =>
+      other.rule === finding.rule &&
+      other.effect === finding.effect &&
+      other.goal?.use?.level === finding.goal?.use?.level &&
+      listPlaceKeys(other).some(key => keys.has(key)),
+  )
+  const names = new Set(earlier.flatMap(other => listFindingEntityNames(other, resolver)))
+  return earlier.length > 0 && finding.names().every(name => names.has(name))
+}
+
+function compareFindings(
+  before: readonly Finding[],
+  after: readonly Finding[],
+  wasHidden: (finding: Finding) => boolean,
+): Trial {
   const isAmong = (others: readonly Finding[], own: readonly Finding[]) => {
     const [keys, ownKeys] = [new Set(others.flatMap(listKeys)), new Set(own.flatMap(listKeys))]
     // The second of two findings with one name takes over the id of the first.
@@ -60,7 +81,6 @@ function compareFindings(before: readonly Finding[], raw: readonly RawFinding[],
   }
   const [stays, staysMajor] = [isAmong(after, before), isAmong(after.filter(isErrorOrWarning), before)]
   const wasShown = isAmong(before.filter(isErrorOrWarning), after)
-  const wasHidden = ({ rule, message }: Finding) => raw.some(other => other.rule === rule && other.message === message)
   return {
     removed: new Set(before.filter(finding => !(isErrorOrWarning(finding) ? staysMajor : stays)(finding))),
     added: after.filter(finding => isErrorOrWarning(finding) && !wasShown(finding) && !wasHidden(finding)).length,
