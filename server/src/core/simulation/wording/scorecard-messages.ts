@@ -22,6 +22,7 @@ import {
   describeChronicFailures,
   describeIgnoredKeyspaces,
   describeWorstProblem,
+  identifyWorstProblem,
   listVerdictAssumptions,
   selectWorstResults,
 } from './verdict-messages.ts'
@@ -105,8 +106,8 @@ function describeRows(
   const isMore = (subject.scenario.snapshot?.down.length ?? 0) > 0
   const groups = groupBy(
     rows.map(row => ({ ...row, ...describeRowParts(subject, row, current) })),
-    ({ kind, result, effect, isUnchanged }) =>
-      isUnchanged || kind === 'link' || isMeshKind(kind) ? `${result} ${effect}` : kind,
+    ({ kind, result, effectKey, isUnchanged }) =>
+      effectKey !== undefined && (isUnchanged || kind === 'link' || isMeshKind(kind)) ? `${result} ${effectKey}` : kind,
   )
   return [...groups.values()].map(group => {
     const { result, effect, target, unit } = group[0]!
@@ -123,6 +124,8 @@ interface RowParts extends Pick<ScorecardLine, 'effect' | 'target'> {
   readonly article?: 'a' | 'any'
   readonly units: string
   readonly isUnchanged?: true
+  /** Is equal for rows with the same effect. An effect that names the kind of its row has none. */
+  readonly effectKey?: string | undefined
 }
 
 function describeRowParts(subject: AssessedCluster, row: ScorecardRow, current: Assessment): RowParts {
@@ -135,24 +138,24 @@ function describeRowParts(subject: AssessedCluster, row: ScorecardRow, current: 
   const isChronic = failsOnlyAsAlways(subject.scenario, current)
   const addsFailure = isChronic && affected.some(isNewFailure)
   const isCertain = assessment.doubts.length === 0 && !row.isTruncated && !row.needsSwitch
-  const failing =
-    isChronic && isCertain && !assessment.results.some(mayBeNewFailure)
-      ? 'those requests still fail, and no others'
-      : 'requests still fail'
+  const addsNothing = result === 'fails' && isChronic && isCertain && !assessment.results.some(mayBeNewFailure)
+  const failing = addsNothing ? 'those requests still fail, and no others' : 'requests still fail'
   if (current.result === result && selectWorstResults(current).length > 0 && !addsFailure)
     return {
       article: 'a',
       units: kind,
       effect: result === 'fails' ? failing : 'the result is still unknown',
+      effectKey: `unchanged ${addsNothing}`,
       isUnchanged: true,
     }
   const spread = findFailureSpread(subject.scenario, { ...row, unit }, affected)
   const place = kind === 'datacenter' ? 'that datacenter' : 'its datacenter'
   const isGeneral = spread.units === 'all' || spread.units === 'datacenter'
-  const general = { place: spread.units === 'all' && spread.isLocal ? place : undefined }
+  const general = isGeneral ? { place: spread.units === 'all' && spread.isLocal ? place : undefined } : undefined
   return {
     ...describeUnits(unit, spread),
-    effect: describeWorstProblem(subject, assessment, isGeneral ? general : undefined)!,
+    effect: describeWorstProblem(subject, assessment, general)!,
+    effectKey: identifyWorstProblem(assessment, general),
     target: formatFailureTarget(unit),
   }
 }
@@ -164,9 +167,15 @@ function describeRowWithoutProblem({ kind, result, isTruncated, needsSwitch }: S
       article: 'a',
       units: kind,
       effect: msg`${effect}${isTruncated && `: there are too many ${kind}s to simulate each`}`,
+      effectKey: isTruncated ? undefined : 'no problem',
     }
   const other = kind === 'datacenter' || kind === 'zone' ? 'another' : 'another datacenter'
-  return { article: 'any', units: kind, effect: msg`${effect}${needsSwitch && ` once its clients switch to ${other}`}` }
+  return {
+    article: 'any',
+    units: kind,
+    effect: msg`${effect}${needsSwitch && ` once its clients switch to ${other}`}`,
+    effectKey: `no problem ${needsSwitch}`,
+  }
 }
 
 function describeUnits(unit: FailureUnit, spread: FailureSpread): Pick<RowParts, 'article' | 'units'> {

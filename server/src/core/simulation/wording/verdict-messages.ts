@@ -7,6 +7,7 @@ import { formatUnavailableShare } from '../../format/percent.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
 import { listAssumedClientSettings } from '../../model/client/assumed-settings.ts'
 import { isGuessed } from '../../source/basis.ts'
+import type { UnmetDependency } from '../assessment/assess-request.ts'
 import { findWorstVerdict, needsAssumedRole } from '../assessment/assess-request.ts'
 import { refusesClients } from '../assessment/simulated-failure.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
@@ -125,23 +126,7 @@ export function selectWorstResults({ results }: Assessment): readonly RequestRes
         Number(a.unmet !== undefined) - Number(b.unmet !== undefined) ||
         (b.outcome.timeouts?.share ?? 1) - (a.outcome.timeouts?.share ?? 1),
     )
-  const getKey = ({ source, operation, level, result, hasNoCoordinator, outcome, unmet }: RequestResult): string =>
-    unmet
-      ? describeUnmetDependency({ result, unmet })
-      : JSON.stringify([
-          source === 'login',
-          operation === 'truncate',
-          level,
-          result,
-          hasNoCoordinator,
-          outcome.verdict,
-          outcome.freshness,
-          outcome.ring.fraction,
-          outcome.failsWith,
-          outcome.routeDoubt,
-          outcome.timeouts?.share,
-        ])
-  const alike = counted.filter(result => getKey(result) === getKey(first!))
+  const alike = counted.filter(result => identifyEffect(result) === identifyEffect(first!))
   // Every keyspace that the sentence names must be affected in every datacenter that it names.
   const listClients = (keyspace: string): string =>
     distinct(alike.flatMap(result => (result.keyspace === keyspace ? result.client : []))).join()
@@ -149,6 +134,46 @@ export function selectWorstResults({ results }: Assessment): readonly RequestRes
     name => listClients(name) === listClients(first!.keyspace),
   )
   return alike.filter(({ keyspace }) => keyspaces.includes(keyspace))
+}
+
+/** Is equal for requests that fail in the same way. `isGeneral` leaves out how much of the data is affected. */
+function identifyEffect(request: RequestResult, isGeneral = false): string {
+  const { source, operation, level, result, hasNoCoordinator, outcome, unmet } = request
+  if (unmet) return JSON.stringify([result, identifyUnmetDependency(unmet)])
+  return JSON.stringify([
+    source === 'login',
+    operation === 'truncate',
+    level,
+    result,
+    hasNoCoordinator,
+    outcome.verdict,
+    outcome.freshness,
+    (isGeneral && outcome.verdict !== 'fails' && outcome.verdict !== 'survives') || outcome.ring.fraction,
+    outcome.failsWith,
+    outcome.routeDoubt,
+    outcome.timeouts?.share,
+  ])
+}
+
+function identifyUnmetDependency({ dependency, verdict }: UnmetDependency): readonly unknown[] {
+  if (dependency.kind === 'views') return [dependency.isReadRepair, dependency.names.map(({ value }) => value)]
+  const { isAssumed, isSuperuser, level, cacheMillis } = dependency
+  return isAssumed ? [] : [verdict === 'partial', isSuperuser, level, cacheMillis]
+}
+
+/** Is equal for failures that have the same worst effect on the same requests, so one description fits them all. */
+export function identifyWorstProblem(assessment: Assessment, general?: Generalization): string {
+  const results = selectWorstResults(assessment)
+  const first = results[0]!
+  return JSON.stringify([
+    identifyEffect(first, general !== undefined),
+    general?.place ?? distinct(results.map(({ client }) => client)),
+    distinct(results.map(({ keyspace }) => keyspace)),
+    distinct(results.map(({ operation }) => operation)),
+    distinct(results.flatMap(({ outcome }) => (hasHiddenTimeouts(outcome) ? outcome.timeouts!.coordinators : []))),
+    first.unmet && first.outcome.clientDatacenter !== first.client && first.outcome.clientDatacenter,
+    first.outcome.changingNodes,
+  ])
 }
 
 /** Makes the description of one failure true of several. */
