@@ -80,6 +80,33 @@ describe('an error beside the output', () => {
     expect(text).toMatch(/^UNKNOWN .*the error in cluster.txt/)
   })
 
+  const startupError =
+    'ERROR [main] 2026-05-04 10:00:00,000 CassandraDaemon.java:897 - Cannot change the number of tokens from 256 to 16\n'
+  const queryError =
+    'InvalidRequest: Error from server: code=2200 [Invalid query] message="Undefined column name emial"\n'
+
+  test('of a start contradicts a state with all nodes up', async () => {
+    const { text } = await run('simulate', createCapture('UN UN UN') + startupError)
+    expect(text).toMatch(/^UNKNOWN .* does not explain the error in cluster.txt/)
+  })
+
+  test.each([
+    ['UN DN UN', startupError],
+    ['UN UN UN', queryError],
+  ])('that fits the state %s is named by an OK', async (states, message) => {
+    const text = createCapture(states, { shop: 'dc1=3', system_auth: 'dc1=3' }) + message
+    expect((await run('simulate', text)).text).toMatch(
+      /^OK [^.]*(?:\.\d+)*[^.]*that the error in cluster.txt does not affect/,
+    )
+    expect((await run('resilience', text)).text).toContain('the error in cluster.txt')
+  })
+
+  test('is not hidden by a mistake in a statement', async () => {
+    const capture = createCapture('UN UN UN')
+    for (const text of [error + capture + queryError, capture + error + queryError, capture + queryError + error])
+      expect((await run('simulate', text)).text).toMatch(/^UNKNOWN /)
+  })
+
   test('is not one of the warnings that nodetool prints', async () => {
     const text = `WARNING: An illegal reflective access operation has occurred
 WARN  10:00:00,000 Only 20.1GiB free across all data volumes. Consider adding more capacity to your cluster

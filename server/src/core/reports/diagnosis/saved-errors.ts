@@ -1,8 +1,11 @@
 /**
  * Errors in the same text as saved output. A request has failed, so a simulation of that state must not answer that
- * requests succeed.
+ * requests succeed. An error that the state has no part in, such as a mistake in a statement, is named as an
+ * assumption.
  */
+
 import { memoize } from '../../cache/memoize.ts'
+import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { type ErrorReading, readError } from '../../help/errors/recognize-error.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
@@ -20,8 +23,8 @@ import { diagnoseRequest } from './request-shortages.ts'
 const closingLinePattern =
   /^[ \t]{0,8}(?:Warning: "nodetool ring"|To view status related info|Note: Non-system keyspaces).*/gm
 
-/** Reads the last error in the text around the outputs of a file. The warnings of nodetool and its JVM are none. */
-export const readErrorBesideOutput = memoize((parsed: ParsedFile): ErrorReading | undefined => {
+/** Reads one error from each text around the outputs of a file. The warnings of nodetool and its JVM are none. */
+const listErrorsBesideOutput = memoize((parsed: ParsedFile): readonly ErrorReading[] => {
   const { text } = parsed.file
   const outputs = parsed.kind === 'saved-output' ? parsed.outputs : []
   // The settings of a start are one line of a log.
@@ -30,21 +33,30 @@ export const readErrorBesideOutput = memoize((parsed: ParsedFile): ErrorReading 
     .map((span, index) => text.slice(spans[index - 1]?.end ?? 0, span?.start).replace(closingLinePattern, ''))
     .filter(part => part.trim() !== '')
     .map(readError)
-    .findLast(({ source, isError, run }) => source !== 'none' && (isError || run))
+    .filter(({ source, isError, run }) => source !== 'none' && (isError || run))
 })
+
+export const readErrorBesideOutput = (parsed: ParsedFile): ErrorReading | undefined =>
+  listErrorsBesideOutput(parsed).at(-1)
 
 /** Checks for an error of a request that the statement itself does not cause. */
 const isAboutRequests = ({ kind }: ErrorReading): boolean =>
   ['unavailable', 'timeout', 'auth-unavailable', 'replica-failure', 'client', 'unknown'].includes(kind)
 
-const bearsOnState = (error: ErrorReading): boolean =>
-  !error.run && (isAboutRequests(error) || error.causes.some(({ tag }) => tag === 'nodes-down'))
+/** Checks for an error that needs a node to be down, or that takes one down. */
+const isAboutNodes = ({ kind, causes }: ErrorReading): boolean =>
+  ['startup', 'node', 'wireguard'].includes(kind) || causes.some(({ tag }) => tag === 'nodes-down')
+
+/** Lists the errors of a cluster's saved output, without those that a later start of the node has settled. */
+const listSavedErrors = ({ parsed }: Snapshot, cluster: Cluster) =>
+  unique(listMemberListPaths(cluster)).flatMap(file => {
+    const errors = parsed.has(file) ? listErrorsBesideOutput(parsed.get(file)!) : []
+    return errors.slice(errors.findLastIndex(({ run }) => run) + 1).map(error => ({ file, error }))
+  })
 
 function findSavedErrors(snapshot: Snapshot, cluster: Cluster): readonly SavedErrorDoubt[] {
-  return unique(listMemberListPaths(cluster)).flatMap((file): SavedErrorDoubt | [] => {
-    const parsed = snapshot.parsed.get(file)
-    const error = parsed && readErrorBesideOutput(parsed)
-    if (!error || !bearsOnState(error)) return []
+  return listSavedErrors(snapshot, cluster).flatMap(({ file, error }): SavedErrorDoubt | [] => {
+    if (!isAboutRequests(error) && !isAboutNodes(error)) return []
     const own: Snapshot = Object.create(snapshot, { clusters: { value: [cluster] } })
     const request = diagnoseRequest(own, error, undefined)
     const isExplained =
@@ -61,14 +73,18 @@ export function addSavedErrors<T extends AssessedCluster>(subject: T, snapshot: 
   const errors = findSavedErrors(snapshot, cluster).filter(
     ({ isExplained, level }) => !isExplained || !level || !(levels ?? keyspaces),
   )
-  return errors.length > 0 ? { ...subject, doubts: [...errors, ...subject.doubts] } : subject
+  const errorFiles = unique(listSavedErrors(snapshot, cluster).map(({ file }) => file))
+  return errorFiles.length > 0 ? { ...subject, errorFiles, doubts: [...errors, ...subject.doubts] } : subject
 }
 
 /** No finding reports an error that the saved state does not explain, so it counts as not analyzed. */
 export function addUnexplainedErrors(snapshot: Snapshot, coverage: Coverage): Coverage {
-  const entries = snapshot.clusters
+  const doubts = snapshot.clusters
     .flatMap(cluster => findSavedErrors(snapshot, cluster))
     .filter(({ isExplained }) => !isExplained)
-    .map(doubt => ({ file: doubt.file, reason: formatDoubt(describeDoubts([doubt])[0]!) }))
+  const entries = Array.from(
+    groupBy(doubts, ({ file }) => file),
+    ([file, own]) => ({ file, reason: formatDoubt(describeDoubts(own)[0]!) }),
+  )
   return entries.length > 0 ? createCoverage([...coverage.notAnalyzed, ...entries]) : coverage
 }

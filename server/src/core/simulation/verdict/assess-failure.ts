@@ -35,6 +35,8 @@ export interface AssessedCluster {
   readonly selection: RequestSelection
   readonly expected: ExpectedRequests
   readonly doubts: readonly Doubt[]
+  /** The files of saved output that also have an error. An OK names them. */
+  readonly errorFiles?: readonly string[]
   /** Lists what is assumed about the scenario and about the files that it comes from, as sentences. */
   readonly listAssumptions: () => readonly string[]
 }

@@ -13,6 +13,7 @@ import { refusesClients } from '../assessment/simulated-failure.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import { formatReplication } from '../scenario/replication-option.ts'
 import { assumedKeyspaceName } from '../scenario/scenario.ts'
+import { nameSavedFile } from '../scenario/snapshot-state.ts'
 import {
   type AssessedCluster,
   type Assessment,
@@ -245,7 +246,7 @@ function describeBlockedRequests(result: RequestResult, target: string): string 
 
 /** Lists, as short phrases, the assumptions without which the verdict could be another. */
 export function listVerdictAssumptions(
-  { scenario, expected }: AssessedCluster,
+  { scenario, expected, errorFiles }: AssessedCluster,
   assessment: Assessment,
 ): readonly string[] {
   const { cluster, substitute, derived, snapshot, logins } = scenario
@@ -274,6 +275,9 @@ export function listVerdictAssumptions(
     isOk && assessment.mayBlockLogins && 'no authentication',
     assessment.assumesOrdinaryRole && ordinaryRoleAssumption,
     isOk && assumedUp.length > 0 && msg`that ${assumedUp} [is|are] up`,
+    isOk &&
+      errorFiles !== undefined &&
+      msg`that the error in ${errorFiles.map(nameSavedFile)} does not affect these requests`,
     cluster.nodesWithoutDatacenter.length > 0 && !scenario.hasUnplacedNodes && 'a single datacenter',
     unknown.some(({ kind }) => kind === 'rack') && 'one rack for the nodes without a known one',
     isOk && network !== undefined && !isNetworkKnown && 'that the unknown parts of the network work',
