@@ -1,6 +1,6 @@
 /** Splits a log, a stack trace or a single message into entries, each with its chain of causes. */
 
-import { startsWithCqlshPrompt } from '../../syntax/cql/hidden-statements.ts'
+import { startsWithCqlshPrompt } from '../../strings/cqlsh-prompt.ts'
 
 export interface LogEntry {
   /** Undefined for text without a level, such as the output of a command. */

@@ -5,10 +5,10 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import { createSpan, type Span } from '../../source/span.ts'
+import { cqlshPrompt } from '../../strings/cqlsh-prompt.ts'
 import { tokenizeCql } from './lexer.ts'
 import type { CqlStatement, ParsedCql } from './syntax-tree.ts'
 
-const prompt = String.raw`(?:[\w.-]+@)?cqlsh(?::\w+)?>[ \t]*`
 const displayCommand = 'desc|show|list|help|expand|paging|tracing|exit|quit'
 const statementStarts = [
   String.raw`(?:create|alter|drop)\s+(?:keyspace|table|columnfamily|type|index|custom|materialized|role|user|function|aggregate|or)\b`,
@@ -18,13 +18,10 @@ const statementStarts = [
   String.raw`(?:truncate|use|consistency|serial[ \t]+consistency)[ \t]+(?:table[ \t]+)?[\w."]+[ \t]*(?:;|$)`,
 ]
 const statementLinePattern = new RegExp(
-  String.raw`^([ \t]*)(?:${prompt}(?!${displayCommand})\w|${statementStarts.join('|')})`,
+  String.raw`^([ \t]*)(?:${cqlshPrompt}(?!${displayCommand})\w|${statementStarts.join('|')})`,
   'gim',
 )
-const promptLinePattern = new RegExp(String.raw`^[ \t]*${prompt}\w`, 'm')
-const promptStartPattern = new RegExp(`^${prompt}`)
-
-export const startsWithCqlshPrompt = (line: string): boolean => promptStartPattern.test(line)
+const promptLinePattern = new RegExp(String.raw`^[ \t]*${cqlshPrompt}\w`, 'm')
 
 export const hasCqlshPrompt = (text: string): boolean => promptLinePattern.test(text)
 

@@ -1,6 +1,6 @@
 /** Finds the host that printed an output and its arguments, from the prompt or command line above it. */
 
-import { startsWithCqlshPrompt } from '../cql/hidden-statements.ts'
+import { startsWithCqlshPrompt } from '../../strings/cqlsh-prompt.ts'
 
 const commandPattern = /\b(?:nodetool|cqlsh|ccm|wg)\b|\| rc=\d/
 
