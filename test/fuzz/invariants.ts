@@ -46,8 +46,8 @@ export function serializeFindings({ findings }: Snapshot): string {
     .join('\n')
 }
 
-function analyzeFromScratch(files: FuzzInput): Snapshot {
-  const workspace = createWorkspace({ today })
+function analyzeFromScratch(files: FuzzInput, skipsCauses = false): Snapshot {
+  const workspace = createWorkspace({ today, skipsCauses })
   workspace.apply({ set: files })
   return workspace.snapshot()
 }
@@ -159,16 +159,18 @@ function checkTime(files: FuzzInput, firstRunMs: number, faults: Faults): void {
   const size = files.reduce((sum, { text }) => sum + text.length, 0)
   const limitMs = 1000 * Math.max(1, size / 2 ** 20)
   if (firstRunMs <= limitMs) return
-  const measure = (input: FuzzInput) => {
-    const analyze = () => serializeFindings(analyzeFromScratch(input))
+  const measure = (input: FuzzInput, skipsCauses: boolean) => {
+    const analyze = () => serializeFindings(analyzeFromScratch(input, skipsCauses))
     return Math.min(measureCpuTime(analyze), measureCpuTime(analyze))
   }
-  const time = measure(files)
+  const time = measure(files, false)
   if (time <= limitMs) return
   // The other files stay whole, so that the largest is still read in the same way.
   const largest = files.reduce((a, b) => (b.text.length > a.text.length ? b : a))
   const quarter = { ...largest, text: largest.text.slice(0, largest.text.length / 4) }
-  const growth = time / measure(files.map(file => (file === largest ? quarter : file)))
+  // Tracing causes repeats the analysis for each finding, up to a limit, and a quarter may have no finding.
+  const smaller = files.map(file => (file === largest ? quarter : file))
+  const growth = measure(files, true) / measure(smaller, true)
   if (growth > maxGrowth || time > 5 * limitMs)
     faults.add(`slow: ${Math.round(time)} ms for ${size} characters, ${growth.toFixed(1)} times a quarter of them`)
 }

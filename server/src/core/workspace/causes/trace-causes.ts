@@ -53,11 +53,15 @@ interface Cause extends Suspect, Trial {
 function estimateSize({ snapshot, rawFindings }: CauseContext): number {
   const { nodes, parsed, meshes, renderedFiles } = snapshot
   const peers = sumBy(meshes, ({ interfaces }) => sumBy(interfaces, ({ peers }) => peers.length))
-  // A node's files are smaller than this, even with all their comments.
-  const text = sumBy(parsed.values(), ({ kind, file: { text } }) =>
-    kind === 'cql' || text.length > 150_000 ? text.length : 0,
-  )
-  return nodes.length + parsed.size / 10 + renderedFiles.length / 2 + peers / 50 + text / 500 + rawFindings.length / 10
+  const reported = new Set(rawFindings.map(({ span }) => span.file))
+  const text = sumBy(parsed.values(), ({ kind, file }) => {
+    if (kind === 'cql') return file.text.length / 500
+    // A node's files are smaller than this, even with all their comments.
+    if (file.text.length <= 150_000) return 0
+    // A file that a fix edits is parsed and checked again.
+    return file.text.length / (reported.has(file) ? 100 : 500)
+  })
+  return nodes.length + parsed.size / 10 + renderedFiles.length / 2 + peers / 50 + text + rawFindings.length / 3
 }
 
 const maxSize = 3000
@@ -70,7 +74,8 @@ export function* traceCauses(context: CauseContext): Task<CheckResult> {
   if (context.options.skipsCauses || result.findings.length === 0) return result
   const size = estimateSize(context)
   if (size > maxSize) return result
-  const tries = Math.max(2, Math.min(maxTries, Math.floor(1000 / size)))
+  const affordable = Math.floor(1000 / size)
+  const tries = Math.max(2, Math.min(maxTries, affordable))
   const tryFix = createFixTrials(result.findings, context.rawFindings, context.snapshot, context.names)
   const causes = chooseCauses(
     yield* findCauses(listSuspects(result.findings, context, tries < maxTries), result.findings, tryFix, tries),
@@ -79,7 +84,9 @@ export function* traceCauses(context: CauseContext): Task<CheckResult> {
   const final = oddFindings.length > 0 ? context.finalize(oddFindings) : result
   const findings = markCauses(final.findings, causes)
   const major = findings.filter(finding => isErrorOrWarning(finding) && !finding.causedBy)
-  const vetted = new Set(tries === maxTries ? [...major, ...findings].slice(0, 4 * tries) : major.slice(0, tries - 1))
+  const vetted = new Set(
+    tries === maxTries ? [...major, ...findings].slice(0, Math.min(4 * tries, affordable)) : major.slice(0, tries - 1),
+  )
   const vet = (finding: Finding) =>
     vetted.has(finding) || size <= maxInteractiveSize ? vetFixes(finding, tryFix, vetted.has(finding)) : finding
   return { ...final, findings: findings.map(vet) }
