@@ -49,6 +49,8 @@ export interface Goal extends ChangeTarget {
   readonly alsoFailing?: readonly string[]
   /** Takes the keyspace of the changed cluster. */
   isReached(keyspace: Keyspace): boolean
+  /** Checks whether the requests survive if the roles are left aside. Otherwise no change of the roles can help. */
+  survivesAlone(keyspace: Keyspace): boolean
 }
 
 /** The failures that each move can make up for. Where a new node would be in the mesh is unknown. */
@@ -96,16 +98,18 @@ export function createAssertionGoal(keyspace: Keyspace, source: SurvivalAssertio
     return asserted.ok ? asserted.value : []
   }
   // Most candidates already fail when one unit is down, which is far cheaper to find out.
-  const failsWithOne = (request: KeyspaceRequest): boolean =>
+  const failsWithOne = (request: KeyspaceRequest, options: AssertionOptions): boolean =>
     failure.any.some(
       ({ unit }) =>
-        computeTolerance({ cluster: getCluster(request) }, request, unit, { ...stated, upTo: 1 }).fails.size <= 1,
+        computeTolerance({ cluster: getCluster(request) }, request, unit, { ...options, upTo: 1 }).fails.size <= 1,
     )
   const misses = (request: KeyspaceRequest, options: AssertionOptions = stated): boolean =>
     evaluateSurvivalAssertion(getCluster(request), request, failure, options).kind !== 'holds'
-  const passes = createCandidateTest(
-    request => (!isLocalLevel(request.level) && failsWithOne(request)) || misses(request),
-  )
+  const createTest = (options: AssertionOptions) =>
+    createCandidateTest(
+      request => (!isLocalLevel(request.level) && failsWithOne(request, options)) || misses(request, options),
+    )
+  const [passes, passesAlone] = [createTest(stated), createTest(alone)]
   const requests = listRequests(keyspace).filter(request => misses(request))
   const kinds = [...failure.any, ...failure.named].map(({ unit }) => unit)
   return {
@@ -123,6 +127,7 @@ export function createAssertionGoal(keyspace: Keyspace, source: SurvivalAssertio
       .map(({ name }) => name),
     isReached: changed =>
       passes(listRequests(changed)) && evaluateAssertion(changed.cluster!, assertion, stated).kind === 'holds',
+    survivesAlone: changed => passesAlone(listRequests(changed)),
   }
 }
 
@@ -132,10 +137,10 @@ export function createFailureGoal(
   selection: RequestSelection,
   failure: FailureKind | readonly FailureUnit[],
 ): Goal {
-  const fails = (request: KeyspaceRequest): boolean =>
-    request.operation !== 'truncate' && mayFail(request, failure, stated)
-  const passes = createCandidateTest(fails)
-  const requests = selectKeyspaceRequests(keyspace, selection).filter(fails)
+  const fails = (request: KeyspaceRequest, options: ToleranceOptions = stated): boolean =>
+    request.operation !== 'truncate' && mayFail(request, failure, options)
+  const [passes, passesAlone] = [createCandidateTest(fails), createCandidateTest(request => fails(request, alone))]
+  const requests = selectKeyspaceRequests(keyspace, selection).filter(request => fails(request))
   const kinds = typeof failure === 'string' ? [failure] : unique(failure.map(({ kind }) => kind))
   return {
     key: JSON.stringify([selection, failure]),
@@ -147,6 +152,7 @@ export function createFailureGoal(
     mayWeaken: true,
     lacksRoles: () => lacksRoles(requests, (request, options) => mayFail(request, failure, options)),
     isReached: changed => passes(selectKeyspaceRequests(changed, selection)),
+    survivesAlone: changed => passesAlone(selectKeyspaceRequests(changed, selection)),
   }
 }
 
@@ -193,6 +199,7 @@ export function createFindingGoal(finding: Pick<RawFinding, 'rule' | 'severity' 
   const passes = createCandidateTest(request =>
     fails(request, request.operation !== 'read' && findKeyspaceViews(keyspace) ? alone : stated),
   )
+  const passesAlone = createCandidateTest(request => fails(request, alone))
   const requests = listKeyspaceRequests(keyspace).filter(request => isMeant(request) && fails(request, alone))
   return {
     key: JSON.stringify([rule, severity, workload && getWorkloads(keyspace).indexOf(workload), use?.level, use?.kinds]),
@@ -207,6 +214,7 @@ export function createFindingGoal(finding: Pick<RawFinding, 'rule' | 'severity' 
       passes(listKeyspaceRequests(changed).filter(isMeant)) &&
       !listReported(changed).some(other => other.goal && isMeant(other.goal)) &&
       count(changed) < Math.max(1, count(keyspace)),
+    survivesAlone: changed => passesAlone(listKeyspaceRequests(changed).filter(isMeant)),
   }
 }
 
@@ -227,5 +235,6 @@ export function combineGoals(goals: readonly Goal[]): Goal {
     mayWeaken: goals.some(({ mayWeaken }) => mayWeaken),
     isOptional: goals.every(({ isOptional }) => isOptional),
     isReached: changed => !some(goals, goal => !goal.isReached(changed)),
+    survivesAlone: changed => !some(goals, goal => !goal.survivesAlone(changed)),
   }
 }

@@ -133,7 +133,8 @@ function* addRoleChanges(
   change: RemedyChange,
   changed: Keyspace,
 ): Generator<readonly [RemedyChange, Keyspace]> {
-  for (const ofRoles of listRoleCandidates(changed.cluster!, change.replication)) {
+  const candidates = listRoleCandidates(changed.cluster!, change.replication)
+  for (const ofRoles of candidates.length > 0 && goal.survivesAlone(changed) ? candidates : []) {
     const whole = { ...change, ...ofRoles }
     const withRoles = applyChange(goal, whole)
     if (goal.isReached(withRoles)) yield [whole, withRoles]
