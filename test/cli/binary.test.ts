@@ -45,6 +45,8 @@ describe.runIf(process.platform === 'linux')('on Linux', () => {
       'long/cassandra.yaml',
       `cluster_name: a\nnum_tokens: 1\n${Array.from({ length: 400 }, (_, i) => `key_${i}: 1\n`).join('')}`,
     )
+    // The later tests would analyze this file too.
+    onTestFinished(() => rmSync(join(root, 'long'), { recursive: true }))
     const runWithRedirect = (redirect: string) =>
       spawnSync(
         'bash',

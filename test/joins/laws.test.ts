@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import '../support/properties.ts'
-import { shareOfRuns } from '../support/test-size.ts'
+import { shareOfRuns, sparse } from '../support/test-size.ts'
 import { keyspace, run } from './workspace.ts'
 
 /** Valid names in CQL that are keywords, types or options in SQL, Cypher, or the CQL of another database. */
@@ -40,7 +40,7 @@ test('the names of tables and columns change no finding and no verdict', () => {
       expect(expected.problems).not.toEqual([])
       expect(answer(path, write([table!, key!, column!]))).toEqual(expected)
     }),
-    { numRuns: shareOfRuns(300) },
+    { numRuns: shareOfRuns(300, sparse) },
   )
 })
 
@@ -89,7 +89,7 @@ test('files for other programs change no finding and no verdict of a cluster', (
       }
       expect(answer(own + files.join(''))).toEqual(answer(own))
     }),
-    { numRuns: shareOfRuns(200, 4) },
+    { numRuns: shareOfRuns(200, sparse) },
   )
 })
 

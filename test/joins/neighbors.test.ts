@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import '../support/properties.ts'
 import { buildSnapshot } from '../support/check.ts'
 import { healthyCluster, parseFixture } from '../support/fixture.ts'
-import { shareOfRuns } from '../support/test-size.ts'
+import { shareOfRuns, sparse } from '../support/test-size.ts'
 import { keyspace, run } from './workspace.ts'
 
 interface Design {
@@ -62,7 +62,7 @@ test('each cluster gets the findings and verdicts that it gets alone', () => {
       })
       expect(summarize([analyze(layout, designs)])).toEqual(summarize(designs.map(design => analyze(layout, [design]))))
     }),
-    { numRuns: shareOfRuns(150) },
+    { numRuns: shareOfRuns(150, sparse) },
   )
 })
 

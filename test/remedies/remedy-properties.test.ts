@@ -20,7 +20,7 @@ import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { runCommand } from '../cli/run-command.ts'
-import { shareOfRuns } from '../support/test-size.ts'
+import { shareOfRuns, sparse } from '../support/test-size.ts'
 import { applyRemedy, type ClusterSpec, listWorkloads, threeRacks, writeCluster } from './cluster-spec.ts'
 
 const layouts = [
@@ -342,7 +342,7 @@ test('every first remedy is sound advice, and following it ends within five roun
   })
   await fc.assert(property, {
     examples: examples.map(spec => [spec]),
-    numRuns: examples.length + Number(process.env.RUNS ?? shareOfRuns(12)),
+    numRuns: examples.length + Number(process.env.RUNS ?? shareOfRuns(12, sparse)),
     endOnFailure: true,
   })
   expect([...changedKeys]).toEqual(
