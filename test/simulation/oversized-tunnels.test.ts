@@ -89,3 +89,13 @@ test('a tunnel that carries no node changes nothing', async () => {
     output: expect.not.stringContaining('MTU'),
   })
 })
+
+test('JSON has the numbers that are certain, and no null', async () => {
+  const files = configure(gateways, narrowLink)
+  const read = async (...argv: string[]) =>
+    JSON.parse((await runCommand([...argv, '--level', 'EACH_QUORUM', '--format', 'json'], files)).output).clusters[0]
+  const { outcomes } = await read('simulate', '--all-up')
+  expect(outcomes[0]).toMatchObject({ verdict: 'unknown', ring: { fraction: 0, lower: 0, upper: 1 } })
+  const { rows } = await read('resilience')
+  expect(rows[0].smallestFatal.nodes).toMatchObject({ size: 0, basis: 'bounds' })
+})

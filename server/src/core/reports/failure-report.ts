@@ -269,7 +269,7 @@ function* simulateCluster(
   const addAssumptions = memoize((own: readonly string[]) => [...own, ...assuming])
   // The outcomes of every keyspace are expanded lazily, because only programs read them.
   const getAllOutcomes = lazy(() => {
-    const listed = outcomes.map(outcome => ({ ...outcome, assuming: addAssumptions(outcome.assuming) }))
+    const listed = outcomes.map(outcome => ({ ...reportShare(outcome), assuming: addAssumptions(outcome.assuming) }))
     return onlyRepresentatives ? listed : expandToAllKeyspaces(listed, representatives)
   })
   const cost = estimateOutageImpact(cluster, failure, forSeconds)
@@ -353,4 +353,10 @@ function listWorkloads(lines: readonly SimulationSummaryLine[], scenario: Scenar
       entries.set(key, { ...entry, clients: unique([...(entries.get(key)?.clients ?? []), client]) })
     }
   return [...entries.values()]
+}
+
+/** The tokens are no less known for a route in doubt, so programs still get a number: the share that is certain. */
+function reportShare(outcome: ComparedOutcome): ComparedOutcome {
+  const { ring, routeDoubt } = outcome
+  return routeDoubt && ring.basis === 'bounds' ? { ...outcome, ring: { ...ring, fraction: ring.lower } } : outcome
 }

@@ -126,7 +126,7 @@ export function* buildResilienceReportTask(
       assuming,
     }): ClusterResilience => {
       // The rows of every keyspace are expanded lazily, because only programs read them.
-      const getAllRows = lazy(() => expandToAllKeyspaces(rows, representatives))
+      const getAllRows = lazy(() => expandToAllKeyspaces(rows.map(reportSizes), representatives))
       return {
         cluster: scenario.cluster.name,
         scorecard: scorecard.rows.map(({ kind, result, unit, assessment }) => ({
@@ -139,7 +139,7 @@ export function* buildResilienceReportTask(
         get rows() {
           return getAllRows()
         },
-        workloads,
+        workloads: workloads.map(reportSizes),
         restartBatches: restartPlan.batches,
         ...(scenario.snapshot && { unsafeToRestart: restartPlan.blockedNodes }),
         assuming,
@@ -210,6 +210,15 @@ export function* computeScenarioTable(
     return { ...row, smallestFatal: { nodes: open, racks: open, datacenters: open, tunnels: open, gateways: open } }
   })
   return { ...table, rows }
+}
+
+/** Programs take a `size` of null for a request that nothing breaks, so one that may fail already gets 0. */
+function reportSizes<R extends ResilienceRow>(row: R): R {
+  const entries = Object.entries(row.smallestFatal).map(([unit, sets]) => [
+    unit,
+    sets.atLeast === 0 ? { ...sets, size: sets.size ?? 0 } : sets,
+  ])
+  return { ...row, smallestFatal: Object.fromEntries(entries) }
 }
 
 function addMinLatency(cluster: Cluster, row: ResilienceRow): ResilienceRowWithLatency {
