@@ -97,5 +97,5 @@ test('JSON has the numbers that are certain, and no null', async () => {
   const { outcomes } = await read('simulate', '--all-up')
   expect(outcomes[0]).toMatchObject({ verdict: 'unknown', ring: { fraction: 0, lower: 0, upper: 1 } })
   const { rows } = await read('resilience')
-  expect(rows[0].smallestFatal.nodes).toMatchObject({ size: 0, basis: 'bounds' })
+  expect(rows[0].smallestFatal.nodes).toMatchObject({ size: 0, count: 1, basis: 'bounds' })
 })

@@ -212,11 +212,13 @@ export function* computeScenarioTable(
   return { ...table, rows }
 }
 
-/** Programs take a `size` of null for a request that nothing breaks, so one that may fail already gets 0. */
+/**
+ * Programs take a `size` of null for a request that nothing breaks, so one that may fail already gets the empty set.
+ */
 function reportSizes<R extends ResilienceRow>(row: R): R {
   const entries = Object.entries(row.smallestFatal).map(([unit, sets]) => [
     unit,
-    sets.atLeast === 0 ? { ...sets, size: sets.size ?? 0 } : sets,
+    sets.size === null && sets.atLeast === 0 ? { ...sets, size: 0, count: 1, sets: [[]] } : sets,
   ])
   return { ...row, smallestFatal: Object.fromEntries(entries) }
 }
