@@ -2,10 +2,9 @@
  * `check` on an Ansible project among unrelated playbooks. With `REPOSITORY=FOLDER`, also `check` on that folder
  * against parsing its YAML.
  */
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
-import { dirname, join, resolve } from 'node:path'
+import { resolve } from 'node:path'
 import { createProject } from '../deployments/ansible/playbook-project.ts'
-import { loadBenchTools, printRatio } from './measure.ts'
+import { loadBenchTools, printRatio, writeBenchFolder } from './measure.ts'
 
 const { processorOf, processorOfCommand, rounds } = await loadBenchTools()
 const repeat = (length: number, create: (i: number) => string) => Array.from({ length }, (_, i) => create(i)).join('')
@@ -39,13 +38,10 @@ function writeProject(serviceCount: number): string {
 }
 
 function writeFiles(name: string, files: Record<string, string>): string {
-  const folder = resolve(`.cache/bench/ansible-${name}`)
-  rmSync(folder, { recursive: true, force: true })
-  for (const { path, text } of createProject(files)) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true })
-    writeFileSync(join(folder, path), text)
-  }
-  return folder
+  return writeBenchFolder(
+    `ansible-${name}`,
+    createProject(files).map(({ path, text }) => [path, text]),
+  )
 }
 
 /**

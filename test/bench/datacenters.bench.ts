@@ -1,13 +1,10 @@
 /** Twenty datacenters against two, with EACH_QUORUM writes from each and an assertion about links that fails. */
-import { mkdirSync, writeFileSync } from 'node:fs'
-import { dirname, join, resolve } from 'node:path'
 import { healthyCluster } from '../support/fixture.ts'
-import { loadBenchTools, printRatio } from './measure.ts'
+import { loadBenchTools, printRatio, writeBenchFolder } from './measure.ts'
 
 const { processorOfCommand, rounds } = await loadBenchTools()
 
 function writeCluster(datacenterCount: number): string {
-  const folder = resolve(`.cache/bench/datacenters-${datacenterCount}`)
   const names = Array.from({ length: datacenterCount }, (_, index) => `dc${index + 1}`)
   const factors = names.map(name => `'${name}': 3`).join(', ')
   const files = healthyCluster(datacenterCount, 3)
@@ -18,11 +15,7 @@ function writeCluster(datacenterCount: number): string {
 assertions: [shop survives any 1 link]
 `,
   )
-  for (const [path, text] of files) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true })
-    writeFileSync(join(folder, path), text)
-  }
-  return folder
+  return writeBenchFolder(`datacenters-${datacenterCount}`, files)
 }
 
 const [few, many] = [writeCluster(2), writeCluster(20)]

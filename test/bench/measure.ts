@@ -2,7 +2,8 @@
  * What the benchmarks of docs/benchmarks.md share. They print their results as rows of its tables, and tasks/bench.mjs
  * copies each row over the one with the same first cell.
  */
-import { resolve } from 'node:path'
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { dirname, join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 
 export interface Usage {
@@ -39,7 +40,7 @@ interface BenchTools {
   /** Waits until the server is idle. */
   settledMemory(editor: Editor): Promise<number>
   /** Returns the CPU milliseconds of Node with these arguments. */
-  processorOf(argv: readonly string[]): number
+  processorOf(argv: readonly string[], times?: number, folder?: string): number
   /** Returns the CPU milliseconds of Foretell's command line in a folder. */
   processorOfCommand(folder: string, argv: readonly string[]): number
   /** `change` is the time in milliseconds from a keystroke to yaml-language-server's diagnostics. */
@@ -48,6 +49,17 @@ interface BenchTools {
 
 /** The tasks locate files relative to themselves, so they must not be bundled. */
 export const loadBenchTools = (): Promise<BenchTools> => import(pathToFileURL(resolve('tasks/bench/table.mjs')).href)
+
+/** Writes a generated workspace, and returns its folder. */
+export function writeBenchFolder(name: string, files: Iterable<readonly [string, string]>): string {
+  const folder = resolve(`.cache/bench/${name}`)
+  rmSync(folder, { recursive: true, force: true })
+  for (const [path, text] of files) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true })
+    writeFileSync(join(folder, path), text)
+  }
+  return folder
+}
 
 export const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1]!
 
