@@ -3,7 +3,7 @@
  * suspicion, because hosts may differ on purpose. `trace-causes.ts` keeps those whose correction removes a finding.
  */
 
-import { memoize } from '../../cache/memoize.ts'
+import { memoize, memoizeByKey } from '../../cache/memoize.ts'
 import { addToGroup, groupBy } from '../../collections/group-by.ts'
 import { keepBest, unique } from '../../collections/lists.ts'
 import { formatIpPrefix, prefixContains, toIpPrefix } from '../../ip/ip-network.ts'
@@ -35,16 +35,21 @@ interface HostLine {
   readonly isWeak?: boolean | undefined
 }
 
+/** Which files of the nodes are compared. */
+export type ComparedFiles = 'all' | 'rackdc'
+
 /** Lists the odd lines of a cluster, the best evidence first. */
-export const listOddNodeLines = memoize(({ nodes, datacenters, keyspaces }: Cluster): readonly OddLine[] => {
-  const all = nodes.map(readNode)
-  const local = datacenters.length > 1 ? datacenters.map(datacenter => datacenter.nodes.map(readNode)) : []
+export const listOddNodeLines = memoizeByKey((cluster: Cluster, files: ComparedFiles): readonly OddLine[] => {
+  const { nodes, datacenters, keyspaces } = cluster
+  const read = (node: Node) => readNode(node, files)
+  const all = nodes.map(read)
+  const local = datacenters.length > 1 ? datacenters.map(datacenter => datacenter.nodes.map(read)) : []
   return [
     ...local.flatMap(siblings => compareValues(siblings, 'the other nodes have', all)),
     ...compareValues(all, 'the other nodes have'),
     ...compareTwins(all),
     ...compareKeys(all, 'the other nodes have'),
-    ...compareSubnets(nodes),
+    ...compareSubnets(nodes, files),
     ...keyspaces.flatMap(compareFactors),
   ]
 })
@@ -64,9 +69,10 @@ export const listOddMeshLines = memoize((mesh: Mesh): readonly OddLine[] => {
   ]
 })
 
-const readNode = memoize(({ name, yaml, rackdc, environmentScript, jvmOptions, wireguard }: Node): Sibling => {
+const readNode = memoizeByKey((node: Node, files: ComparedFiles): Sibling => {
+  const { name, yaml, rackdc, environmentScript, jvmOptions, wireguard } = node
   const lines = new Map<string, SettingLine>()
-  for (const parsed of [yaml, rackdc, environmentScript, ...jvmOptions]) {
+  for (const parsed of files === 'all' ? [yaml, rackdc, environmentScript, ...jvmOptions] : [rackdc]) {
     const role = parsed && (jvmOptions.some(other => other === parsed) ? baseName(parsed.file.path) : parsed.kind)
     if (parsed)
       for (const [path, line] of readSettingSections(parsed.file)[0]!.lines) lines.set(`${role} ${path}`, line)
@@ -213,9 +219,9 @@ function compareTwins(siblings: readonly Sibling[]): readonly OddLine[] {
 }
 
 /** Each datacenter has a subnet of its own, apart from one node that names the datacenter of another subnet. */
-function compareSubnets(nodes: readonly Node[]): readonly OddLine[] {
+function compareSubnets(nodes: readonly Node[], files: ComparedFiles): readonly OddLine[] {
   const lines = nodes.flatMap(node => {
-    const [sibling, subnet] = [readNode(node), findNodeSubnet(node)]
+    const [sibling, subnet] = [readNode(node, files), findNodeSubnet(node)]
     const line = sibling.lines.get('rackdc dc')
     return line && subnet ? [{ sibling, line, subnet }] : []
   })

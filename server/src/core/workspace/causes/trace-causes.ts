@@ -14,16 +14,17 @@ import type { EntityResolver } from '../../findings/entity-names.ts'
 import type { Finding, RawFinding } from '../../findings/finding.ts'
 import { isErrorOrWarning } from '../../findings/finding.ts'
 import { mapFindingToSource } from '../../findings/map-to-source.ts'
+import type { Node } from '../../model/node/node.ts'
 import oddOneOut, { isOnlyRightBeforeStart, type OddLine, reportOddLine } from '../../rules/drift/odd-one-out.ts'
 import type { Fix } from '../../rules/rule.ts'
 import { offsetToPosition } from '../../source/line-index.ts'
-import { resolveOrigin } from '../../source/rendered-file.ts'
+import { listOriginFiles, resolveOrigin } from '../../source/rendered-file.ts'
 import { getSpanKey, type Span } from '../../source/span.ts'
 import type { CheckResult } from '../finalize-findings.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { mapFixesToSources } from '../source-fixes/source-fixes.ts'
 import type { WorkspaceOptions } from '../workspace-options.ts'
-import { listOddMeshLines, listOddNodeLines } from './odd-lines.ts'
+import { type ComparedFiles, listOddMeshLines, listOddNodeLines } from './odd-lines.ts'
 import { markConsequence, putFixFirst, vetFixes } from './revise-fixes.ts'
 import { createFixTrials, getResultKey, isRespelling, mayReveal, type Trial, type TryFix } from './try-fix.ts'
 
@@ -134,15 +135,17 @@ function listSuspects(findings: readonly Finding[], context: CauseContext, isLar
   if (major.length === 0) return []
   // Advice on hardening causes nothing, and is no reason to suspect a line elsewhere.
   const failures = major.filter(({ effect }) => effect !== 'exposes')
-  const odd = listOddSuspects(major, context)
-  const marked = odd.filter(({ finding }) => major.some(other => isOnLine(other, finding.span)))
-  const unmarked = odd.filter(suspect => !suspect.odd!.isWeak && !marked.includes(suspect))
   const spans = failures.flatMap(({ occurrences }) =>
     occurrences.flatMap(({ span, related }) => [span, ...related.map(other => other.span)]),
   )
   const paths = new Set(spans.map(({ file }) => file.path))
-  const cited = unmarked.filter(({ finding }) => paths.has(finding.span.file.path))
   const errors = failures.filter(({ severity }) => severity === 'error')
+  // Reading every line of a large cluster takes long. Without an error, only a cited line or a datacenter is suspected.
+  const needsSettings = !isLarge || errors.length > 0 || context.snapshot.nodes.some(node => hasSettingsIn(node, paths))
+  const odd = listOddSuspects(major, context, needsSettings ? 'all' : 'rackdc')
+  const marked = odd.filter(({ finding }) => major.some(other => isOnLine(other, finding.span)))
+  const unmarked = odd.filter(suspect => !suspect.odd!.isWeak && !marked.includes(suspect))
+  const cited = unmarked.filter(({ finding }) => paths.has(finding.span.file.path))
   const uncited = unmarked.filter(
     suspect => !cited.includes(suspect) && (suspect.odd!.key === 'dc' ? failures : errors).length > 0,
   )
@@ -164,6 +167,10 @@ function listSuspects(findings: readonly Finding[], context: CauseContext, isLar
   ])
 }
 
+function hasSettingsIn({ files, rackdc }: Node, paths: ReadonlySet<string>): boolean {
+  return files.some(file => file !== rackdc?.file && listOriginFiles(file).some(({ path }) => paths.has(path)))
+}
+
 /** Asks for the rule's own fix, because mapping that to a template or a manifest renders the nodes again. */
 function hasRespelling({ rule, span }: Finding, { rawFindings, names }: CauseContext): boolean {
   const isOwn = (raw: RawFinding) => raw.rule === rule && getSpanKey(resolveOrigin(raw.span)) === getSpanKey(span)
@@ -172,7 +179,11 @@ function hasRespelling({ rule, span }: Finding, { rawFindings, names }: CauseCon
 }
 
 /** Lists the odd lines of the clusters and meshes that have findings, as findings in the files that the user edits. */
-function listOddSuspects(findings: readonly Finding[], { snapshot, names }: CauseContext): readonly Suspect[] {
+function listOddSuspects(
+  findings: readonly Finding[],
+  { snapshot, names }: CauseContext,
+  files: ComparedFiles,
+): readonly Suspect[] {
   const clusters = new Set(
     findings.flatMap(({ entities, relatedEntities }) =>
       [...entities, ...relatedEntities].slice(0, 5).map(names.findCluster),
@@ -185,7 +196,7 @@ function listOddSuspects(findings: readonly Finding[], { snapshot, names }: Caus
       affected.some(cluster => cluster.mesh === mesh) ||
       mesh.interfaces.some(({ span }) => paths.has(resolveOrigin(span).file.path)),
   )
-  const lines = [...affected.flatMap(listOddNodeLines), ...meshes.flatMap(listOddMeshLines)]
+  const lines = [...affected.flatMap(cluster => listOddNodeLines(cluster, files)), ...meshes.flatMap(listOddMeshLines)]
   const distinct = [...groupBy(lines, ({ span, expected }) => `${getSpanKey(span)} ${expected}`).values()].map(
     ([first]) => first!,
   )
