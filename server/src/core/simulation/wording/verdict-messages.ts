@@ -127,7 +127,8 @@ export function selectWorstResults({ results }: Assessment): readonly RequestRes
         Number(a.unmet !== undefined) - Number(b.unmet !== undefined) ||
         (b.outcome.timeouts?.share ?? 1) - (a.outcome.timeouts?.share ?? 1),
     )
-  const alike = counted.filter(result => identifyEffect(result) === identifyEffect(first!))
+  const effect = first && identifyEffect(first)
+  const alike = counted.filter(result => identifyEffect(result) === effect)
   // Every keyspace that the sentence names must be affected in every datacenter that it names.
   const listClients = (keyspace: string): string =>
     distinct(alike.flatMap(result => (result.keyspace === keyspace ? result.client : []))).join()

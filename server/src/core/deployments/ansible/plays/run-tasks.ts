@@ -155,7 +155,8 @@ function enterTaskFile(file: SourceFile, outer: TaskScope, targets: readonly Tas
   const isConcerned = concernsNodes(createSpan(file, 0, file.text.length), outer)
   const scope: TaskScope = outer.nodeTasks === 'all' ? outer : { ...outer, nodeTasks: isConcerned ? 'some' : 'none' }
   if (mayAffectNodes(file.text, scope)) return scope
-  for (const { host } of targets) scope.run.facts.set(host, listRegisteredNames(file.text), getRegistered)
+  const names = listRegisteredNames(file.text)
+  for (const { host } of targets) scope.run.facts.set(host, names, getRegistered)
   return undefined
 }
 
