@@ -72,6 +72,20 @@ test('treats an unquoted placeholder as one unknown value', () => {
   expect(flags.map(({ placeholder }) => placeholder)).toEqual([true])
 })
 
+test.each([
+  "$(ip -4 -o route get 1 | cut -d ' ' -f 7)",
+  '$(echo "$(hostname -s)" | tr -d ")")',
+  '`hostname -f`',
+  '${NAME:-$(uname -n)}',
+  '$((BASE -1))',
+])('does not split the expansion %s into flags', expansion => {
+  const { flags } = parseScript(`JVM_OPTS="$JVM_OPTS -Dhost=${expansion} ${expansion} -ea"\n`)
+  expect(flags.map(({ text, placeholder }) => [text, placeholder])).toEqual([
+    [`-Dhost=${expansion}`, true],
+    ['-ea', false],
+  ])
+})
+
 test('evaluates conditions on known variables and marks other branches as uncertain', () => {
   const jmxScript = (local: string) => `
 if [ "x$LOCAL_JMX" = "x" ]; then

@@ -9,7 +9,7 @@ import { createSpan } from '../../source/span.ts'
 import { substringBefore } from '../../strings/trim.ts'
 import { findMergeConflict } from '../merge-conflict.ts'
 import { type ShellOperator, tokenizeShell } from '../shell/shell-lexer.ts'
-import type { ShellWord } from '../shell/shell-words.ts'
+import { findExpansionEnd, type ShellWord } from '../shell/shell-words.ts'
 import { advanceTemplateDepth } from '../yaml/template-depth.ts'
 import type { JvmOptionLine, ParsedEnvironmentScript, ScriptAssignment } from './jvm-options.ts'
 
@@ -288,8 +288,8 @@ function expandVariables(word: ExpandableText, variables: ReadonlyMap<string, st
 }
 
 /**
- * Splits text into the arguments that Java receives. Spaces inside quotes or a template placeholder do not split an
- * argument.
+ * Splits text into the arguments that Java receives. Spaces inside quotes, a shell expansion or a template placeholder
+ * do not split an argument.
  */
 function* splitArguments(text: string): Generator<{ readonly start: number; readonly raw: string }> {
   for (let start = 0; start < text.length; ) {
@@ -303,14 +303,16 @@ function* splitArguments(text: string): Generator<{ readonly start: number; read
 const maxPlaceholderLength = 1000
 
 /**
- * Returns the offset after the placeholder, quoted text or character at `offset`, or `offset` itself at the end of a
- * word.
+ * Returns the offset after the placeholder, expansion, quoted text or character at `offset`, or `offset` itself at the
+ * end of a word.
  */
 function skipWordPart(text: string, offset: number): number {
   const character = text[offset]
   if (character === undefined || /\s/.test(character)) return offset
   if (character === '\\') return Math.min(offset + 2, text.length)
   if (character === '"' || character === "'") return text.indexOf(character, offset + 1) + 1 || offset
+  const expansionEnd = findExpansionEnd(text, offset)
+  if (expansionEnd !== undefined) return expansionEnd
   const closing = { '{{': '}}', '<%': '%>' }[text.slice(offset, offset + 2)]
   const inside =
     closing === undefined ? '' : substringBefore(text.slice(offset + 2, offset + 2 + maxPlaceholderLength), '\n')
@@ -325,7 +327,7 @@ function recordFlags({ file, variables, flags }: ScriptState, assignment: Script
     const { raw } = word
     if (!raw.startsWith('-')) continue
     const start = assignment.valueSpan.start + word.start
-    const text = expandVariables({ text: raw, expands: raw.includes('$') }, variables)
+    const text = expandVariables({ text: raw, expands: /[$`]/.test(raw) }, variables)
     flags.push({
       text: text ?? raw,
       span: createSpan(file, start, start + raw.length),

@@ -114,7 +114,7 @@ function scanWordPart(scanner: WordScanner): void {
     if (source[offset + 1] !== '\n') segments.push({ start: offset + 1, end: offset + 2 })
     scanner.offset += 2
   } else if (character === '`' && dialect !== 'compose') {
-    scanner.offset = Math.min(indexOrEnd(source, '`', offset + 1) + 1, source.length)
+    scanner.offset = findExpansionEnd(source, offset)!
     segments.push({ start: offset, end: scanner.offset, isBackquoted: true })
   } else {
     scanner.offset = findUnquotedPartEnd(source, offset, dialect)
@@ -122,9 +122,16 @@ function scanWordPart(scanner: WordScanner): void {
   }
 }
 
+/** Returns the offset after the `$(…)`, `${…}` or backquoted command at `start`, if there is one. */
+export function findExpansionEnd(source: string, start: number): number | undefined {
+  if (source[start] === '`') return Math.min(indexOrEnd(source, '`', start + 1) + 1, source.length)
+  if (source.startsWith('$(', start)) return findCommandSubstitutionEnd(source, start)
+  return source.startsWith('${', start) ? findParameterExpansionEnd(source, start) : undefined
+}
+
 function findUnquotedPartEnd(source: string, start: number, dialect: ShellDialect): number {
-  if (dialect !== 'compose' && source.startsWith('$(', start)) return findCommandSubstitutionEnd(source, start)
-  if (dialect !== 'compose' && source.startsWith('${', start)) return findParameterExpansionEnd(source, start)
+  const end = dialect === 'compose' ? undefined : findExpansionEnd(source, start)
+  if (end !== undefined) return end
   literalRun.lastIndex = start
   return literalRun.test(source) ? literalRun.lastIndex : start + 1
 }
