@@ -95,7 +95,7 @@ services:
       help,
       entities: [fileEntity(parsed.file)],
     }
-    const slip = problem.kind === 'ini' ? undefined : findYamlSlip(problem.span, 'tool')
+    const slip = problem.kind === 'ini' ? undefined : findYamlSlip(problem, tool)
     yield addSlip(violation, slip, `${toolNames[tool]} cannot read this file`)
   },
 })

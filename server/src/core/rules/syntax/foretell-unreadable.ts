@@ -130,7 +130,7 @@ network:
           : {}),
         fixes: () => offerReplacement(problem.span, suggestion),
       }
-      const slip = 'wording' in problem ? undefined : findYamlSlip(problem.span, 'tool')
+      const slip = 'wording' in problem ? undefined : findYamlSlip(problem, 'foretell')
       yield addSlip(violation, slip, 'Foretell cannot read this file')
     }
   },

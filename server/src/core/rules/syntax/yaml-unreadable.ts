@@ -54,7 +54,7 @@ partitioner: a: b
       }
       yield addSlip(
         violation,
-        problem === first ? findYamlSlip(problem.span, 'cassandra') : undefined,
+        problem === first ? findYamlSlip(problem, 'cassandra') : undefined,
         'Cassandra will not start',
       )
     }

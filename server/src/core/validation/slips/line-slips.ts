@@ -6,7 +6,9 @@ import type { Span } from '../../source/span.ts'
 import { createSpan, getSpanText } from '../../source/span.ts'
 import { parseWireGuard } from '../../syntax/wireguard/parser.ts'
 import { parseCassandraYaml } from '../../syntax/yaml/cassandra-yaml.ts'
-import { parseAnsibleYaml } from '../../syntax/yaml/tool-yaml.ts'
+import { parseToolYaml } from '../../syntax/yaml/tool-yaml.ts'
+import { yamlDialects } from '../../syntax/yaml/tool-yaml-dialects.ts'
+import type { YamlProblem } from '../../syntax/yaml/yaml-problem.ts'
 import { validateJavaOption } from '../java/java-option.ts'
 import { findWgQuickUpErrors } from '../wireguard/wg-quick-up.ts'
 import { correctFile, correctSlip, getLineSpan, listRewrites, type Rewrite, type Slip } from './slip.ts'
@@ -32,22 +34,25 @@ const maxLinesBack = 100
 const maxYamlAttempts = 8
 const maxYamlLength = 300_000
 
-const yamlCheckers = {
-  cassandra: (file: SourceFile) => parseCassandraYaml(file).problems.length === 0,
-  tool: (file: SourceFile) => !parseAnsibleYaml(file).problem,
-}
+type YamlReader = 'cassandra' | keyof typeof yamlDialects
+
+const isReadable = (file: SourceFile, reader: YamlReader): boolean =>
+  reader === 'cassandra'
+    ? parseCassandraYaml(file).problems.length === 0
+    : !parseToolYaml(file, yamlDialects[reader]).problem
 
 /** Finds the slip at or above a syntax error, if it is the only one in the file. */
-export function findYamlSlip(error: Span, reader: keyof typeof yamlCheckers): Slip | undefined {
+export function findYamlSlip({ kind, span: error }: YamlProblem, reader: YamlReader): Slip | undefined {
   const { file } = error
-  if (file.text.length > maxYamlLength) return undefined
+  // A repeated key is valid syntax. An edit nearby could only move it to another mapping.
+  if (kind === 'duplicate-key' || file.text.length > maxYamlLength) return undefined
   const above = [getLineSpan(error)]
   while (above.length < maxLinesBack && above.at(-1)!.start > 0)
     above.push(getLineSpan({ ...error, start: above.at(-1)!.start - 1 }))
   const lines = above.filter(line => /^[^#]/.test(getSpanText(line).trim()))
   return [...lines.flatMap(line => listRewrites(line, yamlRewrites)), ...listIndentations(lines)]
     .slice(0, maxYamlAttempts)
-    .find(slip => yamlCheckers[reader](correctFile(file, slip)))
+    .find(slip => isReadable(correctFile(file, slip), reader))
 }
 
 /** Aligns the line of the error, or the one before it, with the keys above. The smallest shift comes first. */
