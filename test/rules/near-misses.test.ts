@@ -209,3 +209,43 @@ test('the last part of an address is not taken for a missing port', () => {
   expect(findings.map(({ span }) => offsetToPosition(span.file, span.start).line)).toContain(2)
   expect(findings.flatMap(({ fixes }) => fixes()).filter(({ title }) => title.includes('":"'))).toEqual([])
 })
+
+describe('a syntax error in a deployment file', () => {
+  const summarize = (text: string) =>
+    findAll(text).map(({ span, fixes }) => [offsetToPosition(span.file, span.start).line, fixes()[0]?.title])
+  const service = '#- compose.yaml\nservices:\n  db:\n    image: cassandra:4.1\n'
+
+  test.each([
+    '    networks:\n      - backend\n    image: cassandra:5.0\n',
+    '    labels:\n      tier: data\n    image: cassandra:5.0\n',
+  ])('a repeated key is reported on its line, and no correct line is blamed', lines => {
+    expect(summarize(service + lines)).toEqual([[5, undefined]])
+  })
+
+  test('a slip is tried with the parser of its own tool', () => {
+    expect(summarize(`${service}    ports: !reset []\n    restart always\n    init: true\n`)).toEqual([
+      [4, 'Insert the missing colon'],
+    ])
+  })
+})
+
+test('a single seed is only an info on Kubernetes, which recreates its pod', () => {
+  const findings = getFindings(
+    'seeds/too-few',
+    `#- db.yaml
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: { name: ring }
+spec:
+  serviceName: ring
+  replicas: 3
+  template:
+    spec:
+      containers:
+        - name: db
+          image: cassandra:4.1
+          env: [{ name: CASSANDRA_SEEDS, value: ring-0.ring }]
+`,
+  )
+  expect(findings.map(({ severity }) => severity)).toEqual(['info'])
+})

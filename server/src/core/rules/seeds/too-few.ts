@@ -27,6 +27,7 @@ export default defineRule({
       'If the only seed of the cluster is down, no node can join.',
       'If the only seed of a datacenter is down, its new nodes depend on seeds in other datacenters.',
     ),
+    'On Kubernetes the finding is an info, because a lost seed pod is recreated under the same name.',
   ),
   remedy: joinSentences(
     'Add a second seed to the seed list of every node.',
@@ -85,7 +86,8 @@ rack=r2
     const addition = newSeed ? text`node ${newSeed}` : text`a second node of ${name}`
     yield {
       span: findFactSpan(first.seeds) ?? first.span,
-      effect: isOnlyClusterSeed ? 'breaks-later' : 'costs',
+      // Kubernetes brings a lost pod back under the same name, and restarts the pods that could not join meanwhile.
+      effect: isOnlyClusterSeed && !seed.deployed?.pod ? 'breaks-later' : 'costs',
       headline: isOnlyClusterSeed
         ? text`Node ${seed} is the only seed, so no node can join while it is down`
         : text`Node ${seed} is the only seed of datacenter ${name}`,
