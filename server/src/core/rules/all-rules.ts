@@ -293,6 +293,7 @@ import settingsCostlyValue from './settings/costly-value.ts'
 import settingsDeprecatedKey from './settings/deprecated-key.ts'
 import settingsDurationTooShort from './settings/duration-too-short.ts'
 import settingsKeyFromAnotherVersion from './settings/key-from-another-version.ts'
+import settingsMalformedAddress from './settings/malformed-address.ts'
 import settingsMissingKey from './settings/missing-key.ts'
 import settingsNullValue from './settings/null-value.ts'
 import settingsOldAndNewName from './settings/old-and-new-name.ts'
@@ -663,6 +664,7 @@ export const allRules: readonly AnyRule[] = [
   settingsDeprecatedKey,
   settingsDurationTooShort,
   settingsKeyFromAnotherVersion,
+  settingsMalformedAddress,
   settingsMissingKey,
   settingsNullValue,
   settingsOldAndNewName,

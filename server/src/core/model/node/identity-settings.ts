@@ -4,6 +4,7 @@
  */
 
 import { memoizeByText } from '../../cache/lru-cache.ts'
+import { isMalformedHost } from '../../ip/host-text.ts'
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
 import { absent, type Fact, known, knownValue, unknown } from '../../source/fact.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
@@ -148,5 +149,6 @@ export function readNodeAddresses(settings: NodeSettings, wireguard: readonly Pa
 function toLiteralAddress(raw: Fact<string>): Fact<string> {
   if (raw.kind !== 'known') return raw
   const literal = raw.value === 'localhost' ? '127.0.0.1' : normalizeIpAddress(raw.value.trim())
-  return literal ? known(literal, raw.span) : unknown(`${raw.value} is a host name`, raw.span)
+  if (literal) return known(literal, raw.span)
+  return unknown(`${raw.value} is ${isMalformedHost(raw.value) ? 'not a valid address' : 'a host name'}`, raw.span)
 }

@@ -1,6 +1,7 @@
 /** Finds cassandra.yaml files that look like nodes but that no node reads. */
 
 import { addToGroup } from '../../collections/group-by.ts'
+import { isMalformedHost } from '../../ip/host-text.ts'
 import { parseIpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { baseName, dirName, getCommonFolder } from '../../source/source-file.ts'
@@ -94,7 +95,8 @@ function hasPlaceholderAddress({ yaml }: Node): boolean {
   })
 }
 
-const isPlaceholderWord = (text: string): boolean => !parseIpAddress(text) && placeholderWordPattern.test(text)
+const isPlaceholderWord = (text: string): boolean =>
+  !parseIpAddress(text) && !isMalformedHost(text) && placeholderWordPattern.test(text)
 
 /** Detects a file with a word in place of its address, if other files of its cluster have that word filled in. */
 function detectWordTemplates(nodes: readonly Node[]): Detector {

@@ -4,6 +4,7 @@ import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
+import { isMalformedHost } from '../../ip/host-text.ts'
 import { getResolvedSeedMap } from '../../model/cluster/seed-map.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -85,7 +86,9 @@ spec:
       const node = nodes[0]!
       const seeds = getResolvedSeedMap(cluster).editableLists.get(node) ?? []
       const checked = [...groupBy(seeds, seed => seed.entry)]
-        .filter(([entry]) => entry.value.text !== '' && !isOwnAddress(entry.span, node))
+        .filter(
+          ([entry]) => entry.value.text !== '' && !isMalformedHost(entry.value.host) && !isOwnAddress(entry.span, node),
+        )
         .map(([entry, targets]) => ({ entry, problem: checkSeedName(node, targets[0]!) }))
       const hasUsableSeed = checked.some(({ problem }) => !problem)
       const faulty = checked.flatMap(({ entry, problem }) =>

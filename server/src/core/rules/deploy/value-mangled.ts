@@ -1,7 +1,10 @@
 /** Reports an environment variable whose value the image's entrypoint corrupts when it writes the value into a file. */
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
+import { nodeSettingEntity } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
+import { listAddressCopies } from '../shared/address-copies.ts'
+import { supersededByMalformedAddress } from '../shared/supersessions.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'
 import { identityLabels } from './identity-variables-table.ts'
 
@@ -43,6 +46,7 @@ export default defineRule({
     "Measured: for CASSANDRA_CLUSTER_NAME='Prod #1', the entrypoint writes `cluster_name: Prod #1`, read as Prod",
     'docker-library/cassandra: docker-entrypoint.sh, _sed-in-place',
   ],
+  supersededBy: [supersededByMalformedAddress],
   invalid: `
 #- compose.yaml
 services:
@@ -74,9 +78,11 @@ services:
   *check(node) {
     for (const { span, variable, actualValue } of listDeploymentFaults(node, 'value-mangled')) {
       const label = identityLabels.get(variable)
+      const relatedEntities = listAddressCopies(node, span).map(({ setting }) => nodeSettingEntity(node, setting))
       yield actualValue === undefined
         ? {
             span,
+            relatedEntities,
             effect: 'refuses',
             headline: `Cassandra will not start, because the startup script cannot handle a character in ${variable}`,
             detail: text`The container of node ${node} exits.`,
@@ -84,6 +90,7 @@ services:
           }
         : {
             span,
+            relatedEntities,
             effect: 'never-works',
             headline: text`Cassandra will read ${variable} as "${actualValue}"`,
             detail: "The container's startup script cannot handle a character in the value.",

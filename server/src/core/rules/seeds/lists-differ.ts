@@ -39,6 +39,7 @@ export default defineRule({
     'Cassandra: StorageService.shouldBootstrap',
   ],
   supersededBy: [
+    { rule: 'settings/malformed-address', sharing: 'setting' },
     supersededByLoopback,
     { rule: 'seeds/port-mismatch', sharing: 'node' },
     { rule: 'seeds/empty-entry', sharing: 'node' },

@@ -13,7 +13,7 @@ import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { replaceSpan } from '../shared/line-edits.ts'
-import { supersededByLoopback } from '../shared/supersessions.ts'
+import { supersededByLoopback, supersededByMalformedAddress } from '../shared/supersessions.ts'
 
 export default defineRule({
   id: 'seeds/port-mismatch',
@@ -39,7 +39,7 @@ export default defineRule({
   ),
   errorMessages: ['Unable to gossip with any peers', "Seed provider couldn't lookup host …"],
   sources: ['Cassandra: SimpleSeedProvider', 'Cassandra: InetAddressAndPort.getByName'],
-  supersededBy: [supersededByLoopback],
+  supersededBy: [supersededByLoopback, supersededByMalformedAddress],
   invalid: `
 #- cluster: 1x3
 #- dc1/db3/cassandra.yaml (patch)

@@ -17,6 +17,7 @@ import type { StartupError } from '../../validation/cassandra-yaml/startup/start
 import { defineRule, type Fix, type FixContext, type Violation } from '../rule.ts'
 import { appendLines, offerReplacement } from '../shared/line-edits.ts'
 import { findMostCommonSettingLines } from '../shared/neighbor-values.ts'
+import { supersededByMalformedAddress } from '../shared/supersessions.ts'
 import { getMisspelledSettings } from './key-suggestions.ts'
 
 function isEmptyConfig({ root, keysMayBeElsewhere, problems }: ParsedCassandraYaml): boolean {
@@ -62,7 +63,7 @@ export default defineRule({
     'Cassandra: DatabaseDescriptor, SimpleSeedProvider',
     'Measured with the JAR files of Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
-  supersededBy: [{ rule: 'seeds/wrong-separator', sharing: 'setting' }],
+  supersededBy: [{ rule: 'seeds/wrong-separator', sharing: 'setting' }, supersededByMalformedAddress],
   invalid: `
 #- cassandra: 4.1
 #- cassandra.yaml

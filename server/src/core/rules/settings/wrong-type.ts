@@ -15,6 +15,7 @@ import { defineRule, type Fix, type ViolationText } from '../rule.ts'
 import { findWordSpan, offerReplacement, replaceSpan } from '../shared/line-edits.ts'
 import { describeExpectedType, formatSettingValue } from '../shared/setting-values.ts'
 import { createSlipFixes } from '../shared/slip-fixes.ts'
+import { supersededByMalformedAddress } from '../shared/supersessions.ts'
 
 export default defineRule({
   id: 'settings/wrong-type',
@@ -39,7 +40,7 @@ export default defineRule({
     'Cassandra: Config, YamlConfigurationLoader, FBUtilities',
     'Measured with the JAR files of Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
-  supersededBy: [{ rule: 'seeds/wrong-separator', sharing: 'setting' }],
+  supersededBy: [{ rule: 'seeds/wrong-separator', sharing: 'setting' }, supersededByMalformedAddress],
   invalid: `
 #- cassandra: 4.1
 #- cassandra.yaml

@@ -40,6 +40,13 @@ export const supersededByLoopback: Supersession = {
 /** A value that Cassandra rejects needs no further analysis. */
 export const supersededByOutOfRange: Supersession = { rule: 'settings/out-of-range', sharing: 'setting' }
 
+/** A malformed address or seed that keeps the node from starting is all that matters about its setting. */
+export const supersededByMalformedAddress: Supersession = {
+  rule: 'settings/malformed-address',
+  sharing: 'setting',
+  minSeverity: 'error',
+}
+
 /** A failed assertion already names the failure. */
 export const supersededByFailedAssertion: Supersession = { rule: 'assertions/failed', sharing: 'use' }
 

@@ -249,7 +249,14 @@ export const startupErrors: readonly KnownError[] = [
       'Local host name unknown',
     ],
     meaning: 'The node will not start, because it cannot resolve its own name.',
-    causes: [cause('The name is in neither DNS nor /etc/hosts.', 'Add it there, or configure an IP address.')],
+    causes: [
+      cause(
+        'The value has a typo, a port or a prefix length.',
+        'Write only the address.',
+        'settings/malformed-address',
+      ),
+      cause('The name is in neither DNS nor /etc/hosts.', 'Add it there, or configure an IP address.'),
+    ],
   },
   {
     kind: 'startup',

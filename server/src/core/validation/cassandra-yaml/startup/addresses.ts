@@ -1,8 +1,10 @@
 /**
- * Startup validation of addresses and seeds. Only address literals are checked, because the resolution of a host name
- * depends on the machine.
+ * Startup validation of addresses and seeds. A host name is checked only for its form, because its resolution depends
+ * on the machine.
  */
 import { isSeriesBefore, isSince } from '../../../catalog/cassandra-version.ts'
+import type { VersionSeries } from '../../../catalog/versions/version-series.ts'
+import { isMalformedHost } from '../../../ip/host-text.ts'
 import { normalizeIpAddress } from '../../../ip/ip-network.ts'
 import { knownValue } from '../../../source/fact.ts'
 import { isLoadedYamlBean, isLoadedYamlMap, type LoadedSettingValue, unknownLoadedValue } from '../load/loaded-value.ts'
@@ -23,7 +25,14 @@ export function isWildcardAddress(text: string): boolean {
   return address === '::' || address === '0.0.0.0'
 }
 
+export const addressSettings = ['listen_address', 'broadcast_address', 'rpc_address', 'broadcast_rpc_address'] as const
+
 export function* validateAddressSettings(config: StartupConfig): Iterable<StartupError> {
+  for (const name of addressSettings) {
+    const text = knownValue(getStartupSettingText(config, name))
+    if (text !== undefined && isMalformedHost(text))
+      yield createStartupError(config, name, { kind: 'bad-address', check: 'malformed-address', actual: text })
+  }
   for (const [addressSetting, interfaceSetting] of [
     ['listen_address', 'listen_interface'],
     ['rpc_address', 'rpc_interface'],
@@ -109,7 +118,9 @@ function validateSeeds(config: StartupConfig, parameters: LoadedSettingValue): S
     const expected = { kind: 'form', format: 'seed-list' } as const
     return createStartupError(config, name, { kind: 'bad-value', check: 'seeds-type', span, expected })
   }
-  const results = seeds.split(',').map(entry => ({ entry: entry.trim(), status: classifySeed(config, entry.trim()) }))
+  const results = seeds
+    .split(',')
+    .map(entry => ({ entry: entry.trim(), status: classifySeed(config.series, entry.trim()) }))
   const badPort = results.find(({ status }) => status === 'bad-port')
   if (badPort) {
     const expected = { kind: 'form', format: 'seed' } as const
@@ -126,7 +137,7 @@ function validateSeeds(config: StartupConfig, parameters: LoadedSettingValue): S
 }
 
 /** Determines whether an entry of the seed list can be a seed. In 3.11 an empty entry means the local host. */
-function classifySeed({ series }: StartupConfig, entry: string): 'yes' | 'never' | 'bad-port' {
+export function classifySeed(series: VersionSeries, entry: string): 'yes' | 'never' | 'bad-port' {
   const isBefore40 = isSeriesBefore(series, '4.0')
   if (entry === '') return isBefore40 ? 'yes' : 'never'
   return isBefore40 ? classifyHost(entry) : classifyHostAndPort(entry)
@@ -148,7 +159,7 @@ export function splitMalformedSeedEntry(entry: string): readonly { host: string;
  * resolves.
  */
 function classifyHost(host: string): 'yes' | 'never' {
-  if (splitMalformedSeedEntry(host)) return 'never'
+  if (splitMalformedSeedEntry(host) || isMalformedHost(host)) return 'never'
   if (!host.includes(':')) return 'yes'
   const literal = host.startsWith('[') && host.endsWith(']') ? host.slice(1, -1) : host
   return normalizeIpAddress(literal) ? 'yes' : 'never'

@@ -23,6 +23,8 @@ export type StartupErrorKind =
   | 'unknown-class'
   /** A string is not valid for the setting. */
   | 'bad-value'
+  /** An address is neither an IP address nor a possible host name. */
+  | 'bad-address'
   /** A token belongs to another partitioner or is not a token at all. */
   | 'bad-token'
 
