@@ -53,11 +53,7 @@ describe('a script with # comments', () => {
     expect(run(`#- shop.cql\n${script}`).problems).toEqual(['error syntax/cql-unreadable'])
   })
 
-  test.each([
-    lesson,
-    `#- tutorial/shop.cql\n${script}`,
-    `#- shop.cql\n${script}#- README.md\nPaste shop.cql into cqlsh.\n`,
-  ])('has one warning if it is a lesson', fixture => {
+  test.each([lesson, `#- tutorial/shop.cql\n${script}`])('has one warning if it is a lesson', fixture => {
     expect(run(fixture).problems).toEqual(['warning syntax/cql-unreadable'])
   })
 

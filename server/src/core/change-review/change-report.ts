@@ -14,6 +14,7 @@ import { getEffectOnRunningNode } from '../rules/shared/effect-on-running-node.t
 import { getClusterAnalysisInput, type MissingFact } from '../simulation/scenario/cluster-projection.ts'
 import type { Coverage } from '../source/not-analyzed.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
+import { copyScriptBases } from '../workspace/align-revisions.ts'
 import { listSnapshotPaths, type Snapshot } from '../workspace/snapshot.ts'
 import { computeEditCoverage } from './coverage/edit-coverage.ts'
 import { reviewRevisions } from './review-revisions.ts'
@@ -40,9 +41,10 @@ export function buildChangeReport(before: Snapshot, after: Snapshot, today: stri
 /** Like `buildChangeReport`, but yields between steps. */
 export function* buildChangeReportTask(
   before: Snapshot,
-  after: Snapshot,
+  edited: Snapshot,
   today: string | undefined,
 ): Task<ChangeReport> {
+  const after = copyScriptBases(before, edited)
   const review = yield* reviewRevisions(before, after, today)
   yield 'accounting for the edited lines'
   const { comparison, changes, procedures, added, fixed } = review

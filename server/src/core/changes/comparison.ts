@@ -9,10 +9,8 @@ import { unique } from '../collections/lists.ts'
 import type { Client } from '../model/client/client.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
-import { isTestResource } from '../model/node/node-role.ts'
 import { isSnapshotNode } from '../model/observed/cluster-membership.ts'
 import { getEmbedding } from '../source/rendered-file.ts'
-import { dirName } from '../source/source-file.ts'
 import type { Span } from '../source/span.ts'
 import type { ParsedCql } from '../syntax/cql/syntax-tree.ts'
 import { matchClients } from './client-changes.ts'
@@ -93,7 +91,7 @@ export function compareModels(
   const byCluster = groupBy(pairs, ({ after: node }) => newClusterByNode.get(node))
   const tasks = listEditedTaskScripts({ before, after })
   const scripts = { before: [...listScripts(before), ...tasks.before], after: [...listScripts(after), ...tasks.after] }
-  const selected = new Map([...before.selectedKeyspaces, ...after.selectedKeyspaces])
+  const selected = new Map([...before.selectedKeyspaces, ...after.selectedKeyspaces].filter(([, { name }]) => name))
   const statements = { ...matchStatements(scripts, selected), findRejection }
   const operators = matchOperatorDatacenters({ before: before.nodes, after: after.nodes }, after.parsed)
   const clients = matchClients(before.clients, after.clients).pairs
@@ -171,11 +169,10 @@ function ignoreObserved<T>(
 }
 
 /** Lists the CQL of files and commands, and what source code embeds for a cluster. Test resources reach no cluster. */
-function listScripts({ parsed, renderedFiles, clusters, configs }: ModelRevision): readonly ParsedCql[] {
-  const isTest = (path: string) => isTestResource(path, dirName(configs.getConfig(path).file?.path ?? ''))
+function listScripts({ parsed, renderedFiles, clusters, getPurpose }: ModelRevision): readonly ParsedCql[] {
   const commands = renderedFiles.filter(({ file }) => !getEmbedding(file))
   const files = [...parsed.values(), ...commands].flatMap(file =>
-    file.kind === 'cql' && !isTest(file.file.path) ? [file] : [],
+    file.kind === 'cql' && getPurpose(file.file.path) !== 'fixture' ? [file] : [],
   )
   return unique([...files, ...clusters.flatMap(({ schemas }) => schemas)])
 }

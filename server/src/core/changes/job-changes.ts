@@ -4,12 +4,11 @@ import { memoize } from '../cache/memoize.ts'
 import { unique } from '../collections/lists.ts'
 import { listDeletedDataPaths, listTaskScripts } from '../deployments/jobs/job-commands.ts'
 import { listRepairSchedulers, type RepairScheduler } from '../deployments/jobs/repair-schedulers.ts'
-import { isTestResource } from '../model/node/node-role.ts'
 import { getSetting } from '../model/node/setting.ts'
 import { knownValue } from '../source/fact.ts'
 import { findMappedSpan } from '../source/mapped-text.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
-import { dirName, type SourceFile } from '../source/source-file.ts'
+import type { SourceFile } from '../source/source-file.ts'
 import type { Span } from '../source/span.ts'
 import type { ParsedCql } from '../syntax/cql/syntax-tree.ts'
 import type { BeforeAfter } from './match-by-keys.ts'
@@ -20,11 +19,11 @@ export function listEditedFiles(
   { before, after }: BeforeAfter<ModelRevision>,
   pattern: RegExp,
 ): BeforeAfter<readonly SourceFile[]> {
-  const list = ({ parsed, configs }: ModelRevision, other: ModelRevision) =>
+  const list = ({ parsed, getPurpose }: ModelRevision, other: ModelRevision) =>
     [...parsed.values()].flatMap(({ file }) => {
       const { path, text } = file
       if (other.parsed.get(path)?.file.text === text || !pattern.test(text)) return []
-      return isTestResource(path, dirName(configs.getConfig(path).file?.path ?? '')) ? [] : file
+      return getPurpose(path) === 'fixture' ? [] : file
     })
   return { before: list(before, after), after: list(after, before) }
 }

@@ -12,6 +12,7 @@ export interface ModelRevision
     | 'keyspaces'
     | 'clients'
     | 'configs'
+    | 'getPurpose'
     | 'deployments'
     | 'renderedFiles'
     | 'selectedKeyspaces'

@@ -22,13 +22,11 @@ type Scaling = Omit<ScalingCommand, 'span'>
 export function markScaledDeployments(
   deployments: readonly Deployment[],
   files: readonly SourceFile[],
-  isTestResource: (path: string) => boolean,
 ): readonly Deployment[] {
   const groups = deployments.flatMap(({ nodeGroups = [] }) => nodeGroups)
   if (groups.length === 0) return deployments
   const scaled = files
     .flatMap(listScalingCommands)
-    .filter(({ span }) => !isTestResource(span.file.path))
     .flatMap(({ span, count, matches }) =>
       selectClosest(groups.filter(matches), span.file).flatMap(group =>
         count > group.count.value ? { group, span } : [],

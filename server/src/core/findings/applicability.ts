@@ -1,17 +1,14 @@
 /** Fits findings to what they are about: drops advice that does not apply, and lowers what matters less there. */
 
 import { isDevelopmentCluster, isLabCluster, isSingleNodeCluster } from '../model/cluster/single-node.ts'
-import { isTestResource } from '../model/node/node-role.ts'
-import type { ProjectConfigIndex } from '../model/project-config/project-config-index.ts'
-import { dirName } from '../source/source-file.ts'
+import type { PurposeLookup } from '../model/joins/file-purpose.ts'
 import type { EntityResolver } from './entity-names.ts'
 import type { RawFinding } from './finding.ts'
 import { ruleById } from './rule-by-id.ts'
 
 /** No real cluster runs on a test resource, so only what is rejected or never works matters there. */
-export function isWorthReporting({ severity, span }: RawFinding, { getConfig }: ProjectConfigIndex): boolean {
-  const { path } = span.file
-  return severity === 'error' || !isTestResource(path, dirName(getConfig(path).file?.path ?? ''))
+export function isWorthReporting({ severity, span }: RawFinding, getPurpose: PurposeLookup): boolean {
+  return severity === 'error' || getPurpose(span.file.path) !== 'fixture'
 }
 
 /** See `Rule.appliesTo`. */
@@ -30,10 +27,11 @@ export function isAdvice({ rule, appliesTo, effect, certainty, goal }: RawFindin
   return appliesTo === undefined ? effect === 'exposes' && certainty === 'advice' : appliesTo !== 'all'
 }
 
-/** Checks for a warning that only advises a lab, or a schema without a cluster. */
-export function isAdviceForLab(finding: RawFinding, resolver: EntityResolver): boolean {
+/** Checks for a warning that only advises a lab, a cluster for tests, or a schema without a cluster. */
+export function isAdviceForLab(finding: RawFinding, resolver: EntityResolver, getPurpose: PurposeLookup): boolean {
   const subject = findSubject(finding)
   if (finding.severity !== 'warning' || !isAdvice(finding) || !subject) return false
+  if (getPurpose(finding.span.file.path) !== 'real') return true
   const cluster = resolver.findCluster(subject)
   return cluster ? isLabCluster(cluster) : subject.kind === 'keyspace' || subject.kind === 'table'
 }

@@ -3,17 +3,18 @@
 import { lazy, memoize } from '../cache/memoize.ts'
 import { unique } from '../collections/lists.ts'
 import { omitUndefined } from '../collections/omit-undefined.ts'
-import { escapeControlCharacters } from '../format/escape.ts'
 import { findPlanLink, renderText, type Wording } from '../format/text.ts'
 import { pluralize } from '../format/text-format.ts'
 import type { Entity } from '../model/entity.ts'
 import { composeMessage } from '../rules/compose-message.ts'
 import { type AnyRule, type Fix, type FixContext, severityByEffect, type Violation } from '../rules/rule.ts'
-import { containsRedactedKey, redactMessage } from '../source/redact-secrets.ts'
+import { containsRedactedKey } from '../source/redact-secrets.ts'
 import { getSpanText } from '../source/span.ts'
 import { type EntityResolver, generalizeEntityNames } from './entity-names.ts'
 import type { Finding, FindingOccurrence, RawFinding } from './finding.ts'
 import type { FindingGroup } from './group-by-cause.ts'
+import { sanitizeMessage } from './sanitize-message.ts'
+import { weighViolation } from './weigh-findings.ts'
 
 /** The properties of a rule that are copied to its findings. */
 type RuleMetadata = Pick<AnyRule, 'id' | 'effects' | 'certainty' | 'appliesTo'>
@@ -23,10 +24,9 @@ type RuleMetadata = Pick<AnyRule, 'id' | 'effects' | 'certainty' | 'appliesTo'>
  * entities.
  */
 export function createFinding(rule: RuleMetadata, violation: Violation, subject: readonly Entity[]): RawFinding {
-  const effect = violation.effect ?? rule.effects[0]
+  const { effect, restsOn } = weighViolation(violation, violation.effect ?? rule.effects[0])
   const appliesTo = violation.appliesTo ?? rule.appliesTo
   const plan = findPlanLink(violation.help)
-  const restsOn = violation.restsOn ?? violation.goal?.workload?.config?.levelsFrom?.client
   return {
     rule: rule.id,
     severity: severityByEffect[effect],
@@ -148,20 +148,4 @@ function mergeFixes([first, ...others]: readonly (readonly Fix[])[]): readonly F
       : `${fix.title} (and ${pluralize(matching.length, 'similar fix', 'similar fixes')})`
     return { title, safe: fix.safe, edits: [...edits.values()] }
   })
-}
-
-/** Longer than any normal message. A message that quotes a file with one very long line is truncated in the middle. */
-const maxMessageLength = 1000
-
-/**
- * Makes the text of a rule safe to show. Rules quote file contents, which may include a secret key in the wrong field,
- * or a line break in a name.
- */
-export function sanitizeMessage(message: string): string {
-  return truncateMessage(redactMessage(message)).replace(/[\r\n]/g, escapeControlCharacters)
-}
-
-function truncateMessage(message: string): string {
-  if (message.length <= maxMessageLength) return message
-  return `${message.slice(0, maxMessageLength / 2)} … ${message.slice(-maxMessageLength / 4)}`
 }

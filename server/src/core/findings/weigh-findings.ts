@@ -10,19 +10,34 @@ import { getMembershipBasis } from '../model/joins/cluster-members.ts'
 import { conditionsByAssumption, describeAssumption } from '../model/joins/describe-basis.ts'
 import type { FileJoins } from '../model/joins/file-joins.ts'
 import { composeMessage } from '../rules/compose-message.ts'
-import type { Severity } from '../rules/rule.ts'
+import type { FindingEffect, Severity, Violation } from '../rules/rule.ts'
 import { severityByEffect } from '../rules/rule.ts'
-import { type Assumption, type Basis, certain, getBasis, isUsable } from '../source/basis.ts'
+import { type Assumption, type Basis, certain, getBasis, isUsable, type Joined } from '../source/basis.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import { isAdvice } from './applicability.ts'
-import { sanitizeMessage } from './create-finding.ts'
 import type { EntityResolver } from './entity-names.ts'
 import type { RawFinding } from './finding.ts'
 import { ruleById } from './rule-by-id.ts'
+import { sanitizeMessage } from './sanitize-message.ts'
 
 export interface WeighingContext {
   readonly joins: FileJoins
   readonly names: EntityResolver
+}
+
+/**
+ * Returns the effect of a violation, and the join that is left to weigh. If requests that no file states fail, that is
+ * only worth knowing, and the rule's detail says what they are.
+ */
+export function weighViolation(
+  { restsOn, goal }: Violation,
+  effect: FindingEffect,
+): Pick<RawFinding, 'effect'> & { readonly restsOn: Joined | undefined } {
+  const basis = getBasis(restsOn)
+  const client = goal?.workload?.config?.levelsFrom?.client
+  if (basis.kind === 'likely' && basis.assumption.kind === 'default-requests')
+    return { effect: 'informs', restsOn: client }
+  return { effect, restsOn: basis.kind === 'certain' ? client : restsOn }
 }
 
 /**
@@ -70,7 +85,9 @@ function getKeyspaceBasis({ entities: [subject], goal, span }: RawFinding, { joi
   // A statement is compared with the setting of a node.
   if (subject?.kind === 'setting') return joins.getAssignmentBasis(span.file)
   const keyspace = subject?.kind === 'table' || subject?.kind === 'use' ? subject.keyspace : subject
-  return keyspace?.kind === 'keyspace' && !goal?.assertion ? joins.getAssignmentBasis(keyspace.statement.file) : certain
+  return keyspace?.kind === 'keyspace' && keyspace.cluster && !goal?.assertion
+    ? joins.getAssignmentBasis(keyspace.statement.file)
+    : certain
 }
 
 /** A rule that compares nodes needs them to be one cluster. Requests and keyspaces fare no better in a part of it. */

@@ -5,15 +5,13 @@
  * valid.
  */
 
-import { memoize } from '../cache/memoize.ts'
 import type { CassandraVersion } from '../catalog/cassandra-version.ts'
-import { allVersionSeries, latestStableSeries } from '../catalog/versions/version-series.ts'
 import { sumBy } from '../collections/lists.ts'
 import type { Deployment } from '../deployments/deployment.ts'
 import type { SkippedInput } from '../deployments/skipped-input.ts'
 import type { Basis } from '../source/basis.ts'
 import type { NotAnalyzed } from '../source/not-analyzed.ts'
-import { dirName, type SourceFile } from '../source/source-file.ts'
+import type { SourceFile } from '../source/source-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { KeyspaceRecord } from '../syntax/saved-output/saved-output.ts'
 import type { ParsedWireGuard } from '../syntax/wireguard/syntax-tree.ts'
@@ -26,9 +24,12 @@ import { addClientSchemas } from './client/packaged-clients.ts'
 import { assembleCluster, findNearestClusterIndexes, nameClusters } from './cluster/assemble-cluster.ts'
 import type { Cluster, Keyspace } from './cluster/cluster.ts'
 import { groupNodesIntoClusters } from './cluster/gather-clusters.ts'
+import { getOrCreateNode, nameDrafts, unspecifiedVersion } from './draft-nodes.ts'
 import { separateForeignClients } from './joins/databases.ts'
+import { mergePurposes, type PurposeLookup } from './joins/file-purpose.ts'
 import { joinScriptsToKeyspaces } from './joins/script-keyspaces.ts'
 import { listPossibleUsers } from './joins/script-use.ts'
+import type { BaseScripts } from './joins/stated-histories.ts'
 import {
   assignSchemas,
   mergeSchemaAssignments,
@@ -42,15 +43,11 @@ import { buildMeshes } from './mesh/build-mesh.ts'
 import type { Mesh } from './mesh/mesh.ts'
 import { listWireGuardOutputs } from './mesh/observed-interfaces.ts'
 import type { ModelCaches } from './model-caches.ts'
-import { createNode } from './node/create-node.ts'
 import { getPrimaryPath, resolveDraftVersion, type VersionOverride } from './node/draft-version.ts'
-import { disambiguateNodeNames } from './node/gather-nodes.ts'
 import type { Node } from './node/node.ts'
-import { listNodeInputs, type NodeDraft } from './node/node-draft.ts'
-import { isTestResource } from './node/node-role.ts'
+import type { NodeDraft } from './node/node-draft.ts'
 import { findNonNodeConfigRoles } from './node/non-node-files.ts'
-import { nameUnnamedDrafts } from './node/unnamed-drafts.ts'
-import { findUnusedNodeFiles, type UnusedFile } from './node/unused-files.ts'
+import type { UnusedFile } from './node/unused-files.ts'
 import { splitUnpairedMembers } from './observed/cluster-membership.ts'
 import { joinOutputs } from './observed/join-outputs.ts'
 import { listStandaloneKeyspaces } from './observed/observed-keyspaces.ts'
@@ -80,7 +77,8 @@ export interface Model {
   readonly unassignedOutputs: readonly NotAnalyzed[]
   /** The scripts that are not certain to be Cassandra's. Those of another or an open reader are in no other field. */
   readonly scriptReaders: ReadonlyMap<SourceFile, Basis>
-  readonly guessedSchemas: ReadonlySet<SourceFile>
+  /** The scripts whose cluster is not certain. */
+  readonly scriptClusters: ReadonlyMap<SourceFile, Basis>
   readonly selectedKeyspaces: SelectedKeyspaces
   readonly omittedSchemas: SchemaClusterAssignment['omitted']
   /**
@@ -95,6 +93,7 @@ export interface Model {
   readonly foreignClients: readonly Client[]
   readonly meshes: readonly Mesh[]
   readonly configs: ProjectConfigIndex
+  readonly getPurpose: PurposeLookup
   readonly deployments: readonly Deployment[]
   /** Files that deployments render for their nodes, and CQL that is embedded in other files. */
   readonly renderedFiles: readonly ParsedFile[]
@@ -107,18 +106,12 @@ export interface Model {
   getFallbackVersion(path: string): CassandraVersion
 }
 
-/** The version to assume without any evidence: every series is a candidate, and the newest stable one is displayed. */
-export const unspecifiedVersion: CassandraVersion = {
-  stated: false,
-  series: latestStableSeries,
-  candidates: allVersionSeries,
-}
-
 export type { VersionOverride }
 
 /** What takes precedence over the files. */
 interface ModelOverrides {
   readonly getVersion: VersionOverride
+  readonly baseScripts?: BaseScripts | undefined
   readonly reviseDeployment?: ((deployment: Deployment) => Deployment) | undefined
 }
 
@@ -126,15 +119,18 @@ interface ModelOverrides {
 export function buildModel(
   files: readonly ParsedFile[],
   configs: ProjectConfigIndex,
-  { getVersion: getOverride, reviseDeployment }: ModelOverrides,
+  { getVersion: getOverride, baseScripts, reviseDeployment }: ModelOverrides,
   caches: ModelCaches,
 ): Model {
   const allParts = splitIntoParts(files, configs, caches, reviseDeployment)
   const { parts, unusedFiles } = nameDrafts(allParts, getOverride, caches)
-  const provisional = parts.map(part => joinScripts(buildProvisionalPart(part, getOverride, caches)))
+  const provisional = parts.map(part =>
+    joinScripts(buildProvisionalPart(part, getOverride, caches), { getOverride, baseScripts }),
+  )
   const names = nameClusters(provisional.flatMap(({ groups }) => groups))
   const deployments = parts.flatMap(part => part.deployments)
-  const gathered = gatherClients({ files, deployments, configs, cache: caches.deployments }, names.length)
+  const getPurpose = mergePurposes(parts, configs)
+  const gathered = gatherClients({ files, deployments, configs, getPurpose, cache: caches.deployments }, names.length)
   const clientsByGroup = assignClients(gathered.clients, provisional, configs)
   const tied = new Set([...clientsByGroup.values()].flat())
   const { clients, foreignClients } = separateForeignClients(
@@ -152,16 +148,8 @@ export function buildModel(
   })
   const assumed = new Set(models.flatMap(model => model.assumedClients))
   const projects = models.flatMap(model => findProjectSubject(model, caches) ?? [])
-  const nodes = internNodeList(
-    'nodes',
-    models.flatMap(model => model.nodes),
-    caches,
-  )
-  const templates = internNodeList(
-    'templates',
-    models.flatMap(model => model.templates),
-    caches,
-  )
+  const nodes = internNodeList('nodes', models, caches)
+  const templates = internNodeList('templates', models, caches)
   for (const cache of Object.values(caches)) cache.endGeneration()
   const modelByConfig = new Map(models.map(model => [model.config, model]))
   return {
@@ -177,6 +165,7 @@ export function buildModel(
     unassignedOutputs: provisional.flatMap(part => part.unassignedOutputs),
     meshes: models.flatMap(model => model.meshes),
     configs,
+    getPurpose,
     deployments,
     clients: clients.map(client => (assumed.has(client) ? toAssumedClient(client) : client)),
     skippedClients: gathered.skipped,
@@ -194,40 +183,18 @@ export function buildModel(
 }
 
 /** The same array for the same nodes. */
-function internNodeList(name: string, nodes: readonly Node[], { nodeLists }: ModelCaches): readonly Node[] {
+function internNodeList(
+  name: 'nodes' | 'templates',
+  parts: readonly Pick<Model, 'nodes' | 'templates'>[],
+  { nodeLists }: ModelCaches,
+): readonly Node[] {
+  const nodes = parts.flatMap(part => part[name])
   return nodeLists.getOrCompute(name, nodes, () => nodes)
 }
 
 function findProjectSubject({ config, clusters }: ProjectSubject, caches: ModelCaches): ProjectSubject | undefined {
   if (!config.file) return undefined
   return caches.projects.getOrCompute(config.file.path, [config, ...clusters], () => ({ config, clusters }))
-}
-
-/** Gives the drafts distinct names and removes unused files, which must not change what a real node is called. */
-function nameDrafts(allParts: readonly ProjectPart[], getOverride: VersionOverride, caches: ModelCaches) {
-  const listCounted = ({ drafts }: ProjectPart) => drafts.filter(draft => draft.role === 'node')
-  nameUnnamedDrafts(
-    allParts.flatMap(part => part.drafts),
-    unspecifiedVersion,
-  )
-  const shortNames = new Map(allParts.flatMap(listCounted).map(draft => [draft, draft.name]))
-  disambiguateNodeNames([...shortNames.keys()])
-  const unusedFiles: UnusedFile[] = []
-  const parts = allParts.map(part => {
-    const counted = listCounted(part)
-    const nodes = counted.map(draft =>
-      getOrCreateNode(draft, resolveDraftVersion(draft, part.config, getOverride), caches),
-    )
-    const unused = findUnusedNodeFiles(nodes)
-    for (const file of unused.values()) unusedFiles.push(file)
-    const removed = new Set(counted.filter((_, i) => unused.has(nodes[i]!)))
-    return { ...part, drafts: part.drafts.filter(draft => !removed.has(draft)) }
-  })
-  if (unusedFiles.length > 0) {
-    for (const [draft, name] of shortNames) draft.name = name
-    disambiguateNodeNames(parts.flatMap(listCounted))
-  }
-  return { parts, unusedFiles }
 }
 
 /** A part whose nodes are provisional: their version may still change once their cluster is known. */
@@ -282,12 +249,6 @@ function buildProvisionalPart(part: ProjectPart, getOverride: VersionOverride, c
   return { ...part, nodes, groups, draftByNode, unassignedOutputs: notAnalyzed, records: standaloneKeyspaces }
 }
 
-function getOrCreateNode(draft: NodeDraft, version: CassandraVersion, caches: ModelCaches): Node {
-  return caches.nodes.getOrCompute(getNodeCacheKey(draft, version), listNodeInputs(draft), () =>
-    createNode(draft, version),
-  )
-}
-
 /** Gives each node that states no version the one of its cluster. */
 function applyClusterVersions(
   { config, groups, draftByNode }: ProvisionalPart,
@@ -311,11 +272,14 @@ function applyClusterVersions(
   })
 }
 
-function buildPartMeshes({ config, files }: ProjectPart, nodes: readonly Node[], caches: ModelCaches): readonly Mesh[] {
-  const configFolder = dirName(config.file?.path ?? '')
+function buildPartMeshes(
+  { config, files, getPurpose }: ProjectPart,
+  nodes: readonly Node[],
+  caches: ModelCaches,
+): readonly Mesh[] {
   const wireguardFiles = files.filter(
     (file): file is ParsedWireGuard =>
-      file.kind === 'wireguard' && !file.isPeersOnly && !isTestResource(file.file.path, configFolder),
+      file.kind === 'wireguard' && !file.isPeersOnly && getPurpose(file.file.path) !== 'fixture',
   )
   const wireguardOutputs = listWireGuardOutputs(files)
   return caches.meshes.getOrCompute(
@@ -345,7 +309,7 @@ function buildPartModel(
     clients: clientsByGroup.get(groups[i]!) ?? [],
     config: getClusterConfig(config, names[i]!),
   }))
-  const assignment = assignSchemas(dropWithheldSchemas(files, deployments, nodes), outlines, config, users)
+  const assignment = assignSchemas(dropWithheldSchemas(files, deployments, nodes), outlines, part, users)
   const { schemasByCluster, standaloneSchemas } = assignment
   const getObserved = ([first]: readonly Node[]) => draftByNode.get(first!)?.observedCluster
   const candidates = groups.map((nodes, i) => ({ nodes, schemas: schemasByCluster.get(i), saved: getObserved(nodes) }))
@@ -384,11 +348,4 @@ function buildPartModel(
     standaloneKeyspaces: listStandaloneKeyspaces(standaloneSchemas, records, standaloneVersion, selected),
     fallbackVersion: clusters.length === 1 ? clusters[0]!.version : standaloneVersion,
   }
-}
-
-export const serializeVersion = memoize((version: CassandraVersion) => JSON.stringify(version))
-
-function getNodeCacheKey(draft: NodeDraft, version: CassandraVersion): string {
-  const paths = [draft.yaml, draft.rackdc, draft.observedCluster?.outputs[0]?.span].map(part => part?.file.path)
-  return `${draft.name} ${paths.join(' ')} ${serializeVersion(version)}`
 }

@@ -6,7 +6,9 @@
 import { certain, isUsable } from '../source/basis.ts'
 import { getEmbedding } from '../source/rendered-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
-import { buildModel, type Model, unspecifiedVersion, type VersionOverride } from './build-model.ts'
+import { buildModel, type Model, type VersionOverride } from './build-model.ts'
+import { unspecifiedVersion } from './draft-nodes.ts'
+import { createPurposeLookup } from './joins/file-purpose.ts'
 import { gatherKeyspaces } from './keyspace/gather-keyspaces.ts'
 import { createModelCaches } from './model-caches.ts'
 import type { ProjectConfig } from './project-config/project-config.ts'
@@ -37,13 +39,14 @@ export function buildIsolatedModel(
     ),
     unassignedKeyspaces: [],
     omittedSchemas: [],
-    guessedSchemas: new Set(),
+    scriptClusters: new Map(),
     unassignedOutputs: [],
     reportingClusters: new Map(),
     clients: [],
     skippedClients: [],
     meshes: [],
     configs,
+    getPurpose: createPurposeLookup([], [], config),
     deployments: [],
     renderedFiles,
     projects: [],

@@ -6,11 +6,11 @@ import { collectDeployments } from '../deployments/collect-deployments.ts'
 import type { Deployment } from '../deployments/deployment.ts'
 import { markScaledDeployments } from '../deployments/scaling.ts'
 import { certain, isUsable } from '../source/basis.ts'
-import { dirName } from '../source/source-file.ts'
 import { withManagedInterfaces } from '../syntax/network-config/network-config.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { listDeclaredDatabases } from './joins/databases.ts'
-import { joinScriptsToReaders } from './joins/script-readers.ts'
+import { createPurposeLookup, type Project } from './joins/file-purpose.ts'
+import { joinScriptsToReaders, type StatedReaders } from './joins/script-readers.ts'
 import { getCqlSchemaPath } from './keyspace/schema-precedence.ts'
 import { assignWireGuardByAddress } from './mesh/wireguard-addresses.ts'
 import type { ModelCaches } from './model-caches.ts'
@@ -18,7 +18,6 @@ import { createDeployedNodeDrafts, listRenderedFiles } from './node/deployed-nod
 import { gatherNodes } from './node/gather-nodes.ts'
 import type { Node } from './node/node.ts'
 import type { NodeDraft } from './node/node-draft.ts'
-import { isTestResource } from './node/node-role.ts'
 import { createJvmOnlyNodeDrafts } from './node/standalone-jvm-options.ts'
 import { isSchemaOfAnyCluster } from './project-config/cluster-config.ts'
 import type { ProjectConfig } from './project-config/project-config.ts'
@@ -26,8 +25,7 @@ import type { ProjectConfigIndex } from './project-config/project-config-index.t
 import { listRepairJobs } from './repair/gather-jobs.ts'
 
 /** The files under one foretell.yaml (or under none), with the deployments and node drafts derived from them. */
-export interface ProjectPart {
-  readonly config: ProjectConfig
+export interface ProjectPart extends Project {
   readonly files: readonly ParsedFile[]
   /** The files that deployments render from `files`. */
   readonly renderedFiles: readonly ParsedFile[]
@@ -52,18 +50,26 @@ export function splitIntoParts(
   }
   return [...filesByConfig].map(([config, partFiles]) => {
     const sources = partFiles.map(({ file }) => file)
-    const deployments = markScaledDeployments(collectDeployments(sources, caches.deployments), sources, path =>
-      isTestResource(path, dirName(config.file?.path ?? '')),
+    const declared = collectDeployments(sources, caches.deployments)
+    const getPurpose = createPurposeLookup(partFiles, declared, config)
+    const isUsed = ({ file }: ParsedFile) => getPurpose(file.path) !== 'fixture'
+    const usedFiles = partFiles.filter(isUsed)
+    const deployments = markScaledDeployments(
+      declared,
+      usedFiles.map(({ file }) => file),
     ).map(reviseDeployment)
     const usedPaths = new Set(deployments.flatMap(deployment => [...deployment.usedPaths]))
     const parsed = new Map(partFiles.map(file => [file.file, file]))
-    const deployed = createDeployedNodeDrafts(deployments, config, parsed, caches.nodes)
-    const standaloneFiles = partFiles.filter(({ file }) => !usedPaths.has(file.path)).flatMap(withManagedInterfaces)
-    const { drafts, unowned } = gatherNodes(standaloneFiles, config, deployed)
+    const deployed = createDeployedNodeDrafts(deployments, { config, getPurpose }, parsed, caches.nodes)
+    const standaloneFiles = partFiles
+      .filter(parsed => !usedPaths.has(parsed.file.path) && (parsed.kind !== 'saved-output' || isUsed(parsed)))
+      .flatMap(withManagedInterfaces)
+    const { drafts, unowned } = gatherNodes(standaloneFiles, { config, getPurpose }, deployed)
     assignWireGuardByAddress(drafts, unowned)
     const renderedFiles = listRenderedFiles(deployments, deployed)
     return {
       config,
+      getPurpose,
       files: [
         ...standaloneFiles,
         ...renderedFiles.flatMap(withManagedInterfaces).filter(({ kind }) => kind === 'cql' || kind === 'wireguard'),
@@ -71,23 +77,24 @@ export function splitIntoParts(
       renderedFiles,
       sources: partFiles,
       deployments,
-      repairFiles: partFiles.filter(
-        file => listRepairJobs(file).length > 0 && !isTestResource(file.file.path, dirName(config.file?.path ?? '')),
-      ),
-      drafts: [...drafts, ...createJvmOnlyNodeDrafts(unowned, config)],
+      repairFiles: usedFiles.filter(file => listRepairJobs(file).length > 0),
+      drafts: [...drafts, ...createJvmOnlyNodeDrafts(unowned.filter(isUsed), config)],
     }
   })
 }
 
 /** Leaves out the scripts that are not for Cassandra. */
-export function joinScripts<P extends ProjectPart & { readonly groups: readonly (readonly Node[])[] }>(part: P) {
+export function joinScripts<P extends ProjectPart & { readonly groups: readonly (readonly Node[])[] }>(
+  part: P,
+  stated: StatedReaders,
+) {
   const { files, renderedFiles, sources, deployments, config } = part
   const nodes = part.groups.flat()
   const databases = listDeclaredDatabases(nodes, deployments, config)
   const scripts = unique([...sources, ...renderedFiles].filter(parsed => parsed.kind === 'cql')).filter(
     script => !isSchemaOfAnyCluster(config, getCqlSchemaPath(script)),
   )
-  const scriptReaders = joinScriptsToReaders(scripts, { files: sources, nodes, databases })
+  const scriptReaders = joinScriptsToReaders(scripts, { ...stated, files: sources, nodes, databases, config })
   const isKept = ({ file }: ParsedFile) => isUsable(scriptReaders.get(file) ?? certain)
   return { ...part, files: files.filter(isKept), renderedFiles: renderedFiles.filter(isKept), databases, scriptReaders }
 }

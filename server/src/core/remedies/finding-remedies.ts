@@ -2,8 +2,8 @@
 
 import { isMeshKind } from '../analysis/network/failure-kinds.ts'
 import { memoizeWithKey } from '../cache/memoize.ts'
-import { sanitizeMessage } from '../findings/create-finding.ts'
 import type { RawFinding } from '../findings/finding.ts'
+import { sanitizeMessage } from '../findings/sanitize-message.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
 import { renderText } from '../format/text.ts'
 import { composeMessage } from '../rules/compose-message.ts'

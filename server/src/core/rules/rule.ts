@@ -189,7 +189,7 @@ export interface Violation extends ViolationText {
   readonly goal?: MissedGoal | undefined
   readonly query?: QueryMistake
   /**
-   * The client, container or site whose place in the cluster it relies on, unless `goal` names it. The severity and the
+   * The requests, client, container or site that it relies on, unless `goal` names it. The severity and the
    * fixes follow from how sure that place is (`findings/weigh-findings.ts`).
    */
   readonly restsOn?: Joined | undefined

@@ -23,6 +23,8 @@ export type Assumption =
   | { readonly kind: 'nearby-nodes'; readonly names: readonly string[] }
   /** A client whose hosts are unknown, in the only cluster that fits. `client` is a noun phrase. */
   | { readonly kind: 'client-cluster'; readonly client: string }
+  /** Requests whose level, keyspace or datacenter is a default, because no file states it. */
+  | { readonly kind: 'default-requests' }
   /** A host that no WireGuard route confirms as the gateway of a datacenter. */
   | { readonly kind: 'site-gateway'; readonly gateway: string; readonly datacenter: string | undefined }
 
@@ -34,6 +36,10 @@ export type OpenQuestion =
   | 'notes'
   /** Whether a `.cql` file is SQL, or CQL with mistakes. */
   | 'dialect'
+  /** Which cluster runs a script whose datacenters none has. */
+  | 'cluster'
+  /** Which keyspace is selected when a script that names none runs. */
+  | 'keyspace'
   /** Which host, if any, is the gateway of some nodes. */
   | 'gateway'
 

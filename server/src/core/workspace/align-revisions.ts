@@ -4,7 +4,10 @@
  * The nodes that depend on such a file are missing from that revision, which would look as if they had been removed or
  * added. The unreadable file is therefore put into the other revision as well, so that both lack the same nodes.
  */
+import { groupBy } from '../collections/group-by.ts'
 import type { Finding } from '../findings/finding.ts'
+import { getScriptGroup } from '../model/joins/stated-histories.ts'
+import { type Basis, certain } from '../source/basis.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import type { Snapshot } from './snapshot.ts'
@@ -46,6 +49,26 @@ export function copySavedOutput(source: Snapshot, target: Snapshot): Snapshot {
   const getText = ({ parsed }: Snapshot, path: string) => parsed.get(path)?.file.text
   const changed = paths.filter(path => getText(source, path) !== getText(target, path))
   return changed.length === 0 ? target : target.withTexts(new Map(changed.map(path => [path, getText(source, path)])))
+}
+
+/** Returns `target` with no script less certain to be Cassandra's than in `source`, so an edit cannot excuse itself. */
+export function copyScriptBases(source: Snapshot, target: Snapshot): Snapshot {
+  const rank = ({ kind }: Basis) => ['certain', 'likely'].indexOf(kind) + 1 || 3
+  const listGroups = ({ parsed, scriptReaders }: Snapshot) =>
+    groupBy(
+      [...parsed.values()].flatMap(({ kind, file }) => (kind === 'cql' || scriptReaders.has(file) ? file : [])),
+      ({ path }) => getScriptGroup(path),
+    )
+  const findWeakest = ({ joins }: Snapshot, scripts: readonly SourceFile[]) =>
+    scripts.map(joins.getFileBasis).reduce((weakest, basis) => (rank(basis) > rank(weakest) ? basis : weakest))
+  const earlier = listGroups(source)
+  const weakened = [...listGroups(target)].flatMap(([group, scripts]) => {
+    const now = earlier.has(group) ? findWeakest(target, scripts) : certain
+    if (now.kind === 'certain') return []
+    const before = findWeakest(source, earlier.get(group)!)
+    return rank(before) < rank(now) ? [[group, before] as const] : []
+  })
+  return weakened.length === 0 ? target : target.withBaseScripts(new Map(weakened))
 }
 
 /**

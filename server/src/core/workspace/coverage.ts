@@ -7,7 +7,7 @@ import { hasHosts, listDeploymentPaths, listHostPaths } from '../deployments/dep
 import type { Model } from '../model/build-model.ts'
 import { listClientGaps } from '../model/client/client-gaps.ts'
 import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
-import { listReaderGaps } from '../model/joins/describe-basis.ts'
+import { listScriptGaps } from '../model/joins/describe-basis.ts'
 import type { FileJoins } from '../model/joins/file-joins.ts'
 import { listCompetingScripts } from '../model/keyspace/competing-definitions.ts'
 import {
@@ -107,10 +107,15 @@ export function omitClientNotices({
 /**
  * A script for another database is no gap beside Cassandra's files. Without any, it is all that a check could be about.
  */
-function listUnreadScripts({ scriptReaders, nodes }: Model, files: readonly ParsedFile[]): readonly NotAnalyzed[] {
+function listUnreadScripts(
+  { scriptReaders, scriptClusters, nodes }: Model,
+  files: readonly ParsedFile[],
+): readonly NotAnalyzed[] {
   const isAlone = nodes.length === 0 && !files.some(({ kind }) => kind === 'cql')
-  return [...scriptReaders].flatMap(([file, basis]) =>
-    basis.kind !== 'foreign' || isAlone ? listReaderGaps(listOriginFiles(file)[0]!.path, basis) : [],
+  return [...scriptReaders, ...scriptClusters].flatMap(([file, basis]) =>
+    getEmbedding(file) !== 'notes' && (basis.kind !== 'foreign' || isAlone)
+      ? listScriptGaps(listOriginFiles(file)[0]!.path, basis)
+      : [],
   )
 }
 

@@ -7,11 +7,12 @@ import { compareSeries } from '../catalog/cassandra-version.ts'
 import { addToGroup, groupBy } from '../collections/group-by.ts'
 import { listSyntaxErrors } from '../deployments/deployment-paths.ts'
 import { validateBaseline } from '../findings/baseline.ts'
-import { type Model, serializeVersion, unspecifiedVersion } from '../model/build-model.ts'
+import type { Model } from '../model/build-model.ts'
 import { hasApplicationStatements } from '../model/client/checked-statements.ts'
 import type { Client } from '../model/client/client.ts'
 import { listDriverModules } from '../model/client/driver-modules.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
+import { serializeVersion, unspecifiedVersion } from '../model/draft-nodes.ts'
 import type { FileSubject, UnreadableFile } from '../model/file-subject.ts'
 import { getSequence } from '../model/keyspace/migration-name.ts'
 import { hasVariantForSeries } from '../model/keyspace/schema-variants.ts'
@@ -142,7 +143,7 @@ function createCatalogFinder(
 ): (parsed: ParsedFile, base: string) => Pick<FileSubject, 'tables' | 'driverModules'> {
   const getShared = lazy(() => {
     const catalog = createTableCatalog(files, selected)
-    return cache.getOrCompute('\0tables', [...catalog.files, [...selected].join()], () => catalog)
+    return cache.getOrCompute('\0tables', [...catalog.files, JSON.stringify([...selected])], () => catalog)
   })
   const getDriverModules = lazy(() => {
     const modules = listDriverModules(files)

@@ -64,10 +64,10 @@ export function finalizeFindings(
   finalizeContext: FinalizeFindingsContext,
   oddFindings: readonly RawFinding[] = [],
 ): CheckResult {
-  const { files, configs, names, today, isolated, sources } = finalizeContext
+  const { files, configs, names, today, isolated, sources, joins } = finalizeContext
   const { findings: allFindings, failedRules } = deduplicateInternalErrors(rawFindings)
   const relevant = filterUnexecutedSchemas(allFindings, files).filter(
-    finding => isWorthReporting(finding, configs) && isFindingApplicable(finding, names),
+    finding => isWorthReporting(finding, joins.getPurpose) && isFindingApplicable(finding, names),
   )
   const readable = dropFindingsInUnreadableFiles(attachAssumptions(relevant, finalizeContext))
   const mapped = sources?.renderedFiles.length
@@ -89,7 +89,7 @@ export function finalizeFindings(
   const applied = scopes.map(scope => applySuppressions(scope.filterFindings(unsuperseded), { ...context, ...scope }))
   const shown = applied
     .flatMap(result => result.shown)
-    .filter(finding => isWorthReporting(finding, configs) || severityByEffect[finding.effect] === 'error')
+    .filter(finding => isWorthReporting(finding, joins.getPurpose) || severityByEffect[finding.effect] === 'error')
     .sort((a, b) => compareByLocation(a, b))
   const getGroupScope = (path: string) => (isolated ? path : (configs.getConfig(path).file?.path ?? ''))
   const named = nameFindings(groupFindingsByCause(shown, names, getGroupScope), finalizeContext)
@@ -122,10 +122,11 @@ function nameFindings(groups: readonly FindingGroup[], { names, joins }: Weighin
  * more severe one that it would otherwise explain.
  */
 function lowerAndSupersede(findings: readonly RawFinding[], context: FinalizeFindingsContext): readonly RawFinding[] {
-  const { names, isolated } = context
+  const { names, isolated, joins } = context
   const lowered = new Map(
     findings.flatMap(finding => {
-      const severity = !isolated && isAdviceForLab(finding, names) ? 'info' : findAssumedSeverity(finding)
+      const severity =
+        !isolated && isAdviceForLab(finding, names, joins.getPurpose) ? 'info' : findAssumedSeverity(finding)
       return severity ? [[finding, severity] as const] : []
     }),
   )
@@ -164,7 +165,7 @@ export function finalizeChangeFindings(
   )
   const mapped = mapFixesToSources(remaining, sources).flatMap(finding => mapFindingToSource(finding, true))
   const relevant = mapped
-    .filter(finding => isWorthReporting(finding, configs) && isFindingApplicable(finding, names))
+    .filter(finding => isWorthReporting(finding, joins.getPurpose) && isFindingApplicable(finding, names))
     .map(finding => stateAssumptions({ ...finding, severity: findAssumedSeverity(finding) ?? finding.severity }))
   const context = {
     today,

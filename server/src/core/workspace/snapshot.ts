@@ -12,6 +12,7 @@ import type { Model } from '../model/build-model.ts'
 import type { QueryCount } from '../model/client/checked-statements.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import type { FileJoins } from '../model/joins/file-joins.ts'
+import type { BaseScripts } from '../model/joins/stated-histories.ts'
 import type { Mesh, MeshInterface } from '../model/mesh/mesh.ts'
 import type { Node } from '../model/node/node.ts'
 import type { OmittedFiles } from '../model/omitted-files.ts'
@@ -66,6 +67,7 @@ export interface Snapshot {
   readonly coverage: Coverage
   /** How sure it is that Cassandra or WireGuard gets each file. */
   readonly joins: FileJoins
+  readonly getPurpose: Model['getPurpose']
   readonly keyspaces: readonly Keyspace[]
   readonly unassignedKeyspaces: Model['unassignedKeyspaces']
   readonly reportingClusters: Model['reportingClusters']
@@ -77,6 +79,7 @@ export interface Snapshot {
   readonly deployments: readonly Deployment[]
   /** The files that the deployments render for their nodes. They are not in the workspace. */
   readonly renderedFiles: readonly ParsedFile[]
+  readonly scriptReaders: Model['scriptReaders']
   readonly selectedKeyspaces: Model['selectedKeyspaces']
   /** Finds a workspace file or a rendered file. */
   findFile(path: string): ParsedFile | undefined
@@ -103,6 +106,8 @@ export interface Snapshot {
   withTexts(texts: ReadonlyMap<string, string | undefined>, isShown?: boolean): Snapshot
   /** Returns the snapshot in which each deployment that the files declare is replaced by its revision. */
   withDeployments(revise: (deployment: Deployment) => Deployment): Snapshot
+  /** Returns the snapshot in which scripts are at least as certain to be Cassandra's as in the base of a `diff`. */
+  withBaseScripts(scripts: BaseScripts): Snapshot
   /** Returns the snapshot in which the files are moved to other paths. */
   withPaths(mapPath: (path: string) => string): Snapshot
   /** Returns the findings of a file as an editor shows them: consequences folded, and one entry for each occurrence. */

@@ -4,7 +4,6 @@
  */
 
 import { unique } from '../collections/lists.ts'
-import { isTestResource } from '../model/node/node-role.ts'
 import type { NotAnalyzed } from '../source/not-analyzed.ts'
 import { baseName, dirName, type SourceFile } from '../source/source-file.ts'
 import { substringBefore } from '../strings/trim.ts'
@@ -44,7 +43,7 @@ export function listUnreadCaptures(snapshot: Snapshot, search: CaptureSearch): r
     (snapshot.parsed.get(path)?.kind ?? 'unrecognised') === 'unrecognised' &&
     isSavedOutputCandidate(path) &&
     !isVendored(path) &&
-    !isTestResource(path, dirName(snapshot.configs.getConfig(path).file?.path ?? ''))
+    snapshot.getPurpose(path) !== 'fixture'
   return search.seenPaths.filter(isCandidate).flatMap(path => {
     const { folder, name, words, extension } = describeName(path)
     const [isBeside, isNamesake] = [folders.has(folder), names.has(name)]

@@ -2,6 +2,7 @@
 
 import type { CassandraVersion } from '../catalog/cassandra-version.ts'
 import type { Deployment } from '../deployments/deployment.ts'
+import type { BaseScripts } from '../model/joins/stated-histories.ts'
 import type { NotAnalyzed } from '../source/not-analyzed.ts'
 import type { SourceFile } from '../source/source-file.ts'
 
@@ -28,6 +29,7 @@ export interface WorkspaceOptions {
   readonly unreadCaptures?: readonly NotAnalyzed[]
   /** For a file that belongs to another foretell.yaml than the one above it, the path of that foretell.yaml. */
   readonly configPaths?: ReadonlyMap<string, string>
+  readonly baseScripts?: BaseScripts
   /** Do not search for the causes of findings, because nobody is shown them. */
   readonly skipsCauses?: boolean
   /** Revises each deployment after it is read. Plans use this to simulate edits that they cannot write to a file. */

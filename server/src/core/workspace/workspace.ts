@@ -42,11 +42,11 @@ import { applyImageScripts } from './image-files.ts'
 import { checkIncrementally, type FullCheckResult } from './incremental-check.ts'
 import { createLastGoodTracker, type LastGoodAnalysis } from './last-good-files.ts'
 import { findLinkedDuplicates } from './linked-duplicates.ts'
+import { readNumberedScripts } from './numbered-scripts.ts'
 import { isExcludedByConfig, listReferencedPaths } from './project-config-file.ts'
 import { applyProvisioningScripts } from './provisioned-files.ts'
 import { ignoreQuotedOutput } from './quoted-output.ts'
 import type { Snapshot } from './snapshot.ts'
-import { readSqlMigrations } from './sql-migrations.ts'
 import type { WorkspaceOptions } from './workspace-options.ts'
 
 export interface WorkspaceChange {
@@ -207,7 +207,7 @@ function readFiles(files: readonly SourceFile[], options: WorkspaceOptions, cach
   const parsed = sorted.map(caches.parse)
   const config = options.configFile && parseForetellYaml(options.configFile)
   const configs = buildConfigIndex(parsed, config, options)
-  const recognized = ignoreQuotedOutput(parsed, configs, options)
+  const recognized = ignoreQuotedOutput(parsed, options)
   const included = dropExcludedFiles(recognized, configs, options)
   const duplicates = findLinkedDuplicates(options.isolated ? [] : included.map(({ file }) => file))
   const duplicateFiles = included.filter(({ file }) => duplicates.has(file.path))
@@ -217,7 +217,7 @@ function readFiles(files: readonly SourceFile[], options: WorkspaceOptions, cach
   const model: Model = options.isolated
     ? buildIsolatedModel(withConfig(candidates), configs.getConfig(''), getVersion)
     : buildModel(withConfig(candidates), configs, { ...options, getVersion }, caches.model)
-  const workspaceFiles = candidates.map(candidate =>
+  const workspaceFiles = ignoreQuotedOutput(candidates, options, model.getPurpose).map(candidate =>
     isUsable(model.scriptReaders.get(candidate.file) ?? certain) ? candidate : toUnrecognized(candidate.file),
   )
   const excluded = subtract(recognized, included)
@@ -290,6 +290,7 @@ function takeSnapshot(
     withTexts: (texts, isShown) =>
       takeForkedSnapshot(files, replaceTexts(files, texts), isShown ? options : forkOptions, caches),
     withDeployments: reviseDeployment => takeForkedSnapshot(files, files, { ...forkOptions, reviseDeployment }, caches),
+    withBaseScripts: baseScripts => takeForkedSnapshot(files, files, { ...options, baseScripts }, caches),
     withPaths: mapPath => takeForkedSnapshot(files, moveFiles(files, mapPath), forkOptions, caches),
     *check() {
       yield* check()
@@ -302,7 +303,7 @@ function takeSnapshot(
 function applyFileContext(files: readonly ParsedFile[], { isolated }: WorkspaceOptions): readonly ParsedFile[] {
   if (isolated) return assembleNetworkConfigs(files, true)
   return applyImageScripts(
-    applyProvisioningScripts(ignoreForeignJvmOptions(assembleNetworkConfigs(readSqlMigrations(files)))),
+    applyProvisioningScripts(ignoreForeignJvmOptions(assembleNetworkConfigs(readNumberedScripts(files)))),
   )
 }
 

@@ -3,7 +3,6 @@
 import type { ModelComparison } from '../../changes/comparison.ts'
 import { matchByKeys } from '../../changes/match-by-keys.ts'
 import { findMovedFiles } from '../../changes/moved-files.ts'
-import { isTestResource } from '../../model/node/node-role.ts'
 import { isDeploymentDefault } from '../../source/rendered-file.ts'
 import { baseName, dirName } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
@@ -21,7 +20,7 @@ import { diffOutlines } from './outline.ts'
 
 /** Lists the files whose every line counts. In source code and scripts, only the CQL that they contain does. */
 export function listAccountedFiles(snapshot: Snapshot): readonly ParsedFile[] {
-  const { parsed, deployments, coverage, configs } = snapshot
+  const { parsed, deployments, coverage, getPurpose } = snapshot
   const isMigration = createScriptFilter(snapshot)
   const declaring = deployments.filter(({ kind }) => kind !== 'source' && kind !== 'shell')
   const paths = new Set([
@@ -32,9 +31,7 @@ export function listAccountedFiles(snapshot: Snapshot): readonly ParsedFile[] {
   return [...parsed.values()]
     .filter(
       ({ file: { path }, kind }) =>
-        kind !== 'foretell-yaml' &&
-        kind !== 'saved-output' &&
-        !isTestResource(path, dirName(configs.getConfig(path).file?.path ?? '')),
+        kind !== 'foretell-yaml' && kind !== 'saved-output' && getPurpose(path) !== 'fixture',
     )
     .flatMap(candidate => {
       if (isMigration(candidate)) return parseCql(candidate.file)

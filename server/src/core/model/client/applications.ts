@@ -17,8 +17,6 @@ import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts
 import { isVendored } from '../../syntax/source-code/source-role.ts'
 import { parseSpringFile } from '../../syntax/spring/spring-documents.ts'
 import { countCommonFolders } from '../cluster/node-layout.ts'
-import { isTestResource } from '../node/node-role.ts'
-import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
 import { type BootVersion, findBootVersion } from './boot-version.ts'
 import { listJsonProperties } from './spring-environment.ts'
 
@@ -39,12 +37,11 @@ export interface Application {
 
 const buildOutputPattern = /(?:^|\/)(?:target\/(?:test-)?classes|build\/resources|out\/production|bin\/main)\//
 
-export function listApplications(files: readonly ParsedFile[], configs: ProjectConfigIndex): readonly Application[] {
+export function listApplications(files: readonly ParsedFile[]): readonly Application[] {
   const candidates = files
     .filter(({ kind }) => kind === 'client-config' || kind === 'unrecognised')
     .map(({ file }) => file)
     .filter(({ readError }) => readError === undefined)
-    .filter(({ path }) => !isTestResource(path, dirName(configs.getConfig(path).file?.path ?? '')))
     .filter(({ path }) => !isVendored(path) && !buildOutputPattern.test(path))
   const isHocon = (file: SourceFile) => file.path.endsWith('.conf') || isOtherDriverFile(file)
   const byFolder = groupBy(

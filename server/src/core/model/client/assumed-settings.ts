@@ -2,7 +2,7 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import { capitalize } from '../../format/text-format.ts'
-import { getBasis } from '../../source/basis.ts'
+import { getBasis, type Joined, likely, onBasis } from '../../source/basis.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { listStatedAssumptions } from '../joins/describe-basis.ts'
@@ -11,7 +11,7 @@ import { type ClientSetting, describeClient, describeOverride } from './client.t
 import { hasOpenDatacenter } from './client-routing.ts'
 import { type ClientProfile, hasLevels, toWorkloadConfig } from './client-workloads.ts'
 
-export interface AssumedClientSetting {
+export interface AssumedClientSetting extends Joined {
   readonly noun:
     | 'keyspace'
     | 'local datacenter'
@@ -72,7 +72,7 @@ function listForProfile(cluster: Cluster, source: ClientProfile): readonly Assum
     const override = describeOverride(setting.unlessVariable)
     const name = capitalize(describeClient(client))
     const text = `${name} is assumed to use ${noun} ${setting.value}, but ${override} may set another value.`
-    return [{ noun, keyspace, clients, level, text }]
+    return [{ noun, keyspace, clients, level, text, ...onBasis(likely({ kind: 'default-requests' })) }]
   }
   const failsOver = failover.length > 0 && isOpen(({ spans }) => spans.has('failover'))
   return [

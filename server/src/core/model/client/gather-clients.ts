@@ -21,6 +21,7 @@ import { parseHocon } from '../../syntax/hocon/parse-hocon.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { findDriverUse } from '../../syntax/source-code/driver-use.ts'
 import { parseSpringFile } from '../../syntax/spring/spring-documents.ts'
+import type { PurposeLookup } from '../joins/file-purpose.ts'
 import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
 import { type Application, listApplications, matchContainers, setsCassandraOptions } from './applications.ts'
 import type { Client } from './client.ts'
@@ -56,6 +57,7 @@ export interface ClientSources {
   readonly files: readonly ParsedFile[]
   readonly deployments: readonly Deployment[]
   readonly configs: ProjectConfigIndex
+  readonly getPurpose: PurposeLookup
   readonly cache: GenerationalCache
 }
 
@@ -86,6 +88,7 @@ export function gatherClients(sources: ClientSources, clusterCount: number): Gat
     'clients',
     [
       ...files,
+      files.filter(({ file }) => sources.getPurpose(file.path) === 'fixture').length,
       ...queryFiles.holders,
       ...queryFiles.cqlNames,
       ...configs.all,
@@ -109,7 +112,7 @@ export function gatherClients(sources: ClientSources, clusterCount: number): Gat
 }
 
 function readClients(
-  { files, deployments, configs, cache }: ClientSources,
+  { files, deployments, configs, getPurpose, cache }: ClientSources,
   hasClusters: boolean,
   queryFiles: QueryFiles,
 ): GatheredClients {
@@ -128,7 +131,7 @@ function readClients(
   const mounted = new Set(containers.flatMap(({ mountedFiles }) => [...mountedFiles.values()]))
   // A file that a container mounts belongs to that container, unless it is among the sources of an application.
   const ownFiles = files.filter(({ file }) => !mounted.has(file) || file.path.includes('src/main/resources/'))
-  const applications = listApplications(ownFiles, configs)
+  const applications = listApplications(ownFiles.filter(({ file }) => getPurpose(file.path) !== 'fixture'))
   const clientFiles = new Set(files.flatMap(({ kind, file }) => (kind === 'client-config' ? file : [])))
   const isClient = (application: Application) =>
     [...application.springFiles, ...application.hoconFiles].some(file => clientFiles.has(file)) ||

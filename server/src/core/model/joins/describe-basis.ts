@@ -34,6 +34,8 @@ export function describeAssumption(assumption: Assumption, file = 'this file'): 
       return `Foretell assumes that ${formatList(assumption.names)} ${assumption.names.length > 1 ? 'belong' : 'belongs'} to this cluster, although no seed list or cluster name says so.`
     case 'client-cluster':
       return `The files do not show the hosts of ${assumption.client}, so it is assumed to use this cluster.`
+    case 'default-requests':
+      return 'Foretell assumes that clients send these requests, although no file says so.'
     case 'site-gateway':
       return `Foretell assumes that ${assumption.gateway} is the gateway of ${assumption.datacenter ?? 'these nodes'}, although no route confirms it.`
   }
@@ -51,6 +53,7 @@ export const conditionsByAssumption: { readonly [K in Assumption['kind']]: strin
   'replaceable-value': 'unless overridden',
   'nearby-nodes': 'if they are one cluster',
   'client-cluster': 'if it uses this cluster',
+  'default-requests': 'if clients send them',
   'site-gateway': 'if it is the gateway',
 }
 
@@ -58,13 +61,19 @@ export const conditionsByAssumption: { readonly [K in Assumption['kind']]: strin
 export const listStatedAssumptions = (basis: Basis, file?: string): readonly string[] =>
   basis.kind === 'likely' ? [describeAssumption(basis.assumption, file)] : []
 
-/** Lists the coverage entry of a script that is not analyzed. */
-export function listReaderGaps(file: string, basis: Basis): readonly NotAnalyzed[] {
+/** Lists the coverage entry of a script whose reader or cluster is not known. */
+export function listScriptGaps(file: string, basis: Basis): readonly NotAnalyzed[] {
   if (basis.kind === 'foreign')
     return [
       { file, reason: `It is for ${basis.program}, which Foretell does not support.`, otherDatabase: basis.program },
     ]
   if (basis.kind !== 'open') return []
+  if (basis.question === 'cluster') {
+    const reason =
+      'No cluster has its datacenters, so its replication was not checked. If it is for one of them, list it under `clusters.NAME.schemas` in foretell.yaml.'
+    // It changes no cluster's keyspaces. A verdict that should cover its own has a doubt for that.
+    return [{ file, reason, affects: [] }]
+  }
   // It sets no replication, or it would be known to be CQL.
   const reason = 'Its tables look like SQL. If it is for Cassandra, put it beside the script that creates its keyspace.'
   return [{ file, reason, affects: ['settings'] }]

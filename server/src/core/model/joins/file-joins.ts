@@ -1,21 +1,23 @@
 /** Answers on what basis Cassandra or WireGuard gets a file, or one value in it. */
 
 import { lazy, memoize } from '../../cache/memoize.ts'
-import { hasHosts, listDeploymentPaths, listHostPaths } from '../../deployments/deployment-paths.ts'
+import { hasHosts, listDeploymentPaths } from '../../deployments/deployment-paths.ts'
 import { type Basis, certain, getBasis, isUsable, likely, open } from '../../source/basis.ts'
 import { getEmbedding, resolveOrigin } from '../../source/rendered-file.ts'
-import { dirName, isInFolder, type SourceFile } from '../../source/source-file.ts'
+import { isInFolder, type SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import type { Model } from '../build-model.ts'
+import { isTrackedMigration } from '../keyspace/schema-scripts.ts'
 import { indexNodesByFile } from '../node/node.ts'
-import { isTestResource } from '../node/node-role.ts'
 import { isSchemaOfAnyCluster } from '../project-config/cluster-config.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
+import type { PurposeLookup } from './file-purpose.ts'
 import { isLesson } from './lessons.ts'
 import { findEditingScript, findOverridingFile } from './replaced-values.ts'
 import { findScriptUse, listPossibleUsers } from './script-use.ts'
+import { type BaseScripts, getScriptGroup } from './stated-histories.ts'
 import { isInstalledTemplate } from './template-use.ts'
 
 export interface FileJoins {
@@ -26,27 +28,27 @@ export interface FileJoins {
   /** How sure it is that a script runs on the clusters that it was assigned to. */
   readonly getAssignmentBasis: (script: SourceFile) => Basis
   readonly getKind: (file: SourceFile) => ParsedFile['kind'] | undefined
-  /** Checks for a test resource that the user did not ask to check, and that no real deployment uses. */
+  readonly getPurpose: PurposeLookup
+  /** Checks for a test resource that the user did not ask to check. */
   readonly isFixture: (path: string) => boolean
 }
 
 interface JoinOptions {
   /** Each file is checked as what its name says, because its surroundings are not known. */
   readonly isolated?: boolean | undefined
+  readonly baseScripts?: BaseScripts | undefined
   readonly requestedPaths?: readonly string[] | undefined
 }
 
 /** Nothing is searched until a basis is asked for, so a workspace without findings pays nothing. */
 export function createFileJoins(model: Model, files: readonly ParsedFile[], options: JoinOptions): FileJoins {
-  const isFixture = createFixtureTest(model, options)
+  const { getPurpose } = model
+  const requested = lazy(() => (options.requestedPaths ?? []).filter(path => getPurpose(`${path}/`) === 'fixture'))
+  const isFixture = (path: string) =>
+    getPurpose(path) === 'fixture' && !requested().some(folder => isInFolder(path, folder))
   const getByPath = lazy(() => new Map(files.map(parsed => [parsed.file.path, parsed])))
   const getKind = ({ path }: SourceFile) => getByPath().get(path)?.kind
-  const getUse = memoize((config: ProjectConfig) => {
-    const base = dirName(config.file?.path ?? '')
-    return findScriptUse(
-      files.filter(({ file: { path } }) => model.configs.getConfig(path) === config && !isTestResource(path, base)),
-    )
-  })
+  const getScriptBasis = createScriptJoin(model, files, options)
   const getUsers = lazy(() => listPossibleUsers(files))
   const getSources = lazy(() => files.map(({ file }) => file))
   const getDeployedPaths = lazy(() => new Set(model.deployments.filter(hasHosts).flatMap(listDeploymentPaths)))
@@ -61,14 +63,6 @@ export function createFileJoins(model: Model, files: readonly ParsedFile[], opti
     )
     return new Map([...rendered, ...model.scriptReaders].map(([{ path }, basis]) => [path, basis]))
   })
-
-  const getScriptBasis = (script: ParsedCql): Basis => {
-    const { path } = script.file
-    const config = model.configs.getConfig(path)
-    if (isSchemaOfAnyCluster(config, path) || getUse(config).run.has(path)) return certain
-    if (getUse(config).unrun.has(path)) return likely({ kind: 'unrun-script' })
-    return isLesson(script, getSources()) ? likely({ kind: 'lesson' }) : certain
-  }
 
   const getWorkspaceFileBasis = memoize((parsed: ParsedFile): Basis => {
     const { path } = parsed.file
@@ -102,21 +96,29 @@ export function createFileJoins(model: Model, files: readonly ParsedFile[], opti
     const path = findReplacingFile(resolveOrigin(span), settings)
     return path === undefined ? certain : likely({ kind: 'replaceable-value', path })
   }
-  const getAssignmentBasis = (script: SourceFile) =>
-    model.guessedSchemas.has(script) ? likely({ kind: 'script-cluster' }) : certain
-  return { getFileBasis, getValueBasis, getAssignmentBasis, getKind, isFixture }
+  const getAssignmentBasis = (script: SourceFile) => model.scriptClusters.get(script) ?? certain
+  return { getFileBasis, getValueBasis, getAssignmentBasis, getKind, getPurpose, isFixture }
 }
 
-function createFixtureTest({ configs, deployments }: Model, options: JoinOptions): FileJoins['isFixture'] {
-  const isTest = (path: string) => isTestResource(path, dirName(configs.getConfig(path).file?.path ?? ''))
-  const requested = (options.requestedPaths ?? []).filter(path => isTest(`${path}/`))
-  const getUsedPaths = lazy(
-    () =>
-      new Set(
-        deployments
-          .filter(deployment => listHostPaths(deployment).some(path => !isTest(path)))
-          .flatMap(deployment => [...listDeploymentPaths(deployment), ...(deployment.projectPaths ?? [])]),
+/** Returns a function that says how sure it is that anyone runs a script. */
+function createScriptJoin(
+  model: Model,
+  files: readonly ParsedFile[],
+  options: JoinOptions,
+): (script: ParsedCql) => Basis {
+  const getUse = memoize((config: ProjectConfig) =>
+    findScriptUse(
+      files.filter(
+        ({ file: { path } }) => model.configs.getConfig(path) === config && model.getPurpose(path) !== 'fixture',
       ),
+    ),
   )
-  return path => isTest(path) && !requested.some(folder => isInFolder(path, folder)) && !getUsedPaths().has(path)
+  return script => {
+    const { path } = script.file
+    const config = model.configs.getConfig(path)
+    if (isTrackedMigration(path) || options.baseScripts?.get(getScriptGroup(path))?.kind === 'certain') return certain
+    if (isSchemaOfAnyCluster(config, path) || getUse(config).run.has(path)) return certain
+    if (getUse(config).unrun.has(path)) return likely({ kind: 'unrun-script' })
+    return isLesson(script) ? likely({ kind: 'lesson' }) : certain
+  }
 }

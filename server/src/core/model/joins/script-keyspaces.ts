@@ -3,6 +3,7 @@
 import { lazy, memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
+import { certain, open } from '../../source/basis.ts'
 import { knownValue } from '../../source/fact.ts'
 import { getEmbedding, isRendered, resolveOrigin } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
@@ -63,7 +64,7 @@ const evidence: readonly ((sequence: Sequence, context: Context) => readonly str
   listNeighborKeyspaces,
 ]
 
-/** A sequence whose keyspace is open has no entry. */
+/** A sequence that names the keyspace of each statement has no entry. */
 export function joinScriptsToKeyspaces(surroundings: KeyspaceSurroundings): SelectedKeyspaces {
   const { groups, users } = surroundings
   const scripts = unique(groups.flatMap(({ schemas = [] }) => schemas)).sort((a, b) =>
@@ -109,10 +110,13 @@ export function joinScriptsToKeyspaces(surroundings: KeyspaceSurroundings): Sele
     ),
   )
   return new Map(
-    sequences.flatMap(({ key, path, homes, keyspaces }, i) => {
+    sequences.map(({ key, path, homes, keyspaces }, i) => {
       const isClaimed = isNumberedScript(path) && homes.some(home => claimed.has(home))
       const [only, second] = named[i]!.length > 0 || isClaimed ? named[i]! : keyspaces
-      return only === undefined || second !== undefined ? [] : [[key, only] as const]
+      return [
+        key,
+        only === undefined || second !== undefined ? { basis: open('keyspace') } : { basis: certain, name: only },
+      ]
     }),
   )
 }

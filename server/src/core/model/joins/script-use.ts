@@ -14,13 +14,14 @@ import {
   listAncestorFolders,
   type SourceFile,
 } from '../../source/source-file.ts'
-import { hasCqlExtension, isDocumentation, listPathWords } from '../../syntax/cql/script-mentions.ts'
+import { hasCqlExtension, isDocumentation, listCqlshInputs, listPathWords } from '../../syntax/cql/script-mentions.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
+import { getSequence } from '../keyspace/migration-name.ts'
 
 export interface ScriptUse {
-  /** The paths of the scripts that a deployment, script or program names. */
+  /** The paths of the scripts that a deployment, script or program names, or that a README gives to `cqlsh -f`. */
   readonly run: ReadonlySet<string>
-  /** The other scripts of a project whose deployment runs some. */
+  /** The other scripts of a project whose deployment runs some. A tool runs a history without naming it. */
   readonly unrun: ReadonlySet<string>
 }
 
@@ -34,7 +35,8 @@ export const listPossibleUsers = (files: readonly ParsedFile[]): readonly Source
 export function findScriptUse(files: readonly ParsedFile[]): ScriptUse {
   const scripts = files.flatMap(({ kind, file }) => (kind === 'cql' ? file : []))
   const paths = scripts.map(({ path }) => path)
-  const run = new Set(listPossibleUsers(files).flatMap(file => listNamedScripts(file, paths)))
+  const documented = files.flatMap(({ file }) => (isDocumentation(file.path) ? listDocumentedScripts(file, paths) : []))
+  const run = new Set([...listPossibleUsers(files).flatMap(file => listNamedScripts(file, paths)), ...documented])
   const byPath = new Map(scripts.map(file => [file.path, file]))
   // The loop also visits the scripts that it adds.
   for (const path of run)
@@ -43,7 +45,14 @@ export function findScriptUse(files: readonly ParsedFile[]): ScriptUse {
   const runsScripts = (file: SourceFile) =>
     listPathWords(file).some(hasCqlExtension) || listNamedScripts(file, paths).length > 0
   const isKnown = listDeploymentFiles(files).some(runsScripts)
-  return { run, unrun: new Set(isKnown ? paths.filter(path => !run.has(path)) : []) }
+  const sequences = groupBy(paths, getSequence)
+  const isInHistory = (path: string) => sequences.get(getSequence(path))!.length > 1
+  return { run, unrun: new Set(isKnown ? paths.filter(path => !run.has(path) && !isInHistory(path)) : []) }
+}
+
+function listDocumentedScripts(file: SourceFile, scripts: readonly string[]): readonly string[] {
+  const names = listCqlshInputs(file)
+  return names.length === 0 ? [] : listNamedScripts(file, scripts).filter(path => names.includes(baseName(path)))
 }
 
 /** Lists the Compose files, manifests, Ansible files and Dockerfiles, and the shell scripts that they name. */

@@ -65,9 +65,9 @@ export function sortSchemasByExecutionOrder(files: readonly ParsedCql[]): readon
   const sorted = files.toSorted((a, b) => compareScriptPaths(a.file.path, b.file.path))
   const scripts = sorted.filter(({ file }) => !getEmbedding(file))
   const forwardScripts = scripts.filter(
-    ({ file, statements }) =>
-      classifySchemaScript(file.path) === 'forward' &&
-      !(hasResetName(file.path) && !statements.some(({ kind }) => kind.startsWith('create'))),
+    script =>
+      classifySchemaScript(script) === 'forward' &&
+      !(hasResetName(script.file.path) && !script.statements.some(({ kind }) => kind.startsWith('create'))),
   )
   return [
     ...sorted.filter(({ file }) => getEmbedding(file)),

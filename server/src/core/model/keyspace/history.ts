@@ -23,7 +23,7 @@ export interface History {
 const getName = ({ file }: ParsedFile): MigrationName => findMigrationName(file.path)!
 
 const isForward = (parsed: ParsedFile): parsed is ParsedCql =>
-  parsed.kind === 'cql' && classifySchemaScript(parsed.file.path) === 'forward'
+  parsed.kind === 'cql' && classifySchemaScript(parsed) === 'forward'
 
 const listForwardOperations = (script: ParsedCql): readonly ScriptedOperation[] =>
   listScriptedOperations(script).filter(({ role }) => role === 'forward')
@@ -60,7 +60,7 @@ function createContinuityTest(): (files: readonly ParsedFile[]) => boolean {
 
 function hidesChanges(parsed: ParsedFile): boolean {
   const { file, problems, encryption } = parsed
-  if (classifySchemaScript(file.path) === 'rollback') return false
+  if (classifySchemaScript(parsed) === 'rollback') return false
   if (parsed.kind !== 'cql' || file.readError !== undefined || encryption || problems.length > 0) return true
   return !isSequential(parsed)
 }

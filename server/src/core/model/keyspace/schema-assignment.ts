@@ -2,22 +2,22 @@
 
 import { unique } from '../../collections/lists.ts'
 import { formatList } from '../../format/text-format.ts'
+import { type Basis, likely, open } from '../../source/basis.ts'
 import { redactWireGuardKeysInName } from '../../source/redact-secrets.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { dirName } from '../../source/source-file.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { mayHaveExternalNodes } from '../cluster/assemble-cluster.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { countCommonFolders, getNodeCassandraYamlPath } from '../cluster/gather-clusters.ts'
-import { isTestResource } from '../node/node-role.ts'
+import type { Project } from '../joins/file-purpose.ts'
 import { isSnapshotNode } from '../observed/cluster-membership.ts'
 import { isSchemaOfAnyCluster } from '../project-config/cluster-config.ts'
-import type { ProjectConfig } from '../project-config/project-config.ts'
 import { listSchemaDatacenters, sortSchemasByExecutionOrder } from './gather-keyspaces.ts'
 import type { ClusterOutline } from './schema-fit.ts'
 import {
   filterClustersByDatacenters,
+  findIntendedClusters,
   namesCustomDatacenter,
   profileClusterForSchemas,
   type SchemaMatchCluster,
@@ -47,8 +47,8 @@ export interface SchemaClusterAssignment {
   /** Schemas that are checked without a cluster. */
   readonly standaloneSchemas: readonly ParsedCql[]
   readonly unassignedKeyspaces: readonly UnassignedKeyspace[]
-  /** The scripts that went to unrelated clusters, because nothing says which one they are for. */
-  readonly guessed: readonly SourceFile[]
+  /** The scripts that went to unrelated clusters because nothing says which is meant, and those that fit none. */
+  readonly bases: ReadonlyMap<SourceFile, Basis>
   readonly omitted: readonly { readonly file: string; readonly why: string }[]
   /** For a schema that applies to several clusters, the indexes of those whose findings in it are reported. */
   readonly reportingClusters: ReadonlyMap<SourceFile, readonly number[]>
@@ -61,7 +61,7 @@ type SchemaMatches = Map<ParsedCql, Map<SchemaMatchCluster, SchemaEvidence>>
 export function assignSchemas(
   files: readonly ParsedFile[],
   outlines: readonly ClusterOutline[],
-  config: ProjectConfig,
+  project: Project,
   users: readonly SourceFile[],
 ): SchemaClusterAssignment {
   const schemas = files.filter((file): file is ParsedCql => file.kind === 'cql')
@@ -74,7 +74,7 @@ export function assignSchemas(
   const reasons = new Map<ParsedCql, string>()
   const matcher = createSchemaMatcher(schemas, clusters, users)
   const eligible = schemas.filter(schema => {
-    const reason = explainExclusion(schema, schemas, clusters, config)
+    const reason = explainExclusion(schema, schemas, clusters, project)
     if (reason !== undefined) reasons.set(schema, reason)
     return reason === undefined
   })
@@ -97,13 +97,19 @@ export function assignSchemas(
   const misfits = unmatched.filter(schema => !reasons.has(schema))
   for (const [schema, reason] of findSupersededSchemas(misfits.map(schema => ({ schema, evidence: 'identified' }))))
     reasons.set(schema, reason)
+  const homeless = misfits.filter(schema => !reasons.has(schema))
   return {
-    guessed: listGuessedSchemas(matches),
+    bases: new Map([
+      ...listGuessedSchemas(matches).map(file => [file, likely({ kind: 'script-cluster' })] as const),
+      ...homeless
+        .filter(schema => clusters.length > 0 && definesKeyspace(schema))
+        .map(({ file }) => [file, open('cluster')] as const),
+    ]),
     schemasByCluster: new Map(
       clusters.map(cluster => [cluster.index, listCandidates(cluster, matches).map(candidate => candidate.schema)]),
     ),
     standaloneSchemas: unmatched.filter(schema => !reasons.has(schema) || rankSchemaSource(schema) === 0),
-    unassignedKeyspaces: listKeyspaces(misfits.filter(schema => !reasons.has(schema))),
+    unassignedKeyspaces: listKeyspaces(homeless),
     omitted: [
       ...unmatched.filter(definesKeyspace).map(schema => ({
         file: getCqlSchemaPath(schema),
@@ -128,12 +134,12 @@ export function mergeSchemaAssignments(
 ): {
   readonly unassignedKeyspaces: readonly UnassignedKeyspace[]
   readonly omittedSchemas: SchemaClusterAssignment['omitted']
-  readonly guessedSchemas: ReadonlySet<SourceFile>
+  readonly scriptClusters: ReadonlyMap<SourceFile, Basis>
   readonly reportingClusters: ReadonlyMap<SourceFile, readonly Cluster[]>
 } {
   return {
     unassignedKeyspaces: parts.flatMap(({ assignment }) => assignment.unassignedKeyspaces),
-    guessedSchemas: new Set(parts.flatMap(({ assignment }) => assignment.guessed)),
+    scriptClusters: new Map(parts.flatMap(({ assignment }) => [...assignment.bases])),
     omittedSchemas: parts.flatMap(({ assignment }) => assignment.omitted),
     reportingClusters: new Map(
       parts.flatMap(({ assignment, clusters }) =>
@@ -174,10 +180,10 @@ function explainExclusion(
   schema: ParsedCql,
   schemas: readonly ParsedCql[],
   clusters: readonly SchemaMatchCluster[],
-  config: ProjectConfig,
+  { config, getPurpose }: Project,
 ): string | undefined {
   if (isSchemaOfAnyCluster(config, getCqlSchemaPath(schema))) return undefined
-  if (isTestResource(schema.file.path, dirName(config.file?.path ?? ''))) return 'the schema is a test resource'
+  if (getPurpose(schema.file.path) === 'fixture') return 'the schema is a test resource'
   if (clusters.length !== 1 || rankSchemaSource(schema) > 0) return undefined
   // A script far from the only cluster that repeats a keyspace of a closer script is intended for some other cluster.
   const getProximity = ({ file }: ParsedCql) =>
@@ -225,8 +231,11 @@ function shareBeyondSingleNodes(
       !schemaNeedsSeveralNodes(schema)
     )
       continue
-    const larger = filterClustersByDatacenters(schema, withoutSchema)
-    if (larger.length > 0 && filterClustersByDatacenters(schema, [onlyCluster!]).length === 0) matched.clear()
+    const fitsNode = filterClustersByDatacenters(schema, [onlyCluster!]).length > 0
+    const others = clusters.filter(({ nodes }) => nodes.length > 1)
+    const fitting = filterClustersByDatacenters(schema, withoutSchema)
+    const larger = fitting.length > 0 || fitsNode ? fitting : findIntendedClusters(schema, others, schemas)
+    if (larger.length > 0 && !fitsNode) matched.clear()
     for (const cluster of larger) matched.set(cluster, 'guess')
   }
 }

@@ -7,6 +7,7 @@ import { memoize } from '../../cache/memoize.ts'
 import { sumBy } from '../../collections/lists.ts'
 import { knownValue } from '../../source/fact.ts'
 import { getEmbedding } from '../../source/rendered-file.ts'
+import { isTypoOf } from '../../strings/closest-name.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { findCqlProperty, readReplication } from '../../validation/cql/replication-map.ts'
 import type { Client } from '../client/client.ts'
@@ -66,13 +67,23 @@ export function profileClusterForSchemas(
 }
 
 /** Finds the clusters that a schema fits. The list of clusters is empty if it fits none. */
-export function matchSchemaToClusters(schema: ParsedCql, clusters: readonly SchemaMatchCluster[]): SchemaClusterMatch {
+export function matchSchemaToClusters(
+  schema: ParsedCql,
+  clusters: readonly SchemaMatchCluster[],
+  schemas: readonly ParsedCql[],
+): SchemaClusterMatch {
   const nearest = findNearest(schema, clusters)
   const [onlyNearest] = nearest.length === 1 ? nearest : []
   // A wrong datacenter is a finding in a script or a program, but notes may well describe some other cluster.
   if (onlyNearest && getEmbedding(schema.file) !== 'notes') return { clusters: [onlyNearest], isGuess: false }
   const fittingNearby = filterClustersByDatacenters(schema, nearest)
-  const fitting = fittingNearby.length > 0 ? fittingNearby : filterClustersByDatacenters(schema, clusters)
+  const fittingAll = fittingNearby.length > 0 ? fittingNearby : filterClustersByDatacenters(schema, clusters)
+  // A cluster whose datacenters are unknown fits any script, which says less than a datacenter's name.
+  const isUnproven =
+    getEmbedding(schema.file) !== 'notes' && fittingAll.every(cluster => !hasOwnDatacenter(schema, cluster))
+  const intended = isUnproven && namesCustomDatacenter(schema) ? findIntendedClusters(schema, clusters, schemas) : []
+  const fitting =
+    intended.length > 0 && fittingAll.every(({ environment }) => environment === 'development') ? intended : fittingAll
   const environment = detectEnvironment(schema.file.path)
   const sameEnvironment = fitting.filter(cluster => environment && cluster.environment === environment)
   if (sameEnvironment.length > 0) return { clusters: sameEnvironment, isGuess: false }
@@ -90,6 +101,37 @@ export function matchSchemaToClusters(schema: ParsedCql, clusters: readonly Sche
  */
 export function namesCustomDatacenter(schema: ParsedCql): boolean {
   return listSchemaDatacenters(schema).some(name => name !== 'datacenter1')
+}
+
+const hasOwnDatacenter = (schema: ParsedCql, { datacenters }: SchemaMatchCluster): boolean =>
+  listSchemaDatacenters(schema).some(name => name !== 'datacenter1' && datacenters.has(name))
+
+/**
+ * Finds the clusters of a script whose datacenters may be wrong: those that have them all once its typos are corrected,
+ * or else the only one that has any. `schemas` are all scripts of the project.
+ */
+export function findIntendedClusters(
+  schema: ParsedCql,
+  all: readonly SchemaMatchCluster[],
+  schemas: readonly ParsedCql[],
+): readonly SchemaMatchCluster[] {
+  const environment = detectEnvironment(schema.file.path)
+  const clusters = all.filter(cluster => !environment || (cluster.environment ?? environment) === environment)
+  const names = listSchemaDatacenters(schema)
+  const corrected = clusters.filter(cluster => {
+    const meant = names.map(name =>
+      [...cluster.datacenters].find(own => own.toLowerCase() === name.toLowerCase() || isTypoOf(name, own)),
+    )
+    if (meant.includes(undefined) || meant.includes('datacenter1')) return false
+    // Closeness alone proves no typo.
+    return (
+      hasOwnDatacenter(schema, cluster) ||
+      all.every(other => other === cluster || other.environment === 'development') ||
+      schemas.some(other => meant.every(name => listSchemaDatacenters(other).includes(name!)))
+    )
+  })
+  const sharing = clusters.filter(cluster => hasOwnDatacenter(schema, cluster))
+  return corrected.length > 0 || sharing.length > 1 ? corrected : sharing
 }
 
 /** Lists `a` and `a/b` for `a/b/c.cql`. */

@@ -60,7 +60,7 @@ export function createSchemaMatcher(
     const identified = clusters.length > 1 ? identify(schema, pool, clusters, names) : []
     const own = toMatch(run, () => 'run')
     if (identified.length > 0) return new Map([...toIdentifiedMatch(schema, identified, clusters), ...own])
-    return own.size > 0 ? own : guess(schema, pool, clusters)
+    return own.size > 0 ? own : guess(schema, pool, clusters, schemas)
   }
 
   const follow: SchemaMatcher['follow'] = (schema, placed) => {
@@ -134,9 +134,9 @@ function toIdentifiedMatch(schema: ParsedCql, identified: Clusters, all: Cluster
 }
 
 /** Goes by folders and datacenters. One of several clusters that lists its scripts takes no others that way. */
-function guess(schema: ParsedCql, candidates: Clusters, all: Clusters): Match {
+function guess(schema: ParsedCql, candidates: Clusters, all: Clusters, schemas: readonly ParsedCql[]): Match {
   const unlisted = candidates.filter(({ config }) => all.length === 1 || !config.own?.schemas.length)
-  const { clusters, isGuess } = matchSchemaToClusters(schema, unlisted)
+  const { clusters, isGuess } = matchSchemaToClusters(schema, unlisted, schemas)
   return toMatch(clusters, cluster => rate(schema, cluster, isGuess || areUnrelated(clusters)))
 }
 

@@ -1,6 +1,7 @@
 /** Tells from the name of a CQL script how it is run: as a migration, as a rollback, or only on request. */
 
 import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
+import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { findMigrationName } from './migration-name.ts'
 
 /**
@@ -27,19 +28,36 @@ const wholeSchemaWords: ReadonlySet<string> = new Set(
 const flywayUndoPattern = /^U\d[\d._]{0,40}?__/
 const numberPattern = /^v?\d[\d._-]{0,40}/i
 
-export function classifySchemaScript(path: string): SchemaScriptRole {
+const listWords = (path: string): readonly string[] =>
+  baseName(path).replace(numberPattern, '').toLowerCase().split(/[._-]/).slice(0, -1)
+
+/** Counts the words that may mean a rollback at the ends of a title. `004_scale_down_rf.cql` has none. */
+export function countRollbackWords(path: string): number {
+  if (!findMigrationName(path) || !numberPattern.test(baseName(path))) return 0
+  return listWords(path).filter((word, i, { length }) => (i === 0 || i === length - 1) && rollbackWords.has(word))
+    .length
+}
+
+export function classifySchemaScript({
+  file: { path },
+  isOwnStep,
+}: Pick<ParsedCql, 'file' | 'isOwnStep'>): SchemaScriptRole {
   const name = baseName(path)
   if (flywayUndoPattern.test(name) || rollbackWords.has(baseName(dirName(path)))) return 'rollback'
   const migration = findMigrationName(path)
+  if (migration && name.includes('.down.')) return 'rollback'
   // A tool runs these whatever they are called, as in `V7__undo_rename.cql` and `008_cleanup.up.cql`.
-  if (migration?.tool && !name.includes('.down.')) return 'forward'
-  const words = name.replace(numberPattern, '').toLowerCase().split(/[._-]/).slice(0, -1)
-  // In `004_scale_down_rf.cql`, the word describes a change like any other.
-  if ((migration ? [words[0] ?? '', words.at(-1) ?? ''] : words).some(word => rollbackWords.has(word)))
-    return 'rollback'
-  if (!words.some(word => cleanupWords.has(word))) return 'forward'
+  if (migration?.tool) return 'forward'
+  const words = listWords(path)
+  const isRollback =
+    migration && numberPattern.test(name)
+      ? countRollbackWords(path) > 0 && !isOwnStep
+      : words.some(word => rollbackWords.has(word))
+  if (isRollback) return 'rollback'
+  const removes = (word: string) => cleanupWords.has(word) || rollbackWords.has(word)
+  if (!words.some(removes)) return 'forward'
   // `003_drop_legacy_orders.cql` is a migration, and `99_drop_all.cql` is not.
-  const namesObject = words.some(word => !cleanupWords.has(word) && !generalWords.has(word))
+  const namesObject = words.some(word => !removes(word) && !generalWords.has(word))
   const isStep = isTrackedMigration(path) && !words.some(word => wholeSchemaWords.has(word))
   return (migration && namesObject) || isStep ? 'forward' : 'cleanup'
 }

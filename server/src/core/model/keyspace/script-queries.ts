@@ -60,7 +60,7 @@ const maxCachedLength = 2_000_000
 function checkQueries(script: ParsedCql, version: CassandraVersion, tables: TableCatalog): readonly RejectedQuery[] {
   const { file } = script
   // It is not known after which migration a rollback runs.
-  const forwardEnd = classifySchemaScript(file.path) === 'rollback' ? 0 : findRollbackSection(file)
+  const forwardEnd = classifySchemaScript(script) === 'rollback' ? 0 : findRollbackSection(file)
   const definesTables = saysSomethingAboutTables(script)
   const getLookup = memoize(({ keyspace, offset }: ScriptSession) =>
     createTableLookup(tables, { keyspace, path: file.path, offset: definesTables ? offset : 0 }),

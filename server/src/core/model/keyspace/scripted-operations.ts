@@ -1,6 +1,7 @@
 /** The schema operations of a CQL file, each with the way in which it is run. */
 
 import { memoize, memoizeByKey } from '../../cache/memoize.ts'
+import type { Basis } from '../../source/basis.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import { getEmbedding, isDeploymentDefault } from '../../source/rendered-file.ts'
 import { listWrites, parseSchemaOperations, type SchemaOperation } from '../../syntax/cql/schema-operations.ts'
@@ -15,18 +16,18 @@ export interface ScriptedOperation extends SchemaOperation {
   readonly isPlaced?: true
 }
 
-/** The keyspace that is selected when the scripts of a sequence run. The key comes from `getSequence`. */
-export type SelectedKeyspaces = ReadonlyMap<string, string>
+/** The keyspace that is selected when the scripts of a sequence run, by `getSequence`. An open one has no name. */
+export type SelectedKeyspaces = ReadonlyMap<string, { readonly basis: Basis; readonly name?: string }>
 
 export const findSelectedKeyspace = (selected: SelectedKeyspaces, path: string): string | undefined =>
-  selected.get(getSequence(path))
+  selected.get(getSequence(path))?.name
 
 /** Statements in notes are never run, and those that an operator generates are not in any file. Both are left out. */
 export const listScriptedOperations: (script: ParsedCql) => readonly ScriptedOperation[] = memoize(script => {
   const { file } = script
   const embedding = getEmbedding(file)
   if (embedding === 'notes') return []
-  const fileRole = embedding ? 'forward' : classifySchemaScript(file.path)
+  const fileRole = embedding ? 'forward' : classifySchemaScript(script)
   const rollbackOffset = findRollbackSection(file)
   return parseSchemaOperations(script)
     .filter(({ span }) => !isDeploymentDefault(span))
@@ -51,7 +52,7 @@ export const listMigrationWrites = (script: ParsedCql, selected: SelectedKeyspac
 
 const placeWrites = memoizeByKey((script: ParsedCql, selected: string | undefined): readonly ScriptedOperation[] => {
   const { path } = script.file
-  if (!isNumberedScript(path) || classifySchemaScript(path) !== 'forward') return []
+  if (!isNumberedScript(path) || classifySchemaScript(script) !== 'forward') return []
   const rollbackOffset = findRollbackSection(script.file)
   return listWrites(script)
     .filter(({ span }) => span.start < rollbackOffset)

@@ -7,14 +7,14 @@ import type { GenerationalCache } from '../../cache/generational-cache.ts'
 import { memoize } from '../../cache/memoize.ts'
 import type { DeployedNode, Deployment } from '../../deployments/deployment.ts'
 import { isRendered } from '../../source/rendered-file.ts'
-import { dirName, type SourceFile } from '../../source/source-file.ts'
+import type { SourceFile } from '../../source/source-file.ts'
 import { parseFile } from '../../syntax/file-kind.ts'
 import { assembleNetworkConfigs, withManagedInterfaces } from '../../syntax/network-config/network-config.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
-import type { NodeConfig, ProjectConfig } from '../project-config/project-config.ts'
+import type { Project } from '../joins/file-purpose.ts'
+import type { NodeConfig } from '../project-config/project-config.ts'
 import { type DeploymentSummary, getDeploymentSummary } from './deployment-summary.ts'
 import { addCompanionFile, isCompanionFile, type NodeDraft } from './node-draft.ts'
-import { isTestResource } from './node-role.ts'
 
 const emptyNodeConfig: NodeConfig = {}
 
@@ -35,20 +35,20 @@ function parseDeployedWireGuard(files: readonly SourceFile[], parsed: ParsedFile
 
 export function createDeployedNodeDrafts(
   deployments: readonly Deployment[],
-  config: ProjectConfig,
+  project: Project,
   parsed: ParsedFiles,
   cache: GenerationalCache,
 ): readonly NodeDraft[] {
   return deployments.flatMap(deployment => {
     const summary = getDeploymentSummary(deployment, cache)
-    return deployment.nodes.map(deployed => createDeployedDraft(summary, deployed, config, parsed))
+    return deployment.nodes.map(deployed => createDeployedDraft(summary, deployed, project, parsed))
   })
 }
 
 function createDeployedDraft(
   deployment: DeploymentSummary,
   deployed: DeployedNode,
-  config: ProjectConfig,
+  { config, getPurpose }: Project,
   parsed: ParsedFiles,
 ): NodeDraft {
   const { name, cassandraYaml, span } = deployed
@@ -56,7 +56,7 @@ function createDeployedDraft(
   const draft: NodeDraft = {
     name,
     hostFolder: '',
-    role: isTestResource(span.file.path, dirName(config.file?.path ?? '')) ? 'test' : 'node',
+    role: getPurpose(span.file.path) === 'fixture' ? 'test' : 'node',
     yaml: yaml?.kind === 'cassandra-yaml' ? yaml : undefined,
     yamlIsShared: false,
     rackdc: undefined,

@@ -11,6 +11,7 @@ import { compareAscending } from '../../strings/compare-strings.ts'
 import { takeSuffixWhile } from '../../strings/trim.ts'
 import type { ParsedCassandraYaml, ParsedFile } from '../../syntax/parsed-file.ts'
 import type { ParsedSnitchProperties } from '../../syntax/properties/properties.ts'
+import type { Project } from '../joins/file-purpose.ts'
 import { matchConfigGlobPattern, matchesAnyPathPattern, parsePathPattern } from '../project-config/path-pattern.ts'
 import type { NodeConfig, ProjectConfig } from '../project-config/project-config.ts'
 import { assignCompanionFiles } from './companion-owners.ts'
@@ -22,16 +23,15 @@ import {
   isCompanionFile,
   type NodeDraft,
 } from './node-draft.ts'
-import { isTestResource, type NodeConfigRole } from './node-role.ts'
+import type { NodeConfigRole } from './node-role.ts'
 import { resolveRingTokenFilePath } from './node-tokens.ts'
 
 const emptyNodeConfig: NodeConfig = {}
 
 /** The state of assigning the files of a workspace to nodes. */
-interface GatherContext {
+interface GatherContext extends Project {
   readonly files: readonly ParsedFile[]
   readonly companions: readonly CompanionFile[]
-  readonly config: ProjectConfig
   /** The files that foretell.yaml has assigned to a node. */
   readonly claimed: Set<ParsedFile>
 }
@@ -42,10 +42,11 @@ interface GatherContext {
  */
 export function gatherNodes(
   files: readonly ParsedFile[],
-  config: ProjectConfig,
+  { config, getPurpose }: Project,
   deployed: readonly NodeDraft[],
 ): { readonly drafts: NodeDraft[]; readonly unowned: readonly CompanionFile[] } {
-  const context: GatherContext = { files, companions: files.filter(isCompanionFile), config, claimed: new Set() }
+  const companions = files.filter(isCompanionFile)
+  const context: GatherContext = { files, companions, config, getPurpose, claimed: new Set() }
   const drafts = [...createConfiguredDrafts(context), ...createLayoutDrafts(context), ...createUnclaimedDrafts(context)]
   const unowned = assignByLocation(drafts, context)
   drafts.push(...deployed)
@@ -59,8 +60,7 @@ export function gatherNodes(
  * resources.
  */
 function assignByLocation(drafts: readonly NodeDraft[], context: GatherContext): CompanionFile[] {
-  const configFolder = getConfigFolder(context.config)
-  const isTest = (companion: CompanionFile) => isTestResource(companion.file.path, configFolder)
+  const isTest = ({ file }: CompanionFile) => context.getPurpose(file.path) === 'fixture'
   const companions = listUnclaimedCompanions(context)
   const testDrafts = drafts.filter(draft => draft.role === 'test')
   const root = getCommonFolder(context.files.map(({ file }) => file.path))
@@ -123,7 +123,7 @@ function groupFilesByNode(
  * host that shares it.
  */
 function createUnclaimedDrafts(context: GatherContext): readonly NodeDraft[] {
-  const { files, config, claimed } = context
+  const { files, claimed } = context
   const yamls = files.filter((file): file is ParsedCassandraYaml => file.kind === 'cassandra-yaml')
   const unclaimed = yamls.filter(yaml => !claimed.has(yaml))
   const yamlFolders = new Map<string, number>()
@@ -139,7 +139,7 @@ function createUnclaimedDrafts(context: GatherContext): readonly NodeDraft[] {
     const rackdcFiles = (!yaml.template && yamlFolders.get(folder) === 1 && numbered.get(folder)) || []
     return rackdcFiles.length > 1
       ? rackdcFiles.map(rackdc => createNumberedDraft(yaml, rackdc, context))
-      : createYamlDrafts(yaml, yamlFolders, hostFolders, config)
+      : createYamlDrafts(yaml, yamlFolders, hostFolders, context)
   })
 }
 
@@ -270,13 +270,14 @@ function createYamlDrafts(
   yaml: ParsedCassandraYaml,
   yamlFolders: ReadonlyMap<string, number>,
   hostFolders: ReadonlyMap<string, readonly string[]>,
-  config: ProjectConfig,
+  { config, getPurpose }: GatherContext,
 ): NodeDraft[] {
+  const isFixture = getPurpose(yaml.file.path) === 'fixture'
   const folder = dirName(yaml.file.path)
   const hostFolder = getHostFolder(yaml.file.path)
   const isAlone = !yaml.isFragment && yamlFolders.get(folder) === 1
   const hosts = hostFolders.get(folder) ?? []
-  if (isAlone && !yaml.template && hosts.length >= 2 && !isTestResource(yaml.file.path, getConfigFolder(config)))
+  if (isAlone && !yaml.template && hosts.length >= 2 && !isFixture)
     return hosts.map(host => {
       const namedFolder = getHostFolder(`${host}/`)
       const name = baseName(namedFolder)
@@ -288,15 +289,14 @@ function createYamlDrafts(
   const folderName = baseName(hostFolder).replace(/_artifacts_\d[\d_]{7,40}$/, '')
   const name = (isAlone ? folderName : nameInFile) || nameInFile || ''
   const nodeConfig = config.nodes.get(name) ?? emptyNodeConfig
-  const role = classifyYaml(yaml, isAlone, getConfigFolder(config))
+  const role = isFixture ? 'test' : classifyYaml(yaml, isAlone)
   return [createDraft({ name, hostFolder, yaml, yamlIsShared: false, role, config: nodeConfig })]
 }
 
 /**
  * Determines the role of a file by itself. Whether it is the base of other files is decided later, by comparing them.
  */
-function classifyYaml(yaml: ParsedCassandraYaml, isAlone: boolean, configFolder: string): NodeConfigRole {
-  if (isTestResource(yaml.file.path, configFolder)) return 'test'
+function classifyYaml(yaml: ParsedCassandraYaml, isAlone: boolean): NodeConfigRole {
   if (yaml.isFragment) return 'fragment'
   if (yaml.template || yaml.provisioning) return 'template'
   return /_latest\.ya?ml$/i.test(yaml.file.path) && !isAlone ? 'alternative' : 'node'

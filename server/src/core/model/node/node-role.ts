@@ -12,24 +12,6 @@
  */
 export type NodeConfigRole = 'node' | 'template' | 'alternative' | 'fragment' | 'base' | 'shipped' | 'image' | 'test'
 
-/**
- * Checks whether a path is a test resource. Only folders below `configFolder`, the folder of the governing
- * foretell.yaml, are considered, because a foretell.yaml among tests is deliberate.
- */
-export function isTestResource(path: string, configFolder: string): boolean {
-  // Every pass asks this for every file, and few paths have any of the words that `isTestFolder` needs.
-  if (!/src|test|fixtures/.test(path)) return false
-  const folders = (configFolder === '' ? path : path.slice(configFolder.length + 1)).split('/').slice(0, -1)
-  return folders.some((name, i) => isTestFolder(name, folders[i + 1]))
-}
-
-/** Checks for a unit test folder. Its files form no cluster, and no two of them belong together. */
-function isTestFolder(name: string, child = ''): boolean {
-  if (name === 'src') return /^(?:it|test\w*|\w+Tests?)$/.test(child)
-  if (/^tests?$/.test(name)) return child === 'resources'
-  return /^(?:test-?data|(?:test-?)?fixtures|__fixtures__)$/.test(name)
-}
-
 /** Describes for the user why a file is not a node of its own. */
 export function describeNonNodeRole(role: Exclude<NodeConfigRole, 'node' | 'template'>): string {
   switch (role) {

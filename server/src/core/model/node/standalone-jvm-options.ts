@@ -8,22 +8,15 @@ import { dirName } from '../../source/source-file.ts'
 import type { ParsedJvmOptions } from '../../syntax/jvm/jvm-options.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
 import type { CompanionFile, NodeDraft } from './node-draft.ts'
-import { isTestResource } from './node-role.ts'
 
 /** Creates one fragment for each folder. Fragments are not counted as nodes. */
 export function createJvmOnlyNodeDrafts(
   unowned: readonly CompanionFile[],
-  { file, java }: ProjectConfig,
+  { java }: ProjectConfig,
 ): readonly NodeDraft[] {
-  const configFolder = dirName(file?.path ?? '')
   const byFolder = new Map<string, ParsedJvmOptions[]>()
   for (const companion of unowned) {
-    if (
-      companion.kind !== 'jvm-options' ||
-      isTestResource(companion.file.path, configFolder) ||
-      !companion.belongsToCassandra
-    )
-      continue
+    if (companion.kind !== 'jvm-options' || !companion.belongsToCassandra) continue
     const folder = dirName(companion.file.path)
     addToGroup(byFolder, folder, companion)
   }

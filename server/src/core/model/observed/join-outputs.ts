@@ -6,12 +6,10 @@
 import type { GenerationalCache } from '../../cache/generational-cache.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { type NotAnalyzed, notAnalyzedAt } from '../../source/not-analyzed.ts'
-import { dirName } from '../../source/source-file.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import type { KeyspaceRecord } from '../../syntax/saved-output/saved-output.ts'
 import { countCommonFolders, getDeclaringPath } from '../cluster/node-layout.ts'
 import type { Node } from '../node/node.ts'
-import { isTestResource } from '../node/node-role.ts'
 import { resolveRingTokenFilePath } from '../node/node-tokens.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
 import { groupOutputs } from './group-outputs.ts'
@@ -96,11 +94,8 @@ function listOutputs(files: readonly ParsedFile[], config: ProjectConfig): reado
   const tokenFiles = new Set(
     [...config.nodes.values()].map(({ tokens }) => tokens && resolveRingTokenFilePath(config, tokens)),
   )
-  const configFolder = dirName(config.file?.path ?? '')
   return files.flatMap(parsed =>
-    parsed.kind === 'saved-output' &&
-    !tokenFiles.has(parsed.file.path) &&
-    !isTestResource(parsed.file.path, configFolder)
+    parsed.kind === 'saved-output' && !tokenFiles.has(parsed.file.path)
       ? parsed.outputs.filter(output => output.kind !== 'wg-show')
       : [],
   )

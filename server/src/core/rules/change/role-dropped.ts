@@ -1,11 +1,12 @@
 /** Reports a new DROP ROLE or DROP USER statement. */
+
 import { listEditedFiles } from '../../changes/job-changes.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
 import { fileEntity } from '../../model/entity.ts'
 import { classifySchemaScript, findRollbackSection } from '../../model/keyspace/schema-scripts.ts'
-import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Located } from '../../source/span.ts'
+import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -45,8 +46,10 @@ DROP ROLE shop_app;
     // Without a cluster or a keyspace, a `.cql` file may be for Neo4j.
     if (clusters.length > 0 ? clusters.every(isDevelopmentCluster) : keyspaces.length === 0) return
     const { before, after } = listEditedFiles(comparison, /drop\s{1,99}(?:role|user)/i)
-    const oldNames = new Set(before.flatMap(listDroppedRoles).map(({ value }) => value))
-    for (const { value, span } of after.flatMap(listDroppedRoles))
+    const oldNames = new Set(
+      before.flatMap(file => listDroppedRoles(comparison.before.parsed.get(file.path)!)).map(({ value }) => value),
+    )
+    for (const { value, span } of after.flatMap(file => listDroppedRoles(comparison.after.parsed.get(file.path)!)))
       if (!oldNames.has(value))
         yield {
           span,
@@ -59,10 +62,11 @@ DROP ROLE shop_app;
 
 const roleStatementPattern = /\b(create|drop)\s+(?:role|user)\s+(?:if\s+(?:not\s+)?exists\s+)?['"]?([\w-]+)/gi
 
-function listDroppedRoles(file: SourceFile): readonly Located<string>[] {
+function listDroppedRoles(parsed: ParsedFile): readonly Located<string>[] {
+  const { file } = parsed
   const { path, text } = file
   const isCommand = /\.(?:sh|ya?ml)$/.test(path) && text.includes('cqlsh') && !/psql|mysql/.test(text)
-  if ((!path.endsWith('.cql') && !isCommand) || classifySchemaScript(path) === 'rollback') return []
+  if ((!path.endsWith('.cql') && !isCommand) || classifySchemaScript(parsed) === 'rollback') return []
   const dropped = new Map<string, Located<string>>()
   for (const { 0: match, 1: verb, 2: value = '', index } of text
     .slice(0, findRollbackSection(file))

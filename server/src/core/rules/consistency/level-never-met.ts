@@ -137,7 +137,7 @@ workloads:
       )
       yield {
         ...locateWorkloadUse(first),
-        effect: first.isAssumed || assumed ? 'informs' : 'never-works',
+        restsOn: assumed ?? first,
         headline: `${nameWorkloadUse(workload, use)} always fails: ${describeMissingReplicas(healthyShortage)}`,
         detail: joinSentences(
           `Requests${formatClientClause(group)} will fail even with every node up.`,

@@ -54,12 +54,13 @@ export function formatAffectedClientClause(uses: readonly WorkloadUseTolerance[]
 
 /** Names what is assumed about the affected clients: their level, or their datacenter, as in `${DC:east}`. */
 export function describeAssumptions(uses: readonly WorkloadUseTolerance[]): string {
-  const { workload, isAssumed } = uses[0]!
+  const { workload, mayHaveNoClients } = uses[0]!
   const datacenter = uses
     .flatMap(({ client }) =>
       listWorkloadAssumptions(workload).filter(({ clients }) => client !== undefined && clients.includes(client)),
     )
     .find(({ noun }) => noun === 'local datacenter')
-  const everywhere = isAssumed && 'The workload lists no `clients`, so they are assumed to be in every datacenter.'
+  const everywhere =
+    mayHaveNoClients && 'The workload lists no `clients`, so they are assumed to be in every datacenter.'
   return joinSentences(workload.levelsAssumed ? describeAssumedLevel(workload) : everywhere, datacenter?.text)
 }

@@ -89,14 +89,14 @@ workloads:
     if (keyspace.cluster?.datacenters.length === 1 && (getReplicationFactors(keyspace)?.size ?? 1) === 1) return
     for (const uses of groupBySmallestFailure(evaluateWorkloadUses(keyspace), 'datacenter')) {
       const first = uses[0]!
-      const { workload, use, isAssumed } = first
+      const { workload, use } = first
       // Only a transaction in code adds a use, and client/default-serial-level reports it.
       if (use.level === 'SERIAL' && !workload.uses.includes(use)) continue
       const failures = uses.flatMap(tolerance => tolerance.failures[0]!.critical)
       const { short } = failures[0]!
       yield {
         ...locateWorkloadUse(first),
-        effect: isAssumed ? 'informs' : 'breaks-later',
+        restsOn: first,
         headline: `${nameWorkloadUse(workload, use)} fails when ${nameFailure(first)}`,
         detail: joinSentences(
           ...uses.map(

@@ -145,13 +145,13 @@ workloads:
   *check(keyspace) {
     if (!keyspace.cluster?.mesh) return
     for (const uses of groupBySmallestFailure(evaluateWorkloadUses(keyspace), 'gateway')) {
-      const { workload, use, isAssumed } = uses[0]!
+      const { workload, use } = uses[0]!
       const failures = uses.flatMap(tolerance => tolerance.failures[0]!.critical)
       const gateways = unique(failures.flatMap(({ units }) => units))
       const routedNodes = listNodesRoutedThrough(keyspace.cluster, gateways[0]!)
       yield {
         ...locateWorkloadUse(uses[0]!),
-        effect: isAssumed ? 'informs' : 'breaks-later',
+        restsOn: uses[0],
         headline: `${nameWorkloadUse(workload, use)} fails when gateway ${gateways[0]} is down`,
         detail: joinSentences(
           `Data will be unavailable${formatAffectedClientClause(uses)},`,

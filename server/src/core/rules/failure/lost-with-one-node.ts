@@ -105,7 +105,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 `,
   *check(keyspace) {
     for (const uses of groupBySmallestFailure(evaluateWorkloadUses(keyspace), 'node')) {
-      const { workload, use, isAssumed } = uses[0]!
+      const { workload, use } = uses[0]!
       const failures = uses.flatMap(tolerance => tolerance.failures[0]!.critical)
       const worst = failures.find(failure => failure.certainty !== 'possible') ?? failures[0]!
       const datacenters = unique(failures.map(failure => failure.datacenter))
@@ -129,7 +129,9 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
         : adviseOnNodeFailure(request, shortages)
       const violation: Violation = {
         ...locateWorkloadUse(uses[0]!),
-        effect: isUncertain || (isAssumed && !isUnexplainedWeakRf(workload, datacenters)) ? 'informs' : 'breaks-later',
+        effect: isUncertain ? 'informs' : 'breaks-later',
+        // Such an RF is a mistake whatever the clients do.
+        restsOn: isUnexplainedWeakRf(workload, datacenters) ? undefined : uses[0],
         headline: msg`${nameWorkloadUse(workload, use)} ${isUncertain ? 'may fail' : 'fails'} when one node${where} is down`,
         detail: joinSentences(
           `${describeAffectedData(keyspace, failures)} ${modal} be unavailable${formatAffectedClientClause(uses)}.`,

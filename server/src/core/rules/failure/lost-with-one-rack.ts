@@ -101,7 +101,7 @@ workloads:
 `,
   *check(keyspace) {
     for (const uses of groupBySmallestFailure(evaluateWorkloadUses(keyspace), 'rack')) {
-      const { workload, use, isAssumed } = uses[0]!
+      const { workload, use } = uses[0]!
       // With assumed consistency levels, this would only repeat what topology/racks-fewer-than-factor reports: there
       // are fewer racks than the replication factor.
       if (!workload.config && keyspace.replication.kind === 'network-topology') continue
@@ -111,7 +111,8 @@ workloads:
       const advice = adviseOnRacks(keyspace)
       yield {
         ...locateWorkloadUse(uses[0]!),
-        effect: worst.certainty === 'possible' || isAssumed ? 'informs' : 'breaks-later',
+        effect: worst.certainty === 'possible' ? 'informs' : 'breaks-later',
+        restsOn: uses[0],
         headline: `${nameWorkloadUse(workload, use)} ${modal === 'may' ? 'may fail' : 'fails'} when ${nameRack(worst)} is down`,
         detail: joinSentences(
           `${describeAffectedData(keyspace, failures)} ${modal} be unavailable${formatAffectedClientClause(uses)}.`,

@@ -112,7 +112,7 @@ workloads:
   *check(keyspace) {
     if (!keyspace.cluster?.mesh) return
     for (const uses of groupBySmallestFailure(evaluateWorkloadUses(keyspace), 'tunnel')) {
-      const { workload, use, isAssumed, failures: failuresByKind } = uses[0]!
+      const { workload, use, failures: failuresByKind } = uses[0]!
       const failures = uses.flatMap(tolerance => tolerance.failures[0]!.critical)
       const tunnels = unique(failures.flatMap(({ units }) => units))
       const firstFailure = failures[0]!
@@ -125,7 +125,7 @@ workloads:
       )
       yield {
         ...locateWorkloadUse(uses[0]!),
-        effect: isAssumed ? 'informs' : 'breaks-later',
+        restsOn: uses[0],
         headline: `${nameWorkloadUse(workload, use)} fails when ${tunnels.length === 1 ? `tunnel ${tunnels[0]}` : 'one tunnel'} is down`,
         detail: joinSentences(
           `If ${describeTunnels(tunnels)} goes down, data will be unavailable${formatAffectedClientClause(uses)}.`,

@@ -11,6 +11,7 @@ import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { type Cluster, isClusterComplete, type Keyspace } from '../../model/cluster/cluster.ts'
 import type { Workload, WorkloadUse } from '../../model/keyspace/workload.ts'
+import { certain, type Joined, likely, onBasis } from '../../source/basis.ts'
 import { findTightestReplicaRequirement } from '../assessment/tightest-requirement.ts'
 import type { ClientRequest } from '../requests/workload-requests.ts'
 import {
@@ -29,13 +30,13 @@ import type { FailureSize } from './tolerance.ts'
 import { judgeTolerance } from './tolerance.ts'
 
 /** The shortages of one consistency level of a workload, for clients in one datacenter. */
-export interface WorkloadUseTolerance {
+export interface WorkloadUseTolerance extends Joined {
   readonly workload: Workload
   readonly use: WorkloadUse
   /** Undefined if the clients can be anywhere, which is only used for non-local consistency levels. */
   readonly client: string | undefined
-  /** The level, the keyspace or the datacenter of the clients is an assumption. */
-  readonly isAssumed: boolean
+  /** The clients are only assumed to be in this datacenter. */
+  readonly mayHaveNoClients: boolean
   /** The shortage with all nodes up. If there is one, the consistency level can never be met. */
   readonly healthyShortage: ReplicaShortage | undefined
   /**
@@ -96,13 +97,15 @@ function evaluateUse(
     const critical = listFailurePoints(cluster, own, kind, client)
     return critical.length > 0 ? [{ kind, critical }] : []
   })
+  const isDefault = (workload.levelsAssumed && !isStated) || mayHaveNoClients(requests[0]!)
   return {
     workload,
     use,
     client,
     healthyShortage,
     failures,
-    isAssumed: (workload.levelsAssumed && !isStated) || mayHaveNoClients(requests[0]!),
+    mayHaveNoClients: mayHaveNoClients(requests[0]!),
+    ...onBasis(isDefault ? likely({ kind: 'default-requests' }) : certain),
   }
 }
 

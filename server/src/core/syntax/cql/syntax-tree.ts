@@ -155,6 +155,8 @@ export interface ParsedCql {
   readonly template: boolean
   /** The file is the output of DESCRIBE FULL SCHEMA, which records a cluster's schema and is not meant to be run. */
   readonly isSchemaDump: boolean
+  /** Its title has a word such as `undo`, but no script with its number exists that it could undo. */
+  readonly isOwnStep?: true
   /**
    * Unresolved merge conflicts. Syntax errors depend on the Cassandra version and are found in validation/cql/grammar.
    */

@@ -38,21 +38,26 @@ const minBundleLength = 500_000
  */
 export function classifySourceCodeFile({ path, text }: SourceFile, base: string): SourceCodeRole {
   const name = baseName(path)
-  const folders = listLayoutFolders(base === '' ? path : path.slice(base.length + 1))
+  const relative = base === '' ? path : path.slice(base.length + 1)
+  const folders = listLayoutFolders(relative)
   if (folders.some(folder => vendorFolderPattern.test(folder))) return 'vendored'
-  const isInTestFolder = folders.some(
-    (folder, i) =>
-      testFolderPattern.test(folder) ||
-      testProjectPattern.test(folder) ||
-      (folders[i - 1] === 'src' && testSourceSetPattern.test(folder)),
-  )
-  if (isInTestFolder || testNamePatterns.some(pattern => pattern.test(name))) return 'test'
+  if (isInTestFolder(relative) || testNamePatterns.some(pattern => pattern.test(name))) return 'test'
   const isGenerated =
     folders.some(folder => outputFolderPattern.test(folder)) ||
     generatedNamePattern.test(name) ||
     generatedHeaderPattern.test(text.slice(0, headerLength)) ||
     isMinified({ path, text })
   return isGenerated ? 'generated' : 'application'
+}
+
+/** Checks the path alone. Whether only tests use a configuration file is decided in `model/joins/file-purpose.ts`. */
+export function isInTestFolder(path: string): boolean {
+  return listLayoutFolders(path).some(
+    (folder, i, folders) =>
+      testFolderPattern.test(folder) ||
+      testProjectPattern.test(folder) ||
+      (folders[i - 1] === 'src' && testSourceSetPattern.test(folder)),
+  )
 }
 
 /** Checks for a bundle or minified JavaScript. Such a file is not searched at all. */

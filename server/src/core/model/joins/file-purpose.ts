@@ -1,0 +1,110 @@
+/** Decides whether a file is for a real cluster or for tests. Every later stage asks for this answer. */
+
+import { lazy } from '../../cache/memoize.ts'
+import type { Deployment } from '../../deployments/deployment.ts'
+import { listDeploymentPaths, listHostPaths } from '../../deployments/deployment-paths.ts'
+import { dirName, joinPath, listAncestorFolders } from '../../source/source-file.ts'
+import { listPathWords } from '../../syntax/cql/script-mentions.ts'
+import type { ParsedFile } from '../../syntax/parsed-file.ts'
+import { isInTestFolder } from '../../syntax/source-code/source-role.ts'
+import { isSchemaOfAnyCluster } from '../project-config/cluster-config.ts'
+import { matchesAnyPathPattern } from '../project-config/path-pattern.ts'
+import type { ProjectConfig } from '../project-config/project-config.ts'
+import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
+import { listPossibleUsers } from './script-use.ts'
+
+/**
+ * - `real`: nothing says that only tests use it.
+ * - `test-setup`: it starts a cluster for tests, as in `test/config`. It must work, but needs no redundancy.
+ * - `fixture`: it is the input of a unit test, as in `testdata`. It forms no cluster, and may be wrong on purpose.
+ */
+export type FilePurpose = 'real' | 'test-setup' | 'fixture'
+
+/** Accepts the path of a workspace file or of a rendered one. */
+export type PurposeLookup = (path: string) => FilePurpose
+
+/** The scope of one foretell.yaml. */
+export interface Project {
+  readonly config: ProjectConfig
+  readonly getPurpose: PurposeLookup
+}
+
+/**
+ * `files` and `deployments` are those under one foretell.yaml. What they state about a file outranks its folder: a file
+ * in `fixtures` is real if a real deployment uses it.
+ */
+export function createPurposeLookup(
+  files: readonly ParsedFile[],
+  deployments: readonly Deployment[],
+  config: ProjectConfig,
+): PurposeLookup {
+  const base = dirName(config.file?.path ?? '')
+  const judge = (path: string) => judgeByFolders(path, base)
+  const getUses = lazy(() => {
+    const uses = [
+      ...deployments.map(deployment => ({
+        users: listHostPaths(deployment),
+        paths: [...listDeploymentPaths(deployment), ...(deployment.projectPaths ?? [])],
+      })),
+      ...listScriptRuns(files),
+    ]
+    // Naming `db` says nothing about `db/fixtures`.
+    const listUsed = (purpose: FilePurpose) =>
+      uses
+        .filter(({ users }) => users.some(user => judge(user) === purpose))
+        .flatMap(({ paths }) => paths.filter(path => judge(`${path}/`) !== 'real'))
+    return { real: new Set(listUsed('real')), 'test-setup': new Set(listUsed('test-setup')) }
+  })
+  return path => {
+    const byFolders = judge(path)
+    if (byFolders === 'real' || isStatedFile(path, config, base)) return 'real'
+    const places = [path, ...listAncestorFolders(path)]
+    const users = (['real', 'test-setup'] as const).find(purpose => places.some(at => getUses()[purpose].has(at)))
+    return users ?? byFolders
+  }
+}
+
+/** Asks the project of each file. */
+export function mergePurposes(projects: readonly Project[], configs: ProjectConfigIndex): PurposeLookup {
+  const lookups = new Map(projects.map(({ config, getPurpose }) => [config, getPurpose]))
+  return path => lookups.get(configs.getConfig(path))?.(path) ?? 'real'
+}
+
+function isStatedFile(path: string, config: ProjectConfig, base: string): boolean {
+  return (
+    isSchemaOfAnyCluster(config, path) ||
+    config.files.some(file => file.path === path) ||
+    [...config.nodes.values()].some(({ files = [] }) => matchesAnyPathPattern(path, files, base))
+  )
+}
+
+/** Lists the scripts, and folders of scripts, that each file with a cqlsh command names by their path. */
+function listScriptRuns(files: readonly ParsedFile[]) {
+  const scripts = files.flatMap(({ kind, file }) => (kind === 'cql' ? [file.path, dirName(file.path)] : []))
+  const known = new Set(scripts)
+  // Hidden files configure pipelines, which run the tests.
+  return listPossibleUsers(files)
+    .filter(({ path, text }) => text.includes('cqlsh') && !/(?:^|\/)\.\w/.test(path))
+    .map(file => ({
+      users: [file.path],
+      paths: listPathWords(file)
+        .flatMap(word => listAncestorFolders(file.path).map(folder => joinPath(folder, word.replace(/^\*\//, ''))))
+        .filter(path => known.has(path)),
+    }))
+}
+
+/** Only the folders below `base`, that of the foretell.yaml, count: a foretell.yaml among tests is deliberate. */
+function judgeByFolders(path: string, base: string): FilePurpose {
+  // Every pass asks this for every file, and few paths have any of the words that the tests below need.
+  if (!/src|test|fixtures|spec|e2e|cypress|mocks/i.test(path)) return 'real'
+  const relative = base === '' ? path : path.slice(base.length + 1)
+  const folders = relative.split('/').slice(0, -1)
+  if (folders.some((name, i) => isFixtureFolder(name, folders[i + 1]))) return 'fixture'
+  return isInTestFolder(relative) ? 'test-setup' : 'real'
+}
+
+function isFixtureFolder(name: string, child = ''): boolean {
+  if (name === 'src') return /^(?:it|test\w*|\w+Tests?)$/.test(child)
+  if (/^tests?$/.test(name)) return child === 'resources'
+  return /^(?:test-?data|(?:test-?)?fixtures|__fixtures__)$/.test(name)
+}
