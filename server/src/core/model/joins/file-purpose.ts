@@ -88,7 +88,9 @@ function listScriptRuns(files: readonly ParsedFile[]) {
     .map(file => ({
       users: [file.path],
       paths: listPathWords(file)
-        .flatMap(word => listAncestorFolders(file.path).map(folder => joinPath(folder, word.replace(/^\*\//, ''))))
+        .flatMap(word =>
+          listAncestorFolders(file.path).map(folder => joinPath(folder, word.replace(/^\*\/|\/\*[^/]{0,9}$/g, ''))),
+        )
         .filter(path => known.has(path)),
     }))
 }
