@@ -1,6 +1,6 @@
 /** Document symbols (the outline) entry point: dispatches to the provider for each kind of file. */
 
-import { isSecretValue, redactMessage } from '../source/redact-secrets.ts'
+import { isSecretValue, redactMessage, redactSetting } from '../source/redact-secrets.ts'
 import type { Span } from '../source/span.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { YamlMapping, YamlNode } from '../syntax/yaml/yaml-tree.ts'
@@ -20,8 +20,8 @@ function redactSymbol(symbol: DocumentSymbol): DocumentSymbol {
   const { name, detail, children } = symbol
   return {
     ...symbol,
-    name: redactMessage(name),
-    ...(detail !== undefined && { detail: redactMessage(detail) }),
+    name: redactMessage(redactSetting(name)),
+    ...(detail !== undefined && { detail: redactMessage(redactSetting(detail)) }),
     children: children.map(redactSymbol),
   }
 }

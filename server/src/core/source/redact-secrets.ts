@@ -43,6 +43,7 @@ interface SecretPattern {
 }
 
 const secretNamePrefix = new RegExp(secretNameSource, 'gi')
+const storePasswordPrefix = /(?:store|key)_?password/gi
 
 const secretPatterns: readonly SecretPattern[] = [
   // `keystore_password: x`, to the end of the line, because a secret may contain spaces, quotes and any other
@@ -53,6 +54,9 @@ const secretPatterns: readonly SecretPattern[] = [
     secret: /.+/sy,
     inMessages: false,
   },
+  // `keystore_password x`, without its colon. No column of a CQL table has such a name, as it has in `password text`.
+  { prefix: storePasswordPrefix, separator: /[ \t;]{1,40}/y, secret: /[^=:|].*/sy, inMessages: false },
+  { prefix: storePasswordPrefix, secret: /(?!_|file)[^\s=:|"'`]{4,200}\s{0,40}$/iy, inMessages: false },
   // `keystore_password | x`, in a table of cqlsh.
   { prefix: secretNamePrefix, separator: /[\w.]{0,80} {1,200}\|/y, secret: /.+/sy, inMessages: false },
   // `"-pw", "x"`, in a list of arguments.
@@ -126,6 +130,18 @@ export function redactLine(line: string): string {
   return redactKeys(
     secretPatterns.reduce(redactMatches, line.slice(0, valueStart) + maskSecret(line.slice(valueStart))),
   )
+}
+
+const leadingNamePattern = /^[\s-]{0,100}[\w.-]{1,200}[ \t;]{1,40}(?=[^\s=:])/
+
+/**
+ * Redacts a text that starts with the name of a setting. Unlike in CQL or prose, whatever follows the name of a secret
+ * is its value there, even without a `:` or `=` in between.
+ */
+export function redactSetting(text: string): string {
+  const redacted = redactLine(text)
+  const [name = ''] = leadingNamePattern.exec(redacted) ?? []
+  return secretNamePattern.test(name) ? name + maskSecret(redacted.slice(name.length)) : redacted
 }
 
 /** Checks whether a line contains a secret. The line may include its line break. */

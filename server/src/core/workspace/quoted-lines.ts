@@ -8,7 +8,7 @@
 
 import { memoize } from '../cache/memoize.ts'
 import { getLineStarts, getLineText } from '../source/line-index.ts'
-import { maskSecret, redactLineInContext } from '../source/redact-secrets.ts'
+import { maskSecret, redactLine, redactLineInContext, redactSetting } from '../source/redact-secrets.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import { getSpanText } from '../source/span.ts'
 import { mayDeclareNodes } from '../syntax/deployment-candidates.ts'
@@ -56,7 +56,7 @@ export function redactQuotedLine(file: SourceFile, line: number, subject?: LineR
   if (classifyFile(file) === 'output') return maskSavedSecrets(file, line, redacted)
   if (classifyFile(file) === 'code') return maskOtherLiterals(file, line, subject)
   if (classifyFile(file) === 'cql') return maskQueryValues(file, line, redacted)
-  if (classifyFile(file) !== 'variables') return redacted
+  if (classifyFile(file) !== 'variables') return redactSetting(redacted)
   if (subject)
     return maskOtherArguments(file, line, maskOtherValues(maskQueryValues(file, line, redacted), subject), subject)
   const valueStart = /^[\s-]*(?:["']?[\w.-]+["']?[:=])?/.exec(redacted)![0].length
@@ -149,7 +149,7 @@ export function mayHoldUnrecognizedSecret(file: SourceFile, line: number): boole
   const text = getLineText(file, line).trim()
   switch (classifyFile(file)) {
     case 'fixed-keys':
-      return false
+      return redactSetting(text) !== redactLine(text)
     case 'code':
       return maskOtherLiterals(file, line, undefined) !== getLineText(file, line)
     case 'output':
@@ -157,7 +157,9 @@ export function mayHoldUnrecognizedSecret(file: SourceFile, line: number): boole
     case 'cql':
       return /'|\$\$/.test(text) && (!schemaOptionPattern.test(text) || /\b(?:insert|update|role|user)\s/i.test(text))
     case 'jvm-options':
-      return !text.startsWith('-X') && text.includes('=') && !isHarmless('', text.slice(text.indexOf('=') + 1))
+      return !text.startsWith('-X') && text.includes('=')
+        ? !isHarmless('', text.slice(text.indexOf('=') + 1))
+        : redactSetting(text) !== redactLine(text)
     case 'variables': {
       const [assignment = '', key = ''] = /^(?:- )?(?:export )?([\w.-]+)[:=]/.exec(text) ?? []
       return text !== '' && (key === '' || !isHarmless(key, text.slice(assignment.length).trim()))

@@ -7,6 +7,7 @@ import { settingEntity } from '../../model/entity.ts'
 import type { JvmFlag } from '../../model/node/jvm-facts.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
+import { redactSetting } from '../../source/redact-secrets.ts'
 import type { Span } from '../../source/span.ts'
 import type { JavaOptionError } from '../../validation/java/java-option.ts'
 import { findJavaOptionSlip } from '../../validation/slips/line-slips.ts'
@@ -145,9 +146,15 @@ function* checkRejectedOptions(node: Node, flags: readonly JvmFlag[]): Generator
     const { flag, error, java } = rejected
     const linePrefix = getLinePrefix(flag)
     if (error.kind !== 'gone' || linePrefix) {
-      const refusal = linePrefix ? explainSplitJvmOption(flag.text, linePrefix) : explainJavaOptionError(error, java)
+      const isSecret = linePrefix !== '' && !redactSetting(`${linePrefix} ${flag.text}`).endsWith(flag.text)
+      const refusal = linePrefix
+        ? explainSplitJvmOption(isSecret ? '•••' : flag.text, linePrefix)
+        : explainJavaOptionError(error, java)
       const violation = {
         ...createViolation(node, flag.span, refusal),
+        ...(isSecret && {
+          entities: [settingEntity(node, getJavaOptionName({ ...flag.span, start: getLineStart(flag) }))],
+        }),
         fixes: () => (linePrefix ? [] : createFixes(rejected, node)),
       }
       yield error.kind === 'misspelt' && error.isSuspected

@@ -5,6 +5,7 @@
 import { findQuantityType, listAcceptedQuantityUnits } from '../../catalog/quantity.ts'
 import { findEnumConstants, type ResolvedSettingSchema } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import { redactSetting } from '../../source/redact-secrets.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import { parseYamlInteger } from '../../syntax/yaml/snake-yaml.ts'
 import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
@@ -17,7 +18,9 @@ const secretKeyPattern = /(?:password|passphrase|secret|private_key|credential|t
 export function formatSettingValue(path: string, text: string): string {
   const lastKey = path.slice(path.lastIndexOf('.') + 1)
   if (secretKeyPattern.test(lastKey) && lastKey !== 'initial_token') return '•••'
-  const truncated = text.length > 60 ? `${text.slice(0, 57)}…` : text
+  // A line without its colon becomes the value of the key above it.
+  const redacted = redactSetting(text)
+  const truncated = redacted.length > 60 ? `${redacted.slice(0, 57)}…` : redacted
   return /^-?\d+$/.test(truncated) ? truncated : `"${truncated.replaceAll('\n', ' ')}"`
 }
 

@@ -11,6 +11,7 @@ import {
   findConfigClassProperty,
   type ResolvedSettingSchema,
 } from '../../../catalog/settings-catalog.ts'
+import { redactSetting } from '../../../source/redact-secrets.ts'
 import type { YamlEntry, YamlMapping, YamlNode, YamlSequence } from '../../../syntax/yaml/yaml-tree.ts'
 import { getYamlKeyIndex } from '../../../syntax/yaml/yaml-tree.ts'
 import { constructJavaFromArguments } from './construct-arguments.ts'
@@ -206,7 +207,9 @@ export function loadBeanProperty(
   context: SettingLoadContext,
 ): LoadedSettingField | undefined {
   if (!match || match.property.readOnly) {
-    context.errors.push({ kind: 'unknown-key', path, owner, span: key.span, keySpan: key.span })
+    // Without its colon, a password is a part of the key.
+    const shownPath = path.slice(0, path.length - key.text.length) + redactSetting(key.text)
+    context.errors.push({ kind: 'unknown-key', path: shownPath, owner, span: key.span, keySpan: key.span })
     return undefined
   }
   const target: SettingLoadTarget = { type: match.type, typeArguments: match.of, path, owner, keySpan: key.span }
