@@ -270,6 +270,15 @@ describe('diff', () => {
       expect.stringContaining(words),
     ])
   })
+
+  test.each(['authenticator: PasswordAuthenticator', 'client_encryption_options: { enabled: true, optional: false }'])(
+    'does not blame an edit for `%s`, which the nodes had before',
+    setting => {
+      const before = `${twoDatacenters}${springFile('dc1')}#- dc1/*/cassandra.yaml (patch)\n${setting}\n`
+      const { added } = compare(before, `${before}concurrent_reads: 48\n`)
+      expect(added.map(({ rule }) => rule)).not.toContain('change/client-broken')
+    },
+  )
 })
 
 test('a plan moves the local datacenter and the contact points', () => {

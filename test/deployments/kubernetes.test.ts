@@ -250,3 +250,25 @@ spec:
 `)
   expect(nodes.map(({ name }) => name)).toEqual(['demo-dc1-r1-0', 'demo-dc1-r1-1', 'demo-dc2-r4-0'])
 })
+
+test.each([
+  ['64', '0', '64', ['override-ignored: 0']],
+  ['0', '64', '64', []],
+  ['64', '32', '32', []],
+])('K8ssandra merges the value %s of a cluster and %s of a datacenter to %s', (cluster, datacenter, merged, faults) => {
+  const text = `#- ring.yaml
+apiVersion: k8ssandra.io/v1alpha1
+kind: K8ssandraCluster
+metadata: { name: ring }
+spec:
+  cassandra:
+    serverVersion: 4.0.11
+    config: { cassandraYaml: { compaction_throughput_mb_per_sec: ${cluster} } }
+    datacenters:
+      - metadata: { name: north }
+        size: 1
+        config: { cassandraYaml: { compaction_throughput_mb_per_sec: ${datacenter} } }
+`
+  expect(findSetting(readNodes(text)[0], 'compaction_throughput_mb_per_sec')).toBe(merged)
+  expect(listFaults(text)).toEqual(faults)
+})

@@ -148,3 +148,20 @@ test('an unsafe fix that reveals a warning is in the light bulb, but not in repo
   expect(listTitles(finding)).toEqual([])
   expect(finding!.requireFixes('all').map(({ title }) => title)).toEqual(['Correct the indentation'])
 })
+
+test('the first node with encryption is not told to follow the others', () => {
+  const encrypt = (scope: string) => ({ server_encryption_options: `\n  internode_encryption: ${scope}` })
+  const findings = listFailures(
+    exampleCluster('1x3', { 'dc1/db1': encrypt('all'), 'dc1/db2': encrypt('none'), 'dc1/db3': encrypt('none') }),
+  )
+  expect(findings).not.toEqual([])
+  expect(findings.flatMap(listTitles).join()).not.toContain('to none')
+})
+
+test('a fix that only stops nodes from being compared explains nothing', () => {
+  // Three files with one address would be read as alternatives for one host, which have no findings.
+  const text = exampleCluster('1x3', { 'dc1/db2': { listen_address: '10.20.1.11', rpc_address: '10.20.1.11' } })
+  expect(foldConsequences(listFailures(text)).map(describeFinding)).toEqual([
+    'error identity/duplicate-address dc1/db2/cassandra.yaml',
+  ])
+})

@@ -13,7 +13,7 @@ seed_provider: [{ class_name: org.apache.cassandra.locator.SimpleSeedProvider, p
 `
 const yaml = (options: string) => ['cassandra.yaml', `${node}server_encryption_options:${options}\n`] as const
 
-describe.each([
+describe.each<readonly [string, string]>([
   yaml(`\n  optional: true\n  truststore_password ${secret}\n  protocol: TLS`),
   yaml(`\n  optional: true\n  truststore_password\t"two ${secret}"`),
   yaml(`\n  optional: true\n  truststore_password;${secret}\n  protocol: TLS`),
