@@ -36,17 +36,16 @@ describe.each<readonly [string, string]>([
 ])('%s, case %#', (path, text) => {
   const files = { 'cassandra.yaml': node, [path]: text }
 
-  test.each([['--verbose', '.'], ['--format', 'json'], ['--format', 'sarif'], ['--fix', '--diff']])(
-    'check %s %s',
-    async (...options) => {
-      const { output, errorOutput } = await runCommand(
-        ['check', '--cassandra', '5.0', ...options],
-        Object.entries(files),
-      )
-      if (options[0] !== '--fix') expect(output).toContain(path)
-      expect(output + errorOutput).not.toContain(secret)
-    },
-  )
+  test.each([
+    ['--verbose', '.'],
+    ['--format', 'json'],
+    ['--format', 'sarif'],
+    ['--fix', '--diff'],
+  ])('check %s %s', async (...options) => {
+    const { output, errorOutput } = await runCommand(['check', '--cassandra', '5.0', ...options], Object.entries(files))
+    if (options[0] !== '--fix') expect(output).toContain(path)
+    expect(output + errorOutput).not.toContain(secret)
+  })
 
   test('the editor', async () => {
     const editor = await startLspSession(files)
