@@ -81,7 +81,7 @@ test('a value that Cassandra stores is restored only with its condition', () => 
     listFailures(exampleCluster('2x3', { 'dc1/db1': { endpoint_snitch: 'SimpleSnitch' } })),
   )
   expect(listTitles(finding)[0]).toBe(
-    'Set endpoint_snitch to GossipingPropertyFileSnitch (only if db1 has never started)',
+    'Set endpoint_snitch to GossipingPropertyFileSnitch (only if db1 last ran with dc1 and r1, or its data directory is empty)',
   )
 })
 
@@ -114,10 +114,10 @@ test('a lower RF that would fail with one node down is not offered', () => {
 })
 
 test.each([
-  ["'dc1': 5, 'dc2': 2", ['Set the replication factor to 3']],
-  ["'dc1': 1, 'dc2': 5", ['Set the replication factor to 3']],
-  ["'dc1': 5, 'DC2': 3", ['Set the replication factor to 3', "Change the datacenter name to 'dc2'"]],
-  ["'dc1': 3, 'DC2': 5", ["Change the datacenter name to 'dc2'"]],
+  ["'dc1': 5, 'dc2': 2", ['Set the replication factor to 3 (moves replicas; only if not deployed yet)']],
+  ["'dc1': 1, 'dc2': 5", ['Set the replication factor to 3 (moves replicas; only if not deployed yet)']],
+  ["'dc1': 5, 'DC2': 3", ['Set the replication factor to 3 (moves replicas; only if not deployed yet)', "Change the datacenter name to 'dc2' (moves replicas; only if not deployed yet)"]],
+  ["'dc1': 3, 'DC2': 5", ["Change the datacenter name to 'dc2' (moves replicas; only if not deployed yet)"]],
 ])('with two mistakes in %s, the light bulb has a fix for each that is reported', (factors, titles) => {
   const schema = `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${factors}};\n`
   const fixes = listFailures(exampleCluster('2x3', {}, schema)).flatMap(({ requireFixes }) => requireFixes('all'))

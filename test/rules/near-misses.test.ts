@@ -181,7 +181,7 @@ describe('a weak RF', () => {
 
   test.each(['', workload, assertion, workload + assertion])('is underlined on its number with %j', config => {
     expect(summarize(findAll(build('2x3', "'dc1': 3, 'dc2': 1", config)))).toEqual([
-      ['warning', '1', 'Change 1 to 3 (only if not deployed yet)'],
+      ['warning', '1', 'Change 1 to 3 (moves replicas; only if not deployed yet)'],
     ])
   })
 

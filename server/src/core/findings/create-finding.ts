@@ -7,6 +7,7 @@ import { findPlanLink, renderText, type Wording } from '../format/text.ts'
 import { pluralize } from '../format/text-format.ts'
 import type { Entity } from '../model/entity.ts'
 import { composeMessage } from '../rules/compose-message.ts'
+import { isCertainHarm } from '../rules/fix-harm.ts'
 import { type AnyRule, type Fix, type FixContext, severityByEffect, type Violation } from '../rules/rule.ts'
 import { containsRedactedKey } from '../source/redact-secrets.ts'
 import { getSpanText } from '../source/span.ts'
@@ -42,6 +43,7 @@ export function createFinding(rule: RuleMetadata, violation: Violation, subject:
     ...(violation.goal && { goal: violation.goal }),
     ...(violation.query && { query: violation.query }),
     ...(plan && { plan }),
+    ...(violation.changesStored && { changesStored: violation.changesStored }),
     fixes: context => buildFixes(rule.id, violation, context),
   }
 }
@@ -135,7 +137,7 @@ function mergeFixes([first, ...others]: readonly (readonly Fix[])[]): readonly F
   return first!.map((fix, index) => {
     const matching = others.flatMap(fixes => {
       const match = fixes.find(({ title }) => title === fix.title) ?? fixes[index]
-      return match && match.safe === fix.safe ? [match] : []
+      return match && match.safe === fix.safe && isCertainHarm(match.harms) === isCertainHarm(fix.harms) ? [match] : []
     })
     const edits = new Map(
       [fix, ...matching].flatMap(part =>
@@ -146,6 +148,7 @@ function mergeFixes([first, ...others]: readonly (readonly Fix[])[]): readonly F
     const title = hasSameTitle
       ? fix.title
       : `${fix.title} (and ${pluralize(matching.length, 'similar fix', 'similar fixes')})`
-    return { title, safe: fix.safe, edits: [...edits.values()] }
+    const harms = [fix, ...matching].flatMap(part => part.harms ?? [])
+    return { title, safe: fix.safe, edits: [...edits.values()], ...(harms.length > 0 && { harms }) }
   })
 }

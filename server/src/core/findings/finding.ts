@@ -2,6 +2,7 @@
 
 import type { PlanLink } from '../format/plan-link.ts'
 import type { Entity } from '../model/entity.ts'
+import type { FixHarm, StoredValueChange } from '../rules/fix-harm.ts'
 import type {
   FindingEffect,
   Fix,
@@ -45,6 +46,9 @@ export interface RawFinding {
   /** Other entities that the problem affects. */
   readonly relatedEntities: readonly Entity[]
   readonly fixes: (context: FixContext) => readonly Fix[]
+  readonly changesStored?: readonly StoredValueChange[]
+  /** Lists what following the help can harm. Set once the fixes are assessed. */
+  readonly listAdviceHarms?: () => readonly FixHarm[]
   /** The cause, as the rule's violation states it. */
   readonly cause?: string
   readonly goal?: MissedGoal | undefined

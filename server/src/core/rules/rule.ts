@@ -20,6 +20,7 @@ import type { Joined } from '../source/basis.ts'
 import type { Span } from '../source/span.ts'
 import type { TextEdit } from '../source/text-edit.ts'
 import type { WireGuardPeer } from '../syntax/wireguard/syntax-tree.ts'
+import type { FixHarm, StoredValueChange } from './fix-harm.ts'
 
 /** Ordered from most to least severe. */
 export const severities = ['error', 'warning', 'info', 'hint'] as const
@@ -112,14 +113,16 @@ export interface RelatedLocation {
 }
 
 export interface Fix {
-  /** An imperative phrase in the user's terms, such as `Set phi_convict_threshold to 12`. */
+  /** An imperative phrase in the user's terms, such as `Set phi_convict_threshold to 12`. It has no condition. */
   readonly title: string
   /**
    * `--fix` applies only safe fixes. A safe fix never changes the behavior of a running cluster beyond what the finding
-   * describes.
+   * describes. A fix with `harms` is made unsafe, whatever its rule says.
    */
   readonly safe: boolean
   readonly edits: readonly TextEdit[]
+  /** What deploying the edits can harm. `workspace/fix-harms` sets it, and no rule does. */
+  readonly harms?: readonly FixHarm[]
 }
 
 /** The information that a fix can use in addition to its rule's subject. */
@@ -193,6 +196,8 @@ export interface Violation extends ViolationText {
    * fixes follow from how sure that place is (`findings/weigh-findings.ts`).
    */
   readonly restsOn?: Joined | undefined
+  /** What the help would change, where the violation may have no fix to show it. The help gets the same condition. */
+  readonly changesStored?: readonly StoredValueChange[]
   /** Creates the fixes on demand. */
   readonly fixes?: (context: FixContext) => readonly Fix[]
 }

@@ -26,6 +26,8 @@ import {
 } from './check-subjects.ts'
 import { createFileSubjects } from './file-subjects.ts'
 import { type CheckResult, finalizeFindings } from './finalize-findings.ts'
+import { createHarmContext, type HarmContext } from './fix-harms/assess-fixes.ts'
+import { stateAllHarms } from './fix-harms/state-harms.ts'
 import { listDeploymentErrorFindings, listParserErrorFindings } from './internal-error-findings.ts'
 import type { Snapshot } from './snapshot.ts'
 import type { WorkspaceOptions } from './workspace-options.ts'
@@ -34,6 +36,7 @@ export interface CheckedModel extends CheckResult {
   readonly names: EntityResolver
   readonly subjects: ReadonlyMap<ParsedFile, FileSubject>
   readonly joins: FileJoins
+  readonly harms: HarmContext
   /** The raw findings that involve more than one file or node. */
   readonly crossNodeFindings: readonly RawFinding[]
 }
@@ -83,7 +86,9 @@ export function* checkModel(
   }
   const names = createEntityResolver(model)
   const { configs, renderedFiles } = model
+  const harms = createHarmContext(snapshot, names, rawFindings)
   const context = {
+    harms,
     files,
     configs,
     names,
@@ -94,8 +99,11 @@ export function* checkModel(
     joins,
   }
   const finalize = (oddFindings?: readonly RawFinding[]) => finalizeFindings(rawFindings, context, oddFindings)
+  const result = yield* traceCauses({ snapshot, options, names, rawFindings, harms, finalize })
   return {
-    ...(yield* traceCauses({ snapshot, options, names, rawFindings, finalize })),
+    ...result,
+    findings: stateAllHarms(result.findings, options),
+    harms,
     names,
     subjects,
     joins,

@@ -14,9 +14,10 @@ import type { Finding } from '../findings/finding.ts'
 import { mergeClusterFindings } from '../findings/schema-findings.ts'
 import { toStoredClusterName } from '../model/cluster/cluster-name.ts'
 import type { MeshHost } from '../model/mesh/mesh.ts'
-import { getNodeFilePaths } from '../model/node/node.ts'
+import { getNodeFilePaths, type Node } from '../model/node/node.ts'
 import { runChangeRules, runRevisionRules, runRulesOutsideClusters, runTemplateEditRules } from './check-subjects.ts'
 import { finalizeChangeFindings } from './finalize-findings.ts'
+import { createHarmContext } from './fix-harms/assess-fixes.ts'
 import { createRejectionLookup, mergeRejections } from './rejected-statements.ts'
 import type { Snapshot } from './snapshot.ts'
 
@@ -57,11 +58,14 @@ export function compareRevisions(
   ]
   const files = [...after.parsed.values()]
   const { configs, joins } = after
+  const pairs = [...comparison.clusters.flatMap(({ nodes }) => nodes), ...comparison.templates]
+  const deployed = new Map(pairs.map(pair => [pair.after, pair.before]))
+  const harms = { ...createHarmContext(after, resolver, []), findDeployed: (node: Node) => deployed.get(node) }
   return {
     comparison,
     added: finalizeChangeFindings(
       ...mergeRejections(changeFindings, stateFindings, after),
-      { files, configs, names: resolver, today, joins },
+      { files, configs, names: resolver, today, joins, harms },
       after,
     ),
     fixed: subtractFindings(current, previous),

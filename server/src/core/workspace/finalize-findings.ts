@@ -29,6 +29,8 @@ import { allRules } from '../rules/all-rules.ts'
 import { type Fix, type Severity, severityByEffect } from '../rules/rule.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { compareByLocation } from './finding-order.ts'
+import { assessFixes, blamesRightLine, type HarmContext } from './fix-harms/assess-fixes.ts'
+import { stateHarms } from './fix-harms/state-harms.ts'
 import { deduplicateInternalErrors } from './internal-error-findings.ts'
 import { type FixSources, mapFixesToSources } from './source-fixes/source-fixes.ts'
 
@@ -51,6 +53,7 @@ export interface FinalizeFindingsContext {
   /** Required if some findings may be in rendered files. */
   readonly sources?: FixSources
   readonly joins: FileJoins
+  readonly harms: HarmContext
   /** Whether a syntax error hides nodes of a project. Its suppressions and baseline may then only seem unused. */
   readonly hasMissingNodes?: (config: ProjectConfig) => boolean
 }
@@ -64,12 +67,14 @@ export function finalizeFindings(
   finalizeContext: FinalizeFindingsContext,
   oddFindings: readonly RawFinding[] = [],
 ): CheckResult {
-  const { files, configs, names, today, isolated, sources, joins } = finalizeContext
+  const { files, configs, names, today, isolated, sources, joins, harms } = finalizeContext
   const { findings: allFindings, failedRules } = deduplicateInternalErrors(rawFindings)
   const relevant = filterUnexecutedSchemas(allFindings, files).filter(
     finding => isWorthReporting(finding, joins.getPurpose) && isFindingApplicable(finding, names),
   )
   const readable = dropFindingsInUnreadableFiles(attachAssumptions(relevant, finalizeContext))
+    .filter(finding => !blamesRightLine(finding, harms))
+    .map(finding => assessFixes(finding, harms))
   const mapped = sources?.renderedFiles.length
     ? mapFixesToSources(readable, sources).flatMap(finding =>
         mapFindingToSource(finding, !singleSubjectRules.has(finding.rule)),
@@ -90,6 +95,8 @@ export function finalizeFindings(
   const shown = applied
     .flatMap(result => result.shown)
     .filter(finding => isWorthReporting(finding, joins.getPurpose) || severityByEffect[finding.effect] === 'error')
+    // The findings about suppressions are new here.
+    .map(finding => assessFixes(finding, harms))
     .sort((a, b) => compareByLocation(a, b))
   const getGroupScope = (path: string) => (isolated ? path : (configs.getConfig(path).file?.path ?? ''))
   const named = nameFindings(groupFindingsByCause(shown, names, getGroupScope), finalizeContext)
@@ -150,7 +157,7 @@ function lowerAndSupersede(findings: readonly RawFinding[], context: FinalizeFin
 export function finalizeChangeFindings(
   rawFindings: readonly RawFinding[],
   stateFindings: readonly Finding[],
-  { files, configs, names, today, joins }: Omit<FinalizeFindingsContext, 'isolated'>,
+  { files, configs, names, today, joins, harms }: Omit<FinalizeFindingsContext, 'isolated'>,
   sources: FixSources,
 ): readonly Finding[] {
   const rules = new Set(rawFindings.map(({ rule }) => rule))
@@ -162,7 +169,7 @@ export function finalizeChangeFindings(
     rawFindings.filter(finding => unsuperseded.has(finding)),
     { joins, names },
     ({ kind }) => kind === 'unrun-script',
-  )
+  ).map(finding => assessFixes(finding, harms))
   const mapped = mapFixesToSources(remaining, sources).flatMap(finding => mapFindingToSource(finding, true))
   const relevant = mapped
     .filter(finding => isWorthReporting(finding, joins.getPurpose) && isFindingApplicable(finding, names))
@@ -182,7 +189,10 @@ export function finalizeChangeFindings(
   )
   return [
     ...shownStateFindings,
-    ...nameFindings(groupFindingsByCause(mergeFindingsOfSharedLines(shown), names, getGroupScope), { names, joins }),
+    ...nameFindings(groupFindingsByCause(mergeFindingsOfSharedLines(shown), names, getGroupScope), {
+      names,
+      joins,
+    }).map(stateHarms),
   ].sort((a, b) => compareByLocation(a, b))
 }
 

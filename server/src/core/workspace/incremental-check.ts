@@ -23,6 +23,7 @@ import type { CheckedModel } from './check-model.ts'
 import { runFileRules, runNodeRules, runNodeTemplateRules } from './check-subjects.ts'
 import { replaceSubjectFile } from './file-subjects.ts'
 import { finalizeFindings } from './finalize-findings.ts'
+import { stateHarms } from './fix-harms/state-harms.ts'
 import { listWholeFileProblems } from './last-good-files.ts'
 import type { WorkspaceOptions } from './workspace-options.ts'
 
@@ -93,18 +94,25 @@ export function checkIncrementally(
     ...selectCrossNodeFindings(lastPass.checked, paths, localFindings).map(finding => moveFinding(finding, mapSpan)),
   ]
   const { configs } = lastPass.model
-  const { names, joins } = lastPass.checked
+  const { names, joins, harms } = lastPass.checked
   const { today, isolated = false } = lastPass.options
   const previous = [...paths].flatMap(path => lastPass.getFileFindings(path))
   const oddFindings = previous.flatMap(({ isInferred, id }) => {
     const odd = isInferred ? indexFindings(lastPass.checked).get(id)!.occurrences[0] : undefined
     return odd && getSpanText(mapSpan(odd.span)) === getSpanText(odd.span) ? moveFinding(odd, mapSpan) : []
   })
-  const { findings } = finalizeFindings(rawFindings, { files, configs, names, today, isolated, joins }, oddFindings)
+  const { findings } = finalizeFindings(
+    rawFindings,
+    { files, configs, names, today, isolated, joins, harms },
+    oddFindings,
+  )
   // What was folded stays so until the next full pass.
   const consequences = new Map(previous.map(({ id, consequences }) => [id, consequences]))
   const occurrences = findings
     .filter(({ id }) => indexFindings(lastPass.checked).get(id)?.causedBy === undefined)
+    .filter(({ occurrences }) => occurrences.some(({ span }) => paths.has(span.file.path)))
+    // The findings of odd lines are carried over with their conditions.
+    .map(finding => (indexFindings(lastPass.checked).get(finding.id)?.isInferred ? finding : stateHarms(finding)))
     .flatMap(finding => expandOccurrences(addConsequences(finding, consequences.get(finding.id))))
   const filterByPath = (path: string) => occurrences.filter(({ span }) => span.file.path === path)
   return new Map(

@@ -32,6 +32,8 @@ export interface WorkspaceOptions {
   readonly baseScripts?: BaseScripts
   /** Do not search for the causes of findings, because nobody is shown them. */
   readonly skipsCauses?: boolean
+  /** The files are hypothetical, and nobody is offered their fixes, so the conditions of those are not worded. */
+  readonly isFork?: boolean
   /** Revises each deployment after it is read. Plans use this to simulate edits that they cannot write to a file. */
   readonly reviseDeployment?: (deployment: Deployment) => Deployment
 }

@@ -255,7 +255,7 @@ function takeSnapshot(
   const getOmitted = lazy(() => listOmittedFiles(model, workspaceFiles, { excluded, duplicates }, joins))
   const getCoverage = lazy(() => computeCoverage(model, checkedFiles, options, joins))
   const getAllFilesByPath = lazy(() => indexByPath([...workspaceFiles, ...model.renderedFiles]))
-  const forkOptions = { ...options, skipsCauses: true }
+  const forkOptions = { ...options, skipsCauses: true, isFork: true }
   const snapshot: Snapshot = {
     parsed: filesByPath,
     ...model,

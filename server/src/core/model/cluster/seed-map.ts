@@ -12,6 +12,7 @@ import type { Located } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import { isTypoOf } from '../../strings/closest-name.ts'
 import type { Node, SeedEntry } from '../node/node.ts'
+import { hasNotJoined } from '../observed/cluster-membership.ts'
 import type { Cluster, Datacenter } from './cluster.ts'
 import { createEndpointLookup, createHostNameResolver, indexNodesByAddress } from './seed-targets.ts'
 
@@ -131,6 +132,12 @@ export function getSeedNodes(seedList: readonly ResolvedSeed[]): ReadonlySet<Nod
   return new Set(seedList.map(({ target }) => target).filter(target => typeof target !== 'string'))
 }
 
+/** A node in its own seed list joins without streaming its data. */
+export const isOwnSeed = (cluster: Cluster, node: Node): boolean =>
+  getResolvedSeedMap(cluster)
+    .allLists.get(node)
+    ?.some(({ target }) => target === node) ?? false
+
 /**
  * Collects the seeds of the given nodes. Returns undefined if a list is unknown or refers to a host outside the
  * workspace.
@@ -220,12 +227,10 @@ export function listSeedCandidates(datacenter: Datacenter, seeds: ReadonlySet<No
   const racksWithSeed = new Set(
     [...seeds].filter(seed => datacenter.nodes.includes(seed)).map(seed => knownValue(seed.location.rack)),
   )
-  const firstPerRack = datacenter.racks
-    .map(rack => rack.nodes.find(node => !seeds.has(node) && formatSeedAddress(node) !== undefined))
-    .filter(node => node !== undefined)
-  const remaining = datacenter.nodes.filter(
-    node => !seeds.has(node) && !firstPerRack.includes(node) && formatSeedAddress(node) !== undefined,
-  )
+  const isCandidate = (node: Node) =>
+    !seeds.has(node) && formatSeedAddress(node) !== undefined && !hasNotJoined(datacenter.cluster, node)
+  const firstPerRack = datacenter.racks.flatMap(rack => rack.nodes.find(isCandidate) ?? [])
+  const remaining = datacenter.nodes.filter(node => isCandidate(node) && !firstPerRack.includes(node))
   const inRacksWithoutSeed = firstPerRack.filter(node => !racksWithSeed.has(knownValue(node.location.rack)))
   return [...inRacksWithoutSeed, ...firstPerRack.filter(node => !inRacksWithoutSeed.includes(node)), ...remaining]
 }

@@ -1,4 +1,5 @@
 /** Compares the nodes that files declare with the members of the running cluster. */
+import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -26,6 +27,16 @@ export function listNonMembers(cluster: Cluster): readonly Node[] {
   const isComparable = (node: Node) => withoutFiles.length === 0 || (hasAddress(node) && withoutFiles.every(hasAddress))
   return nodes.filter(node => !node.observed?.isMember && isComparable(node))
 }
+
+const getNonMembers = memoize((cluster: Cluster): ReadonlySet<Node> => new Set(listNonMembers(cluster)))
+
+/** Checks whether saved output shows that a node is outside the ring, or still joining it. */
+export const hasNotJoined = (cluster: Cluster, node: Node): boolean =>
+  getNonMembers(cluster).has(node) || node.observed?.mode === 'joining'
+
+/** Finds the record of a node in saved output of another ring than that of its cluster. */
+export const findRingApart = ({ observed }: Cluster, { knownAddresses }: Node): ObservedNode | undefined =>
+  observed?.separateRings?.flat().find(({ address }) => knownAddresses.includes(address!))
 
 /** Checks whether some nodes are known only from output that does not list all members. */
 export function isPartialSnapshot(cluster: Cluster): boolean {

@@ -85,7 +85,7 @@ seed_provider:
         relatedEntities: bootstrapping,
         fixes: () => [
           {
-            title: 'Set auto_bootstrap to false (only if all non-system keyspaces use NetworkTopologyStrategy)',
+            title: 'Set auto_bootstrap to false',
             safe: false,
             edits: [...new Map(bootstrapping.map(node => [node.yaml, node])).values()].flatMap(disableAutoBootstrap),
           },

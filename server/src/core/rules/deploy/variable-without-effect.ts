@@ -125,9 +125,7 @@ services:
       yield {
         span,
         effect: getEffect(node, variable, value, alternative),
-        ...warnAboutIdentity(describeIgnoredVariable(variable, alternative, node.deployment?.kind === 'compose'), [
-          alternative,
-        ]),
+        ...describeIgnoredVariable(variable, alternative, node.deployment?.kind === 'compose'),
         cause: variable,
         relatedEntities: alternative === 'CASSANDRA_SEEDS' ? [nodeSettingEntity(node, 'seed_provider')] : [],
         fixes: () => createRenameFixes(span, variable, alternative),

@@ -70,16 +70,9 @@ export interface OddLine {
   readonly isWeak?: true
 }
 
-/** Cassandra stores these on the first start, or places data by them. */
-const storedKeyPattern =
-  /^(?:dc|rack|dc_suffix|cluster_name|partitioner|endpoint_snitch|num_tokens|initial_token|storage_compatibility_mode)$|_director/
-
-export const isOnlyRightBeforeStart = ({ key }: OddLine): boolean => storedKeyPattern.test(key)
-
 export function reportOddLine(line: OddLine): Violation {
-  const { span, edit, host, witness } = line
-  const [headline, action] = describe(line)
-  const title = isOnlyRightBeforeStart(line) ? `${action} (only if ${host} has never started)` : action
+  const { span, edit, witness } = line
+  const [headline, title] = describe(line)
   return {
     span,
     headline,

@@ -21,11 +21,11 @@ export default defineRule({
     'Names must match exactly, including case.',
   ),
   remedy: joinParagraphs(
-    'If the node has never been started, give it the same cluster_name as the other nodes.',
-    'A node with data starts only with the name that is saved in its data. Find out where the data is from:',
+    'Give the node the same cluster_name as the other nodes, if it last ran with that name or its data directory is empty.',
+    'A node stores its cluster name at its first start, even a failed one, and then starts only with that name:',
     bulletList(
-      "From this cluster: restore this cluster's name.",
-      "From another cluster: keep the name, and use that cluster's seeds.",
+      'If it has stored a typo, it has never joined this cluster. The help of the finding says how it can start over.',
+      "If its data is from another cluster, keep the name, and use that cluster's seeds.",
     ),
   ),
   errorMessages: [
@@ -56,7 +56,8 @@ cluster_name: Prod
           span: reportSpan,
           headline: text`Node ${node} has cluster_name "${group.value}", but the other nodes have "${majority.value}"`,
           detail: text`They will ignore its gossip, so ${node} will never join the cluster.`,
-          help: 'If the node has never started, give it the same name; if it has data, first find out which cluster it belongs to',
+          help: `Set cluster_name to ${majority.value}`,
+          changesStored: [{ nodes: [node], property: 'cluster_name', value: majority.value }],
           related: reference.span ? [{ span: reference.span, message: `cluster_name "${majority.value}"` }] : [],
           entities: [nodeSettingEntity(node, 'cluster_name')],
           relatedEntities: [node],
@@ -64,7 +65,7 @@ cluster_name: Prod
             span && reference.span
               ? [
                   {
-                    title: msg`Set cluster_name to ${getSpanText(reference.span)} (only if ${node} has never started)`,
+                    title: msg`Set cluster_name to ${getSpanText(reference.span)}`,
                     safe: false,
                     edits: [{ span, newText: getSpanText(reference.span) }],
                   },

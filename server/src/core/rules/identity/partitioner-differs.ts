@@ -42,7 +42,8 @@ partitioner: RandomPartitioner
           span: span ?? node.span,
           headline: text`Node ${node} uses ${group.value}, but the other nodes use ${majority.value}`,
           detail: text`They will ignore its gossip, so ${node} will never join the cluster.`,
-          help: 'If the node is new, give it the same partitioner; a node that has data cannot change its partitioner',
+          help: `Set partitioner to ${majority.value}`,
+          changesStored: [{ nodes: [node], property: 'partitioner', value: majority.value }],
           related: reference.span ? [{ span: reference.span, message: `uses ${majority.value}` }] : [],
           entities: [nodeSettingEntity(node, 'partitioner')],
           relatedEntities: [node],
@@ -50,7 +51,7 @@ partitioner: RandomPartitioner
             span && reference.span
               ? [
                   {
-                    title: `Set partitioner to ${majority.value} (only if ${node.name} has never been started)`,
+                    title: `Set partitioner to ${majority.value}`,
                     safe: false,
                     edits: [{ span, newText: getSpanText(reference.span) }],
                   },

@@ -6,9 +6,8 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import { claimedDatacenterEntity, claimedRackEntity, type Entity, nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
-import type { ObservedNode } from '../../model/observed/observed.ts'
-import { absent, type Fact, known } from '../../source/fact.ts'
-import { getSpanText, type Located } from '../../source/span.ts'
+import { readObservedValues } from '../../model/node/stored-values.ts'
+import { getSpanText } from '../../source/span.ts'
 import { defineRule, type FindingEffect, type Fix, type ViolationText } from '../rule.ts'
 import { appendLines, replaceSpan } from '../shared/line-edits.ts'
 
@@ -103,7 +102,7 @@ UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
 `,
   *check(cluster) {
     for (const node of cluster.nodes)
-      for (const conflict of node.observed ? listConflicts(cluster, node, node.observed) : [])
+      for (const conflict of node.observed ? listConflicts(cluster, node) : [])
         yield {
           span: conflict.span ?? node.span,
           effect: effects[conflict.reaction],
@@ -124,28 +123,24 @@ const effects: { readonly [R in SavedStateConflict['reaction']]: FindingEffect }
   accepted: 'breaks-later',
 }
 
-const toFact = <T>(value: Located<T> | undefined): Fact<T> => (value ? known(value.value, value.span) : absent)
-
-function listConflicts(cluster: Cluster, node: Node, observed: ObservedNode): readonly SavedStateConflict[] {
-  // Without gossip about a down node, nodetool can show a default location for it.
-  const reliable = observed.views.find(
-    ({ record }) => record.datacenter && (record.state?.value !== 'down' || record.loadBytes !== undefined),
-  )?.record
-  const location = ['rackdc', 'topology', 'simple-snitch'].includes(node.location.source) ? reliable : undefined
+function listConflicts(cluster: Cluster, node: Node): readonly SavedStateConflict[] {
+  const running = readObservedValues(cluster, node)
+  const hasOwnLocation = ['rackdc', 'topology', 'simple-snitch'].includes(node.location.source)
   const settings = node.yaml?.root
     ? [
-        ...checkSavedFact('cluster_name', node, toFact(cluster.observed?.clusterName), node.clusterName),
-        ...checkSavedFact('partitioner', node, toFact(cluster.observed?.partitioner), node.partitioner),
+        ...checkSavedFact('cluster_name', node, running.cluster_name, node.clusterName),
+        ...checkSavedFact('partitioner', node, running.partitioner, node.partitioner),
         // With initial_token and without num_tokens, the node has as many tokens as it lists.
-        ...checkSavedFact('num_tokens', node, toFact(observed.tokenCount), getNumberSetting(node, 'num_tokens')).filter(
+        ...checkSavedFact('num_tokens', node, running.num_tokens, getNumberSetting(node, 'num_tokens')).filter(
           ({ saved }) => node.tokenCount.kind !== 'known' || String(node.tokenCount.value) !== saved,
         ),
       ]
     : []
+  if (!hasOwnLocation) return settings
   return [
     ...settings,
-    ...checkSavedFact('datacenter', node, toFact(location?.datacenter), node.location.datacenter),
-    ...checkSavedFact('rack', node, toFact(location?.rack), node.location.rack),
+    ...checkSavedFact('datacenter', node, running.datacenter, node.location.datacenter),
+    ...checkSavedFact('rack', node, running.rack, node.location.rack),
   ]
 }
 

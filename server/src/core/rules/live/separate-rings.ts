@@ -77,9 +77,9 @@ UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
       detail: joinSentences(
         rings.length > 1 && `Their members are: ${lists.join('; ')}.`,
         'The clusters have separate data.',
-        'If one is empty and should join another, check the seeds and the network.',
+        'A node that enters another ring with its old state gets none of the data that it then owns.',
       ),
-      help: 'If more than one has accepted writes, do not join them; follow `foretell explain live/separate-rings`',
+      help: 'Do not join them as they are, even if one is empty; follow `foretell explain live/separate-rings`',
       entities: [cluster],
     }
   },

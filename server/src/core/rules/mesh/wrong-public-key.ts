@@ -4,6 +4,8 @@ import { joinParagraphs, joinSentences, msg } from '../../format/message-templat
 import { renderText, text } from '../../format/text.ts'
 import { hostEntity, interfaceTunnelEntity } from '../../model/entity.ts'
 import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
+import { knownValue } from '../../source/fact.ts'
+import { computeEditDistance } from '../../strings/closest-name.ts'
 import { defineRule } from '../rule.ts'
 import { nameInterface } from '../shared/interface-messages.ts'
 import { replaceSpan } from '../shared/line-edits.ts'
@@ -76,7 +78,10 @@ PersistentKeepalive = 25
             : [
                 {
                   title: renderText(help),
-                  safe: true,
+                  // Any other key may be the new one of a rotation that has not reached the host's own file.
+                  safe:
+                    reason === 'private-key' ||
+                    computeEditDistance(knownValue(peer.section.publicKey) ?? '', intended.publicKey, 4) < 4,
                   edits: [replaceSpan(span, intended.publicKey)],
                 },
               ],

@@ -99,8 +99,8 @@ seed_provider:
       ),
       help:
         newSeeds.length > 0
-          ? text`Add [node|nodes] ${newSeeds} to every seed list, once [it has|they have] joined the cluster`
-          : text`Add two nodes of ${name} to every seed list, once they have joined the cluster`,
+          ? text`Add [node|nodes] ${newSeeds} to every seed list`
+          : text`Add two running nodes of ${name} to every seed list`,
       related: nodes
         .slice(1, 20)
         .flatMap(node =>

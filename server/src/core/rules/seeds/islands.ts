@@ -4,7 +4,8 @@ import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/mes
 import { text } from '../../format/text.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { chooseCommonSeeds } from '../../model/cluster/common-seeds.ts'
-import { getResolvedSeedMap, getSeedNodes, type ResolvedSeed, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
+import { listSeedGroups } from '../../model/cluster/seed-groups.ts'
+import { getResolvedSeedMap, getSeedNodes, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { findSeedsScalar } from '../../model/node/identity-settings.ts'
 import { broadcastsLoopback, hasOnlyLoopbackSeeds } from '../../model/node/loopback-seeds.ts'
@@ -38,7 +39,13 @@ export default defineRule({
     'Nodes that have already joined remember each other, so the problem may appear only when you add a node.',
     'If the only seed is the default, 127.0.0.1, a node that listens on another address will not start.',
   ),
-  remedy: 'Use the same seed list on all nodes, with two nodes from each datacenter.',
+  remedy: joinParagraphs(
+    'Use the same seed list on all nodes, with two nodes from each datacenter.',
+    joinSentences(
+      'A node that has already started as a ring of its own would then join without its share of the data.',
+      'The help of the finding says how it can start over.',
+    ),
+  ),
   errorMessages: ['Unable to gossip with any peers'],
   sources: ['Cassandra: SimpleSeedProvider', 'Cassandra: Gossiper.doShadowRound'],
   supersededBy: [
@@ -94,13 +101,13 @@ seed_provider:
     }
     // A node made from a template may have seeds in both groups.
     if (!seedMap.isComplete || cluster.nodes.length < 2 || cluster.templates.length > 0) return
-    const groups = findConnectedComponents(cluster.nodes, node => seedMap.editableLists.get(node) ?? [])
+    const groups = listSeedGroups(cluster)
     if (
       groups.length < 2 ||
       groups.some(group => group.every(node => getSeedNodes(seedMap.editableLists.get(node)!).size === 0))
     )
       return
-    const [largest, ...others] = groups.sort((a, b) => b.length - a.length)
+    const [largest, ...others] = groups
     const reference = largest![0]!
     for (const group of others)
       yield {
@@ -114,7 +121,7 @@ seed_provider:
         effect: 'never-works',
         entities: [cluster],
         relatedEntities: [...group, ...group.flatMap(listContainerSeedSetting)],
-        fixes: () => buildCommonSeedsFix(cluster, cluster.nodes),
+        fixes: () => buildAdoptionFix(group, largest!) ?? buildCommonSeedsFix(cluster, cluster.nodes),
       }
   },
   *checkTemplate(template) {
@@ -174,6 +181,15 @@ function reportDefaultSeed(cluster: Cluster, nodes: readonly Node[]): Violation 
   }
 }
 
+/** A node must not stay a seed in a datacenter that has others, or it would join without its data. */
+function buildAdoptionFix(group: readonly Node[], largest: readonly Node[]): readonly Fix[] | undefined {
+  const getDatacenter = ({ location }: Node) => knownValue(location.datacenter)
+  const datacenters = new Set(largest.map(getDatacenter))
+  if (largest.length < 2 || !group.every(node => datacenters.has(getDatacenter(node)))) return undefined
+  const seeds = knownValue(largest[0]!.seeds)!.map(({ value }) => value.text)
+  return [{ title: msg`Use ${seeds} as seeds on ${group}`, safe: false, edits: rewriteSeedLists(group, () => seeds) }]
+}
+
 function buildCommonSeedsFix(cluster: Cluster, nodes: readonly Node[]): readonly Fix[] {
   const seeds = chooseCommonSeeds(cluster)
   const edits = seeds.length === 0 ? [] : rewriteSeedLists(nodes, () => seeds)
@@ -184,35 +200,4 @@ function buildCommonSeedsFix(cluster: Cluster, nodes: readonly Node[]): readonly
 /** Returns a scalar's text without whitespace and without the quotes that a placeholder retains. */
 function normalizeScalarText({ text }: YamlScalar): string {
   return text.replace(/^["']|["']$/g, '').replace(/\s+/g, '')
-}
-
-/**
- * Finds the connected components of the graph that links each node to its seeds, by breadth-first search. Each
- * component keeps the path order of the nodes.
- */
-function findConnectedComponents(nodes: readonly Node[], getSeeds: (node: Node) => readonly ResolvedSeed[]): Node[][] {
-  const neighbors = new Map<Node, Node[]>(nodes.map(node => [node, []]))
-  for (const node of nodes)
-    for (const { target } of getSeeds(node))
-      if (typeof target !== 'string') {
-        neighbors.get(node)!.push(target)
-        neighbors.get(target)?.push(node)
-      }
-  const visited = new Set<Node>()
-  const groups: Node[][] = []
-  for (const start of nodes) {
-    if (visited.has(start)) continue
-    visited.add(start)
-    const group = [start]
-    for (const node of group)
-      for (const next of neighbors.get(node)!)
-        if (!visited.has(next)) {
-          visited.add(next)
-          group.push(next)
-        }
-    if (group.length === nodes.length) return [[...nodes]]
-    groups.push(group)
-  }
-  const order = new Map(nodes.map((node, index) => [node, index]))
-  return groups.map(group => group.sort((a, b) => order.get(a)! - order.get(b)!))
 }

@@ -110,7 +110,7 @@ function reportSelfSeeded(cluster: Cluster, nodes: readonly Node[]): Violation {
       text`If ${nodes} [is|are] new, [it|they] will join without bootstrapping`,
       'and return empty results until repaired.',
     ),
-    help: 'Use the same seed list on all nodes, and list only nodes that have already joined',
+    help: 'Use the same seed list on all nodes',
     related: rest.slice(0, 20).map(node => ({
       span: findFactSpan(node.seeds) ?? node.span,
       message: msg`node ${node} also lists itself as a seed`,

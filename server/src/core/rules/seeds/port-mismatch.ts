@@ -3,9 +3,12 @@
  * 4.0.
  */
 
+import { memoize } from '../../cache/memoize.ts'
 import { isCertainlyBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
+import { unique } from '../../collections/lists.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { type Text, text } from '../../format/text.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
 import { formatSeedEntry, getResolvedSeedMap, type ResolvedSeed } from '../../model/cluster/seed-map.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -57,7 +60,7 @@ cassandra: "5.0"
       const isBefore40 = isCertainlyBefore(node.version, '4.0')
       if (!isBefore40 && !isVersionCertainlySince(node.version, '4.0')) continue
       for (const seed of seeds) {
-        const violation = isBefore40 ? checkUnsupportedPort(node, seed) : checkPortMismatch(node, seed)
+        const violation = isBefore40 ? checkUnsupportedPort(node, seed) : checkPortMismatch(cluster, node, seed)
         if (violation) yield violation
       }
     }
@@ -84,7 +87,15 @@ function checkUnsupportedPort(node: Node, { entry }: ResolvedSeed): Violation | 
   }
 }
 
-function checkPortMismatch(node: Node, { entry, target }: ResolvedSeed): Violation | undefined {
+/** If the nodes differ, or no list has their unusual port, the mistake may be in `storage_port`. */
+const findAgreedPort = memoize((cluster: Cluster): number | undefined => {
+  const [port, ...others] = unique(cluster.nodes.map(({ storagePort }) => knownValue(storagePort)))
+  const seeds = [...getResolvedSeedMap(cluster).editableLists.values()].flat()
+  const isConfirmed = port === 7000 || seeds.some(({ entry }) => (entry.value.port ?? port) === port)
+  return others.length === 0 && isConfirmed ? port : undefined
+})
+
+function checkPortMismatch(cluster: Cluster, node: Node, { entry, target }: ResolvedSeed): Violation | undefined {
   if (typeof target === 'string') return undefined
   const { host, port } = entry.value
   const seedPort = knownValue(target.storagePort)
@@ -103,7 +114,7 @@ function checkPortMismatch(node: Node, { entry, target }: ResolvedSeed): Violati
     fixes: () => [
       {
         title: msg`Change the seed entry to ${replacement}`,
-        safe: true,
+        safe: seedPort === findAgreedPort(cluster),
         edits: [replaceSpan(entry.span, replacement)],
       },
     ],

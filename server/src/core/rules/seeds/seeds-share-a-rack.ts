@@ -65,7 +65,7 @@ rack=r1
       span: first.seeds.kind === 'known' && first.seeds.span ? first.seeds.span : first.span,
       headline: text`All seeds of datacenter ${name} are in rack ${rack}`,
       detail: 'A failure of that rack will take them all down.',
-      help: 'Replace one seed with a node from another rack that has already joined',
+      help: 'Replace one seed with a running node from another rack',
       entities: [datacenter],
       relatedEntities: [first],
       fixes: () => {

@@ -97,7 +97,7 @@ rack=r2
       help:
         isOnlyClusterSeed && first.deployed?.helm
           ? 'Set `cluster.seedCount` to 2'
-          : text`Add ${addition} to every seed list, once it has joined the cluster`,
+          : text`Add ${addition} to every seed list`,
       entities: [datacenter],
       relatedEntities: [first],
       fixes: () => {

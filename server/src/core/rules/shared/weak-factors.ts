@@ -21,7 +21,7 @@ export function locateWeakFactors(keyspace: Keyspace, datacenters: readonly stri
     span,
     newText: getSpanText(span).replace(/\d+/, String(recommendedRf)),
   }))
-  const title = msg`Change ${unique(factors.map(({ total }) => String(total)))} to ${recommendedRf} (only if not deployed yet)`
+  const title = msg`Change ${unique(factors.map(({ total }) => String(total)))} to ${recommendedRf}`
   const hasNodes = factors.every(({ nodes }) => nodes >= recommendedRf)
   return { span: factors[0].span, fixes: () => (hasNodes ? [{ title, safe: false, edits }] : []) }
 }

@@ -125,7 +125,7 @@ function reportMissingKeys(
   return {
     span: toAnchorSpan(entries[0]?.span ?? { file, start: 0, end: 0 }),
     headline: text`Node ${node} will not start because ${baseName(file.path)} lacks the [key|keys] ${missing}`,
-    help: msg`Add ${missing.map(key => code(`${key}=…`))}, with the current [name|names] if the node has data`,
+    help: msg`Add ${missing.map(key => code(`${key}=…`))}, with the [name|names] of the node`,
     entities: [fileEntity(file)],
     relatedEntities: [node, claimedDatacenterEntity(node)],
     fixes: (): readonly Fix[] => {

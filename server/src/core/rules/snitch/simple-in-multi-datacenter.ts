@@ -7,7 +7,7 @@
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { datacenterEntity } from '../../model/entity.ts'
+import { datacenterEntity, nodeSettingEntity } from '../../model/entity.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
@@ -101,7 +101,11 @@ endpoint_snitch: SimpleSnitch
         }),
       ],
       entities: [cluster],
-      relatedEntities: [...nodes, ...[...names, 'datacenter1'].map(name => datacenterEntity(cluster, name))],
+      relatedEntities: [
+        ...nodes,
+        ...[...names, 'datacenter1'].map(name => datacenterEntity(cluster, name)),
+        nodeSettingEntity(first, 'endpoint_snitch'),
+      ],
     }
   },
 })

@@ -68,13 +68,8 @@ rack=r3
       yield {
         span: entry.valueSpan,
         headline: `Cassandra reads the ${parsed.kind === 'rackdc' && setsLocation ? noun : label} as "${truncate(entry.value.trimEnd())}", including the comment`,
-        detail: joinSentences(
-          `${code(trailing.marker)} starts a comment only at the start of a line.`,
-          setsLocation && `If the node has joined with this ${noun}, keep the line, or the node will not start.`,
-        ),
-        help: setsLocation
-          ? `Move the comment to its own line, but only if the node has not joined with this ${noun}`
-          : 'Move the comment to its own line',
+        detail: `${code(trailing.marker)} starts a comment only at the start of a line.`,
+        help: 'Move the comment to its own line',
         entities: [settingEntity(parsed, entry.key)],
         relatedEntities: getLocationEntities(fileEntity(file), entry.key),
         fixes: () => {

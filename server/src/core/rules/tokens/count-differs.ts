@@ -49,7 +49,8 @@ num_tokens: 64
             text`Node ${node} gets about ${ratio < 0.1 ? `1/${Math.round(1 / ratio)}` : `${formatDecimal(ratio)} times`} as much data.`,
             'A node that has joined cannot change num_tokens.',
           ),
-          help: 'Set the same num_tokens before the node joins; if it has joined, add a new node, then decommission this one',
+          help: `Set num_tokens to ${majority.value}`,
+          changesStored: [{ nodes: [node], property: 'num_tokens', value: String(majority.value) }],
           related: reference.span
             ? [{ span: reference.span, message: `num_tokens is ${majority.value} on node ${reference.node.name}` }]
             : [],

@@ -86,7 +86,8 @@ initial_token: -9223372036854775808
       span: (largest.tokens.kind === 'known' && largest.tokens.span) || largest.span,
       headline: text`Node ${largest} owns ${formatDecimal(share)} % of the token ring in datacenter ${datacenter.name}, but the average is ${formatDecimal(mean)} %`,
       detail: 'This node will get more data and requests than average.',
-      help: 'If the nodes have not joined yet, space their initial_token values evenly',
+      help: 'Space the initial_token values evenly',
+      changesStored: [{ nodes, property: 'initial_token' }],
       entities: [datacenter],
       relatedEntities: [largest, nodeSettingEntity(largest, 'initial_token')],
     }

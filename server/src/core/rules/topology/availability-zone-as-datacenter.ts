@@ -48,7 +48,8 @@ rack=r1
         span: zones[0]!.span,
         headline: msg`Datacenters ${zones} look like availability zones of one region`,
         detail: 'If a zone is down, LOCAL_QUORUM will fail in its datacenter.',
-        help: 'Use the region as the datacenter and the zones as racks, but only if the cluster has no data yet',
+        help: 'Use the region as the datacenter and the zones as racks',
+        changesStored: [{ nodes: zones.flatMap(({ nodes }) => nodes), property: 'datacenter' }],
         related: zones.slice(1, 10).map(zone => ({ span: zone.span, message: `availability zone ${zone.name}` })),
         entities: zones,
       }

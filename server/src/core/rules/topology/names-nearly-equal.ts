@@ -4,7 +4,7 @@
  * Cassandra compares names exactly, so each spelling is a separate datacenter or rack.
  */
 
-import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import type { Cluster, Datacenter, Rack } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -32,8 +32,8 @@ export default defineRule({
     'Requests at a local consistency level then fail on the nodes in `DC1`.',
   ),
   remedy: joinParagraphs(
-    'Use one spelling on all nodes. A node that has data cannot change its datacenter or rack, so follow these steps:',
-    numberedList('Decommission the node.', 'Correct the name.', 'Bootstrap the node again.'),
+    'Use one spelling on all nodes. If the node last ran with the right name, or has an empty data directory, that is all.',
+    'A node that has stored the wrong name does not start with another. The help of the finding says how it can start over.',
   ),
   errorMessages: ['UnavailableException'],
   sources: ['Cassandra: TokenMetadata.Topology', 'Java: String.equals'],
@@ -112,7 +112,7 @@ function* checkTypos(cluster: Cluster): Generator<Violation> {
         ...reportVariant({ nodes, kind, entities: [] }, node, ({ location }) => location[kind], spelling),
         ...(nodes.length === 1 && { headline: text`Node ${node} is alone in ${kind} ${name}` }),
         detail: msg`Cassandra treats ${name} and ${intended.name} as two different ${kind}s.`,
-        help: msg`Did you mean ${intended.name}? If the node already has data, decommission it before you change the name`,
+        help: msg`Did you mean ${intended.name}?`,
       }
   }
 }
@@ -129,7 +129,8 @@ function reportVariant(
     span: span ?? node.span,
     headline: text`Node ${node} is in ${kind} "${name}", but other nodes are in "${expected}"`,
     detail: `Cassandra treats these as two different ${kind}s.`,
-    help: 'Use one spelling, but if the node already has data, decommission it before you change the name',
+    help: msg`Replace with ${expected}`,
+    changesStored: [{ nodes: [node], property: kind, value: expected }],
     related: referenceSpan ? [{ span: referenceSpan, message: msg`spelled "${expected}" here` }] : [],
     entities: [node],
     relatedEntities: [
@@ -140,7 +141,7 @@ function reportVariant(
       span && isInRackdc
         ? [
             {
-              title: msg`Replace with ${expected} (only if node ${node} has no data yet)`,
+              title: msg`Replace with ${expected}`,
               safe: false,
               edits: [{ span, newText: expected }],
             },

@@ -58,7 +58,8 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
       span: (rackFact.kind === 'known' && rackFact.span) || datacenter.span,
       headline: msg`All ${nodes.length} nodes of datacenter ${name} are in rack ${racks[0]!}`,
       detail: `Cassandra cannot spread the ${maxRf} replicas across racks, so one rack failure may take down all replicas.`,
-      help: 'Only if the nodes have no data yet, give each physical rack or zone its own rack name',
+      help: 'Give each physical rack or zone its own rack name',
+      changesStored: [{ nodes, property: 'rack' }],
       entities: [datacenter],
     }
   },

@@ -55,15 +55,16 @@ rack="r3"
       yield {
         span,
         headline: text`The ${kind} name of node ${node} is ${quoteName(fact.value)}, which ${problem.fault}`,
-        detail: joinSentences(problem.effect, `A node with data cannot change its ${kind}, so it must keep this name.`),
-        help: 'Only if the node has no data yet, choose a name with ASCII letters and digits',
+        detail: problem.effect,
+        help: 'Choose a name with ASCII letters and digits',
+        changesStored: [{ nodes: [node], property: kind }],
         entities: [node],
         relatedEntities: [kind === 'datacenter' ? claimedDatacenterEntity(node) : claimedRackEntity(node)],
         fixes: () =>
           isFromRackdc(node) && /["']/.test(fact.value) && unquoted !== '' && fact.span
             ? [
                 {
-                  title: `Replace with ${unquoted} (only if node ${node.name} has no data yet)`,
+                  title: `Replace with ${unquoted}`,
                   safe: false,
                   edits: [{ span: fact.span, newText: unquoted }],
                 },

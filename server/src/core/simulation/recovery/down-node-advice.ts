@@ -65,8 +65,7 @@ export function adviseOnDownNodes(
   const named = omitsNames ? [] : nodes
   const subject = named.length > 0 ? msg`${named}` : `the node${nodes.length > 1 ? 's' : ''}`
   if (keyspacesAtRisk.length > 0) {
-    const names = keyspacesAtRisk.filter(name => name !== assumedKeyspaceName)
-    const data = names.length > 0 ? msg`part of [keyspace|keyspaces] ${names}` : 'some data'
+    const data = describeData(keyspacesAtRisk)
     return {
       copies: 'only-here',
       keyspacesAtRisk,
@@ -108,6 +107,45 @@ export function adviseOnNodes(cluster: Cluster, isLost: (node: Node) => boolean)
   const hosts = new Set(all.flatMap((node, index) => (isLost(node) ? index : [])))
   if (hosts.size === 0) return adviseOnSavedState(scenario) ?? adviseOnDownNodes(scenario)
   return adviseOnDownNodes(scenario, addDownNodes(scenario, { ...noFailure, hosts }), { nodes: all.filter(isLost) })
+}
+
+export interface FreshStart {
+  /** `member`: the nodes may have joined the cluster's ring. `apart`: they can only be in another. */
+  readonly place: 'member' | 'apart'
+  /** Some node is in its own seed list, so it would join without its data. */
+  readonly isSeed: boolean
+  /** All the nodes that have the mistake, which may together hold the only copy of some data. */
+  readonly affected?: readonly Node[]
+}
+
+/** Says how nodes that have stored a mistake start over with the corrected file, worded to follow a comma. */
+export function adviseOnFreshStart(
+  cluster: Cluster,
+  nodes: readonly Node[],
+  { place, isSeed, affected = nodes }: FreshStart,
+): string {
+  const names = new Set(affected.map(({ name }) => name))
+  const { copies, keyspacesAtRisk } = adviseOnNodes(cluster, ({ name }) => names.has(name))
+  if (copies === 'only-here') {
+    const data = describeData(keyspacesAtRisk)
+    return `keep ${nodes.length > 1 ? 'their' : 'its'} data and do not deploy the edit, because ${data} may have no other copy`
+  }
+  const steps = [
+    place === 'member' && copies === 'unverified' && 'check that other nodes have replicas of every keyspace',
+    place === 'member'
+      ? 'remove it from the ring if it has joined (`nodetool decommission`)'
+      : 'back up any rows that clients wrote to it',
+    'stop it',
+    'empty its data, commitlog and hints directories',
+    isSeed && 'take it out of its own seed list until it has joined',
+    'and start it again with the edit',
+  ]
+  return `${nodes.length > 1 ? 'take one node at a time: ' : ''}${steps.filter(Boolean).join(', ')}`
+}
+
+function describeData(keyspaces: readonly string[]): string {
+  const names = keyspaces.filter(name => name !== assumedKeyspaceName)
+  return names.length > 0 ? msg`part of [keyspace|keyspaces] ${names}` : 'some data'
 }
 
 const knowsEveryReplica = ({ assumedKeyspaces, skippedKeyspaces, snapshot, cluster }: Scenario): boolean =>

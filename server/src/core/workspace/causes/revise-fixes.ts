@@ -2,58 +2,45 @@
 
 import { lazy } from '../../cache/memoize.ts'
 import { runToCompletion } from '../../control-flow/task.ts'
-import type { Finding, FindingOccurrence } from '../../findings/finding.ts'
+import type { Finding } from '../../findings/finding.ts'
 import { isErrorOrWarning } from '../../findings/finding.ts'
-import { renderText } from '../../format/text.ts'
-import { composeMessage } from '../../rules/compose-message.ts'
+import { mapFixes, reviseFinding, withHelp } from '../../findings/revise-finding.ts'
 import type { Fix } from '../../rules/rule.ts'
 import { getSpanText } from '../../source/span.ts'
 import { getDigits, getResultKey, mayReveal, type TryFix } from './try-fix.ts'
 
-type Revision = (occurrence: FindingOccurrence) => Partial<Finding>
-
-/** Revises a finding, and likewise its occurrences and its parts. */
-function revise(finding: Finding, getChanges: Revision): Finding {
-  const [first, ...others] = finding.occurrences.map(occurrence => ({ ...occurrence, ...getChanges(occurrence) }))
-  const parts = finding.parts?.map(part => revise(part, getChanges))
-  return { ...finding, ...getChanges(finding), occurrences: [first!, ...others], ...(parts && { parts }) }
-}
-
-const mapFixes = (occurrence: FindingOccurrence, map: (fixes: readonly Fix[]) => readonly Fix[]) => ({
-  fixes: lazy(() => map(occurrence.fixes())),
-  requireFixes: (required => map(occurrence.requireFixes(required))) satisfies FindingOccurrence['requireFixes'],
-})
-
-const withHelp = (occurrence: FindingOccurrence, help: string) => ({
-  help,
-  message: renderText(composeMessage({ ...occurrence, help })),
-  plan: undefined,
-})
-
 /** The advice for the consequence of a slip would adapt the correct files to it, so it is withdrawn. */
 export function markConsequence(finding: Finding, cause: Finding, isSlip: boolean): Finding {
   const help = `Fix the cause first: ${cause.headline}`
-  return revise(finding, occurrence => ({
+  return reviseFinding(finding, occurrence => ({
     causedBy: cause.id,
-    ...(isSlip && { ...withHelp(occurrence, help), goal: undefined, fixes: () => [], requireFixes: () => [] }),
+    ...(isSlip && {
+      ...withHelp(occurrence, help),
+      goal: undefined,
+      listAdviceHarms: () => [],
+      fixes: () => [],
+      requireFixes: () => [],
+    }),
   }))
 }
 
 /** Offers the fix that restores the intended value first. The others are then guesses, which `--fix` must not apply. */
-export function putFixFirst(finding: Finding, restoring: Fix, isConditional: boolean): Finding {
+export function putFixFirst(finding: Finding, restoring: Fix): Finding {
   const key = getResultKey(restoring)
   const own = finding.fixes()
   const same = own.find(fix => getResultKey(fix).toLowerCase() === key.toLowerCase())
-  const first = same && getResultKey(same) === key ? same : { ...restoring, safe: same?.safe ?? false }
+  const first =
+    same && getResultKey(same) === key ? same : { ...restoring, safe: !restoring.harms && (same?.safe ?? false) }
   if (first === own[0]) return finding
   // `12GB` beside nodes with `8G` is a wrong unit on a larger machine.
   const keepsNumber = ({ edits }: Fix) =>
     edits.every(({ span, newText }) => getDigits(newText).startsWith(getDigits(getSpanText(span))))
   if (finding.effect === 'refuses' && own[0] && keepsNumber(own[0]) && !keepsNumber(restoring)) return finding
-  const replacesHelp = !same && !isConditional && !finding.plan && (own.length > 0 || finding.effect === 'refuses')
+  const replacesHelp = !same && !finding.plan && (own.length > 0 || finding.effect === 'refuses' || restoring.harms)
   const listOthers = (fixes: readonly Fix[]) => fixes.filter(({ title }) => title !== same?.title)
-  return revise(finding, occurrence => ({
+  return reviseFinding(finding, occurrence => ({
     ...mapFixes(occurrence, fixes => [first, ...listOthers(fixes).map(fix => ({ ...fix, safe: false }))]),
+    listAdviceHarms: () => first.harms ?? [],
     ...(replacesHelp && withHelp(occurrence, restoring.title)),
   }))
 }
@@ -76,7 +63,7 @@ export function vetFixes(finding: Finding, tryFix: TryFix, inReports: boolean): 
   })
   // The fixes of a finding correspond to those of its occurrences by position.
   const keepHarmless = (fixes: readonly Fix[]) => fixes.filter((_, index) => listEffects()[index] !== 'harms')
-  const vetted = revise(finding, ({ fixes, requireFixes }) => ({
+  const vetted = reviseFinding(finding, ({ fixes, requireFixes }) => ({
     ...(inReports && { fixes: lazy(() => fixes().filter((_, index) => !listEffects()[index])) }),
     requireFixes: required =>
       inReports || required === 'all' ? keepHarmless(requireFixes(required)) : requireFixes(required),

@@ -15,12 +15,13 @@ import type { Finding, RawFinding } from '../../findings/finding.ts'
 import { isErrorOrWarning } from '../../findings/finding.ts'
 import { mapFindingToSource } from '../../findings/map-to-source.ts'
 import type { Node } from '../../model/node/node.ts'
-import oddOneOut, { isOnlyRightBeforeStart, type OddLine, reportOddLine } from '../../rules/drift/odd-one-out.ts'
+import oddOneOut, { type OddLine, reportOddLine } from '../../rules/drift/odd-one-out.ts'
 import type { Fix } from '../../rules/rule.ts'
 import { offsetToPosition } from '../../source/line-index.ts'
 import { listOriginFiles, resolveOrigin } from '../../source/rendered-file.ts'
 import { getSpanKey, type Span } from '../../source/span.ts'
 import type { CheckResult } from '../finalize-findings.ts'
+import { assessFixes, type HarmContext } from '../fix-harms/assess-fixes.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { mapFixesToSources } from '../source-fixes/source-fixes.ts'
 import type { WorkspaceOptions } from '../workspace-options.ts'
@@ -33,6 +34,7 @@ export interface CauseContext {
   readonly options: WorkspaceOptions
   readonly names: EntityResolver
   readonly rawFindings: readonly RawFinding[]
+  readonly harms: HarmContext
   /** Finalizes the findings, together with those of odd lines. */
   finalize(oddFindings?: readonly RawFinding[]): CheckResult
 }
@@ -181,7 +183,7 @@ function hasRespelling({ rule, span }: Finding, { rawFindings, names }: CauseCon
 /** Lists the odd lines of the clusters and meshes that have findings, as findings in the files that the user edits. */
 function listOddSuspects(
   findings: readonly Finding[],
-  { snapshot, names }: CauseContext,
+  { snapshot, names, harms }: CauseContext,
   files: ComparedFiles,
 ): readonly Suspect[] {
   const clusters = new Set(
@@ -200,11 +202,14 @@ function listOddSuspects(
   const distinct = [...groupBy(lines, ({ span, expected }) => `${getSpanKey(span)} ${expected}`).values()].map(
     ([first]) => first!,
   )
-  return distinct.flatMap(odd =>
-    mapFixesToSources([createFinding(oddOneOut, reportOddLine(odd), [])], snapshot)
+  return distinct.flatMap(odd => {
+    const raw = createFinding(oddOneOut, reportOddLine(odd), [])
+    // The one line without an error is the right one.
+    if (harms.errorLines.isCopiedBy([odd.edit], raw)) return []
+    return mapFixesToSources([assessFixes(raw, harms)], snapshot)
       .flatMap(finding => mapFindingToSource(finding, true))
-      .map(finding => ({ finding, odd, getFix: () => finding.fixes(names)[0] })),
-  )
+      .map(finding => ({ finding, odd, getFix: () => finding.fixes(names)[0] }))
+  })
 }
 
 /** Returns the cause that a trial proves, if any. */
@@ -247,7 +252,7 @@ function markCauses(findings: readonly Finding[], causes: readonly Cause[]): rea
     const cause = findings.find(owner ? ({ id }) => id === owner.id : isOwn)
     // The finding of an odd line may be suppressed.
     if (!cause) continue
-    if (odd && owner) revised.set(cause.id, putFixFirst(cause, fix, isOnlyRightBeforeStart(odd)))
+    if (odd && owner) revised.set(cause.id, putFixFirst(cause, fix))
     if (!owner) revised.set(cause.id, { ...cause, isInferred: true })
     const isSlip = odd !== undefined || isRespelling(fix)
     const ids = new Set([...removed].map(({ id }) => id))

@@ -1,0 +1,32 @@
+/** Changes a finished finding together with its occurrences and its parts. */
+
+import { lazy } from '../cache/memoize.ts'
+import { renderText } from '../format/text.ts'
+import { composeMessage } from '../rules/compose-message.ts'
+import type { Fix } from '../rules/rule.ts'
+import type { Finding, FindingOccurrence } from './finding.ts'
+
+type Revision = (occurrence: FindingOccurrence) => Partial<Finding>
+
+export function reviseFinding(finding: Finding, getChanges: Revision): Finding {
+  const [first, ...others] = finding.occurrences.map(occurrence => ({ ...occurrence, ...getChanges(occurrence) }))
+  const parts = finding.parts?.map(part => reviseFinding(part, getChanges))
+  return { ...finding, ...getChanges(finding), occurrences: [first!, ...others], ...(parts && { parts }) }
+}
+
+export const mapFixes = (
+  occurrence: FindingOccurrence,
+  map: (fixes: readonly Fix[]) => readonly Fix[],
+): Pick<FindingOccurrence, 'fixes' | 'requireFixes'> => ({
+  fixes: lazy(() => map(occurrence.fixes())),
+  requireFixes: required => map(occurrence.requireFixes(required)),
+})
+
+export const withHelp = (
+  occurrence: FindingOccurrence,
+  help: string,
+): Pick<FindingOccurrence, 'help' | 'message' | 'plan'> => ({
+  help,
+  message: renderText(composeMessage({ ...occurrence, help })),
+  plan: undefined,
+})

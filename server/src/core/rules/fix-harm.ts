@@ -1,0 +1,50 @@
+/** What deploying an edit can harm, as data. `workspace/fix-harms` derives it from the edit, and words it. */
+
+import type { Cluster } from '../model/cluster/cluster.ts'
+import type { Node } from '../model/node/node.ts'
+import type { StoredProperty } from '../model/node/stored-values.ts'
+
+/** A value that a node keeps with its data, and that an edit changes. */
+export interface StoredValueChange {
+  readonly nodes: readonly Node[]
+  readonly property: StoredProperty
+  /** Undefined if the user has to choose it. */
+  readonly value?: string | undefined
+}
+
+interface NodeHarm {
+  readonly nodes: readonly Node[]
+  /** Undefined for a template. */
+  readonly cluster: Cluster | undefined
+}
+
+export type FixHarm = (
+  | (NodeHarm &
+      StoredValueChange & {
+        readonly kind: 'changes-stored-value'
+        /** What the nodes have stored if they ran before the edit. Undefined if that is unknown or impossible. */
+        readonly stored: string | undefined
+      })
+  /** The nodes may have formed a ring of their own, and would enter that of `member` without their share of its data. */
+  | (NodeHarm & { readonly kind: 'joins-rings'; readonly member: Node; readonly staysSeed: boolean })
+  /** A seed that has not joined yet joins without its data. */
+  | (NodeHarm & { readonly kind: 'makes-seed' })
+  | { readonly kind: 'skips-bootstrap' }
+  | {
+      readonly kind: 'moves-replicas'
+      readonly keyspace: string
+      readonly changesStrategy: boolean
+      /** The first datacenter whose RF changes, and its new RF. */
+      readonly datacenter: string | undefined
+      readonly rf: number | undefined
+    }
+  | { readonly kind: 'edits-migration'; readonly path: string }
+  /** `objects` are worded to follow "deletes": `keyspace shop`. */
+  | { readonly kind: 'deletes-data'; readonly objects: readonly string[] }
+  | { readonly kind: 'copies-error' }
+) & {
+  /** The harm does not depend on anything unknown, so the fix is not offered. */
+  readonly isCertain?: boolean
+}
+
+export const isCertainHarm = (harms: readonly FixHarm[] = []): boolean => harms.some(({ isCertain }) => isCertain)

@@ -1,0 +1,77 @@
+/**
+ * Decides what each fix can harm once it is deployed, from what its edits change. It sees the edits as the rules write
+ * them, before they are mapped to templates and manifests. `state-harms.ts` puts the result into words.
+ */
+
+import { lazy } from '../../cache/memoize.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import type { EntityResolver } from '../../findings/entity-names.ts'
+import type { RawFinding } from '../../findings/finding.ts'
+import type { FixHarm } from '../../rules/fix-harm.ts'
+import type { Fix } from '../../rules/rule.ts'
+import type { TextEdit } from '../../source/text-edit.ts'
+import type { Snapshot } from '../snapshot.ts'
+import { type ErrorLines, indexErrorLines } from './copied-errors.ts'
+import { listEditedNodes, type NodeSources } from './edited-nodes.ts'
+import { assessStoredValue, listNodeHarms, type NodeHarmContext } from './node-harms.ts'
+import { listScriptHarms } from './script-harms.ts'
+
+export interface HarmContext extends Pick<NodeHarmContext, 'findDeployed'> {
+  readonly snapshot: NodeSources & Pick<Snapshot, 'joins' | 'getFallbackVersion'>
+  readonly names: EntityResolver
+  readonly errorLines: ErrorLines
+}
+
+/** `findings` are all that the rules report on the snapshot. */
+export function createHarmContext(
+  snapshot: HarmContext['snapshot'],
+  names: EntityResolver,
+  findings: readonly RawFinding[],
+): HarmContext {
+  return { snapshot, names, errorLines: indexErrorLines(findings, names) }
+}
+
+const toNodeContext = ({ names, findDeployed }: HarmContext): NodeHarmContext => ({
+  findCluster: names.findCluster,
+  findDeployed,
+})
+
+function listFixHarms(edits: readonly TextEdit[], finding: RawFinding, context: HarmContext): readonly FixHarm[] {
+  const { snapshot, names, errorLines } = context
+  const isInScript = ({ span }: TextEdit) => snapshot.joins.getKind(span.file) === 'cql'
+  const others = edits.filter(edit => !isInScript(edit))
+  if (errorLines.isCopiedBy(others, finding)) return [{ kind: 'copies-error', isCertain: true }]
+  const cluster = finding.entities[0] && names.findCluster(finding.entities[0])
+  return [
+    ...listNodeHarms(listEditedNodes(others, snapshot), others, toNodeContext(context)),
+    ...[...groupBy(edits.filter(isInScript), ({ span }) => span.file.path)].flatMap(([path, scriptEdits]) =>
+      listScriptHarms(scriptEdits, { series: (cluster?.version ?? snapshot.getFallbackVersion(path)).series, cluster })
+        // The fix of a change rule goes back to the script that is deployed.
+        .filter(({ kind }) => !context.findDeployed || kind === 'deletes-data'),
+    ),
+  ]
+}
+
+/** Gives the fixes of a finding their harms, on demand. A fix that has any is not safe. */
+export function assessFixes(finding: RawFinding, context: HarmContext): RawFinding {
+  if (finding.listAdviceHarms) return finding
+  const assess = (fix: Fix): Fix => {
+    const harms = listFixHarms(fix.edits, finding, context)
+    return harms.length > 0 ? { ...fix, safe: false, harms } : fix
+  }
+  const getFixes = lazy(() => finding.fixes(context.names).map(assess))
+  const listAdviceHarms = (): readonly FixHarm[] => {
+    // No fix of a tunnel has a condition, and those of a large mesh take long to compute.
+    const [first] = context.snapshot.joins.getKind(finding.span.file) === 'wireguard' ? [] : getFixes()
+    if (first) return first.harms ?? []
+    return finding.changesStored?.flatMap(change => assessStoredValue(change, toNodeContext(context))) ?? []
+  }
+  return { ...finding, fixes: getFixes, listAdviceHarms }
+}
+
+/** Checks for a finding that blames the one right line for differing from lines that have an error. */
+export function blamesRightLine(finding: RawFinding, { names, errorLines }: HarmContext): boolean {
+  if (finding.entities[0]?.kind !== 'setting' || !finding.related.some(({ span }) => errorLines.has(span))) return false
+  const [first] = finding.fixes(names)
+  return first !== undefined && errorLines.isCopiedBy(first.edits, finding)
+}

@@ -1,0 +1,94 @@
+/** Recognizes an edit that gives a host a line which is an error on another host. */
+
+import { lazy, memoize } from '../../cache/memoize.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import type { EntityResolver } from '../../findings/entity-names.ts'
+import { isErrorOrWarning, type RawFinding } from '../../findings/finding.ts'
+import { getLineStarts, getLineText, offsetToPosition } from '../../source/line-index.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import { createSpan, type Span } from '../../source/span.ts'
+import { applyEdits, type TextEdit } from '../../source/text-edit.ts'
+import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
+import { readSettingSections, type SettingLine } from '../causes/setting-lines.ts'
+
+export interface ErrorLines {
+  readonly has: (span: Span) => boolean
+  /** Checks whether a fix of the finding writes a setting that has an error elsewhere in its cluster. */
+  readonly isCopiedBy: (edits: readonly TextEdit[], finding: RawFinding) => boolean
+}
+
+/** Reads whole lines, apart from the file around them. An error about a datacenter or a rack is not about its name. */
+const readLines = (text: string): readonly SettingLine[] =>
+  readSettingSections({ path: '', text })
+    .flatMap(({ lines }) => [...lines.values()])
+    .filter(({ key, value }) => value !== '' && key !== 'dc' && key !== 'rack')
+
+/** A class is the same with and without its package. */
+const getSettingKey = ({ key, value }: SettingLine): string =>
+  `${key} ${value.replace(/^org\.apache\.cassandra\.\w{1,40}\./, '').replaceAll(' ', '')}`
+
+const getLine = ({ file, start }: Span): number => offsetToPosition(file, start).line
+
+const getLineKey = (span: Span): string => `${getLine(span)} ${span.file.path}`
+
+function listWrittenLines({ span, newText }: TextEdit): readonly SettingLine[] {
+  const { file } = span
+  const start = getLineStarts(file)[getLine(span)]!
+  const text = file.text.slice(start, file.text.indexOf('\n', span.end) >>> 0)
+  const excerpt: SourceFile = { path: '', text }
+  const edited = applyEdits(excerpt, [{ span: createSpan(excerpt, span.start - start, span.end - start), newText }])
+  const kept = new Set(readLines(text).map(getSettingKey))
+  return readLines(edited).filter(line => !kept.has(getSettingKey(line)))
+}
+
+/** A finding may be shown elsewhere than on the settings that it names, as on the variable of a container. */
+function listFaultyLines({ span, entities, relatedEntities }: RawFinding): readonly Span[] {
+  const settings = [...entities, ...relatedEntities].flatMap(entity =>
+    entity.kind === 'setting' && entity.owner.kind === 'node'
+      ? (findYamlEntry(entity.owner.yaml?.root, entity.name)?.span ?? [])
+      : [],
+  )
+  return span.isAnchor ? settings : [span, ...settings]
+}
+
+/** These rules say only that hosts differ, and not which value is wrong. */
+const isDrift = ({ rule }: RawFinding): boolean => rule.startsWith('drift/')
+
+export function indexErrorLines(
+  findings: readonly RawFinding[],
+  { findCluster }: Pick<EntityResolver, 'findCluster'>,
+): ErrorLines {
+  const getCluster = ({ entities: [subject] }: RawFinding) => subject && findCluster(subject)
+  const getFaults = lazy(() =>
+    findings
+      .filter(finding => isErrorOrWarning(finding) && !isDrift(finding))
+      .flatMap(finding => listFaultyLines(finding).map(span => ({ finding, span }))),
+  )
+  const getByLine = lazy(() => groupBy(getFaults(), ({ span }) => getLineKey(span)))
+  const getBySetting = lazy(() =>
+    groupBy(getFaults(), ({ span }) => readLines(getLineText(span.file, getLine(span))).map(getSettingKey)[0]),
+  )
+  const listKinds = memoize((faults: ReturnType<typeof getFaults>) =>
+    [...groupBy(faults, ({ finding }) => `${finding.rule} ${finding.severity}`).values()].map(some => ({
+      sample: some[0]!.finding,
+      clusters: new Set(some.map(({ finding }) => getCluster(finding))),
+    })),
+  )
+  const isCopied = (edit: TextEdit, finding: RawFinding): boolean => {
+    const own = getByLine().get(getLineKey(edit.span)) ?? []
+    // A fault that the edited line has already does not spread. A warning counts only against mere conformity.
+    const spreads = ({ rule, severity }: RawFinding) =>
+      severity === 'error'
+        ? rule !== finding.rule && !own.some(fault => fault.finding.rule === rule)
+        : isDrift(finding) && own.length === 0
+    return listWrittenLines(edit).some(line =>
+      listKinds(getBySetting().get(getSettingKey(line)) ?? []).some(
+        ({ sample, clusters }) => spreads(sample) && clusters.has(getCluster(finding)),
+      ),
+    )
+  }
+  return {
+    has: span => getByLine().has(getLineKey(span)),
+    isCopiedBy: (edits, finding) => edits.some(edit => isCopied(edit, finding)),
+  }
+}

@@ -1,0 +1,138 @@
+/** The words for what a fix can harm. No rule has its own. */
+
+import { unique } from '../../collections/lists.ts'
+import { omitUndefined } from '../../collections/omit-undefined.ts'
+import type { RawFinding } from '../../findings/finding.ts'
+import { msg } from '../../format/message-template.ts'
+import { namePlan, text, type Wording } from '../../format/text.ts'
+import { capitalize, formatList } from '../../format/text-format.ts'
+import { isOwnSeed } from '../../model/cluster/seed-map.ts'
+import { findMigrationName } from '../../model/keyspace/migration-name.ts'
+import type { Node } from '../../model/node/node.ts'
+import { type StoredProperty, storedValueReaders } from '../../model/node/stored-values.ts'
+import type { FixHarm } from '../../rules/fix-harm.ts'
+import { describeChecksumUpdate } from '../../rules/shared/migration-checksum.ts'
+import { adviseOnFreshStart, type FreshStart } from '../../simulation/recovery/down-node-advice.ts'
+import { knownValue } from '../../source/fact.ts'
+
+export interface HarmWording {
+  /** What the edit does, to follow "this". */
+  readonly effect?: string
+  /** To follow "only if". */
+  readonly condition?: string
+  /** What to do if the condition does not hold. For a certain harm, it replaces the help. */
+  readonly otherwise?: (finding: RawFinding) => Wording | undefined
+  /** `otherwise` has the condition too, because the help may advise something other than the edit. */
+  readonly standsAlone?: true
+}
+
+type HarmOf<K extends FixHarm['kind']> = Extract<FixHarm, { readonly kind: K }>
+
+/** The harms must have one kind, and differ only in their nodes or in the values that they change. */
+export function describeHarms(harms: readonly [FixHarm, ...FixHarm[]]): HarmWording {
+  const [harm] = harms
+  const nodes = unique(harms.flatMap(other => ('nodes' in other ? other.nodes : [])))
+  switch (harm.kind) {
+    case 'changes-stored-value':
+      return describeStoredValues(harms as readonly HarmOf<'changes-stored-value'>[], nodes)
+    case 'joins-rings':
+      return describeJoin(harm, nodes)
+    case 'makes-seed':
+      return {
+        condition: msg`${nodes} [has|have] joined the ring, or the cluster is new`,
+        otherwise: () =>
+          harm.isCertain ? msg`Let ${nodes} join the ring first, because a new seed joins without its data` : undefined,
+      }
+    case 'skips-bootstrap':
+      return { condition: 'all non-system keyspaces use NetworkTopologyStrategy' }
+    case 'moves-replicas':
+      return describeMove(harm)
+    case 'edits-migration':
+      return {
+        condition: 'the script has not been applied',
+        otherwise: finding => adviseOnAppliedScript(harm, finding),
+      }
+    case 'deletes-data':
+      return { effect: `lets the script delete ${formatList(harm.objects)}` }
+    case 'copies-error':
+      return { otherwise: () => 'Correct the error on the other nodes first, and do not copy their value' }
+  }
+}
+
+function describeMove({ keyspace, changesStrategy, datacenter, rf }: HarmOf<'moves-replicas'>): HarmWording {
+  const factor = omitUndefined({ dc: datacenter, to: rf?.toString() })
+  const plan = changesStrategy
+    ? namePlan('change-strategy', { keyspace })
+    : namePlan('change-factor', { keyspace, ...factor })
+  return {
+    effect: 'moves replicas',
+    condition: 'not deployed yet',
+    otherwise: () =>
+      text`Editing the map moves replicas, so do that only if it is not deployed yet, and otherwise use ${plan}`,
+    standsAlone: true,
+  }
+}
+
+/** A later migration cannot help a new cluster past a statement that it rejects. */
+function adviseOnAppliedScript({ path }: HarmOf<'edits-migration'>, { effect, rule }: RawFinding): string {
+  if (rule.startsWith('suppressions/')) return 'If it has, leave it as it is'
+  return effect === 'refuses'
+    ? `If it has, only new clusters need the edit: after it, ${describeChecksumUpdate(findMigrationName(path)?.tool)}`
+    : 'If it has, leave it as it is, and make the change in a new migration'
+}
+
+/** Where a node is that has stored a wrong value. It can keep any other value in the table, or get it back. */
+const placesByProperty: Partial<Record<StoredProperty, FreshStart['place']>> = {
+  cluster_name: 'apart',
+  partitioner: 'apart',
+  num_tokens: 'member',
+  datacenter: 'member',
+  rack: 'member',
+}
+
+/** A name explains itself. */
+const formatValue = (property: StoredProperty, value: string): string =>
+  ['cluster_name', 'partitioner', 'datacenter', 'rack'].includes(property) ? value : `${property} ${value}`
+
+function describeStoredValues(harms: readonly HarmOf<'changes-stored-value'>[], nodes: readonly Node[]): HarmWording {
+  const listValues = (field: 'value' | 'stored') =>
+    unique(harms.flatMap(harm => (harm[field] === undefined ? [] : formatValue(harm.property, harm[field]))))
+  const [values, stored] = [listValues('value'), listValues('stored')]
+  const subject = nodes.map(node => (node.counted ? node.name : 'each node'))
+  const { cluster, property, isCertain } = harms[0]!
+  const otherwise = ({ effect }: RawFinding): string | undefined => {
+    // A node has not stored a value that it refuses to start with.
+    if (stored.length === 0 || (effect === 'refuses' && !isCertain)) return undefined
+    const listNodesWith = (value: string | undefined) =>
+      cluster?.nodes.filter(node => String(knownValue(storedValueReaders[property](node))) === value) ?? []
+    const place = placesByProperty[property]
+    // Starting over with a value that no other node has would move the node out of its cluster or its datacenter.
+    const canStartOver = cluster && place && listNodesWith(harms[0]!.value).length > 0
+    const affected = property === 'datacenter' ? [...nodes, ...listNodesWith(harms[0]!.stored)] : nodes
+    const steps = canStartOver
+      ? adviseOnFreshStart(cluster, nodes, { place, affected, isSeed: nodes.some(node => isOwnSeed(cluster, node)) })
+      : 'keep that'
+    const has = msg`${subject} [has|have] stored ${formatList(stored)}`
+    return isCertain ? `Saved output shows that ${has}, so ${steps}` : `If ${has}, ${steps}`
+  }
+  if (values.length === 0)
+    return {
+      condition: msg`the data [directory|directories] of ${subject} [is|are] empty`,
+      otherwise: finding => (isCertain ? otherwise(finding) : undefined),
+    }
+  const isEmpty = subject.length > 1 ? 'their data directories are empty' : 'its data directory is empty'
+  return { condition: `${formatList(subject)} last ran with ${formatList(values)}, or ${isEmpty}`, otherwise }
+}
+
+function describeJoin(
+  { cluster, member, staysSeed, isCertain }: HarmOf<'joins-rings'>,
+  nodes: readonly Node[],
+): HarmWording {
+  const isEmpty = nodes.length > 1 ? 'their data directories are empty' : 'its data directory is empty'
+  const has = msg`${nodes} [has|have] formed [a ring of its own|a ring of their own]`
+  return {
+    condition: msg`${nodes} last ran in the ring of ${member}, or ${isEmpty}`,
+    otherwise: () =>
+      `${capitalize(isCertain ? `saved output shows that ${has}, so` : `if ${has},`)} ${adviseOnFreshStart(cluster!, nodes, { place: 'apart', isSeed: staysSeed })}`,
+  }
+}

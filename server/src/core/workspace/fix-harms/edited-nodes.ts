@@ -1,0 +1,71 @@
+/** Finds the nodes that a fix changes, and builds each as it would be afterward. */
+
+import { memoize } from '../../cache/memoize.ts'
+import type { BeforeAfter } from '../../changes/match-by-keys.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import { replaceNodeFile } from '../../model/node/create-node.ts'
+import { indexNodesByFile, type Node } from '../../model/node/node.ts'
+import { storedValueReaders } from '../../model/node/stored-values.ts'
+import { getLineText, offsetToPosition } from '../../source/line-index.ts'
+import { mapEditToSource } from '../../source/rendered-file.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import { getSpanText } from '../../source/span.ts'
+import { applyEdits, type TextEdit } from '../../source/text-edit.ts'
+import type { ParsedCassandraYaml, ParsedFile } from '../../syntax/parsed-file.ts'
+import { type ParsedSnitchProperties, parseSnitchProperties } from '../../syntax/properties/properties.ts'
+import { parseCassandraYaml } from '../../syntax/yaml/cassandra-yaml.ts'
+import type { Snapshot } from '../snapshot.ts'
+
+export type NodeSources = Pick<Snapshot, 'nodes' | 'templates' | 'withTexts'>
+
+export function listEditedNodes(edits: readonly TextEdit[], sources: NodeSources): readonly BeforeAfter<Node>[] {
+  const edited = new Map<Node, Node>()
+  for (const [path, fileEdits] of groupBy(edits, ({ span }) => span.file.path)) {
+    const owners = [sources.nodes, sources.templates].flatMap(nodes => indexNodesByFile(nodes)(path))
+    if (owners.some(node => node.deployed && !findNodeFile(node, path) && !isHostFile(node, path)))
+      return renderAgain(edits, sources)
+    const { file } = fileEdits[0]!.span
+    const parseEdited = memoize((parsed: NodeFile) => parseAs(parsed, { ...file, text: applyEdits(file, fileEdits) }))
+    for (const node of owners) {
+      const parsed = findNodeFile(node, path)
+      if (parsed && (parsed.kind !== 'cassandra-yaml' || fileEdits.some(mayChangeIdentity)))
+        edited.set(node, replaceNodeFile(edited.get(node) ?? node, parsed, parseEdited(parsed)))
+    }
+  }
+  return [...edited].map(([before, after]) => ({ before, after }))
+}
+
+type NodeFile = ParsedCassandraYaml | ParsedSnitchProperties
+
+const findNodeFile = ({ yaml, rackdc, topology }: Node, path: string): NodeFile | undefined =>
+  [yaml, rackdc, topology].find(parsed => parsed?.file.path === path)
+
+/** The JVM options and the tunnels hold nothing that a node stores. */
+const isHostFile = ({ jvmOptions, environmentScript, wireguard }: Node, path: string): boolean =>
+  [...jvmOptions, environmentScript, ...wireguard].some(parsed => parsed?.file.path === path)
+
+const parseAs = (parsed: NodeFile, file: SourceFile): ParsedFile =>
+  parsed.kind === 'cassandra-yaml'
+    ? { ...parsed, ...parseCassandraYaml(file) }
+    : parseSnitchProperties(file, parsed.kind)
+
+const identityWords: readonly string[] = [...Object.keys(storedValueReaders), 'seed', '_provider', 'auto_bootstrap']
+
+/** Parsing cassandra.yaml for every fix would be slow, and most edit a top-level line that cannot matter. */
+function mayChangeIdentity({ span, newText }: TextEdit): boolean {
+  const line = getLineText(span.file, offsetToPosition(span.file, span.start).line)
+  const texts = [line, getSpanText(span), newText]
+  return /^[\s-]/.test(line) || texts.some(text => identityWords.some(word => text.includes(word)))
+}
+
+/** An edit of a declaration, such as a variable in a Compose file, shows its effect only in the rendered files. */
+function renderAgain(edits: readonly TextEdit[], { nodes, withTexts }: NodeSources): readonly BeforeAfter<Node>[] {
+  const sourceEdits = edits.flatMap(edit => mapEditToSource(edit) ?? [])
+  const texts = new Map(sourceEdits.map(({ span: { file } }) => [file.path, applyEdits(file, sourceEdits)]))
+  const getKey = ({ name, yaml }: Node): string => `${name} ${yaml?.file.path}`
+  const edited = new Map(withTexts(texts).nodes.map(node => [getKey(node), node]))
+  return nodes.flatMap(before => {
+    const after = edited.get(getKey(before))
+    return after && after !== before ? { before, after } : []
+  })
+}

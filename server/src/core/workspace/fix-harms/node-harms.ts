@@ -1,0 +1,173 @@
+/** What an edit does to nodes that may have run: to the values that they store, and to the ring that they join. */
+
+import { memoize } from '../../cache/memoize.ts'
+import type { BeforeAfter } from '../../changes/match-by-keys.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import { listSeedGroups } from '../../model/cluster/seed-groups.ts'
+import { getResolvedSeedMap, getSeedNodes, isOwnSeed } from '../../model/cluster/seed-map.ts'
+import type { Node } from '../../model/node/node.ts'
+import { getBooleanSetting } from '../../model/node/setting.ts'
+import {
+  readObservedValues,
+  type StoredProperty,
+  type StoredValue,
+  storedValueReaders,
+} from '../../model/node/stored-values.ts'
+import { findRingApart, hasNotJoined } from '../../model/observed/cluster-membership.ts'
+import type { FixHarm, StoredValueChange } from '../../rules/fix-harm.ts'
+import { knownValue } from '../../source/fact.ts'
+import { isRendered, resolveOrigin } from '../../source/rendered-file.ts'
+import { getSpanKey, getSpanText } from '../../source/span.ts'
+import type { TextEdit } from '../../source/text-edit.ts'
+
+export interface NodeHarmContext {
+  readonly findCluster: (node: Node) => Cluster | undefined
+  /** In a comparison of revisions: the node as it is deployed, or undefined for a new one. */
+  readonly findDeployed?: ((node: Node) => Node | undefined) | undefined
+}
+
+const properties = Object.keys(storedValueReaders) as readonly StoredProperty[]
+
+const toText = (fact: StoredValue | undefined): string | undefined =>
+  fact?.kind === 'known' ? String(fact.value) : undefined
+
+export function listNodeHarms(
+  edited: readonly BeforeAfter<Node>[],
+  edits: readonly TextEdit[],
+  context: NodeHarmContext,
+): readonly FixHarm[] {
+  const changes = edited.flatMap(pair => properties.flatMap(property => findChange(pair, property, edits, context)))
+  const reseeded = edited.filter(
+    ({ before, after }) => before.seeds.kind === 'known' && formatSeeds(before) !== formatSeeds(after),
+  )
+  const bootstraps = (node: Node) => knownValue(getBooleanSetting(node, 'auto_bootstrap'))
+  const skipsBootstrap = edited.some(({ before, after }) => bootstraps(before) && bootstraps(after) === false)
+  return [
+    ...changes.flatMap(change => assessStoredValue(change, context)),
+    ...[...groupBy(reseeded, ({ before }) => context.findCluster(before))].flatMap(([cluster, pairs]) =>
+      cluster ? listSeedHarms(cluster, pairs, context) : [],
+    ),
+    ...(skipsBootstrap ? [{ kind: 'skips-bootstrap' } as const] : []),
+  ]
+}
+
+const formatSeeds = ({ seeds }: Node): string | undefined =>
+  knownValue(seeds)
+    ?.map(({ value }) => value.text)
+    .join()
+
+function findChange(
+  { before, after }: BeforeAfter<Node>,
+  property: StoredProperty,
+  edits: readonly TextEdit[],
+  { findCluster }: NodeHarmContext,
+): readonly StoredValueChange[] {
+  const read = storedValueReaders[property]
+  const [old, value] = [read(before), toText(read(after))]
+  if (value === undefined || value === toText(old)) return []
+  const isSupplied = ({ span, newText }: TextEdit) => newText.includes(value) && !getSpanText(span).includes(value)
+  // A fix that makes a file readable reveals the values that it had all along.
+  if (old.kind === 'unknown' && !edits.some(isSupplied)) return []
+  const getOrigin = (fact: StoredValue) =>
+    fact.kind === 'known' && fact.span && isRendered(fact.span.file) && getSpanKey(resolveOrigin(fact.span))
+  // One line of a template or a Compose file can give many nodes the value.
+  const origin = getOrigin(old)
+  const sharing = origin ? (findCluster(before)?.nodes.filter(node => getOrigin(read(node)) === origin) ?? []) : []
+  return [{ nodes: sharing.length > 0 ? sharing : [before], property, value }]
+}
+
+/** Gives no harm for a node that is known to be new, or to have run with the new value. */
+export function assessStoredValue(change: StoredValueChange, context: NodeHarmContext): readonly FixHarm[] {
+  const { property, value } = change
+  const read = storedValueReaders[property]
+  return change.nodes.flatMap((node): readonly FixHarm[] => {
+    const cluster = context.findCluster(node)
+    const apart = cluster && findRingApart(cluster, node)
+    const running: Partial<Record<StoredProperty, StoredValue>> = cluster
+      ? readObservedValues(cluster, { observed: apart ?? node.observed })
+      : {}
+    // The name and the partitioner of the cluster say nothing about a node outside its ring.
+    const isShown = node.observed?.isMember || (property !== 'cluster_name' && property !== 'partitioner')
+    const observed = isShown ? toText(running[property]) : undefined
+    const deployed = context.findDeployed?.(node)
+    const lastRun = observed ?? (deployed && toText(read(deployed)))
+    if ((lastRun !== undefined && lastRun === value) || (context.findDeployed && !deployed)) return []
+    const stored = lastRun ?? toText(read(node))
+    const isCertain = observed !== undefined || apart !== undefined
+    return [{ kind: 'changes-stored-value', property, value, nodes: [node], cluster, stored, isCertain }]
+  })
+}
+
+function listSeedHarms(
+  cluster: Cluster,
+  pairs: readonly BeforeAfter<Node>[],
+  { findDeployed }: NodeHarmContext,
+): readonly FixHarm[] {
+  const edited = new Map(pairs.map(({ before, after }) => [before, after]))
+  const toEdited = (node: Node) => edited.get(node) ?? node
+  const editedCluster = { ...cluster, nodes: cluster.nodes.map(toEdited) }
+  const originals = new Map(pairs.map(({ before, after }) => [after, before]))
+  const newSeeds = pairs.flatMap(({ before, after }) =>
+    [...getSeeds(editedCluster, after)]
+      .map(seed => originals.get(seed) ?? seed)
+      .filter(seed => !getSeeds(cluster, before).has(seed) && (seed === before || !getAllSeeds(cluster).has(seed))),
+  )
+  const staysSeed = (node: Node) => isOwnSeed(editedCluster, toEdited(node))
+  const joined = listJoinedRings(cluster, editedCluster, toEdited)
+  const apart = [...edited.keys(), ...newSeeds].filter(node => findRingApart(cluster, node))
+  const member = cluster.nodes.find(node => node.observed?.isMember)
+  return [
+    ...(apart.length > 0 && member
+      ? [
+          {
+            kind: 'joins-rings',
+            nodes: [...new Set(apart)],
+            cluster,
+            member,
+            staysSeed: apart.some(staysSeed),
+            isCertain: true,
+          } as const,
+        ]
+      : joined.filter(({ nodes }) => !findDeployed || nodes.some(findDeployed))),
+    ...[...new Set(newSeeds)].flatMap((node): readonly FixHarm[] => {
+      const isCertain = hasNotJoined(cluster, node) || (findDeployed !== undefined && !findDeployed(node))
+      const hasJoined = !isCertain && (node.observed?.isMember || findDeployed !== undefined)
+      return hasJoined ? [] : [{ kind: 'makes-seed', nodes: [node], cluster, isCertain }]
+    }),
+  ]
+}
+
+const getSeeds = (cluster: Cluster, node: Node): ReadonlySet<Node> =>
+  getSeedNodes(getResolvedSeedMap(cluster).allLists.get(node) ?? [])
+
+const getAllSeeds = memoize(
+  (cluster: Cluster): ReadonlySet<Node> => getSeedNodes([...getResolvedSeedMap(cluster).allLists.values()].flat()),
+)
+
+/** A group without a seed of its own cannot have started, so only the others may have formed a ring. */
+const listPossibleRings = memoize((cluster: Cluster) =>
+  listSeedGroups(cluster).filter(group => group.some(node => getAllSeeds(cluster).has(node))),
+)
+
+function listJoinedRings(
+  cluster: Cluster,
+  editedCluster: Cluster,
+  toEdited: (node: Node) => Node,
+): readonly (FixHarm & { readonly kind: 'joins-rings' })[] {
+  const rings = listPossibleRings(cluster)
+  if (rings.length < 2) return []
+  const groups = new Map(listSeedGroups(editedCluster).flatMap(group => group.map(node => [node, group] as const)))
+  return [...groupBy(rings, ring => groups.get(toEdited(ring[0]!))).values()].flatMap(([main, ...others]) =>
+    others.flatMap(ring => {
+      const isMember = (node: Node) => node.observed?.isMember
+      const nodes = ring.filter(node => !isMember(node) || !main!.some(isMember))
+      // The saved ring has these nodes, and certainly none of the others.
+      const isCertain = nodes.some(isMember) && main!.every(node => hasNotJoined(cluster, node))
+      const staysSeed = nodes.some(node => isOwnSeed(editedCluster, toEdited(node)))
+      return nodes.length > 0
+        ? { kind: 'joins-rings' as const, nodes, cluster, member: main![0]!, staysSeed, isCertain }
+        : []
+    }),
+  )
+}

@@ -1,0 +1,57 @@
+/** Puts the harms of a finding's fixes into their titles and its help, and withdraws the fixes that certainly harm. */
+
+import { groupBy } from '../../collections/group-by.ts'
+import { sanitizeMessage } from '../../findings/create-finding.ts'
+import type { Finding, FindingOccurrence } from '../../findings/finding.ts'
+import { mapFixes, reviseFinding, withHelp } from '../../findings/revise-finding.ts'
+import { findPlanLink, renderText } from '../../format/text.ts'
+import { type FixHarm, isCertainHarm } from '../../rules/fix-harm.ts'
+import type { Fix } from '../../rules/rule.ts'
+import type { WorkspaceOptions } from '../workspace-options.ts'
+import { describeHarms, type HarmWording } from './describe-harm.ts'
+
+export const stateAllHarms = (findings: readonly Finding[], { isFork }: WorkspaceOptions): readonly Finding[] =>
+  isFork ? findings : findings.map(stateHarms)
+
+export function stateHarms(finding: Finding): Finding {
+  return reviseFinding(finding, occurrence => ({
+    ...mapFixes(occurrence, fixes => fixes.filter(({ harms }) => !isCertainHarm(harms)).map(reviseTitle)),
+    ...reviseHelp(occurrence),
+  }))
+}
+
+function listWordings(harms: readonly FixHarm[]): readonly HarmWording[] {
+  return [...groupBy(harms, ({ kind }) => kind).values()].map(([first, ...rest]) => describeHarms([first!, ...rest]))
+}
+
+/** A title and a help get the same words in parentheses. */
+function addCaveat(action: string, wordings: readonly HarmWording[]): string {
+  const effects = wordings.flatMap(({ effect }) => effect ?? [])
+  const conditions = wordings.flatMap(({ condition }) => (condition ? `only if ${condition}` : []))
+  return wordings.length === 0 ? action : `${action} (${[...effects, ...conditions].join('; ')})`
+}
+
+const reviseTitle = (fix: Fix): Fix =>
+  fix.harms ? { ...fix, title: sanitizeMessage(addCaveat(fix.title, listWordings(fix.harms))) } : fix
+
+function reviseHelp(finding: FindingOccurrence): Partial<Finding> {
+  const harms = finding.listAdviceHarms?.() ?? []
+  const certain = harms.filter(({ isCertain }) => isCertain)
+  // A plan or a remedy is made for a running cluster, so the conditions of the edit do not apply to it.
+  if (harms.length === 0 || finding.plan || (finding.goal && certain.length === 0)) return {}
+  const wordings = listWordings(certain.length > 0 ? certain : harms)
+  // The advice for the first harm covers the others.
+  const [otherwise] = wordings.flatMap(wording => wording.otherwise?.(finding) ?? [])
+  const sentences = [
+    ...(certain.length > 0 && otherwise
+      ? []
+      : [
+          addCaveat(
+            finding.help,
+            wordings.filter((wording, index) => index > 0 || !wording.standsAlone),
+          ),
+        ]),
+    ...(otherwise ? [renderText(otherwise, undefined, finding.span.file.isSketch)] : []),
+  ]
+  return { ...withHelp(finding, sanitizeMessage(sentences.join('. '))), plan: findPlanLink(otherwise ?? '') }
+}
