@@ -44,15 +44,14 @@ function listWrittenLines({ span, newText }: TextEdit): readonly SettingLine[] {
 /** A finding may be shown elsewhere than on the settings that it names, as on the variable of a container. */
 function listFaultyLines({ span, entities, relatedEntities }: RawFinding): readonly Span[] {
   const settings = [...entities, ...relatedEntities].flatMap(entity =>
-    entity.kind === 'setting' && entity.owner.kind === 'node'
-      ? (findYamlEntry(entity.owner.yaml?.root, entity.name)?.span ?? [])
-      : [],
+    entity.kind === 'setting' && entity.owner.kind === 'cassandra-yaml' && entity.owner.file !== span.file
+ ? (findYamlEntry(entity.owner.root, entity.name)?.span ?? []) : [],
   )
   return span.isAnchor ? settings : [span, ...settings]
 }
 
 /** These rules say only that hosts differ, and not which value is wrong. */
-const isDrift = ({ rule }: RawFinding): boolean => rule.startsWith('drift/')
+const isDrift = ({ rule, severity }: RawFinding): boolean => severity !== 'error' && (rule.startsWith('drift/') || rule.endsWith('differs') || rule.endsWith('differ'))
 
 export function indexErrorLines(
   findings: readonly RawFinding[],
@@ -68,7 +67,7 @@ export function indexErrorLines(
   const getBySetting = lazy(() =>
     groupBy(getFaults(), ({ span }) => readLines(getLineText(span.file, getLine(span))).map(getSettingKey)[0]),
   )
-  const listKinds = memoize((faults: ReturnType<typeof getFaults>) =>
+  const listKinds = memoize((faults: Readonly<ReturnType<typeof getFaults>>) =>
     [...groupBy(faults, ({ finding }) => `${finding.rule} ${finding.severity}`).values()].map(some => ({
       sample: some[0]!.finding,
       clusters: new Set(some.map(({ finding }) => getCluster(finding))),
