@@ -1,5 +1,6 @@
 /** Reads the values in an error message, in the spellings of Cassandra, cqlsh and the drivers. */
 
+import type { SavedStateProperty } from '../../catalog/saved-state.ts'
 import { unique } from '../../collections/lists.ts'
 import { parseIpAddress } from '../../ip/ip-network.ts'
 import { redactLine } from '../../source/redact-secrets.ts'
@@ -28,6 +29,8 @@ export interface ErrorFacts {
   readonly datacenter: string | undefined
   /** The datacenters that the message says the nodes are in. */
   readonly actualDatacenters: readonly string[]
+  /** What a node that refuses to start has stored, and what its files have instead. */
+  readonly mismatch: StoredMismatch | undefined
   readonly addresses: readonly string[]
   /** The message names a loopback address or `localhost`. */
   readonly isLoopback: boolean
@@ -39,6 +42,22 @@ export interface ErrorFacts {
   readonly file: string | undefined
   readonly driver: keyof typeof driverPhrases | undefined
 }
+
+export interface StoredMismatch {
+  readonly property: SavedStateProperty
+  readonly stored: string
+  readonly configured: string
+}
+
+const mismatchPatterns: readonly (readonly [SavedStateProperty, RegExp])[] = [
+  ['cluster_name', /Saved cluster name (?<stored>[^!\n]{1,200}) != configured name (?<configured>[^\r\n]{1,200})/],
+  [
+    'datacenter',
+    /data center \((?<configured>[^()]{1,200})\) differs from previous data center \((?<stored>[^()]{1,200})\)/,
+  ],
+  ['rack', /rack \((?<configured>[^()]{1,200})\) differs from previous rack \((?<stored>[^()]{1,200})\)/],
+  ['num_tokens', /number of tokens from (?<stored>\d{1,9}) to (?<configured>\d{1,9})/],
+]
 
 const levels = [
   'ANY',
@@ -168,6 +187,7 @@ export function readErrorFacts(quoted: string, fullText: string): ErrorFacts {
     settings: unique(messages.split(/[^\w./-]/).filter(word => settingPattern.test(word) && !names.includes(word))),
     datacenter: read('datacenter')[0],
     actualDatacenters: readActualDatacenters(messages),
+    mismatch: readMismatch(quoted),
     addresses,
     isLoopback: addresses.some(address => address.startsWith('127.')) || lowerCased.includes('localhost'),
     quotedLine: quotedLine && redactLine(quotedLine),
@@ -181,6 +201,13 @@ export function readErrorFacts(quoted: string, fullText: string): ErrorFacts {
 
 const getStatementOperation = (statement: QuotedStatement | undefined): ErrorFacts['operation'] =>
   statement && (statement.verb === 'select' ? 'read' : 'write')
+
+function readMismatch(messages: string): StoredMismatch | undefined {
+  return mismatchPatterns.flatMap(([property, pattern]) => {
+    const { stored, configured } = pattern.exec(messages)?.groups ?? {}
+    return stored && configured ? { property, stored, configured: configured.trim() } : []
+  })[0]
+}
 
 function readOperation(words: readonly string[]): ErrorFacts['operation'] {
   return (['write', 'read'] as const).find(name =>

@@ -45,6 +45,8 @@ export type MembershipTag =
 /** The causes that a workspace can prove or disprove. */
 export type CauseTag =
   | MembershipTag
+  /** The other nodes show that a node has stored a mistake. `explain` adds how the node starts over. */
+  | 'stored-mistake'
   | 'nodes-down'
   | 'pending-replica'
   | 'no-local-replicas'

@@ -17,6 +17,7 @@ import {
   type Shortage,
   worksInstead,
 } from './request-shortages.ts'
+import { adviseOnStoredMistake } from './stored-mistake.ts'
 
 export interface CauseContext extends MembershipContext {
   readonly request: RequestDiagnosis | undefined
@@ -108,6 +109,8 @@ function hasNodesForAnyFactor(context: CauseContext): boolean {
 
 const judges: { readonly [T in CauseTag]: Judge } = {
   ...membershipJudges,
+  // Its next step would harm a node that is right, so it is listed only with proof.
+  'stored-mistake': context => (adviseOnStoredMistake(context) ? 'proven' : 'disproved'),
   'nodes-down': context => (context.request ? judgeMissingReplicas(context) : judgeDownNodes(context)),
   'pending-replica': context => {
     const { shortages } = context.request ?? {}

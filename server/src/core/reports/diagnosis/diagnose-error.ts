@@ -50,7 +50,7 @@ export function diagnoseError(error: ErrorReading, snapshot: Snapshot, replicati
   const request = diagnoseRequest(snapshot, error, replication)
   const shortages = request?.shortages ?? []
   // A timeout can have other causes beside the nodes that are down.
-  const isSettled = request?.isShown && error.kind !== 'timeout'
+  const isSettled = (request?.isShown && error.kind !== 'timeout') || facts.mismatch !== undefined
   const judged = error.causes
     .map(cause => ({ cause, evidence: judgeCause(cause.tag, { snapshot, facts, request }) }))
     .filter(({ evidence }) => evidence !== 'disproved')

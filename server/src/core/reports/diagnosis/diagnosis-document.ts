@@ -21,6 +21,7 @@ import { type Diagnosis, diagnoseError } from './diagnose-error.ts'
 import { isNamedNode, selectErrorClusters } from './membership-evidence.ts'
 import { readErrorBesideOutput } from './saved-errors.ts'
 import { describeContradiction, describeShortages } from './shortage-messages.ts'
+import { adviseOnStoredMistake } from './stored-mistake.ts'
 
 export interface DiagnosisOptions {
   /** Replaces the replication of the schema, in the syntax of `simulate --replication`. */
@@ -225,6 +226,7 @@ function buildCausesBlock(
       text,
       !(isProven && shown) && describeCauseStep(cause, snapshot.meshes),
       losesNode && adviseOnLostNode(snapshot, error.facts),
+      cause.tag === 'stored-mistake' && adviseOnStoredMistake({ snapshot, facts: error.facts }),
       rule && `(${rule})`,
     )
   })

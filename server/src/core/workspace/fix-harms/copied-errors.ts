@@ -45,13 +45,15 @@ function listWrittenLines({ span, newText }: TextEdit): readonly SettingLine[] {
 function listFaultyLines({ span, entities, relatedEntities }: RawFinding): readonly Span[] {
   const settings = [...entities, ...relatedEntities].flatMap(entity =>
     entity.kind === 'setting' && entity.owner.kind === 'cassandra-yaml' && entity.owner.file !== span.file
- ? (findYamlEntry(entity.owner.root, entity.name)?.span ?? []) : [],
+      ? (findYamlEntry(entity.owner.root, entity.name)?.span ?? [])
+      : [],
   )
   return span.isAnchor ? settings : [span, ...settings]
 }
 
 /** These rules say only that hosts differ, and not which value is wrong. */
-const isDrift = ({ rule, severity }: RawFinding): boolean => severity !== 'error' && (rule.startsWith('drift/') || rule.endsWith('differs') || rule.endsWith('differ'))
+const isDrift = ({ rule, severity }: RawFinding): boolean =>
+  severity !== 'error' && (rule.startsWith('drift/') || rule.endsWith('differs') || rule.endsWith('differ'))
 
 export function indexErrorLines(
   findings: readonly RawFinding[],

@@ -2,6 +2,14 @@
 import { cause, type KnownError, tagged } from '../known-error.ts'
 import { storagePortBlocked } from './shared-causes.ts'
 
+const storedMistake = tagged(
+  'stored-mistake',
+  cause(
+    'The first start had a wrong value, and the files now have that of the other nodes.',
+    'The corrected files alone cannot start the node.',
+  ),
+)
+
 export const startupErrors: readonly KnownError[] = [
   {
     kind: 'startup',
@@ -10,10 +18,11 @@ export const startupErrors: readonly KnownError[] = [
     causes: [
       cause(
         '`cluster_name` changed after the first start, or the volume comes from another cluster.',
-        'Set the saved name again. Emptying the data directory also works, and deletes all data of the node.',
+        'Set the saved name again.',
         'live/drift-identity',
         'identity/cluster-name-differs',
       ),
+      storedMistake,
     ],
   },
   {
@@ -32,6 +41,7 @@ export const startupErrors: readonly KnownError[] = [
         'Give each node its own volume.',
         'deploy/data-directory-shared',
       ),
+      storedMistake,
     ],
   },
   {
@@ -44,6 +54,7 @@ export const startupErrors: readonly KnownError[] = [
         'Set it to the first number in the message.',
         'live/drift-identity',
       ),
+      storedMistake,
     ],
   },
   {
