@@ -116,7 +116,13 @@ test('a lower RF that would fail with one node down is not offered', () => {
 test.each([
   ["'dc1': 5, 'dc2': 2", ['Set the replication factor to 3 (moves replicas; only if not deployed yet)']],
   ["'dc1': 1, 'dc2': 5", ['Set the replication factor to 3 (moves replicas; only if not deployed yet)']],
-  ["'dc1': 5, 'DC2': 3", ['Set the replication factor to 3 (moves replicas; only if not deployed yet)', "Change the datacenter name to 'dc2' (moves replicas; only if not deployed yet)"]],
+  [
+    "'dc1': 5, 'DC2': 3",
+    [
+      'Set the replication factor to 3 (moves replicas; only if not deployed yet)',
+      "Change the datacenter name to 'dc2' (moves replicas; only if not deployed yet)",
+    ],
+  ],
   ["'dc1': 3, 'DC2': 5", ["Change the datacenter name to 'dc2' (moves replicas; only if not deployed yet)"]],
 ])('with two mistakes in %s, the light bulb has a fix for each that is reported', (factors, titles) => {
   const schema = `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${factors}};\n`

@@ -164,7 +164,10 @@ describe('a paste for the session', () => {
       const actions = await lsp.request<CodeAction[]>('textDocument/codeAction', { ...params, context: {} })
       return actions.slice(0, 2).map(({ title }) => title)
     }
-    const titles = ['Change 2 to 3 (only if not deployed yet)', expect.stringMatching(/^Plan: Raise the RF/)]
+    const titles = [
+      'Change 2 to 3 (moves replicas; only if not deployed yet)',
+      expect.stringMatching(/^Plan: Raise the RF/),
+    ]
     expect(await listTitles()).toEqual(titles)
     await paste(formatOutput('UN', 'UN', 'UN'))
     expect(await listTitles()).toEqual(titles.toReversed())

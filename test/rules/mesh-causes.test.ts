@@ -151,7 +151,9 @@ test('reports a duplicate tunnel address once, on the host whose cassandra.yaml 
 test('the fix for a commented-out rackdc file takes both values from the comments', () => {
   const text = exampleCluster('1x3', {}, '#- dc1/db3/cassandra-rackdc.properties\n#dc=dc1\n#rack=r3\n')
   expect(listFindings('snitch', text)).toEqual(['error snitch/missing-dc-or-rack'])
-  expect(listFixTitles('snitch/missing-dc-or-rack', text)).toEqual(['Add dc=dc1 and rack=r3 (only if db3 last ran with dc1 and r3, or its data directory is empty)'])
+  expect(listFixTitles('snitch/missing-dc-or-rack', text)).toEqual([
+    'Add dc=dc1 and rack=r3 (only if db3 last ran with dc1 and r3, or its data directory is empty)',
+  ])
 })
 
 describe('a container with CASSANDRA_DC', () => {

@@ -1,9 +1,9 @@
 /** Puts the harms of a finding's fixes into their titles and its help, and withdraws the fixes that certainly harm. */
 
 import { groupBy } from '../../collections/group-by.ts'
-import { sanitizeMessage } from '../../findings/create-finding.ts'
 import type { Finding, FindingOccurrence } from '../../findings/finding.ts'
 import { mapFixes, reviseFinding, withHelp } from '../../findings/revise-finding.ts'
+import { sanitizeMessage } from '../../findings/sanitize-message.ts'
 import { findPlanLink, renderText } from '../../format/text.ts'
 import { type FixHarm, isCertainHarm } from '../../rules/fix-harm.ts'
 import type { Fix } from '../../rules/rule.ts'
