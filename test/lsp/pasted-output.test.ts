@@ -162,7 +162,8 @@ describe('a paste for the session', () => {
     const listTitles = async () => {
       const params = { textDocument: { uri: lsp.uri('schema.cql') }, range: { start: position, end: position } }
       const actions = await lsp.request<CodeAction[]>('textDocument/codeAction', { ...params, context: {} })
-      return actions.slice(0, 2).map(({ title }) => title)
+      const own = actions.filter(({ diagnostics }) => diagnostics?.[0]?.code === 'failure/lost-with-one-node')
+      return own.map(({ title }) => title)
     }
     const titles = [
       'Change 2 to 3 (moves replicas; only if not deployed yet)',

@@ -25,7 +25,7 @@ export type FixHarm = (
         /** What the nodes have stored if they ran before the edit. Undefined if that is unknown or impossible. */
         readonly stored: string | undefined
       })
-  /** The nodes may have formed a ring of their own, and would enter that of `member` without their share of its data. */
+  /** The nodes may have a ring of their own, and would enter that of `member` without their share of its data. */
   | (NodeHarm & { readonly kind: 'joins-rings'; readonly member: Node; readonly staysSeed: boolean })
   /** A seed that has not joined yet joins without its data. */
   | (NodeHarm & { readonly kind: 'makes-seed' })

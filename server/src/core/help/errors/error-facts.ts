@@ -1,6 +1,5 @@
 /** Reads the values in an error message, in the spellings of Cassandra, cqlsh and the drivers. */
 
-import type { SavedStateProperty } from '../../catalog/saved-state.ts'
 import { unique } from '../../collections/lists.ts'
 import { parseIpAddress } from '../../ip/ip-network.ts'
 import { redactLine } from '../../source/redact-secrets.ts'
@@ -44,12 +43,12 @@ export interface ErrorFacts {
 }
 
 export interface StoredMismatch {
-  readonly property: SavedStateProperty
+  readonly property: 'cluster_name' | 'datacenter' | 'rack' | 'num_tokens'
   readonly stored: string
   readonly configured: string
 }
 
-const mismatchPatterns: readonly (readonly [SavedStateProperty, RegExp])[] = [
+const mismatchPatterns: readonly (readonly [StoredMismatch['property'], RegExp])[] = [
   ['cluster_name', /Saved cluster name (?<stored>[^!\n]{1,200}) != configured name (?<configured>[^\r\n]{1,200})/],
   [
     'datacenter',

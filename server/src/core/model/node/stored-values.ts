@@ -1,4 +1,4 @@
-/** The values that a node keeps with its data, or finds its data by, from its first start on. Even a failed one counts. */
+/** The values that a node keeps with its data, or finds its data by, from its first start on, even a failed one. */
 
 import type { SavedStateProperty } from '../../catalog/saved-state.ts'
 import { absent, type Fact, known, knownValue } from '../../source/fact.ts'
