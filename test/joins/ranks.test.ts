@@ -198,6 +198,7 @@ describe('a script that fits no cluster', () => {
       laptop('compose.yaml', '    volumes: [./cql/a.cql:/a.cql]\n    command: cqlsh db -f /a.cql\n'),
     ],
     ['another cluster', search],
+    ['a cluster whose datacenter is unknown', write('search', 32, ['{{ site }}'])],
     ['a second environment', write('orders-staging', 33, ['bergen', 'milan'])],
   ])('goes to the cluster that has its other datacenter, despite %s', (_, neighbor) => {
     expect(check(main + neighbor + script("'bergen': 3, 'mialn': 3"))).toContain('error cql/a.cql')

@@ -234,7 +234,9 @@ function shareBeyondSingleNodes(
     const fitsNode = filterClustersByDatacenters(schema, [onlyCluster!]).length > 0
     const others = clusters.filter(({ nodes }) => nodes.length > 1)
     const fitting = filterClustersByDatacenters(schema, withoutSchema)
-    const larger = fitting.length > 0 || fitsNode ? fitting : findIntendedClusters(schema, others, schemas)
+    // What the node certainly runs stays its own mistake, even if an unrelated cluster has such datacenters.
+    const staysOwn = matched.get(onlyCluster!) === 'run' && filterClustersByDatacenters(schema, others).length > 0
+    const larger = fitting.length > 0 || fitsNode || staysOwn ? fitting : findIntendedClusters(schema, others, schemas)
     if (larger.length > 0 && !fitsNode) matched.clear()
     for (const cluster of larger) matched.set(cluster, 'guess')
   }

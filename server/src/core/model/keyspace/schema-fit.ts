@@ -75,15 +75,13 @@ export function matchSchemaToClusters(
   const nearest = findNearest(schema, clusters)
   const [onlyNearest] = nearest.length === 1 ? nearest : []
   // A wrong datacenter is a finding in a script or a program, but notes may well describe some other cluster.
-  if (onlyNearest && getEmbedding(schema.file) !== 'notes') return { clusters: [onlyNearest], isGuess: false }
+  const isNotes = getEmbedding(schema.file) === 'notes'
+  if (onlyNearest && !isNotes) return { clusters: [onlyNearest], isGuess: false }
   const fittingNearby = filterClustersByDatacenters(schema, nearest)
-  const fittingAll = fittingNearby.length > 0 ? fittingNearby : filterClustersByDatacenters(schema, clusters)
-  // A cluster whose datacenters are unknown fits any script, which says less than a datacenter's name.
-  const isUnproven =
-    getEmbedding(schema.file) !== 'notes' && fittingAll.every(cluster => !hasOwnDatacenter(schema, cluster))
-  const intended = isUnproven && namesCustomDatacenter(schema) ? findIntendedClusters(schema, clusters, schemas) : []
-  const fitting =
-    intended.length > 0 && fittingAll.every(({ environment }) => environment === 'development') ? intended : fittingAll
+  const possible = fittingNearby.length > 0 ? fittingNearby : filterClustersByDatacenters(schema, clusters)
+  // A cluster whose datacenters are unknown is possible for any script, which says less than a datacenter's name.
+  const isSettled = isNotes || possible.some(cluster => hasOwnDatacenter(schema, cluster))
+  const fitting = isSettled ? possible : findIntendedClusters(schema, clusters, schemas, possible)
   const environment = detectEnvironment(schema.file.path)
   const sameEnvironment = fitting.filter(cluster => environment && cluster.environment === environment)
   if (sameEnvironment.length > 0) return { clusters: sameEnvironment, isGuess: false }
@@ -108,13 +106,16 @@ const hasOwnDatacenter = (schema: ParsedCql, { datacenters }: SchemaMatchCluster
 
 /**
  * Finds the clusters of a script whose datacenters may be wrong: those that have them all once its typos are corrected,
- * or else the only one that has any. `schemas` are all scripts of the project.
+ * or else the only one that has any. `schemas` are all scripts of the project, and `possible` is the result if the names
+ * point nowhere.
  */
 export function findIntendedClusters(
   schema: ParsedCql,
   all: readonly SchemaMatchCluster[],
   schemas: readonly ParsedCql[],
+  possible: readonly SchemaMatchCluster[] = [],
 ): readonly SchemaMatchCluster[] {
+  if (!namesCustomDatacenter(schema)) return possible
   const environment = detectEnvironment(schema.file.path)
   const clusters = all.filter(cluster => !environment || (cluster.environment ?? environment) === environment)
   const names = listSchemaDatacenters(schema)
@@ -130,8 +131,9 @@ export function findIntendedClusters(
       schemas.some(other => meant.every(name => listSchemaDatacenters(other).includes(name!)))
     )
   })
+  if (corrected.length > 0) return corrected
   const sharing = clusters.filter(cluster => hasOwnDatacenter(schema, cluster))
-  return corrected.length > 0 || sharing.length > 1 ? corrected : sharing
+  return sharing.length === 1 && possible.every(other => other.environment === 'development') ? sharing : possible
 }
 
 /** Lists `a` and `a/b` for `a/b/c.cql`. */
