@@ -15,6 +15,7 @@ import type { Span } from '../../source/span.ts'
 import type { SchemaAttribute } from '../../syntax/cql/schema-operations.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { BeforeAfter } from '../match-by-keys.ts'
+import { findAlterObstacle, type ObstacleContext } from './alter-obstacles.ts'
 import type { RejectionLookup, SchemaRejection } from './find-rejection.ts'
 import { findRejections, isAboutMissing } from './find-rejection.ts'
 import type { StatementMatch } from './match-statements.ts'
@@ -33,8 +34,7 @@ import type { SchemaChange, SchemaEffect } from './schema-change.ts'
 type LocatedEffect = SchemaEffect & { readonly span?: Span }
 type OperationLookup = (operation: ScriptedOperation) => readonly ScriptedOperation[]
 
-interface Replay {
-  readonly schema: RunningSchema
+interface Replay extends ObstacleContext {
   readonly oldPaths: ReadonlySet<string>
   /** Finds the removed statements about the object of an operation. */
   readonly findRemoved: OperationLookup
@@ -59,7 +59,14 @@ export function compareSchemas(
   const schema = createRunningSchema(applied)
   const findRemoved = indexByObject(removed)
   const isNewObject = createNewObjectTest(added, schema, findRemoved)
-  const replay: Replay = { schema, oldPaths: match.oldPaths, findRemoved, isNewObject }
+  const replay: Replay = {
+    applied,
+    schema,
+    findRejection: match.findRejection,
+    oldPaths: match.oldPaths,
+    findRemoved,
+    isNewObject,
+  }
   const editedCreates: ScriptedOperation[] = []
   // An edited statement is not run a second time.
   const willRun = (operation: ScriptedOperation) =>
@@ -218,7 +225,11 @@ function compareCreate(operation: ScriptedOperation, replay: Replay): readonly S
     .flatMap(key => compareAttribute(running.get(key), newAttributes.get(key), running))
   if (effects.length === 0) return none
   const skipped = isRecreatedByScript(operation) ? {} : ({ skippedBecause: 'create' } as const)
-  return effects.map(effect => ({ ...createChange(effect, operation, replay), ...skipped }))
+  return effects.map(effect => ({
+    ...createChange(effect, operation, replay),
+    ...skipped,
+    obstacle: findAlterObstacle(effect, operation, replay),
+  }))
 }
 
 /** Checks whether the script drops the object or its keyspace first, so that every run creates the object again. */

@@ -175,7 +175,7 @@ function createAttributeRow(change: AttributeChange): Row {
   const areShown = isShown(change.before) && isShown(change.after)
   const [before, after] = areShown ? [change.before?.display, change.after?.display] : []
   const command = `ALTER ${operation.objectKind === 'view' ? 'MATERIALIZED VIEW' : operation.objectKind.toUpperCase()}`
-  const isAlterable = canAlter(change)
+  const isAlterable = canAlter(change) && (change.obstacle?.kind ?? 'dependent') === 'dependent'
   const subject =
     attribute.kind === 'option' ? describeSchemaAttribute(change) : capitalize(describeSchemaAttribute(change))
   const isNewColumn = attribute.kind === 'column' && !change.before
@@ -199,9 +199,13 @@ function createAttributeRow(change: AttributeChange): Row {
   }
 }
 
-/** No ALTER changes a primary key, a clustering order, the query of a view or the type of a column. */
-export function canAlter({ attribute: { kind }, before, after }: AttributeChange): boolean {
-  return kind === 'option' || (kind === 'column' && !(before && after))
+/**
+ * No ALTER changes a primary key, a clustering order, the query of a view, the id of a table or the type of a column,
+ * and none removes a field from a type.
+ */
+export function canAlter({ attribute: { kind, name }, before, after, operation }: AttributeChange): boolean {
+  if (kind === 'option') return name !== 'id'
+  return kind === 'column' && (after ? !before : operation.objectKind !== 'type')
 }
 
 function getAttributeKind({ attribute, operation, before, after }: AttributeChange): RevisionChange['kind'] {

@@ -23,6 +23,14 @@ export type SchemaEffect =
   /** The statement describes what the cluster already has, or it is part of a rollback script. */
   | { readonly action: 'none' }
 
+export type AlterObstacle =
+  /** A finding says that the new value is rejected. */
+  | { readonly kind: 'rejected' }
+  /** The edit removes an option that current versions do not have. */
+  | { readonly kind: 'obsolete' }
+  /** An index or a view, such as `index by_email`, has to be dropped before the column. */
+  | { readonly kind: 'dependent'; readonly object: string }
+
 export type SchemaChange = SchemaEffect & {
   /** The statement in the new revision, or in the old revision if it is deleted. */
   readonly operation: ScriptedOperation
@@ -37,4 +45,6 @@ export type SchemaChange = SchemaEffect & {
    * - `applied-migration`: it is written into a numbered script that has already run.
    */
   readonly skippedBecause?: 'create' | 'applied-migration'
+  /** For a change in a CREATE statement: why Cassandra would reject the ALTER that makes it. */
+  readonly obstacle?: AlterObstacle | undefined
 }

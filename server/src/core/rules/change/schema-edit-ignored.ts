@@ -1,13 +1,16 @@
 /** Reports an edit of a CQL file that a running cluster will never execute. */
+
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import { canAlter, describeSchemaAttribute, describeSchemaObject } from '../../changes/schema/list-schema-changes.ts'
 import type { SchemaChange } from '../../changes/schema/schema-change.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
-import { isNumberedScript } from '../../model/keyspace/schema-scripts.ts'
+import { findMigrationName } from '../../model/keyspace/migration-name.ts'
+import { isNumberedScript, isTrackedMigration } from '../../model/keyspace/schema-scripts.ts'
 import { getEmbedding } from '../../source/rendered-file.ts'
 import { defineRule, type Violation, type ViolationText } from '../rule.ts'
+import { describeChecksumUpdate } from '../shared/migration-checksum.ts'
 import { locateSchemaChange } from './schema-change-locations.ts'
 
 export default defineRule({
@@ -67,14 +70,37 @@ function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
     ({ skippedBecause, isNewObject, operation }) =>
       !operation.script.isSchemaDump && skippedBecause && !(isNewObject && skippedBecause === 'create'),
   )
-  for (const changes of groupBy(skipped, ({ operation }) => operation).values()) {
-    const change = changes.find(other => other.action === 'changed' && !canAlter(other)) ?? changes[0]!
+  for (const all of groupBy(skipped, ({ operation }) => operation).values()) {
+    // The rejected part of a statement has a finding of its own, and no ALTER would be accepted either.
+    if (all.some(({ obstacle }) => obstacle?.kind === 'rejected')) continue
+    const changes = all.filter(({ obstacle }) => obstacle?.kind !== 'obsolete')
+    if (changes.length === 0) {
+      yield* checkObsoleteOption(edit, all[0]!)
+      continue
+    }
+    const change =
+      changes.find(other => other.action === 'changed' && !canAlter(other)) ??
+      changes.find(({ obstacle }) => obstacle) ??
+      changes[0]!
     const problem = describeSkippedChange(change, changes.length > 1)
     if (problem === undefined) continue
     const note =
       changes.some(isReviewedAsApplied) &&
       'First read the other findings about this edit. They describe what will happen when you apply the change.'
     yield { ...locateSchemaChange(edit, change), ...problem, detail: joinSentences(problem.detail, note) }
+  }
+}
+
+/** New clusters need the edit, and the others have nothing to alter. Only the checksum of the script is at stake. */
+function* checkObsoleteOption(edit: ClusterEdit, change: SchemaChange): Iterable<Violation> {
+  const { path } = change.operation.script.file
+  const tool = findMigrationName(path)?.tool
+  if (!isTrackedMigration(path) || tool === 'golang-migrate') return
+  yield {
+    ...locateSchemaChange(edit, change),
+    headline: 'Your migration tool may reject this script, because its checksum changed',
+    detail: 'A cluster that has run the script needs no statement for the removed option.',
+    help: `Keep the edit, and ${describeChecksumUpdate(tool)}`,
   }
 }
 
@@ -105,7 +131,7 @@ function describeSkippedChange(
       headline: `${capitalize(describeSchemaAttribute(change, String))} will stay the same in a running cluster`,
       detail: 'No CQL statement can change it.',
       help:
-        change.attribute.kind === 'column'
+        change.attribute.kind === 'column' && change.after
           ? 'Restore the old type, and add a column with a new name'
           : `Restore the old definition, and create a new ${objectKind}${objectKind === 'table' ? ' and copy the data into it' : ''}`,
     }
@@ -124,7 +150,9 @@ function describeSkippedChange(
 function formatAlter(change: Extract<SchemaChange, { action: 'changed' }>, hasOthers: boolean): string {
   const { attribute, after, name, operation } = change
   const start = `ALTER ${operation.objectKind === 'view' ? 'MATERIALIZED VIEW' : operation.objectKind.toUpperCase()} ${name}`
-  if (hasOthers) return `${code(start)} statements`
+  const first =
+    change.obstacle?.kind === 'dependent' ? `a statement that drops ${change.obstacle.object} and then ` : ''
+  if (hasOthers) return `${first}${code(start)} statements`
   if (attribute.kind === 'option') return code(`${start} WITH ${attribute.name} = …`)
-  return code(after ? `${start} ADD ${attribute.name} ${after.display}` : `${start} DROP ${attribute.name}`)
+  return first + code(after ? `${start} ADD ${attribute.name} ${after.display}` : `${start} DROP ${attribute.name}`)
 }
