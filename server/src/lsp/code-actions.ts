@@ -6,22 +6,31 @@
 import { type CodeAction, type CodeActionContext, CodeActionKind, type Diagnostic } from 'vscode-languageserver'
 import { unique } from '../core/collections/lists.ts'
 import type { QuickFix } from '../core/editor/editor-types.ts'
-import { getQuickFixes, getSuppressionAction, nameRules } from '../core/editor/quick-fix.ts'
+import { getSuppressionActions } from '../core/editor/hide-findings.ts'
+import { getQuickFixes, nameRules } from '../core/editor/quick-fix.ts'
 import { getRemedyActions } from '../core/editor/remedy-actions.ts'
 import type { FindingAtOccurrence } from '../core/findings/finding.ts'
 import { collectSafeFixEdits } from '../core/findings/safe-fixes.ts'
 import type { Span } from '../core/source/span.ts'
 import { listFindingsInRange } from './diagnostics.ts'
 import type { LspRequestContext } from './session-state.ts'
-import { toCodeAction, toDiagnostic, toWorkspaceEdit } from './to-lsp.ts'
+import { toCodeAction, toDiagnostic, toLspRange, toWorkspaceEdit } from './to-lsp.ts'
+import { pathToUri, type WorkspaceRoot } from './uri-paths.ts'
 
-/** Lists the code actions for a range. `canExplain` says whether the client has the command `foretell.explainRule`. */
+export interface CodeActionSupport {
+  /** The client has the command `foretell.explainRule`. */
+  readonly canExplain: boolean
+  readonly canCreateFiles: boolean
+}
+
+/** Lists the code actions for a range. */
 export function getCodeActions(
-  { listFindings, snapshot, file, toUri, getDocsUrl, isEditable }: LspRequestContext,
+  request: LspRequestContext,
   range: Span,
   context: CodeActionContext,
-  canExplain: boolean,
+  { canExplain, canCreateFiles }: CodeActionSupport,
 ): CodeAction[] {
+  const { listFindings, snapshot, toUri, getDocsUrl, isEditable } = request
   const isRequested = (kind: string) =>
     !context.only || context.only.some(only => only === '' || kind === only || kind.startsWith(`${only}.`))
   const findings = listFindings()
@@ -63,8 +72,7 @@ export function getCodeActions(
       const command = { title, command: 'foretell.explainRule', arguments: rules }
       actions.push({ title, kind: CodeActionKind.QuickFix, command })
     }
-    const suppression = getSuppressionAction(snapshot, file.path, findingsInRange)
-    if (suppression) addAction(toCodeAction(suppression, [], toUri))
+    actions.push(...listSuppressions(request, findingsInRange, canCreateFiles))
   }
   if (isRequested(`${CodeActionKind.SourceFixAll}.foretell`) && context.only) {
     const edits = collectSafeFixEdits(findings)
@@ -77,6 +85,25 @@ export function getCodeActions(
       })
   }
   return actions.filter(({ edit }) => Object.keys(edit?.changes ?? {}).every(isEditable))
+}
+
+function listSuppressions(
+  { snapshot, file, toUri, isInBase, root }: LspRequestContext,
+  findings: readonly FindingAtOccurrence[],
+  canCreateFiles: boolean,
+): readonly CodeAction[] {
+  const newConfig = canCreateFiles && root ? { path: `${root.prefix}foretell.yaml`, text: '' } : undefined
+  return getSuppressionActions(snapshot, file.path, findings, { isInBase: isInBase(), newConfig }).flatMap(
+    action =>
+      (action.edits[0]!.span.file === newConfig ? toCreation(action, root!) : toCodeAction(action, [], toUri)) ?? [],
+  )
+}
+
+function toCreation({ title, edits: [edit] }: QuickFix, root: WorkspaceRoot): CodeAction {
+  const uri = pathToUri([root], edit!.span.file.path)!
+  const edits = [{ range: toLspRange(edit!.span), newText: edit!.newText }]
+  const documentChanges = [{ kind: 'create', uri } as const, { textDocument: { uri, version: null }, edits }]
+  return { title, kind: CodeActionKind.QuickFix, edit: { documentChanges } }
 }
 
 const getEditsKey = (edits: QuickFix['edits']): string =>

@@ -150,7 +150,12 @@ function registerCodeActionHandlers(
   const actions = createLspResolveCache<CodeAction>()
   connection.onCodeAction(params => {
     const items = withAnalysis('code actions', params, [], context => {
-      const codeActions = getCodeActions(context, context.range, params.context, hasClientCommands())
+      const canCreateFiles =
+        getCapabilities()?.workspace?.workspaceEdit?.resourceOperations?.includes('create') ?? false
+      const codeActions = getCodeActions(context, context.range, params.context, {
+        canExplain: hasClientCommands(),
+        canCreateFiles,
+      })
       for (const rule of context.snapshot.failedFixes) logError(connection, `the fixes of ${rule}`, undefined)
       return codeActions
     })

@@ -78,6 +78,8 @@ function createContext(
   return {
     snapshot,
     changedSpans: changeFindings.map(({ span }) => span),
+    isInBase: () => session.base?.workspace.snapshot().parsed.has(path),
+    root: toUri === session.main.toUri ? session.roots.find(({ prefix }) => path.startsWith(prefix)) : undefined,
     known: getKnownPart(firstPass),
     parsed,
     file,

@@ -22,6 +22,10 @@ import type { WorkspaceRoot } from './uri-paths.ts'
 export interface LspRequestContext {
   /** Where the comparison with a revision marks the file. */
   readonly changedSpans: readonly Span[]
+  /** Whether that revision has the file. Undefined without a comparison. */
+  readonly isInBase: () => boolean | undefined
+  /** The workspace folder of the file. Undefined for a file outside them. */
+  readonly root: WorkspaceRoot | undefined
   readonly snapshot: Snapshot
   /** Less than `findings` only during the first pass. */
   readonly known: KnownPart

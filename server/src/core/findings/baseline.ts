@@ -19,8 +19,19 @@ import { applyLegacyEntries, type LegacyBaselineEntry, parseLegacyEntries } from
 const baselineVersion = 2
 
 /** Returns the text of a baseline that lists these findings. */
-export function serializeBaseline(findings: readonly Finding[]): string {
-  const ids = unique(listParts(findings.filter(({ isInferred }) => !isInferred)).map(({ id }) => id)).sort()
+export const serializeBaseline = (findings: readonly Finding[]): string => serializeIds(listIds(findings))
+
+/** Adds findings to the text of a baseline. Returns undefined for one that is invalid, or has the earlier format. */
+export function extendBaseline(text: string, findings: readonly Finding[]): string | undefined {
+  const parsed = parseBaseline(text)
+  return parsed.ok && 'ids' in parsed.value ? serializeIds([...parsed.value.ids, ...listIds(findings)]) : undefined
+}
+
+const listIds = (findings: readonly Finding[]): readonly string[] =>
+  listParts(findings.filter(({ isInferred }) => !isInferred)).map(({ id }) => id)
+
+function serializeIds(all: readonly string[]): string {
+  const ids = unique(all).sort()
   const lines = ids.map(id => `\n    ${JSON.stringify(id)}`)
   return `{\n  "version": ${baselineVersion},\n  "findings": [${lines.join(',')}${lines.length === 0 ? '' : '\n  '}]\n}\n`
 }
