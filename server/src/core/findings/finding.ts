@@ -67,6 +67,8 @@ export interface FindingOccurrence extends RawFinding {
   readonly fixes: () => readonly Fix[]
   /** Like `fixes`, but the requested ones are also computed in a large deployment, where each of them takes long. */
   readonly requireFixes: (required: RequiredFixes) => readonly Fix[]
+  /** The occurrence before its help and its fixes got their conditions. */
+  readonly unstated?: FindingOccurrence
 }
 
 export interface Finding extends FindingOccurrence {

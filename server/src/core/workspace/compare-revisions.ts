@@ -18,6 +18,7 @@ import { getNodeFilePaths, type Node } from '../model/node/node.ts'
 import { runChangeRules, runRevisionRules, runRulesOutsideClusters, runTemplateEditRules } from './check-subjects.ts'
 import { finalizeChangeFindings } from './finalize-findings.ts'
 import { createHarmContext } from './fix-harms/assess-fixes.ts'
+import { stateHarms } from './fix-harms/state-harms.ts'
 import { createRejectionLookup, mergeRejections } from './rejected-statements.ts'
 import type { Snapshot } from './snapshot.ts'
 
@@ -49,6 +50,10 @@ export function compareRevisions(
     comparison.clusters.flatMap(cluster => cluster.added.flatMap(node => [...getNodeFilePaths(node)])),
   )
   const stateFindings = subtractFindings(previous, current, ({ span }) => addedNodePaths.has(span.file.path))
+    // A script that the base lacks has not been applied.
+    .map(finding =>
+      stateHarms(finding, harm => harm.kind !== 'edits-migration' || before.findFile(harm.path) !== undefined),
+    )
   const findingsByCluster = comparison.clusters.map(change => [change.after, runChangeRules(change)] as const)
   const changeFindings = [
     ...mergeClusterFindings(findingsByCluster, after.reportingClusters),

@@ -192,7 +192,7 @@ export function finalizeChangeFindings(
     ...nameFindings(groupFindingsByCause(mergeFindingsOfSharedLines(shown), names, getGroupScope), {
       names,
       joins,
-    }).map(stateHarms),
+    }).map(finding => stateHarms(finding)),
   ].sort((a, b) => compareByLocation(a, b))
 }
 

@@ -98,7 +98,7 @@ export function checkIncrementally(
   const { today, isolated = false } = lastPass.options
   const previous = [...paths].flatMap(path => lastPass.getFileFindings(path))
   const oddFindings = previous.flatMap(({ isInferred, id }) => {
-    const odd = isInferred ? indexFindings(lastPass.checked).get(id)!.occurrences[0] : undefined
+    const odd = isInferred ? indexFindings(lastPass.checked).get(id)!.occurrences[0].unstated : undefined
     return odd && getSpanText(mapSpan(odd.span)) === getSpanText(odd.span) ? moveFinding(odd, mapSpan) : []
   })
   const { findings } = finalizeFindings(
@@ -111,8 +111,7 @@ export function checkIncrementally(
   const occurrences = findings
     .filter(({ id }) => indexFindings(lastPass.checked).get(id)?.causedBy === undefined)
     .filter(({ occurrences }) => occurrences.some(({ span }) => paths.has(span.file.path)))
-    // The findings of odd lines are carried over with their conditions.
-    .map(finding => (indexFindings(lastPass.checked).get(finding.id)?.isInferred ? finding : stateHarms(finding)))
+    .map(finding => stateHarms(finding))
     .flatMap(finding => expandOccurrences(addConsequences(finding, consequences.get(finding.id))))
   const filterByPath = (path: string) => occurrences.filter(({ span }) => span.file.path === path)
   return new Map(

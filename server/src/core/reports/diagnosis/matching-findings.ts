@@ -5,6 +5,7 @@ import { getRuleGroup } from '../../help/documentation-url.ts'
 import type { ErrorKind } from '../../help/errors/known-error.ts'
 import type { ErrorReading } from '../../help/errors/recognize-error.ts'
 import { offsetToPosition } from '../../source/line-index.ts'
+import { stateHarms } from '../../workspace/fix-harms/state-harms.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import {
   concernsOtherDriver,
@@ -38,7 +39,7 @@ export interface FindingQuery {
 export function matchFindings(snapshot: Snapshot, query: FindingQuery): MatchingFindings {
   const { error, causeRules, keyspaces, score } = query
   const rules = [...causeRules, ...error.relatedRules.map(({ id }) => id)]
-  const matches = snapshot.findings
+  const matches = listFindings(snapshot, error)
     .flatMap(finding => {
       const isOfKind = kindFilters[error.kind]?.(finding, snapshot) ?? false
       const scored = finding.occurrences
@@ -83,6 +84,18 @@ export function matchFindings(snapshot: Snapshot, query: FindingQuery): Matching
     ofKind: toFindings(rest.filter(({ isOfKind }) => isOfKind)),
     named: toFindings(rest.filter(({ occurrence, isOfKind }) => !isOfKind && isSerious(occurrence))),
   }
+}
+
+/** A refused start shows what the node has stored, so the fix that restores it needs no condition. */
+function listFindings({ findings }: Snapshot, { facts: { mismatch } }: ErrorReading): readonly Finding[] {
+  if (!mismatch) return findings
+  return findings.map(finding =>
+    stateHarms(
+      finding,
+      harm =>
+        harm.kind !== 'changes-stored-value' || harm.value !== mismatch.stored || harm.stored !== mismatch.configured,
+    ),
+  )
 }
 
 /** One rule reports many kinds of mistake in a query, so there the kind decides. */

@@ -6,7 +6,7 @@ import { defineRule } from '../rule.ts'
 import { listAddressCopies } from '../shared/address-copies.ts'
 import { supersededByMalformedAddress } from '../shared/supersessions.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'
-import { identityLabels } from './identity-variables-table.ts'
+import { identityVariables } from './identity-variables-table.ts'
 
 export default defineRule({
   id: 'deploy/value-mangled',
@@ -77,7 +77,7 @@ services:
 `,
   *check(node) {
     for (const { span, variable, actualValue } of listDeploymentFaults(node, 'value-mangled')) {
-      const label = identityLabels.get(variable)
+      const label = identityVariables.get(variable)?.label
       const relatedEntities = listAddressCopies(node, span).map(({ setting }) => nodeSettingEntity(node, setting))
       yield actualValue === undefined
         ? {

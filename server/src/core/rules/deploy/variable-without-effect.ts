@@ -1,15 +1,17 @@
 /** Reports an environment variable that the image does not read, or does not write to a mounted file. */
+
 import { findNamedProtection } from '../../catalog/protection-names.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
-import { joinTexts, text } from '../../format/text.ts'
+import { text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
+import type { StoredValueChange } from '../fix-harm.ts'
 import { defineRule, type FindingEffect, type Fix, type ViolationText } from '../rule.ts'
 import { describeDanger, describeEnabling, getProtectionState } from '../shared/protection-messages.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'
-import { identityLabels } from './identity-variables-table.ts'
+import { identityVariables } from './identity-variables-table.ts'
 import { checkProtectionVariables, isSingleNode } from './protection-variables.ts'
 
 export default defineRule({
@@ -127,6 +129,7 @@ services:
         effect: getEffect(node, variable, value, alternative),
         ...describeIgnoredVariable(variable, alternative, node.deployment?.kind === 'compose'),
         cause: variable,
+        changesStored: listStoredChanges(node, [alternative], value),
         relatedEntities: alternative === 'CASSANDRA_SEEDS' ? [nodeSettingEntity(node, 'seed_provider')] : [],
         fixes: () => createRenameFixes(span, variable, alternative),
       }
@@ -134,11 +137,17 @@ services:
     const unwritten = listDeploymentFaults(node, 'variable-not-written')
     for (const [cause, faults] of groupBy(unwritten, ({ path, missingLine }) => `${path} ${missingLine}`)) {
       const variables = faults.map(({ variable }) => variable)
-      const wording = warnAboutIdentity(describeUnwrittenVariables(node, variables, faults[0]!), variables)
-      for (const { span } of faults) yield { span, effect: 'breaks-later', ...wording, cause }
+      const wording = describeUnwrittenVariables(node, variables, faults[0]!)
+      const changesStored = listStoredChanges(node, variables)
+      for (const { span } of faults) yield { span, effect: 'breaks-later', ...wording, cause, changesStored }
     }
   },
 })
+
+const listStoredChanges = (node: Node, variables: readonly string[], value?: string): readonly StoredValueChange[] =>
+  variables
+    .flatMap(variable => identityVariables.get(variable) ?? [])
+    .map(({ property }) => ({ nodes: [node], property, value }))
 
 /** An ignored variable is an error only if Compose rejects it or the node misses its seeds. */
 function getEffect(node: Node, variable: string, value: string, alternative: string): FindingEffect {
@@ -155,7 +164,7 @@ function getEffect(node: Node, variable: string, value: string, alternative: str
     'cluster name': node.clusterName,
     snitch: node.snitch,
   }
-  const fact = Object.entries(actual).find(([label]) => label === identityLabels.get(alternative))?.[1]
+  const fact = Object.entries(actual).find(([label]) => label === identityVariables.get(alternative)?.label)?.[1]
   return fact?.kind === 'known' && fact.value === value ? 'informs' : 'breaks-later'
 }
 
@@ -181,20 +190,6 @@ function describeUnwrittenVariables(
   return {
     headline: msg`${variables} [has|have] no effect, because the mounted file ${path} has no line to replace`,
     help: `Add a line that starts with ${code(missingLine)}, or remove the variable`,
-  }
-}
-
-/** Adds a warning if the fix may change a value that a node has stored with its data. */
-function warnAboutIdentity({ headline, detail, help }: ViolationText, variables: readonly string[]): ViolationText {
-  const labels = variables.flatMap(variable => identityLabels.get(variable) ?? [])
-  if (labels.length === 0) return { headline, detail, help }
-  return {
-    headline,
-    detail: joinTexts(
-      detail,
-      'After a fix, the value takes effect, and a node with data might not start if it changes.',
-    ),
-    help: text`${help}; if the node has data, keep the ${labels} that it currently reports`,
   }
 }
 

@@ -5,7 +5,7 @@ import { addToGroup } from '../../collections/group-by.ts'
 import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { joinTexts, namePlan, type Text, text } from '../../format/text.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { fileEntity } from '../../model/entity.ts'
+import { fileEntity, nodeSettingEntity } from '../../model/entity.ts'
 import { indexTopologyFile, locationSourceBySnitch, parseTopologyLocation } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
@@ -118,7 +118,10 @@ function* checkIgnoredRackdc(cluster: Cluster): Generator<Violation> {
       ],
       appliesTo: nodes.every(hasDefaultLocation) ? 'production' : 'all',
       entities: [cluster],
-      relatedEntities: ignored.flatMap(({ node }) => [node, fileEntity(node.rackdc!.file)]),
+      relatedEntities: [
+        ...ignored.flatMap(({ node }) => [node, fileEntity(node.rackdc!.file)]),
+        nodeSettingEntity(first!.node, 'endpoint_snitch'),
+      ],
     }
   }
 }

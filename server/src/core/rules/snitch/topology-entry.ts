@@ -110,7 +110,7 @@ endpoint_snitch: PropertyFileSnitch
         effect: 'breaks-later',
         headline: `The value "${entry.value.trim()}" is not in the form DC:RACK`,
         detail: `Cassandra will use \`default:default\` as the datacenter and rack of ${entry.key}.`,
-        help: 'Set both the datacenter and the rack, unless the node has already joined as `default:default`',
+        help: 'Set both the datacenter and the rack, as `nodetool status` shows them for a node that runs',
         entities: [settingEntity(topology, entry.key)],
       }
     }

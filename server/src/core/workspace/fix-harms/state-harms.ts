@@ -11,13 +11,21 @@ import type { WorkspaceOptions } from '../workspace-options.ts'
 import { describeHarms, type HarmWording } from './describe-harm.ts'
 
 export const stateAllHarms = (findings: readonly Finding[], { isFork }: WorkspaceOptions): readonly Finding[] =>
-  isFork ? findings : findings.map(stateHarms)
+  isFork ? findings : findings.map(finding => stateHarms(finding))
 
-export function stateHarms(finding: Finding): Finding {
-  return reviseFinding(finding, occurrence => ({
-    ...mapFixes(occurrence, fixes => fixes.filter(({ harms }) => !isCertainHarm(harms)).map(reviseTitle)),
-    ...reviseHelp(occurrence),
-  }))
+/** A caller that knows more than the files can state the harms again, without those that it rules out. */
+export function stateHarms(finding: Finding, isPossible: (harm: FixHarm) => boolean = () => true): Finding {
+  return reviseFinding(finding, occurrence => {
+    const unstated = occurrence.unstated ?? occurrence
+    const { help, message, plan } = unstated
+    const reviseFix = (fix: Fix) =>
+      isCertainHarm(fix.harms) ? [] : addToTitle(fix, fix.harms?.filter(isPossible) ?? [])
+    return {
+      unstated,
+      ...mapFixes(unstated, fixes => fixes.flatMap(reviseFix)),
+      ...(reviseHelp(unstated, unstated.listAdviceHarms?.().filter(isPossible) ?? []) ?? { help, message, plan }),
+    }
+  })
 }
 
 function listWordings(harms: readonly FixHarm[]): readonly HarmWording[] {
@@ -31,14 +39,13 @@ function addCaveat(action: string, wordings: readonly HarmWording[]): string {
   return wordings.length === 0 ? action : `${action} (${[...effects, ...conditions].join('; ')})`
 }
 
-const reviseTitle = (fix: Fix): Fix =>
-  fix.harms ? { ...fix, title: sanitizeMessage(addCaveat(fix.title, listWordings(fix.harms))) } : fix
+export const addToTitle = <F extends Pick<Fix, 'title'>>(fix: F, harms: readonly FixHarm[]): F =>
+  harms.length > 0 ? { ...fix, title: sanitizeMessage(addCaveat(fix.title, listWordings(harms))) } : fix
 
-function reviseHelp(finding: FindingOccurrence): Partial<Finding> {
-  const harms = finding.listAdviceHarms?.() ?? []
+function reviseHelp(finding: FindingOccurrence, harms: readonly FixHarm[]): Partial<Finding> | undefined {
   const certain = harms.filter(({ isCertain }) => isCertain)
   // A plan or a remedy is made for a running cluster, so the conditions of the edit do not apply to it.
-  if (harms.length === 0 || finding.plan || (finding.goal && certain.length === 0)) return {}
+  if (harms.length === 0 || finding.plan || (finding.goal && certain.length === 0)) return undefined
   const wordings = listWordings(certain.length > 0 ? certain : harms)
   // The advice for the first harm covers the others.
   const [otherwise] = wordings.flatMap(wording => wording.otherwise?.(finding) ?? [])
