@@ -186,7 +186,7 @@ describe('statement parsing', () => {
     expect(statement!.name?.placeholder).toBe(true)
     const map = statement!.properties[0]!.value
     expect(map?.kind === 'map' && map.entries.at(-1)!.value?.placeholder).toBe(true)
-    expect(validateCqlSyntax(statement!, '5.0').accepted).toBeUndefined()
+    expect(validateCqlSyntax(statement!, '5.0').accepted).toBe(true)
   })
 })
 

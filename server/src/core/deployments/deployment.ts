@@ -67,6 +67,8 @@ export interface DeployedNode extends Joined {
   readonly cassandraYaml?: SourceFile
   /** The image's version is unknown. A setting that `cassandraYaml` lacks is as in that version's default file. */
   readonly omitsImageDefaults?: boolean
+  /** Only the entrypoint edits the official image's cassandra.yaml, which has no protection on in any version. */
+  readonly hasOfficialYaml?: boolean
   /** cassandra-rackdc.properties. */
   readonly rackdc?: SourceFile
   /** cassandra-topology.properties. */
@@ -264,6 +266,16 @@ export interface CronTask {
   readonly entries: readonly HostCronEntry[]
 }
 
+/** What a Dockerfile does with the configuration files that it copies. */
+export interface ImageFacts {
+  /** The files that end up where Cassandra reads them. */
+  readonly installedPaths: ReadonlySet<string>
+  /** The Cassandra version of the base image. */
+  readonly version: string | undefined
+  /** The entry point of the base image may run. */
+  readonly runsEntryPoint: boolean
+}
+
 export interface Deployment {
   readonly kind: DeploymentKind
   /**
@@ -281,6 +293,7 @@ export interface Deployment {
    * copied into the image, and templates. None of them counts as a node by itself.
    */
   readonly usedPaths: ReadonlySet<string>
+  readonly image?: ImageFacts
   /** All files that the tool merges, such as overrides and `.env`, even if no modeled value comes from them. */
   readonly projectPaths?: readonly string[]
   /** Datacenters of the same cluster that are named here but declared elsewhere. */

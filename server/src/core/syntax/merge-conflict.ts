@@ -25,6 +25,15 @@ export function findMergeConflict(file: SourceFile): MergeConflict | undefined {
   }
 }
 
+const markerPattern = /(?:(?:<{7}|>{7}|\|{7})(?: [^\r\n]{0,400})?|={7}[ \t]{0,99})(?![^\r\n])/y
+
+/** Returns the end of the line that starts at an offset, if it is one of the markers. */
+export function findMarkerEnd(text: string, offset: number): number | undefined {
+  if (offset > 0 && text[offset - 1] !== '\n') return undefined
+  markerPattern.lastIndex = offset
+  return markerPattern.test(text) ? markerPattern.lastIndex : undefined
+}
+
 function findLineStartingWith(text: string, marker: string, from: number): number {
   for (let offset = text.indexOf(marker, from); offset >= 0; offset = text.indexOf(marker, offset + 1)) {
     const previous = text[offset - 1]

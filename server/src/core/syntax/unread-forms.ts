@@ -36,6 +36,7 @@ const search =
 const doesNotRead = (form: string, subject = 'Cassandra') =>
   `It sets up ${subject} with ${form}, which Foretell does not read.`
 export const helmAdvice = 'To check it, run `helm template … | foretell check -`.'
+const templateReason = `${doesNotRead('a template of a Compose file or manifest')} Check the rendered file instead.`
 
 const databasePattern = /cassandra|scylla|k8ssandra/i
 const yamlPath = /\.ya?ml$/i
@@ -78,12 +79,14 @@ const foreignDetectors: readonly FormDetector[] = [
     reason: doesNotRead('Chef'),
     find: search(/\bcassandra\.yaml|\b(?:include_recipe|package|service)[ (]{1,3}['"]cassandra(?:-dse)?['":]/),
   },
+  { path: /\.ya?ml\.(?:jinja2?|epp|tftpl|in)$/i, reason: templateReason, find: findTemplatedServer },
   { path: /(?:^|\/)(?:GNUm|[Mm])akefile$|\.mk$/, reason: doesNotRead('a script'), find: findStartCommand },
 ]
 
 /** Forms with file names that the readers use too. */
 const sharedDetectors: readonly FormDetector[] = [
   { path: yamlPath, reason: `${doesNotRead('a Helm template')} ${helmAdvice}`, find: findHelmWorkload },
+  { path: /\.(?:j2|erb|tmpl|tpl|template)$/i, reason: templateReason, find: findTemplatedServer },
   { path: yamlPath, reason: `${doesNotRead('a tool for Helm')} ${helmAdvice}`, find: findHelmRelease },
   { path: yamlPath, reason: `${doesNotRead('a Helm task of Ansible')} ${helmAdvice}`, find: findHelmTask },
   {
@@ -152,17 +155,26 @@ function findTerraformBlock({ path, text }: SourceFile): number {
 function findHelmWorkload({ path, text }: SourceFile): number {
   const isTemplate = `/${path}`.includes('/templates/') && text.includes('{{')
   if (!isTemplate || !/\.(?:Values|Release|Chart)\b|\b(?:include|template) "/.test(text)) return -1
+  return findTemplatedServer({ path, text })
+}
+
+/** Finds a server in a Compose file or manifest that cannot be parsed until it is rendered. */
+function findTemplatedServer({ path, text }: SourceFile): number {
   const operatorResource = text.search(
     /^kind:[ \t]*(?:CassandraDatacenter|K8ssandraCluster|CassandraCluster|ScyllaCluster)/m,
   )
   if (operatorResource >= 0) return operatorResource
-  const isServerImage = (line: string) =>
-    line.includes('image:') && databasePattern.test(line) && !/exporter|reaper|medusa|web|client/i.test(line)
+  const services = text.search(/^services:/m)
+  // If the image is a variable, the name of the service may still tell.
+  const namesServer = (line: string) =>
+    (line.includes('image:') || (services >= 0 && /^ {1,4}cassandra[^:]{0,40}:\s{0,9}$/.test(line))) &&
+    databasePattern.test(line) &&
+    !/exporter|reaper|medusa|web|client/i.test(line)
   const isServer =
-    text.split('\n').some(isServerImage) ||
+    text.split('\n').some(namesServer) ||
     /\bCASSANDRA_(?:SEEDS|NUM_TOKENS)\b/.test(text) ||
     (databasePattern.test(path) && /^kind:[ \t]*StatefulSet/m.test(text))
-  return isServer ? text.search(/^kind:[ \t]*(?:StatefulSet|Deployment|DaemonSet)/m) : -1
+  return isServer ? Math.max(services, text.search(/^kind:[ \t]*(?:StatefulSet|Deployment|DaemonSet)/m)) : -1
 }
 
 /** Returns the offset of a `chart` key that names a database, or -1. */

@@ -27,6 +27,7 @@ import type { ProjectConfig } from '../model/project-config/project-config.ts'
 import type { ProjectConfigIndex } from '../model/project-config/project-config-index.ts'
 import { allRules } from '../rules/all-rules.ts'
 import { type Fix, type Severity, severityByEffect } from '../rules/rule.ts'
+import { findMergeConflict } from '../syntax/merge-conflict.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { compareByLocation } from './finding-order.ts'
 import { assessFixes, blamesRightLine, type HarmContext } from './fix-harms/assess-fixes.ts'
@@ -228,8 +229,8 @@ function dropFindingsInUnreadableFiles(findings: readonly RawFinding[]): readonl
   const blockingRules = new Map<string, string>()
   for (const finding of findings) {
     const path = finding.span.file.path
-    if (finding.rule === 'syntax/merge-conflict' || finding.rule === 'syntax/deployment-unreadable')
-      blockingRules.set(path, finding.rule)
+    const isConflict = finding.rule === 'syntax/merge-conflict' && findMergeConflict(finding.span.file) !== undefined
+    if (isConflict || finding.rule === 'syntax/deployment-unreadable') blockingRules.set(path, finding.rule)
     else if (finding.rule === 'syntax/yaml-unreadable' && !blockingRules.has(path))
       blockingRules.set(path, finding.rule)
   }

@@ -72,6 +72,7 @@ export interface CassandraContainer extends Joined {
   readonly settingsLocation: SettingInsertionTarget
   readonly cassandraYaml?: RenderedFile
   readonly omitsImageDefaults?: boolean
+  readonly hasOfficialYaml?: boolean
   readonly rackdc?: RenderedFile
   readonly topology?: SourceFile
   readonly jvmOptions: readonly SourceFile[]

@@ -122,6 +122,7 @@ function renderNodeFiles(startup: Startup): CassandraContainer {
       ...(startsWithMountedYaml(startup) && { isWhole: true }),
     },
     ...(isFromImage && hasStandardFiles(image) && !image.version ? { omitsImageDefaults: true } : {}),
+    ...(isFromImage && image.entryPoint === 'official' && startup.yaml.edits.length === 0 && { hasOfficialYaml: true }),
     rackdc: toRenderedFile(rackdcText, `${path}/cassandra-rackdc.properties`, declaration),
     ...(topology ? { topology } : {}),
     ...(script ? { environmentScript: toRenderedFile(script, `${path}/cassandra-env.sh`, declaration) } : {}),

@@ -7,6 +7,7 @@ import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { dirName, isInFolder } from '../../source/source-file.ts'
 import { parseViewDefinition } from '../../syntax/cql/definitions.ts'
+import { hasBranches } from '../../syntax/cql/placeholders.ts'
 import type { CqlTableName } from '../../syntax/cql/query-tree.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { buildQueryTable, serializeQueryTable } from '../../validation/cql/query/build-query-table.ts'
@@ -88,8 +89,10 @@ const isCreation = ({ verb, objectKind }: ScriptedOperation) =>
 
 const hasHiddenChanges = memoize(
   (script: ParsedCql) =>
-    script.template ||
-    script.statements.some(statement => statement.kind === 'cqlsh' && statement.command === 'source'),
+    hasBranches(script) ||
+    script.statements.some(statement =>
+      statement.kind === 'cqlsh' ? statement.command === 'source' : script.template && statement.kind === 'broken',
+    ),
 )
 
 function replayTable(catalog: TableCatalog, name: string, position: QueryPosition): ResolvedTable {

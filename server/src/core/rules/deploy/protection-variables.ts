@@ -36,7 +36,7 @@ function judgeVariable(
   protection: Protection,
   { span, variable, value }: { readonly span: Span; readonly variable: string; readonly value: string },
 ): Outcome | undefined {
-  const state = getProtectionState(node, protection)
+  const state = node.deployed?.hasOfficialYaml ? 'off' : getProtectionState(node, protection)
   if (state === 'off' && value === 'on') return 'unprotected'
   if (protection !== 'credentials') return state === 'unknown' && value === 'on' ? 'unverified' : 'needless'
   // A health check or a hook may log in with the variable, or create the role.

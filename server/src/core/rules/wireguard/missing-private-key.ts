@@ -83,7 +83,8 @@ PersistentKeepalive = 25
     )
       return
     if (
-      parsed.errors.some(({ kind }) => kind === 'unknown-section' || kind === 'no-section' || kind === 'merge-conflict')
+      parsed.problems.length > 0 ||
+      parsed.errors.some(({ kind }) => kind === 'unknown-section' || kind === 'no-section')
     )
       return
     if (

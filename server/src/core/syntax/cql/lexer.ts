@@ -8,6 +8,7 @@
 import { classifyCqlWord } from '../../catalog/cql-keywords.ts'
 import { latestSeries } from '../../catalog/versions/version-series.ts'
 import { inputLimits } from '../../source/limits.ts'
+import { findMarkerEnd } from '../merge-conflict.ts'
 
 export type CqlTokenKind =
   /** A letter followed by letters, digits and `_`. */
@@ -94,7 +95,7 @@ function scanNext(lexer: CqlLexerState): void {
     lexer.offset++
     return
   }
-  if (scanComment(lexer, code)) return
+  if (scanComment(lexer, code) || skipConflictMarker(lexer)) return
   if (scanQuoted(lexer, code)) return
   if (scanPlaceholder(lexer, code)) return
   if (scanNumber(lexer, code)) return
@@ -140,6 +141,13 @@ function scanComment(lexer: CqlLexerState, code: number): boolean {
     lexer.offset = end
   }
   return true
+}
+
+/** A leftover marker has a finding of its own, and must not hide the rest of its statement. */
+function skipConflictMarker(lexer: CqlLexerState): boolean {
+  const end = findMarkerEnd(lexer.text, lexer.offset)
+  if (end !== undefined) lexer.offset = end
+  return end !== undefined
 }
 
 /** Returns the end of the string, quoted name or `$$` string that starts at `offset`, and whether it is terminated. */

@@ -1,6 +1,8 @@
 /** Parser for CQL files. It splits a file into statements and parses each one with error recovery. */
+
 import { containsControlStructure, hasTemplateSuffix } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
+import { blankLeftoverMarkers } from '../leftover-markers.ts'
 import { findMergeConflict } from '../merge-conflict.ts'
 import { isFullSchemaDump } from './schema-dump.ts'
 import { parseCqlStatement } from './statement-parser.ts'
@@ -28,7 +30,7 @@ function isTemplate({ path, text }: SourceFile): boolean {
 
 /** Parses a file that is recognized (`isCqlFile`) or declared as CQL. Never fails. */
 export function parseCql(file: SourceFile): ParsedCql {
-  const { statements, dataExtents } = splitCqlStatements(file.text)
+  const { statements, dataExtents } = splitCqlStatements(blankLeftoverMarkers(file, 'cql'))
   const conflict = findMergeConflict(file)
   const parsed = statements.map(range => parseCqlStatement(file, range))
   return {

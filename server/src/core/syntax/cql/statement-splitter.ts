@@ -4,6 +4,7 @@
  * It runs in linear time and has a fast path for statements that do not affect keyspaces, because a dump consists
  * mostly of INSERTs.
  */
+import { findMarkerEnd } from '../merge-conflict.ts'
 import { findCqlCommentEnd, findCqlQuotedEnd, findLineEnd } from './lexer.ts'
 
 /**
@@ -139,7 +140,7 @@ function isUnicodeSpace(code: number): boolean {
 
 /**
  * Returns the first offset at or after `offset` that is not trivia. Trivia is whitespace, a comment, the leftover
- * terminator of a nested comment, a line that starts with `#`, or a template control structure.
+ * terminator of a nested comment, a line that starts with `#`, a conflict marker, or a template control structure.
  */
 function skipTrivia(text: string, offset: number): number {
   let i = offset
@@ -155,8 +156,8 @@ function skipTrivia(text: string, offset: number): number {
 }
 
 /**
- * Returns the offset after the comment, `#` line or control structure that starts at `offset`, or `offset` itself if
- * none starts there.
+ * Returns the offset after the comment, `#` line, conflict marker or control structure that starts at `offset`, or
+ * `offset` itself if none starts there.
  */
 function skipIgnored(text: string, offset: number, code: number): number {
   switch (code) {
@@ -171,7 +172,7 @@ function skipIgnored(text: string, offset: number, code: number): number {
       controlStructurePattern.lastIndex = offset
       return controlStructurePattern.test(text) ? controlStructurePattern.lastIndex : offset
     default:
-      return offset
+      return findMarkerEnd(text, offset) ?? offset
   }
 }
 

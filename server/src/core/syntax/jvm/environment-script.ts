@@ -2,11 +2,13 @@
  * Parser for cassandra-env.sh. Without running the script, it finds the variables that are set to literals, the flags
  * that are added to JVM_OPTS, and whether each of them is conditional.
  */
+
 import { countLeading } from '../../collections/lists.ts'
 import { containsControlStructure, containsPlaceholder, hasTemplateSuffix } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
 import { substringBefore } from '../../strings/trim.ts'
+import { blankLeftoverMarkers } from '../leftover-markers.ts'
 import { findMergeConflict } from '../merge-conflict.ts'
 import { type ShellOperator, tokenizeShell } from '../shell/shell-lexer.ts'
 import { findExpansionEnd, type ShellWord } from '../shell/shell-words.ts'
@@ -87,7 +89,7 @@ function hasTemplateControl(text: string): boolean {
 }
 
 function interpret(script: ScriptState): void {
-  for (const token of tokenizeShell(script.file.text, 'template')) {
+  for (const token of tokenizeShell(blankLeftoverMarkers(script.file, 'shell'), 'template')) {
     if (token.kind === 'operator') handleOperator(script, token)
     else if (token.kind === 'word') handleWord(script, token)
   }

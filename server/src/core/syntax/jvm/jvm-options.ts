@@ -10,7 +10,7 @@ import {
 } from '../../source/placeholder.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
-import { findMergeConflict, type MergeConflict } from '../merge-conflict.ts'
+import { findMarkerEnd, findMergeConflict, type MergeConflict } from '../merge-conflict.ts'
 import { advanceTemplateDepth } from '../yaml/template-depth.ts'
 import { isCassandraJvmOptions } from './detection.ts'
 
@@ -84,7 +84,7 @@ export function parseJvmOptions(file: SourceFile): ParsedJvmOptions {
   for (const [start, end] of conflict ? [] : splitLineRanges(file.text)) {
     const raw = file.text.slice(start, end)
     const text = raw.trim()
-    if (text === '' || text.startsWith('#')) continue
+    if (text === '' || text.startsWith('#') || findMarkerEnd(file.text, start) !== undefined) continue
     const nextDepth = advanceTemplateDepth(text, depth)
     const isConditional = depth > 0 || nextDepth > 0
     depth = nextDepth

@@ -8,6 +8,7 @@ import { containsControlStructure, containsPlaceholder, hasTemplateSuffix } from
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import { isInUnresolvedBranch } from '../../source/unresolved-branches.ts'
+import { blankLeftoverMarkers } from '../leftover-markers.ts'
 import { findMergeConflict, type MergeConflict } from '../merge-conflict.ts'
 
 export interface PropertiesFileEntry {
@@ -62,7 +63,7 @@ export function parseSnitchProperties(file: SourceFile, kind: 'rackdc' | 'topolo
   const uncommented: string[] = []
   let keysMayBeElsewhere = false
   const isUndecided = isInUnresolvedBranch(file)
-  for (const line of conflict ? [] : readLogicalLines(file.text)) {
+  for (const line of conflict ? [] : readLogicalLines(blankLeftoverMarkers(file, 'lines'))) {
     const raw = file.text.slice(line.start, line.end)
     const placeholder = containsPlaceholder(raw) || containsControlStructure(raw) || isUndecided(line.start)
     uncommented.push(raw)

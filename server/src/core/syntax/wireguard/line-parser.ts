@@ -5,8 +5,9 @@
 
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { createSpan, type Span } from '../../source/span.ts'
+import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import { isInUnresolvedBranch } from '../../source/unresolved-branches.ts'
+import { computeEditDistance } from '../../strings/closest-name.ts'
 import type {
   WgQuickKey,
   WgSettingName,
@@ -201,6 +202,28 @@ function findRejectionReason(
   if (knownKey.section !== state.section) return 'other-section'
   if (knownKey.wgQuick) return state.wgQuickActive ? 'spaced-key' : 'spaced-section'
   return setting.empty ? 'empty-value' : undefined
+}
+
+/**
+ * Reads a rejected line of a [Peer], such as `AlowedIPs = 10.2.0.0/24`, as the AllowedIPs that it was meant to be. wg
+ * rejects the file all the same, but its routes still show which sites depend on it.
+ */
+export function findIntendedAllowedIps(
+  { span, setting }: RejectedWireGuardLine,
+  earlier: readonly WireGuardSetting[],
+): WireGuardSetting | undefined {
+  const { file, start, end } = span
+  const key = setting ? undefined : /^[A-Za-z][\w-]{0,30}(?: [A-Za-z]{1,9}\b)?/.exec(getSpanText(span))?.[0]
+  if (key === undefined) return undefined
+  const keyEnd = start + key.length
+  const equals = keyEnd + (/^[ \t]{0,99}[=:]/.exec(file.text.slice(keyEnd, end))?.[0].length ?? 1) - 1
+  const value = file.text.slice(equals + 1, end)
+  const isMeant = earlier.some(other => other.key === 'AllowedIPs')
+    ? computeEditDistance(key.toLowerCase(), 'allowedips', 3) < 3
+    : value.includes('/')
+  return isMeant && /^[\da-f.:/, \t]+$/i.test(value)
+    ? new LazySetting({ file, start, keyEnd, equals, end }, 'AllowedIPs', 'peer')
+    : undefined
 }
 
 /** A setting that creates its spans on demand, because a mesh of 200 hosts has 200,000 of them. */

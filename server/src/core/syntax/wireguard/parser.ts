@@ -8,8 +8,9 @@
 import { containsControlStructure, hasTemplateSuffix } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, getSpanText, type Located, located, type Span } from '../../source/span.ts'
-import { findMergeConflict } from '../merge-conflict.ts'
+import { findMarkerEnd, findMergeConflict } from '../merge-conflict.ts'
 import {
+  findIntendedAllowedIps,
   isPlaceholderValue,
   isWhitespace,
   parseWireGuardLine,
@@ -136,6 +137,13 @@ function parseLines(parser: ParserState, isTemplate: boolean): void {
     const { start, lineEnd } = line
     if (pendingDelimiter !== undefined) {
       if (text.slice(start, lineEnd).includes(pendingDelimiter)) pendingDelimiter = undefined
+    } else if (findMarkerEnd(text, lineStart) !== undefined) {
+      parser.errors.push({
+        kind: 'merge-conflict',
+        span: createSpan(parser.file, start, line.end),
+        tool: 'wg',
+        word: '',
+      })
     } else if (isTemplate && isTemplateLine(text.slice(start, lineEnd))) {
       pendingDelimiter = findMissingDelimiter(text.slice(start, lineEnd))
     } else if (isTemplate && hasOpenExpression(text.slice(start, line.end))) pendingDelimiter = '}}'
@@ -241,6 +249,8 @@ function handleRejectedLine(parser: ParserState, line: RejectedWireGuardLine, te
     parser.settings.push(line.setting)
     if (line.reason === 'empty-value') getCurrentBuilder(parser).settings.push(line.setting)
   }
+  const intended = state.section === 'peer' && findIntendedAllowedIps(line, parser.peers.at(-1)!.settings)
+  if (intended) applyWireGuardSetting(intended, getCurrentBuilder(parser), { errors: [], warnings: [] })
   if (line.reason === 'unknown-key' && amneziaKeyPattern.test(line.word)) {
     parser.amneziaKeys.push(located(line.word, line.span))
     return

@@ -1,8 +1,10 @@
 /** Parser for cassandra.yaml, which may also be a template. */
+
 import { hasTemplateSuffix, stripTemplateSuffix } from '../../source/placeholder.ts'
 import { isWholeFile } from '../../source/rendered-file.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
+import { blankLeftoverMarkers } from '../leftover-markers.ts'
 import { findMergeConflict } from '../merge-conflict.ts'
 import type { ParsedCassandraYaml } from '../parsed-file.ts'
 import { parseYamlWithBlockCache, type YamlBlockCache } from './block-cache.ts'
@@ -55,7 +57,10 @@ function isFragmentFile(file: SourceFile, root: YamlMapping | undefined): boolea
 function parseUncached(file: SourceFile): ParsedCassandraYaml {
   const conflict = findMergeConflict(file)
   const masked = maskYamlTemplate(file)
-  const { root, problems } = parseYamlDocument(file, masked)
+  const { root, problems } = parseYamlDocument(file, {
+    ...masked,
+    text: blankLeftoverMarkers(file, 'yaml', masked.text),
+  })
   const marked = root?.kind === 'mapping' ? markUppercasePlaceholders(root, file) : undefined
   const mapping = marked && removeSopsMetadata(marked)
   const template =

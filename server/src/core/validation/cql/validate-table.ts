@@ -16,6 +16,7 @@ import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { omitUndefined } from '../../collections/omit-undefined.ts'
 import type { Span } from '../../source/span.ts'
 import { parseJavaDouble, parseJavaInteger } from '../../strings/java-number.ts'
+import { hasTemplatedColumns } from '../../syntax/cql/placeholders.ts'
 import type { CqlConstant, CqlMap, CqlProperty, CqlTableStatement } from '../../syntax/cql/syntax-tree.ts'
 import { findCqlProperty } from './replication-map.ts'
 import { isValidSpeculativeRetry } from './speculative-retry.ts'
@@ -73,12 +74,12 @@ export function validateTableStatement(statement: CqlTableStatement, series: Ver
 }
 
 function validateNameAndKey(statement: CqlTableStatement, series: VersionSeries): readonly CqlTableError[] {
-  const { kind, name, placeholder, columns, partitionKey } = statement
-  if (kind !== 'create-table' || !name || name.placeholder) return []
+  const { kind, name, columns, partitionKey } = statement
+  if (kind !== 'create-table' || !name) return []
   const errors: CqlTableError[] = []
-  if (!placeholder && columns.length > 0 && partitionKey.length === 0)
+  if (columns.length > 0 && partitionKey.length === 0 && !hasTemplatedColumns(statement))
     errors.push({ kind: 'no-primary-key', span: name.span, option: name.text })
-  if (name.text.length > maxKeyspaceNameLength && !isSince(series, longTableNamesSince))
+  if (!name.placeholder && name.text.length > maxKeyspaceNameLength && !isSince(series, longTableNamesSince))
     errors.push({ kind: 'long-name', span: name.span, option: name.text })
   return errors
 }
@@ -151,8 +152,9 @@ function validateIndexIntervals({ properties }: CqlTableStatement): readonly Cql
  * Validates the columns named by the primary key and CLUSTERING ORDER BY. These checks are the same in every version.
  */
 function validateKeyColumns(statement: CqlTableStatement): readonly CqlTableError[] {
-  const { kind, columns, partitionKey, clusteringKey, placeholder } = statement
-  if (kind !== 'create-table' || placeholder || columns.length === 0 || partitionKey.length === 0) return []
+  const { kind, columns, partitionKey, clusteringKey } = statement
+  if (kind !== 'create-table' || columns.length === 0 || partitionKey.length === 0 || hasTemplatedColumns(statement))
+    return []
   const errors: CqlTableError[] = []
   const columnNames = new Set(columns.map(({ name }) => name.text))
   for (const { text, span } of [...partitionKey, ...clusteringKey])

@@ -2,6 +2,7 @@
  * Parses a SELECT, INSERT, UPDATE, DELETE or BATCH with the grammar of one Cassandra version. After a syntax error it
  * continues at the next clause, so that a half-written query still has its table and columns.
  */
+
 import { hasCqlConstruct } from '../../../catalog/cql-grammar-changes.ts'
 import { classifyCqlWord } from '../../../catalog/cql-keywords.ts'
 import { latestSeries, type VersionSeries } from '../../../catalog/versions/version-series.ts'
@@ -9,6 +10,7 @@ import { inputLimits } from '../../../source/limits.ts'
 import { findClosestName } from '../../../strings/closest-name.ts'
 import { consumeCqlSymbol, consumeCqlWord, isCqlSymbol, isCqlWord, peekCqlToken } from '../../../syntax/cql/cursor.ts'
 import type { CqlToken } from '../../../syntax/cql/lexer.ts'
+import { mayBeTemplateSyntax } from '../../../syntax/cql/placeholders.ts'
 import { tokenizeCqlQuery } from '../../../syntax/cql/query-tokens.ts'
 import type { CqlClauseName, CqlQuery, CqlQueryKind } from '../../../syntax/cql/query-tree.ts'
 import { type CqlSyntaxError, failCqlSyntax, getConsumedCqlToken } from './parser-primitives.ts'
@@ -127,15 +129,16 @@ export function parseCqlQuery(text: string, series: VersionSeries): ParsedQuery 
   const invalid = tokens.find(token => token.kind === 'refused' && token.start === error.start)
   // `""` is the name of a column in some tables from Thrift, and a backtick or `$` may be for a shell.
   const hasUnknownToken = tokens.some(
-    token =>
-      token.kind === 'placeholder' ||
-      token.kind === 'empty-quoted-name' ||
-      (token.kind === 'refused' && '`$'.includes(token.text)),
+    token => token.kind === 'empty-quoted-name' || (token.kind === 'refused' && '`$'.includes(token.text)),
   )
   return {
     query,
     error: invalid ? { ...error, expected: describeExpectedToken(invalid) } : error,
-    isErrorUncertain: hasUnknownToken || tokens.length > inputLimits.cqlTokens.max || hasOtherProductSyntax(text),
+    isErrorUncertain:
+      hasUnknownToken ||
+      mayBeTemplateSyntax(tokens, error.start) ||
+      tokens.length > inputLimits.cqlTokens.max ||
+      hasOtherProductSyntax(text),
   }
 }
 

@@ -21,7 +21,8 @@ import {
   peekCqlToken,
 } from '../../../syntax/cql/cursor.ts'
 import { findHiddenStatement } from '../../../syntax/cql/hidden-statements.ts'
-import type { CqlToken } from '../../../syntax/cql/lexer.ts'
+import { type CqlToken, tokenizeCql } from '../../../syntax/cql/lexer.ts'
+import { fillPlaceholders, joinPlaceholders, mayBeTemplateSyntax } from '../../../syntax/cql/placeholders.ts'
 import type { CqlStatement } from '../../../syntax/cql/syntax-tree.ts'
 import type { CqlTokenTree } from '../../../syntax/cql/token-tree.ts'
 import { parseColumnType } from './column-types.ts'
@@ -49,7 +50,7 @@ import { parseCqlProperty, parseCqlPropertyList } from './properties.ts'
 
 export type CqlSyntaxResult =
   | { readonly accepted: true }
-  /** The statement contains a template placeholder, or is of a kind that is not validated. */
+  /** A template may explain what is wrong with the statement, or it is of a kind that is not validated. */
   | { readonly accepted: undefined }
   | (CqlExpectation & {
       readonly accepted: false
@@ -74,7 +75,9 @@ function validateEnd(statement: CqlStatement): CqlSyntaxResult {
   const text = getSpanText(statement.span)
   const next =
     /^(?:create|alter|drop)\s{1,99}(?:type|index|custom|materialized)\s/i.test(text) && findHiddenStatement(statement)
-  if (!next || containsPlaceholder(text) || containsControlStructure(text)) return notValidated
+  if (!next || containsControlStructure(text)) return notValidated
+  if (mayBeTemplateSyntax(tokenizeCql(next.file.text, statement.span.start, next.start), next.start))
+    return notValidated
   const end = next.start + getSpanText(next).search(/\W|$/)
   return {
     accepted: false,
@@ -90,19 +93,20 @@ function validateEnd(statement: CqlStatement): CqlSyntaxResult {
 function validateUnparsed(statement: CqlStatement): CqlSyntaxResult {
   const { file, start, end } = statement.span
   const text = file.text.slice(start, Math.min(end, start + 1000))
-  if (containsPlaceholder(text)) return notValidated
   const verb = statement.kind === 'broken' ? findMisspelledVerb(text) : undefined
   if (verb)
     return { accepted: false, reason: 'grammar', start, end: start + text.search(/\s/), expected: `\`${verb}\`` }
-  if (statement.kind === 'broken') return validateTrailingText(text, file.text.slice(statement.from, start), start)
+  if (statement.kind === 'broken' && !containsPlaceholder(text))
+    return validateTrailingText(text, file.text.slice(statement.from, start), start)
   return statement.kind === 'other' ? validateObjectType(text, start) : notValidated
 }
 
 /** Finds CREATE in `CRAETE TABLE shop.orders (`, but not in prose such as `Created table orders (see above)`. */
 function findMisspelledVerb(text: string): string | undefined {
-  const word = /^(\w{3,7})\s{1,9}(?:table|keyspace|type)\s{1,9}(?:if\s|[\w.]{1,99}\s{0,9}(?:\(|with\s|add\s))/i.exec(
-    text,
-  )?.[1]
+  const word =
+    /^(\w{3,7})\s{1,9}(?:table|keyspace|type)\s{1,9}(?:if\s|[{$<]|[\w.]{1,99}\s{0,9}(?:\(|with\s|add\s))/i.exec(
+      text,
+    )?.[1]
   return word && !/e[ds]$|^after$/i.test(word) ? ['CREATE', 'ALTER'].find(verb => isTypoOf(word, verb)) : undefined
 }
 
@@ -135,8 +139,16 @@ function validateObjectType(text: string, start: number): CqlSyntaxResult {
   }
 }
 
-export function validateTokens(text: string, { tokens, end }: CqlTokenTree, series: VersionSeries): CqlSyntaxResult {
-  if (tokens.some(token => token.kind === 'placeholder')) return notValidated
+export function validateTokens(text: string, tree: CqlTokenTree, series: VersionSeries): CqlSyntaxResult {
+  // A tag before the first word, such as `{% if … %}`, is not a part of the statement.
+  const tokens = tree.tokens.some(({ kind }) => kind === 'placeholder')
+    ? joinPlaceholders(tree.tokens.filter(({ kind }, i) => i >= tree.firstIndex || kind !== 'placeholder'))
+    : tree.tokens
+  const result = parseTokens(text, tokens === tree.tokens ? tokens : fillPlaceholders(tokens), tree.end, series)
+  return result.accepted === false && mayBeTemplateSyntax(tokens, result.start) ? notValidated : result
+}
+
+function parseTokens(text: string, tokens: readonly CqlToken[], end: number, series: VersionSeries): CqlSyntaxResult {
   const invalidToken = tokens.find(token => token.kind === 'refused')
   const usableTokens = invalidToken ? tokens.filter(token => token.kind !== 'refused' || token.end >= end) : tokens
   const cursor: CqlGrammarCursor = { text, tokens: usableTokens, index: 0, series, end, error: undefined, depth: 0 }

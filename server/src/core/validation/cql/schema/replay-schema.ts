@@ -18,6 +18,7 @@ import {
   parseViewDefinition,
 } from '../../../syntax/cql/definitions.ts'
 import { listHiddenStatements } from '../../../syntax/cql/hidden-statements.ts'
+import { hasBranches } from '../../../syntax/cql/placeholders.ts'
 import { listDescendingColumns } from '../../../syntax/cql/schema-operations.ts'
 import {
   type CqlStatement,
@@ -117,7 +118,7 @@ const findTableStatement = ({ script, span }: ScriptOperation) => indexTableStat
 export const isSequential = memoize((script: ParsedCql): boolean => {
   const hidesChanges = (statement: CqlStatement) =>
     statement.kind === 'broken' || (statement.kind === 'cqlsh' && statement.command === 'source')
-  return !script.template && !script.statements.some(hidesChanges) && listHiddenStatements(script).length === 0
+  return !hasBranches(script) && !script.statements.some(hidesChanges) && listHiddenStatements(script).length === 0
 })
 
 function findCertainTable(name: string, { script }: ScriptOperation, state: SchemaState): SchemaTable | undefined {
