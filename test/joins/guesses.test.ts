@@ -90,7 +90,8 @@ describe('a value that something may replace', () => {
   const second = (key: string) =>
     `#- big.yml\nservices:\n  other:\n    environment:\n      ${key}: 16\n#- up.sh\ndocker compose -f compose.yaml -f big.yml up\n`
   const node = `#- conf/cassandra.yaml\n${settings('listen_address: 10.0.0.1\nnum_tokens: many')}`
-  const edit = (key: string) => `#- bin/start.sh\nsed -i "s/^${key}:.*/${key}: $1/" "$CONF/cassandra.yaml"\n`
+  const edit = (key: string) =>
+    `#- bin/start.sh\nCONF="$(dirname "$0")/../conf"\nsed -i "s/^${key}:.*/${key}: $1/" "$CONF/cassandra.yaml"\n`
   const getSeverity = (fixture: string) =>
     run(fixture).findings.find(({ rule }) => rule === 'settings/wrong-type')?.severity
 

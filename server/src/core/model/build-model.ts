@@ -68,7 +68,7 @@ export interface Model {
    * never counted.
    */
   readonly templates: readonly Node[]
-  /** Files that no node reads. Only rules about the syntax of a file apply to them. */
+  /** Files that no node reads. Only what Cassandra would reject in them is reported. */
   readonly unusedFiles: readonly UnusedFile[]
   readonly keyspaces: readonly Keyspace[]
   /** Keyspaces that were found and fit no cluster. */

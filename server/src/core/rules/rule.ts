@@ -253,7 +253,7 @@ export interface Rule<S extends RuleScope> {
   check(subject: RuleSubjects[S]): Iterable<Violation>
   /**
    * For rules that compare nodes. Reports the problems that the nodes rendered from a template will have, whatever
-   * values are substituted.
+   * values are substituted. For other files without a node, only what it reports as rejected is shown.
    */
   checkTemplate?(template: Node): Iterable<Violation>
   /**

@@ -15,6 +15,8 @@ export type Assumption =
   /** A script that fits several clusters, and is tried on each. */
   | { readonly kind: 'script-cluster' }
   | { readonly kind: 'uninstalled-template' }
+  /** A configuration file that no known node starts with, and no image installs. */
+  | { readonly kind: 'unused-file' }
   /** A cassandra.yaml in the resources of a Java program, where only an embedded server would read it. */
   | { readonly kind: 'packaged-file' }
   /** A value that the file at this path may replace. */

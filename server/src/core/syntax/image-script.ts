@@ -6,8 +6,9 @@
  */
 
 import { getLatestSettingName, listSeriesWithSetting } from '../catalog/settings-catalog.ts'
+import { unique } from '../collections/lists.ts'
 import { inputLimits } from '../source/limits.ts'
-import { baseName, dirName, joinPath, type SourceFile } from '../source/source-file.ts'
+import { baseName, dirName, joinPath, listAncestorFolders, type SourceFile } from '../source/source-file.ts'
 
 export interface ParsedImageScript {
   readonly kind: 'image-script'
@@ -17,6 +18,8 @@ export interface ParsedImageScript {
   readonly settings: ReadonlySet<string>
   /** The source paths that a Dockerfile copies into the image, as written. */
   readonly sources: readonly string[]
+  /** The words of a script that may be paths, as written. */
+  readonly paths: readonly string[]
   readonly problems: readonly never[]
 }
 
@@ -28,9 +31,10 @@ export const isDockerfileName = (name: string): boolean =>
 /** Returns whether a file may be an image script, based only on its name. */
 export const mayBeImageScript = (name: string): boolean => isDockerfileName(name) || /\.(?:sh|bash)$/i.test(name)
 
-/** The settings that the entry point of the official image writes at every start. */
-const officialImageSettings = `rpc_address listen_address broadcast_address broadcast_rpc_address seed_provider
-  cluster_name endpoint_snitch num_tokens start_rpc`.split(/\s+/)
+/** The settings that the entry point of the official image can write at every start. */
+export const officialImageSettings: readonly string[] =
+  `rpc_address listen_address broadcast_address broadcast_rpc_address
+  seed_provider cluster_name endpoint_snitch num_tokens start_rpc`.split(/\s+/)
 const officialImagePattern =
   /^[ \t]*FROM[ \t]+(?:--platform=\S{1,40}[ \t]+)?(?:docker\.io\/)?(?:library\/)?cassandra(?::|@|[ \t\r]|$)/im
 
@@ -49,6 +53,7 @@ export function parseImageScript(file: SourceFile): ParsedImageScript | undefine
     isDockerfile,
     settings,
     sources: isDockerfile ? listCopySources(text) : [],
+    paths: unique(text.replace(/["']/g, '').split(/[\s=:,;|<>]+/)).filter(word => /\/|\.ya?ml$/.test(word)),
     problems: [],
   }
 }
@@ -85,6 +90,36 @@ function listCopySources(text: string): readonly string[] {
     const args = (match[1]!.match(/[^\s[\],"]+/g) ?? []).filter(arg => !arg.startsWith('--'))
     return /--from=/.test(match[1]!) ? [] : args.slice(0, -1)
   })
+}
+
+/** Matches a path in an installation on the machine that runs a script, which is no folder of the workspace. */
+const installationPattern = /^(?:~|\$\{?(?:HOME\b|\w{0,40}CASSANDRA))/
+
+/**
+ * Checks whether a script names a file or its folder. A path is relative to the script's folder or to one above it. A
+ * variable at its start stands for that folder, and elsewhere for any name.
+ */
+export function namesFile({ file, paths }: ParsedImageScript, path: string): boolean {
+  const folders = listAncestorFolders(file.path)
+  return paths.some(written => {
+    if (installationPattern.test(written)) return false
+    const relative = written.replace(/^(?:\$[^/]{1,99}|\/vagrant)\//, '')
+    if (relative.startsWith('/')) return false
+    return folders.some(folder => {
+      const pattern = joinPath(folder, relative).split('/')
+      const matches = (target: readonly string[]) =>
+        target.length === pattern.length &&
+        pattern.some((part, i) => part === target[i]) &&
+        pattern.every((part, i) => part === target[i] || /[$*]/.test(part))
+      return matches(path.split('/')) || matches(dirName(path).split('/'))
+    })
+  })
+}
+
+/** Checks whether every cassandra.yaml that a script names is in the home folder of whoever runs it. */
+export function editsOnlyHomeFolder({ paths }: ParsedImageScript): boolean {
+  const yamls = paths.filter(path => /cassandra\.ya?ml$/.test(path))
+  return yamls.length > 0 && yamls.every(path => /^(?:~|\$\{?HOME\b)/.test(path))
 }
 
 /**

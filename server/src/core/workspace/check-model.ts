@@ -8,10 +8,11 @@ import { listSyntaxErrors } from '../deployments/deployment-paths.ts'
 import { createEntityResolver, type EntityResolver } from '../findings/entity-names.ts'
 import type { RawFinding } from '../findings/finding.ts'
 import { mergeClusterFindings } from '../findings/schema-findings.ts'
-import type { Model } from '../model/build-model.ts'
+import type { Model, VersionOverride } from '../model/build-model.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { FileSubject } from '../model/file-subject.ts'
 import type { FileJoins } from '../model/joins/file-joins.ts'
+import { listStandIns } from '../model/node/stand-in-nodes.ts'
 import type { ProjectConfig } from '../model/project-config/project-config.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { traceCauses } from './causes/trace-causes.ts'
@@ -23,6 +24,7 @@ import {
   runNodeRules,
   runNodeTemplateRules,
   runProjectConfigRules,
+  runStandInRules,
 } from './check-subjects.ts'
 import { createFileSubjects } from './file-subjects.ts'
 import { type CheckResult, finalizeFindings } from './finalize-findings.ts'
@@ -52,9 +54,11 @@ export function* checkModel(
   {
     subjectCache,
     snapshot,
+    getVersion,
   }: {
     readonly subjectCache: GenerationalCache
     readonly snapshot: Snapshot
+    readonly getVersion: VersionOverride
   },
 ): Task<CheckedModel> {
   const { withTexts, joins } = snapshot
@@ -68,11 +72,13 @@ export function* checkModel(
   }
   const allFiles = model.renderedFiles.length === 0 ? files : [...files, ...model.renderedFiles]
   add([...listParserErrorFindings(files), ...listDeploymentErrorFindings(model.deployments)])
+  const standIns = listStandIns(model, files, getVersion, subjectCache)
   const subjects = createFileSubjects(model, allFiles, isolated, subjectCache)
   for (const subject of subjects.values()) if (add(runFileRules(subject))) yield 'checking files'
   for (const node of model.nodes) if (add(runNodeRules(node))) yield 'checking nodes'
   for (const node of model.templates) add([...runNodeRules(node), ...runNodeTemplateRules(node)])
   const localCount = rawFindings.length
+  add(standIns.flatMap(runStandInRules))
   const findingsByCluster: [Cluster, readonly RawFinding[]][] = []
   if (!isolated)
     for (const cluster of model.clusters) findingsByCluster.push([cluster, yield* runClusterRules(cluster)])
@@ -86,7 +92,8 @@ export function* checkModel(
   }
   const names = createEntityResolver(model)
   const { configs, renderedFiles } = model
-  const harms = createHarmContext(snapshot, names, rawFindings)
+  const templates = [...model.templates, ...standIns.map(({ node }) => node)]
+  const harms = createHarmContext({ ...model, templates, withTexts, joins }, names, rawFindings)
   const context = {
     harms,
     files,

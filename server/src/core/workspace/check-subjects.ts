@@ -16,6 +16,7 @@ import { type Entity, fileEntity } from '../model/entity.ts'
 import type { FileSubject } from '../model/file-subject.ts'
 import type { Mesh } from '../model/mesh/mesh.ts'
 import type { Node } from '../model/node/node.ts'
+import type { StandIn } from '../model/node/stand-in-nodes.ts'
 import type { ProjectSubject } from '../model/project-subject.ts'
 import { listProjectScopes } from '../model/project-subject.ts'
 import { allRules } from '../rules/all-rules.ts'
@@ -60,11 +61,23 @@ export const runNodeRules = memoize((node: Node) => {
   const findings = checkSubject('node', node, node.version)
   return dropFindingsOfOtherProducts(findings, [node])
 })
-export const runNodeTemplateRules = memoize((template: Node) =>
-  template.role === 'template'
-    ? runHook(template.span, [template], rule => rule.checkTemplate?.(template))
-    : noFindings,
+export const runNodeTemplateRules = memoize((template: Node) => {
+  if (template.counted) return noFindings
+  const findings = runHook(template.span, [template], rule => rule.checkTemplate?.(template))
+  return template.role === 'template' ? findings : findings.filter(isRejection)
+})
+/** Advice is about nodes, so it stays off the files that have none. */
+export const runStandInRules = memoize((standIn: StandIn): readonly RawFinding[] =>
+  [...runNodeRules(standIn.node), ...runNodeTemplateRules(standIn.node)]
+    .filter(isRejection)
+    .map(finding => ({ ...finding, restsOn: standIn })),
 )
+
+/** The suspecting rules give a probable rejection the effect `breaks-later`. */
+const isRejection = ({ effect, rule }: RawFinding): boolean =>
+  effect === 'refuses' || (effect === 'breaks-later' && suspectingRules.has(rule))
+const suspectingRules: ReadonlySet<string> = new Set(['settings/unknown-key', 'jvm/startup-refused'])
+
 export const runTemplateEditRules = memoize((edit: BeforeAfter<Node>) =>
   edit.after.role !== 'template' || edit.before === edit.after
     ? noFindings
@@ -106,7 +119,8 @@ function dropFindingsOfOtherProducts(findings: readonly RawFinding[], nodes: rea
   if (products.includes(undefined)) return findings
   const hasVersion = nodes.some(({ version }) => version.stated)
   if (hasVersion && products[0]?.name !== 'DataStax Enterprise') return findings
-  return findings.filter(({ rule }) => !rule.startsWith('jvm/') && (hasVersion || !settingsRulePattern.test(rule)))
+  const isKept = (rule: string) => hasVersion || rule === 'settings/unknown-key' || !settingsRulePattern.test(rule)
+  return findings.filter(({ rule }) => !rule.startsWith('jvm/') && isKept(rule))
 }
 export const runMeshRules = memoize((mesh: Mesh) => checkSubject('mesh', mesh, undefined))
 /** Not memoized, because any file that was not analyzed can leave an assertion undecided. */

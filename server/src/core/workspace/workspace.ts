@@ -243,7 +243,11 @@ function takeSnapshot(
   const filesByPath = indexByPath([...workspaceFiles, ...duplicateFiles])
   function* check(): Task<CheckedModel> {
     if (checked) return checked
-    checked = yield* checkModel(model, checkedFiles, options, { subjectCache: caches.subjects, snapshot })
+    checked = yield* checkModel(model, checkedFiles, options, {
+      subjectCache: caches.subjects,
+      snapshot,
+      getVersion: createVersionOverride(options),
+    })
     yield 'sorting findings by file'
     getFindingsByPath()
     onChecked?.({ model, checked, parsed: filesByPath, options, getFileFindings })

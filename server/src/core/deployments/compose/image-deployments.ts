@@ -3,12 +3,12 @@
  * or what its scripts write into the files at startup, so the files belong to the image and do not count as a node.
  */
 
-import { baseName, listAncestorFolders } from '../../source/source-file.ts'
+import { baseName, dirName, listAncestorFolders } from '../../source/source-file.ts'
 import { getSpanText } from '../../source/span.ts'
 import { isDockerfileName } from '../../syntax/image-script.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
-import { listMountedFiles } from '../image/container-mount.ts'
-import { identifyOtherDatabase } from '../image/image-name.ts'
+import { type ContainerMount, listMountedFiles } from '../image/container-mount.ts'
+import { identifyCassandraImage, identifyOtherDatabase } from '../image/image-name.ts'
 import { analyzeScriptEffects } from '../image/script-effects.ts'
 import { analyzeStartCommand } from '../image/start-command.ts'
 import { createSkippedDeployments, listNotAnalyzed, skipOtherDatabase } from '../skipped-input.ts'
@@ -46,27 +46,45 @@ function readImage(sources: ComposeWorkspaceFiles, path: string, isBuilt: boolea
   const { value, span } = built.image
   const product = isBuilt ? undefined : identifyOtherDatabase(value)
   if (product) return createSkippedDeployments('image', [skipOtherDatabase(span, product)])[0]
-  if (startsUnmodified(built, path)) return undefined
+  const container = { ...built, path, declaration: span, uniqueName: '', mayHaveMoreVariables: false }
+  const command = analyzeStartCommand(container, undefined, /^docker-entrypoint(?:\.sh)?$/)
+  if (startsUnmodified(built, command)) return undefined
+  const base = identifyCassandraImage(built.image)
+  const image = {
+    installedPaths: new Set(built.mounts.flatMap(listInstalledPaths)),
+    version: base?.version?.value,
+    runsEntryPoint: base !== undefined && command.kind !== 'bypassed',
+  }
   const usedPaths = new Set(listConfigPaths(built))
   const reason =
     'The image contains Cassandra configuration, but no Compose file builds it. The nodes that run it were not checked.'
   const notAnalyzed = listNotAnalyzed(isBuilt ? [] : [{ span, reason }])
   return usedPaths.size === 0
     ? undefined
-    : { kind: 'image', scope: path, nodes: [], nonNodes: [], schemas: [], usedPaths, notAnalyzed }
+    : { kind: 'image', scope: path, nodes: [], nonNodes: [], schemas: [], usedPaths, image, notAnalyzed }
 }
 
 const listConfigPaths = ({ mounts }: Pick<BuiltImage, 'mounts'>): readonly string[] =>
   mounts.flatMap(listMountedFiles).flatMap(({ path }) => (configFilePattern.test(path) ? path : []))
 
+/** Matches a file that Cassandra reads, in a folder such as /etc/cassandra or `${CASSANDRA_HOME}/conf`. */
+const installedPathPattern =
+  /(?:cassandra|conf(?:ig|_dir)?\}?)\/(?:cassandra(?:\.yaml|-(?:rackdc|topology)\.properties|-env\.sh)|jvm[\w-]{0,20}\.options)$/i
+
+function listInstalledPaths({ target, content }: ContainerMount): readonly string[] {
+  if (typeof content === 'string' || !/cassandra/i.test('text' in content ? dirName(target) : target)) return []
+  const copies =
+    'text' in content
+      ? [[target, content] as const]
+      : [...content].map(([name, file]) => [`${target}/${name}`, file] as const)
+  return copies.flatMap(([copy, { path }]) => (installedPathPattern.test(copy) ? path : []))
+}
+
 /**
  * Checks whether the image starts Cassandra directly, without modifying its files first. Their settings are then
  * checked like those of a node.
  */
-function startsUnmodified(built: BuiltImage, path: string): boolean {
-  const { span: declaration } = built.image
-  const container = { ...built, path, declaration, uniqueName: '', mayHaveMoreVariables: false }
-  const command = analyzeStartCommand(container, undefined, /^docker-entrypoint(?:\.sh)?$/)
+function startsUnmodified(built: BuiltImage, command: ReturnType<typeof analyzeStartCommand>): boolean {
   const { edits } = analyzeScriptEffects([...(built.buildScripts ?? []).map(({ text }) => text), ...command.shellCode])
   return command.kind === 'bypassed' && command.scripts.length === 0 && !edits.some(({ expressions }) => expressions)
 }

@@ -26,6 +26,8 @@ export function describeAssumption(assumption: Assumption, file = 'this file'): 
       return `Foretell assumes that ${file} runs on every cluster that it fits. To settle it, list it under \`clusters.NAME.schemas\` in foretell.yaml.`
     case 'uninstalled-template':
       return `Foretell assumes that ${file} is installed as it is, but found no task that does so.`
+    case 'unused-file':
+      return `Foretell assumes that some node starts with ${file} as it is, but found none that does.`
     case 'packaged-file':
       return `Foretell assumes that a server starts with ${file}, although it is only a resource of a Java program.`
     case 'replaceable-value':
@@ -49,6 +51,7 @@ export const conditionsByAssumption: { readonly [K in Assumption['kind']]: strin
   'shared-script': 'if it is for Cassandra',
   'script-cluster': 'if it is for this cluster',
   'uninstalled-template': 'if the template is installed',
+  'unused-file': 'if a node uses this file',
   'packaged-file': 'if a server uses this file',
   'replaceable-value': 'unless overridden',
   'nearby-nodes': 'if they are one cluster',

@@ -69,6 +69,7 @@ export function createFileJoins(model: Model, files: readonly ParsedFile[], opti
     if (options.isolated) return certain
     if (parsed.kind === 'cql') return getScriptBasis(parsed)
     if (getDeployedPaths().has(path)) return certain
+    if (model.deployments.some(({ image }) => image?.installedPaths.has(path))) return certain
     if (parsed.kind === 'cassandra-yaml' && `/${path}`.includes('/src/main/resources/'))
       return likely({ kind: 'packaged-file' })
     if (!('template' in parsed && parsed.template)) return certain
@@ -88,7 +89,7 @@ export function createFileJoins(model: Model, files: readonly ParsedFile[], opti
 
   const findReplacingFile = (origin: Span, settings: readonly string[]): string | undefined => {
     const kind = getKind(origin.file)
-    if (kind === 'cassandra-yaml') return findEditingScript(settings, getEditingScripts())
+    if (kind === 'cassandra-yaml') return findEditingScript(origin.file.path, settings, getEditingScripts())
     const isDeclaration = kind === 'unrecognised' && getDeployedPaths().has(origin.file.path)
     return isDeclaration ? findOverridingFile(origin, getSources(), getDeployedPaths()) : undefined
   }

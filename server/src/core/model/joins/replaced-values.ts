@@ -4,19 +4,20 @@ import { getLineText, offsetToPosition } from '../../source/line-index.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import { isDocumentation } from '../../syntax/cql/script-mentions.ts'
-import type { ParsedImageScript } from '../../syntax/image-script.ts'
+import { namesFile, type ParsedImageScript } from '../../syntax/image-script.ts'
 import { startsDeployment } from '../../syntax/start-commands.ts'
 import { listCommands } from './script-commands.ts'
 
 /**
- * Finds a script that writes one of these settings to some cassandra.yaml. If it is known to be this file, the settings
- * are unknown already (`workspace/image-files.ts`).
+ * Finds a script that writes one of these settings to a cassandra.yaml, and names the file at `path` or its folder. If
+ * it is known to write to that file, the settings are unknown already (`workspace/image-files.ts`).
  */
 export function findEditingScript(
+  path: string,
   settings: readonly string[],
   scripts: readonly ParsedImageScript[],
 ): string | undefined {
-  return scripts.find(script => settings.some(name => script.settings.has(name)))?.file.path
+  return scripts.find(script => settings.some(name => script.settings.has(name)) && namesFile(script, path))?.file.path
 }
 
 /**

@@ -18,7 +18,7 @@ export default defineRule({
     'The rule does not apply if you specify a Cassandra version, for example with `cassandra` in foretell.yaml.',
   ),
   rationale: joinSentences(
-    'Foretell does not check the settings in this cassandra.yaml.',
+    'Foretell does not check the settings in this cassandra.yaml, apart from keys that look misspelled.',
     'It knows only the settings of Apache Cassandra 3.11 and later.',
   ),
   remedy: joinParagraphs(

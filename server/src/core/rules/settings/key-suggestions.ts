@@ -14,7 +14,9 @@ import { allVersionSeries, type VersionSeries } from '../../catalog/versions/ver
 import type { Node } from '../../model/node/node.ts'
 import { getNodeSettingLoadErrors } from '../../model/node/settings-validation.ts'
 import { computeEditDistance } from '../../strings/closest-name.ts'
+import { findSettingLoadErrors } from '../../validation/cassandra-yaml/load/load-settings.ts'
 import type { SettingLoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
+import { findOtherProductBySetting, otherProductSettings } from '../../validation/cassandra-yaml/other-products.ts'
 import { findUnknownSettingAdvice } from './mistaken-keys-table.ts'
 
 export interface SettingNameSuggestions {
@@ -148,6 +150,27 @@ export function listUnknownKeys(node: Node): readonly UnknownKey[] {
       error,
       suggestions: index < maxMisspelledKeys ? suggestSettingKeys(error, node.version.series) : noSuggestions,
     }))
+}
+
+/**
+ * Lists the keys that are one or two letters off a setting, in a file whose other unknown keys may be right: that of
+ * another product, or a part of a file. `_in_kb` for `_in_mb` may be such a key.
+ */
+export function listNearMisses({ yaml, version }: Node): readonly UnknownKey[] {
+  const withoutUnit = (name: string) => name.replace(/_[a-z]{1,2}$/, '')
+  return (yaml ? findSettingLoadErrors(yaml, version.series) : []).slice(0, maxMisspelledKeys).flatMap(error => {
+    const key = getRejectedSettingKey(error)
+    if (error.kind !== 'unknown-key' || isSettingInAnyVersion(error) || findOtherProductBySetting(key)) return []
+    const name = [version.series, ...allVersionSeries]
+      .map(series => listValidKeys(series, error.owner, error.path))
+      .concat([error.owner === rootConfigClass ? otherProductSettings : noKeys])
+      .reduce<string | undefined>(
+        (found, keys) => found ?? (key.length > 100 ? undefined : findSimilarKey(key, keys)),
+        undefined,
+      )
+    const isTypo = name !== undefined && key.length >= 8 && withoutUnit(name) !== withoutUnit(key)
+    return isTypo ? { error, suggestions: { names: [name], isCertain: false } } : []
+  })
 }
 
 /**

@@ -12,25 +12,31 @@ import type { Node } from '../../model/node/node.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import type { SettingLoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
-import { findOtherProductBySetting } from '../../validation/cassandra-yaml/other-products.ts'
-import { defineRule, type Fix } from '../rule.ts'
-import { deleteYamlEntry, replaceSpan } from '../shared/line-edits.ts'
+import { detectOtherProduct, findOtherProductBySetting } from '../../validation/cassandra-yaml/other-products.ts'
+import { defineRule, type Fix, type Violation } from '../rule.ts'
+import { deleteYamlEntry, offerReplacement, replaceSpan } from '../shared/line-edits.ts'
 import { describeDanger, describeEnabling, getProtectionState } from '../shared/protection-messages.ts'
 import { findYamlEntryByPath } from './entry-lookup.ts'
-import { getRejectedSettingKey, listUnknownKeys, type SettingNameSuggestions } from './key-suggestions.ts'
+import {
+  getRejectedSettingKey,
+  listNearMisses,
+  listUnknownKeys,
+  type SettingNameSuggestions,
+} from './key-suggestions.ts'
 import { findUnknownSettingAdvice, type UnknownSettingAdvice } from './mistaken-keys-table.ts'
 import { suggestQuantityCorrections } from './quantity-suggestions.ts'
 
 export default defineRule({
   id: 'settings/unknown-key',
   scope: 'node',
-  effects: ['refuses'],
+  effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
   title: 'unknown setting',
   description: joinSentences(
     'Reports a key in cassandra.yaml that no supported Cassandra version has.',
     'Examples are a typo such as `concurent_reads`, or a setting of another product.',
+    'In a file for Cassandra 2 or DataStax Enterprise, and in a part of a file, only a near miss of a known setting is reported, as a warning.',
   ),
   rationale:
     'Cassandra will not start if cassandra.yaml has a key that it does not know. A single typo keeps the node down.',
@@ -64,15 +70,29 @@ server_encryption_options:
   internode_encription: none
 # ^^^^^^^^^^^^^^^^^^^^ 💡 error[settings/unknown-key]: internode_encryption
 `,
+  moreInvalid: [
+    `
+#- cassandra.yaml
+cluster_name: prod
+num_tokens: 8
+tpc_cores: 8
+concurent_reads: 64
+#^^^^^^^^^^^^^^ 💡 warning[settings/unknown-key]: concurrent_reads
+`,
+  ],
   valid: '#- cluster: 1x1',
   *check(node) {
-    if (node.yaml?.isFragment) return
+    const product = node.yaml && !node.version.stated ? detectOtherProduct(node.yaml) : undefined
+    // ScyllaDB starts despite an unknown key.
+    if (product?.name === 'ScyllaDB') return
+    if (product || node.yaml?.isFragment) return yield* reportNearMisses(node)
     for (const { error, suggestions } of listUnknownKeys(node)) {
       const mistakenKey =
         error.owner === rootConfigClass ? findUnknownSettingAdvice(getRejectedSettingKey(error)) : undefined
       const { detail, help } = mistakenKey ?? adviseOnKey(error, suggestions, node)
       yield {
         span: error.span,
+        effect: 'refuses',
         headline: `Cassandra will not start because there is no setting ${error.path}`,
         detail,
         help,
@@ -83,6 +103,21 @@ server_encryption_options:
     }
   },
 })
+
+function* reportNearMisses(node: Node): Iterable<Violation> {
+  for (const { error, suggestions } of listNearMisses(node)) {
+    const name = suggestions.names[0]!
+    yield {
+      span: error.span,
+      effect: 'breaks-later',
+      headline: `The setting ${error.path} is probably a misspelling of ${name}`,
+      detail: 'A node does not start if its cassandra.yaml has a key that it does not know.',
+      help: `If you meant ${code(name)}, correct the name`,
+      entities: [nodeSettingEntity(node, error.path)],
+      fixes: () => offerReplacement(error.keySpan, name),
+    }
+  }
+}
 
 function adviseOnKey(error: SettingLoadError, { names }: SettingNameSuggestions, node: Node): UnknownSettingAdvice {
   if (names.length > 0) return { help: `If you meant ${names.map(code).join(' or ')}, correct the name` }

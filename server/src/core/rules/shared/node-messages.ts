@@ -9,3 +9,6 @@ import type { Node } from '../../model/node/node.ts'
 export function nameNode({ name, yamlIsShared, role }: Pick<Node, 'name' | 'yamlIsShared' | 'role'>): Text {
   return yamlIsShared || role === 'template' ? text`any node with this file` : text`node ${name}`
 }
+
+/** Returns the subject of a sentence such as `Node db1 will not start`. A file without a node has no name to give. */
+export const nameVictim = (node: Node): Text => (node.counted ? text`Node ${node}` : text`Cassandra`)

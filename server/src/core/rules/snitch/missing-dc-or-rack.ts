@@ -2,7 +2,6 @@
 
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
 import { claimedDatacenterEntity, fileEntity } from '../../model/entity.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import { locationSourceBySnitch } from '../../model/node/location.ts'
@@ -18,6 +17,7 @@ import {
 } from '../../syntax/properties/properties.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
 import { appendLines, replaceSpan } from '../shared/line-edits.ts'
+import { nameVictim } from '../shared/node-messages.ts'
 
 export default defineRule({
   id: 'snitch/missing-dc-or-rack',
@@ -28,7 +28,7 @@ export default defineRule({
   title: 'cassandra-rackdc.properties without dc or rack',
   description: joinSentences(
     'Reports a missing or misspelled `dc` or `rack` key in cassandra-rackdc.properties, such as `Rack=r3`.',
-    'The rule applies only if the snitch reads that file.',
+    'The rule applies only if the snitch reads that file. For a file without a node, the other key is taken as a sign of that.',
   ),
   rationale: joinSentences(
     'The node will not start if the key `dc` or `rack` is missing. The key names must be lowercase.',
@@ -49,16 +49,20 @@ Rack=r3
 `,
   valid: '#- cluster: 1x3',
   *check(cluster) {
-    for (const node of cluster.nodes) {
-      if (!needsBothKeys(node)) continue
-      const absent = requiredKeys.filter(key => !findPropertyEntry(node.rackdc, key))
-      const misspellings = absent.flatMap(key => findMisspelling(node.rackdc!, key) ?? [])
-      for (const misspelling of misspellings) yield reportMisspelledKey(node, node.rackdc!, misspelling)
-      const missing = absent.filter(key => misspellings.every(misspelling => misspelling.key !== key))
-      if (missing.length > 0) yield reportMissingKeys(cluster, node, node.rackdc!, missing)
-    }
+    for (const node of cluster.nodes) yield* checkNode(node, cluster.nodes)
   },
+  checkTemplate: template => checkNode(template, undefined),
 })
+
+/** `nodes` is undefined for a file without a cluster. */
+function* checkNode(node: Node, nodes: readonly Node[] | undefined): Iterable<Violation> {
+  if (!needsBothKeys(node)) return
+  const absent = requiredKeys.filter(key => !findPropertyEntry(node.rackdc, key))
+  const misspellings = absent.flatMap(key => findMisspelling(node.rackdc!, key) ?? [])
+  for (const misspelling of misspellings) yield reportMisspelledKey(node, node.rackdc!, misspelling)
+  const missing = absent.filter(key => misspellings.every(misspelling => misspelling.key !== key))
+  if (missing.length > 0) yield reportMissingKeys(nodes, node, node.rackdc!, missing)
+}
 
 const requiredKeys = ['dc', 'rack'] as const
 type RequiredKey = (typeof requiredKeys)[number]
@@ -66,7 +70,13 @@ type RequiredKey = (typeof requiredKeys)[number]
 function needsBothKeys(node: Node): boolean {
   const { rackdc } = node
   const snitch = knownValue(node.snitch)
-  if (!rackdc || snitch === undefined || locationSourceBySnitch[snitch] !== 'rackdc') return false
+  if (!rackdc) return false
+  // Without a node to ask, one of the keys shows that the file is for such a snitch.
+  const isRead =
+    snitch === undefined
+      ? !node.counted && requiredKeys.some(key => findPropertyEntry(rackdc, key))
+      : locationSourceBySnitch[snitch] === 'rackdc'
+  if (!isRead) return false
   if (rackdc.keysMayBeElsewhere || rackdc.problems.length > 0) return false
   return !getJvmFacts(node).properties.has('cassandra-rackdc.properties')
 }
@@ -96,7 +106,7 @@ function reportMisspelledKey(
   return {
     span: entry.keySpan,
     formerSpan: entries[0]!.span,
-    headline: text`Node ${node} will not start because ${baseName(file.path)} has no key "${key}"`,
+    headline: text`${nameVictim(node)} will not start because ${baseName(file.path)} has no key "${key}"`,
     detail: entry.key.startsWith('ï»¿')
       ? 'The file begins with a byte order mark, which becomes part of the first key.'
       : msg`The file has ${code(entry.key)}, but the spelling must match exactly.`,
@@ -116,7 +126,7 @@ function reportMisspelledKey(
 }
 
 function reportMissingKeys(
-  cluster: Cluster,
+  nodes: readonly Node[] | undefined,
   node: Node,
   rackdc: ParsedSnitchProperties,
   missing: readonly RequiredKey[],
@@ -124,13 +134,13 @@ function reportMissingKeys(
   const { file, entries } = rackdc
   return {
     span: toAnchorSpan(entries[0]?.span ?? { file, start: 0, end: 0 }),
-    headline: text`Node ${node} will not start because ${baseName(file.path)} lacks the [key|keys] ${missing}`,
+    headline: text`${nameVictim(node)} will not start because ${baseName(file.path)} lacks the [key|keys] ${missing}`,
     help: msg`Add ${missing.map(key => code(`${key}=…`))}, with the [name|names] of the node`,
     entities: [fileEntity(file)],
     relatedEntities: [node, claimedDatacenterEntity(node)],
     fixes: (): readonly Fix[] => {
       const lines = missing.flatMap(key => {
-        const name = guessLocationName(cluster, node, rackdc, key)
+        const name = guessLocationName(nodes, node, rackdc, key)
         return name === undefined ? [] : [`${key}=${name}`]
       })
       if (lines.length < missing.length) return []
@@ -144,7 +154,7 @@ function reportMissingKeys(
  * default name only if there are no other nodes.
  */
 function guessLocationName(
-  cluster: Cluster,
+  nodes: readonly Node[] | undefined,
   node: Node,
   { file }: ParsedSnitchProperties,
   key: RequiredKey,
@@ -152,8 +162,8 @@ function guessLocationName(
   const comments = file.text.matchAll(/^[ \t]*[#!][ \t]*(dc|rack)[ \t]*[=:]([^\r\n]*)/gm)
   const commented = [...comments].filter(([, name]) => name === key).map(([, , value]) => value!.trim())
   const commentedName = commented.find(value => /^\S+$/.test(value))
-  if (commentedName !== undefined) return commentedName
-  const otherNodes = cluster.nodes.filter(other => other !== node)
+  if (commentedName !== undefined || !nodes) return commentedName
+  const otherNodes = nodes.filter(other => other !== node)
   if (otherNodes.length === 0) return key === 'dc' ? 'dc1' : 'rack1'
   const names = new Set(
     otherNodes.flatMap(({ location }) => knownValue<string>(key === 'dc' ? location.datacenter : location.rack) ?? []),

@@ -15,6 +15,7 @@ import { knownValue } from '../../source/fact.ts'
 import { toAnchorSpan } from '../../source/span.ts'
 import type { ParsedSnitchProperties, PropertiesFileEntry } from '../../syntax/properties/properties.ts'
 import { defineRule, type Violation } from '../rule.ts'
+import { nameVictim } from '../shared/node-messages.ts'
 
 export default defineRule({
   id: 'snitch/topology-entry',
@@ -83,6 +84,7 @@ endpoint_snitch: PropertyFileSnitch
   *check(node) {
     const { topology } = node
     const snitch = knownValue(node.snitch)
+    if (topology && snitch === undefined && !node.counted) yield* checkInvalidLines(node, topology)
     if (!topology || snitch === undefined || locationSourceBySnitch[snitch] !== 'topology') return
     const ownAddress = knownValue(node.addresses.effectiveBroadcast)
     const { file } = topology
@@ -131,7 +133,7 @@ function* checkInvalidLines(node: Node, topology: ParsedSnitchProperties): Gener
       yield {
         ...common,
         span: problem.span,
-        headline: text`Node ${node} will not start because Java cannot read an escape in this file`,
+        headline: text`${nameVictim(node)} will not start because Java cannot read an escape in this file`,
         help: 'Put four hexadecimal digits after `\\u`, or use `\\\\u` for a literal backslash',
       }
   // Since 6.0, Cassandra stops reading at the node's own entry, wherever that comes in the iteration.
@@ -145,7 +147,7 @@ function* checkInvalidLines(node: Node, topology: ParsedSnitchProperties): Gener
     yield {
       ...common,
       span: entry.keySpan,
-      headline: text`Node ${node} will not start because Cassandra cannot resolve "${entry.key}" as a host`,
+      headline: text`${nameVictim(node)} will not start because ${node.counted ? 'Cassandra' : 'it'} cannot resolve "${entry.key}" as a host`,
       help: isDefault ? 'Change the key to lowercase `default`' : 'Use only the address as the key, or remove the line',
       ...(isDefault
         ? {

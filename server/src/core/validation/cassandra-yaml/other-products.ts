@@ -129,6 +129,8 @@ const products = [
   { name: 'Cassandra 2 or older', keys: cassandra2Keys, minEntries: 2 },
 ] as const
 
+export const otherProductSettings: readonly string[] = [...enterpriseKeys, ...cassandra2Keys]
+
 /** Finds the product that a key belongs to. Use it for keys that no supported Cassandra version has. */
 export function findOtherProductBySetting(key: string): OtherProduct['name'] | undefined {
   return products.find(({ keys }) => keys.has(key))?.name
