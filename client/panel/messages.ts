@@ -39,7 +39,7 @@ export interface SavedWhatIfPage extends Required<MessageToWhatIfPage> {
 /** A message from the page to the host. */
 export type MessageFromWhatIfPage =
   | { readonly kind: 'ready' | 'ask' | 'cancel' | 'text' | 'copy' | 'save' | 'keep' | 'discard' | 'plan' }
-  | { readonly kind: 'edit-sketch' | 'write-sketch' }
+  | { readonly kind: 'open-sketch' | 'edit-sketch' | 'write-sketch' }
   | ({ readonly kind: 'lose' } & WhatIfQuestion)
   | { readonly kind: 'break'; readonly request: SmallestFailureParams }
   /** `index` is a position in the `statements` of the answer. */

@@ -3,7 +3,7 @@
 import { formatClusterName } from '../../server/src/core/model/cluster/cluster-name.ts'
 import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
 import { renderButton } from './controls.ts'
-import { createElement } from './create-element.ts'
+import { createElement, renderInlineCode } from './create-element.ts'
 import type { WhatIfHost, WhatIfState } from './messages.ts'
 
 const exportCommands = { copy: 'Copy as Markdown', save: 'Save as HTML…', text: 'Open as text' }
@@ -22,7 +22,7 @@ export function renderHeader(
     clusters.length > 1
       ? createElement('select', { 'aria-label': 'Cluster', 'data-id': 'cluster', onchange }, ...options)
       : formatClusterName(cluster)
-  const { snapshot } = clusters.find(map => map.cluster === cluster)!
+  const { snapshot, assumedNodes } = clusters.find(map => map.cluster === cluster)!
   const isPasted = snapshot?.isPasted && host.kind === 'editor'
   return [
     createElement('h1', {}, 'What if… ', title),
@@ -41,6 +41,7 @@ export function renderHeader(
       ' ',
       isPasted ? renderButton('Discard pasted text', () => host.send({ kind: 'discard' })) : undefined,
     ),
+    ...(assumedNodes ? [createElement('p', { class: 'snapshot quiet' }, ...renderInlineCode(assumedNodes))] : []),
     ...(sketch !== undefined && host.kind === 'editor' ? [renderSketchNotice(host)] : []),
   ]
 }

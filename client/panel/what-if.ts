@@ -129,13 +129,22 @@ function renderEmptyState({ phase, problem = '' }: WhatIfState): readonly (HTMLE
   if (phase === 'failed')
     return [createElement('p', { class: 'problem' }, ...renderInlineCode(problem)), renderRetryButton('Try again')]
   return [
-    createElement('h1', {}, 'No Cassandra cluster or WireGuard mesh was found'),
+    createElement('h1', {}, 'No Cassandra cluster, keyspace or WireGuard mesh was found'),
     createElement(
       'p',
       {},
-      'Foretell needs the output of nodetool status, the cassandra.yaml and cassandra-rackdc.properties files of your ',
-      'nodes, or a Compose file, Kubernetes manifest or Ansible inventory that declares them.',
+      'Foretell needs a CREATE KEYSPACE statement with a known replication, the output of nodetool status, the files of ',
+      'your nodes, or a Compose file, Kubernetes manifest or Ansible inventory that declares them.',
     ),
+    host.kind === 'editor'
+      ? createElement(
+          'p',
+          {},
+          renderButton('Try a sketch', () => host.send({ kind: 'open-sketch' })),
+          ' ',
+          renderButton('New cluster…', () => host.send({ kind: 'edit-sketch' })),
+        )
+      : undefined,
   ]
 }
 

@@ -8,7 +8,7 @@ import {
 } from '../../server/src/core/catalog/versions/version-series.ts'
 import type { NewClusterParams, NewClusterResponse } from '../../server/src/lsp/new-cluster-requests.ts'
 import { requestClusterMaps, requestNewCluster } from './server-requests.ts'
-import type { WhatIfPanel } from './what-if-panel.ts'
+import { defaultSketch, type WhatIfPanel } from './what-if-panel.ts'
 
 const title = 'New Cluster'
 
@@ -58,7 +58,7 @@ export async function runNewClusterCommand(
   storage: vscode.Memento,
   shown: ShownSketch | undefined,
 ): Promise<void> {
-  const value = shown?.sketch ?? 'east:3,west:3'
+  const value = shown?.sketch ?? defaultSketch
   if (shown?.write) {
     const params = await askForDesign(client, {
       datacenters: value,

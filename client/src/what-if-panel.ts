@@ -8,6 +8,8 @@ import { saveWhatIfPage } from './saved-page.ts'
 import type { LanguageServerController } from './server-lifecycle.ts'
 import { requestClusterMaps, requestSmallestFailure, requestWhatIf } from './server-requests.ts'
 
+export const defaultSketch = 'east:3,west:3'
+
 const viewType = 'foretell.whatIf'
 
 export interface WhatIfSelection {
@@ -143,6 +145,9 @@ async function handlePageMessage(
       return vscode.commands.executeCommand('foretell.savePastedOutput')
     case 'discard':
       return vscode.commands.executeCommand('foretell.discardPastedOutput')
+    case 'open-sketch':
+      state.selection = { lose: [], sketch: defaultSketch }
+      return refreshPanel(server, state, true)
     case 'edit-sketch':
     case 'write-sketch':
       return vscode.commands.executeCommand('foretell.newCluster', {

@@ -142,9 +142,10 @@ describe.each([
     })
 
     test('stays the history of Cassandra in a review', () => {
-      expect(
-        review(`${start}#- edit\n#- ${path(2)}\n${odd}#- ${path(3)}\nDROP TABLE loans;\n`),
-      ).toEqual([`error ${path(2)}`, `error ${path(3)}`])
+      expect(review(`${start}#- edit\n#- ${path(2)}\n${odd}#- ${path(3)}\nDROP TABLE loans;\n`)).toEqual([
+        `error ${path(2)}`,
+        `error ${path(3)}`,
+      ])
     })
 
     test('is silent if a deployment gives it to another database', () => {
@@ -220,9 +221,10 @@ describe('a script that fits no cluster', () => {
     expect(check(search + laptop() + script("'us-east-2': 3"))).toEqual([])
   })
 
-  test('keeps its own mistakes, and is listed', () => {
+  test('keeps its own mistakes, and is listed unless a sketch simulates it', () => {
     const fixture = `${main}${search}${script("'tokyo': 3, 'osaka': 'three'")}CREATE TABLE carts.t (id int);\n`
     expect(run(fixture).findings.filter(({ severity }) => severity === 'error')).toHaveLength(2)
-    expect(run(main + search + script("'tokyo': 3")).coverage.notAnalyzed).toMatchObject([{ file: 'cql/a.cql' }])
+    expect(run(fixture).coverage.notAnalyzed).toMatchObject([{ file: 'cql/a.cql' }])
+    expect(run(main + search + script("'tokyo': 3")).coverage.notAnalyzed).toEqual([])
   })
 })

@@ -11,7 +11,9 @@ import { dropIdleCauses } from '../core/findings/consequences.ts'
 import type { Finding } from '../core/findings/finding.ts'
 import { reportUnusedBaselineEntries } from '../core/findings/suppressions.ts'
 import { escapeCiCommands } from '../core/format/escape.ts'
+import { joinSentences } from '../core/format/message-template.ts'
 import { addUnexplainedErrors } from '../core/reports/diagnosis/saved-errors.ts'
+import { emptyWorkspaceHelp } from '../core/reports/document.ts'
 import { resolveOrigin } from '../core/source/rendered-file.ts'
 import { compareByLocation } from '../core/workspace/finding-order.ts'
 import { internalErrorRuleId } from '../core/workspace/internal-error-findings.ts'
@@ -49,13 +51,19 @@ export async function runCheckCommand(argv: readonly string[], host: CliHost): P
   const snapshot = request.diff ? workspace.snapshot : fixResult.snapshot
   const run: CheckRun = { request, workspace, snapshot, fixCount: fixResult.fixCount, host, formatPath }
   const findings = selectFindings(run, isSelected)
-  const text = request.diff
-    ? escapeCiCommands(printFixesAsUnifiedDiff(fixResult.changes, formatPath))
-    : printFindings(findings, run)
+  const emptyError = checkForEmptyRun(run)
+  // On a terminal, the error says all that the report would.
+  const isRepeated =
+    emptyError !== undefined &&
+    isEmptyWorkspace(snapshot) &&
+    findings.length === 0 &&
+    request.format === 'pretty' &&
+    request.outputFile === undefined
+  const report = () => (isRepeated ? '' : printFindings(findings, run))
+  const text = request.diff ? escapeCiCommands(printFixesAsUnifiedDiff(fixResult.changes, formatPath)) : report()
   if (request.fix && (request.diff ? text === '' : request.format !== 'pretty') && !request.quiet)
     host.writeStderr(`${summarizeFixes(fixResult.fixCount, findings).join('\n')}\n`)
   const failedWrites = fixResult.failedWrites + (writeReport(text, request.outputFile, host) ? 1 : 0)
-  const emptyError = checkForEmptyRun(run)
   if (emptyError !== undefined) host.writeStderr(`foretell: ${emptyError}\n`)
   const hasInternalErrors = reportInternalErrors(findings, run)
   if (workspace.incomplete || failedWrites > 0 || emptyError !== undefined || hasInternalErrors) return 2
@@ -145,6 +153,9 @@ function selectFindings(run: CheckRun, isSelected: (finding: Finding) => boolean
   )
 }
 
+const isEmptyWorkspace = (snapshot: Snapshot): boolean =>
+  snapshot.coverage.complete && listConfigurationPaths(snapshot).length === 0
+
 /** Returns an error message if there is nothing to check, because such a CI job would always pass. */
 function checkForEmptyRun({ request, workspace, snapshot }: CheckRun): string | undefined {
   if (request.allowEmpty) return undefined
@@ -155,7 +166,10 @@ function checkForEmptyRun({ request, workspace, snapshot }: CheckRun): string | 
   const problem = snapshot.coverage.complete
     ? 'No Cassandra or WireGuard configuration was found'
     : 'No configuration could be analyzed'
-  return `${problem} in ${location}. Use --allow-empty if that is expected.`
+  return joinSentences(
+    `${problem} in ${location}. Use --allow-empty if that is expected.`,
+    isEmptyWorkspace(snapshot) && emptyWorkspaceHelp,
+  )
 }
 
 /** Returns whether a rule or a fix crashed. Prints an error unless a displayed finding already reports it. */

@@ -35,7 +35,8 @@ export async function runNodesCommand(argv: readonly string[], host: CliHost): P
   if (format === 'json') host.write(`${stringifyCiSafeJson(report)}\n`)
   else {
     const wireguardFileCount = [...snapshot.parsed.values()].filter(({ kind }) => kind === 'wireguard').length
-    const document = buildNodesDocument(report, { verbose: values.verbose, wireguardFileCount })
+    const hasSketch = snapshot.sketches.length > 0
+    const document = buildNodesDocument(report, { verbose: values.verbose, wireguardFileCount, hasSketch })
     host.write(
       format === 'markdown'
         ? renderMarkdown(document)

@@ -30,6 +30,10 @@ export async function runPlanCommand(argv: readonly string[], host: CliHost): Pr
     host,
   )
   const [cluster, ...otherClusters] = selectClusters(snapshot, values.cluster)
+  if (!cluster && snapshot.sketches.length > 0)
+    throw new UsageError(
+      'No Cassandra cluster was found. A plan needs the real nodes, so add their files or the output of `nodetool status`.',
+    )
   if (!cluster)
     throw new UsageError(
       describeMissingCluster(mapCoveragePaths(snapshot.coverage, path => host.formatPath(root, path))),

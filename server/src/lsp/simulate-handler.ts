@@ -35,7 +35,7 @@ export function* handleSimulate(
   const selectedKeyspace =
     lose.length === 0 &&
     replication === undefined &&
-    snapshot.keyspaces.find(
+    [...snapshot.keyspaces, ...snapshot.sketches.flatMap(({ keyspaces }) => keyspaces)].find(
       candidate => candidate.name === keyspace && (cluster === undefined || candidate.cluster?.name === cluster),
     )
   if (selectedKeyspace) return { markdown: renderKeyspacePage(snapshot, selectedKeyspace) }

@@ -55,7 +55,7 @@ test.each([
   ['$0UPDATE shop.totals SET sold += ? WHERE sku = ?;', 'Counter update in one partition'],
   [`$0BEGIN BATCH ${insert}; ${insert}; APPLY BATCH;`, 'Plain write in one partition'],
   [`$0BEGIN BATCH ${insert}; ${insert.replace('eu', 'us')}; APPLY BATCH;`, 'Logged batch in several partitions'],
-  [`CONSISTENCY QUORUM\n$0${insert};`, 'QUORUM needs 4 of 6'],
+  [`CONSISTENCY QUORUM\n$0${insert};`, 'QUORUM needs a majority of all 6, which is 4'],
   ['CONSISTENCY ANY\n$0SELECT * FROM shop.totals;', 'does not support ANY'],
 ])('explains %s', (queries, expected) => expect(getHover(...open(queries))?.markdown).toContain(expected))
 

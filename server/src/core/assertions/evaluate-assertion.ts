@@ -54,7 +54,7 @@ export function evaluateAssertion(
 ): AssertionResult {
   const cache = getResultCache(cluster)
   const key = JSON.stringify([assertion, options], (name, value) => (name === 'span' ? undefined : value))
-  const result = cache.get(key) ?? evaluateUncached(cluster, assertion, options)
+  const result = cache.get(key) ?? limitToSketch(cluster, assertion, evaluateUncached(cluster, assertion, options))
   cache.set(key, result)
   return result
 }
@@ -125,6 +125,19 @@ function settleLocality({ scenario: { cluster, logins }, doubts, expected }: Ass
   )
   if (entries.length > 0) return createUndecidedResult(describeDoubts([{ reason: 'not-analyzed', entries }])[0]!.cause)
   return logins && expected.requests.some(hasUnknownUser) ? assumedRoleResult : passedAssertionResult
+}
+
+export const assumedNodesResult: AssertionResult = {
+  kind: 'undecidable',
+  missing: 'no file has the nodes, so they are only assumed',
+  help: 'Add the files of the nodes, or the output of `nodetool status`',
+}
+
+/** A replication map can refute that an outage is survived. Only real nodes can confirm it, or show settings. */
+function limitToSketch(cluster: Cluster, assertion: ValidAssertion, result: AssertionResult): AssertionResult {
+  if (!cluster.hasAssumedNodes || result.kind === 'elsewhere' || assertion.kind === 'stays local') return result
+  const isRefuted = result.kind === 'failed' && assertion.kind === 'survives' && assertion.outageSeconds === undefined
+  return isRefuted ? result : assumedNodesResult
 }
 
 function evaluateUncached(cluster: Cluster, assertion: ValidAssertion, options: AssertionOptions): AssertionResult {

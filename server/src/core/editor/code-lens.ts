@@ -17,6 +17,7 @@ import { offsetToPosition } from '../source/line-index.ts'
 import { isDeploymentDefault, resolveOrigin } from '../source/rendered-file.ts'
 import { getSpanText, type Span } from '../source/span.ts'
 import { findDriverUse } from '../syntax/source-code/driver-use.ts'
+import { listSketchedKeyspaces } from '../workspace/sketched-keyspaces.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { getClientCodeLenses } from './clients/code-lens.ts'
 import { listNodeDeclarations, type NodeDeclaration } from './deployments/node-declarations.ts'
@@ -55,8 +56,9 @@ function listLenses(snapshot: Snapshot, path: string): readonly CodeLens[] {
   return lenses
 }
 
-function createKeyspaceLenses({ keyspaces, reportingClusters }: Snapshot, path: string): readonly CodeLens[] {
-  const shown = keyspaces.filter(keyspace => {
+function createKeyspaceLenses(snapshot: Snapshot, path: string): readonly CodeLens[] {
+  const { keyspaces, reportingClusters } = snapshot
+  const shown = [...keyspaces, ...listSketchedKeyspaces(snapshot)].filter(keyspace => {
     const { cluster, nameSpan, isSystem } = keyspace
     if (!cluster || resolveOrigin(nameSpan).file.path !== path || isDeploymentDefault(nameSpan)) return false
     // A schema that several clusters share has lenses only for the clusters whose findings it shows.

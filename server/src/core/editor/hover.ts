@@ -14,6 +14,7 @@ import { isKeyspaceWeak } from '../reports/level-in-use.ts'
 import { redactMessage } from '../source/redact-secrets.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
+import { toSketchedKeyspace } from '../workspace/sketched-keyspaces.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { getCassandraYamlHover, getSettingDescriptionHover } from './cassandra-yaml/hover.ts'
 import { getInitialTokenHover } from './cassandra-yaml/token-hover.ts'
@@ -145,8 +146,9 @@ function findHoverInFile(snapshot: Snapshot, parsed: ParsedFile, offset: number)
 
 function getOccurrenceHover(snapshot: Snapshot, occurrence: NameOccurrence): LayeredHover | undefined {
   const { span } = occurrence
-  const keyspace = findKeyspace(snapshot, occurrence)
-  if (keyspace) {
+  const found = findKeyspace(snapshot, occurrence)
+  if (found) {
+    const keyspace = toSketchedKeyspace(snapshot, found, span.file.path)
     const { markdown, ...rest } = renderKeyspaceHover(keyspace)
     const isShared = keyspace.cluster !== undefined && snapshot.reportingClusters.has(keyspace.nameSpan.file)
     const hasNodes = keyspace.cluster !== undefined && !isSingleNodeWithoutGoal(keyspace.cluster)

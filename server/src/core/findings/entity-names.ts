@@ -103,10 +103,12 @@ function formatEntityName(
   { provider, clusterByNode, getNodePath, getOwnerPath }: NamingContext,
   entity: Entity,
 ): string | undefined {
-  const getClusterName = (cluster: Cluster | undefined) => cluster && provider.cluster(cluster)
+  // A keyspace has the same name with and without its sketch.
+  const getClusterName = (cluster: Cluster | undefined) =>
+    cluster && !cluster.hasAssumedNodes ? provider.cluster(cluster) : undefined
   switch (entity.kind) {
     case 'cluster':
-      return `cluster:${joinSegments(provider.cluster(entity))}`
+      return entity.hasAssumedNodes ? undefined : `cluster:${joinSegments(provider.cluster(entity))}`
     case 'datacenter':
       return `datacenter:${joinSegments(getClusterName(entity.cluster), entity.name)}`
     case 'rack':

@@ -19,7 +19,7 @@ import { narrowVersions } from '../validation/cassandra-yaml/infer-version.ts'
 import { listAssumedClients, toAssumedClient } from './client/assumed-cluster.ts'
 import type { Client } from './client/client.ts'
 import { assignClients } from './client/contact-nodes.ts'
-import { gatherClients } from './client/gather-clients.ts'
+import { type ClientSources, gatherClients } from './client/gather-clients.ts'
 import { addClientSchemas } from './client/packaged-clients.ts'
 import { assembleCluster, findNearestClusterIndexes, nameClusters } from './cluster/assemble-cluster.ts'
 import type { Cluster, Keyspace } from './cluster/cluster.ts'
@@ -58,9 +58,12 @@ import type { ProjectPart } from './project-parts.ts'
 import { joinScripts, splitIntoParts } from './project-parts.ts'
 import type { ProjectSubject } from './project-subject.ts'
 import { selectRepairJobs } from './repair/gather-jobs.ts'
+import { buildSketches, dropSketchedScripts } from './sketch/build-sketches.ts'
 
 export interface Model {
   readonly clusters: readonly Cluster[]
+  /** The clusters that are assumed for the keyspaces without one. Their nodes and keyspaces are in no other field. */
+  readonly sketches: readonly Cluster[]
   /** The counted nodes of all clusters, in path order. */
   readonly nodes: readonly Node[]
   /**
@@ -130,14 +133,8 @@ export function buildModel(
   const names = nameClusters(provisional.flatMap(({ groups }) => groups))
   const deployments = parts.flatMap(part => part.deployments)
   const getPurpose = mergePurposes(parts, configs)
-  const gathered = gatherClients({ files, deployments, configs, getPurpose, cache: caches.deployments }, names.length)
-  const clientsByGroup = assignClients(gathered.clients, provisional, configs)
-  const tied = new Set([...clientsByGroup.values()].flat())
-  const { clients, foreignClients } = separateForeignClients(
-    gathered.clients,
-    tied,
-    provisional.flatMap(part => part.databases),
-  )
+  const sources = { files, deployments, configs, getPurpose, cache: caches.deployments }
+  const { clients, foreignClients, skipped, clientsByGroup, tied } = placeClients(sources, provisional, names.length)
   const models = provisional.map(part => {
     const offset = sumBy(provisional.slice(0, provisional.indexOf(part)), ({ groups }) => groups.length)
     const partNames = names.slice(offset, offset + part.groups.length)
@@ -150,10 +147,15 @@ export function buildModel(
   const projects = models.flatMap(model => findProjectSubject(model, caches) ?? [])
   const nodes = internNodeList('nodes', models, caches)
   const templates = internNodeList('templates', models, caches)
+  // Without a cluster, only a sketch needs the clients in code. What is unknown about them stays out of the coverage.
+  const readAll = () => placeClients({ ...sources, cache: caches.sketchClients }, provisional, 1)
+  const sketches = buildSketches(models, names.length > 0 ? () => ({ clients, skipped }) : readAll, configs)
   for (const cache of Object.values(caches)) cache.endGeneration()
+  const schemas = mergeSchemaAssignments(models)
   const modelByConfig = new Map(models.map(model => [model.config, model]))
   return {
     clusters: models.flatMap(model => model.clusters),
+    sketches,
     nodes,
     templates,
     unusedFiles,
@@ -161,14 +163,15 @@ export function buildModel(
       ...models.flatMap(model => model.clusters.flatMap(cluster => cluster.keyspaces)),
       ...models.flatMap(model => model.standaloneKeyspaces),
     ],
-    ...mergeSchemaAssignments(models),
+    ...schemas,
+    scriptClusters: dropSketchedScripts(schemas.scriptClusters, sketches),
     unassignedOutputs: provisional.flatMap(part => part.unassignedOutputs),
     meshes: models.flatMap(model => model.meshes),
     configs,
     getPurpose,
     deployments,
     clients: clients.map(client => (assumed.has(client) ? toAssumedClient(client) : client)),
-    skippedClients: gathered.skipped,
+    skippedClients: skipped,
     foreignClients,
     scriptReaders: new Map(provisional.flatMap(part => [...part.scriptReaders])),
     selectedKeyspaces: new Map(models.flatMap(model => [...model.selected])),
@@ -180,6 +183,19 @@ export function buildModel(
     getFallbackVersion: path =>
       getOverride(path) ?? modelByConfig.get(configs.getConfig(path))?.fallbackVersion ?? unspecifiedVersion,
   }
+}
+
+/** Reads the clients, and ties them to the nodes that their contact points name. */
+function placeClients(
+  sources: ClientSources,
+  parts: readonly ReturnType<typeof joinScripts<ProvisionalPart>>[],
+  clusterCount: number,
+) {
+  const { clients, skipped } = gatherClients(sources, clusterCount)
+  const clientsByGroup = assignClients(clients, parts, sources.configs)
+  const tied = new Set([...clientsByGroup.values()].flat())
+  const databases = parts.flatMap(part => part.databases)
+  return { ...separateForeignClients(clients, tied, databases), skipped, clientsByGroup, tied }
 }
 
 /** The same array for the same nodes. */
@@ -338,6 +354,7 @@ function buildPartModel(
   const standaloneVersion = getOverride(standaloneSchemas[0]?.file.path ?? '') ?? config.release ?? unspecifiedVersion
   return {
     config,
+    getPurpose: part.getPurpose,
     clusters,
     nodes,
     templates,
@@ -345,6 +362,8 @@ function buildPartModel(
     assignment,
     selected,
     assumedClients: assumedClients.flat(),
+    standaloneSchemas,
+    records,
     standaloneKeyspaces: listStandaloneKeyspaces(standaloneSchemas, records, standaloneVersion, selected),
     fallbackVersion: clusters.length === 1 ? clusters[0]!.version : standaloneVersion,
   }

@@ -29,6 +29,7 @@ export function buildIsolatedModel(
     selectedKeyspaces: new Map(),
     foreignClients: [],
     clusters: [],
+    sketches: [],
     nodes: fileModels.flatMap(model => model.nodes),
     templates: fileModels.flatMap(model => model.templates),
     unusedFiles: [],

@@ -64,17 +64,19 @@ export function describeRemedy(
   const title =
     capitalize(describeAction(goal, change, effects.needsLevelsFirst)) +
     (losses.length > 0 ? ` (${losses.join(', ')})` : '')
-  const { isOnlyCluster, name: cluster } = keyspace.cluster!
+  const { isOnlyCluster, hasAssumedNodes, name: cluster } = keyspace.cluster!
   const awaited = [
     disks && '`disk` in foretell.yaml has the new size',
     effects.needsLevelsFirst && 'your files have the new levels',
   ].filter(Boolean)
-  const [plan, next] = (awaited.length > 0 ? [] : listPlans(goal, change)).map(link =>
+  const [plan, next] = (awaited.length > 0 || hasAssumedNodes ? [] : listPlans(goal, change)).map(link =>
     isOnlyCluster ? link : { ...link, cluster },
   )
   const isWhole = !next && Object.keys(settings).length === 0
   const start =
-    plan && !isSketch(keyspace.cluster!) ? `${isWhole ? ' with' : ', starting with'} ${describePlan(plan)}` : ''
+    plan && !isSketch(keyspace.cluster!)
+      ? `${isWhole ? ' with' : ', starting with'} ${describePlan(plan)}`
+      : describeStepsWithoutPlan(goal, change)
   return {
     title,
     help: title + (awaited.length > 0 ? `. Foretell names the plan once ${awaited.join(' and ')}` : start),
@@ -88,6 +90,13 @@ export function describeRemedy(
     isWeakening: isWeakening(goal, change),
     leavesProblem: effects.findings.some(({ severity }) => severity === 'warning'),
   }
+}
+
+/** A plan needs the real nodes. Without them, the help itself must be safe to follow. */
+function describeStepsWithoutPlan({ keyspace }: ChangeTarget, { replication }: RemedyChange): string {
+  return keyspace.cluster!.hasAssumedNodes && replication
+    ? '. Change the RF in steps of 1, with a full repair after each'
+    : ''
 }
 
 /** The new nodes of a remedy have no names yet. */
@@ -302,6 +311,9 @@ function describeCost(goal: Goal, change: RemedyChange, { findings, losesRemoteW
       msg`Needs ${addNodes.length} new [machine|machines]${needsZones(goal, addNodes) && ', and a new zone for each new rack'}.`,
     listNewRacks(keyspace.cluster!, addNodes).length > 0 &&
       'The first node of a new rack can receive a full copy of the data.',
+    raised.length > 0 &&
+      keyspace.cluster!.hasAssumedNodes &&
+      'Each datacenter needs at least as many nodes as replicas.',
     growth.length > 0 && `The keyspace has ${formatList(growth, 5)}, and needs a full repair.`,
     filled.length > 0 &&
       msg`[Datacenter|Datacenters] ${filled} [gets|get] a copy of the keyspace, which needs a rebuild.`,

@@ -71,7 +71,9 @@ function listOnPresentNodes(datacenter: Datacenter, current: number, highest: nu
   const { length } = datacenter.nodes
   const lowest = current > 0 ? current : chooseFirstRf(highest, length)
   const higher = current === 0 && isSetAside(datacenter) ? [] : listRfsFrom(lowest).filter(rf => rf > current)
-  return [current, ...higher.filter(rf => rf <= length)].map(keepNodes)
+  // The number of real nodes is unknown, so the remedy states what it needs.
+  const limit = datacenter.cluster.hasAssumedNodes ? Math.max(length, commonRfs[0]!) : length
+  return [current, ...higher.filter(rf => rf <= limit)].map(keepNodes)
 }
 
 /** Replicas and nodes must not change while a datacenter is joining, or while a name in the replication is wrong. */

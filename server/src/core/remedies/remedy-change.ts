@@ -1,4 +1,5 @@
 /** What a remedy changes, and the model of a cluster after that change. No file is touched. */
+
 import type { ConsistencyLevel } from '../analysis/requests/consistency-level.ts'
 import { memoize } from '../cache/memoize.ts'
 import { type Client, type ClientSetting, isStated } from '../model/client/client.ts'
@@ -10,6 +11,7 @@ import { getRingReplication, getWorkloads, type Workload, type WorkloadOperation
 import { toDatacenterName, toNodeName, toRackName } from '../model/names.ts'
 import type { Node } from '../model/node/node.ts'
 import type { WorkloadConfig } from '../model/project-config/project-config.ts'
+import { growSketch } from '../model/sketch/build-sketches.ts'
 import { recommendedRf } from '../rules/shared/replica-advice.ts'
 import { listKeyspaceRequests } from '../simulation/requests/workload-requests.ts'
 import { absent, known } from '../source/fact.ts'
@@ -61,8 +63,8 @@ export function findFactors(keyspace: Keyspace): ReadonlyMap<string, number> | u
 
 /** Returns the keyspace of the target in a copy of its cluster that has the change. */
 export function applyChange(target: ChangeTarget, change: RemedyChange): Keyspace {
-  const original = target.keyspace.cluster!
   const { replication, authReplication, authRead, addNodes = [] } = change
+  const original = growSketch(target.keyspace.cluster!, name => replication?.[name] ?? 0)
   const datacenters: Datacenter[] = []
   const keyspaces: Keyspace[] = []
   const workloads = changeWorkloads(target, change)

@@ -4,7 +4,7 @@ import { settleAssertion } from '../assertions/evaluate-assertion.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { parseAssertion } from '../model/project-config/assertion.ts'
 import type { Located } from '../source/span.ts'
-import type { Snapshot } from '../workspace/snapshot.ts'
+import { listSimulatedClusters, type Snapshot } from '../workspace/snapshot.ts'
 
 export interface AssertionReportEntry {
   readonly cluster: string
@@ -16,7 +16,7 @@ export interface AssertionReportEntry {
 }
 
 export function buildAssertionReport(snapshot: Snapshot): readonly AssertionReportEntry[] {
-  return snapshot.clusters.flatMap(cluster =>
+  return listSimulatedClusters(snapshot).flatMap(cluster =>
     cluster.config.assertions.flatMap(source => buildEntry(cluster, source, snapshot) ?? []),
   )
 }

@@ -19,13 +19,13 @@ import type { Node } from '../model/node/node.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import { adviseOnSavedState } from '../simulation/recovery/down-node-advice.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
-import { buildScenario } from '../simulation/scenario/scenario.ts'
+import { assumedNodesNotice, buildScenario } from '../simulation/scenario/scenario.ts'
 import { describeSnapshotSource, getSnapshotState } from '../simulation/scenario/snapshot-state.ts'
 import { getRestartPlan } from '../simulation/verdict/restart-plan.ts'
 import { knownValue } from '../source/fact.ts'
 import { baseName, pastedFileName } from '../source/source-file.ts'
 import { compareNaturally } from '../strings/compare-strings.ts'
-import type { Snapshot } from '../workspace/snapshot.ts'
+import { listSimulatedClusters, type Snapshot } from '../workspace/snapshot.ts'
 import { buildMeshMap } from './mesh/mesh-map.ts'
 
 export interface ClusterMap {
@@ -36,6 +36,8 @@ export interface ClusterMap {
   readonly links: readonly ClusterMapLink[]
   /** User keyspaces whose replication is known. */
   readonly keyspaces: readonly string[]
+  /** Set if no file has the nodes. It says so, and how to supply them. */
+  readonly assumedNodes?: string
   /** Set if saved output describes the cluster. */
   readonly snapshot?: ClusterMapSnapshot
 }
@@ -96,7 +98,7 @@ const maxNamedTunnels = 1500
 
 export function buildClusterMaps(snapshot: Snapshot): readonly ClusterMap[] {
   return [
-    ...snapshot.clusters.map(getRunningCluster).map(buildClusterMap),
+    ...listSimulatedClusters(snapshot).map(getRunningCluster).map(buildClusterMap),
     ...listStandaloneMeshes(snapshot).map(mesh => buildMeshMap(mesh, maxNamedTunnels)),
   ]
 }
@@ -134,6 +136,7 @@ export function buildClusterMap(cluster: Cluster): ClusterMap {
     keyspaces: cluster.keyspaces
       .filter(({ name, isSystem }) => !isSystem && keyspaces.some(keyspace => keyspace.name === name))
       .map(({ name }) => name),
+    ...(cluster.hasAssumedNodes && { assumedNodes: assumedNodesNotice }),
     ...toSnapshotField(cluster),
   }
 }

@@ -73,7 +73,10 @@ export function buildStatusLinesBlock(
   return lines.length > 0 ? [{ kind: 'statuses', lines: limitStatusLines(lines, maxPerStatus) }] : []
 }
 
-export const noClusterText = 'No Cassandra cluster was found. Run `foretell nodes` to see which files were read.'
+export const emptyWorkspaceHelp =
+  'To try a design, run `foretell resilience --sketch east:3,west:3`. To write its files, run `foretell new orders --datacenters east:3,west:3`.'
+
+export const noClusterText = `No Cassandra cluster was found, and no keyspace with a known replication. Run \`foretell nodes\` to see which files were read. ${emptyWorkspaceHelp}`
 
 export function renderMarkdown(blocks: readonly ReportBlock[]): string {
   return `${blocks.map(renderBlock).join('\n\n')}\n`

@@ -36,7 +36,12 @@ import { selectShownLines } from './failure-summary.ts'
 import { buildOutageGateBlock } from './gate-report.ts'
 import { buildMeshFailureBlocks } from './mesh/mesh-failure-report.ts'
 import { buildOutcomeTables } from './outcome-tables.ts'
-import { buildAssumptionBlocks, describeCluster, sortLargestClusterFirst } from './scenario-lines.ts'
+import {
+  buildAssumedNodesBlocks,
+  buildAssumptionBlocks,
+  describeCluster,
+  sortLargestClusterFirst,
+} from './scenario-lines.ts'
 
 export interface FailureDocumentOptions {
   readonly verbose: boolean
@@ -64,6 +69,8 @@ export function buildFailureDocument(
       ...(count > 1 ? [{ kind: 'title', text: describeCluster(page.subject.scenario.cluster) } as const] : []),
       ...buildClusterBlocks(report.clusters[pages.indexOf(page)]!, page, options, report.gate !== undefined),
     ]),
+    // The reasons of a gate and the lines of a verbose report already say so.
+    ...(report.gate || options.verbose ? [] : buildAssumedNodesBlocks(pages.map(({ subject }) => subject.scenario))),
     ...report.meshes.flatMap(mesh => buildMeshFailureBlocks(mesh, options.verbose)),
   ]
 }

@@ -13,6 +13,7 @@ import { unique } from '../collections/lists.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import { runToCompletion, type Task } from '../control-flow/task.ts'
 import { joinSentences } from '../format/message-template.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import type { Verdict } from '../simulation/assessment/assess-request.ts'
 import { addDownNodes } from '../simulation/assessment/down-node-impact.ts'
@@ -36,7 +37,7 @@ import {
   resolveNodeAlias,
 } from '../simulation/scenario/failure-targets.ts'
 import { expandToAllKeyspaces, type KeyspaceRepresentatives } from '../simulation/scenario/representative-keyspaces.ts'
-import type { Scenario } from '../simulation/scenario/scenario.ts'
+import { assumedNodesNotice, type Scenario } from '../simulation/scenario/scenario.ts'
 import { describeUnpairedNodes, listOutageAssumptions } from '../simulation/scenario/snapshot-state.ts'
 import { addKindDoubts, assessFailure } from '../simulation/verdict/assess-failure.ts'
 import type { GateInput } from '../simulation/verdict/outage-gate.ts'
@@ -51,7 +52,7 @@ import { describeSituation, listSummaryLines, selectShownLines } from './failure
 import { buildOutageGate, type OutageGate } from './gate-report.ts'
 import { buildMeshFailureReport, type MeshFailureReport } from './mesh/mesh-failure-report.ts'
 import { describeUnknownMeshTarget, selectMeshes } from './mesh/select-meshes.ts'
-import { type ReportedSnapshot, reportSnapshot } from './scenario-lines.ts'
+import { type ReportedSnapshot, reportNodeSource } from './scenario-lines.ts'
 import { type ScenarioRequest, selectScenarios, toScenarioOptions, toTableFilter } from './select-scenarios.ts'
 
 /** If `cluster` is not set, every cluster that contains one of the targets in `lose` is simulated. */
@@ -73,6 +74,8 @@ export interface ClusterFailureReport {
   readonly result: Verdict
   /** The verdict as a sentence, and a second one if the share of the data understates it. */
   readonly headline: string
+  /** Set if no file has the nodes, so that they are assumed from the replication of the keyspaces. */
+  readonly assumedNodes?: true
   /** Set if the results rest on saved output. */
   readonly snapshot?: ReportedSnapshot
   /** The keyspaces that the request left out, if there are any. */
@@ -192,7 +195,7 @@ export function* buildFailureReportTask(
   for (const text of lose) {
     const name = resolveNodeAlias(text.replace(/^host:/, 'gateway:'), selectedClusters)
     const target = resolveFailureTarget(name, getKnownTargets)
-    if (!target.ok && !isMeshTarget(text)) return target
+    if (!target.ok && !isMeshTarget(text)) return err(addAssumedTargets(target.error, selectedClusters))
     if (target.ok && !targets.includes(target.value)) targets.push(target.value)
   }
   const candidates = selected.map((subject): ClusterRequest => {
@@ -208,7 +211,8 @@ export function* buildFailureReportTask(
   const missing = targets.find(
     target => !isMeshTarget(target) && candidates.every(candidate => !candidate.targets.includes(target)),
   )
-  if (missing !== undefined) return err(describeUnknownFailureTarget(missing, getKnownTargets()))
+  if (missing !== undefined)
+    return err(addAssumedTargets(describeUnknownFailureTarget(missing, getKnownTargets()), selectedClusters))
   const pages: FailureTextReportData[] = []
   const clusters: ClusterFailureReport[] = []
   for (const candidate of candidates.filter(entry => lose.length === 0 || entry.targets.length > 0)) {
@@ -225,6 +229,12 @@ export function* buildFailureReportTask(
   const isIncomplete = request.requireComplete === true && !coverage.complete
   const gate = request.failOnOutage ? { gate: buildOutageGate(pages, toScenarioOptions(request), isIncomplete) } : {}
   return ok({ report: { version: 1, clusters, meshes, coverage, ...gate }, pages })
+}
+
+/** The user knows the names of the real nodes and racks, and not those of a sketch. */
+function addAssumedTargets(problem: string, clusters: readonly Cluster[]): string {
+  const [node] = clusters.flatMap(({ hasAssumedNodes, nodes }) => (hasAssumedNodes ? nodes : []))
+  return joinSentences(problem, node && `${assumedNodesNotice} To lose any one node, use \`--lose ${node.name}\`.`)
 }
 
 /** Explains a target that names a node which is declared, but is not part of any running cluster. */
@@ -286,7 +296,7 @@ function* simulateCluster(
       describeVerdict(describeSituation(request.targets, scenario, forSeconds), subject, assessment),
       describeIndexQueries(assessment.results),
     ),
-    ...reportSnapshot(scenario),
+    ...reportNodeSource(scenario),
     ...(selection.ignoredKeyspaces && { ignoredKeyspaces: selection.ignoredKeyspaces }),
     lost: {
       nodes: namedFailure.nodes,

@@ -18,7 +18,7 @@ import { formatFailureTarget, formatUnitName } from '../simulation/wording/unit-
 import { knownValue } from '../source/fact.ts'
 import type { Span } from '../source/span.ts'
 import { compareAscending } from '../strings/compare-strings.ts'
-import type { Snapshot } from '../workspace/snapshot.ts'
+import { listSimulatedClusters, type Snapshot } from '../workspace/snapshot.ts'
 import { listMeshFailureTargets } from './mesh/mesh-map.ts'
 
 /**
@@ -40,7 +40,7 @@ export interface FailureTarget {
  */
 export function listFailureTargets(snapshot: Snapshot): readonly FailureTarget[] {
   return [
-    ...snapshot.clusters.flatMap(listClusterFailureTargets),
+    ...listSimulatedClusters(snapshot).flatMap(listClusterFailureTargets),
     ...listStandaloneMeshes(snapshot).flatMap(listMeshFailureTargets),
   ]
 }

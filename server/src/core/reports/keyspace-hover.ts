@@ -73,17 +73,23 @@ export function renderKeyspaceHover(
     .sort((a, b) => consistencyLevelOrder.indexOf(a.level) - consistencyLevelOrder.indexOf(b.level))
   const hasMoreText =
     notes !== '' || isKeyspaceWeak(keyspace) || unique(survival.datacenters.map(({ rf }) => rf)).length > 1
+  // The note on assumed nodes takes the room of one more row beside a remedy.
+  const maxRows = hasMoreText
+    ? maxRowsBesideRemedy - Number(keyspace.cluster?.hasAssumedNodes === true && isKeyspaceWeak(keyspace))
+    : maxHoverRows
   return {
     markdown: [inUse ? renderLevelMath(inUse, survival) : renderReplication(survival), notes]
       .filter(Boolean)
       .join('  \n'),
-    background: renderLevelRows(levels, used, rowLimit ?? (hasMoreText ? maxRowsBesideRemedy : maxHoverRows)),
+    background: renderLevelRows(levels, used, rowLimit ?? maxRows),
   }
 }
 
 function listCaveats({ cluster }: Keyspace, { unknown }: KeyspaceSurvival): readonly (string | false)[] {
   return [
     hasUnknownRoles(cluster) && unknownRolesNote,
+    cluster?.hasAssumedNodes === true &&
+      'The nodes are assumed. To use the real ones, add their files or the output of `nodetool status`.',
     unknown.length > 0 && `Some results are unknown, because ${renderMarkdownText(formatList(unknown))}.`,
   ]
 }
@@ -276,7 +282,8 @@ export function summarizeKeyspaceTolerance(keyspace: Keyspace): string | undefin
   const inUse = findLevelInUse(keyspace, result.value)
   const summary = inUse && summarizeRows(keyspace, result.value, inUse.rows)
   return (
-    summary && msg`${inUse.level} ${summary}${listTruncations(keyspace).length > 0 && '; TRUNCATE needs every node'}`
+    summary &&
+    msg`${inUse.level} ${summary}${keyspace.cluster?.hasAssumedNodes && ' (assumed nodes)'}${listTruncations(keyspace).length > 0 && '; TRUNCATE needs every node'}`
   )
 }
 

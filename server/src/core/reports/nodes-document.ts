@@ -10,7 +10,7 @@ import type { OmittedFile } from '../model/omitted-files.ts'
 import { describeSnapshotSource, describeUnpairedNodes } from '../simulation/scenario/snapshot-state.ts'
 import { dirName } from '../source/source-file.ts'
 import { listNotAnalyzed, notAnalyzedHeading } from './coverage-text.ts'
-import { buildReportListBlock, type ReportBlock } from './document.ts'
+import { buildReportListBlock, emptyWorkspaceHelp, type ReportBlock } from './document.ts'
 import { buildMeshHostsBlock } from './mesh/mesh-hosts-report.ts'
 import type {
   NodesReport,
@@ -25,13 +25,17 @@ export interface NodesDocumentOptions {
   /** Lists every file of a node, and every file that was left out. */
   readonly verbose: boolean
   readonly wireguardFileCount: number
+  readonly hasSketch: boolean
 }
 
 const maxLeftOutFiles = 20
 
+const sketchNote =
+  'For a keyspace without a cluster, `foretell resilience` and `foretell simulate` assume one node for each replica.'
+
 export function buildNodesDocument(
   report: NodesReport,
-  { verbose, wireguardFileCount }: NodesDocumentOptions,
+  { verbose, wireguardFileCount, hasSketch }: NodesDocumentOptions,
 ): readonly ReportBlock[] {
   const onlyWireGuard = wireguardFileCount > 0 ? `, only ${pluralize(wireguardFileCount, 'WireGuard file')}` : ''
   const buildLeftOutBlock = (heading: string, files: readonly (OmittedFile & { readonly name?: string })[]) => {
@@ -48,6 +52,9 @@ export function buildNodesDocument(
       omitted > 0 ? [...items, `${omitted} more. Use \`--verbose\` to see all.`] : items,
     )
   }
+  const nextStep = hasSketch
+    ? sketchNote
+    : report.clusters.length + report.meshes.length + wireguardFileCount === 0 && emptyWorkspaceHelp
   return [
     ...(report.clusters.length + report.meshes.length === 0
       ? [{ kind: 'title', text: `No Cassandra nodes were found${onlyWireGuard}.` } as const]
@@ -61,6 +68,7 @@ export function buildNodesDocument(
     ...buildLeftOutBlock('Not used', report.skipped),
     ...buildReportListBlock('Assumptions', report.assumptions ?? []),
     ...buildReportListBlock(notAnalyzedHeading, listNotAnalyzed(report.coverage)),
+    ...(nextStep ? [{ kind: 'footnote', text: nextStep } as const] : []),
   ]
 }
 

@@ -8,7 +8,7 @@ import { listStandaloneMeshes } from '../model/mesh/standalone-meshes.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import { resolveMeshFailure } from '../simulation/mesh/mesh-failure.ts'
 import { getSnapshotState } from '../simulation/scenario/snapshot-state.ts'
-import type { Snapshot } from '../workspace/snapshot.ts'
+import { listSimulatedClusters, type Snapshot } from '../workspace/snapshot.ts'
 import {
   buildFailureOverview,
   type FailureOverview,
@@ -44,7 +44,7 @@ export function* precomputeSimulations(
 ): Task<PrecomputedReport> {
   const answers: WhatIfAnswer[] = []
   const overviews: FailureOverview[] = []
-  for (const cluster of snapshot.clusters) {
+  for (const cluster of listSimulatedClusters(snapshot)) {
     const alreadyDown = getSnapshotState(getRunningCluster(cluster), false)?.down.map(({ name }) => `node:${name}`)
     const targets = listClusterFailureTargets(cluster).filter(({ id }) => !alreadyDown?.includes(id))
     const scorecard = scorecards.get(cluster.name)

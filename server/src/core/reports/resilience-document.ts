@@ -15,7 +15,12 @@ import { statusByVerdict } from '../simulation/wording/summary-lines.ts'
 import { noClusterText, type ReportBlock } from './document.ts'
 import type { ResilienceTextReportData } from './resilience-report.ts'
 import { buildRestartBlocks } from './restart-document.ts'
-import { buildAssumptionBlocks, describeCluster, sortLargestClusterFirst } from './scenario-lines.ts'
+import {
+  buildAssumedNodesBlocks,
+  buildAssumptionBlocks,
+  describeCluster,
+  sortLargestClusterFirst,
+} from './scenario-lines.ts'
 import { describeRemedies } from './scorecard-remedies.ts'
 import { selectTableRows } from './table-selection.ts'
 import { buildToleranceTables } from './tolerance-tables.ts'
@@ -28,14 +33,14 @@ export function buildResilienceDocument(
   verbose: boolean,
 ): readonly ReportBlock[] {
   if (pages.length === 0) return [{ kind: 'footnote', text: noClusterText }]
-  return sortLargestClusterFirst(pages, ({ scenario }) => scenario).flatMap(page => {
+  const blocks = sortLargestClusterFirst(pages, ({ scenario }) => scenario).flatMap((page): readonly ReportBlock[] => {
     const { scenario, restartPlan } = page
     const { cluster } = scenario
     const { size, assumptions, now, warning, lines, weakestPoint, notes } = describeScorecard(page, page.scorecard)
     const assuming = assumptions.length > 0 && `, assuming ${formatList(assumptions, 6)}`
     const closing = joinSentences(weakestPoint && `Weakest point: ${weakestPoint}.`, ...notes)
     const footnote = joinSentences(
-      ...scenario.notices,
+      ...scenario.notices.slice(cluster.hasAssumedNodes ? 1 : 0),
       scenario.assumedKeyspaces.size > 0 && 'Use `--replication` to try another replication.',
       !verbose && 'Use `--verbose` for all levels, tables and assumptions.',
     )
@@ -52,6 +57,7 @@ export function buildResilienceDocument(
       ...(footnote === '' ? [] : [{ kind: 'footnote', text: footnote } as const]),
     ]
   })
+  return [...blocks, ...buildAssumedNodesBlocks(pages.map(({ scenario }) => scenario))]
 }
 
 export const buildScorecardBlock = (lines: readonly ScorecardLine[]): ReportBlock => ({

@@ -35,7 +35,7 @@ import type { Coverage } from '../source/not-analyzed.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { buildMeshResilience, type MeshResilience } from './mesh/mesh-resilience-report.ts'
 import { selectMeshes } from './mesh/select-meshes.ts'
-import { type ReportedSnapshot, reportSnapshot } from './scenario-lines.ts'
+import { type ReportedSnapshot, reportNodeSource } from './scenario-lines.ts'
 import {
   type ScenarioRequest,
   type SelectedScenario,
@@ -61,6 +61,8 @@ export interface ClusterResilience {
   readonly cluster: string
   /** One row for each kind of single failure that the cluster has. */
   readonly scorecard: readonly ScorecardEntry[]
+  /** Set if no file has the nodes, so that they are assumed from the replication of the keyspaces. */
+  readonly assumedNodes?: true
   /** Set if the results rest on saved output. The tolerated failures are in addition to its down nodes. */
   readonly snapshot?: ReportedSnapshot
   /** The keyspaces that the request left out, if there are any. */
@@ -134,7 +136,7 @@ export function* buildResilienceReportTask(
           result,
           example: assessment.result === 'fails' && unit ? [formatFailureTarget(unit)] : null,
         })),
-        ...reportSnapshot(scenario),
+        ...reportNodeSource(scenario),
         ...(ignoredKeyspaces && { ignoredKeyspaces }),
         get rows() {
           return getAllRows()

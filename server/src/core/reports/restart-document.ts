@@ -26,7 +26,7 @@ export function buildRestartBlocks(
 ): readonly ReportBlock[] {
   const { nodes } = cluster
   const { batches, sequentialReason, blockedNodes, interruptedWorkloads } = plan
-  if (nodes.length < 2) return []
+  if (nodes.length < 2 || cluster.hasAssumedNodes) return []
   const heading = `Rolling restart${plan.isReplicationEntered ? ', with the replication that you entered' : ''}`
   const notes = [...describeInterruptions(interruptedWorkloads, cluster), ...conditions]
   if (blockedNodes.length > 0) {

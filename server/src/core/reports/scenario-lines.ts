@@ -1,10 +1,11 @@
 /** The lines of a report that describe its scenario: its cluster, its saved output and its assumptions. */
 
 import { groupBy } from '../collections/group-by.ts'
+import { joinSentences, msg } from '../format/message-template.ts'
 import { capitalize } from '../format/text-format.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import type { MissingFact } from '../simulation/scenario/cluster-projection.ts'
-import type { Scenario } from '../simulation/scenario/scenario.ts'
+import { assumedNodesNotice, type Scenario } from '../simulation/scenario/scenario.ts'
 import { buildReportListBlock, type ReportBlock } from './document.ts'
 
 /**
@@ -29,10 +30,24 @@ export interface ReportedSnapshot {
   readonly assumedUp: readonly string[]
 }
 
-export function reportSnapshot({ snapshot }: Scenario): { readonly snapshot?: ReportedSnapshot } {
+/** Returns the fields of the JSON reports that say where the nodes come from, unless files declare them. */
+export function reportNodeSource({ snapshot, cluster }: Scenario): {
+  readonly snapshot?: ReportedSnapshot
+  readonly assumedNodes?: true
+} {
+  if (cluster.hasAssumedNodes) return { assumedNodes: true }
   if (!snapshot) return {}
   const { files, down, assumedUp } = snapshot
   return { snapshot: { files, down: down.map(({ name }) => name), assumedUp: assumedUp.map(({ name }) => name) } }
+}
+
+/** Says once for all clusters of a report that some have assumed nodes. */
+export function buildAssumedNodesBlocks(scenarios: readonly Scenario[]): readonly ReportBlock[] {
+  const names = scenarios.flatMap(({ cluster }) => (cluster.hasAssumedNodes ? cluster.name : []))
+  const scope = names.length < scenarios.length && msg`No file has the nodes of [cluster|clusters] ${names}.`
+  return names.length === 0
+    ? []
+    : [{ kind: 'statuses', lines: [{ status: 'NOTE', text: joinSentences(scope, assumedNodesNotice) }] }]
 }
 
 /** Builds the lists of what is assumed and what is not known, apart from what the status lines say. */

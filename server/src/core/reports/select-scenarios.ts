@@ -16,7 +16,7 @@ import type { RequestSelection } from '../simulation/requests/select-requests.ts
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { buildScenario, type Scenario, type ScenarioOptions } from '../simulation/scenario/scenario.ts'
 import { type AssessedCluster, prepareAssessment } from '../simulation/verdict/assess-failure.ts'
-import type { Snapshot } from '../workspace/snapshot.ts'
+import { listSimulatedClusters, type Snapshot } from '../workspace/snapshot.ts'
 import { addSavedErrors } from './diagnosis/saved-errors.ts'
 import { selectByReplication } from './select-by-replication.ts'
 
@@ -51,11 +51,11 @@ export function toScenarioOptions({ replication, keyspace, allUp, noAuth }: Scen
 }
 
 export function selectScenarios(snapshot: Snapshot, request: ScenarioRequest): Result<readonly SelectedScenario[]> {
-  const named = snapshot.clusters
+  const named = listSimulatedClusters(snapshot)
     .map(getRunningCluster)
     .filter(({ name }) => request.cluster === undefined || name === request.cluster)
   if (named.length === 0 && request.cluster !== undefined) {
-    const names = [...snapshot.clusters, ...listStandaloneMeshes(snapshot)].map(({ name }) => name)
+    const names = [...listSimulatedClusters(snapshot), ...listStandaloneMeshes(snapshot)].map(({ name }) => name)
     if (!names.includes(request.cluster)) return err(formatUnknownName('cluster', request.cluster, names))
   }
   const matching = selectByReplication(named, request.replication)

@@ -27,6 +27,8 @@ export type Assumption =
   | { readonly kind: 'client-cluster'; readonly client: string }
   /** Requests whose level, keyspace or datacenter is a default, because no file states it. */
   | { readonly kind: 'default-requests' }
+  /** The nodes of a keyspace without a cluster, which its replication map stands in for. */
+  | { readonly kind: 'assumed-nodes' }
   /** A host that no WireGuard route confirms as the gateway of a datacenter. */
   | { readonly kind: 'site-gateway'; readonly gateway: string; readonly datacenter: string | undefined }
 

@@ -39,6 +39,12 @@ export function isTypoOf(name: string, known: string, minLength = 4): boolean {
   return written.length === intended.length && meant.length >= minLength && !isSeries
 }
 
+/** Finds the candidate that `name` differs from only by case, separators or a typo. */
+export function findNearMiss(name: string, candidates: readonly string[]): string | undefined {
+  const normalize = (text: string) => splitName(text).join('')
+  return candidates.find(other => normalize(other) === normalize(name) || isTypoOf(name, other))
+}
+
 /** Splits `usEast-1a` into `us`, `east`, `1` and `a`. */
 export const splitName = (name: string): string[] =>
   (name.match(/\p{Lu}?\p{Ll}+|\p{Lu}+|\p{Lo}|\d+/gu) ?? []).map(word => word.toLowerCase())

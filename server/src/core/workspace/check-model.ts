@@ -16,6 +16,7 @@ import { listStandIns } from '../model/node/stand-in-nodes.ts'
 import type { ProjectConfig } from '../model/project-config/project-config.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { traceCauses } from './causes/trace-causes.ts'
+import { listSketchFindings } from './check-sketch.ts'
 import {
   runClusterRules,
   runFileRules,
@@ -84,6 +85,7 @@ export function* checkModel(
     for (const cluster of model.clusters) findingsByCluster.push([cluster, yield* runClusterRules(cluster)])
   add(mergeClusterFindings(findingsByCluster, model.reportingClusters))
   for (const keyspace of model.keyspaces) if (isolated || !keyspace.cluster) add(runKeyspaceRules(keyspace))
+  add(listSketchFindings(model.sketches))
   if (!isolated) {
     for (const mesh of model.meshes) add(runMeshRules(mesh))
     // foretell.yaml may name the nodes and keyspaces that are missing because of a syntax error.

@@ -164,10 +164,16 @@ export const runClusterRules = memoizeGenerator(function* (cluster: Cluster): Ta
 })
 
 /** Runs only the cluster rules of some groups, for a cluster that differs from a checked one in what they look at. */
-export function runClusterRulesOfGroups(cluster: Cluster, groups: readonly string[]): readonly RawFinding[] {
+export const runClusterRulesOfGroups = (cluster: Cluster, groups: readonly string[]): readonly RawFinding[] =>
+  runSomeClusterRules(cluster, id => groups.some(group => id.startsWith(`${group}/`)))
+
+export const runClusterRule = (cluster: Cluster, id: string): readonly RawFinding[] =>
+  runSomeClusterRules(cluster, other => other === id)
+
+function runSomeClusterRules(cluster: Cluster, isSelected: (id: string) => boolean): readonly RawFinding[] {
   const context = { scope: 'cluster', subject: cluster, version: cluster.version, entities: [cluster] } as const
   return getChecks('cluster')
-    .filter(({ rule }) => groups.some(group => rule.id.startsWith(`${group}/`)))
+    .filter(({ rule }) => isSelected(rule.id))
     .flatMap(ruleCheck => runCheck(ruleCheck, context))
 }
 

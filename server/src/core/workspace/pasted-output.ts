@@ -36,7 +36,13 @@ export const addPastedOutput: (snapshot: Snapshot, text: string) => Result<Snaps
     const paste = placePastedOutput(workspace, text)
     if (!hasMemberList(paste)) return err(`${explainMissingCluster(paste)} ${instructions}`)
     // A spread would evaluate the lazy findings.
-    return ok<Snapshot>(Object.create(paste.snapshot, { clusters: { value: paste.clusters }, meshes: { value: [] } }))
+    return ok<Snapshot>(
+      Object.create(paste.snapshot, {
+        clusters: { value: paste.clusters },
+        sketches: { value: [] },
+        meshes: { value: [] },
+      }),
+    )
   },
 )
 

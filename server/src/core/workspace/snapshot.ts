@@ -48,6 +48,12 @@ export function summarizeCheckScope(snapshot: Snapshot) {
   }
 }
 
+/** Lists the clusters that can be simulated: those of the files, and then the sketches of the other keyspaces. */
+export const listSimulatedClusters = ({
+  clusters,
+  sketches,
+}: Pick<Snapshot, 'clusters' | 'sketches'>): readonly Cluster[] => [...clusters, ...sketches]
+
 /** Lists the files of saved output that are part of these clusters. */
 export function listSnapshotPaths(clusters: readonly Cluster[]): readonly string[] {
   return unique(clusters.flatMap(({ observed }) => observed?.outputs.map(({ span }) => span.file.path) ?? []))
@@ -57,6 +63,7 @@ export interface Snapshot {
   /** The files by path, without the excluded ones. */
   readonly parsed: ReadonlyMap<string, ParsedFile>
   readonly clusters: readonly Cluster[]
+  readonly sketches: Model['sketches']
   /** The counted nodes, in path order. */
   readonly nodes: readonly Node[]
   /** Configurations that are not nodes of their own, including templates. They are checked file by file. */

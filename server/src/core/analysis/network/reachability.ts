@@ -60,6 +60,8 @@ export interface Failure {
   readonly links?: readonly DatacenterPair[]
   /** Failed zones. The nodes that are known to be there are in `hosts`. */
   readonly zones?: readonly string[]
+  /** The datacenters that have failed as a whole. Their known nodes are in `hosts`. */
+  readonly datacenters?: readonly string[]
   /** The `hosts` that stand for a dead node, and whether the node that is replacing it is up. */
   readonly replacements?: readonly { readonly node: number; readonly isUp: boolean }[]
 }
@@ -137,14 +139,20 @@ export function resolveFailureUnits(
     for (const host of unitHosts) hosts.add(host)
   }
   for (const key of listLinkTunnels(topology, network, [...links.values()])) tunnels.add(key)
-  const zones = units.flatMap(unit => (unit.kind === 'zone' ? unit.name : []))
   const failure = {
     hosts,
     tunnels,
     ...(links.size > 0 && { links: [...links.values()] }),
-    ...(zones.length > 0 && { zones }),
+    ...listWholeUnits(units),
   }
   return { failure, unknownUnits, idleTunnels }
+}
+
+/** These may have hosts that are not known. */
+function listWholeUnits(units: readonly FailureUnit[]): Pick<Failure, 'zones' | 'datacenters'> {
+  const zones = units.flatMap(unit => (unit.kind === 'zone' ? unit.name : []))
+  const datacenters = units.flatMap(unit => (unit.kind === 'datacenter' ? unit.name : []))
+  return { ...(zones.length > 0 && { zones }), ...(datacenters.length > 0 && { datacenters }) }
 }
 
 function listLinkPairs({ datacenters }: ClusterTopology, [from, to]: readonly string[]): readonly DatacenterPair[] {

@@ -4,11 +4,11 @@ import type { Client } from '../../model/client/client.ts'
 import { listLocalDatacenters } from '../../model/client/client-routing.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { knownValue } from '../../source/fact.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
+import { listSimulatedClusters, type Snapshot } from '../../workspace/snapshot.ts'
 import type { CodeLens } from '../editor-types.ts'
 
-export function getClientCodeLenses({ clusters }: Snapshot, path: string): readonly CodeLens[] {
-  const lenses = clusters.flatMap(cluster => {
+export function getClientCodeLenses(snapshot: Snapshot, path: string): readonly CodeLens[] {
+  const lenses = listSimulatedClusters(snapshot).flatMap(cluster => {
     const own = cluster.nodes.length < 2 ? [] : cluster.clients.flatMap(client => createLenses(cluster, client, path))
     // Several containers and profiles often share a line.
     return [...new Map(own.map(lens => [`${lens.span.start} ${lens.title}`, lens])).values()]

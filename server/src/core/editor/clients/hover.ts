@@ -1,6 +1,7 @@
 /** The hover of a consistency level in the configuration of a client: the quorum table for that client. */
 
 import { type ConsistencyLevel, isSerialLevel } from '../../analysis/requests/consistency-level.ts'
+import { unique } from '../../collections/lists.ts'
 import { formatBold, renderMarkdownText } from '../../format/escape.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
@@ -10,17 +11,18 @@ import { listProfileKeyspaces, showsKeyspace } from '../../model/client/client-w
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import { renderClientLevel } from '../../reports/keyspace-hover.ts'
+import { listSketchedKeyspaces } from '../../workspace/sketched-keyspaces.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { renderConsistencyLevelHover } from '../cql/hover.ts'
 import type { LayeredHover } from '../editor-types.ts'
 
 const maxListedClients = 4
 
-export function getClientLevelHover(
-  { clients, clusters }: Snapshot,
-  path: string,
-  offset: number,
-): LayeredHover | undefined {
+export function getClientLevelHover(snapshot: Snapshot, path: string, offset: number): LayeredHover | undefined {
+  const sketched = unique(listSketchedKeyspaces(snapshot).map(({ cluster }) => cluster!))
+  const ofSketches = sketched.flatMap(({ clients }) => clients)
+  const clusters = [...snapshot.clusters, ...sketched]
+  const clients = [...ofSketches, ...snapshot.clients.filter(({ id }) => !ofSketches.some(other => other.id === id))]
   const uses = clients.flatMap(client =>
     client.profiles.flatMap(profile =>
       [profile.consistency, profile.serialConsistency].flatMap(setting => {

@@ -9,6 +9,7 @@ import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { type CodeStatement, findDriverUse } from '../../syntax/source-code/driver-use.ts'
 import { mayBeSql } from '../../syntax/source-code/query-recipient.ts'
 import { classifyQuery } from '../../validation/cql/query/classify-query.ts'
+import { listSketchedKeyspaces } from '../../workspace/sketched-keyspaces.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { getTableCatalog } from '../cql/query-context.ts'
 import { type DescribedStatement, describeStatement } from '../cql/statement-hover.ts'
@@ -41,8 +42,8 @@ export function getCodeStatementHover(snapshot: Snapshot, parsed: ParsedFile, of
   }
 }
 
-function findRequests({ keyspaces }: Snapshot, code: CodeStatement): DescribedStatement | undefined {
-  for (const keyspace of keyspaces) {
+function findRequests(snapshot: Snapshot, code: CodeStatement): DescribedStatement | undefined {
+  for (const keyspace of [...snapshot.keyspaces, ...listSketchedKeyspaces(snapshot)]) {
     const matches = listKeyspaceRequests(keyspace).flatMap(request => {
       const use = request.statements?.find(({ statement }) => statement?.code === code)
       return use ? { request, use } : []

@@ -1,4 +1,5 @@
 /** Hovers in the queries of a CQL file: for a column, and for the keywords of a statement. */
+
 import { isConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import { unique } from '../../collections/lists.ts'
 import { formatBold, formatCodeSpan } from '../../format/escape.ts'
@@ -10,6 +11,7 @@ import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { classifyQuery } from '../../validation/cql/query/classify-query.ts'
 import { formatPrimaryKey, type QueryTable } from '../../validation/cql/query/query-table.ts'
 import { findQueryRejection } from '../../validation/cql/query/validate-query.ts'
+import { toSketchedKeyspace } from '../../workspace/sketched-keyspaces.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Hover } from '../editor-types.ts'
 import { findQueryRange, getQueryPosition, getTableCatalog, parseQueryRange, toQuerySpan } from './query-context.ts'
@@ -57,8 +59,8 @@ export function getQueryHover(snapshot: Snapshot, script: ParsedCql, offset: num
   const candidates = snapshot.keyspaces.filter(({ name }) => names.length === 1 && name === names[0])
   const isMain = ({ cluster, nameSpan }: (typeof candidates)[number]) =>
     cluster && cluster === snapshot.reportingClusters.get(nameSpan.file)?.[0]
-  const keyspace =
-    candidates.find(isMain) ?? candidates.find(({ scripts }) => scripts.includes(script)) ?? candidates[0]
+  const found = candidates.find(isMain) ?? candidates.find(({ scripts }) => scripts.includes(script)) ?? candidates[0]
+  const keyspace = found && toSketchedKeyspace(snapshot, found, path)
   // A rejected query asks nothing of the cluster.
   const version = keyspace?.version ?? snapshot.getFallbackVersion(path)
   if (findQueryRejection(text.slice(range.start, range.end), version, findTable)) return undefined

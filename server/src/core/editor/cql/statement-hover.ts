@@ -21,7 +21,7 @@ import {
   getDefaultCommitLevel,
   hasDefaultCommitLevel,
 } from '../../simulation/requests/workload-requests.ts'
-import { buildScenario } from '../../simulation/scenario/scenario.ts'
+import { assumedNodesNotice, buildScenario } from '../../simulation/scenario/scenario.ts'
 import {
   type AssessedCluster,
   assessRequests,
@@ -142,6 +142,7 @@ function renderAssessment(subject: AssessedCluster): readonly string[] {
     warning,
     assumptions.length > 0 && `Assuming ${formatList(assumptions, assumptions.length)}.`,
     ...notes,
+    subject.scenario.cluster.hasAssumedNodes && assumedNodesNotice,
   )
   const failures = [...lines, renderMarkdownText(caveats)].filter(Boolean).join('  \n')
   return [renderMarkdownText(needs || 'Its replicas are unknown.'), failures]

@@ -19,6 +19,7 @@ import { listStatementUses } from './statement-uses.ts'
 
 interface ModelClients {
   readonly clusters: readonly Cluster[]
+  readonly sketches: readonly Cluster[]
   readonly clients: readonly Client[]
   readonly skippedClients: readonly SkippedInput[]
   readonly configs: ProjectConfigIndex
@@ -63,26 +64,53 @@ export function listClientGaps(model: ModelClients, isFixture: (path: string) =>
       !isForOtherCluster(client) &&
       !isLocalByDefault(client),
   )
-  const isDescribed = ({ config }: Cluster) => config.workloads.some(hasLevels)
   const isSettled = ({ kind }: SkippedInput) =>
     kind === 'client' && model.clusters.every(isDescribed) && model.clusters.length > 0
   const isReal = ({ span }: SkippedInput) => !isFixture(span.file.path) && !isExampleFile(span, model.configs)
-  return listNotAnalyzed(
+  // Beside a real cluster, a client of a sketch may use that cluster too.
+  const sketches = simulated.length === 0 ? model.sketches : []
+  const describe = (client: Client): readonly SkippedInput[] => {
+    const entry = describeUnconnected(client, model)
+    const isSame = ({ id }: Client) => id === client.id
+    const joined = isSettled(entry) ? [] : sketches.filter(({ clients }) => clients.some(isSame))
+    return joined.length > 0
+      ? joined.flatMap(sketch => listGapsInSketch(sketch, sketch.clients.filter(isSame)))
+      : [entry]
+  }
+  return toClientGaps(
     [
-      ...[...model.skippedClients, ...unconnected.map(client => describeUnconnected(client, model))].filter(
+      ...[...model.skippedClients, ...unconnected.flatMap(describe)].filter(
         entry => entry.kind === 'limit' || isReal(entry),
       ),
       ...model.clusters.flatMap(cluster => cluster.clients.flatMap(client => listSkippedSettings(cluster, client))),
       ...simulated.flatMap(cluster => cluster.clients.flatMap(client => listSimulationGaps(cluster, client))),
-      ...simulated.flatMap(listUnplacedStatements),
+      ...simulated.flatMap(cluster => listUnplacedStatements(cluster, cluster.clients)),
     ].filter(entry => !isSettled(entry)),
-  ).map(entry => withAspects(entry, ['clients']))
+  )
+}
+
+const toClientGaps = (entries: readonly SkippedInput[]): readonly NotAnalyzed[] =>
+  listNotAnalyzed(entries).map(entry => withAspects(entry, ['clients']))
+
+const isDescribed = ({ config }: Cluster): boolean => config.workloads.some(hasLevels)
+
+export const listSketchClientGaps = (sketch: Cluster): readonly NotAnalyzed[] =>
+  toClientGaps([
+    ...(sketch.skippedClients ?? []).filter(({ kind }) => kind !== 'client' || !isDescribed(sketch)),
+    ...listGapsInSketch(sketch, sketch.clients),
+  ])
+
+function listGapsInSketch(sketch: Cluster, clients: readonly Client[]): readonly SkippedInput[] {
+  return [
+    ...clients.flatMap(client => [...listSkippedSettings(sketch, client), ...listSimulationGaps(sketch, client)]),
+    ...listUnplacedStatements(sketch, clients),
+  ].filter(({ kind }) => kind !== 'client' || !isDescribed(sketch))
 }
 
 /** An assumed cluster stands in for unknown contact points, and an unknown datacenter is tried in each. */
 function listSkippedSettings(cluster: Cluster, client: Client): readonly SkippedInput[] {
   const skipped = client.skipped.filter(({ option }) => option !== 'local-datacenter')
-  if (!isGuessed(client)) return skipped
+  if (!isGuessed(client) && !cluster.hasAssumedNodes) return skipped
   return skipped
     .filter(({ option }) => option !== 'contact-points' && option !== 'port')
     .map(entry => skipRequests(client, entry, [cluster]))
@@ -124,18 +152,19 @@ function skipRequests(client: Client, { span, reason }: SkippedInput, clusters: 
 
 function listSimulationGaps(cluster: Cluster, client: Client): readonly SkippedInput[] {
   const { keyspace, span } = client
-  const skip = (entry: SkippedInput, canSettle = isGuessed(client)) =>
+  const skip = (entry: SkippedInput, canSettle = cluster.hasAssumedNodes ?? isGuessed(client)) =>
     canSettle ? skipRequests(client, entry, [cluster]) : entry
   const notSimulated = (cause: string, at = span, canSettle?: true) =>
     skip(
       { span: at, reason: `The requests of ${describeClient(client)} are not simulated, because ${cause}.` },
       canSettle,
     )
+  const unknownDatacenter = `no ${cluster.hasAssumedNodes ? 'replica' : 'node'} is known to be in its local datacenter`
   const gaps = client.profiles.flatMap(profile => {
     const { policy, localDatacenter } = profile.loadBalancing
     if (listLocalDatacenters(cluster, client, profile).length === 0 && !hasOpenDatacenter(cluster, client, profile))
       return localDatacenter.kind === 'known'
-        ? notSimulated('no node is known to be in its local datacenter', localDatacenter.span)
+        ? notSimulated(unknownDatacenter, localDatacenter.span)
         : notSimulated('the files do not show its local datacenter')
     const { consistency, serialConsistency: serial } = profile
     const level = serial.kind === 'unknown' && serial.span ? serial : consistency
@@ -175,9 +204,9 @@ export const skipTransactions = (span: Span, problem: string): SkippedInput => (
 })
 
 /** Any other statement needs about as much as the reads and writes of its client, which are simulated or listed. */
-function listUnplacedStatements(cluster: Cluster): readonly SkippedInput[] {
+function listUnplacedStatements(cluster: Cluster, clients: readonly Client[]): readonly SkippedInput[] {
   const placed = new Set(listStatementUses(cluster).map(({ statement }) => statement?.code))
-  return cluster.clients
+  return clients
     .flatMap(client => listClientStatements(cluster, client))
     .filter(({ code }) => !placed.has(code))
     .flatMap(statement => {

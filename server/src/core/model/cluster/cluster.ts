@@ -2,6 +2,7 @@
 
 import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
+import type { SkippedInput } from '../../deployments/skipped-input.ts'
 import type { Fact } from '../../source/fact.ts'
 import type { Located, Span } from '../../source/span.ts'
 import type { CqlKeyspaceStatement, CqlTableStatement, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
@@ -32,6 +33,8 @@ export interface Cluster {
    * such as "no node has X" cannot be proven.
    */
   readonly mayHaveExternalNodes: boolean
+  /** Set for the sketch of a replication map. No file has its nodes, and the real ones may be more. */
+  readonly hasAssumedNodes?: true
   /** The workspace has no other cluster, so every name in foretell.yaml is expected to be in this one. */
   readonly isOnlyCluster: boolean
   readonly keyspaces: readonly Keyspace[]
@@ -41,6 +44,8 @@ export interface Cluster {
   readonly schemas: readonly ParsedCql[]
   /** The clients whose contact points lead to the cluster. */
   readonly clients: readonly Client[]
+  /** Set for a sketch: the clients that could not be read, and that may use it. */
+  readonly skippedClients?: readonly SkippedInput[]
   /** The scheduled repairs in the files that are closest to the cluster. */
   readonly repairJobs?: readonly RepairJob[] | undefined
   readonly mesh: Mesh | undefined
@@ -137,4 +142,9 @@ export interface Keyspace extends KeyspaceContents {
   readonly version: CassandraVersion
 }
 
-export const isSketch = ({ nodes }: Cluster): boolean => nodes[0]?.span.file.isSketch === true
+/** Checks whether the nodes of a cluster are on no disk, so that no plan can be made for them. */
+export const isSketch = ({ nodes, hasAssumedNodes }: Cluster): boolean =>
+  hasAssumedNodes ?? nodes[0]?.span.file.isSketch === true
+
+/** The datacenter in the sketch of a replication map that names none. */
+export const unnamedDatacenter = '(unnamed)'

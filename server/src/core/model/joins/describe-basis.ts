@@ -38,6 +38,8 @@ export function describeAssumption(assumption: Assumption, file = 'this file'): 
       return `The files do not show the hosts of ${assumption.client}, so it is assumed to use this cluster.`
     case 'default-requests':
       return 'Foretell assumes that clients send these requests, although no file says so.'
+    case 'assumed-nodes':
+      return 'The nodes are assumed, one for each replica. To check the real ones, add their files or the output of `nodetool status`.'
     case 'site-gateway':
       return `Foretell assumes that ${assumption.gateway} is the gateway of ${assumption.datacenter ?? 'these nodes'}, although no route confirms it.`
   }
@@ -57,6 +59,7 @@ export const conditionsByAssumption: { readonly [K in Assumption['kind']]: strin
   'nearby-nodes': 'if they are one cluster',
   'client-cluster': 'if it uses this cluster',
   'default-requests': 'if clients send them',
+  'assumed-nodes': 'if this schema is deployed',
   'site-gateway': 'if it is the gateway',
 }
 

@@ -95,7 +95,7 @@ function readStrategy({ properties }: CqlKeyspaceStatement): string {
 }
 
 /** Returns a key that is equal for replication maps that differ only in order, quoting or the package of the class. */
-function normalizeReplication(statement: CqlKeyspaceStatement): string {
+export function normalizeReplication(statement: CqlKeyspaceStatement): string {
   const value = findCqlProperty(statement.properties, 'replication')?.value
   if (value?.kind !== 'map') return value ? getSpanText(value.span) : ''
   const options = value.entries.filter(({ key }) => key.text !== 'class')

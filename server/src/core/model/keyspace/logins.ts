@@ -44,9 +44,13 @@ export const findLoginWorkload: (cluster: Cluster) => LoginWorkload | undefined 
   return listObservedAuthentication(cluster).includes(true) ? createLoginWorkload(cluster, cluster.nodes) : undefined
 })
 
-/** Returns the login workload that a cluster would have, if neither its files nor its output name an authenticator. */
+/**
+ * Returns the login workload that a cluster would have, if neither its files nor its output name an authenticator. A
+ * sketch has none, because any failure of its logins would be invented.
+ */
 export function findPossibleLoginWorkload(cluster: Cluster): LoginWorkload | undefined {
-  if (findLoginWorkload(cluster) || listObservedAuthentication(cluster).length > 0) return undefined
+  if (cluster.hasAssumedNodes || findLoginWorkload(cluster) || listObservedAuthentication(cluster).length > 0)
+    return undefined
   const facts = listConfiguredNodes(cluster)
     .filter(({ yaml }) => yaml?.root)
     .map(node => getNodeKeyspaceSettings(node).authEnabled)

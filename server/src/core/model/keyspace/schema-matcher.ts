@@ -6,6 +6,7 @@ import { unique } from '../../collections/lists.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { detectEnvironment, getNameStem } from '../joins/cluster-names.ts'
+import { bypassesContainer, mayRunLocally } from '../joins/development-container.ts'
 import { findKeyspaceCreators } from '../joins/keyspace-creators.ts'
 import {
   createTargetFinder,
@@ -44,6 +45,10 @@ export function createSchemaMatcher(
         .every(({ span }) => span.file === schema.file),
     )
 
+  const isRun = (schema: ParsedCql) =>
+    listStatedClusters(schema, clusters).length > 0 || mayRunLocally(schema, schemas, users)
+  const getBypassing = lazy(() => schemas.filter(schema => bypassesContainer(schema, clusters, isRun)))
+
   const match = (schema: ParsedCql, candidates: Clusters = clusters): Match => {
     const stated = listStatedClusters(schema, clusters)
     if (stated.length > 0) return toMatch(stated, () => 'stated')
@@ -63,8 +68,15 @@ export function createSchemaMatcher(
     return own.size > 0 ? own : guess(schema, pool, clusters, schemas)
   }
 
+  const followsBypassing = (schema: ParsedCql, all: readonly ParsedCql[]): boolean => {
+    if (getBypassing().length === 0) return false
+    const own = findKeyspaceCreators(schema, all)
+    return (own.length > 0 ? own : all).every(creator => getBypassing().includes(creator)) && !isRun(schema)
+  }
+
   const follow: SchemaMatcher['follow'] = (schema, placed) => {
-    if (clusters.length < 2 || listStatedClusters(schema, clusters).length > 0) return match(schema)
+    if (listStatedClusters(schema, clusters).length > 0) return match(schema)
+    if (clusters.length < 2) return followsBypassing(schema, [...placed.keys()]) ? new Map() : match(schema)
     const creators = findKeyspaceCreators(schema, [...placed.keys()])
     const homes = unique(creators.flatMap(creator => placed.get(creator)!))
     if (homes.length === 0) return match(schema)
@@ -74,7 +86,8 @@ export function createSchemaMatcher(
     const fitting = narrow(chosen, filterClustersByDatacenters(schema, chosen))
     return toMatch([...narrowByEnvironment(schema, fitting), ...(isExact ? run : [])], () => 'identified')
   }
-  return { match, follow }
+  const matchCreator: SchemaMatcher['match'] = schema => (getBypassing().includes(schema) ? new Map() : match(schema))
+  return { match: matchCreator, follow }
 }
 
 const toMatch = (clusters: Clusters, getEvidence: (cluster: SchemaMatchCluster) => SchemaEvidence): Match =>

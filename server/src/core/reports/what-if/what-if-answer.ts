@@ -116,7 +116,8 @@ export function buildClusterAnswer(
     links,
     advice: listOutageAdvice(page),
     assumptions: [
-      ...notices.map(({ says }) => says),
+      // The header of the page says where the nodes come from.
+      ...notices.slice(scenario.cluster.hasAssumedNodes ? 1 : 0).map(({ says }) => says),
       ...failure.assuming.filter(text => !scenario.notices.includes(text)),
       ...describeUnknownFacts(failure.unknown),
     ],

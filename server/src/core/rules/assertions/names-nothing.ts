@@ -76,7 +76,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 assertions:
   - shop LOCAL_QUORUM from dc1 survives any 1 rack
 `,
-  *check({ config, clusters }) {
+  *check({ config, clusters, workspace: { sketches = [] } }) {
     if (clusters.length === 0) return
     yield* checkClusterEntries({ config, clusters })
     const reported = new Set<string>()
@@ -86,7 +86,8 @@ assertions:
     ]
     for (const { entity, isInAssertion } of references) {
       const { unit, name, span } = entity
-      const isNonexistent = clusters.every(cluster => checkEntityExists(cluster, unit, name) === 'no')
+      const isSketched = unit !== 'node' && sketches.some(sketch => checkEntityExists(sketch, unit, name) === 'yes')
+      const isNonexistent = !isSketched && clusters.every(cluster => checkEntityExists(cluster, unit, name) === 'no')
       if (!isNonexistent || reported.has(`${span.start} ${name}`)) continue
       reported.add(`${span.start} ${name}`)
       const names = unique(clusters.flatMap(cluster => listAssertableNames(cluster, unit)))

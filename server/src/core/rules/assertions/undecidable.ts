@@ -2,13 +2,17 @@
 
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { type AssertedEntity, checkEntityExists, listAssertedEntities } from '../../assertions/assertion-result.ts'
-import { settleAssertion } from '../../assertions/evaluate-assertion.ts'
+import { assumedNodesResult, settleAssertion } from '../../assertions/evaluate-assertion.ts'
+import { unique } from '../../collections/lists.ts'
 import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { workloadEntity } from '../../model/entity.ts'
+import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
+import { fileEntity, workloadEntity } from '../../model/entity.ts'
 import { getWorkloads } from '../../model/keyspace/workload.ts'
 import { parseAssertion, type ValidAssertion } from '../../model/project-config/assertion.ts'
+import type { WorkspaceContext } from '../../simulation/verdict/doubts.ts'
+import type { Located } from '../../source/span.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { checkStrongReads } from './undecided-strong.ts'
 
@@ -61,31 +65,62 @@ assertions:
   - shop LOCAL_QUORUM survives any 1 rack
 `,
   *check({ config, clusters, workspace }) {
+    const sketches = config.own ? [] : (workspace.sketches ?? []).filter(sketch => sketch.config.file === config.file)
+    // Beside a sketch, an assertion is not meant for a container that lacks the keyspace.
+    const asserted = sketches.length > 0 && clusters.every(isIdleContainer) ? [] : clusters
     for (const { value, span } of config.assertions) {
       const assertion = parseAssertion({ value, span })
       if (assertion.kind === 'unreadable') continue
-      const results = clusters.map(cluster => ({ cluster, result: settleAssertion(cluster, assertion, workspace) }))
+      const results = asserted.map(cluster => ({ cluster, result: settleAssertion(cluster, assertion, workspace) }))
       const undecided = results.flatMap(({ cluster, result }) =>
         result.kind === 'undecidable' ? [{ cluster, reason: result.missing, help: result.help }] : [],
       )
       const noClusterReason = results.every(({ result }) => result.kind === 'elsewhere')
-        ? explainNoMatchingCluster(clusters, assertion)
+        ? explainNoMatchingCluster(asserted, assertion)
         : undefined
       if (noClusterReason !== undefined)
         undecided.push({ cluster: clusters[0]!, reason: noClusterReason, help: undefined })
-      for (const { cluster, reason, help } of undecided)
-        yield {
-          span,
-          headline: `Assertion "${value}" cannot be checked`,
-          detail: `It is undecided because ${reason}.`,
-          help: help ?? 'Add the missing fact that `foretell check --verbose` names',
-          entities: [cluster],
-        }
+      for (const { cluster, reason, help } of undecided) yield reportUndecided({ value, span }, cluster, reason, help)
     }
+    yield* checkSketches(sketches, asserted, workspace)
     for (const cluster of clusters) yield* checkClientDatacenters(cluster)
     yield* checkStrongReads({ config, clusters })
   },
 })
+
+const isIdleContainer = (cluster: Cluster): boolean => isDevelopmentCluster(cluster) && cluster.keyspaces.length === 0
+
+function reportUndecided({ value, span }: Located<string>, cluster: Cluster, reason: string, help?: string): Violation {
+  return {
+    span,
+    headline: `Assertion "${value}" cannot be checked`,
+    detail: `It is undecided because ${reason}.`,
+    help: help ?? 'Add the missing fact that `foretell check --verbose` names',
+    entities: [cluster],
+  }
+}
+
+/** Reports each assertion once that a sketch leaves open, or that names something which only real nodes could show. */
+function* checkSketches(
+  sketches: readonly Cluster[],
+  clusters: readonly Cluster[],
+  workspace: WorkspaceContext,
+): Generator<Violation> {
+  for (const source of unique(sketches.flatMap(({ config }) => config.assertions))) {
+    const assertion = parseAssertion(source)
+    if (assertion.kind === 'unreadable') continue
+    const results = sketches
+      .filter(({ config }) => config.assertions.includes(source))
+      .map(sketch => settleAssertion(sketch, assertion, workspace))
+    const isNowhere = clusters.length === 0 && results.every(({ kind }) => kind === 'elsewhere')
+    const result = isNowhere ? assumedNodesResult : results.find(({ kind }) => kind === 'undecidable')
+    if (result?.kind === 'undecidable')
+      yield {
+        ...reportUndecided(source, sketches[0]!, result.missing, result.help),
+        entities: [fileEntity(source.span.file)],
+      }
+  }
+}
 
 /**
  * Explains why an assertion applies to none of the clusters. Returns undefined if assertions/names-nothing reports the

@@ -5,9 +5,9 @@ import { code, joinParagraphs, joinSentences, msg } from '../../format/message-t
 import { text } from '../../format/text.ts'
 import { type Client, getDriver, isStated } from '../../model/client/client.ts'
 import { canFailOver, listContactDatacenters } from '../../model/client/client-routing.ts'
-import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { type Cluster, isClusterComplete } from '../../model/cluster/cluster.ts'
 import { datacenterEntity } from '../../model/entity.ts'
-import { findIntendedName } from '../../strings/closest-name.ts'
+import { findIntendedName, findNearMiss } from '../../strings/closest-name.ts'
 import { defineRule, type Fix } from '../rule.ts'
 import {
   type ClientViolation,
@@ -26,7 +26,10 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'missing or unknown local datacenter in a client',
-  description: 'Reports a client whose local datacenter is not set, or names a datacenter that has no nodes.',
+  description: joinParagraphs(
+    'Reports a client whose local datacenter is not set, or names a datacenter that has no nodes.',
+    'If the files have no nodes, it reports a near miss of a datacenter in the replication of the keyspace.',
+  ),
   rationale: joinParagraphs(
     joinSentences(
       'If the local datacenter matches no datacenter, every request fails.',
@@ -99,7 +102,7 @@ function* checkMissingDatacenter({ cluster, client, profile, name }: ProfileSubj
   const { localDatacenter, policy } = profile.loadBalancing
   // The driver takes the datacenter of its own default contact point. Spring Boot passes one explicitly.
   const isInferred = client.contactPoints.length === 0 && client.format !== 'spring'
-  if (localDatacenter.kind !== 'absent' || policy !== 'default' || isInferred) return
+  if (localDatacenter.kind !== 'absent' || policy !== 'default' || isInferred || cluster.hasAssumedNodes) return
   const contacted = listContactDatacenters(cluster, client)
   yield {
     span: client.span,
@@ -115,9 +118,15 @@ function describeEffect({ client, profile }: ProfileSubject): string {
   return `The driver will treat all nodes as remote and use ${used}.`
 }
 
+/** Beside a schema alone, `datacenter1` is as likely to be meant for a developer's machine. */
+function isTypicalMistake(cluster: Cluster, name: string, nearMiss: string | undefined): boolean {
+  if (cluster.nodesWithoutDatacenter.length > 0) return false
+  return nearMiss !== undefined || (name === 'datacenter1' && !cluster.hasAssumedNodes)
+}
+
 function* checkLocalDatacenter(subject: ProfileSubject): Generator<ClientViolation> {
-  yield* checkMissingDatacenter(subject)
   const { cluster, client, profile, name } = subject
+  yield* checkMissingDatacenter(subject)
   const { localDatacenter, policy } = profile.loadBalancing
   const names = cluster.datacenters.map(datacenter => datacenter.name as string)
   const contacted = listContactDatacenters(cluster, client)
@@ -127,9 +136,10 @@ function* checkLocalDatacenter(subject: ProfileSubject): Generator<ClientViolati
   const sameLetters = names.find(other => other.toLowerCase() === value.trim().toLowerCase())
   // The name may be that of nodes outside the workspace, unless it is a typical mistake.
   const isComplete = isClusterComplete(cluster)
-  if (!isComplete && (cluster.nodesWithoutDatacenter.length > 0 || (!sameLetters && value !== 'datacenter1'))) return
+  const nearMiss = cluster.hasAssumedNodes ? findNearMiss(value, names) : sameLetters
+  if (!isComplete && !isTypicalMistake(cluster, value, nearMiss)) return
   const suggestion =
-    sameLetters ??
+    nearMiss ??
     (contacted.length === 1 ? contacted[0] : findIntendedName(value, names)) ??
     (contacted.length === 0 && names.length === 1 ? names[0] : undefined)
   const failsOver = canFailOver(profile)

@@ -134,6 +134,8 @@ function describeRaise(
   datacenters: readonly (string | null)[],
   targetRf: number,
 ): Wording {
+  // A plan needs the nodes.
+  if (cluster.hasAssumedNodes) return describeManualRaise(targetRf)
   if (replication.kind === 'simple')
     return cluster.datacenters.length === 1 && cluster.nodesWithoutDatacenter.length === 0
       ? text`RF to ${targetRf} with ${formatStrategyPlan(keyspace, targetRf)}`

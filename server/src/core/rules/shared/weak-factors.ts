@@ -22,7 +22,7 @@ export function locateWeakFactors(keyspace: Keyspace, datacenters: readonly stri
     newText: getSpanText(span).replace(/\d+/, String(recommendedRf)),
   }))
   const title = msg`Change ${unique(factors.map(({ total }) => String(total)))} to ${recommendedRf}`
-  const hasNodes = factors.every(({ nodes }) => nodes >= recommendedRf)
+  const hasNodes = keyspace.cluster?.hasAssumedNodes ?? factors.every(({ nodes }) => nodes >= recommendedRf)
   return { span: factors[0].span, fixes: () => (hasNodes ? [{ title, safe: false, edits }] : []) }
 }
 

@@ -14,6 +14,7 @@ import type { Dependency } from '../requests/dependencies.ts'
 import { listDependencies } from '../requests/dependencies.ts'
 import { type ClientRequest, canLeaveLiveDatacenter } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
+import { listSingleLostNodes, mayHaveCoordinators } from './assumed-nodes.ts'
 import { dependsOnChosenNodes, findCoordinatingDatacenter } from './driver-failover.ts'
 import type { ExplainedOutcome } from './simulate-failure.ts'
 import { findOutcome, getSimulatedCluster, type SimulatedFailure } from './simulated-failure.ts'
@@ -41,6 +42,26 @@ export interface RequestAssessment {
 
 /** Returns undefined if the request has no outcome in the clients' own datacenter. */
 export function assessRequest(simulated: SimulatedFailure, request: ClientRequest): RequestAssessment | undefined {
+  const assessment = followClients(simulated, request)
+  const { basis, failure } = simulated
+  if (!assessment || !basis.cluster.hasAssumedNodes) return assessment
+  const { topology } = getClusterAnalysisInput(basis.cluster)
+  const { client, failover } = request
+  const isOpen = (name: string): boolean => mayHaveCoordinators(topology, failure, name)
+  // A driver leaves a live datacenter only once it has tried the nodes there.
+  const hasLeft = assessment.outcome.clientDatacenter !== client && !failure.datacenters?.includes(client)
+  const dependsOnNodes =
+    isOpen(client) ||
+    (hasLeft && request.loadBalancing !== undefined) ||
+    (assessment.result === 'fails' && failover.some(isOpen))
+  if (!dependsOnNodes) return assessment
+  // Only the real nodes show whether the clients still have a coordinator, or fail over.
+  const local = combine(findOutcome(simulated, request, client)!, undefined)
+  const failsAnyway = local.result === 'fails' && assessment.result === 'fails' && !failover.some(isOpen)
+  return { ...local, result: failsAnyway ? 'fails' : 'unknown' }
+}
+
+function followClients(simulated: SimulatedFailure, request: ClientRequest): RequestAssessment | undefined {
   const local = findOutcome(simulated, request, request.client)
   if (!local) return undefined
   const { failure, basis } = simulated
@@ -117,12 +138,13 @@ function findUnmetDependency(
   { clientDatacenter: datacenter, verdict: ofReplicas }: ExplainedOutcome,
 ): UnmetDependency | undefined {
   const { basis, failure, dependencies } = simulated
+  const judge = basis.cluster.hasAssumedNodes ? judgeAssumedViews : judgeViews
   const unmet = listDependencies(basis, request, dependencies).flatMap((dependency): UnmetDependency | [] => {
     if (dependency.kind === 'views') {
       const write = dependency.isReadRepair ? toReadRepair(request) : request
       const verdict =
         ofReplicas === 'survives' &&
-        judgeViews(getSimulatedCluster(basis), failure, { ...write, client: datacenter }, dependency)
+        judge(getSimulatedCluster(basis), failure, { ...write, client: datacenter }, dependency)
       // No input shows whether replicas differ.
       return verdict && verdict !== 'survives'
         ? { dependency, verdict: dependency.isReadRepair ? 'unknown' : verdict }
@@ -144,6 +166,10 @@ const toReadRepair = (read: ClientRequest): ClientRequest => ({
   operation: 'write',
   level: isSerialLevel(read.level) ? getSerialReadLevel(read.level) : read.level,
 })
+
+/** The real nodes decide which replicas are partners. They are in one datacenter, and fail together with it. */
+const judgeAssumedViews = ({ topology }: SimulatedCluster, failure: Failure): AvailabilityVerdict =>
+  listSingleLostNodes(topology, failure).length > 0 ? 'unknown' : 'survives'
 
 const judgeViews = memoizeWithKey(
   (cluster: SimulatedCluster, failure: Failure, request: ClientRequest, views: ViewFanOut): AvailabilityVerdict => {

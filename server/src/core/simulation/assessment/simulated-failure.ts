@@ -22,6 +22,7 @@ import { downgradeForUnplacedNodes } from '../scenario/assumed-datacenter.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import { chooseRepresentativeKeyspaces, type KeyspaceRepresentatives } from '../scenario/representative-keyspaces.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import { limitToReplicationMap } from './assumed-nodes.ts'
 import { type ExplainedOutcome, type Simulation, simulateFailureTask, type UnknownFact } from './simulate-failure.ts'
 
 export interface ScenarioSimulation extends Simulation {
@@ -78,6 +79,7 @@ const getOutcomeCache = memoizeWithKey(
     getSimulatedCluster(basis),
     basis.hasUnplacedNodes ?? false,
     basis.snapshot?.isPartial,
+    basis.cluster.hasAssumedNodes,
     onlyCertain,
     getReplicationKey(replication),
     failure,
@@ -111,13 +113,17 @@ export function* simulateScenario(
     const cache = getOutcomeCache(basis, failure, filter.onlyCertain ?? false, keyspace.replication)
     for (const fact of simulation.unknown) unknown.set(fact.fact, fact)
     for (const found of simulation.outcomes) {
-      const outcome = adjustOutcome(basis, failure, keyspace.replication, found)
+      const outcome = adjustOutcome(
+        { basis, failure, onlyCertain: filter.onlyCertain ?? false },
+        keyspace.replication,
+        found,
+      )
       if (!outcome) continue
       outcomes.push(outcome)
       cache.set(getCacheKey(outcome), outcome)
     }
   }
-  return { outcomes, unknown: [...unknown.values()], representatives }
+  return { outcomes, unknown: basis.cluster.hasAssumedNodes ? [] : [...unknown.values()], representatives }
 }
 
 /** Adds the verdict with all nodes up to each outcome that does not succeed. */
@@ -143,13 +149,20 @@ export function* addHealthyVerdicts(
 
 /** Applies what the scenario leaves open. Returns undefined for the placeholder datacenter, which has no clients. */
 function adjustOutcome(
-  { cluster, hasUnplacedNodes, snapshot }: OutcomeBasis,
-  failure: Failure,
+  simulated: SimulatedFailure,
   replication: Replication,
   outcome: ExplainedOutcome,
 ): ExplainedOutcome | undefined {
+  const { basis, failure } = simulated
+  const { cluster, hasUnplacedNodes, snapshot } = basis
   if (hasUnplacedNodes && outcome.clientDatacenter === unknownDatacenter) return undefined
   const { topology } = getClusterAnalysisInput(cluster)
+  if (cluster.hasAssumedNodes)
+    return limitToReplicationMap(outcome, topology, failure, smaller => {
+      const request = { ...outcome, replication } as Request
+      const found = findOutcome({ ...simulated, failure: smaller }, request, outcome.clientDatacenter)
+      return found && { ...found, keyspace: outcome.keyspace }
+    })
   const placed = hasUnplacedNodes ? downgradeForUnplacedNodes(outcome, replication, topology, failure) : outcome
   if (!snapshot) return placed
   return snapshot.isPartial ? downgradeForMissingNodes(placed) : ignoreNarrowRanges(placed)

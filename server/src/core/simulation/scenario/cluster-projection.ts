@@ -133,9 +133,11 @@ function createAnalysisInput(cluster: Cluster): AnalysisInput {
 export const getClusterAnalysisInput: (cluster: Cluster) => ClusterAnalysisInput = memoize(cluster => {
   const nodes = [...mapNodesToDatacenters(cluster).keys()]
   const { keyspaces, missing } = projectKeyspaces(cluster)
+  // A scenario says once that nodes are assumed, and no result depends on what else is unknown about them.
+  const described = cluster.hasAssumedNodes ? [] : nodes
   // Only reports read these, and a search for remedies projects hundreds of clusters.
-  const getAssuming = lazy(() => listAssumptions(nodes, findJoiningNodes(cluster), keyspaces))
-  const getUnknown = lazy(() => [...listMissingFacts(cluster, nodes), ...missing])
+  const getAssuming = lazy(() => listAssumptions(described, findJoiningNodes(cluster), keyspaces))
+  const getUnknown = lazy(() => [...listMissingFacts(cluster, described), ...missing])
   return {
     ...getAnalysisInput(cluster),
     nodes,
@@ -182,7 +184,7 @@ function listMissingFacts(cluster: Cluster, nodes: readonly Node[]): readonly Mi
     ...cluster.nodes
       .filter(({ location }) => isUnknown(location.datacenter))
       .map(node => createMissingFact('datacenter', node.location.datacenter, node)),
-    ...(cluster.mayHaveExternalNodes ? [otherNodes] : []),
+    ...(cluster.mayHaveExternalNodes && !cluster.hasAssumedNodes ? [otherNodes] : []),
     ...nodes
       .filter(({ location }) => isUnknown(location.rack) && !isUnknown(location.datacenter))
       .map(node => createMissingFact('rack', node.location.rack, node)),

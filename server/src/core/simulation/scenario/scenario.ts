@@ -23,6 +23,7 @@ import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { toKeyspaceName } from '../../model/names.ts'
 import { type DerivedReplication, deriveReplication } from '../../model/observed/derived-replication.ts'
 import { getRunningCluster } from '../../model/observed/running-cluster.ts'
+import { growSketch } from '../../model/sketch/build-sketches.ts'
 import { absent, known } from '../../source/fact.ts'
 import { located, type Span } from '../../source/span.ts'
 import type { CqlReplication } from '../../validation/cql/replication.ts'
@@ -91,10 +92,11 @@ export function buildScenario(cluster: Cluster, options: ScenarioOptions = {}): 
   )
 }
 
-const getCachedScenario = memoizeByKey((original: Cluster, key: string): Scenario => {
+const getCachedScenario = memoizeByKey((given: Cluster, key: string): Scenario => {
   const options: ScenarioOptions = JSON.parse(key)
   const parsed = options.replication === undefined ? undefined : parseReplicationOption(options.replication)
   const requested = parsed?.ok ? parsed.value : undefined
+  const original = growSketch(given, name => getRequestedRf(requested, name))
   const placement = assumeDatacenters(original, listNamedDatacenters(original, requested))
   const keyspaces: Keyspace[] = []
   const cluster: Cluster = { ...original, datacenters: placement?.datacenters ?? original.datacenters, keyspaces }
@@ -128,6 +130,7 @@ const getCachedScenario = memoizeByKey((original: Cluster, key: string): Scenari
       ...new Set(listAssumedClientSettings(original).map(({ text }) => text)),
     ],
     notices: [
+      ...(original.hasAssumedNodes ? [assumedNodesNotice] : []),
       ...(snapshot ? listSnapshotNotices(snapshot) : []),
       ...describeReplications(original, chosen),
       ...(placement ? [placement.assumption] : []),
@@ -142,8 +145,17 @@ const getCachedScenario = memoizeByKey((original: Cluster, key: string): Scenari
   }
 })
 
+export const assumedNodesNotice =
+  'The nodes are assumed: one for each replica, with default settings. For racks, logins and shares of the data, add the files of the real nodes or the output of `nodetool status`.'
+
 const noAuthenticationAssumption =
   'Authentication is assumed to be disabled, because the saved nodetool output does not show whether it is enabled.'
+
+function getRequestedRf(requested: RequestedReplication | undefined, datacenter: string): number {
+  if (!requested) return 0
+  if (requested.kind === 'uniform') return requested.factor
+  return requested.kind === 'simple' ? requested.rf.total : (requested.rfByDatacenter.get(datacenter)?.total ?? 0)
+}
 
 function listNamedDatacenters({ keyspaces }: Cluster, requested: RequestedReplication | undefined): readonly string[] {
   if (requested?.kind === 'networkTopology') return [...requested.rfByDatacenter.keys()]

@@ -98,7 +98,7 @@ function boundViews({ basis, request: { replication } }: ToleranceQuery, kind: F
   const isWhole =
     (kind === 'datacenter' || kind === 'link') && replication.kind !== 'simple' && !dependsOnPaths(cluster)
   const isSpared = (isWhole || (isMeshKind(kind) && !cluster.network)) && findDownNodeIndexes(basis).size === 0
-  return doubtFrom(hasPartners && !isSpared ? { size: 0 } : noSuchFailure)
+  return doubtFrom((hasPartners || basis.cluster.hasAssumedNodes) && !isSpared ? { size: 0 } : noSuchFailure)
 }
 
 const findRow = memoizeWithKey(
@@ -159,6 +159,8 @@ function confirmFailure(
 function boundWithoutOwnNodes(query: ToleranceQuery, kind: FailureKind, own: readonly FailureUnit[]): Tolerance {
   const { request, upTo = -1 } = query
   const { client, failover, loadBalancing } = request
+  // The real datacenter may have more nodes than its sketch.
+  if (query.basis.cluster.hasAssumedNodes && kind === 'node') return doubtFrom({ size: own.length })
   const all = listSiteUnits(query, [client, ...failover], kind)
   const fails = all ? { size: all.length, units: all, ...(all.length <= upTo && tryUnits(query, all)) } : noSuchFailure
   if (failover.length === 0) return failAt(fails)

@@ -111,7 +111,12 @@ export function computeSingleFailureTolerance(keyspace: Keyspace): Result<Keyspa
   const requirements = [...levels].flatMap(level => computeRequirements(context, level))
   return ok({
     replication,
-    datacenters: datacenters.map(({ name, rf, nodes, racks }) => ({ name, rf, nodes, racks })),
+    datacenters: datacenters.map(({ name, rf, nodes, racks }) => ({
+      name,
+      rf,
+      nodes: cluster?.hasAssumedNodes ? undefined : nodes,
+      racks,
+    })),
     levels: requirements.map(row => ({
       ...row,
       judge: kind =>
@@ -127,6 +132,7 @@ export function computeSingleFailureTolerance(keyspace: Keyspace): Result<Keyspa
 /** Lists the reasons why the known nodes may not be all nodes, as text for the user. */
 function explainMissingNodes(cluster: Cluster | undefined): readonly string[] {
   if (!cluster || cluster.datacenters.length === 0) return ['no nodes of its cluster were found']
+  if (cluster.hasAssumedNodes) return []
   return [
     ...(cluster.mayHaveExternalNodes ? ['the cluster may have nodes that are not in these files'] : []),
     ...(cluster.templates.length > 0 ? ['the number of nodes created from templates is unknown'] : []),
@@ -238,7 +244,7 @@ function judgeRequests(
 ): LevelVerdict | undefined {
   const { simulated } = getClusterAnalysisInput(cluster)
   const count = listSingleFailures(simulated, kind, false).failures.length
-  if (kind !== 'rack' && count < (kind === 'datacenter' ? 2 : 1)) return undefined
+  if ((kind !== 'rack' || cluster.hasAssumedNodes) && count < (kind === 'datacenter' ? 2 : 1)) return undefined
   const judge = (some: readonly ExpectedRequest[]): LevelVerdict => judgeWeakest(cluster, some, kind)
   const all = judge(requests)
   const staying = requests.flatMap(request => (isLocalLevel(request.level) ? { ...request, failover: [] } : []))
@@ -249,7 +255,7 @@ function judgeRequests(
 }
 
 function judgeWeakest(cluster: Cluster, some: readonly ExpectedRequest[], kind: FailureKind): LevelVerdict {
-  const isComplete = isClusterComplete(cluster)
+  const isComplete = cluster.hasAssumedNodes ?? isClusterComplete(cluster)
   if (some.length === 0) return { verdict: 'survives' }
   const { mayFail, fails } = computeListedTolerance(
     { cluster },

@@ -105,11 +105,23 @@ export function* computeToleranceTable(
   const byKeyspace = groupBy(shared, ({ keyspace }) => keyspace)
   const rows = unique([...representatives.values()]).flatMap(keyspace =>
     (byKeyspace.get(alike.get(keyspace)!) ?? []).map(row => ({
-      ...(corrections.get(keyspace)!.get(row) ?? row),
+      ...limitRow(basis, corrections.get(keyspace)!.get(row) ?? row),
       keyspace,
     })),
   )
   return { rows, representatives }
+}
+
+/** A sketch shows how many nodes it takes to break a request, but not which share data, and nothing of racks. */
+function limitRow(basis: OutcomeBasis, row: ResilienceRow): ResilienceRow {
+  if (!basis.cluster.hasAssumedNodes) return row
+  const { nodes, racks } = row.smallestFatal
+  const smallestFatal = {
+    ...row.smallestFatal,
+    nodes: nodes.size ? { ...nodes, count: null, sets: nodes.size > 1 ? [] : nodes.sets } : nodes,
+    racks: nodes.size === 0 ? racks : toCutSets(doubtFrom({ size: 1 })),
+  }
+  return { ...row, smallestFatal, tolerates: { ...row.tolerates, racks: Math.min(0, row.tolerates.racks) } }
 }
 
 /** Turns the sizes that rest on a route in doubt into lower bounds. `worst` is the row without such routes. */

@@ -3,14 +3,21 @@
 import { memoize } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import type { Client } from '../../model/client/client.ts'
+import { listSketchClientGaps } from '../../model/client/client-gaps.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { FileJoins } from '../../model/joins/file-joins.ts'
 import type { UnassignedKeyspace } from '../../model/keyspace/schema-assignment.ts'
 import { getCqlSchemaPath } from '../../model/keyspace/schema-precedence.ts'
+import { listUnplacedStatements } from '../../model/keyspace/script-gaps.ts'
 import { getNodeFilePaths, indexNodesByFile } from '../../model/node/node.ts'
 import { isGuessed } from '../../source/basis.ts'
-import type { Coverage, NotAnalyzed } from '../../source/not-analyzed.ts'
-import { listGapsAffecting, outageAspects } from '../../source/not-analyzed.ts'
+import {
+  type Coverage,
+  createCoverage,
+  listGapsAffecting,
+  type NotAnalyzed,
+  outageAspects,
+} from '../../source/not-analyzed.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 
 /** The parts of a workspace that may concern any of its clusters. */
@@ -18,15 +25,15 @@ export interface WorkspaceContext {
   readonly coverage: Coverage
   readonly unassignedKeyspaces: readonly UnassignedKeyspace[]
   readonly clusters: readonly Cluster[]
+  readonly sketches?: readonly Cluster[]
   readonly clients?: readonly Client[]
   readonly joins?: FileJoins
 }
 
 /** An entry in a file of other clusters does not count. One in a file of no cluster counts for all. */
-export function listClusterGaps(
-  cluster: Cluster,
-  { coverage, clusters, clients = [] }: WorkspaceContext,
-): readonly NotAnalyzed[] {
+export function listClusterGaps(cluster: Cluster, workspace: WorkspaceContext): readonly NotAnalyzed[] {
+  if (cluster.hasAssumedNodes) return listSketchGaps(cluster, workspace)
+  const { coverage, clusters, clients = [] } = workspace
   if (coverage.complete) return []
   const others = clusters.filter(({ name }) => name !== cluster.name)
   const own = listClusterPaths(clusters.find(({ name }) => name === cluster.name) ?? cluster)
@@ -41,6 +48,21 @@ export function listClusterGaps(
       otherDatabase && indexNodesByFile(cluster.nodes)(entry.file).length > 0 ? entry : [],
     ),
   ]
+}
+
+/**
+ * Nothing about nodes can change the results of a sketch. What is unknown about its own clients and scripts can, even
+ * where coverage leaves it out because a check without nodes does not depend on it.
+ */
+function listSketchGaps(sketch: Cluster, { coverage, sketches = [] }: WorkspaceContext): readonly NotAnalyzed[] {
+  const own = listClusterPaths(sketch)
+  const isElsewhere = (path: string) => !own.has(path) && sketches.some(other => listClusterPaths(other).has(path))
+  const all = createCoverage([
+    ...coverage.notAnalyzed.filter(({ file }) => !isElsewhere(file)),
+    ...listSketchClientGaps(sketch),
+    ...listUnplacedStatements([sketch]),
+  ])
+  return listGapsAffecting(all, ['replication', 'clients'])
 }
 
 const listClientPaths = ({ span, codeFile, options, skipped }: Client): readonly string[] => [

@@ -7,6 +7,7 @@ import { noFailure } from '../../analysis/network/reachability.ts'
 import type { ClusterTopology, RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { unique } from '../../collections/lists.ts'
 import { type Cluster, isClusterComplete } from '../../model/cluster/cluster.ts'
+import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
 import { authKeyspaceName, findLoginWorkload } from '../../model/keyspace/logins.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { findKeyspaceListProblem, type KeyspaceListProblem } from '../../model/observed/keyspace-evidence.ts'
@@ -63,10 +64,12 @@ export function listDoubts(
     ...listKeyspaceDoubts(scenario, expected, workspace),
     findStalledJoin(scenario, expected),
     silent.length > 0 && { reason: 'unanswered', nodes: silent.map(({ name }) => name) },
-    !isClusterComplete({ ...cluster, nodesWithoutDatacenter: [] }) && {
-      reason: 'missing-nodes',
-      knownCount: cluster.nodes.length,
-    },
+    // The outcomes in a sketch already hold for any number of nodes.
+    !cluster.hasAssumedNodes &&
+      !isClusterComplete({ ...cluster, nodesWithoutDatacenter: [] }) && {
+        reason: 'missing-nodes',
+        knownCount: cluster.nodes.length,
+      },
     names.length > 0 && { reason: 'missing-datacenters', names },
     scenario.derived?.total === 0 && { reason: 'no-replicas' },
     entries.length > 0 && { reason: 'not-analyzed', entries },
@@ -78,12 +81,15 @@ export function listDoubts(
 function listKeyspaceDoubts(
   { cluster, skippedKeyspaces, assumedKeyspaces }: Scenario,
   { coversKeyspace, unresolved }: ExpectedRequests,
-  { unassignedKeyspaces, clusters }: WorkspaceContext,
+  { unassignedKeyspaces, clusters, sketches = [] }: WorkspaceContext,
 ): readonly Doubt[] {
   const has = ({ keyspaces }: Cluster, name: string): boolean => keyspaces.some(keyspace => keyspace.name === name)
   const matters = (name: string): boolean =>
     name === authKeyspaceName ? findLoginWorkload(cluster) !== undefined : coversKeyspace(name)
-  const unassigned = unassignedKeyspaces.filter(({ name }) => !has(cluster, name) && matters(name))
+  // A sketch has every keyspace that may be in it. Beside a real cluster, its own may still be that cluster's.
+  const isSketched = (name: string): boolean =>
+    cluster.hasAssumedNodes ?? (isDevelopmentCluster(cluster) && sketches.some(sketch => has(sketch, name)))
+  const unassigned = unassignedKeyspaces.filter(({ name }) => !has(cluster, name) && matters(name) && !isSketched(name))
   // One foretell.yaml can have the workloads of several clusters.
   const isExplained = ({ kind, name }: UnresolvedName): boolean =>
     kind === 'keyspace' &&
@@ -92,7 +98,7 @@ function listKeyspaceDoubts(
       unassigned.some(keyspace => keyspace.name === name) ||
       (!cluster.clients.some(({ keyspace }) => knownValue(keyspace) === name) &&
         !cluster.config.own?.workloads.some(({ keyspace }) => keyspace === name) &&
-        clusters.some(other => other.name !== cluster.name && has(other, name))))
+        [...clusters, ...sketches].some(other => other.name !== cluster.name && has(other, name))))
   const problem = assumedKeyspaces.size === 0 ? findKeyspaceListProblem(cluster) : undefined
   return [
     ...unresolved.filter(entry => !isExplained(entry)).map(entry => ({ reason: 'unresolved-name', ...entry }) as const),
@@ -162,9 +168,10 @@ export function canOverturn(
 
 /**
  * Checks whether an outcome is the same in any larger cluster. It is if every replica has a known node, and if the
- * failure takes at most one replica of a range, or all those of some datacenters.
+ * failure takes at most one replica of a range, or all those of some datacenters. A sketch has no other outcomes.
  */
 export function holdsWithMoreNodes(cluster: Cluster, replication: RingReplication, failure: Failure): boolean {
+  if (cluster.hasAssumedNodes) return true
   const { topology, network } = getClusterAnalysisInput(cluster)
   const count = (isComplete: boolean): number => countReplicasPerRange(topology, replication, isComplete).total
   if (count(true) < count(false)) return false

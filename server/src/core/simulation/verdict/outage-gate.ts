@@ -13,7 +13,14 @@ import type { ScenarioOptions } from '../scenario/scenario.ts'
 import { type AssessedCluster, type Assessment, isAssumedToSwitch } from './assess-failure.ts'
 
 export type GateObstacle =
-  | { readonly kind: 'replication-option' | 'assumed-replication' | 'assumed-logins' | 'possible-logins' }
+  | {
+      readonly kind:
+        | 'assumed-nodes'
+        | 'replication-option'
+        | 'assumed-replication'
+        | 'assumed-logins'
+        | 'possible-logins'
+    }
   | { readonly kind: 'unknown-state' | 'unlocated' | 'misplaced' | 'changing'; readonly nodes: readonly Node[] }
   | { readonly kind: 'assumed-datacenter'; readonly setting: AssumedClientSetting }
   | { readonly kind: 'assumed-switch'; readonly datacenters: readonly string[] }
@@ -26,6 +33,7 @@ export interface GateInput {
 
 export function listGateObstacles(input: GateInput, options: ScenarioOptions): readonly GateObstacle[] {
   const { scenario } = input.subject
+  if (scenario.cluster.hasAssumedNodes) return [{ kind: 'assumed-nodes' }]
   const obstacles: readonly (GateObstacle | false)[] = [
     options.replication === undefined
       ? scenario.assumedKeyspaces.size > 0 && { kind: 'assumed-replication' }

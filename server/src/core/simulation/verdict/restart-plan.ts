@@ -72,6 +72,7 @@ export function getRestartPlan(
   options: ScenarioOptions = {},
   ignoredKeyspaces: readonly string[] = [],
 ): ClusterRestartPlan {
+  if (original.hasAssumedNodes) return noRestartPlan
   const running = getRunningCluster(original)
   const entered = enterMissingReplication(running, options)
   const isContradicted = entered !== undefined && contradictsOwnership(running, entered.substitute!)
@@ -102,6 +103,16 @@ export function getRestartPlan(
     criticalNodes: listNames(node => unsafe.has(node) || interrupting.has(node)),
     ...(unprovenReason && { unprovenReason }),
   }
+}
+
+/** Nobody can restart an assumed node. */
+const noRestartPlan: ClusterRestartPlan = {
+  batches: [],
+  interruptedWorkloads: [],
+  sequentialReason: undefined,
+  blockedNodes: [],
+  criticalNodes: [],
+  isReplicationEntered: false,
 }
 
 const unreachableReplicasReason = 'some coordinators cannot reach every replica'

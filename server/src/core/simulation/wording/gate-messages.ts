@@ -71,6 +71,8 @@ function describeEffect({ result, outcome, unmet }: RequestResult): string {
 export function describeObstacle(obstacle: GateObstacle, scenario: Scenario): string {
   const { cluster, snapshot } = scenario
   switch (obstacle.kind) {
+    case 'assumed-nodes':
+      return 'The nodes are assumed, so their state is unknown. Add the output of `nodetool status`.'
     case 'replication-option':
       return 'The replication is assumed, because it comes from `--replication`.'
     case 'assumed-replication':
@@ -145,7 +147,8 @@ export function listPassNotes({ subject, assessment }: GateInput, { allUp }: Sce
 export function listFailureHints({ subject, assessment }: GateInput): Sentences {
   const requests = assessment.results.filter(({ source }) => source !== 'login')
   const failing = requests.filter(({ result, unmet }) => result !== 'ok' && !unmet)
-  const lacksTokens = subject.scenario.cluster.nodes.some(({ tokens }) => tokens.kind !== 'known')
+  const { nodes, hasAssumedNodes } = subject.scenario.cluster
+  const lacksTokens = !hasAssumedNodes && nodes.some(({ tokens }) => tokens.kind !== 'known')
   return [
     lacksTokens &&
       failing.some(({ outcome }) => outcome.verdict === 'unknown' && !outcome.routeDoubt) &&

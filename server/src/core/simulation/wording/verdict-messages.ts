@@ -6,6 +6,7 @@ import { msg } from '../../format/message-template.ts'
 import { formatUnavailableShare } from '../../format/percent.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
 import { listAssumedClientSettings } from '../../model/client/assumed-settings.ts'
+import { unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import { isGuessed } from '../../source/basis.ts'
 import type { UnmetDependency } from '../assessment/assess-request.ts'
 import { findWorstVerdict, needsAssumedRole } from '../assessment/assess-request.ts'
@@ -279,11 +280,14 @@ export function listVerdictAssumptions(
     isOk &&
       errorFiles !== undefined &&
       msg`that the error in ${errorFiles.map(nameSavedFile)} does not affect these requests`,
-    cluster.nodesWithoutDatacenter.length > 0 && !scenario.hasUnplacedNodes && 'a single datacenter',
+    hasAssumedDatacenter(scenario) && 'a single datacenter',
     unknown.some(({ kind }) => kind === 'rack') && 'one rack for the nodes without a known one',
     isOk && network !== undefined && !isNetworkKnown && 'that the unknown parts of the network work',
   ].filter((phrase, index, all): phrase is string => phrase !== false && all.indexOf(phrase) === index)
 }
+
+const hasAssumedDatacenter = ({ cluster, hasUnplacedNodes }: AssessedCluster['scenario']): boolean =>
+  cluster.nodesWithoutDatacenter.length > 0 ? !hasUnplacedNodes : cluster.datacenters[0]?.name === unnamedDatacenter
 
 function listAssumedPlaces(requests: Assessment['results']): readonly (string | false)[] {
   const sources = requests.flatMap(({ workload, isLocationAssumed }) => {

@@ -44,7 +44,7 @@ export function parseReplicationFactor(
   return total < 0 ? err('negative') : ok({ total, transient: 0 })
 }
 
-function readFactorFact(value: CqlConstant | undefined, series: VersionSeries): Fact<CqlReplicationFactor> {
+export function readFactorFact(value: CqlConstant | undefined, series: VersionSeries): Fact<CqlReplicationFactor> {
   if (!value) return unknown('no replication factor is set')
   if (value.placeholder) return unknown('the replication factor is filled in by a template', value.span)
   const factor = parseReplicationFactor(value.text, series)
