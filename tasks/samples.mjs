@@ -33,6 +33,7 @@ const starters = [
   ['compose-two-datacenters', 'Docker Compose', 'Two datacenters in one compose.yaml'],
   ['k8ssandra-two-datacenters', 'K8ssandra', 'Two datacenters in a Kubernetes resource'],
   ['ansible-mesh', 'Ansible', 'An inventory with variables and templates'],
+  ['booking-service', 'A service without nodes', 'Migrations and Python code, for a cluster that someone else runs'],
   ['running-cluster', 'Saved nodetool output', 'A running cluster without any configuration files'],
 ]
 

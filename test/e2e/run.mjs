@@ -71,6 +71,9 @@ const { remedies, writeRfTwo } = await loadSources('test/e2e/scenarios/remedies.
 const { applications, writeApplications } = await loadSources('test/e2e/scenarios/applications.ts')
 const wireguard = await loadSources('test/e2e/scenarios/wireguard.ts')
 const { statements, writeStatements } = await loadSources('test/e2e/scenarios/statements.ts')
+const { nothingToSimulate, schemaAlone, writeSchema, writeTable } = await loadSources(
+  'test/e2e/scenarios/schema-alone.ts',
+)
 const panel = await loadSources('test/e2e/scenarios/panel.ts')
 const deployments = await loadSources('test/e2e/scenarios/deployments.ts')
 const fixtures = await loadSources('test/e2e/scenarios/deployment-workspaces.ts')
@@ -128,6 +131,8 @@ const scenarios = {
   'new-cluster': { ...(await loadSources('test/e2e/scenarios/new-cluster.ts')) },
   'first-look-dark': firstLookIn('dark'),
   'first-look-light': { ...firstLookIn('light'), settings: inLight },
+  'schema-alone': { write: writeSchema, run: schemaAlone },
+  'schema-missing': { write: writeTable, run: nothingToSimulate },
   typo: { write: writeTypoWorkspace, run: typo },
   remedies: { write: writeRfTwo, run: remedies },
   'live-applications': { write: writeApplications, run: applications },

@@ -46,6 +46,16 @@ function openPage(files: readonly SourceFile[], first: Partial<WhatIfQuestion> =
 
 const lostQuorum = readFolder('samples/lost-quorum')
 
+test('for a schema alone, the page says once that the nodes are assumed, and tries a higher RF without a plan', () => {
+  const { read, click } = openPage(readFolder('samples/booking-service'), { lose: ['node:db4'] })
+  expect(read('main')[0]!.match(/The nodes are assumed/g)).toHaveLength(1)
+  expect(read('main')[0]).not.toMatch(/\d %\s*(?:unavailable|of the data)/)
+  expect(read('.sentence.fail')).toHaveLength(1)
+  click('Try it')
+  expect(read('.sentence.ok')).toHaveLength(1)
+  expect(read('button')).not.toContain('Open the plan')
+})
+
 test('with all nodes up, the page has the scorecard and no remedy', () => {
   const { read } = openPage(lostQuorum)
   const listConditions = (selector: string) => read(selector).map(text => text.split(',')[0])

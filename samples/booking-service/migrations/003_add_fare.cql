@@ -1,0 +1,1 @@
+ALTER TABLE booking.seats ADD fare text;

@@ -1,0 +1,64 @@
+/** Folders without nodes: one with a single schema, and one whose script creates no keyspace. */
+import assert from 'node:assert/strict'
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { findWholeHover } from './remedies.ts'
+import type { Stage } from './stage-types.ts'
+
+const schema = `CREATE KEYSPACE shop WITH replication = {
+  'class': 'NetworkTopologyStrategy',
+  'paris': 2, 'lyon': 2
+};
+`
+
+export const writeSchema = (folder: string): void => writeFileSync(join(folder, 'schema.cql'), schema)
+
+export async function schemaAlone({ editor, step, picture, status, whatIf }: Stage): Promise<void> {
+  const { page, openFile, goTo, runCommand } = editor
+  await step('the warning is on the 2', async () => {
+    await status('Foretell')
+    await openFile('schema.cql')
+    await page.locator('.squiggly-warning').first().waitFor()
+    assert.equal(await page.locator('.squiggly-warning').count(), 1)
+    await goTo('3:12')
+    await runCommand('Show or Focus Hover')
+    await page.locator('.monaco-hover', { hasText: 'fails when one node is down' }).first().waitFor()
+    await picture('warning')
+    await page.keyboard.press('Escape')
+  })
+  await step('the hover of the keyspace says that the nodes are assumed, and fits', async () => {
+    await goTo('1:19')
+    await runCommand('Show or Focus Hover')
+    await findWholeHover(page, 'The nodes are assumed')
+    await picture('hover')
+    await page.keyboard.press('Escape')
+  })
+  await step('the lens leads to the map, with the failure and one notice', async () => {
+    await page.locator('.codelens-decoration a', { hasText: 'fails with one node down' }).click()
+    await whatIf.locator('.sentence.fail', { hasText: 'part of the data' }).waitFor()
+    await whatIf.getByRole('button', { name: /^node db4/ }).waitFor()
+    assert.equal(await whatIf.getByText('The nodes are assumed').count(), 1)
+    await picture('map')
+  })
+  await step('RF 3 can be tried, and has no plan', async () => {
+    await whatIf.getByRole('button', { name: 'Try it' }).first().click()
+    await whatIf.locator('.sentence.ok').waitFor()
+    assert.equal(await whatIf.getByRole('button', { name: 'Open the plan' }).count(), 0)
+    await picture('trying')
+  })
+}
+
+export const writeTable = (folder: string): void =>
+  writeFileSync(join(folder, 'tables.cql'), 'CREATE TABLE seats (id int PRIMARY KEY);\n')
+
+export async function nothingToSimulate({ editor, step, picture, status, whatIf }: Stage): Promise<void> {
+  await step('without a cluster or a keyspace, the panel offers a sketch and a new cluster', async () => {
+    await status('Foretell')
+    await editor.openFile('tables.cql')
+    await editor.runCommand('Foretell: Simulate Failure…')
+    await whatIf.getByRole('button', { name: 'New cluster…' }).waitFor()
+    await picture('empty')
+    await whatIf.getByRole('button', { name: 'Try a sketch' }).click()
+    await whatIf.getByRole('button', { name: /^node db6/ }).waitFor()
+  })
+}
