@@ -8,12 +8,12 @@ import { createNodeFiles } from './cassandra-node.ts'
 export const schemaPath = 'schema.cql'
 
 /** Not a loopback address, because Foretell would treat each loopback node as a separate cluster. */
-const getWorkspaceAddress = (nodeNumber: number) => `10.20.0.4${nodeNumber}`
+export const getWorkspaceAddress = (nodeNumber: number) => `10.20.0.4${nodeNumber}`
 
 const formatKeyspace = (verb: 'CREATE' | 'ALTER', name: string, factors: string) =>
   `${verb} KEYSPACE ${name} WITH replication = {'class': 'NetworkTopologyStrategy', ${factors}};`
 
-const clientTable = 'CREATE TABLE shop.t (bucket int, id int, PRIMARY KEY (bucket, id));'
+export const clientTable = 'CREATE TABLE shop.t (bucket int, id int, PRIMARY KEY (bucket, id));'
 
 /** Creates the nodes db1, db2 and so on, one for each entry of `datacenters`. All of them are seeds. */
 function createWorkspace(

@@ -10,6 +10,7 @@
  * `--new-mesh`: a mesh of `foretell new` that is reloaded and gets a node instead (new-mesh-lab.ts).
  * `--logs`: what `explain` says about the logs of real starts instead (log-lab.ts).
  * `--gate`: a rolling restart that the gate drives, under load, instead (gate-lab.ts).
+ * `--fixes`: the advice for three mistakes that were deployed instead (fix-lab.ts).
  * `--small` leaves out the slow link and the slowest partition.
  * `--changes`: edits and plans instead (changes-lab.ts). Signals reach it, so that it can end its nodes.
  */
@@ -76,6 +77,7 @@ if (process.argv.includes('--new')) process.exit(await runTunnels('new-cluster-l
 if (process.argv.includes('--new-mesh')) process.exit(await runTunnels('new-mesh-lab'))
 if (process.argv.includes('--logs')) process.exit(await run('log-lab', [], releases))
 if (process.argv.includes('--gate')) process.exit(await run('gate-lab', [], releases))
+if (process.argv.includes('--fixes')) process.exit(await run('fix-lab', [], process.argv.slice(2)))
 if (onlyLatency) process.exit(await run('latency-lab', [], releases))
 const killed = onlyTunnels ? 0 : await run('lab', [], releases)
 process.exit(
