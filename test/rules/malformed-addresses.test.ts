@@ -104,6 +104,15 @@ test.each([
   expect(listOwn(patch(seedList(`10.20.1.11,${seed}`), version))).toEqual(severities.map(name => `${name} ${rule}`))
 })
 
+test('ports in all seeds of Cassandra 3.11 are one finding, with one fix', () => {
+  const workspace = patch(seedList('10.20.1.11:7000,10.20.1.12:7000'), '3.11', '*')
+  const aboutSeeds = findAll(workspace).filter(({ message }) => message.includes('10.20.1.11:7000'))
+  expect(aboutSeeds.map(({ rule, detail }) => [rule, detail])).toEqual([
+    ['seeds/port-mismatch', expect.stringContaining('will not start')],
+  ])
+  expect(applyEachFix('seeds/port-mismatch', workspace).map(({ text }) => text.includes(':7000'))).toEqual([false])
+})
+
 describe('in a container', () => {
   const compose = (variable: string) => `#- compose.yaml
 services:

@@ -12,6 +12,7 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import { formatSeedEntry, getResolvedSeedMap, type ResolvedSeed } from '../../model/cluster/seed-map.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
+import { getNodeStartupErrors } from '../../model/node/settings-validation.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule, type Violation } from '../rule.ts'
@@ -76,13 +77,18 @@ function nameSeed(host: string, port: number | undefined): Text {
 function checkUnsupportedPort(node: Node, { entry }: ResolvedSeed): Violation | undefined {
   const { host, port } = entry.value
   if (port === undefined) return undefined
+  const hasNoSeed = getNodeStartupErrors(node).some(({ check }) => check === 'no-seed')
   return {
     span: entry.span,
     headline: text`Cassandra 3.x will skip the seed ${nameSeed(host, port)}, because it has a port`,
-    detail: 'This version looks up the whole entry as a host name.',
+    detail: joinSentences(
+      'This version looks up the whole entry as a host name.',
+      hasNoSeed && 'No other seed is left, so the node will not start.',
+    ),
     help: 'Remove the port',
     entities: [nodeSettingEntity(node, 'seed_provider')],
-    relatedEntities: [node],
+    relatedEntities: [node, nodeSettingEntity(node, 'seed_provider.parameters.seeds')],
+    cause: `unsupported port ${hasNoSeed}`,
     fixes: () => [{ title: msg`Change the seed entry to ${host}`, safe: true, edits: [replaceSpan(entry.span, host)] }],
   }
 }

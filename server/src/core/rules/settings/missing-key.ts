@@ -63,7 +63,11 @@ export default defineRule({
     'Cassandra: DatabaseDescriptor, SimpleSeedProvider',
     'Measured with the JAR files of Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
   ],
-  supersededBy: [{ rule: 'seeds/wrong-separator', sharing: 'setting' }, supersededByMalformedAddress],
+  supersededBy: [
+    { rule: 'seeds/wrong-separator', sharing: 'setting' },
+    { rule: 'seeds/port-mismatch', sharing: 'setting' },
+    supersededByMalformedAddress,
+  ],
   invalid: `
 #- cassandra: 4.1
 #- cassandra.yaml
