@@ -78,12 +78,12 @@ interface PrintedEdit {
   readonly newText: string
 }
 
-/** Runs `check`, and applies the first fix of the error in a file to the workspace. Returns the help. */
+/** Runs `check`, and applies the first fix of the main finding in a file to the workspace. Returns the help. */
 async function applyFirstFix(path: string): Promise<string> {
   const { output } = await runCommand(['check', '--format', 'json'], [...files])
   const findings: readonly PrintedFinding[] = JSON.parse(output).findings
-  const finding = findings.find(({ file, severity, causedBy }) => file === path && severity === 'error' && !causedBy)
-  if (!finding?.fixes[0]) throw new Error(`${path} has no error with a fix: ${output}`)
+  const finding = findings.find(({ file, severity, causedBy }) => file === path && severity !== 'info' && !causedBy)
+  if (!finding?.fixes[0]) throw new Error(`${path} has no finding with a fix`)
   for (const { file, range, newText } of finding.fixes[0].edits.toReversed()) {
     const text = files.get(file)!
     const [start, end] = [range.start, range.end].map(
@@ -149,12 +149,13 @@ async function followAdvice(cluster: PlanCluster, name: string, help: string, hi
 
 async function assertAllRows(cluster: PlanCluster, name: string): Promise<void> {
   await waitForRing(cluster)
-  const counts = await waitUntil(`${name} answers`, () =>
-    withConnection(getNode(cluster, name), undefined, connection =>
-      Promise.all(rowIds.map(id => countRows(connection, `shop.orders WHERE id = ${id}`, 'LOCAL_ONE'))),
-    ),
+  const found = await waitUntil(`${name} answers`, () =>
+    withConnection(getNode(cluster, name), undefined, async connection => {
+      let count = 0
+      for (const id of rowIds) count += await countRows(connection, `shop.orders WHERE id = ${id}`, 'LOCAL_ONE')
+      return count
+    }),
   )
-  const found = counts.filter(count => count === 1).length
   console.log(`  ${name} is in the ring, and finds ${found} of ${rowIds.length} rows`)
   if (found < rowIds.length) throw new Error(`rows are missing on ${name}`)
 }
