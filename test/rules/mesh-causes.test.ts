@@ -161,7 +161,7 @@ describe('a container with CASSANDRA_DC', () => {
     `#- docker-compose.yml\nservices:\n  db1:\n    image: cassandra:4.1\n${extraFields}    environment:\n${environment}`
 
   test('is reported if SimpleSnitch ignores the variable', () => {
-    expect(listFindings('snitch', service('      CASSANDRA_DC: fra\n'))).toEqual(['warning snitch/file-ignored'])
+    expect(listFindings('snitch', service('      CASSANDRA_DC: fra\n'))).toEqual(['info snitch/file-ignored'])
   })
 
   test.each([

@@ -24,6 +24,7 @@ import { addClientSchemas } from './client/packaged-clients.ts'
 import { assembleCluster, findNearestClusterIndexes, nameClusters } from './cluster/assemble-cluster.ts'
 import type { Cluster, Keyspace } from './cluster/cluster.ts'
 import { groupNodesIntoClusters } from './cluster/gather-clusters.ts'
+import { isIgnoredDatacenterNamed } from './cluster/ignored-locations.ts'
 import { getOrCreateNode, nameDrafts, unspecifiedVersion } from './draft-nodes.ts'
 import { separateForeignClients } from './joins/databases.ts'
 import { mergePurposes, type PurposeLookup } from './joins/file-purpose.ts'
@@ -345,10 +346,13 @@ function buildPartModel(
     const inputs = [...group, 'templates', ...ownTemplates, 'schemas', ...schemas, meshes, config, finalGroups.length]
     const repairJobs = selectRepairJobs(part.repairFiles, deployments, finalGroups, i)
     const isOnlyCluster = finalGroups.length === 1
-    const parts = { templates: ownTemplates, schemas, selected, clients, repairJobs, meshes }
+    const namesIgnoredDatacenter = isIgnoredDatacenterNamed(group, part.sources)
+    const parts = { namesIgnoredDatacenter, templates: ownTemplates, schemas, selected, clients, repairJobs, meshes }
     const selection = schemas.map(({ file }) => findSelectedKeyspace(selected, file.path)).join()
-    return caches.clusters.getOrCompute(name, [...inputs, ...clients, ...repairJobs, selection], () =>
-      assembleCluster({ name, ...members[i]!, ...parts, config: outlines[i]!.config, isOnlyCluster }),
+    return caches.clusters.getOrCompute(
+      name,
+      [...inputs, ...clients, ...repairJobs, namesIgnoredDatacenter, selection],
+      () => assembleCluster({ name, ...members[i]!, ...parts, config: outlines[i]!.config, isOnlyCluster }),
     )
   })
   const standaloneVersion = getOverride(standaloneSchemas[0]?.file.path ?? '') ?? config.release ?? unspecifiedVersion

@@ -35,6 +35,7 @@ export interface ClusterAssemblyInput {
   readonly selected?: SelectedKeyspaces
   readonly clients: readonly Client[]
   readonly repairJobs?: readonly RepairJob[]
+  readonly namesIgnoredDatacenter?: boolean
   readonly meshes: readonly Mesh[]
   readonly config: ProjectConfig
   readonly isOnlyCluster: boolean
@@ -49,6 +50,7 @@ export function assembleCluster({
   selected = new Map(),
   clients,
   repairJobs,
+  namesIgnoredDatacenter,
   meshes,
   config,
   isOnlyCluster,
@@ -71,6 +73,7 @@ export function assembleCluster({
     schemas,
     clients,
     repairJobs,
+    namesIgnoredDatacenter,
     mesh:
       meshes.find(mesh => mesh.interfaces.some(iface => iface.node !== undefined && members.has(iface.node))) ??
       findGatewayMesh(meshes, nodes),

@@ -48,6 +48,8 @@ export interface Cluster {
   readonly skippedClients?: readonly SkippedInput[]
   /** The scheduled repairs in the files that are closest to the cluster. */
   readonly repairJobs?: readonly RepairJob[] | undefined
+  /** A snitch ignores the configured datacenter of some node, and the files use that name elsewhere too. */
+  readonly namesIgnoredDatacenter?: boolean | undefined
   readonly mesh: Mesh | undefined
   /** Set in a comparison of revisions, so that gateways stay gateways when an edit takes their routes away. */
   readonly formerGateways?: FormerGateways

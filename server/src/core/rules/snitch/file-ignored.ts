@@ -5,8 +5,10 @@ import { addToGroup } from '../../collections/group-by.ts'
 import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { joinTexts, namePlan, type Text, text } from '../../format/text.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { findIgnoredLocation } from '../../model/cluster/ignored-locations.ts'
+import { isLabCluster } from '../../model/cluster/single-node.ts'
 import { fileEntity, nodeSettingEntity } from '../../model/entity.ts'
-import { indexTopologyFile, locationSourceBySnitch, parseTopologyLocation } from '../../model/node/location.ts'
+import { indexTopologyFile, parseTopologyLocation } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -22,7 +24,7 @@ import { adviseGossipingSnitch, isFromContainerVariable } from './container-vari
 export default defineRule({
   id: 'snitch/file-ignored',
   scope: 'cluster',
-  effects: ['breaks-later'],
+  effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
   title: 'dc and rack settings that the snitch ignores',
@@ -30,6 +32,10 @@ export default defineRule({
     joinSentences(
       'Reports `dc` and `rack` settings that your snitch ignores,',
       'in cassandra-rackdc.properties or in container variables such as CASSANDRA_DC.',
+    ),
+    joinSentences(
+      'This is only an info if nothing relies on them:',
+      'the datacenter name occurs nowhere else in the files that Foretell reads, and the nodes share one rack or one machine.',
     ),
     joinSentences(
       'In versions before 6.0, the rule also reports a line in cassandra-topology.properties',
@@ -86,6 +92,17 @@ dc=dc1
 #  ^^^ warning[snitch/file-ignored]: SimpleSnitch
 rack=rack7
 `,
+  moreInvalid: [
+    `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+endpoint_snitch: SimpleSnitch
+#- dc1/db1/cassandra-rackdc.properties
+dc=lisbon
+#  ^^^^^^ info[snitch/file-ignored]: SimpleSnitch
+rack=r1
+`,
+  ],
   valid: '#- cluster: 1x3',
   *check(cluster) {
     yield* checkIgnoredRackdc(cluster)
@@ -107,6 +124,7 @@ function* checkIgnoredRackdc(cluster: Cluster): Generator<Violation> {
     const snitchSpan = findFactSpan(first!.node.snitch)
     yield {
       span: first!.entry.valueSpan,
+      effect: cluster.namesIgnoredDatacenter || losesRacks(cluster) ? 'breaks-later' : 'informs',
       ...(isFromContainerVariable(first!.entry.valueSpan)
         ? describeIgnoredVariables(nodes, snitch)
         : describeIgnoredFile(nodes, snitch)),
@@ -124,6 +142,12 @@ function* checkIgnoredRackdc(cluster: Cluster): Generator<Violation> {
       ],
     }
   }
+}
+
+/** Replicas will not be spread over racks that the snitch ignores. On one machine, that makes no difference. */
+function losesRacks(cluster: Cluster): boolean {
+  const racks = new Set(cluster.nodes.flatMap(node => findIgnoredLocation(node)?.rack.value.trim() ?? []))
+  return racks.size > 1 && !isLabCluster(cluster)
 }
 
 function describeIgnoredFile(nodes: readonly Node[], snitch: string): ViolationText {
@@ -161,12 +185,9 @@ function describeIgnoredVariables(nodes: readonly Node[], snitch: string): Viola
  * node's effective one.
  */
 function findIgnoredEntry(node: Node): PropertiesFileEntry | undefined {
-  const snitch = knownValue(node.snitch)
-  const source = snitch === undefined ? undefined : locationSourceBySnitch[snitch]
-  if (!node.rackdc || !source || source === 'rackdc') return undefined
-  const dc = findPropertyEntry(node.rackdc, 'dc')
-  const rack = findPropertyEntry(node.rackdc, 'rack')
-  if (!dc || !rack || dc.placeholder || rack.placeholder) return undefined
+  const ignored = findIgnoredLocation(node)
+  if (!ignored) return undefined
+  const { dc, rack } = ignored
   const [datacenter, rackName] = [dc.value.trim(), rack.value.trim()]
   const fromVariable = [dc, rack].find(entry => isFromContainerVariable(entry.valueSpan))
   // A variable is set on purpose, even if its value resembles the default.
@@ -229,6 +250,7 @@ function checkStaleEntry(reader: Node, node: Node, entry: PropertiesFileEntry): 
   const datacenterSpan = findFactSpan(node.location.datacenter)
   return {
     span: entry.valueSpan,
+    effect: 'breaks-later',
     headline: text`Node ${node} is in ${actual}, but ${baseName(file.path)} says ${listed.datacenter}, ${listed.rack}`,
     detail: text`After a restart, node ${reader} will use the wrong location until it receives gossip about ${node}.`,
     help: text`Delete ${baseName(file.path)} once all nodes use GossipingPropertyFileSnitch`,
