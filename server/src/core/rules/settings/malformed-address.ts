@@ -16,7 +16,6 @@ import { resolveOrigin } from '../../source/rendered-file.ts'
 import { createSpan, getSpanKey, getSpanText, type Located, type Span } from '../../source/span.ts'
 import { computeEditDistance } from '../../strings/closest-name.ts'
 import { addressSettings, classifySeed, isWildcardAddress } from '../../validation/cassandra-yaml/startup/addresses.ts'
-import { listDeploymentFaults } from '../deploy/deployment-faults-data.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { listAddressCopies } from '../shared/address-copies.ts'
 
@@ -186,8 +185,11 @@ function describeMalformedSeed(node: Node, { value: { text }, span }: Located<Se
     ),
   )
   // The slash of a prefix length ends the `sed` command of an image's entry point.
-  const stopsContainer = listDeploymentFaults(node, 'value-mangled').some(
-    fault => fault.actualValue === undefined && getSpanText(fault.span).includes(getSpanText(span)),
+  const stopsContainer = node.deployed?.faults?.some(
+    fault =>
+      fault.kind === 'value-mangled' &&
+      fault.actualValue === undefined &&
+      getSpanText(fault.span).includes(getSpanText(span)),
   )
   return isRefused || stopsContainer
     ? { effect: 'refuses', headline: `Cassandra will not start because the seed ${text} ${flaw}` }
