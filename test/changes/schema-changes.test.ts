@@ -36,11 +36,11 @@ describe.each([
     expect(addMigration(statements, { nodes })).toMatchObject({ findings: [finding], changes: [change] })
   })
 
-  test('a lower RF drops replicas, and loses tolerance if there are nodes to simulate', () => {
+  test('a lower RF drops replicas, and loses tolerance', () => {
     const review = addMigration(`ALTER KEYSPACE shop WITH ${replication("'dc1': 2")};`, { nodes })
     expect(review).toMatchObject({ findings: ['warning replicas-dropped'], changes: ['replication shop'] })
     const lost = review.report.added.filter(({ rule }) => rule === 'failure/lost-with-one-node')
-    expect(lost.map(({ severity }) => severity)).toEqual(nodes ? ['warning'] : [])
+    expect(lost.map(({ severity }) => severity)).toEqual(['warning'])
   })
 })
 
