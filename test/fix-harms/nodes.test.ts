@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { runCommand } from '../cli/run-command.ts'
+import { getFindings } from '../support/check.ts'
 import { formatDescribeCluster, type RunningNode } from '../support/saved-outputs.ts'
 import {
   findAdvice,
@@ -113,6 +114,13 @@ describe('a node that is its own only seed', () => {
       titles: ['Use 10.20.1.11 and 10.20.1.12 as seeds on db4'],
     })
   })
+})
+
+test.each([
+  ['topology/names-nearly-equal', locate('db4', 'DC1'), 'Replace with dc1'],
+  ['seeds/islands', formatSeeds('db4', '10.20.1.14'), 'Use the same seed list on all nodes'],
+])('in a diff, the base shows that the node is right, and %s needs only its fix', (rule, edit, help) => {
+  expect(getFindings(rule, `${cluster}#- edit\n${edit}`).map(finding => finding.help)).toEqual([help])
 })
 
 describe('a new seed', () => {

@@ -48,4 +48,7 @@ test('--fix does not undo a key rotation, but corrects a mistyped key', async ()
 
 test.each(['db1', 'db6'])('--fix does not rewrite the seeds to match a storage_port of %s', async node => {
   expect(await listFixedPaths(toFiles(`#- cassandra: 5.0\n${cluster}${patch(node, 'storage_port: 7001')}`))).toEqual([])
+  expect(
+    findAdvice('seeds/port-mismatch', `#- cassandra: 5.0\n${cluster}${patch(node, 'storage_port: 7001')}`).titles[0],
+  ).toBe(`Set storage_port of node ${node} to 7000`)
 })

@@ -17,7 +17,7 @@ import type { MeshHost } from '../model/mesh/mesh.ts'
 import { getNodeFilePaths, type Node } from '../model/node/node.ts'
 import { runChangeRules, runRevisionRules, runRulesOutsideClusters, runTemplateEditRules } from './check-subjects.ts'
 import { finalizeChangeFindings } from './finalize-findings.ts'
-import { createHarmContext } from './fix-harms/assess-fixes.ts'
+import { createHarmContext, isPossibleAfter } from './fix-harms/assess-fixes.ts'
 import { stateHarms } from './fix-harms/state-harms.ts'
 import { createRejectionLookup, mergeRejections } from './rejected-statements.ts'
 import type { Snapshot } from './snapshot.ts'
@@ -49,11 +49,12 @@ export function compareRevisions(
   const addedNodePaths = new Set(
     comparison.clusters.flatMap(cluster => cluster.added.flatMap(node => [...getNodeFilePaths(node)])),
   )
-  const stateFindings = subtractFindings(previous, current, ({ span }) => addedNodePaths.has(span.file.path))
-    // A script that the base lacks has not been applied.
-    .map(finding =>
-      stateHarms(finding, harm => harm.kind !== 'edits-migration' || before.findFile(harm.path) !== undefined),
-    )
+  const pairs = [...comparison.clusters.flatMap(({ nodes }) => nodes), ...comparison.templates]
+  const deployed = new Map(pairs.map(pair => [pair.after, pair.before]))
+  const harms = { ...createHarmContext(after, resolver, []), findDeployed: (node: Node) => deployed.get(node) }
+  const stateFindings = subtractFindings(previous, current, ({ span }) => addedNodePaths.has(span.file.path)).map(
+    finding => stateHarms(finding, harm => isPossibleAfter(before, harm, harms)),
+  )
   const findingsByCluster = comparison.clusters.map(change => [change.after, runChangeRules(change)] as const)
   const changeFindings = [
     ...mergeClusterFindings(findingsByCluster, after.reportingClusters),
@@ -63,9 +64,6 @@ export function compareRevisions(
   ]
   const files = [...after.parsed.values()]
   const { configs, joins } = after
-  const pairs = [...comparison.clusters.flatMap(({ nodes }) => nodes), ...comparison.templates]
-  const deployed = new Map(pairs.map(pair => [pair.after, pair.before]))
-  const harms = { ...createHarmContext(after, resolver, []), findDeployed: (node: Node) => deployed.get(node) }
   return {
     comparison,
     added: finalizeChangeFindings(

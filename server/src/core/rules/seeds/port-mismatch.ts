@@ -13,7 +13,7 @@ import { formatSeedEntry, getResolvedSeedMap, type ResolvedSeed } from '../../mo
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNodeStartupErrors } from '../../model/node/settings-validation.ts'
-import { findFactSpan } from '../../model/node/value-groups.ts'
+import { findFactSpan, groupNodesByValue } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { replaceSpan } from '../shared/line-edits.ts'
@@ -101,6 +101,14 @@ const findAgreedPort = memoize((cluster: Cluster): number | undefined => {
   return others.length === 0 && isConfirmed ? port : undefined
 })
 
+/** Finds the one node whose port differs from that of all others. */
+const findOddPort = memoize((cluster: Cluster) => {
+  const [usual, odd, ...more] = groupNodesByValue(cluster.nodes, ({ storagePort }) => storagePort)
+  if (!usual || usual.nodes.length < 2 || odd?.nodes.length !== 1 || more.length > 0) return undefined
+  const { node, span } = odd.nodes[0]!
+  return span && { node, span, port: usual.value }
+})
+
 function checkPortMismatch(cluster: Cluster, node: Node, { entry, target }: ResolvedSeed): Violation | undefined {
   if (typeof target === 'string') return undefined
   const { host, port } = entry.value
@@ -108,16 +116,30 @@ function checkPortMismatch(cluster: Cluster, node: Node, { entry, target }: Reso
   const entryPort = port ?? knownValue(node.storagePort)
   if (seedPort === undefined || entryPort === undefined || seedPort === entryPort) return undefined
   const replacement = formatSeedEntry(host, seedPort)
+  const odd = findOddPort(cluster)
+  const slip =
+    odd && (odd.node === target ? entryPort === odd.port : odd.node === node && port === undefined) ? odd : undefined
   const portSpan = findFactSpan(target.storagePort)
   return {
     span: entry.span,
     headline: text`Seed ${nameSeed(host, port)} is unreachable, because node ${target} listens on port ${seedPort}`,
     detail: text`Node ${node} will try port ${entryPort}.`,
-    help: text`Change the entry to \`${nameSeed(host, seedPort)}\``,
+    help: slip
+      ? text`Set storage_port of node ${slip.node} to ${slip.port} as on the other nodes, or else change the entry to \`${nameSeed(host, seedPort)}\``
+      : text`Change the entry to \`${nameSeed(host, seedPort)}\``,
     related: portSpan ? [{ span: portSpan, message: msg`storage_port of node ${target}` }] : [],
     entities: [nodeSettingEntity(node, 'seed_provider')],
     relatedEntities: [node, target],
     fixes: () => [
+      ...(slip
+        ? [
+            {
+              title: msg`Set storage_port of node ${slip.node} to ${slip.port}`,
+              safe: false,
+              edits: [replaceSpan(slip.span, String(slip.port))],
+            },
+          ]
+        : []),
       {
         title: msg`Change the seed entry to ${replacement}`,
         safe: seedPort === findAgreedPort(cluster),

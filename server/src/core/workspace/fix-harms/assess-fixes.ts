@@ -7,6 +7,7 @@ import { lazy } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import type { EntityResolver } from '../../findings/entity-names.ts'
 import type { RawFinding } from '../../findings/finding.ts'
+import { listSeedGroups } from '../../model/cluster/seed-groups.ts'
 import type { FixHarm } from '../../rules/fix-harm.ts'
 import type { Fix } from '../../rules/rule.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
@@ -67,6 +68,20 @@ export function assessFixes(finding: RawFinding, context: HarmContext): RawFindi
     return finding.changesStored?.flatMap(change => assessStoredValue(change, toNodeContext(context))) ?? []
   }
   return { ...finding, fixes: getFixes, listAdviceHarms }
+}
+
+/** Checks whether a harm that one revision leaves open is still possible, given the revision that is deployed. */
+export function isPossibleAfter(
+  base: Pick<Snapshot, 'findFile' | 'clusters'>,
+  harm: FixHarm,
+  context: HarmContext,
+): boolean {
+  if (harm.kind === 'edits-migration') return base.findFile(harm.path) !== undefined
+  if (harm.kind === 'changes-stored-value') return assessStoredValue(harm, toNodeContext(context)).length > 0
+  if (harm.kind !== 'joins-rings' || harm.isCertain) return true
+  const [member, ...nodes] = [harm.member, ...harm.nodes].map(node => context.findDeployed?.(node))
+  const ring = base.clusters.flatMap(listSeedGroups).find(group => member && group.includes(member))
+  return !nodes.every(node => node && ring?.includes(node))
 }
 
 /** Checks for a finding that blames the one right line for differing from lines that have an error. */
