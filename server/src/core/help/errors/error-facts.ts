@@ -48,14 +48,14 @@ export interface StoredMismatch {
   readonly configured: string
 }
 
-const mismatchPatterns: readonly (readonly [StoredMismatch['property'], RegExp])[] = [
-  ['cluster_name', /Saved cluster name (?<stored>[^!\n]{1,200}) != configured name (?<configured>[^\r\n]{1,200})/],
-  [
-    'datacenter',
-    /data center \((?<configured>[^()]{1,200})\) differs from previous data center \((?<stored>[^()]{1,200})\)/,
-  ],
-  ['rack', /rack \((?<configured>[^()]{1,200})\) differs from previous rack \((?<stored>[^()]{1,200})\)/],
-  ['num_tokens', /number of tokens from (?<stored>\d{1,9}) to (?<configured>\d{1,9})/],
+type Delimiters = readonly [before: string, after: string]
+
+/** The text around the stored and the configured value. A cluster name may have spaces, so words cannot delimit it. */
+const mismatchDelimiters: readonly (readonly [StoredMismatch['property'], Delimiters, Delimiters])[] = [
+  ['cluster_name', ['Saved cluster name ', ' != '], ['!= configured name ', '\n']],
+  ['datacenter', ['from previous data center (', ')'], ["snitch's data center (", ')']],
+  ['rack', ['from previous rack (', ')'], ["snitch's rack (", ')']],
+  ['num_tokens', ['number of tokens from ', ' '], [' to ', '\n']],
 ]
 
 const levels = [
@@ -202,9 +202,10 @@ const getStatementOperation = (statement: QuotedStatement | undefined): ErrorFac
   statement && (statement.verb === 'select' ? 'read' : 'write')
 
 function readMismatch(messages: string): StoredMismatch | undefined {
-  return mismatchPatterns.flatMap(([property, pattern]) => {
-    const { stored, configured } = pattern.exec(messages)?.groups ?? {}
-    return stored && configured ? { property, stored, configured: configured.trim() } : []
+  return mismatchDelimiters.flatMap(([property, ...delimiters]) => {
+    const line = messages.split('\n').find(other => other.includes(delimiters[0][0])) ?? ''
+    const [stored, configured] = delimiters.map(([before, after]) => line.split(before)[1]?.split(after)[0]?.trim())
+    return stored && configured ? { property, stored, configured } : []
   })[0]
 }
 
