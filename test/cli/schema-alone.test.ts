@@ -1,7 +1,9 @@
 /** A workspace with a schema and no nodes: what is simulated and reported, and what stays open. */
+
 import { describe, expect, test } from 'vitest'
 import { getCodeLenses } from '../../server/src/core/editor/code-lens.ts'
 import { getHover } from '../../server/src/core/editor/hover.ts'
+import { buildClusterMaps } from '../../server/src/core/reports/cluster-map.ts'
 import type { FailureReport } from '../../server/src/core/reports/failure-report.ts'
 import type { ResilienceReport } from '../../server/src/core/reports/resilience-report.ts'
 import { analyse } from '../../server/src/library/analyse.ts'
@@ -122,6 +124,11 @@ describe('the sketch of a replication map', () => {
     expect(load(files).sketches[0]!.keyspaces[0]!.tables).toHaveLength(1)
     expect(listFindings(files)).toContain('warning failure/lost-with-one-node')
     expect((await run('check --require-complete', files)).status).toBe(0)
+  })
+
+  test('beside a container, the panel opens the sketch', () => {
+    const maps = buildClusterMaps(load({ ...healthy, ...container() }))
+    expect(maps.map(({ cluster }) => cluster)).toEqual(['sketch', 'Test Cluster'])
   })
 
   test('a script that a container runs belongs to it', () => {

@@ -14,6 +14,7 @@ import {
 import { joinSentences } from '../format/message-template.ts'
 import { canFailOver, listLocalDatacenters } from '../model/client/client-routing.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
+import { isIdleContainer } from '../model/cluster/single-node.ts'
 import { listStandaloneMeshes } from '../model/mesh/standalone-meshes.ts'
 import type { Node } from '../model/node/node.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
@@ -97,8 +98,11 @@ export interface ClusterMapLink {
 const maxNamedTunnels = 1500
 
 export function buildClusterMaps(snapshot: Snapshot): readonly ClusterMap[] {
+  // The panel opens the first map, which should be the one that has the keyspaces.
+  const rank = (cluster: Cluster) => Number(snapshot.sketches.length > 0 && isIdleContainer(cluster))
+  const clusters = listSimulatedClusters(snapshot).toSorted((a, b) => rank(a) - rank(b))
   return [
-    ...listSimulatedClusters(snapshot).map(getRunningCluster).map(buildClusterMap),
+    ...clusters.map(getRunningCluster).map(buildClusterMap),
     ...listStandaloneMeshes(snapshot).map(mesh => buildMeshMap(mesh, maxNamedTunnels)),
   ]
 }

@@ -182,6 +182,7 @@ function canCheckIncrementally(before: ParsedFile, after: ParsedFile): boolean {
     listWholeFileProblems(after).length === 0 &&
     before.encryption === after.encryption &&
     isTemplate(before) === isTemplate(after) &&
+    !(before.kind === 'cql' && before.isOwnStep) &&
     !(before.kind === 'cassandra-yaml' && (before.keysSetByImage || before.provisioning))
   )
 }

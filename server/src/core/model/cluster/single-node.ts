@@ -44,6 +44,10 @@ export function isDevelopmentCluster(cluster: Cluster): boolean {
   return isContainer || isLoopback(knownValue(addresses.effectiveBroadcast) ?? '')
 }
 
+/** Checks for a node for development that gets none of the keyspaces in the files. */
+export const isIdleContainer = (cluster: Cluster): boolean =>
+  isDevelopmentCluster(cluster) && cluster.keyspaces.length === 0
+
 /**
  * Checks whether the whole cluster runs in local virtual machines, or on one Compose host from a file whose name does
  * not say that it is for production.

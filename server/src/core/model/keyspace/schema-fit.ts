@@ -106,8 +106,8 @@ const hasOwnDatacenter = (schema: ParsedCql, { datacenters }: SchemaMatchCluster
 
 /**
  * Finds the clusters of a script whose datacenters may be wrong: those that have them all once its typos are corrected,
- * or else the only one that has any. `schemas` are all scripts of the project, and `possible` is the result if the names
- * point nowhere.
+ * or else the only one that has any. `schemas` are all scripts of the project, and `possible` is the result if the
+ * names point nowhere.
  */
 export function findIntendedClusters(
   schema: ParsedCql,

@@ -7,7 +7,7 @@ import { unique } from '../../collections/lists.ts'
 import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
+import { isIdleContainer } from '../../model/cluster/single-node.ts'
 import { fileEntity, workloadEntity } from '../../model/entity.ts'
 import { getWorkloads } from '../../model/keyspace/workload.ts'
 import { parseAssertion, type ValidAssertion } from '../../model/project-config/assertion.ts'
@@ -87,8 +87,6 @@ assertions:
     yield* checkStrongReads({ config, clusters })
   },
 })
-
-const isIdleContainer = (cluster: Cluster): boolean => isDevelopmentCluster(cluster) && cluster.keyspaces.length === 0
 
 function reportUndecided({ value, span }: Located<string>, cluster: Cluster, reason: string, help?: string): Violation {
   return {
