@@ -1,6 +1,8 @@
 /** The bundles that are shipped: where each starts, where it goes, and what it runs on. */
 
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { parseSync } from 'oxc-parser'
 import { coreFolder, coreFrom, coreOf, coreVariable } from './shared-core.mjs'
 import { tablesOnDemand } from './tables-on-demand.mjs'
 
@@ -24,6 +26,22 @@ const dropUnusedCore = {
   },
 }
 
+/** Only tests read the further examples of a rule. They are replaced by line breaks, which keeps source maps right. */
+const dropTestExamples = {
+  name: 'drop-test-examples',
+  setup({ onLoad }) {
+    onLoad({ filter: /core.rules..*\.ts$/ }, ({ path }) => {
+      const text = readFileSync(path, 'utf8')
+      if (!text.includes('moreInvalid: [')) return undefined
+      const rule = parseSync(path, text).program.body.find(({ type }) => type === 'ExportDefaultDeclaration')
+      const examples = rule?.declaration.arguments?.[0].properties.find(({ key }) => key?.name === 'moreInvalid')?.value
+      if (!examples) return undefined
+      const breaks = text.slice(examples.start, examples.end).replace(/[^\n]/g, '')
+      return { contents: `${text.slice(0, examples.start)}[${breaks}]${text.slice(examples.end)}`, loader: 'ts' }
+    })
+  },
+}
+
 const servers = { node: 'server/src/entry/node.ts', browser: 'server/src/entry/browser.ts' }
 
 /** Every bundle: where it starts, where it goes. */
@@ -34,7 +52,7 @@ export const bundles = {
     ...node,
     banner: { js: '#!/usr/bin/env node' },
     charset: 'ascii',
-    plugins: [tablesOnDemand],
+    plugins: [tablesOnDemand, dropTestExamples],
   },
   core: {
     entry: coreFolder,
@@ -43,7 +61,7 @@ export const bundles = {
     format: 'iife',
     globalName: coreVariable,
     footer: { js: `if (typeof module === 'object') module.exports = ${coreVariable};` },
-    plugins: [coreOf(Object.values(servers))],
+    plugins: [coreOf(Object.values(servers)), dropTestExamples],
   },
   server: {
     entry: servers.node,
@@ -58,6 +76,7 @@ export const bundles = {
     outfile: 'dist/library.js',
     ...browser,
     format: 'esm',
+    plugins: [dropTestExamples],
   },
   client: {
     entry: 'client/src/node.ts',
