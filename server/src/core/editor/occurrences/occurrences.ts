@@ -48,7 +48,9 @@ export const getNameOccurrences = memoize((snapshot: Snapshot): readonly NameOcc
     occurrences.push({ entity, name, span, isDefinition })
   }
   for (const cluster of snapshot.clusters) addClusterOccurrences(cluster, add)
-  for (const cluster of snapshot.clusters) addClientOccurrences(cluster, add)
+  for (const cluster of snapshot.clusters) addClientOccurrences(cluster, createClusterNameResolver(cluster), add)
+  for (const sketch of snapshot.sketches)
+    if (sketch.schemas[0]) addClientOccurrences(sketch, createSchemaNameResolver(snapshot, sketch.schemas[0]), add)
   const configOccurrences = snapshot.clusters.flatMap(cluster => listConfigOccurrences(snapshot, cluster))
   const isMissing = ({ entity }: NameOccurrence) => entity.kind === 'missing'
   for (const { entity, name, span, isDefinition } of [
@@ -65,14 +67,17 @@ export const getNameOccurrences = memoize((snapshot: Snapshot): readonly NameOcc
   return occurrences
 })
 
+type NameResolver = (kind: 'keyspace' | 'datacenter', name: string) => NamedEntity
+
+function createClusterNameResolver(cluster: Cluster): NameResolver {
+  return (kind, name) => (kind === 'keyspace' ? keyspaceEntity(cluster, name) : datacenterEntity(cluster, name))
+}
+
 /**
  * Creates a resolver for the names in a schema file. Names resolve in the cluster whose keyspaces the file defines, or
  * else in the only cluster or the only one with a schema in its folder, or else in no cluster.
  */
-export function createSchemaNameResolver(
-  snapshot: Snapshot,
-  parsed: ParsedCql,
-): (kind: 'keyspace' | 'datacenter', name: string) => NamedEntity {
+export function createSchemaNameResolver(snapshot: Snapshot, parsed: ParsedCql): NameResolver {
   const definedKeyspace = snapshot.keyspaces.find(
     keyspace => keyspace.cluster && keyspace.statements.some(({ statement }) => statement.span.file === parsed.file),
   )
@@ -82,8 +87,7 @@ export function createSchemaNameResolver(
   const isUnassigned =
     snapshot.clusters.length > 1 && snapshot.unassignedKeyspaces.some(({ file }) => file === parsed.file.path)
   const cluster = definedKeyspace?.cluster ?? (tied || isUnassigned ? undefined : nearest)
-  if (cluster)
-    return (kind, name) => (kind === 'keyspace' ? keyspaceEntity(cluster, name) : datacenterEntity(cluster, name))
+  if (cluster) return createClusterNameResolver(cluster)
   return (kind, name) => {
     const keyspace = snapshot.keyspaces.find(
       candidate => kind === 'keyspace' && !candidate.cluster && candidate.name === name,
@@ -153,7 +157,7 @@ function addClusterOccurrences(cluster: Cluster, add: AddOccurrence): void {
 }
 
 /** Adds the datacenters, keyspaces and node addresses that the clients of a cluster name. */
-function addClientOccurrences(cluster: Cluster, add: AddOccurrence): void {
+function addClientOccurrences(cluster: Cluster, resolve: NameResolver, add: AddOccurrence): void {
   const addresses = new Set(cluster.clients.length > 0 ? cluster.nodes.flatMap(node => node.knownAddresses) : [])
   for (const { keyspace, profiles, contactPoints } of cluster.clients) {
     const datacenters = profiles.flatMap(({ loadBalancing }) => [
@@ -162,11 +166,11 @@ function addClientOccurrences(cluster: Cluster, add: AddOccurrence): void {
     ])
     // In `${NAME:default}`, the value comes last.
     for (const { value, span } of datacenters.filter(setting => setting.kind === 'known'))
-      add(datacenterEntity(cluster, value), value, findNameSpan(value, span, true), false)
+      add(resolve('datacenter', value), value, findNameSpan(value, span, true), false)
     if (keyspace.kind === 'known' && keyspace.span) {
       const { value, span } = keyspace
       const nameSpan = getSpanText(span).toLowerCase() === value ? span : findNameSpan(value, span, true)
-      add(keyspaceEntity(cluster, value), value, nameSpan, false)
+      add(resolve('keyspace', value), value, nameSpan, false)
     }
     for (const { host, span } of contactPoints)
       if (addresses.has(host)) add(addressEntity(cluster, host), host, findNameSpan(host, span), false)
