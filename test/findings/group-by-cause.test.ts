@@ -102,7 +102,11 @@ test('grouping drops no occurrence: files have the same findings together as alo
         snapshot.findings
           .flatMap(expandOccurrences)
           .filter(({ rule }) => rule.startsWith('settings/'))
-          .map(({ rule, span, message }) => `${span.file.path}:${span.start} ${rule} ${message}`)
+          // The help for a missing setting depends on the values that the other files offer.
+          .map(
+            ({ rule, span, headline, detail, help }) =>
+              `${span.file.path}:${span.start} ${rule} ${headline} ${detail} ${rule === 'settings/missing-key' ? '' : help}`,
+          )
       const together = formatOccurrences(analyze(text.join('')))
       expect([...new Set(together)]).toHaveLength(together.length)
       expect(together.sort()).toEqual(text.flatMap(fileText => formatOccurrences(analyze(fileText))).sort())

@@ -86,7 +86,9 @@ function expectUnion(first: NamedWorkspace, second: NamedWorkspace): void {
 }
 
 describe('two workspaces side by side have the same findings as each alone', () => {
-  for (const [first, second] of share(samples.flatMap((a, i) => samples.slice(i).map(b => [a, b] as const))))
+  // A service without nodes may use the cluster beside it.
+  const complete = samples.filter(({ files }) => buildSnapshot(toFixture(files)).sketches.length === 0)
+  for (const [first, second] of share(complete.flatMap((a, i) => complete.slice(i).map(b => [a, b] as const))))
     test(`${first.name} and ${second.name}`, () => expectUnion(first, second))
 
   test('a table of keyspaces stays with the files beside it, not with the status of another folder', () => {

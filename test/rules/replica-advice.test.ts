@@ -65,11 +65,15 @@ test('THREE with RF 2 needs a higher replication factor, not a lower one', () =>
 })
 
 test.each([
-  ['replication/single-copy', "'DC1': 1"],
-  ['replication/datacenter-left-out', "'DC1': 3, 'dc2': 3"],
-])('%s asks to correct a misspelled datacenter before anything else', (rule, factors) => {
+  ['replication/single-copy', "'DC1': 1", ''],
+  [
+    'replication/datacenter-left-out',
+    "'DC1': 3, 'dc2': 3",
+    '. Editing the map moves replicas, so do that only if it is not deployed yet, and otherwise use `foretell plan change-factor --keyspace shop --dc dc1 --to 3`',
+  ],
+])('%s asks to correct a misspelled datacenter before anything else', (rule, factors, caveat) => {
   const fixture = `#- cassandra: 3.11\n${workspace('2x3', factors, 'ONE')}`
   expect(getFindings(rule, fixture).map(({ help }) => help)).toEqual([
-    'First correct the replication of the keyspace: no node is in datacenter DC1',
+    `First correct the replication of the keyspace: no node is in datacenter DC1${caveat}`,
   ])
 })

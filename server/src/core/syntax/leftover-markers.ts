@@ -73,7 +73,10 @@ function skipQuoted(text: string, offset: number): number | undefined {
   return end
 }
 
+const hereDocumentPattern = /<<-? ?["']?([A-Za-z_]\w{0,99})/y
+
 function skipHereDocument(text: string, offset: number): number | undefined {
-  const delimiter = text[offset] === '<' && /^<<-? ?["']?([A-Za-z_]\w{0,40})/.exec(text.slice(offset, offset + 50))
+  hereDocumentPattern.lastIndex = offset
+  const delimiter = hereDocumentPattern.exec(text)
   return delimiter ? findEnd(text, delimiter[1]!, offset + delimiter[0].length) : undefined
 }
