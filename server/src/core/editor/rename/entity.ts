@@ -16,6 +16,7 @@ import { knownValue } from '../../source/fact.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
+import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { NamedEntity } from '../occurrences/named-entity.ts'
 import { findHostNameInDeployment, isNodeReferableByName } from '../occurrences/named-hosts.ts'
@@ -259,7 +260,18 @@ function createRenameEdit(span: Span, entity: NamedEntity, name: string): TextEd
   const [before, after] = [file.text.charAt(start - 1), file.text.charAt(end)]
   const isQuoted = before === after && (before === '"' || before === "'")
   const isYaml = /\.ya?ml$/i.test(file.path)
-  if (getEntityKind(entity) === 'keyspace' && !isYaml) {
+  // In `connect("shop")` and `keyspace = "shop"`, the quotes are the program's and not those of CQL.
+  const isWholeString =
+    isQuoted &&
+    detectProgrammingLanguage(file.path) &&
+    !/\w/.test(
+      file.text
+        .slice(0, start - 1)
+        .trimEnd()
+        .slice(-1),
+    ) &&
+    file.text[end + 1] !== '.'
+  if (getEntityKind(entity) === 'keyspace' && !isYaml && !isWholeString) {
     if (isQuoted) return { span: createSpan(file, start - 1, end + 1), newText: formatCqlIdentifier(name) }
     return { span, newText: formatCqlIdentifier(name) }
   }
