@@ -34,6 +34,7 @@ export type FixHarm = (
       readonly kind: 'moves-replicas'
       readonly keyspace: string
       readonly changesStrategy: boolean
+      readonly hasPlan: boolean
       /** The first datacenter whose RF changes, and its new RF. */
       readonly datacenter: string | undefined
       readonly rf: number | undefined

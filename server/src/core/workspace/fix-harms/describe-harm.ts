@@ -59,16 +59,17 @@ export function describeHarms(harms: readonly [FixHarm, ...FixHarm[]]): HarmWord
   }
 }
 
-function describeMove({ keyspace, changesStrategy, datacenter, rf }: HarmOf<'moves-replicas'>): HarmWording {
+function describeMove({ keyspace, changesStrategy, hasPlan, datacenter, rf }: HarmOf<'moves-replicas'>): HarmWording {
   const factor = omitUndefined({ dc: datacenter, to: rf?.toString() })
   const plan = changesStrategy
     ? namePlan('change-strategy', { keyspace })
     : namePlan('change-factor', { keyspace, ...factor })
+  const caution = 'Editing the map moves replicas, so do that only if it is not deployed yet, and otherwise'
   return {
     effect: 'moves replicas',
     condition: 'not deployed yet',
     otherwise: () =>
-      text`Editing the map moves replicas, so do that only if it is not deployed yet, and otherwise use ${plan}`,
+      hasPlan ? text`${caution} use ${plan}` : text`${caution} expect reads to miss rows until a full repair has run`,
     standsAlone: true,
   }
 }

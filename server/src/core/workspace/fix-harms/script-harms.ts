@@ -4,6 +4,7 @@ import { memoize } from '../../cache/memoize.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { countLeading, unique } from '../../collections/lists.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { authKeyspaceName, findLoginWorkload } from '../../model/keyspace/logins.ts'
 import { isNumberedScript } from '../../model/keyspace/schema-scripts.ts'
 import { listObservedKeyspaces } from '../../model/observed/observed-keyspaces.ts'
 import type { FixHarm } from '../../rules/fix-harm.ts'
@@ -13,6 +14,7 @@ import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, getSpanText } from '../../source/span.ts'
 import { applyEdits, type TextEdit } from '../../source/text-edit.ts'
 import { parseCql } from '../../syntax/cql/parser.ts'
+import { isInternalKeyspace } from '../../syntax/cql/schema-dump.ts'
 import { listWrites, parseSchemaOperations, type SchemaOperation } from '../../syntax/cql/schema-operations.ts'
 import { splitCqlStatements } from '../../syntax/cql/statement-splitter.ts'
 import type { CqlKeyspaceStatement, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
@@ -130,12 +132,30 @@ function listMovedKeyspaces(before: ParsedCql, after: ParsedCql, target: ScriptT
     // A CREATE that was rejected has placed no replicas, but an ALTER that starts to work moves those that exist.
     if (!written && statement.kind === 'create-keyspace') return []
     const running = target.cluster && listObservedKeyspaces(target.cluster).find(({ name }) => name === keyspace)
-    const known = [written, running && toPlacement(running.replication, target)].flatMap(other => other || [])
+    const modeled = target.cluster?.keyspaces.find(({ name }) => name === keyspace)
+    // A map without factors gets those of default_keyspace_rf, which only the model knows.
+    const effective =
+      written && written.factors.size === 0 && modeled ? toPlacement(modeled.replication, target) : written
+    const known = [effective, running && toPlacement(running.replication, target)].flatMap(other => other || [])
     if (known.some(other => listChangedDatacenters(other, placement).length === 0)) return []
     const [datacenter] = listChangedDatacenters(known[0], placement)
-    const changesStrategy = known.length > 0 && known[0]!.strategy !== placement.strategy
-    return [{ kind: 'moves-replicas', keyspace, changesStrategy, datacenter, rf: placement.factors.get(datacenter) }]
+    // A system keyspace has SimpleStrategy until a script alters it.
+    const strategy = known[0]?.strategy ?? (!modeled && isInternalKeyspace(keyspace) ? 'simple' : placement.strategy)
+    const changesStrategy = strategy !== placement.strategy
+    const hasPlan = canPlan(keyspace, target)
+    return [
+      { kind: 'moves-replicas', keyspace, changesStrategy, hasPlan, datacenter, rf: placement.factors.get(datacenter) },
+    ]
   })
+}
+
+/** A plan needs the real nodes, and a keyspace that they are known to use. */
+function canPlan(keyspace: string, { cluster }: ScriptTarget): boolean {
+  if (!cluster || cluster.hasAssumedNodes) return false
+  return (
+    cluster.keyspaces.some(({ name }) => name === keyspace) ||
+    (keyspace === authKeyspaceName && findLoginWorkload(cluster) !== undefined)
+  )
 }
 
 function listChangedDatacenters(before: Placement | undefined, after: Placement): readonly (string | undefined)[] {
