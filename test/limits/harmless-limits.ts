@@ -133,6 +133,7 @@ export const harmlessLimits: Readonly<Record<string, readonly string[]>> = {
     'syntax/file-kind candidateStartLength',
     'syntax/source-code/source-role headerLength minMinifiedLineLength minBundleLength',
     'syntax/yaml/cassandra-yaml-detection 50 8 100',
+    'workspace/fix-harms/copied-errors maxLineLength',
     'workspace/unread-captures maxErrorLength',
   ],
   'It only delays the start of the extension until a relevant file is opened. No result is shown before that.': [

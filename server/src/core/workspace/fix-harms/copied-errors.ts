@@ -31,7 +31,16 @@ const getLine = ({ file, start }: Span): number => offsetToPosition(file, start)
 
 const getLineKey = (span: Span): string => `${getLine(span)} ${span.file.path}`
 
+/** A longer line is a whole mapping, and not the value of one setting. It may have thousands of findings. */
+const maxLineLength = 10_000
+
+function isSettingLine(span: Span): boolean {
+  const [starts, line] = [getLineStarts(span.file), getLine(span)]
+  return (starts[line + 1] ?? span.file.text.length) - starts[line]! <= maxLineLength
+}
+
 function listWrittenLines({ span, newText }: TextEdit): readonly SettingLine[] {
+  if (!isSettingLine(span)) return []
   const { file } = span
   const start = getLineStarts(file)[getLine(span)]!
   const text = file.text.slice(start, file.text.indexOf('\n', span.end) >>> 0)
@@ -63,7 +72,11 @@ export function indexErrorLines(
   const getFaults = lazy(() =>
     findings
       .filter(finding => isErrorOrWarning(finding) && !isDrift(finding))
-      .flatMap(finding => listFaultyLines(finding).map(span => ({ finding, span }))),
+      .flatMap(finding =>
+        listFaultyLines(finding)
+          .filter(isSettingLine)
+          .map(span => ({ finding, span })),
+      ),
   )
   const getByLine = lazy(() => groupBy(getFaults(), ({ span }) => getLineKey(span)))
   const getBySetting = lazy(() =>

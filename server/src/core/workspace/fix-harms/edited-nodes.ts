@@ -1,6 +1,6 @@
 /** Finds the nodes that a fix changes, and builds each as it would be afterward. */
 
-import { memoize } from '../../cache/memoize.ts'
+import { memoize, memoizeByKey } from '../../cache/memoize.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { replaceNodeFile } from '../../model/node/create-node.ts'
@@ -53,16 +53,23 @@ const identityWords: readonly string[] = [...Object.keys(storedValueReaders), 's
 
 /** Parsing cassandra.yaml for every fix would be slow, and most edit a top-level line that cannot matter. */
 function mayChangeIdentity({ span, newText }: TextEdit): boolean {
-  const line = getLineText(span.file, offsetToPosition(span.file, span.start).line)
-  const texts = [line, getSpanText(span), newText]
-  return /^[\s-]/.test(line) || texts.some(text => identityWords.some(word => text.includes(word)))
+  const { line } = offsetToPosition(span.file, span.start)
+  return mayHoldIdentity(span.file, line) || [getSpanText(span), newText].some(hasIdentityWord)
 }
+
+const hasIdentityWord = (text: string): boolean => identityWords.some(word => text.includes(word))
+
+/** One long line can have thousands of fixes. */
+const mayHoldIdentity = memoizeByKey((file: SourceFile, line: number): boolean => {
+  const text = getLineText(file, line)
+  return /^[\s-]/.test(text) || hasIdentityWord(text)
+})
 
 /** An edit of a declaration, such as a variable in a Compose file, shows its effect only in the rendered files. */
 function renderAgain(edits: readonly TextEdit[], { nodes, withTexts }: NodeSources): readonly BeforeAfter<Node>[] {
   const sourceEdits = edits.flatMap(edit => mapEditToSource(edit) ?? [])
   const texts = new Map(sourceEdits.map(({ span: { file } }) => [file.path, applyEdits(file, sourceEdits)]))
-  const getKey = ({ name, yaml }: Node): string => `${name} ${yaml?.file.path}`
+  const getKey = ({ name, yaml, span }: Node): string => `${name} ${(yaml ?? span).file.path}`
   const edited = new Map(withTexts(texts).nodes.map(node => [getKey(node), node]))
   return nodes.flatMap(before => {
     const after = edited.get(getKey(before))
