@@ -5,7 +5,7 @@ import type { BaseLanguageClient, Location, Position } from 'vscode-languageclie
 import type { PlanToOpen } from '../../server/src/lsp/custom-requests.ts'
 import { openTreeItemFiles } from './cluster-tree.ts'
 import type { ComparisonController } from './comparison.ts'
-import { openLesson, openSample } from './example-picker.ts'
+import { openExample } from './example-picker.ts'
 import { runNewClusterCommand, type ShownSketch } from './new-cluster.ts'
 import type { PastedOutput } from './nodetool-output.ts'
 import type { PlanPanels } from './plan-panel.ts'
@@ -79,15 +79,15 @@ export function registerCommands(
     command('foretell.openFiles', openTreeItemFiles),
     command('foretell.createConfig', async () => createProjectConfig(server)),
     command('foretell.newCluster', async (shown?: ShownSketch) => runNewClusterCommand(client, whatIf, storage, shown)),
-    command('foretell.openSample', async () => openSample(extensionUri)),
+    command('foretell.openSample', async () => openExample(extensionUri, ['samples', 'lessons'])),
     command('foretell.getStarted', openWalkthrough),
     command('foretell.showPlaces', async (uri: string, position: Position, locations: Location[]) =>
       showLocations(client, uri, position, locations),
     ),
-    command('foretell.openLesson', async () => openLesson(extensionUri)),
+    command('foretell.openLesson', async () => openExample(extensionUri, ['lessons'])),
     command('foretell.restartServer', async () => server.restart()),
     command('foretell.showLog', async () => client.outputChannel.show()),
-    command('foretell.menu', showMenu),
+    command('foretell.menu', async () => showMenu(client.isRunning())),
   ]
 }
 
@@ -145,27 +145,20 @@ async function openWalkthrough(): Promise<void> {
   await vscode.commands.executeCommand('workbench.action.openWalkthrough', 'foretell.foretell#start')
 }
 
-async function showMenu(): Promise<void> {
-  const picked = await vscode.window.showQuickPick(
-    [
-      { label: '$(warning) Show problems', command: 'workbench.actions.view.problems' },
-      { label: '$(flame) Simulate failure…', command: 'foretell.simulate' },
-      { label: '$(clippy) Diagnose error or nodetool output…', command: 'foretell.analyzeNodetoolOutput' },
-      { label: '$(database) Show keyspace quorum and failure tolerance…', command: 'foretell.showKeyspace' },
-      { label: '$(debug-restart) Plan rolling restart', command: 'foretell.planRollingRestart' },
-      { label: '$(checklist) Plan a change…', command: 'foretell.planChange' },
-      { label: '$(git-compare) Compare with branch…', command: 'foretell.compareWithBranch' },
-      { label: '$(versions) Set Cassandra version…', command: 'foretell.setCassandraRelease' },
-      { label: '$(arrow-up) Migrate files to Cassandra version…', command: 'foretell.migrateToRelease' },
-      { label: '$(book) Explain a rule…', command: 'foretell.explainRule' },
-      { label: '$(list-tree) Show clusters', command: 'foretell.clusters.focus' },
-      { label: '$(new-file) Create foretell.yaml', command: 'foretell.createConfig' },
-      { label: '$(new-folder) New cluster…', command: 'foretell.newCluster' },
-      { label: '$(rocket) Get started', command: 'foretell.getStarted' },
-      { label: '$(refresh) Restart server', command: 'foretell.restartServer' },
-      { label: '$(output) Show log', command: 'foretell.showLog' },
-    ],
-    { title: 'Foretell' },
-  )
-  if (picked) await vscode.commands.executeCommand(picked.command)
+const menu = [
+  { label: '$(warning) Show problems', command: 'workbench.actions.view.problems' },
+  { label: '$(flame) Simulate failure…', command: 'foretell.simulate' },
+  { label: '$(clippy) Diagnose error or nodetool output…', command: 'foretell.analyzeNodetoolOutput' },
+  { label: '$(checklist) Plan a change…', command: 'foretell.planChange' },
+  { label: '$(ellipsis) More commands…', command: 'workbench.action.quickOpen', text: '>Foretell: ' },
+]
+
+const stoppedMenu: typeof menu = [
+  { label: '$(refresh) Restart server', command: 'foretell.restartServer' },
+  { label: '$(output) Show log', command: 'foretell.showLog' },
+]
+
+async function showMenu(isRunning: boolean): Promise<void> {
+  const picked = await vscode.window.showQuickPick(isRunning ? menu : stoppedMenu, { title: 'Foretell' })
+  if (picked) await vscode.commands.executeCommand(picked.command, picked.text)
 }

@@ -1,4 +1,4 @@
-/** The *Open a Sample Cluster…* and *Open a Lesson…* commands. They copy a cluster to a chosen folder and open it. */
+/** The commands that copy a sample cluster or a lesson to a chosen folder, and open it. */
 import * as vscode from 'vscode'
 
 interface Example {
@@ -8,31 +8,26 @@ interface Example {
   readonly files: readonly { readonly path: string; readonly text: string }[]
 }
 
-export const openSample = (extensionUri: vscode.Uri): Promise<void> =>
-  openExample(
-    vscode.Uri.joinPath(extensionUri, 'dist/samples.json'),
-    'sample',
-    'Select one that is deployed like yours',
-  )
+const catalogs = {
+  samples: { path: 'dist/samples.json', label: 'Samples' },
+  lessons: { path: 'dist/course.json', label: 'Lessons, each with one mistake to find' },
+}
 
-export const openLesson = (extensionUri: vscode.Uri): Promise<void> =>
-  openExample(
-    vscode.Uri.joinPath(extensionUri, 'dist/course.json'),
-    'lesson',
-    'Each lesson is a small cluster with one mistake',
-  )
-
-async function openExample(catalog: vscode.Uri, noun: string, placeHolder: string): Promise<void> {
+export async function openExample(extensionUri: vscode.Uri, kinds: readonly (keyof typeof catalogs)[]): Promise<void> {
   const { fs, workspaceFolders } = vscode.workspace
-  const examples = JSON.parse(new TextDecoder().decode(await fs.readFile(catalog))) as readonly Example[]
-  const example = await vscode.window.showQuickPick(
-    examples.map(entry => ({ ...entry, label: entry.title, detail: entry.question })),
-    { title: `Select a ${noun}`, placeHolder, matchOnDetail: true },
-  )
+  const items: (vscode.QuickPickItem & { readonly example?: Example })[] = []
+  for (const { path, label } of kinds.map(kind => catalogs[kind])) {
+    const text = new TextDecoder().decode(await fs.readFile(vscode.Uri.joinPath(extensionUri, path)))
+    items.push({ label, kind: vscode.QuickPickItemKind.Separator })
+    for (const example of JSON.parse(text) as readonly Example[])
+      items.push({ label: example.title, detail: example.question, example })
+  }
+  const picked = await vscode.window.showQuickPick(items, { title: 'Select a cluster to copy', matchOnDetail: true })
+  const example = picked?.example
   if (!example) return
   const [parent] =
     (await vscode.window.showOpenDialog({
-      title: `Select a folder to copy the ${noun} to`,
+      title: 'Select a folder to copy the cluster to',
       openLabel: 'Copy Here',
       canSelectFiles: false,
       canSelectFolders: true,

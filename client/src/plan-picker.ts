@@ -48,6 +48,10 @@ export async function runPlanChangeCommand(
       const detail = problem.replaceAll('`', '')
       return vscode.window.showWarningMessage('Cannot plan this change', { modal: true, detail }, ...buttons)
     },
+    async migrateFiles() {
+      setInput(undefined)
+      await vscode.commands.executeCommand('foretell.migrateToRelease')
+    },
   }
   const progress = { location: vscode.ProgressLocation.Window, title: 'Planning a change' }
   const result = await vscode.window.withProgress(progress, () =>

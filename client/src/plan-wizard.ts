@@ -24,6 +24,7 @@ export interface WizardHost {
   ask(prompt: WizardPrompt): Promise<string | typeof back | undefined>
   /** Explains why there is no plan, and resolves to the button that the user selects. */
   showProblem(problem: string, buttons: readonly string[]): Promise<string | undefined>
+  migrateFiles(): Promise<void>
 }
 
 /** Answers by question id. The ids `cluster` and `procedure` are the wizard's own. */
@@ -48,6 +49,13 @@ interface WizardState {
 
 const wizardTitle = 'Plan a Change'
 
+/** Listed with the procedures, although it edits the files at once. */
+const migration = {
+  name: 'migrate-files',
+  title: 'Migrate the files to another Cassandra version',
+  keywords: 'Renames and removes settings',
+}
+
 /** Runs the wizard, and skips the questions that `preset` answers. Resolves to undefined if the user cancels. */
 export async function runPlanWizard(host: WizardHost, preset: WizardAnswers): Promise<WizardResult | undefined> {
   const { clusters } = await host.request({})
@@ -59,6 +67,7 @@ export async function runPlanWizard(host: WizardHost, preset: WizardAnswers): Pr
       state = await ask(host, state, buildClusterPrompt(clusters))
       continue
     }
+    if (params.name === migration.name) return void (await host.migrateFiles())
     const response = await host.request(params)
     if (response.page) return { params, response }
     state = await (response.problem === undefined
@@ -117,9 +126,12 @@ function buildPrompt({ procedures, question }: PlanResponse, { name, answers = {
   const subjects = [answers.keyspace, answers.dc, answers.node].filter(Boolean).join(', ')
   const addSubjects = (title: string) => (subjects === '' ? title : `${title}: ${subjects}`)
   if (question) return { title: addSubjects(procedures.find(item => item.name === name)!.title), question }
-  const offered = procedures.filter(
-    ({ isApplicable, selects }) => isApplicable && Object.keys(answers).every(id => selects.includes(id)),
-  )
+  const offered = [
+    ...procedures.filter(
+      ({ isApplicable, selects }) => isApplicable && Object.keys(answers).every(id => selects.includes(id)),
+    ),
+    ...(subjects === '' ? [migration] : []),
+  ]
   return {
     title: addSubjects(wizardTitle),
     question: {

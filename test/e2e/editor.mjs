@@ -16,13 +16,15 @@ const settings = {
   'window.commandCenter': false,
   'chat.disableAIFeatures': true,
   'chat.commandCenter.enabled': false,
-  // Nobody is asked for trust: the extension must work without.
+  // Every folder is trusted. A scenario that turns this on gets Restricted Mode, without being asked.
+  'security.workspace.trust.enabled': false,
   'security.workspace.trust.startupPrompt': 'never',
   'security.workspace.trust.banner': 'never',
   'telemetry.telemetryLevel': 'off',
   'update.mode': 'none',
   'extensions.autoUpdate': false,
   'extensions.ignoreRecommendations': true,
+  // The comparison runs git itself, and must work without the Git extension.
   'git.enabled': false,
   // As on the desktop. With auto save, no tab is marked as unsaved, so a scenario could not wait for a save.
   'files.autoSave': 'off',
@@ -47,6 +49,7 @@ export async function startEditor(tools, { cache, vsix }) {
   const setUserSettings = given =>
     writeFileSync(join(userData, 'User/settings.json'), JSON.stringify({ ...settings, ...given }))
   setUserSettings({})
+  writeFileSync(join(userData, 'User/keybindings.json'), '[{ "key": "f9", "command": "foretell.showClusterMap" }]')
   const own = ['--user-data-dir', userData, '--extensions-dir', extensions, '--config', join(userData, 'config.yaml')]
   const env = ownEnvironment(userData)
   const installed = spawnSync(tools.node, [tools.codeServer, ...own, '--install-extension', vsix], {
@@ -132,6 +135,18 @@ function driver(page) {
   return {
     async runCommand(title) {
       await pick(`>${title}`, title)
+    },
+    /** Opens the what-if panel as it was left. The command is not in the palette, so it has a key here. */
+    async showMap() {
+      await quickInput.waitFor({ state: 'hidden' })
+      await page.keyboard.press('F9')
+    },
+    /** Selects a change in the wizard by its name. */
+    async planChange(name) {
+      await pick('>Foretell: Plan a Change…', 'Foretell: Plan a Change…')
+      await quickInput.getByPlaceholder('Select a change').waitFor()
+      await typeInPalette(name)
+      await quickInput.locator('.monaco-list-row', { hasText: name }).first().click()
     },
     async openFile(path) {
       const name = path.slice(path.lastIndexOf('/') + 1)

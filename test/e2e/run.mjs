@@ -55,6 +55,8 @@ const mesh = (nodes, peers) => folder => {
 }
 const edited = folder => {
   copyOf('samples/two-datacenters')(folder)
+  cpSync(folder, `${folder}-before`, { recursive: true })
+  createRepository(folder)
   editSinceMain(folder)
 }
 const inWeb = {
@@ -62,6 +64,7 @@ const inWeb = {
   'workbench.colorTheme': 'Default Light Modern',
 }
 
+const { createRepository, withholdRepository } = await loadSources('test/e2e/repository.ts')
 const { clusterView, emptyState, planWizard, writeDownNode } = await loadSources('test/e2e/scenarios/cluster-view.ts')
 const { headComparison } = await loadSources('test/e2e/scenarios/head-comparison.ts')
 const { clientFiles, nodetoolOutput, pastedOutput } = await loadSources('test/e2e/scenarios/live-cluster.ts')
@@ -83,8 +86,12 @@ const firstLookIn = theme => ({
   run: stage => firstLook.run(stage, () => inThemes(stage, { modules: tools.modules, nodes: 6, in: [theme] })),
 })
 const inLight = { 'workbench.colorTheme': 'Default Light Modern' }
+const restricted = { 'security.workspace.trust.enabled': true }
 
-/** Each with a folder of its own. `write` makes it, and may answer with what is to be opened instead. */
+/**
+ * Each with a trusted folder of its own. `write` makes it, and may answer with what is to be opened instead. Its files
+ * are then committed.
+ */
 const scenarios = {
   'unrelated-project': { write: fixtures.writeUnrelatedProject, run: deployments.unrelatedProject },
   'deployment-compose': { write: fixtures.writeCompose, run: deployments.composeWorkspace },
@@ -94,7 +101,7 @@ const scenarios = {
   changes: { write: copyOf('test/e2e/workspace'), run: changes },
   comparison: { write: edited, run: comparison },
   course: { write: folder => mkdirSync(join(folder, 'lessons')), run: course },
-  'head-comparison': { write: copyOf('samples/two-datacenters'), run: headComparison },
+  'head-comparison': { write: copyOf('samples/two-datacenters'), settings: restricted, run: headComparison },
   'plan-wizard': {
     write: copyOf('samples/two-datacenters'),
     async run(stage) {
@@ -151,6 +158,7 @@ const scenarios = {
     write(folder) {
       mkdirSync(join(folder, 'samples'))
       writeFileSync(join(folder, 'notes.txt'), 'Buy milk\n')
+      withholdRepository(folder)
     },
     run: emptyState,
   },
@@ -233,7 +241,9 @@ try {
       const folder = join(workspaces, attempt)
       mkdirSync(folder, { recursive: true })
       try {
-        await editor.open(write(folder) ?? folder, settings)
+        const opened = write(folder) ?? folder
+        createRepository(folder)
+        await editor.open(opened, settings)
         await run(setStage(editor, folder, { pictures, name: attempt, passed }))
         break
       } catch (error) {

@@ -21,7 +21,6 @@ describe('extension manifest', () => {
           walkthrough.steps.map(({ media }) => media.image ?? media.markdown),
       ),
       ...contributes.grammars.map((grammar: { path: string }) => grammar.path),
-      ...contributes.yamlValidation.map((schema: { url: string }) => schema.url),
       ...contributes.languages.flatMap((language: { configuration?: string }) => language.configuration ?? []),
     ]
     expect(files.filter(file => !existsSync(join(root, file)))).toEqual([])
@@ -44,6 +43,18 @@ describe('extension manifest', () => {
       /command:(foretell\.\w+)/g,
     )
     expect([...links].map(match => match[1]).filter(command => !commands.has(command))).toEqual([])
+  })
+
+  test('leaves out of the palette what another entry, a hover or the panel leads to', () => {
+    const hidden = contributes.menus.commandPalette.flatMap(({ command, when }: { command: string; when: string }) =>
+      when === 'false' ? [command] : [],
+    )
+    const names = 'showClusterMap saveReport showKeyspace planRollingRestart replaceNode decommissionNode openLesson'
+    expect(hidden).toEqual(expect.arrayContaining(names.split(' ').map(name => `foretell.${name}`)))
+  })
+
+  test('gives no schema to the YAML extension, which would report each mistake in foretell.yaml again', () => {
+    expect(contributes.yamlValidation).toBeUndefined()
   })
 
   test('shows no view or walkthrough unconditionally', () => {

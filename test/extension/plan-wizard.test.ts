@@ -1,5 +1,5 @@
 /** Tests the Plan a Change wizard and its checklist against the language server, with a scripted user. */
-import { afterEach, expect, test } from 'vitest'
+import { afterEach, expect, test, vi } from 'vitest'
 import type { TextDocumentEdit, TextEdit } from 'vscode-languageserver'
 import { TextDocument } from 'vscode-languageserver-textdocument'
 import { buildChecklist } from '../../client/plan/checklist.ts'
@@ -30,9 +30,10 @@ async function run(inputs: (string | typeof back)[], preset: WizardAnswers = {})
     dialogs.push({ problem, buttons })
     return inputs.shift() as string | undefined
   }
-  const result = await runPlanWizard({ request, ask, showProblem }, preset)
+  const migrateFiles = vi.fn(async () => undefined)
+  const result = await runPlanWizard({ request, ask, showProblem, migrateFiles }, preset)
   expect(JSON.stringify([prompts, dialogs])).not.toMatch(/--[a-z]/)
-  return { prompts, dialogs, result, title: result?.response.page?.title }
+  return { prompts, dialogs, migrateFiles, result, title: result?.response.page?.title }
 }
 
 test('offers the keyspaces and datacenters of the cluster, and gives the same plan as the flags', async () => {
@@ -54,6 +55,15 @@ test.each([
   const { question, details } = (await run([])).prompts[0]!
   const { label } = question.choices!.find(({ value }) => value === name)!
   expect(`${label} ${details!.get(name)}`.toLowerCase()).toContain(term)
+})
+
+test('leads to the migration of the files, unless the change is for one node', async () => {
+  lsp = await startLspSession(createTwoDcFiles())
+  const { prompts, migrateFiles, result } = await run(['migrate-files'])
+  expect(listValues(prompts[0])).toContain('migrate-files')
+  expect(migrateFiles).toHaveBeenCalledOnce()
+  expect(result).toBeUndefined()
+  expect(listValues((await run([], { node: 'db13' })).prompts[0])).not.toContain('migrate-files')
 })
 
 test('Back shows the earlier answer, and an invalid value is asked for again', async () => {

@@ -8,7 +8,7 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
   const markers = page.locator('.markers-panel-container')
   const problem = text => markers.locator('.monaco-list-row', { hasText: text }).first()
 
-  await step('the extension starts on the folder, in Restricted Mode', async () => {
+  await step('the extension starts on the folder', async () => {
     await page.locator('.statusbar-item[id^="foretell."]', { hasText: '6 nodes in 2 datacenters' }).waitFor()
   })
 

@@ -10,12 +10,12 @@ export async function changes({ editor, folder, step, picture, whatIf, status })
 
   await step('a loss stays while files change', async () => {
     await status('6 nodes in 2 datacenters')
-    await runCommand('Foretell: Show Cluster Map')
+    await editor.showMap()
     await whatIf.getByRole('button', { name: /^node fra1/ }).click()
     await whatIf.locator('.sentence', { hasText: 'With node fra1' }).waitFor()
     edit('schema.cql', text => text.replace("'amsterdam': 3, 'frankfurt': 3", "'amsterdam': 3, 'frankfurt': 1"))
     await whatIf.locator('.sentence.fail', { hasText: 'With node fra1' }).waitFor()
-    await runCommand('Foretell: Show Cluster Map')
+    await editor.showMap()
     await whatIf.locator('.sentence', { hasText: 'With node fra1' }).waitFor()
     await picture('loss-stays')
   })
@@ -63,8 +63,9 @@ export async function changes({ editor, folder, step, picture, whatIf, status })
     await picture('release')
   })
 
-  await step('Migrate Files to Cassandra Version… says what it would change, and changes it', async () => {
-    await runCommand('Foretell: Migrate Files to Cassandra Version…')
+  await step('the migration of the files says what it would change, and changes it', async () => {
+    await editor.planChange('migrate-files')
+    await quickInput.getByPlaceholder('You can review').waitFor()
     await quickInput.locator('.monaco-list-row', { hasText: '5.0' }).first().click()
     await page.locator('.monaco-dialog-box', { hasText: 'Cassandra 5.0' }).waitFor()
     await picture('migrate')

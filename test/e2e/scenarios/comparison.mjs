@@ -1,17 +1,10 @@
 /** Compare with Branch in a real repository, and with a folder where there is no Git. */
-import { execFileSync } from 'node:child_process'
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-/** Commits a copy of the sample of two datacenters as `main`, copies it beside itself, and edits three files. */
+/** Edits three files of the sample of two datacenters, and marks the copy that lies beside it. */
 export function editSinceMain(folder) {
-  cpSync(folder, `${folder}-before`, { recursive: true })
   mkdirSync(`${folder}-before/attic`)
-  const git = (...words) =>
-    execFileSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.org', ...words], { cwd: folder })
-  git('init', '--quiet', '--initial-branch=main')
-  git('add', '.')
-  git('commit', '--quiet', '--no-gpg-sign', '--message=As it runs')
   const edit = (path, change) => writeFileSync(join(folder, path), change(readFileSync(join(folder, path), 'utf8')))
   edit(rackdc, text => text.replace('rack=r3', 'rack=row7'))
   edit('amsterdam/db1/cassandra.yaml', text => `${text}write_request_timeout: 4s\n`)
@@ -51,7 +44,7 @@ export async function comparison({ editor, step, picture, whatIf, status }) {
     await runCommand('View: Close All Editors')
   })
   await step('the panel shows before and after, until the comparison is cleared', async () => {
-    await runCommand('Foretell: Show Cluster Map')
+    await editor.showMap()
     await whatIf.getByRole('button', { name: /^node db4/ }).click()
     await whatIf.locator('td[data-id="LOCAL_QUORUM from frankfurt"] .on-base').first().waitFor()
     await picture('before-and-after')

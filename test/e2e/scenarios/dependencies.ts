@@ -19,7 +19,7 @@ export function write(folder: string): void {
 }
 
 export async function run({ editor, step, picture, status, whatIf }: Stage): Promise<void> {
-  const { page, openFile, runCommand } = editor
+  const { page, openFile } = editor
   await step('the lens names the view', async () => {
     await status('6 nodes')
     await openFile('schema.cql')
@@ -27,7 +27,7 @@ export async function run({ editor, step, picture, status, whatIf }: Stage): Pro
     await picture('lens')
   })
   await step('the panel gives no all-clear without the roles', async () => {
-    await runCommand('Foretell: Show Cluster Map')
+    await editor.showMap()
     await whatIf.getByRole('button', { name: /^node db1/ }).click()
     await whatIf.getByText('ok if roles can be read').first().waitFor()
     await picture('panel')

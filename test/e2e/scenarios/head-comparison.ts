@@ -1,15 +1,12 @@
 /** The comparison with HEAD, which needs trust but no command. The Git extension is disabled. */
 import assert from 'node:assert/strict'
-import { execFileSync } from 'node:child_process'
+import { commitAll, git } from '../repository.ts'
 import { findIcon } from './cluster-view.ts'
 import type { Stage } from './stage-types.ts'
 
-/** Runs in a copy of samples/two-datacenters that is not a repository yet. */
+/** Runs in a copy of samples/two-datacenters in Restricted Mode. */
 export async function headComparison({ editor, folder, step, picture, status }: Stage): Promise<void> {
   const { page, runCommand, openFile, quickInput } = editor
-  const git = (...args: string[]) =>
-    execFileSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.org', ...args], { cwd: folder })
-  const commit = () => git('commit', '--quiet', '--no-gpg-sign', '--all', '--message=Deploy')
   const lens = page.locator('.codelens-decoration a', { hasText: 'Node db3 will not start' })
   const statusItem = page.locator('.statusbar-item', { hasText: 'HEAD' })
   const rackdc = 'amsterdam/db3/cassandra-rackdc.properties'
@@ -18,9 +15,6 @@ export async function headComparison({ editor, folder, step, picture, status }: 
     await page.keyboard.press('End')
     await page.keyboard.type(text)
   }
-  git('init', '--quiet', '--initial-branch=main')
-  git('add', '.')
-  commit()
   await step('nothing is compared in Restricted Mode, until the folder is trusted', async () => {
     await status('6 nodes in 2 datacenters')
     await status('Restricted Mode')
@@ -48,12 +42,12 @@ export async function headComparison({ editor, folder, step, picture, status }: 
     await runCommand('File: Save All Files')
     await page.locator('.tab.dirty').waitFor({ state: 'detached' })
     await lens.waitFor()
-    commit()
+    commitAll(folder)
     await lens.waitFor({ state: 'detached' })
-    git('reset', '--quiet', '--soft', 'HEAD~')
+    git(folder, 'reset', '--quiet', '--soft', 'HEAD~')
     await lens.waitFor()
-    git('checkout', '--quiet', '-b', 'racks')
-    commit()
+    git(folder, 'checkout', '--quiet', '-b', 'racks')
+    commitAll(folder)
     await lens.waitFor({ state: 'detached' })
   })
   await step('the status bar item stops the comparison', async () => {

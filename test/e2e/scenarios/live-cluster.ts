@@ -85,15 +85,16 @@ export async function pastedOutput({ editor, folder, step, picture, whatIf, stat
     await findLens(page, 'Simulate failure').waitFor()
     await picture('document')
   })
-  await step('the panel plans the replacement of the down node, and the palette a rolling restart', async () => {
+  await step('the panel plans the replacement of the down node, and the wizard a rolling restart', async () => {
     await page.locator('.part.sidebar .monaco-list-row', { hasText: '10.1.0.2' }).first().waitFor()
     await runCommand('View: Close All Editors')
-    await runCommand('Foretell: Show Cluster Map')
+    await editor.showMap()
     await whatIf.getByRole('button', { name: 'Plan replacement of 10.1.0.2' }).click()
     await quickInput.locator('.monaco-list-row', { hasText: 'Keep the address' }).click()
     await page.locator('.tab.active', { hasText: 'Plan: replace-node' }).waitFor()
     await runCommand('View: Close All Editors')
-    await runCommand('Foretell: Plan Rolling Restart')
+    await editor.planChange('rolling-restart')
+    await quickInput.locator('.monaco-list-row', { hasText: 'All nodes' }).click()
     await whatIf
       .getByRole('heading', { name: /restart every node/i })
       .first()
@@ -103,7 +104,7 @@ export async function pastedOutput({ editor, folder, step, picture, whatIf, stat
   await step('an error is diagnosed with the paste and the entered replication, and links to the line', async () => {
     const error = 'Not enough replicas available for query at consistency LOCAL_QUORUM (2 required but only 1 alive)'
     await runCommand('View: Close All Editors')
-    await runCommand('Foretell: Show Cluster Map')
+    await editor.showMap()
     await whatIf.locator('[data-id="replication"]').fill('dc1:2')
     await page.keyboard.press('Enter')
     await whatIf.getByText('replication you entered').first().waitFor({ state: 'attached' })
@@ -134,7 +135,7 @@ export async function pastedOutput({ editor, folder, step, picture, whatIf, stat
   await step('a status and an error in one paste give one answer, and no green OK', async () => {
     const error = 'Not enough replicas available for query at consistency LOCAL_QUORUM (2 required but only 1 alive)'
     await runCommand('View: Close All Editors')
-    await runCommand('Foretell: Show Cluster Map')
+    await editor.showMap()
     await whatIf.locator('[data-id="replication"]').fill('dc1:3')
     await page.keyboard.press('Enter')
     await whatIf.getByText('replication you entered').first().waitFor({ state: 'attached' })
@@ -148,7 +149,7 @@ export async function pastedOutput({ editor, folder, step, picture, whatIf, stat
     await whatIf.getByText('The error contradicts the saved state').waitFor()
     await picture('both')
     await runCommand('View: Close All Editors')
-    await runCommand('Foretell: Show Cluster Map')
+    await editor.showMap()
     await whatIf.getByRole('button', { name: 'Reset failures' }).click()
     await whatIf.getByText('the error in the pasted text').first().waitFor()
     assert.equal(await whatIf.locator('.sentence.ok').count(), 0)

@@ -72,7 +72,7 @@ export async function run({ editor, folder, step, picture, status, whatIf }: Sta
     await picture('written')
   })
   await step('a gateway of the written cluster fails', async () => {
-    await runCommand('Foretell: Show Cluster Map')
+    await editor.showMap()
     await whatIf.getByRole('button', { name: /^gateway gw-west/ }).click()
     await whatIf.locator('.sentence.ok', { hasText: 'gw-west' }).waitFor()
     await picture('gateway')

@@ -28,7 +28,7 @@ export async function networkFailures({ editor, step, picture, status, whatIf }:
   await step('the panel opens on the scorecard, and a row plays its failure', async () => {
     await status('6 nodes in 2 datacenters')
     await runCommand('View: Toggle Primary Side Bar Visibility')
-    await runCommand('Foretell: Show Cluster Map')
+    await editor.showMap()
     const row = whatIf.locator('.scorecard').getByRole('button', { name: /If link amsterdam\/frankfurt/ })
     await row.waitFor()
     await picture('scorecard')
@@ -90,7 +90,7 @@ export async function lostQuorum({ editor, step, picture, status, whatIf }: Stag
     'the panel shows the quorum that a node failure breaks, and the replicas of a selected result',
     async () => {
       await page.setViewportSize({ width: 1000, height: viewport.height })
-      await runCommand('Foretell: Show Cluster Map')
+      await editor.showMap()
       await whatIf.getByRole('button', { name: /^node db1/ }).click()
       await whatIf.locator('.count', { hasText: '1 up, 2 needed' }).waitFor()
       await whatIf.locator('.clients li.fail').waitFor()
@@ -179,9 +179,9 @@ export async function enterReplication({ editor, folder, step, picture, whatIf }
     assert.equal(await whatIf.locator('.node.unsafe').count(), 4)
     await picture('settled')
   })
-  await step('the palette saves the report', async () => {
-    await editor.runCommand('View: Close All Editors')
-    await editor.runCommand('Foretell: Save Report as HTML')
+  await step('the panel saves the report', async () => {
+    await whatIf.getByText('Export', { exact: true }).click()
+    await whatIf.getByRole('button', { name: 'Save as HTML…' }).click()
     await editor.quickInput.locator('.monaco-list-row', { hasText: '..' }).first().waitFor()
     await editor.quickInput.getByRole('button', { name: 'OK' }).click()
     await editor.page.locator('.notification-list-item', { hasText: 'was saved' }).waitFor()

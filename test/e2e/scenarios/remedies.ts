@@ -68,7 +68,7 @@ export async function remedies({ editor, folder, step, picture, status, whatIf: 
   })
   await step('the panel tries the remedy, and no file changes', async () => {
     await runCommand('View: Close All Editors')
-    await runCommand('Foretell: Show Cluster Map')
+    await editor.showMap()
     await view.getByRole('button', { name: /^node db1/ }).click()
     await view.locator('.sentence.fail').waitFor()
     await view.getByRole('button', { name: 'Try it' }).first().waitFor()

@@ -23,7 +23,7 @@ export async function whatIfPage(stage, asked) {
     const start = Date.now()
     await page.locator('.statusbar-item[id^="foretell."]', { hasText: `${nodes} nodes` }).waitFor({ timeout: 120_000 })
     const judged = Date.now()
-    await runCommand('Foretell: Show Cluster Map')
+    await editor.showMap()
     await runCommand('View: Toggle Primary Side Bar Visibility')
     await whatIf.getByRole('button', { name: lose[0] }).first().waitFor()
     const shown = Date.now()

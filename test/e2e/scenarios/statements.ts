@@ -48,7 +48,7 @@ export async function statements({ editor, step, picture, status, whatIf }: Stag
   })
   await step('the panel lists the line that fails, and opens it', async () => {
     await openFile('db.py')
-    await runCommand('Foretell: Show Cluster Map')
+    await editor.showMap()
     await whatIf.getByRole('button', { name: /^link dc1 – dc2/ }).click()
     const line = whatIf.locator('.statements li')
     await line.getByText('transaction on coupons at SERIAL').waitFor()

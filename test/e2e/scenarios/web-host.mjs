@@ -16,7 +16,7 @@ export async function webHost({ editor, step, picture, whatIf }) {
       throw new Error(`no worker runs: ${workers}`)
   })
   await step('in the browser: the map is shown, and a datacenter is lost', async () => {
-    await runCommand('Foretell: Show Cluster Map')
+    await editor.showMap()
     await whatIf.getByRole('button', { name: /^datacenter frankfurt/ }).click()
     await whatIf.locator('.sentence', { hasText: 'With datacenter frankfurt' }).waitFor()
     await picture('web-host')
