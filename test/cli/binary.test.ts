@@ -4,7 +4,7 @@
  */
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
@@ -168,4 +168,14 @@ test('prints no secret in any output format', () => {
     const { stdout, stderr } = foretell(['check', '--format', format, 'secret'])
     for (const secret of Object.values(secrets)) expect(stdout + stderr, format).not.toContain(secret)
   }
+})
+
+test.each([['report', 'good'], ['lsp'], ['mcp']])('a copy of the single file says what %s lacks', (...argv) => {
+  write('tools/foretell.cjs', readFileSync(binary))
+  const { status, stderr } = spawnSync(process.execPath, ['tools/foretell.cjs', ...argv], {
+    cwd: root,
+    encoding: 'utf8',
+  })
+  expect(stderr).toMatch(/^foretell: This command needs \S+, which is not beside this copy of Foretell\. Install/)
+  expect(status).toBe(2)
 })

@@ -2,12 +2,11 @@
 
 import { realpathSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { join } from 'node:path'
 import { runCommandLine } from '../cli/main.ts'
 import { toolVersion } from '../cli/tool-version.ts'
 import { enableCompileCache } from './compile-cache.ts'
 import { decodeFileText, type FileText } from './file-text.ts'
-import { createNodeJsCliHost } from './node-host.ts'
+import { createNodeJsCliHost, findFileBesideCli } from './node-host.ts'
 import { createSandboxedCliRunner } from './sandboxed-host.ts'
 import { getStderr, getStdout, getTerminalStream, writeStdout } from './standard-streams.ts'
 import { createTerminalProgress } from './terminal-progress.ts'
@@ -46,7 +45,7 @@ function loadServer(file: string): unknown {
   getStdout()
   getStderr()
   enableCompileCache()
-  return createRequire(join(import.meta.dirname, 'cli.cjs'))(file)
+  return createRequire(import.meta.dirname)(findFileBesideCli(file))
 }
 
 const host = createNodeJsCliHost(process.cwd(), {
@@ -61,11 +60,11 @@ const host = createNodeJsCliHost(process.cwd(), {
   terminal: { colors: shouldUseColors(), columns: getTerminalWidth(), isAscii: lacksUnicode() },
   readStdin,
   startLanguageServer: async () => {
-    loadServer('./server.cjs')
+    loadServer('server.cjs')
     await new Promise(resolve => process.stdin.once('close', resolve))
   },
   startMcpServer: folder => {
-    const { serveTools } = loadServer('./mcp.cjs') as typeof import('./mcp.ts')
+    const { serveTools } = loadServer('mcp.cjs') as typeof import('./mcp.ts')
     return serveTools(toolVersion, createSandboxedCliRunner(realpathSync(folder)))
   },
 })

@@ -1,9 +1,10 @@
 /** The command line's host on Node: file access relative to a working directory, and the current date. */
 
-import { readFileSync, realpathSync } from 'node:fs'
+import { existsSync, readFileSync, realpathSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import type { CliHost } from '../cli/host.ts'
 import { toolVersion } from '../cli/tool-version.ts'
+import { UsageError } from '../cli/usage.ts'
 import { err, ok } from '../core/control-flow/result.ts'
 import { createClusterWriter } from './cluster-writer.ts'
 import { readFilesAtPaths, readSourceFile, relativePath } from './disk-files.ts'
@@ -36,7 +37,7 @@ export function createNodeJsCliHost(workingFolder: string, io: ProcessIo): CliHo
     version: toolVersion,
     today,
     readPageAssets: () => {
-      const readAsset = (name: string) => readFileSync(join(import.meta.dirname, 'panel', name), 'utf8')
+      const readAsset = (name: string) => readFileSync(findFileBesideCli(`panel/${name}`), 'utf8')
       return { style: readAsset('what-if.css'), script: readAsset('what-if.js') }
     },
     readPaths: (root, paths, exclude) => readFilesAtPaths(workingFolder, resolve(workingFolder, root), paths, exclude),
@@ -87,4 +88,13 @@ function openComparison(
   const realFolder = realpathSync(folder)
   const hosts = createGitComparisonHosts(base, realFolder, createNodeJsCliHost(realFolder, io))
   return hosts.ok ? hosts : err({ path: base, reason: hosts.error })
+}
+
+/** Returns the path of a file that the build puts beside cli.cjs. Users may have copied that one file alone. */
+export function findFileBesideCli(name: string): string {
+  const path = join(import.meta.dirname, name)
+  if (existsSync(path)) return path
+  throw new UsageError(
+    `This command needs ${name}, which is not beside this copy of Foretell. Install the whole package, or copy its whole dist folder.`,
+  )
 }
