@@ -3,7 +3,7 @@
  * `-- --files` runs only the complete files, and `-- --errors` only the cases of startup-errors.jsonl. UPDATE=1 records
  * the new results, but never writes to the corpus.
  */
-import { readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { compile, folderBeforeJars, jarsOf, releases, run } from '../../../tasks/catalogue/jars.mjs'
 import { loadSources } from '../../../tasks/load-sources.mjs'
@@ -26,9 +26,10 @@ const parseRows = text =>
     .split('\n')
     .map(row => JSON.parse(row))
 const files = ['combinations.jsonl', 'whole-files.jsonl'].map(name => ({ name, rows: parseRows(read(name)) }))
-const corpus = process.env.FORETELL_CORPUS
-const corpusRows = corpus ? parseRows(readFileSync(resolve(corpus, 'cassandra-yaml-verdicts.jsonl'), 'utf8')) : []
-if (!corpus) console.log('FORETELL_CORPUS is not set, so the files of public repositories are skipped.')
+const corpus = process.env.FORETELL_CORPUS && resolve(process.env.FORETELL_CORPUS, 'cassandra-yaml-verdicts.jsonl')
+const corpusRows = corpus && existsSync(corpus) ? parseRows(readFileSync(corpus, 'utf8')) : []
+if (corpusRows.length === 0)
+  console.log('FORETELL_CORPUS has no cassandra-yaml-verdicts.jsonl, so the files of public repositories are skipped.')
 
 /**
  * Refused by a fresh process (its converter needs what is not there yet); a process that has started once answers

@@ -2,7 +2,7 @@
  * `npm run conformance:mutations -- --count 400 --seed 7`: edits whole files at random, runs them through the jars of
  * each version, and reports where Foretell disagrees. The originals include the corpus if FORETELL_CORPUS is set.
  */
-import { mkdirSync } from 'node:fs'
+import { existsSync, mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { parseArgs } from 'node:util'
@@ -41,7 +41,8 @@ await build({
 })
 const { generateMutatedFiles, isRecognized, isRejected } = await import(pathToFileURL(outfile))
 
-if (!process.env.FORETELL_CORPUS) console.log('FORETELL_CORPUS is not set, so no real files are mutated.')
+if (!existsSync(join(process.env.FORETELL_CORPUS ?? '', 'cassandra-yaml-verdicts.jsonl')))
+  console.log('FORETELL_CORPUS has no cassandra-yaml-verdicts.jsonl, so no real files are mutated.')
 compile('Verdicts')
 console.log(`seed ${seed}, ${count} files for each release`)
 let different = 0

@@ -80,8 +80,10 @@ describe.each(allVersionSeries)('Cassandra %s', series => {
 })
 
 describeCorpus('files from public repositories', () => {
-  test.each(allVersionSeries)('agrees with Cassandra %s', series => {
-    const cases = selectFileCases(loadCorpusFiles(), series)
+  test.for(allVersionSeries)('agrees with Cassandra %s', (series, { skip }) => {
+    const files = loadCorpusFiles()
+    skip(files.length === 0, 'the corpus has no cassandra-yaml-verdicts.jsonl')
+    const cases = selectFileCases(files, series)
     expectAgreement(cases, series)
     expect(cases.length).toBeGreaterThan(30)
   })

@@ -2,7 +2,7 @@
  * Loads the cassandra.yaml test cases with Cassandra's results: properties × values, combinations of settings, and
  * whole files.
  */
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import type { VersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
 
@@ -91,10 +91,10 @@ export function loadCommittedFiles(name: 'combinations.jsonl' | 'whole-files.jso
   return readRecordedFiles(join(directory, name))
 }
 
-/** Loads the files of public repositories. Returns none if `FORETELL_CORPUS` is not set. */
+/** Loads the files of public repositories. Returns none if the corpus lacks them, as a downloaded one does. */
 export function loadCorpusFiles(): readonly RecordedFile[] {
-  const root = process.env.FORETELL_CORPUS
-  return root ? readRecordedFiles(resolve(root, 'cassandra-yaml-verdicts.jsonl')) : []
+  const path = process.env.FORETELL_CORPUS && resolve(process.env.FORETELL_CORPUS, 'cassandra-yaml-verdicts.jsonl')
+  return path && existsSync(path) ? readRecordedFiles(path) : []
 }
 
 /** Returns the files that have a result for a version series. */
