@@ -1,14 +1,22 @@
 /** How the tests run: those of test/ on the sources, in one process per core; nothing sleeps and nothing depends on the order. */
+import { readFileSync } from 'node:fs'
 import { defineConfig } from 'vitest/config'
 import { compiledFolderPattern, compileSources } from './tasks/compiled-sources.ts'
 import { packageDefines, root } from './tasks/load-sources.mjs'
 
-export default defineConfig({
+const slowTests = readFileSync(`${root}/test/slow-tests.txt`, 'utf8')
+  .split(/\r?\n/)
+  .filter(line => line !== '' && !line.startsWith('#'))
+  .map(name => `test/${name}.test.ts`)
+
+/** `--mode quick` and `--mode slow` each run a part of the files, and `--mode all` runs every file on all its inputs. */
+export default defineConfig(({ mode }) => ({
   define: packageDefines,
   plugins: [compileSources(root)],
   test: {
-    include: ['test/**/*.test.ts'],
-    exclude: ['test/e2e/**', '**/node_modules/**'],
+    include: mode === 'slow' ? slowTests : ['test/**/*.test.ts'],
+    exclude: ['test/e2e/**', '**/node_modules/**', ...(mode === 'quick' ? slowTests : [])],
+    env: mode === 'all' ? { TEST_SIZE: 'full' } : {},
     testTimeout: 180_000,
     hookTimeout: 180_000,
     setupFiles: ['test/support/properties.ts'],
@@ -24,4 +32,4 @@ export default defineConfig({
     isolate: false,
     server: { deps: { external: [compiledFolderPattern] } },
   },
-})
+}))

@@ -15,7 +15,7 @@ jobs:
       - name: The tag is the version of the package
         run: test "v$(node -p 'require("./package.json").version')" = "$GITHUB_REF_NAME"
       - run: npm ci
-      - run: TEST_SIZE=full npm test
+      - run: npm run test:all
       # Provenance requires the repository's address.
       - run: npm pkg set repository.type=git repository.url="git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
       - id: package

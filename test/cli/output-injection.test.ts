@@ -10,6 +10,7 @@ import {
   formatCodeSpan,
 } from '../../server/src/core/format/escape.ts'
 import { parseFixture } from '../support/fixture.ts'
+import { share } from '../support/test-size.ts'
 import { runCommand } from './run-command.ts'
 
 const maliciousNames = [
@@ -52,7 +53,7 @@ const listWorkflowCommands = (text: string) =>
 const check = (format: string, columns = 80) =>
   runCommand(['check', '--format', format, '--fail-on', 'never', '.'], files, { columns })
 
-test.each([
+const commands = [
   ['check', '--fail-on', 'never', '.'],
   ...['concise', 'json', 'sarif', 'gitlab', 'junit', 'markdown'].map(format => ['check', '--format', format, '.']),
   ['nodes', '.'],
@@ -67,7 +68,9 @@ test.each([
   ['check', '::error::x'],
   ['check', 'x\n::error::x'],
   ['simulate', '--lose', 'node:x\n::error::x', '.'],
-])('prints no workflow command for %s %s %s %s', async (...argv) => {
+]
+
+test.each(share(commands))('prints no workflow command for %s %s %s %s', async (...argv) => {
   for (const columns of [40, 57, 80]) {
     const { output, errorOutput } = await runCommand(argv, files, { columns })
     expect(`${output}${errorOutput}`.length).toBeGreaterThan(10)
@@ -90,13 +93,16 @@ const revisions = new Map([
 const diff = (format: string, columns = 80) =>
   runCommand(['diff', '--base', 'old', '--format', format, 'new'], revisions, { columns })
 
-test.each(['pretty', 'json', 'markdown', 'sarif'])('diff prints no workflow command in the %s format', async format => {
-  for (const columns of [40, 57, 80]) {
-    const { output } = await diff(format, columns)
-    expect(output).toContain('pwned')
-    expect(listWorkflowCommands(output)).toEqual([])
-  }
-})
+test.each(share(['pretty', 'json', 'markdown', 'sarif']))(
+  'diff prints no workflow command in the %s format',
+  async format => {
+    for (const columns of [40, 57, 80]) {
+      const { output } = await diff(format, columns)
+      expect(output).toContain('pwned')
+      expect(listWorkflowCommands(output)).toEqual([])
+    }
+  },
+)
 
 test('diff prints workflow commands for new findings in the github format', async () => {
   const { output } = await diff('github')

@@ -7,6 +7,7 @@ import { expect, test } from 'vitest'
 import type { CodeAction, CompletionItem, CompletionList } from 'vscode-languageserver'
 import { runCommand } from '../cli/run-command.ts'
 import { startLspSession } from '../lsp/lsp-session.ts'
+import { share } from '../support/test-size.ts'
 import { findLeaks, plantSecrets } from './planted-secrets.ts'
 
 const { files, secrets } = plantSecrets()
@@ -17,7 +18,7 @@ test('the fixture contains at least 150 secrets', () => {
 
 const formats = ['pretty', 'concise', 'json', 'sarif', 'github', 'gitlab', 'junit', 'markdown']
 
-test.each([
+const commands = [
   ...formats.map(format => ['check', '--format', format, '--fail-on', 'never', '.']),
   ['nodes', '.'],
   ['nodes', '--format', 'json', '.'],
@@ -28,7 +29,9 @@ test.each([
   ['plan', 'upgrade', '--to', '6.0', '.'],
   ['plan', 'change-seeds', '--format', 'markdown', '.'],
   ['init', '.'],
-])('foretell %s %s %s %s %s %s', async (...argv) => {
+]
+
+test.each(share(commands))('foretell %s %s %s %s %s %s', async (...argv) => {
   const { output, errorOutput } = await runCommand(argv, files)
   expect(`${output}${errorOutput}`.length).toBeGreaterThan(20)
   expect(findLeaks(`${output}${errorOutput}`, secrets).join('\n')).toBe('')
@@ -41,7 +44,7 @@ test('the baseline file contains no secret', async () => {
   expect(findLeaks(baseline, secrets).join('\n')).toBe('')
 })
 
-test.each([...files.keys()])('the language server shows no secret for %s', async path => {
+test.each(share([...files.keys()]))('the language server shows no secret for %s', async path => {
   const text = files.get(path)!
   const editor = await startLspSession(Object.fromEntries(files))
   const textDocument = { uri: editor.uri(path) }

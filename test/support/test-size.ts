@@ -1,6 +1,6 @@
 /**
- * Tests that repeat one assertion over many inputs take a share of them, unless `TEST_SIZE=full` is set, as in CI.
- * `SEED` selects another share.
+ * Tests that repeat one assertion over many inputs take a share of them, unless `TEST_SIZE=full` is set, as in CI and
+ * `npm run test:all`. `SEED` selects another share.
  */
 export const isFullSize = process.env.TEST_SIZE === 'full'
 const seed = Number(process.env.SEED ?? 1)
