@@ -155,10 +155,14 @@ describe('simulation', () => {
     expect(simulateWrites(text, 'dc:dc2')).toContainEqual(expect.stringMatching(/^QUORUM from dc1.* fails$/))
   })
 
-  test('a weak level does not replace the default', () => {
-    const text = python(`s = Cluster([${hosts}]).connect('shop')\ns.default_consistency_level = ConsistencyLevel.ONE`)
+  test.each([
+    ['a level that the session states replaces', 's.default_consistency_level = ConsistencyLevel.ONE', 'ok'],
+    ["the driver's default does not replace", '', 'fails'],
+    ['the level of one statement does not replace', 'SimpleStatement(q, consistency_level=CL.ONE)', 'fails'],
+  ])('%s the assumed LOCAL_QUORUM', (_name, line, expected) => {
+    const text = python(`s = Cluster([${hosts}]).connect('shop')\n${line}`)
     const { report } = unwrap(buildFailureReport(load(twoDatacenters + text), { lose: ['db1', 'db2'] }))
-    expect(report.clusters[0]!.result).toBe('fails')
+    expect(report.clusters[0]!.result).toBe(expected)
   })
 
   test("Spring Data's annotation adds requests to the client of its module", () => {

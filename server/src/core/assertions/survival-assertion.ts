@@ -15,7 +15,7 @@ import { formatList, pluralize } from '../format/text-format.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { AssertedFailure } from '../model/project-config/assertion.ts'
 import type { RequestAssessment } from '../simulation/assessment/assess-request.ts'
-import { describeChosenNodes } from '../simulation/assessment/driver-failover.ts'
+import { describeDriverDoubt } from '../simulation/assessment/driver-failover.ts'
 import type { Dependency } from '../simulation/requests/dependencies.ts'
 import type { ExpectedRequest } from '../simulation/requests/workload-requests.ts'
 import type { ClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
@@ -104,8 +104,10 @@ function explainDoubt(projection: ClusterAnalysisInput, request: ExpectedRequest
       'there are too many combinations of failures to simulate',
       'Assert fewer failures, or name them',
     )
-  if (assessment?.mayLackRemoteNodes)
-    return createUndecidedResult(describeChosenNodes(assessment.outcome.clientDatacenter, request.loadBalancing))
+  if (assessment?.driverDoubt)
+    return createUndecidedResult(
+      describeDriverDoubt(assessment.driverDoubt, assessment.outcome.clientDatacenter, request.loadBalancing),
+    )
   return createUndecidedResult(
     assessment && hasHiddenTimeouts(assessment.outcome)
       ? `while ${describeOutage(units)}, ${describeTimeouts('writes', [assessment.outcome])}`

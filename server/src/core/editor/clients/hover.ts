@@ -85,9 +85,7 @@ function renderDetails(
 }
 
 function describeFailover(cluster: Cluster, profile: ExecutionProfile, local: readonly string[]): string | undefined {
-  const isUnknown =
-    hasUnknownFailover(profile.loadBalancing) || profile.loadBalancing.allowsLocalLevels.kind === 'unknown'
-  if (isUnknown || local.length > 1 || cluster.datacenters.length < 2) return undefined
+  if (hasUnknownFailover(profile.loadBalancing) || local.length > 1 || cluster.datacenters.length < 2) return undefined
   const datacenter = `datacenter ${formatBold(local[0]!)}`
   return canFailOver(profile)
     ? `If ${datacenter} is down, the driver will send requests to another datacenter.`

@@ -90,7 +90,7 @@ export function listClientGaps(model: ModelClients, isFixture: (path: string) =>
 }
 
 const toClientGaps = (entries: readonly SkippedInput[]): readonly NotAnalyzed[] =>
-  listNotAnalyzed(entries).map(entry => withAspects(entry, ['clients']))
+  listNotAnalyzed(entries).map(entry => withAspects(entry, entry.affects ?? ['clients']))
 
 const isDescribed = ({ config }: Cluster): boolean => config.workloads.some(hasLevels)
 
@@ -113,7 +113,7 @@ function listSkippedSettings(cluster: Cluster, client: Client): readonly Skipped
   if (!isGuessed(client) && !cluster.hasAssumedNodes) return skipped
   return skipped
     .filter(({ option }) => option !== 'contact-points' && option !== 'port')
-    .map(entry => skipRequests(client, entry, [cluster]))
+    .map(entry => (entry.affects ? entry : skipRequests(client, entry, [cluster])))
 }
 
 function describeUnconnected(client: Client, { clusters }: ModelClients): SkippedInput {

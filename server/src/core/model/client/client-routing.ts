@@ -53,8 +53,15 @@ export function canFailOver({ loadBalancing }: ExecutionProfile, level?: Consist
 }
 
 /** Checks whether the driver may fail over in a way that the files do not show. */
-export const hasUnknownFailover = ({ policy, maxNodesPerRemoteDc }: LoadBalancing): boolean =>
-  policy === 'custom' || maxNodesPerRemoteDc.kind === 'unknown'
+export function hasUnknownFailover(routing: LoadBalancing): boolean {
+  const { policy, maxNodesPerRemoteDc, allowsLocalLevels, consistency } = routing
+  const mayAllowLevel = allowsLocalLevels.kind === 'unknown' && isLocalLevel(knownValue(consistency) ?? 'LOCAL_ONE')
+  return (
+    policy === 'custom' ||
+    maxNodesPerRemoteDc.kind === 'unknown' ||
+    (mayAllowLevel && (knownValue(maxNodesPerRemoteDc) ?? 0) > 0)
+  )
+}
 
 /** Like `canFailOver`, for requests at any level. One that is not the profile's must be set on each statement. */
 export function canFailOverAt(profile: ExecutionProfile, level: ConsistencyLevel): boolean {

@@ -13,7 +13,7 @@ import { classifyQuery, type QueryClass } from '../../validation/cql/query/class
 import type { Cluster, Keyspace } from '../cluster/cluster.ts'
 import { createTableCatalog } from '../keyspace/table-catalog.ts'
 import { createTableLookup } from '../keyspace/table-lookup.ts'
-import type { Client, ExecutionProfile } from './client.ts'
+import { type Client, type ExecutionProfile, isStated } from './client.ts'
 import { findTruncatedTable, getStatementText, locateInStatement, parseStatement } from './statement-text.ts'
 
 export interface ClientStatement {
@@ -138,6 +138,23 @@ const indexStatements = memoize((cluster: Cluster) =>
 
 export const listClientStatements = (cluster: Cluster, client: Client): readonly ClientStatement[] =>
   indexStatements(cluster.sameClientsAs ?? cluster)(client)
+
+/**
+ * Checks whether the code shows that no request is sent at the driver's default of LOCAL_ONE. Any other default level
+ * was chosen for some requests, so it counts even if they are not found.
+ */
+export function leavesDefaultUnused(cluster: Cluster, client: Client): boolean {
+  const { setsEveryLevel, format, profiles, statements = [] } = client
+  if (!setsEveryLevel || (format !== 'hocon' && format !== 'code')) return false
+  const found = listClientStatements(cluster, client)
+  const hasOwnLevel = (statement: ClientStatement): boolean =>
+    !statement.code.form &&
+    !isTransaction(statement) &&
+    statement.keyspace !== undefined &&
+    statement.profiles.some(({ origin, consistency }) => origin && isStated(consistency))
+  const isDefault = knownValue(profiles[0].consistency) === 'LOCAL_ONE' && !isStated(profiles[0].serialConsistency)
+  return isDefault && found.length > 0 && found.length >= statements.length && found.every(hasOwnLevel)
+}
 
 const indexKeyspaces = memoize((statements: readonly ClientStatement[]) => {
   const byLevel = new Map<Span | 'all', Set<string | undefined>>()

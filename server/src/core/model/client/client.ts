@@ -39,6 +39,9 @@ export interface LoadBalancing {
    */
   readonly policy: DriverPolicy
   readonly neverRetries?: true
+  readonly choosesLiveNodes?: true
+  /** Set for a retry policy that is not modeled. It may try other nodes, and with `any-level` also lower the level. */
+  readonly retries?: 'same-level' | 'any-level'
   readonly localDatacenter: ClientSetting<string>
   readonly maxNodesPerRemoteDc: ClientSetting<number>
   readonly allowsLocalLevels: ClientSetting<boolean>
@@ -98,6 +101,8 @@ export interface Client extends Joined {
   /** Its contact points lead to its own container. It is `possible` if something that was not read may set others. */
   readonly dialsItself?: 'certain' | 'possible'
   readonly statements?: readonly CodeStatement[]
+  /** Its code sends no request that was not seen to get a level of its own. */
+  readonly setsEveryLevel?: boolean
   /** Unknown entries are left out. */
   readonly contactPoints: readonly ContactPoint[]
   readonly hasUnknownContactPoints: boolean

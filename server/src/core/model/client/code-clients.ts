@@ -22,6 +22,7 @@ import type { ProjectConfigIndex } from '../project-config/project-config-index.
 import type { Client, ClientSetting, ContactPoint, ExecutionProfile } from './client.ts'
 import { skipClient } from './client-gaps.ts'
 import { type CodeEnvironment, listEnvironments, toSetting } from './code-environment.ts'
+import { addRouting, applyBuilders, readPolicyClass } from './code-routing.ts'
 import { isExampleFile } from './contact-nodes.ts'
 import { toStoredName } from './driver-settings.ts'
 import type { QueryFiles } from './loaded-statements.ts'
@@ -62,14 +63,40 @@ export function addCodeClients(
     if (owners.size === 0 && !managed.has(use.name) && !use.isIndirect) withoutClient.push(use)
     const isAmbiguous = owners.size > 1 && level !== undefined
     if (isAmbiguous) skipped.push(skipClient(level.span, 'It sets a consistency level for one of several clients.'))
-    for (const client of nearest) addToGroup(added, client, isAmbiguous ? { ...use, values: [] } : use)
+    for (const client of nearest) addToGroup(added, client, isAmbiguous ? withoutLevels(use) : use)
   }
-  const addUse = (client: Client, use: DriverUse) => addRequests(client, use, listEnvironments(use, containers, files))
-  return {
-    clients: clients.map(client => (added.get(client) ?? []).reduce(addUse, client)),
-    skipped: [...skipped, ...skipProjects(withoutClient)],
+  const builders = groupBy(
+    uses.filter(use => created.get(use)?.length),
+    use => getResourceFolder(use),
+  )
+  const complete = (client: Client): Client => {
+    const own = added.get(client) ?? []
+    const others = client.format === 'hocon' && client.application ? builders.get(client.application) : undefined
+    const base = client.driver
+      ? { client: addRouting(client, listRetryPolicies(own)), applied: [] as readonly CodeValue[] }
+      : applyBuilders(client, [...own.filter(({ name }) => name === java4.name), ...(others ?? [])])
+    return own.reduce((result, use) => {
+      const values = use.values.filter(value => !base.applied.includes(value))
+      return addRequests(result, { ...use, values }, listEnvironments(use, containers, files))
+    }, base.client)
   }
+  return { clients: clients.map(complete), skipped: [...skipped, ...skipProjects(withoutClient)] }
 }
+
+/** A statement in any file can have a retry policy of its own. */
+const listRetryPolicies = (uses: readonly DriverUse[]): readonly CodeValue[] =>
+  uses.flatMap(({ values }) => values.filter(({ setting }) => setting === 'retryPolicy'))
+
+/** Returns the folder from which a session of the Java driver 4 loads application.conf. */
+function getResourceFolder({ name, span }: DriverUse): string | undefined {
+  const module = name === java4.name ? getModule(span.file) : undefined
+  return module && `${module}resources`
+}
+
+const withoutLevels = (use: DriverUse): DriverUse => ({
+  ...use,
+  values: use.values.filter(value => !isLevelSetting(value)),
+})
 
 /** One entry stands for all files of a project, so that a data model of a hundred classes is not listed. */
 function skipProjects(uses: readonly DriverUse[]): readonly SkippedInput[] {
@@ -107,13 +134,13 @@ function createClients(
   configured: readonly Client[],
   { containers, files }: CodeSources,
 ): readonly Client[] | undefined {
-  const { driver, values, span } = use
+  const { driver, values } = use
   const has = (...settings: readonly DriverSetting[]) => values.some(({ setting }) => settings.includes(setting))
   if (!driver || !has('session', 'hosts', 'datacenter', 'cloud')) return undefined
   if (has('cloud') && !has('hosts')) return []
   // The Java driver loads application.conf, and its builder takes precedence.
-  const module = driver.name === java4.name ? getModule(span.file) : undefined
-  const base = configured.find(({ format, application }) => format === 'hocon' && application === `${module}resources`)
+  const folder = getResourceFolder(use)
+  const base = configured.find(({ format, application }) => format === 'hocon' && folder && application === folder)
   if (base && !has('hosts', 'datacenter', 'keyspace')) return undefined
   const environments = listEnvironments(use, containers, files)
   const sessions = splitSessions({ ...use, driver })
@@ -212,7 +239,8 @@ function createProfiles(
   environment: CodeEnvironment,
   inherited: ExecutionProfile | undefined,
 ): Client['profiles'] {
-  const { driver, policy } = use
+  const { driver } = use
+  const policy = driver.name === java4.name ? readPolicyClass(use.values) : use.policy
   const [level] = listValues(use, 'level')
   const [serial] = listValues(use, 'serialLevel')
   const consistency = level ? readLevel(level, environment) : toLevel(readSetting(use, environment, 'level'))
@@ -226,7 +254,7 @@ function createProfiles(
         policy: policy ?? inherited?.loadBalancing.policy ?? driver.defaultPolicy,
         localDatacenter,
       },
-      driver.neverRetries,
+      driver,
     ),
     serialConsistency: serial
       ? readLevel(serial, environment)
@@ -297,7 +325,7 @@ function createClient(
   }
   const defaults = [listValues(use, 'level')[0], listValues(use, 'serialLevel')[0]]
   const others = values.filter(value => !defaults.includes(value))
-  return addRequests(locateOnHost([client], true)[0]!, { ...use, values: others }, [environment])
+  return addRequests(addRouting(locateOnHost([client], true)[0]!, values), { ...use, values: others }, [environment])
 }
 
 const indexOptions = (values: readonly CodeValue[]): Client['options'] =>
@@ -319,12 +347,16 @@ function addRequests(client: Client, use: DriverUse, environments: readonly Code
       const isSerial = /serial/i.test(value.setting) && (level.kind !== 'known' || isSerialLevel(level.value))
       const setting = isSerial ? 'serialConsistency' : 'consistency'
       const origin = { span: value.span, setting, onlyFor: value.onlyFor } as const
-      return { ...main, name: undefined, requests: 'statements', origin, serialConsistency: absent, [setting]: level }
+      const profile = { ...main, name: undefined, requests: 'statements', origin, serialConsistency: absent } as const
+      // The level of a statement also decides whether it fails over.
+      const loadBalancing = isSerial ? main.loadBalancing : { ...main.loadBalancing, consistency: level }
+      return { ...profile, loadBalancing, [setting]: level }
     }),
   )
   return {
     ...client,
     profiles: [...client.profiles, ...added],
     statements: unique([...(client.statements ?? []), ...use.statements]),
+    setsEveryLevel: client.setsEveryLevel !== false && use.setsEveryLevel === true,
   }
 }

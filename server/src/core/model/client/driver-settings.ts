@@ -231,14 +231,15 @@ function readProfiles(config: ConfigValue | undefined, problems: SettingProblems
     const policyKey = serialize(getOption(profile, 'basic.load-balancing-policy'))
     if (!policies.has(policyKey)) policies.set(policyKey, { ...readLoadBalancing(profile, problems), consistency })
     const retryPolicy = read('advanced.retry-policy.class', stringType)
-    if (retryPolicy.kind === 'known' && retryPolicy.span && !/(?:^|\.)DefaultRetryPolicy$/.test(retryPolicy.value))
-      problems.skipped.push({ span: retryPolicy.span, reason: 'Foretell simulates only the default retry policy.' })
+    const retries = retryPolicy.kind !== 'absent' && classifyRetryPolicy(knownValue(retryPolicy)?.split('.').at(-1))
+    if (retries && retryPolicy.kind === 'known' && retryPolicy.span)
+      problems.skipped.push(skipRetryPolicy(retryPolicy.span))
     return {
       name,
       consistency,
       serialConsistency: read(driverOptions.serialConsistency, levelType),
       timeoutMillis: read(driverOptions.timeout, durationType),
-      loadBalancing: policies.get(policyKey)!,
+      loadBalancing: retries ? { ...policies.get(policyKey)!, retries } : policies.get(policyKey)!,
     }
   }
   const profiles = getOption(config, 'profiles')
@@ -255,7 +256,23 @@ function serialize(value: ConfigValue | undefined): string {
   return JSON.stringify([...value.fields].map(([key, field]) => `${key}=${serialize(field)}`).sort())
 }
 
-const policiesByClass: ReadonlyMap<string | undefined, LoadBalancing['policy']> = new Map([
+/** The drivers' own policies that never change the level of a request. */
+const sameLevelRetryPolicies = ['Fallthrough', 'Never', 'Simple', 'ExponentialBackoff', 'IdempotenceAware']
+
+/** Takes the name of a class without its package. Returns undefined for a driver's default policy. */
+export function classifyRetryPolicy(name: string | undefined): LoadBalancing['retries'] {
+  if (name === 'DefaultRetryPolicy' || name === 'RetryPolicy') return undefined
+  return sameLevelRetryPolicies.some(prefix => name === `${prefix}RetryPolicy`) ? 'same-level' : 'any-level'
+}
+
+/** The entry casts no doubt on every outage. `assessRequest` does so for the requests that are retried. */
+export const skipRetryPolicy = (span: Span): SkippedSetting => ({
+  span,
+  reason: 'Foretell simulates only the default retry policy.',
+  affects: ['settings'],
+})
+
+export const policiesByClass: ReadonlyMap<string | undefined, LoadBalancing['policy']> = new Map([
   ['DefaultLoadBalancingPolicy', 'default'],
   ['DseLoadBalancingPolicy', 'default'],
   ['BasicLoadBalancingPolicy', 'basic'],

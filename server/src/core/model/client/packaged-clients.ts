@@ -195,8 +195,7 @@ function createClient(installation: Installation): Client {
     policy: datacenter.kind === 'absent' && row.policy === 'preferring' ? 'basic' : row.policy,
     localDatacenter: locateDefault(datacenter, anchor, container),
   } as const
-  const toProfile = (level: string) =>
-    createProfile(toLevel(read(installation, level)), routing, row.driver.neverRetries)
+  const toProfile = (level: string) => createProfile(toLevel(read(installation, level)), routing, row.driver)
   const option = row.datacenter?.startsWith('--') && !values.has(row.datacenter) && row.defaults[row.datacenter]
   return {
     ...unreadSettings,

@@ -1,7 +1,10 @@
 /** The parts that clients in source code and packaged applications share. Neither has the Java driver's options. */
+
 import { type ConsistencyLevel, isConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
+import { omitUndefined } from '../../collections/omit-undefined.ts'
 import { absent, known, unknown } from '../../source/fact.ts'
 import { createSpan, getSpanText, type Located } from '../../source/span.ts'
+import type { DriverTraits } from '../../syntax/source-code/driver-table.ts'
 import type { Client, ClientSetting, ContactPoint, ExecutionProfile, LoadBalancing } from './client.ts'
 
 export const unreadSettings: Pick<Client, 'usesTls' | 'hasCredentials' | 'invalidValues' | 'unusedDriverFile'> = {
@@ -14,7 +17,7 @@ export const unreadSettings: Pick<Client, 'usesTls' | 'hasCredentials' | 'invali
 export function createProfile(
   consistency: ClientSetting<ConsistencyLevel>,
   routing: Pick<LoadBalancing, 'policy' | 'localDatacenter'> & Partial<LoadBalancing>,
-  neverRetries: boolean | undefined,
+  { neverRetries, choosesLiveNodes }: DriverTraits,
 ): ExecutionProfile {
   const failover = { maxNodesPerRemoteDc: absent, allowsLocalLevels: absent, preferredRemoteDcs: [] }
   return {
@@ -22,7 +25,7 @@ export function createProfile(
     consistency,
     serialConsistency: absent,
     timeoutMillis: absent,
-    loadBalancing: { ...failover, ...routing, consistency, ...(neverRetries && { neverRetries }) },
+    loadBalancing: { ...failover, ...routing, consistency, ...omitUndefined({ neverRetries, choosesLiveNodes }) },
   }
 }
 

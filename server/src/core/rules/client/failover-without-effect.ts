@@ -147,7 +147,8 @@ function* checkFailover(subject: ProfileSubject): Generator<ClientViolation> {
     consistency,
   } = profile.loadBalancing
   const [local, second] = listLocalDatacenters(cluster, client, profile)
-  if (policy === 'custom' || local === undefined || second !== undefined) return
+  // The messages name the options of driver 4.
+  if (policy === 'custom' || client.driver?.choosesLiveNodes || local === undefined || second !== undefined) return
   if (maxNodes.kind !== 'known' || allowsLocalLevels.kind !== 'known' || consistency.kind !== 'known') return
   const outage = `Requests will fail while datacenter ${local} is down.`
   const basis = [maxNodes, allowsLocalLevels, consistency]

@@ -15,7 +15,7 @@ import { listDependencies } from '../requests/dependencies.ts'
 import { type ClientRequest, canLeaveLiveDatacenter } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import { listSingleLostNodes, mayHaveCoordinators } from './assumed-nodes.ts'
-import { dependsOnChosenNodes, findCoordinatingDatacenter } from './driver-failover.ts'
+import { type DriverDoubt, dependsOnChosenNodes, findCoordinatingDatacenter } from './driver-failover.ts'
 import type { ExplainedOutcome } from './simulate-failure.ts'
 import { findOutcome, getSimulatedCluster, type SimulatedFailure } from './simulated-failure.ts'
 
@@ -34,15 +34,16 @@ export interface RequestAssessment {
   readonly outcome: ExplainedOutcome
   /** No node accepts clients in the datacenter that the clients end up in. */
   readonly hasNoCoordinator: boolean
-  /** The failover succeeds unless the remote nodes that the driver has chosen are those that are down. */
-  readonly mayLackRemoteNodes: boolean
+  /** Set if the result is unknown because of something that the driver decides. */
+  readonly driverDoubt?: DriverDoubt
   /** Set if it has a worse effect than the `outcome` of the replicas, and so decides the result. */
   readonly unmet?: UnmetDependency
 }
 
 /** Returns undefined if the request has no outcome in the clients' own datacenter. */
 export function assessRequest(simulated: SimulatedFailure, request: ClientRequest): RequestAssessment | undefined {
-  const assessment = followClients(simulated, request)
+  const followed = followClients(simulated, request)
+  const assessment = followed && doubtRetries(simulated, request, followed)
   const { basis, failure } = simulated
   if (!assessment || !basis.cluster.hasAssumedNodes) return assessment
   const { topology } = getClusterAnalysisInput(basis.cluster)
@@ -90,11 +91,36 @@ function followClients(simulated: SimulatedFailure, request: ClientRequest): Req
   const mayLackRemoteNodes =
     outcome.verdict === 'survives' && driver !== undefined && dependsOnChosenNodes(driver, { topology, failure }, rank)
   const final: ExplainedOutcome = mayLackRemoteNodes ? { ...outcome, verdict: 'unknown' } : outcome
-  return { ...combine(final, assessOutcome(outcome).unmet ?? localUnmet), mayLackRemoteNodes }
+  return {
+    ...combine(final, assessOutcome(outcome).unmet ?? localUnmet),
+    ...(mayLackRemoteNodes && { driverDoubt: 'remote-nodes' }),
+  }
+}
+
+/** A retry policy that is not modeled decides once the first attempt has failed, unless no retry could succeed. */
+function doubtRetries(
+  simulated: SimulatedFailure,
+  request: ClientRequest,
+  assessment: RequestAssessment,
+): RequestAssessment {
+  const { loadBalancing, client, failover, operation } = request
+  const { outcome, hasNoCoordinator, unmet } = assessment
+  if (!loadBalancing?.retries || hasNoCoordinator || (unmet && unmet.verdict !== 'unknown')) return assessment
+  const { topology } = getClusterAnalysisInput(simulated.basis.cluster)
+  const live = [client, ...failover].filter(name => !lacksCoordinators(topology, simulated.failure, name))
+  const first = live[0] === client ? findOutcome(simulated, request, client)! : outcome
+  if (first.failsWith === null) return assessment
+  const canLower = loadBalancing.retries === 'any-level' && operation !== 'lwt' && operation !== 'truncate'
+  const mayWork = live.some(name => {
+    const retried = findOutcome(simulated, canLower ? { ...request, level: 'ONE' } : request, name)
+    return retried !== undefined && judgeOutcome(retried) !== 'fails'
+  })
+  if (!mayWork) return assessment
+  return { ...assessment, result: 'unknown', outcome: { ...outcome, verdict: 'unknown' }, driverDoubt: 'retries' }
 }
 
 function combine(outcome: ExplainedOutcome, unmet: UnmetDependency | undefined): RequestAssessment {
-  const own = { result: judgeOutcome(outcome), outcome, hasNoCoordinator: false, mayLackRemoteNodes: false }
+  const own = { result: judgeOutcome(outcome), outcome, hasNoCoordinator: false }
   if (!unmet || availabilityOrder.indexOf(unmet.verdict) >= availabilityOrder.indexOf(getEffect(own))) return own
   return { ...own, result: unmet.verdict === 'unknown' ? 'unknown' : 'fails', unmet }
 }

@@ -5,7 +5,8 @@
  * (BasicLoadBalancingPolicy). After an Unavailable error, DefaultRetryPolicy tries only the next node. So a request
  * stays in a datacenter that lacks replicas as long as two of its nodes are up.
  *
- * The driver chooses its remote nodes when it connects, in no fixed order, and does not replace one that goes down.
+ * Driver 4 chooses its remote nodes when it connects, in no fixed order, and does not replace one that goes down.
+ * Driver 3 (DCAwareRoundRobinPolicy) chooses among those that are up.
  */
 
 import type { Failure } from '../../analysis/network/reachability.ts'
@@ -59,12 +60,22 @@ export function findCoordinatingDatacenter(
 /** Checks whether the result gets worse if the remote nodes that the driver has chosen are down, or may be none. */
 export function dependsOnChosenNodes(request: DriverRequest, cluster: ClusterInFailure, rank: RankDatacenter): boolean {
   if (hasUnknownFailover(request.loadBalancing)) return true
+  if (request.loadBalancing.choosesLiveNodes) return false
   const best = findCoordinatingDatacenter(request, cluster, rank)
   const worst = findCoordinatingDatacenter(request, cluster, rank, 'down')
   return best !== undefined && (worst === undefined || rank(worst) < rank(best))
 }
 
-export const describeChosenNodes = (datacenter: string, loadBalancing: LoadBalancing | undefined): string =>
-  loadBalancing && hasUnknownFailover(loadBalancing)
+/** What the files leave open about a driver: the remote nodes that it has chosen, or what it does after an error. */
+export type DriverDoubt = 'remote-nodes' | 'retries'
+
+export function describeDriverDoubt(
+  doubt: DriverDoubt,
+  datacenter: string,
+  loadBalancing: LoadBalancing | undefined,
+): string {
+  if (doubt === 'retries') return "the client's retry policy decides, and Foretell simulates only the default one"
+  return loadBalancing && hasUnknownFailover(loadBalancing)
     ? `the files do not show whether the driver fails over to ${datacenter}`
     : `the driver uses only \`max-nodes-per-remote-dc\` nodes in ${datacenter}, and those may be the ones that are down`
+}

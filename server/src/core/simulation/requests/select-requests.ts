@@ -9,7 +9,6 @@ import {
 } from '../../analysis/requests/consistency-level.ts'
 import { unknownDatacenter } from '../../analysis/ring/cluster-topology.ts'
 import { groupBy } from '../../collections/group-by.ts'
-import { canFailOverAt, hasUnknownFailover } from '../../model/client/client-routing.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { createDefaultWorkload, getWorkloads } from '../../model/keyspace/workload.ts'
 import { findJoiningNodes } from '../scenario/joining-nodes.ts'
@@ -17,6 +16,7 @@ import {
   getDefaultCommitLevel,
   getRequestKey,
   type KeyspaceRequest,
+  listFailoverAt,
   listKeyspaceRequests,
   listTruncations,
   listWorkloadRequests,
@@ -99,13 +99,10 @@ function selectOperation(
   return requests.map(request => changeRequest(request, { operation, level, source: 'default' }))
 }
 
-/** A driver decides by the consistency level whether a request fails over. */
 export function changeRequest(
   { commitLevel: _, statements: __, ...request }: KeyspaceRequest,
   { operation, level, source }: Pick<KeyspaceRequest, 'operation' | 'level' | 'source'>,
 ): KeyspaceRequest {
-  const driver = request.workload.config?.failoverFrom?.profile
-  const failover =
-    driver && !canFailOverAt(driver, level) && !hasUnknownFailover(driver.loadBalancing) ? [] : request.failover
+  const failover = listFailoverAt(request, level)
   return { ...request, operation, level, source, failover, ...getDefaultCommitLevel(operation, level) }
 }

@@ -13,7 +13,8 @@ import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { listWorkloadAssumptions } from '../../model/client/assumed-settings.ts'
 import { isStated, type LoadBalancing } from '../../model/client/client.ts'
-import { hasUnknownFailover } from '../../model/client/client-routing.ts'
+import { canFailOverAt, hasUnknownFailover } from '../../model/client/client-routing.ts'
+import { leavesDefaultUnused } from '../../model/client/client-statements.ts'
 import { hasAssumedDatacenter } from '../../model/client/client-workloads.ts'
 import { listStatementUses, type StatementUse } from '../../model/client/statement-uses.ts'
 import { type Cluster, isClusterComplete, type Keyspace } from '../../model/cluster/cluster.ts'
@@ -27,6 +28,7 @@ import {
   type WorkloadUse,
 } from '../../model/keyspace/workload.ts'
 import { isGuessed } from '../../source/basis.ts'
+import { known } from '../../source/fact.ts'
 import { findJoiningNodes } from '../scenario/joining-nodes.ts'
 
 export interface ClientRequest {
@@ -187,13 +189,29 @@ function listRequestsWithStatements(workload: Workload, isTruncation: boolean): 
     const use = uses.find(other => other.level === level && other.kinds.includes(kinds[0]!)) ?? { level, kinds, span }
     uses.push(use)
     for (const base of listWorkloadRequests({ ...workload, uses: [{ ...use, kinds }] })) {
-      const request = { ...base, workload, use, operation, ...(commitLevel && { commitLevel }) }
+      // The ordinary level of a transaction is that of its commit.
+      const failover = listFailoverAt(base, commitLevel ?? level)
+      const request = { ...base, workload, use, operation, failover, ...(commitLevel && { commitLevel }) }
       const local = group.filter(({ clients }) => clients.length === 0 || clients.includes(base.client))
       const statements = [...(requests.get(getRequestKey(request))?.statements ?? []), ...local]
       if (local.length > 0) requests.set(getRequestKey(request), { ...request, statements })
     }
   }
   return [...requests.values()]
+}
+
+/** Lists where a request would fail over to at another level, because a driver decides that by the level. */
+export function listFailoverAt(
+  { workload, client, failover }: KeyspaceRequest,
+  level: ConsistencyLevel,
+): readonly string[] {
+  const driver = workload.config?.failoverFrom?.profile
+  if (!driver) return failover
+  const mayFailOver =
+    canFailOverAt(driver, level) || hasUnknownFailover({ ...driver.loadBalancing, consistency: known(level) })
+  if (!mayFailOver || failover.length > 0) return mayFailOver ? failover : []
+  const others = workload.keyspace.cluster!.datacenters.filter(({ name }) => name !== client)
+  return canFailOverAt(driver, level) ? others.map(({ name }) => name) : []
 }
 
 /** Checks whether a variable may move the client to another datacenter, and foretell.yaml does not say where it is. */
@@ -206,12 +224,15 @@ export function mayBeElsewhere({ workload }: KeyspaceRequest): boolean {
   )
 }
 
-/** Clients in code and packaged applications only add requests, because any statement may have its own level. */
+/** A client whose level and keyspace are known needs no assumed level. A packaged application has other levels too. */
 function replacesDefault(request: KeyspaceRequest): boolean {
-  const { config, levelsAssumed } = request.workload
+  const { config, levelsAssumed, keyspace } = request.workload
   if (levelsAssumed || request.isLocationAssumed || mayBeElsewhere(request)) return false
   const { client } = config!.levelsFrom!
-  return !client.driver && !isGuessed(client) && isStated(client.keyspace)
+  if (isGuessed(client) || client.format === 'packaged') return false
+  if (!client.driver) return isStated(client.keyspace)
+  const hasLevel = isStated(client.profiles[0].consistency) || leavesDefaultUnused(keyspace.cluster!, client)
+  return hasLevel && (isStated(client.keyspace) || client.keyspace.kind === 'absent')
 }
 
 function getSource({ config, levelsAssumed }: Workload): ExpectedRequest['source'] {

@@ -87,7 +87,8 @@ function proveByCounting({ basis, request, dependencies }: ToleranceQuery, kind:
   const roles = listDependencies(basis, request, dependencies).flatMap(other =>
     other.kind === 'role' && !other.isAssumed ? other : [],
   )
-  for (const role of [...(canLeaveLiveDatacenter(request) ? [] : [undefined]), ...roles]) {
+  const mayEscape = canLeaveLiveDatacenter(request) || request.loadBalancing?.retries === 'any-level'
+  for (const role of [...(mayEscape ? [] : [undefined]), ...roles]) {
     const counted = countFailurePoints(cluster, role ?? request, request.client, kind).find(
       ({ certainty }) => certainty !== 'possible',
     )

@@ -142,7 +142,8 @@ function confirmFailure(
   const staysLocal = keepsCoordinator && (role !== undefined || !canLeaveLiveDatacenter(request))
   const isSameEverywhere =
     !isLocalLevel((role ?? request).level) && !isMeshKind(kind) && !dependsOnPaths(getSimulatedCluster(basis))
-  const isCertain = request.failover.length === 0 || staysLocal || isSameEverywhere
+  const mayBeRetried = request.loadBalancing?.retries !== undefined && !role
+  const isCertain = !mayBeRetried && (request.failover.length === 0 || staysLocal || isSameEverywhere)
   // Only a failure that was asked for needs an example.
   if (isCertain && size > (upTo ?? -1)) return part
   for (const set of cutSets.sets) {
@@ -167,7 +168,7 @@ function boundWithoutOwnNodes(query: ToleranceQuery, kind: FailureKind, own: rea
   if (loadBalancing && hasUnknownFailover(loadBalancing)) return { mayFail: { size: own.length }, fails }
   const elsewhere = findWeakest(failover.flatMap(site => boundParts(query, site, kind))).mayFail.size
   // The few remote nodes that a driver has chosen may be the next to fail.
-  const chosen = loadBalancing && knownValue(loadBalancing.maxNodesPerRemoteDc)
+  const chosen = loadBalancing && !loadBalancing.choosesLiveNodes && knownValue(loadBalancing.maxNodesPerRemoteDc)
   const withChosen = chosen && kind !== 'datacenter' ? own.length + (kind === 'node' ? chosen : 1) : fails.size
   return { mayFail: { size: Math.min(Math.max(own.length, elsewhere), withChosen, fails.size) }, fails }
 }

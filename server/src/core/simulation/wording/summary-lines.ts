@@ -10,7 +10,7 @@ import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatUnavailableShare } from '../../format/percent.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
 import type { Verdict } from '../assessment/assess-request.ts'
-import { describeChosenNodes } from '../assessment/driver-failover.ts'
+import { describeDriverDoubt } from '../assessment/driver-failover.ts'
 import type { ExplainedOutcome } from '../assessment/simulate-failure.ts'
 import { refusesClients } from '../assessment/simulated-failure.ts'
 import { findTightestReplicaRequirement } from '../assessment/tightest-requirement.ts'
@@ -255,8 +255,8 @@ function describeClients(prefix: string, clients: readonly string[], { scenario 
 }
 
 function describeFailover(result: SummarizedResult): string {
-  const { client, outcome, mayLackRemoteNodes } = result
-  if (outcome.clientDatacenter === client || mayLackRemoteNodes) return ''
+  const { client, outcome, driverDoubt } = result
+  if (outcome.clientDatacenter === client || driverDoubt) return ''
   const target = outcome.clientDatacenter
   if (outcome.verdict !== 'survives' || result.unmet) return `, even after failover to ${target}`
   return isAssumedToSwitch(result) ? ` if the clients switch to ${target}` : ` after failover to ${target}`
@@ -264,12 +264,12 @@ function describeFailover(result: SummarizedResult): string {
 
 /** Returns the end of a sentence about a request that does not succeed, including the period. */
 function describeReason(
-  { outcome, hasNoCoordinator, mayLackRemoteNodes, client, loadBalancing }: SummarizedResult,
+  { outcome, hasNoCoordinator, driverDoubt, client, loadBalancing }: SummarizedResult,
   context: SimulationSummaryContext,
 ): string {
   if (hasNoCoordinator)
     return `. ${describeNoCoordinator(context.scenario, client)}${context.scenario.cluster.datacenters.length > 1 ? ` in ${client}` : ''}.`
-  if (mayLackRemoteNodes) return `, because ${describeChosenNodes(outcome.clientDatacenter, loadBalancing)}.`
+  if (driverDoubt) return `, because ${describeDriverDoubt(driverDoubt, outcome.clientDatacenter, loadBalancing)}.`
   if (outcome.freshness === 'empty') return ', because the replicas of a joining datacenter have no data yet.'
   const { needed, alive } = findTightestReplicaRequirement(outcome.required)
   const isShort = alive < needed && outcome.verdict !== 'unknown'

@@ -10,6 +10,7 @@ import { unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import { isGuessed } from '../../source/basis.ts'
 import type { UnmetDependency } from '../assessment/assess-request.ts'
 import { findWorstVerdict, needsAssumedRole } from '../assessment/assess-request.ts'
+import { describeDriverDoubt } from '../assessment/driver-failover.ts'
 import { refusesClients } from '../assessment/simulated-failure.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import { formatReplication } from '../scenario/replication-option.ts'
@@ -154,6 +155,7 @@ function identifyEffect(request: RequestResult, isGeneral = false): string {
     (isGeneral && outcome.verdict !== 'fails' && outcome.verdict !== 'survives') || outcome.ring.fraction,
     outcome.failsWith,
     outcome.routeDoubt,
+    request.driverDoubt,
     outcome.timeouts?.share,
   ])
 }
@@ -212,6 +214,8 @@ export function describeWorstProblem(
       : describeOperations({ operations, levels: [level] })
   const subject = `${requests} of ${keyspaces}${where}`
   if (outcome.freshness === 'empty') return `${subject} can succeed with no rows`
+  if (first.driverDoubt)
+    return `${subject} may fail, because ${describeDriverDoubt(first.driverDoubt, outcome.clientDatacenter, first.loadBalancing)}`
   if (outcome.routeDoubt) return `${subject} may fail, because ${outcome.because}`
   if (hasHiddenTimeouts(outcome))
     return describeTimeouts(

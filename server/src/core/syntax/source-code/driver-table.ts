@@ -20,6 +20,10 @@ export type DriverSetting =
   | 'statementSerialLevel'
   /** Takes a load balancing policy. It is a custom one unless the file names one of `policies`. */
   | 'policy'
+  /** The number of nodes to use in each other datacenter, and whether to use them at a local level. */
+  | 'remoteNodes'
+  | 'localLevels'
+  | 'retryPolicy'
   /** Takes several settings at once. Unless they are written there, those that the file leaves out are unknown. */
   | 'options'
   /** Leads to a managed service. */
@@ -40,6 +44,8 @@ export interface DriverTraits {
   readonly wrongDatacenter: string
   /** After an Unavailable error, the driver does not try another node. */
   readonly neverRetries?: true
+  /** It fails over to nodes that are up at that time, and not to those that it chose when it connected. */
+  readonly choosesLiveNodes?: true
 }
 
 export interface Driver extends DriverTraits {
@@ -80,6 +86,7 @@ const python: Driver = {
     serialLevel: 'ExecutionProfile(serial_consistency_level) default_serial_consistency_level=',
     statementSerialLevel: 'serial_consistency_level=',
     policy: 'load_balancing_policy= ExecutionProfile(0)',
+    retryPolicy: 'retry_policy= default_retry_policy=',
     options: 'Cluster(execution_profiles) register_connection(cluster_options)',
     user: 'PlainTextAuthProvider(0) PlainTextAuthProvider(username)',
     cloud: 'Cluster(cloud)',
@@ -113,6 +120,7 @@ const node: Driver = {
     serialLevel: 'queryOptions(serialConsistency)',
     statementSerialLevel: 'serialConsistency=',
     policy: 'loadBalancing=',
+    retryPolicy: 'policies(retry) ExecutionProfile(retry)',
     options: 'Client(0) Client(queryOptions) Client(policies) Client(profiles) Client(protocolOptions)',
     user: 'PlainTextAuthProvider(0) DsePlainTextAuthProvider(0) credentials(username)',
     cloud: 'secureConnectBundle=',
@@ -149,6 +157,7 @@ export const gocql: Driver = {
     statementSerialLevel: 'SerialConsistency= SerialConsistency(0)',
     user: 'PasswordAuthenticator(Username)',
     policy: 'HostSelectionPolicy= HostFilter=',
+    retryPolicy: 'cluster.RetryPolicy= ClusterConfig(RetryPolicy) cluster.RetryPolicy(0)',
   },
   policies: [
     ['custom', 'WhiteListHostFilter() HostFilterFunc() HostPoolHostPolicy()'],
@@ -179,7 +188,13 @@ export const java4: Driver = {
     serialLevel: 'withString(REQUEST_SERIAL_CONSISTENCY)',
     statementSerialLevel: 'setSerialConsistencyLevel(0) serialConsistencyLevel(0)',
     policy: `withNodeFilter(0) withNodeDistanceEvaluator(0) withClass(LOAD_BALANCING_POLICY_CLASS)
-      withString(LOAD_BALANCING_POLICY_CLASS) withInt(LOAD_BALANCING_DC_FAILOVER_MAX_NODES_PER_REMOTE_DC)`,
+      withString(LOAD_BALANCING_POLICY_CLASS) withNodeFilter(1) withNodeDistanceEvaluator(1)
+      withClass(LOAD_BALANCING_FILTER_CLASS) withClass(LOAD_BALANCING_DISTANCE_EVALUATOR_CLASS)
+      withString(LOAD_BALANCING_FILTER_CLASS) withString(LOAD_BALANCING_DISTANCE_EVALUATOR_CLASS)
+      withStringList(LOAD_BALANCING_DC_FAILOVER_PREFERRED_REMOTE_DCS)`,
+    remoteNodes: 'withInt(LOAD_BALANCING_DC_FAILOVER_MAX_NODES_PER_REMOTE_DC)',
+    localLevels: 'withBoolean(LOAD_BALANCING_DC_FAILOVER_ALLOW_FOR_LOCAL_CONSISTENCY_LEVELS)',
+    retryPolicy: 'withClass(RETRY_POLICY_CLASS) withString(RETRY_POLICY_CLASS)',
     options: 'withConfigLoader(0)',
     user: `withAuthCredentials(0) withCredentials(0) ProgrammaticPlainTextAuthProvider(0)
       withString(AUTH_PROVIDER_USER_NAME)`,
@@ -213,6 +228,7 @@ const java3: Driver = {
   name: 'Java driver 3',
   imports: /import (?:static )?com\.datastax\.driver\./g,
   defaultPolicy: 'inferring',
+  choosesLiveNodes: true,
   datacenterOption: 'withLocalDc',
   localPolicy: 'DCAwareRoundRobinPolicy.builder().withLocalDc("DC").build()',
   wrongDatacenter: 'The driver will ignore every node, and fail with NoHostAvailableException.',
@@ -228,9 +244,12 @@ const java3: Driver = {
     statementSerialLevel: java4.places.statementSerialLevel!,
     user: 'withCredentials(0) PlainTextAuthProvider(0) DsePlainTextAuthProvider(0)',
     policy: 'withLoadBalancingPolicy(0)',
+    remoteNodes: 'withUsedHostsPerRemoteDc(0) DCAwareRoundRobinPolicy(1)',
+    localLevels: 'allowRemoteDCsForLocalConsistencyLevel() DCAwareRoundRobinPolicy(2)',
+    retryPolicy: 'withRetryPolicy(0) setRetryPolicy(0)',
   },
   policies: [
-    ['custom', 'withUsedHostsPerRemoteDc(0) DCAwareRoundRobinPolicy(1) WhiteListPolicy() HostFilterPolicy()'],
+    ['custom', 'WhiteListPolicy() HostFilterPolicy()'],
     ['inferring', 'DCAwareRoundRobinPolicy.builder() DCAwareRoundRobinPolicy()'],
     ['basic', 'RoundRobinPolicy()'],
   ],

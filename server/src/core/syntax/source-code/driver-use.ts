@@ -18,6 +18,7 @@ import {
 import { bindLevel, findStatements, readStringValue, type StatementPlace } from './code-statements.ts'
 import { isConditional } from './conditions.ts'
 import { type ResolvedValue, readLineBefore, resolveValue } from './constants.ts'
+import { findRetryPolicyName, isProgrammaticLoader, sendsOnly, wrapsPolicy } from './driver-policies.ts'
 import {
   type Driver,
   type DriverPolicy,
@@ -77,6 +78,8 @@ export interface DriverUse {
   readonly namedFiles?: readonly NamedFile[]
   /** Where the file extends one of the driver's `baseClasses`. */
   readonly baseClass?: Span | undefined
+  /** Each request that the file sends has a level of its own. */
+  readonly setsEveryLevel?: boolean
   /** Undefined if the file chooses none. */
   readonly policy: DriverPolicy | undefined
 }
@@ -118,7 +121,7 @@ export const findDriverUse: (file: SourceFile) => DriverUse | undefined = memoiz
   )
 })
 
-type CodeContents = Pick<DriverUse, 'values' | 'statements' | 'namedFiles' | 'policy' | 'baseClass'>
+type CodeContents = Pick<DriverUse, 'values' | 'statements' | 'namedFiles' | 'policy' | 'baseClass' | 'setsEveryLevel'>
 
 const nothingRead: CodeContents = { values: [], statements: [], policy: undefined }
 
@@ -163,20 +166,21 @@ function readCode(code: CodeFile, driver: Driver | undefined, importsDriver: boo
     ...policies.flatMap(([, list]) => splitPlaces(list)),
     defaultProfilePlace,
   ])
-  const found = listCodeArguments(code, requested).filter(
-    range => range.end > range.first && !/^(?:None|null|nil|undefined|0|""|'')$/.test(getSpanText(toSpan(code, range))),
-  )
+  const isSet = (range: CodeArgument): boolean =>
+    settings.get(range.place) === 'remoteNodes' ||
+    !/^(?:None|null|nil|undefined|0|""|'')$/.test(getSpanText(toSpan(code, range)))
+  const found = listCodeArguments(code, requested).filter(range => range.end > range.first && isSet(range))
   const session = found.find(({ place }) => settings.get(place) === 'session')
   const profile = found.find(({ place }) => place === defaultProfilePlace)
   const placed = found.flatMap(range => {
     const setting = settings.get(range.place)
     if (!setting) return []
     const narrow = statementSettings[setting]
-    const values = readValues(
-      code,
-      narrow && !isSessionDefault(code, range, session, profile) ? narrow : setting,
-      range,
-    )
+    const isOptional = (narrow || isFailoverSetting(setting)) && !isSessionDefault(code, range, session, profile)
+    const values =
+      isOptional && !narrow
+        ? [{ setting, span: toSpan(code, range) }]
+        : readValues(code, isOptional ? narrow! : setting, range)
     return values
       .filter(value => importsDriver || (isLevelSetting(value) && value.literal))
       .map(value => ({ value, range }))
@@ -184,12 +188,17 @@ function readCode(code: CodeFile, driver: Driver | undefined, importsDriver: boo
   const all = [...placed, ...readLooseLevels(code, placed, importsDriver)]
   const values = all.map(({ value }) => value)
   const used = new Set(found.map(({ place }) => place))
-  const named = policies.find(([, list]) => splitPlaces(list).some(place => used.has(place)))?.[0]
+  const isWrapped = all.some(({ value, range }) => value.setting === 'policy' && wrapsPolicy(code, range, driver))
+  const named = policies.find(([, list]) => !isWrapped && splitPlaces(list).some(place => used.has(place)))?.[0]
   const base = code.tokens.find(
     ({ text }, index) => baseClasses.includes(text) && /(?:extends|:)$/.test(readLineBefore(code, index)),
   )
+  const requests = readRequests(code, all, importsDriver)
+  const hasLevel = ({ levels, span }: CodeStatement): boolean =>
+    levels.some(({ start }) => !isConditional(code.source, start, span.start))
   return {
-    ...readRequests(code, all, importsDriver),
+    ...requests,
+    setsEveryLevel: driver.family === 'java' && sendsOnly(code, requests.statements.filter(hasLevel).length),
     policy: named ?? (values.some(({ setting }) => setting === 'policy') ? 'custom' : undefined),
     baseClass: base && createSpan(code.file, base.start, base.end),
   }
@@ -200,7 +209,9 @@ const statementSettings: Partial<Record<DriverSetting, DriverSetting>> = {
   serialLevel: 'statementSerialLevel',
 }
 
-/** A level under a condition, or in a named execution profile, leaves the default in force. */
+const isFailoverSetting = (setting: DriverSetting): boolean => setting === 'remoteNodes' || setting === 'localLevels'
+
+/** A value under a condition, or in a named execution profile, leaves the default in force. */
 function isSessionDefault(
   code: CodeFile,
   level: CodeArgument,
@@ -209,6 +220,8 @@ function isSessionDefault(
 ): boolean {
   const { source, tokens } = code
   if (session && isConditional(source, tokens[level.first]!.start, tokens[session.first]!.start)) return false
+  const findLast = (call: string): number => source.lastIndexOf(call, tokens[level.first]!.start)
+  if (level.place.startsWith('with')) return findLast('startProfile(') <= findLast('endProfile(')
   if (!level.place.startsWith('ExecutionProfile(')) return true
   if (!profile) return source.includes(defaultProfilePlace.slice(0, -1))
   const call = resolveValue(code, profile)
@@ -279,12 +292,23 @@ function readValues(code: CodeFile, setting: DriverSetting, range: TokenRange): 
   if (setting === 'options') {
     const text = joinTokens(code, value)
     const isWritten = /^[[{]/.test(text) && (value.first === range.first || !/\.\.\.|\*\*/.test(text))
-    return isWritten ? [] : [{ setting, span }]
+    return isWritten || isProgrammaticLoader(code, range) ? [] : [{ setting, span }]
+  }
+  if (setting === 'retryPolicy' || setting === 'localLevels') {
+    const text = setting === 'retryPolicy' ? findRetryPolicyName(code, range) : readFlag(code, value)
+    return [{ setting, span, literal: text === undefined ? undefined : located(text, span) }]
   }
   if (!isLevelSetting({ setting })) return [{ setting, span, ...readLiteral(code, value) }]
   const level = readLevelName(code, value)
   const literal = level === undefined ? undefined : located(level, toSpan(code, value))
   return [{ setting, span, literal, variable: value.variable }]
+}
+
+/** Driver 3 has a call without an argument in place of `true`. */
+function readFlag(code: CodeFile, value: ResolvedValue): string | undefined {
+  const text = joinTokens(code, value)
+  if (text.startsWith('allowRemoteDCs')) return 'true'
+  return value.variable === undefined && (text === 'true' || text === 'false') ? text : undefined
 }
 
 function readLiteral(
