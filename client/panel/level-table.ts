@@ -30,7 +30,10 @@ function renderToggle(key: keyof typeof shows, labels: readonly [string, string]
   return button
 }
 
-/** The order is by name, so that a keyspace keeps its place when the failure changes. */
+/**
+ * The order is by name, so that a keyspace keeps its place when the failure changes. Only if a lost datacenter breaks
+ * many for its own clients do those that fail elsewhere move to the front.
+ */
 export function renderKeyspaceTabs(
   { keyspaces, scorecard }: Pick<WhatIfAnswer, 'keyspaces' | 'scorecard'>,
   { keyspace: selected }: SelectedResult,
@@ -41,12 +44,20 @@ export function renderKeyspaceTabs(
   const isImportant = (keyspace: KeyspaceAnswer, index: number) =>
     keyspace === selected ||
     wouldFail(keyspace) ||
-    (keyspace.result ?? 'ok') !== 'ok' ||
+    ((keyspace.result ?? 'ok') !== 'ok' && keyspace.failsFor !== 'own-site') ||
     (!keyspace.isSystem && index < maxKeyspaces)
+  const isSiteLost = keyspaces.some(({ failsFor }) => failsFor)
+  const rank = ({ isSystem, result, failsFor }: KeyspaceAnswer): number =>
+    isSiteLost && result === 'fails' && failsFor !== 'own-site' ? Number(failsFor !== undefined) : 2 + Number(isSystem)
+  const renderTabMark = (keyspace: KeyspaceAnswer): HTMLElement | undefined => {
+    if (wouldFail(keyspace)) return createElement('span', { class: 'mark warn', role: 'img', 'aria-label': 'would fail:' })
+    if (keyspace.failsFor !== 'own-site') return keyspace.result && renderMark(keyspace.result)
+    return createElement('span', { class: 'mark own-site', role: 'img', 'aria-label': 'fails only in the lost site:' })
+  }
   const hidden = keyspaces.filter((keyspace, index) => !isImportant(keyspace, index))
   const tabs = keyspaces
     .filter(keyspace => shows.allKeyspaces || !hidden.includes(keyspace))
-    .toSorted((a, b) => Number(a.isSystem) - Number(b.isSystem) || (a.label < b.label ? -1 : 1))
+    .toSorted((a, b) => rank(a) - rank(b) || (a.label < b.label ? -1 : 1))
     .map(keyspace =>
       createElement(
         'button',
@@ -58,9 +69,7 @@ export function renderKeyspaceTabs(
           'aria-pressed': String(keyspace === selected),
           onclick: () => events.choose({ keyspace: keyspace.names[0]! }),
         },
-        wouldFail(keyspace)
-          ? createElement('span', { class: 'mark warn', role: 'img', 'aria-label': 'would fail:' })
-          : keyspace.result && renderMark(keyspace.result),
+        renderTabMark(keyspace),
         keyspace.label,
         keyspace === selected ? createElement('span', { class: 'quiet' }, ` ${keyspace.replication}`) : undefined,
       ),

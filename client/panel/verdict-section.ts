@@ -22,7 +22,8 @@ export function renderVerdictSection(
   return [...(hasProblem ? [renderVerdict(answer, map)] : []), renderScorecard(scorecard, play)]
 }
 
-function renderVerdict({ result, headline, lines, closing, lose }: WhatIfAnswer, { isMesh }: ClusterMap): HTMLElement {
+function renderVerdict(answer: WhatIfAnswer, { isMesh }: ClusterMap): HTMLElement {
+  const { result, headline, lines, ownSite, closing, lose } = answer
   const shownCount = lines.length <= maxLines + 1 ? lines.length : maxLines
   const collapsed = lines.slice(shownCount)
   const failureCount = collapsed.filter(({ status }) => status === 'FAIL').length
@@ -43,6 +44,7 @@ function renderVerdict({ result, headline, lines, closing, lose }: WhatIfAnswer,
     ),
     renderLines(lines.slice(0, shownCount)),
     collapsed.length > 0 ? renderCollapsed('more lines', [moreLabel], renderLines(collapsed)) : undefined,
+    ownSite === undefined ? undefined : createElement('p', { class: 'quiet' }, ownSite),
     createElement('p', {}, isMesh && lose.length > 0 ? `Down: ${hosts}. ` : '', ...renderInlineCode(closing)),
   )
 }

@@ -6,6 +6,7 @@
  * work.
  */
 
+import { keepExistingTargets } from './failure-targets.ts'
 import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
 import type { WhatIfQuestion } from '../../server/src/core/reports/what-if/ask-what-if.ts'
 import { type ClusterPicture, createClusterPicture } from './cluster-picture.ts'
@@ -36,6 +37,8 @@ let clusters: readonly ClusterMap[] = []
 let state: WhatIfState | undefined
 let choice: ResultChoice | undefined
 let picture: ClusterPicture | undefined
+/** The failure stays when the cluster changes, also across a cluster that does not have it. */
+let carried: readonly string[] = []
 
 const host = connectToHost(({ clusters: maps = clusters, now }) => {
   if (now.keyspace !== undefined && (now.keyspace !== state?.keyspace || String(now.lose) !== String(state.lose)))
@@ -60,7 +63,10 @@ const events: ResultEvents = {
 
 function ask(change: Partial<WhatIfQuestion>): void {
   const { cluster, lose, replication, trial } = state!
-  const kept = change.cluster === undefined ? { lose, replication, trial } : { lose: [] }
+  const map = clusters.find(other => other.cluster === change.cluster)
+  if (change.lose) carried = []
+  else if (map && lose.length > 0) carried = lose
+  const kept = map ? { lose: keepExistingTargets(carried, map) } : { lose, replication, trial }
   host.send({ kind: 'lose', cluster, ...kept, ...change })
 }
 

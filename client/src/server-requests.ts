@@ -16,6 +16,7 @@ export type {
   ClusterTreeNode,
   CompareParams,
   CompareResponse,
+  FailureTargetItem,
   LspFileLocation,
   MigrateResponse,
   PlanParams,
@@ -26,6 +27,7 @@ export type {
 } from '../../server/src/lsp/custom-requests.ts'
 
 const simulateMethod: typeof requests.simulateRequest = 'foretell/simulate'
+const failureTargetsMethod: typeof requests.failureTargetsRequest = 'foretell/losableThings'
 const whatIfMethod: typeof requests.whatIfRequest = 'foretell/whatIf'
 const explainRuleMethod: typeof requests.explainRuleRequest = 'foretell/explainRule'
 const pasteMethod: typeof requests.pasteRequest = 'foretell/paste'
@@ -47,6 +49,10 @@ export function requestSimulation(
   token?: CancellationToken,
 ): Promise<requests.SimulateResponse> {
   return client.sendRequest(simulateMethod, params, token)
+}
+
+export function requestFailureTargets(client: BaseLanguageClient): Promise<readonly requests.FailureTargetItem[]> {
+  return client.sendRequest(failureTargetsMethod)
 }
 
 export function requestWhatIf(

@@ -221,10 +221,11 @@ async function refreshPanel(server: LanguageServerController, state: PanelState,
       if (state.pendingRequest !== request) return
       state.clusters = clusters
     }
+    const bySize = state.clusters.toSorted((a, b) => countNodes(b) - countNodes(a))
     const map =
-      state.clusters.find(({ cluster }) => cluster === state.selection.cluster) ??
-      state.clusters.find(other => keepExistingTargets(state.selection.lose, other).length > 0) ??
-      state.clusters[0]
+      bySize.find(({ cluster }) => cluster === state.selection.cluster) ??
+      bySize.find(other => keepExistingTargets(state.selection.lose, other).length > 0) ??
+      bySize[0]
     if (!map) {
       postState('ready', true)
       return
@@ -250,6 +251,9 @@ async function refreshPanel(server: LanguageServerController, state: PanelState,
     }
   }
 }
+
+const countNodes = ({ sites, isMesh }: ClusterMap): number =>
+  isMesh ? 0 : sites.flatMap(({ racks }) => racks.flatMap(({ nodes }) => nodes)).length
 
 const savePage = (extensionUri: vscode.Uri, state: PanelState): Promise<void> =>
   saveWhatIfPage(extensionUri, state.clusters, buildHostMessage(state, 'ready', false).now)

@@ -90,9 +90,12 @@ function printItems(items: readonly string[], width: number): readonly string[] 
 
 function printStatusLines(lines: readonly ReportStatusLine[], { paint, width }: TerminalLayout): readonly string[] {
   const labelWidth = Math.max(4, ...lines.map(({ status }) => status.length)) + columnGap
-  return lines.flatMap(({ status, text }) => {
-    const label = paint.bold(getStatusColor(status, paint)(status)) + ' '.repeat(labelWidth - status.length)
-    return printWithHangingIndent(label, labelWidth, text, width)
+  return lines.flatMap(({ status, label, text }) => {
+    const word = paint.bold(getStatusColor(status, paint)(status)) + ' '.repeat(labelWidth - status.length)
+    const column = label === undefined ? '' : sanitizeLine(label) + ' '.repeat(columnGap)
+    // A long name would leave the text no room beside it.
+    if (column.length > width / 3) return printWithHangingIndent(word, labelWidth, `${label!.trimEnd()}: ${text}`, width)
+    return printWithHangingIndent(word + column, labelWidth + column.length, text, width)
   })
 }
 

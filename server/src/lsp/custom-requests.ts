@@ -5,6 +5,7 @@
  * virtual workspaces.
  */
 
+import type { ClusterSummary } from '../core/reports/cluster-summaries.ts'
 import type { Diagnostic, WorkspaceEdit } from 'vscode-languageserver'
 import type { FailureKind } from '../core/analysis/network/failure-kinds.ts'
 import type { ChangeGroup } from '../core/change-review/change-groups.ts'
@@ -90,6 +91,8 @@ export interface SimulateParams extends PastedOutputParams {
   readonly replication?: string | undefined
   /** Treats the nodes that saved output shows as down as if they were up. By default, `lose` adds to them. */
   readonly allUp?: boolean
+  /** Asks for `summaries` in place of the report. */
+  readonly summarize?: boolean
 }
 
 /** Either a report or, in `problem`, an error message for the user. */
@@ -99,6 +102,8 @@ export interface SimulateResponse {
   readonly markdown: string
   /** The stable JSON of `foretell simulate --format json`. */
   readonly report?: unknown
+  /** One line for each cluster that the failure concerns, the largest first. */
+  readonly summaries?: readonly ClusterSummary[]
   /** Recommended actions, by outage duration. Set only if the request names a cluster. */
   readonly advice?: readonly OutageAdvice[]
   /** Explains the `onBase` field of the outcomes. Set only during a comparison with a revision. */

@@ -37,13 +37,14 @@ export function parseInitializationOptions(value: unknown): InitializationOption
 
 export function parseSimulateParams(value: unknown): SimulateParams {
   if (!isRecord(value)) return { lose: [] }
-  const { lose, cluster, keyspace, replication, allUp } = value
+  const { lose, cluster, keyspace, replication, allUp, summarize } = value
   return {
     lose: Array.isArray(lose) ? lose.filter(item => typeof item === 'string') : [],
     ...(typeof cluster === 'string' ? { cluster } : {}),
     ...(typeof keyspace === 'string' ? { keyspace } : {}),
     ...(typeof replication === 'string' ? { replication } : {}),
     ...(allUp === true ? { allUp } : {}),
+    ...(summarize === true ? { summarize } : {}),
   }
 }
 

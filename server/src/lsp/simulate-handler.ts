@@ -1,5 +1,7 @@
 /** Handlers for the requests about failures (failure targets and simulations), and the workspace status. */
 
+import { summarizeCluster, summarizeMesh } from '../core/reports/cluster-summaries.ts'
+import { sortLargestClusterFirst } from '../core/reports/scenario-lines.ts'
 import { sumBy } from '../core/collections/lists.ts'
 import type { Task } from '../core/control-flow/task.ts'
 import { foldConsequences } from '../core/findings/consequences.ts'
@@ -41,8 +43,12 @@ export function* handleSimulate(
   if (selectedKeyspace) return { markdown: renderKeyspacePage(snapshot, selectedKeyspace) }
   const result = yield* buildFailureReportTask(snapshot, params)
   if (!result.ok) return { problem: result.error, markdown: '' }
-  const markdown = renderFailureMarkdown(result.value)
   const { report, pages } = result.value
+  if (params.summarize) {
+    const clusters = sortLargestClusterFirst(pages, ({ subject }) => subject.scenario).map(summarizeCluster)
+    return { markdown: '', summaries: [...clusters, ...report.meshes.map(summarizeMesh)] }
+  }
+  const markdown = renderFailureMarkdown(result.value)
   const [clusterReport] = report.clusters
   if (cluster === undefined || !clusterReport) return { markdown, report }
   const advice = listOutageAdvice(pages[0]!)

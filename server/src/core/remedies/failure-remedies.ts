@@ -1,5 +1,7 @@
 /** The remedies for a simulated failure, and for the weakest row of a scorecard. */
 
+import { losesOnlyOwnSite, rankBySite } from '../simulation/verdict/lost-sites.ts'
+import { unique } from '../collections/lists.ts'
 import type { FailureKind } from '../analysis/network/failure-kinds.ts'
 import { refusesClients } from '../simulation/assessment/simulated-failure.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
@@ -40,10 +42,15 @@ export function findFailureRemedies(
   )
   const isHypothetical = Boolean(selection.levels ?? selection.operations)
   return scenario.cluster.keyspaces
-    .filter(({ name }) => failing.some(({ keyspace }) => keyspace === name))
+    .map(keyspace => ({ keyspace, own: failing.filter(result => result.keyspace === keyspace.name) }))
+    .filter(({ own }) => own.length > 0)
+    .map(entry => ({ ...entry, rank: entry.own.reduce((min, result) => Math.min(min, rankBySite(result)), 2) }))
+    .sort((a, b) => a.rank - b.rank)
     .slice(0, maxKeyspaces)
-    .map(keyspace => ({
-      keyspace: keyspace.name,
-      ...findRemedies(createFailureGoal(keyspace, selection, failure), isHypothetical),
-    }))
+    .map(({ keyspace, own, rank }) => {
+      // Clients that only lose their own datacenter must not stand in the way of a remedy for the others.
+      const stranded = rank === 0 && typeof failure !== 'string' ? own.filter(losesOnlyOwnSite) : []
+      const goal = createFailureGoal(keyspace, selection, failure, unique(stranded.map(({ client }) => client)))
+      return { keyspace: keyspace.name, ...findRemedies(goal, isHypothetical) }
+    })
 }

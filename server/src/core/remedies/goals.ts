@@ -136,14 +136,15 @@ export function createFailureGoal(
   keyspace: Keyspace,
   selection: RequestSelection,
   failure: FailureKind | readonly FailureUnit[],
+  exemptClients: readonly string[] = [],
 ): Goal {
   const fails = (request: KeyspaceRequest, options: ToleranceOptions = stated): boolean =>
-    request.operation !== 'truncate' && mayFail(request, failure, options)
+    request.operation !== 'truncate' && !exemptClients.includes(request.client) && mayFail(request, failure, options)
   const [passes, passesAlone] = [createCandidateTest(fails), createCandidateTest(request => fails(request, alone))]
   const requests = selectKeyspaceRequests(keyspace, selection).filter(request => fails(request))
   const kinds = typeof failure === 'string' ? [failure] : unique(failure.map(({ kind }) => kind))
   return {
-    key: JSON.stringify([selection, failure]),
+    key: JSON.stringify([selection, failure, exemptClients]),
     keyspace,
     requests,
     workloads: listWorkloads(requests),

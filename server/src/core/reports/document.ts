@@ -10,6 +10,8 @@ export type { ReportStatus }
 
 export interface ReportStatusLine {
   readonly status: ReportStatus
+  /** What the line is about. The terminal shows it as a column, so it includes its padding. */
+  readonly label?: string
   readonly text: string
 }
 
@@ -89,7 +91,8 @@ function renderBlock(block: ReportBlock): string {
       return `## ${renderMarkdownText(block.text)}`
     case 'statuses':
       return [
-        ...block.lines.map(({ status, text }) => `- **${status}** ${renderMarkdownText(text)}`),
+        ...block.lines.map(
+({ status, label, text }) => `- **${status}** ${label ? `${escapeMarkdownText(label.trimEnd())}: ` : ''}${renderMarkdownText(text)}`),
         ...(block.items ?? []).map(item => `  - ${renderMarkdownText(item)}`),
       ].join('\n')
     case 'list':

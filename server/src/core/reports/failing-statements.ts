@@ -1,4 +1,5 @@
 /** The lines of the applications whose requests do not succeed during a failure. */
+import { losesOnlyOwnSite, rankBySite } from '../simulation/verdict/lost-sites.ts'
 import type { ConsistencyLevel, RequestOperation } from '../analysis/requests/consistency-level.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
@@ -51,11 +52,29 @@ function describeUse(
 }
 
 /** A statement that fails only because its client has no node left comes after those that fail for their level. */
-export function listFailingStatements({ results }: Assessment): readonly FailingStatement[] {
+export const listFailingStatements = ({ results }: Assessment): readonly FailingStatement[] =>
+  collectStatements(results, ({ hasNoCoordinator }) => Number(hasNoCoordinator))
+
+/**
+ * Lists the statements for people, starting with those of clients that keep their datacenter. Those whose client only
+ * loses its own are left to `verbose`.
+ */
+export function listShownStatements({ results }: Assessment, verbose = false): readonly FailingStatement[] {
+  const isHidden = (request: RequestResult): boolean => !verbose && losesOnlyOwnSite(request)
+  return collectStatements(
+    results.map(request => (isHidden(request) ? { ...request, result: 'ok' } : request)),
+    rankBySite,
+  )
+}
+
+function collectStatements(
+  results: readonly RequestResult[],
+  rankClient: (request: RequestResult) => number,
+): readonly FailingStatement[] {
   const entries = results.flatMap(request =>
     (request.statements ?? []).map(use => {
       const { file, start } = use.statement?.code.span ?? use.span
-      const rank = 2 * verdictOrder.indexOf(request.result) + Number(request.hasNoCoordinator)
+      const rank = 3 * verdictOrder.indexOf(request.result) + rankClient(request)
       return { request, use, rank, file: file.path, line: offsetToPosition(file, start).line + 1 }
     }),
   )

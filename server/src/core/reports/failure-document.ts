@@ -3,6 +3,8 @@
  * Everything else is added on request.
  */
 
+import { losesOnlyOwnSite, rankBySite } from '../simulation/verdict/lost-sites.ts'
+import { buildSummaryBlock, summarizeCluster, summarizeMesh } from './cluster-summaries.ts'
 import { isAnythingDown } from '../analysis/network/reachability.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { formatDuration } from '../format/duration.ts'
@@ -21,16 +23,18 @@ import {
   type SimulationSummaryLine,
   type SummarizedResult,
   statusByVerdict,
+  summaryLineStatuses,
 } from '../simulation/wording/summary-lines.ts'
 import {
   describeChronicFailures,
   describeHowToSettle,
   describeIgnoredKeyspaces,
+  describeOwnSiteClients,
   selectWorstResults,
 } from '../simulation/wording/verdict-messages.ts'
 import { renderCoverageMarkdown } from './coverage-text.ts'
 import { buildReportListBlock, limitStatusLines, noClusterText, type ReportBlock, renderMarkdown } from './document.ts'
-import { buildFailingStatementBlocks } from './failing-statements.ts'
+import { buildFailingStatementBlocks, listShownStatements } from './failing-statements.ts'
 import type { ClusterFailureReport, FailureReportResult, FailureTextReportData } from './failure-report.ts'
 import { selectShownLines } from './failure-summary.ts'
 import { buildOutageGateBlock } from './gate-report.ts'
@@ -63,14 +67,16 @@ export function buildFailureDocument(
   const sorted = sortLargestClusterFirst(pages, ({ subject }) => subject.scenario).toSorted(
     (a, b) => verdictOrder.indexOf(a.assessment.result) - verdictOrder.indexOf(b.assessment.result),
   )
+  const summaries = [...sorted.map(summarizeCluster), ...report.meshes.map(summarizeMesh)]
   return [
     ...gate,
+    ...(count > 1 ? [buildSummaryBlock(summaries)] : []),
     ...sorted.flatMap(page => [
       ...(count > 1 ? [{ kind: 'title', text: describeCluster(page.subject.scenario.cluster) } as const] : []),
       ...buildClusterBlocks(report.clusters[pages.indexOf(page)]!, page, options, report.gate !== undefined),
     ]),
-    // The reasons of a gate and the lines of a verbose report already say so.
-    ...(report.gate || options.verbose ? [] : buildAssumedNodesBlocks(pages.map(({ subject }) => subject.scenario))),
+    // The reasons of a gate already say so.
+    ...(report.gate ? [] : buildAssumedNodesBlocks(pages.map(({ subject }) => subject.scenario))),
     ...report.meshes.flatMap(mesh => buildMeshFailureBlocks(mesh, options.verbose)),
   ]
 }
@@ -94,16 +100,23 @@ function buildClusterBlocks(
   const problems = hasGate
     ? page.lines.filter(({ status, results }) => status === 'WARN' && results.length === 0)
     : selectFurtherProblems(page)
-  const lines = verbose ? selectShownLines(page.lines) : problems
+  // The notice about assumed nodes is the first, and stands once for all clusters.
+  const lines = verbose
+    ? sortLinesBySite(selectShownLines(page.lines.slice(scenario.cluster.hasAssumedNodes ? 1 : 0)))
+    : problems
   const further = limitStatusLines(
     lines.map(({ status, says }) => ({ status, text: says })),
     verbose ? Number.POSITIVE_INFINITY : maxLinesPerStatus,
   )
+  const ownSite = !verbose && !hasGate && describeOwnSiteClients(page.assessment)
+  const afterFailures = further.findLastIndex(({ status }) => status === 'FAIL') + 1
+  const listed = ownSite ? further.toSpliced(afterFailures, 0, { status: 'FAIL', text: ownSite }) : further
   const chronic = verbose || hasGate ? [] : listChronicLine(page).map(({ status, says }) => ({ status, text: says }))
   const shown = buildOutcomeTables(page, verbose)
   const isLong = verbose || showsTimeline
   const repair = !isLong && summarizeRecovery(scenario, page.failure, page.subject.selection.keyspaces)
-  const closing = joinSentences(!verbose && describeUnaffected(page), !hasGate && describeScopeAndStart(page), repair)
+  const closing = joinSentences(
+!verbose && describeUnaffected(page), !hasGate && describeScopeAndStart(page), repair, ...(isLong ? [] : page.wayBack))
   const footnote = joinSentences(
     shown.length > 0 && '* used by your clients, or assumed.',
     !verbose && scenario.snapshot && listSnapshotNotices(scenario.snapshot).join(' '),
@@ -111,8 +124,8 @@ function buildClusterBlocks(
     !verbose && describeMoreDetails(Boolean(repair)),
   )
   return [
-    { kind: 'statuses', lines: [verdict, ...further, ...chronic] },
-    ...buildFailingStatementBlocks(failure.statements ?? [], verbose, formatPath),
+    { kind: 'statuses', lines: [verdict, ...listed, ...chronic] },
+    ...buildFailingStatementBlocks(listShownStatements(page.assessment, verbose), verbose, formatPath),
     ...shown,
     ...(closing === '' ? [] : [{ kind: 'paragraph', text: closing } as const]),
     ...(isLong ? buildRecoveryBlocks(page) : []),
@@ -140,18 +153,27 @@ export function listChronicLine({
   return says ? [{ status: 'FAIL', says }] : []
 }
 
-/** Selects the problems that neither the verdict nor `listChronicLine` states. */
+/** Within each status, the lines about clients that keep their datacenter come first. */
+function sortLinesBySite(lines: readonly SimulationSummaryLine[]): readonly SimulationSummaryLine[] {
+  const rank = ({ status, results }: SimulationSummaryLine): number =>
+    3 * summaryLineStatuses.indexOf(status) +
+    results.reduce((min, result) => Math.min(min, rankBySite(result)), results.length > 0 ? 2 : 0)
+  return lines.toSorted((a, b) => rank(a) - rank(b))
+}
+
+/** Selects the problems that neither the verdict, `describeOwnSiteClients` nor `listChronicLine` states. */
 export function selectFurtherProblems(page: FailureTextReportData): readonly SimulationSummaryLine[] {
   const { lines, assessment, failure } = page
   const stated = selectWorstResults(assessment)
   const isStated = ({ outcome, keyspace, client }: RequestResult): boolean =>
     stated.some(other => other.outcome === outcome && other.keyspace === keyspace && other.client === client)
   const doubts = lines.filter(({ status, results }) => status === 'UNKNOWN' && results.length === 0)
-  return selectShownLines(lines).filter(line => {
+  return sortLinesBySite(selectShownLines(lines)).filter(line => {
     const { status, results } = line
     if (line === doubts[0] && (assessment.result === 'unknown' || assessment.doubts.some(isSplitDoubt))) return false
     if (status === 'OK') return results.length === 0 || results.some(hasCaveat)
     if (results.length > 0 && results.every(({ chronic }) => chronic)) return false
+    if (status === 'FAIL' && results.every(losesOnlyOwnSite)) return false
     // The line about logins stands for these.
     if (results.some(needsAssumedRole)) return false
     if (results.some(result => result.unmet && canLeaveLiveDatacenter(result))) return true
@@ -199,13 +221,14 @@ function listUnaffected(results: readonly RequestResult[], by: 'client' | 'keysp
   )
 }
 
-function buildRecoveryBlocks({ advice, costNotes, timeline, subject }: FailureTextReportData): readonly ReportBlock[] {
+function buildRecoveryBlocks(page: FailureTextReportData): readonly ReportBlock[] {
+  const { advice, wayBack, costNotes, timeline, subject } = page
   // The later events are deadlines for a repair.
   const events = hasOnlySingleReplicas(subject.scenario)
     ? timeline.filter(({ event }) => ['convicted', 'stays-up', 'driver-failover'].includes(event))
     : timeline
   return [
-    ...buildReportListBlock('What to do', advice),
+    ...buildReportListBlock('What to do', [...advice, ...wayBack]),
     ...buildReportListBlock('Load and recovery time', costNotes),
     ...buildTimeline(events),
   ]

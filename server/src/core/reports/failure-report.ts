@@ -3,6 +3,7 @@
  * is built from. A name that does not exist is reported, never guessed.
  */
 
+import { describeWayBack } from '../simulation/recovery/way-back.ts'
 import { hasPartition } from '../analysis/failure/gossip-views.ts'
 import type { AvailabilityVerdict } from '../analysis/failure/outcome.ts'
 import { failureKinds } from '../analysis/network/failure-kinds.ts'
@@ -140,6 +141,8 @@ export interface FailureTextReportData extends GateInput {
   readonly lines: readonly SimulationSummaryLine[]
   /** Recovery advice, with the most urgent first. */
   readonly advice: readonly string[]
+  /** What else follows from the loss of a datacenter, however long it lasts. */
+  readonly wayBack: readonly string[]
   /** Recovery times and extra load. */
   readonly costNotes: readonly string[]
   /** Unlike the JSON, it continues past `forSeconds`, to show the deadlines. */
@@ -193,7 +196,7 @@ export function* buildFailureReportTask(
   if (nonMemberError) return err(nonMemberError)
   const selectedClusters = selected.map(({ scenario }) => scenario.cluster)
   for (const text of lose) {
-    const name = resolveNodeAlias(text.replace(/^host:/, 'gateway:'), selectedClusters)
+    const name = resolveNodeAlias(text.replace(/^host:/, 'gateway:').replace(/^site:/, 'dc:'), selectedClusters)
     const target = resolveFailureTarget(name, getKnownTargets)
     if (!target.ok && !isMeshTarget(text)) return err(addAssumedTargets(target.error, selectedClusters))
     if (target.ok && !targets.includes(target.value)) targets.push(target.value)
@@ -323,8 +326,9 @@ function* simulateCluster(
   }
   const advice = adviseRecovery(scenario, failure, selection.keyspaces, forSeconds)
   const page = { ...request, failure, isPartitioned, lines, assessment, advice, outcomes, representatives }
+  const wayBack = describeWayBack(scenario, failure, assessment.results)
   const fullTimeline = [...timeline, ...later].sort((a, b) => a.after - b.after)
-  return { failure: clusterFailure, page: { ...page, costNotes: cost.messages, timeline: fullTimeline } }
+  return { failure: clusterFailure, page: { ...page, wayBack, costNotes: cost.messages, timeline: fullTimeline } }
 }
 
 /**

@@ -1,9 +1,10 @@
 /** The result of `simulate --fail-on-outage` for all clusters that a failure concerns. */
+import { msg } from '../format/message-template.ts'
 import { unique } from '../collections/lists.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import type { ScenarioOptions } from '../simulation/scenario/scenario.ts'
 import { type GateInput, listGateObstacles } from '../simulation/verdict/outage-gate.ts'
-import { describeGateProblems, listFailureHints, listPassNotes } from '../simulation/wording/gate-messages.ts'
+import { describeGateProblems, describeObstacle, listFailureHints, listPassNotes } from '../simulation/wording/gate-messages.ts'
 import type { ReportBlock, ReportStatusLine } from './document.ts'
 
 export interface OutageGate {
@@ -27,12 +28,16 @@ export function buildOutageGate(
     checked.length > 0 &&
     checked.every(({ input, obstacles }) => input.assessment.result === 'ok' && obstacles.length === 0)
   const passed = isSafe && !isIncomplete
+  const sketches = inputs.map(({ subject }) => subject.scenario).filter(({ cluster }) => cluster.hasAssumedNodes)
+  const names = sketches.map(({ cluster }) => formatClusterName(cluster.name))
   const reasons = [
     ...(inputs.length === 0 ? ['No cluster was found.'] : []),
     ...checked.flatMap(({ input, obstacles }) => {
       const prefix = inputs.length > 1 ? `Cluster ${formatClusterName(input.subject.scenario.cluster.name)}: ` : ''
-      return describeGateProblems(input, obstacles).map(reason => prefix + reason)
+      const own = obstacles.filter(({ kind }) => kind !== 'assumed-nodes' || sketches.length < 2)
+      return describeGateProblems(input, own).map(reason => prefix + reason)
     }),
+    ...(sketches.length > 1 ? [msg`Clusters ${names}: ${describeObstacle({ kind: 'assumed-nodes' }, sketches[0]!)}`] : []),
     ...(isSafe && isIncomplete ? ['Some input was not analyzed.'] : []),
   ]
   const keyspaces = inputs.flatMap(({ subject }) => subject.expected.requests.map(({ keyspace }) => keyspace))

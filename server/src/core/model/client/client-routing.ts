@@ -40,14 +40,17 @@ export function listLocalDatacenters(cluster: Cluster, client: Client, profile: 
   return candidates.length === 1 ? candidates : []
 }
 
+export const hasRemoteNodes = (routing: LoadBalancing | undefined): boolean =>
+  routing !== undefined && (knownValue(routing.maxNodesPerRemoteDc) ?? 0) > 0
+
 /**
  * Checks whether query plans include nodes of other datacenters. `level` is the level of a statement that sets its own.
  * Unknown settings count as no failover.
  */
 export function canFailOver({ loadBalancing }: ExecutionProfile, level?: ConsistencyLevel): boolean {
-  const { policy, maxNodesPerRemoteDc, allowsLocalLevels, consistency } = loadBalancing
+  const { policy, allowsLocalLevels, consistency } = loadBalancing
   if (policy === 'preferring' || usesEveryDatacenter(loadBalancing)) return true
-  if (policy === 'custom' || (knownValue(maxNodesPerRemoteDc) ?? 0) <= 0) return false
+  if (policy === 'custom' || !hasRemoteNodes(loadBalancing)) return false
   const decidingLevel = level ?? knownValue(consistency)
   return knownValue(allowsLocalLevels) === true || (decidingLevel !== undefined && !isLocalLevel(decidingLevel))
 }
@@ -59,7 +62,7 @@ export function hasUnknownFailover(routing: LoadBalancing): boolean {
   return (
     policy === 'custom' ||
     maxNodesPerRemoteDc.kind === 'unknown' ||
-    (mayAllowLevel && (knownValue(maxNodesPerRemoteDc) ?? 0) > 0)
+    (mayAllowLevel && hasRemoteNodes(routing))
   )
 }
 

@@ -3,6 +3,7 @@
  * with its replicas, and what becomes of each client.
  */
 
+import { losesOnlyOwnSite, rankBySite, sortBySite } from '../../simulation/verdict/lost-sites.ts'
 import { createRangeLocator } from '../../analysis/failure/affected-ranges.ts'
 import { isDatacenterDown } from '../../analysis/failure/failure-summary.ts'
 import { type AvailabilityVerdict, hasHiddenTimeouts } from '../../analysis/failure/outcome.ts'
@@ -43,6 +44,8 @@ export interface KeyspaceAnswer {
   readonly isSystem: boolean
   /** The worst result of the expected requests. Not set if there are none. */
   readonly result?: Verdict
+  /** Set if it fails only for clients whose datacenter is down: `own-site` if none of them is set up to fail over. */
+  readonly failsFor?: 'failover' | 'own-site'
   /** The levels in use are first, starting with the one that has the worst result. */
   readonly rows: readonly LevelRow[]
   readonly clients: readonly ClientAnswer[]
@@ -106,6 +109,8 @@ export function buildKeyspaceAnswers(
     const replication = getClusterAnalysisInput(cluster).keyspaces.find(keyspace => keyspace.name === representative)!
       .replication as RingReplication
     const names = group.map(keyspace => keyspace.name)
+    const [failing] = sortBySite(own.filter(({ result }) => result === 'fails'))
+    const failsFor = failing && ([undefined, 'failover', 'own-site'] as const)[rankBySite(failing)]
     const label = names.length > 2 ? `${name} and ${names.length - 1} more` : names.join(', ')
     return {
       label: name === assumedKeyspaceName ? 'Assumed keyspace' : label,
@@ -113,6 +118,7 @@ export function buildKeyspaceAnswers(
       replication: formatReplication(replication),
       isSystem: system.has(name),
       ...(own.length > 0 && { result: findWorstVerdict(own.map(({ result }) => result)) }),
+      ...(failsFor && { failsFor }),
       rows: buildRows({ page, replication, results: own, onBase: new Map(onBase) }, outcomes.get(representative)!),
       clients,
     }
@@ -161,9 +167,12 @@ function buildRows(context: RowContext, outcomes: readonly ComparedOutcome[]): r
       return { label, level, use: sent.length > 0 ? usedKind : unusedKind, operation, cells: cells.map(buildCell) }
     })
   })
-  const worst = pickWorstResult(results)?.result
-  const rank = ({ use, cells }: LevelRow) =>
-    worst !== 'ok' && cells.some(cell => cell.isExpected && cell.result === worst) ? -1 : useOrder.indexOf(use)
+  const worst = pickWorstResult(sortBySite(results))
+  const isSiteLost = results.some(losesOnlyOwnSite)
+  const rank = ({ use, cells, level }: LevelRow): number => {
+    const isWorst = worst?.result !== 'ok' && cells.some(cell => cell.isExpected && cell.result === worst?.result)
+    return isWorst ? -1 - Number(isSiteLost && level === worst!.level) : useOrder.indexOf(use)
+  }
   return rows.sort((a, b) => rank(a) - rank(b))
 }
 

@@ -20,8 +20,8 @@ import type { Scorecard } from '../../simulation/verdict/scorecard.ts'
 import { describeScorecard, formatScorecardLine } from '../../simulation/wording/scorecard-messages.ts'
 import type { ReportStatus } from '../../simulation/wording/summary-lines.ts'
 import { formatFailureTarget } from '../../simulation/wording/unit-names.ts'
-import { describeHowToSettle, selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
-import type { FailingStatement } from '../failing-statements.ts'
+import { describeHowToSettle, describeOwnSiteClients, selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
+import { type FailingStatement, listShownStatements } from '../failing-statements.ts'
 import { describeUnaffected, listChronicLine, selectFurtherProblems } from '../failure-document.ts'
 import type { ClusterFailureReport, ComparedOutcome, FailureTextReportData } from '../failure-report.ts'
 import type { MeshFailureReport } from '../mesh/mesh-failure-report.ts'
@@ -36,6 +36,8 @@ export interface WhatIfAnswer extends Pick<ClusterFailureReport, 'cluster' | 'ti
   readonly headline: string
   /** The problems that the headline does not state. */
   readonly lines: readonly { readonly status: ReportStatus; readonly says: string }[]
+  /** The clients that only lose their own datacenter, unless the headline is about them. */
+  readonly ownSite?: string
   readonly statements?: readonly WhatIfStatement[]
   /** What is not affected, and when a repair is due. */
   readonly closing: string
@@ -95,6 +97,8 @@ export function buildClusterAnswer(
   const { scenario, selection } = page.subject
   const help = describeHowToSettle(page.assessment)
   const notices = page.lines.filter(({ status, isSnapshotSource }) => status === 'NOTE' && !isSnapshotSource)
+  const ownSite = describeOwnSiteClients(page.assessment)
+  const statements = listShownStatements(page.assessment)
   const { cutLinks } = getPartitionState(getClusterAnalysisInput(scenario.cluster).simulated, page.failure)
   return {
     cluster,
@@ -102,11 +106,13 @@ export function buildClusterAnswer(
     result,
     headline: failure.headline,
     lines: [...selectFurtherProblems(page), ...listChronicLine(page)].map(({ status, says }) => ({ status, says })),
-    ...(failure.statements && { statements: failure.statements }),
+    ...(ownSite && { ownSite }),
+    ...(statements.length > 0 && { statements }),
     closing: joinSentences(
       help,
       describeUnaffected(page),
       isAnythingDown(page.failure) && summarizeRecovery(scenario, page.failure, selection.keyspaces),
+      ...page.wayBack,
     ),
     down: failure.lost.nodes,
     ...(cutLinks.length > 0 && { cutLinks }),

@@ -1,6 +1,7 @@
 /** Decides what becomes of one request during a failure: where its clients send it, and whether that is good enough. */
 
-import { lacksCoordinators } from '../../analysis/failure/failure-summary.ts'
+import { hasRemoteNodes } from '../../model/client/client-routing.ts'
+import { isDatacenterDown, lacksCoordinators } from '../../analysis/failure/failure-summary.ts'
 import type { AvailabilityVerdict } from '../../analysis/failure/outcome.ts'
 import { resolveClientRequest } from '../../analysis/failure/resolved-request.ts'
 import type { SimulatedCluster } from '../../analysis/failure/simulated-cluster.ts'
@@ -34,6 +35,8 @@ export interface RequestAssessment {
   readonly outcome: ExplainedOutcome
   /** No node accepts clients in the datacenter that the clients end up in. */
   readonly hasNoCoordinator: boolean
+  /** The clients' own datacenter is down and another is not, but they are not set up to fail over. */
+  readonly isStranded?: boolean
   /** Set if the result is unknown because of something that the driver decides. */
   readonly driverDoubt?: DriverDoubt
   /** Set if it has a worse effect than the `outcome` of the replicas, and so decides the result. */
@@ -72,6 +75,7 @@ function followClients(simulated: SimulatedFailure, request: ClientRequest): Req
     combine(outcome, findUnmetDependency(simulated, request, outcome))
   const localUnmet = isLocalDown ? undefined : findUnmetDependency(simulated, request, local)
   const stays = { ...combine(local, localUnmet), hasNoCoordinator: isLocalDown }
+  if (isLocalDown && isStranded(simulated, request)) return { ...stays, isStranded: true }
   // Neither a timeout nor a read that returns no rows makes a client try elsewhere.
   const isUnavailable = local.verdict !== 'survives' && local.freshness !== 'empty' && local.failsWith !== 'timeout'
   if (!isLocalDown && !(isUnavailable && canLeaveLiveDatacenter(request))) return stays
@@ -95,6 +99,17 @@ function followClients(simulated: SimulatedFailure, request: ClientRequest): Req
     ...combine(final, assessOutcome(outcome).unmet ?? localUnmet),
     ...(mayLackRemoteNodes && { driverDoubt: 'remote-nodes' }),
   }
+}
+
+/** A driver with remote nodes is meant to fail over, even if the level of this request keeps it from doing so. */
+function isStranded({ basis, failure }: SimulatedFailure, { client, failover, loadBalancing }: ClientRequest): boolean {
+  const { topology } = getClusterAnalysisInput(basis.cluster)
+  return (
+    failover.length === 0 &&
+    !hasRemoteNodes(loadBalancing) &&
+    isDatacenterDown(topology, failure, client) &&
+    topology.datacenters.some(name => !lacksCoordinators(topology, failure, name))
+  )
 }
 
 /** A retry policy that is not modeled decides once the first attempt has failed, unless no retry could succeed. */

@@ -158,6 +158,8 @@ function findHintStorageLimit(cluster: Cluster, failure: Failure, outageSeconds:
   return seconds ?? Number.POSITIVE_INFINITY
 }
 
+const lostHintsText = 'Hints are lost with their coordinator, so repair if one loses its disk before it delivers them.'
+
 function adviseAnyDuration(outage: Outage): readonly string[] {
   const { hintSeconds, graceSeconds } = outage
   const grace = formatDuration(graceSeconds * 1000, 'rounded')
@@ -166,7 +168,7 @@ function adviseAnyDuration(outage: Outage): readonly string[] {
   if (hintSeconds === 0) return [`${describeMissingHints(outage)}, so any outage needs a repair. ${repair}`, late]
   const window = formatDuration(Math.round(hintSeconds) * 1000, 'rounded')
   return [
-    joinSentences(`Down for up to ${window}: Hints replace the missed writes.`, describeCrash(outage.downNodes)),
+    joinSentences(`Down for up to ${window}: Hints replace the missed writes.`, lostHintsText, describeCrash(outage.downNodes)),
     ...(hintSeconds < graceSeconds ? [`Down for longer: ${repair}`] : []),
     late,
   ]
@@ -186,7 +188,8 @@ function adviseDuration(outage: Outage, seconds: number): readonly string[] {
     joinSentences(
       `Hints are stored for ${window}, so ${crash ? 'after a clean shutdown ' : ''}no repair is needed.`,
       `Until the hints are delivered, ${stale}.`,
-      down.kind === 'datacenter' && 'Send clients back only after that.',
+      down.kind === 'datacenter' && 'Clients should return only after that.',
+      lostHintsText,
     ),
     ...(crash ? [crash] : []),
   ]
@@ -232,7 +235,7 @@ function describeRepair({ down, downNodes, partition: { cutNodes } }: Outage): s
           5,
         )
   const order = downNodes.length > 1 ? ', one at a time' : ''
-  const clients = down.kind === 'datacenter' ? `, before you send clients back to ${formatList(down.datacenters)}` : ''
+  const clients = down.kind === 'datacenter' ? `, before clients return to ${formatList(down.datacenters)}` : ''
   return `${run} ${targets}${order}${clients}.`
 }
 

@@ -1,5 +1,6 @@
 /** The reasons why the outage gate fails, and the notes on a result. */
 
+import { sortBySite } from '../verdict/lost-sites.ts'
 import { hasHiddenTimeouts } from '../../analysis/failure/outcome.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
@@ -30,7 +31,7 @@ type Sentences = readonly (string | false)[]
 export function describeGateProblems(input: GateInput, obstacles: readonly GateObstacle[]): readonly string[] {
   const { subject, assessment } = input
   const hasOneDatacenter = subject.scenario.cluster.datacenters.length === 1
-  const failing = assessment.results.filter(
+  const failing = sortBySite(assessment.results).filter(
     result => result.result !== 'ok' && !result.chronic && countsForVerdict(result),
   )
   const chronic = describeChronicFailures(assessment)

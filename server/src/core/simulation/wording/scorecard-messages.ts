@@ -69,7 +69,7 @@ export function describeScorecard(subject: AssessedCluster, { current, rows }: S
   const showsCurrent = problems.length > 0 || down.length > 0
   return {
     size: msg`${cluster.nodes.length} [node|nodes]${cluster.datacenters.length > 1 && ` in ${cluster.datacenters.length} datacenters`}`,
-    assumptions: unique(assessments.flatMap(assessment => listVerdictAssumptions(subject, assessment))),
+    assumptions: listVerdictAssumptions(subject, ...assessments),
     now: showsCurrent
       ? { result: current.result, condition, effect: problems.join('; ') || effectByVerdict[current.result] }
       : undefined,

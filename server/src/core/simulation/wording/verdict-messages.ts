@@ -1,5 +1,8 @@
 /** The sentence that states a verdict, with the assumptions that it rests on. */
 
+import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
+import { losesOnlyOwnSite, rankBySite } from '../verdict/lost-sites.ts'
+import { hasRemoteNodes } from '../../model/client/client-routing.ts'
 import { hasHiddenTimeouts } from '../../analysis/failure/outcome.ts'
 import { unique } from '../../collections/lists.ts'
 import { msg } from '../../format/message-template.ts'
@@ -48,12 +51,36 @@ export function describeVerdict(situation: string, subject: AssessedCluster, ass
   const [first] = selectWorstResults(assessment)
   if (first?.chronic === 'same')
     return `${situation}, nothing fails that works with all nodes up. As before, ${problem}${assuming}.`
+  if (first && losesOnlyOwnSite(first)) return `${situation}, ${describeOnlyOwnSite(assessment)}${assuming}.`
   if (result === 'fails' && first?.result === 'unknown')
     return `${situation}, ${problem}${assuming}. Other requests fail in any case.`
   if (result === 'fails' || doubts.length === 0)
     return `${situation}, ${problem ?? 'some requests cannot be simulated'}${assuming}.`
   const { cause } = describeDoubts(doubts)[0]!
   return `${situation}, ${problem ?? 'the result is unknown'}${assuming}${problem ? '; but' : ', because'} ${cause}.`
+}
+
+/** Checks that nothing is open about the requests that do not fail. */
+export const isOtherwiseCertain = ({ doubts, results }: Assessment): boolean =>
+  doubts.length === 0 && !results.some(request => request.result === 'unknown' && countsForVerdict(request))
+
+function describeOnlyOwnSite(assessment: Assessment): string {
+  const stranded = assessment.results.filter(request => losesOnlyOwnSite(request) && countsForVerdict(request))
+  const isAdded = assessment.results.some(request => request.chronic && countsForVerdict(request))
+  const fail = `${isOtherwiseCertain(assessment) ? '' : 'are known to '}${isAdded ? 'start to ' : ''}fail`
+  const sites = distinct(stranded.map(({ client }) => client))
+  return msg`only the clients in ${sites} ${fail}, because they have no node left for ${nameKeyspaces(stranded)}`
+}
+
+/** Says in one sentence which clients only lose their own datacenter, unless the verdict is about them. */
+export function describeOwnSiteClients(assessment: Assessment): string | false {
+  const stranded = assessment.results.filter(request => losesOnlyOwnSite(request) && countsForVerdict(request))
+  const sites = distinct(stranded.map(({ client }) => client))
+  return (
+    sites.length > 0 &&
+    !selectWorstResults(assessment).some(losesOnlyOwnSite) &&
+    msg`Clients in ${sites} that do not fail over have no node left for ${nameKeyspaces(stranded)}.`
+  )
 }
 
 const distinct = <T>(items: readonly T[]): readonly T[] => unique(items)
@@ -110,8 +137,8 @@ export const describeIgnoredKeyspaces = ({ selection: { ignoredKeyspaces: names 
   names !== undefined && `Not checked, because of \`--ignore-keyspace\`: ${formatList(names, names.length)}.`
 
 /**
- * Selects the requests with the worst result among those that the outage adds. Those that the clients declare come
- * first, then the widest effect.
+ * Selects the requests with the worst result among those that the outage adds. Those of clients that keep their
+ * datacenter come first, then those that the clients declare, then the widest effect.
  */
 export function selectWorstResults({ results }: Assessment): readonly RequestResult[] {
   const counted = selectAddedResults(results.filter(countsForVerdict))
@@ -121,8 +148,10 @@ export function selectWorstResults({ results }: Assessment): readonly RequestRes
     .filter(({ result }) => result === worst)
     .sort(
       (a, b) =>
+        Number(losesOnlyOwnSite(a)) - Number(losesOnlyOwnSite(b)) ||
         Number(a.operation === 'truncate') - Number(b.operation === 'truncate') ||
         Number(a.source === 'login') - Number(b.source === 'login') ||
+        rankBySite(a) - rankBySite(b) ||
         Number(b.isDeclared) - Number(a.isDeclared) ||
         getAvailableShare(a) - getAvailableShare(b) ||
         Number(isReadRepair(a.unmet?.dependency)) - Number(isReadRepair(b.unmet?.dependency)) ||
@@ -143,6 +172,7 @@ export function selectWorstResults({ results }: Assessment): readonly RequestRes
 /** Is equal for requests that fail in the same way. `isGeneral` leaves out how much of the data is affected. */
 function identifyEffect(request: RequestResult, isGeneral = false): string {
   const { source, operation, level, result, hasNoCoordinator, outcome, unmet } = request
+  if (losesOnlyOwnSite(request)) return 'own site'
   if (unmet) return JSON.stringify([result, identifyUnmetDependency(unmet)])
   return JSON.stringify([
     source === 'login',
@@ -203,7 +233,7 @@ export function describeWorstProblem(
   if (source === 'login') return `${outcome.verdict === 'fails' ? '' : 'some '}logins${where} ${may}fail`
   const keyspaces = nameKeyspaces(results)
   if (first.hasNoCoordinator)
-    return `clients${where} ${may}have no node left for ${keyspaces}${refusesClients(scenario, first.client) ? ', because the native transport of the others is off' : ''}`
+    return `clients${where} ${may}have no node left for ${keyspaces}${explainNoCoordinator(scenario, first)}`
   if (first.unmet) return describeBlockedRequests(first, `${keyspaces}${where && msg` from ${clients}`}`)
   if (first.operation === 'truncate') return describeTruncation(first, keyspaces)
   const operations = distinct(results.map(({ operation }) => operation))
@@ -223,6 +253,15 @@ export function describeWorstProblem(
       results.map(({ outcome }) => outcome),
     )
   return `${subject} ${describeShortage(first, general)}${explainPendingReplicas(outcome)}`
+}
+
+function explainNoCoordinator(scenario: AssessedCluster['scenario'], request: RequestResult): string {
+  const { client, loadBalancing, failover, level, commitLevel = level } = request
+  if (refusesClients(scenario, client)) return ', because the native transport of the others is off'
+  const isHeldBack = hasRemoteNodes(loadBalancing) && failover.length === 0 && isLocalLevel(commitLevel)
+  return isHeldBack && scenario.cluster.datacenters.length > 1
+    ? `, because their driver does not fail over at ${commitLevel}`
+    : ''
 }
 
 const describeTruncation = ({ result }: RequestResult, keyspaces: string): string =>
@@ -253,12 +292,14 @@ function describeBlockedRequests(result: RequestResult, target: string): string 
 /** Lists, as short phrases, the assumptions without which the verdict could be another. */
 export function listVerdictAssumptions(
   { scenario, expected, errorFiles }: AssessedCluster,
-  assessment: Assessment,
+  ...assessments: readonly Assessment[]
 ): readonly string[] {
   const { cluster, substitute, derived, snapshot, logins } = scenario
-  const isOk = assessment.result === 'ok'
-  const deciding = assessment.result === 'fails' || assessment.doubts.length === 0 ? selectWorstResults(assessment) : []
-  const requests = isOk ? assessment.results : deciding
+  const isOk = assessments.some(({ result }) => result === 'ok')
+  const requests = assessments.flatMap(assessment => {
+    if (assessment.result === 'ok') return assessment.results
+    return assessment.result === 'fails' || assessment.doubts.length === 0 ? selectWorstResults(assessment) : []
+  })
   const levels = distinct(
     requests.flatMap(({ source, level, unmet }) =>
       source === 'default' && unmet?.dependency.kind !== 'role' ? level : [],
@@ -278,8 +319,8 @@ export function listVerdictAssumptions(
     logins?.isAssumed === true &&
       requests.some(({ source }) => source === 'login') &&
       'the default replication of system_auth',
-    isOk && assessment.mayBlockLogins && 'no authentication',
-    assessment.assumesOrdinaryRole && ordinaryRoleAssumption,
+    assessments.some(({ result, mayBlockLogins }) => result === 'ok' && mayBlockLogins) && 'no authentication',
+    assessments.some(({ assumesOrdinaryRole }) => assumesOrdinaryRole) && ordinaryRoleAssumption,
     isOk && assumedUp.length > 0 && msg`that ${assumedUp} [is|are] up`,
     isOk &&
       errorFiles !== undefined &&

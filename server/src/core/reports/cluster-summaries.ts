@@ -1,0 +1,90 @@
+/** One line for each cluster that a failure concerns. The command line starts with them, and the editor lists them. */
+
+import { groupBy } from '../collections/group-by.ts'
+import { unique } from '../collections/lists.ts'
+import { msg } from '../format/message-template.ts'
+import { formatList } from '../format/text-format.ts'
+import { formatClusterName } from '../model/cluster/cluster-name.ts'
+import { assumedKeyspaceName } from '../simulation/scenario/scenario.ts'
+import {
+  type Assessment,
+  countsForVerdict,
+  isAssumedToSwitch,
+  type RequestResult,
+} from '../simulation/verdict/assess-failure.ts'
+import { losesOnlyOwnSite, rankBySite } from '../simulation/verdict/lost-sites.ts'
+import { statusByVerdict } from '../simulation/wording/summary-lines.ts'
+import { isOtherwiseCertain, selectWorstResults } from '../simulation/wording/verdict-messages.ts'
+import type { ReportBlock, ReportStatusLine } from './document.ts'
+import type { FailureTextReportData } from './failure-report.ts'
+import type { MeshFailureReport } from './mesh/mesh-failure-report.ts'
+
+export interface ClusterSummary extends ReportStatusLine {
+  readonly cluster: string
+  /** The failure targets that exist in this cluster. */
+  readonly lose: readonly string[]
+  /** The applications that the text is about: a name, or the path of the file that sets up the session. */
+  readonly clients: readonly string[]
+}
+
+export function summarizeCluster({ subject, assessment, targets }: FailureTextReportData): ClusterSummary {
+  const { name, datacenters } = subject.scenario.cluster
+  const [first] = selectWorstResults(assessment)
+  const isAlike = (other: RequestResult): boolean =>
+    other.result === first?.result && rankBySite(other) === rankBySite(first) && !other.chronic === !first.chronic
+  const alike = first ? unique([first, ...assessment.results.filter(countsForVerdict).filter(isAlike)]) : []
+  const clients = (first && losesOnlyOwnSite(first) ? [] : alike)
+    .flatMap(({ workload, statements = [] }) => [workload?.config?.levelsFrom ?? [], ...statements].flat())
+    .map(({ client }) => client.codeFile?.path ?? client.name)
+  return {
+    cluster: name,
+    lose: targets,
+    status: statusByVerdict[assessment.result],
+    text: first ? describeFailures(alike, assessment, datacenters.length > 1) : describeRest(assessment),
+    clients: unique(clients),
+  }
+}
+
+function describeRest({ result, results }: Assessment): string {
+  if (result !== 'ok') return 'the result is unknown'
+  const switching = unique(results.filter(isAssumedToSwitch).map(({ client }) => client))
+  return msg`requests succeed${switching.length > 0 && msg` if clients in ${switching} switch`}`
+}
+
+function describeFailures(results: readonly RequestResult[], assessment: Assessment, hasSites: boolean): string {
+  const first = results[0]!
+  const sites = unique(results.map(({ client }) => client))
+  if (losesOnlyOwnSite(first))
+    return isOtherwiseCertain(assessment)
+      ? msg`only the clients in ${sites}, which have no node left`
+      : msg`the clients in ${sites} have no node left; the rest is unknown`
+  if (assessment.results.every(({ hasNoCoordinator }) => hasNoCoordinator)) return 'no node is left'
+  // Each application gets its first keyspace into the line before any gets a second.
+  const byClient = [...groupBy(results, ({ workload }) => workload?.config?.levelsFrom?.client).values()]
+  const names = unique([...byClient.map(([own]) => own!), ...results].map(nameRequests))
+  const verb = first.result === 'unknown' ? 'may fail' : names.length > 1 || names[0] === 'logins' ? 'fail' : 'fails'
+  const isPartial = results.every(({ result, outcome, unmet }) => result === 'fails' && (unmet ?? outcome).verdict !== 'fails')
+  const where = hasSites && msg` for clients in ${sites}`
+  const despite = first.chronic ? ', even with all nodes up' : rankBySite(first) > 0 && ', despite a failover'
+  return msg`${formatList(names, 4)} ${isPartial && 'partly '}${verb}${where}${despite}`
+}
+
+function nameRequests({ source, keyspace }: RequestResult): string {
+  if (source === 'login') return 'logins'
+  return keyspace === assumedKeyspaceName ? 'the assumed keyspace' : keyspace
+}
+
+export function summarizeMesh({ mesh, says, lost }: MeshFailureReport): ClusterSummary {
+  const lose = [...lost.hosts.map(name => `node:${name}`), ...lost.tunnels.map(name => `tunnel:${name}`)]
+  const { status = 'UNKNOWN', says: text = 'the result is unknown' } = says.find(line => line.status !== 'NOTE') ?? {}
+  return { cluster: mesh, lose, status, text, clients: [] }
+}
+
+export function buildSummaryBlock(summaries: readonly ClusterSummary[]): ReportBlock {
+  const names = summaries.map(({ cluster }) => formatClusterName(cluster))
+  const width = names.reduce((max, { length }) => Math.max(max, length), 0)
+  return {
+    kind: 'statuses',
+    lines: summaries.map(({ status, text }, index) => ({ status, label: names[index]!.padEnd(width), text })),
+  }
+}

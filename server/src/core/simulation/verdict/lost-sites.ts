@@ -1,0 +1,17 @@
+/** Tells the failures that a lost datacenter causes elsewhere from those of its own clients, which are no news. */
+
+import type { RequestResult } from './assess-failure.ts'
+
+type Placed = Pick<RequestResult, 'client' | 'outcome' | 'hasNoCoordinator' | 'isStranded' | 'result'>
+
+/** Checks whether a request fails only because its client does not leave a datacenter that is down. */
+export const losesOnlyOwnSite = ({ isStranded, result }: Placed): boolean => isStranded === true && result === 'fails'
+
+/** Orders clients that are still connected to their datacenter, then those that try to leave it, then the others. */
+export function rankBySite(request: Placed): number {
+  if (losesOnlyOwnSite(request)) return 2
+  return Number(request.hasNoCoordinator || request.outcome.clientDatacenter !== request.client)
+}
+
+export const sortBySite = <R extends Placed>(results: readonly R[]): readonly R[] =>
+  results.toSorted((a, b) => rankBySite(a) - rankBySite(b))
