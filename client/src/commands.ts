@@ -6,6 +6,7 @@ import type { PlanToOpen } from '../../server/src/lsp/custom-requests.ts'
 import { openTreeItemFiles } from './cluster-tree.ts'
 import type { ComparisonController } from './comparison.ts'
 import { openExample } from './example-picker.ts'
+import { pickFailure } from './failure-picker.ts'
 import { runNewClusterCommand, type ShownSketch } from './new-cluster.ts'
 import type { PastedOutput } from './nodetool-output.ts'
 import type { PlanPanels } from './plan-panel.ts'
@@ -51,7 +52,7 @@ export function registerCommands(
 
   return [
     command('foretell.simulate', async (argument?: Partial<SimulateParams> | ClusterTreeNode) =>
-      simulateFailure(whatIf, argument),
+      argument === undefined ? askForFailure(client, whatIf) : simulateFailure(whatIf, argument),
     ),
     command('foretell.saveReport', whatIf.save),
     command('foretell.showKeyspace', async (argument?: Partial<SimulateParams> | ClusterTreeNode) =>
@@ -113,6 +114,11 @@ function toSimulateParams(argument: Partial<SimulateParams> | ClusterTreeNode | 
     ...(argument.loseId ? { lose: [argument.loseId] } : {}),
     ...(argument.kind === 'keyspace' ? { keyspace: argument.name } : {}),
   }
+}
+
+async function askForFailure(client: BaseLanguageClient, whatIf: WhatIfPanel): Promise<void> {
+  const selection = await pickFailure(client)
+  if (selection) whatIf.show(selection)
 }
 
 /** Opens the map. A lens, a hover or a keyspace that names no failure gets the one that is worst for it. */

@@ -99,8 +99,8 @@ const measured: readonly (readonly [name: string, client: string, real: string, 
   ['4, no failover, TWO', driver4('TWO'), 'ok ok fails'],
 ]
 
-test.each(measured)('driver %s', (_name, client, real, predicted = real) => {
-  expect(judge(client)).toBe(predicted)
+test.each(measured)('driver %s', (...[, client, real, predicted]) => {
+  expect(judge(client)).toBe(predicted ?? real)
 })
 
 describe('the level of a statement', () => {

@@ -10,6 +10,7 @@ import { askWhatIf, type WhatIfQuestion } from '../../server/src/core/reports/wh
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { createNetwork, writeNetwork } from '../support/gateway-networks.ts'
+import { estateFiles } from '../support/lost-site.ts'
 import { readFolder } from '../support/read-corpus.ts'
 
 const script = buildSync({ entryPoints: ['client/panel/what-if.ts'], bundle: true, write: false }).outputFiles[0]!.text
@@ -41,7 +42,9 @@ function openPage(files: readonly SourceFile[], first: Partial<WhatIfQuestion> =
     findAll('button')
       .find(({ textContent }) => textContent === text)!
       .click()
-  return { read, click, sent }
+  const selectCluster = (value: string) =>
+    Object.assign(findAll('select')[0]!, { value }).dispatchEvent(new window.Event('change'))
+  return { read, click, sent, selectCluster }
 }
 
 const lostQuorum = readFolder('samples/lost-quorum')
@@ -121,4 +124,26 @@ test('a node that is down now is to be started before it is replaced', () => {
   expect(read('.down-now')).toEqual([
     expect.stringMatching(/Start 10.1.0.12 again, unless .* 10 d .*Plan replacement$/),
   ])
+})
+
+test('a lost site leads with what fails elsewhere, and its own clients are gray', () => {
+  const { read } = openPage(estateFiles, { cluster: 'core', lose: ['dc:fra'] })
+  expect(read('.headline')[0]).toMatch(/QUORUM reads and writes of keyspace shipments in ams fail/)
+  expect(read('.sentence p.quiet')).toEqual([expect.stringMatching(/^Clients in fra that do not fail over/)])
+  expect(read('.tab:has(.fail)')).toEqual([expect.stringMatching(/^shipments/)])
+  expect(read('.tab')[0]).toMatch(/^shipments/)
+  expect(read('.tab:has(.own-site)')).toEqual(['carts'])
+  expect(read('.statements li')).toEqual([expect.stringContaining('shipping/store.py')])
+  expect(read('.remedies p')[0]).toMatch(/LOCAL_QUORUM.*shipments/)
+})
+
+test('the failure stays when the cluster changes, also across a cluster that lacks it', () => {
+  const { read, click, selectCluster } = openPage(estateFiles, { cluster: 'core', lose: ['dc:fra'] })
+  selectCluster('archive')
+  expect(read('.node.lost')).toEqual([])
+  selectCluster('cache')
+  expect(read('.headline')[0]).toMatch(/With datacenter fra down/)
+  click('Reset failures')
+  selectCluster('core')
+  expect(read('.node.lost')).toEqual([])
 })

@@ -1,6 +1,10 @@
 /** Several clusters in one repository: each gets the answers that it gets alone. */
+
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { getRingReplication } from '../../server/src/core/model/keyspace/workload.ts'
+import { getRunningCluster } from '../../server/src/core/model/observed/running-cluster.ts'
+import { formatReplication } from '../../server/src/core/simulation/scenario/replication-option.ts'
 import '../support/properties.ts'
 import { buildSnapshot } from '../support/check.ts'
 import { healthyCluster, parseFixture } from '../support/fixture.ts'
@@ -64,6 +68,132 @@ test('each cluster gets the findings and verdicts that it gets alone', () => {
     }),
     { numRuns: shareOfRuns(150, sparse) },
   )
+})
+
+describe('overlays of one base', () => {
+  const datacenter = (name: string) =>
+    `{ metadata: { name: ${name} }, size: 3, racks: [{ name: r1 }, { name: r2 }, { name: r3 }] }`
+  const base = `#- k8s/base/kustomization.yaml
+resources: [cluster.yaml, schema.yaml]
+#- k8s/base/cluster.yaml
+apiVersion: k8ssandra.io/v1alpha1
+kind: K8ssandraCluster
+metadata: { name: shop }
+spec:
+  cassandra:
+    serverVersion: "4.1.8"
+    datacenters: [${datacenter('east')}]
+  reaper: { autoScheduling: { enabled: true } }
+#- k8s/base/schema.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata: { name: schema }
+data:
+  schema.cql: |
+    ${keyspace('app', "'east': 3")}    CREATE TABLE app.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 86400;
+`
+  const patches: Readonly<Record<string, string>> = {
+    nothing: '',
+    'a datacenter': `{ op: add, path: /spec/cassandra/datacenters/-, value: ${datacenter('west')} }`,
+    'a size': '{ op: replace, path: /spec/cassandra/datacenters/0/size, value: 6 }',
+    'no Reaper': '{ op: remove, path: /spec/reaper }',
+  }
+  const writeOverlay = (folder: string, patch: string): string => `#- ${folder}/kustomization.yaml
+resources: [${'../'.repeat(folder.split('/').length)}k8s/base]
+${patches[patch] && `patches:\n  - target: { kind: K8ssandraCluster }\n    patch: |\n      - ${patches[patch]}\n`}`
+  const laptop = '#- compose.yaml\nservices:\n  db: { image: "cassandra:4.1" }\n'
+  const summarize = (fixture: string, folder: string) => {
+    const { clusters } = buildSnapshot(parseFixture(fixture))
+    const cluster = clusters.find(({ nodes }) => nodes[0]!.deployment?.overlayPaths[0]?.startsWith(folder))!
+    const { scorecard } = run(fixture).analysis.resilience({ cluster: cluster.name }).clusters[0]!
+    return {
+      keyspaces: cluster.keyspaces.map(
+        keyspace => `${keyspace.name} ${formatReplication(getRingReplication(keyspace)!)}`,
+      ),
+      reapers: cluster.repairJobs!.map(({ reaper }) => reaper),
+      verdicts: scorecard.map(({ failure, result }) => `${failure} ${result}`),
+    }
+  }
+
+  test('each get the keyspaces, repairs and verdicts that they get alone', () => {
+    const folders = fc.shuffledSubarray(['k8s/overlays/production', 'k8s/staging', 'sites/eu/live'], { minLength: 2 })
+    const changes = fc.array(fc.constantFrom(...Object.keys(patches)), { minLength: 3, maxLength: 3 })
+    fc.assert(
+      fc.property(folders, changes, fc.constantFrom('', laptop), (folders, changes, other) => {
+        const overlays = folders.map((folder, i) => writeOverlay(folder, changes[i]!))
+        for (const [i, folder] of folders.entries())
+          expect(summarize(base + overlays.join('') + other, folder)).toEqual(summarize(base + overlays[i], folder))
+      }),
+      { numRuns: shareOfRuns(60, sparse) },
+    )
+  })
+
+  const two = (patch: string) => base + writeOverlay('k8s/prod', patch) + writeOverlay('k8s/staging', 'nothing')
+
+  test('have the Reaper and the system keyspaces of the resource as they build it', () => {
+    const weekly = { days: 7, excludedKeyspaces: [] }
+    expect(summarize(two('a datacenter'), 'k8s/prod')).toMatchObject({
+      keyspaces: expect.arrayContaining(['system_auth RF east: 3, west: 3']),
+      reapers: ['manual', weekly],
+    })
+    expect(summarize(two('no Reaper'), 'k8s/prod').reapers).toEqual([])
+    expect(summarize(two('no Reaper'), 'k8s/staging').reapers).toEqual(['manual', weekly])
+  })
+
+  test('name their nodes after their folders', () => {
+    const names = buildSnapshot(parseFixture(two('nothing'))).nodes.map(({ name }) => name)
+    expect(names).toEqual(expect.arrayContaining(['prod/shop-east-r1-sts-0', 'staging/shop-east-r1-sts-0']))
+  })
+
+  const machine = 'resource "aws_instance" "cassandra" {\n}\n'
+  test.each([
+    ['a bucket', '#- cassandra/backup.tf\nresource "azurerm_storage_container" "backups" {\n}\n', 'ok ok'],
+    ['an override of Compose', '#- compose.override.yaml\nservices:\n  cassandra:\n    image: [\n', 'ok ok'],
+    ['a script that starts a container', '#- start.sh\ndocker run -d cassandra:4.1\n', 'ok ok'],
+    ['Terraform for staging', `#- terraform/staging/main.tf\n${machine}`, 'ok unknown'],
+    ['Terraform for any environment', `#- terraform/main.tf\n${machine}`, 'unknown unknown'],
+    ['Terraform that a pipeline runs', `#- ci/main.tf\n${machine}`, 'unknown unknown'],
+    ['a Helm command', '#- up.sh\nhelm install db bitnami/cassandra\n', 'unknown unknown'],
+  ])('are in doubt beside %s only if it could change them', (_name, file, expected) => {
+    const verdicts = ['k8s/prod', 'k8s/staging'].map(folder => summarize(two('nothing') + file, folder).verdicts[0])
+    expect(verdicts.join(' ').replaceAll('node ', '')).toBe(expected)
+  })
+
+  const status = (datacenter: string, prompt = '') =>
+    `${prompt}Datacenter: ${datacenter}\n================\nStatus=Up/Down\n|/ State=Normal/Leaving/Joining/Moving
+--  Address    Load    Tokens  Owns  Host ID                               Rack\n${[1, 2, 3]
+      .map(
+        n =>
+          `UN  10.${datacenter.length}.0.${n}   9 GiB   16      ?     5eb561a4-2163-4369-8b52-9b4a97b750${datacenter.length}${n}  r${n}\n`,
+      )
+      .join('')}`
+  const countNodes = (fixture: string) =>
+    buildSnapshot(parseFixture(fixture)).clusters.map(
+      cluster =>
+        `${cluster.nodes.length} declared, ${cluster.observed ? getRunningCluster(cluster).nodes.length : 'no'} running`,
+    )
+
+  test.each(['', 'cassandra@shop-east-r1-sts-0:/$ nodetool status\n'])(
+    'keep the output from before their second datacenter has started, after "%s"',
+    prompt => {
+      const fixture = `${base}${writeOverlay('k8s/prod', 'a datacenter')}#- status.txt\n${status('east', prompt)}`
+      expect(countNodes(fixture)).toEqual(['6 declared, 3 running'])
+      expect(run(fixture).analysis.simulate({ lose: [] }).clusters[0]!.result).not.toBe('fails')
+    },
+  )
+
+  test('leave such output to the one that has no second datacenter', () => {
+    expect(countNodes(`${two('a datacenter')}#- status.txt\n${status('east')}`)).toEqual([
+      '6 declared, no running',
+      '3 declared, 3 running',
+    ])
+  })
+
+  test('keep the output that lists an external datacenter too', () => {
+    const external = base.replace('  reaper:', '  externalDatacenters: [old]\n  reaper:')
+    const fixture = `${external}#- status.txt\n${status('east')}${status('old')}`
+    expect(countNodes(fixture)).toEqual(['6 declared, 6 running'])
+  })
 })
 
 describe('two clusters', () => {

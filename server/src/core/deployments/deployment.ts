@@ -13,6 +13,7 @@ import type { SourceFile } from '../source/source-file.ts'
 import type { Located, Span } from '../source/span.ts'
 import type { CronEntry } from '../syntax/crontab.ts'
 import type { InitFolder } from './image/container-mount.ts'
+import type { KubernetesObject } from './kubernetes/objects.ts'
 import type {
   ContainerFacts,
   DisruptionBudget,
@@ -276,6 +277,14 @@ export interface ImageFacts {
   readonly runsEntryPoint: boolean
 }
 
+export interface Overlay {
+  /** The outermost kustomization. */
+  readonly path: string
+  /** The paths of all kustomizations, manifests and patches that it consists of. */
+  readonly files: readonly string[]
+  readonly objects: readonly KubernetesObject[]
+}
+
 export interface Deployment {
   readonly kind: DeploymentKind
   /**
@@ -306,6 +315,8 @@ export interface Deployment {
   /** What the reader skipped although it may affect the nodes. A deployment without nodes may carry only this. */
   readonly notAnalyzed?: readonly NotAnalyzed[]
   readonly cronTasks?: readonly CronTask[]
+  /** The Kustomize overlays that build these nodes, and no others. */
+  readonly overlays?: readonly Overlay[]
   /** Sentences that say what is assumed about files that cannot be read. */
   readonly assumptions?: readonly string[]
   readonly undefinedVariables?: readonly UndefinedVariable[]

@@ -10,6 +10,7 @@ import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import type { DependencyScope } from '../simulation/requests/dependencies.ts'
 import { selectKeyspaceRequests } from '../simulation/requests/select-requests.ts'
+import { isStrayRequest, type KeyspaceRequest } from '../simulation/requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { computeTolerance } from '../simulation/tolerance/compute-tolerance.ts'
 import { runClusterRulesOfGroups, runMeshRules } from '../workspace/check-subjects.ts'
@@ -41,6 +42,8 @@ export function findBlocker(goal: Goal): Blocker | undefined {
   }
   if (!failsWithAllUp(connected, 'stated')) return undefined
   const isOfReplicas = failsWithAllUp(connected, 'none')
+  const roaming = isOfReplicas && findRoamingFinding(connected)
+  if (roaming) return { finding: roaming }
   const name = isOfReplicas ? keyspace.name : authKeyspaceName
   const findings = listFindings(cluster, [name]).filter(
     ({ goal, entities, relatedEntities }) =>
@@ -52,10 +55,25 @@ export function findBlocker(goal: Goal): Blocker | undefined {
   return finding && { finding }
 }
 
-function failsWithAllUp(keyspace: Keyspace, dependencies: DependencyScope): boolean {
-  return selectKeyspaceRequests(keyspace, {}).some(
+const failsWithAllUp = (keyspace: Keyspace, dependencies: DependencyScope): boolean =>
+  listFailingWithAllUp(keyspace, dependencies).length > 0
+
+function listFailingWithAllUp(keyspace: Keyspace, dependencies: DependencyScope): readonly KeyspaceRequest[] {
+  return selectKeyspaceRequests(keyspace, {}).filter(
     request =>
       computeTolerance({ cluster: keyspace.cluster! }, request, 'node', { upTo: 1, dependencies }).fails.size === 0,
+  )
+}
+
+/** Finds the finding of a client that fails only on the coordinators that it should not have picked. */
+function findRoamingFinding(keyspace: Keyspace): RawFinding | undefined {
+  const cluster = keyspace.cluster!
+  const [first, ...others] = listFailingWithAllUp(keyspace, 'none').map(request =>
+    isStrayRequest(cluster, request) ? request.workload.config!.failoverFrom!.client : undefined,
+  )
+  if (!first || others.includes(undefined)) return undefined
+  return runClusterRulesOfGroups(cluster, ['client']).find(
+    ({ rule, span }) => rule === 'client/remote-coordinators' && span.file === (first.codeFile ?? first.span.file),
   )
 }
 

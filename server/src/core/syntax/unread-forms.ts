@@ -12,10 +12,15 @@ import type { SourceFile } from '../source/source-file.ts'
 import { parseShellCommands } from './shell/shell-commands.ts'
 import { splitYamlDocuments } from './yaml/yaml-stream.ts'
 
+/** Where nodes run. Containers outside of Kubernetes count as hosts. */
+export type Platform = 'hosts' | 'kubernetes'
+
 export interface UnreadForm {
   /** What the file declares, in a sentence. */
   readonly reason: string
   readonly affects: readonly Aspect[] | undefined
+  /** Undefined if the nodes can be anywhere. */
+  readonly platform: Platform | undefined
   readonly offset: number
 }
 
@@ -24,6 +29,7 @@ interface FormDetector {
   readonly reason: string
   /** Absent if the form can change anything. */
   readonly affects?: readonly Aspect[]
+  readonly platform?: Platform
   /** Returns the offset of the declaration, or -1. Comment lines in the text are blanked. */
   readonly find: (file: SourceFile) => number
 }
@@ -47,10 +53,12 @@ const foreignDetectors: readonly FormDetector[] = [
   {
     path: /\.nomad(?:\.hcl)?$/i,
     reason: doesNotRead('Nomad'),
+    platform: 'hosts',
     find: search(/\bimage[ \t]*=[ \t]*"(?:[\w.:-]{1,99}\/){0,3}(?:cassandra|scylla)[":@]/),
   },
   {
     path: /\.pp$/i,
+    platform: 'hosts',
     reason: doesNotRead('Puppet'),
     find: search(
       /\b(?:class|include|contain|package|service)[\s{'":]{1,20}cassandra(?:::[\w:]{1,99})?(?![\w-])|\bcassandra\.yaml/,
@@ -59,6 +67,7 @@ const foreignDetectors: readonly FormDetector[] = [
   {
     path: /\.sls$/i,
     reason: doesNotRead('Salt'),
+    platform: 'hosts',
     find: search(
       /\bcassandra\.yaml|^cassandra[\w-]{0,40}:\s{1,99}(?:(?:pkg|service)\.|(?:cluster_name|seeds|config|version):)/m,
     ),
@@ -66,6 +75,7 @@ const foreignDetectors: readonly FormDetector[] = [
   {
     path: /\.nix$/i,
     reason: doesNotRead('Nix'),
+    platform: 'hosts',
     find: search(/\bservices\.cassandra\b|\bcassandra[ \t]*=[ \t]*\{\s{0,99}enable\b/),
   },
   {
@@ -77,26 +87,49 @@ const foreignDetectors: readonly FormDetector[] = [
   {
     path: /(?:^|\/)(?:recipes|attributes)\/[^/]{1,99}\.rb$/,
     reason: doesNotRead('Chef'),
+    platform: 'hosts',
     find: search(/\bcassandra\.yaml|\b(?:include_recipe|package|service)[ (]{1,3}['"]cassandra(?:-dse)?['":]/),
   },
   { path: /\.ya?ml\.(?:jinja2?|epp|tftpl|in)$/i, reason: templateReason, find: findTemplatedServer },
-  { path: /(?:^|\/)(?:GNUm|[Mm])akefile$|\.mk$/, reason: doesNotRead('a script'), find: findStartCommand },
+  {
+    path: /(?:^|\/)(?:GNUm|[Mm])akefile$|\.mk$/,
+    reason: doesNotRead('a script'),
+    platform: 'hosts',
+    find: findStartCommand,
+  },
 ]
 
 /** Forms with file names that the readers use too. */
 const sharedDetectors: readonly FormDetector[] = [
-  { path: yamlPath, reason: `${doesNotRead('a Helm template')} ${helmAdvice}`, find: findHelmWorkload },
+  {
+    path: yamlPath,
+    reason: `${doesNotRead('a Helm template')} ${helmAdvice}`,
+    platform: 'kubernetes',
+    find: findHelmWorkload,
+  },
   { path: /\.(?:j2|erb|tmpl|tpl|template)$/i, reason: templateReason, find: findTemplatedServer },
-  { path: yamlPath, reason: `${doesNotRead('a tool for Helm')} ${helmAdvice}`, find: findHelmRelease },
-  { path: yamlPath, reason: `${doesNotRead('a Helm task of Ansible')} ${helmAdvice}`, find: findHelmTask },
+  {
+    path: yamlPath,
+    reason: `${doesNotRead('a tool for Helm')} ${helmAdvice}`,
+    platform: 'kubernetes',
+    find: findHelmRelease,
+  },
+  {
+    path: yamlPath,
+    reason: `${doesNotRead('a Helm task of Ansible')} ${helmAdvice}`,
+    platform: 'kubernetes',
+    find: findHelmTask,
+  },
   {
     path: yamlPath,
     reason: `${doesNotRead('values for the Helm chart incubator/cassandra')} ${helmAdvice}`,
+    platform: 'kubernetes',
     find: search(/^ +seed_size:/m),
   },
   {
     path: yamlPath,
     reason: doesNotRead('Puppet'),
+    platform: 'hosts',
     find: search(/^cassandra::(?:settings|cluster_name|seeds|dc|rack)\b/m),
   },
   {
@@ -105,10 +138,11 @@ const sharedDetectors: readonly FormDetector[] = [
     affects: ['network'],
     find: search(/ mode: ["']?wireguard\b/),
   },
-  { path: /\.(?:sh|bash)$/i, reason: doesNotRead('a script'), find: findStartCommand },
+  { path: /\.(?:sh|bash)$/i, reason: doesNotRead('a script'), platform: 'hosts', find: findStartCommand },
   {
     path: /(?:^|\/)(?:GNUm|[Mm])akefile$|\.(?:mk|sh|bash|ya?ml)$/,
     reason: `Foretell does not apply the values and the chart version of this Helm command. ${helmAdvice}`,
+    platform: 'kubernetes',
     find: findHelmCommand,
   },
 ]
@@ -124,9 +158,9 @@ export const detectUnreadForm: (file: SourceFile) => UnreadForm | undefined = me
   if (!databasePattern.test(path) && !/cassandra|scylla|k8ssandra|wireguard|wg-quick|\bccm\b/i.test(text))
     return undefined
   const code = { path, text: text.replace(/^[ \t]*(?:#|\/\/).*/gm, comment => ' '.repeat(comment.length)) }
-  for (const { reason, affects, find } of detectors) {
+  for (const { reason, affects, platform, find } of detectors) {
     const offset = find(code)
-    if (offset >= 0) return { reason, affects, offset }
+    if (offset >= 0) return { reason, affects, platform, offset }
   }
   return undefined
 })
@@ -134,8 +168,9 @@ export const detectUnreadForm: (file: SourceFile) => UnreadForm | undefined = me
 /** Resource types that run something, as opposed to networks, DNS records and permissions. */
 const computeResourcePattern =
   /(?:instance(?:_template|_group_manager|_request)?|virtual_machine(?:_scale_set)?|droplet|server|launch_(?:template|configuration)|autoscaling_group|container|helm_release|stateful_set|task_definition|manifest|libvirt_domain|vm|vm_qemu|cassandra_(?:cluster|datacenter|keyspace))(?:_v\d)?$/
-/** Managed services that only speak Cassandra's protocol. */
-const managedServicePattern = /^(?:aws_keyspaces|azurerm_cosmosdb_cassandra_keyspace|astra)/
+/** Managed services that only speak Cassandra's protocol, and storage or other databases with a type like a machine's. */
+const managedServicePattern =
+  /^(?:aws_keyspaces|azurerm_cosmosdb_cassandra_keyspace|astra)|_(?:(?:object|file)?sto(?:rage|re)|db|rds|docdb|redis|(?:my|ms|postgre)?sql|mariadb|transfer)_/
 /** The attributes that say what a resource is. Others, such as environment variables, say what it connects to. */
 const identityAttributePattern = /^[ \t]*(?:name|Name|hostname|image|chart|source|role|Role|user_data)[ \t]*=.{0,200}/gm
 const clientNamePattern = /client|bastion|app\b|driver|loader|stress|security|firewall|\bsg\b|iam|dns/i

@@ -72,7 +72,7 @@ function readContainerScheduling(job: Job): readonly RepairScheduler[] {
 }
 
 /** Reads the resources of the K8ssandra operator, and Reaper's own configuration file. */
-function listResourceSchedulers(root: YamlNode): readonly RepairScheduler[] {
+export function listResourceSchedulers(root: YamlNode): readonly RepairScheduler[] {
   const kind = readManifestString(root, 'kind')?.value
   const spec = findManifestField(root, 'spec')
   const isConfig = root.kind === 'mapping' && findYamlEntry(root, 'repairIntensity') !== undefined

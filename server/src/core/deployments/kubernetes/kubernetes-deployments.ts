@@ -17,7 +17,7 @@ import { budgetKinds, skipOperatorBudgets } from './disruption-budgets.ts'
 import { addHelmOutput } from './helm/helm-nodes.ts'
 import { buildHelmReleases } from './helm/helm-releases.ts'
 import { readInstaclustrDeployment } from './instaclustr.ts'
-import { buildKustomizations } from './kustomize/kustomizations.ts'
+import { addOverlays, buildKustomizations } from './kustomize/kustomizations.ts'
 import { readManifestDeployments } from './manifest-clusters.ts'
 import { extractCqlFromManifests } from './manifest-schemas.ts'
 import {
@@ -86,7 +86,7 @@ export function readKubernetesDeployments(sources: DeploymentSources): readonly 
     ...createSkippedDeployments('kubernetes', kustomized.skipped),
     ...scans.flatMap(({ schemas }) => (schemas.length > 0 ? [createSchemaDeployment(schemas)] : [])),
   ]
-  return addHelmOutput(deployments, helm)
+  return addHelmOutput(addOverlays(deployments, overlays.overlays), helm)
 }
 
 /** Only the Dockerfile of an image that a script builds may show that it runs Cassandra. */

@@ -119,9 +119,7 @@ function createDeployment(
     nodes: addFaults(nodes, findNameCollisions(cluster, firstName)),
     nonNodes: [],
     schemas:
-      kind === 'k8ssandra' && nodes.length > 0
-        ? [renderSystemKeyspaces(datacenters, otherDatacenters, object.name.span)]
-        : [],
+      kind === 'k8ssandra' && nodes.length > 0 ? [renderSystemKeyspaces(datacenters, otherDatacenters, object)] : [],
     usedPaths: new Set(),
     notAnalyzed: listNotAnalyzed([...skipped, ...(nodes.length > 0 ? withoutVersion : [])]),
     nodeGroups: datacenters.flatMap(({ objectName, size }) => [

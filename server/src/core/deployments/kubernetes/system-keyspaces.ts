@@ -5,7 +5,7 @@
 import { replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
 import { createRenderedFileBuilder, type RenderedFile } from '../../source/rendered-file.ts'
 import { joinPath } from '../../source/source-file.ts'
-import type { Span } from '../../source/span.ts'
+import type { KubernetesObject } from './objects.ts'
 import type { OperatorDatacenter } from './operator-datacenter.ts'
 
 const maxReplicationFactor = 3
@@ -13,7 +13,7 @@ const maxReplicationFactor = 3
 export function renderSystemKeyspaces(
   datacenters: readonly OperatorDatacenter[],
   otherDatacenters: readonly string[],
-  span: Span,
+  { file, name: { span, value } }: KubernetesObject,
 ): RenderedFile {
   const replication = [
     ...datacenters.map(
@@ -28,6 +28,7 @@ export function renderSystemKeyspaces(
       `ALTER KEYSPACE ${name} WITH replication = {'class': 'NetworkTopologyStrategy'${map}};\n`,
       span,
     )
-  const folder = joinPath(span.file.path, datacenters[0]?.namespace ?? '')
-  return builder.build(`${folder}/${span.start}/system-keyspaces.cql`, span)
+  // Each overlay of one base gets a file of its own.
+  const folder = joinPath(file.path, datacenters[0]?.namespace ?? '')
+  return builder.build(`${folder}/${value}-${span.start}/system-keyspaces.cql`, span)
 }

@@ -50,6 +50,7 @@ export type CauseTag =
   | 'nodes-down'
   | 'pending-replica'
   | 'no-local-replicas'
+  | 'remote-coordinators'
   | 'factor-exceeds-nodes'
   | 'simple-strategy'
   | 'single-replica'

@@ -8,6 +8,7 @@ import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { detectEnvironment, getNameStem } from '../joins/cluster-names.ts'
 import { bypassesContainer, mayRunLocally } from '../joins/development-container.ts'
 import { findKeyspaceCreators } from '../joins/keyspace-creators.ts'
+import { isOperatorScript, isScriptBuiltFor } from '../joins/overlay-files.ts'
 import {
   createTargetFinder,
   isNamedAfterKeyspace,
@@ -50,8 +51,8 @@ export function createSchemaMatcher(
   const getBypassing = lazy(() => schemas.filter(schema => bypassesContainer(schema, clusters, isRun)))
 
   const match = (schema: ParsedCql, candidates: Clusters = clusters): Match => {
-    const stated = listStatedClusters(schema, clusters)
-    if (stated.length > 0) return toMatch(stated, () => 'stated')
+    const stated = matchStated(schema, clusters, isOnlyCreator)
+    if (stated.size > 0) return stated
     // With one cluster, the search for commands only matters if it has to choose between scripts.
     const targets =
       clusters.length > 1 || !isOnlyCreator(schema) ? findTargets(schema) : { clusters: [], isExact: true }
@@ -75,7 +76,8 @@ export function createSchemaMatcher(
   }
 
   const follow: SchemaMatcher['follow'] = (schema, placed) => {
-    if (listStatedClusters(schema, clusters).length > 0) return match(schema)
+    const isTied = clusters.some(({ nodes }) => isOperatorScript(schema, nodes))
+    if (isTied || listStatedClusters(schema, clusters).length > 0) return match(schema)
     if (clusters.length < 2) return followsBypassing(schema, [...placed.keys()]) ? new Map() : match(schema)
     const creators = findKeyspaceCreators(schema, [...placed.keys()])
     const homes = unique(creators.flatMap(creator => placed.get(creator)!))
@@ -102,6 +104,19 @@ const isSandbox = ({ nodes, environment }: SchemaMatchCluster): boolean =>
 
 const listStatedClusters = (schema: ParsedCql, clusters: Clusters): Clusters =>
   clusters.filter(({ config }) => config.own && isStatedSchema(config, config.own, getCqlSchemaPath(schema)))
+
+/**
+ * Finds the clusters that foretell.yaml, an operator or an overlay gives a script to. An overlay may replace a script
+ * of its base, so one that has a rival is left to the other evidence.
+ */
+function matchStated(schema: ParsedCql, clusters: Clusters, hasNoRival: (schema: ParsedCql) => boolean): Match {
+  const stated = listStatedClusters(schema, clusters)
+  if (stated.length > 0 || clusters.length < 2) return toMatch(stated, () => 'stated')
+  const operated = clusters.filter(({ nodes }) => isOperatorScript(schema, nodes))
+  const built = clusters.filter(({ nodes }) => isScriptBuiltFor(schema, nodes) && hasNoRival(schema))
+  const fitting = narrow(built, filterClustersByDatacenters(schema, built))
+  return toMatch(operated.length > 0 ? operated : fitting, () => 'run')
+}
 
 function narrowByEnvironment(schema: ParsedCql, candidates: Clusters): Clusters {
   const environment = detectEnvironment(schema.file.path)

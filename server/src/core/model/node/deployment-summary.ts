@@ -35,6 +35,10 @@ const summarize = memoize((deployment: Deployment) => {
     nonNodeNames: nonNodes.map(({ name }) => name),
     sharedHostNames: listSharedHostNames(deployment),
     paths: unique(listDeploymentPaths(deployment)),
+    /** Of the overlays, the outermost kustomizations and all files. */
+    overlayPaths: (deployment.overlays ?? []).map(({ path }) => path),
+    overlayFiles: unique((deployment.overlays ?? []).flatMap(({ files }) => files)),
+    operatorScripts: kind === 'k8ssandra' ? deployment.schemas.map(({ path }) => path) : [],
     /** The files in which something was not analyzed. */
     gapPaths: unique((deployment.notAnalyzed ?? []).map(({ file }) => file)),
   } satisfies PlainValues

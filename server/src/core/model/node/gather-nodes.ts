@@ -306,10 +306,11 @@ function classifyYaml(yaml: ParsedCassandraYaml, isAlone: boolean): NodeConfigRo
  * Returns the path whose suffix distinguishes a node from others with the same name. For a deployed node, this is the
  * folder of the declaring file followed by the node's name.
  */
-function getQualifyingPath(draft: NodeDraft, withFile = false): string {
+function getQualifyingPath(draft: NodeDraft, by: 'folder' | 'overlay' | 'file'): string {
   if (!draft.deployed) return draft.hostFolder === '' ? getNodeDraftPath(draft) : draft.hostFolder
   const { path } = resolveOrigin(draft.deployed.span).file
-  return joinPath(withFile ? path : dirName(path), draft.deployed.name)
+  const overlay = by === 'overlay' ? draft.deployment?.overlayPaths[0] : undefined
+  return joinPath(by === 'file' ? path : dirName(overlay ?? path), draft.deployed.name)
 }
 
 /** Makes names unique with the shortest path suffix that distinguishes them, such as `prod/db1` and `staging/db1`. */
@@ -318,11 +319,9 @@ export function disambiguateNodeNames(drafts: readonly NodeDraft[]): void {
   for (const draft of drafts) addToGroup(byName, draft.name, draft)
   for (const [name, namesakes] of byName) {
     if (namesakes.length < 2) continue
-    const folders = namesakes.map(draft => getQualifyingPath(draft))
-    const areFoldersUnique = new Set(folders).size === namesakes.length
-    const paths = (areFoldersUnique ? folders : namesakes.map(draft => getQualifyingPath(draft, true))).map(path =>
-      path.split('/'),
-    )
+    const options = (['folder', 'file', 'overlay'] as const).map(by => namesakes.map(d => getQualifyingPath(d, by)))
+    const distinct = options.find(option => new Set(option).size === namesakes.length) ?? options[1]!
+    const paths = distinct.map(path => path.split('/'))
     const maxDepth = paths.reduce((max, path) => Math.max(max, path.length), 0)
     for (let depth = 2; depth <= maxDepth + 1; depth++) {
       const candidates = paths.map(path => path.slice(-depth).join('/'))

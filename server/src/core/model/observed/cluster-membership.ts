@@ -24,8 +24,17 @@ export function listNonMembers(cluster: Cluster): readonly Node[] {
   // A node can only be one of the members without files if its address, or theirs, is unknown.
   const hasAddress = ({ knownAddresses }: Node) => knownAddresses.length > 0
   const withoutFiles = listObservedNodes(cluster).filter(isSnapshotNode)
-  const isComparable = (node: Node) => withoutFiles.length === 0 || (hasAddress(node) && withoutFiles.every(hasAddress))
+  const members = withoutFiles.map(node => node.observed!)
+  const isComparable = (node: Node) =>
+    withoutFiles.length === 0 || (hasAddress(node) ? withoutFiles.every(hasAddress) : hasNotStarted(node, members))
   return nodes.filter(node => !node.observed?.isMember && isComparable(node))
+}
+
+/** Checks whether the output lacks the whole datacenter of a pod or container. */
+export function hasNotStarted(node: Node, members: readonly ObservedNode[]): boolean {
+  const name = getDatacenter(node)
+  const isElsewhere = ({ datacenter }: ObservedNode): boolean => datacenter !== undefined && datacenter.value !== name
+  return isDeployed(node) && name !== undefined && members.length > 0 && members.every(isElsewhere)
 }
 
 const getNonMembers = memoize((cluster: Cluster): ReadonlySet<Node> => new Set(listNonMembers(cluster)))

@@ -6,7 +6,7 @@ import { knownValue } from '../../source/fact.ts'
 import { isInFolder } from '../../source/source-file.ts'
 import { defaultClusterName } from '../cluster/cluster-name.ts'
 import type { Node } from '../node/node.ts'
-import { findUnpairedDatacenters, lacksAddress } from './cluster-membership.ts'
+import { findUnpairedDatacenters, hasNotStarted, lacksAddress } from './cluster-membership.ts'
 import { listNodeKeys, toHostKey } from './identity-keys.ts'
 import type { MergedOutputs } from './merge-outputs.ts'
 import type { ObservedCluster, ObservedNode } from './observed.ts'
@@ -44,7 +44,9 @@ export function weighJoinEvidence(
     const isOther = hasOtherName || (addressed.length > 0 && !hasSameAddresses)
     const described = isOther ? [] : findDescribedMembers(declared, members, isDistinctive)
     if (described.length === 0) return undefined
-    return { members: described, hasSameName, disagreements: 0, hasSameNodes: false, isInNodeFolder: false }
+    // Files that have only the datacenters of the output fit better.
+    const disagreements = Number(declared.some(node => hasNotStarted(node, members)))
+    return { members: described, hasSameName, disagreements, hasSameNodes: false, isInNodeFolder: false }
   }
   // A down node may be shown in a default datacenter.
   const datacenterMatches = [...matches].flatMap(([{ location }, { datacenter, state }]) =>
@@ -70,7 +72,8 @@ export function weighJoinEvidence(
 
 /**
  * Pods, containers and the output of `nodetool -r` have no addresses to match, but their datacenters can. Without
- * distinctive evidence, the files must have every datacenter, with the same number of nodes.
+ * distinctive evidence, the files must have every datacenter, with the same number of nodes. An operator starts its
+ * datacenters in order, so the last ones may be missing from the output.
  */
 function findDescribedMembers(
   declared: readonly Node[],
@@ -79,12 +82,16 @@ function findDescribedMembers(
 ): readonly ObservedNode[] {
   const getDatacenter = ({ location }: Node): string | undefined => knownValue(location.datacenter)
   const datacenters = findUnpairedDatacenters(declared, members)
+  const started = declared.filter(node => !hasNotStarted(node, members))
+  const external = new Set<string | undefined>(declared.flatMap(node => node.deployment?.otherDatacenters ?? []))
+  const own = members.filter(({ datacenter }) => !external.has(datacenter?.value))
   const areComparable = declared.some(node => node.knownAddresses.length > 0) && !members.every(lacksAddress)
-  if (areComparable || declared.some(node => !datacenters.has(getDatacenter(node)))) return []
-  const described = members.filter(({ datacenter }) => datacenters.has(datacenter?.value))
+  if (areComparable || started.some(node => !datacenters.has(getDatacenter(node)))) return []
+  const described = own.length === 0 ? members : members.filter(({ datacenter }) => datacenters.has(datacenter?.value))
   const sortNames = (names: readonly (string | undefined)[]) => names.toSorted().join('\n')
   const hasSameLayout =
-    sortNames(declared.map(getDatacenter)) === sortNames(members.map(node => node.datacenter?.value))
+    sortNames(declared.slice(0, started.length).map(getDatacenter)) ===
+    sortNames(own.map(node => node.datacenter?.value))
   return isDistinctive || hasSameLayout ? described : []
 }
 

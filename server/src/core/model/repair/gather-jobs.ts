@@ -14,6 +14,7 @@ import { parseShellCommands } from '../../syntax/shell/shell-commands.ts'
 import { findNearestClusterIndexes } from '../cluster/assemble-cluster.ts'
 import { detectEnvironment, selectNamed } from '../joins/cluster-names.ts'
 import type { Node } from '../node/node.ts'
+import { listBuiltReapers, selectOverlayJobs, toReaperJobs } from './overlay-jobs.ts'
 import { parseRepairCommand } from './repair-command.ts'
 import type { RepairJob } from './repair-job.ts'
 
@@ -38,10 +39,7 @@ export const listRepairJobs = memoize(({ kind, file }: ParsedFile): readonly Rep
       (isScript ? readScript : readCronLine)(command, { schedule, place }),
     )
   }
-  const reapers = listRepairSchedulers(file, /^reaper:/m.test(file.text)).flatMap(
-    ({ job, disabledBy, span, automatic }): RepairJob | [] =>
-      job || disabledBy ? [] : { span, reaper: automatic ?? 'manual' },
-  )
+  const reapers = toReaperJobs(listRepairSchedulers(file, /^reaper:/m.test(file.text)))
   const scheduled = listJobs(file).flatMap(({ isTask, words, schedule, disabledBy, span, program }) => {
     if (schedule === undefined || (isTask && disabledBy)) return []
     // A suspended CronJob is often a template for jobs that something else starts.
@@ -87,6 +85,8 @@ export function selectRepairJobs(
   const isEvaluated = ({ span: { file, start } }: RepairJob) =>
     tasks.some(({ span }) => span.file === file && span.start <= start && start < span.end)
   const written = files.flatMap(parsed => {
+    const built = selectOverlayJobs(parsed.file, listRepairJobs(parsed), groups, index)
+    if (built) return built
     const [nearest] = findNearestClusterIndexes(parsed, groups)
     if (nearest === undefined)
       return isReaperOf(parsed, groups[index]!) ? listRepairJobs(parsed) : listSharedJobs(parsed)
@@ -95,7 +95,7 @@ export function selectRepairJobs(
   const evaluated = deployments
     .filter(({ cronTasks, scope }) => cronTasks && groups[index]!.some(node => node.deployment?.scope === scope))
     .flatMap(({ cronTasks = [] }) => cronTasks.flatMap(({ entries }) => entries.flatMap(readHostEntry)))
-  return [...written.filter(job => !isEvaluated(job)), ...evaluated]
+  return [...written.filter(job => !isEvaluated(job)), ...evaluated, ...listBuiltReapers(deployments, groups[index]!)]
 }
 
 function readCronLine(line: MappedText, context: JobContext): readonly RepairJob[] {

@@ -17,6 +17,7 @@ import {
   type Shortage,
   worksInstead,
 } from './request-shortages.ts'
+import { isOnlyRoaming, judgeRemoteCoordinators } from './roaming-clients.ts'
 import { adviseOnStoredMistake } from './stored-mistake.ts'
 
 export interface CauseContext extends MembershipContext {
@@ -120,7 +121,10 @@ const judges: { readonly [T in CauseTag]: Judge } = {
     const evidence = membershipJudges['topology-changing'](context)
     return shortages && evidence === 'open' ? 'supported' : evidence
   },
-  'no-local-replicas': ofShortage(lacksDatacenter),
+  'remote-coordinators': judgeRemoteCoordinators,
+  // A datacenter needs no replicas for clients that get there by mistake.
+  'no-local-replicas': context =>
+    ofShortage(shortage => lacksDatacenter(shortage) && !isOnlyRoaming(shortage, context))(context),
   'factor-exceeds-nodes': context => {
     const evidence = ofShortage(exceedsNodes)(context)
     return evidence === 'open' && hasNodesForAnyFactor(context) ? 'doubted' : evidence

@@ -20,11 +20,14 @@ export function describeWayBack(
   const { topology } = getClusterAnalysisInput(scenario.cluster)
   const down = topology.datacenters.filter(name => isDatacenterDown(topology, failure, name))
   const local = results.filter(({ client, source }) => source !== 'login' && down.includes(client))
-  const moved = local.filter(({ loadBalancing, client, outcome }) => loadBalancing && outcome.clientDatacenter !== client)
+  const listSurvivors = ({ replication }: RequestResult): readonly string[] =>
+    listReplicaDatacenters(scenario.cluster, replication).filter(name => !down.includes(name))
+  const moved = local
+    .filter(({ loadBalancing, client, outcome }) => loadBalancing && outcome.clientDatacenter !== client)
+    .filter(request => listSurvivors(request).length > 0)
   const sites = unique(moved.map(({ client }) => client))
   const unsent = local.filter(request => needsOnly(scenario, request, down))
-  const others = unique(unsent.flatMap(({ replication }) => listReplicaDatacenters(scenario.cluster, replication)))
-  const [writers, survivors] = [unique(unsent.map(({ client }) => client)), others.filter(name => !down.includes(name))]
+  const [writers, survivors] = [unique(unsent.map(({ client }) => client)), unique(unsent.flatMap(listSurvivors))]
   return [
     sites.length > 0 &&
       msg`A driver that fails over returns to ${sites} by itself, before the repair, so start those nodes with \`-Dcassandra.start_native_transport=false\`, and run \`nodetool enablebinary\` once they have caught up.`,

@@ -13,7 +13,12 @@ import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { listWorkloadAssumptions } from '../../model/client/assumed-settings.ts'
 import { isStated, type LoadBalancing } from '../../model/client/client.ts'
-import { canFailOverAt, hasUnknownFailover } from '../../model/client/client-routing.ts'
+import {
+  canFailOverAt,
+  hasUnknownFailover,
+  listContactDatacenters,
+  usesEveryDatacenter,
+} from '../../model/client/client-routing.ts'
 import { leavesDefaultUnused } from '../../model/client/client-statements.ts'
 import { hasAssumedDatacenter } from '../../model/client/client-workloads.ts'
 import { listStatementUses, type StatementUse } from '../../model/client/statement-uses.ts'
@@ -271,6 +276,14 @@ export function listWorkloadRequests(
 /** Checks whether a local request of a workload is placed in one of several datacenters only by assumption. */
 export function mayHaveNoClients({ isDeclared, isLocationAssumed, level, workload }: KeyspaceRequest): boolean {
   return isDeclared && isLocationAssumed && isLocalLevel(level) && workload.keyspace.cluster!.datacenters.length > 1
+}
+
+/** Checks for a request at a local level that round robin sends to a datacenter without the client's contact points. */
+export function isStrayRequest(cluster: Cluster, { workload, client, level }: ClientRequest): boolean {
+  const source = workload?.config?.failoverFrom
+  if (!source || !isLocalLevel(level) || !usesEveryDatacenter(source.profile.loadBalancing)) return false
+  const [home, second] = listContactDatacenters(cluster, source.client)
+  return second !== undefined || home !== client
 }
 
 /** Checks whether clients may leave a datacenter that still has live nodes. */

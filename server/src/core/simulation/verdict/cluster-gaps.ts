@@ -6,6 +6,7 @@ import type { Client } from '../../model/client/client.ts'
 import { listSketchClientGaps } from '../../model/client/client-gaps.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { FileJoins } from '../../model/joins/file-joins.ts'
+import { couldChange, type UnreadContext } from '../../model/joins/unread-scope.ts'
 import type { UnassignedKeyspace } from '../../model/keyspace/schema-assignment.ts'
 import { getCqlSchemaPath } from '../../model/keyspace/schema-precedence.ts'
 import { listUnplacedStatements } from '../../model/keyspace/script-gaps.ts'
@@ -21,28 +22,30 @@ import {
 import { resolveOrigin } from '../../source/rendered-file.ts'
 
 /** The parts of a workspace that may concern any of its clusters. */
-export interface WorkspaceContext {
+export interface WorkspaceContext extends UnreadContext {
   readonly coverage: Coverage
   readonly unassignedKeyspaces: readonly UnassignedKeyspace[]
-  readonly clusters: readonly Cluster[]
   readonly sketches?: readonly Cluster[]
   readonly clients?: readonly Client[]
   readonly joins?: FileJoins
 }
 
-/** An entry in a file of other clusters does not count. One in a file of no cluster counts for all. */
+/** An entry in a file of other clusters does not count. One in a file of no cluster counts for all that it could change. */
 export function listClusterGaps(cluster: Cluster, workspace: WorkspaceContext): readonly NotAnalyzed[] {
   if (cluster.hasAssumedNodes) return listSketchGaps(cluster, workspace)
   const { coverage, clusters, clients = [] } = workspace
   if (coverage.complete) return []
   const others = clusters.filter(({ name }) => name !== cluster.name)
-  const own = listClusterPaths(clusters.find(({ name }) => name === cluster.name) ?? cluster)
+  const original = clusters.find(({ name }) => name === cluster.name) ?? cluster
+  const own = listClusterPaths(original)
   const tied = new Set(others.flatMap(other => other.clients.filter(client => !isGuessed(client))))
   const clientPaths = new Set(clients.flatMap(client => (tied.has(client) ? [] : listClientPaths(client))))
-  const isElsewhere = (path: string) =>
-    !own.has(path) && !clientPaths.has(path) && others.some(other => listClusterPaths(other).has(path))
+  const counts = (entry: NotAnalyzed): boolean =>
+    own.has(entry.file) ||
+    clientPaths.has(entry.file) ||
+    (!others.some(other => listClusterPaths(other).has(entry.file)) && couldChange(entry, original, workspace))
   return [
-    ...listGapsAffecting(coverage, outageAspects).filter(({ file }) => !isElsewhere(file)),
+    ...listGapsAffecting(coverage, outageAspects).filter(counts),
     // The cassandra.yaml of another database makes a node, whose own cluster is in doubt.
     ...coverage.notAnalyzed.flatMap(({ otherDatabase, ...entry }) =>
       otherDatabase && indexNodesByFile(cluster.nodes)(entry.file).length > 0 ? entry : [],
@@ -74,7 +77,7 @@ const listClusterPaths = memoize(({ nodes, schemas, clients, mesh }: Cluster): R
   const deployments = unique(nodes.flatMap(({ deployment }) => deployment ?? []))
   return new Set([
     ...nodes.flatMap(node => [...getNodeFilePaths(node)]),
-    ...deployments.flatMap(({ paths, gapPaths }) => [...paths, ...gapPaths]),
+    ...deployments.flatMap(({ paths, gapPaths, overlayFiles }) => [...paths, ...gapPaths, ...overlayFiles]),
     ...schemas.map(getCqlSchemaPath),
     ...clients.flatMap(listClientPaths),
     ...(mesh?.interfaces ?? []).map(({ file }) => file.file.path),

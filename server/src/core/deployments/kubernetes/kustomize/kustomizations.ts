@@ -7,7 +7,7 @@ import { addToGroup } from '../../../collections/group-by.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
 import { getSpanText } from '../../../source/span.ts'
 import { cacheWithFileReads } from '../../compose/tracked-sources.ts'
-import type { DeploymentSources } from '../../deployment.ts'
+import type { Deployment, DeploymentSources, Overlay } from '../../deployment.ts'
 import { identifyCassandraImage } from '../../image/image-name.ts'
 import type { SkippedInput } from '../../skipped-input.ts'
 import { type KubernetesObject, mentionsDatabase } from '../objects.ts'
@@ -17,6 +17,7 @@ import { findKustomization, isKustomization, type Kustomization, readKustomizati
 
 export interface KustomizeOutput {
   readonly objects: readonly KubernetesObject[]
+  readonly overlays: readonly Overlay[]
   readonly skipped: readonly SkippedInput[]
   /** The manifests and patches that the overlays consist of. Their objects do not count by themselves. */
   readonly usedPaths: ReadonlySet<string>
@@ -44,13 +45,30 @@ export function buildKustomizations(sources: DeploymentSources, isRelevant = men
     .map(kustomization => {
       const cacheKey = { key: `overlay ${kustomization.file.path}`, inputs: [kustomization] }
       const overlay = cacheWithFileReads(sources, cacheKey, files => buildOverlay(kustomization, files.byPath))
-      return { ...overlay, skipped: selectSkippedInput(overlay, listFiles(kustomization)) }
+      const files = [...findReachable([kustomization], listBases)].flatMap(listFiles).map(({ path }) => path)
+      const skipped = selectSkippedInput(overlay, listFiles(kustomization))
+      return { ...overlay, path: kustomization.file.path, files, skipped }
     })
   return {
     objects: overlays.flatMap(({ objects }) => objects),
+    overlays,
     skipped: overlays.flatMap(({ skipped }) => skipped),
     usedPaths: new Set([...findReachable(relevant, listBases)].flatMap(listFiles).map(({ path }) => path)),
   }
+}
+
+/** Gives each deployment its overlays. What an overlay of several clusters declares may be for any of them. */
+export function addOverlays(deployments: readonly Deployment[], overlays: readonly Overlay[]): readonly Deployment[] {
+  const byDeployment = new Map<Deployment, Overlay[]>()
+  for (const overlay of overlays) {
+    const [only, second] = deployments.filter(({ nodes }) =>
+      nodes.some(({ cassandraYaml }) => cassandraYaml?.path.startsWith(`${overlay.path}/`)),
+    )
+    if (only && !second) addToGroup(byDeployment, only, overlay)
+  }
+  return deployments.map(deployment =>
+    byDeployment.has(deployment) ? { ...deployment, overlays: byDeployment.get(deployment)! } : deployment,
+  )
 }
 
 function findReachable<T>(start: readonly T[], listNext: (item: T) => readonly T[]): ReadonlySet<T> {

@@ -1,0 +1,48 @@
+/** In a repository with several clusters, the name of a site leads to the service that fails without it. */
+import assert from 'node:assert/strict'
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { estateFiles } from '../../support/lost-site.ts'
+import type { Stage } from './stage-types.ts'
+
+export function write(folder: string): void {
+  for (const { path, text } of estateFiles) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true })
+    writeFileSync(join(folder, path), text)
+  }
+}
+
+export async function run({ editor, step, picture, status, whatIf }: Stage): Promise<void> {
+  const { page, quickInput, typeInPalette } = editor
+  const rows = quickInput.locator('.monaco-list-row')
+  await step('the palette finds the command by the words of the question', async () => {
+    await status('18 nodes')
+    await page.keyboard.press('F1')
+    for (const words of ['outage', 'lose', 'what if']) {
+      await typeInPalette(`>${words}`)
+      await rows.filter({ hasText: 'Simulate Failure…' }).waitFor()
+    }
+    await rows.filter({ hasText: 'Simulate Failure…' }).click()
+    await rows.filter({ hasText: 'datacenter of core and cache' }).first().waitFor()
+    await picture('question')
+  })
+  await step('a part of a name is completed, and a host has the row of its cluster', async () => {
+    await typeInPalette('oslo2')
+    await rows.filter({ hasText: 'node of archive' }).click()
+    await rows.filter({ hasText: 'requests succeed' }).waitFor()
+  })
+  await step('the first row for a site names the service that fails', async () => {
+    await typeInPalette('fra')
+    await rows.filter({ hasText: 'only the clients in fra' }).waitFor()
+    assert.match(await rows.first().innerText(), /FAIL\s+core.*services\/shipping.*shipments fails for clients in ams/s)
+    await picture('rows')
+  })
+  await step('the row opens the map, and another cluster keeps the failure', async () => {
+    await page.keyboard.press('Enter')
+    await whatIf.locator('.headline', { hasText: 'keyspace shipments in ams' }).waitFor()
+    await picture('map')
+    await whatIf.getByLabel('Cluster', { exact: true }).selectOption('cache')
+    await whatIf.locator('.headline', { hasText: 'only the clients in fra fail' }).waitFor()
+    await picture('other-cluster')
+  })
+}
