@@ -167,6 +167,8 @@ ${patches[patch] && `patches:\n  - target: { kind: K8ssandraCluster }\n    patch
           `UN  10.${datacenter.length}.0.${n}   9 GiB   16      ?     5eb561a4-2163-4369-8b52-9b4a97b750${datacenter.length}${n}  r${n}\n`,
       )
       .join('')}`
+  const note =
+    "\nNote: Non-system keyspaces don't have the same replication settings, effective ownership information is meaningless\n"
   const countNodes = (fixture: string) =>
     buildSnapshot(parseFixture(fixture)).clusters.map(
       cluster =>
@@ -176,7 +178,7 @@ ${patches[patch] && `patches:\n  - target: { kind: K8ssandraCluster }\n    patch
   test.each(['', 'cassandra@shop-east-r1-sts-0:/$ nodetool status\n'])(
     'keep the output from before their second datacenter has started, after "%s"',
     prompt => {
-      const fixture = `${base}${writeOverlay('k8s/prod', 'a datacenter')}#- status.txt\n${status('east', prompt)}`
+      const fixture = `${base}${writeOverlay('k8s/prod', 'a datacenter')}#- status.txt\n${status('east', prompt)}${note}`
       expect(countNodes(fixture)).toEqual(['6 declared, 3 running'])
       expect(run(fixture).analysis.simulate({ lose: [] }).clusters[0]!.result).not.toBe('fails')
     },

@@ -160,6 +160,16 @@ func connect() {
     expect(await explain({ ...shop, 'app/store.go': client() })).toMatch(cause)
   })
 
+  test('is named beside the roles that one remote node takes with it', async () => {
+    const output = await explain({
+      ...createCluster({ east: 'abc', west: 'abc' }, 'authenticator: PasswordAuthenticator'),
+      'schema.cql': shop['schema.cql'] + createKeyspace('system_auth', { east: 3, west: 1 }),
+      'app/store.go': client(),
+    })
+    expect(output).toContain('system_auth needs 1 of 1 replica in west. It fails like this with 1 node down')
+    expect(output).toMatch(/can cause it .*remote-coordinators.*system_auth has RF 1 in west/)
+  })
+
   test('is no cause at a level that is not local, or with a local policy', async () => {
     const local = client('cluster.PoolConfig.HostSelectionPolicy = gocql.DCAwareRoundRobinPolicy("east")')
     expect(await explain(onlyEast, 'QUORUM')).not.toContain('picks coordinators')

@@ -96,8 +96,11 @@ function rankShortages(candidates: readonly RequestCandidate[], error: ErrorRead
   const shown = all.filter(({ state, hasClients }) => state !== 'unknown' && hasClients)
   // A guessed replication settles nothing while a stated one fits too.
   const isShown = shown.some(({ isAssumed }) => !isAssumed || all.every(other => other.isAssumed))
-  // Nodes usually report a failed role read as such, so it is a remote possibility for any other message.
-  const likely = all.filter(({ state, request }) => state !== 'unknown' || request.source !== 'login')
+  // Nodes usually report a failed role read as such. For any other message, it counts only if it takes fewer nodes.
+  const others = all.filter(({ request }) => request.source !== 'login')
+  const takesFewer = ({ isAssumed, lostReplicas }: Shortage): boolean =>
+    !isAssumed && others.every(other => lostReplicas < other.lostReplicas)
+  const likely = all.filter(each => each.state !== 'unknown' || each.request.source !== 'login' || takesFewer(each))
   const possible = likely.length > 0 ? likely : all
   const rank = ({ hasClients, isAssumed, levelSpans }: Shortage): number =>
     4 * Number(!hasClients) + 2 * Number(isAssumed) + Number(levelSpans.length === 0)
