@@ -1,7 +1,7 @@
 /** Tests `explain` on logs with several runs, and on the statements that errors quote. */
 import { describe, expect, test } from 'vitest'
 import { runCommand } from '../cli/run-command.ts'
-import { explain } from './explain.ts'
+import { explain, listCauses } from './explain.ts'
 
 const log = (level: string, time: string, message: string, thread = 'main'): string =>
   `${level.padEnd(5)} [${thread}] 2026-01-05 ${time},000 Daemon.java:60 - ${message}`
@@ -128,5 +128,29 @@ CREATE TABLE shop.users (id int, day int, password text, PRIMARY KEY ((id, day))
     const { output } = await runCommand(['check', '--verbose'], files, { columns: 200 })
     expect(output).toContain('•••')
     expect(output).not.toMatch(/FakePlum|4242/)
+  })
+})
+
+describe('the cause of a failed start', () => {
+  const expired = [
+    log('ERROR', '10:00:05', '/10.0.0.2:7000->/10.0.0.1:7000-URGENT_MESSAGES failed to connect', 'Messaging-1'),
+    'javax.net.ssl.SSLHandshakeException: error:10000415:SSL routines:OPENSSL_internal:SSLV3_ALERT_CERTIFICATE_EXPIRED',
+  ]
+  const alert = [expired[0]!, 'javax.net.ssl.SSLHandshakeException: Received fatal alert: certificate_expired']
+
+  test.each([[expired], [alert]])('an expired certificate comes before the firewall (%#)', async lines => {
+    const answer = await explainLog(...lines, ...lines, ...failedStart)
+    expect(answer).toMatch(stoppedText)
+    expect(listCauses(answer)[0]).toContain('It has expired')
+    expect(answer).toContain('firewall')
+  })
+
+  test('a certificate that expired before an earlier start is no cause', async () => {
+    const later = failedStart.map(line => line.replace('10:00:30', '11:00:30'))
+    expect(listCauses(await explainLog(...alert, start, ...later))[0]).not.toContain('expired')
+  })
+
+  test('the start script names an unsupported Java', async () => {
+    expect(await explain('Unsupported Java 21.0.8. Supported are 11,17', {})).toContain('JAVA_HOME')
   })
 })

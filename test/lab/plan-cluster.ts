@@ -125,6 +125,7 @@ export async function tryStartPlanNode(
   cluster: PlanCluster,
   name: string,
   javaOptions: readonly string[] = [],
+  inside: readonly string[] = [],
 ): Promise<boolean> {
   const previous = cluster.nodes.get(name)
   if (previous) await stopNode(previous.process)
@@ -132,6 +133,7 @@ export async function tryStartPlanNode(
   const folder = join(cluster.home, name)
   const child = launchNode(cluster.version, folder, {
     jmxPort: getJmxPort(name),
+    inside,
     javaOptions: [...speedOptions, ...javaOptions.map(mapToLoopback)],
   })
   const address = mapToLoopback(knownValue(addresses.effectiveBroadcast)!)

@@ -163,7 +163,7 @@ it.each([
   [['db1'], /^Part of keyspace shop is never repaired, because repairs run only on node db1$/],
   [['db1', 'db3'], /^$/],
 ])('decides whether repairs without -pr on %j cover a ring with RF 2', (hosts, expected) => {
-  const crontab = hosts.map(host => `@daily nodetool -h ${host} repair`).join('\n')
+  const crontab = hosts.map((host, hour) => `0 ${hour} * * * nodetool -h ${host} repair`).join('\n')
   expect(describeRepairs({ ...cluster(), 'schema.cql': schema("'east': 2"), crontab })).toMatch(expected)
 })
 

@@ -110,10 +110,10 @@ function keepMostSevere(findings: readonly Finding[]): readonly Finding[] {
 function toSarifNotifications({ findings, coverage, snapshots, formatPath }: SarifReport): Notification[] {
   const omittedText = `Only the ${maxResults} most severe of ${findings.length} findings are listed.`
   const omitted: Notification[] =
-    findings.length > maxResults ? [{ level: 'warning', message: { text: omittedText } }] : []
+    findings.length > maxResults ? [{ level: 'warning', message: toSarifMessage(omittedText) }] : []
   const notAnalyzed: Notification[] = coverage.notAnalyzed.map(({ file, line, reason }) => ({
     level: 'warning',
-    message: { text: `${notAnalyzedHeading}: ${reason}` },
+    message: toSarifMessage(`${notAnalyzedHeading}: ${reason}`),
     locations: [
       {
         physicalLocation: {
@@ -124,7 +124,7 @@ function toSarifNotifications({ findings, coverage, snapshots, formatPath }: Sar
     ],
   }))
   const notes = formatSnapshotNotes(snapshots, formatPath).map(
-    (text): Notification => ({ level: 'note', message: { text } }),
+    (text): Notification => ({ level: 'note', message: toSarifMessage(text) }),
   )
   return [...omitted, ...notAnalyzed, ...notes]
 }
@@ -156,13 +156,13 @@ function toSarifResult(finding: Finding, causedBy: string | undefined, { formatP
   const related = finding.related.slice(0, maxLocations).map(({ span, message }, id) => ({
     id,
     ...toLocation(span),
-    message: { text: message },
+    message: toSarifMessage(message),
   }))
   const fixes = listPrintableFixes(finding).filter(({ edits }) => edits.length > 0)
   return {
     ruleId: finding.rule,
     level: sarifLevels[finding.severity],
-    message: { text: finding.message },
+    message: toSarifMessage(finding.message),
     locations: [toLocation(finding.span)],
     partialFingerprints: { 'foretellId/v1': finding.id },
     ...(related.length > 0 ? { relatedLocations: related } : {}),
@@ -170,6 +170,9 @@ function toSarifResult(finding: Finding, causedBy: string | undefined, { formatP
     properties: { effect: finding.effect, certainty: finding.certainty, ...(causedBy && { causedBy }) },
   }
 }
+
+/** In a message, single braces would mark a placeholder (SARIF 2.1.0, section 3.11.5). */
+const toSarifMessage = (text: string) => ({ text: text.replaceAll('{', '{{').replaceAll('}', '}}') })
 
 function toSarifRegion(span: Span) {
   const { start, end } = toOneBasedRange(span)
@@ -179,7 +182,7 @@ function toSarifRegion(span: Span) {
 function toSarifFix({ title, edits }: Fix, toUri: (path: string) => string) {
   const paths = unique(edits.map(({ span }) => span.file.path))
   return {
-    description: { text: title },
+    description: toSarifMessage(title),
     artifactChanges: paths.map(path => ({
       artifactLocation: { uri: toUri(path) },
       replacements: edits

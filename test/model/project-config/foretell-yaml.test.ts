@@ -83,7 +83,7 @@ test('reads every documented key', () => {
   })
   expect(config.workloads[0]).toMatchObject({ writesPerSecond: 5000, readsPerSecond: 0.5, meanWriteBytes: 400 })
   expect(config.localRoundTripMillis).toBe(0.5)
-  expect(config.keysWithoutEffect?.map(({ value }) => value)).toContain('clockSkew')
+  expect(config.clockSkewMillis?.value).toBe(50)
   expect(config.validationBytesPerSecond).toBe(50 * 2 ** 20)
   expect(config.longestOutageMillis?.value).toBe(6 * 3_600_000)
   expect(config.repairIntervalMillis?.value).toBe(7 * 86_400_000)

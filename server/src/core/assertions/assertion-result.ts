@@ -17,8 +17,8 @@ import { formatUnitName } from '../simulation/wording/unit-names.ts'
 import type { Span } from '../source/span.ts'
 
 export type AssertionResult =
-  /** `assuming` can follow that word. */
-  | { readonly kind: 'holds'; readonly assuming?: string }
+  /** `assuming` can follow that word. `scope` is a sentence about what the result does not cover. */
+  | { readonly kind: 'holds'; readonly assuming?: string; readonly scope?: string }
   /** `size` is the number of units in the counterexample. It is 0 if the assertion fails with all nodes up. */
   | {
       readonly kind: 'failed'
@@ -62,9 +62,10 @@ export function listAssertedEntities(assertion: ValidAssertion): readonly Assert
     unit: AssertedEntity['unit'],
     { value, span }: { readonly value: string; readonly span: AssertedEntity['span'] },
   ) => entities.push({ unit, name: value, span })
-  if (assertion.kind === 'survives' || assertion.kind === 'stays local') {
+  if ('keyspace' in assertion) {
     if (assertion.keyspace) add('keyspace', assertion.keyspace)
-    for (const name of assertion.clientDatacenters) add('datacenter', name)
+    for (const name of 'datacenters' in assertion ? assertion.datacenters : assertion.clientDatacenters)
+      add('datacenter', name)
   } else if (assertion.kind === 'reaches')
     for (const end of [assertion.clientDatacenters, assertion.to])
       if (end.kind === 'one') add(end.unit ?? 'datacenter or node', end.name)

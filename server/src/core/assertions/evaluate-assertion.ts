@@ -36,6 +36,7 @@ import {
 } from './assertion-result.ts'
 import { evaluateAssumedSettings } from './assumed-requests.ts'
 import { evaluateReachabilityAssertion } from './reachability-assertion.ts'
+import { evaluateResidencyAssertion, findResidencyDoubt } from './residency-assertion.ts'
 import type { AssertionOptions } from './survival-assertion.ts'
 import { evaluateSurvivalAssertion } from './survival-assertion.ts'
 import {
@@ -66,6 +67,8 @@ export function settleAssertion(
   workspace: WorkspaceContext,
 ): AssertionResult {
   const result = evaluateAssertion(cluster, assertion)
+  if (result.kind === 'holds' && assertion.kind === 'stored only in')
+    return findResidencyDoubt(cluster, assertion, workspace) ?? result
   if (result.kind !== 'holds' || (assertion.kind !== 'survives' && assertion.kind !== 'stays local')) return result
   const scenario = buildScenario(cluster, { allUp: true })
   const selection = {
@@ -135,12 +138,15 @@ export const assumedNodesResult: AssertionResult = {
 
 /** A replication map can refute that an outage is survived. Only real nodes can confirm it, or show settings. */
 function limitToSketch(cluster: Cluster, assertion: ValidAssertion, result: AssertionResult): AssertionResult {
-  if (!cluster.hasAssumedNodes || result.kind === 'elsewhere' || assertion.kind === 'stays local') return result
+  const needsNoNodes = assertion.kind === 'stays local' || assertion.kind === 'stored only in'
+  if (!cluster.hasAssumedNodes || result.kind === 'elsewhere' || needsNoNodes) return result
   const isRefuted = result.kind === 'failed' && assertion.kind === 'survives' && assertion.outageSeconds === undefined
   return isRefuted ? result : assumedNodesResult
 }
 
 function evaluateUncached(cluster: Cluster, assertion: ValidAssertion, options: AssertionOptions): AssertionResult {
+  // A cluster that lacks an allowed datacenter can still have the keyspace in another.
+  if (assertion.kind === 'stored only in') return evaluateResidencyAssertion(cluster, assertion)
   const hasForeignEntity = listAssertedEntities(assertion).some(
     entity => checkEntityExists(cluster, entity.unit, entity.name) !== 'yes',
   )

@@ -40,3 +40,7 @@ function formatAmount(millis: number, unit: Unit, precision: DurationPrecision):
       return roundLowerBound(amount)
   }
 }
+
+/** Formats the minutes since midnight, such as `02:30`. */
+export const formatTimeOfDay = (minutes: number): string =>
+  [Math.floor(minutes / 60), minutes % 60].map(part => String(part).padStart(2, '0')).join(':')

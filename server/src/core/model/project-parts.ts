@@ -22,7 +22,7 @@ import { createJvmOnlyNodeDrafts } from './node/standalone-jvm-options.ts'
 import { isSchemaOfAnyCluster } from './project-config/cluster-config.ts'
 import type { ProjectConfig } from './project-config/project-config.ts'
 import type { ProjectConfigIndex } from './project-config/project-config-index.ts'
-import { listRepairJobs } from './repair/gather-jobs.ts'
+import { gatherRepairFiles, type RepairFiles } from './repair/gather-jobs.ts'
 
 /** The files under one foretell.yaml (or under none), with the deployments and node drafts derived from them. */
 export interface ProjectPart extends Project {
@@ -34,7 +34,7 @@ export interface ProjectPart extends Project {
   readonly deployments: readonly Deployment[]
   readonly drafts: readonly NodeDraft[]
   /** The files that schedule repairs, including those that deployments use. */
-  readonly repairFiles: readonly ParsedFile[]
+  readonly repairFiles: RepairFiles
 }
 
 export function splitIntoParts(
@@ -77,7 +77,7 @@ export function splitIntoParts(
       renderedFiles,
       sources: partFiles,
       deployments,
-      repairFiles: usedFiles.filter(file => listRepairJobs(file).length > 0),
+      repairFiles: gatherRepairFiles(usedFiles),
       drafts: [...drafts, ...createJvmOnlyNodeDrafts(unowned.filter(isUsed), config)],
     }
   })

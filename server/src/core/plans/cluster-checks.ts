@@ -9,6 +9,13 @@ export const stableRingPrecondition: PlanPrecondition = {
   verifyWith: nodetoolCommands.status,
 }
 
+/** A new node whose clock differs can stay down for its peers, or have its requests dropped. */
+export const clockPrecondition: PlanPrecondition = {
+  description: 'The clock of each new node is synchronized.',
+  verifyWith: 'chronyc tracking',
+  topic: 'new-host',
+}
+
 export const schemaAgreementPrecondition: PlanPrecondition = {
   description: 'All nodes have the same schema version.',
   verifyWith: nodetoolCommands.describeCluster,

@@ -15,6 +15,7 @@ import { adaptPlanToDeployment, adaptRequestToDeployment, enableOverrides } from
 import { findRecoveryStep, type Plan, type PlannedStep } from './plan.ts'
 import type { PlanError } from './plan-error.ts'
 import type { NewHost, PlanClusterState, PlanRequest, PlanStep, Procedure } from './procedure.ts'
+import { describeResidencyBreach } from './replication-edits.ts'
 import { listRestartPreconditions } from './rolling-restart.ts'
 import { generateSnapshotPlan } from './snapshot/snapshot-plan.ts'
 import { checkDiskSpace } from './step-disk-space.ts'
@@ -98,6 +99,8 @@ function applyStep(
   const { files, pendingEdits, after } = applied.value
   const { snapshot, cluster } = after
   const actions = step.actions?.(after) ?? []
+  const breach = describeResidencyBreach(start.cluster, actions)
+  if (breach !== undefined) return err(breach)
   const restrictions = [...earlier.flatMap(other => other.actions), ...actions].flatMap(({ data }) =>
     data?.kind === 'restrict-reads' ? data : [],
   )

@@ -5,12 +5,13 @@ import { code, joinSentences } from '../format/message-template.ts'
 import { createUnknownNameError } from '../help/unknown-name.ts'
 import type { Cluster, Datacenter } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
+import { mayStoreIn } from '../model/keyspace/residency.ts'
 import type { Node } from '../model/node/node.ts'
 import { findJoiningNodes } from '../simulation/scenario/joining-nodes.ts'
 import { listDatacenterNodes, listNames } from './data-commands.ts'
 import { type NewNode, validateNodeCopyable } from './new-node-files.ts'
 import type { PlanError } from './plan-error.ts'
-import type { OptionChoice, PlanClusterState, PlanRequest } from './procedure.ts'
+import type { OptionChoice, PlanAnswers, PlanClusterState, PlanRequest } from './procedure.ts'
 import { listSimpleKeyspaces, spreadFactors, validateDatacentersKnown } from './procedures/change-strategy.ts'
 import { findKeyspace, findRfByDatacenter, getRfIn, type RfByDatacenter } from './replication-edits.ts'
 import type { FactorsByKeyspace } from './replication-steps.ts'
@@ -126,21 +127,23 @@ function selectKeyspaces(
       ? err(`The files do not show which datacenters have replicas of keyspace ${code(unknown)}.`)
       : createUnknownNameError('keyspace', unknown, cluster.keyspaces)
   const isSystem = (name: string) => findKeyspace(cluster, name)?.isSystem ?? true
+  const isAllowed = (name: string) => mayStoreIn({ name, cluster }, datacenter)
   const isWanted = (name: string, factors: RfByDatacenter) =>
-    Boolean(factors.get(datacenter)) ||
-    (requested ? requested.includes(name) : sources.every(source => factors.get(source.name)))
+    requested?.includes(name) ||
+    (isAllowed(name) && (factors.get(datacenter) || (!requested && sources.every(source => factors.get(source.name)))))
   const selected = new Map([...candidates].filter(([name, factors]) => isSystem(name) || isWanted(name, factors)))
-  const choices = [...candidates.keys()].filter(name => !isSystem(name))
+  const choices = [...candidates.keys()].filter(name => !isSystem(name) && isAllowed(name))
   if (choices.length === 0 || choices.some(name => selected.has(name))) return ok(selected)
   return err({ kind: 'no-keyspace', datacenter, choices })
 }
 
 /** Lists the keyspaces that a new datacenter can get. Those that `selectKeyspaces` takes by default are selected. */
-export function listKeyspaceChoices(cluster: Cluster): readonly OptionChoice[] {
+export function listKeyspaceChoices(cluster: Cluster, { dc = '' }: PlanAnswers): readonly OptionChoice[] {
   const simple = listSimpleKeyspaces(cluster)
   const sources = listSources(cluster, '')
   return cluster.keyspaces
     .filter(keyspace => !keyspace.isSystem && (simple.has(keyspace.name) || findRfByDatacenter(keyspace)))
+    .filter(keyspace => mayStoreIn(keyspace, dc))
     .map(keyspace => ({
       value: keyspace.name,
       isSelected: simple.has(keyspace.name) || sources.every(({ name }) => getRfIn(keyspace, name) > 0),

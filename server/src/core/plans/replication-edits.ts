@@ -1,8 +1,10 @@
 /** Changes to the replication of keyspaces in a plan: the migration to add, and the ALTER KEYSPACE statement to run. */
 
 import type { RingReplication } from '../analysis/ring/cluster-topology.ts'
+import { joinSentences, msg } from '../format/message-template.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { getReplicationFactors } from '../model/keyspace/replication-factors.ts'
+import { adviseOnSimpleResidency, describeResidency, findResidencyBreach } from '../model/keyspace/residency.ts'
 import { formatNetworkTopologyMap } from '../rules/shared/replication-maps.ts'
 import { getEmbedding, resolveOrigin } from '../source/rendered-file.ts'
 import { dirName, joinPath } from '../source/source-file.ts'
@@ -85,4 +87,21 @@ export function buildAlterStatement(keyspace: string, factors: RfByDatacenter | 
     typeof factors === 'number' ? { kind: 'simple', rf: { total: factors, transient: 0 } } : toRingReplication(factors)
   const statement = formatAlterKeyspace(keyspace, formatReplicationMap(factors))
   return { kind: 'cql', statement, alters: { keyspace, replication } }
+}
+
+/** Says why a plan must not run these actions, if one gives a keyspace replicas where it must not be stored. */
+export function describeResidencyBreach(cluster: Cluster, actions: readonly PlanStepAction[]): string | undefined {
+  for (const action of actions) {
+    if (action.kind !== 'cql' || action.alters?.replication.kind !== 'networkTopology') continue
+    const { keyspace: name, replication } = action.alters
+    const keyspace = findKeyspace(cluster, name)
+    const factors = [...replication.rfByDatacenter].map(([datacenter, { total }]) => [datacenter, total] as const)
+    const breach = findResidencyBreach({ name, cluster }, factors, findRfByDatacenter(keyspace))
+    if (!breach) continue
+    return joinSentences(
+      msg`This plan would add replicas in ${breach.outside}, but ${describeResidency(breach)}.`,
+      keyspace?.replication.kind === 'simple' && `${adviseOnSimpleResidency(breach)}.`,
+    )
+  }
+  return undefined
 }

@@ -6,6 +6,7 @@ import { getDistinctRoutes } from '../analysis/network/route-table.ts'
 import { memoize } from '../cache/memoize.ts'
 import type { RawFinding } from '../findings/finding.ts'
 import { ruleById } from '../findings/rule-by-id.ts'
+import { resolveSeverity } from '../findings/suppressions.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import type { DependencyScope } from '../simulation/requests/dependencies.ts'
@@ -13,8 +14,9 @@ import { selectKeyspaceRequests } from '../simulation/requests/select-requests.t
 import { isStrayRequest, type KeyspaceRequest } from '../simulation/requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { computeTolerance } from '../simulation/tolerance/compute-tolerance.ts'
-import { runClusterRulesOfGroups, runMeshRules } from '../workspace/check-subjects.ts'
+import { runClusterRule, runClusterRulesOfGroups, runKeyspaceRule, runMeshRules } from '../workspace/check-subjects.ts'
 import type { Goal } from './goals.ts'
+import { findRoleKeyspace } from './role-candidates.ts'
 import { listFindings } from './side-effects.ts'
 
 export interface Blocker {
@@ -24,7 +26,6 @@ export interface Blocker {
 
 /** The rules that explain why requests lack replicas with all nodes up, the root causes first. */
 const replicaRules: readonly string[] = [
-  'replication/unknown-datacenter',
   'replication/zero-factor',
   'consistency/level-never-met',
   'client/no-local-replicas',
@@ -34,6 +35,8 @@ const replicaRules: readonly string[] = [
 export function findBlocker(goal: Goal): Blocker | undefined {
   const { keyspace, kinds } = goal
   const cluster = keyspace.cluster!
+  const misspelling = findMisspelledDatacenter(keyspace)
+  if (misspelling) return { finding: misspelling }
   const connected = hasMissingRoutes(cluster) ? connect(keyspace) : keyspace
   if (connected !== keyspace) {
     const finding = findRouteFinding(cluster)
@@ -53,6 +56,19 @@ export function findBlocker(goal: Goal): Blocker | undefined {
   const rules = isOfReplicas ? replicaRules : ['replication/system-keyspace-not-per-datacenter']
   const [finding] = rules.flatMap(rule => findings.filter(other => other.rule === rule))
   return finding && { finding }
+}
+
+/** A wrong name, in a map or on a node, makes a datacenter look smaller than it is, whether or not requests fail. */
+function findMisspelledDatacenter(keyspace: Keyspace): RawFinding | undefined {
+  const cluster = keyspace.cluster!
+  if (cluster.hasAssumedNodes) return undefined
+  const ofNodes = runClusterRule(cluster, 'topology/names-nearly-equal').filter(({ changesStored }) =>
+    changesStored?.some(({ property }) => property === 'datacenter'),
+  )
+  const ofMaps = [keyspace, findRoleKeyspace(cluster)].flatMap(other =>
+    other ? runKeyspaceRule(other, 'replication/unknown-datacenter') : [],
+  )
+  return [...ofNodes, ...ofMaps].find(finding => resolveSeverity(cluster.config, finding) !== 'off')
 }
 
 const failsWithAllUp = (keyspace: Keyspace, dependencies: DependencyScope): boolean =>

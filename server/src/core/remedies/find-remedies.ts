@@ -65,10 +65,10 @@ function deferTo(finding: RawFinding | undefined, goal: Goal): RemedySearch {
   const { remedies } = own ? searchRemedies(own) : noGoals
   if (own?.key === goal.key || (remedies[0] && reaches(goal, remedies[0])))
     return { remedies: remedies.filter(remedy => reaches(goal, remedy)) }
-  return {
-    remedies: [],
-    firstStep: `First fix ${finding.rule}: ${finding.headline}. ${remedies[0]?.help ?? finding.help}`,
-  }
+  const firstStep = `First fix ${finding.rule}: ${finding.headline}`
+  // Changing what a node has stored is safe only under the conditions that the finding itself gets.
+  if (finding.changesStored) return { remedies: [], firstStep }
+  return { remedies: [], firstStep: `${firstStep}. ${remedies[0]?.help ?? finding.help}` }
 }
 
 /** A goal that the remedy of the keyspace does not reach gets one that includes it, or at least leaves it alone. */

@@ -10,6 +10,7 @@ import { err, ok, type Result } from '../control-flow/result.ts'
 import type { RawFinding } from '../findings/finding.ts'
 import { resolveSeverity } from '../findings/suppressions.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
+import { describeResidency, findResidencyBreach } from '../model/keyspace/residency.ts'
 import { getWorkloads } from '../model/keyspace/workload.ts'
 import { parseAssertion, type ValidAssertion } from '../model/project-config/assertion.ts'
 import { type KeyspaceRequest, listKeyspaceRequests } from '../simulation/requests/workload-requests.ts'
@@ -36,6 +37,12 @@ export function checkConsistency(
   change: RemedyChange,
   changed: Keyspace,
 ): Result<Omit<SideEffects, 'findings' | 'needsLevelsFirst'>> {
+  const breach = findResidencyBreach(
+    goal.keyspace,
+    Object.entries(change.replication ?? {}),
+    findFactors(goal.keyspace),
+  )
+  if (breach) return err(describeResidency(breach))
   const changesLevels = listLevelChanges(goal.keyspace, change).length > 0
   const pairs = pairAffectedKeyspaces(goal.keyspace, changed, changesLevels)
   const stale = pairs.flatMap(([old, now]) => listLostWrites(old, now))

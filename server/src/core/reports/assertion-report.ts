@@ -30,7 +30,12 @@ function buildEntry(cluster: Cluster, source: Located<string>, snapshot: Snapsho
     case 'elsewhere':
       return undefined
     case 'holds':
-      return { ...entry, verdict: 'kept', ...(result.assuming && { because: `assuming ${result.assuming}` }) }
+      return {
+        ...entry,
+        verdict: 'kept',
+        ...(result.assuming && { because: `assuming ${result.assuming}` }),
+        ...(result.scope && { because: result.scope }),
+      }
     case 'failed':
       return { ...entry, verdict: 'broken', because: result.reason }
     case 'unrefuted':

@@ -102,6 +102,7 @@ import cqlQueryRejected from './cql/query-rejected.ts'
 import cqlRiskyDataModel from './cql/risky-data-model.ts'
 import cqlRiskyTableOption from './cql/risky-table-option.ts'
 import cqlSchemaRejected from './cql/schema-rejected.ts'
+import cqlTooManyTables from './cql/too-many-tables.ts'
 import cqlTtlOverflow from './cql/ttl-overflow.ts'
 import cqlUnknownColumn from './cql/unknown-column.ts'
 import cqlUnknownMemtable from './cql/unknown-memtable.ts'
@@ -133,6 +134,7 @@ import detectionHastyPhi from './detection/hasty-phi.ts'
 import diskAutoSnapshotOff from './disk/auto-snapshot-off.ts'
 import diskCommitlogSharesVolume from './disk/commitlog-shares-volume.ts'
 import diskFailuresIgnored from './disk/failures-ignored.ts'
+import diskMuchDataOnNode from './disk/much-data-on-node.ts'
 import driftDiffersInCluster from './drift/differs-in-cluster.ts'
 import driftDiffersInDatacenter from './drift/differs-in-datacenter.ts'
 import driftFileMissing from './drift/file-missing.ts'
@@ -250,6 +252,7 @@ import reachStoragePortBlocked from './reach/storage-port-blocked.ts'
 import repairAutoRepairNotStarted from './repair/auto-repair-not-started.ts'
 import repairCommandRejected from './repair/command-rejected.ts'
 import repairCycleBeyondGcGrace from './repair/cycle-beyond-gc-grace.ts'
+import repairIncrementalAtSameTime from './repair/incremental-at-same-time.ts'
 import repairIntervalBeyondGcGrace from './repair/interval-beyond-gc-grace.ts'
 import repairRangesLeftOut from './repair/ranges-left-out.ts'
 import repairRemovedTableOption from './repair/removed-table-option.ts'
@@ -268,8 +271,10 @@ import replicationZeroFactor from './replication/zero-factor.ts'
 import type { AnyRule } from './rule.ts'
 import securityClientPlaintext from './security/client-plaintext.ts'
 import securityCommittedKey from './security/committed-key.ts'
+import securityGrantWithoutAuthorizer from './security/grant-without-authorizer.ts'
 import securityInternodeEncryptionDiffers from './security/internode-encryption-differs.ts'
 import securityInternodePlaintext from './security/internode-plaintext.ts'
+import securityLoginWithoutAuthorizer from './security/login-without-authorizer.ts'
 import securityMutualTlsOff from './security/mutual-tls-off.ts'
 import securityOpenJmx from './security/open-jmx.ts'
 import securityOpenLogin from './security/open-login.ts'
@@ -277,6 +282,7 @@ import securityPlainFromAnyDatacenterName from './security/plain-from-any-datace
 import securityPlainPassword from './security/plain-password.ts'
 import securityRolePassword from './security/role-password.ts'
 import securityScriptedFunctions from './security/scripted-functions.ts'
+import securityTunnelWithoutCertificates from './security/tunnel-without-certificates.ts'
 import seedsAutoBootstrapOff from './seeds/auto-bootstrap-off.ts'
 import seedsDatacenterWithoutSeed from './seeds/datacenter-without-seed.ts'
 import seedsEmptyEntry from './seeds/empty-entry.ts'
@@ -288,6 +294,7 @@ import seedsPortMismatch from './seeds/port-mismatch.ts'
 import seedsSeedIsNoNode from './seeds/seed-is-no-node.ts'
 import seedsSeedsShareARack from './seeds/seeds-share-a-rack.ts'
 import seedsTooFew from './seeds/too-few.ts'
+import seedsTooMany from './seeds/too-many.ts'
 import seedsWrongSeparator from './seeds/wrong-separator.ts'
 import settingsCostlyValue from './settings/costly-value.ts'
 import settingsDeprecatedKey from './settings/deprecated-key.ts'
@@ -334,6 +341,7 @@ import syntaxPropertiesTrailingComment from './syntax/properties-trailing-commen
 import syntaxUnsupportedEncoding from './syntax/unsupported-encoding.ts'
 import syntaxYamlUnreadable from './syntax/yaml-unreadable.ts'
 import timeoutsClockDependent from './timeouts/clock-dependent.ts'
+import timeoutsClockSkewBeyondTimeout from './timeouts/clock-skew-beyond-timeout.ts'
 import timeoutsNeverCovers from './timeouts/never-covers.ts'
 import timeoutsShorterThanRoundTrip from './timeouts/shorter-than-round-trip.ts'
 import tokensAllocationOrder from './tokens/allocation-order.ts'
@@ -474,6 +482,7 @@ export const allRules: readonly AnyRule[] = [
   cqlRiskyDataModel,
   cqlRiskyTableOption,
   cqlSchemaRejected,
+  cqlTooManyTables,
   cqlTtlOverflow,
   cqlUnknownColumn,
   cqlUnknownMemtable,
@@ -505,6 +514,7 @@ export const allRules: readonly AnyRule[] = [
   diskAutoSnapshotOff,
   diskCommitlogSharesVolume,
   diskFailuresIgnored,
+  diskMuchDataOnNode,
   driftDiffersInCluster,
   driftDiffersInDatacenter,
   driftFileMissing,
@@ -622,6 +632,7 @@ export const allRules: readonly AnyRule[] = [
   repairAutoRepairNotStarted,
   repairCommandRejected,
   repairCycleBeyondGcGrace,
+  repairIncrementalAtSameTime,
   repairIntervalBeyondGcGrace,
   repairRangesLeftOut,
   repairRemovedTableOption,
@@ -639,8 +650,10 @@ export const allRules: readonly AnyRule[] = [
   replicationZeroFactor,
   securityClientPlaintext,
   securityCommittedKey,
+  securityGrantWithoutAuthorizer,
   securityInternodeEncryptionDiffers,
   securityInternodePlaintext,
+  securityLoginWithoutAuthorizer,
   securityMutualTlsOff,
   securityOpenJmx,
   securityOpenLogin,
@@ -648,6 +661,7 @@ export const allRules: readonly AnyRule[] = [
   securityPlainPassword,
   securityRolePassword,
   securityScriptedFunctions,
+  securityTunnelWithoutCertificates,
   seedsAutoBootstrapOff,
   seedsDatacenterWithoutSeed,
   seedsEmptyEntry,
@@ -659,6 +673,7 @@ export const allRules: readonly AnyRule[] = [
   seedsSeedIsNoNode,
   seedsSeedsShareARack,
   seedsTooFew,
+  seedsTooMany,
   seedsWrongSeparator,
   settingsCostlyValue,
   settingsDeprecatedKey,
@@ -705,6 +720,7 @@ export const allRules: readonly AnyRule[] = [
   syntaxUnsupportedEncoding,
   syntaxYamlUnreadable,
   timeoutsClockDependent,
+  timeoutsClockSkewBeyondTimeout,
   timeoutsNeverCovers,
   timeoutsShorterThanRoundTrip,
   tokensAllocationOrder,

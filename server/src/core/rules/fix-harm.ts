@@ -1,6 +1,7 @@
 /** What deploying an edit can harm, as data. `workspace/fix-harms` derives it from the edit, and words it. */
 
 import type { Cluster } from '../model/cluster/cluster.ts'
+import type { ResidencyBreach } from '../model/keyspace/residency.ts'
 import type { Node } from '../model/node/node.ts'
 import type { StoredProperty } from '../model/node/stored-values.ts'
 
@@ -39,6 +40,7 @@ export type FixHarm = (
       readonly datacenter: string | undefined
       readonly rf: number | undefined
     }
+  | (ResidencyBreach & { readonly kind: 'breaks-residency' })
   | { readonly kind: 'edits-migration'; readonly path: string }
   /** `objects` are worded to follow "deletes": `keyspace shop`. */
   | { readonly kind: 'deletes-data'; readonly objects: readonly string[] }

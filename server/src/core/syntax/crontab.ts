@@ -22,20 +22,23 @@ export interface CronEntry {
   readonly command: MappedText
   /** It is a file that cron runs, and not a line of a crontab. */
   readonly isScript?: boolean
+  /** The job may start later than its schedule says, or in another time zone. */
+  readonly mayWait?: boolean
 }
 
 /** Lists the jobs. A script in a folder such as `cron.weekly` is one job. */
 export function parseCrontab(file: SourceFile): readonly CronEntry[] {
   const period = periodicFolderPattern.exec(baseName(dirName(file.path)))?.[1]
-  if (period) return [{ schedule: `@${period}`, command: mapWholeFile(file), isScript: true }]
+  if (period) return [{ schedule: `@${period}`, command: mapWholeFile(file), isScript: true, mayWait: true }]
   const isConditional = containsControlStructure(file.text)
+  const mayWait = /^(?:RANDOM_DELAY|CRON_TZ)=/m.test(file.text)
   return [...file.text.matchAll(/[^\r\n]+/g)].flatMap(({ 0: line, index }) => {
     const words = [...line.matchAll(/\S+/g)]
     if (!words[0] || /^#|^\w+=/.test(words[0][0])) return []
     const fields = words.slice(0, words[0][0].startsWith('@') ? 1 : 5).map(([word]) => word)
     const start = index + (words[fields.length]?.index ?? 0)
     const command = mapVerbatimText(createSpan(file, start, index + line.trimEnd().length))
-    return { schedule: isConditional ? '' : fields.join(' '), command }
+    return { schedule: isConditional ? '' : fields.join(' '), command, mayWait }
   })
 }
 

@@ -26,7 +26,6 @@ import {
 } from './cql/schema-candidates.ts'
 import { isCqlScript } from './cql/script-detection.ts'
 import { maySetUpSchema } from './cql/script-mentions.ts'
-import { isCrontabPath } from './crontab.ts'
 import { mayConcernClusterOrMesh, mayDeclareNodes } from './deployment-candidates.ts'
 import { detectFileEncryption, type FileEncryption, isFileKindCertainFromName } from './encrypted-file.ts'
 import { mayBeImageScript, parseImageScript } from './image-script.ts'
@@ -37,6 +36,7 @@ import { detectNetworkTool, parseNetworkdPath } from './network-config/detection
 import { parseNetworkConfig } from './network-config/network-config.ts'
 import type { ParsedFile } from './parsed-file.ts'
 import { parseSnitchProperties } from './properties/properties.ts'
+import { isSchedulerPath, mayConcernRepairs } from './repair-files.ts'
 import { getOutputSearchLength, isSavedOutputCandidate, mentionsSavedOutput } from './saved-output/detection.ts'
 import { recognizeSavedOutput } from './saved-output/recognize.ts'
 import { mayBuildCassandraImage, mayScaleWorkloads } from './scaling-commands.ts'
@@ -46,6 +46,7 @@ import { findDemandingStatements } from './source-code/query-files.ts'
 import { hasSourceKeyword, mentionsRequests } from './source-code/request-mentions.ts'
 import { classifySourceCodeFile, isMinified, isVendored } from './source-code/source-role.ts'
 import { mayHaveStartCommand, passesExtraVariables, startsDeployment } from './start-commands.ts'
+import { isServicePath } from './systemd-timer.ts'
 import { detectUnreadForm, isUnreadFormCandidate } from './unread-forms.ts'
 import { looksLikeWireGuard } from './wireguard/detection.ts'
 import { parseWireGuard } from './wireguard/parser.ts'
@@ -91,7 +92,7 @@ function isConfigCandidate(path: string): boolean {
     isDependencyList(path) ||
     mayHaveStartCommand(path) ||
     isUnreadFormCandidate(path) ||
-    isCrontabPath(path) ||
+    isSchedulerPath(path) ||
     baseName(path) === 'flyway.toml' ||
     isArchivingConfig(path) ||
     isPrivateKeyName(path) ||
@@ -171,7 +172,8 @@ export function isIrrelevantFile(file: SourceFile): boolean {
   if (isDependencyList(path)) return !findDriverDependency(file)
   if (isPrivateKeyName(path)) return !findFileKey(file)
   if (isSavedOutputCandidate(path) && mentionsSavedOutput(file.text.slice(0, getOutputSearchLength(path)))) return false
-  if (isCrontabPath(path) && /repair/i.test(file.text)) return false
+  if (isServicePath(path)) return !mayConcernRepairs(file)
+  if (mayConcernRepairs(file)) return false
   if (isContentCandidate(path)) return !isSchemaCandidate(path) || !isRelevantSource(path, file.text)
   const kind = detectFileKindByName(path)
   const isUndecided = kind === 'image-script' || (kind === undefined && mayDeclareNodes(path))

@@ -3,6 +3,7 @@
 import { groupBy } from '../collections/group-by.ts'
 import type { RawFinding } from '../findings/finding.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
+import { parseAssertion } from '../model/project-config/assertion.ts'
 import { isDevelopmentKeyspace } from '../model/sketch/sketch-keyspaces.ts'
 import { likely, onBasis } from '../source/basis.ts'
 import { getSpanKey } from '../source/span.ts'
@@ -18,7 +19,12 @@ const keyspaceRules = [
   'consistency/read-may-miss-write',
 ]
 
-const clusterRules = ['assertions/failed', 'client/default-serial-level', 'client/unknown-datacenter']
+const clusterRules = [
+  'assertions/failed',
+  'client/default-serial-level',
+  'client/unknown-datacenter',
+  'cql/too-many-tables',
+]
 
 const restsOn = onBasis(likely({ kind: 'assumed-nodes' }))
 
@@ -36,5 +42,11 @@ function runSketchRules(sketch: Cluster): readonly RawFinding[] {
   return [
     ...keyspaces.flatMap(keyspace => keyspaceRules.flatMap(id => runKeyspaceRule(keyspace, id))),
     ...clusterRules.flatMap(id => runClusterRule(sketch, id)),
-  ].map(finding => ({ ...finding, restsOn }))
+  ].map(finding => (isAboutResidency(sketch, finding) ? finding : { ...finding, restsOn }))
 }
+
+/** The map alone shows where its replicas are, so that finding assumes no nodes. */
+const isAboutResidency = ({ config }: Cluster, { span }: RawFinding): boolean =>
+  config.assertions.some(
+    source => getSpanKey(source.span) === getSpanKey(span) && parseAssertion(source).kind === 'stored only in',
+  )

@@ -18,6 +18,7 @@ import {
 } from '../model/keyspace/script-gaps.ts'
 import { listUnmatchedWireGuardOutputs } from '../model/mesh/observed-interfaces.ts'
 import { listOmittedConfigParts } from '../model/project-config/omitted-config-parts.ts'
+import { listUnreadRepairJobs } from '../model/repair/repair-schedule.ts'
 import { describeLimit, LimitExceededError } from '../source/limits.ts'
 import {
   type Aspect,
@@ -71,6 +72,7 @@ export function computeCoverage(
     ...model.keyspaces.flatMap(listCompetingScripts),
     ...listUnreadScripts(model, files),
     ...listUnplacedStatements(model.clusters),
+    ...model.clusters.flatMap(listUnreadRepairJobs),
     ...(model.clusters.length > 0 ? deployable.flatMap(({ file }) => listViewsInCode(file)) : []),
     ...(options.unreadCaptures ?? []),
     ...(options.isolated ? [] : listUnrenderedTemplates(model, deployable)),

@@ -1,6 +1,8 @@
 /** Finds what schedules repairs in a YAML file: Reaper, CronJobs and cron tasks. */
+
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
+import { mayRunRepair } from '../../syntax/repair-files.ts'
 import { findYamlEntry, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import {
   findManifestField,
@@ -34,10 +36,6 @@ export function listRepairSchedulers(file: SourceFile, isChartValues: boolean): 
     }),
   ]
 }
-
-/** Checks for a command of one of the tools that repair a Cassandra cluster. */
-export const mayRunRepair = (command: string): boolean =>
-  /nodetool|spreaper|range_repair/.test(command) && /\b(?:range_)?repair\b/.test(command)
 
 const automaticScheduling = "Reaper's automatic scheduling"
 /** Reaper's `scheduleDaysBetween`, which K8ssandra leaves unchanged. */

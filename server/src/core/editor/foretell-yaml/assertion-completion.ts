@@ -5,7 +5,7 @@
 
 import { listAssertableNames } from '../../assertions/assertion-result.ts'
 import { unique } from '../../collections/lists.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
+import { type Cluster, unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import {
   canContinueAssertion,
   type PartialAssertion,
@@ -80,7 +80,14 @@ function suggestOperands(
       return ['3h', '6h', '1d'].map(label => ({ label, kind: 'value', insertText: label, rank: 1 }))
     default: {
       const unit = valueKind === 'thing of the unit' ? (draft.unit ?? 'datacenter') : valueKind
-      const names = unique(clusters.flatMap(cluster => listAssertableNames(cluster, unit)))
+      const names = unique(
+        clusters.flatMap(cluster =>
+          listAssertableNames(cluster, unit).filter(
+            name =>
+              !cluster.hasAssumedNodes || unit === 'keyspace' || (unit === 'datacenter' && name !== unnamedDatacenter),
+          ),
+        ),
+      )
       return names.map(name => ({ label: name, kind: 'name', detail: unit, insertText: quoteIfNeeded(name), rank: 1 }))
     }
   }

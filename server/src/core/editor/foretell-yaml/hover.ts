@@ -12,10 +12,12 @@ import { findRuleById } from '../../help/rule-page.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import { parseAssertion, type ValidAssertion } from '../../model/project-config/assertion.ts'
+import { getProjectConfig } from '../../model/project-config/foretell-yaml.ts'
+import { describeWriteOrder, findTimeoutWithinSkew } from '../../rules/shared/clock-skew.ts'
 import { listRequestsDelayedByLink } from '../../simulation/estimates/keyspace-latencies.ts'
 import { getSpanText, located } from '../../source/span.ts'
 import type { ParsedForetellYaml } from '../../syntax/parsed-file.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
+import { listSimulatedClusters, type Snapshot } from '../../workspace/snapshot.ts'
 import type { Hover, LayeredHover } from '../editor-types.ts'
 import { findProjectConfigCursorContext } from './completion-context.ts'
 import type { NameInProjectConfig } from './config-names.ts'
@@ -39,7 +41,9 @@ export function getProjectConfigHover(
     name?.kind === 'assertion'
       ? describeAssertion(
           name,
-          clusters.filter(cluster => name.scope === undefined || isClusterName(cluster, name.scope)),
+          listSimulatedClusters(snapshot)
+            .filter(({ config }) => config.file === parsed.file)
+            .filter(cluster => name.scope === undefined || isClusterName(cluster, name.scope)),
           snapshot,
         )
       : undefined
@@ -52,8 +56,19 @@ export function getProjectConfigHover(
       }),
     }
   const hover = entityHover ?? getProjectConfigKeyHover(parsed, offset)
+  const skew = getProjectConfig(parsed).clockSkewMillis
+  if (skew && (hover ? getSpanText(hover.span) === 'clockSkew' : skew.span.start <= offset && offset <= skew.span.end))
+    return {
+      span: hover?.span ?? skew.span,
+      markdown: [hover?.markdown, describeSkew(skew.value, clusters)].filter(Boolean).join('\n\n'),
+    }
   const linkText = hover && describeLinkRequests(clusters, offset)
   return linkText ? { ...hover, markdown: `${hover.markdown}\n\n${linkText}` } : hover
+}
+
+function describeSkew(millis: number, clusters: readonly Cluster[]): string {
+  const reached = clusters.map(findTimeoutWithinSkew).find(Boolean)
+  return joinSentences(reached && `${reached.effect}.`, millis > 0 && describeWriteOrder(millis))
 }
 
 /** Describes the configured requests that wait for the link at an offset. */
@@ -126,6 +141,7 @@ function describeClusterResult(cluster: Cluster, assertion: ValidAssertion, snap
       return joinSentences(
         '**Assertion passed.**',
         verdict.assuming !== undefined && `This assumes ${verdict.assuming}.`,
+        verdict.scope,
         describeMargin(cluster, assertion),
       )
   }

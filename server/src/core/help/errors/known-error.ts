@@ -47,6 +47,8 @@ export type CauseTag =
   | MembershipTag
   /** The other nodes show that a node has stored a mistake. `explain` adds how the node starts over. */
   | 'stored-mistake'
+  /** Another entry of the same log shows it. */
+  | 'shown-in-log'
   | 'nodes-down'
   | 'pending-replica'
   | 'no-local-replicas'
@@ -104,6 +106,8 @@ export interface KnownError {
   /** For messages that many programs print: the entry must also contain one of these phrases. */
   readonly within?: readonly string[]
   readonly precedence?: (typeof precedences)[number]
+  /** A failed handshake is the likely cause of a later error in the log that only says that no peer answered. */
+  readonly connection?: 'handshake-failed' | 'no-answer'
   readonly meaning: string | ((facts: ErrorFacts) => string)
   /** The most frequent cause comes first. */
   readonly causes: readonly KnownCause[]

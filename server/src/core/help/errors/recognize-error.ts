@@ -1,6 +1,7 @@
 /** Reads an error message, a log or a stack trace: which entry matters, what it means, and what can cause it. */
 
 import { groupBy } from '../../collections/group-by.ts'
+import { unique } from '../../collections/lists.ts'
 import { redactLine } from '../../source/redact-secrets.ts'
 import { findRulesByError } from '../error-search.ts'
 import { type ErrorFacts, readErrorFacts } from './error-facts.ts'
@@ -178,7 +179,9 @@ function readEntry(chosen: MatchedEntry, entries: readonly MatchedEntry[], lines
       source: 'table',
       meaning: formatMeaning(match.row, facts),
       quote: entries.length > 1 || messages.length > 1 ? common.quote : undefined,
-      causes: match.row.causes.filter(({ when }) => when?.(facts) ?? true),
+      causes: [...listHandshakeCauses(match.row, entries, facts), ...match.row.causes].filter(
+        ({ when }) => when?.(facts) ?? true,
+      ),
     }
   const unknown = 'Foretell does not know the cause of this error.'
   if (match) return { ...common, source: 'log', meaning: `${formatMeaning(match.row, facts)} ${unknown}` }
@@ -188,6 +191,24 @@ function readEntry(chosen: MatchedEntry, entries: readonly MatchedEntry[], lines
   return common.kind === 'startup' || (isProblem(chosen) && lines.some(line => ownProgramPattern.test(line)))
     ? { ...common, source: 'log', meaning: unknown }
     : { ...common, source: 'none', meaning: '' }
+}
+
+function listHandshakeCauses(
+  row: KnownError,
+  entries: readonly MatchedEntry[],
+  facts: ErrorFacts,
+): readonly KnownCause[] {
+  if (row.connection !== 'no-answer') return []
+  const failed = unique(
+    entries
+      .filter(({ phase }) => phase === 'current')
+      .flatMap(({ match }) => (match?.row.connection === 'handshake-failed' ? match.row : [])),
+  )
+  return failed.map(other => ({
+    ...other.causes[0]!,
+    text: `${formatMeaning(other, facts)} ${other.causes[0]!.text}`,
+    tag: 'shown-in-log',
+  }))
 }
 
 const shutdownHookMeaning =

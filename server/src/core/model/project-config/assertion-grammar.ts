@@ -30,6 +30,14 @@ const requestTransitions: readonly AssertionTransition[] = [
   createKeywordTransition(['stays', 'stay'], 'local'),
 ]
 
+const isKeyword = createKeywordTransition(['is', 'are'], 'stored')
+/** Where a keyspace is stored does not depend on any request. */
+const residencyTransition: AssertionTransition = {
+  ...isKeyword,
+  accept: (draft, token) =>
+    !draft.operation && !draft.level && draft.clientDatacenters.length === 0 && isKeyword.accept(draft, token),
+}
+
 const failureTransitions: readonly AssertionTransition[] = [
   { ...createKeywordTransition(['the', 'loss', 'of', 'losing'], 'loss'), completions: [] },
   createKeywordTransition(['any'], 'number'),
@@ -102,7 +110,7 @@ export const assertionGrammar: { readonly [P in AssertionGrammarState]: Assertio
       }),
     ],
   },
-  use: { expected: expectedRequest, transitions: requestTransitions },
+  use: { expected: expectedRequest, transitions: [...requestTransitions, residencyTransition] },
   clients: {
     expected: 'a datacenter name',
     transitions: [
@@ -176,6 +184,21 @@ export const assertionGrammar: { readonly [P in AssertionGrammarState]: Assertio
     isFinal: true,
   },
   local: { expected: '"local"', transitions: [createKeywordTransition(['local'], 'end')] },
+  stored: { expected: '"stored only in"', transitions: [createKeywordTransition(['stored'], 'only')] },
+  only: { expected: '"only in"', transitions: [createKeywordTransition(['only'], 'only in')] },
+  'only in': { expected: '"in"', transitions: [createKeywordTransition(['in'], 'residence')] },
+  residence: {
+    expected: 'a datacenter name',
+    transitions: [
+      { ...createKeywordTransition(['datacenter', 'datacenters', 'and'], 'residence'), completions: [] },
+      createNameTransition('datacenter', 'after a residence', (draft, name) => draft.clientDatacenters.push(name)),
+    ],
+  },
+  'after a residence': {
+    expected: '"and" followed by a datacenter name, or the end of the assertion',
+    transitions: [createKeywordTransition(['and', ','], 'residence')],
+    isFinal: true,
+  },
   hints: { expected: '"hints of"', transitions: [createKeywordTransition(['hints'], 'hints of')] },
   'hints of': {
     expected: '"of", as in "hints of a 2h loss"',

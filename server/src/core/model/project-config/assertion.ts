@@ -7,6 +7,7 @@
  *   every datacenter reaches every other without any 1 gateway
  *   node db1 reaches datacenter dc2
  *   shop LOCAL_QUORUM from dc1 stays local
+ *   customers is stored only in paris and milan
  *   hints of a 2h loss of dc2 are delivered within 6h
  *   dc3 rebuilds within 1d
  *
@@ -80,6 +81,12 @@ export interface RebuildAssertion {
   readonly withinSeconds: number
 }
 
+/** Asserts that no other datacenter has replicas. */
+export interface ResidencyAssertion extends Pick<SurvivalAssertion, 'keyspace' | 'failure'> {
+  readonly kind: 'stored only in'
+  readonly datacenters: readonly Located<string>[]
+}
+
 export interface InvalidAssertion {
   readonly kind: 'unreadable'
   /** A description of the tokens that are valid at this position. */
@@ -90,7 +97,12 @@ export interface InvalidAssertion {
 }
 
 export type ValidAssertion =
-  SurvivalAssertion | ReachabilityAssertion | LocalityAssertion | HintDeliveryAssertion | RebuildAssertion
+  | SurvivalAssertion
+  | ReachabilityAssertion
+  | LocalityAssertion
+  | ResidencyAssertion
+  | HintDeliveryAssertion
+  | RebuildAssertion
 export type Assertion = ValidAssertion | InvalidAssertion
 
 export function parseAssertion(assertion: Located<string>): Assertion {
@@ -126,6 +138,8 @@ function buildAssertion(
   if (visited.includes('reaches')) return buildReachabilityAssertion(draft, finalState)
   if (visited.includes('delivered'))
     return { kind: 'delivered', failure, outageSeconds: (outageMillis?.value ?? 0) / 1000, withinSeconds }
+  if (visited.includes('stored'))
+    return { kind: 'stored only in', keyspace: draft.keyspace, datacenters: draft.clientDatacenters, failure }
   if (visited.includes('rebuilds')) return { kind: 'rebuilt', failure, withinSeconds }
   const survival = buildSurvivalAssertion(draft)
   if (survival.kind === 'unreadable' || !visited.includes('local')) return survival
@@ -234,7 +248,7 @@ const isOneOf = (token: AssertionToken, keywords: readonly string[]) => !token.q
 /** Checks for a reachability assertion: it contains "reaches", or a misspelling of it and no "survives". */
 function isReachabilityAssertion(tokens: readonly AssertionToken[]): boolean {
   if (tokens.some(token => isOneOf(token, ['reaches', 'reach']))) return true
-  if (tokens.some(token => isOneOf(token, ['survives', 'survive']))) return false
+  if (tokens.some(token => isOneOf(token, ['survives', 'survive', 'stored']))) return false
   return tokens.some(token => !token.quoted && findClosestName(token.lower, ['reaches', 'survives']) === 'reaches')
 }
 

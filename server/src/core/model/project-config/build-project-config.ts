@@ -43,6 +43,7 @@ export function buildProjectConfig(yaml: ForetellYaml, spans: SpanLookup): Omit<
     ...optionalField('localRoundTripMillis', parseOptional(network.localRoundTrip, parseConfigDuration)),
     links: readLinks(yaml, spans),
     ...optionalField('longestOutageMillis', parseLocatedDuration(yaml.longestOutage, getValueSpan('longestOutage'))),
+    ...optionalField('clockSkewMillis', parseLocatedDuration(yaml.clockSkew, getValueSpan('clockSkew'))),
     ...readRepair(yaml, spans),
     keysWithoutEffect: listKeysWithoutEffect(yaml, spans),
     rules: new Map(
@@ -110,13 +111,12 @@ function parseLocatedDuration(text: string | undefined, span: Span): Located<num
 }
 
 function listKeysWithoutEffect(
-  { clockSkew, nodes = {}, datacenters = {} }: ForetellYaml,
+  { nodes = {}, datacenters = {} }: ForetellYaml,
   { getKeySpan }: SpanLookup,
 ): readonly Located<string>[] {
   const locate = (value: unknown, ...path: string[]) =>
     value === undefined ? [] : [located(path.join('.'), getKeySpan(...path))]
   return [
-    ...locate(clockSkew, 'clockSkew'),
     ...Object.entries(nodes).flatMap(([name, { gateway }]) => locate(gateway, 'nodes', name, 'gateway')),
     ...Object.entries(datacenters).flatMap(([name, { cassandra, capacity }]) => [
       ...locate(cassandra, 'datacenters', name, 'cassandra'),

@@ -294,13 +294,17 @@ export const foretellYamlSchema = z.strictObject(
       ),
       'The repair schedule.',
     ),
-    clockSkew: z.optional(duration.check(withoutEffect)),
+    clockSkew: optional(
+      duration,
+      'The largest difference between the clocks of two nodes, such as the limit of your alert.',
+    ),
     assertions: optional(
       stringList,
       'Assertions that are checked in the editor and in CI. Examples:',
       '`shop LOCAL_QUORUM from dc1 survives any 1 rack`, `shop survives any 1 datacenter for 6h`,',
       '`every keyspace survives any 1 rack and any 1 gateway`,',
       '`every datacenter reaches every other without any 1 gateway`, `shop LOCAL_QUORUM from dc1 stays local`,',
+      '`customers is stored only in paris and milan`,',
       '`hints of a 2h loss of dc2 are delivered within 6h`, `dc3 rebuilds within 1d`.',
       'The declared values can show that the last two fail, but never prove that they pass.',
     ),

@@ -135,6 +135,7 @@ export interface ProjectConfig {
   readonly links: readonly LinkConfig[]
   readonly workloads: readonly WorkloadConfig[]
   readonly longestOutageMillis?: Located<number>
+  readonly clockSkewMillis?: Located<number>
   readonly repairIntervalMillis?: Located<number>
   readonly repairWindows: ReadonlyMap<string, Located<string>>
   /** The validation throughput of one node during a repair. */

@@ -1,28 +1,55 @@
-/** Finds the repairs that crontabs, Ansible, Kubernetes CronJobs and Reaper schedule. */
+/** Finds the repairs that crontabs, systemd timers, Ansible, Kubernetes CronJobs and Reaper schedule. */
 
-import { memoize } from '../../cache/memoize.ts'
+import { memoize, memoizeWithKey } from '../../cache/memoize.ts'
 import type { Deployment, HostCronEntry } from '../../deployments/deployment.ts'
 import { listJobs } from '../../deployments/jobs/jobs.ts'
-import { listRepairSchedulers, mayRunRepair } from '../../deployments/jobs/repair-schedulers.ts'
+import { listRepairSchedulers } from '../../deployments/jobs/repair-schedulers.ts'
 import { knownValue } from '../../source/fact.ts'
-import { findMappedSpan, type MappedText } from '../../source/mapped-text.ts'
-import { baseName, dirName } from '../../source/source-file.ts'
+import { findMappedSpan, type MappedText, mapWholeFile } from '../../source/mapped-text.ts'
+import { stripTemplateSuffix } from '../../source/placeholder.ts'
+import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import { getSpanText } from '../../source/span.ts'
 import { cutAtPercentSign, isCrontabPath, parseCrontab } from '../../syntax/crontab.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
+import { isRepairScript, mayRunRepair } from '../../syntax/repair-files.ts'
 import { parseShellCommands } from '../../syntax/shell/shell-commands.ts'
+import { getServiceName, isServicePath, isTimerPath, locateTimer, parseTimer } from '../../syntax/systemd-timer.ts'
 import { findNearestClusterIndexes } from '../cluster/assemble-cluster.ts'
 import { detectEnvironment, selectNamed } from '../joins/cluster-names.ts'
 import type { Node } from '../node/node.ts'
+import { listCronTimes } from './cron-times.ts'
+import { hasConditionBefore, hasWaitingWrapper, mayTakeTime } from './job-conditions.ts'
 import { listBuiltReapers, selectOverlayJobs, toReaperJobs } from './overlay-jobs.ts'
 import { parseRepairCommand } from './repair-command.ts'
 import type { RepairJob } from './repair-job.ts'
 
-type JobContext = Pick<RepairJob, 'schedule' | 'place'>
+/** The scripts that run a repair, and the systemd services. */
+type Callees = readonly SourceFile[]
+
+interface JobContext extends Pick<RepairJob, 'schedule' | 'place' | 'mayWait'> {
+  readonly callees: Callees
+}
+
+export interface RepairFiles {
+  readonly callees: Callees
+  readonly jobsByFile: ReadonlyMap<ParsedFile, readonly RepairJob[]>
+}
 
 /** A table option, and the logs of repairs, as in `repair-*.log` or `/var/log/repairs`. */
 const otherMentionPattern = /read_repair|repair[\w*-]{0,40}[._-]logs?\b|\/logs?\/[\w./*-]{0,200}/gi
 const mentionsRepair = (text: string): boolean => /repair/i.test(text.replaceAll(otherMentionPattern, ''))
+
+const getInstalledName = ({ path }: SourceFile): string => baseName(stripTemplateSuffix(path))
+
+const mayRepair = (text: string, callees: Callees): boolean =>
+  mentionsRepair(text) || callees.some(callee => text.includes(getInstalledName(callee)))
+
+/** Of several files with the name, one in the caller's folder counts, or any if they are equal. */
+function findCallee(name: string, caller: SourceFile, callees: Callees): SourceFile | undefined {
+  const named = callees.filter(callee => getInstalledName(callee) === name)
+  const beside = named.find(({ path }) => dirName(path) === dirName(caller.path))
+  return beside ?? (named.every(({ text }) => text === named[0]!.text) ? named[0] : undefined)
+}
 
 /** Programs that only print text or handle files. */
 const passiveProgramPattern =
@@ -30,71 +57,98 @@ const passiveProgramPattern =
 const remoteProgramPattern = /^(?:ssh|kubectl|oc|docker|podman)$/
 const fanOutProgramPattern = /^(?:ansible|pssh|parallel-ssh|pdsh|clush|parallel|xargs)$/
 
+export function gatherRepairFiles(files: readonly ParsedFile[]): RepairFiles {
+  const others = files.filter(({ kind }) => kind === 'unrecognised')
+  const callees = files.flatMap(({ file }) => (isRepairScript(file) || isServicePath(file.path) ? file : []))
+  const entries = others.map(parsed => [parsed, getRepairJobs(parsed.file, callees)] as const)
+  return { callees, jobsByFile: new Map(entries.filter(([, jobs]) => jobs.length > 0)) }
+}
+
+const getRepairJobs = memoizeWithKey(listRepairJobs, (file, callees) => [file, ...callees])
+
 /** Lists the jobs that a file shows without evaluating it. */
-export const listRepairJobs = memoize(({ kind, file }: ParsedFile): readonly RepairJob[] => {
-  if (kind !== 'unrecognised' || !(mentionsRepair(file.text) || /reaper/i.test(file.text))) return []
-  if (isCrontabPath(file.path)) {
-    const place = { folder: dirName(file.path) }
-    return parseCrontab(file).flatMap(({ schedule, command, isScript }) =>
-      (isScript ? readScript : readCronLine)(command, { schedule, place }),
+function listRepairJobs(file: SourceFile, callees: Callees): readonly RepairJob[] {
+  const place = { folder: dirName(file.path) }
+  if (isTimerPath(file.path)) return readTimer(file, { place, callees })
+  if (!mayRepair(file.text, callees) && !/reaper/i.test(file.text)) return []
+  if (isCrontabPath(file.path))
+    return parseCrontab(file).flatMap(({ command, isScript, ...entry }) =>
+      (isScript ? readScript : readCronLine)(command, { ...entry, place, callees }),
     )
-  }
   const reapers = toReaperJobs(listRepairSchedulers(file, /^reaper:/m.test(file.text)))
   const scheduled = listJobs(file).flatMap(({ isTask, words, schedule, disabledBy, span, program }) => {
     if (schedule === undefined || (isTask && disabledBy)) return []
     // A suspended CronJob is often a template for jobs that something else starts.
-    const context = { schedule: disabledBy ? undefined : schedule }
+    const context = { schedule: disabledBy ? undefined : schedule, callees }
     const jobs = isTask ? words.flatMap(word => readCronLine(word, context)) : readCommand(words, context)
     const isNamed = !isTask && mentionsRepair(`${program} ${getSpanText(span)}`)
-    return jobs.length === 0 && isNamed ? { ...context, span, isGuessed: true } : jobs
+    return jobs.length === 0 && isNamed ? { schedule: context.schedule, span, isGuessed: true } : jobs
   })
   return [...reapers, ...scheduled]
-})
+}
 
-const readHostEntry = memoize(({ host, schedule, command }: HostCronEntry): readonly RepairJob[] =>
-  readCronLine(command, { schedule, place: host === undefined ? undefined : { names: [host] } }),
+function readTimer(timer: SourceFile, context: JobContext): readonly RepairJob[] {
+  const name = getServiceName(timer)
+  const service = findCallee(name, timer, context.callees)
+  const span = locateTimer(timer)
+  const entries = service && parseTimer(timer, service)
+  if (!entries?.every(({ schedule }) => listCronTimes(schedule))) {
+    const isNamed = mentionsRepair(`${name} ${timer.text}`) || (service && mayRepair(service.text, context.callees))
+    return isNamed ? [{ span, place: context.place, isGuessed: true }] : []
+  }
+  return entries
+    .flatMap(({ command, ...entry }) => readScript(command, { ...context, ...entry }))
+    .map(job => ({ ...job, calledAt: span }))
+}
+
+const readHostEntry = memoizeWithKey(
+  ({ host, schedule, command }: HostCronEntry, callees: Callees): readonly RepairJob[] =>
+    readCronLine(command, { schedule, place: host === undefined ? undefined : { names: [host] }, callees }),
+  (entry, callees) => [entry, ...callees],
 )
 
 /** A file that is equally close to several clusters may repair any of them, at any time. */
-const listSharedJobs = memoize((parsed: ParsedFile): readonly RepairJob[] =>
-  listRepairJobs(parsed).map(({ span, command, cutAt, reaper }) => ({
+const listSharedJobs = memoize((jobs: readonly RepairJob[]): readonly RepairJob[] =>
+  jobs.map(({ span, command, cutAt, reaper, isGuessed }) => ({
     span,
     cutAt,
+    isGuessed,
     command: command?.rejection && command,
     ...(reaper && { reaper: 'manual' }),
   })),
 )
 
 /** Checks whether Reaper's own file names a cluster, with or without its environment, as in `core-{{ env }}`. */
-function isReaperOf(parsed: ParsedFile, [node]: readonly Node[]): boolean {
+function isReaperOf(parsed: ParsedFile, jobs: readonly RepairJob[], [node]: readonly Node[]): boolean {
   const name = knownValue(node!.clusterName)
   const named = /^[ \t]{1,9}clusterName:(.*)/m.exec(parsed.file.text)?.[1] ?? ''
   const environment = detectEnvironment(named)
-  if (name === undefined || !listRepairJobs(parsed).every(({ reaper }) => reaper)) return false
+  if (name === undefined || !jobs.every(({ reaper }) => reaper)) return false
   return selectNamed(named, [{ name }]).length > 0 && (!environment || environment === detectEnvironment(name))
 }
 
 /** Selects the jobs of one cluster. What Ansible writes to the hosts replaces the tasks as they are written. */
 export function selectRepairJobs(
-  files: readonly ParsedFile[],
+  { jobsByFile, callees }: RepairFiles,
   deployments: readonly Deployment[],
   groups: readonly (readonly Node[])[],
   index: number,
 ): readonly RepairJob[] {
   const tasks = deployments.flatMap(({ cronTasks = [] }) => cronTasks)
-  const isEvaluated = ({ span: { file, start } }: RepairJob) =>
+  const isEvaluated = ({ span: own, calledAt: { file, start } = own }: RepairJob) =>
     tasks.some(({ span }) => span.file === file && span.start <= start && start < span.end)
-  const written = files.flatMap(parsed => {
-    const built = selectOverlayJobs(parsed.file, listRepairJobs(parsed), groups, index)
+  const written = [...jobsByFile].flatMap(([parsed, jobs]) => {
+    const built = selectOverlayJobs(parsed.file, jobs, groups, index)
     if (built) return built
     const [nearest] = findNearestClusterIndexes(parsed, groups)
-    if (nearest === undefined)
-      return isReaperOf(parsed, groups[index]!) ? listRepairJobs(parsed) : listSharedJobs(parsed)
-    return nearest === index ? listRepairJobs(parsed) : []
+    if (nearest === undefined) return isReaperOf(parsed, jobs, groups[index]!) ? jobs : listSharedJobs(jobs)
+    return nearest === index ? jobs : []
   })
   const evaluated = deployments
     .filter(({ cronTasks, scope }) => cronTasks && groups[index]!.some(node => node.deployment?.scope === scope))
-    .flatMap(({ cronTasks = [] }) => cronTasks.flatMap(({ entries }) => entries.flatMap(readHostEntry)))
+    .flatMap(({ cronTasks = [] }) =>
+      cronTasks.flatMap(({ entries }) => entries.flatMap(entry => readHostEntry(entry, callees))),
+    )
   return [...written.filter(job => !isEvaluated(job)), ...evaluated, ...listBuiltReapers(deployments, groups[index]!)]
 }
 
@@ -108,9 +162,29 @@ function readCronLine(line: MappedText, context: JobContext): readonly RepairJob
 }
 
 function readScript(script: MappedText, context: JobContext): readonly RepairJob[] {
-  return mentionsRepair(script.text)
-    ? parseShellCommands(script).flatMap(({ words }) => readCommand(words, context))
-    : []
+  const commands = mayRepair(script.text, context.callees) ? parseShellCommands(script) : []
+  const firstSlow = commands.findIndex(mayTakeTime)
+  return commands.flatMap(({ words }, index) =>
+    readCommand(words, { ...context, mayWait: context.mayWait || index > firstSlow }),
+  )
+}
+
+/** Real scripts loop and test the date, so only literal commands that always run are read. */
+function readCall(word: MappedText, context: JobContext): readonly RepairJob[] {
+  const span = findMappedSpan(word)
+  if (!span) return []
+  const file = findCallee(baseName(word.text), span.file, context.callees)
+  const script = file && mapWholeFile(file)
+  const jobs = script ? readScript(script, { ...context, callees: [] }) : []
+  if (script && jobs.length === 0 && !mayRunRepair(script.text.replace(/#.*/g, ''))) return []
+  const isRead =
+    script &&
+    jobs.length > 0 &&
+    jobs.every(({ command }) => command) &&
+    !hasConditionBefore(script, jobs.at(-1)!.span.start)
+  return isRead
+    ? jobs.map(job => ({ ...job, calledAt: span }))
+    : [{ span, schedule: context.schedule, place: context.place, isGuessed: true }]
 }
 
 function readCommand(words: readonly MappedText[], context: JobContext): readonly RepairJob[] {
@@ -118,21 +192,39 @@ function readCommand(words: readonly MappedText[], context: JobContext): readonl
   const start = texts.findIndex(
     text => /^nodetool$|^\$\{?\w{0,20}nodetool\w{0,20}\}?$/i.test(baseName(text)) && !text.includes(' '),
   )
-  const scriptIndex = texts.findIndex(text => text.includes(' ') && mentionsRepair(text))
-  const prefix = texts.slice(0, Math.max(start < 0 ? scriptIndex : start, 0))
+  const scriptIndex = texts.findIndex(text => text.includes(' ') && mayRepair(text, context.callees))
+  const callIndex = texts.findIndex(text =>
+    context.callees.some(file => isRepairScript(file) && getInstalledName(file) === baseName(text)),
+  )
+  const prefix = texts.slice(
+    0,
+    [start, scriptIndex, callIndex, 0].find(index => index >= 0),
+  )
   // The first word of a system crontab is a user.
   const programs = start < 0 ? texts.slice(0, 2).map(baseName) : prefix.filter(text => text !== 'find')
   const isPassive = programs.some(text => passiveProgramPattern.test(text))
-  if (isPassive || !texts.some(mentionsRepair)) return []
+  if (isPassive || !texts.some(text => mayRepair(text, context.callees))) return []
   const place = findRemotePlace(prefix) ?? context.place
+  const mayWait = context.mayWait || hasWaitingWrapper(prefix)
   // The argument of `sh -c` or `ssh`.
-  if (start < 0 && scriptIndex > 0) return readScript(words[scriptIndex]!, { ...context, place })
+  if (start < 0 && scriptIndex > 0) return readScript(words[scriptIndex]!, { ...context, place, mayWait })
+  if (start < 0 && callIndex >= 0) return readCall(words[callIndex]!, { ...context, place, mayWait })
   // The span leaves out the arguments before `repair`, which may hold a password.
-  const span = findMappedSpan(words[texts.indexOf('repair')] ?? words.find(({ text }) => mentionsRepair(text))!)
+  const word = words[texts.indexOf('repair')] ?? words.find(({ text }) => mentionsRepair(text))
+  const span = word && findMappedSpan(word)
   const command = start < 0 ? undefined : parseRepairCommand(texts.slice(start + 1))
   // Other commands of nodetool mention repair too, such as `repair_admin`.
   if (!span || (start >= 0 && !texts.includes('repair'))) return []
-  return [{ span, schedule: context.schedule, place, command, isGuessed: start < 0 && !mayRunRepair(texts.join(' ')) }]
+  return [
+    {
+      span,
+      schedule: context.schedule,
+      place,
+      mayWait,
+      command,
+      isGuessed: start < 0 && !mayRunRepair(texts.join(' ')),
+    },
+  ]
 }
 
 /** Reads the words before nodetool. The hosts of a program that runs a command on several are not read. */

@@ -11,6 +11,9 @@ export interface RepairCommand {
   /** Empty if all tables are repaired. */
   readonly tables: readonly string[]
   readonly isPrimaryRange: boolean
+  readonly isFull: boolean
+  /** It names a token range or some hosts. */
+  readonly isPartial: boolean
   /** The datacenters whose replicas are compared: those of `-dc`, the node's own for `-local`, or all. */
   readonly datacenters: readonly string[] | 'local' | undefined
   /** The node that nodetool connects to. */
@@ -74,6 +77,8 @@ export function parseRepairCommand(words: readonly string[]): RepairCommand | un
     keyspace,
     tables,
     isPrimaryRange: options.has('-pr'),
+    isFull: options.has('-full'),
+    isPartial: ['-st', '-et', '-hosts'].some(option => options.has(option)),
     datacenters: datacenters !== 'local' && datacenters?.some(name => /[${`]/.test(name)) ? undefined : datacenters,
     host: options.get('-h')?.[0],
     isIdle: [...idleFlags.values()].some(flag => options.has(flag)),

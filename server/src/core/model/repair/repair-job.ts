@@ -9,8 +9,12 @@ export interface RepairJob {
   readonly schedule?: string | undefined
   /** Undefined if the job may repair anything, as a script may. */
   readonly command?: RepairCommand | undefined
-  /** Only its name suggests that the job repairs Cassandra. It can prevent a finding, but not cause one. */
-  readonly isGuessed?: boolean
+  /** The job may repair Cassandra, but was not understood. It can prevent a finding, but not cause one. */
+  readonly isGuessed?: boolean | undefined
+  /** The job may start later than its schedule says, as after `sleep` or `flock`. */
+  readonly mayWait?: boolean | undefined
+  /** The place of the schedule, if the command is in a script or a service. */
+  readonly calledAt?: Span | undefined
   /** The `%` at which cron ends the command, so that the repair never starts. */
   readonly cutAt?: Span | undefined
   readonly place?: RepairPlace | undefined

@@ -2,10 +2,13 @@
  * What the scheduled repairs of a cluster achieve for a table. Every job gets credit for all that it may repair, so the
  * interval is a lower bound. `repair.interval` in foretell.yaml replaces them all.
  */
+
 import { memoize, memoizeByKey } from '../../cache/memoize.ts'
 import { addToGroup } from '../../collections/group-by.ts'
+import { type NotAnalyzed, notAnalyzedAt } from '../../source/not-analyzed.ts'
 import type { Located } from '../../source/span.ts'
 import type { Cluster, Keyspace, Table } from '../cluster/cluster.ts'
+import { isSingleNodeCluster } from '../cluster/single-node.ts'
 import type { Node } from '../node/node.ts'
 import { listAutoRepairIntervals } from './auto-repair.ts'
 import { computeLongestGap, listCronTimes } from './cron-times.ts'
@@ -59,7 +62,7 @@ const getIntervalFinder = memoize((cluster: Cluster) =>
   }),
 )
 
-const getCronTimes = memoizeByKey((_: Cluster, schedule: string) => listCronTimes(schedule))
+export const getCronTimes = memoizeByKey((_: Cluster, schedule: string) => listCronTimes(schedule))
 
 /** With `-pr`, the ranges of a node are repaired only when a job runs there. */
 function findLongestGap(jobs: readonly RepairJob[], cluster: Cluster): Located<number> | undefined {
@@ -74,7 +77,18 @@ function findLongestGap(jobs: readonly RepairJob[], cluster: Cluster): Located<n
   const gaps = [...byNode].flatMap(([node, own]) => {
     if (!node && byNode.size > cluster.nodes.length) return []
     const times = new Set([...shared, ...own].map(job => getTimes(job)!))
-    return { value: computeLongestGap([...times]), span: (own.find(({ isGuessed }) => !isGuessed) ?? own[0]!).span }
+    const { calledAt, span } = own.find(({ isGuessed }) => !isGuessed) ?? own[0]!
+    return { value: computeLongestGap([...times]), span: calledAt ?? span }
   })
   return gaps.sort((a, b) => b.value - a.value)[0]
+}
+
+const unreadJobReason =
+  'This job may run repairs, but Foretell cannot tell which or how often. Set `repair.interval` in foretell.yaml.'
+
+export function listUnreadRepairJobs(cluster: Cluster): readonly NotAnalyzed[] {
+  if (cluster.config.repairIntervalMillis || isSingleNodeCluster(cluster)) return []
+  return listWorkingJobs(cluster).flatMap(({ isGuessed, span }) =>
+    isGuessed ? notAnalyzedAt(span, unreadJobReason, ['settings']) : [],
+  )
 }

@@ -10,9 +10,10 @@ import { ok } from '../../control-flow/result.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
+import { mayStoreIn } from '../../model/keyspace/residency.ts'
 import { findJoiningNodes } from '../../simulation/scenario/joining-nodes.ts'
 import { knownValue } from '../../source/fact.ts'
-import { schemaAgreementPrecondition, stableRingPrecondition } from '../cluster-checks.ts'
+import { clockPrecondition, schemaAgreementPrecondition, stableRingPrecondition } from '../cluster-checks.ts'
 import {
   buildDecommissionAction,
   buildRebuildAction,
@@ -75,7 +76,9 @@ export const addDatacenterProcedure: Procedure = {
     const result = resolveNewDatacenter(request, state)
     if (!result.ok) return result
     const params = result.value
-    const { datacenter, converted, replicated, omitted } = params
+    const { datacenter, converted, replicated } = params
+    const resident = params.omitted.filter(name => !mayStoreIn({ name, cluster: state.cluster }, datacenter))
+    const omitted = params.omitted.filter(name => !resident.includes(name))
     const strategySteps = listStrategySteps(state.cluster, converted)
     // A strategy change that moves replicas has its own repairs.
     const repaired = strategySteps
@@ -85,6 +88,8 @@ export const addDatacenterProcedure: Procedure = {
       title: `Add datacenter ${datacenter}`,
       rationale: joinSentences(
         `Datacenter ${datacenter} starts without data. Clients must not read from it until all its nodes are rebuilt.`,
+        resident.length > 0 &&
+          `This plan leaves out ${formatNodes(resident.map(code), 'keyspace')}, which foretell.yaml keeps out of ${datacenter}.`,
         omitted.length > 0 &&
           joinSentences(
             `This plan does not replicate ${formatNodes(omitted.map(code), 'keyspace')} there.`,
@@ -174,6 +179,15 @@ function listLeaveActions({
 const omitDatacenter = (factors: RfByDatacenter, datacenter: string): RfByDatacenter =>
   new Map([...factors].filter(([name]) => name !== datacenter))
 
+/** A script with `replication_factor` would spread its keyspace to the new datacenter the next time that it runs. */
+function pinResidentKeyspaces({ keyspaces }: Cluster, datacenter: string): FactorsByKeyspace {
+  const entries = keyspaces.flatMap(keyspace => {
+    const factors = isAutoExpanded(keyspace) && !mayStoreIn(keyspace, datacenter) && findRfByDatacenter(keyspace)
+    return factors ? [[keyspace.name as string, omitDatacenter(factors, datacenter)] as const] : []
+  })
+  return new Map(entries)
+}
+
 const createStartStep = (
   { datacenter, hosts, nodeNames, reference }: NewDatacenter,
   undo: readonly PlanStepAction[],
@@ -188,6 +202,7 @@ const createStartStep = (
         `on storage_port ${knownValue(reference.storagePort) ?? 7000}.`,
       ),
     },
+    clockPrecondition,
     checkKeyspacesKnown(
       'that holds your data',
       'No application keyspace uses SimpleStrategy, which would make the empty nodes replicas.',
@@ -203,6 +218,7 @@ const createStartStep = (
       const token = chooseEvenToken(state.cluster, reference, nodeNames.indexOf(host.name), nodeNames.length)
       writeInitialToken(drafts, reference, host, token)
     }
+    writeReplicationMigration(drafts, state, pinResidentKeyspaces(state.cluster, datacenter))
     if (newHosts.length > 0) writeProjectConfig(drafts, state, ['datacenters', datacenter, 'state'], 'joining')
     return drafts.contents
   },

@@ -11,7 +11,7 @@ import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findClusterKey } from '../../model/project-config/cluster-config.ts'
 import { knownValue } from '../../source/fact.ts'
-import { stableRingPrecondition } from '../cluster-checks.ts'
+import { clockPrecondition, stableRingPrecondition } from '../cluster-checks.ts'
 import {
   buildCleanupAction,
   buildDecommissionAction,
@@ -121,6 +121,7 @@ const createJoinStep = (host: NewNode, { name: referenceName, version }: Node, a
   preconditions: ({ cluster }) => [
     stableRingPrecondition,
     noRepairPrecondition,
+    clockPrecondition,
     {
       description: joinSentences(
         `Node ${host.name} can reach every other host.`,

@@ -12,6 +12,7 @@ import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { formatList, pluralize } from '../../format/text-format.ts'
 import { createUnknownNameError, formatUnknownName } from '../../help/unknown-name.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { mayStoreIn } from '../../model/keyspace/residency.ts'
 import { findJoiningNodes } from '../../simulation/scenario/joining-nodes.ts'
 import { stableRingPrecondition } from '../cluster-checks.ts'
 import { buildCleanupAction, buildRebuildAction, buildRepairAction, listDatacenterNodes } from '../data-commands.ts'
@@ -101,7 +102,9 @@ const raisingRationale = joinSentences(
 )
 
 function listDatacenterChoices(cluster: Cluster, keyspace: string): readonly OptionChoice[] {
-  const factors = [...listFactorsOfAllDatacenters(cluster, keyspace)]
+  const factors = [...listFactorsOfAllDatacenters(cluster, keyspace)].filter(
+    ([name, rf]) => rf > 0 || mayStoreIn({ name: keyspace, cluster }, name),
+  )
   const withReplicas = factors.flatMap(([name, rf]) => (rf > 0 ? name : []))
   return [
     ...factors.map(([value, rf]) => ({ value, description: rf === 0 ? 'no replicas' : `RF ${rf}` })),

@@ -8,6 +8,7 @@ import { err, ok, type Result } from '../../control-flow/result.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { formatUnknownName } from '../../help/unknown-name.ts'
 import { listWorkloadConfigs } from '../../model/client/client-workloads.ts'
+import { mayStoreIn } from '../../model/keyspace/residency.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { findJoiningNodes } from '../../simulation/scenario/joining-nodes.ts'
 import { stableRingPrecondition } from '../cluster-checks.ts'
@@ -77,9 +78,11 @@ function resolveRemoval(
   const joining = findJoiningNodes(cluster).datacenters
   const countShared = (name: string) =>
     listReplicatedKeyspaces(cluster, datacenter).filter(keyspace => getRfIn(keyspace, name) > 0).length
+  const countBarred = (name: string) =>
+    listReplicatedKeyspaces(cluster, datacenter).filter(keyspace => !mayStoreIn(keyspace, name)).length
   const [successor] = names
     .filter(name => name !== datacenter && !joining.has(name) && (to === undefined || name === to))
-    .toSorted((a, b) => countShared(b) - countShared(a))
+    .toSorted((a, b) => countBarred(a) - countBarred(b) || countShared(b) - countShared(a))
   if (successor === undefined)
     return err(
       to === undefined

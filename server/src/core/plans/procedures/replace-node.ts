@@ -14,6 +14,7 @@ import { describeReload } from '../../rules/shared/tunnel-reload.ts'
 import { knownValue } from '../../source/fact.ts'
 import { isRendered } from '../../source/rendered-file.ts'
 import { applyEdits, type TextEdit } from '../../source/text-edit.ts'
+import { clockPrecondition } from '../cluster-checks.ts'
 import { buildConfirmDeadAction, buildNodeRepairAction, buildStreamingStartAction } from '../data-commands.ts'
 import {
   checkCannotStart,
@@ -148,6 +149,7 @@ function createReplaceStep(replacement: Replacement): PlanStep {
       noRepairPrecondition,
       ...listAssumedAuthPreconditions(state.cluster),
       ...listCmsPreconditions(state.cluster, name),
+      clockPrecondition,
       {
         description: 'The new node has the same Cassandra version, datacenter and rack as the dead node.',
         topic: 'new-host',

@@ -112,6 +112,7 @@ const judges: { readonly [T in CauseTag]: Judge } = {
   ...membershipJudges,
   // Its next step would harm a node that is right, so it is listed only with proof.
   'stored-mistake': context => (adviseOnStoredMistake(context) ? 'proven' : 'disproved'),
+  'shown-in-log': () => 'proven',
   'nodes-down': context => (context.request ? judgeMissingReplicas(context) : judgeDownNodes(context)),
   'pending-replica': context => {
     const { shortages } = context.request ?? {}

@@ -18,15 +18,15 @@ export default defineRule({
   title: 'failed assertion in foretell.yaml',
   description: joinSentences(
     'An assertion in foretell.yaml names outages that the cluster must survive,',
-    'such as `shop survives any 1 datacenter`.',
+    'such as `shop survives any 1 datacenter`, or the only datacenters that may store a keyspace.',
     'The rule reports an assertion that is not true, with the fewest failures that break it.',
   ),
   rationale: joinSentences(
-    'foretell.yaml lists outages that the cluster must survive.',
-    'The cluster will not survive at least one of these outages.',
+    'foretell.yaml lists what the cluster must guarantee.',
+    'The cluster will not survive one of these outages, or it stores data where it must not.',
   ),
   remedy: joinSentences(
-    'Change the replication factors, racks, consistency levels or tunnels until the assertion passes.',
+    'Change the replication, racks, consistency levels or tunnels until the assertion passes.',
     'Alternatively, change the assertion in foretell.yaml.',
   ),
   sources: ['Cassandra: ConsistencyLevel.blockFor', 'Cassandra: NetworkTopologyStrategy'],
@@ -57,6 +57,7 @@ assertions:
       const keyspace = cluster.keyspaces.find(({ name }) => name === result.keyspace)
       const fixable = result.hasNoRemedy ? undefined : keyspace
       const entity = result.keyspace === undefined ? undefined : keyspaceEntity(cluster, result.keyspace)
+      const datacenters = result.datacenters.map(name => datacenterEntity(cluster, name))
       yield {
         span: source.span,
         headline: `Assertion "${source.value}" failed${result.outage === undefined ? '' : ` ${result.outage}`}`,
@@ -64,12 +65,9 @@ assertions:
         help: result.help ?? 'Change the cluster so that the assertion holds, or change the assertion',
         related: keyspace ? [{ span: keyspace.statement, message: `replication of keyspace ${keyspace.name}` }] : [],
         goal: fixable && toGoal({ keyspace: fixable, assertion }, result.dependency),
-        entities: [entity ?? cluster],
-        relatedEntities: [
-          ...listSupersededWorkloads(result, fixable),
-          ...result.datacenters.map(name => datacenterEntity(cluster, name)),
-          cluster,
-        ],
+        // A further datacenter with replicas is a new finding for `diff` and for a baseline.
+        entities: [entity ?? cluster, ...(assertion.kind === 'stored only in' ? datacenters : [])],
+        relatedEntities: [...listSupersededWorkloads(result, fixable), ...datacenters, cluster],
       }
     }
   },

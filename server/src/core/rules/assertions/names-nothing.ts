@@ -157,10 +157,13 @@ function differsOnlyInNumbers(name: string, other: string): boolean {
   return removeDigits(name) === removeDigits(other) && getNumbers(name) !== getNumbers(other)
 }
 
-function listAssertionReferences({ assertions }: ProjectConfig): readonly AssertedEntity[] {
+function listAssertionReferences({ assertions, datacenters }: ProjectConfig): readonly AssertedEntity[] {
   return assertions.flatMap(source => {
     const assertion = parseAssertion(source)
-    return assertion.kind === 'unreadable' ? [] : listAssertedEntities(assertion)
+    if (assertion.kind === 'unreadable') return []
+    // A datacenter must be allowed to store a keyspace before it is added.
+    const isPlanned = (name: string) => assertion.kind === 'stored only in' && datacenters.get(name)?.state
+    return listAssertedEntities(assertion).filter(({ name }) => !isPlanned(name))
   })
 }
 

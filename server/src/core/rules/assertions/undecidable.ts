@@ -1,14 +1,19 @@
 /** Reports an assertion or a workload that cannot be evaluated because the files leave a fact unknown. */
 
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
-import { type AssertedEntity, checkEntityExists, listAssertedEntities } from '../../assertions/assertion-result.ts'
+import {
+  type AssertedEntity,
+  checkEntityExists,
+  createUndecidedResult,
+  listAssertedEntities,
+} from '../../assertions/assertion-result.ts'
 import { assumedNodesResult, settleAssertion } from '../../assertions/evaluate-assertion.ts'
 import { unique } from '../../collections/lists.ts'
 import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { isIdleContainer } from '../../model/cluster/single-node.ts'
-import { fileEntity, workloadEntity } from '../../model/entity.ts'
+import { type Entity, fileEntity, workloadEntity } from '../../model/entity.ts'
 import { getWorkloads } from '../../model/keyspace/workload.ts'
 import { parseAssertion, type ValidAssertion } from '../../model/project-config/assertion.ts'
 import type { WorkspaceContext } from '../../simulation/verdict/doubts.ts'
@@ -72,6 +77,8 @@ assertions:
       const assertion = parseAssertion({ value, span })
       if (assertion.kind === 'unreadable') continue
       const results = asserted.map(cluster => ({ cluster, result: settleAssertion(cluster, assertion, workspace) }))
+      if (assertion.kind === 'stored only in' && clusters.length + sketches.length === 0)
+        yield reportUndecided({ value, span }, fileEntity(span.file), 'no file shows the replication of the keyspace')
       const undecided = results.flatMap(({ cluster, result }) =>
         result.kind === 'undecidable' ? [{ cluster, reason: result.missing, help: result.help }] : [],
       )
@@ -88,15 +95,17 @@ assertions:
   },
 })
 
-function reportUndecided({ value, span }: Located<string>, cluster: Cluster, reason: string, help?: string): Violation {
+function reportUndecided({ value, span }: Located<string>, entity: Entity, reason: string, help?: string): Violation {
   return {
     span,
     headline: `Assertion "${value}" cannot be checked`,
     detail: `It is undecided because ${reason}.`,
     help: help ?? 'Add the missing fact that `foretell check --verbose` names',
-    entities: [cluster],
+    entities: [entity],
   }
 }
+
+const noKeyspaceResult = createUndecidedResult('no file defines the keyspace', 'Correct its name, or add its schema')
 
 /** Reports each assertion once that a sketch leaves open, or that names something which only real nodes could show. */
 function* checkSketches(
@@ -111,12 +120,10 @@ function* checkSketches(
       .filter(({ config }) => config.assertions.includes(source))
       .map(sketch => settleAssertion(sketch, assertion, workspace))
     const isNowhere = clusters.length === 0 && results.every(({ kind }) => kind === 'elsewhere')
-    const result = isNowhere ? assumedNodesResult : results.find(({ kind }) => kind === 'undecidable')
+    const noMatch = assertion.kind === 'stored only in' ? noKeyspaceResult : assumedNodesResult
+    const result = isNowhere ? noMatch : results.find(({ kind }) => kind === 'undecidable')
     if (result?.kind === 'undecidable')
-      yield {
-        ...reportUndecided(source, sketches[0]!, result.missing, result.help),
-        entities: [fileEntity(source.span.file)],
-      }
+      yield reportUndecided(source, fileEntity(source.span.file), result.missing, result.help)
   }
 }
 
@@ -125,13 +132,17 @@ function* checkSketches(
  * cause.
  */
 function explainNoMatchingCluster(clusters: readonly Cluster[], assertion: ValidAssertion): string | undefined {
-  const entities = listAssertedEntities(assertion)
+  // The datacenters of a residency do not select a cluster.
+  const entities = listAssertedEntities(assertion).filter(
+    ({ unit }) => assertion.kind !== 'stored only in' || unit === 'keyspace',
+  )
   const checkEachCluster = (entity: AssertedEntity) =>
     clusters.map(cluster => checkEntityExists(cluster, entity.unit, entity.name))
   if (clusters.length === 0 || entities.some(entity => checkEachCluster(entity).every(exists => exists === 'no')))
     return undefined
   const unconfirmed = entities.find(entity => !checkEachCluster(entity).includes('yes'))
   if (unconfirmed) return `these files contain no ${unconfirmed.unit} "${unconfirmed.name}"`
+  if (assertion.kind === 'stored only in') return 'only a cluster for development has the keyspace'
   return `no single cluster contains ${formatList(entities.map(({ name }) => name))}`
 }
 

@@ -10,6 +10,7 @@ import { listReplicationRisks } from '../../changes/replication-risks.ts'
 import { bulletList, joinParagraphs, msg, numberedList } from '../../format/message-template.ts'
 import { isClusterComplete, type Keyspace } from '../../model/cluster/cluster.ts'
 import { keyspaceDatacenterEntities } from '../../model/entity.ts'
+import { mayStoreIn } from '../../model/keyspace/residency.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { defineRule, type FindingEffect, type Violation, type ViolationText } from '../rule.ts'
 import { describeRebuild } from './change-advice.ts'
@@ -110,6 +111,8 @@ function* checkEdit({ after: cluster, keyspaces }: ClusterEdit): Iterable<Violat
     for (const rfChange of listReplicationFactorChanges(pair) ?? []) {
       const { datacenter, before: oldRf } = rfChange
       if (oldRf > 0 || cluster?.datacenters.every(({ name }) => name !== datacenter)) continue
+      // The failed assertion reports it, and a rebuild would copy the data there.
+      if (!mayStoreIn(pair.after, datacenter)) continue
       yield {
         span: pair.after.replication.span,
         ...describeAddition(pair, rfChange, source),

@@ -24,7 +24,7 @@ export default defineRule({
     'this happens sooner.',
   remedy:
     'Keep the old max_hint_window, or repair each node that is down for longer than the new value. ' +
-    '`nodetool setmaxhintwindow` changes the value without a restart.',
+    'Since Cassandra 4.0, `nodetool setmaxhintwindow` changes the value without a restart.',
   sources: ['Cassandra: StorageProxy.shouldHint', 'cassandra.yaml: max_hint_window'],
   supersededBy: [
     { rule: 'hints/outlived-by-outage', sharing: 'setting' },

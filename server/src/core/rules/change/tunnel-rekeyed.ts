@@ -19,8 +19,8 @@ export default defineRule({
   description: 'Reports a WireGuard interface whose private key changes.',
   rationale:
     'A tunnel is down until both of its hosts have loaded the new configuration. Peers identify an interface by its ' +
-    'public key, so handshakes fail when the keys do not match. An established session keeps working for at most ' +
-    'three more minutes.',
+    'public key, so handshakes fail when the keys do not match. A host stops sending on its established sessions ' +
+    'as soon as it loads its new key.',
   remedy: joinParagraphs(
     'Choose a time when the cluster can tolerate an outage of the host whose key changes. Update all hosts within ' +
       'max_hint_window, so that hints cover the outage.',
@@ -31,7 +31,7 @@ export default defineRule({
       'Move the routes to the new interface.',
     ),
   ),
-  sources: ['WireGuard protocol: REJECT_AFTER_TIME (180 s)', 'wireguard-tools: wg syncconf'],
+  sources: ['wireguard-go: device/device.go, SetPrivateKey', 'wireguard-tools: wg syncconf'],
   supersededBy: [{ rule: 'mesh/wrong-public-key', sharing: 'tunnel' }],
   invalid: `
 #- cluster: 1x2

@@ -16,6 +16,7 @@ import {
   locateSetting,
   type ProfileSubject,
 } from '../shared/client-checks.ts'
+import { adviseOnFurtherDatacenter } from '../shared/replica-advice.ts'
 import { formatDatacenters } from '../shared/workload-findings.ts'
 
 export default defineRule({
@@ -231,7 +232,10 @@ function* checkTargets(
     detail: `Its requests ${usable === undefined ? 'will' : 'may'} fail while datacenter ${local} is down.`,
     help:
       usable === undefined
-        ? text`Add replicas in another datacenter with ${namePlan('change-factor', { keyspace: target.keyspace.name })}`
+        ? adviseOnFurtherDatacenter(
+            target.keyspace,
+            text` with ${namePlan('change-factor', { keyspace: target.keyspace.name })}`,
+          )
         : `Put ${usable} first in \`preferred-remote-dcs\``,
   }
 }

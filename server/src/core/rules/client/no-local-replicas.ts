@@ -5,6 +5,7 @@ import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { namePlan, text } from '../../format/text.ts'
 import { listLocalDatacenters } from '../../model/client/client-routing.ts'
 import { datacenterEntity } from '../../model/entity.ts'
+import { mayStoreIn } from '../../model/keyspace/residency.ts'
 import { defineRule } from '../rule.ts'
 import { checkProfiles, hasReplicasIn, locateSetting } from '../shared/client-checks.ts'
 import { supersededByLocationName } from '../shared/supersessions.ts'
@@ -87,6 +88,10 @@ datastax-java-driver {
       const fails = isLocalLevel(consistency.value)
       const others = cluster.datacenters.filter(datacenter => hasReplicasIn(replication, datacenter.name))
       const plan = namePlan('change-factor', { keyspace: keyspace.name, dc: local })
+      const help =
+        others.length > 0
+          ? text`Move the client to a datacenter with replicas (${others}), or add replicas with ${plan}`
+          : text`Add replicas in ${local} with ${plan}`
       yield {
         span: locateSetting(client, loadBalancing.localDatacenter, client.keyspace),
         effect: fails && consistency.span ? 'never-works' : 'informs',
@@ -95,10 +100,9 @@ datastax-java-driver {
         detail: fails
           ? `Every request at ${consistency.span ? '' : 'the default level '}${consistency.value} will fail.`
           : 'Every request will wait for another datacenter.',
-        help:
-          others.length > 0
-            ? text`Move the client to a datacenter with replicas (${others}), or add replicas with ${plan}`
-            : text`Add replicas in ${local} with ${plan}`,
+        help: mayStoreIn(keyspace, local)
+          ? help
+          : `Move the client to a datacenter with replicas, because foretell.yaml keeps the keyspace out of ${local}`,
         related: [{ span: keyspace.statement, message: `replication of keyspace ${keyspace.name}` }],
         entities: [keyspace, datacenterEntity(cluster, local)],
       }

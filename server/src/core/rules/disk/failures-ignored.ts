@@ -1,4 +1,4 @@
-/** Reports a `disk_failure_policy` of `ignore`, which keeps a node with a failed disk in the cluster. */
+/** Reports a failure policy of `ignore`, which keeps a node with a failed disk in the cluster. */
 
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
@@ -19,17 +19,17 @@ export default defineRule({
   appliesTo: 'production',
   title: 'node that ignores disk failures',
   description:
-    'Reports `disk_failure_policy: ignore`. Also reports a missing disk_failure_policy, which defaults to `ignore`.',
+    'Reports `disk_failure_policy: ignore` and `commit_failure_policy: ignore`. Also reports a missing disk_failure_policy, which defaults to `ignore`.',
   rationale: joinSentences(
     'After a disk failure, requests to the node fail, but the other nodes still consider it healthy.',
     'With `disk_failure_policy: ignore`, the node stays in service.',
   ),
   remedy: joinSentences(
-    'Set `disk_failure_policy: stop` in cassandra.yaml.',
+    'Set the policy to `stop` in cassandra.yaml.',
     'After a disk failure, the node then stops gossip and client connections.',
     'Its process keeps running, so you can inspect it.',
   ),
-  sources: ['Cassandra: Config.disk_failure_policy', 'cassandra.yaml: disk_failure_policy'],
+  sources: ['Cassandra: Config.disk_failure_policy', 'cassandra.yaml: disk_failure_policy, commit_failure_policy'],
   supersededBy: [supersededByMisspelledKey],
   invalid: `
 #- cluster: 1x1
@@ -51,6 +51,20 @@ cluster_name: prod
 disk_failure_policy: stop
 `,
   *check(node) {
+    const commit = getStringSetting(node, 'commit_failure_policy')
+    if (commit.kind === 'known' && commit.value.toLowerCase() === 'ignore' && commit.span) {
+      const { span } = commit
+      yield {
+        span,
+        effect: 'informs',
+        headline: 'A node whose commit log fails will stay in service',
+        detail: text`If that disk fails on ${nameNode(node)}, its writes fail or are not durable.`,
+        help: 'Set commit_failure_policy to `stop`',
+        entities: [nodeSettingEntity(node, 'commit_failure_policy')],
+        relatedEntities: [node],
+        fixes: () => [{ title: 'Set commit_failure_policy to stop', safe: false, edits: [{ span, newText: 'stop' }] }],
+      }
+    }
     const policy = getStringSetting(node, 'disk_failure_policy')
     if (policy.kind === 'known' && policy.value.toLowerCase() === 'ignore' && policy.span) {
       const { span } = policy

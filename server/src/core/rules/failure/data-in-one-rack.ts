@@ -9,7 +9,7 @@ import { datacenterEntity } from '../../model/entity.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { getClusterAnalysisInput } from '../../simulation/scenario/cluster-projection.ts'
 import { defineRule, type FindingEffect, type Violation, type ViolationText } from '../rule.ts'
-import { formatStrategyPlan } from '../shared/replica-advice.ts'
+import { adviseOnFurtherDatacenter, formatStrategyPlan } from '../shared/replica-advice.ts'
 import { supersededByFailedAssertion, supersededByLocationName } from '../shared/supersessions.ts'
 import { formatShare } from '../shared/workload-findings.ts'
 
@@ -111,7 +111,7 @@ CREATE KEYSPACE shop WITH replication =
         {
           headline: msg`All replicas of keyspace ${keyspace} are in rack ${datacenter}/${datacenter.racks[0]!.name}`,
           detail: msg`It is the only rack in datacenter ${datacenter}. If that rack is destroyed, the data will be lost.`,
-          help: 'Add replicas in another datacenter, and rebuild them before clients read from them',
+          help: adviseOnFurtherDatacenter(keyspace, ', and rebuild them before clients read from them'),
         },
         'breaks-later',
         datacenter.name,

@@ -2,12 +2,14 @@
 
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
+import type { Wording } from '../../format/text.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { evaluateWorkloadUses, type WorkloadUseTolerance } from '../../simulation/tolerance/workload-tolerance.ts'
 import { keepsStrongReads } from '../../simulation/verdict/stale-reads.ts'
 import { describeReplicaShortage } from '../../simulation/wording/shortage-messages.ts'
 import { defineRule } from '../rule.ts'
+import { adviseOnFurtherDatacenter } from '../shared/replica-advice.ts'
 import { supersededByFailedAssertion, supersededByLocationName } from '../shared/supersessions.ts'
 import {
   createLocalLevelFixes,
@@ -133,11 +135,11 @@ function nameFailure({ client, failures }: WorkloadUseTolerance): string {
   return `${remoteNames.length === 1 ? `datacenter ${remoteNames[0]}` : 'one datacenter'} is down`
 }
 
-function adviseOnLevel({ workload, use, failures }: WorkloadUseTolerance): string {
+function adviseOnLevel({ workload, use, failures }: WorkloadUseTolerance): Wording {
   if (failures[0]!.critical[0]!.short.joining)
     return 'Do not fail over to a joining datacenter until its rebuild has finished'
   const local = toLocalLevel(use.level)
   if (local === undefined || workload.config?.strong === true || !keepsStrongReads(workload.keyspace, use, local))
-    return 'Add replicas in another datacenter, and rebuild them before clients use them'
+    return adviseOnFurtherDatacenter(workload.keyspace, ', and rebuild them before clients use them')
   return `If clients have local replicas and need no consistency across datacenters, use ${local}`
 }

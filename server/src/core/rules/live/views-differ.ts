@@ -23,12 +23,14 @@ export default defineRule({
       'Each coordinator decides for itself which nodes are up.',
     ),
     'A node that is drained or has gossip disabled shows itself and all others as up.',
+    'A node whose clock is ahead drops the requests with which its peers confirm that it is up, so they keep it down.',
   ),
   remedy: joinParagraphs(
     'Save `nodetool status` from the nodes again, at the same time. If the outputs still differ:',
     numberedList(
       'Run `nodetool info` on the node that appears down, and check that gossip is active.',
       'Check the network between that node and the nodes that see it as down.',
+      'Compare their clocks with `chronyc tracking`.',
     ),
   ),
   sources: ['Cassandra: FailureDetector', 'Measured: nodetool disablegossip on one of six nodes of 4.1.10'],
@@ -65,7 +67,7 @@ DN  10.20.1.12  12 GiB  16      100.0%            ...      r2
         span: down[0].record.state!.span,
         headline: text`Node ${node} is down according to ${nameViews(down, sameKind)}, but up according to ${nameViews(up, sameKind)}`,
         detail: 'Requests may fail through some coordinators.',
-        help: text`If the outputs were saved at the same time, check the network of ${node}, and its gossip in \`nodetool info\``,
+        help: text`If the outputs were saved at the same time, check the network of ${node}, its clock, and its gossip in \`nodetool info\``,
         related: up
           .slice(0, 20)
           .map(({ record }) => ({ span: record.span, message: 'this output shows the node as up' })),

@@ -27,8 +27,8 @@ export default defineRule({
     'A quite different address is not reported, because hosts of one site may reach each other on their own network.',
   ),
   rationale: joinSentences(
-    'The tunnel fails when the host with the wrong Endpoint restarts.',
-    'Until then, the mistake may stay hidden, because the tunnel works if the peer connects first.',
+    'The host with the wrong Endpoint cannot open the tunnel, so after its restart it has to wait for the peer.',
+    'A peer that has traffic to send and a correct Endpoint restores the tunnel after about 15 seconds, which hides the mistake.',
   ),
   remedy: 'Use the address that the other hosts use. If the peer has both addresses, suppress the finding.',
   sources: ['wireguard-tools: wg(8), Endpoint'],

@@ -1,6 +1,5 @@
 /** Reports a WireGuard interface of a node or gateway that sets no MTU, so that wg-quick guesses one. */
 
-import { listGateways } from '../../analysis/network/reachability.ts'
 import { bulletList, code, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { hostEntity, settingEntity } from '../../model/entity.ts'
@@ -12,9 +11,9 @@ import {
   findTightestMtuBudget,
   hasDefaultMtu,
 } from '../../model/mesh/mesh-mtu.ts'
-import { getClusterAnalysisInput } from '../../simulation/scenario/cluster-projection.ts'
 import { oversizedMtuEffect } from '../../simulation/wording/network-messages.ts'
 import { defineRule, type Violation } from '../rule.ts'
+import { listGatewayInterfaces } from '../shared/gateway-interfaces.ts'
 import { nameInterface } from '../shared/interface-messages.ts'
 import { insertLinesBelow } from '../shared/line-edits.ts'
 import { getWireGuardTerms } from '../wireguard-terms.ts'
@@ -98,17 +97,8 @@ network: { underlayMtu: 9000 }
   *check(mesh) {
     for (const iface of mesh.interfaces) if (iface.node && hasDefaultMtu(iface)) yield createViolation(mesh, iface)
   },
-  *checkCluster(cluster) {
-    const { mesh } = cluster
-    const candidates = mesh?.interfaces.filter(iface => !iface.node && hasDefaultMtu(iface)) ?? []
-    const network = candidates.length > 0 ? getClusterAnalysisInput(cluster).network : undefined
-    if (!mesh || !network) return
-    const gateways = new Set(listGateways(network).map(index => network.hosts[index]))
-    // A gateway may have other interfaces, such as one for laptops.
-    const carriesNodeTraffic = ({ host, peers }: MeshInterface) =>
-      gateways.has(host.name) && peers.some(({ remote }) => remote && (remote.node || gateways.has(remote.host.name)))
-    for (const iface of candidates.filter(carriesNodeTraffic)) yield createViolation(mesh, iface)
-  },
+  checkCluster: cluster =>
+    listGatewayInterfaces(cluster, hasDefaultMtu).map(iface => createViolation(cluster.mesh!, iface)),
 })
 
 function createViolation(mesh: Mesh, iface: MeshInterface): Violation {

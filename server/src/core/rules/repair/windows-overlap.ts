@@ -1,19 +1,18 @@
 /** Reports overlapping repair windows of two datacenters, whose repairs would share the link between them. */
 
-import { joinSentences } from '../../format/message-template.ts'
+import { formatTimeOfDay } from '../../format/duration.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import { parseWeeklyWindows } from '../../model/keyspace/repair-window.ts'
-import { defineRule } from '../rule.ts'
+import { findSimultaneousRepairs, listStartDatacenters } from '../../model/repair/simultaneous-repairs.ts'
+import { defineRule, type Violation } from '../rule.ts'
 
 const dayNames = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun']
 
 /** Formats a minute of the week, such as `Sat 05:00`. */
-function formatMinuteOfWeek(minuteOfWeek: number): string {
-  const [hour, minute] = [Math.floor((minuteOfWeek % 1440) / 60), minuteOfWeek % 60].map(part =>
-    String(part).padStart(2, '0'),
-  )
-  return `${dayNames[Math.floor(minuteOfWeek / 1440) % 7]} ${hour}:${minute}`
-}
+const formatMinuteOfWeek = (minute: number): string =>
+  `${dayNames[Math.floor(minute / 1440) % 7]} ${formatTimeOfDay(minute % 1440)}`
 
 export default defineRule({
   id: 'repair/windows-overlap',
@@ -22,7 +21,10 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'overlapping repair windows of two datacenters',
-  description: 'Reports two datacenters whose scheduled repair times (`repair.windows` in foretell.yaml) overlap.',
+  description: joinSentences(
+    'Reports two datacenters whose scheduled repair times (`repair.windows` in foretell.yaml) overlap.',
+    'Also reports nodes of two datacenters whose schedules start a repair of the same data in the same minute.',
+  ),
   rationale: joinSentences(
     'The two repairs compete for the link between the datacenters, because each repair includes the replicas in all',
     'datacenters.',
@@ -30,6 +32,7 @@ export default defineRule({
   ),
   remedy: 'Schedule the repairs so that only one datacenter runs a repair at a time.',
   sources: ['Cassandra: StreamManager.StreamRateLimiter', 'Apache Cassandra documentation: Repair, best practices'],
+  supersededBy: [{ rule: 'repair/incremental-at-same-time', sharing: 'cluster' }],
   invalid: `
 #- cluster: 2x3
 #- foretell.yaml
@@ -48,6 +51,7 @@ repair:
     dc2: "Sun 02:00-06:00"
 `,
   *check(cluster) {
+    yield* checkSchedules(cluster)
     const datacenterNames = new Set<string>(cluster.datacenters.map(datacenter => datacenter.name))
     const windows = [...cluster.config.repairWindows]
       .filter(([name]) => datacenterNames.has(name))
@@ -76,3 +80,18 @@ repair:
     }
   },
 })
+
+function* checkSchedules(cluster: Cluster): Generator<Violation> {
+  const found = findSimultaneousRepairs(
+    cluster,
+    ({ datacenters }) => !datacenters,
+    starts => listStartDatacenters(starts).length > 1,
+  )
+  if (!found) return
+  yield {
+    span: found.starts[0]!.span,
+    headline: msg`Datacenters ${listStartDatacenters(found.starts)} start a repair of the same data at ${formatTimeOfDay(found.minuteOfDay)}`,
+    detail: 'If their hosts use one time zone, the repairs will share the link between the datacenters.',
+    help: 'Give each datacenter its own time',
+  }
+}

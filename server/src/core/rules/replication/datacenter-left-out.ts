@@ -5,6 +5,7 @@ import { formatList } from '../../format/text-format.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
+import { mayStoreIn } from '../../model/keyspace/residency.ts'
 import { createSpan } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
 import { adviseOnUnknownDatacenters, listUnknownDatacenters } from '../shared/replica-advice.ts'
@@ -24,7 +25,7 @@ export default defineRule({
     joinSentences(
       'Only datacenters that serve clients are checked.',
       'A datacenter is skipped if it has `role: analytics`, `role: search`,',
-      '`state: new` or `state: joining` in foretell.yaml.',
+      '`state: new` or `state: joining` in foretell.yaml, or if an assertion keeps the keyspace out of it.',
     ),
   ),
   rationale: joinSentences(
@@ -81,7 +82,7 @@ CREATE KEYSPACE shop WITH replication =
     const operational = listClientFacingDatacenters(cluster)
     // K8ssandra alters the keyspaces that its annotation lists when it adds a datacenter.
     const missing = operational
-      .filter(datacenter => (factors.get(datacenter.name)?.total ?? 0) === 0)
+      .filter(datacenter => (factors.get(datacenter.name)?.total ?? 0) === 0 && mayStoreIn(keyspace, datacenter.name))
       .filter(({ nodes }) => !nodes[0]?.deployed?.operator?.requestedReplication?.value.has(name))
       .filter(datacenter => listKeyspacesKeptOut(datacenter).length < 2)
     const replicated = operational.filter(datacenter => (factors.get(datacenter.name)?.total ?? 0) > 0)

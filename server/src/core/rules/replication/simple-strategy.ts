@@ -4,6 +4,7 @@ import { joinParagraphs, joinSentences, numberedList } from '../../format/messag
 import { text } from '../../format/text.ts'
 import type { Datacenter } from '../../model/cluster/cluster.ts'
 import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
+import { adviseOnSimpleResidency, findBreachIn } from '../../model/keyspace/residency.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 import { formatStrategyPlan, unrepairedReadsWarning } from '../shared/replica-advice.ts'
@@ -77,6 +78,7 @@ CREATE KEYSPACE shop WITH replication =
     const isMultiDatacenter = cluster.datacenters.length >= 2
     const names = cluster.datacenters.map(datacenter => datacenter.name as string)
     const rf = knownValue(replication.rf)?.total
+    const breach = findBreachIn(keyspace, names)
     yield {
       span: replication.span,
       effect: isMultiDatacenter ? 'breaks-later' : 'informs',
@@ -88,10 +90,12 @@ CREATE KEYSPACE shop WITH replication =
         `The keyspace needs NetworkTopologyStrategy${isMultiDatacenter ? '' : ` with datacenter ${names[0]}`}, and then a full repair.`,
         unrepairedReadsWarning,
       ),
-      help: text`Switch to NetworkTopologyStrategy with ${formatStrategyPlan(name)}`,
+      help: breach
+        ? adviseOnSimpleResidency(breach)
+        : text`Switch to NetworkTopologyStrategy with ${formatStrategyPlan(name)}`,
       entities: [keyspace],
       fixes: () => {
-        if (rf === undefined || cluster.mayHaveExternalNodes) return []
+        if (rf === undefined || breach || cluster.mayHaveExternalNodes) return []
         const chooseRf = ({ nodes }: Datacenter) => Math.max(1, Math.min(rf, nodes.length))
         // Rack-aware placement needs a rack for each replica. With fewer racks, the user has to choose the replication
         // factor.

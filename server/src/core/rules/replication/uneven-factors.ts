@@ -6,6 +6,7 @@ import { namePlan, text } from '../../format/text.ts'
 import { formatList, pluralize } from '../../format/text-format.ts'
 import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
+import { mayStoreIn } from '../../model/keyspace/residency.ts'
 import { defineRule } from '../rule.ts'
 import { listClientFacingDatacenters } from '../shared/replication-maps.ts'
 import { supersededByLocationName } from '../shared/supersessions.ts'
@@ -61,7 +62,7 @@ CREATE KEYSPACE shop WITH replication =
     if (!factors || !cluster || keyspace.isSystem || !isReplicationStatementAccepted(keyspace)) return
     const replicated = listClientFacingDatacenters(cluster).flatMap(({ name }) => {
       const total = factors.get(name)?.total ?? 0
-      return total > 0 ? [{ name: name as string, total }] : []
+      return total > 0 && mayStoreIn(keyspace, name) ? [{ name: name as string, total }] : []
     })
     const lowest = replicated.reduce<(typeof replicated)[number] | undefined>(
       (a, b) => (!a || b.total < a.total ? b : a),

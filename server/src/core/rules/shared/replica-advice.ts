@@ -13,8 +13,10 @@ import { joinSentences, msg } from '../../format/message-template.ts'
 import { linkFactorPlan } from '../../format/plan-link.ts'
 import { namePlan, text, type Wording } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
-import { type Cluster, isClusterComplete } from '../../model/cluster/cluster.ts'
+import { type Cluster, isClusterComplete, type Keyspace } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
+import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
+import { describeResidency, findBreachIn, hasResidency, mayStoreIn } from '../../model/keyspace/residency.ts'
 
 /** The smallest replication factor whose quorum tolerates one replica down. */
 export const recommendedRf = 3
@@ -91,6 +93,8 @@ export function adviseOnUnmetLevel(
   request: ReplicaAdviceQuery,
   { datacenter, needed, remaining }: ReplicaShortage,
 ): ReplicaAdvice {
+  const barred = adviseOnResidency(request, [datacenter])
+  if (barred) return barred
   if (remaining === 0)
     return {
       help: msg`Add replicas${datacenter !== null && ` in datacenter ${datacenter}`}, and rebuild or repair them before clients read from them`,
@@ -110,6 +114,8 @@ export function adviseOnRf(
   const { cluster, replication } = request
   const misnamed = listUnknownDatacenters(cluster, replication.kind === 'simple' ? [] : replication.rfByDatacenter)
   if (misnamed.length > 0) return { help: adviseOnUnknownDatacenters(misnamed) }
+  const barred = adviseOnResidency(request, datacenters)
+  if (barred) return barred
   const currentRf = Math.min(...datacenters.map(name => getCurrentRf(replication, name)))
   const neededNodes = Math.max(targetRf, currentRf)
   const tooSmall = datacenters.filter(name => isClusterComplete(cluster) && countNodes(cluster, name) < neededNodes)
@@ -118,6 +124,29 @@ export function adviseOnRf(
   if (currentRf >= targetRf) return { help: addNodes || 'Use a consistency level that needs fewer replicas' }
   const raise = describeRaise(request, datacenters, targetRf)
   return { detail: repairNote, help: addNodes ? text`${addNodes}, then raise ${raise}` : text`Raise ${raise}` }
+}
+
+function adviseOnResidency(
+  { cluster, keyspace }: Pick<ReplicaAdviceQuery, 'cluster' | 'keyspace'>,
+  datacenters: readonly (string | null)[],
+): ReplicaAdvice | undefined {
+  const breach = findBreachIn(
+    { name: keyspace, cluster },
+    datacenters.filter(name => name !== null),
+  )
+  return breach && { help: msg`Do not use the keyspace in ${breach.outside}, because ${describeResidency(breach)}` }
+}
+
+/** Advises replicas in a further datacenter, as far as foretell.yaml allows one. `how` ends the sentence. */
+export function adviseOnFurtherDatacenter(keyspace: Keyspace, how: Wording): Wording {
+  if (!hasResidency(keyspace)) return text`Add replicas in another datacenter${how}`
+  const factors = getReplicationFactors(keyspace)
+  const allowed = keyspace.cluster?.datacenters.find(
+    ({ name }) => !factors?.get(name)?.total && mayStoreIn(keyspace, name),
+  )
+  return allowed
+    ? text`Add replicas in datacenter ${allowed.name}${how}`
+    : `Accept this, or first let foretell.yaml allow another datacenter for keyspace ${keyspace.name}`
 }
 
 /** Returns advice on how to reach `targetRf` replicas for a keyspace that no plan covers. */

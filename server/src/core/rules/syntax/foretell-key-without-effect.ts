@@ -12,15 +12,13 @@ export default defineRule({
   versions: 'all',
   title: 'key without effect in foretell.yaml',
   description:
-    'Reports `clockSkew`, `datacenters.NAME.cassandra`, `datacenters.NAME.capacity.writesPerSecond` and `nodes.NAME.gateway`.',
+    'Reports `datacenters.NAME.cassandra`, `datacenters.NAME.capacity.writesPerSecond` and `nodes.NAME.gateway`.',
   rationale: 'Foretell accepts these keys, but no result depends on them. A reader may think that they are checked.',
   remedy:
     'Remove the key. Set the version for a cluster or a node instead. Gateways are derived from the WireGuard files.',
   sources: ['Foretell: JSON Schema of foretell.yaml'],
   invalid: `
 #- foretell.yaml
-clockSkew: 50ms
-#^^^^^^^^ hint[syntax/foretell-key-without-effect]: clockSkew
 nodes:
   db1: { gateway: true }
 #        ^^^^^^^ hint[syntax/foretell-key-without-effect]: gateway

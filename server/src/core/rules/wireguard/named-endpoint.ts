@@ -2,8 +2,10 @@
 
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
+import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
 import { isUnfilledAddress } from '../../validation/wireguard/unfilled-values.ts'
-import { defineRule } from '../rule.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { listGatewayInterfaces } from '../shared/gateway-interfaces.ts'
 
 export default defineRule({
   id: 'wireguard/named-endpoint',
@@ -13,7 +15,7 @@ export default defineRule({
   versions: 'all',
   title: 'WireGuard endpoint that is a host name',
   description:
-    'Reports an Endpoint that is a host name instead of an IP address, in the WireGuard file of a Cassandra node.',
+    'Reports an Endpoint that is a host name instead of an IP address, in the WireGuard file of a Cassandra node or of a gateway that carries its traffic.',
   rationale: joinParagraphs(
     joinSentences(
       'If the host name cannot be resolved, the whole interface fails, including the tunnels to all other peers.',
@@ -53,32 +55,40 @@ PersistentKeepalive = 25
 #- cluster: 1x2
 #- mesh: 2
 `,
-  *check({ parsed, belongsToNode }) {
-    // Only Cassandra nodes are checked, because a VPN client can simply be restarted manually.
-    if (parsed.kind !== 'wireguard' || !belongsToNode) return
-    const namedEndpoints = parsed.peers.flatMap(({ endpoint }) =>
-      endpoint.kind === 'known' && endpoint.value.form === 'name' && !isExampleHost(endpoint.value.host)
-        ? [endpoint.value]
-        : [],
-    )
-    const [first, ...rest] = namedEndpoints
-    if (!first) return
-    const resolver = parsed.managed ? 'systemd-networkd' : 'wg'
-    const hosts = namedEndpoints.map(({ host }) => host)
-    yield {
-      span: first.hostSpan,
-      headline: msg`${resolver} resolves ${hosts} only once, when the interface starts`,
-      detail: parsed.managed
-        ? 'This host cannot connect until a DNS server responds. It will not notice if the IP address changes later.'
-        : 'If no DNS server responds, wg will give up after 72 s of retries, and the interface will not come up.',
-      help: 'Use an IP address instead of the host name',
-      related: rest
-        .slice(0, 20)
-        .map(({ hostSpan }) => ({ span: hostSpan, message: 'another endpoint with a host name' })),
-      entities: [settingEntity(parsed, 'Endpoint')],
-    }
-  },
+  // Only nodes and their gateways are checked, because a VPN client can simply be restarted manually.
+  check: ({ parsed, belongsToNode }) => (parsed.kind === 'wireguard' && belongsToNode ? checkEndpoints(parsed) : []),
+  checkCluster: cluster =>
+    listGatewayInterfaces(cluster, ({ file }) => listNamedEndpoints(file).length > 0).flatMap(({ file }) => [
+      ...checkEndpoints(file),
+    ]),
 })
+
+const listNamedEndpoints = ({ peers }: ParsedWireGuard) =>
+  peers.flatMap(({ endpoint }) =>
+    endpoint.kind === 'known' && endpoint.value.form === 'name' && !isExampleHost(endpoint.value.host)
+      ? [endpoint.value]
+      : [],
+  )
+
+function* checkEndpoints(parsed: ParsedWireGuard): Generator<Violation> {
+  const namedEndpoints = listNamedEndpoints(parsed)
+  const [first, ...rest] = namedEndpoints
+  if (!first) return
+  const resolver = parsed.managed ? 'systemd-networkd' : 'wg'
+  const hosts = namedEndpoints.map(({ host }) => host)
+  yield {
+    span: first.hostSpan,
+    headline: msg`${resolver} resolves ${hosts} only once, when the interface starts`,
+    detail: parsed.managed
+      ? 'This host cannot connect until a DNS server responds. It will not notice if the IP address changes later.'
+      : 'If no DNS server responds, wg will give up after 72 s of retries, and the interface will not come up.',
+    help: 'Use an IP address instead of the host name',
+    related: rest
+      .slice(0, 20)
+      .map(({ hostSpan }) => ({ span: hostSpan, message: 'another endpoint with a host name' })),
+    entities: [settingEntity(parsed, 'Endpoint')],
+  }
+}
 
 /** Checks for `localhost`, reserved example names and placeholder words. */
 function isExampleHost(host: string): boolean {

@@ -60,8 +60,11 @@ const findFastest = (times: readonly StreamingForecast[]) =>
  * Forecasts the replacement of one node, streamed from the nodes that share its data. Returns undefined if no load is
  * declared.
  */
-export function forecastReplacement(cluster: Cluster, datacenter: Datacenter): StreamingForecast | undefined {
-  const load = datacenter.config?.loadBytes
+export function forecastReplacement(
+  cluster: Cluster,
+  datacenter: Datacenter,
+  load = datacenter.config?.loadBytes,
+): StreamingForecast | undefined {
   const limits = findStreamLimits(datacenter.nodes)
   if (load === undefined || !limits || datacenter.nodes.length < 2) return undefined
   const senders = countReplacementSenders(datacenter, getMaxReplicationFactor(cluster, datacenter.name))

@@ -18,7 +18,7 @@ import { assessStoredValue, listNodeHarms, type NodeHarmContext } from './node-h
 import { listScriptHarms } from './script-harms.ts'
 
 export interface HarmContext extends Pick<NodeHarmContext, 'findDeployed'> {
-  readonly snapshot: NodeSources & Pick<Snapshot, 'joins' | 'getFallbackVersion'>
+  readonly snapshot: NodeSources & Pick<Snapshot, 'joins' | 'configs' | 'getFallbackVersion'>
   readonly names: EntityResolver
   readonly errorLines: ErrorLines
 }
@@ -46,9 +46,13 @@ function listFixHarms(edits: readonly TextEdit[], finding: RawFinding, context: 
   return [
     ...listNodeHarms(listEditedNodes(others, snapshot), others, toNodeContext(context)),
     ...[...groupBy(edits.filter(isInScript), ({ span }) => span.file.path)].flatMap(([path, scriptEdits]) =>
-      listScriptHarms(scriptEdits, { series: (cluster?.version ?? snapshot.getFallbackVersion(path)).series, cluster })
+      listScriptHarms(scriptEdits, {
+        series: (cluster?.version ?? snapshot.getFallbackVersion(path)).series,
+        cluster,
+        config: snapshot.configs.getConfig(path),
+      })
         // The fix of a change rule goes back to the script that is deployed.
-        .filter(({ kind }) => !context.findDeployed || kind === 'deletes-data'),
+        .filter(({ kind }) => !context.findDeployed || kind === 'deletes-data' || kind === 'breaks-residency'),
     ),
   ]
 }

@@ -8,6 +8,7 @@ import { namePlan, text, type Wording } from '../../format/text.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
 import { isOwnSeed } from '../../model/cluster/seed-map.ts'
 import { findMigrationName } from '../../model/keyspace/migration-name.ts'
+import { describeResidency } from '../../model/keyspace/residency.ts'
 import type { Node } from '../../model/node/node.ts'
 import { type StoredProperty, storedValueReaders } from '../../model/node/stored-values.ts'
 import type { FixHarm } from '../../rules/fix-harm.ts'
@@ -47,6 +48,8 @@ export function describeHarms(harms: readonly [FixHarm, ...FixHarm[]]): HarmWord
       return { condition: 'all non-system keyspaces use NetworkTopologyStrategy' }
     case 'moves-replicas':
       return describeMove(harm)
+    case 'breaks-residency':
+      return { otherwise: () => msg`Leave ${harm.outside} out of the replication, because ${describeResidency(harm)}` }
     case 'edits-migration':
       return {
         condition: 'the script has not been applied',

@@ -5,8 +5,10 @@ import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { countLeading, unique } from '../../collections/lists.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName, findLoginWorkload } from '../../model/keyspace/logins.ts'
+import { findResidencyBreach, type ResidencyBreach } from '../../model/keyspace/residency.ts'
 import { isNumberedScript } from '../../model/keyspace/schema-scripts.ts'
 import { listObservedKeyspaces } from '../../model/observed/observed-keyspaces.ts'
+import type { ProjectConfig } from '../../model/project-config/project-config.ts'
 import type { FixHarm } from '../../rules/fix-harm.ts'
 import { knownValue } from '../../source/fact.ts'
 import { getEmbedding } from '../../source/rendered-file.ts'
@@ -29,6 +31,7 @@ import { isKeyspaceStatementValid } from '../../validation/cql/validate-keyspace
 export interface ScriptTarget {
   readonly series: VersionSeries
   readonly cluster: Cluster | undefined
+  readonly config: ProjectConfig
 }
 
 /** All edits must be in one script. */
@@ -128,6 +131,8 @@ function listMovedKeyspaces(before: ParsedCql, after: ParsedCql, target: ScriptT
     const placement = !unchanged.has(getSpanText(statement.span)) && readPlacement(statement, target)
     if (!placement || keyspace === undefined) return []
     const original = earlier.findLast(({ kind, name }) => kind === statement.kind && name?.text === keyspace)
+    const breach = findBreach(keyspace, placement, original, target)
+    if (breach) return [{ kind: 'breaks-residency', ...breach, isCertain: true }]
     const written = original && isKeyspaceStatementValid(original, target.series) && readPlacement(original, target)
     // A CREATE that was rejected has placed no replicas, but an ALTER that starts to work moves those that exist.
     if (!written && statement.kind === 'create-keyspace') return []
@@ -147,6 +152,17 @@ function listMovedKeyspaces(before: ParsedCql, after: ParsedCql, target: ScriptT
       { kind: 'moves-replicas', keyspace, changesStrategy, hasPlan, datacenter, rf: placement.factors.get(datacenter) },
     ]
   })
+}
+
+/** Only a datacenter that the user has named counts as present, even if Cassandra rejects the statement. */
+function findBreach(
+  name: string,
+  { factors }: Placement,
+  original: CqlKeyspaceStatement | undefined,
+  target: ScriptTarget,
+): ResidencyBreach | undefined {
+  const named = original && readPlacement(original, { ...target, cluster: undefined })
+  return findResidencyBreach({ ...target, name }, factors, named?.factors)
 }
 
 /** A plan needs the real nodes, and a keyspace that they are known to use. */

@@ -114,6 +114,12 @@ export const javaErrors: readonly KnownError[] = [
   },
   {
     kind: 'startup',
+    messages: ['Unsupported Java … Supported are'],
+    meaning: "Cassandra's start script refuses this version of Java.",
+    causes: [wrongJava],
+  },
+  {
+    kind: 'startup',
     messages: [
       'UnsupportedClassVersionError',
       'InaccessibleObjectException',

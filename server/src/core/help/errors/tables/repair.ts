@@ -6,6 +6,7 @@ import { largePacketsLost, mixedVersions, nodesDown, overloaded, storagePortBloc
 const overlappingRepairs = cause(
   'Another repair works on the same data.',
   'Repair one node at a time. `nodetool repair_admin list` shows the incremental sessions since 4.0.',
+  'repair/incremental-at-same-time',
   'repair/windows-overlap',
 )
 

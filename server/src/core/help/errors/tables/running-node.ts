@@ -2,6 +2,13 @@
 import { cause, type KnownError, tagged } from '../known-error.ts'
 import { brokenTunnelRules, nodesDown, overloaded, storagePortBlocked, tombstones } from './shared-causes.ts'
 
+const clocksDiffer = cause(
+  'The clocks of the nodes differ.',
+  'Check `chronyc tracking` on each.',
+  'timeouts/clock-skew-beyond-timeout',
+  'timeouts/clock-dependent',
+)
+
 export const runningNodeErrors: readonly KnownError[] = [
   {
     kind: 'node',
@@ -25,10 +32,7 @@ export const runningNodeErrors: readonly KnownError[] = [
     kind: 'node',
     messages: ['messages were dropped in last', 'whose timeout expired before reaching the network'],
     meaning: 'The node dropped messages that were older than their timeout. Dropped writes need hints or a repair.',
-    causes: [
-      overloaded,
-      cause('The clocks of the nodes differ.', 'Check `chronyc tracking` on each.', 'timeouts/clock-dependent'),
-    ],
+    causes: [overloaded, clocksDiffer],
   },
   {
     kind: 'node',
@@ -71,6 +75,7 @@ export const runningNodeErrors: readonly KnownError[] = [
         'detection/convicts-during-rekey',
         'detection/hasty-phi',
       ),
+      clocksDiffer,
     ],
   },
   {

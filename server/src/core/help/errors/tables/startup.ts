@@ -138,6 +138,7 @@ export const startupErrors: readonly KnownError[] = [
       'Unable to contact any seeds',
       'Found no candidates during initialization',
     ],
+    connection: 'no-answer',
     meaning: 'The node stopped at startup, because no seed answered.',
     causes: [
       tagged(

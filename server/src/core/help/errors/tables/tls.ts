@@ -44,6 +44,7 @@ export const tlsErrors: readonly KnownError[] = [
       'attempted to establish an unencrypted connection',
       'Rejected incoming TLS connection before negotiating',
     ],
+    connection: 'handshake-failed',
     meaning: 'Two nodes disagree about TLS between them.',
     causes: [internodeMismatch],
   },
@@ -54,9 +55,11 @@ export const tlsErrors: readonly KnownError[] = [
       'CertificateExpiredException',
       'certificate has expired',
       'certificate_expired',
+      'SSLV3_ALERT_CERTIFICATE_EXPIRED',
       'Certificate for … expired on',
       'validity check failed',
     ],
+    connection: 'handshake-failed',
     meaning: 'A certificate is outside its period of validity.',
     causes: [
       cause(
@@ -79,6 +82,7 @@ export const tlsErrors: readonly KnownError[] = [
       'certificate verify failed: Hostname mismatch',
       'certificate verify failed: IP address mismatch',
     ],
+    connection: 'handshake-failed',
     meaning: 'The certificate does not name the address that was used to reach its host.',
     causes: [
       cause(
@@ -104,6 +108,7 @@ export const tlsErrors: readonly KnownError[] = [
       'alert certificate unknown',
       'alert unknown ca',
     ],
+    connection: 'handshake-failed',
     meaning: "One side does not trust the other's certificate.",
     causes: [
       cause(
