@@ -15,7 +15,7 @@ import { isDevelopmentKeyspace } from '../sketch/sketch-keyspaces.ts'
 export interface ResidentKeyspace {
   readonly name: string
   readonly cluster: Cluster | undefined
-  readonly config?: ProjectConfig
+  readonly config?: ProjectConfig | undefined
 }
 
 const listResidencies = memoize(({ assertions }: ProjectConfig): readonly ResidencyAssertion[] =>

@@ -12,6 +12,7 @@ import { isClusterComplete, type Keyspace } from '../../model/cluster/cluster.ts
 import { keyspaceDatacenterEntities } from '../../model/entity.ts'
 import { mayStoreIn } from '../../model/keyspace/residency.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
+import type { ProjectConfigIndex } from '../../model/project-config/project-config-index.ts'
 import { defineRule, type FindingEffect, type Violation, type ViolationText } from '../rule.ts'
 import { describeRebuild } from './change-advice.ts'
 
@@ -101,10 +102,10 @@ CREATE KEYSPACE shop WITH replication =
 #- cluster: 2x3
 `,
   check: checkEdit,
-  checkOutsideClusters: checkEdit,
+  checkRevisions: ({ outsideClusters, after }) => checkEdit(outsideClusters, after.configs),
 })
 
-function* checkEdit({ after: cluster, keyspaces }: ClusterEdit): Iterable<Violation> {
+function* checkEdit({ after: cluster, keyspaces }: ClusterEdit, configs?: ProjectConfigIndex): Iterable<Violation> {
   for (const pair of keyspaces.pairs) {
     const source = findRebuildSource(pair.before)
     if (source === undefined || pair.after.isSystem) continue
@@ -112,7 +113,8 @@ function* checkEdit({ after: cluster, keyspaces }: ClusterEdit): Iterable<Violat
       const { datacenter, before: oldRf } = rfChange
       if (oldRf > 0 || cluster?.datacenters.every(({ name }) => name !== datacenter)) continue
       // The failed assertion reports it, and a rebuild would copy the data there.
-      if (!mayStoreIn(pair.after, datacenter)) continue
+      const config = configs?.getConfig(pair.after.statement.file.path)
+      if (!mayStoreIn({ ...pair.after, config }, datacenter)) continue
       yield {
         span: pair.after.replication.span,
         ...describeAddition(pair, rfChange, source),

@@ -32,8 +32,8 @@ export default defineRule({
 #- cluster: 1x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-  GRANT SELECT ON KEYSPACE shop TO reports;
---^^^^^ warning[security/grant-without-authorizer]: will reject
+GRANT SELECT ON KEYSPACE shop TO reports;
+--^^^ warning[security/grant-without-authorizer]: will reject
 `,
   valid: `
 #- cluster: 1x3

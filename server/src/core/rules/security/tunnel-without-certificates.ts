@@ -29,16 +29,22 @@ export default defineRule({
   sources: ['cassandra.yaml: server_encryption_options', 'Cassandra: EncryptionOptions.require_client_auth'],
   supersededBy: [{ rule: 'security/internode-plaintext', sharing: 'cluster' }, supersededByMisspelledKey],
   invalid: `
-#- cluster: 2x1
+#- cluster: 1x2
 #- mesh: 2
+#- dc1/db2/cassandra-rackdc.properties
+dc=dc2
+rack=r1
 #- */*/cassandra.yaml (patch)
 server_encryption_options:
   internode_encryption: none
 #                       ^^^^ hint[security/tunnel-without-certificates]
 `,
   valid: `
-#- cluster: 2x1
+#- cluster: 1x2
 #- mesh: 2
+#- dc1/db2/cassandra-rackdc.properties
+dc=dc2
+rack=r1
 #- */*/cassandra.yaml (patch)
 server_encryption_options:
   internode_encryption: dc

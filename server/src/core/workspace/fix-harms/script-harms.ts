@@ -5,7 +5,7 @@ import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { countLeading, unique } from '../../collections/lists.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName, findLoginWorkload } from '../../model/keyspace/logins.ts'
-import { findResidencyBreach, type ResidencyBreach } from '../../model/keyspace/residency.ts'
+import { findResidencyBreach } from '../../model/keyspace/residency.ts'
 import { isNumberedScript } from '../../model/keyspace/schema-scripts.ts'
 import { listObservedKeyspaces } from '../../model/observed/observed-keyspaces.ts'
 import type { ProjectConfig } from '../../model/project-config/project-config.ts'
@@ -50,6 +50,7 @@ export function listScriptHarms(edits: readonly TextEdit[], target: ScriptTarget
   const objects = listNewDeletions(before, after)
   return [
     ...(objects.length > 0 ? [{ kind: 'deletes-data', objects } as const] : []),
+    ...listResidencyBreaches(before, after, target),
     ...listMovedKeyspaces(before, after, target),
     ...(isNumberedScript(file.path) && !getEmbedding(file)
       ? [{ kind: 'edits-migration', path: file.path } as const]
@@ -131,8 +132,6 @@ function listMovedKeyspaces(before: ParsedCql, after: ParsedCql, target: ScriptT
     const placement = !unchanged.has(getSpanText(statement.span)) && readPlacement(statement, target)
     if (!placement || keyspace === undefined) return []
     const original = earlier.findLast(({ kind, name }) => kind === statement.kind && name?.text === keyspace)
-    const breach = findBreach(keyspace, placement, original, target)
-    if (breach) return [{ kind: 'breaks-residency', ...breach, isCertain: true }]
     const written = original && isKeyspaceStatementValid(original, target.series) && readPlacement(original, target)
     // A CREATE that was rejected has placed no replicas, but an ALTER that starts to work moves those that exist.
     if (!written && statement.kind === 'create-keyspace') return []
@@ -155,14 +154,21 @@ function listMovedKeyspaces(before: ParsedCql, after: ParsedCql, target: ScriptT
 }
 
 /** Only a datacenter that the user has named counts as present, even if Cassandra rejects the statement. */
-function findBreach(
-  name: string,
-  { factors }: Placement,
-  original: CqlKeyspaceStatement | undefined,
-  target: ScriptTarget,
-): ResidencyBreach | undefined {
-  const named = original && readPlacement(original, { ...target, cluster: undefined })
-  return findResidencyBreach({ ...target, name }, factors, named?.factors)
+function listResidencyBreaches(before: ParsedCql, after: ParsedCql, target: ScriptTarget): readonly FixHarm[] {
+  return listKeyspaceStatements(after).flatMap((statement): FixHarm | [] => {
+    const name = statement.name?.text ?? ''
+    const original = listKeyspaceStatements(before).findLast(
+      other => other.kind === statement.kind && other.name?.text === name,
+    )
+    if (original && getSpanText(original.span) === getSpanText(statement.span)) return []
+    const named = original && readPlacement(original, { ...target, cluster: undefined })
+    const breach = findResidencyBreach(
+      { ...target, name },
+      readPlacement(statement, target)?.factors ?? [],
+      named?.factors,
+    )
+    return breach ? { kind: 'breaks-residency', ...breach, isCertain: true } : []
+  })
 }
 
 /** A plan needs the real nodes, and a keyspace that they are known to use. */
