@@ -1,4 +1,4 @@
-/** The question of *Simulate Failure…* in a workspace with several clusters: type what fails, and read one row for each. */
+/** The question of *Simulate Failure…* with several clusters: type what fails, and read one row for each. */
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
 import { groupBy } from '../../server/src/core/collections/group-by.ts'
@@ -61,7 +61,9 @@ async function answer(
   token: vscode.CancellationToken,
 ): Promise<readonly Row[]> {
   // A name can have spaces too.
-  const lose = targets.some(({ id, name }) => id === text || name === text) ? [text] : text.split(/[\s,]/).filter(Boolean)
+  const lose = targets.some(({ id, name }) => id === text || name === text)
+    ? [text]
+    : text.split(/[\s,]/).filter(Boolean)
   const { summaries = [], problem = 'No result.' } = await requestSimulation(client, { lose, summarize: true }, token)
   if (summaries.length > 0) return summaries.map(toResultRow)
   const part = text.toLowerCase().replace(/^site:/, 'dc:')

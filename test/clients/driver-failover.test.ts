@@ -145,6 +145,28 @@ describe('a builder beside application.conf', () => {
   })
 })
 
+describe('a file that is handed the builder', () => {
+  const customizer = (body: string) => `#- shop/src/main/java/Tuning.java
+import org.springframework.boot.autoconfigure.cassandra.CqlSessionBuilderCustomizer;
+
+class Tuning {
+  void customize(Builder builder) {
+    ${body}
+  }
+}
+`
+  const session = '.addContactPoint(new InetSocketAddress("10.20.1.11", 9042)).withLocalDatacenter("dc1")'
+  const inCode = code(`${session}.withKeyspace("shop")${loader(withMax('2'), withAllow)}`)
+
+  test.each([
+    ['filters the nodes of a file', driver4(LQ, max, allow) + customizer(`builder${filter};`)],
+    ['filters the nodes of a session in code', inCode + customizer(`builder${filter};`)],
+    ['may enable the failover', driver4(LQ, allow) + customizer(`if (enabled)\n      builder${withMax('2')};`)],
+  ])('%s', (_name, client) => {
+    expect(simulate(client, { lose: ['dc:dc1'] }).result).toBe('unknown')
+  })
+})
+
 describe('driver 3', () => {
   test.each([
     ['the arguments of the constructor', 'new DCAwareRoundRobinPolicy("dc1", 2, true)', 'ok ok ok'],

@@ -1,6 +1,8 @@
 /** The answer to "Can we lose this site?": what fails elsewhere, in every cluster, and the way back. */
+
 import { describe, expect, test } from 'vitest'
 import { runToCompletion } from '../../server/src/core/control-flow/task.ts'
+import { askWhatIf } from '../../server/src/core/reports/what-if/ask-what-if.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { handleSimulate } from '../../server/src/lsp/simulate-handler.ts'
 import { runCommand } from '../cli/run-command.ts'
@@ -66,6 +68,15 @@ class Items { Object get() {
     expect(output).toContain('because their driver does not fail over at LOCAL_ONE')
     expect(output).toContain('Items.java:3: scan on items at LOCAL_ONE')
   })
+})
+
+test('the panel shows a failover only at the levels at which the driver has one', () => {
+  const workspace = createWorkspace({ today: '2026-01-31' })
+  workspace.apply({ set: Object.entries(withDriver('TWO', remote)).map(([path, text]) => ({ path, text })) })
+  const { answer } = runToCompletion(askWhatIf(workspace.snapshot(), { cluster: 'prod', lose: ['dc:east'] }))
+  const readCell = (label: string) =>
+    answer!.keyspaces[0]!.rows.find(row => row.label === label)!.cells.find(({ client }) => client === 'east')!.text
+  expect(['ONE', 'LOCAL_ONE'].map(readCell)).toEqual(['ok after failover to west', 'no node is up'])
 })
 
 describe('several clusters', () => {

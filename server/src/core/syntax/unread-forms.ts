@@ -168,7 +168,7 @@ export const detectUnreadForm: (file: SourceFile) => UnreadForm | undefined = me
 /** Resource types that run something, as opposed to networks, DNS records and permissions. */
 const computeResourcePattern =
   /(?:instance(?:_template|_group_manager|_request)?|virtual_machine(?:_scale_set)?|droplet|server|launch_(?:template|configuration)|autoscaling_group|container|helm_release|stateful_set|task_definition|manifest|libvirt_domain|vm|vm_qemu|cassandra_(?:cluster|datacenter|keyspace))(?:_v\d)?$/
-/** Managed services that only speak Cassandra's protocol, and storage or other databases with a type like a machine's. */
+/** Managed services that only speak Cassandra's protocol, storage, and other databases. */
 const managedServicePattern =
   /^(?:aws_keyspaces|azurerm_cosmosdb_cassandra_keyspace|astra)|_(?:(?:object|file)?sto(?:rage|re)|db|rds|docdb|redis|(?:my|ms|postgre)?sql|mariadb|transfer)_/
 /** The attributes that say what a resource is. Others, such as environment variables, say what it connects to. */

@@ -73,7 +73,7 @@ export function addCodeClients(
     const own = added.get(client) ?? []
     const others = client.format === 'hocon' && client.application ? builders.get(client.application) : undefined
     const base = client.driver
-      ? { client: addRouting(client, listRetryPolicies(own)), applied: [] as readonly CodeValue[] }
+      ? { client: addPolicies(client, own), applied: [] as readonly CodeValue[] }
       : applyBuilders(client, [...own.filter(({ name }) => name === java4.name), ...(others ?? [])])
     return own.reduce((result, use) => {
       const values = use.values.filter(value => !base.applied.includes(value))
@@ -83,9 +83,12 @@ export function addCodeClients(
   return { clients: clients.map(complete), skipped: [...skipped, ...skipProjects(withoutClient)] }
 }
 
-/** A statement in any file can have a retry policy of its own. */
-const listRetryPolicies = (uses: readonly DriverUse[]): readonly CodeValue[] =>
-  uses.flatMap(({ values }) => values.filter(({ setting }) => setting === 'retryPolicy'))
+/** Another file can give a statement a retry policy, or a builder that it is handed a filter. */
+function addPolicies(client: Client, uses: readonly DriverUse[]): Client {
+  const retries = uses.flatMap(({ values }) => values.filter(({ setting }) => setting === 'retryPolicy'))
+  const isFiltered = uses.some(({ name, values }) => name === java4.name && readPolicyClass(values) === 'custom')
+  return addRouting(client, retries, isFiltered ? { policy: 'custom' } : {})
+}
 
 /** Returns the folder from which a session of the Java driver 4 loads application.conf. */
 function getResourceFolder({ name, span }: DriverUse): string | undefined {

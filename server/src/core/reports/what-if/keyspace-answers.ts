@@ -3,7 +3,6 @@
  * with its replicas, and what becomes of each client.
  */
 
-import { losesOnlyOwnSite, rankBySite, sortBySite } from '../../simulation/verdict/lost-sites.ts'
 import { createRangeLocator } from '../../analysis/failure/affected-ranges.ts'
 import { isDatacenterDown } from '../../analysis/failure/failure-summary.ts'
 import { type AvailabilityVerdict, hasHiddenTimeouts } from '../../analysis/failure/outcome.ts'
@@ -16,11 +15,12 @@ import { formatUnavailableShare } from '../../format/percent.ts'
 import { capitalize } from '../../format/text-format.ts'
 import { findWorstVerdict, type Verdict } from '../../simulation/assessment/assess-request.ts'
 import { findTightestReplicaRequirement } from '../../simulation/assessment/tightest-requirement.ts'
-import { hasDefaultCommitLevel } from '../../simulation/requests/workload-requests.ts'
+import { hasDefaultCommitLevel, listFailoverAt } from '../../simulation/requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../../simulation/scenario/cluster-projection.ts'
 import { formatReplication } from '../../simulation/scenario/replication-option.ts'
 import { assumedKeyspaceName } from '../../simulation/scenario/scenario.ts'
 import { assessRequests, countsForVerdict, type RequestResult } from '../../simulation/verdict/assess-failure.ts'
+import { losesOnlyOwnSite, rankBySite, sortBySite } from '../../simulation/verdict/lost-sites.ts'
 import { describeUnmetDependency } from '../../simulation/wording/dependency-messages.ts'
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import type { ComparedOutcome, FailureTextReportData } from '../failure-report.ts'
@@ -198,7 +198,12 @@ function createCellSummarizer({ page, results, onBase }: RowContext): (outcome: 
   const assessFailover = ({ operation, level, clientDatacenter }: ComparedOutcome) => {
     const requests = moved
       .filter(({ client }) => client === clientDatacenter)
-      .map(({ commitLevel: _, unmet: __, ...request }) => ({ ...request, operation, level }))
+      .map(({ commitLevel: _, unmet: __, ...request }) => ({
+        ...request,
+        operation,
+        level,
+        failover: listFailoverAt(request, level),
+      }))
     const assessed = assessRequests(page.subject, { basis: page.subject.scenario, failure: page.failure }, requests)
     return pickWorstResult(assessed.filter(({ outcome }) => outcome.clientDatacenter !== clientDatacenter))
   }

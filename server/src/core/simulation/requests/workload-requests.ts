@@ -207,10 +207,10 @@ function listRequestsWithStatements(workload: Workload, isTruncation: boolean): 
 
 /** Lists where a request would fail over to at another level, because a driver decides that by the level. */
 export function listFailoverAt(
-  { workload, client, failover }: KeyspaceRequest,
+  { workload, client, failover }: ClientRequest,
   level: ConsistencyLevel,
 ): readonly string[] {
-  const driver = workload.config?.failoverFrom?.profile
+  const driver = workload?.config?.failoverFrom?.profile
   if (!driver) return failover
   const mayFailOver =
     canFailOverAt(driver, level) || hasUnknownFailover({ ...driver.loadBalancing, consistency: known(level) })

@@ -30,7 +30,7 @@ export interface WorkspaceContext extends UnreadContext {
   readonly joins?: FileJoins
 }
 
-/** An entry in a file of other clusters does not count. One in a file of no cluster counts for all that it could change. */
+/** An entry in a file of other clusters does not count. One in a file of none counts for all that it could change. */
 export function listClusterGaps(cluster: Cluster, workspace: WorkspaceContext): readonly NotAnalyzed[] {
   if (cluster.hasAssumedNodes) return listSketchGaps(cluster, workspace)
   const { coverage, clusters, clients = [] } = workspace

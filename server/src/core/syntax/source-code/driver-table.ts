@@ -171,7 +171,8 @@ export const java4: Driver = {
   name: 'Java driver 4',
   family: 'java',
   languages: ['java', 'kotlin', 'scala'],
-  imports: /import (?:static )?com\.datastax\.oss\.driver\./g,
+  // Spring Boot hands the builder to a lambda, whose file needs no import of the driver.
+  imports: /import (?:static )?com\.datastax\.oss\.driver\.|import [\w.]{1,60}\.CqlSessionBuilderCustomizer\b/g,
   defaultLevel: 'LOCAL_ONE',
   defaultPolicy: 'default',
   datacenterOption: 'withLocalDatacenter',

@@ -176,7 +176,9 @@ function readCode(code: CodeFile, driver: Driver | undefined, importsDriver: boo
     const setting = settings.get(range.place)
     if (!setting) return []
     const narrow = statementSettings[setting]
-    const isOptional = (narrow || isFailoverSetting(setting)) && !isSessionDefault(code, range, session, profile)
+    // Without a session in the file, any condition makes a failover option uncertain.
+    const start = narrow ? session : (session ?? { first: 0, end: 0 })
+    const isOptional = (narrow || isFailoverSetting(setting)) && !isSessionDefault(code, range, start, profile)
     const values =
       isOptional && !narrow
         ? [{ setting, span: toSpan(code, range) }]
