@@ -17,8 +17,7 @@ export function createChangeLensProvider(client: BaseLanguageClient) {
   const hasUri = (document: vscode.TextDocument, uri: string) =>
     vscode.Uri.parse(uri).toString() === document.uri.toString()
   const isUnchanged = ({ uri, version }: vscode.TextDocument) => version === (versions.get(uri.toString()) ?? 1)
-  const getChangedLines = (document: vscode.TextDocument) =>
-    isUnchanged(document) ? lines.filter(({ uri }) => hasUri(document, uri)) : []
+  const getLines = (document: vscode.TextDocument) => lines.filter(({ uri }) => hasUri(document, uri))
   const toCommand = (fix: LineFix) => ({ title: fix.title, command: applyFixCommand, arguments: [fix] })
   const applyFix = async (fix: LineFix) => {
     const editedUris = Object.keys(fix.edit.changes ?? {})
@@ -35,17 +34,16 @@ export function createChangeLensProvider(client: BaseLanguageClient) {
     vscode.languages.registerCodeLensProvider('*', {
       onDidChangeCodeLenses: changed.event,
       provideCodeLenses: document =>
-        // A line shows its first effect and that one's first fix. The light bulb has the others.
-        [...groupBy(getChangedLines(document), ({ range }) => range.start.line).values()].flatMap(([line]) =>
-          [
-            { title: line!.title, command: 'foretell.explainRule', arguments: [line!.rule] },
-            ...line!.fixes.slice(0, 1).map(toCommand),
-          ].map(command => new vscode.CodeLens(toVsCodeRange(line!), command)),
+        // A line shows its first effect, and a fix if there is room. They stay while the user types, until the next result.
+        [...groupBy(getLines(document), ({ range }) => range.start.line).values()].flatMap(([line]) =>
+          [{ title: line!.title, command: 'foretell.explainRule', arguments: [line!.rule] }, ...line!.fixes.map(toCommand)]
+            .slice(0, line!.room)
+            .map(command => new vscode.CodeLens(toVsCodeRange(line!), command)),
         ),
     }),
     vscode.languages.registerCodeActionsProvider('*', {
       provideCodeActions: (document, range, { diagnostics }) =>
-        getChangedLines(document)
+        (isUnchanged(document) ? getLines(document) : [])
           .flatMap(line => (toVsCodeRange(line).intersection(range) ? line.fixes : []))
           .map(fix => ({
             title: fix.title,

@@ -12,7 +12,8 @@ export function createComparisonStatusItem() {
       if (base === undefined) return item.hide()
       const harm = groups.find(({ kind }) => kind === 'refused' || kind === 'loses-data')
       const comparing = `${problem === undefined ? 'Comparing' : 'Cannot compare'} with ${base}`
-      const text = harm ? `${harm.title}: ${pluralize(harm.rows.length, 'edit')} since ${base}` : comparing
+      const edits = new Set(harm?.rows.map(row => (row.at ? `${row.at.range.start.line} ${row.at.uri}` : row))).size
+      const text = harm ? `${harm.title}: ${pluralize(edits, 'edit')} since ${base}` : comparing
       const summary = (problem ?? verdict).replaceAll('`', '')
       const color = harm ? 'error' : problem !== undefined && 'warning'
       item.text = `$(${color || 'git-compare'}) ${text}`

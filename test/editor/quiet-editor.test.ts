@@ -36,11 +36,10 @@ test.each(['two-datacenters', 'site-gateways', 'failover', 'two-clusters'])(
   },
 )
 
-test('a rack file has one lens for each of its lines, and none where a comparison has its own', () => {
+test('a rack file has one lens for each of its lines', () => {
   const snapshot = buildSnapshot(parseFixture('#- cluster: 2x3\n'))
   const path = 'dc1/db1/cassandra-rackdc.properties'
   expect(listTitles(snapshot, path)).toEqual(['Simulate outage of datacenter dc1…', 'Simulate outage of rack r1…'])
-  expect(listTitles(snapshot, path, [getCodeLenses(snapshot, path)[1]!.span])).toHaveLength(1)
 })
 
 test.each([

@@ -14,7 +14,7 @@ import { collectSafeFixEdits } from '../core/findings/safe-fixes.ts'
 import type { Span } from '../core/source/span.ts'
 import { listFindingsInRange } from './diagnostics.ts'
 import type { LspRequestContext } from './session-state.ts'
-import { toCodeAction, toDiagnostic, toLspRange, toWorkspaceEdit } from './to-lsp.ts'
+import { toCodeAction, toLspRange, toWorkspaceEdit } from './to-lsp.ts'
 import { pathToUri, type WorkspaceRoot } from './uri-paths.ts'
 
 export interface CodeActionSupport {
@@ -30,7 +30,7 @@ export function getCodeActions(
   context: CodeActionContext,
   { canExplain, canCreateFiles }: CodeActionSupport,
 ): CodeAction[] {
-  const { listFindings, snapshot, toUri, getDocsUrl, isEditable } = request
+  const { listFindings, snapshot, toUri, toDiagnostic, isEditable } = request
   const isRequested = (kind: string) =>
     !context.only || context.only.some(only => only === '' || kind === only || kind.startsWith(`${only}.`))
   const findings = listFindings()
@@ -43,7 +43,7 @@ export function getCodeActions(
   }
   if (isRequested(CodeActionKind.QuickFix)) {
     const diagnosticByRule = new Map<string, Diagnostic>()
-    for (const finding of findingsInRange) diagnosticByRule.set(finding.rule, toDiagnostic(finding, toUri, getDocsUrl))
+    for (const finding of findingsInRange) diagnosticByRule.set(finding.rule, toDiagnostic(finding))
     const getDiagnostics = (rule: string | undefined) => {
       const diagnostic = rule === undefined ? undefined : diagnosticByRule.get(rule)
       return diagnostic ? [diagnostic] : []
@@ -88,12 +88,13 @@ export function getCodeActions(
 }
 
 function listSuppressions(
-  { snapshot, file, toUri, isInBase, root }: LspRequestContext,
+  { snapshot, file, toUri, getBase, root }: LspRequestContext,
   findings: readonly FindingAtOccurrence[],
   canCreateFiles: boolean,
 ): readonly CodeAction[] {
   const newConfig = canCreateFiles && root ? { path: `${root.prefix}foretell.yaml`, text: '' } : undefined
-  return getSuppressionActions(snapshot, file.path, findings, { isInBase: isInBase(), newConfig }).flatMap(
+  const isInBase = getBase()?.parsed.has(file.path)
+  return getSuppressionActions(snapshot, file.path, findings, { isInBase, newConfig }).flatMap(
     action =>
       (action.edits[0]!.span.file === newConfig ? toCreation(action, root!) : toCodeAction(action, [], toUri)) ?? [],
   )

@@ -1,8 +1,8 @@
 /**
  * Handler for `foretell/compare`, which shows how the edits since a revision affect running clusters.
  *
- * The response has a Markdown page, a tree, code lenses, and diagnostics that are separate from those of the current
- * files.
+ * The response has a Markdown page, a tree, code lenses, and the diagnostics that were not folded under those of the
+ * current files.
  */
 
 import { memoizeByKey, memoizeGenerator } from '../core/cache/memoize.ts'
@@ -20,8 +20,13 @@ import { createWorkspace, type Workspace } from '../core/workspace/workspace.ts'
 import { getFilesSnapshot } from './analysis.ts'
 import { toWorkspaceVersionOptions } from './client-settings.ts'
 import type { CompareParams, CompareResponse } from './custom-requests.ts'
-import { groupDiagnosticsByUri } from './diagnostics.ts'
-import { setChangeFindings, setComparisonBase } from './session.ts'
+import { offsetToPosition } from '../core/source/line-index.ts'
+import { type FoldedChanges, foldChanges } from '../core/change-review/fold-changes.ts'
+import { foldConsequences } from '../core/findings/consequences.ts'
+import { getCodeLenses, maxLensesPerLine } from '../core/editor/code-lens.ts'
+import { holdBack } from './typing.ts'
+import { addChanges, groupDiagnosticsByUri } from './diagnostics.ts'
+import { setChanges, setComparisonBase } from './session.ts'
 import type { LanguageServerSession } from './session-state.ts'
 import { toLspLocation, toWorkspaceEdit } from './to-lsp.ts'
 import { createWorkspaceRoots, findRootUri, uriToPath } from './uri-paths.ts'
@@ -114,26 +119,41 @@ const getChangeReport = memoizeByKey((before: Snapshot, today: string) =>
   memoizeGenerator((after: Snapshot) => buildChangeReportTask(before, after, today)),
 )
 
+const listLensLines = memoizeByKey((snapshot: Snapshot, path: string) =>
+  getCodeLenses(snapshot, path).map(({ span }) => offsetToPosition(span.file, span.start).line),
+)
+
+function listChangeDiagnostics(session: LanguageServerSession, { leading }: FoldedChanges): CompareResponse['files'] {
+  const { main, options, base, changeDiagnostics } = session
+  const source = `Foretell: changes since ${base?.name}`
+  const findings = leading.map(finding => addChanges(session, finding))
+  const files = [...groupDiagnosticsByUri(findings, main.toUri, options.getDocsUrl)].map(([uri, all]) => ({
+    uri,
+    diagnostics: holdBack(session, uri, all, changeDiagnostics.get(uri)).map(diagnostic => ({ ...diagnostic, source })),
+  }))
+  changeDiagnostics.clear()
+  for (const { uri, diagnostics } of files) changeDiagnostics.set(uri, diagnostics)
+  return files
+}
+
 /** Compares the files as they are when the task starts. Edits that arrive between its steps are not included. */
 export function* compareWithBaseRevision(session: LanguageServerSession): Task<CompareResponse> {
-  const { host, base, main, options } = session
+  const { host, base, main } = session
   if (!base) return emptyCompareResponse
   const snapshot = getFilesSnapshot(session)
   const report = yield* getChangeReport(base.workspace.snapshot(), host.today())(snapshot)
-  const groups = groupChanges(report)
+  const groups = groupChanges({ ...report, added: foldConsequences(report.added) })
   // A span in the base's text of a file does not match the current lines.
   const isInCurrentText = ({ file }: Span) => snapshot.parsed.get(file.path)?.file.text === file.text
   const findLocation = (span: Span) => (isInCurrentText(span) ? toLspLocation(span, main.toUri) : undefined)
-  // Findings about the current state are already published as ordinary diagnostics.
-  const changeFindings = report.added.filter(({ rule, span }) => rule.startsWith('change/') && isInCurrentText(span))
-  if (session.base === base) setChangeFindings(session, changeFindings)
+  const changes = foldChanges(report.added, snapshot)
+  if (session.base === base) setChanges(session, changes)
+  const countLenses = ({ file, start }: Span) =>
+    listLensLines(snapshot, file.path).filter(line => line === offsetToPosition(file, start).line).length
   return {
     markdown: renderChangeMarkdown(report, path => path),
     verdict: summarizeChangeReport(report),
-    files: [...groupDiagnosticsByUri(changeFindings, main.toUri, options.getDocsUrl)].map(([uri, diagnostics]) => ({
-      uri,
-      diagnostics: diagnostics.map(diagnostic => ({ ...diagnostic, source: `Foretell: changes since ${base.name}` })),
-    })),
+    files: listChangeDiagnostics(session, changes),
     groups: groups.map(({ kind, title, rows }) => ({
       kind,
       title,
@@ -152,7 +172,7 @@ export function* compareWithBaseRevision(session: LanguageServerSession): Task<C
         const edit = toWorkspaceEdit(edits, main.toUri)
         return edit ? [{ title, edit }] : []
       })
-      return location ? [{ ...lens, ...location, fixes: edits }] : []
+      return location ? [{ ...lens, ...location, fixes: edits, room: Math.max(0, maxLensesPerLine - countLenses(span)) }] : []
     }),
   }
 }

@@ -81,7 +81,9 @@ export function registerCustomHandlers(connection: Connection, runner: LspReques
     (): ClusterTreeResponse =>
       withSession<ClusterTreeResponse>('cluster tree', { clusters: [] }, session => {
         const [analysis, { toUri }] = [getAnalysis(session), session.main]
-        return shiftLspPositions(analysis, toUri, buildClusterTree(analysis.snapshot, toUri, session.changeFindings))
+        const { leading = [], folded } = session.changes ?? {}
+        const changes = [leading, ...(folded?.values() ?? [])].flat()
+        return shiftLspPositions(analysis, toUri, buildClusterTree(analysis.snapshot, toUri, changes))
       }),
   )
   connection.onRequest(

@@ -222,7 +222,7 @@ export interface CompareResponse {
   /** An error message for the user, if the comparison failed. */
   readonly problem?: string
   readonly markdown: string
-  /** The diagnostics about the changes themselves, by file. */
+  /** The diagnostics about the changes themselves, by file, unless they are folded under another diagnostic. */
   readonly files: readonly { readonly uri: string; readonly diagnostics: readonly Diagnostic[] }[]
   readonly verdict: string
   /** The changes, grouped by when they take effect on running clusters, with the worst group first. */
@@ -245,6 +245,8 @@ export interface ChangeLensItem extends LspFileLocation {
   readonly title: string
   readonly rule: string
   readonly fixes: readonly { readonly title: string; readonly edit: WorkspaceEdit }[]
+  /** The number of lenses that fit beside the ordinary ones of the line. */
+  readonly room: number
 }
 
 export interface ExplainRuleParams {

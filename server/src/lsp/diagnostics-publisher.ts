@@ -13,6 +13,8 @@ export interface DiagnosticsPublisher {
    * Makes the next update resend a file's diagnostics. Some editors discard diagnostics for files that are not open.
    */
   invalidate(uri: string): void
+  /** Returns the list that was last sent. */
+  getShown(uri: string): readonly Diagnostic[] | undefined
   /** Checks whether a diagnostic that was last sent is on a line. */
   hasDiagnosticOnLine(uri: string, line: number): boolean
 }
@@ -46,6 +48,7 @@ export function createDiagnosticsPublisher(
     invalidate(uri) {
       if (lastSent.has(uri)) lastSent.set(uri, 'to be repeated')
     },
+    getShown: uri => lists.get(uri),
     hasDiagnosticOnLine: (uri, line) =>
       lists.get(uri)?.some(({ range }) => range.start.line <= line && line <= range.end.line) ?? false,
   }

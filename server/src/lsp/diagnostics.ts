@@ -3,19 +3,30 @@
 import type { Diagnostic } from 'vscode-languageserver'
 import { addToGroup } from '../core/collections/group-by.ts'
 import type { RuleUrlResolver } from '../core/editor/document-links.ts'
-import { foldConsequences } from '../core/findings/consequences.ts'
+import { getProblemKey } from '../core/change-review/fold-changes.ts'
+import type { LanguageServerSession } from './session-state.ts'
+import { addConsequences, foldConsequences } from '../core/findings/consequences.ts'
 import { expandOccurrences, type Finding, type FindingAtOccurrence } from '../core/findings/finding.ts'
 import type { Span } from '../core/source/span.ts'
 import { compareByLocation } from '../core/workspace/finding-order.ts'
 import { getUnderlinedSpan, toDiagnostic, type UriResolver } from './to-lsp.ts'
 
+/** Lists findings as an editor shows them: consequences folded, and one entry for each occurrence. */
+export const listProblems = (findings: readonly Finding[]): readonly FindingAtOccurrence[] =>
+  foldConsequences(findings).flatMap(expandOccurrences)
+
+/** Adds what the last comparison folded under a finding. */
+export function addChanges({ changes, base }: LanguageServerSession, finding: FindingAtOccurrence): FindingAtOccurrence {
+  return addConsequences(finding, changes?.folded.get(getProblemKey(finding)), base?.name)
+}
+
 export function groupDiagnosticsByUri(
-  findings: readonly Finding[],
+  findings: readonly FindingAtOccurrence[],
   toUri: UriResolver,
   getDocsUrl: RuleUrlResolver,
 ): ReadonlyMap<string, readonly Diagnostic[]> {
   const byUri = new Map<string, FindingAtOccurrence[]>()
-  for (const finding of foldConsequences(findings).flatMap(expandOccurrences)) {
+  for (const finding of findings) {
     const uri = toUri(finding.span.file.path)
     if (uri === undefined) continue
     addToGroup(byUri, uri, finding)

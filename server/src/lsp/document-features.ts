@@ -43,13 +43,13 @@ function registerAnnotationHandlers(connection: Connection, runner: LspRequestRu
   const hints = createLspResolveCache<InlayHint>()
   connection.onCodeLens(params => {
     const canResolve = getCapabilities()?.textDocument?.codeLens?.resolveSupport?.properties.includes('command')
-    return withAnalysis('code lens', params, [], ({ snapshot, path, toUri, changedSpans }) => {
-      const found = getSettings()?.codeLenses ? getCodeLenses(snapshot, path, changedSpans) : []
+    return withAnalysis('code lens', params, [], ({ snapshot, path, toUri, getBase, keepLenses }) => {
+      const found = getSettings()?.codeLenses ? getCodeLenses(snapshot, path, getBase()) : []
       const items = found.map(lens => toCodeLens(lens, toUri, hasClientCommands()))
       // Only the title of a keyspace is slow enough to defer, and never in VS Code. If a refresh overtakes a resolve
       // request there, the new lens gets the old title and a disposed command, and keeps them until the next refresh.
       const isLazy = canResolve && !hasClientCommands() && found.some(({ isSlow }) => isSlow)
-      return isLazy ? lenses.defer(items, ['command']) : items.map(item => ({ ...item }))
+      return isLazy ? lenses.defer(keepLenses(items), ['command']) : [...keepLenses(items.map(item => ({ ...item })))]
     })
   })
   connection.onCodeLensResolve(lens => withFallback('code lens', lens, () => lenses.resolve(lens)))

@@ -22,6 +22,7 @@ export function createDocumentRegistrar(capabilities: ServerCapabilities): Docum
     createFeatureRegistrar(() => true, {
       didOpen: true,
       didChange: { syncKind: TextDocumentSyncKind.Incremental },
+      didSave: true,
       didClose: true,
       hover: capabilities.hoverProvider,
       completion: capabilities.completionProvider,

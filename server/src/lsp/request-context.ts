@@ -3,12 +3,15 @@ import type { Range } from 'vscode-languageserver'
 import { offsetToPosition } from '../core/source/line-index.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { applyChanges, getAnalysis } from './analysis.ts'
-import { listFindingsInRange, toDiagnostics } from './diagnostics.ts'
+import { getProblemKey } from '../core/change-review/fold-changes.ts'
+import type { FindingAtOccurrence } from '../core/findings/finding.ts'
+import { holdBack, keepLenses } from './typing.ts'
+import { addChanges, listFindingsInRange, toDiagnostics } from './diagnostics.ts'
 import { getEarlyFindings, getKnownPart, getSnapshotOfFile } from './first-pass.ts'
 import type { LanguageServerSession, LspRequestContext } from './session-state.ts'
 import { getStaleLineMap, hasErrorOnLine, shiftLspPositions, toShownDiagnostics } from './stale-files.ts'
 import type { Analysis } from './synced-workspace.ts'
-import type { UriResolver } from './to-lsp.ts'
+import { toDiagnostic, type UriResolver } from './to-lsp.ts'
 import { canonicalizeUri, toStandalonePath, uriToPath } from './uri-paths.ts'
 
 const isPaste = ({ paste }: LanguageServerSession, uri: string): boolean =>
@@ -72,30 +75,39 @@ function createContext(
   const lockedUris = [session.paste?.uri, ...[...(analysis?.staleFiles.keys() ?? [])].map(toUri)]
   const firstPass = toUri === session.main.toUri ? session.firstPass : undefined
   const listFindings = () => (firstPass ? getEarlyFindings(firstPass, file) : snapshot.getFileFindings(path))
-  const changeFindings = session.changeFindings.filter(
-    ({ span }) => span.file.path === path && span.file.text === file.text,
-  )
+  const isMain = toUri === session.main.toUri
+  const withChanges = (finding: FindingAtOccurrence) => (isMain ? addChanges(session, finding) : finding)
   return {
     snapshot,
-    changedSpans: changeFindings.map(({ span }) => span),
-    isInBase: () => session.base?.workspace.snapshot().parsed.has(path),
-    root: toUri === session.main.toUri ? session.roots.find(({ prefix }) => path.startsWith(prefix)) : undefined,
+    getBase: () => (isMain ? session.base?.workspace.snapshot() : undefined),
+    keepLenses: lenses => keepLenses(session, file, lenses),
+    root: isMain ? session.roots.find(({ prefix }) => path.startsWith(prefix)) : undefined,
     known: getKnownPart(firstPass),
     parsed,
     file,
     lineMap,
     listFindings,
+    toDiagnostic: finding => toDiagnostic(withChanges(finding), toUri, getDocsUrl),
     listShownFindings: offset => {
       const position = offsetToPosition(file, offset)
       // After an edit, the findings take a full pass, which a line without a diagnostic should not wait for.
       const isMarked = session.publisher.hasDiagnosticOnLine(uri, (lineMap?.shiftPosition(position) ?? position).line)
-      const findings = [...changeFindings, ...(isMarked ? listFindings() : [])]
-      return listFindingsInRange(findings, { start: offset, end: offset })
+      const changes = (session.changes?.leading ?? []).filter(
+        ({ span }) => span.file.path === path && span.file.text === file.text,
+      )
+      const findings = [...(isMarked ? listFindings() : []), ...changes]
+      return listFindingsInRange(findings, { start: offset, end: offset }).flatMap(finding => [
+        finding,
+        ...(session.changes?.folded.get(getProblemKey(finding)) ?? []),
+      ])
     },
     listDiagnostics: () => {
-      const shown = toUri === session.main.toUri ? getAnalysis(session) : undefined
-      const diagnostics = toDiagnostics((shown?.snapshot ?? snapshot).getFileFindings(path), toUri, getDocsUrl)
-      return shown ? toShownDiagnostics(shown, uri, diagnostics, { toUri, getDocsUrl }) : diagnostics
+      const shown = isMain ? getAnalysis(session) : undefined
+      const findings = (shown?.snapshot ?? snapshot).getFileFindings(path).map(withChanges)
+      const diagnostics = toDiagnostics(findings, toUri, getDocsUrl)
+      if (!shown) return diagnostics
+      const current = toShownDiagnostics(shown, uri, diagnostics, { toUri, getDocsUrl })
+      return holdBack(session, uri, current, session.publisher.getShown(uri))
     },
     shiftPositions: response => (analysis ? shiftLspPositions(analysis, toUri, response, uri) : response),
     isEditable: other => !lockedUris.includes(other),

@@ -40,6 +40,7 @@ import { createRuleUrlResolver } from './rule-links.ts'
 import { buildServerCapabilities } from './server-capabilities.ts'
 import {
   createLanguageServerSession,
+  endTyping,
   handleDiskChanges,
   handleDocumentChange,
   handleDocumentClose,
@@ -119,6 +120,9 @@ export function serveLsp(
   })
   documents.onDidClose(({ document }) => {
     if (server.session) handleDocumentClose(server.session, document.uri)
+  })
+  documents.onDidSave(() => {
+    if (server.session) endTyping(server.session)
   })
   documents.listen(connection)
   connection.listen()
@@ -205,6 +209,8 @@ function createSessionOutput(server: Server): LspSessionOutput {
       void connection.sendDiagnostics({ uri, diagnostics: encoded })
     },
     onRefreshed: analysis => notifyRefreshed(server, analysis),
+    onBaseChanged: () => refreshLenses(server),
+    onFoldingChanged: () => refreshPulledDiagnostics(server),
     onFirstPassChanged: () => {
       showProgress(server.session?.firstPass)
       server.releaseRequests()
@@ -222,14 +228,23 @@ function notifyRefreshed(server: Server, analysis: Analysis): void {
     runInBackground(server, 'registering documents', () =>
       connection.sendRequest(RegistrationRequest.type, { registrations }),
     )
-  const { codeLens, inlayHint, diagnostics } = getWorkspaceCapabilities(server)
   const staleFiles = listStaleFileItems(analysis)
   const status = { ...computeWorkspaceStatus(snapshot), ...(staleFiles.length > 0 && { staleFiles }) }
   void connection.sendNotification(statusNotification, status)
-  if (codeLens?.refreshSupport) void connection.sendRequest(CodeLensRefreshRequest.type).catch(() => undefined)
-  if (server.usesPullDiagnostics && diagnostics?.refreshSupport)
-    void connection.languages.diagnostics.refresh().catch(() => undefined)
-  if (inlayHint?.refreshSupport) void connection.languages.inlayHint.refresh().catch(() => undefined)
+  refreshLenses(server)
+  refreshPulledDiagnostics(server)
+  if (getWorkspaceCapabilities(server).inlayHint?.refreshSupport)
+    void connection.languages.inlayHint.refresh().catch(() => undefined)
+}
+
+function refreshLenses(server: Server): void {
+  if (getWorkspaceCapabilities(server).codeLens?.refreshSupport)
+    void server.connection.sendRequest(CodeLensRefreshRequest.type).catch(() => undefined)
+}
+
+function refreshPulledDiagnostics(server: Server): void {
+  if (server.usesPullDiagnostics && getWorkspaceCapabilities(server).diagnostics?.refreshSupport)
+    void server.connection.languages.diagnostics.refresh().catch(() => undefined)
 }
 
 async function start(server: Server): Promise<void> {

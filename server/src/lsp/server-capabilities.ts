@@ -33,7 +33,7 @@ export function buildServerCapabilities({
 }: LspClientProfile): ServerCapabilities {
   return {
     positionEncoding: encoding,
-    textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Incremental, save: false },
+    textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Incremental, save: true },
     hoverProvider: true,
     completionProvider: {
       triggerCharacters: [':', ' ', '=', "'", ',', '/', ...cqlTriggerCharacters],

@@ -6,6 +6,10 @@ export interface LspSessionOutput {
   publish(uri: string, diagnostics: readonly Diagnostic[]): void
   /** Called after every full pass, whether or not any diagnostics were published. */
   onRefreshed(analysis: Analysis): void
+  /** Called when another revision is compared with, which code lenses show. */
+  onBaseChanged(): void
+  /** Called when a comparison has changed the diagnostics. */
+  onFoldingChanged(): void
   /** Called when the first pass advances or ends. */
   onFirstPassChanged(): void
   /**

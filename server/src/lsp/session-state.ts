@@ -1,12 +1,12 @@
 /** The state that a language server session keeps between messages, and the context that a request gets from it. */
 
-import type { Diagnostic } from 'vscode-languageserver'
+import type { CodeLens, Diagnostic } from 'vscode-languageserver'
+import type { FoldedChanges } from '../core/change-review/fold-changes.ts'
 import type { RuleUrlResolver } from '../core/editor/document-links.ts'
 import type { KnownPart } from '../core/editor/hover.ts'
 import type { LineMap } from '../core/editor/line-map.ts'
 import type { FindingAtOccurrence } from '../core/findings/finding.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
-import type { Span } from '../core/source/span.ts'
 import type { ParsedFile } from '../core/syntax/parsed-file.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import type { Workspace } from '../core/workspace/workspace.ts'
@@ -14,16 +14,16 @@ import type { ClientSettingsByFolder, EditorSettings } from './client-settings.t
 import type { DiagnosticsPublisher } from './diagnostics-publisher.ts'
 import type { LanguageServerHost } from './host.ts'
 import type { LspSessionOutput } from './session-output.ts'
-import type { SyncedWorkspace } from './synced-workspace.ts'
+import type { Analysis, SyncedWorkspace } from './synced-workspace.ts'
 import type { UriResolver } from './to-lsp.ts'
 import type { WorkspaceRoot } from './uri-paths.ts'
 
 /** The file that a request is about, in the current snapshot. */
 export interface LspRequestContext {
-  /** Where the comparison with a revision marks the file. */
-  readonly changedSpans: readonly Span[]
-  /** Whether that revision has the file. Undefined without a comparison. */
-  readonly isInBase: () => boolean | undefined
+  /** The revision that the folders are compared with. */
+  readonly getBase: () => Snapshot | undefined
+  /** Records the lenses of the file, and adds those that unfinished text has removed. */
+  readonly keepLenses: (lenses: readonly CodeLens[]) => readonly CodeLens[]
   /** The workspace folder of the file. Undefined for a file outside them. */
   readonly root: WorkspaceRoot | undefined
   readonly snapshot: Snapshot
@@ -35,6 +35,8 @@ export interface LspRequestContext {
   readonly lineMap: LineMap | undefined
   /** Runs the rules, unless a pass has done so. */
   readonly listFindings: () => readonly FindingAtOccurrence[]
+  /** Converts one of them to the diagnostic that was published for it. */
+  readonly toDiagnostic: (finding: FindingAtOccurrence) => Diagnostic
   /** Lists the findings that the editor marks at an offset, including those of the comparison. */
   readonly listShownFindings: (offset: number) => readonly FindingAtOccurrence[]
   /** Lists the diagnostics that the editor shows for the file, at their current positions. */
@@ -76,7 +78,15 @@ export interface FirstPass {
   readonly cancelTimer: () => void
 }
 
-/** The session state. Only session.ts, read-files.ts, first-pass.ts and analysis.ts modify it. */
+interface Typing {
+  /** The canonical URIs of the documents that were edited. */
+  readonly uris: Set<string>
+  readonly cancelTimer: () => void
+  /** Whether the client has to be told when typing ends. */
+  holdsBack: boolean
+}
+
+/** The session state. Only session.ts, read-files.ts, first-pass.ts, typing.ts and analysis.ts modify it. */
 export interface LanguageServerSession extends ClientSettingsByFolder {
   readonly host: LanguageServerHost
   readonly output: LspSessionOutput
@@ -113,7 +123,15 @@ export interface LanguageServerSession extends ClientSettingsByFolder {
   /** The last full pass had no paste and no stale file, so an incremental check can revise its diagnostics. */
   showsOnlyFiles: boolean
   /** The findings about the edits themselves, from the last comparison with `base`. */
-  changeFindings: readonly FindingAtOccurrence[]
+  changes: FoldedChanges | undefined
+  /** The diagnostics that the last comparison returned, by URI. */
+  readonly changeDiagnostics: Map<string, readonly Diagnostic[]>
+  /** Set from a keystroke until the next pause or save (see typing.ts). */
+  typing: Typing | undefined
+  /** The last response to a request for code lenses, by path. */
+  readonly shownLenses: Map<string, { readonly file: SourceFile; readonly lenses: readonly CodeLens[] }>
+  /** The analysis whose diagnostics were published. Undefined once a file has changed. */
+  published: Analysis | undefined
   /** The number of nodes in the last full pass. */
   nodeCount: number
   /** These cancel the pending full pass and the pending incremental check. */

@@ -9,7 +9,8 @@
 import type { Diagnostic } from 'vscode-languageserver'
 import { unique } from '../core/collections/lists.ts'
 import type { Task } from '../core/control-flow/task.ts'
-import { expandOccurrences, type Finding } from '../core/findings/finding.ts'
+import type { FoldedChanges } from '../core/change-review/fold-changes.ts'
+import { holdBack, recordKeystroke } from './typing.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import { baseName, pastedFileName } from '../core/source/source-file.ts'
 import { listNamedPaths } from '../core/syntax/named-files.ts'
@@ -19,7 +20,7 @@ import { createWorkspace } from '../core/workspace/workspace.ts'
 import { applyChanges, getAnalysis, getLastGoodAnalysis } from './analysis.ts'
 import { type ClientSettingsByFolder, defaultEditorSettings } from './client-settings.ts'
 import { computeDebounceDelay } from './debounce-delay.ts'
-import { groupDiagnosticsByUri, toDiagnostics } from './diagnostics.ts'
+import { addChanges, groupDiagnosticsByUri, listProblems, toDiagnostics } from './diagnostics.ts'
 import { createDiagnosticsPublisher } from './diagnostics-publisher.ts'
 import { beginFirstPass, endFirstPass, publishEarlyFindings, updateFirstPass } from './first-pass.ts'
 import type { LanguageServerHost } from './host.ts'
@@ -73,7 +74,11 @@ export function createLanguageServerSession(
     base: undefined,
     paste: undefined,
     showsOnlyFiles: true,
-    changeFindings: [],
+    changes: undefined,
+    changeDiagnostics: new Map(),
+    typing: undefined,
+    shownLenses: new Map(),
+    published: undefined,
     nodeCount: 0,
     cancelPass: undefined,
     cancelIncrementalCheck: undefined,
@@ -94,6 +99,7 @@ export async function setWorkspaceFolders(
     clearDiskFiles(session.main.files)
     session.referencedPaths = new Set()
     session.base = undefined
+    session.changes = undefined
     session.roots = createWorkspaceRoots(folders)
     session.areOptionsStale = true
     for (const { uri, text, languageId } of documents) syncDocument(session, uri, text, languageId)
@@ -115,7 +121,8 @@ export function setClientSettings(
 
 /** Records the text of a document that was opened or edited. */
 export function handleDocumentChange(session: LanguageServerSession, { uri, text, languageId }: OpenDocument): void {
-  if (!session.documents.has(canonicalizeUri(uri))) session.publisher.invalidate(uri)
+  if (session.documents.has(canonicalizeUri(uri))) recordKeystroke(session, uri, () => endTyping(session))
+  else session.publisher.invalidate(uri)
   session.documents.set(canonicalizeUri(uri), { uri, text, languageId })
   syncDocument(session, uri, text, languageId)
   scheduleFullPass(session)
@@ -127,7 +134,16 @@ export function handleDocumentChange(session: LanguageServerSession, { uri, text
   })
 }
 
+/** Shows what was held back while the user typed, unless a pass is about to. */
+export function endTyping(session: LanguageServerSession): void {
+  const { typing, published } = session
+  typing?.cancelTimer()
+  session.typing = undefined
+  if (typing?.holdsBack && published) publishAll(session, published)
+}
+
 export function handleDocumentClose(session: LanguageServerSession, uri: string): void {
+  session.shownLenses.delete(uriToPath(session.roots, uri) ?? '')
   const document = session.documents.get(canonicalizeUri(uri))
   session.documents.delete(canonicalizeUri(uri))
   syncDocument(session, uri, undefined, document?.languageId ?? '')
@@ -184,17 +200,23 @@ export function setPaste(session: LanguageServerSession, paste: LanguageServerSe
 
 export function setComparisonBase(session: LanguageServerSession, base: LanguageServerSession['base']): void {
   session.base = base
-  session.changeFindings = []
+  setChanges(session, undefined)
+  session.output.onBaseChanged()
 }
 
-export function setChangeFindings(session: LanguageServerSession, findings: readonly Finding[]): void {
-  session.changeFindings = findings.flatMap(expandOccurrences)
+export function setChanges(session: LanguageServerSession, changes: FoldedChanges | undefined): void {
+  const affectsDiagnostics = [session.changes, changes].some(other => other?.folded.size)
+  session.changes = changes
+  if (!affectsDiagnostics || !session.published) return
+  session.publisher.update(collectDiagnostics(session, session.published))
+  session.output.onFoldingChanged()
 }
 
 export function stopLspSession(session: LanguageServerSession): void {
   session.stopped = true
   session.cancelPass?.()
   session.cancelIncrementalCheck?.()
+  session.typing?.cancelTimer()
   endFirstPass(session)
 }
 
@@ -206,7 +228,10 @@ function publishIncrementally(session: LanguageServerSession): void {
     applyChanges(session)
     for (const [path, findings] of main.workspace.checkEdits() ?? []) {
       const uri = main.toUri(path)
-      if (uri !== undefined) publisher.updateFile(uri, toDiagnostics(findings, main.toUri, options.getDocsUrl))
+      if (uri === undefined) continue
+      const shown = findings.map(finding => addChanges(session, finding))
+      const diagnostics = toDiagnostics(shown, main.toUri, options.getDocsUrl)
+      publisher.updateFile(uri, holdBack(session, uri, diagnostics, publisher.getShown(uri)))
     }
   } catch (error) {
     output.onError('checking an edit', error)
@@ -265,13 +290,18 @@ export function getAllDiagnostics(session: LanguageServerSession): ReadonlyMap<s
   return collectDiagnostics(session, getAnalysis(session))
 }
 
-function collectDiagnostics({ main, standalone, options }: LanguageServerSession, analysis: Analysis) {
+function collectDiagnostics(session: LanguageServerSession, analysis: Analysis) {
+  const { main, standalone, options, publisher } = session
   const resolvers = { toUri: main.toUri, getDocsUrl: options.getDocsUrl }
-  const byUri = groupDiagnosticsByUri(analysis.snapshot.findings, main.toUri, options.getDocsUrl)
+  const problems = listProblems(analysis.snapshot.findings).map(finding => addChanges(session, finding))
+  const byUri = groupDiagnosticsByUri(problems, main.toUri, options.getDocsUrl)
   const uris = new Set([...byUri.keys(), ...[...analysis.staleFiles.keys()].flatMap(path => main.toUri(path) ?? [])])
+  const listShown = (uri: string) =>
+    holdBack(session, uri, toShownDiagnostics(analysis, uri, byUri.get(uri) ?? [], resolvers), publisher.getShown(uri))
+  const outside = listProblems(standalone.workspace.snapshot().findings)
   return new Map([
-    ...[...uris].map(uri => [uri, toShownDiagnostics(analysis, uri, byUri.get(uri) ?? [], resolvers)] as const),
-    ...groupDiagnosticsByUri(standalone.workspace.snapshot().findings, standalone.toUri, options.getDocsUrl),
+    ...[...uris].map(uri => [uri, listShown(uri)] as const),
+    ...groupDiagnosticsByUri(outside, standalone.toUri, options.getDocsUrl),
   ])
 }
 
@@ -280,6 +310,7 @@ function publishAll(session: LanguageServerSession, analysis: Analysis): void {
   const { snapshot, files } = analysis
   session.nodeCount = snapshot.nodes.length
   session.showsOnlyFiles = snapshot === files
+  session.published = analysis
   publisher.update(collectDiagnostics(session, analysis))
   for (const rule of snapshot.failedRules) output.onError(`the ${rule}`, undefined)
   output.onRefreshed(analysis)
@@ -307,6 +338,7 @@ function loadReferencedFiles(session: LanguageServerSession, snapshot: Snapshot)
 
 /** Debounces the full pass. */
 function scheduleFullPass(session: LanguageServerSession): void {
+  session.published = undefined
   session.cancelPass?.()
   session.cancelPass = session.host.schedule(computeDebounceDelay(session.options.debounce, session.nodeCount), () => {
     session.cancelPass = undefined
@@ -316,6 +348,7 @@ function scheduleFullPass(session: LanguageServerSession): void {
 
 async function trackRead(session: LanguageServerSession, work: () => Promise<void>): Promise<void> {
   session.pendingReads++
+  session.published = undefined
   try {
     await work()
   } catch (error) {

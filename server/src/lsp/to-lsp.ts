@@ -101,13 +101,15 @@ export function getUnderlinedSpan(span: Span): Span {
 /** The rows that one finding may take in a list of problems, unless it has that many occurrences. */
 const maxRowsPerFinding = 7
 
+/** The hover lists the related locations first. More than this would push its quorum sentence out of sight. */
+const maxRowsAboveQuorum = 2
+
 /** Each occurrence is a row, and so is each related location. The occurrences share the rows that are left. */
-function selectRelatedLocations({
-  related,
-  occurrences,
-  occurrenceIndex,
-}: FindingAtOccurrence): readonly RelatedLocation[] {
-  const spareRows = Math.max(1, maxRowsPerFinding - occurrences.length)
+function selectRelatedLocations(finding: FindingAtOccurrence): readonly RelatedLocation[] {
+  const { related, occurrences, occurrenceIndex, entities, consequences = [] } = finding
+  const isOfKeyspace = entities.some(({ kind }) => kind === 'keyspace')
+  const limit = isOfKeyspace && consequences.length > 0 ? maxRowsAboveQuorum : Number.POSITIVE_INFINITY
+  const spareRows = Math.max(1, Math.min(limit, maxRowsPerFinding - occurrences.length))
   return related.slice(0, Math.max(0, Math.ceil((spareRows - occurrenceIndex) / occurrences.length)))
 }
 

@@ -95,12 +95,13 @@ export function settleAssertion(
     true,
   )
   // The assertion has its own proof for further nodes, and may name other clients than the files do.
-  const [doubt] = describeDoubts(
-    doubts.filter(({ reason }) => reason !== 'missing-nodes' && reason !== 'unresolved-name'),
-  )
-  if (doubt) return createUndecidedResult(doubt.cause)
+  const open = doubts.filter(({ reason }) => reason !== 'missing-nodes' && reason !== 'unresolved-name')
+  const [doubt] = describeDoubts(open)
+  if (doubt) return createUndecidedResult(doubt.cause, open[0]!.reason === 'not-analyzed' ? makeReadable : undefined)
   return needsOrdinaryRole(cluster, subject, assertion) ? assumedRoleResult : result
 }
+
+const makeReadable = 'Correct what Foretell could not analyze, or `exclude` that file in foretell.yaml'
 
 const assumedRoleResult: AssertionResult = { kind: 'holds', assuming: ordinaryRoleAssumption }
 
@@ -126,7 +127,7 @@ function settleLocality({ scenario: { cluster, logins }, doubts, expected }: Ass
       ? listGapsAffecting({ complete: false, notAnalyzed: doubt.entries }, ['clients'])
       : [],
   )
-  if (entries.length > 0) return createUndecidedResult(describeDoubts([{ reason: 'not-analyzed', entries }])[0]!.cause)
+  if (entries.length > 0) return createUndecidedResult(describeDoubts([{ reason: 'not-analyzed', entries }])[0]!.cause, makeReadable)
   return logins && expected.requests.some(hasUnknownUser) ? assumedRoleResult : passedAssertionResult
 }
 

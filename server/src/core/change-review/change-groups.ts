@@ -9,6 +9,7 @@ import { type ChangeEffect, changeEffects, type RevisionChange } from '../change
 import type { MovedData } from '../changes/moved-data.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
+import { foldConsequences } from '../findings/consequences.ts'
 import type { Finding, FindingOccurrence } from '../findings/finding.ts'
 import { code, joinSentences, msg } from '../format/message-template.ts'
 import { formatDecimal } from '../format/text-format.ts'
@@ -255,16 +256,17 @@ export function isEmptyChangeReport({ added, fixed, changes, resilience }: Chang
 export function summarizeChangeReport(report: ChangeReport): string {
   const { added, resilience, procedures } = report
   const rejected = added.filter(({ effect }) => effect === 'refuses')
+  const losses = added.filter(({ rule, effect }) => rule.startsWith('change/') && effect === 'loses-data')
   const nodes = listAffectedNodes(
     rejected.flatMap(({ rule, occurrences }) => (rule.startsWith('change/') ? occurrences : [])),
   )
   const [errors, warnings] = (['error', 'warning'] as const).map(
-    severity => added.filter(finding => finding.severity === severity).length,
+    severity => foldConsequences(added).filter(finding => finding.severity === severity).length,
   ) as [number, number]
   if (nodes.length > 0) return msg`[Node|Nodes] ${nodes} will not start after this edit.`
   if (rejected.length > 0) return msg`${rejected.length} [part|parts] of this edit will be rejected.`
-  if (added.some(({ rule, effect }) => rule.startsWith('change/') && effect === 'loses-data'))
-    return 'This edit can lose data.'
+  if (losses.length > 0)
+    return msg`This edit can lose data${losses.every(({ relation }) => relation) && ' if you apply it with ALTER'}.`
   if (errors > 0) return msg`This edit causes ${errors} new [error|errors].`
   if (procedures.some(({ isOutOfOrder }) => isOutOfOrder))
     return 'This edit skips or combines steps that must be done in order.'

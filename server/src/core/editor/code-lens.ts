@@ -24,27 +24,27 @@ import { listNodeDeclarations, type NodeDeclaration } from './deployments/node-d
 import type { CodeLens, EditorCommand } from './editor-types.ts'
 import { createKeyspaceCommand } from './keyspace-command.ts'
 import { getSavedOutputCodeLenses } from './saved-output/annotations.ts'
+import { describeToleranceEdit } from './tolerance-edit.ts'
 import { getWireGuardCodeLenses } from './wireguard/annotations.ts'
 
-const maxLensesPerLine = 2
+export const maxLensesPerLine = 2
 
-/** Returns the code lenses of a file, in source order. Lines that `taken` starts on have lenses from elsewhere. */
-export function getCodeLenses(snapshot: Snapshot, path: string, taken: readonly Span[] = []): readonly CodeLens[] {
-  const getLine = ({ file, start }: Span) => offsetToPosition(file, start).line
-  const takenLines = new Set(taken.filter(({ file }) => file.path === path).map(getLine))
-  return [...groupBy(listLenses(snapshot, path), ({ span }) => getLine(span))]
-    .flatMap(([line, lenses]) => (takenLines.has(line) ? [] : lenses.slice(0, maxLensesPerLine)))
+/** Returns the code lenses of a file, in source order. With `base`, a keyspace shows how its tolerance has changed. */
+export function getCodeLenses(snapshot: Snapshot, path: string, base?: Snapshot): readonly CodeLens[] {
+  const getLine = ({ span }: CodeLens) => offsetToPosition(span.file, span.start).line
+  return [...groupBy(listLenses(snapshot, path, base), getLine).values()]
+    .flatMap(lenses => lenses.slice(0, maxLensesPerLine))
     .sort((a, b) => a.span.start - b.span.start)
 }
 
 /** Lists the lenses of each line with the most important first. */
-function listLenses(snapshot: Snapshot, path: string): readonly CodeLens[] {
+function listLenses(snapshot: Snapshot, path: string, base: Snapshot | undefined): readonly CodeLens[] {
   const parsed = snapshot.parsed.get(path)
   if (!parsed) return []
   if (parsed.kind === 'wireguard') return getWireGuardCodeLenses(snapshot, path)
   if (parsed.kind === 'saved-output') return getSavedOutputCodeLenses(snapshot, parsed)
   if (parsed.kind === 'client-config') return getClientCodeLenses(snapshot, path)
-  const lenses = [...createKeyspaceLenses(snapshot, path)]
+  const lenses = [...createKeyspaceLenses(snapshot, path, base)]
   if (findDriverUse(parsed.file)) lenses.push(...getClientCodeLenses(snapshot, path))
   for (const cluster of snapshot.clusters) lenses.push(...createDeploymentLenses(cluster, path))
   const nodes = snapshot.nodes.filter(node => node.files.some(file => file.path === path))
@@ -56,7 +56,7 @@ function listLenses(snapshot: Snapshot, path: string): readonly CodeLens[] {
   return lenses
 }
 
-function createKeyspaceLenses(snapshot: Snapshot, path: string): readonly CodeLens[] {
+function createKeyspaceLenses(snapshot: Snapshot, path: string, base: Snapshot | undefined): readonly CodeLens[] {
   const { keyspaces, reportingClusters } = snapshot
   const shown = [...keyspaces, ...listSketchedKeyspaces(snapshot)].filter(keyspace => {
     const { cluster, nameSpan, isSystem } = keyspace
@@ -69,7 +69,7 @@ function createKeyspaceLenses(snapshot: Snapshot, path: string): readonly CodeLe
   return [...groupBy(shown, ({ nameSpan }) => resolveOrigin(nameSpan).start).values()].flatMap(copies => {
     const lenses = copies
       .toSorted((a, b) => Number(isKeyspaceWeak(b)) - Number(isKeyspaceWeak(a)))
-      .map(keyspace => createToleranceLens(keyspace, reportingClusters.has(keyspace.nameSpan.file)))
+      .map(keyspace => createToleranceLens(keyspace, reportingClusters.has(keyspace.nameSpan.file), base))
     const { cluster, isSystem } = copies[0]!
     if (isSystem || cluster!.nodes.length === 0) return lenses
     return [
@@ -80,13 +80,14 @@ function createKeyspaceLenses(snapshot: Snapshot, path: string): readonly CodeLe
 }
 
 /** The summary is slow to compute for a large cluster, so some editors resolve the lens once it is visible. */
-function createToleranceLens(keyspace: Keyspace, namesCluster: boolean): CodeLens {
+function createToleranceLens(keyspace: Keyspace, namesCluster: boolean, base: Snapshot | undefined): CodeLens {
   const prefix = namesCluster ? `${formatClusterName(keyspace.cluster!.name)}: ` : ''
   return {
     span: resolveOrigin(keyspace.nameSpan),
     isSlow: true,
     get title() {
-      return prefix + (summarizeKeyspaceTolerance(keyspace) ?? 'Show failure tolerance…')
+      const change = base && describeToleranceEdit(base, keyspace)
+      return prefix + (change ?? summarizeKeyspaceTolerance(keyspace) ?? 'Show failure tolerance…')
     },
     // The simulation shows the failure together with its remedy.
     get command() {

@@ -2,6 +2,7 @@
 
 import { containsRedactedKey, redactWireGuardKeysInName } from '../source/redact-secrets.ts'
 import { mapEditToSource } from '../source/rendered-file.ts'
+import { getSpanText } from '../source/span.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { getCassandraYamlCompletions } from './cassandra-yaml/completion.ts'
@@ -30,6 +31,17 @@ export function getCompletions(
   trigger = '',
 ): readonly CompletionItem[] {
   if (cqlTriggerCharacters.includes(trigger) && !findCqlFile(snapshot, path)) return []
+  const items = listCompletions(snapshot, path, offset)
+  const typed = items.find(({ kind, label, replace }) => kind === 'name' && label === getSpanText(replace))
+  if (!typed) return items
+  // `dc=wesy` declares that name, and so does `ALTER TABLE wesy`. It is an answer only if it exists without this text.
+  const { file, start, end } = typed.replace
+  const erased = snapshot.withTexts(new Map([[path, file.text.slice(0, start) + file.text.slice(end)]]))
+  const exists = listCompletions(erased, path, start).some(({ label }) => label === typed.label)
+  return exists ? items : items.filter(({ label }) => label !== typed.label)
+}
+
+function listCompletions(snapshot: Snapshot, path: string, offset: number): readonly CompletionItem[] {
   const parsed = snapshot.parsed.get(path)
   const complete = (source: Snapshot) => collectCompletions(source, path, offset)
   const finishedItems =

@@ -26,3 +26,15 @@ export function dropHiddenAssertionCauses(findings: readonly Finding[]): readonl
   const keyspaces = new Set(findings.filter(isFailedAssertion).map(({ entities }) => entities[0]))
   return findings.filter(({ needsAssertion, entities }) => !needsAssertion || keyspaces.has(entities[0]))
 }
+
+/** Folds the assertions that cannot be checked for one reason under the first of them. */
+export function markSharedReasons(findings: readonly Finding[]): readonly Finding[] {
+  const firstIds = new Map<string, string>()
+  return findings.map(finding => {
+    if (finding.missingFact === undefined) return finding
+    const key = `${finding.span.file.path} ${finding.missingFact}`
+    const causedBy = firstIds.get(key)
+    if (causedBy === undefined) firstIds.set(key, finding.id)
+    return causedBy === undefined ? finding : { ...finding, causedBy, relation: 'same-reason' }
+  })
+}

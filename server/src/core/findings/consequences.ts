@@ -26,28 +26,55 @@ export function foldConsequences(findings: readonly Finding[]): readonly Finding
   return (byCause.get(undefined) ?? []).map(finding => addConsequences(finding, byCause.get(finding.id)))
 }
 
+const getRank = ({ severity }: Finding): number => severities.indexOf(severity)
+
+/** Sorts the most severe finding first. */
+export const compareSeverity = (a: Finding, b: Finding): number => getRank(a) - getRank(b)
+
 const maxListed = 5
 
-export function addConsequences<F extends Finding>(cause: F, unsorted: readonly Finding[] | undefined): F {
+/** With `since`, the name of a base revision, the consequences are those that a comparison with it found. */
+export function addConsequences<F extends Finding>(
+  cause: F,
+  unsorted: readonly Finding[] | undefined,
+  since?: string,
+): F {
   if (!unsorted) return cause
-  const getRank = ({ severity }: Finding) => severities.indexOf(severity)
-  const consequences = unsorted.toSorted((a, b) => getRank(a) - getRank(b))
-  const severity = severities[Math.min(getRank(cause), getRank(consequences[0]!))]!
-  const listed = consequences.slice(0, maxListed)
+  const consequences = unsorted.toSorted(compareSeverity)
+  const worst = consequences[0]!
+  const severity = severities[Math.min(getRank(cause), getRank(worst))]!
+  // What the edit would do if it were applied contradicts the cause, which says that it is not.
+  const listed = consequences.filter(({ relation }) => relation !== 'if-applied').slice(0, maxListed)
+  const isShared = consequences.every(({ relation }) => relation === 'same-reason')
+  const label = since === undefined ? 'Consequence' : `Since ${since}`
   const list = `${listed.map(({ headline }) => headline).join('; ')}${consequences.length > maxListed ? '; and more' : ''}`
-  const effects = listed.map(({ span, headline }) => ({ span, message: `Consequence: ${headline}` }))
-  const fold = <O extends Pick<Finding, 'detail' | 'related'>>(occurrence: O): O => ({
+  const summary = listed.length > 0 && `${since === undefined ? describeConsequences(consequences) : label}: ${list}.`
+  const effects = isShared ? [] : listed.map(({ span, headline }) => ({ span, message: `${label}: ${headline}` }))
+  // The headline must explain the color of the underline.
+  const addition =
+    (isShared && `, and neither can ${consequences.length} more`) ||
+    (since !== undefined && severity !== cause.severity && `. ${label}: ${worst.headline}`)
+  const fold = <O extends Pick<Finding, 'headline' | 'detail' | 'related'>>(occurrence: O): O => ({
     ...occurrence,
     severity,
-    detail: joinSentences(occurrence.detail, `${describeConsequences(consequences)}: ${list}.`),
+    headline: occurrence.headline + (addition || ''),
+    detail: joinSentences(occurrence.detail, summary),
     related: [...effects, ...occurrence.related],
   })
   const [first, ...others] = cause.occurrences
-  return { ...fold(cause), occurrences: [fold(first), ...others.map(fold)], consequences }
+  return {
+    ...fold(cause),
+    occurrences: [fold(first), ...others.map(fold)],
+    consequences: [...(cause.consequences ?? []), ...consequences],
+  }
 }
 
 /** For example: `This also causes 2 failed assertions and 6 other findings`. */
 export function describeConsequences(consequences: readonly Finding[]): string {
+  if (consequences.every(({ relation }) => relation === 'same-reason'))
+    return `The reason is the same for ${pluralize(consequences.length, 'other assertion')}`
+  if (consequences.every(({ relation }) => relation === 'if-applied'))
+    return `If you apply it with ALTER, it causes ${pluralize(consequences.length, 'finding')}`
   const assertions = consequences.filter(({ effect }) => effect === 'breaks-promise').length
   const others = consequences.length - assertions
   const counts = [

@@ -28,12 +28,13 @@ export function createFinding(rule: RuleMetadata, violation: Violation, subject:
   const { effect, restsOn } = weighViolation(violation, violation.effect ?? rule.effects[0])
   const appliesTo = violation.appliesTo ?? rule.appliesTo
   const plan = findPlanLink(violation.help)
+  const { formerSpan, locatesCause, missingFact, isNeverApplied } = violation
   return {
     rule: rule.id,
     severity: severityByEffect[effect],
     effect,
     certainty: violation.certainty ?? rule.certainty,
-    ...omitUndefined({ appliesTo, restsOn, formerSpan: violation.formerSpan, locatesCause: violation.locatesCause }),
+    ...omitUndefined({ appliesTo, restsOn, formerSpan, locatesCause, missingFact, isNeverApplied }),
     ...renderViolation(violation),
     span: violation.span,
     related: (violation.related ?? []).map(({ span, message }) => ({ span, message: sanitizeMessage(message) })),

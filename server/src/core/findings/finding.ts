@@ -38,6 +38,8 @@ export interface RawFinding {
   readonly span: Span
   readonly formerSpan?: Span
   readonly locatesCause?: true
+  readonly isNeverApplied?: true
+  readonly missingFact?: string
   /** Set if only failed assertions supersede it. */
   readonly needsAssertion?: true
   readonly related: readonly RelatedLocation[]
@@ -90,6 +92,8 @@ export interface Finding extends FindingOccurrence {
   readonly parts?: readonly Finding[]
   /** The id of the finding whose fix removes this one. */
   readonly causedBy?: string
+  /** Set if it is no plain consequence: it holds only once an ignored edit is applied, or it shares a reason. */
+  readonly relation?: 'if-applied' | 'same-reason'
   /** Set if it is reported only because of the findings that it causes. */
   readonly isInferred?: true
   /** Set where consequences are folded (`consequences.ts`): the findings that it stands for, the most severe first. */

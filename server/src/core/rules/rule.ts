@@ -167,6 +167,10 @@ export interface Violation extends ViolationText {
    * A failed assertion that supersedes it does not show this place, so both are shown (`findings/assertion-causes.ts`).
    */
   readonly locatesCause?: true
+  /** Why an assertion cannot be checked. Those with the same reason are shown as one. */
+  readonly missingFact?: string
+  /** No running cluster will apply the edit, so what other rules say about it holds only if the user does. */
+  readonly isNeverApplied?: true
   /** Required if the rule has several effects. Defaults to the rule's only effect. */
   readonly effect?: FindingEffect
   /** Overrides the rule's certainty. */

@@ -25,6 +25,17 @@ export function findMergeConflict(file: SourceFile): MergeConflict | undefined {
   }
 }
 
+/** Replaces each conflict, with both of its sides, by spaces. The offsets and the lines stay. */
+export function blankConflicts(text: string): string {
+  let isInside = false
+  const blank = (line: string): string => {
+    const isBlanked = isInside || line.startsWith('<<<<<<< ')
+    isInside = isBlanked && !line.startsWith('>>>>>>> ')
+    return isBlanked ? ' '.repeat(line.length) : line
+  }
+  return text.split('\n').map(blank).join('\n')
+}
+
 const markerPattern = /(?:(?:<{7}|>{7}|\|{7})(?: [^\r\n]{0,400})?|={7}[ \t]{0,99})(?![^\r\n])/y
 
 /** Returns the end of the line that starts at an offset, if it is one of the markers. */

@@ -1,5 +1,6 @@
 /**
- * Prepares two revisions for comparison when a deployment file or foretell.yaml cannot be parsed in one of them.
+ * Prepares two revisions for comparison when a deployment file or foretell.yaml cannot be parsed in one of them, or
+ * when any file has a merge conflict.
  *
  * The nodes that depend on such a file are missing from that revision, which would look as if they had been removed or
  * added. The unreadable file is therefore put into the other revision as well, so that both lack the same nodes.
@@ -16,7 +17,7 @@ function listUnreadableFiles({ deployments, parsed }: Snapshot): readonly Source
   return [
     ...deployments.flatMap(({ unreadableFile }) => unreadableFile?.problem.span.file ?? []),
     ...[...parsed.values()].flatMap(({ kind, file, problems }) =>
-      kind === 'foretell-yaml' && problems.length > 0 ? file : [],
+      problems.some(problem => kind === 'foretell-yaml' || problem.kind === 'merge-conflict') ? file : [],
     ),
   ]
 }

@@ -8,7 +8,7 @@
 import { memoize } from '../cache/memoize.ts'
 import { unique } from '../collections/lists.ts'
 import { isAdviceForLab, isFindingApplicable, isWorthReporting } from '../findings/applicability.ts'
-import { dropHiddenAssertionCauses, keepAssertionCauses } from '../findings/assertion-causes.ts'
+import { dropHiddenAssertionCauses, keepAssertionCauses, markSharedReasons } from '../findings/assertion-causes.ts'
 import { mergeClientLines } from '../findings/client-lines.ts'
 import { createFindingsWithIds, listFindingEntityNames } from '../findings/create-finding.ts'
 import type { EntityResolver } from '../findings/entity-names.ts'
@@ -101,15 +101,14 @@ export function finalizeFindings(
     .sort((a, b) => compareByLocation(a, b))
   const getGroupScope = (path: string) => (isolated ? path : (configs.getConfig(path).file?.path ?? ''))
   const named = nameFindings(groupFindingsByCause(shown, names, getGroupScope), finalizeContext)
+  const findings = scopes.flatMap(scope =>
+    dropHiddenAssertionCauses(applyConfiguredBaseline(scope.filterFindings(named), scope)).filter(
+      ({ rule }) => rule !== 'suppressions/needless' || !finalizeContext.hasMissingNodes?.(scope.config),
+    ),
+  )
   return {
     failedRules,
-    findings: scopes
-      .flatMap(scope =>
-        dropHiddenAssertionCauses(applyConfiguredBaseline(scope.filterFindings(named), scope)).filter(
-          ({ rule }) => rule !== 'suppressions/needless' || !finalizeContext.hasMissingNodes?.(scope.config),
-        ),
-      )
-      .sort((a, b) => compareByLocation(a, b)),
+    findings: markSharedReasons(findings.sort((a, b) => compareByLocation(a, b))),
     suppressed: applied.flatMap(({ suppressed }) =>
       suppressed.map(entry => ({
         ...entry,
@@ -185,16 +184,29 @@ export function finalizeChangeFindings(
     .filter(({ rule }) => rules.has(rule))
     .sort((a, b) => compareByLocation(a, b))
   const getGroupScope = (path: string) => configs.getConfig(path).file?.path ?? ''
-  const shownStateFindings = stateFindings.filter(({ occurrences }) =>
-    occurrences.some(occurrence => unsuperseded.has(occurrence)),
+  const shownStateFindings = stateFindings.filter(
+    ({ occurrences, needsAssertion }) => needsAssertion || occurrences.some(occurrence => unsuperseded.has(occurrence)),
   )
+  const groups = groupFindingsByCause(mergeFindingsOfSharedLines(shown), names, getGroupScope)
   return [
-    ...shownStateFindings,
-    ...nameFindings(groupFindingsByCause(mergeFindingsOfSharedLines(shown), names, getGroupScope), {
-      names,
-      joins,
-    }).map(finding => stateHarms(finding)),
+    ...dropHiddenAssertionCauses(shownStateFindings),
+    ...markUnappliedEffects(nameFindings(groups, { names, joins }).map(finding => stateHarms(finding))),
   ].sort((a, b) => compareByLocation(a, b))
+}
+
+/** Folds what a schema edit would do under the finding that no running cluster will apply it. */
+function markUnappliedEffects(findings: readonly Finding[]): readonly Finding[] {
+  const ignored = findings.filter(({ isNeverApplied }) => isNeverApplied)
+  const isSameEdit = (a: RawFinding, b: RawFinding): boolean =>
+    (a.span.file === b.span.file && a.span.start < b.span.end && b.span.start < a.span.end) ||
+    a.entities.some(entity => entity.kind === 'statement' && b.entities.includes(entity))
+  return findings.map(finding => {
+    // A rejected statement fails on every new cluster.
+    const mayFold = !finding.isNeverApplied && finding.effect !== 'refuses'
+    const causes = mayFold ? finding.occurrences.map(part => ignored.find(other => isSameEdit(other, part))) : []
+    const cause = causes.every(Boolean) && causes[0]
+    return cause ? { ...finding, causedBy: cause.id, relation: 'if-applied' } : finding
+  })
 }
 
 /**

@@ -16,6 +16,8 @@ import { findSettingDoc } from '../../catalog/settings-prose.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { omitUndefined } from '../../collections/omit-undefined.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
+import { requiredSettings } from '../../model/node/stand-in-nodes.ts'
+import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CompletionItem } from '../editor-types.ts'
 import { findSettingCompletionContext, type SettingCompletionContext } from './completion-context.ts'
@@ -30,7 +32,7 @@ import {
 } from './key-path.ts'
 import { describeSettingDefault, describeSettingType, isSecretSetting } from './setting-messages.ts'
 import { getSettingSnippet } from './snippets.ts'
-import { completeSettingValue, suggestSeedList } from './value-completion.ts'
+import { completeSettingValue, listOtherNodes, suggestSeedList } from './value-completion.ts'
 
 /** The context in which the keys of a block are suggested. */
 interface KeyCompletionContext {
@@ -38,6 +40,8 @@ interface KeyCompletionContext {
   readonly version: CassandraVersion
   /** Comma-separated addresses, for snippets that contain a seed list. */
   readonly seeds: string
+  /** The file of another node. */
+  readonly neighbor: ParsedCassandraYaml | undefined
 }
 
 /** Returns the completion items at an offset of a cassandra.yaml. Returns an empty list when nothing applies. */
@@ -54,7 +58,8 @@ export function getCassandraYamlCompletions(
   const dotIndex = cursor.keys.length === 0 && acceptsDottedKeys(version.series) ? cursor.prefix.lastIndexOf('.') : -1
   if (dotIndex > 0) return completeDottedKeys(cursor.prefix.slice(0, dotIndex), cursor, version)
   const block = findSettingBlockSchema(version.series, cursor.keys)
-  if (block) return completeBlockKeys(block, { cursor, version, seeds: suggestSeedList(snapshot, path) })
+  const neighbor = listOtherNodes(snapshot, path)[0]?.yaml
+  if (block) return completeBlockKeys(block, { cursor, version, seeds: suggestSeedList(snapshot, path), neighbor })
   return cursor.inListItem ? completeSettingValue(snapshot, path, version.series, { ...cursor, target: 'item' }) : []
 }
 
@@ -89,7 +94,7 @@ function completeClassKeys(className: string, context: KeyCompletionContext): re
     if (property.readOnly || usedKeys.has(name)) continue
     const snippet = cursor.hasColon ? undefined : buildBlockSnippet(name, isTopLevel, context)
     const deprecated = property.deprecated !== undefined
-    const rank = deprecated ? 3 : () => rankCurrentKey(name, isTopLevel)
+    const rank = deprecated ? 3 : () => (isTopLevel ? rankSetting(name, context) : 1)
     items.push(createKeyItem(name, context, { rank, deprecated, ...omitUndefined({ snippet }) }))
   }
   for (const [name, renamed] of Object.entries(shape.replaced ?? {}))
@@ -107,9 +112,26 @@ function listUsedKeys(siblingKeys: ReadonlySet<string>, isTopLevel: boolean): Re
   return new Set([...siblingKeys].flatMap(key => listSettingAliases(key.split('.')[0]!)))
 }
 
-/** Ranks a key that is not deprecated. Of the hundreds of top-level settings, those with a description come first. */
-function rankCurrentKey(name: string, isTopLevel: boolean): number {
-  return !isTopLevel || findSettingDoc(getLatestSettingName(name)) !== undefined ? 1 : 2
+/** Nearly every production node sets these. */
+const usualSettings = [
+  'cluster_name',
+  'listen_address',
+  'rpc_address',
+  'num_tokens',
+  'commitlog_sync_period',
+  'data_file_directories',
+  'commitlog_directory',
+  'authenticator',
+  'authorizer',
+]
+
+/** Of the hundreds of top-level settings, the required ones come first, and those without a description last. */
+function rankSetting(name: string, { neighbor }: KeyCompletionContext): number {
+  const latest = getLatestSettingName(name)
+  if (requiredSettings.includes(latest)) return -2
+  if (findYamlEntry(neighbor?.root, name)) return -1
+  if (usualSettings.includes(latest)) return 0
+  return findSettingDoc(latest) === undefined ? 2 : 1
 }
 
 /** Completes a top-level key of the form `block.option: value`. */

@@ -54,7 +54,7 @@ export function findNodesUsingFile(snapshot: Snapshot, path: string): NodesUsing
 }
 
 /** Matches the settings that are expected to differ on every node. */
-const perNodeSettingPattern = /^(?:listen_|broadcast_|rpc_address|rpc_interface|initial_token$)/
+export const perNodeSettingPattern = /^(?:listen_|broadcast_|rpc_address|rpc_interface|initial_token$)/
 
 /** A setting that a file sets or omits, resolved in the Cassandra version of the file's node. */
 interface SettingQuery {

@@ -25,8 +25,7 @@ import type { SettingCompletionContext } from './completion-context.ts'
 import { resolveSettingKeyPath } from './key-path.ts'
 import { findNodesUsingFile } from './node-values.ts'
 import { describeSettingDefault, isSecretSetting } from './setting-messages.ts'
-
-type Suggestion = Omit<CompletionItem, 'replace'>
+import { preferValuesOfNodes, type Suggestion, suggestClass } from './usual-values.ts'
 
 /** Completes the value of the last key of `cursor`, or an item of that key's list. */
 export function completeSettingValue(
@@ -39,16 +38,15 @@ export function completeSettingValue(
   const last = keys.at(-1)
   const resolved = resolveSettingKeyPath(series, keys)
   if (!last || !resolved) return []
+  const names = keys.map(({ key }) => key)
+  const isItem = cursor.target === 'item'
   const suggestions =
     suggestWorkspaceNames(snapshot, path, last.key) ??
-    suggestValues({
-      series,
-      path: keys.map(({ key }) => key),
-      key: last.key,
-      definition: resolved.definition,
-      prefix,
-      isItem: cursor.target === 'item',
-    })
+    preferValuesOfNodes(
+      suggestValues({ series, path: names, key: last.key, definition: resolved.definition, prefix, isItem }),
+      isItem ? [] : listOtherNodes(snapshot, path),
+      names,
+    )
   return suggestions.map(suggestion => ({ ...suggestion, replace }))
 }
 
@@ -80,7 +78,7 @@ function suggestValues(context: ValueContext): readonly Suggestion[] {
   if (isSecretSetting(key)) return []
   const classes = listValidClasses(context)
   if (classes.length > 0)
-    return acceptsClassName(context) ? classes.map((name, rank) => suggest(name, 'value', rank, 'class')) : []
+    return acceptsClassName(context) ? classes.map(suggestClass) : []
   if (key === 'inherits' || !definition) return []
   const isList = definition.type.endsWith('[]') || definition.type === 'List' || definition.type === 'Set'
   if (isItem && !isList) return []
@@ -204,6 +202,11 @@ function findCandidateClusters(snapshot: Snapshot, path: string): readonly Clust
     cluster => name !== undefined && cluster.nodes.some(node => knownValue(node.clusterName) === name),
   )
   return sameName.length > 0 ? sameName : snapshot.clusters
+}
+
+/** Lists the nodes that a file is likely to resemble, without those that use it. */
+export function listOtherNodes(snapshot: Snapshot, path: string): readonly Node[] {
+  return findCandidateClusters(snapshot, path).flatMap(({ nodes }) => nodes.filter(({ yaml }) => yaml?.file.path !== path))
 }
 
 function findNodeAddress(node: Node): string | undefined {

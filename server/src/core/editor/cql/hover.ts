@@ -83,5 +83,5 @@ function renderReplicationFactorHover(
   return [
     datacenter ? `${replicas} in datacenter ${formatBold(datacenter.name)} (${nodes}, ${racks})` : replicas,
     `A quorum is a majority, ${quorum}, so ${rf === quorum ? 'none' : rf - quorum} can be down.`,
-  ].join('\n\n')
+  ].join('  \n')
 }

@@ -14,17 +14,18 @@ import type { QueryTable } from '../../validation/cql/query/query-table.ts'
 import { getTableCatalog } from './query-context.ts'
 import { listOpenParentheses, type StatementContext, type Suggestion, suggestKeywords } from './suggestion.ts'
 
-const startsItem = (tokens: readonly CqlToken[]): boolean =>
+export const startsItem = (tokens: readonly CqlToken[]): boolean =>
   isCqlSymbol(tokens.at(-1), '(') || isCqlSymbol(tokens.at(-1), ',')
 
 /** Finds the table whose name follows a keyword. */
-function findTableAfter(
+export function findTableAfter(
   keyword: string,
   { snapshot, file, tokens, keyspace }: StatementContext,
 ): QueryTable | undefined {
   const index = tokens.findIndex(token => isCqlWord(token, keyword)) + 1
   const { keyspace: qualifier, name } = parseCqlQualifiedName({ file, tokens, index })
-  const position = { keyspace: qualifier?.text ?? keyspace }
+  // The statement itself may drop the column that is being typed.
+  const position = { keyspace: qualifier?.text ?? keyspace, path: file.path, offset: tokens[0]!.start }
   return name && resolveNamedTable(getTableCatalog(snapshot), name.text, position).definitions[0]
 }
 

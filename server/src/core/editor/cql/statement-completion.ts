@@ -3,8 +3,7 @@
  * workspace, and column types.
  */
 
-import { formatCqlIdentifier, getCqlKeywords } from '../../catalog/cql-keywords.ts'
-import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import { formatCqlIdentifier } from '../../catalog/cql-keywords.ts'
 import { unique } from '../../collections/lists.ts'
 import { getOperationKeyspace } from '../../model/keyspace/scripted-operations.ts'
 import { indexTableCatalog } from '../../model/keyspace/table-catalog.ts'
@@ -12,9 +11,10 @@ import { resolveNamedTable } from '../../model/keyspace/table-lookup.ts'
 import { isCqlWord } from '../../syntax/cql/cursor.ts'
 import type { CqlToken } from '../../syntax/cql/lexer.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
+import { suggestInAlterTable } from './alter-completion.ts'
 import { suggestIndexTargets, suggestInKey } from './key-completion.ts'
 import { getTableCatalog } from './query-context.ts'
-import type { StatementContext, Suggestion } from './suggestion.ts'
+import { type StatementContext, type Suggestion, suggestTypes } from './suggestion.ts'
 
 const objectTypes = [
   'KEYSPACE',
@@ -29,7 +29,6 @@ const objectTypes = [
 ]
 /** ALTER does not apply to the other object types. */
 const alterableTypes = new Set(['KEYSPACE', 'TABLE', 'TYPE', 'MATERIALIZED VIEW', 'ROLE'])
-const collectionTypes = ['list', 'set', 'map', 'tuple', 'frozen']
 
 export function suggestNextCqlWords(context: StatementContext): readonly Suggestion[] {
   const { snapshot, series, tokens, keyspace } = context
@@ -42,6 +41,7 @@ export function suggestNextCqlWords(context: StatementContext): readonly Suggest
   const isQualified = words.at(-1) === '.'
   if (expectsTableName(isQualified ? words.slice(0, -2) : words))
     return suggestTables(snapshot, isQualified ? words.at(-2) : undefined, keyspace)
+  if (verb === 'alter' && (object === 'table' || object === 'columnfamily')) return suggestInAlterTable(context)
   if (verb !== 'create') return []
   if (object === 'index') return suggestIndexTargets(context)
   if (object === 'materialized') return suggestInKey(context, true)
@@ -85,23 +85,4 @@ function expectsType(tokens: readonly CqlToken[]): boolean {
     (name?.kind === 'word' || name?.kind === 'quoted-name') &&
     name.text !== 'primary'
   )
-}
-
-function suggestTypes(series: VersionSeries): readonly Suggestion[] {
-  const nativeTypes = [...getCqlKeywords(series)].flatMap(([word, wordClass]) =>
-    wordClass === 'native-type' ? word : [],
-  )
-  return [
-    ...nativeTypes.map((label): Suggestion => ({ label, kind: 'value', detail: 'type', insertText: label, rank: 0 })),
-    ...collectionTypes.map(
-      (label): Suggestion => ({
-        label,
-        kind: 'snippet',
-        detail: 'parameterized type',
-        insertText: `${label}<$1>$0`,
-        snippet: true,
-        rank: 1,
-      }),
-    ),
-  ]
 }

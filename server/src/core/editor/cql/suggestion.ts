@@ -1,4 +1,5 @@
 /** What the parts of CQL completion share. */
+import { getCqlKeywords } from '../../catalog/cql-keywords.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { isCqlSymbol } from '../../syntax/cql/cursor.ts'
@@ -38,4 +39,25 @@ export function listOpenParentheses(tokens: readonly CqlToken[]): readonly numbe
     else if (isCqlSymbol(token, ')')) open.pop()
   }
   return open
+}
+
+const collectionTypes = ['list', 'set', 'map', 'tuple', 'frozen']
+
+export function suggestTypes(series: VersionSeries): readonly Suggestion[] {
+  const nativeTypes = [...getCqlKeywords(series)].flatMap(([word, wordClass]) =>
+    wordClass === 'native-type' ? word : [],
+  )
+  return [
+    ...nativeTypes.map((label): Suggestion => ({ label, kind: 'value', detail: 'type', insertText: label, rank: 0 })),
+    ...collectionTypes.map(
+      (label): Suggestion => ({
+        label,
+        kind: 'snippet',
+        detail: 'parameterized type',
+        insertText: `${label}<$1>$0`,
+        snippet: true,
+        rank: 1,
+      }),
+    ),
+  ]
 }

@@ -108,6 +108,7 @@ export function gatherKeyspaces(
           version,
           defaultRf: settings.defaultRf,
           isRecord: parsed.isSchemaDump,
+          hasConflict: parsed.problems.length > 0,
         })
       else if (statement.kind === 'drop-keyspace') dropKeyspace(drafts, statement, version)
     }
@@ -122,12 +123,14 @@ interface ExecutionContext {
   readonly defaultRf: Fact<number>
   /** The statement describes a keyspace that exists, so it is not validated. */
   readonly isRecord: boolean
+  /** The script has a merge conflict, so the replication that it sets is unknown. */
+  readonly hasConflict: boolean
 }
 
 function applyKeyspaceStatement(
   drafts: Map<string, KeyspaceDraft>,
   statement: CqlKeyspaceStatement,
-  { version, defaultRf, isRecord }: ExecutionContext,
+  { version, defaultRf, isRecord, hasConflict }: ExecutionContext,
 ): void {
   const { name } = statement
   if (!name || (!isRecord && skipExistingSystemKeyspace(drafts, statement, version))) return
@@ -136,9 +139,11 @@ function applyKeyspaceStatement(
   const withoutEarlier = isCreate ? 'none' : undefined
   const previous = earlier?.exists ? earlier.replication : withoutEarlier
   const exists = earlier?.exists && earlier.statements.some(({ applied }) => applied)
-  const applied = (isRecord || isKeyspaceStatementValid(statement, version.series)) && !(isCreate && exists)
+  const applied = (isRecord || hasConflict || isKeyspaceStatementValid(statement, version.series)) && !(isCreate && exists)
   const property = findCqlProperty(statement.properties, 'replication')
-  const replication = readReplication(property, version.series) ?? readPlaceholderReplication(property)
+  const replication = hasConflict
+    ? ({ kind: 'unrecognised', className: '', span: statement.span } as const)
+    : (readReplication(property, version.series) ?? readPlaceholderReplication(property))
   const draft = earlier?.exists === true ? earlier : createKeyspaceDraft(name, statement.span)
   drafts.set(name.text, draft)
   const replaces = applied || !draft.statements.some(execution => execution.applied)

@@ -22,6 +22,8 @@ import { getNodeInterfaces, isInTunnelNetwork, isSameAddress } from './mesh-quer
  * case the interface does not exist.
  */
 export function isInterfaceRejected(mesh: Mesh, { file, node }: MeshInterface): boolean {
+  // Nobody deploys a merge conflict. What the file will say is unknown.
+  if (file.problems.some(({ kind }) => kind === 'merge-conflict')) return false
   if (file.managed)
     return file.managed.issues.some(({ ignores }) => ignores === 'interface' || ignores === 'configuration')
   const toolsVersion = node?.config.wireguardTools ?? mesh.config.wireguardTools

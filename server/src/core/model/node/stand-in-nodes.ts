@@ -118,7 +118,8 @@ function createStandIn(
   return { node: createNode(draft, version), ...onBasis(basis) }
 }
 
-const requiredSettings = ['partitioner', 'commitlog_sync', 'endpoint_snitch', 'seed_provider']
+/** Cassandra does not start without these. */
+export const requiredSettings = ['partitioner', 'commitlog_sync', 'endpoint_snitch', 'seed_provider']
 
 /** A file that nothing installs and that lacks several required settings is probably a part of another one. */
 function prepareYaml(yaml: ParsedCassandraYaml, { isInstalled, hasEntryPoint }: FileUse): ParsedCassandraYaml {

@@ -100,7 +100,8 @@ function reportUndecided({ value, span }: Located<string>, entity: Entity, reaso
     span,
     headline: `Assertion "${value}" cannot be checked`,
     detail: `It is undecided because ${reason}.`,
-    help: help ?? 'Add the missing fact that `foretell check --verbose` names',
+    help: help ?? 'Add the missing fact to the files of the cluster, or to foretell.yaml',
+    missingFact: reason,
     entities: [entity],
   }
 }

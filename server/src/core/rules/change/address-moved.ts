@@ -6,6 +6,7 @@ import { isLoopback, normalizeIpAddress } from '../../ip/ip-network.ts'
 import { formatSeedEntry } from '../../model/cluster/seed-map.ts'
 import { addressEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
@@ -64,7 +65,10 @@ rpc_address: 10.20.1.31
         span: first,
         headline: text`Node ${after} moves to ${newAddress}, but its old address is still used in ${references.length} [location|locations]`,
         help: text`Replace ${oldAddress} with ${newAddress} in the same edit`,
-        related: rest.slice(0, 20).map(span => ({ span, message: 'The old address is also used here' })),
+        related: [
+          { span: findFactSpan(after.addresses.effectiveBroadcast) ?? after.span, message: 'The new address' },
+          ...rest.slice(0, 20).map(span => ({ span, message: 'The old address is also used here' })),
+        ],
         entities: [addressEntity(change.after, oldAddress)],
         relatedEntities: [after],
         fixes: () => [

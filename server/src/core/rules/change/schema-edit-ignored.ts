@@ -84,10 +84,7 @@ function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
       changes[0]!
     const problem = describeSkippedChange(change, changes.length > 1)
     if (problem === undefined) continue
-    const note =
-      changes.some(isReviewedAsApplied) &&
-      'First read the other findings about this edit. They describe what will happen when you apply the change.'
-    yield { ...locateSchemaChange(edit, change), ...problem, detail: joinSentences(problem.detail, note) }
+    yield { ...locateSchemaChange(edit, change), ...problem, isNeverApplied: true }
   }
 }
 
@@ -104,21 +101,10 @@ function* checkObsoleteOption(edit: ClusterEdit, change: SchemaChange): Iterable
   }
 }
 
-/** Other rules report what a new value of these options will do, whether or not the edited statement runs. */
-const reviewedOptions: ReadonlySet<string> = new Set([
-  'replication',
-  'gc_grace_seconds',
-  'default_time_to_live',
-  'compaction',
-])
-
-const isReviewedAsApplied = (change: SchemaChange) =>
-  change.action === 'changed' && change.attribute.kind === 'option' && reviewedOptions.has(change.attribute.name)
-
 function describeSkippedChange(
   change: SchemaChange,
   hasOthers: boolean,
-): (ViolationText & { readonly detail: string }) | undefined {
+): ViolationText | undefined {
   const { conditional, script, objectKind } = change.operation
   if (change.action !== 'changed' || change.skippedBecause === 'applied-migration')
     return {

@@ -92,7 +92,8 @@ client_encryption_options:
       const address = knownValue(node.addresses.rpc)
       // WireGuard encrypts the traffic that other hosts send to a mesh address.
       const isTunneled = address !== undefined && isTunnelAddress(node, address)
-      return (mode === 'off' || mode === 'optional') && !isTunneled
+      const mayBeTunneled = isTunneled || node.wireguard.some(({ problems }) => problems.length > 0)
+      return (mode === 'off' || mode === 'optional') && !mayBeTunneled
     })
     // Nodes that are open to every network take priority. Those on an internal network are reported only if there are
     // none.

@@ -8,6 +8,7 @@ import { fileEntity, nodeSettingEntity } from '../../model/entity.ts'
 import { findMisspelledProviderKey } from '../../model/node/identity-settings.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNodeStartupErrors, type WithVersionNote } from '../../model/node/settings-validation.ts'
+import { requiredSettings } from '../../model/node/stand-in-nodes.ts'
 import { knownValue } from '../../source/fact.ts'
 import { isWholeFile } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
@@ -25,7 +26,7 @@ function isEmptyConfig({ root, keysMayBeElsewhere, problems }: ParsedCassandraYa
 }
 
 /** Reports a file that is empty or contains only comments. */
-function reportEmptyFile(file: SourceFile): Violation {
+function reportEmptyFile(node: Node, file: SourceFile): Violation {
   const firstLine = /\S[^\n]{0,200}/.exec(file.text.slice(0, 10_000))
   const start = firstLine?.index ?? 0
   return {
@@ -34,6 +35,7 @@ function reportEmptyFile(file: SourceFile): Violation {
     headline: 'Cassandra will not start because this file has no settings',
     help: 'Add at least partitioner, commitlog_sync, a snitch and seeds, or remove the file',
     entities: [fileEntity(file)],
+    fixes: context => [buildInsertFix(node, requiredSettings, context)],
   }
 }
 
@@ -96,7 +98,7 @@ seed_provider:
   valid: '#- cluster: 1x1',
   *check(node) {
     if (node.yaml?.template && !isWholeFile(node.yaml.file)) return
-    if (node.yaml && isEmptyConfig(node.yaml)) yield reportEmptyFile(node.yaml.file)
+    if (node.yaml && isEmptyConfig(node.yaml)) yield reportEmptyFile(node, node.yaml.file)
     const missing = getNodeStartupErrors(node).filter(({ kind }) => kind === 'missing')
     const misspelled = getMisspelledSettings(node)
     const fixable = missing.filter(
@@ -165,10 +167,13 @@ function buildInsertFix(node: Node, names: readonly string[], { getClusterNodes 
       : 'commitlog_sync_period_in_ms: 10000'
     return listSettingAliases('commitlog_sync_period').some(isSet) ? line : [line, period]
   })
+  const { root, file } = node.yaml!
+  const end = { file, start: file.text.length, end: file.text.length }
+  const newText = `${file.text === '' || file.text.endsWith('\n') ? '' : '\n'}${lines.join('\n')}\n`
   return {
     title: names.length === 1 ? `Add ${lines[0]!.split('\n')[0]}` : `Add ${formatList(names, 5)}`,
     safe: false,
-    edits: [appendLines(node.yaml!.root!.span, ...lines)],
+    edits: [root ? appendLines(root.span, ...lines) : { span: end, newText }],
   }
 }
 

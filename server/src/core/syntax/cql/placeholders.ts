@@ -6,9 +6,10 @@ import { isCqlSymbol, isCqlWord } from './cursor.ts'
 import type { CqlToken } from './lexer.ts'
 import type { CqlTableStatement, ParsedCql } from './syntax-tree.ts'
 
-/** Checks for conditions and loops, whose statements may be alternatives. */
+/** Checks for conditions, loops and merge conflicts, whose statements may be alternatives. */
 export const hasBranches = memoize(
-  ({ template, file }: ParsedCql): boolean => template && containsControlStructure(file.text),
+  ({ template, file, problems }: ParsedCql): boolean =>
+    problems.length > 0 || (template && containsControlStructure(file.text)),
 )
 
 /** Checks whether a template may add or rename columns or parts of the key. The name of the table does not matter. */

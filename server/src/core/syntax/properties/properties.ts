@@ -61,7 +61,7 @@ export function parseSnitchProperties(file: SourceFile, kind: 'rackdc' | 'topolo
   const entries: PropertiesFileEntry[] = []
   const problems: (PropertiesEscapeProblem | MergeConflict)[] = conflict ? [conflict] : []
   const uncommented: string[] = []
-  let keysMayBeElsewhere = false
+  let keysMayBeElsewhere = conflict !== undefined
   const isUndecided = isInUnresolvedBranch(file)
   for (const line of conflict ? [] : readLogicalLines(blankLeftoverMarkers(file, 'lines'))) {
     const raw = file.text.slice(line.start, line.end)

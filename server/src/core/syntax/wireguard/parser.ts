@@ -97,7 +97,7 @@ export function parseWireGuard(file: SourceFile): ParsedWireGuard {
     linesMayBeElsewhere: isIncomplete,
     isPeersOnly: iface.headers.length === 0 && iface.settings.length === 0 && peers.length > 0,
     amneziaKeys: parser.amneziaKeys,
-    interface: iface,
+    interface: conflict ? { ...iface, addressesUnknown: true } : iface,
     peers,
     settings: parser.settings,
     headers: parser.headers,

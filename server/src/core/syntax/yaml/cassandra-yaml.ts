@@ -5,7 +5,7 @@ import { isWholeFile } from '../../source/rendered-file.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
 import { blankLeftoverMarkers } from '../leftover-markers.ts'
-import { findMergeConflict } from '../merge-conflict.ts'
+import { blankConflicts, findMergeConflict } from '../merge-conflict.ts'
 import type { ParsedCassandraYaml } from '../parsed-file.ts'
 import { parseYamlWithBlockCache, type YamlBlockCache } from './block-cache.ts'
 import { advanceTemplateDepth } from './template-depth.ts'
@@ -59,7 +59,7 @@ function parseUncached(file: SourceFile): ParsedCassandraYaml {
   const masked = maskYamlTemplate(file)
   const { root, problems } = parseYamlDocument(file, {
     ...masked,
-    text: blankLeftoverMarkers(file, 'yaml', masked.text),
+    text: conflict ? blankConflicts(masked.text) : blankLeftoverMarkers(file, 'yaml', masked.text),
   })
   const marked = root?.kind === 'mapping' ? markUppercasePlaceholders(root, file) : undefined
   const mapping = marked && removeSopsMetadata(marked)

@@ -1,0 +1,56 @@
+/** Gives each edited line one problem in the editor, by folding the findings of the change rules. */
+
+import { addToGroup } from '../collections/group-by.ts'
+import { keepBest } from '../collections/lists.ts'
+import { compareSeverity, foldConsequences } from '../findings/consequences.ts'
+import { expandOccurrences, type Finding, type FindingAtOccurrence, isErrorOrWarning } from '../findings/finding.ts'
+import { offsetToPosition } from '../source/line-index.ts'
+import type { Span } from '../source/span.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
+
+export interface FoldedChanges {
+  /** The findings of the change rules that stay problems of their own. */
+  readonly leading: readonly FindingAtOccurrence[]
+  /** The others, by the `getProblemKey` of the finding that they are folded under. */
+  readonly folded: ReadonlyMap<string, readonly FindingAtOccurrence[]>
+}
+
+/** Identifies a row of the Problems panel across edits. */
+export const getProblemKey = ({ id, occurrenceIndex }: FindingAtOccurrence): string => `${id} ${occurrenceIndex}`
+
+/**
+ * Folds each finding of a change rule under an ordinary finding on its lines, or else under the worst one of its kind
+ * there. An info that the base has too is not about the edit, and so folds nothing.
+ */
+export function foldChanges(added: readonly Finding[], snapshot: Snapshot): FoldedChanges {
+  const addedIds = new Set(added.map(({ id }) => id))
+  const isNew = ({ id }: Finding): boolean => addedIds.has(id)
+  const changes = foldConsequences(added.filter(({ rule }) => rule.startsWith('change/')))
+    .flatMap(expandOccurrences)
+    // A span in the base's text of a file does not match the current lines.
+    .filter(({ span: { file } }) => snapshot.parsed.get(file.path)?.file.text === file.text)
+    .sort((a, b) => compareSeverity(a, b) || a.span.end - a.span.start - (b.span.end - b.span.start))
+  const leadingByPath = new Map<string, FindingAtOccurrence[]>()
+  const folded = new Map<string, FindingAtOccurrence[]>()
+  for (const change of changes) {
+    const { path } = change.span.file
+    const listBeside = (span: Span) =>
+      snapshot.getFileFindings(span.file.path).filter(finding => shareLine(finding.span, span))
+    const own = listBeside(change.span).filter(finding => isNew(finding) || isErrorOrWarning(finding))
+    // A finding about what the edit leaves behind, such as an old address, points back to the edited line.
+    const ordinary = own.length > 0 ? own : change.related.flatMap(({ span }) => listBeside(span).filter(isNew))
+    const lead =
+      keepBest(ordinary.sort(compareSeverity), isNew)[0] ??
+      leadingByPath.get(path)?.find(({ span }) => shareLine(span, change.span))
+    if (!lead) addToGroup(leadingByPath, path, change)
+    else if (!folded.get(getProblemKey(lead))?.some(({ id }) => id === change.id))
+      addToGroup(folded, getProblemKey(lead), change)
+  }
+  return { leading: [...leadingByPath.values()].flat(), folded }
+}
+
+function shareLine(a: Span, b: Span): boolean {
+  const getLine = (offset: number): number => offsetToPosition(a.file, offset).line
+  const getLastLine = ({ start, end }: Span): number => getLine(Math.max(start, end - 1))
+  return a.file.text === b.file.text && getLine(a.start) <= getLastLine(b) && getLine(b.start) <= getLastLine(a)
+}
