@@ -137,9 +137,9 @@ async function typeInto(editor, { path, right, wrong }, text, times) {
   return took
 }
 
-export async function openChecked(folder) {
+export async function openChecked(folder, command = ours) {
   readOnce(folder)
-  const editor = await openEditor(ours, folder)
+  const editor = await openEditor(command, folder)
   const pass = editor.pass()
   await editor.start()
   await pass

@@ -35,8 +35,8 @@ interface BenchTools {
   readonly rounds: number
   /** Returns the folder of a generated workspace. */
   workspaceOf(nodes: number, stripped: boolean): string
-  /** Starts Foretell's language server, and waits for its first pass. */
-  openChecked(folder: string): Promise<Editor>
+  /** Starts Foretell's language server, or Node with these arguments, and waits for its first pass. */
+  openChecked(folder: string, command?: readonly string[]): Promise<Editor>
   /** Waits until the server is idle. */
   settledMemory(editor: Editor): Promise<number>
   /** Returns the CPU milliseconds of Node with these arguments. */

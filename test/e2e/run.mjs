@@ -142,6 +142,8 @@ const scenarios = {
   'schema-alone': { write: writeSchema, run: schemaAlone },
   'schema-missing': { write: writeTable, run: nothingToSimulate },
   typo: { write: writeTypoWorkspace, run: typo },
+  'typo-six-mistakes': { ...(await loadSources('test/e2e/scenarios/mistakes.ts')) },
+  'six-mistakes-light': { ...(await loadSources('test/e2e/scenarios/mistakes.ts')), settings: inLight },
   remedies: { write: writeRfTwo, run: remedies },
   'live-applications': { write: writeApplications, run: applications },
   'wireguard-peers': { write: wireguard.writePeerlessNodes, run: wireguard.fillInMesh },

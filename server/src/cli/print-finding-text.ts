@@ -23,7 +23,10 @@ export function printHeadline({ severity, rule, headline }: Finding, { paint, wi
 /** Says what a finding breaks, with the most severe of its consequences. */
 export function printConsequences({ consequences }: Finding, layout: TerminalLayout): string[] {
   if (!consequences) return []
-  const text = `${describeConsequences(consequences)}${consequences.length > 1 ? ', such as' : ''}: ${consequences[0]!.headline}`
+  // Any effect of an edit that is still to be applied may be the one that loses data.
+  const listed = consequences.filter(({ relation }, index) => index === 0 || relation === 'if-applied')
+  const headlines = listed.map(({ headline }) => headline).join('; ')
+  const text = `${describeConsequences(consequences)}${consequences.length > listed.length ? ', such as' : ''}: ${headlines}`
   return printNote('note', replaceControlCharacters(text), layout)
 }
 

@@ -24,6 +24,7 @@ export async function typo({ editor, step, picture, status }: Stage): Promise<vo
     await page.keyboard.type('y')
     // It becomes an error once the failed assertions are folded under it.
     await problems.filter({ hasText: 'alone in datacenter helsinky', has: page.locator('.codicon-error') }).waitFor()
+    await page.locator('.markers-panel .monaco-list-row', { hasText: 'Since HEAD' }).waitFor()
     await problems.nth(1).waitFor({ state: 'detached' })
     assert.equal(await problems.count(), 1)
     assert.match(await problems.innerText(), /Node db6 is alone in datacenter helsinky[\s\S]*Col 4/)

@@ -56,8 +56,9 @@ function addSettingLocationHint(finding: RawFinding): RawFinding {
     entity.kind === 'setting' && entity.owner.kind !== 'wireguard' ? [entity.name] : [],
   )
   // If there are several settings, prefer the one that is missing.
-  const lines = node.deployed?.cassandraYaml?.text.split('\n') ?? []
-  const setting = settings.find(name => !lines.some(line => line.startsWith(`${name}:`))) ?? settings[0]
+  const text = node.deployed?.cassandraYaml?.text ?? ''
+  const isMissing = (name: string) => !text.startsWith(`${name}:`) && !text.includes(`\n${name}:`)
+  const setting = (settings.length > 1 && settings.find(isMissing)) || settings[0]
   if (setting === undefined) return finding
   const { deployed } = node
   const isUnwritten = span === deployed!.span || (isRendered(span.file) && (span.isAnchor || isDeploymentDefault(span)))

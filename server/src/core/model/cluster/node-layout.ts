@@ -23,9 +23,9 @@ export function getNodeCassandraYamlPath(node: Node): string {
 }
 
 /** Returns the path of the workspace file that declares a node. */
-export function getDeclaringPath(node: Node): string {
-  return node.deployed ? resolveOrigin(node.deployed.span).file.path : getNodeCassandraYamlPath(node)
-}
+export const getDeclaringPath = memoize((node: Node): string =>
+  node.deployed ? resolveOrigin(node.deployed.span).file.path : getNodeCassandraYamlPath(node),
+)
 
 /** Counts the leading folders that two paths share. */
 export function countCommonFolders(a: string, b: string): number {

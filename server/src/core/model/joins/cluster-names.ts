@@ -1,5 +1,7 @@
 /** Finds the clusters that a path names, whatever its case and separators, and with or without the environment. */
 
+import { memoize } from '../../cache/memoize.ts'
+
 export type Environment = 'development' | 'staging' | 'production'
 
 const environmentsByWord: ReadonlyMap<string, Environment> = new Map([
@@ -32,15 +34,19 @@ export const getNameStem = (name: string): string =>
 /** Lists the items whose names are in a text. `search-archive.cql` names `search-archive`, and not `search` as well. */
 export function selectNamed<T extends { readonly name: string }>(text: string, items: readonly T[]): readonly T[] {
   const words = splitWords(text)
-  const found = items.flatMap(item => {
-    const spellings = [splitWords(item.name).join(''), getNameStem(item.name)]
-    return spellings.flatMap(spelling => findRuns(words, spelling)).map(([start, end]) => ({ item, start, end }))
-  })
+  const joined = words.join('')
+  const found = items.flatMap(item =>
+    listSpellings(item)
+      .flatMap(spelling => (joined.includes(spelling) ? findRuns(words, spelling) : []))
+      .map(([start, end]) => ({ item, start, end })),
+  )
   const longest = found.filter(
     run => !found.some(({ start, end }) => start <= run.start && run.end <= end && end - start > run.end - run.start),
   )
   return items.filter(item => longest.some(run => run.item === item))
 }
+
+const listSpellings = memoize(({ name }: { readonly name: string }) => [splitWords(name).join(''), getNameStem(name)])
 
 /** Finds the ranges of consecutive words that spell a name. */
 function findRuns(words: readonly string[], name: string): readonly (readonly [number, number])[] {

@@ -84,7 +84,15 @@ function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
       changes[0]!
     const problem = describeSkippedChange(change, changes.length > 1)
     if (problem === undefined) continue
-    yield { ...locateSchemaChange(edit, change), ...problem, isNeverApplied: true }
+    const note =
+      changes.some(isReviewedAsApplied) &&
+      'The full comparison has other findings about this edit. They describe what will happen when you apply the change.'
+    yield {
+      ...locateSchemaChange(edit, change),
+      ...problem,
+      detail: joinSentences(problem.detail, note),
+      isNeverApplied: true,
+    }
   }
 }
 
@@ -101,10 +109,21 @@ function* checkObsoleteOption(edit: ClusterEdit, change: SchemaChange): Iterable
   }
 }
 
+/** Other rules report what a new value of these options will do, whether or not the edited statement runs. */
+const reviewedOptions: ReadonlySet<string> = new Set([
+  'replication',
+  'gc_grace_seconds',
+  'default_time_to_live',
+  'compaction',
+])
+
+const isReviewedAsApplied = (change: SchemaChange) =>
+  change.action === 'changed' && change.attribute.kind === 'option' && reviewedOptions.has(change.attribute.name)
+
 function describeSkippedChange(
   change: SchemaChange,
   hasOthers: boolean,
-): ViolationText | undefined {
+): (ViolationText & { readonly detail: string }) | undefined {
   const { conditional, script, objectKind } = change.operation
   if (change.action !== 'changed' || change.skippedBecause === 'applied-migration')
     return {

@@ -136,7 +136,8 @@ function listSuspects(findings: readonly Finding[], context: CauseContext, isLar
   const major = findings.filter(isErrorOrWarning).slice(0, 200)
   if (major.length === 0) return []
   // Advice on hardening causes nothing, and is no reason to suspect a line elsewhere.
-  const failures = major.filter(({ effect }) => effect !== 'exposes')
+  // A mistake in a query rarely does, which is not worth checking a large workspace again.
+  const failures = major.filter(({ effect, query }) => effect !== 'exposes' && !(isLarge && query))
   const spans = failures.flatMap(({ occurrences }) =>
     occurrences.flatMap(({ span, related }) => [span, ...related.map(other => other.span)]),
   )

@@ -51,7 +51,7 @@ const parseAs = (parsed: NodeFile, file: SourceFile): ParsedFile =>
 
 const identityWords: readonly string[] = [...Object.keys(storedValueReaders), 'seed', '_provider', 'auto_bootstrap']
 
-/** Parsing cassandra.yaml for every fix would be slow, and most edit a top-level line that cannot matter. */
+/** Parsing cassandra.yaml for every fix would be slow, and most edit a setting that cannot matter. */
 function mayChangeIdentity({ span, newText }: TextEdit): boolean {
   const { line } = offsetToPosition(span.file, span.start)
   return mayHoldIdentity(span.file, line) || [getSpanText(span), newText].some(hasIdentityWord)
@@ -59,10 +59,18 @@ function mayChangeIdentity({ span, newText }: TextEdit): boolean {
 
 const hasIdentityWord = (text: string): boolean => identityWords.some(word => text.includes(word))
 
+/** A fix below this many indented lines and comments is parsed, wherever the setting starts. */
+const maxLinesOfSetting = 200
+
 /** One long line can have thousands of fixes. */
 const mayHoldIdentity = memoizeByKey((file: SourceFile, line: number): boolean => {
-  const text = getLineText(file, line)
-  return /^[\s-]/.test(text) || hasIdentityWord(text)
+  // An indented line belongs to the setting above it.
+  for (let above = line; above >= Math.max(0, line - maxLinesOfSetting); above--) {
+    const text = getLineText(file, above)
+    if (hasIdentityWord(text) && (above === line || !text.trimStart().startsWith('#'))) return true
+    if (text !== '' && !/^[\s-]/.test(text) && !text.startsWith('#')) return false
+  }
+  return true
 })
 
 /** An edit of a declaration, such as a variable in a Compose file, shows its effect only in the rendered files. */

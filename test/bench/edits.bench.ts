@@ -1,0 +1,69 @@
+/**
+ * The CPU time of the language server from an edit in the monorepo until its last diagnostics, which are those of the
+ * comparison with HEAD. With `EARLIER=FILE`, also against the server beside that cli.cjs of an earlier version.
+ */
+import { dirname, resolve } from 'node:path'
+import { createRepository } from '../e2e/repository.ts'
+import { loadBenchTools, median, printRatio, writeBenchFolder } from './measure.ts'
+import { monorepoFiles, range } from './monorepo-files.ts'
+
+const { openChecked, rounds } = await loadBenchTools()
+const folder = writeBenchFolder('edits', monorepoFiles)
+createRepository(folder)
+
+/** Each of `typed` replaces the character after `before` in turn. The last one restores the file. */
+const edits = [
+  { name: 'an RF', path: 'infra/keyspaces/events.cql', before: "'east': ", typed: '24123' },
+  { name: 'a setting', path: 'infra/inventories/prod/hosts', before: 'reads=', typed: '64563' },
+  { name: 'a query', path: 'services/service1/src/store1_0/Store.java', before: 'SELECT b', typed: 'xayzo' },
+]
+
+/** Returns the CPU time of the start with its first comparison, and the median of each kind of edit. */
+async function measure(server: string): Promise<{ readonly start: number; readonly edits: readonly number[] }> {
+  const editor = await openChecked(folder, [server, '--stdio'])
+  const compare = () => editor.request('foretell/compare', { base: 'HEAD', again: true })
+  await compare()
+  const result = { start: editor.use().cpu, edits: [] as number[] }
+  for (const { path, before, typed } of edits) {
+    const text = monorepoFiles.get(path)!
+    await Promise.all([editor.pass(), editor.open(path, text)])
+    await compare()
+    const lines = text.slice(0, text.indexOf(before) + before.length).split('\n')
+    const start = { line: lines.length - 1, character: lines.at(-1)!.length }
+    const end = { ...start, character: start.character + 1 }
+    const times: number[] = []
+    for (const character of typed) {
+      const { cpu } = editor.use()
+      await Promise.all([editor.pass(), editor.edit(path, { start, end }, character)])
+      await compare()
+      times.push(editor.use().cpu - cpu)
+    }
+    result.edits.push(median(times))
+  }
+  await editor.close()
+  return result
+}
+
+const { EARLIER: earlier } = process.env
+const results: (readonly Awaited<ReturnType<typeof measure>>[])[] = []
+for (const _ of range(rounds))
+  results.push([
+    await measure(resolve('dist/server.cjs')),
+    ...(earlier ? [await measure(resolve(dirname(earlier), 'server.cjs'))] : []),
+  ])
+for (const [index, { name }] of edits.entries()) {
+  const label = `An edit of ${name} in the monorepo, with Git`
+  const divide = (getBaseline: (pair: (typeof results)[number]) => number) =>
+    results.map(pair => pair[0]!.edits[index]! / getBaseline(pair))
+  printRatio(
+    `${label} (CPU time)`,
+    'the start of the server',
+    divide(([own]) => own!.start),
+  )
+  if (earlier)
+    printRatio(
+      `${label}, between versions (CPU time)`,
+      'version 0.4.0',
+      divide(([, old]) => old!.edits[index]!),
+    )
+}
