@@ -132,3 +132,12 @@ test('SARIF doubles the braces of a message', async () => {
   const results: readonly { message: { text: string } }[] = JSON.parse(output).runs[0].results
   expect(results.map(({ message }) => message.text).join()).toContain('no keyspace "{{a}}"')
 })
+
+test('an assertion keeps a keyspace, its fixes and its plans out of a datacenter', async () => {
+  const files = `#- cluster: 2x3\n${schema('')}${config('assertions: [shop is stored only in dc1]')}`
+  expect(describeFindings('replication/datacenter-left-out', files)).toBe('')
+  expect(describeFindings('assertions/failed', files.replace("'dc1': 3", "'dc2': 3"))).toContain(
+    '3 replicas are in dc2',
+  )
+  expect((await runOnFixture('plan change-factor --keyspace shop --dc dc2 --to 3', files)).status).toBe(2)
+})

@@ -103,6 +103,7 @@ test.each([
       'disk/failures-ignored',
       'hints/switched-off',
       'replication/durable-writes-off',
+      'security/login-without-authorizer',
     ])
   },
 )

@@ -1,7 +1,4 @@
-/**
- * Where foretell.yaml lets a keyspace have replicas. The assertion, the rules, the fixes, the remedies and the plans all
- * ask here.
- */
+/** Where foretell.yaml lets a keyspace have replicas. Rules, fixes, remedies and plans all ask here. */
 import { memoize } from '../../cache/memoize.ts'
 import { findSystemKeyspace } from '../../catalog/cql-replication.ts'
 import { msg } from '../../format/message-template.ts'
