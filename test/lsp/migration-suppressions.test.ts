@@ -20,7 +20,7 @@ const inConfig = `Suppress ${rule} in foretell.yaml`
 
 async function start(files: Readonly<Record<string, string>>, hasBase = true): Promise<void> {
   const readRevision = async (folder: string) => ok([{ uri: `${folder}/${applied}`, text: scripts[applied]! }])
-  const capabilities = { workspace: { workspaceEdit: { resourceOperations: ['create' as const] } } }
+  const capabilities = { workspace: { workspaceEdit: { resourceOperations: ['create' as const, 'rename' as const] } } }
   lsp = await startLspSession({ ...scripts, ...files }, { host: { readRevision }, capabilities })
   if (hasBase) await lsp.request('foretell/compare', { base: 'main' })
 }
@@ -75,4 +75,16 @@ test.each([
   await lsp.open(path, TextDocument.applyEdits(TextDocument.create('', '', 0, text), edits))
   const listRules = (file: string) => lsp.published.get(file)?.map(({ code }) => code) ?? []
   expect([applied, added, path].map(listRules)).toEqual([[], [rule], []])
+})
+
+test('a script that Flyway skips can be renamed, and the title says what it will delete', async () => {
+  const path = 'db/V3_drop_items.cql'
+  await start({ [path]: 'DROP TABLE shop.items;\n' }, false)
+  const range = { start: { line: 0, character: 1 }, end: { line: 0, character: 1 } }
+  const params = { textDocument: { uri: lsp.uri(path) }, range, context: {} }
+  const [action] = await lsp.request<CodeAction[]>('textDocument/codeAction', params)
+  expect(action!.title).toMatch(/^Rename the file to V3__drop_items\.cql \(.*table items/)
+  expect(action!.edit).toEqual({
+    documentChanges: [{ kind: 'rename', oldUri: lsp.uri(path), newUri: lsp.uri('db/V3__drop_items.cql') }],
+  })
 })

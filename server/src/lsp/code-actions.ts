@@ -12,6 +12,7 @@ import { getRemedyActions } from '../core/editor/remedy-actions.ts'
 import type { FindingAtOccurrence } from '../core/findings/finding.ts'
 import { collectSafeFixEdits } from '../core/findings/safe-fixes.ts'
 import type { Span } from '../core/source/span.ts'
+import { addToTitle } from '../core/workspace/fix-harms/state-harms.ts'
 import { listFindingsInRange } from './diagnostics.ts'
 import type { LspRequestContext } from './session-state.ts'
 import { toCodeAction, toLspRange, toWorkspaceEdit } from './to-lsp.ts'
@@ -21,6 +22,7 @@ export interface CodeActionSupport {
   /** The client has the command `foretell.explainRule`. */
   readonly canExplain: boolean
   readonly canCreateFiles: boolean
+  readonly canRenameFiles?: boolean
 }
 
 /** Lists the code actions for a range. */
@@ -28,7 +30,7 @@ export function getCodeActions(
   request: LspRequestContext,
   range: Span,
   context: CodeActionContext,
-  { canExplain, canCreateFiles }: CodeActionSupport,
+  { canExplain, canCreateFiles, canRenameFiles }: CodeActionSupport,
 ): CodeAction[] {
   const { listFindings, snapshot, toUri, toDiagnostic, isEditable } = request
   const isRequested = (kind: string) =>
@@ -48,6 +50,7 @@ export function getCodeActions(
       const diagnostic = rule === undefined ? undefined : diagnosticByRule.get(rule)
       return diagnostic ? [diagnostic] : []
     }
+    if (canRenameFiles) actions.push(...findingsInRange.flatMap(finding => toRename(finding, request)))
     const remedies = getRemedyActions(snapshot, findingsInRange)
     // A remedy says what it gives up, so it replaces a fix that makes the same edits.
     const isRemedy = ({ edits }: QuickFix) =>
@@ -98,6 +101,23 @@ function listSuppressions(
     action =>
       (action.edits[0]!.span.file === newConfig ? toCreation(action, root!) : toCodeAction(action, [], toUri)) ?? [],
   )
+}
+
+function toRename(
+  finding: FindingAtOccurrence,
+  { toUri, getDocsUrl, isEditable }: LspRequestContext,
+): readonly CodeAction[] {
+  const { span, newName, listAdviceHarms } = finding
+  const oldUri = toUri(span.file.path)
+  if (!newName || !oldUri || !isEditable(oldUri)) return []
+  const newUri = oldUri.slice(0, oldUri.lastIndexOf('/') + 1) + encodeURIComponent(newName)
+  const action: CodeAction = {
+    title: `Rename the file to ${newName}`,
+    kind: CodeActionKind.QuickFix,
+    diagnostics: [toDiagnostic(finding, toUri, getDocsUrl)],
+    edit: { documentChanges: [{ kind: 'rename', oldUri, newUri }] },
+  }
+  return [addToTitle(action, listAdviceHarms?.() ?? [])]
 }
 
 function toCreation({ title, edits: [edit] }: QuickFix, root: WorkspaceRoot): CodeAction {

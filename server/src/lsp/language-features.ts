@@ -150,11 +150,11 @@ function registerCodeActionHandlers(
   const actions = createLspResolveCache<CodeAction>()
   connection.onCodeAction(params => {
     const items = withAnalysis('code actions', params, [], context => {
-      const canCreateFiles =
-        getCapabilities()?.workspace?.workspaceEdit?.resourceOperations?.includes('create') ?? false
+      const operations = getCapabilities()?.workspace?.workspaceEdit?.resourceOperations ?? []
       const codeActions = getCodeActions(context, context.range, params.context, {
         canExplain: hasClientCommands(),
-        canCreateFiles,
+        canCreateFiles: operations.includes('create'),
+        canRenameFiles: operations.includes('rename'),
       })
       for (const rule of context.snapshot.failedFixes) logError(connection, `the fixes of ${rule}`, undefined)
       return codeActions

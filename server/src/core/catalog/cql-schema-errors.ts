@@ -106,6 +106,21 @@ export const cqlTypeByForeignName: ReadonlyMap<string, string> = new Map([
   ['bool', 'boolean'],
 ])
 
+/** Types of SQL that could also be the name of a user-defined type. */
+export const cqlTypeBySqlName: ReadonlyMap<string, string> = new Map([
+  ...cqlTypeByForeignName,
+  ...Object.entries({
+    datetime: 'timestamp',
+    timestamptz: 'timestamp',
+    numeric: 'decimal',
+    real: 'float',
+    char: 'text',
+    longtext: 'text',
+    jsonb: 'text',
+    bytea: 'blob',
+  }),
+])
+
 /** The last second since 1970 at which data can expire before 5.0, and in compatibility mode CASSANDRA_4. */
 export const legacyMaxExpirationSeconds = 2 ** 31 - 2
 /** The first version that can store later expiration dates. */

@@ -161,6 +161,8 @@ function listTopLevelSettings({ occurrences }: Finding): readonly string[] {
 /** The rules whose group does not follow from the change that they report. */
 const groupsByRule: Readonly<Record<string, ChangeGroup['kind']>> = {
   'change/schema-edit-ignored': 'ignored',
+  'change/migration-out-of-order': 'state',
+  'change/checksum-changed': 'state',
   'change/gc-grace-lowered': 'ordered',
   'change/statement-rejected': 'state',
   'change/aggressive-liveness-probe': 'state',

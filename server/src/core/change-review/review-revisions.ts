@@ -16,6 +16,7 @@ import { type RecognizedProcedure, recognizeProcedures } from '../plans/recogniz
 import { copySavedOutput, copyUnreadableFiles, listFindingsHiddenByAlignment } from '../workspace/align-revisions.ts'
 import { compareRevisions, compareSnapshots, type RevisionComparison } from '../workspace/compare-revisions.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
+import { markStoppedScripts } from './stopped-scripts.ts'
 import { addUpgradeSteps } from './upgrade-change.ts'
 
 export interface RevisionReview extends RevisionComparison {
@@ -68,9 +69,11 @@ function* reviewAlignedRevisions(before: Snapshot, after: Snapshot, today: strin
     listResilienceChanges(cluster)
   }
   yield 'checking the changes'
+  const compared = compareRevisions(before, after, today, { ...comparison, clusters })
+  const changes = listRevisionChanges(comparison).map(change => addUpgradeSteps(change, comparison))
   return {
-    ...compareRevisions(before, after, today, { ...comparison, clusters }),
-    changes: listRevisionChanges(comparison).map(change => addUpgradeSteps(change, comparison)),
+    ...compared,
+    changes: markStoppedScripts(changes, compared.added),
     procedures: procedures.flat(),
     aligned: { before, after },
   }

@@ -13,6 +13,7 @@ export interface ModelRevision
     | 'clients'
     | 'configs'
     | 'getPurpose'
+    | 'getFallbackVersion'
     | 'deployments'
     | 'renderedFiles'
     | 'selectedKeyspaces'

@@ -4,7 +4,7 @@ import { unique } from '../collections/lists.ts'
 import { extendBaseline } from '../findings/baseline.ts'
 import { createEntityResolver } from '../findings/entity-names.ts'
 import type { Finding } from '../findings/finding.ts'
-import { findMigrationName } from '../model/keyspace/migration-name.ts'
+import { hasChecksum } from '../model/keyspace/migration-name.ts'
 import type { ProjectConfig } from '../model/project-config/project-config.ts'
 import { appendLines } from '../rules/shared/line-edits.ts'
 import { offsetToPosition } from '../source/line-index.ts'
@@ -34,7 +34,7 @@ export function getSuppressionActions(
 ): readonly QuickFix[] {
   const comment = getSuppressionAction(snapshot, path, findings)
   if (!comment) return []
-  if (findMigrationName(path)?.tool !== 'Flyway' || isInBase === false) return [comment]
+  if (!hasChecksum(path) || isInBase === false) return [comment]
   const elsewhere = getProjectSuppressions(snapshot, path, findings, newConfig)
   return isInBase ? elsewhere : [...elsewhere, addToTitle(comment, [{ kind: 'edits-migration', path }])]
 }

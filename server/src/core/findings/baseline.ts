@@ -15,6 +15,7 @@ import { keepParts, listParts } from './client-lines.ts'
 import { dropIdleCauses } from './consequences.ts'
 import type { Finding } from './finding.ts'
 import { applyLegacyEntries, type LegacyBaselineEntry, parseLegacyEntries } from './legacy-baseline.ts'
+import { listRuleIds } from './rule-by-id.ts'
 
 const baselineVersion = 2
 
@@ -82,8 +83,12 @@ export function applyBaseline(
   // A `*` stands for the part in which the names of several nodes differ (see entity-names.ts). A finding that covered
   // several nodes therefore stays hidden when only one of them still has the problem.
   const patterns = ids.filter(id => id.includes('*'))
-  const findEntries = (id: string) =>
-    listedIds.has(id) ? [id] : patterns.filter(pattern => matchesStarPattern(pattern, id))
+  const findEntries = (current: string) => {
+    const rule = current.split(' ', 1)[0]!
+    return listRuleIds(rule)
+      .map(name => name + current.slice(rule.length))
+      .flatMap(id => (listedIds.has(id) ? id : patterns.filter(pattern => matchesStarPattern(pattern, id))))
+  }
   const shown = findings.filter(({ id, occurrenceIds }) => {
     const own = findEntries(id)
     // Findings that were separate when the baseline was written may be one now.

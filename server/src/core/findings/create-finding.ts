@@ -43,7 +43,7 @@ export function createFinding(rule: RuleMetadata, violation: Violation, subject:
     ...(violation.cause === undefined ? {} : { cause: violation.cause }),
     ...(violation.goal && { goal: violation.goal }),
     ...(violation.query && { query: violation.query }),
-    ...(plan && { plan }),
+    ...omitUndefined({ plan, newName: violation.newName }),
     ...(violation.changesStored && { changesStored: violation.changesStored }),
     fixes: context => buildFixes(rule.id, violation, context),
   }

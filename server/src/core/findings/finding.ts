@@ -48,6 +48,7 @@ export interface RawFinding {
   /** Other entities that the problem affects. */
   readonly relatedEntities: readonly Entity[]
   readonly fixes: (context: FixContext) => readonly Fix[]
+  readonly newName?: string
   readonly changesStored?: readonly StoredValueChange[]
   /** Lists what following the help can harm. Set once the fixes are assessed. */
   readonly listAdviceHarms?: () => readonly FixHarm[]

@@ -7,6 +7,7 @@ import { groupBy } from '../collections/group-by.ts'
 import { sumBy, unique } from '../collections/lists.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import type { Finding, FindingOccurrence } from './finding.ts'
+import { listRuleIds } from './rule-by-id.ts'
 
 export interface LegacyBaselineEntry {
   readonly rule: string
@@ -32,7 +33,8 @@ export function applyLegacyEntries(
   const entriesByKey = groupBy(entries, getKey)
   const occurrencesByKey = groupBy(
     findings.flatMap(({ occurrences }) => occurrences),
-    ({ rule, span, formerSpan }) => `${rule} ${(formerSpan ? resolveOrigin(formerSpan) : span).file.path}`,
+    ({ rule, span, formerSpan }) =>
+      `${listRuleIds(rule).at(-1)} ${(formerSpan ? resolveOrigin(formerSpan) : span).file.path}`,
   )
   const covered = new Set(
     [...occurrencesByKey].flatMap(([key, occurrences]) => selectKnown(occurrences, entriesByKey.get(key) ?? [])),

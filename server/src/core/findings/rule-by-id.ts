@@ -3,3 +3,6 @@ import { allRules } from '../rules/all-rules.ts'
 import type { AnyRule } from '../rules/rule.ts'
 
 export const ruleById: ReadonlyMap<string, AnyRule> = new Map(allRules.map(rule => [rule.id, rule]))
+
+/** Lists the ids under which a user may know a rule. */
+export const listRuleIds = (rule: string): readonly string[] => [rule, ruleById.get(rule)?.formerId ?? []].flat()

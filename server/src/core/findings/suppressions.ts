@@ -25,7 +25,7 @@ import { applyBaseline, type UnusedBaselineEntry } from './baseline.ts'
 import { createFinding, createFindingsWithIds } from './create-finding.ts'
 import { createEntityResolver, getLastEntityNameSegment } from './entity-names.ts'
 import type { Finding, RawFinding } from './finding.ts'
-import { ruleById } from './rule-by-id.ts'
+import { listRuleIds, ruleById } from './rule-by-id.ts'
 
 /** The parts of the workspace and of the run that suppressions depend on. */
 export interface SuppressionContext {
@@ -228,7 +228,7 @@ function indexByLastSegment(
 const isPattern = (id: string) => !ruleById.has(id)
 const isKnownRule = (id: string) => ruleById.has(id) || id === '*' || ruleGroups.has(id.replace(/\/\*$/, ''))
 export const matchesRule = (id: string, rule: string): boolean =>
-  id === rule || id === '*' || (isPattern(id) && rule.startsWith(`${id.replace(/\/\*$/, '')}/`))
+  listRuleIds(rule).includes(id) || id === '*' || (isPattern(id) && rule.startsWith(`${id.replace(/\/\*$/, '')}/`))
 const runsInIsolation = (id: string) => ['file', 'node', 'keyspace'].includes(ruleById.get(id)?.scope ?? '')
 /**
  * Returns true if the id matches a rule that runs only when two revisions are compared. A suppression of such a rule is
@@ -242,7 +242,7 @@ const suggestRuleId = (id: string) => findClosestName(id, ruleById.keys())
 export function resolveSeverity(config: ProjectConfig, finding: RawFinding): Severity | 'off' {
   if (config.rules.size === 0) return finding.severity
   const group = finding.rule.slice(0, finding.rule.indexOf('/'))
-  const configured = config.rules.get(finding.rule) ?? config.rules.get(group) ?? config.rules.get(`${group}/*`)
+  const configured = [...listRuleIds(finding.rule), group, `${group}/*`].map(id => config.rules.get(id)).find(Boolean)
   return (configured?.value as Severity | 'off' | undefined) ?? finding.severity
 }
 

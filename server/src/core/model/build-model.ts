@@ -29,6 +29,7 @@ import { getOrCreateNode, nameDrafts, unspecifiedVersion } from './draft-nodes.t
 import { separateForeignClients } from './joins/databases.ts'
 import { mergePurposes, type PurposeLookup } from './joins/file-purpose.ts'
 import { joinScriptsToKeyspaces } from './joins/script-keyspaces.ts'
+import { addToolRuns } from './joins/script-tools.ts'
 import { listPossibleUsers } from './joins/script-use.ts'
 import type { BaseScripts } from './joins/stated-histories.ts'
 import {
@@ -38,7 +39,7 @@ import {
   type UnassignedKeyspace,
 } from './keyspace/schema-assignment.ts'
 import type { SelectedKeyspaces } from './keyspace/scripted-operations.ts'
-import { findSelectedKeyspace } from './keyspace/scripted-operations.ts'
+import { serializeSelection } from './keyspace/scripted-operations.ts'
 import { dropWithheldSchemas } from './keyspace/withheld-schemas.ts'
 import { buildMeshes } from './mesh/build-mesh.ts'
 import type { Mesh } from './mesh/mesh.ts'
@@ -331,11 +332,13 @@ function buildPartModel(
   const getObserved = ([first]: readonly Node[]) => draftByNode.get(first!)?.observedCluster
   const candidates = groups.map((nodes, i) => ({ nodes, schemas: schemasByCluster.get(i), saved: getObserved(nodes) }))
   const assumedClients = listAssumedClients(part.untiedClients, candidates, part.configs)
-  const selected = joinScriptsToKeyspaces({
+  const placed = joinScriptsToKeyspaces({
     users,
     clients: [...groups.flatMap(group => clientsByGroup.get(group) ?? []), ...part.untiedClients],
     groups: [...candidates, { schemas: standaloneSchemas, saved: { keyspaces: records } }],
   })
+  const selected = addToolRuns(placed, part, [records, ...candidates.map(({ saved }) => saved?.keyspaces ?? [])].flat())
+  const isOnlyCluster = finalGroups.length === 1
   const clusters = finalGroups.map((group, i) => {
     const clients = [...(clientsByGroup.get(groups[i]!) ?? []), ...assumedClients[i]!.map(toAssumedClient)]
     const schemas = addClientSchemas(schemasByCluster.get(i) ?? [], clients)
@@ -345,10 +348,9 @@ function buildPartModel(
     const name = names[i]!
     const inputs = [...group, 'templates', ...ownTemplates, 'schemas', ...schemas, meshes, config, finalGroups.length]
     const repairJobs = selectRepairJobs(part.repairFiles, deployments, finalGroups, i)
-    const isOnlyCluster = finalGroups.length === 1
     const namesIgnoredDatacenter = isIgnoredDatacenterNamed(group, part.sources)
     const parts = { namesIgnoredDatacenter, templates: ownTemplates, schemas, selected, clients, repairJobs, meshes }
-    const selection = schemas.map(({ file }) => findSelectedKeyspace(selected, file.path)).join()
+    const selection = serializeSelection(selected, schemas)
     return caches.clusters.getOrCompute(
       name,
       [...inputs, ...clients, ...repairJobs, namesIgnoredDatacenter, selection],

@@ -14,6 +14,7 @@ import type { LoginScenario, Scenario } from '../simulation/scenario/scenario.ts
 import { assessRequests, countsForVerdict, type RequestResult } from '../simulation/verdict/assess-failure.ts'
 import type { GateInput } from '../simulation/verdict/outage-gate.ts'
 import { describeDoubts, formatDoubt } from '../simulation/wording/doubt-messages.ts'
+import { describeBlockedMigrations } from '../simulation/wording/migration-messages.ts'
 import { describeOversizedTunnels } from '../simulation/wording/network-messages.ts'
 import {
   type ReportStatus,
@@ -55,6 +56,7 @@ export function listSummaryLines(
   ].sort((a, b) => Number(a.unmet !== undefined) - Number(b.unmet !== undefined))
   const { network, isNetworkKnown } = getClusterAnalysisInput(scenario.cluster)
   const oversized = describeOversizedTunnels(network)
+  const migrations = describeBlockedMigrations({ subject, assessment, failure })
   const createLine = (status: ReportStatus, says: string): SimulationSummaryLine => ({
     kind: status === 'OK' ? 'goes on' : 'unknown',
     status,
@@ -72,6 +74,7 @@ export function listSummaryLines(
       ? [createLine('OK', msg`No traffic between nodes uses [tunnel|tunnels] ${idleTunnels}.`)]
       : []),
     ...summarizeWorkloads(results, { scenario, isPartitioned }),
+    ...(migrations ? [createLine('WARN', migrations)] : []),
     ...(assessment.mayBlockLogins && scenario.snapshot
       ? [createLine('WARN', describePossibleLogins(scenario.possibleLogins!))]
       : []),

@@ -10,8 +10,10 @@ import assertionsUndecidable from './assertions/undecidable.ts'
 import changeAddressMoved from './change/address-moved.ts'
 import changeAggressiveLivenessProbe from './change/aggressive-liveness-probe.ts'
 import changeAuthenticationDisabled from './change/authentication-disabled.ts'
+import changeBlockedByDownNode from './change/blocked-by-down-node.ts'
 import changeBootstrapSkipped from './change/bootstrap-skipped.ts'
 import changeBootstrapsInNewDatacenter from './change/bootstraps-in-new-datacenter.ts'
+import changeChecksumChanged from './change/checksum-changed.ts'
 import changeClaimsDeleted from './change/claims-deleted.ts'
 import changeClientBroken from './change/client-broken.ts'
 import changeClientEncryptionAtOnce from './change/client-encryption-at-once.ts'
@@ -33,10 +35,12 @@ import changeGcGraceLowered from './change/gc-grace-lowered.ts'
 import changeHintWindowLowered from './change/hint-window-lowered.ts'
 import changeIgnoredEdit from './change/ignored-edit.ts'
 import changeImmutableSetting from './change/immutable-setting.ts'
+import changeIndexStopsQuery from './change/index-stops-query.ts'
 import changeJoiningSeed from './change/joining-seed.ts'
 import changeKeyspaceMoved from './change/keyspace-moved.ts'
 import changeKeyspaceRemoved from './change/keyspace-removed.ts'
 import changeLoginAtOnce from './change/login-at-once.ts'
+import changeMigrationOutOfOrder from './change/migration-out-of-order.ts'
 import changeNodeJoining from './change/node-joining.ts'
 import changeNodesRemoved from './change/nodes-removed.ts'
 import changeOperatorAddsDatacenter from './change/operator-adds-datacenter.ts'
@@ -96,12 +100,16 @@ import consistencyReadMayMissWrite from './consistency/read-may-miss-write.ts'
 import consistencyStaleAfterFailover from './consistency/stale-after-failover.ts'
 import cqlDuplicateVersion from './cql/duplicate-version.ts'
 import cqlFeatureSwitchedOff from './cql/feature-switched-off.ts'
+import cqlInvalidPrimaryKey from './cql/invalid-primary-key.ts'
+import cqlKeyspaceCreatedByTool from './cql/keyspace-created-by-tool.ts'
+import cqlMisnamedScript from './cql/misnamed-script.ts'
 import cqlNameNotCreated from './cql/name-not-created.ts'
 import cqlQueryNeedsFiltering from './cql/query-needs-filtering.ts'
 import cqlQueryRejected from './cql/query-rejected.ts'
 import cqlRiskyDataModel from './cql/risky-data-model.ts'
 import cqlRiskyTableOption from './cql/risky-table-option.ts'
 import cqlSchemaRejected from './cql/schema-rejected.ts'
+import cqlScriptSentWrongly from './cql/script-sent-wrongly.ts'
 import cqlTooManyTables from './cql/too-many-tables.ts'
 import cqlTtlOverflow from './cql/ttl-overflow.ts'
 import cqlUnknownColumn from './cql/unknown-column.ts'
@@ -390,8 +398,10 @@ export const allRules: readonly AnyRule[] = [
   changeAddressMoved,
   changeAggressiveLivenessProbe,
   changeAuthenticationDisabled,
+  changeBlockedByDownNode,
   changeBootstrapSkipped,
   changeBootstrapsInNewDatacenter,
+  changeChecksumChanged,
   changeClaimsDeleted,
   changeClientBroken,
   changeClientEncryptionAtOnce,
@@ -413,10 +423,12 @@ export const allRules: readonly AnyRule[] = [
   changeHintWindowLowered,
   changeIgnoredEdit,
   changeImmutableSetting,
+  changeIndexStopsQuery,
   changeJoiningSeed,
   changeKeyspaceMoved,
   changeKeyspaceRemoved,
   changeLoginAtOnce,
+  changeMigrationOutOfOrder,
   changeNodeJoining,
   changeNodesRemoved,
   changeOperatorAddsDatacenter,
@@ -476,12 +488,16 @@ export const allRules: readonly AnyRule[] = [
   consistencyStaleAfterFailover,
   cqlDuplicateVersion,
   cqlFeatureSwitchedOff,
+  cqlInvalidPrimaryKey,
+  cqlKeyspaceCreatedByTool,
+  cqlMisnamedScript,
   cqlNameNotCreated,
   cqlQueryNeedsFiltering,
   cqlQueryRejected,
   cqlRiskyDataModel,
   cqlRiskyTableOption,
   cqlSchemaRejected,
+  cqlScriptSentWrongly,
   cqlTooManyTables,
   cqlTtlOverflow,
   cqlUnknownColumn,

@@ -202,6 +202,8 @@ export interface Violation extends ViolationText {
   readonly restsOn?: Joined | undefined
   /** What the help would change, where the violation may have no fix to show it. The help gets the same condition. */
   readonly changesStored?: readonly StoredValueChange[]
+  /** The name that the file should have. An editor offers to rename it. */
+  readonly newName?: string
   /** Creates the fixes on demand. */
   readonly fixes?: (context: FixContext) => readonly Fix[]
 }
@@ -217,6 +219,8 @@ export interface QueryMistake {
 export interface Rule<S extends RuleScope> {
   /** `group/name` in kebab-case. The id names the problem and is never reused. */
   readonly id: string
+  /** The rule that reported its findings in earlier releases. Baselines, suppressions and options that name it still apply. */
+  readonly formerId?: string
   readonly scope: S
   readonly effects: readonly [FindingEffect, ...FindingEffect[]]
   readonly certainty: RuleCertainty

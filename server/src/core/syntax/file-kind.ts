@@ -15,7 +15,7 @@ import {
   mayBeImportVariant,
 } from './client-mentions.ts'
 import { isCqlFile } from './cql/detection.ts'
-import { listToolSettings, mayRunMigrations } from './cql/keyspace-options.ts'
+import { listToolKeyspaceOptions, mayRunMigrations } from './cql/keyspace-options.ts'
 import { parseCql } from './cql/parser.ts'
 import {
   hasSchemaCandidateExtension,
@@ -26,6 +26,7 @@ import {
 } from './cql/schema-candidates.ts'
 import { isCqlScript } from './cql/script-detection.ts'
 import { maySetUpSchema } from './cql/script-mentions.ts'
+import { configuresTool } from './cql/tool-settings.ts'
 import { mayConcernClusterOrMesh, mayDeclareNodes } from './deployment-candidates.ts'
 import { detectFileEncryption, type FileEncryption, isFileKindCertainFromName } from './encrypted-file.ts'
 import { mayBeImageScript, parseImageScript } from './image-script.ts'
@@ -157,7 +158,8 @@ export function isRelevantSource(path: string, text: string): boolean {
     namesClientKeys ||
     mentionsCqlSchema(path, searched) ||
     mentionsDriver(searched, language) ||
-    maySetUpSchema(searched)
+    maySetUpSchema(searched) ||
+    configuresTool({ path, text: searched })
   )
 }
 
@@ -190,7 +192,8 @@ const hasRelevantCommand = (file: SourceFile): boolean =>
   mayScaleWorkloads(file) ||
   startsDeployment(file) ||
   mayRunMigrations(file.text) ||
-  listToolSettings(file).length > 0 ||
+  configuresTool(file) ||
+  listToolKeyspaceOptions(file).length > 0 ||
   (mayBeImageScript(baseName(file.path)) && maySetUpSchema(file.text)) ||
   mayBuildCassandraImage(file) ||
   (mayHaveStartCommand(file.path) && maySetUpSchema(file.text))

@@ -54,7 +54,7 @@ function correctKeyword(text: string, { query, error }: ParsedQuery, series: Ver
   return parseCqlQuery(text.slice(0, error.start) + keyword + text.slice(error.end), series)?.query ?? query
 }
 
-function findFileKeyspace({ values }: DriverUse): string | undefined {
+export function findFileKeyspace({ values }: DriverUse): string | undefined {
   const [named, second] = unique(
     values.flatMap(({ setting, literal, variable }) => (setting === 'keyspace' && !variable && literal?.value) || []),
   )

@@ -10,6 +10,7 @@ import type { GatedFeatureUse } from '../../validation/cql/gated-features.ts'
 import type { CqlReplication } from '../../validation/cql/replication.ts'
 import type { Client } from '../client/client.ts'
 import type { ScriptedOperation } from '../keyspace/scripted-operations.ts'
+import type { ToolRun } from '../keyspace/tool-runs.ts'
 import type { FormerGateways, Mesh } from '../mesh/mesh.ts'
 import type { DatacenterName, KeyspaceName, RackName } from '../names.ts'
 import type { Node } from '../node/node.ts'
@@ -120,6 +121,8 @@ export interface KeyspaceContents {
   readonly operations: readonly ScriptedOperation[]
   /** The statements that use a feature that cassandra.yaml has to enable, in order. */
   readonly features: readonly GatedFeatureUse[]
+  /** The migration tools that keep their own table in it. */
+  readonly toolRuns?: readonly ToolRun[]
 }
 
 export interface Keyspace extends KeyspaceContents {

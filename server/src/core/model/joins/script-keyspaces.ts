@@ -9,7 +9,7 @@ import { getEmbedding, isRendered, resolveOrigin } from '../../source/rendered-f
 import type { SourceFile } from '../../source/source-file.ts'
 import { dirName, isInFolder, joinPath, listAncestorFolders } from '../../source/source-file.ts'
 import { getTargetName } from '../../syntax/cql/definitions.ts'
-import { listKeyspaceOptions, listToolSettings } from '../../syntax/cql/keyspace-options.ts'
+import { listKeyspaceOptions, listToolKeyspaceOptions } from '../../syntax/cql/keyspace-options.ts'
 import { mayHaveQueries } from '../../syntax/cql/query-ranges.ts'
 import { isInternalKeyspace } from '../../syntax/cql/schema-dump.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
@@ -23,7 +23,7 @@ import type { ScriptedOperation, SelectedKeyspaces } from '../keyspace/scripted-
 import { getKeyspaceText, listScriptedOperations } from '../keyspace/scripted-operations.ts'
 import type { ObservedCluster } from '../observed/observed.ts'
 import { listCommands } from './script-commands.ts'
-import { listNamedScripts } from './script-use.ts'
+import { listNamedScripts, markFolderOptions } from './script-use.ts'
 
 export interface KeyspaceSurroundings {
   /** The files that can run a script. */
@@ -97,7 +97,7 @@ export function joinScriptsToKeyspaces(surroundings: KeyspaceSurroundings): Sele
     ),
     getSettingsByFolder: lazy(() =>
       groupBy(
-        users.filter(file => listToolSettings(file).length > 0),
+        users.filter(file => listToolKeyspaceOptions(file).length > 0),
         ({ path }) => dirName(path),
       ),
     ),
@@ -179,17 +179,6 @@ function indexCommandKeyspaces(
   return byCommand
 }
 
-/** Makes the values of `-path migrations` and `file://db/migrations` look like the paths that they are. */
-const markFolderOptions = memoize(
-  ({ path, text }: SourceFile): SourceFile => ({
-    path,
-    text: text.replace(
-      /(?:\s--?(?:path|dir|d|schema-dir)[ =]|\bfile:\/\/|\b(?:filesystem|classpath):)["']?(?=\w)/g,
-      ' ./',
-    ),
-  }),
-)
-
 /** Source code has too many things that are called `keyspace`. Its sessions count as clients. */
 const listFileKeyspaces = memoize(({ path, text }: SourceFile): readonly string[] =>
   detectProgrammingLanguage(path) ? [] : listKeyspaceOptions(text),
@@ -228,7 +217,7 @@ function listToolKeyspaces({ path }: Sequence, { getSettingsByFolder }: Context)
     folders
       .map(listFiles)
       .find(files => files.length > 0)
-      ?.flatMap(listToolSettings) ?? []
+      ?.flatMap(listToolKeyspaceOptions) ?? []
   )
 }
 

@@ -101,3 +101,14 @@ function matchesGlob(path: string, glob: string): boolean {
   const name = baseName(stripTemplateSuffix(path))
   return hasCqlExtension(glob) && name.startsWith(glob.split('*', 1)[0]!) && name.endsWith(glob.split('*').at(-1)!)
 }
+
+/** Makes the values of `-path migrations` and `file://db/migrations` look like the paths that they are. */
+export const markFolderOptions = memoize(
+  ({ path, text }: SourceFile): SourceFile => ({
+    path,
+    text: text.replace(
+      /(?:\s--?(?:path|dir|d|schema-dir)[ =]|\bfile:\/\/|\b(?:filesystem|classpath):)["']?(?=\w)/g,
+      ' ./',
+    ),
+  }),
+)

@@ -27,6 +27,7 @@ import { gatherKeyspaceContents, listEffectiveStatements, noContents } from './k
 import { getKeyspaceRelatedSettings } from './keyspace-settings.ts'
 import { compareScriptPaths } from './migration-name.ts'
 import { classifySchemaScript, hasResetName } from './schema-scripts.ts'
+import { findPreemptedCreation } from './tool-runs.ts'
 
 interface KeyspaceDraft {
   readonly name: CqlName
@@ -219,12 +220,19 @@ function buildKeyspace(
   { cluster, version, scripts }: Pick<Keyspace, 'cluster' | 'version' | 'scripts'>,
 ): Keyspace {
   const replication = draft.replication ?? { kind: 'unrecognised', className: '', span: draft.statement }
+  const name = toKeyspaceName(draft.name.text)
+  const preempted = findPreemptedCreation({ ...draft, ...contents, name })
+  const rf =
+    preempted?.statement.span === draft.statement &&
+    unknown(`${preempted.run.tool} creates the keyspace with RF 1 before the script that sets it`, replication.span)
   return {
     kind: 'keyspace',
-    name: toKeyspaceName(draft.name.text),
+    name,
     nameSpan: draft.nameSpan,
     statement: draft.statement,
-    replication: resolveCompetingDefinitions(replication, draft.statements, draft.statement, cluster),
+    replication: rf
+      ? { kind: 'network-topology', factors: [], otherDatacenters: rf, span: replication.span }
+      : resolveCompetingDefinitions(replication, draft.statements, draft.statement, cluster),
     durableWrites: draft.durableWrites,
     ...contents,
     scripts,

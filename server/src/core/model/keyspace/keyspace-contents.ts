@@ -12,12 +12,13 @@ import {
   isTableStatement,
   type ParsedCql,
 } from '../../syntax/cql/syntax-tree.ts'
+import { unseenValue } from '../../syntax/cql/tool-settings.ts'
 import { findGatedFeatureUse, type GatedFeatureUse } from '../../validation/cql/gated-features.ts'
 import type { KeyspaceContents, Table } from '../cluster/cluster.ts'
 import { getSequence } from './migration-name.ts'
 import { findRollbackSection, isNumberedScript } from './schema-scripts.ts'
 import type { ScriptedOperation, SelectedKeyspaces } from './scripted-operations.ts'
-import { findSelectedKeyspace, getKeyspaceText, listPlacedOperations } from './scripted-operations.ts'
+import { findSelectedKeyspace, findToolRun, getKeyspaceText, listPlacedOperations } from './scripted-operations.ts'
 
 interface ContentsDraft {
   readonly tables: Map<string, TableDraft>
@@ -78,8 +79,18 @@ export function gatherKeyspaceContents(
         getDraft(keyspace).operations.push(operation)
     }
   }
+  const toolScripts = [...new Map(scripts.map(({ file: { path } }) => [findToolRun(selected, path), path]))]
+  const listRuns = (name: string | undefined) =>
+    toolScripts.flatMap(([run, path]) => {
+      const stated = run?.options.keyspace?.filter(value => value !== unseenValue) ?? []
+      const names = stated.length > 0 ? stated : [findSelectedKeyspace(selected, path)]
+      return run && names.includes(name) ? run : []
+    })
   return new Map(
-    [...drafts].map(([name, draft]) => [name, { ...draft, tables: [...draft.tables.values()].map(buildTable) }]),
+    [...drafts].map(([name, draft]) => [
+      name,
+      { ...draft, tables: [...draft.tables.values()].map(buildTable), toolRuns: listRuns(name) },
+    ]),
   )
 }
 

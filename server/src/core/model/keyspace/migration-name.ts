@@ -1,6 +1,7 @@
 /** Reads the place of a CQL script in a history of migrations from its path. */
 
 import { LruCache } from '../../cache/lru-cache.ts'
+import { type MigrationToolName, migrationToolNames, migrationTools } from '../../catalog/migration-tools.ts'
 import { baseName, dirName } from '../../source/source-file.ts'
 import { compareNaturally } from '../../strings/compare-strings.ts'
 
@@ -13,14 +14,19 @@ export interface MigrationName {
   readonly isConsecutive: boolean
   readonly description: string
   /** The tool whose naming scheme the path follows. Each of them refuses two scripts with one version. */
-  readonly tool: string | undefined
+  readonly tool: MigrationToolName | undefined
 }
 
-/** Each pattern captures the version. */
-const namingSchemes: readonly { readonly tool?: string; readonly pattern: RegExp; readonly folder?: string }[] = [
-  { tool: 'Flyway', pattern: /^V(\d[\d._]{0,40}?)__/ },
-  { tool: 'golang-migrate', pattern: /^(\d{1,40})_(?!\d{1,40}[_.]).{0,255}\.(?:up|down)\.\w{1,9}$/ },
-  { tool: 'cassandra-migration', pattern: /^(\d{1,9})_/, folder: 'resources/cassandra/migration' },
+/** Each pattern captures the version. A tool without a scheme of its own is known by its folder. */
+const namingSchemes: readonly {
+  readonly tool?: MigrationToolName
+  readonly pattern: RegExp
+  readonly folder?: string
+}[] = [
+  ...migrationToolNames.map(tool => {
+    const { ownNamePattern, namePattern, defaultFolder = '' } = migrationTools[tool]
+    return { tool, pattern: ownNamePattern ?? namePattern, folder: defaultFolder }
+  }),
   { pattern: /^v?(\d{1,40}(?:[._-]\d{1,40}(?![a-z\d])){0,9})/i },
 ]
 
@@ -32,16 +38,20 @@ const historyFolderPattern = /migrat|^versioned$/i
 /** A date such as 240131 is the smallest timestamp. */
 const maxConsecutiveNumber = 99_999
 
+export function normalizeVersion(digits: string): string {
+  const parts = digits.split(/[._-]/).map(part => part.replace(/^0+/, '') || '0')
+  return parts.slice(0, Math.max(1, parts.findLastIndex(part => part !== '0') + 1)).join('.')
+}
+
 function parseMigrationName(path: string): MigrationName | undefined {
   const name = baseName(path)
   for (const { tool, pattern, folder = '' } of namingSchemes) {
     const digits = pattern.exec(name)?.[1]
     if (digits === undefined || !dirName(path).endsWith(folder)) continue
-    const parts = digits.split(/[._-]/).map(part => part.replace(/^0+/, '') || '0')
     return {
       folder: dirName(path),
-      version: parts.slice(0, Math.max(1, parts.findLastIndex(part => part !== '0') + 1)).join('.'),
-      isConsecutive: parts.length === 1 && Number(parts[0]) <= maxConsecutiveNumber,
+      version: normalizeVersion(digits),
+      isConsecutive: /^\d+$/.test(digits) && Number(digits) <= maxConsecutiveNumber,
       description: name.slice(name.indexOf(digits) + digits.length),
       tool,
     }
@@ -75,4 +85,10 @@ export function compareScriptPaths(a: string, b: string): number {
   const [first, second] = [getSequence(a), getSequence(b)]
   if (first !== second) return compareNaturally(first, second)
   return compareNaturally(getVersion(a), getVersion(b)) || compareNaturally(a, b)
+}
+
+/** Checks whether the name shows a tool that stores a checksum of the script. */
+export function hasChecksum(path: string): boolean {
+  const tool = findMigrationName(path)?.tool
+  return tool !== undefined && migrationTools[tool].repairCommand !== undefined
 }

@@ -1,5 +1,6 @@
 /** Tells from the name of a CQL script how it is run: as a migration, as a rollback, or only on request. */
 
+import { migrationTools } from '../../catalog/migration-tools.ts'
 import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { findMigrationName } from './migration-name.ts'
@@ -25,7 +26,6 @@ const wholeSchemaWords: ReadonlySet<string> = new Set(
   'all database db destroy everything keyspace keyspaces schema teardown'.split(' '),
 )
 
-const flywayUndoPattern = /^U\d[\d._]{0,40}?__/
 const numberPattern = /^v?\d[\d._-]{0,40}/i
 
 const listWords = (path: string): readonly string[] =>
@@ -43,9 +43,9 @@ export function classifySchemaScript({
   isOwnStep,
 }: Pick<ParsedCql, 'file' | 'isOwnStep'>): SchemaScriptRole {
   const name = baseName(path)
-  if (flywayUndoPattern.test(name) || rollbackWords.has(baseName(dirName(path)))) return 'rollback'
+  if (migrationTools.Flyway.rollbackPattern!.test(name) || rollbackWords.has(baseName(dirName(path)))) return 'rollback'
   const migration = findMigrationName(path)
-  if (migration && name.includes('.down.')) return 'rollback'
+  if (migration && migrationTools['golang-migrate'].rollbackPattern!.test(name)) return 'rollback'
   // A tool runs these whatever they are called, as in `V7__undo_rename.cql` and `008_cleanup.up.cql`.
   if (migration?.tool) return 'forward'
   const words = listWords(path)

@@ -1,13 +1,16 @@
 /** The schema operations of a CQL file, each with the way in which it is run. */
 
 import { memoize, memoizeByKey } from '../../cache/memoize.ts'
+import { unique } from '../../collections/lists.ts'
 import type { Basis } from '../../source/basis.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import { getEmbedding, isDeploymentDefault } from '../../source/rendered-file.ts'
+import { dirName } from '../../source/source-file.ts'
 import { listWrites, parseSchemaOperations, type SchemaOperation } from '../../syntax/cql/schema-operations.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { getSequence } from './migration-name.ts'
 import { classifySchemaScript, findRollbackSection, isNumberedScript, type SchemaScriptRole } from './schema-scripts.ts'
+import type { ToolRun } from './tool-runs.ts'
 
 export interface ScriptedOperation extends SchemaOperation {
   readonly script: ParsedCql
@@ -16,8 +19,22 @@ export interface ScriptedOperation extends SchemaOperation {
   readonly isPlaced?: true
 }
 
-/** The keyspace that is selected when the scripts of a sequence run, by `getSequence`. An open one has no name. */
-export type SelectedKeyspaces = ReadonlyMap<string, { readonly basis: Basis; readonly name?: string }>
+/**
+ * The keyspace that is selected when the scripts of a sequence run, and the tool that runs them, by `getSequence`. An
+ * open keyspace has no name.
+ */
+export type SelectedKeyspaces = ReadonlyMap<
+  string,
+  { readonly basis?: Basis; readonly name?: string; readonly run?: ToolRun }
+>
+
+/** Also a script without a number has the run of its folder. */
+export const findToolRun = (selected: SelectedKeyspaces | undefined, path: string): ToolRun | undefined =>
+  selected?.get(`${dirName(path)}/`)?.run
+
+/** Returns a cache key for the entries of some scripts. */
+export const serializeSelection = (selected: SelectedKeyspaces, scripts: readonly ParsedCql[]): string =>
+  JSON.stringify(unique(scripts.map(({ file }) => getSequence(file.path))).map(key => selected.get(key)))
 
 export const findSelectedKeyspace = (selected: SelectedKeyspaces, path: string): string | undefined =>
   selected.get(getSequence(path))?.name

@@ -6,11 +6,12 @@ import type { SchemaChange } from '../../changes/schema/schema-change.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
-import { findMigrationName } from '../../model/keyspace/migration-name.ts'
+import { fileEntity } from '../../model/entity.ts'
+import { findMigrationName, hasChecksum } from '../../model/keyspace/migration-name.ts'
 import { isNumberedScript, isTrackedMigration } from '../../model/keyspace/schema-scripts.ts'
 import { getEmbedding } from '../../source/rendered-file.ts'
 import { defineRule, type Violation, type ViolationText } from '../rule.ts'
-import { describeChecksumUpdate } from '../shared/migration-checksum.ts'
+import { describeChecksumUpdate } from '../shared/migration-tools.ts'
 import { locateSchemaChange } from './schema-change-locations.ts'
 
 export default defineRule({
@@ -88,7 +89,7 @@ function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
       changes.some(isReviewedAsApplied) &&
       'The full comparison has other findings about this edit. They describe what will happen when you apply the change.'
     yield {
-      ...locateSchemaChange(edit, change),
+      ...locateEdit(edit, change),
       ...problem,
       detail: joinSentences(problem.detail, note),
       isNeverApplied: true,
@@ -96,13 +97,24 @@ function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
   }
 }
 
+/** It stands for the finding about the checksum, which also applies to a development cluster. */
+function locateEdit(edit: ClusterEdit, change: SchemaChange): Partial<Violation> & Pick<Violation, 'span'> {
+  const { file } = change.operation.script
+  const { relatedEntities = [], ...place } = locateSchemaChange(edit, change)
+  return {
+    ...place,
+    relatedEntities: [...relatedEntities, fileEntity(file)],
+    ...(hasChecksum(file.path) && { appliesTo: 'all' }),
+  }
+}
+
 /** New clusters need the edit, and the others have nothing to alter. Only the checksum of the script is at stake. */
 function* checkObsoleteOption(edit: ClusterEdit, change: SchemaChange): Iterable<Violation> {
   const { path } = change.operation.script.file
   const tool = findMigrationName(path)?.tool
-  if (!isTrackedMigration(path) || tool === 'golang-migrate') return
+  if (!isTrackedMigration(path) || (tool && !hasChecksum(path))) return
   yield {
-    ...locateSchemaChange(edit, change),
+    ...locateEdit(edit, change),
     headline: 'Your migration tool may reject this script, because its checksum changed',
     detail: 'A cluster that has run the script needs no statement for the removed option.',
     help: `Keep the edit, and ${describeChecksumUpdate(tool)}`,

@@ -1,15 +1,19 @@
 /** Reports two migrations with the same version. */
 
 import { memoize } from '../../cache/memoize.ts'
+import { migrationTools } from '../../catalog/migration-tools.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { findMigrationName } from '../../model/keyspace/migration-name.ts'
-import { findHistory, type ReplayedHistory } from '../../model/keyspace/replay-history.ts'
-import { baseName } from '../../source/source-file.ts'
-import { createSpan } from '../../source/span.ts'
+import { classifySchemaScript } from '../../model/keyspace/schema-scripts.ts'
+import { findToolRun } from '../../model/keyspace/scripted-operations.ts'
+import type { TableCatalog } from '../../model/keyspace/table-catalog.ts'
+import { hasDefaults, readToolName } from '../../model/keyspace/tool-runs.ts'
+import { baseName, dirName } from '../../source/source-file.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { defineRule } from '../rule.ts'
+import { locateScript } from '../shared/migration-tools.ts'
 
 export default defineRule({
   id: 'cql/duplicate-version',
@@ -22,7 +26,7 @@ export default defineRule({
     'Reports two scripts in one folder that have the same version under the naming scheme of a migration tool.',
     joinSentences(
       'The schemes are those of Flyway (`V7__name.cql`), golang-migrate (`007_name.up.cql`)',
-      'and cassandra-migration (`cassandra/migration/7_name.cql`). A rollback is no second script.',
+      'and cassandra-migration (`cassandra/migration/7_name.cql`). Only another rollback is a second script for a rollback.',
     ),
   ),
   rationale: joinSentences(
@@ -58,31 +62,40 @@ ALTER TABLE orders ADD note text;
 ALTER TABLE orders DROP note;
 `,
   *check({ parsed, tables }) {
-    const { file } = parsed
-    const name = findMigrationName(file.path)
-    const history = name?.tool && tables && findHistory(tables, file.path)
-    if (parsed.kind !== 'cql' || !history) return
-    const twins = groupByVersion(history).get(getVersionKey(parsed)) ?? []
-    if (twins.length < 2 || !twins.includes(parsed)) return
-    const start = Math.min(
-      parsed.statements[0]?.span.start ?? file.text.length,
-      parsed.dataExtents[1] ?? file.text.length,
-    )
+    const place = parsed.kind === 'cql' && tables && findPlace(parsed, tables)
+    const twins = (place && groupByPlace(tables).get(place.key)) || []
+    if (!place || twins.length < 2) return
     const names = twins.slice(0, 10).map(twin => baseName(twin.file.path))
     yield {
-      span: createSpan(file, start, start + file.text.slice(start).search(/[\r\n]|$/)),
-      headline: `The migration tool will not run because ${formatList(names, 3)} have version ${name.version}`,
-      detail: `The names follow the scheme of ${name.tool}, which needs a different version for each script.`,
+      span: locateScript(parsed),
+      headline: `The migration tool will not run because ${formatList(names, 3)} have version ${place.version}`,
+      detail: `The names follow the scheme of ${place.tool}, which needs a different version for each script.`,
       help: 'Give the next free version to the script that no cluster has run yet',
-      cause: `${name.folder} ${name.version}`,
+      cause: `${dirName(parsed.file.path)} ${place.version}`,
     }
   },
 })
 
-/** A tool reads the files with one extension, so a template and its result are one script. */
-function getVersionKey({ file: { path } }: ParsedCql): string {
-  const { tool, version } = findMigrationName(path)!
-  return `${tool} ${version} ${path.slice(path.lastIndexOf('.'))}`
+/** Returns the version that a tool gives a script, and a key that no other script may have. */
+function findPlace(script: ParsedCql, { selected }: TableCatalog) {
+  const { path } = script.file
+  const run = findToolRun(selected, path)
+  const tool = run?.source ? run.tool : findMigrationName(path)?.tool
+  const name = tool && readToolName({ tool }, path)
+  if (!name || (run && !hasDefaults(run, 'duplicates'))) return undefined
+  if (!run?.source && !name.isRollback && classifySchemaScript(script) !== 'forward') return undefined
+  // A tool without a list of suffixes reads every extension. Otherwise a template and its result are one script.
+  const extension = run?.source && !migrationTools[tool].options.suffixes ? '' : path.slice(path.lastIndexOf('.'))
+  return {
+    tool,
+    version: name.version,
+    key: [dirName(path), tool, name.version, name.isRollback, extension].join('\n'),
+  }
 }
 
-const groupByVersion = memoize(({ scripts }: ReplayedHistory) => groupBy(scripts, getVersionKey))
+const groupByPlace = memoize((tables: TableCatalog) =>
+  groupBy(
+    tables.files.filter(parsed => parsed.kind === 'cql'),
+    script => findPlace(script, tables)?.key,
+  ),
+)

@@ -1,14 +1,15 @@
 /** Messages for the errors with which Cassandra rejects a table, type, index or materialized view. */
 
 import { formatCqlIdentifier } from '../../catalog/cql-keywords.ts'
-import { cqlTypeByForeignName, type SchemaErrorKind } from '../../catalog/cql-schema-errors.ts'
+import { cqlTypeByForeignName, cqlTypeBySqlName, type SchemaErrorKind } from '../../catalog/cql-schema-errors.ts'
 import { code } from '../../format/message-template.ts'
 import { statementEntity } from '../../model/entity.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName } from '../../source/source-file.ts'
+import { createSpan } from '../../source/span.ts'
 import type { ReplayError } from '../../validation/cql/schema/replay-schema.ts'
 import type { SchemaError } from '../../validation/cql/schema/schema-state.ts'
-import type { Violation } from '../rule.ts'
+import type { Fix, Violation } from '../rule.ts'
 import { offerReplacement } from '../shared/line-edits.ts'
 
 /** The reason is plain text that follows "because". */
@@ -255,7 +256,9 @@ const descriptions: { readonly [K in SchemaErrorKind]: Describe } = {
   ],
   'missing-object': (name, other, error) => [
     `no earlier script creates ${other} ${name}`,
-    suggest(error, `Correct the name, or add the ${other} to an earlier migration`),
+    other === 'type' && cqlTypeBySqlName.has(name)
+      ? `Did you mean ${code(cqlTypeBySqlName.get(name)!)}?`
+      : suggest(error, `Correct the name, or add the ${other} to an earlier migration`),
   ],
   'missing-column': (name, other, error) => [
     `no earlier script gives ${getOwner(error)} ${other} a ${getPart(error)} ${name}`,
@@ -279,6 +282,19 @@ export function toSchemaViolation(error: ReplayError, serverName: string): Viola
     help,
     related: earlier ? [{ span: earlier, message: 'the earlier statement' }] : [],
     entities: [statementEntity(operation.script, `${operation.objectKind} ${operation.name.value} ${name} ${kind}`)],
-    fixes: () => (isAtName ? offerReplacement(span, newText) : []),
+    fixes: () =>
+      kind === 'unknown-type' || (kind === 'missing-object' && other === 'type')
+        ? replaceSqlTypes(error)
+        : offerReplacement(span, isAtName ? newText : undefined),
   }
+}
+
+/** The error is at the name of a column, and its type follows. */
+function replaceSqlTypes({ span: { file, end } }: ReplayError): readonly Fix[] {
+  const [type] = /^[^<,);]{0,200}(?:<[^();]{0,500}?>(?![\s>]{0,9}[>]))?/.exec(file.text.slice(end, end + 700))!
+  const edits = [...type.matchAll(/\w+/g)].flatMap(({ 0: word, index }) => {
+    const newText = cqlTypeBySqlName.get(word.toLowerCase())
+    return newText ? { span: createSpan(file, end + index, end + index + word.length), newText } : []
+  })
+  return edits.length > 0 ? [{ title: `Replace with ${edits[0]!.newText}`, safe: false, edits }] : []
 }

@@ -1,5 +1,6 @@
 /** Reports a table, type, index or materialized view that Cassandra rejects. */
 
+import type { ScriptOperation } from '../../validation/cql/schema/schema-state.ts'
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import { raisesSchemaError, type SchemaErrorKind } from '../../catalog/cql-schema-errors.ts'
 import { allVersionSeries } from '../../catalog/versions/version-series.ts'
@@ -96,11 +97,19 @@ CREATE TABLE shop.pages (page text PRIMARY KEY, title text);
       } = error
       if (origin && getSequence(origin.script.file.path) === getSequence(script.file.path)) return false
       if (listScriptErrors(script).some(other => other.kind === kind && other.span.start === span.start)) return false
-      return !orderDependentErrors.has(kind) || isNumberedScript(script.file.path)
+      return !orderDependentErrors.has(kind) || isOrdered(error, keyspace.operations)
     })
     return reportErrors(errors, keyspace.version)
   },
 })
+
+/** A history runs after the scripts without a number. Two histories have no order between them. */
+function isOrdered({ operation: { script }, origin, other }: ReplayError, operations: readonly ScriptOperation[]): boolean {
+  const { path } = script.file
+  const dependent = operations.find(({ verb, name }) => verb === 'create' && name.value === other)
+  const paths = [origin, dependent].flatMap(operation => operation?.script.file.path ?? [])
+  return isNumberedScript(path) && paths.filter(isNumberedScript).every(earlier => getSequence(earlier) === getSequence(path))
+}
 
 function* reportErrors(errors: readonly ReplayError[], version: CassandraVersion): Iterable<Violation> {
   for (const error of errors) {

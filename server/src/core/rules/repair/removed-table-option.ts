@@ -1,20 +1,17 @@
 /** Reports table options that the Cassandra version rejects, such as the read repair options that 4.0 removed. */
 
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
-import { formatCqlIdentifier } from '../../catalog/cql-keywords.ts'
 import { acceptsTableOption, listTableOptionNames } from '../../catalog/cql-table-options.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
-import { statementEntity } from '../../model/entity.ts'
 import { createSpan } from '../../source/span.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
 import type { CqlTableStatement } from '../../syntax/cql/syntax-tree.ts'
-import { validateCqlSyntax } from '../../validation/cql/grammar/validate-syntax.ts'
-import { type CqlTableError, validateTableStatement } from '../../validation/cql/validate-table.ts'
+import type { CqlTableError } from '../../validation/cql/validate-table.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
 import { offerReplacement } from '../shared/line-edits.ts'
-import { formatCassandraWithVersion } from '../shared/replication-maps.ts'
-import { describeTableError, suggestTableMapOption } from '../shared/table-error-messages.ts'
+import { suggestTableMapOption } from '../shared/table-error-messages.ts'
+import { isAboutPrimaryKey, listTableErrors } from '../shared/table-errors.ts'
 
 export default defineRule({
   id: 'repair/removed-table-option',
@@ -28,7 +25,7 @@ export default defineRule({
       'Reports option names and values that your Cassandra version rejects for a table or materialized view.',
       'This includes the options inside `compaction`, `compression` and `caching`.',
     ),
-    'Also reports an invalid primary key, clustering order, static column or table name.',
+    'Also reports a table name that is too long.',
   ),
   rationale: joinParagraphs(
     joinSentences(
@@ -52,10 +49,6 @@ export default defineRule({
     'Unknown compression options …',
     'Properties specified … are not understood by …',
     'Invalid caching sub-options …',
-    'No PRIMARY KEY specifed',
-    "Unknown column '…' referenced in PRIMARY KEY for table '…'",
-    'Only clustering key columns can be defined in CLUSTERING ORDER directive',
-    'Static columns are only useful (and thus allowed) if the table has at least one clustering column',
   ],
   sources: [
     'CASSANDRA-13910',
@@ -85,35 +78,18 @@ CREATE TABLE shop.carts (id int PRIMARY KEY)
 #- schema.cql
 CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 864000 AND read_repair = 'BLOCKING';
 `,
-  *check({ parsed, version }) {
-    if (parsed.kind !== 'cql') return
-    for (const statement of parsed.statements) {
-      if (!/^(?:create|alter)-(?:table|view)$/.test(statement.kind)) continue
-      const table = statement as CqlTableStatement
-      if (version.candidates.every(series => validateCqlSyntax(table, series).accepted === false)) continue
-      const errorsInOtherSeries = version.candidates
-        .filter(series => series !== version.series)
-        .map(series => validateTableStatement(table, series))
-      for (const error of validateTableStatement(table, version.series)) {
-        if (!errorsInOtherSeries.every(errors => errors.some(({ span }) => span.start === error.span.start))) continue
+  *check(subject) {
+    for (const { error, table, violation } of listTableErrors(subject))
+      if (!isAboutPrimaryKey(error))
         yield {
-          span: error.span,
-          ...classifyError(error, table, version),
-          ...describeTableError(error, formatCassandraWithVersion(version), table, version.series),
-          ...(table.name ? { entities: [statementEntity(parsed, `table ${table.name.text} ${error.option}`)] } : {}),
-          fixes: () => buildFixes(error, table, version.series),
+          ...violation,
+          ...classifyError(error, subject.version),
+          fixes: () => buildFixes(error, table, subject.version.series),
         }
-      }
-    }
   },
 })
 
-function classifyError(
-  error: CqlTableError,
-  { span }: CqlTableStatement,
-  version: CassandraVersion,
-): Pick<Violation, 'effect' | 'cause'> {
-  if (error.kind === 'unknown-key-column') return { effect: 'refuses', cause: `${span.file.path} ${span.start}` }
+function classifyError(error: CqlTableError, version: CassandraVersion): Pick<Violation, 'effect' | 'cause'> {
   // Only Cassandra 2 takes a string for `caching`. Unless a newer version is stated, the schema may be meant for it.
   if (error.option !== 'caching' || error.expected?.kind !== 'map') return { effect: 'refuses' }
   return { effect: version.stated && !version.olderVersion ? 'refuses' : 'breaks-later', cause: 'caching as a string' }
@@ -121,20 +97,13 @@ function classifyError(
 
 function buildFixes(
   error: CqlTableError,
-  { properties, span, columns }: CqlTableStatement,
+  { properties, span }: CqlTableStatement,
   series: VersionSeries,
 ): readonly Fix[] {
   const { kind, option, property, span: errorSpan, keySpan } = error
   const key = suggestTableMapOption(error)
   if (key && keySpan && !acceptsTableOption(error.key!, series))
     return [{ title: `Replace with '${key}'`, safe: false, edits: [{ span: keySpan, newText: `'${key}'` }] }]
-  if (kind === 'unknown-key-column' || kind === 'clustering-order') {
-    const column = findClosestName(
-      option,
-      columns.map(({ name }) => name.text),
-    )
-    return offerReplacement(errorSpan, column && formatCqlIdentifier(column))
-  }
   if (kind === 'unknown-option') {
     const name = findClosestName(option, listTableOptionNames(series))
     if (name) return offerReplacement(errorSpan, name)

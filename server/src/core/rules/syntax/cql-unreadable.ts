@@ -1,17 +1,24 @@
 /** Reports queries, and keyspace and table statements that Cassandra's CQL parser rejects. */
 
+import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { statementEntity } from '../../model/entity.ts'
 import type { FileSubject } from '../../model/file-subject.ts'
+import { isNumberedScript, isTrackedMigration } from '../../model/keyspace/schema-scripts.ts'
+import { getEmbedding } from '../../source/rendered-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
 import { findConsistencyClauses } from '../../syntax/cql/consistency-clauses.ts'
+import { findHiddenStatement } from '../../syntax/cql/hidden-statements.ts'
 import type { CqlStatement } from '../../syntax/cql/syntax-tree.ts'
+import { validateStatementHead } from '../../validation/cql/grammar/statement-heads.ts'
 import { type CqlSyntaxResult, validateCqlSyntax } from '../../validation/cql/grammar/validate-syntax.ts'
 import { findCqlSlip, maxSlipSearches } from '../../validation/slips/cql-slips.ts'
+import { findSqlHabit } from '../../validation/slips/sql-habits.ts'
 import type { Violation } from '../rule.ts'
 import { defineRule, type Fix } from '../rule.ts'
+import { isFirstOnLine, offerReplacement } from '../shared/line-edits.ts'
 import { reportQuerySyntaxErrors } from '../shared/query-violations.ts'
 import { addSlip } from '../shared/slip-fixes.ts'
 import { quoteToken } from './yaml-problem-messages.ts'
@@ -27,6 +34,7 @@ export default defineRule({
   title: 'CQL syntax error',
   description: joinSentences(
     'Reports a syntax error in a query, or in a CQL statement for a keyspace or table.',
+    'In a numbered script, it also reports a statement that CQL does not have, such as CREATE UNIQUE INDEX.',
     'Uses the CQL grammar of your Cassandra version.',
   ),
   rationale: joinSentences(
@@ -67,15 +75,26 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
     yield* reportQuerySyntaxErrors(subject)
     let attempts = 0
     for (const statement of parsed.statements) {
-      const result = validateCqlSyntax(statement, version.series)
+      const result = validate(statement, version.series)
       if (result.accepted !== false) continue
       if (/keyspace/.test(statement.kind) && result.reason !== 'grammar') continue
-      if (!version.candidates.every(series => validateCqlSyntax(statement, series).accepted === false)) continue
+      if (!version.candidates.every(series => validate(statement, series).accepted === false)) continue
       if (findConsistencyClauses(parsed.file.text, statement.span.start, statement.span.end).length > 0) continue
       yield reportError(subject, statement, result, attempts++ < maxSlipSearches)
     }
   },
 })
+
+/** A numbered script has no prose, unless someone pastes it and no tool runs it. */
+function validate(statement: CqlStatement, series: VersionSeries): CqlSyntaxResult {
+  const { file } = statement.span
+  const isInHistory =
+    statement.kind === 'other' &&
+    isNumberedScript(file.path) &&
+    !getEmbedding(file) &&
+    (isTrackedMigration(file.path) || (statement.closed && !findHiddenStatement(statement)))
+  return (isInHistory && validateStatementHead(statement)) || validateCqlSyntax(statement, series)
+}
 
 function reportError(
   { parsed, version }: FileSubject,
@@ -100,7 +119,22 @@ function reportError(
     cause: findSharedCause(span),
     fixes: () => fixes,
   }
-  const slip = fixes.length === 0 && looksForSlip ? findCqlSlip(statement.span, span, version.series) : undefined
+  const slip =
+    fixes.length === 0 && looksForSlip && !validateStatementHead(statement)
+      ? findCqlSlip(statement.span, span, version.series)
+      : undefined
+  const isNextStatement = findHiddenStatement(statement)?.start === result.start
+  const habit = isNextStatement ? undefined : findSqlHabit(statement.span, result, version.series)
+  // After a missing comma, a word such as `first` is the name of the next column.
+  if (habit && !(slip && (habit.edits.length === 0 || isFirstOnLine(span))))
+    return {
+      ...violation,
+      headline: `Cassandra${versionSuffix} will reject this statement because ${habit.reason}`,
+      detail: undefined,
+      help: habit.help,
+      fixes: () =>
+        habit.edits.length > 0 ? [{ title: 'Rewrite the statement as CQL', safe: false, edits: habit.edits }] : [],
+    }
   return addSlip(violation, slip, `Cassandra${versionSuffix} will reject this statement`)
 }
 
@@ -162,6 +196,8 @@ function buildFixes(statement: CqlStatement, error: CqlSyntaxError, span: Span):
         edits: [{ span, newText: `"${token.toLowerCase()}"` }],
       },
     ]
+  const keyword = statement.kind === 'other' ? /^`(\w+)`$/.exec(error.expected)?.[1] : undefined
+  if (keyword) return offerReplacement(span, keyword)
   if (error.expected === '`KEYSPACE`' && /^(?:create|alter|drop)$/i.test(token)) {
     const object = /^\w+\s+(\w+)/.exec(text.slice(span.start, statement.span.end))
     if (!object) return []

@@ -32,7 +32,7 @@ export const mayRunMigrations = (text: string): boolean =>
   /cassandra:\/\/|cassandra-(?:tool|migrate)/.test(text) || (text.includes('flyway') && /cassandra/i.test(text))
 
 /** Lists the keyspaces in the settings file of a migration tool, or in the tool's section of another file. */
-export const listToolSettings = memoize(({ path, text }: SourceFile): readonly string[] => {
+export const listToolKeyspaceOptions = memoize(({ path, text }: SourceFile): readonly string[] => {
   if (!/\.(?:conf|toml|properties|ya?ml|env)$/.test(path)) return []
   if (toolPattern.test(baseName(path))) return listKeyspaceOptions(`flyway\n${text}`)
   if (!toolPattern.test(text)) return []

@@ -76,6 +76,10 @@ const otherKeywords: ReadonlySet<string> = new Set([
   'apply',
 ])
 
+export const isStatementKeyword = (word: string): boolean =>
+  /^(?:create|alter|drop|use)$/.test(word) ||
+  [dataKeywords, otherKeywords, cqlshCommands].some(words => words.has(word))
+
 /** Lookup table with a 1 for each character that can start quoted text or a comment, or end a statement. */
 const specialCharacters = new Uint8Array(128)
 for (const character of `'"$-/;`) specialCharacters[character.charCodeAt(0)] = 1
@@ -250,12 +254,16 @@ function startsInsert(text: string, offset: number): boolean {
  * Splits a text into statements. Runs in linear time and never fails. `visit` can stop the splitting by returning
  * false.
  */
-export function splitCqlStatements(text: string, visit?: (range: CqlStatementRange) => boolean): CqlStatementRanges {
+export function splitCqlStatements(
+  text: string,
+  visit?: (range: CqlStatementRange) => boolean,
+  offset = 0,
+): CqlStatementRanges {
   const statements: CqlStatementRange[] = []
   const dataExtents: number[] = []
   const { length } = text
   const unclosedTags = new Set<string>()
-  let from = 0
+  let from = offset
   while (from < length) {
     const start = skipTrivia(text, from)
     if (start >= length) break

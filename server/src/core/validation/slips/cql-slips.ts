@@ -11,6 +11,7 @@ import { tokenizeCql } from '../../syntax/cql/lexer.ts'
 import { parseCql } from '../../syntax/cql/parser.ts'
 import { listQueryRanges } from '../../syntax/cql/query-ranges.ts'
 import { parseCqlQuery } from '../cql/grammar/parse-query.ts'
+import { validateStatementHead } from '../cql/grammar/statement-heads.ts'
 import { validateCqlSyntax } from '../cql/grammar/validate-syntax.ts'
 import { correctSlip, getLineSpan, listRewrites, type Rewrite, type Slip } from './slip.ts'
 
@@ -85,6 +86,10 @@ function isAccepted(text: string, series: VersionSeries): boolean {
   return (
     parsed.problems.length === 0 &&
     queries.every(query => query && !query.error) &&
-    parsed.statements.every(statement => validateCqlSyntax(statement, series).accepted ?? statement.kind === 'other')
+    parsed.statements.every(
+      statement =>
+        validateCqlSyntax(statement, series).accepted ??
+        (statement.kind === 'other' && !validateStatementHead(statement)),
+    )
   )
 }

@@ -15,7 +15,7 @@ import type { Snapshot } from '../snapshot.ts'
 import { type ErrorLines, indexErrorLines } from './copied-errors.ts'
 import { listEditedNodes, type NodeSources } from './edited-nodes.ts'
 import { assessStoredValue, listNodeHarms, type NodeHarmContext } from './node-harms.ts'
-import { listScriptHarms } from './script-harms.ts'
+import { listRunHarms, listScriptHarms } from './script-harms.ts'
 
 export interface HarmContext extends Pick<NodeHarmContext, 'findDeployed'> {
   readonly snapshot: NodeSources & Pick<Snapshot, 'joins' | 'configs' | 'getFallbackVersion'>
@@ -66,6 +66,7 @@ export function assessFixes(finding: RawFinding, context: HarmContext): RawFindi
   }
   const getFixes = lazy(() => finding.fixes(context.names).map(assess))
   const listAdviceHarms = (): readonly FixHarm[] => {
+    if (finding.newName) return listRunHarms(finding.span.file)
     // No fix of a tunnel has a condition, and those of a large mesh take long to compute.
     const [first] = context.snapshot.joins.getKind(finding.span.file) === 'wireguard' ? [] : getFixes()
     if (first) return first.harms ?? []

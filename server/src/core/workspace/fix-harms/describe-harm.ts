@@ -12,7 +12,7 @@ import { describeResidency } from '../../model/keyspace/residency.ts'
 import type { Node } from '../../model/node/node.ts'
 import { type StoredProperty, storedValueReaders } from '../../model/node/stored-values.ts'
 import type { FixHarm } from '../../rules/fix-harm.ts'
-import { describeChecksumUpdate } from '../../rules/shared/migration-checksum.ts'
+import { describeChecksumUpdate } from '../../rules/shared/migration-tools.ts'
 import { adviseOnFreshStart, type FreshStart } from '../../simulation/recovery/down-node-advice.ts'
 import { knownValue } from '../../source/fact.ts'
 

@@ -58,6 +58,12 @@ export function listScriptHarms(edits: readonly TextEdit[], target: ScriptTarget
   ]
 }
 
+/** Lists the harms of letting a whole script run, as a new name does. */
+export function listRunHarms(file: SourceFile): readonly FixHarm[] {
+  const objects = listNewDeletions(parseCql({ path: file.path, text: '' }), parseCql(file))
+  return objects.length > 0 ? [{ kind: 'deletes-data', objects }] : []
+}
+
 interface Extent {
   readonly from: number
   readonly end: number

@@ -43,7 +43,11 @@ export function parseColumnDefinitions(cursor: CqlGrammarCursor, declarations: T
   }
   return (
     consumeCqlSymbol(cursor, ')') ||
-    failCqlSyntax(cursor, { expected: '`,` or `)` after the column', note: explainUnexpectedToken(cursor) })
+    failCqlSyntax(cursor, {
+      expected: '`,` or `)` after the column',
+      note: explainUnexpectedToken(cursor),
+      followsColumn: true,
+    })
   )
 }
 

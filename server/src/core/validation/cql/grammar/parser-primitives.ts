@@ -22,6 +22,8 @@ export interface CqlExpectation {
   readonly note?: string | undefined
   /** Identifies a common mistake that has a fix. */
   readonly mistake?: 'unquoted' | 'trailing-comma' | 'reserved-word' | 'missing-colon' | 'missing-semicolon'
+  /** The token follows a whole column, or a whole statement. */
+  readonly followsColumn?: true
   /** In a query, the keywords that could follow, in uppercase. */
   readonly keywords?: readonly string[]
 }

@@ -23,6 +23,7 @@ import {
 import { findHiddenStatement } from '../../../syntax/cql/hidden-statements.ts'
 import { type CqlToken, tokenizeCql } from '../../../syntax/cql/lexer.ts'
 import { fillPlaceholders, joinPlaceholders, mayBeTemplateSyntax } from '../../../syntax/cql/placeholders.ts'
+import { isStatementKeyword } from '../../../syntax/cql/statement-splitter.ts'
 import type { CqlStatement } from '../../../syntax/cql/syntax-tree.ts'
 import type { CqlTokenTree } from '../../../syntax/cql/token-tree.ts'
 import { parseColumnType } from './column-types.ts'
@@ -66,9 +67,20 @@ const notValidated: CqlSyntaxResult = { accepted: undefined }
 /** Validates the syntax of a statement from a parsed file. */
 export const validateCqlSyntax = memoizeByKey((statement: CqlStatement, series: VersionSeries): CqlSyntaxResult => {
   const result =
-    'tree' in statement ? validateTokens(statement.span.file.text, statement.tree, series) : validateUnparsed(statement)
+    'tree' in statement
+      ? validateTokens(statement.span.file.text, statement.tree, series)
+      : (validateFields(statement, series) ?? validateUnparsed(statement))
   return result.accepted === undefined ? validateEnd(statement) : result
 })
+
+/** The fields of a type are declared like columns. Only what follows a whole field is reported, such as NOT NULL. */
+function validateFields({ span, placeholder }: CqlStatement, series: VersionSeries): CqlSyntaxResult | undefined {
+  const { file, start, end } = span
+  if (placeholder || !/^(?:create|alter)\s{1,99}type\s/i.test(file.text.slice(start, start + 120))) return undefined
+  const tokens = tokenizeCql(file.text, start, end).map((token, i) => (i === 1 ? { ...token, text: 'table' } : token))
+  const result = parseTokens(file.text, tokens, end, series)
+  return result.accepted === false && result.followsColumn && file.text[result.start] !== '<' ? result : undefined
+}
 
 /** Reports a statement for a type, index or view that runs into the next one. */
 function validateEnd(statement: CqlStatement): CqlSyntaxResult {
@@ -156,7 +168,8 @@ function parseTokens(text: string, tokens: readonly CqlToken[], end: number, ser
   if (isValid === undefined) return notValidated
   if (isValid && !cursor.error) {
     while (consumeCqlSymbol(cursor, ';'));
-    if (peekCqlToken(cursor)) failCqlSyntax(cursor, { expected: 'the end of the statement', note: 'a `;` is missing' })
+    const note = startsStatement(cursor) ? 'a `;` is missing' : undefined
+    if (peekCqlToken(cursor)) failCqlSyntax(cursor, { expected: 'the end of the statement', note, followsColumn: true })
   }
   const error = cursor.error
   if (invalidToken && (!error || invalidToken.start <= error.start))
@@ -168,6 +181,13 @@ function parseTokens(text: string, tokens: readonly CqlToken[], end: number, ser
       expected: describeExpectedToken(invalidToken),
     }
   return error ? { accepted: false, ...error } : { accepted: true }
+}
+
+/** In `DROP a DROP b`, the second DROP starts no statement. */
+function startsStatement(cursor: CqlGrammarCursor): boolean {
+  const [first, second] = [peekCqlToken(cursor), peekCqlToken(cursor, 1)]
+  if (isCqlWord(first, 'alter', 'drop')) return ddlObjectKeywords.has(second?.text ?? '')
+  return first?.kind === 'word' && first.text !== 'add' && first.text !== 'comment' && isStatementKeyword(first.text)
 }
 
 export function describeExpectedToken(token: CqlToken): string {

@@ -1,0 +1,71 @@
+/** How a migration tool runs a folder of scripts: its options, and what it makes of each name. */
+
+import { type MigrationToolName, migrationTools, type ToolOption } from '../../catalog/migration-tools.ts'
+import { baseName } from '../../source/source-file.ts'
+import type { CqlKeyspaceStatement } from '../../syntax/cql/syntax-tree.ts'
+import { type ToolOptions, unseenValue } from '../../syntax/cql/tool-settings.ts'
+import type { Keyspace } from '../cluster/cluster.ts'
+import { normalizeReplication } from './competing-definitions.ts'
+import { normalizeVersion } from './migration-name.ts'
+
+export interface ToolRun {
+  readonly tool: MigrationToolName
+  /** A file that runs or configures the tool for the folder. Undefined if only the names of the scripts show it. */
+  readonly source: string | undefined
+  readonly options: ToolOptions
+  /** The scripts of the folder that a command gives to cqlsh. */
+  readonly runByHand: readonly string[]
+  /** The keyspaces that the tool creates with SimpleStrategy and RF 1, because nothing else creates them first. */
+  readonly createdKeyspaces: readonly string[]
+}
+
+type Settings = Pick<ToolRun, 'tool' | 'options'>
+
+/** Lists the values that the files give an option, or else its default. */
+export function listToolValues({ tool, options }: Settings, option: ToolOption): readonly string[] {
+  return options[option] ?? [migrationTools[tool].options[option]?.[1] ?? []].flat()
+}
+
+/** Returns the value in lower case. It is undefined if the files do not show it, or disagree. */
+export function findToolValue(run: Settings, option: ToolOption): string | undefined {
+  const [value, ...others] = listToolValues(run, option).map(text => text.toLowerCase())
+  return value !== unseenValue && others.every(other => other === value) ? value : undefined
+}
+
+/** Checks that each option has its default for certain. That is also so if the tool has no such option. */
+export const hasDefaults = (run: Settings, ...options: readonly ToolOption[]): boolean =>
+  options.every(option => findToolValue(run, option) === migrationTools[run.tool].options[option]?.[1]?.toLowerCase())
+
+export interface ToolName {
+  readonly version: string
+  readonly title: string
+  readonly isRollback: boolean
+}
+
+/** Reads a name as the tool does, whatever its extension. Returns undefined for one outside the tool's scheme. */
+export function readToolName({ tool }: Pick<ToolRun, 'tool'>, path: string): ToolName | undefined {
+  const { namePattern, rollbackPattern } = migrationTools[tool]
+  const [, digits, title = ''] = namePattern.exec(baseName(path)) ?? []
+  const isRollback = rollbackPattern?.test(baseName(path)) ?? false
+  return digits === undefined ? undefined : { version: normalizeVersion(digits), title, isRollback }
+}
+
+/**
+ * Finds the CREATE KEYSPACE that a tool gets ahead of. That does no harm if the statement has IF NOT EXISTS, and either
+ * asks for the same replication or is followed by an ALTER.
+ */
+export function findPreemptedCreation({
+  name,
+  statement: deciding,
+  statements,
+  toolRuns,
+}: Pick<Keyspace, 'name' | 'statement' | 'statements' | 'toolRuns'>):
+  | { readonly run: ToolRun; readonly statement: CqlKeyspaceStatement }
+  | undefined {
+  const run = toolRuns?.find(({ createdKeyspaces }) => createdKeyspaces.includes(name))
+  const statement = statements.find(({ statement }) => statement.kind === 'create-keyspace')?.statement
+  if (!run || !statement) return undefined
+  const isLost =
+    statement.span === deciding && normalizeReplication(statement) !== 'SimpleStrategy,replication_factor:1'
+  return isLost || !statement.conditional ? { run, statement } : undefined
+}

@@ -1,0 +1,43 @@
+/** Lists the errors in the options and keys of a script's tables, for the two rules that report them. */
+
+import { memoize } from '../../cache/memoize.ts'
+import { statementEntity } from '../../model/entity.ts'
+import type { FileSubject } from '../../model/file-subject.ts'
+import type { CqlTableStatement } from '../../syntax/cql/syntax-tree.ts'
+import { validateCqlSyntax } from '../../validation/cql/grammar/validate-syntax.ts'
+import { type CqlTableError, validateTableStatement } from '../../validation/cql/validate-table.ts'
+import type { Violation } from '../rule.ts'
+import { formatCassandraWithVersion } from './replication-maps.ts'
+import { describeTableError } from './table-error-messages.ts'
+
+interface TableError {
+  readonly error: CqlTableError
+  readonly table: CqlTableStatement
+  readonly violation: Violation
+}
+
+export const isAboutPrimaryKey = ({ kind }: CqlTableError): boolean =>
+  ['no-primary-key', 'unknown-key-column', 'clustering-order', 'static-without-clustering'].includes(kind)
+
+/** An error counts only if every possible version has it. */
+export const listTableErrors = memoize(({ parsed, version }: FileSubject): readonly TableError[] =>
+  (parsed.kind === 'cql' ? parsed.statements : []).flatMap(statement => {
+    if (!/^(?:create|alter)-(?:table|view)$/.test(statement.kind)) return []
+    const table = statement as CqlTableStatement
+    if (version.candidates.every(series => validateCqlSyntax(table, series).accepted === false)) return []
+    const errorsInOtherSeries = version.candidates
+      .filter(series => series !== version.series)
+      .map(series => validateTableStatement(table, series))
+    return validateTableStatement(table, version.series)
+      .filter(error => errorsInOtherSeries.every(errors => errors.some(({ span }) => span.start === error.span.start)))
+      .map(error => ({
+        error,
+        table,
+        violation: {
+          span: error.span,
+          ...describeTableError(error, formatCassandraWithVersion(version), table, version.series),
+          ...(table.name ? { entities: [statementEntity(parsed, `table ${table.name.text} ${error.option}`)] } : {}),
+        },
+      }))
+  }),
+)
