@@ -1,5 +1,7 @@
 /** The rows of the tables of error messages. */
 
+import { isSince } from '../../catalog/cassandra-version.ts'
+import { allVersionSeries, type VersionSeries } from '../../catalog/versions/version-series.ts'
 import type { Mesh } from '../../model/mesh/mesh.ts'
 import { describeReload } from '../../rules/shared/tunnel-reload.ts'
 import type { ErrorFacts } from './error-facts.ts'
@@ -73,6 +75,8 @@ export interface KnownCause {
   readonly text: string
   /** How to confirm or remove the cause. If a step can lose data, it says so. */
   readonly next: string
+  /** Replaces `next` in the versions before this one. */
+  readonly before?: readonly [series: VersionSeries, next: string]
   /** Adds to `next` how to reload a tunnel, which depends on where the files have its key. */
   readonly reloadsTunnel?: true
   /** The rules that report the cause, with the most typical one first. */
@@ -115,8 +119,15 @@ export interface KnownError {
 
 export const cause = (text: string, next: string, ...rules: readonly string[]): KnownCause => ({ text, next, rules })
 
-/** Says how to confirm or remove a cause. `meshes` are those of the workspace, if there is one. */
-export function describeCauseStep({ next, reloadsTunnel }: KnownCause, meshes: readonly Mesh[] = []): string {
+/** Says how to confirm or remove a cause. `meshes` and `versions` are those of the workspace, if there is one. */
+export function describeCauseStep(
+  { next, before, reloadsTunnel }: KnownCause,
+  meshes: readonly Mesh[] = [],
+  versions: readonly VersionSeries[] = allVersionSeries,
+): string {
+  const older = before ? versions.filter(series => !isSince(series, before[0])).length : 0
+  if (before && older > 0)
+    return older === versions.length ? before[1] : `From Cassandra ${before[0]} on: ${next} Before that: ${before[1]}`
   return reloadsTunnel ? `${next} ${describeReload(meshes.flatMap(({ interfaces }) => interfaces))}` : next
 }
 

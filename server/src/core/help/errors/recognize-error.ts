@@ -72,6 +72,10 @@ const ownProgramPattern =
 const otherProgramPattern =
   /kafka|zookeeper|postgres|mysql|mariadb|redis|mongo|elasticsearch|opensearch|rabbitmq|hadoop|hbase|neo4j|jdbc|sqlite|nginx|servlet|catalina|gradle|maven|jenkins|minecraft|openvpn|grpc|spark|trino|presto|clickhouse|\b(?:gax|hive|npm|pip|dpkg|ssh|smtp|ldap)\b|\b(?:http|sql)|\bERROR \d{4} \(/i
 
+/** How cqlsh and the drivers introduce a statement that is rejected. With `-f`, cqlsh puts the script and its line first. */
+const rejectionPattern =
+  /(?:^|:\d{1,9}:)(?:(?:InvalidRequest|ConfigurationException|SyntaxException|AlreadyExists|Unauthorized|FunctionFailure): |Incomplete statement|Invalid syntax at )|Error from server: code=2[0-4]00|InvalidQueryException/m
+
 /** Returns the reading of a text that is an error of Cassandra, a driver or WireGuard. */
 export function recognizeError(text: string): ErrorReading | undefined {
   const reading = readError(text)
@@ -183,12 +187,14 @@ function readEntry(chosen: MatchedEntry, entries: readonly MatchedEntry[], lines
         ({ when }) => when?.(facts) ?? true,
       ),
     }
-  const unknown = 'Foretell does not know the cause of this error.'
+  const unknown = `${common.kind === 'query' && !match ? 'Cassandra rejected the statement. ' : ''}Foretell does not know the cause of this error.`
   if (match) return { ...common, source: 'log', meaning: `${formatMeaning(match.row, facts)} ${unknown}` }
   if (chosen.isForeign) return { ...common, source: 'none', kind: 'unknown', meaning: '' }
   const relatedRules = findRelatedRules(entry)
   if (relatedRules.length > 0) return { ...common, source: 'rules', meaning: unknown, relatedRules }
-  return common.kind === 'startup' || (isProblem(chosen) && lines.some(line => ownProgramPattern.test(line)))
+  return common.kind === 'startup' ||
+    common.kind === 'query' ||
+    (isProblem(chosen) && lines.some(line => ownProgramPattern.test(line)))
     ? { ...common, source: 'log', meaning: unknown }
     : { ...common, source: 'none', meaning: '' }
 }
@@ -221,7 +227,12 @@ const isNotice = ({ match }: MatchedEntry): boolean => match?.row.precedence ===
 function isFailure(entry: MatchedEntry): boolean {
   if (isNotice(entry)) return false
   if (entry.severity !== undefined) return entry.severity === 'error'
-  return entry.match !== undefined || namesException(entry.text) || /\berror: /i.test(entry.text)
+  return (
+    entry.match !== undefined ||
+    namesException(entry.text) ||
+    /\berror: /i.test(entry.text) ||
+    rejectionPattern.test(entry.text)
+  )
 }
 
 function chooseEntry(entries: readonly MatchedEntry[]): MatchedEntry | undefined {
@@ -248,6 +259,7 @@ function findKind(entry: MatchedEntry, { driver }: ErrorFacts): ErrorKind {
   if (kind !== 'unknown' && kind !== 'node') return kind
   if (isStartupFailure(entry)) return 'startup'
   if (match) return kind
+  if (rejectionPattern.test(text)) return 'query'
   if (driver) return 'client'
   return containsAnyPhrase(splitWords(text), ['wg', 'wireguard']) ? 'wireguard' : 'unknown'
 }

@@ -81,7 +81,9 @@ function buildDiagnosisDocument(
     ),
     ...buildPlacesBlock('Named in the message', listNamedPlaces(diagnosis), options),
     ...buildPlacesBlock('Where the level is set', listLevelPlaces(diagnosis), options),
-    ...(statementFindings.length > 0 ? [] : buildCausesBlock(diagnosis, snapshot)),
+    ...(statementFindings.length > 0 || findings.causing[0]?.rule === 'syntax/cql-unreadable'
+      ? []
+      : buildCausesBlock(diagnosis, snapshot)),
     ...buildReportListBlock(
       'Related rules',
       findings.causing.length + statementFindings.length > 0
@@ -217,6 +219,11 @@ function buildCausesBlock(
   snapshot: Snapshot,
 ): readonly ReportBlock[] {
   const headings = isProven ? ['Cause', 'Causes'] : ['Likely cause', 'Likely causes, in order']
+  const versions = [
+    snapshot.nodes.length > 0 ? snapshot.nodes.map(({ version }) => version) : snapshot.getFallbackVersion(''),
+  ]
+    .flat()
+    .flatMap(({ candidates }) => candidates)
   const items = causes.slice(0, maxItems).map(cause => {
     const { text, rules, losesNode } = cause
     const shown = rules.find(id => findings.causing.slice(0, maxItems).some(({ rule }) => rule === id))
@@ -224,7 +231,7 @@ function buildCausesBlock(
     // A proven cause needs no confirmation, and its finding has the next step.
     return joinSentences(
       text,
-      !(isProven && shown) && describeCauseStep(cause, snapshot.meshes),
+      !(isProven && shown) && describeCauseStep(cause, snapshot.meshes, versions),
       losesNode && adviseOnLostNode(snapshot, error.facts),
       cause.tag === 'stored-mistake' && adviseOnStoredMistake({ snapshot, facts: error.facts }),
       rule && `(${rule})`,

@@ -51,11 +51,10 @@ export function matchFindings(snapshot: Snapshot, query: FindingQuery): Matching
         )
         .map(occurrence => {
           const { file, start } = occurrence.span
-          const points = score(
-            file,
-            offsetToPosition(file, start).line,
-            listEntities(occurrence).flatMap(getEntityName),
-          )
+          const points = score(file, offsetToPosition(file, start).line, [
+            ...listEntities(occurrence).flatMap(getEntityName),
+            ...(error.kind === 'query' ? [occurrence.headline] : []),
+          ])
           // It may still stop another node, or stop this one next.
           const isElsewhere =
             concernsOtherNode(occurrence, snapshot, error) ||
@@ -75,7 +74,9 @@ export function matchFindings(snapshot: Snapshot, query: FindingQuery): Matching
       position >= 0 ||
       (isNamed &&
         !(occurrence.query && error.source === 'table') &&
-        (isOfKind || (error.kind === 'unknown' && occurrence.severity === 'error'))),
+        (isOfKind ||
+          ((error.kind === 'unknown' || (error.kind === 'query' && error.source !== 'table')) &&
+            occurrence.severity === 'error'))),
   )
   const rest = matches.filter(match => !causing.includes(match))
   const toFindings = (list: typeof matches) => list.map(({ occurrence }) => occurrence)
@@ -117,8 +118,11 @@ const kindFilters: { readonly [K in ErrorKind]?: (finding: Finding, snapshot: Sn
     !isInGroup(finding, 'client', 'consistency', 'cql', 'repair', 'replication', 'wireguard') &&
     !['cql', 'wireguard', 'foretell-yaml'].includes(getFileKind(finding, snapshot)),
   client: finding => isSerious(finding) && isInGroup(finding, 'client'),
-  query: finding =>
-    finding.severity === 'error' && (isInGroup(finding, 'cql') || finding.rule === 'client/query-rejected'),
+  query: (finding, snapshot) =>
+    (finding.severity === 'error' && (isInGroup(finding, 'cql') || finding.rule === 'client/query-rejected')) ||
+    (getFileKind(finding, snapshot) === 'cql' && finding.effect === 'refuses') ||
+    finding.rule === 'cql/name-not-created' ||
+    finding.rule === 'cql/script-sent-wrongly',
   wireguard: (finding, snapshot) =>
     finding.severity === 'error' &&
     (isInGroup(finding, 'wireguard', 'mesh', 'mtu') || getFileKind(finding, snapshot) === 'wireguard'),

@@ -23,9 +23,12 @@ const isDistinctive = (word: string): boolean => /[_.]|[a-z][A-Z\d]|\d[a-zA-Z]|[
 
 const removeSpaces = (text: string): string => text.replace(/\s/g, '')
 
-export function createLineScorer({ entry, facts }: ErrorReading): LineScorer {
+export function createLineScorer({ entry, facts, kind }: ErrorReading): LineScorer {
   const words = new Set(splitWords(entry))
   const named = new Set([facts.keyspace, facts.table, facts.column, facts.datacenter])
+  // A rejection quotes the names that it is about, and cqlsh and the migration tools name the script.
+  const isRejection = kind === 'query'
+  if (isRejection) for (const [, name] of entry.matchAll(/'(?:\w{1,48}\.)?(\w{1,48})'/g)) named.add(name)
   const weigh = (word: string): number => {
     if (!words.has(word)) return 0
     // A setting says more than its value, which other lines may have too.
@@ -39,7 +42,8 @@ export function createLineScorer({ entry, facts }: ErrorReading): LineScorer {
     const isQuoted = quoted !== undefined && [text, whole].map(removeSpaces).includes(quoted)
     const isNumbered = facts.line === line + 1 && baseName(file.path) === baseName(facts.file ?? 'cassandra.yaml')
     const shared = sumBy(unique([text, ...names].flatMap(splitWords)), weigh)
-    return shared + (isQuoted ? 10 : 0) + (isNumbered ? 0.5 : 0)
+    const isScript = isRejection && names.length > 0 && words.has(baseName(file.path))
+    return shared + (isQuoted || isScript ? 10 : 0) + (isNumbered ? 0.5 : 0)
   }
 }
 

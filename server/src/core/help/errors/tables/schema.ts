@@ -89,14 +89,34 @@ export const schemaErrors: readonly KnownError[] = [
       'Table *.* already exists',
       'Object *.* already exists',
       'Index * already exists',
-      'Column with name * already exists',
-      'conflicts with an existing column',
       'A user type with name * already exists',
       'A user type of name * already exists',
     ],
     meaning: 'The statement creates something that already exists.',
     causes: [
-      cause('The script ran before, or runs in several clients.', 'Add `IF NOT EXISTS`, and run it from one client.'),
+      cause(
+        'The script ran before, or runs in several clients.',
+        'Add `IF NOT EXISTS`, and run it from one client.',
+        'cql/schema-rejected',
+      ),
+    ],
+  },
+  {
+    kind: 'query',
+    messages: ['Column with name * already exists', 'conflicts with an existing column'],
+    meaning: 'The statement adds a column that the table already has.',
+    causes: [
+      {
+        ...cause(
+          'The script ran before, or runs in several clients.',
+          'Write `ADD IF NOT EXISTS`, and run it from one client.',
+          'cql/schema-rejected',
+        ),
+        before: [
+          '4.1',
+          'Compare the script with `DESCRIBE TABLE`, run only what is missing, and do so from one client.',
+        ],
+      },
     ],
   },
   {
@@ -214,11 +234,17 @@ export const schemaErrors: readonly KnownError[] = [
     ],
     meaning: 'The statement uses a feature that is switched off.',
     causes: [
-      cause(
-        'The feature is off by default.',
-        'Enable it in cassandra.yaml on every node, such as `materialized_views_enabled`, and restart them.',
-        'cql/feature-switched-off',
-      ),
+      {
+        ...cause(
+          'The feature is off by default.',
+          'Enable it in cassandra.yaml on every node, such as `materialized_views_enabled`, and restart them.',
+          'cql/feature-switched-off',
+        ),
+        before: [
+          '4.1',
+          'Enable it in cassandra.yaml on every node, such as `enable_materialized_views`, and restart them.',
+        ],
+      },
     ],
   },
   {
@@ -313,7 +339,7 @@ export const schemaErrors: readonly KnownError[] = [
       cause(
         'It names other columns than the clustering columns, or has another order.',
         'List exactly those, without the partition key.',
-        'cql/schema-rejected',
+        'cql/invalid-primary-key',
       ),
     ],
   },
