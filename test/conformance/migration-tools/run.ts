@@ -45,7 +45,8 @@ function startTools(): Migrate {
   const options = ['-Xmx400m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', lab.skipVerificationOption]
   const properties = driverSettings.map(setting => `-Ddatastax-java-driver.${setting}`)
   const program = ['-cp', `${cache}/lib/*:.`, join(here, 'RunTools.java'), host, port]
-  const java = lab.trackProcess(spawn('java', [...options, ...properties, ...program], { cwd: home }))
+  const java = spawn('java', [...options, ...properties, ...program], { cwd: home })
+  lab.trackProcess(java)
   let errorOutput = ''
   java.stderr.on('data', data => {
     errorOutput = `${errorOutput}${data}`.slice(-2000)

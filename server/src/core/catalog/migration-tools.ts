@@ -24,6 +24,7 @@ export type ToolOption =
   | 'replication'
   | 'level'
   | 'multiStatement'
+  | 'driver'
   | 'outOfOrder'
   | 'validates'
   | 'ignoresMissing'
@@ -49,7 +50,7 @@ export interface MigrationTool {
   readonly lowerVersion: 'skips' | 'refuses'
   /** Set if it stores checksums. It is the command that updates them. */
   readonly repairCommand?: string
-  /** The faults of each value of `multiStatement`, or of `always`. */
+  /** The faults of each value of `multiStatement` and `driver`, and those that it has `always`. */
   readonly faults: Readonly<Record<string, readonly SendFault[]>>
   /** A text that runs or configures the tool, and one that does so for Cassandra. */
   readonly sign: RegExp
@@ -67,7 +68,7 @@ export const migrationTools: { readonly [N in MigrationToolName]: MigrationTool 
     misnamed: 'skips',
     lowerVersion: 'refuses',
     repairCommand: 'flyway repair',
-    faults: { always: ['batch-semicolon', 'comment-semicolon', 'dollar-semicolon', 'comment-at-end'] },
+    faults: { jdbc: ['batch-semicolon', 'comment-semicolon', 'dollar-semicolon', 'comment-at-end'] },
     sign: /flyway|out[_-]?of[_-]?order/i,
     cassandraSign: /jdbc:cassandra:|flyway-database-(?:nc-)?cassandra/,
     options: {

@@ -37,7 +37,7 @@ export default defineRule({
     bulletList(
       'Without `x-multi-statement=true`, golang-migrate sends a whole script as one statement.',
       'With that option, it splits at every semicolon, and sends a comment after the last one by itself.',
-      'Flyway splits at a semicolon in a comment.',
+      'Over JDBC, Flyway splits at a semicolon in a comment.',
       'A tool that splits scripts also splits a batch, and a string between `$$`.',
     ),
   ),
@@ -73,9 +73,10 @@ CREATE TABLE carts (id uuid PRIMARY KEY);
     const count = parsed.statements.length + parsed.dataExtents.length / 3
     // `migrate create` writes an empty rollback, and many are never filled in.
     if (name.isRollback && count === 0) return
-    const { always, [findToolValue(run, 'multiStatement') ?? '']: own = [] } = migrationTools[run.tool].faults
     const places = findSendFaults(parsed)
-    const faults = [...always!, ...own].filter(fault => places.has(fault))
+    const faults = ['always', findToolValue(run, 'multiStatement'), findToolValue(run, 'driver')]
+      .flatMap(key => migrationTools[run.tool].faults[key ?? ''] ?? [])
+      .filter(fault => places.has(fault))
     for (const fault of faults) {
       // Without its USE or its command of cqlsh, this script has only one statement.
       if (fault === 'second-statement' && faults.length > 1 && count === 2) continue

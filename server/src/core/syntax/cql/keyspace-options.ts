@@ -28,8 +28,7 @@ export function listKeyspaceOptions(text: string): readonly string[] {
 const toolPattern = /flyway|migrat|liquibase|pillar/i
 
 /** Checks for a command that runs migrations on Cassandra without naming a CQL file. */
-export const mayRunMigrations = (text: string): boolean =>
-  /cassandra:\/\/|cassandra-(?:tool|migrate)/.test(text) || (text.includes('flyway') && /cassandra/i.test(text))
+export const mayRunMigrations = (text: string): boolean => /cassandra:\/\/|cassandra-(?:tool|migrate)/.test(text)
 
 /** Lists the keyspaces in the settings file of a migration tool, or in the tool's section of another file. */
 export const listToolKeyspaceOptions = memoize(({ path, text }: SourceFile): readonly string[] => {

@@ -56,9 +56,13 @@ export const listToolSettings = memoize(({ path, text: written }: SourceFile): r
     if (!isForCassandra && /jdbc:\w|\b(?:postgres(?:ql)?|mysql):\/\//.test(text)) return []
     const options = readOptions(tool, text)
     if (tool === 'golang-migrate') return { tool, isForCassandra, options: addUrlDefaults(options, text) }
+    if (tool !== 'Flyway' || !text.includes('jdbc:cassandra:')) return { tool, isForCassandra, options }
     // `.cql` scripts suggest that the suffix is set out of sight, unless these are Flyway's whole settings.
-    const isWhole = options.locations && text.includes('jdbc:cassandra:')
-    return { tool, isForCassandra, options: isWhole ? { suffixes: ['.sql'], ...options } : options }
+    return {
+      tool,
+      isForCassandra,
+      options: { driver: ['jdbc'], ...(options.locations && { suffixes: ['.sql'] }), ...options },
+    }
   })
 })
 
