@@ -1,9 +1,11 @@
 /** What changes nothing adds nothing: a comment is no edit for `diff`, and the file of `init` brings no finding. */
+
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { expect, test } from 'vitest'
 import { buildChangeReport } from '../../server/src/core/change-review/change-report.ts'
 import { generateInitialForetellYaml } from '../../server/src/core/help/initial-foretell-yaml.ts'
+import { hasChecksum } from '../../server/src/core/model/keyspace/migration-name.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { detectFileEncryption } from '../../server/src/core/syntax/encrypted-file.ts'
@@ -30,6 +32,8 @@ const workspaces = share([
 
 function addComment(file: SourceFile): SourceFile {
   if (file.encoding || file.readError || detectFileEncryption(file.text)) return file
+  // The one exception: Flyway refuses an applied script with a new comment.
+  if (hasChecksum(file.path)) return file
   if (file.path.endsWith('.cql')) return { ...file, text: `-- Reviewed.\n${file.text}` }
   const hasHashComments = /\.(?:ya?ml|properties|options|conf|ini|py)(?:\.j2)?$/.test(file.path)
   return hasHashComments ? { ...file, text: `# Reviewed.\n${file.text}` } : file

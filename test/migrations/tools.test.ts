@@ -4,7 +4,7 @@ import { reviewFixture } from '../changes/review-fixture.ts'
 import { runCommand } from '../cli/run-command.ts'
 import { findAll, listProblems } from '../rules/rule-results.ts'
 import { createCluster, createKeyspace, runText } from '../simulation/simulation-fixtures.ts'
-import { orders } from './history-fixtures.ts'
+import { orders, view } from './history-fixtures.ts'
 
 const check = (fixture: string) => listProblems(findAll(fixture))
 const add = 'ALTER TABLE orders ADD tax int;'
@@ -191,6 +191,13 @@ test('the sections of Pillar need no semicolon, and are still checked', () => {
     `#- m/1_a.cql\n-- authoredAt: 1\n-- up:\n-- stage: 1\n${orders.slice(0, -1)}\n-- stage: 2\n${statement}\n-- down:\nDROP TABLE orders\n`
   expect(check(script(add.slice(0, -1)))).toEqual([])
   expect(check(script('ALTER TABLE orders ADD total int'))).toEqual(['error cql/schema-rejected'])
+})
+
+test('a view without a number does not run before the history that creates its table', () => {
+  const keyspace = `#- db/keyspace.cql\n${createKeyspace('shop', { dc1: 3 })}`
+  expect(
+    check(`${keyspace}#- db/views.cql\n${view}\n#- db/migrations/v1_a.cql\nDROP TABLE IF EXISTS orders;\n${orders}\n`),
+  ).toEqual([])
 })
 
 test('a history has no order to the index of another', () => {

@@ -1,6 +1,5 @@
 /** Reports a table, type, index or materialized view that Cassandra rejects. */
 
-import type { ScriptOperation } from '../../validation/cql/schema/schema-state.ts'
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import { raisesSchemaError, type SchemaErrorKind } from '../../catalog/cql-schema-errors.ts'
 import { allVersionSeries } from '../../catalog/versions/version-series.ts'
@@ -10,6 +9,7 @@ import { getSequence } from '../../model/keyspace/migration-name.ts'
 import { listSchemaErrors } from '../../model/keyspace/replay-history.ts'
 import { isNumberedScript } from '../../model/keyspace/schema-scripts.ts'
 import type { ReplayError } from '../../validation/cql/schema/replay-schema.ts'
+import type { ScriptOperation } from '../../validation/cql/schema/schema-state.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { formatCassandraWithVersion } from '../shared/replication-maps.ts'
 import { isAboutUnknownName, toSchemaViolation } from './schema-error-messages.ts'
@@ -103,12 +103,21 @@ CREATE TABLE shop.pages (page text PRIMARY KEY, title text);
   },
 })
 
-/** A history runs after the scripts without a number. Two histories have no order between them. */
-function isOrdered({ operation: { script }, origin, other }: ReplayError, operations: readonly ScriptOperation[]): boolean {
-  const { path } = script.file
-  const dependent = operations.find(({ verb, name }) => verb === 'create' && name.value === other)
-  const paths = [origin, dependent].flatMap(operation => operation?.script.file.path ?? [])
-  return isNumberedScript(path) && paths.filter(isNumberedScript).every(earlier => getSequence(earlier) === getSequence(path))
+/**
+ * A history runs after the scripts without a number, unless those need a table that it creates. Two histories have no
+ * order between them.
+ */
+function isOrdered({ operation, origin, other }: ReplayError, operations: readonly ScriptOperation[]): boolean {
+  const { path } = operation.script.file
+  const findCreation = (wanted: string | undefined) =>
+    operations.find(({ verb, name }) => verb === 'create' && name.value === wanted)
+  const table = origin ?? findCreation(operation.name.value)
+  const dependentPath = findCreation(other)?.script.file.path ?? path
+  return (
+    isNumberedScript(path) &&
+    !(table && isNumberedScript(table.script.file.path)) &&
+    (!isNumberedScript(dependentPath) || getSequence(dependentPath) === getSequence(path))
+  )
 }
 
 function* reportErrors(errors: readonly ReplayError[], version: CassandraVersion): Iterable<Violation> {
