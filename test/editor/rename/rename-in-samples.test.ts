@@ -34,6 +34,7 @@ const expectedRejections: Readonly<Record<string, readonly RegExp[]>> = {
   'two-hours-apart': [/^Keyspace `system_auth` is a system keyspace/],
   'mtu-above-underlay': [/^This public key is derived from the PrivateKey in .*wg0.conf/],
   'one-sided-mesh': [/^This public key is derived from the PrivateKey in .*wg0.conf/],
+  residency: [/^Keyspace `system_auth` is a system keyspace/],
 }
 
 /** Samples whose folders are revisions of one cluster, which would never be in the same workspace. */
