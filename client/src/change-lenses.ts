@@ -34,7 +34,7 @@ export function createChangeLensProvider(client: BaseLanguageClient) {
     vscode.languages.registerCodeLensProvider('*', {
       onDidChangeCodeLenses: changed.event,
       provideCodeLenses: document =>
-        // A line shows its first effect, and a fix if there is room. They stay while the user types, until the next result.
+        // A line shows its first effect, and a fix if there is room. They stay until the next result.
         [...groupBy(getLines(document), ({ range }) => range.start.line).values()].flatMap(([line]) =>
           [{ title: line!.title, command: 'foretell.explainRule', arguments: [line!.rule] }, ...line!.fixes.map(toCommand)]
             .slice(0, line!.room)

@@ -31,7 +31,7 @@ const words = process.argv.slice(2).filter(word => !word.startsWith('-'))
 /** Pictures of the documentation, and the step that they show. */
 const documentationPictures = {
   hover: 'keyspace-hover',
-  simulate: 'panel',
+  simulate: 'panel-with-remedy',
   comparison: 'comparison',
   sketch: 'first-sketch',
   typo: 'misspelled-datacenter',

@@ -41,5 +41,6 @@ function surround(boxes) {
   const margin = 8
   const [x, y] = ['x', 'y'].map(axis => Math.min(...boxes.map(box => box[axis])) - margin)
   const width = Math.max(...boxes.map(box => box.x + box.width)) + margin - x
-  return { x, y, width, height: Math.max(...boxes.map(box => box.y + box.height)) + margin - y }
+  // The status bar starts right below the panel.
+  return { x, y, width, height: Math.max(...boxes.map(box => box.y + box.height)) + margin / 2 - y }
 }

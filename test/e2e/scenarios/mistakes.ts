@@ -16,7 +16,7 @@ const mistakes = [
   ['hosts/db5/cassandra-rackdc.properties', 'dc=', 'west', 'wesy', 'Since HEAD: Node db5 will not start'],
   ['hosts/db5/cassandra.yaml', 'cluster_name: ', 'main', 'mian', 'Since HEAD: Node db5 will not start'],
   ['hosts/db5/cassandra.yaml', 'num_tokens: ', '16', '256', 'Since HEAD: Node db5 will not start'],
-  ['hosts/db5/cassandra.yaml', 'dht.', 'Murmur3', 'Random', 'Since HEAD: Node db5 will not start'],
+  ['hosts/db5/cassandra.yaml', 'dht.', 'Murmur3', 'Random', 'Since HEAD: Node db5 will ignore all its SSTables'],
 ] as const
 
 /** Replaces the text after `before` in the open file, key by key. */

@@ -95,7 +95,7 @@ export async function lostQuorum({ editor, step, picture, status, whatIf }: Stag
       await whatIf.locator('.count', { hasText: '1 up, 2 needed' }).waitFor()
       await whatIf.locator('.clients li.fail').waitFor()
       await page.mouse.move(0, 0)
-      await picture('panel', [whatIf.locator('.sentence'), whatIf.locator('.remedies')])
+      await picture('panel-with-remedy', [whatIf.locator('.sentence'), whatIf.locator('.remedies')])
       await whatIf.locator('td[data-id="QUORUM from west"]').click()
       await whatIf.locator('.node.replica').nth(3).waitFor()
       await page.setViewportSize(viewport)

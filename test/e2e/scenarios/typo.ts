@@ -30,6 +30,7 @@ export async function typo({ editor, step, picture, status }: Stage): Promise<vo
     assert.match(await problems.innerText(), /Node db6 is alone in datacenter helsinky[\s\S]*Col 4/)
   })
   await step('the first quick fix clears it', async () => {
+    await page.locator('.codelens-decoration a', { hasText: 'Node db6 will not start' }).waitFor()
     await openQuickFix('Replace with helsinki')
     await page.locator('.action-widget .monaco-list-row.focused', { hasText: 'Replace with helsinki' }).waitFor()
     await picture('misspelled-datacenter', [page.locator('.part.editor'), page.locator('.part.panel')])

@@ -21,6 +21,7 @@ import type { Client } from './client/client.ts'
 import { assignClients } from './client/contact-nodes.ts'
 import { type ClientSources, gatherClients } from './client/gather-clients.ts'
 import { addClientSchemas } from './client/packaged-clients.ts'
+import { reuseClients } from './client/reuse-clients.ts'
 import { assembleCluster, findNearestClusterIndexes, nameClusters } from './cluster/assemble-cluster.ts'
 import type { Cluster, Keyspace } from './cluster/cluster.ts'
 import { groupNodesIntoClusters } from './cluster/gather-clusters.ts'
@@ -193,7 +194,8 @@ function placeClients(
   parts: readonly ReturnType<typeof joinScripts<ProvisionalPart>>[],
   clusterCount: number,
 ) {
-  const { clients, skipped } = gatherClients(sources, clusterCount)
+  const { clients: gathered, skipped } = gatherClients(sources, clusterCount)
+  const clients = reuseClients(gathered, sources.cache)
   const clientsByGroup = assignClients(clients, parts, sources.configs)
   const tied = new Set([...clientsByGroup.values()].flat())
   const databases = parts.flatMap(part => part.databases)
@@ -346,14 +348,14 @@ function buildPartModel(
       findNearestClusterIndexes(template.yaml, finalGroups).includes(i),
     )
     const name = names[i]!
-    const inputs = [...group, 'templates', ...ownTemplates, 'schemas', ...schemas, meshes, config, finalGroups.length]
+    const inputs = [...group, 'templates', ...ownTemplates, 'schemas', ...schemas, config, finalGroups.length]
     const repairJobs = selectRepairJobs(part.repairFiles, deployments, finalGroups, i)
     const namesIgnoredDatacenter = isIgnoredDatacenterNamed(group, part.sources)
     const parts = { namesIgnoredDatacenter, templates: ownTemplates, schemas, selected, clients, repairJobs, meshes }
     const selection = serializeSelection(selected, schemas)
     return caches.clusters.getOrCompute(
       name,
-      [...inputs, ...clients, ...repairJobs, namesIgnoredDatacenter, selection],
+      [...inputs, ...meshes, ...clients, ...repairJobs, namesIgnoredDatacenter, selection],
       () => assembleCluster({ name, ...members[i]!, ...parts, config: outlines[i]!.config, isOnlyCluster }),
     )
   })

@@ -1,4 +1,4 @@
-/** Orders the values of a setting: those of the other nodes, then those of production clusters, and harmful ones last. */
+/** Orders the values of a setting: those of other nodes, then the usual ones, and harmful ones last. */
 
 import { findClassSettingSpec } from '../../catalog/bundled-classes.ts'
 import { groupBy } from '../../collections/group-by.ts'

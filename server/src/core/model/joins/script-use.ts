@@ -93,6 +93,7 @@ export function listNamedScripts(file: SourceFile, scripts: readonly string[]): 
     ]
     return preferences.map(test => matches.filter(test)).find(list => list.length > 0) ?? matches
   })
+  if (folders.size === 0) return named
   const pickedFrom = new Set(named.map(dirName))
   return [...named, ...scripts.filter(path => folders.has(dirName(path)) && !pickedFrom.has(dirName(path)))]
 }

@@ -1,5 +1,6 @@
 /** Finds the nodes that a fix changes, and builds each as it would be afterward. */
 
+import { LruCache } from '../../cache/lru-cache.ts'
 import { memoize, memoizeByKey } from '../../cache/memoize.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { groupBy } from '../../collections/group-by.ts'
@@ -25,7 +26,7 @@ export function listEditedNodes(edits: readonly TextEdit[], sources: NodeSources
     if (owners.some(node => node.deployed && !findNodeFile(node, path) && !isHostFile(node, path)))
       return renderAgain(edits, sources)
     const { file } = fileEdits[0]!.span
-    const parseEdited = memoize((parsed: NodeFile) => parseAs(parsed, { ...file, text: applyEdits(file, fileEdits) }))
+    const parseEdited = memoize((parsed: NodeFile) => parseWithEdits(parsed, file, fileEdits))
     for (const node of owners) {
       const parsed = findNodeFile(node, path)
       if (parsed && (parsed.kind !== 'cassandra-yaml' || fileEdits.some(mayChangeIdentity)))
@@ -43,6 +44,19 @@ const findNodeFile = ({ yaml, rackdc, topology }: Node, path: string): NodeFile 
 /** The JVM options and the tunnels hold nothing that a node stores. */
 const isHostFile = ({ jvmOptions, environmentScript, wireguard }: Node, path: string): boolean =>
   [...jvmOptions, environmentScript, ...wireguard].some(parsed => parsed?.file.path === path)
+
+const maxEditedFiles = 200
+/** Every full pass assesses the same fixes again, often one for each node of a cluster. */
+const editedFiles = new LruCache<string, { file: SourceFile; before: NodeFile; after: ParsedFile }>(maxEditedFiles)
+
+function parseWithEdits(before: NodeFile, file: SourceFile, edits: readonly TextEdit[]): ParsedFile {
+  const key = JSON.stringify([file.path, ...edits.map(({ span, newText }) => [span.start, span.end, newText])])
+  const cached = editedFiles.get(key)
+  if (cached?.before === before && cached.file === file) return cached.after
+  const after = parseAs(before, { ...file, text: applyEdits(file, edits) })
+  editedFiles.set(key, { file, before, after })
+  return after
+}
 
 const parseAs = (parsed: NodeFile, file: SourceFile): ParsedFile =>
   parsed.kind === 'cassandra-yaml'
