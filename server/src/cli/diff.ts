@@ -6,6 +6,7 @@ import { isEmptyChangeReport, summarizeChangeReport } from '../core/change-revie
 import { renderChangeMarkdown } from '../core/change-review/change-markdown.ts'
 import { buildChangeReport, type ChangeReport } from '../core/change-review/change-report.ts'
 import { escapeCiCommands, stringifyCiSafeJson } from '../core/format/escape.ts'
+import { formatUntouchedNotes } from '../core/reports/coverage-text.ts'
 import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { type CliCommandOptions, parseCliArguments } from './arguments.ts'
 import { meetsSeverityThreshold } from './check-request.ts'
@@ -38,7 +39,10 @@ export async function runDiffCommand(argv: readonly string[], host: CliHost): Pr
     isEmptyChangeReport(report) && report.coverage.complete && (format === 'pretty' || format === 'markdown')
   // The concise format lists only new findings, and an edit can be harmful without one.
   if (isSilent || format === 'concise') host.writeStderr(`${summarizeChangeReport(report)}\n`)
-  if (format === 'concise') warnAboutCoverage(mapCoveragePaths(report.coverage, formatPath), host)
+  if (format === 'concise') {
+    warnAboutCoverage(mapCoveragePaths(report.touched, formatPath), host)
+    for (const note of formatUntouchedNotes(report.coverage, report.touched)) host.writeStderr(`${note}\n`)
+  }
   // In a fresh checkout, a job without --base would otherwise pass without a sign that it compared nothing.
   if (values.base === undefined && isEmptyChangeReport(report))
     host.writeStderr('Only the edits since HEAD were compared. To review commits, use --base.\n')

@@ -12,7 +12,7 @@ import { foldConsequences } from '../core/findings/consequences.ts'
 import { escapeControlCharacters } from '../core/format/escape.ts'
 import { code } from '../core/format/message-template.ts'
 import { pluralize } from '../core/format/text-format.ts'
-import { formatSnapshotNotes, listAllEditsCommand } from '../core/reports/coverage-text.ts'
+import { formatSnapshotNotes, formatUntouchedNotes, listAllEditsCommand } from '../core/reports/coverage-text.ts'
 import { describeToleranceChange, summarizeToleranceChanges } from '../core/reports/tolerance-changes.ts'
 import { offsetToPosition } from '../core/source/line-index.ts'
 import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
@@ -44,12 +44,13 @@ export function printChanges(
     ...groupChanges(verbose ? report : { ...report, added: foldConsequences(report.added) }).flatMap(printGroup),
     ...printFooter(report, layout),
     ...(hidesDetails ? ['', paint.faint('For details and conditions, use --verbose.')] : []),
+    ...(verbose ? [] : formatUntouchedNotes(report.coverage, report.touched)).flatMap(note => ['', note]),
     ...formatSnapshotNotes(report.snapshots, path => escapeControlCharacters(formatPath(path))).flatMap(note => [
       '',
       ...wordWrap(note, layout.width),
     ]),
   ]
-  return `${lines.join('\n')}\n${printCoverage(mapCoveragePaths(report.coverage, formatPath), layout, listAllEditsCommand)}`
+  return `${lines.join('\n')}\n${printCoverage(mapCoveragePaths(verbose ? report.coverage : report.touched, formatPath), layout, listAllEditsCommand)}`
 }
 
 function printRow(

@@ -273,13 +273,13 @@ export function summarizeChangeReport(report: ChangeReport): string {
   if (procedures.some(({ isOutOfOrder }) => isOutOfOrder))
     return 'This edit skips or combines steps that must be done in order.'
   if (warnings > 0) return msg`This edit causes ${warnings} new [warning|warnings].`
-  if (isEmptyChangeReport(report)) return formatAllClear({ kind: 'no-changes' }, report.coverage)
+  if (isEmptyChangeReport(report)) return formatAllClear({ kind: 'no-changes' }, report.touched)
   const regressions = summarizeToleranceChanges(resilience).filter(({ isRegression }) => isRegression)
   if (regressions.some(({ changesAvailability }) => changesAvailability))
     return 'After this edit, some reads will fail even with all nodes up.'
   return regressions.length > 0
     ? 'After this edit, the cluster will tolerate fewer failures.'
-    : formatAllClear({ kind: 'no-new-findings' }, report.coverage)
+    : formatAllClear({ kind: 'no-new-findings' }, report.touched)
 }
 
 /** Lists the names of the nodes that the given occurrences of findings refer to. */

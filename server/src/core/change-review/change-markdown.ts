@@ -7,7 +7,12 @@
 import { escapeMarkdownText, formatCodeSpan, renderMarkdownText } from '../format/escape.ts'
 import { formatList, pluralize } from '../format/text-format.ts'
 import { formatRuleReference } from '../help/documentation-url.ts'
-import { formatSnapshotNotes, listAllEditsCommand, renderCoverageMarkdown } from '../reports/coverage-text.ts'
+import {
+  formatSnapshotNotes,
+  formatUntouchedNotes,
+  listAllEditsCommand,
+  renderCoverageMarkdown,
+} from '../reports/coverage-text.ts'
 import { summarizeToleranceChanges } from '../reports/tolerance-changes.ts'
 import { mapCoveragePaths } from '../source/not-analyzed.ts'
 import { toOneBasedRange } from '../source/one-based-range.ts'
@@ -29,14 +34,17 @@ const findingTableHeader = '| Severity | Location | Description |\n|---|---|---|
 export function renderChangeMarkdown(report: ChangeReport, formatPath: (path: string) => string): string {
   const heading = `### Foretell: ${escapeCell(summarizeChangeReport(report))}\n`
   const sections = [
-    ...formatSnapshotNotes(report.snapshots, formatPath).map(note => `${escapeCell(note)}\n`),
+    ...[
+      ...formatUntouchedNotes(report.coverage, report.touched),
+      ...formatSnapshotNotes(report.snapshots, formatPath),
+    ].map(note => `${escapeCell(note)}\n`),
     ...report.procedures.map(renderProcedure),
     renderToleranceChanges(report),
     renderMovedData(report),
     renderFixedFindings(report, formatPath),
   ].filter(text => text !== '')
   const notAnalyzed = renderCoverageMarkdown(
-    mapCoveragePaths(report.coverage, formatPath),
+    mapCoveragePaths(report.touched, formatPath),
     listAllEditsCommand,
   ).trimStart()
   const room = maxCommentLength - heading.length - notAnalyzed.length - 300

@@ -16,7 +16,7 @@ import type { Coverage } from '../source/not-analyzed.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import { copyScriptBases } from '../workspace/align-revisions.ts'
 import { listSnapshotPaths, type Snapshot } from '../workspace/snapshot.ts'
-import { computeEditCoverage } from './coverage/edit-coverage.ts'
+import { computeEditCoverage, selectTouchedGaps } from './coverage/edit-coverage.ts'
 import { reviewRevisions } from './review-revisions.ts'
 
 export interface ChangeReport {
@@ -29,6 +29,8 @@ export interface ChangeReport {
   readonly procedures: readonly RecognizedProcedure[]
   readonly unknown: readonly MissingFact[]
   readonly coverage: Coverage
+  /** The part of `coverage` that the edit causes or touches. It alone decides the summary. */
+  readonly touched: Coverage
   /** The files of saved output that both revisions were analyzed with. */
   readonly snapshots: readonly string[]
 }
@@ -49,6 +51,7 @@ export function* buildChangeReportTask(
   yield 'accounting for the edited lines'
   const { comparison, changes, procedures, added, fixed } = review
   const { clusters } = comparison
+  const coverage = computeEditCoverage(review, before, after)
   return {
     changes: changes.map(change => ({ ...change, span: resolveOrigin(change.span) })),
     added: added.map(finding => {
@@ -60,7 +63,8 @@ export function* buildChangeReportTask(
     moved: clusters.flatMap(computeMovedData),
     procedures,
     unknown: clusters.flatMap(({ after: cluster }) => getClusterAnalysisInput(cluster).unknown),
-    coverage: computeEditCoverage(review, before, after),
+    coverage,
+    touched: selectTouchedGaps(coverage, before, after),
     snapshots: listSnapshotPaths(after.clusters),
   }
 }

@@ -73,6 +73,14 @@ const maxGroups = 5
 
 export const listAllEditsCommand = 'foretell diff --format json'
 
+/** Sums up the gaps of a comparison that its edit did not touch. */
+export function formatUntouchedNotes(coverage: Coverage, touched: Coverage): readonly string[] {
+  const files = countFiles(coverage.notAnalyzed) - countFiles(touched.notAnalyzed)
+  return files > 0
+    ? [msg`As before, ${files} unedited [file was|files were] not fully analyzed. See \`foretell nodes\`.`]
+    : []
+}
+
 /** Formats one line per reason, for the first few reasons. `listAllCommand` is the command that prints the rest. */
 export function summarizeNotAnalyzed({ notAnalyzed }: Coverage, listAllCommand = 'foretell nodes'): readonly string[] {
   const groups = [...groupBy(notAnalyzed, ({ reason }) => reason)]

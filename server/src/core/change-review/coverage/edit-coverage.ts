@@ -90,6 +90,18 @@ export function computeEditCoverage(review: RevisionReview, base: Snapshot, curr
   return createCoverage([...entries.filter(({ file, line }) => !gapLines.has(`${line} ${file}`)), ...gaps, ...baseGaps])
 }
 
+/** Leaves out the gaps that the base revision has too, in a file that the edit does not change. */
+export function selectTouchedGaps({ notAnalyzed }: Coverage, base: Snapshot, current: Snapshot): Coverage {
+  const old = new Set(base.coverage.notAnalyzed.map(({ file, reason }) => `${file}\0${reason}`))
+  const isUntouched = ({ file, reason }: NotAnalyzed) => {
+    const [before, after] = [base.parsed.get(file), current.parsed.get(file)]
+    return (
+      old.has(`${file}\0${reason}`) && isReadable(before) && isReadable(after) && before!.file.text === after!.file.text
+    )
+  }
+  return createCoverage(notAnalyzed.filter(entry => !isUntouched(entry)))
+}
+
 /** Leaves out the unknown clients that both revisions have. Edits of their files are accounted for line by line. */
 function listOwnGaps({ coverage }: Snapshot, other: Snapshot): readonly NotAnalyzed[] {
   const shared = new Set(other.coverage.notAnalyzed.map(({ file, reason }) => `${file}\0${reason}`))
