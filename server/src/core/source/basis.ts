@@ -25,6 +25,8 @@ export type Assumption =
   | { readonly kind: 'nearby-nodes'; readonly names: readonly string[] }
   /** A client whose hosts are unknown, in the only cluster that fits. `client` is a noun phrase. */
   | { readonly kind: 'client-cluster'; readonly client: string }
+  /** A client whose variables are the keys of the same names in the Helm values at this path. */
+  | { readonly kind: 'helm-values'; readonly path: string }
   /** Requests whose level, keyspace or datacenter is a default, because no file states it. */
   | { readonly kind: 'default-requests' }
   /** The nodes of a keyspace without a cluster, which its replication map stands in for. */
@@ -77,5 +79,8 @@ export const getBasis = (subject: Joined | undefined): Basis => subject?.[basisK
 /** Returns the field to spread into a model object. */
 export const onBasis = (basis: Basis): Joined => (basis.kind === 'certain' ? {} : { [basisKey]: basis })
 
-/** Checks whether the place of a model object is a guess. */
-export const isGuessed = (subject: Joined | undefined): boolean => getBasis(subject).kind !== 'certain'
+/** Checks whether the place of a model object is a guess. Helm values name the cluster of their client. */
+export function isGuessed(subject: Joined | undefined): boolean {
+  const basis = getBasis(subject)
+  return basis.kind === 'likely' ? basis.assumption.kind !== 'helm-values' : basis.kind !== 'certain'
+}

@@ -16,6 +16,8 @@ export interface LaunchValue {
 
 export interface ApplicationContainer {
   readonly platform: 'compose' | 'kubernetes'
+  /** Only Helm values show it, so its chart may set further variables. */
+  readonly isFromValues?: true
   /** The name of the service or workload. */
   readonly name: string
   /** The same span as that of a node that the service or workload declares. */
@@ -42,6 +44,8 @@ export interface ApplicationContainer {
   /** The targets of all mounts, whether or not their content is known. */
   readonly mountPaths: readonly string[]
 }
+
+export const connectionSettingPattern = /cassandra|contact|datacenter|keyspace|consistency/i
 
 /** The JVM reads the first two itself. The start scripts of most images pass on the others. */
 const jvmOptionVariables = ['JAVA_TOOL_OPTIONS', 'JDK_JAVA_OPTIONS', 'JAVA_OPTS', 'JVM_OPTS']

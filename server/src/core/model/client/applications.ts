@@ -2,7 +2,10 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
-import type { ApplicationContainer } from '../../deployments/applications/application-container.ts'
+import {
+  type ApplicationContainer,
+  connectionSettingPattern,
+} from '../../deployments/applications/application-container.ts'
 import { baseName, dirName, isInFolder, type SourceFile } from '../../source/source-file.ts'
 import {
   isOtherDriverFile,
@@ -139,13 +142,11 @@ const isBesideDockerfile: MatchTest = ({ build }, { module }) =>
 const isBuildContext: MatchTest = ({ build }, { module }) => module !== '' && build?.context === module
 
 const toComparableName = (name: string) => name.toLowerCase().replace(/[^a-z\d]/g, '')
-const hasSameName: MatchTest = ({ aliases }, { names }) =>
+export const hasSameName: MatchTest = ({ aliases }, { names }) =>
   names.some(name => aliases.some(alias => toComparableName(alias) === toComparableName(name)))
 
-const connectionSettingPattern = /cassandra|contact|datacenter|keyspace|consistency/i
-
 /** Other programs set general variables such as PORT too, so those count only with a build folder. */
-const usesVariables: MatchTest = (container, application) => {
+export const usesVariables: MatchTest = (container, application) => {
   const { variables, systemProperties, programArguments, build } = container
   const lines = listLinesWithVariables(application)
   const isUsed = (name: string) => {

@@ -1,10 +1,15 @@
 /** The environment variables that source code reads, from the containers that run it or from the code's defaults. */
-import type { ApplicationContainer } from '../../deployments/applications/application-container.ts'
+
+import {
+  type ApplicationContainer,
+  connectionSettingPattern,
+} from '../../deployments/applications/application-container.ts'
 import { known, unknown } from '../../source/fact.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import { baseName, dirName, isInFolder, type SourceFile } from '../../source/source-file.ts'
 import type { CodeValue, DriverUse } from '../../syntax/source-code/driver-use.ts'
 import type { ClientSetting } from './client.ts'
+import { isEnvironmentComplete } from './config-value.ts'
 
 export interface CodeEnvironment {
   readonly container?: ApplicationContainer
@@ -44,8 +49,20 @@ export function listEnvironments(
   files: readonly SourceFile[],
 ): readonly CodeEnvironment[] {
   const names = values.flatMap(({ variable, port }) => [variable ?? [], port?.variable ?? []].flat())
-  const running = findRunningContainers(file, containers).filter(container =>
-    names.some(name => findVariable(container, name)),
+  // Other programs have variables such as PORT too.
+  const isAboutConnection = (name: string) =>
+    connectionSettingPattern.test(name) ||
+    values.some(({ setting, variable }) => variable === name && setting === 'datacenter')
+  const helm = containers.filter(({ isFromValues }) => isFromValues)
+  const named = findRunningContainers(file, helm)
+  const running = [
+    ...findRunningContainers(
+      file,
+      containers.filter(({ isFromValues }) => !isFromValues),
+    ),
+    ...(named.length > 0 ? named : helm.filter(({ aliases }) => aliases.length === 0)),
+  ].filter(container =>
+    names.some(name => (!container.isFromValues || isAboutConnection(name)) && findVariable(container, name)),
   )
   if (running.length === 0) return [unknownEnvironment]
   const getKey = (container: ApplicationContainer) =>
@@ -55,7 +72,7 @@ export function listEnvironments(
     files.some(({ path, text }) => baseName(path).startsWith('.env') && text.includes(name))
   return [...new Map(running.map(container => [getKey(container), container])).values()].map(container => ({
     container,
-    mayBeSet: name => container.unreadSource !== undefined || isInEnvFile(name),
+    mayBeSet: name => !isEnvironmentComplete(container) || isInEnvFile(name),
   }))
 }
 

@@ -80,4 +80,4 @@ export function readLaunchValue({ name, text, span }: LaunchValue): ConfigString
 
 /** Checks whether a variable that the files do not set is certain to be unset. */
 export const isEnvironmentComplete = (container: ApplicationContainer | undefined): boolean =>
-  container !== undefined && container.unreadSource === undefined
+  container !== undefined && container.unreadSource === undefined && !container.isFromValues

@@ -6,8 +6,9 @@ import { unique } from '../../collections/lists.ts'
 import { classifyIpAddress, normalizeIpAddress, parseIpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
-import { dirName } from '../../source/source-file.ts'
+import { baseName, dirName } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
+import { isHelmFileName } from '../../syntax/deployment-candidates.ts'
 import { isExample } from '../../syntax/source-code/source-role.ts'
 import { listNodeHostNames } from '../cluster/seed-targets.ts'
 import type { Node } from '../node/node.ts'
@@ -119,8 +120,16 @@ function findReachedGroup(groups: readonly NodeGroup[], client: Client): NodeGro
     client.deployment !== undefined && [deployment?.scope, span.file.path].includes(client.deployment.scope)
   const reached = groups.filter(group => listContactNodes(group, client).length > 0)
   const beside = reached.filter(group => listContactNodes(group, client).some(isBeside))
-  const [only, second] = beside.length > 0 ? beside : reached
+  const named = reached.filter(([node]) => sharesEnvironment(client, node!))
+  const [only, second] = [beside, named].find(({ length }) => length > 0) ?? reached
   return second ? undefined : only
+}
+
+/** `values-prod-east.yaml` is for the overlay `production`. */
+function sharesEnvironment({ deployment }: Client, node: Node): boolean {
+  const words = deployment && isHelmFileName(deployment.scope) ? baseName(deployment.scope).split(/[._-]/) : []
+  const folders = (node.deployment?.paths ?? []).flatMap(path => dirName(path).split('/'))
+  return words.some(word => word.length > 2 && word !== 'values' && folders.some(folder => folder.startsWith(word)))
 }
 
 /** Names a node in the same way as an existing contact point: by its address or by its name. */

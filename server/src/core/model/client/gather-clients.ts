@@ -21,11 +21,13 @@ import { parseHocon } from '../../syntax/hocon/parse-hocon.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { findDriverUse } from '../../syntax/source-code/driver-use.ts'
 import { parseSpringFile } from '../../syntax/spring/spring-documents.ts'
+import { joinValuesToApplications, markClientsOfValues } from '../joins/application-values.ts'
 import type { PurposeLookup } from '../joins/file-purpose.ts'
 import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
 import { type Application, listApplications, matchContainers, setsCassandraOptions } from './applications.ts'
 import type { Client } from './client.ts'
 import { addCodeClients } from './code-clients.ts'
+import { isLocalHost } from './contact-nodes.ts'
 import {
   type ClientDraft,
   createFrameworkClient,
@@ -121,13 +123,8 @@ function readClients(
     cache,
   )
   const { byPath } = sources
-  const getKey = (span: Span) => {
-    const { file, start } = resolveOrigin(span)
-    return `${start} ${file.path}`
-  }
-  const nodeKeys = new Set(deployments.flatMap(({ nodes }) => nodes.map(({ span }) => getKey(span))))
   const allContainers = listApplicationContainers(sources)
-  const containers = allContainers.filter(({ span }) => !nodeKeys.has(getKey(span)))
+  const containers = omitNodes(allContainers, deployments)
   const mounted = new Set(containers.flatMap(({ mountedFiles }) => [...mountedFiles.values()]))
   // A file that a container mounts belongs to that container, unless it is among the sources of an application.
   const ownFiles = files.filter(({ file }) => !mounted.has(file) || file.path.includes('src/main/resources/'))
@@ -137,6 +134,8 @@ function readClients(
     [...application.springFiles, ...application.hoconFiles].some(file => clientFiles.has(file)) ||
     listSpringDocuments({ application, container: undefined, byPath }).some(hasCassandraProperties)
   const matches = matchContainers(applications, containers, isClient)
+  const real = [...byPath.values()].filter(({ path }) => getPurpose(path) === 'real')
+  const values = joinValuesToApplications(real, deployments, applications, isClient)
   const skipped: SkippedInput[] = []
   const usedFiles = new Set<SourceFile>()
   const usedContainers = new Set<ApplicationContainer>()
@@ -147,36 +146,69 @@ function readClients(
   }
   const clients = applications.flatMap(application => {
     const running = containers.filter(container => matches.get(container) === application)
-    if (!isClient(application) && !running.some(configuresClient)) return []
+    const released = values.byApplication.get(application)!
+    if (!isClient(application) && ![...running, ...released].some(configuresClient)) return []
     for (const file of listLoadedFiles({ application, container: undefined, byPath })) usedFiles.add(file)
-    const broken = application.springFiles.map(parseSpringFile).filter(({ errorSpan }) => errorSpan)
-    for (const { errorSpan, exceededLimit } of broken) {
-      const reason = `It has ${exceededLimit ? describeLimit(exceededLimit) : 'a syntax error'}.`
-      skipped.push({ span: errorSpan!, reason })
-    }
+    const broken = listBrokenFiles(application)
+    skipped.push(...broken)
     if (broken.length > 0) return []
-    const undeployed = readUndeployed({ application, container: undefined, byPath }, running)
-    const deployed = running.flatMap(container => read({ application, container, byPath }, undeployed.length > 0))
-    return [...deployed, ...locateOnHost(undeployed, running.length === 0)]
+    // Values are only a guess, so they replace no configuration that names its own hosts.
+    const undeployed = readUndeployed({ application, container: undefined, byPath }, running).filter(
+      client => released.length === 0 || namesOwnHosts(client),
+    )
+    const readAll = (some: readonly ApplicationContainer[]) =>
+      some.flatMap(container => read({ application, container, byPath }, undeployed.length > 0))
+    return [...readAll(running), ...locateOnHost(undeployed, running.length === 0), ...readAll(released)]
   })
   const imageOnly = containers
     .filter(container => !matches.has(container) && configuresClient(container))
     .flatMap(container => read({ application: undefined, container, byPath }, false))
   const configured = [...clients, ...imageOnly].flatMap(({ split, ...client }) => split?.(client) ?? client)
-  if (!hasClusters) return { clients: configured, skipped }
+  const released = [...[...values.byApplication.values()].flat(), ...values.forCode]
+  if (!hasClusters) return { clients: markClientsOfValues(configured, released), skipped }
   const packaged = readPackagedClients(containers, [...byPath.values()])
-  const withCode = addCodeClients(configured, { files: [...byPath.values()], containers, configs, queryFiles })
-  const all = [...withCode.clients, ...packaged.clients]
+  const withCode = addCodeClients(configured, {
+    files: [...byPath.values()],
+    containers: [...containers, ...values.forCode],
+    configs,
+    queryFiles,
+  })
+  const all = [...markClientsOfValues(withCode.clients, released), ...packaged.clients]
+  const usedValues = released.filter(({ scope }) => all.some(({ deployment }) => deployment?.scope === scope))
   const unread = listUnreadClients(
-    { files, containers: allContainers, deployments, configs },
+    { files, containers: [...allContainers, ...usedValues], deployments, configs },
     {
       clients: all,
       usedFiles,
-      usedContainers: new Set([...usedContainers, ...containers.filter(findPackagedApplication)]),
+      usedContainers: new Set([...usedContainers, ...usedValues, ...containers.filter(findPackagedApplication)]),
     },
   )
   return { clients: all, skipped: [...skipped, ...withCode.skipped, ...packaged.skipped, ...unread] }
 }
+
+function omitNodes(
+  containers: readonly ApplicationContainer[],
+  deployments: readonly Deployment[],
+): readonly ApplicationContainer[] {
+  const getKey = (span: Span) => {
+    const { file, start } = resolveOrigin(span)
+    return `${start} ${file.path}`
+  }
+  const nodeKeys = new Set(deployments.flatMap(({ nodes }) => nodes.map(({ span }) => getKey(span))))
+  return containers.filter(({ span }) => !nodeKeys.has(getKey(span)))
+}
+
+const listBrokenFiles = ({ springFiles }: Application): readonly SkippedInput[] =>
+  springFiles
+    .map(parseSpringFile)
+    .flatMap(({ errorSpan, exceededLimit }) =>
+      errorSpan
+        ? { span: errorSpan, reason: `It has ${exceededLimit ? describeLimit(exceededLimit) : 'a syntax error'}.` }
+        : [],
+    )
+
+const namesOwnHosts = ({ contactPoints }: Client): boolean =>
+  contactPoints.some(({ host, unlessVariable }) => !unlessVariable && !isLocalHost(host))
 
 /** Lists the files that any configuration of an application loads. */
 function listLoadedFiles(origin: Origin): readonly SourceFile[] {

@@ -36,6 +36,8 @@ export function describeAssumption(assumption: Assumption, file = 'this file'): 
       return `Foretell assumes that ${formatList(assumption.names)} ${assumption.names.length > 1 ? 'belong' : 'belongs'} to this cluster, although no seed list or cluster name says so.`
     case 'client-cluster':
       return `The files do not show the hosts of ${assumption.client}, so it is assumed to use this cluster.`
+    case 'helm-values':
+      return `Foretell assumes that a chart passes the keys of ${assumption.path} to the application as variables.`
     case 'default-requests':
       return 'Foretell assumes that clients send these requests, although no file says so.'
     case 'assumed-nodes':
@@ -58,6 +60,7 @@ export const conditionsByAssumption: { readonly [K in Assumption['kind']]: strin
   'replaceable-value': 'unless overridden',
   'nearby-nodes': 'if they are one cluster',
   'client-cluster': 'if it uses this cluster',
+  'helm-values': 'if these values reach it',
   'default-requests': 'if clients send them',
   'assumed-nodes': 'if this schema is deployed',
   'site-gateway': 'if it is the gateway',
