@@ -47,7 +47,7 @@ describe('exit status', () => {
   })
 })
 
-test('--verbose and JSON count the queries in the requested code', async () => {
+test('the summary and JSON count the queries in the requested code', async () => {
   const query = (table: string) => `session.execute("SELECT id FROM ${table} WHERE id = %s", [id])\n`
   const files = new Map([
     ['schema.cql', 'CREATE TABLE shop.users (id text PRIMARY KEY);\n'],
@@ -55,9 +55,19 @@ test('--verbose and JSON count the queries in the requested code', async () => {
     ['jobs/users.py', query('users')],
   ])
   const run = async (...argv: string[]) => (await runCommand(['check', ...argv], files)).output
-  expect(await run()).not.toContain('queries')
-  expect(await run('--verbose')).toContain('\nChecked 2 of 3 queries in code.\n')
+  expect(await run('jobs', 'schema.cql')).not.toContain('Checked')
+  expect(await run()).toContain('\nChecked 2 of 3 queries in code. To list the others, use --verbose.\n')
+  expect(await run('--format', 'markdown')).toContain('\nChecked 2 of 3 queries in code.\n')
+  expect(await run('--verbose')).toMatch(
+    /\nChecked 2 of 3 queries in code\.\n {2}Nothing in these files creates the table.*\(1\):\n {4}app\/users\.py:2\n/,
+  )
   expect(parseJson(await run('--format', 'json', 'app', 'schema.cql')).queries).toEqual({ found: 2, checked: 1 })
+})
+
+test('source code is checked without any configuration', async () => {
+  const files = new Map([['loans.py', 'session.prepare("UPDATE loans SET title = ?, WHERE id = ?")\n']])
+  const { status, output } = await runCommand(['check'], files)
+  expect([status, output]).toEqual([0, expect.stringContaining('1 warning in 1 file.')])
 })
 
 describe('JSON output', () => {

@@ -1,32 +1,13 @@
 /** Tests which queries in source code are checked against their tables, and how the others are counted. */
 
 import { describe, expect, test } from 'vitest'
-import { getSpanText } from '../../server/src/core/source/span.ts'
-import { isIrrelevantFile } from '../../server/src/core/syntax/file-kind.ts'
 import { redactQuotedLine } from '../../server/src/core/workspace/quoted-lines.ts'
-import { buildSnapshot } from '../support/check.ts'
-import { parseFixture } from '../support/fixture.ts'
 import { go, java, node, python, springData } from './client-fixtures.ts'
+import { check, file, schema } from './query-fixtures.ts'
 
-const schema = `#- schema.cql
-CREATE TABLE shop.users (id text PRIMARY KEY, name text, tags set<text>, teams set<frozen<set<text>>>);
-CREATE TABLE shop.visits (page text, at int, visitor text, PRIMARY KEY (page, at));
-`
-
-/** Returns the marked texts and the count, such as `nmae 1/1`. Like a host, it drops the files that seem irrelevant. */
-function check(text: string): string {
-  const fixture = parseFixture(schema + text)
-  const snapshot = buildSnapshot({ ...fixture, files: fixture.files.filter(file => !isIrrelevantFile(file)) })
-  const { checked, found } = snapshot.countQueries(() => true)
-  const marked = snapshot.findings
-    .filter(({ rule }) => rule === 'client/query-rejected')
-    .flatMap(({ occurrences }) => occurrences.map(({ span }) => getSpanText(span)))
-  return [...marked, `${checked}/${found}`].join(' ')
-}
-
-const file = (path: string, code: string) => `#- ${path}\n${code}\n`
 const typo = '"SELECT nmae FROM users"'
 const filter = '"SELECT * FROM users WHERE name = ?"'
+const wrapped = file('app/reports.py', `def names(db):\n  return db.query(${typo})`)
 const execute = (argument: string) => python(`session.execute(${argument})`)
 
 describe('the recipient', () => {
@@ -55,6 +36,11 @@ describe('the recipient', () => {
     file('Job.scala', `import com.datastax.spark.connector._\nc.withSessionDo { session => session.execute(${typo}) }`),
     file('Users.cs', `using Cassandra;\nmapper.Fetch<User>(${typo});`),
     file('Users.cs', `await _session.PrepareAsync(${typo});`),
+    wrapped,
+    wrapped + file('app/audit.py', 'import psycopg2\ncur.execute("DELETE FROM events")'),
+    python(`from reports import run\nrun(${typo})`),
+    file('store/queries.go', `const findUser = ${typo}`),
+    java(`@Query(${typo}) User find();`, springData) + file('pg/schema.sql', 'CREATE TABLE users (id serial);'),
   ])('is Cassandra: %s', text => expect(check(text)).toBe('nmae 1/1'))
 
   test.each([
@@ -80,15 +66,23 @@ describe('the recipient', () => {
   test.each([
     python(`import sqlalchemy\nsession.execute(${typo})`),
     python(`import psycopg2\nrun(${typo})`),
-    python(`from reports import run\nrun(${typo})`),
+    python(`from reports import run\nrun(${typo})`) + file('app/reports.py', 'import psycopg2'),
     node('run("SELECT nmae FROM users WHERE id = $1")'),
     file('users.py', `def rename(session):\n  session.execute(${typo})\n  session.commit()`),
     file('users.py', 'def find(session):\n  session.execute("SELECT nmae FROM users WHERE id = :id", values)'),
-    python('') + file('billing/users.py', `from db import session\nsession.execute(${typo})`),
-    python('import sqlalchemy') + file('app/users.py', `from db import session\nsession.execute(${typo})`),
     python('') +
+      file('billing/db.py', 'import sqlite3') +
+      file('billing/users.py', `from db import session\nsession.execute(${typo})`),
+    python('import sqlalchemy') + file('app/users.py', `from db import session\nsession.execute(${typo})`),
+    file('app/orm.py', 'import sqlalchemy') +
       file('app/users.py', `from orm import Session\nwith Session() as session:\n  session.execute(${typo})`),
-    node('') + file('app/users.ts', `import { client } from './turso'\nclient.execute(${typo})`),
+    file('app/turso.ts', "import { createClient } from '@libsql/client'") +
+      file('app/users.ts', `import { client } from './turso'\nclient.execute(${typo})`),
+    wrapped + file('pg/schema.sql', 'CREATE TABLE users (id serial, nmae text);'),
+    wrapped + file('app/models.py', 'import sqlalchemy\nclass User(Base):\n  __tablename__ = "users"'),
+    wrapped + file('app/audit.py', 'import psycopg2\ncur.execute("DELETE FROM users")'),
+    java(`store.insert(${typo});`) + file('db/V1__users.sql', 'CREATE TABLE `users` (nmae TEXT) ENGINE=InnoDB;'),
+    java(`store.insert(${typo});`, undefined, 'MysqlUsers.java'),
   ])('is open: %s', text => expect(check(text)).toBe('0/1'))
 })
 
@@ -133,8 +127,33 @@ describe('a query that the program may extend', () => {
     ['run("SELECT * FROM users WHERE column_")', '0/1'],
     ['run("SELECT * FROM users WHERE id IN (IDS)")', '0/1'],
     ['run("UPDATE users SET ")', '0/1'],
+    ['run("UPDATE users SET name = ?, WHERE id = ?")', 'WHERE 1/1'],
+    ['run("SELECT * FROM visits WHERE page = ? at = ?")', 'at 1/1'],
+    ['run("SELECT * FROM visits CONDITIONS LIMIT 1")', '0/1'],
     ['show("Delete member from users")\nshow("Select one from users")', '0/0'],
   ])('%s', (code, expected) => expect(check(python(code))).toBe(expected))
+})
+
+describe('a query without a known table', () => {
+  test.each([
+    [execute('"UPDATE loans SET title = %s, WHERE id = %s", values'), 'WHERE 1/1'],
+    [execute('"SELECT title FROM loans WHERE id = %s LIMIT", values'), 'T 1/1'],
+    [execute('"INSERT INTO loans (id, title) VALUES (%s)", values'), 'VALUES 1/1'],
+    [execute('"INSERT INTO loans (id, title) VALUES (%s)" % values'), '0/1'],
+    [execute('f"INSERT INTO {table} (id) VALUES (?, ?)"'), 'VALUES 1/1'],
+    [execute('f"INSERT INTO loans (id, {columns}) VALUES (?, ?, ?)"'), '0/1'],
+    [execute('"INSERT INTO loans" + columns + "VALUES (?, ?)"'), '0/1'],
+    [execute('"SELECT name FROM usres"'), 'usres 0/1'],
+    [python('FIND = "SELECT title, FROM loans"'), 'FROM 1/1'],
+    [python('FIND = "SELECT l.title FROM loans l WHERE l.id = ?"'), '0/1'],
+    [python('START = "UPDATE loans SET title = ?,"'), '0/1'],
+    [python('show("Update failed, id=" + id)'), '0/0'],
+    [file('app/reports.py', 'db.query("SELECT title, FROM loans WHERE id IN (SELECT id FROM users)")'), '0/0'],
+    [file('users.py', 'session.execute("SELECT l.title FROM loans l")'), '0/0'],
+  ])('%s', (text, expected) => expect(check(text)).toBe(expected))
+
+  test('has its values counted in a script too', () =>
+    expect(check(file('seed.cql', 'INSERT INTO shop.loans (id, title) VALUES (1);'))).toBe('VALUES 0/0'))
 })
 
 describe('the table', () => {
@@ -146,8 +165,16 @@ describe('the table', () => {
     [otherDefinition + execute('"SELECT login, name, nmae FROM users"'), 'nmae 1/1'],
     [python(create('page TEXT, at INT, visitor TEXT, PRIMARY KEY (page, at)') + find), 'nmae 1/1'],
     [python(create('nmae text PRIMARY KEY'), 'tests/setup.py') + python(find), 'nmae 1/1'],
-    [python(create('nmae text PRIMARY KEY') + find), '0/1'],
-    [python(`session.execute("ALTER TABLE visits ADD nmae text")\n${find}`), '0/1'],
+    [python(create('nmae text PRIMARY KEY') + find), '1/1'],
+    [python(`session.execute("ALTER TABLE visits ADD nmae text")\n${find}`), '1/1'],
+    [file('mysql/v2/name.sql', 'ALTER TABLE visits ADD nmae text;') + python(find), 'nmae 1/1'],
+    [
+      file('index.cql', 'CREATE INDEX ON visits (visitor);') +
+        file('k8s/cassandra-init.yaml', 'script: |\n  CREATE INDEX ON visits(visitor);') +
+        python(find),
+      'nmae 1/1',
+    ],
+    [file('db/name.sql', 'ALTER TABLE visits ADD nmae text;') + python(find), '0/1'],
     [execute('"SELECT nmae FROM orders"'), '0/1'],
     [execute('f"SELECT nmae FROM {table}"'), '0/1'],
   ])('%s', (text, expected) => expect(check(text)).toBe(expected))

@@ -194,7 +194,7 @@ describe('validation', () => {
     inPython(`query = ${filter}\nif slow:\n  query += " ALLOW FILTERING"\nsession.execute(query)`),
     inPython(`scan(${filter})`),
     inPython('session.execute("SELECT COLUMNS FROM users".replace("COLUMNS", names))'),
-    inPython('session.execute("SELECT * FROM orders o JOIN items i ON o.id = i.id")'),
+    inPython('report("SELECT * FROM orders o JOIN items i ON o.id = i.id")'),
     inPython(`session.execute("CREATE INDEX ON users (name)")\nsession.execute(${filter})`),
     inPython(`session.execute("CREATE TABLE users (name text PRIMARY KEY)")\nsession.execute(${filter})`),
     inPython(`import psycopg2\ncursor.execute(${filter})`),

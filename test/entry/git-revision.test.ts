@@ -196,3 +196,33 @@ test('does not take the files that a sparse checkout omits as removed', async ()
   git('sparse-checkout', 'set', 'dc1/db1', 'dc1/db2')
   expect((await foretell('diff', '--base', 'HEAD')).output).toBe('No changes to cluster configuration.\n')
 })
+
+test('both revisions have the source files that only name a table', async () => {
+  const { path, foretell } = createRepository({
+    'db/V1__loans.cql': 'CREATE TABLE loans (id int PRIMARY KEY, title text);\n',
+    'app/loans.py': 'db.query("SELECT title FROM loans")\ndb.query("SELECT book FROM loans")\n',
+  })
+  expect((await foretell('check')).output).toContain('table loans has no column book')
+  writeFileSync(join(path, 'db/V2__title.cql'), 'ALTER TABLE loans DROP title;\n')
+  const { output } = await foretell('diff', '--base', 'main')
+  expect(output).toContain('has no column title')
+  expect(output).not.toContain('has no column book')
+})
+
+test('a gap in a file that is not edited takes one line, and does not decide the headline', async () => {
+  const terraform = 'resource "aws_instance" "cassandra" {\n  count = 3\n}\n'
+  const { path, foretell } = createRepository({ 'infra/main.tf': terraform })
+  writeFileSync(
+    join(path, 'schema.cql'),
+    "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n",
+  )
+  for (const format of ['pretty', 'markdown', 'concise']) {
+    const { output } = await foretell('diff', '--base', 'main', '--format', format)
+    expect(output).toContain('No new errors or warnings.')
+    expect(output).toContain('As before, 1 unedited file was not fully analyzed.')
+    expect(output).not.toContain('main.tf')
+  }
+  expect((await foretell('diff', '--base', 'main', '--require-complete')).status).toBe(1)
+  writeFileSync(join(path, 'infra/main.tf'), terraform.replace('3', '2'))
+  expect((await foretell('diff', '--base', 'main')).output).toContain('Review this edit yourself')
+})

@@ -87,6 +87,7 @@ export const harmlessLimits: Readonly<Record<string, readonly string[]>> = {
     'entry/cli-entry 160 40',
   ],
   'The context around a match, which is far longer than what is looked for.': [
+    'syntax/table-users importsLength maxNameDistance',
     'syntax/source-code/query-files maxStatementLength',
     'model/keyspace/misspelled-names 200',
     'deployments/ansible/jinja/rendering 200',

@@ -32,6 +32,17 @@ describe('diagnostics', () => {
     expect(first!.codeDescription!.href).toContain(String(first!.code).split('/')[1])
   })
 
+  test('are published for a source file that only names a table, also after the table is created', async () => {
+    const query = (table: string) => `db.query("SELECT book FROM ${table}")\n`
+    const table = (name: string) => `CREATE TABLE shop.${name} (id int PRIMARY KEY);\n`
+    const lsp = await connect({ 'loans.cql': table('loans'), 'loans.py': query('loans'), 'fees.py': query('fees') })
+    expect([listRules(lsp, 'loans.py'), listRules(lsp, 'fees.py')]).toEqual([['client/query-rejected'], []])
+    lsp.disk.set('fees.cql', table('fees'))
+    const changes = [{ uri: lsp.uri('fees.cql'), type: 1 }]
+    await lsp.runAndWait(() => lsp.client.sendNotification('workspace/didChangeWatchedFiles', { changes }))
+    expect(listRules(lsp, 'fees.py')).toEqual(['client/query-rejected'])
+  })
+
   test('follow edits, are published only when they change, and are cleared after a fix', async () => {
     const lsp = await connect({
       ...createTwoDcFiles(),

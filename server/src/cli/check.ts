@@ -17,7 +17,7 @@ import { emptyWorkspaceHelp } from '../core/reports/document.ts'
 import { resolveOrigin } from '../core/source/rendered-file.ts'
 import { compareByLocation } from '../core/workspace/finding-order.ts'
 import { internalErrorRuleId } from '../core/workspace/internal-error-findings.ts'
-import { listConfigurationPaths, type Snapshot } from '../core/workspace/snapshot.ts'
+import { listCheckedPaths, listConfigurationPaths, type Snapshot } from '../core/workspace/snapshot.ts'
 import { readBaseline, updateBaseline } from './baseline-file.ts'
 import { type CheckRequest, matchesRuleSelector, meetsSeverityThreshold, parseCheckRequest } from './check-request.ts'
 import type { CheckRun } from './check-run.ts'
@@ -95,7 +95,8 @@ async function loadCheckWorkspace(request: CheckRequest, host: CliHost): Promise
 /** Throws a UsageError with the diagnosis if the only path is a log. */
 function rejectLogFile({ paths, allowEmpty }: CheckRequest, workspace: LoadedWorkspace, host: CliHost): void {
   const { snapshot, root } = workspace
-  if (paths.length !== 1 || allowEmpty || listConfigurationPaths(snapshot).some(workspace.isRequested)) return
+  if (paths.length !== 1 || allowEmpty || listCheckedPaths(snapshot, workspace.isRequested).some(workspace.isRequested))
+    return
   const file = snapshot.parsed.get(host.toRootRelativePath(root, paths[0]!))?.file
   const error = file && createLogInputError(paths[0]!, file.text, host)
   if (error) throw error
@@ -160,7 +161,8 @@ const isEmptyWorkspace = (snapshot: Snapshot): boolean =>
 function checkForEmptyRun({ request, workspace, snapshot }: CheckRun): string | undefined {
   if (request.allowEmpty) return undefined
   const otherPaths = snapshot.coverage.notAnalyzed.flatMap(({ file, otherDatabase }) => (otherDatabase ? file : []))
-  if ([...listConfigurationPaths(snapshot), ...otherPaths].some(workspace.isRequested)) return undefined
+  if ([...listCheckedPaths(snapshot, workspace.isRequested), ...otherPaths].some(workspace.isRequested))
+    return undefined
   const paths = request.paths.slice(0, 5).map(path => (path === stdinPath ? 'standard input' : path))
   const location = paths.length === 0 ? 'the working directory' : paths.join(', ')
   const problem = snapshot.coverage.complete

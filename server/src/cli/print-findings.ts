@@ -8,7 +8,7 @@ import { formatSnapshotNotes } from '../core/reports/coverage-text.ts'
 import { addUnexplainedErrors } from '../core/reports/diagnosis/saved-errors.ts'
 import { type Coverage, mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { omitClientNotices } from '../core/workspace/coverage.ts'
-import { listConfigurationPaths, listSnapshotPaths } from '../core/workspace/snapshot.ts'
+import { listCheckedPaths, listSnapshotPaths } from '../core/workspace/snapshot.ts'
 import type { CheckRun } from './check-run.ts'
 import { warnAboutCoverage } from './coverage.ts'
 import { selectClusters } from './load-workspace.ts'
@@ -84,7 +84,7 @@ function selectCoverage({ snapshot, request: { format, verbose, requireComplete 
 function buildSummary(run: CheckRun): CheckSummary {
   const { snapshot, request, workspace } = run
   const clusters = selectClusters(snapshot, request.cluster)
-  const checkedPaths = listConfigurationPaths(snapshot)
+  const checkedPaths = listCheckedPaths(snapshot, workspace.isRequested)
   return {
     files: checkedPaths.length,
     requestedFiles: checkedPaths.filter(path => workspace.isRequested(path)).length,

@@ -63,7 +63,7 @@ export function buildCheckReport(
     },
     findings: findingsToJson(findings, formatPath),
     coverage: mapCoveragePaths(coverage, formatPath),
-    ...(queries?.found ? { queries } : {}),
+    ...(queries?.found ? { queries: { found: queries.found, checked: queries.checked } } : {}),
     ...(snapshots.length > 0 && { snapshot: { files: snapshots.map(formatPath) } }),
   }
 }

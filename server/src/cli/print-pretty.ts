@@ -3,15 +3,18 @@
  * other finding takes one line. `--verbose` adds the detail, the rule's background and the related locations.
  */
 
-import { addToGroup } from '../core/collections/group-by.ts'
+import { addToGroup, groupBy } from '../core/collections/group-by.ts'
+import { unique } from '../core/collections/lists.ts'
 import { foldConsequences } from '../core/findings/consequences.ts'
 import type { Finding, RawFinding } from '../core/findings/finding.ts'
+import { escapeControlCharacters } from '../core/format/escape.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import { parseProse } from '../core/help/page-blocks.ts'
 import { findRuleById } from '../core/help/rule-page.ts'
 import type { Remedy } from '../core/remedies/describe-remedy.ts'
 import { addRemedies } from '../core/remedies/finding-remedies.ts'
 import { formatAllClear, formatSnapshotNotes } from '../core/reports/coverage-text.ts'
+import { describeQueryCount, groupUncheckedQueries } from '../core/reports/query-count.ts'
 import type { Severity } from '../core/rules/rule.ts'
 import { offsetToPosition } from '../core/source/line-index.ts'
 import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
@@ -196,8 +199,7 @@ function printSummary(report: PrettyReport, { paint, width }: TerminalLayout): s
     lines.push(
       (coverage.complete ? paint.green : paint.yellow)(formatAllClear({ kind: 'no-findings', scope }, coverage)),
     )
-  const { checked = 0, found = 0 } = report.queries ?? {}
-  if (report.verbose && found > 0) lines.push(`Checked ${checked} of ${pluralize(found, 'query', 'queries')} in code.`)
+  lines.push(...summarizeQueries(report))
   for (const note of formatSnapshotNotes(report.snapshots, report.formatPath))
     lines.push(...wordWrap(replaceControlCharacters(note), report.columns))
   const fixable = report.findings.filter(
@@ -207,4 +209,17 @@ function printSummary(report: PrettyReport, { paint, width }: TerminalLayout): s
   else if (fixable > 0)
     lines.push(paint.faint(`Run \`foretell check --fix\` to fix ${pluralize(fixable, 'finding')} automatically.`))
   return lines
+}
+
+function summarizeQueries({ queries, verbose, formatPath, columns }: PrettyReport): readonly string[] {
+  if (!queries?.found || (!verbose && queries.unchecked.length === 0)) return []
+  if (!verbose) return [`${describeQueryCount(queries)} To list the others, use --verbose.`]
+  const groups = groupUncheckedQueries(queries).flatMap(({ reason, spans }) => [
+    ...wordWrap(`${reason} (${spans.length}):`, columns - 2).map(line => `  ${line}`),
+    ...[...groupBy(spans, ({ file }) => file.path)].map(([path, inFile]) => {
+      const lines = inFile.map(({ file, start }) => offsetToPosition(file, start).line + 1)
+      return `    ${escapeControlCharacters(formatPath(path))}:${unique(lines).join(', ')}`
+    }),
+  ])
+  return [describeQueryCount(queries), ...groups]
 }

@@ -16,6 +16,7 @@ import {
   notAnalyzedHeading,
   renderCoverageMarkdown,
 } from '../core/reports/coverage-text.ts'
+import { describeQueryCount } from '../core/reports/query-count.ts'
 import type { Severity } from '../core/rules/rule.ts'
 import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { toOneBasedRange } from '../core/source/one-based-range.ts'
@@ -67,6 +68,7 @@ export function printMarkdownFindings(
   const { coverage, requestedFiles } = summary
   const scope = describeCheckScope(summary)
   const notes = formatSnapshotNotes(summary.snapshots, formatPath).map(note => `\n${renderMarkdownText(note)}\n`)
+  if (summary.queries?.unchecked.length) notes.unshift(`\n${describeQueryCount(summary.queries)}\n`)
   const coverageSection = notes.join('') + renderCoverageMarkdown(mapCoveragePaths(coverage, formatPath))
   if (findings.length === 0) {
     const result =

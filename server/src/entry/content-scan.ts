@@ -2,6 +2,7 @@
  * Searches a file on disk for a schema or saved output, reading into a shared buffer. This runs for every source file
  * and text file.
  */
+
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs'
 import { lazy } from '../core/cache/memoize.ts'
 import { err, ok, type Result } from '../core/control-flow/result.ts'
@@ -15,6 +16,7 @@ import {
   isSearchedToEnd,
   mentionsSavedOutput,
 } from '../core/syntax/file-kind.ts'
+import { isTableUser } from '../core/syntax/table-users.ts'
 import { describeFileError } from './file-errors.ts'
 import { decodeFileText, maxFileSize, readBytes } from './file-text.ts'
 
@@ -22,12 +24,17 @@ const getBuffer = lazy(() => Buffer.allocUnsafe(candidateStartLength))
 /** Consecutive reads overlap, so that a keyword is never split between them. */
 const overlapLength = 1000
 
-/** Checks whether a file mentions a schema, a driver or saved output. The error says why it cannot be read. */
-export function hasRelevantContent(path: string): Result<boolean> {
+/**
+ * Checks whether a file mentions a schema, a driver or saved output. With `tables`, checks instead whether it concerns
+ * one of them. The error says why it cannot be read.
+ */
+export function hasRelevantContent(path: string, tables?: ReadonlySet<string>): Result<boolean> {
   let descriptor: number | undefined
   try {
     descriptor = openSync(path, 'r')
-    return ok(searchFile(path, descriptor))
+    if (!tables) return ok(searchFile(path, descriptor))
+    const start = readPart(descriptor, 0, candidateStartLength)
+    return ok(start.length < candidateStartLength && isTableUser({ path, text: toSearchText(start) }, tables))
   } catch (error) {
     return err(describeFileError(error))
   } finally {

@@ -13,6 +13,7 @@ import {
   isWellKnownConfigName,
   shouldReadFile,
 } from '../core/syntax/file-kind.ts'
+import { listSearchedTables } from '../core/syntax/table-users.ts'
 import { describeFileError, fileTooLargeError } from './file-errors.ts'
 import { decodeFileText, type FileText, readBytes, readFileStart } from './file-text.ts'
 import { addIgnoreFile, skippedFolderNames, walkFolder } from './folder-walk.ts'
@@ -59,18 +60,24 @@ export function readFilesAtPaths(
     explicitFiles: new Set(),
     outputCandidates: [],
   }
+  const folders: string[] = []
   for (const requested of paths) {
     const absolute = resolve(workingFolder, requested)
     const path = relativePath(base, absolute)
     try {
       const stats = statSync(absolute)
-      if (stats.isDirectory()) collectFolder(absolute, base, exclude, collected)
-      else if (stats.isFile()) collectExplicitFile(absolute, path, collected)
+      if (stats.isDirectory()) {
+        folders.push(absolute)
+        collectFolder(absolute, base, exclude, collected)
+      } else if (stats.isFile()) collectExplicitFile(absolute, path, collected)
       else collected.openErrors.push({ path: requested, reason: 'it is not a file or a folder' })
     } catch (error) {
       collected.openErrors.push({ path: requested, reason: describeFileError(error) })
     }
   }
+  const tables = listSearchedTables([...collected.files.values()])
+  for (const folder of tables.size > 0 ? folders : [])
+    collectTableUsers(folder, base, exclude, { ...collected, tables })
   return { ...collected, files: [...collected.files.values()] }
 }
 
@@ -112,6 +119,23 @@ function collectFolder(
       addFoundFile(path, readFoundFile(result.path, path, result.isLinked ? workspace : undefined), collected)
     else if (result.kind === 'broken-link') files.set(path, { path, text: '', readError: result.reason })
     else problemLists[result.kind].push({ path, reason: result.reason })
+  }
+}
+
+/** The first walk has reported what cannot be read. */
+function collectTableUsers(
+  folder: string,
+  base: string,
+  exclude: (path: string) => boolean,
+  { files, tables }: CollectedFiles & { readonly tables: ReadonlySet<string> },
+): void {
+  const workspace = validateInsideFolder(base, folder) === undefined ? base : folder
+  const isExcluded = (absolute: string) => exclude(relativePath(base, absolute))
+  for (const result of walkFolder(folder, { workspace, isExcluded, tables })) {
+    const path = relativePath(base, result.path)
+    if (result.kind !== 'file' || files.has(path)) continue
+    const contents = readFoundFile(result.path, path, result.isLinked ? workspace : undefined)
+    if (contents && contents.readError === undefined) files.set(path, { path, ...contents })
   }
 }
 
@@ -162,10 +186,11 @@ export function* walkFiles(
   folder: string,
   path: string,
   onError?: (error: FileAccessError) => void,
+  tables?: ReadonlySet<string>,
 ): Generator<string> {
   const [workspace, scope] = [resolve(folder), resolve(path)]
   if (!isBelow(scope, workspace)) return
-  for (const result of walkFolder(workspace, { workspace, ...(scope === workspace ? {} : { scope }) })) {
+  for (const result of walkFolder(workspace, { workspace, tables, ...(scope === workspace ? {} : { scope }) })) {
     const { kind, path } = result
     if (kind === 'file') yield path
     else if (kind === 'broken-link') yield shouldReadFile(toForwardSlashes(path)) ? path : path + sep

@@ -17,6 +17,7 @@ import {
   isContentCandidate,
   isLikelyConfigFolder,
   isLikelyConfigPath,
+  isSchemaCandidate,
   isWellKnownConfigName,
   shouldReadFile,
 } from '../core/syntax/file-kind.ts'
@@ -38,6 +39,8 @@ export interface WalkOptions {
   readonly isExcluded?: (path: string) => boolean
   /** Is told of every file, relevant or not, including those directly in a folder that git ignores. */
   readonly onFileSeen?: (path: string) => void
+  /** Makes the walk a second pass, which finds only the files that concern these tables. */
+  readonly tables?: ReadonlySet<string> | undefined
 }
 
 export type WalkResult =
@@ -110,7 +113,7 @@ function* visitFolder(parent: Folder, walk: Walk): Generator<WalkResult> {
     if (dirent.isFile()) walk.onFileSeen?.(path)
     const entry = dirent.isSymbolicLink()
       ? inspectLink(dirent, path, dirents, walk)
-      : inspectEntry(dirent, path, dirents)
+      : inspectEntry(dirent, path, dirents, walk)
     if (entry) yield* visitEntry(entry, folder, walk)
   }
 }
@@ -152,10 +155,10 @@ function reportFilesIn(folder: string, { onFileSeen }: Walk): void {
 }
 
 /** Returns undefined for an irrelevant entry. */
-function inspectEntry(dirent: Dirent, path: string, siblings: readonly Dirent[]): Entry | undefined {
+function inspectEntry(dirent: Dirent, path: string, siblings: readonly Dirent[], walk: Walk): Entry | undefined {
   const { name } = dirent
   if (dirent.isDirectory()) return skippedFolderNames.has(name) ? undefined : { name, path, isFolder: true }
-  return dirent.isFile() ? inspectFile(name, path, siblings) : undefined
+  return dirent.isFile() ? inspectFile(name, path, siblings, walk) : undefined
 }
 
 /** Returns undefined for an irrelevant link. Only its name can make a link relevant that must not be followed. */
@@ -165,7 +168,7 @@ function inspectLink({ name }: Dirent, path: string, siblings: readonly Dirent[]
   if (target.ok) {
     const kind = getEntryKind(target.value)
     if (kind === 'folder') return { name, path, isFolder: true, target: target.value }
-    const file = kind === 'file' ? inspectFile(name, path, siblings) : undefined
+    const file = kind === 'file' ? inspectFile(name, path, siblings, walk) : undefined
     return file && { ...file, target: target.value }
   }
   const workspacePath = toForwardSlashes(relative(walk.workspace, path))
@@ -189,9 +192,12 @@ function isNamedLikeNodeFolder(name: string, parent: string, siblings: readonly 
  * Source files are searched before .gitignore is applied. Searching is the cheaper test, and an ignored file is then
  * reported only if it mentions a schema or saved output.
  */
-function inspectFile(name: string, path: string, siblings: readonly Dirent[]): Entry | undefined {
+function inspectFile(name: string, path: string, siblings: readonly Dirent[], { tables }: Walk): Entry | undefined {
   const slashedPath = toForwardSlashes(path)
-  const isRelevant = isContentCandidate(slashedPath) ? hasRelevantContent(slashedPath) : ok(shouldReadFile(slashedPath))
+  if (tables && !isSchemaCandidate(slashedPath)) return undefined
+  const isRelevant = isContentCandidate(slashedPath)
+    ? hasRelevantContent(slashedPath, tables)
+    : ok(shouldReadFile(slashedPath))
   if (isRelevant.ok) return isRelevant.value ? { name, path, isFolder: false } : undefined
   // Without its text, only a name can connect a file to Cassandra.
   const mayMatter =

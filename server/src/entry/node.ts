@@ -47,7 +47,7 @@ function letMessagesIn(): Promise<void> | undefined {
 const walkErrors = new Map<string, string>()
 
 const diskFileAccess: Pick<LanguageServerHost, 'listFiles' | 'readFile' | 'readReferencedFile'> = {
-  async listFiles(folder, scope = folder) {
+  async listFiles(folder, scope = folder, tables = undefined) {
     try {
       const uris: string[] = []
       const onError = ({ path, reason }: FileAccessError) => {
@@ -55,7 +55,7 @@ const diskFileAccess: Pick<LanguageServerHost, 'listFiles' | 'readFile' | 'readR
         uris.push(pathToFileURL(path).href)
         walkErrors.set(uris.at(-1)!, reason)
       }
-      for (const path of walkFiles(fileURLToPath(folder), fileURLToPath(scope), onError)) {
+      for (const path of walkFiles(fileURLToPath(folder), fileURLToPath(scope), tables ? undefined : onError, tables)) {
         uris.push(pathToFileURL(path).href)
         await letMessagesIn()
       }
@@ -154,7 +154,7 @@ serveLsp(connect, (connection, client) => {
     uri.startsWith('file:') || !clientFileAccess ? diskFileAccess : clientFileAccess
   return {
     isRelevantPath: shouldReadFile,
-    listFiles: (folder, scope) => getFileAccess(folder).listFiles(folder, scope),
+    listFiles: (folder, scope, tables) => getFileAccess(folder).listFiles(folder, scope, tables),
     readFile: (uri, folder) => getFileAccess(uri).readFile(uri, folder),
     readReferencedFile: (uri, folder) => getFileAccess(uri).readReferencedFile(uri, folder),
     schedule: (milliseconds, run) => {

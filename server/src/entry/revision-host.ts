@@ -11,8 +11,9 @@ import { err, ok, type Result } from '../core/control-flow/result.ts'
 import { runToCompletion, type Task } from '../core/control-flow/task.ts'
 import { describeLimit, inputLimits } from '../core/source/limits.ts'
 import { fileNotFoundError, getLinkTarget, isInFolder, type SourceFile } from '../core/source/source-file.ts'
-import { isContentCandidate, isIrrelevantFile, shouldReadFile } from '../core/syntax/file-kind.ts'
+import { isContentCandidate, isIrrelevantFile, isSchemaCandidate, shouldReadFile } from '../core/syntax/file-kind.ts'
 import { collectNamedFiles } from '../core/syntax/named-files.ts'
+import { isTableUser, listSearchedTables } from '../core/syntax/table-users.ts'
 import { hasRelevantContent } from './content-scan.ts'
 import {
   createIgnoreMatcher,
@@ -66,7 +67,7 @@ function* loadRevision(name: string, folder: string): Task<Result<RevisionConten
             reason: `the base revision has ${describeLimit(inputLimits.linkedEntries)}`,
           }),
         ]),
-    ...(yield* readContentCandidates(revision, paths.filter(isContentCandidate))),
+    ...(yield* readContentCandidates(revision, paths.filter(isContentCandidate), file => !isIrrelevantFile(file))),
   ]
   yield 'Reading the ignored files'
   const ignored = readIgnoredFiles(folder, revision, findIgnoredPart)
@@ -74,7 +75,11 @@ function* loadRevision(name: string, folder: string): Task<Result<RevisionConten
   const named = collectNamedFiles(files, path =>
     isInFolder(path, folderInRepository) ? readNamedFile(path, revision, findIgnoredPart) : undefined,
   )
-  const results: readonly FileResult[] = [...texts, ...named.map(file => ok(file))]
+  const tables = listSearchedTables(files)
+  const read = new Set(texts.map(result => (result.ok ? result.value : result.error).path))
+  const unread = tables.size > 0 ? paths.filter(path => isSchemaCandidate(path) && !read.has(path)) : []
+  const users = yield* readContentCandidates(revision, unread, file => isTableUser(file, tables))
+  const results: readonly FileResult[] = [...texts, ...users, ...named.map(file => ok(file))]
   return ok({
     revision,
     texts: new Map(results.map(result => [result.ok ? result.value.path : result.error.path, result])),
@@ -112,14 +117,18 @@ function readNamedFile(
 const candidatesPerBatch = 2000
 
 /** Reads in batches, so that the source code of a large repository is never in memory all at once. */
-function* readContentCandidates(revision: GitRevision, paths: readonly string[]): Task<readonly FileResult[]> {
+function* readContentCandidates(
+  revision: GitRevision,
+  paths: readonly string[],
+  isKept: (file: SourceFile) => boolean,
+): Task<readonly FileResult[]> {
   const results: FileResult[] = []
   for (let start = 0; start < paths.length; start += candidatesPerBatch) {
     yield 'Searching source files for schemas'
     for (const result of revision.read(paths.slice(start, start + candidatesPerBatch))) {
       // A file that a partial clone lacks matters only if it has a schema now.
       const isRelevant = result.ok
-        ? ok(!isIrrelevantFile(result.value))
+        ? ok(isKept(result.value))
         : hasRelevantContent(join(revision.root, result.error.path))
       if (isRelevant.ok && isRelevant.value) results.push(result)
     }
@@ -180,8 +189,11 @@ export function createGitComparisonHosts(
       const base = resolve(folder, root)
       const toBasePath = (path: string) => relativePath(base, join(revision.root, path))
       const readable = [...texts.values()].flatMap(result => (result.ok ? [result.value] : []))
+      const tables = listSearchedTables(readable)
       const files = [...readable, ...ignored.values()].flatMap(file =>
-        isIrrelevantFile(file) || exclude(toBasePath(file.path)) ? [] : [{ ...file, path: toBasePath(file.path) }],
+        (isIrrelevantFile(file) && !isTableUser(file, tables)) || exclude(toBasePath(file.path))
+          ? []
+          : [{ ...file, path: toBasePath(file.path) }],
       )
       return { files, openErrors: [], unreadable: [], skipped: [], explicitFiles: new Set() }
     },

@@ -1,4 +1,7 @@
 /** Reads files from the host into the session's workspace. */
+import { unique } from '../core/collections/lists.ts'
+import { isSchemaCandidate } from '../core/syntax/file-kind.ts'
+import { isTableUser, listSearchedTables } from '../core/syntax/table-users.ts'
 import { isDeploymentCandidate, mayDeployFiles } from '../core/workspace/early-findings.ts'
 import { isNonSchemaCandidate } from '../core/workspace/workspace.ts'
 import { applyChanges } from './analysis.ts'
@@ -31,6 +34,30 @@ export async function readFolders(session: LanguageServerSession, generation: nu
     generation,
     onRead,
   )
+  await readTableUsers(session, generation)
+}
+
+/** Searches the folders again if their files create a table that was not searched for yet. */
+export async function readTableUsers(session: LanguageServerSession, generation: number): Promise<void> {
+  const { host, roots, main } = session
+  const tables = listSearchedTables([...main.files.disk.values()])
+  if (generation !== session.folderGeneration || [...tables].every(name => session.searchedTables.has(name))) return
+  session.searchedTables = tables
+  const uris = (await Promise.all(roots.map(root => host.listFiles(root.uri, root.uri, tables)))).flat()
+  const isUnread = (path = '') => isSchemaCandidate(path) && !main.files.disk.has(path)
+  await readFiles(
+    session,
+    uris.filter(uri => isUnread(uriToPath(roots, uri))),
+    generation,
+  )
+}
+
+/** Lists the relevant files at or below a URI. */
+export async function listChangedFiles(session: LanguageServerSession, uri: string): Promise<readonly string[]> {
+  const { host, roots, searchedTables } = session
+  const root = findRootUri(roots, uri)!
+  const users = searchedTables.size > 0 ? await host.listFiles(root, uri, searchedTables) : []
+  return unique([...(await host.listFiles(root, uri)), ...users])
 }
 
 export function shouldLoad({ host, referencedPaths }: LanguageServerSession, path: string): boolean {
@@ -61,7 +88,8 @@ export async function readFiles(
       onRead?.()
       const path = uriToPath(session.roots, uri)
       if (path === undefined || folderGeneration !== session.folderGeneration) continue
-      if (contents && !session.referencedPaths.has(path) && isNonSchemaCandidate({ path, ...contents })) continue
+      const file = contents && !session.referencedPaths.has(path) && { path, ...contents }
+      if (file && isNonSchemaCandidate(file) && !isTableUser(file, session.searchedTables)) continue
       setDiskFile(session.main.files, path, uri, contents)
       // Parse files while reading, so that their texts can be released.
       if (session.main.files.dirtyPaths.size >= parseBatchSize) applyChanges(session)

@@ -103,6 +103,8 @@ export interface LanguageServerSession extends ClientSettingsByFolder {
   referencedPaths: ReadonlySet<string>
   /** The referenced paths that are left out of the workspace if they cannot be read. */
   optionalPaths: ReadonlySet<string>
+  /** The tables whose users were read from disk. */
+  searchedTables: ReadonlySet<string>
   settings: EditorSettings
   folderSettings: ReadonlyMap<string, EditorSettings>
   /** The workspaces have not received the current settings or date yet. */

@@ -7,10 +7,9 @@
  */
 
 import type { Diagnostic } from 'vscode-languageserver'
+import type { FoldedChanges } from '../core/change-review/fold-changes.ts'
 import { unique } from '../core/collections/lists.ts'
 import type { Task } from '../core/control-flow/task.ts'
-import type { FoldedChanges } from '../core/change-review/fold-changes.ts'
-import { holdBack, recordKeystroke } from './typing.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import { baseName, pastedFileName } from '../core/source/source-file.ts'
 import { listNamedPaths } from '../core/syntax/named-files.ts'
@@ -24,19 +23,13 @@ import { addChanges, groupDiagnosticsByUri, listProblems, toDiagnostics } from '
 import { createDiagnosticsPublisher } from './diagnostics-publisher.ts'
 import { beginFirstPass, endFirstPass, publishEarlyFindings, updateFirstPass } from './first-pass.ts'
 import type { LanguageServerHost } from './host.ts'
-import { readFiles, readFolders, shouldLoad } from './read-files.ts'
+import { listChangedFiles, readFiles, readFolders, readTableUsers, shouldLoad } from './read-files.ts'
 import type { LspSessionOutput } from './session-output.ts'
 import type { LanguageServerSession, LspSessionOptions, OpenDocument } from './session-state.ts'
 import { toShownDiagnostics } from './stale-files.ts'
 import { type Analysis, createSyncedWorkspace } from './synced-workspace.ts'
-import {
-  canonicalizeUri,
-  createWorkspaceRoots,
-  findRootUri,
-  pathToUri,
-  toStandalonePath,
-  uriToPath,
-} from './uri-paths.ts'
+import { holdBack, recordKeystroke } from './typing.ts'
+import { canonicalizeUri, createWorkspaceRoots, pathToUri, toStandalonePath, uriToPath } from './uri-paths.ts'
 import {
   clearDiskFiles,
   closeDocument,
@@ -63,6 +56,7 @@ export function createLanguageServerSession(
     roots: [],
     referencedPaths: new Set(),
     optionalPaths: new Set(),
+    searchedTables: new Set(),
     settings: defaultEditorSettings,
     folderSettings: new Map(),
     areOptionsStale: true,
@@ -98,6 +92,7 @@ export async function setWorkspaceFolders(
     for (const { uri, languageId } of documents) syncDocument(session, uri, undefined, languageId)
     clearDiskFiles(session.main.files)
     session.referencedPaths = new Set()
+    session.searchedTables = new Set()
     session.base = undefined
     session.changes = undefined
     session.roots = createWorkspaceRoots(folders)
@@ -159,7 +154,7 @@ export async function mayAffectAnalysis(session: LanguageServerSession, uri: str
   const path = uriToPath(roots, uri)
   if (path === undefined) return false
   if (main.files.disk.has(path) || referencedPaths.has(path) || listLinkUris(main.files, path).length > 0) return true
-  return host.isRelevantPath(path) && (await host.listFiles(findRootUri(roots, uri)!, uri)).length > 0
+  return host.isRelevantPath(path) && (await listChangedFiles(session, uri)).length > 0
 }
 
 /** Handles files or folders that were created, deleted or changed on disk. */
@@ -179,11 +174,10 @@ export async function handleDiskChanges(
       setDiskFile(files, path, uri, undefined)
       if (isDeleted) removeFolderFromWorkspace(files, path)
       if (session.referencedPaths.has(path)) urisToRead.push(uri)
-      else if (!isDeleted)
-        for (const fileUri of await session.host.listFiles(findRootUri(session.roots, uri)!, uri))
-          urisToRead.push(fileUri)
+      else if (!isDeleted) for (const fileUri of await listChangedFiles(session, uri)) urisToRead.push(fileUri)
     }
     await readFiles(session, urisToRead, generation)
+    await readTableUsers(session, generation)
   })
   scheduleFullPass(session)
 }

@@ -29,10 +29,8 @@ export interface FileSubject {
   readonly setupProblems?: readonly SetupProblem[] | undefined
   /** For a CQL script, whether some keyspace of the model has its statements. */
   readonly isInKeyspace?: boolean | undefined
-  /** For a CQL script or a source file with queries, the tables that it can name. */
+  /** For a CQL script or a source file of an application, the tables that it can name. */
   readonly tables?: TableCatalog | undefined
-  /** For a source file with queries, the modules from which it can import a session. */
-  readonly driverModules?: readonly string[] | undefined
 }
 
 export interface UnreadableFile extends ProjectConfigFileReference {

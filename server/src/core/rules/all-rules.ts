@@ -75,6 +75,7 @@ import changeZoneMoved from './change/zone-moved.ts'
 import clientAuthenticationMismatch from './client/authentication-mismatch.ts'
 import clientDefaultSerialLevel from './client/default-serial-level.ts'
 import clientDriverFileIgnored from './client/driver-file-ignored.ts'
+import clientEntityColumnMissing from './client/entity-column-missing.ts'
 import clientFailoverWithoutEffect from './client/failover-without-effect.ts'
 import clientFragileContactPoints from './client/fragile-contact-points.ts'
 import clientInvalidValue from './client/invalid-value.ts'
@@ -463,6 +464,7 @@ export const allRules: readonly AnyRule[] = [
   clientAuthenticationMismatch,
   clientDefaultSerialLevel,
   clientDriverFileIgnored,
+  clientEntityColumnMissing,
   clientFailoverWithoutEffect,
   clientFragileContactPoints,
   clientInvalidValue,

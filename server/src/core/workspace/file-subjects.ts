@@ -8,9 +8,8 @@ import { addToGroup, groupBy } from '../collections/group-by.ts'
 import { listSyntaxErrors } from '../deployments/deployment-paths.ts'
 import { validateBaseline } from '../findings/baseline.ts'
 import type { Model } from '../model/build-model.ts'
-import { hasApplicationStatements } from '../model/client/checked-statements.ts'
+import { mayUseTables } from '../model/client/checked-statements.ts'
 import type { Client } from '../model/client/client.ts'
-import { listDriverModules } from '../model/client/driver-modules.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { serializeVersion, unspecifiedVersion } from '../model/draft-nodes.ts'
 import type { FileSubject, UnreadableFile } from '../model/file-subject.ts'
@@ -62,12 +61,11 @@ export function createFileSubjects(
     const undefinedVariables = variablesByPath.get(path)
     const clients = clientsByPath.get(path)
     const setupProblems = problemsByPath.get(path)
-    const { tables, driverModules } = findTables(parsed, dirName(config.file?.path ?? ''))
+    const tables = findTables(parsed, dirName(config.file?.path ?? ''))
     const isInKeyspace = placed.has(getSequence(path))
     const inputs = [
       isInKeyspace,
       tables,
-      driverModules,
       clients,
       setupProblems,
       undefinedVariables,
@@ -92,7 +90,6 @@ export function createFileSubjects(
       setupProblems,
       isInKeyspace,
       tables,
-      driverModules,
     })
     subjects.set(parsed, cache.getOrCompute(path, inputs, create))
   }
@@ -140,20 +137,18 @@ function createCatalogFinder(
   selected: SelectedKeyspaces,
   isolated: boolean,
   cache: GenerationalCache,
-): (parsed: ParsedFile, base: string) => Pick<FileSubject, 'tables' | 'driverModules'> {
+): (parsed: ParsedFile, base: string) => FileSubject['tables'] {
   const getShared = lazy(() => {
     const catalog = createTableCatalog(files, selected)
-    return cache.getOrCompute('\0tables', [...catalog.files, JSON.stringify([...selected])], () => catalog)
-  })
-  const getDriverModules = lazy(() => {
-    const modules = listDriverModules(files)
-    return cache.getOrCompute('\0modules', modules, () => modules)
+    return cache.getOrCompute(
+      '\0tables',
+      [...catalog.files, JSON.stringify([[...selected], catalog.signs])],
+      () => catalog,
+    )
   })
   return (parsed, base) => {
-    const { kind, file } = parsed
-    if (kind !== 'cql' && !hasApplicationStatements(file, base)) return {}
-    if (isolated) return { tables: { ...createTableCatalog([parsed]), isPartial: true } }
-    return { tables: getShared(), driverModules: parsed.kind === 'cql' ? undefined : getDriverModules() }
+    if (parsed.kind !== 'cql' && !mayUseTables(parsed.file, base)) return undefined
+    return isolated ? { ...createTableCatalog([parsed]), isPartial: true } : getShared()
   }
 }
 

@@ -14,7 +14,7 @@ import { getSpanText } from '../source/span.ts'
 import { mayDeclareNodes } from '../syntax/deployment-candidates.ts'
 import { detectFileKindByName, isSchemaCandidate } from '../syntax/file-kind.ts'
 import { recognizeSavedOutput } from '../syntax/saved-output/recognize.ts'
-import { type CodeStatement, findDriverUse } from '../syntax/source-code/driver-use.ts'
+import { type CodeStatement, findCodeStatements, findDriverUse } from '../syntax/source-code/driver-use.ts'
 import { detectProgrammingLanguage } from '../syntax/source-code/languages.ts'
 import { tokenizeSourceCode } from '../syntax/source-code/source-lexer.ts'
 import { looksLikeCassandraYaml } from '../syntax/yaml/cassandra-yaml-detection.ts'
@@ -27,9 +27,14 @@ export interface LineRange {
   readonly end: number
 }
 
+const listStatements = memoize((file: SourceFile): readonly CodeStatement[] => {
+  const { statements, schemaStatements = [] } = findCodeStatements(file)
+  return [...statements, ...schemaStatements]
+})
+
 const classifyFile = memoize(
   (file: SourceFile): 'fixed-keys' | 'jvm-options' | 'cql' | 'code' | 'output' | 'variables' => {
-    if (detectProgrammingLanguage(file.path) && findDriverUse(file)) return 'code'
+    if (detectProgrammingLanguage(file.path) && (findDriverUse(file) || listStatements(file).length > 0)) return 'code'
     const kind = detectFileKindByName(file.path)
     if (kind === undefined && !mayDeclareNodes(file.path) && recognizeSavedOutput(file)) return 'output'
     if (kind === 'cql' || isSchemaCandidate(file.path)) return 'cql'
@@ -77,7 +82,7 @@ function maskOtherLiterals(file: SourceFile, line: number, subject: LineRange | 
     if (token.kind === 'string' && !isSubject) continue
     const statement =
       token.kind === 'string' &&
-      findDriverUse(file)!.statements.find(({ span }) => span.start <= token.start && token.start < span.end)
+      listStatements(file).find(({ span }) => span.start <= token.start && token.start < span.end)
     if (!statement && (start < 0 || end > text.length)) continue
     const [from, to] = [Math.max(0, start), Math.min(end, text.length)]
     const offset = statement ? lineStart - statement.span.start : 0

@@ -35,11 +35,17 @@ export function listConfigurationPaths({ parsed, deployments }: Pick<Snapshot, '
   )
 }
 
+/** Lists the configuration files. If none of them is requested, source files with statements count too. */
+export function listCheckedPaths(snapshot: Snapshot, isRequested: (path: string) => boolean): readonly string[] {
+  const paths = listConfigurationPaths(snapshot)
+  return paths.some(isRequested) ? paths : [...paths, ...snapshot.countQueries(isRequested).paths]
+}
+
 /** Counts the files, nodes and clusters that were checked, and says what was not. */
 export function summarizeCheckScope(snapshot: Snapshot) {
   const { clusters, coverage } = snapshot
   return {
-    files: listConfigurationPaths(snapshot).length,
+    files: listCheckedPaths(snapshot, () => true).length,
     nodes: sumBy(clusters, cluster => cluster.nodes.length),
     clusters: clusters.length,
     coverage,

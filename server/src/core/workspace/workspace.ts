@@ -32,6 +32,7 @@ import { isContentCandidate, isIrrelevantFile, isSavedOutputCandidate, parseFile
 import { collectNamedFiles } from '../syntax/named-files.ts'
 import { assembleNetworkConfigs } from '../syntax/network-config/network-config.ts'
 import type { ParsedFile, ParsedForetellYaml } from '../syntax/parsed-file.ts'
+import { isTableUser, listSearchedTables } from '../syntax/table-users.ts'
 import { createYamlBlockCache, type YamlBlockCache } from '../syntax/yaml/block-cache.ts'
 import { parseForetellYaml } from '../syntax/yaml/foretell-yaml.ts'
 import { type CheckedModel, checkModel } from './check-model.ts'
@@ -82,12 +83,14 @@ const filesPerStep = 100
  */
 export function createWorkspace(initialOptions: WorkspaceOptions = {}, saveMemory = false): Workspace {
   const files = new Map<string, SourceFile>()
-  /** Files that matter only while another file names them. */
+  /** Files that matter only while another file names them, or creates a table that they name. */
   const irrelevantFiles = new Map<string, SourceFile>()
-  const listFiles = () => [
-    ...files.values(),
-    ...collectNamedFiles([...files.values()], path => irrelevantFiles.get(path)),
-  ]
+  const listFiles = () => {
+    const relevant = [...files.values()]
+    const tables = irrelevantFiles.size > 0 ? listSearchedTables(relevant) : new Set<string>()
+    const used = [...relevant, ...[...irrelevantFiles.values()].filter(file => isTableUser(file, tables))]
+    return [...used, ...collectNamedFiles(used, path => irrelevantFiles.get(path))]
+  }
   const blocks = createYamlBlockCache(saveMemory ? 8 : 1500)
   const caches: WorkspaceCaches = {
     parse: memoize(file => parseSafely(file, blocks)),

@@ -1,7 +1,6 @@
 /** The hover of a statement in source code: that of a CQL script, for the requests of the statement's clients. */
 
 import { checkStatements } from '../../model/client/checked-statements.ts'
-import { listDriverModules } from '../../model/client/driver-modules.ts'
 import { parseStatement } from '../../model/client/statement-text.ts'
 import { createTableLookup } from '../../model/keyspace/table-lookup.ts'
 import { listKeyspaceRequests } from '../../simulation/requests/workload-requests.ts'
@@ -23,7 +22,6 @@ export function getCodeStatementHover(snapshot: Snapshot, parsed: ParsedFile, of
     parsed,
     version: snapshot.getFallbackVersion(file.path),
     tables: getTableCatalog(snapshot),
-    driverModules: listDriverModules([...snapshot.parsed.values()]),
   }
   // A rejected query asks nothing of the cluster.
   if (checkStatements(subject).some(({ statement, rejection }) => statement === code && rejection)) return undefined

@@ -6,8 +6,11 @@ import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { unique } from '../../collections/lists.ts'
 import { containsControlStructure } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
+import type { Span } from '../../source/span.ts'
+import type { CqlTableName } from '../../syntax/cql/query-tree.ts'
 import { type CqlQuery, listSingleQueries } from '../../syntax/cql/query-tree.ts'
-import { type CodeStatement, type DriverUse, findDriverUse } from '../../syntax/source-code/driver-use.ts'
+import { type CodeStatement, findCodeStatements, findDriverUse } from '../../syntax/source-code/driver-use.ts'
+import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
 import { classifySourceCodeFile } from '../../syntax/source-code/source-role.ts'
 import {
   findIntendedKeyword,
@@ -18,20 +21,30 @@ import {
 import type { TableLookup } from '../../validation/cql/query/query-table.ts'
 import { findQueryRejection, type QueryRejection } from '../../validation/cql/query/validate-query.ts'
 import type { FileSubject } from '../file-subject.ts'
+import { findStatementRecipient, hasSqlDatabase, isOnlyForSql, type Recipient } from '../joins/query-recipients.ts'
 import type { MisspelledName } from '../keyspace/misspelled-names.ts'
 import { findMisspelledQueryNames } from '../keyspace/misspelled-names.ts'
-import { createVariantLookups, resolveTable } from '../keyspace/table-lookup.ts'
-import { isDriverModule } from './driver-modules.ts'
+import { indexTableCatalog, type TableCatalog } from '../keyspace/table-catalog.ts'
+import { createVariantLookups, type QueryPosition, type ResolvedTable, resolveTable } from '../keyspace/table-lookup.ts'
 import { toStoredName } from './driver-settings.ts'
-import { classifySyntaxError, hasAttachedField, isProse } from './statement-gaps.ts'
+import { classifySyntaxError, hasAttachedField, hasMainClause, isProse } from './statement-gaps.ts'
 import { getStatementText } from './statement-text.ts'
+
+export type UncheckedReason =
+  | 'open-recipient'
+  | 'computed-table'
+  | 'missing-table'
+  | 'uncertain-table'
+  | 'incomplete'
+  | 'other-product'
+  | 'old-migration'
 
 export interface CheckedStatement {
   readonly statement: CodeStatement
   /** The CQL, which the offsets of the errors refer to. */
   readonly text: string
-  /** False if its table, its recipient or a part of its text is unknown, and no error was found in the rest. */
-  readonly isChecked: boolean
+  /** Set if its table, its recipient or a part of its text is unknown, and no error was found in the rest. */
+  readonly uncheckedBecause?: UncheckedReason | undefined
   readonly rejection?: QueryRejection | undefined
   readonly typos?: readonly MisspelledName[]
 }
@@ -39,13 +52,18 @@ export interface CheckedStatement {
 export interface QueryCount {
   readonly found: number
   readonly checked: number
+  /** The source files in which a query or a schema statement was checked. */
+  readonly paths: readonly string[]
+  readonly unchecked: readonly { readonly span: Span; readonly reason: UncheckedReason }[]
 }
 
-type Subject = Pick<FileSubject, 'parsed' | 'version' | 'tables' | 'driverModules'>
+type Subject = Pick<FileSubject, 'parsed' | 'version' | 'tables'>
 
 /** `base` is the folder of the file's foretell.yaml. */
-export const hasApplicationStatements = (file: SourceFile, base: string): boolean =>
-  !!findDriverUse(file)?.statements.length && classifySourceCodeFile(file, base) === 'application'
+export const mayUseTables = (file: SourceFile, base: string): boolean =>
+  detectProgrammingLanguage(file.path) !== undefined &&
+  !isOnlyForSql(file) &&
+  classifySourceCodeFile(file, base) === 'application'
 
 /** A misspelled FROM or INTO hides the table. */
 function correctKeyword(text: string, { query, error }: ParsedQuery, series: VersionSeries): CqlQuery {
@@ -54,7 +72,8 @@ function correctKeyword(text: string, { query, error }: ParsedQuery, series: Ver
   return parseCqlQuery(text.slice(0, error.start) + keyword + text.slice(error.end), series)?.query ?? query
 }
 
-export function findFileKeyspace({ values }: DriverUse): string | undefined {
+export function findFileKeyspace(file: SourceFile): string | undefined {
+  const values = findDriverUse(file)?.values ?? []
   const [named, second] = unique(
     values.flatMap(({ setting, literal, variable }) => (setting === 'keyspace' && !variable && literal?.value) || []),
   )
@@ -96,48 +115,125 @@ function findCommonRejection(
   return certain.length > 0 ? { ...first, errors: certain } : undefined
 }
 
+interface JoinedQuery {
+  readonly text: string
+  readonly result: ParsedQuery
+  readonly names: readonly CqlTableName[]
+  readonly position: QueryPosition
+  readonly recipient: Recipient
+  readonly isWhole: boolean
+  /** Set if one of its tables is not fully known. */
+  readonly tableDoubt: UncheckedReason | undefined
+}
+
+function findTableDoubt(
+  names: readonly CqlTableName[],
+  resolved: readonly ResolvedTable[],
+): UncheckedReason | undefined {
+  if (names.length === 0 || names.some(({ name }) => name.kind === 'placeholder')) return 'computed-table'
+  if (resolved.every(({ variants }) => variants.length > 0)) return undefined
+  return resolved.every(({ definitions }) => definitions.length > 0) ? 'uncertain-table' : 'missing-table'
+}
+
 /** Returns undefined for a string that is no query, or that is not for Cassandra as far as the files show. */
 function checkStatement(statement: CodeStatement, subject: Subject, keyspace?: string): CheckedStatement | undefined {
-  const { parsed, version, tables, driverModules = [] } = subject
-  const { kind, modules = [] } = statement.recipient
-  const text = kind === 'sql' || statement.form === 'truncate' ? undefined : getStatementText(statement)?.text
+  const { parsed, version, tables } = subject
+  const isSkipped = statement.recipient.kind === 'sql' || statement.form === 'truncate'
+  const text = isSkipped ? undefined : getStatementText(statement)?.text
   const result = text === undefined ? undefined : parseCqlQuery(text, version.series)
-  if (text === undefined || !result || (!statement.isWhole && isProse(text, result.query))) return undefined
-  const unchecked = { statement, text, isChecked: false }
-  const parts = listSingleQueries(correctKeyword(text, result, version.series))
-  const names = parts.flatMap(({ table }) => table ?? [])
+  if (text === undefined || !result) return undefined
+  const names = listSingleQueries(correctKeyword(text, result, version.series)).flatMap(({ table }) => table ?? [])
+  const recipient = findStatementRecipient(
+    statement,
+    names.map(({ name }) => name.text),
+    tables!.signs,
+  )
+  // A function of the application's own may be called `query` too.
+  const isWhole = statement.isWhole && recipient !== 'unopposed'
+  if (!isWhole && isProse(text, result.query)) return undefined
   const position = { keyspace, codePath: parsed.file.path }
   const resolved = names.map(name => resolveTable(tables!, name, position))
-  if (kind !== 'cassandra' && !modules.some(module => isDriverModule(driverModules, parsed.file.path, module)))
-    return statement.isBesideDriver || resolved.some(table => table.definitions.length > 0) ? unchecked : undefined
-  const isKnown = parts.length > 0 && resolved.filter(table => table.variants.length > 0).length === parts.length
+  const isDefined = resolved.some(({ definitions, variants }) => definitions.length + variants.length > 0)
+  if (!isDefined && (recipient === 'unopposed' || (recipient === 'open' && !statement.isBesideDriver))) return undefined
+  if (
+    !isDefined &&
+    !isWhole &&
+    !hasMainClause(result.query) &&
+    /[a-z]/.test(text.slice(result.query.verb.start, result.query.verb.end))
+  )
+    return undefined
+  if (recipient === 'open') return { statement, text, uncheckedBecause: 'open-recipient' }
   // A migration that is written in code runs before the later ones.
-  const isOutdated = /migrat|upgrade/i.test(parsed.file.path) && resolved.some(({ variants }) => variants[0]?.droppedAt)
-  if (!isKnown) {
-    const typos = findMisspelledQueryNames(text, tables!, version.series, keyspace)
+  if (/migrat|upgrade/i.test(parsed.file.path) && resolved.some(({ variants }) => variants[0]?.droppedAt))
+    return { statement, text, uncheckedBecause: 'old-migration' }
+  const tableDoubt = findTableDoubt(names, resolved)
+  const typos = tableDoubt ? findMisspelledQueryNames(text, tables!, version.series, keyspace) : []
+  return {
+    statement,
+    text,
     // The last word of an unfinished query may be only the start of a name.
-    return { ...unchecked, typos: typos.filter(({ end }) => statement.isWhole || end < text.length) }
+    typos: typos.filter(({ end }) => isWhole || end < text.length),
+    ...checkQuery({ text, result, names, position, recipient, isWhole, tableDoubt }, subject),
   }
-  if (isOutdated || hasOtherProductSyntax(text) || containsControlStructure(text)) return unchecked
-  const isWhole = statement.isWhole && !hasAttachedField(text)
-  const error = result.error && classifySyntaxError(text, result.error, isWhole)
-  if (error === 'doubtful') return unchecked
-  const lookups = createVariantLookups(tables!, names, position)
+}
+
+function checkQuery(query: JoinedQuery, subject: Subject): Pick<CheckedStatement, 'rejection' | 'uncheckedBecause'> {
+  const { text, result, names, position, recipient, tableDoubt } = query
+  const tables = subject.tables!
+  if (hasOtherProductSyntax(text)) return { uncheckedBecause: 'other-product' }
+  const isWhole = query.isWhole && !hasAttachedField(text)
+  const isGuess = recipient === 'unopposed' || (recipient === 'probable' && tableDoubt !== undefined)
+  const mayBeSql = isGuess && (hasSqlDatabase(tables.signs) || (tableDoubt !== undefined && !isWhole))
+  const error = result.error && classifySyntaxError(text, result.error, { isWhole, mayBeSql })
+  if (error === 'doubtful' || containsControlStructure(text)) return { uncheckedBecause: tableDoubt ?? 'incomplete' }
+  const lookups = tableDoubt ? [() => undefined] : createVariantLookups(tables, names, position)
   const rejection = findCommonRejection(text, subject, lookups, { isWhole, hasGap: error === 'gap' })
-  return { statement, text, isChecked: error !== 'gap' || rejection !== undefined, rejection }
+  if (!rejection) return { uncheckedBecause: tableDoubt ?? (error && 'incomplete') }
+  return omitExplainedErrors(rejection, tables, subject.parsed.file)
+}
+
+/** A program may add a column to a table whose name it computes, and may read a column before it drops it. */
+function omitExplainedErrors(
+  rejection: QueryRejection,
+  tables: TableCatalog,
+  { path }: SourceFile,
+): Pick<CheckedStatement, 'rejection' | 'uncheckedBecause'> {
+  const { looseColumns, programOperations } = indexTableCatalog(tables)
+  const dropped = programOperations.flatMap(({ script, droppedColumns }) =>
+    script.file.path === path ? droppedColumns.map(({ value }) => value) : [],
+  )
+  const isLoose = (name = '') => looseColumns.has(name) || dropped.includes(name)
+  const usesLoose = listSingleQueries(rejection.query).some(({ mentions }) =>
+    mentions.some(({ name }) => isLoose(name.text)),
+  )
+  if (rejection.syntaxError || !usesLoose) return { rejection }
+  const errors = rejection.errors.filter(
+    ({ kind, name }) => kind === 'value-count' || (kind === 'unknown-column' && !isLoose(name)),
+  )
+  return errors.length > 0 ? { rejection: { ...rejection, errors } } : { uncheckedBecause: 'uncertain-table' }
 }
 
 /** Lists the queries of a source file that are for Cassandra, or may be. */
 export const checkStatements = (subject: Subject): readonly CheckedStatement[] =>
-  subject.tables && findDriverUse(subject.parsed.file) ? checkFile(subject) : []
+  subject.tables && subject.parsed.kind !== 'cql' ? checkFile(subject) : []
 
 const checkFile = memoize((subject: Subject): readonly CheckedStatement[] => {
-  const use = findDriverUse(subject.parsed.file)!
-  const keyspace = findFileKeyspace(use)
-  return use.statements.flatMap(statement => checkStatement(statement, subject, keyspace) ?? [])
+  const { file } = subject.parsed
+  const keyspace = findFileKeyspace(file)
+  return findCodeStatements(file).statements.flatMap(statement => checkStatement(statement, subject, keyspace) ?? [])
 })
 
 export function countQueries(subjects: readonly FileSubject[]): QueryCount {
   const statements = subjects.flatMap(checkStatements)
-  return { found: statements.length, checked: statements.filter(({ isChecked }) => isChecked).length }
+  const unchecked = statements.flatMap(({ statement: { span }, uncheckedBecause: reason }) =>
+    reason ? { span, reason } : [],
+  )
+  const paths = subjects
+    .filter(
+      subject =>
+        checkStatements(subject).length > 0 ||
+        (subject.tables && findDriverUse(subject.parsed.file)?.schemaStatements?.length),
+    )
+    .map(({ parsed }) => parsed.file.path)
+  return { found: statements.length, checked: statements.length - unchecked.length, paths, unchecked }
 }

@@ -1,4 +1,7 @@
 /** Tells the mistakes in a query in source code from the places where the program fills it in or continues it. */
+import { classifyCqlWord } from '../../catalog/cql-keywords.ts'
+import { latestSeries } from '../../catalog/versions/version-series.ts'
+import { isCqlSymbol } from '../../syntax/cql/cursor.ts'
 import type { CqlToken } from '../../syntax/cql/lexer.ts'
 import { tokenizeCqlQuery } from '../../syntax/cql/query-tokens.ts'
 import type { CqlQuery } from '../../syntax/cql/query-tree.ts'
@@ -12,6 +15,10 @@ export function isProse(text: string, { verb }: CqlQuery): boolean {
   return /[a-z]/.test(text.slice(verb.start, verb.end)) && !queryShapePattern.test(text)
 }
 
+/** "Update failed, id=1" starts like a query too, but lacks its clauses. */
+export const hasMainClause = ({ clauses }: CqlQuery): boolean =>
+  [clauses.FROM, clauses.VALUES, clauses.SET, clauses['APPLY BATCH']].some(Boolean)
+
 /** Checks for a field that continues a value, as in `name = 'a'${filter}`. It may well hold further clauses. */
 export const hasAttachedField = (text: string): boolean =>
   tokenizeCqlQuery(text).some(
@@ -24,14 +31,18 @@ const isUnknownText = (token: CqlToken | undefined): boolean =>
   token?.kind === 'empty-quoted-name' ||
   (token?.kind === 'refused' && '`$'.includes(token.text))
 
+/** In `orders${columns}VALUES`, the field has the spaces, so the last word is no part of a name. */
+const hidesKeyword = (text: string, { kind, start, end }: CqlToken): boolean =>
+  kind === 'placeholder' && /\}[a-z]/i.test(text.slice(start, end))
+
 /**
  * `gap`: the program supplies the missing text, as in `ORDER BY at ${direction}`. `doubtful`: the string may be
- * rewritten before it is sent, or be no query at all.
+ * rewritten before it is sent, be no query at all, or be valid SQL.
  */
 export function classifySyntaxError(
   text: string,
   error: CqlSyntaxError,
-  isWhole: boolean,
+  { isWhole, mayBeSql }: { readonly isWhole: boolean; readonly mayBeSql: boolean },
 ): 'mistake' | 'gap' | 'doubtful' {
   const tokens = tokenizeCqlQuery(text)
   const found = tokens.findIndex(({ end }) => end > error.start)
@@ -39,9 +50,35 @@ export function classifySyntaxError(
   const isAtEnd = index === tokens.length || (tokens[index]!.kind === 'refused' && tokens[index]!.end === text.length)
   const isAfterValue = tokens[index - 2]?.kind === 'symbol' && /^[<>!]?=$|^[<>]$/.test(tokens[index - 2]!.text)
   const isAfterField = isUnknownText(tokens[index - 1]) && !(isAfterValue && tokens[index]?.kind === 'word')
+  if (tokens.slice(0, index).some(token => hidesKeyword(text, token))) return 'gap'
   if (isUnknownText(tokens[index]) || isAfterField || (isAtEnd && !isWhole)) return 'gap'
   if (isUnknownText(tokens[index + 1]) && !/^(?:or|offset)$/.test(tokens[index]!.text)) return 'doubtful'
-  if (isWhole) return 'mistake'
-  const isEvident = /^(?:or|offset)$/.test(tokens[index]!.text) || (index > 0 && findIntendedKeyword(text, error))
-  return isEvident && text.includes('=') ? 'mistake' : 'doubtful'
+  if (isWhole && !mayBeSql) return 'mistake'
+  if (isAtEnd) return 'doubtful'
+  const isMisspelled = index > 0 && findIntendedKeyword(text, error) !== undefined && text.includes('=')
+  const isEvident = isMisspelled || hasStrayComma(tokens, index) || (!mayBeSql && isBeyondRepair(text, tokens, index))
+  return isEvident ? 'mistake' : 'doubtful'
 }
+
+/** No dialect has a comma after a keyword or a bracket, or before the end of a list. */
+function hasStrayComma(tokens: readonly CqlToken[], index: number): boolean {
+  const [before = '', token = ''] = [tokens[index - 1], tokens[index]].map(each =>
+    each?.kind === 'string' ? '' : each?.text,
+  )
+  return token === ','
+    ? /^(?:select|set|where|and|[(,])$/.test(before)
+    : before === ',' && /^(?:from|where|\))$/.test(token)
+}
+
+/** Nothing that is appended corrects the middle of a statement. But the program may replace a word such as `IDS`. */
+function isBeyondRepair(text: string, tokens: readonly CqlToken[], index: number): boolean {
+  const token = tokens[index]!
+  if (token.kind !== 'word')
+    return [',', ')', '=', '?'].some(symbol => isCqlSymbol(token, symbol)) && !isName(tokens[index - 1])
+  if (index === 0 || index === tokens.length - 1) return false
+  const isWhereValueGoes = /^[(=<>]=?$/.test(tokens[index - 1]!.text)
+  return !isName(token) || (!isWhereValueGoes && /[a-z]/.test(text.slice(token.start, token.end)))
+}
+
+const isName = (token: CqlToken | undefined): boolean =>
+  token?.kind === 'word' && classifyCqlWord(token.text, latestSeries) === 'identifier'

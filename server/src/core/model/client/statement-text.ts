@@ -11,7 +11,7 @@ import {
   replaceInMappedText,
   toCqlPlaceholder,
 } from '../../deployments/embedded-cql/placeholders.ts'
-import { findMappedSpan, type MappedText, sliceMappedText } from '../../source/mapped-text.ts'
+import { createComputedMappedText, findMappedSpan, type MappedText, sliceMappedText } from '../../source/mapped-text.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import type { CqlRange, CqlTableName } from '../../syntax/cql/query-tree.ts'
@@ -28,15 +28,24 @@ const replaceNamedParameter = (match: MappedText): MappedText =>
     ? match
     : toCqlPlaceholder(match)
 
+const boundFieldPattern = /(?<=[(,\s])%(?:\(\w{1,60}\))?s(?=[\s,)])/g
+const toBindMarker = (field: MappedText): MappedText => createComputedMappedText('?', findMappedSpan(field)!)
+
 const listReplacedWords = memoize(({ text }: SourceFile) => findReplaceCallSearchStrings(text))
 
 /** Returns the CQL with a placeholder for all that the program fills in, or undefined if a mapper writes it. */
-export const getStatementText = memoize(({ string, span, isWhole }: CodeStatement): MappedText | undefined => {
-  if (!string) return undefined
-  const value = replaceFormatMarkers(evaluateString(span.file, string), isWhole ? [] : listReplacedWords(span.file))
-  const withFields = normalizeFormatPlaceholders(replaceInMappedText(value, expressionPattern, toCqlPlaceholder))
-  return replaceInMappedText(withFields, namedParameterPattern, replaceNamedParameter)
-})
+export const getStatementText = memoize(
+  ({ string, span, isWhole, hasBoundFields }: CodeStatement): MappedText | undefined => {
+    if (!string) return undefined
+    const value = replaceFormatMarkers(evaluateString(span.file, string), isWhole ? [] : listReplacedWords(span.file))
+    const bound =
+      hasBoundFields && /^\s{0,999}insert\s/i.test(value.text)
+        ? replaceInMappedText(value, boundFieldPattern, toBindMarker)
+        : value
+    const withFields = normalizeFormatPlaceholders(replaceInMappedText(bound, expressionPattern, toCqlPlaceholder))
+    return replaceInMappedText(withFields, namedParameterPattern, replaceNamedParameter)
+  },
+)
 
 /** What a query asks of the cluster does not depend on the version. */
 export const parseStatement = memoize((statement: CodeStatement): ParsedQuery | undefined => {

@@ -53,9 +53,11 @@ const indexScript = memoize((script: ParsedCql) =>
   ),
 )
 
-const indexCatalog = memoize(({ files }: TableCatalog) => {
-  const operations = files.flatMap(parsed => (parsed.kind === 'cql' ? listScriptedOperations(parsed) : []))
-  const creations = operations.filter(({ verb }) => verb === 'create')
+const indexCatalog = memoize((catalog: TableCatalog) => {
+  const operations = catalog.files.flatMap(parsed => (parsed.kind === 'cql' ? listScriptedOperations(parsed) : []))
+  const creations = [...operations, ...indexTableCatalog(catalog).programOperations].filter(
+    ({ verb }) => verb === 'create',
+  )
   return { creations: groupBy(creations, getKey), byKeyspace: groupBy(operations, ({ keyspace }) => keyspace) }
 })
 

@@ -1,35 +1,193 @@
-/** The tables that a program creates itself. Unless it repeats a script's definition, the script may be outdated. */
-import { memoize } from '../../cache/memoize.ts'
+/** The schema statements in source code: those that count as schema, and what the others may change. */
+
+import { memoize, memoizeByKey } from '../../cache/memoize.ts'
+import { allVersionSeries } from '../../catalog/versions/version-series.ts'
+import {
+  concatMappedText,
+  createComputedMappedText,
+  type MappedText,
+  sliceMappedText,
+  toRenderedFile,
+} from '../../source/mapped-text.ts'
+import { containsPlaceholder } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { findDriverUse } from '../../syntax/source-code/driver-use.ts'
+import { getSpanText, type Span } from '../../source/span.ts'
+import { isCqlSymbol, isCqlWord } from '../../syntax/cql/cursor.ts'
+import { getTargetName, parseIndexDefinition } from '../../syntax/cql/definitions.ts'
+import { getLanguageSigns } from '../../syntax/cql/detection.ts'
+import { parseCql } from '../../syntax/cql/parser.ts'
+import { tokenizeCqlQuery } from '../../syntax/cql/query-tokens.ts'
+import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
+import { type CodeStatement, findCodeStatements, findDriverUse } from '../../syntax/source-code/driver-use.ts'
+import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
 import { classifySourceCodeFile } from '../../syntax/source-code/source-role.ts'
+import { validateCqlSyntax } from '../../validation/cql/grammar/validate-syntax.ts'
+import { getStatementText } from '../client/statement-text.ts'
+import {
+  type DatabaseSigns,
+  findStatementRecipient,
+  hasSqlDatabase,
+  isOnlyForSql,
+  type Recipient,
+} from '../joins/query-recipients.ts'
+import { listScriptedOperations, type ScriptedOperation } from './scripted-operations.ts'
 
-export interface ProgramTable {
-  /** The text after CREATE TABLE. */
-  readonly text: string
-  readonly columns: string | undefined
+export interface ProgramSchema {
+  /** In an order in which they can run, because that of the source says little. */
+  readonly operations: readonly ScriptedOperation[]
+  /** The source without the statements that were read, or that are for another database. */
+  readonly unreadText: string
+  /** The columns that it may add to a table, or index, while it computes the table's name. */
+  readonly looseColumns: readonly string[]
 }
 
-/** A longer definition counts as a different one, so the queries on its table are not checked. */
-const maxDefinitionLength = 5000
+/** Among the loose columns, it stands for all. */
+export const anyColumn = '*'
 
-/** Returns the words and brackets of the first list in a text, without comments and the quotes of a program. */
-export function summarizeColumnList(text: string): string | undefined {
-  const words: string[] = []
-  let depth = 0
-  for (const [word] of text.slice(0, maxDefinitionLength).matchAll(/--.*|\/\/.*|\\[nrt]|\w+|[(),{%$]/g)) {
-    if (word === '(') depth++
-    if (depth > 0 && !/^[-/\\]/.test(word)) words.push(word.toLowerCase())
-    if (word === ')' && --depth === 0) return words.join(' ')
-  }
-  return undefined
-}
+const schemaWordPattern =
+  /\b(?:create|alter)\s{1,99}(?:table|columnfamily|type|index|custom|materialized|function|aggregate|or)\s/i
+/** Query builders change tables without a statement to read. So does cqlengine, for the table of a model. */
+const modelPattern = /\bsync_table\((\w{1,99})|__table_name__ = ["'](\w{1,99})/g
+const builderPattern = /\b(?:alterTable|onTable)\((?:[^()]{0,99}"(\w{1,99})"\))?/g
 
 /** A test creates its tables in a cluster of its own. */
-export const listProgramTables = memoize((file: SourceFile): readonly ProgramTable[] => {
-  if (!findDriverUse(file) || classifySourceCodeFile(file, '') === 'test') return []
-  return [...file.text.matchAll(/\bcreate\s{1,99}table\s/gi)].map(({ index, 0: keywords }) => {
-    const text = file.text.slice(index + keywords.length, index + maxDefinitionLength)
-    return { text, columns: summarizeColumnList(text) }
-  })
+export const hasProgramSchema = memoize(
+  (file: SourceFile): boolean =>
+    detectProgrammingLanguage(file.path) !== undefined &&
+    (schemaWordPattern.test(file.text) || listBuilderCalls(file).length > 0) &&
+    !isOnlyForSql(file) &&
+    classifySourceCodeFile(file, '') !== 'test',
+)
+
+/** Lists the table of each call, or undefined if the program computes it. */
+function listBuilderCalls(file: SourceFile): readonly (string | undefined)[] {
+  if (!findDriverUse(file)?.isOnlyForCassandra) return []
+  return [
+    ...Array.from(file.text.matchAll(builderPattern), ([, table]) => table),
+    ...Array.from(
+      file.text.matchAll(modelPattern),
+      ([, model, table]) => table ?? model!.replace(/(?<=[a-z])(?=[A-Z])/g, '_'),
+    ),
+  ]
+}
+
+const toScript = (text: MappedText, span: Span): ParsedCql =>
+  parseCql({ ...toRenderedFile(text, span.file.path, span), embedding: 'program' } as SourceFile)
+
+/** The offsets of the script are those of the statement's text. */
+export const parseSchemaStatement = memoize(
+  (statement: CodeStatement): ParsedCql => toScript(getStatementText(statement)!, statement.span),
+)
+
+/** Only a statement that goes straight to a driver is taken for CQL if it is written like SQL. */
+export function findSchemaRecipient(statement: CodeStatement, signs: DatabaseSigns): Exclude<Recipient, 'unopposed'> {
+  const script = parseSchemaStatement(statement)
+  const { isOnlyCql, sqlSigns } = getLanguageSigns(script.file)
+  const tables = listScriptedOperations(script).map(operation => getTargetName(operation).value)
+  const recipient = findStatementRecipient(statement, tables, signs)
+  if (recipient === 'sql' || (recipient === 'cassandra' && statement.isWhole)) return recipient
+  if (sqlSigns > 0 && !isOnlyCql) return 'sql'
+  if (recipient === 'cassandra' || recipient === 'probable') return recipient
+  const isOnlyDatabase = recipient === 'unopposed' && signs.driverModules.length > 0 && !hasSqlDatabase(signs)
+  return isOnlyCql || isOnlyDatabase ? 'probable' : 'open'
+}
+
+/** Checks that the program fills in nothing but the keyspace and options. */
+function isLiteral({ span }: ScriptedOperation): boolean {
+  const tokens = tokenizeCqlQuery(getSpanText(span))
+  const options = tokens.findIndex(token => isCqlWord(token, 'with'))
+  return tokens
+    .slice(0, options < 0 ? undefined : options)
+    .every((token, i) => token.kind !== 'refused' && (token.kind !== 'placeholder' || isCqlSymbol(tokens[i + 1], '.')))
+}
+
+/** The old and the new name of a renamed column may both be in use. */
+function isReadable(operation: ScriptedOperation): boolean {
+  const { script, span, verb, objectKind, renamedColumns } = operation
+  const statement = script.statements.find(other => other.span.start === span.start)!
+  return (
+    isLiteral(operation) &&
+    renamedColumns.length === 0 &&
+    (verb !== 'create' || objectKind !== 'index' || parseIndexDefinition(operation) !== undefined) &&
+    allVersionSeries.findLast(series => validateCqlSyntax(statement, series).accepted !== false) !== undefined
+  )
+}
+
+/** A program that drops a table usually resets it, or undoes a migration. */
+const listChanges = (statement: CodeStatement): readonly ScriptedOperation[] =>
+  listScriptedOperations(parseSchemaStatement(statement)).filter(
+    ({ verb, objectKind }) => (verb === 'create' || verb === 'alter') && objectKind !== 'keyspace',
+  )
+
+const isRead = memoize(
+  (statement: CodeStatement): boolean => listChanges(statement).length > 0 && listChanges(statement).every(isReadable),
+)
+
+const looseChangePattern = /^\s{0,99}(?:alter\s{1,99}table|create\s{1,99}(?:custom\s{1,99})?index)\s/i
+
+function listLooseColumns(statement: CodeStatement): readonly string[] {
+  const { text } = getStatementText(statement)!
+  const [operation] = listChanges(statement)
+  if (!looseChangePattern.test(text) || (operation && !containsPlaceholder(getTargetName(operation).value))) return []
+  if (!operation) return [anyColumn]
+  const { attributes, droppedColumns, renamedColumns } = operation
+  const names = [
+    ...(operation.objectKind === 'index'
+      ? (parseIndexDefinition(operation)?.targets ?? []).map(({ column }) => column.text)
+      : []),
+    ...attributes.flatMap(({ kind, name }) => (kind === 'column' ? name : [])),
+    ...renamedColumns.map(({ to }) => to.value),
+  ]
+  if (names.length > 0) return names.map(name => (containsPlaceholder(name) ? anyColumn : name))
+  return droppedColumns.length > 0 || /\b(?:with|drop)\s/i.test(text) ? [] : [anyColumn]
+}
+
+const creationOrder = ['type', 'table', 'alter', 'index', 'view']
+const getRank = ({ verb, objectKind }: ScriptedOperation): number =>
+  creationOrder.indexOf(verb === 'alter' ? verb : objectKind)
+
+/** `recipients` has a word for each schema statement of the file. */
+const readSchema = memoizeByKey((file: SourceFile, recipients: string): ProgramSchema => {
+  const kinds = recipients.split(' ')
+  const all = (findCodeStatements(file).schemaStatements ?? []).map((statement, i) => ({ statement, kind: kinds[i] }))
+  const own = all.flatMap(({ statement, kind }) => (kind === 'cassandra' || kind === 'probable' ? statement : []))
+  const read = new Set(classifySourceCodeFile(file, '') === 'application' ? own.filter(isRead) : [])
+  const changes = [...read]
+    .flatMap(statement => listChanges(statement).map(operation => ({ statement, operation })))
+    .sort((a, b) => getRank(a.operation) - getRank(b.operation))
+  const added = new Set(
+    changes.flatMap(({ operation: { verb, attributes } }) =>
+      verb === 'alter' ? attributes.map(({ name }) => name) : [],
+    ),
+  )
+  const texts = changes
+    // Dropping a column that the same file adds is a rollback.
+    .filter(({ operation }) => !operation.droppedColumns.some(({ value }) => added.has(value)))
+    .map(({ statement, operation: { span } }) =>
+      concatMappedText([
+        sliceMappedText(getStatementText(statement)!, span.start, span.end),
+        createComputedMappedText('\n;\n', statement.span),
+      ]),
+    )
+  const distinct = [...new Map(texts.map(text => [text.text, text])).values()]
+  const skipped = all.flatMap(({ statement, kind }) => (read.has(statement) || kind === 'sql' ? statement.span : []))
+  const builderCalls = listBuilderCalls(file)
+  return {
+    operations: changes[0]
+      ? listScriptedOperations(toScript(concatMappedText(distinct), changes[0].statement.span))
+      : [],
+    unreadText: [
+      ...[{ end: 0 }, ...skipped].map(({ end }, i) => file.text.slice(end, skipped[i]?.start)),
+      ...builderCalls.flatMap(table => (table ? `ALTER TABLE ${table}` : [])),
+    ].join(';'),
+    looseColumns: [
+      ...own.filter(statement => !read.has(statement)).flatMap(listLooseColumns),
+      ...(builderCalls.includes(undefined) ? [anyColumn] : []),
+    ],
+  }
 })
+
+export function readProgramSchema(file: SourceFile, signs: DatabaseSigns): ProgramSchema {
+  const { schemaStatements = [] } = findCodeStatements(file)
+  return readSchema(file, schemaStatements.map(statement => findSchemaRecipient(statement, signs)).join(' '))
+}

@@ -50,13 +50,14 @@ export function listSchemaErrors(script: ParsedCql, catalog: TableCatalog | unde
 }
 
 const replayHistory = memoizeByKey((catalog: TableCatalog, sequence: string): ReplayedHistory => {
-  const { hasTemplatedChange, unreplayedNames } = indexTableCatalog(catalog)
+  const { hasTemplatedChange, unreplayedNames, namesChangedByPrograms } = indexTableCatalog(catalog)
   const history = buildHistory(groupNumberedFiles(catalog).get(sequence) ?? [])
   const isTrusted = ({ script }: ScriptOperation) =>
     history.trusted.has(script) && !hasTemplatedChange && !catalog.isPartial
   const isChangedElsewhere = (operation: ScriptOperation, name: string) =>
     history.unorderedNames.has(name) ||
     unreplayedNames.has(name.toLowerCase()) ||
+    namesChangedByPrograms.has(name) ||
     selectForeign(indexByName(catalog).changes.get(name), operation).length > 0
   const operations = history.scripts
     .flatMap(script => listPlacedOperations(script, catalog.selected))

@@ -64,10 +64,10 @@ export function listUnplacedStatements(clusters: readonly Cluster[]): readonly N
   })
 }
 
-/** Tables in source code are not read, but a view there would change a verdict. */
+/** Tables in source code are not simulated, but a view there would change a verdict. */
 export const listViewsInCode = memoize((file: SourceFile): readonly NotAnalyzed[] => {
   const offset = findDriverUse(file) ? file.text.search(/["'`]\s{0,99}create\s{1,99}materialized\s{1,99}view\s/i) : -1
   if (offset < 0 || classifySourceCodeFile(file, '') !== 'application') return []
-  const reason = 'It creates a materialized view, which Foretell reads only in a CQL script.'
+  const reason = 'It creates a materialized view, which Foretell simulates only from a CQL script.'
   return [notAnalyzedAt(createSpan(file, offset, offset), reason, ['clients'])]
 })

@@ -1,17 +1,19 @@
 /** An index of everything in a workspace that defines or changes a table, from which queries get their tables. */
 
-import { memoize } from '../../cache/memoize.ts'
+import { lazy, memoize } from '../../cache/memoize.ts'
 import { addToGroup } from '../../collections/group-by.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import { getSpanText } from '../../source/span.ts'
-import { parseIndexDefinition } from '../../syntax/cql/definitions.ts'
+import { getTargetName, parseIndexDefinition } from '../../syntax/cql/definitions.ts'
 import { stripCqlCommentsAndStrings } from '../../syntax/cql/detection.ts'
 import { listQueryRanges } from '../../syntax/cql/query-ranges.ts'
-import { hasSchemaCandidateExtension, isNumberedSql, mentionsCqlSchema } from '../../syntax/cql/schema-candidates.ts'
+import { hasSchemaCandidateExtension, mentionsCqlSchema } from '../../syntax/cql/schema-candidates.ts'
 import { hasCqlExtension } from '../../syntax/cql/script-mentions.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
+import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
 import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
-import { listProgramTables, summarizeColumnList } from './program-tables.ts'
+import { collectDatabaseSigns, type DatabaseSigns, isSqlScript } from '../joins/query-recipients.ts'
+import { hasProgramSchema, readProgramSchema } from './program-tables.ts'
 import { isNumberedScript } from './schema-scripts.ts'
 import type { SelectedKeyspaces } from './scripted-operations.ts'
 import { listPlacedOperations, listScriptedOperations, type ScriptedOperation } from './scripted-operations.ts'
@@ -20,6 +22,7 @@ export interface TableCatalog {
   /** The files that say something about tables, and all numbered ones. */
   readonly files: readonly ParsedFile[]
   readonly selected: SelectedKeyspaces
+  readonly signs: DatabaseSigns
   /** The other files of the workspace are unknown, as with `--isolated`. */
   readonly isPartial?: boolean
 }
@@ -29,7 +32,7 @@ export function createTableCatalog(
   files: readonly ParsedFile[],
   selected: SelectedKeyspaces = new Map(),
 ): TableCatalog {
-  return { files: files.filter(belongsInCatalog), selected }
+  return { files: files.filter(belongsInCatalog), selected, signs: collectDatabaseSigns(files) }
 }
 
 /** Returns the catalog with an edited version of a file, which is the same one if the file has only queries. */
@@ -56,7 +59,7 @@ const changesDefaultIndex = memoize((parsed: ParsedFile): boolean => {
 export function saysSomethingAboutTables(parsed: ParsedFile): boolean {
   if (parsed.kind === 'cassandra-yaml') return changesDefaultIndex(parsed)
   if (parsed.kind === 'cql' && listScriptedOperations(parsed).some(({ verb }) => verb !== 'truncate')) return true
-  return listUnreplayedNames(parsed).length > 0 || listProgramTables(parsed.file).length > 0
+  return listUnreplayedNames(parsed).length > 0 || hasProgramSchema(parsed.file)
 }
 
 const changePattern =
@@ -71,28 +74,27 @@ const listLeadingNames = (text: string): readonly string[] =>
     .match(/\w+/g) ?? []
 
 /** Finds the names after ALTER TABLE, ALTER TYPE, CREATE INDEX and CREATE FUNCTION in any text. */
-const listChangedNames = (text: string): readonly string[] =>
-  [...text.matchAll(changePattern)].flatMap(({ index, 0: keywords }) =>
-    listLeadingNames(text.slice(index + keywords.length)),
-  )
+const listChangedNames = (text: string): readonly string[] => listNamesAfter(text, changePattern)
 
-/** Lists the tables that a program creates with other columns than a script. */
-function listRedefinedNames(
-  { file }: ParsedFile,
-  operationsByTable: CatalogIndex['operationsByTable'],
-): readonly string[] {
-  return listProgramTables(file).flatMap(({ text, columns }) => {
-    const isRepeated = ({ verb, span }: ScriptedOperation) =>
-      verb === 'create' && columns !== undefined && summarizeColumnList(getSpanText(span)) === columns
-    return listLeadingNames(text).filter(name => !operationsByTable.get(name)?.some(isRepeated))
-  })
-}
+const listNamesAfter = (text: string, pattern: RegExp): readonly string[] =>
+  [...text.matchAll(pattern)].flatMap(({ index, 0: keywords }) => listLeadingNames(text.slice(index + keywords.length)))
 
-/** Lists the tables, types and functions that a file changes with statements that are not replayed. */
+/** A program that repeats the columns and the key of a script's table adds nothing to it. */
+const summarizeDefinition = ({ objectKind, name, attributes }: ScriptedOperation): string =>
+  JSON.stringify([
+    objectKind,
+    name.value,
+    attributes.flatMap(({ kind, name, normalized }) => (kind === 'option' ? [] : [name, normalized])),
+  ])
+
+const sqlFolderPattern = /(?:^|\/)(?:mysql|mariadb|postgres(?:ql)?|sqlite|mssql|oracle)\d{0,2}\//i
+
+/** Lists the tables, types and functions that a script changes with statements that are not replayed. */
 const listUnreplayedNames = memoize((parsed: ParsedFile): readonly string[] => {
   const { path, text } = parsed.file
   // The migrations of an SQL database often have the same table names.
-  if (parsed.kind === 'unrecognised' && isNumberedSql(path) && !mentionsCqlSchema(path, text)) return []
+  if (isSqlScript(parsed) && (!mentionsCqlSchema(path, text) || sqlFolderPattern.test(path))) return []
+  if (detectProgrammingLanguage(path)) return []
   if (parsed.kind === 'unrecognised' || parsed.kind === 'image-script') return listChangedNames(text)
   if (parsed.kind !== 'cql') return []
   const replayed = new Set(
@@ -109,6 +111,15 @@ const listUnreplayedNames = memoize((parsed: ParsedFile): readonly string[] => {
   })
 })
 
+const normalizeStatement = (text: string): string => text.split(';', 1)[0]!.toLowerCase().split(/\s+/).join('')
+
+/** Checks for a file such as a ConfigMap, all of whose changes a script has too. */
+const repeatsScripts = ({ kind, file: { text } }: ParsedFile, getStatements: () => ReadonlySet<string>): boolean =>
+  kind !== 'cql' &&
+  [...text.matchAll(changePattern)].every(({ index }) =>
+    getStatements().has(normalizeStatement(text.slice(index, text.indexOf(';', index)))),
+  )
+
 interface CatalogIndex {
   /** The operations on each table or view and on its indexes, by the table's name, in any keyspace. */
   readonly operationsByTable: ReadonlyMap<string, readonly ScriptedOperation[]>
@@ -122,14 +133,26 @@ interface CatalogIndex {
   readonly unreplayedNames: ReadonlySet<string>
   /** The names near a CREATE TABLE of a program, in lowercase. */
   readonly programNames: ReadonlySet<string>
+  readonly programOperations: readonly ScriptedOperation[]
+  /** The names that programs change, or define otherwise than every script does. */
+  readonly namesChangedByPrograms: ReadonlySet<string>
+  /** The columns that a program may add to any table. */
+  readonly looseColumns: ReadonlySet<string>
 }
 
-export const indexTableCatalog = memoize(({ files, selected }: TableCatalog): CatalogIndex => {
+export const indexTableCatalog = memoize(({ files, selected, signs }: TableCatalog): CatalogIndex => {
+  const programs = files.flatMap(({ file }) => (hasProgramSchema(file) ? readProgramSchema(file, signs) : []))
+  const programOperations = programs.flatMap(({ operations }) => operations)
+  const scripted = files.flatMap(parsed => (parsed.kind === 'cql' ? listPlacedOperations(parsed, selected) : []))
+  const definitions = new Set(scripted.filter(({ verb }) => verb === 'create').map(summarizeDefinition))
+  const changes = programOperations.filter(
+    operation => operation.verb !== 'create' || !definitions.has(summarizeDefinition(operation)),
+  )
+  const getStatements = lazy(() => new Set(scripted.map(({ span }) => normalizeStatement(getSpanText(span)))))
+  const unreadCreations = programs.flatMap(({ unreadText }) => listNamesAfter(unreadText, /\bcreate\s{1,99}table\s/gi))
   const operationsByTable = new Map<string, ScriptedOperation[]>()
   const sharedOperations: ScriptedOperation[] = []
-  for (const operation of files.flatMap(parsed =>
-    parsed.kind === 'cql' ? listPlacedOperations(parsed, selected) : [],
-  )) {
+  for (const operation of [...scripted, ...changes]) {
     const { verb, objectKind, name, role } = operation
     if (role !== 'forward' || verb === 'truncate') continue
     if (objectKind === 'table' || objectKind === 'view') addToGroup(operationsByTable, name.value, operation)
@@ -146,12 +169,20 @@ export const indexTableCatalog = memoize(({ files, selected }: TableCatalog): Ca
     operationsByTable,
     sharedOperations,
     hasTemplatedChange,
-    programNames: new Set(
-      files.flatMap(({ file }) => listProgramTables(file).flatMap(({ text }) => listLeadingNames(text))),
+    programOperations,
+    programNames: new Set([
+      ...unreadCreations,
+      ...programOperations.flatMap(({ verb, name }) => (verb === 'create' ? name.value.toLowerCase() : [])),
+    ]),
+    namesChangedByPrograms: new Set(
+      changes.flatMap(operation => [operation.name.value, getTargetName(operation).value]),
     ),
+    looseColumns: new Set(programs.flatMap(({ looseColumns }) => looseColumns)),
     hasOtherDefaultIndex: files.some(changesDefaultIndex),
-    unreplayedNames: new Set(
-      files.flatMap(parsed => [...listUnreplayedNames(parsed), ...listRedefinedNames(parsed, operationsByTable)]),
-    ),
+    unreplayedNames: new Set([
+      ...files.flatMap(parsed => (repeatsScripts(parsed, getStatements) ? [] : listUnreplayedNames(parsed))),
+      ...programs.flatMap(({ unreadText }) => listChangedNames(unreadText)),
+      ...unreadCreations,
+    ]),
   }
 })

@@ -12,8 +12,10 @@ import type { CqlTableName } from '../../syntax/cql/query-tree.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { buildQueryTable, serializeQueryTable } from '../../validation/cql/query/build-query-table.ts'
 import type { QueryTable, TableLookup } from '../../validation/cql/query/query-table.ts'
+import { isInProgram } from '../../validation/cql/schema/schema-state.ts'
 import { countCommonFolders } from '../cluster/node-layout.ts'
 import { compareScriptPaths, getSequence } from './migration-name.ts'
+import { anyColumn } from './program-tables.ts'
 import { findHistory } from './replay-history.ts'
 import { getScriptServiceFolder, isNumberedScript } from './schema-scripts.ts'
 import type { ScriptedOperation } from './scripted-operations.ts'
@@ -96,7 +98,7 @@ const hasHiddenChanges = memoize(
 )
 
 function replayTable(catalog: TableCatalog, name: string, position: QueryPosition): ResolvedTable {
-  const { operationsByTable, sharedOperations, hasTemplatedChange } = indexTableCatalog(catalog)
+  const { operationsByTable, sharedOperations, hasTemplatedChange, looseColumns } = indexTableCatalog(catalog)
   const own = operationsByTable.get(name)!
   // A schema without a keyspace does not describe `system.local`.
   if (own.length + sharedOperations.length > maxOperations || /^system(?:_|$)/.test(position.keyspace ?? ''))
@@ -132,7 +134,8 @@ function replayTable(catalog: TableCatalog, name: string, position: QueryPositio
   const tables = results.flatMap(({ table }) => table ?? [])
   const definitions = tables.filter(({ droppedAt }) => !droppedAt)
   const isPartlyDropped = definitions.length > 0 && definitions.length < tables.length
-  if (hasTemplatedChange || isPartlyDropped || !results.every(({ isCertain }) => isCertain))
+  const mayBeChanged = looseColumns.has(anyColumn) && (position.codePath !== undefined || origins.some(isInProgram))
+  if (hasTemplatedChange || mayBeChanged || isPartlyDropped || !results.every(({ isCertain }) => isCertain))
     return { definitions, variants: [] }
   if (tables.length === 1) return { definitions, variants: tables }
   return { definitions, variants: [...groupBy(tables, serializeQueryTable).values()].map(([first]) => first!) }
@@ -179,6 +182,14 @@ function followsOrigin(
   return origins.every(other => getProximity(other) <= proximity || !mayBeIn(other, getOperationKeyspace(origin)))
 }
 
+/** A program drops a column after the table is created. Unless something adds it too, the order is clear. */
+const isFinalDrop = (operation: ScriptedOperation, operations: readonly ScriptedOperation[]): boolean =>
+  isInProgram(operation) &&
+  !operations.some(
+    ({ verb, attributes }) =>
+      verb === 'alter' && attributes.some(({ name }) => operation.droppedColumns.some(({ value }) => value === name)),
+  )
+
 /** Lists the operations that run before a query: those of the sequence that creates its table, and then the others. */
 function orderHistory(
   operations: readonly ScriptedOperation[],
@@ -200,6 +211,6 @@ function orderHistory(
   return {
     // What other scripts add may be there already, so it counts.
     history: first === last ? [...earlier, ...others] : [...created, ...others, ...earlier],
-    isOrderKnown: !unordered.some(removesSomething),
+    isOrderKnown: !unordered.some(operation => removesSomething(operation) && !isFinalDrop(operation, operations)),
   }
 }

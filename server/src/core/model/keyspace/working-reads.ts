@@ -5,12 +5,11 @@ import { createSpan, type Span } from '../../source/span.ts'
 import { parseIndexDefinition } from '../../syntax/cql/definitions.ts'
 import { listQueryRanges } from '../../syntax/cql/query-ranges.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
-import { findDriverUse } from '../../syntax/source-code/driver-use.ts'
 import { parseCqlQuery } from '../../validation/cql/grammar/parse-query.ts'
 import { listRestrictions, planRead } from '../../validation/cql/query/read-plan.ts'
 import { findQueryRejection } from '../../validation/cql/query/validate-query.ts'
 import type { Model } from '../build-model.ts'
-import { checkStatements, findFileKeyspace, hasApplicationStatements } from '../client/checked-statements.ts'
+import { checkStatements, findFileKeyspace, mayUseTables } from '../client/checked-statements.ts'
 import { isNumberedScript } from './schema-scripts.ts'
 import { mayBeIn, type ScriptedOperation } from './scripted-operations.ts'
 import { createTableCatalog, type TableCatalog } from './table-catalog.ts'
@@ -65,12 +64,12 @@ function listReads(
             text: file.text.slice(start, end),
             position: { keyspace: session.keyspace, path: file.path, offset: session.offset },
           }))
-  if (!hasApplicationStatements(file, dirName(configs.getConfig(file.path).file?.path ?? ''))) return []
+  if (!mayUseTables(file, dirName(configs.getConfig(file.path).file?.path ?? ''))) return []
   return checkStatements({ parsed, version: getFallbackVersion(file.path), tables })
-    .filter(({ isChecked }) => isChecked)
+    .filter(({ uncheckedBecause }) => !uncheckedBecause)
     .map(({ statement: { span }, text }) => ({
       span,
       text,
-      position: { keyspace: findFileKeyspace(findDriverUse(file)!), codePath: file.path },
+      position: { keyspace: findFileKeyspace(file), codePath: file.path },
     }))
 }

@@ -1,11 +1,17 @@
 /** Reports a literal query in source code that Cassandra will reject. */
 
+import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
+import { checkSchemaStatements, type SchemaRejection } from '../../model/client/checked-schema.ts'
 import { checkStatements } from '../../model/client/checked-statements.ts'
 import { locateInStatement } from '../../model/client/statement-text.ts'
 import { statementEntity } from '../../model/entity.ts'
+import { getSpanText } from '../../source/span.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { toQuerySyntaxViolation, toQueryViolation } from '../shared/query-violations.ts'
+import { formatCassandraWithVersion } from '../shared/replication-maps.ts'
+import { toSchemaViolation } from '../shared/schema-error-messages.ts'
+import { describeTableError } from '../shared/table-error-messages.ts'
 
 export default defineRule({
   id: 'client/query-rejected',
@@ -15,10 +21,13 @@ export default defineRule({
   versions: 'all',
   title: 'query in source code that Cassandra rejects',
   description: joinParagraphs(
-    'Reports a query in source code that has a syntax error or does not fit its table.',
     joinSentences(
-      'The CQL scripts must define its table, and its call or its file must point to Cassandra.',
-      '`foretell check --verbose` says how many queries were checked.',
+      'Reports a query in source code that has a syntax error or does not fit its table.',
+      'It also checks the statements with which a program creates or alters a table, type, index or view.',
+    ),
+    joinSentences(
+      'The syntax and the number of values need no schema. The other checks need a script or a string that creates the table.',
+      '`foretell check --verbose` lists the queries that were not checked.',
     ),
   ),
   rationale: 'The application gets an error each time it prepares or sends the query.',
@@ -61,5 +70,28 @@ find = SimpleStatement("SELECT email FROM users WHERE id = %s")
           ...(/\W/.test(error.replacement ?? '') && { fixes: () => [] }),
         }
     }
+    for (const rejection of checkSchemaStatements(subject)) {
+      const [head] = getSpanText(rejection.statement.span).split(/[(']/, 1)
+      const name = `${head!.match(/\w+/g)!.join(' ')} ${rejection.kind === 'syntax' ? '' : rejection.error.kind}`
+      yield {
+        ...reportSchemaRejection(rejection, subject.version),
+        entities: [statementEntity(subject.parsed, name.trim())],
+      }
+    }
   },
 })
+
+function reportSchemaRejection(rejection: SchemaRejection, version: CassandraVersion): Violation {
+  const { code, statement } = rejection
+  if (rejection.kind === 'syntax') {
+    const { error } = rejection
+    const span = locateInStatement(code, { start: Math.min(error.start, error.end - 1), end: error.end })
+    return toQuerySyntaxViolation(statement.span.file.text, error, span, 'statement')
+  }
+  const span = locateInStatement(code, rejection.error.span)
+  const server = formatCassandraWithVersion(version)
+  if (rejection.kind === 'table')
+    return { span, ...describeTableError(rejection.error, server, rejection.statement, version.series) }
+  const { headline, help, detail } = toSchemaViolation(rejection.error, server)
+  return { span, headline, help, detail }
+}

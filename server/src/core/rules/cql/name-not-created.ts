@@ -14,7 +14,7 @@ import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import type { Violation } from '../rule.ts'
 import { defineRule } from '../rule.ts'
 import { offerReplacement } from '../shared/line-edits.ts'
-import { isAboutUnknownName, toSchemaViolation } from './schema-error-messages.ts'
+import { isAboutUnknownName, toSchemaViolation } from '../shared/schema-error-messages.ts'
 
 export default defineRule({
   id: 'cql/name-not-created',

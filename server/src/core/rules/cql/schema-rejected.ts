@@ -12,7 +12,7 @@ import type { ReplayError } from '../../validation/cql/schema/replay-schema.ts'
 import type { ScriptOperation } from '../../validation/cql/schema/schema-state.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { formatCassandraWithVersion } from '../shared/replication-maps.ts'
-import { isAboutUnknownName, toSchemaViolation } from './schema-error-messages.ts'
+import { isAboutUnknownName, toSchemaViolation } from '../shared/schema-error-messages.ts'
 
 /** Errors that another order of the scripts would avoid. Only numbers in the file names prove the order. */
 const orderDependentErrors: ReadonlySet<SchemaErrorKind> = new Set([

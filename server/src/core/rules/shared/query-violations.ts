@@ -31,8 +31,13 @@ const groupsByKind: { readonly [Kind in QueryErrorKind]?: QueryErrorGroup } = {
 export function toQueryViolation(error: QueryError, span: Span): Violation {
   const { kind, table, name, others = [] } = error
   const columns = kind === 'missing-key' ? others : [name ?? []].flat()
-  const query = { kind, keyspace: table.keyspace, table: table.name, columns }
-  return { span, ...describeQueryError(error), query, fixes: () => offerReplacement(span, error.replacement) }
+  const query = table && { kind, keyspace: table.keyspace, table: table.name, columns }
+  return {
+    span,
+    ...describeQueryError(error),
+    ...(query && { query }),
+    fixes: () => offerReplacement(span, error.replacement),
+  }
 }
 
 export function* reportQueryErrors(subject: FileSubject, group: QueryErrorGroup): Iterable<Violation> {
@@ -42,7 +47,10 @@ export function* reportQueryErrors(subject: FileSubject, group: QueryErrorGroup)
       yield {
         ...toQueryViolation(error, createSpan(span.file, span.start + error.start, span.start + error.end)),
         entities: [
-          statementEntity(subject.parsed, `${query.kind} ${error.table.name} ${error.kind} ${error.name ?? ''}`.trim()),
+          statementEntity(
+            subject.parsed,
+            `${query.kind} ${error.table?.name ?? query.table?.name.text} ${error.kind} ${error.name ?? ''}`.trim(),
+          ),
         ],
       }
 }
@@ -57,26 +65,26 @@ const sqlAlternatives: ReadonlyMap<string, string> = new Map([
   ['is', 'Check for null in the application: CQL has no IS NULL'],
 ])
 
-function suggestForToken(word: string, { expected, note }: CqlSyntaxError): string {
+function suggestForToken(word: string, { expected, note }: CqlSyntaxError, noun: string): string {
   const isReserved = !canBeCqlIdentifier(word, latestSeries)
   if (expected === 'a value' && word === 'select') return 'Run the inner query first: CQL has no subqueries'
   if (expected === 'a value' && /^["a-z]/.test(word) && !isReserved) return 'Write a value, with text in single quotes'
   if (expected === 'a column' && isReserved) return `Write a column here, in double quotes if its name is \`${word}\``
-  return `Correct the query: ${note ?? `expected ${expected}`}`
+  return `Correct the ${noun}: ${note ?? `expected ${expected}`}`
 }
 
 /** `text` is the statement, and `span` is the range of the error in its file. */
-export function toQuerySyntaxViolation(text: string, error: CqlSyntaxError, span: Span): Violation {
+export function toQuerySyntaxViolation(text: string, error: CqlSyntaxError, span: Span, noun = 'query'): Violation {
   const token = text.slice(error.start, error.end)
   const word = token.toLowerCase()
   const keyword = findIntendedKeyword(text, error)
   // Any other token may be a value, or the rest of a string with a stray quote, and a value may be a secret.
   const isQuotable =
     keyword || sqlAlternatives.has(word) || !canBeCqlIdentifier(word, latestSeries) || /^[,;()*=]$/.test(token)
-  const help = sqlAlternatives.get(word) ?? suggestForToken(word, error)
+  const help = sqlAlternatives.get(word) ?? suggestForToken(word, error, noun)
   return {
     span,
-    headline: `Cassandra will reject this query because of a syntax error${isQuotable ? ` at "${token}"` : ''}`,
+    headline: `Cassandra will reject this ${noun} because of a syntax error${isQuotable ? ` at "${token}"` : ''}`,
     help: keyword ? `Replace it with \`${keyword}\`` : help,
     fixes: () => offerReplacement(span, token === word ? keyword?.toLowerCase() : keyword),
   }

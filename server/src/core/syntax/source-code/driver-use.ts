@@ -57,6 +57,8 @@ export interface CodeStatement extends Pick<StatementPlace, 'string' | 'form'> {
   readonly levels: readonly Span[]
   /** The program sends the string as it is written, apart from the values of its fields. */
   readonly isWhole: boolean
+  /** The Python driver gets its `%s` as they are, so each is one value. */
+  readonly hasBoundFields?: boolean
   /** Its file imports the driver. */
   readonly isBesideDriver: boolean
   readonly recipient: QueryRecipient
@@ -74,6 +76,8 @@ export interface DriverUse {
   readonly driver: Driver | undefined
   readonly values: readonly CodeValue[]
   readonly statements: readonly CodeStatement[]
+  /** The strings that create, change or drop something. They ask nothing of replicas. */
+  readonly schemaStatements?: readonly CodeStatement[]
   /** The files that it may load more statements from. */
   readonly namedFiles?: readonly NamedFile[]
   /** Where the file extends one of the driver's `baseClasses`. */
@@ -121,7 +125,10 @@ export const findDriverUse: (file: SourceFile) => DriverUse | undefined = memoiz
   )
 })
 
-type CodeContents = Pick<DriverUse, 'values' | 'statements' | 'namedFiles' | 'policy' | 'baseClass' | 'setsEveryLevel'>
+type CodeContents = Pick<
+  DriverUse,
+  'values' | 'statements' | 'schemaStatements' | 'namedFiles' | 'policy' | 'baseClass' | 'setsEveryLevel'
+>
 
 const nothingRead: CodeContents = { values: [], statements: [], policy: undefined }
 
@@ -150,11 +157,10 @@ const toSpan = ({ file, tokens }: CodeFile, { first, end }: TokenRange): Span =>
 const defaultProfilePlace = 'EXEC_PROFILE_DEFAULT='
 
 function readCode(code: CodeFile, driver: Driver | undefined, importsDriver: boolean): CodeContents {
-  if (!driver)
-    return {
-      ...nothingRead,
-      statements: readRequests(code, [], importsDriver).statements.filter(({ string }) => string),
-    }
+  if (!driver) {
+    const { statements, schemaStatements = [] } = readRequests(code, [], importsDriver)
+    return { ...nothingRead, statements: statements.filter(({ string }) => string), schemaStatements }
+  }
   const { places, policies = [], baseClasses = [] } = driver
   const settings = new Map(
     Object.entries(places).flatMap(([setting, list]) =>
@@ -255,7 +261,7 @@ function readRequests(
   code: CodeFile,
   placed: readonly PlacedValue[],
   importsDriver: boolean,
-): Pick<DriverUse, 'values' | 'statements' | 'namedFiles'> {
+): Pick<DriverUse, 'values' | 'statements' | 'schemaStatements' | 'namedFiles'> {
   const strings = findSourceCodeStrings(code.source, code.language, code.tokens)
   const places = findStatements(code, strings, importsDriver)
   const levels = new Map<StatementPlace, Span[]>()
@@ -266,26 +272,38 @@ function readRequests(
     for (const place of statements) addToGroup(levels, place, value.span)
     return [{ ...value, ...(onlyFor && { onlyFor }) }]
   })
-  const statements = [...places.values()]
-    .filter(({ form }) => form !== 'schema')
-    .map(place => {
-      const { index, ...statement } = place
-      const { string } = place
-      const { start, end } = string ?? code.tokens[index]!
-      const { calls, isWhole } = string ? findStringUses(code, index, string) : { calls: [], isWhole: false }
-      const tag = /^\w{0,30}/.exec(code.source.slice(start, end))![0]
-      const text = string ? readStringValue(code.source, string) : ''
-      return {
-        ...statement,
-        isBesideDriver: importsDriver,
-        recipient: findRecipient(code, { tag, text, calls }, importsDriver),
-        isWhole,
-        span: createSpan(code.file, start, end),
-        levels: levels.get(place) ?? [],
-      }
-    })
-  return { values, statements, namedFiles: listNamedFiles(code.file, strings) }
+  const all = [...places.values()].map(place => {
+    const { index, ...statement } = place
+    const { string } = place
+    const { start, end } = string ?? code.tokens[index]!
+    const { calls = [], isWhole = false, isFormatted = false } = string ? findStringUses(code, index, string) : {}
+    const tag = /^\w{0,30}/.exec(code.source.slice(start, end))![0]
+    const text = string ? readStringValue(code.source, string) : ''
+    return {
+      ...statement,
+      isBesideDriver: importsDriver,
+      recipient: findRecipient(code, { tag, text, calls }, importsDriver),
+      isWhole,
+      hasBoundFields: isWhole && !isFormatted && code.language === 'python',
+      span: createSpan(code.file, start, end),
+      levels: levels.get(place) ?? [],
+    }
+  })
+  return {
+    values,
+    statements: all.filter(({ form }) => form !== 'schema'),
+    schemaStatements: all.filter(({ form, string }) => form === 'schema' && string),
+    namedFiles: listNamedFiles(code.file, strings),
+  }
 }
+
+/** Finds the statements of any source file, even one without a sign of a driver. */
+export const findCodeStatements = memoize((file: SourceFile): Pick<DriverUse, 'statements' | 'schemaStatements'> => {
+  const use = findDriverUse(file)
+  const language = detectProgrammingLanguage(file.path)
+  if (use || !language) return use ?? nothingRead
+  return readRequests({ ...createCode(file.text, tokenizeSourceCode(file.text, language)), file, language }, [], false)
+})
 
 function readValues(code: CodeFile, setting: DriverSetting, range: TokenRange): readonly CodeValue[] {
   const span = toSpan(code, range)

@@ -14,6 +14,8 @@ export interface QueryRecipient {
   readonly kind: 'cassandra' | 'sql' | 'either' | 'unstated'
   /** The modules that its function or session is imported from. One that uses a driver settles an open case. */
   readonly modules?: readonly string[]
+  /** Only an import of its file or the name `session` points to Cassandra. */
+  readonly isWeak?: true
 }
 
 export const mayBeSql = ({ kind }: QueryRecipient): boolean => kind === 'sql' || kind === 'either'
@@ -90,15 +92,21 @@ function listModules(code: CodeFile, call: ReceivingCall, isOnSession: boolean):
   return [...imported].flatMap(([name, modules]) => (/(?<!spark|client)session/i.test(name) ? modules : []))
 }
 
-const listImportLines = memoize(({ source }: Code) => source.split('\n').filter(line => importLinePattern.test(line)))
+const listImportLines = memoize(({ source }: Pick<Code, 'source'>) =>
+  source.split('\n').filter(line => importLinePattern.test(line)),
+)
 
-export const importsSqlLibrary = (code: Code): boolean =>
+export const importsSqlLibrary = (code: Pick<Code, 'source'>): boolean =>
   listImportLines(code).some(line => sqlLibraryPatterns.some(pattern => pattern.test(line)))
+
+/** A file such as `mysql/orders.go` or `JdbcOrders.java`, unless it is also named after Cassandra. */
+const isNamedAfterSql = (path: string): boolean =>
+  /(?<!no)sql|postgres|jdbc|mariadb/i.test(path.split('/').slice(-2).join('/')) && !isNamedAfterCassandra(path)
 
 const readFileSigns = memoize((code: CodeFile) => ({
   namesCassandra:
     isNamedAfterCassandra(code.file.path) || listImportLines(code).some(line => cassandraNamePattern.test(line)),
-  hasSql: importsSqlLibrary(code),
+  hasSql: importsSqlLibrary(code) || isNamedAfterSql(code.file.path),
   hasOtherSession: otherSessionPattern.test(code.source),
 }))
 
@@ -113,16 +121,21 @@ function findByFile(code: CodeFile, { text, calls }: SourceQuery, importsDriver:
   const { namesCassandra, hasSql, hasOtherSession } = readFileSigns(code)
   const isOnSession = calls.some(({ name }) => sessionCallPattern.test(name))
   if (isOnSession && importsDriver && !hasOtherSession) return { kind: 'cassandra' }
+  if (importsDriver && !hasSql && calls.some(({ name }) => name === '@Query')) return { kind: 'cassandra' }
   const modules = calls.flatMap(call => listModules(code, call, isOnSession))
   if (modules.some(module => cassandraNamePattern.test(module))) return { kind: 'cassandra' }
   const hasSqlMarker = code.language === 'python' && isOnSession && /= ?:\w/.test(text)
   const isDoubted = hasOtherSession || hasSqlMarker || sqlTextPattern.test(text)
   if (modules.length > 0) return { kind: hasSql || isDoubted ? 'either' : 'unstated', modules }
-  if (isOnSession && !isDoubted) return { kind: 'cassandra' }
+  const cassandra: QueryRecipient = {
+    kind: 'cassandra',
+    ...(!isNamedAfterCassandra(code.file.path) && { isWeak: true }),
+  }
+  if (isOnSession && !isDoubted) return cassandra
   const hasCassandra = importsDriver || namesCassandra
   if (hasSql && !hasCassandra) return { kind: 'sql' }
   if (hasSql || isDoubted) return { kind: 'either' }
-  return { kind: hasCassandra ? 'cassandra' : 'unstated' }
+  return hasCassandra ? cassandra : { kind: 'unstated' }
 }
 
 export function findRecipient(code: CodeFile, query: SourceQuery, importsDriver: boolean): QueryRecipient {

@@ -16,6 +16,8 @@ export interface StringUses {
   readonly calls: readonly ReceivingCall[]
   /** The string goes only to functions of a driver, and the program adds nothing but the values of its fields. */
   readonly isWhole: boolean
+  /** The program fills in fields such as `%s` itself, before the driver can take them for bind markers. */
+  readonly isFormatted: boolean
 }
 
 /** The functions of the drivers that take the text of a statement. A program's own function may extend it. */
@@ -114,9 +116,11 @@ export function findStringUses(code: Code, index: number, string: SourceCodeStri
   while (code.tokens[last]!.end < string.end) last = code.closing.get(last + 1) ?? last + 1
   const range = includeFormatting(code, { first: index, end: last + 1 })
   const name = findAssignedName(code, range.first)
+  const isFormatted = ({ first, end }: TokenRange) =>
+    code.tokens.slice(first, end).some(({ text }) => text === '%' || /format|printf/i.test(text))
   if (name === undefined) {
     const call = findEnclosingCall(code, range.first)
-    return { calls: call ? [call] : [], isWhole: isSent(code, range) }
+    return { calls: call ? [call] : [], isWhole: isSent(code, range), isFormatted: isFormatted(range) }
   }
   const reads = listReads(code, name)
     .map(use => ({ range: includeFormatting(code, toNameRange(code, use)), call: findEnclosingCall(code, use) }))
@@ -127,5 +131,6 @@ export function findStringUses(code: Code, index: number, string: SourceCodeStri
       readValue(code, range.first).end === range.end &&
       reads.length > 0 &&
       reads.every(read => isSent(code, read.range)),
+    isFormatted: isFormatted(range) || reads.some(read => isFormatted(read.range)),
   }
 }

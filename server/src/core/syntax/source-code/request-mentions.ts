@@ -38,6 +38,7 @@ const tests: readonly (readonly [string, (text: string) => boolean])[] = [
   ['QUORUM', () => true],
   ['Quorum', matches(/(?:ocal|ach)Quorum/)],
   ['.cql', matches(/\.cql["'`]|go:embed/)],
+  ['BLE ', text => text.includes('CREATE TABLE ') && text.includes('PRIMARY KEY')],
   ['IF ', mentionsCondition],
   ['pdate ', mentionsCondition],
   ['xists', text => mapperPattern.test(text) || mentionsCondition(text)],

@@ -2,7 +2,7 @@
 import type { SchemaErrorKind } from '../../../catalog/cql-schema-errors.ts'
 import { flattenCqlType } from '../../../syntax/cql/column-type.ts'
 import { type ColumnDefinition, parseViewDefinition } from '../../../syntax/cql/definitions.ts'
-import { replaySchema } from '../schema/replay-schema.ts'
+import { isExpectedByProgram, replaySchema } from '../schema/replay-schema.ts'
 import type { SchemaState, ScriptOperation } from '../schema/schema-state.ts'
 import type { QueryTable } from './query-table.ts'
 
@@ -23,7 +23,7 @@ export function buildQueryTable(
     hasOtherDefaultIndex,
   }: { readonly unreplayedNames: ReadonlySet<string>; readonly hasOtherDefaultIndex: boolean },
 ): { readonly table: QueryTable; readonly isCertain: boolean } | undefined {
-  const { tables, indexes, types, errors } = replaySchema(history)
+  const { tables, indexes, types, removals, errors } = replaySchema(history)
   const replayed = tables.get(name)
   if (!replayed) return undefined
   const { creation, isView, hasCounters, descendingColumns } = replayed
@@ -48,13 +48,16 @@ export function buildQueryTable(
       .filter(index => index.table.text === name)
       .map(index => (hasOtherDefaultIndex ? { ...index, implementation: index.implementation ?? 'unknown' } : index)),
     types: selectKnownTypes([...columns.values()], types, unreplayedNames),
+    findRemoval: column => removals.get(`table ${base.creation.name.value}.${column}`),
     userFunctions: unreplayedNames,
   }
   const isCertain =
     replayed.isCertain &&
     base.isCertain &&
     viewKey.every(column => columns.has(column)) &&
-    errors.every(({ kind }) => harmlessErrors.has(kind) || kind.startsWith('view-')) &&
+    errors.every(
+      error => harmlessErrors.has(error.kind) || error.kind.startsWith('view-') || isExpectedByProgram(error),
+    ) &&
     !unreplayedNames.has(base.creation.name.value.toLowerCase())
   return { table, isCertain }
 }

@@ -21,7 +21,8 @@ export interface QueryErrorDetails {
 
 export interface QueryError extends CqlRange, QueryErrorDetails {
   readonly kind: QueryErrorKind
-  readonly table: QueryTable
+  /** Undefined for an error that needs no table, if the table is unknown. */
+  readonly table?: QueryTable
 }
 
 export interface QueryCheck {

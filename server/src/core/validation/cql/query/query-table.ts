@@ -20,6 +20,8 @@ export interface QueryTable {
   readonly indexes: readonly IndexDefinition[]
   /** The user-defined types whose fields are fully known. */
   readonly types: ReadonlyMap<string, readonly ColumnDefinition[]>
+  /** Finds where a column that it no longer has was dropped or renamed. */
+  readonly findRemoval: (column: string) => { readonly span: Span; readonly newName?: string } | undefined
   /** Names that may be user-defined functions, which can take the name of a native one. */
   readonly userFunctions: ReadonlySet<string>
 }

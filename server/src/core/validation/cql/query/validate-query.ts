@@ -1,4 +1,7 @@
-/** Finds the reasons for which Cassandra rejects a query. A query whose table is not fully known has only a syntax. */
+/**
+ * Finds the reasons for which Cassandra rejects a query. If its table is not fully known, it has only a syntax and a
+ * number of values.
+ */
 
 import type { CassandraVersion } from '../../../catalog/cassandra-version.ts'
 import { raisesQueryError } from '../../../catalog/cql-query-errors.ts'
@@ -11,7 +14,7 @@ import type { QueryCheck, QueryError } from './query-error.ts'
 import type { QueryTable, TableLookup } from './query-table.ts'
 import { validateSelect } from './validate-select.ts'
 import { suggestIdentifier } from './validate-values.ts'
-import { validateWrite } from './validate-write.ts'
+import { listValueCountErrors, validateWrite } from './validate-write.ts'
 
 /** Has either a syntax error or other errors. */
 export interface QueryRejection {
@@ -55,6 +58,7 @@ function validateForSeries(
   for (const single of listSingleQueries(query)) {
     const table = single.table && findTable(single.table)
     if (table) checks.push(createCheck(single, table, series, errors))
+    else if (!syntaxError) errors.push(...listValueCountErrors(single))
   }
   for (const check of checks)
     if (check.table.droppedAt) check.report('dropped-table', check.query.table!.name)

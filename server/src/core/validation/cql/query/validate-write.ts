@@ -3,7 +3,8 @@
 import { maxTtlSeconds } from '../../../catalog/cql-table-options.ts'
 import { containsPlaceholder } from '../../../source/placeholder.ts'
 import { type CqlType, isMultiCell, isNativeType } from '../../../syntax/cql/column-type.ts'
-import type { CqlAssignment, CqlTarget, CqlTerm } from '../../../syntax/cql/query-tree.ts'
+import type { CqlAssignment, CqlQuery, CqlTarget, CqlTerm } from '../../../syntax/cql/query-tree.ts'
+import type { QueryError } from './query-error.ts'
 import { getColumnType, type QueryCheck } from './query-error.ts'
 import { isKeyColumn } from './query-table.ts'
 import { isEquality, isEqualityOrIn, isRange, isSlice, listRestrictions, planRead } from './read-plan.ts'
@@ -29,13 +30,21 @@ export function validateWrite(check: QueryCheck): void {
   validateOptions(check)
 }
 
+/** A placeholder can stand for several values, or for several columns. */
+export function listValueCountErrors({ clauses: { VALUES }, targets, values }: CqlQuery): readonly QueryError[] {
+  const mayHaveMore =
+    values.length < targets.length
+      ? hasPlaceholderTerm(values)
+      : targets.some(({ column }) => column.kind === 'placeholder')
+  if (!VALUES || values.length === targets.length || mayHaveMore) return []
+  return [{ kind: 'value-count', ...VALUES, counts: [values.length, targets.length] }]
+}
+
 function validateInsert(check: QueryCheck): void {
   const { query, table, report } = check
   const { targets, values } = query
   const names = new Set<string>()
-  // A placeholder can stand for several values.
-  if (values.length > targets.length || (values.length < targets.length && !hasPlaceholderTerm(values)))
-    report('value-count', query.clauses.VALUES!, { counts: [values.length, targets.length] })
+  for (const error of listValueCountErrors(query)) report(error.kind, error, error)
   for (const [i, { column }] of targets.entries()) {
     const name = column.text
     if (names.has(name)) report('repeated-column', column, { name })

@@ -6,6 +6,7 @@
  */
 
 import { memoize } from '../../../cache/memoize.ts'
+import type { SchemaErrorKind } from '../../../catalog/cql-schema-errors.ts'
 import { allVersionSeries } from '../../../catalog/versions/version-series.ts'
 import { getSpanText, type Located, located } from '../../../source/span.ts'
 import { flattenCqlType } from '../../../syntax/cql/column-type.ts'
@@ -30,6 +31,7 @@ import { validateCqlSyntax } from '../grammar/validate-syntax.ts'
 import {
   createSchemaError,
   getNamespace,
+  isInProgram,
   knowsAllChanges,
   listTableIndexes,
   type SchemaError,
@@ -61,6 +63,18 @@ export interface ReplayError extends SchemaError {
 export interface ReplayedSchema extends SchemaState {
   readonly errors: readonly ReplayError[]
 }
+
+const repetitionErrors: ReadonlySet<SchemaErrorKind> = new Set([
+  'existing-column',
+  'existing-field',
+  'existing-object',
+  'index-duplicate',
+])
+
+/** A program brings the tables of its earlier releases up to date, and ignores the error if one is so already. */
+export const isExpectedByProgram = ({ kind, operation }: ReplayError): boolean =>
+  isInProgram(operation) &&
+  (repetitionErrors.has(kind) || (operation.verb === 'alter' && /^(?:unknown|missing|dropped)-column$/.test(kind)))
 
 export function replaySchema(
   operations: readonly ScriptOperation[],

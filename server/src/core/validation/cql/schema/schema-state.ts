@@ -2,6 +2,7 @@
 
 import type { SchemaErrorKind } from '../../../catalog/cql-schema-errors.ts'
 import { omitUndefined } from '../../../collections/omit-undefined.ts'
+import { getEmbedding } from '../../../source/rendered-file.ts'
 import type { Span } from '../../../source/span.ts'
 import type { ColumnDefinition, IndexDefinition } from '../../../syntax/cql/definitions.ts'
 import type { SchemaOperation } from '../../../syntax/cql/schema-operations.ts'
@@ -10,6 +11,8 @@ import type { CqlProperty, ParsedCql } from '../../../syntax/cql/syntax-tree.ts'
 export interface ScriptOperation extends SchemaOperation {
   readonly script: ParsedCql
 }
+
+export const isInProgram = ({ script }: ScriptOperation): boolean => getEmbedding(script.file) === 'program'
 
 /** A table or materialized view. */
 export interface SchemaTable {

@@ -10,7 +10,7 @@ import { createSpan } from '../../source/span.ts'
 import type { ReplayError } from '../../validation/cql/schema/replay-schema.ts'
 import type { SchemaError } from '../../validation/cql/schema/schema-state.ts'
 import type { Fix, Violation } from '../rule.ts'
-import { offerReplacement } from '../shared/line-edits.ts'
+import { offerReplacement } from './line-edits.ts'
 
 /** The reason is plain text that follows "because". */
 type Describe = (

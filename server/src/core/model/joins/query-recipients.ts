@@ -1,0 +1,77 @@
+/** Settles which database gets a statement in code, where its own file leaves that open, from the other files. */
+
+import { memoize } from '../../cache/memoize.ts'
+import { unique } from '../../collections/lists.ts'
+import { dirName, joinPath, type SourceFile } from '../../source/source-file.ts'
+import { mentionsCqlSchema } from '../../syntax/cql/schema-candidates.ts'
+import type { ParsedFile } from '../../syntax/parsed-file.ts'
+import { type CodeStatement, findDriverUse } from '../../syntax/source-code/driver-use.ts'
+import { classifySourceCodeFile } from '../../syntax/source-code/source-role.ts'
+import { isSqlClient, listCreatedTables, listMentionedTables } from '../../syntax/table-users.ts'
+
+/** Modules are paths as an import writes them: without the extension, `/index` or `/__init__`. */
+export interface DatabaseSigns {
+  /** The source files that use a driver and no SQL library. */
+  readonly driverModules: readonly string[]
+  readonly sqlModules: readonly string[]
+  /** The tables that SQL scripts create, or that code for an SQL database names. */
+  readonly sqlTables: readonly string[]
+}
+
+export const isSqlScript = ({ kind, file: { path, text } }: ParsedFile): boolean =>
+  kind === 'unrecognised' && /\.sql$/i.test(path) && !(mentionsCqlSchema(path, text) && /keyspace/i.test(text))
+
+/** The file is for an SQL database, and has no sign of Cassandra. */
+export const isOnlyForSql = memoize(
+  (file: SourceFile): boolean =>
+    isSqlClient(file) &&
+    !/cassandra|cql|datastax/i.test(file.path + file.text) &&
+    !findDriverUse(file)?.statements.some(({ recipient }) => recipient.kind === 'cassandra' || recipient.modules),
+)
+
+const toModule = ({ path }: SourceFile): string => path.replace(/(?:\/index|\/__init__)?\.\w{1,3}$/, '')
+
+export function collectDatabaseSigns(files: readonly ParsedFile[]): DatabaseSigns {
+  const code = files.flatMap(({ kind, file }) => (kind === 'unrecognised' ? file : []))
+  const sqlClients = code.filter(file => isSqlClient(file) && classifySourceCodeFile(file, '') !== 'test')
+  return {
+    driverModules: code.filter(file => findDriverUse(file)?.isOnlyForCassandra).map(toModule),
+    sqlModules: sqlClients.map(toModule),
+    sqlTables: unique([
+      ...files.filter(isSqlScript).flatMap(({ file }) => listCreatedTables(file)),
+      ...sqlClients.filter(isOnlyForSql).flatMap(listMentionedTables),
+    ]),
+  }
+}
+
+export const hasSqlDatabase = ({ sqlModules, sqlTables }: DatabaseSigns): boolean =>
+  sqlModules.length + sqlTables.length > 0
+
+/** `importer` is the path of the file that imports `module`. */
+function includesModule(paths: readonly string[], importer: string, module: string): boolean {
+  if (module.startsWith('.')) return paths.includes(joinPath(dirName(importer), module))
+  // Each service of a repository may have its own `db`, so a plain name must be beside the importer or above it.
+  return paths.some(
+    path =>
+      `/${path}`.endsWith(`/${module}`) && (module.includes('/') || importer.startsWith(path.slice(0, -module.length))),
+  )
+}
+
+/**
+ * `cassandra`: its call, text or module shows it. `probable`: its file points to Cassandra. `unopposed`: nothing points
+ * anywhere, so its table decides. `open`: there are signs of SQL.
+ */
+export type Recipient = 'cassandra' | 'probable' | 'unopposed' | 'open' | 'sql'
+
+export function findStatementRecipient(
+  { recipient: { kind, modules = [], isWeak }, span, isBesideDriver }: CodeStatement,
+  tables: readonly string[],
+  { driverModules, sqlModules, sqlTables }: DatabaseSigns,
+): Recipient {
+  const imports = (paths: readonly string[]) => modules.some(module => includesModule(paths, span.file.path, module))
+  if (kind === 'sql') return kind
+  if ((kind === 'cassandra' && !isWeak) || imports(driverModules)) return 'cassandra'
+  if (kind === 'either' || imports(sqlModules) || tables.some(name => sqlTables.includes(name.toLowerCase())))
+    return 'open'
+  return isWeak && (isBesideDriver || driverModules.length > 0) ? 'probable' : 'unopposed'
+}
