@@ -8,7 +8,7 @@ const readme = readFileSync(join(root, 'README.md'), 'utf8')
 
 test('sample output matches the current transcripts', () => {
   const excerpts = [...readme.matchAll(/\]\((samples\/[^)]+)\).*\n\n```text\n([\s\S]*?)```/g)]
-  expect(excerpts).toHaveLength(2)
+  expect(excerpts).toHaveLength(3)
   for (const [, path, block] of excerpts) expect(readFileSync(join(root, path!), 'utf8')).toContain(block)
 })
 
