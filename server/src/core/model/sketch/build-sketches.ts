@@ -2,7 +2,8 @@
  * Sketches of the clusters that a workspace has only a schema for. A sketch has the datacenters of a replication map,
  * each with as many nodes as replicas, and is simulated like any other cluster.
  *
- * Its nodes are no facts. It is not among the clusters of the model, and its keyspaces are copies.
+ * Its nodes are no facts. It is not among the clusters of the model, and its keyspaces are copies. Only code that
+ * calls `listSimulatedClusters` sees it, and `simulation/assessment/assumed-nodes.ts` limits its outcomes.
  */
 
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'

@@ -1,7 +1,7 @@
 /**
- * Spares a search the failures that a request cannot tell from one that it tolerates. With many datacenters these are
- * most: a link concerns only the clients at its ends, a local level only one datacenter, and without tokens one remote
- * datacenter stands for all with the same racks and replicas.
+ * Remembers which failures a request survives, so that a search can skip those that have the same effect on it. With
+ * many datacenters these are most: a link concerns only the clients at its ends, a local level only one datacenter, and
+ * without tokens one remote datacenter stands for all with the same racks and replicas.
  */
 
 import { hasPartition } from '../../analysis/failure/gossip-views.ts'

@@ -1,4 +1,7 @@
-/** A recursive descent parser for HOCON that follows Lightbend Config and records spans. */
+/**
+ * A recursive descent parser for HOCON that follows Lightbend Config and records spans. The parsers on npm do not fit:
+ * the core does no I/O, needs a span for every value, and must leave a substitution unknown.
+ */
 import { memoize } from '../../cache/memoize.ts'
 import { type InputLimit, inputLimits } from '../../source/limits.ts'
 import type { SourceFile } from '../../source/source-file.ts'
