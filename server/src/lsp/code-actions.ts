@@ -105,7 +105,7 @@ function listSuppressions(
 
 function toRename(
   finding: FindingAtOccurrence,
-  { toUri, getDocsUrl, isEditable }: LspRequestContext,
+  { toUri, toDiagnostic, isEditable }: LspRequestContext,
 ): readonly CodeAction[] {
   const { span, newName, listAdviceHarms } = finding
   const oldUri = toUri(span.file.path)
@@ -114,7 +114,7 @@ function toRename(
   const action: CodeAction = {
     title: `Rename the file to ${newName}`,
     kind: CodeActionKind.QuickFix,
-    diagnostics: [toDiagnostic(finding, toUri, getDocsUrl)],
+    diagnostics: [toDiagnostic(finding)],
     edit: { documentChanges: [{ kind: 'rename', oldUri, newUri }] },
   }
   return [addToTitle(action, listAdviceHarms?.() ?? [])]
