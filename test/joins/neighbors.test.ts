@@ -153,6 +153,7 @@ ${patches[patch] && `patches:\n  - target: { kind: K8ssandraCluster }\n    patch
     ['Terraform for staging', `#- terraform/staging/main.tf\n${machine}`, 'ok unknown'],
     ['Terraform for any environment', `#- terraform/main.tf\n${machine}`, 'unknown unknown'],
     ['Terraform that a pipeline runs', `#- ci/main.tf\n${machine}`, 'unknown unknown'],
+    ['Terraform in a folder with the letters ci', `#- terraform/prod-capacity/main.tf\n${machine}`, 'unknown ok'],
     ['a Helm command', '#- up.sh\nhelm install db bitnami/cassandra\n', 'unknown unknown'],
   ])('are in doubt beside %s only if it could change them', (_name, file, expected) => {
     const verdicts = ['k8s/prod', 'k8s/staging'].map(folder => summarize(two('nothing') + file, folder).verdicts[0])

@@ -17,8 +17,8 @@ const splitWords = (text: string): readonly string[] =>
     .toLowerCase()
     .match(/[a-z\d]+/g) ?? []
 
-export function detectEnvironment(text: string): Environment | undefined {
-  const named = splitWords(text.replace(/\d/g, ' ')).map(word => environmentsByWord.get(word))
+export function detectEnvironment(text: string, ignoredWord?: string): Environment | undefined {
+  const named = splitWords(text.replace(/\d/g, ' ')).map(word => word !== ignoredWord && environmentsByWord.get(word))
   return (['production', 'staging', 'development'] as const).find(environment => named.includes(environment))
 }
 

@@ -58,13 +58,9 @@ function namesOnlyOthers(path: string, cluster: Cluster, clusters: readonly Clus
   })
   // A folder around this cluster's own files names no other, and a pipeline in `ci` deploys any environment.
   const shared = countCommonFolders(path, getNodeCassandraYamlPath(cluster.nodes[0]!))
-  const rest = path
-    .split('/')
-    .slice(shared)
-    .filter(part => !part.toLowerCase().includes('ci'))
-    .join('/')
+  const rest = path.split('/').slice(shared).join('/')
   const all = clusters.map(describe)
-  const [environment, own] = [detectEnvironment(rest), describe(cluster).environment]
+  const [environment, own] = [detectEnvironment(rest, 'ci'), describe(cluster).environment]
   const exists = environment === 'development' || all.some(other => other.environment === environment)
   if (environment && own && environment !== own && exists) return true
   const named = selectNamed(
