@@ -50,7 +50,8 @@ export function renderKeyspaceTabs(
   const rank = ({ isSystem, result, failsFor }: KeyspaceAnswer): number =>
     isSiteLost && result === 'fails' && failsFor !== 'own-site' ? Number(failsFor !== undefined) : 2 + Number(isSystem)
   const renderTabMark = (keyspace: KeyspaceAnswer): HTMLElement | undefined => {
-    if (wouldFail(keyspace)) return createElement('span', { class: 'mark warn', role: 'img', 'aria-label': 'would fail:' })
+    if (wouldFail(keyspace))
+      return createElement('span', { class: 'mark warn', role: 'img', 'aria-label': 'would fail:' })
     if (keyspace.failsFor !== 'own-site') return keyspace.result && renderMark(keyspace.result)
     return createElement('span', { class: 'mark own-site', role: 'img', 'aria-label': 'fails only in the lost site:' })
   }

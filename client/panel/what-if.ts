@@ -6,13 +6,13 @@
  * work.
  */
 
-import { keepExistingTargets } from './failure-targets.ts'
 import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
 import type { WhatIfQuestion } from '../../server/src/core/reports/what-if/ask-what-if.ts'
 import { type ClusterPicture, createClusterPicture } from './cluster-picture.ts'
 import { renderButton } from './controls.ts'
 import { createElement, renderInlineCode } from './create-element.ts'
 import { enableFailureTable, markSelectedFailure } from './failure-table.ts'
+import { keepExistingTargets } from './failure-targets.ts'
 import { connectToHost } from './hosts.ts'
 import { renderKeyspaceTabs } from './level-table.ts'
 import type { WhatIfState } from './messages.ts'

@@ -99,8 +99,10 @@ const measured: readonly (readonly [name: string, client: string, real: string, 
   ['4, no failover, TWO', driver4('TWO'), 'ok ok fails'],
 ]
 
-test.each(measured)('driver %s', (...[, client, real, predicted]) => {
-  expect(judge(client)).toBe(predicted ?? real)
+const expectations = measured.map(([name, client, real, predicted = real]) => [name, client, predicted] as const)
+
+test.each(expectations)('driver %s', (_name, client, expected) => {
+  expect(judge(client)).toBe(expected)
 })
 
 describe('the level of a statement', () => {

@@ -94,7 +94,8 @@ function printStatusLines(lines: readonly ReportStatusLine[], { paint, width }: 
     const word = paint.bold(getStatusColor(status, paint)(status)) + ' '.repeat(labelWidth - status.length)
     const column = label === undefined ? '' : sanitizeLine(label) + ' '.repeat(columnGap)
     // A long name would leave the text no room beside it.
-    if (column.length > width / 3) return printWithHangingIndent(word, labelWidth, `${label!.trimEnd()}: ${text}`, width)
+    if (column.length > width / 3)
+      return printWithHangingIndent(word, labelWidth, `${label!.trimEnd()}: ${text}`, width)
     return printWithHangingIndent(word + column, labelWidth + column.length, text, width)
   })
 }

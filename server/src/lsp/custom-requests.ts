@@ -5,7 +5,6 @@
  * virtual workspaces.
  */
 
-import type { ClusterSummary } from '../core/reports/cluster-summaries.ts'
 import type { Diagnostic, WorkspaceEdit } from 'vscode-languageserver'
 import type { FailureKind } from '../core/analysis/network/failure-kinds.ts'
 import type { ChangeGroup } from '../core/change-review/change-groups.ts'
@@ -13,6 +12,7 @@ import type { PlanToOpen } from '../core/editor/remedy-actions.ts'
 import type { PlanPage } from '../core/plans/plan-page.ts'
 import type { PlanQuestion } from '../core/plans/plan-questions.ts'
 import type { ClusterMap } from '../core/reports/cluster-map.ts'
+import type { ClusterSummary } from '../core/reports/cluster-summaries.ts'
 import type { OutageAdvice } from '../core/reports/outage-advice.ts'
 import type { SmallestFailure } from '../core/reports/smallest-failure.ts'
 import type { WhatIfQuestion } from '../core/reports/what-if/ask-what-if.ts'

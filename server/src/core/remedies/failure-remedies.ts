@@ -1,12 +1,12 @@
 /** The remedies for a simulated failure, and for the weakest row of a scorecard. */
 
-import { losesOnlyOwnSite, rankBySite } from '../simulation/verdict/lost-sites.ts'
-import { unique } from '../collections/lists.ts'
 import type { FailureKind } from '../analysis/network/failure-kinds.ts'
+import { unique } from '../collections/lists.ts'
 import { refusesClients } from '../simulation/assessment/simulated-failure.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { parseUnit } from '../simulation/scenario/failure-targets.ts'
 import type { AssessedCluster, Assessment } from '../simulation/verdict/assess-failure.ts'
+import { losesOnlyOwnSite, rankBySite } from '../simulation/verdict/lost-sites.ts'
 import { findRemedies, type RemedySearch } from './find-remedies.ts'
 import { createFailureGoal } from './goals.ts'
 

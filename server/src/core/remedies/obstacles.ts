@@ -44,5 +44,8 @@ function explainDatacenterLimit(
       ? `With two datacenters, no RF lets ${global} survive the loss of either.`
       : `With two datacenters, no RF gives ${global} a majority on both sides of the link.`
   const cannotLeave = isOutage && requests.every(({ failover }) => failover.length === 0)
-  return cannotLeave && 'No RF helps clients whose own datacenter is down. They must fail over, or also run in another datacenter.'
+  return (
+    cannotLeave &&
+    'No RF helps clients whose own datacenter is down. They must fail over, or also run in another datacenter.'
+  )
 }

@@ -62,11 +62,14 @@ function describeFailures(results: readonly RequestResult[], assessment: Assessm
   // Each application gets its first keyspace into the line before any gets a second.
   const byClient = [...groupBy(results, ({ workload }) => workload?.config?.levelsFrom?.client).values()]
   const names = unique([...byClient.map(([own]) => own!), ...results].map(nameRequests))
-  const verb = first.result === 'unknown' ? 'may fail' : names.length > 1 || names[0] === 'logins' ? 'fail' : 'fails'
-  const isPartial = results.every(({ result, outcome, unmet }) => result === 'fails' && (unmet ?? outcome).verdict !== 'fails')
+  const fail = names.length > 1 || names[0] === 'logins' ? 'fail' : 'fails'
+  const verb = first.result === 'unknown' ? 'may fail' : fail
+  const isPartial = results.every(
+    ({ result, outcome, unmet }) => result === 'fails' && (unmet ?? outcome).verdict !== 'fails',
+  )
   const where = hasSites && msg` for clients in ${sites}`
-  const despite = first.chronic ? ', even with all nodes up' : rankBySite(first) > 0 && ', despite a failover'
-  return msg`${formatList(names, 4)} ${isPartial && 'partly '}${verb}${where}${despite}`
+  const cause = first.hasNoCoordinator ? ', which have no node left' : rankBySite(first) > 0 && ', despite a failover'
+  return msg`${formatList(names, 4)} ${isPartial && 'partly '}${verb}${where}${first.chronic ? ', even with all nodes up' : where && cause}`
 }
 
 function nameRequests({ source, keyspace }: RequestResult): string {

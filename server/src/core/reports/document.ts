@@ -92,7 +92,9 @@ function renderBlock(block: ReportBlock): string {
     case 'statuses':
       return [
         ...block.lines.map(
-({ status, label, text }) => `- **${status}** ${label ? `${escapeMarkdownText(label.trimEnd())}: ` : ''}${renderMarkdownText(text)}`),
+          ({ status, label, text }) =>
+            `- **${status}** ${label ? `${escapeMarkdownText(label.trimEnd())}: ` : ''}${renderMarkdownText(text)}`,
+        ),
         ...(block.items ?? []).map(item => `  - ${renderMarkdownText(item)}`),
       ].join('\n')
     case 'list':

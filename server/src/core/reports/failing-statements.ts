@@ -1,5 +1,5 @@
 /** The lines of the applications whose requests do not succeed during a failure. */
-import { losesOnlyOwnSite, rankBySite } from '../simulation/verdict/lost-sites.ts'
+
 import type { ConsistencyLevel, RequestOperation } from '../analysis/requests/consistency-level.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
@@ -7,6 +7,7 @@ import { formatList } from '../format/text-format.ts'
 import type { StatementUse } from '../model/client/statement-uses.ts'
 import { type Verdict, verdictOrder } from '../simulation/assessment/assess-request.ts'
 import type { Assessment, RequestResult } from '../simulation/verdict/assess-failure.ts'
+import { losesOnlyOwnSite, rankBySite } from '../simulation/verdict/lost-sites.ts'
 import { offsetToPosition } from '../source/line-index.ts'
 import { compareAscending } from '../strings/compare-strings.ts'
 import { buildReportListBlock, type ReportBlock } from './document.ts'

@@ -3,8 +3,6 @@
  * Everything else is added on request.
  */
 
-import { losesOnlyOwnSite, rankBySite } from '../simulation/verdict/lost-sites.ts'
-import { buildSummaryBlock, summarizeCluster, summarizeMesh } from './cluster-summaries.ts'
 import { isAnythingDown } from '../analysis/network/reachability.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { formatDuration } from '../format/duration.ts'
@@ -17,6 +15,7 @@ import { summarizeRecovery } from '../simulation/recovery/recovery-advice.ts'
 import { canLeaveLiveDatacenter } from '../simulation/requests/workload-requests.ts'
 import { listSnapshotNotices } from '../simulation/scenario/snapshot-state.ts'
 import { countsForVerdict, type RequestResult } from '../simulation/verdict/assess-failure.ts'
+import { losesOnlyOwnSite, rankBySite } from '../simulation/verdict/lost-sites.ts'
 import { isSplitDoubt } from '../simulation/verdict/network-doubts.ts'
 import {
   describeHealthyResult,
@@ -32,8 +31,16 @@ import {
   describeOwnSiteClients,
   selectWorstResults,
 } from '../simulation/wording/verdict-messages.ts'
+import { buildSummaryBlock, summarizeCluster, summarizeMesh } from './cluster-summaries.ts'
 import { renderCoverageMarkdown } from './coverage-text.ts'
-import { buildReportListBlock, limitStatusLines, noClusterText, type ReportBlock, renderMarkdown } from './document.ts'
+import {
+  buildReportListBlock,
+  limitStatusLines,
+  noClusterText,
+  type ReportBlock,
+  type ReportStatusLine,
+  renderMarkdown,
+} from './document.ts'
 import { buildFailingStatementBlocks, listShownStatements } from './failing-statements.ts'
 import type { ClusterFailureReport, FailureReportResult, FailureTextReportData } from './failure-report.ts'
 import { selectShownLines } from './failure-summary.ts'
@@ -96,27 +103,15 @@ function buildClusterBlocks(
   const { scenario } = page.subject
   const help = !verbose && !hasGate && describeHowToSettle(page.assessment)
   const verdict = { status: statusByVerdict[failure.result], text: joinSentences(failure.headline, help) }
-  // The gate has already listed the problems of requests.
-  const problems = hasGate
-    ? page.lines.filter(({ status, results }) => status === 'WARN' && results.length === 0)
-    : selectFurtherProblems(page)
-  // The notice about assumed nodes is the first, and stands once for all clusters.
-  const lines = verbose
-    ? sortLinesBySite(selectShownLines(page.lines.slice(scenario.cluster.hasAssumedNodes ? 1 : 0)))
-    : problems
-  const further = limitStatusLines(
-    lines.map(({ status, says }) => ({ status, text: says })),
-    verbose ? Number.POSITIVE_INFINITY : maxLinesPerStatus,
-  )
-  const ownSite = !verbose && !hasGate && describeOwnSiteClients(page.assessment)
-  const afterFailures = further.findLastIndex(({ status }) => status === 'FAIL') + 1
-  const listed = ownSite ? further.toSpliced(afterFailures, 0, { status: 'FAIL', text: ownSite }) : further
-  const chronic = verbose || hasGate ? [] : listChronicLine(page).map(({ status, says }) => ({ status, text: says }))
   const shown = buildOutcomeTables(page, verbose)
   const isLong = verbose || showsTimeline
   const repair = !isLong && summarizeRecovery(scenario, page.failure, page.subject.selection.keyspaces)
   const closing = joinSentences(
-!verbose && describeUnaffected(page), !hasGate && describeScopeAndStart(page), repair, ...(isLong ? [] : page.wayBack))
+    !verbose && describeUnaffected(page),
+    !hasGate && describeScopeAndStart(page),
+    repair,
+    ...(isLong ? [] : page.wayBack),
+  )
   const footnote = joinSentences(
     shown.length > 0 && '* used by your clients, or assumed.',
     !verbose && scenario.snapshot && listSnapshotNotices(scenario.snapshot).join(' '),
@@ -124,13 +119,35 @@ function buildClusterBlocks(
     !verbose && describeMoreDetails(Boolean(repair)),
   )
   return [
-    { kind: 'statuses', lines: [verdict, ...listed, ...chronic] },
+    { kind: 'statuses', lines: [verdict, ...listFurtherLines(page, verbose, hasGate)] },
     ...buildFailingStatementBlocks(listShownStatements(page.assessment, verbose), verbose, formatPath),
     ...shown,
     ...(closing === '' ? [] : [{ kind: 'paragraph', text: closing } as const]),
     ...(isLong ? buildRecoveryBlocks(page) : []),
     ...(verbose ? buildAssumptionBlocks(failure.assuming, failure.unknown, scenario) : []),
     ...(footnote === '' ? [] : [{ kind: 'footnote', text: footnote } as const]),
+  ]
+}
+
+function listFurtherLines(
+  page: FailureTextReportData,
+  verbose: boolean,
+  hasGate: boolean,
+): readonly ReportStatusLine[] {
+  const toLines = (lines: readonly Pick<SimulationSummaryLine, 'status' | 'says'>[]): readonly ReportStatusLine[] =>
+    lines.map(({ status, says }) => ({ status, text: says }))
+  // The notice about assumed nodes is the first line, and stands once for all clusters.
+  const all = page.lines.slice(page.subject.scenario.cluster.hasAssumedNodes ? 1 : 0)
+  if (verbose) return toLines(sortLinesBySite(selectShownLines(all)))
+  // The gate has already listed the problems of requests.
+  const warnings = all.filter(({ status, results }) => status === 'WARN' && results.length === 0)
+  const further = limitStatusLines(toLines(hasGate ? warnings : selectFurtherProblems(page)), maxLinesPerStatus)
+  if (hasGate) return further
+  const ownSite = describeOwnSiteClients(page.assessment)
+  const afterFailures = further.findLastIndex(({ status }) => status === 'FAIL') + 1
+  return [
+    ...(ownSite ? further.toSpliced(afterFailures, 0, { status: 'FAIL', text: ownSite }) : further),
+    ...toLines(listChronicLine(page)),
   ]
 }
 
@@ -168,12 +185,12 @@ export function selectFurtherProblems(page: FailureTextReportData): readonly Sim
   const isStated = ({ outcome, keyspace, client }: RequestResult): boolean =>
     stated.some(other => other.outcome === outcome && other.keyspace === keyspace && other.client === client)
   const doubts = lines.filter(({ status, results }) => status === 'UNKNOWN' && results.length === 0)
-  return sortLinesBySite(selectShownLines(lines)).filter(line => {
+  const others = lines.filter(({ status, results }) => status !== 'FAIL' || !results.every(losesOnlyOwnSite))
+  return sortLinesBySite(selectShownLines(others)).filter(line => {
     const { status, results } = line
     if (line === doubts[0] && (assessment.result === 'unknown' || assessment.doubts.some(isSplitDoubt))) return false
     if (status === 'OK') return results.length === 0 || results.some(hasCaveat)
     if (results.length > 0 && results.every(({ chronic }) => chronic)) return false
-    if (status === 'FAIL' && results.every(losesOnlyOwnSite)) return false
     // The line about logins stands for these.
     if (results.some(needsAssumedRole)) return false
     if (results.some(result => result.unmet && canLeaveLiveDatacenter(result))) return true

@@ -3,7 +3,6 @@
  * is built from. A name that does not exist is reported, never guessed.
  */
 
-import { describeWayBack } from '../simulation/recovery/way-back.ts'
 import { hasPartition } from '../analysis/failure/gossip-views.ts'
 import type { AvailabilityVerdict } from '../analysis/failure/outcome.ts'
 import { failureKinds } from '../analysis/network/failure-kinds.ts'
@@ -26,6 +25,7 @@ import { estimateLinkUtilization, type LinkUtilization } from '../simulation/est
 import { findMeshTarget, resolveMeshFailure } from '../simulation/mesh/mesh-failure.ts'
 import { buildFailureTimeline, type ReportedTimelineEntry } from '../simulation/recovery/failure-timeline.ts'
 import { adviseRecovery } from '../simulation/recovery/recovery-advice.ts'
+import { describeWayBack } from '../simulation/recovery/way-back.ts'
 import type { Dependency } from '../simulation/requests/dependencies.ts'
 import { getClusterAnalysisInput, type MissingFact } from '../simulation/scenario/cluster-projection.ts'
 import {

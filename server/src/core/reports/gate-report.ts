@@ -1,10 +1,16 @@
 /** The result of `simulate --fail-on-outage` for all clusters that a failure concerns. */
-import { msg } from '../format/message-template.ts'
+
 import { unique } from '../collections/lists.ts'
+import { msg } from '../format/message-template.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import type { ScenarioOptions } from '../simulation/scenario/scenario.ts'
 import { type GateInput, listGateObstacles } from '../simulation/verdict/outage-gate.ts'
-import { describeGateProblems, describeObstacle, listFailureHints, listPassNotes } from '../simulation/wording/gate-messages.ts'
+import {
+  describeGateProblems,
+  describeObstacle,
+  listFailureHints,
+  listPassNotes,
+} from '../simulation/wording/gate-messages.ts'
 import type { ReportBlock, ReportStatusLine } from './document.ts'
 
 export interface OutageGate {
@@ -37,7 +43,9 @@ export function buildOutageGate(
       const own = obstacles.filter(({ kind }) => kind !== 'assumed-nodes' || sketches.length < 2)
       return describeGateProblems(input, own).map(reason => prefix + reason)
     }),
-    ...(sketches.length > 1 ? [msg`Clusters ${names}: ${describeObstacle({ kind: 'assumed-nodes' }, sketches[0]!)}`] : []),
+    ...(sketches.length > 1
+      ? [msg`Clusters ${names}: ${describeObstacle({ kind: 'assumed-nodes' }, sketches[0]!)}`]
+      : []),
     ...(isSafe && isIncomplete ? ['Some input was not analyzed.'] : []),
   ]
   const keyspaces = inputs.flatMap(({ subject }) => subject.expected.requests.map(({ keyspace }) => keyspace))

@@ -59,11 +59,7 @@ export function canFailOver({ loadBalancing }: ExecutionProfile, level?: Consist
 export function hasUnknownFailover(routing: LoadBalancing): boolean {
   const { policy, maxNodesPerRemoteDc, allowsLocalLevels, consistency } = routing
   const mayAllowLevel = allowsLocalLevels.kind === 'unknown' && isLocalLevel(knownValue(consistency) ?? 'LOCAL_ONE')
-  return (
-    policy === 'custom' ||
-    maxNodesPerRemoteDc.kind === 'unknown' ||
-    (mayAllowLevel && hasRemoteNodes(routing))
-  )
+  return policy === 'custom' || maxNodesPerRemoteDc.kind === 'unknown' || (mayAllowLevel && hasRemoteNodes(routing))
 }
 
 /** Like `canFailOver`, for requests at any level. One that is not the profile's must be set on each statement. */

@@ -20,7 +20,11 @@ import type { Scorecard } from '../../simulation/verdict/scorecard.ts'
 import { describeScorecard, formatScorecardLine } from '../../simulation/wording/scorecard-messages.ts'
 import type { ReportStatus } from '../../simulation/wording/summary-lines.ts'
 import { formatFailureTarget } from '../../simulation/wording/unit-names.ts'
-import { describeHowToSettle, describeOwnSiteClients, selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
+import {
+  describeHowToSettle,
+  describeOwnSiteClients,
+  selectWorstResults,
+} from '../../simulation/wording/verdict-messages.ts'
 import { type FailingStatement, listShownStatements } from '../failing-statements.ts'
 import { describeUnaffected, listChronicLine, selectFurtherProblems } from '../failure-document.ts'
 import type { ClusterFailureReport, ComparedOutcome, FailureTextReportData } from '../failure-report.ts'

@@ -1,6 +1,5 @@
 /** Decides what becomes of one request during a failure: where its clients send it, and whether that is good enough. */
 
-import { hasRemoteNodes } from '../../model/client/client-routing.ts'
 import { isDatacenterDown, lacksCoordinators } from '../../analysis/failure/failure-summary.ts'
 import type { AvailabilityVerdict } from '../../analysis/failure/outcome.ts'
 import { resolveClientRequest } from '../../analysis/failure/resolved-request.ts'
@@ -11,6 +10,7 @@ import type { Failure } from '../../analysis/network/reachability.ts'
 import { getSerialReadLevel, isSerialLevel } from '../../analysis/requests/consistency-level.ts'
 import { getReplicationKey } from '../../analysis/ring/cluster-topology.ts'
 import { memoizeWithKey } from '../../cache/memoize.ts'
+import { hasRemoteNodes } from '../../model/client/client-routing.ts'
 import type { Dependency } from '../requests/dependencies.ts'
 import { listDependencies } from '../requests/dependencies.ts'
 import { type ClientRequest, canLeaveLiveDatacenter } from '../requests/workload-requests.ts'
@@ -75,7 +75,7 @@ function followClients(simulated: SimulatedFailure, request: ClientRequest): Req
     combine(outcome, findUnmetDependency(simulated, request, outcome))
   const localUnmet = isLocalDown ? undefined : findUnmetDependency(simulated, request, local)
   const stays = { ...combine(local, localUnmet), hasNoCoordinator: isLocalDown }
-  if (isLocalDown && isStranded(simulated, request)) return { ...stays, isStranded: true }
+  if (isStranded(simulated, request)) return { ...stays, isStranded: true }
   // Neither a timeout nor a read that returns no rows makes a client try elsewhere.
   const isUnavailable = local.verdict !== 'survives' && local.freshness !== 'empty' && local.failsWith !== 'timeout'
   if (!isLocalDown && !(isUnavailable && canLeaveLiveDatacenter(request))) return stays

@@ -168,7 +168,11 @@ function adviseAnyDuration(outage: Outage): readonly string[] {
   if (hintSeconds === 0) return [`${describeMissingHints(outage)}, so any outage needs a repair. ${repair}`, late]
   const window = formatDuration(Math.round(hintSeconds) * 1000, 'rounded')
   return [
-    joinSentences(`Down for up to ${window}: Hints replace the missed writes.`, lostHintsText, describeCrash(outage.downNodes)),
+    joinSentences(
+      `Down for up to ${window}: Hints replace the missed writes.`,
+      lostHintsText,
+      describeCrash(outage.downNodes),
+    ),
     ...(hintSeconds < graceSeconds ? [`Down for longer: ${repair}`] : []),
     late,
   ]

@@ -1,6 +1,5 @@
 /** The reasons why the outage gate fails, and the notes on a result. */
 
-import { sortBySite } from '../verdict/lost-sites.ts'
 import { hasHiddenTimeouts } from '../../analysis/failure/outcome.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
@@ -14,6 +13,7 @@ import { needsAssumedRole } from '../assessment/assess-request.ts'
 import { refusesClients } from '../assessment/simulated-failure.ts'
 import type { Scenario, ScenarioOptions } from '../scenario/scenario.ts'
 import { countsForVerdict, type RequestResult } from '../verdict/assess-failure.ts'
+import { sortBySite } from '../verdict/lost-sites.ts'
 import type { GateInput, GateObstacle } from '../verdict/outage-gate.ts'
 import {
   describeUnmetDependency,

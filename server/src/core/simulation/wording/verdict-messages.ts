@@ -1,14 +1,13 @@
 /** The sentence that states a verdict, with the assumptions that it rests on. */
 
-import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
-import { losesOnlyOwnSite, rankBySite } from '../verdict/lost-sites.ts'
-import { hasRemoteNodes } from '../../model/client/client-routing.ts'
 import { hasHiddenTimeouts } from '../../analysis/failure/outcome.ts'
+import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { unique } from '../../collections/lists.ts'
 import { msg } from '../../format/message-template.ts'
 import { formatUnavailableShare } from '../../format/percent.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
 import { listAssumedClientSettings } from '../../model/client/assumed-settings.ts'
+import { hasRemoteNodes } from '../../model/client/client-routing.ts'
 import { unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import { isGuessed } from '../../source/basis.ts'
 import type { UnmetDependency } from '../assessment/assess-request.ts'
@@ -26,6 +25,7 @@ import {
   isAssumedToSwitch,
   type RequestResult,
 } from '../verdict/assess-failure.ts'
+import { losesOnlyOwnSite, rankBySite } from '../verdict/lost-sites.ts'
 import {
   describeUnmetDependency,
   isReadRepair,
