@@ -12,8 +12,8 @@ import type { RenderedFile } from '../source/rendered-file.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import type { Located, Span } from '../source/span.ts'
 import type { CronEntry } from '../syntax/crontab.ts'
+import type { YamlNode } from '../syntax/yaml/yaml-tree.ts'
 import type { InitFolder } from './image/container-mount.ts'
-import type { KubernetesObject } from './kubernetes/objects.ts'
 import type {
   ContainerFacts,
   DisruptionBudget,
@@ -282,7 +282,7 @@ export interface Overlay {
   readonly path: string
   /** The paths of all kustomizations, manifests and patches that it consists of. */
   readonly files: readonly string[]
-  readonly objects: readonly KubernetesObject[]
+  readonly objects: readonly { readonly root: YamlNode }[]
 }
 
 export interface Deployment {

@@ -2,9 +2,8 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
-import type { Deployment } from '../../deployments/deployment.ts'
+import type { Deployment, Overlay } from '../../deployments/deployment.ts'
 import { listResourceSchedulers, type RepairScheduler } from '../../deployments/jobs/repair-schedulers.ts'
-import type { KubernetesObject } from '../../deployments/kubernetes/objects.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { isBuiltFrom } from '../joins/overlay-files.ts'
 import type { Node } from '../node/node.ts'
@@ -15,7 +14,7 @@ export const toReaperJobs = (schedulers: readonly RepairScheduler[]): readonly R
     job || disabledBy ? [] : { span, reaper: automatic ?? 'manual' },
   )
 
-const readResource = memoize(({ root }: KubernetesObject) => toReaperJobs(listResourceSchedulers(root)))
+const readResource = memoize(({ root }: Overlay['objects'][number]) => toReaperJobs(listResourceSchedulers(root)))
 
 /** Lists the Reapers of the operator's resources as the overlays of a cluster build them, with their patches. */
 export function listBuiltReapers(deployments: readonly Deployment[], nodes: readonly Node[]): readonly RepairJob[] {
