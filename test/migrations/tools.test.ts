@@ -194,7 +194,7 @@ test('the sections of Pillar need no semicolon, and are still checked', () => {
 })
 
 test('a view without a number does not run before the history that creates its table', () => {
-  const keyspace = `#- db/keyspace.cql\n${createKeyspace('shop', { dc1: 3 })}`
+  const keyspace = `#- db/keyspace.cql\n${createKeyspace('shop', { dc1: 3 })}USE shop;\n${orders}\n`
   expect(
     check(`${keyspace}#- db/views.cql\n${view}\n#- db/migrations/v1_a.cql\nDROP TABLE IF EXISTS orders;\n${orders}\n`),
   ).toEqual([])

@@ -4,7 +4,9 @@ import { isSince } from '../../catalog/cassandra-version.ts'
 import type { SchemaChange } from '../../changes/schema/schema-change.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
+import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { getRingReplication, listReplicaDatacenters } from '../../model/keyspace/workload.ts'
+import type { Node } from '../../model/node/node.ts'
 import { adviseOnSavedState } from '../../simulation/recovery/down-node-advice.ts'
 import { buildScenario } from '../../simulation/scenario/scenario.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -34,7 +36,8 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'statement that fails while a node is down',
-  description: 'Reports a new change of replication or a new TRUNCATE while saved nodetool output shows a node as down.',
+  description:
+    'Reports a new change of replication or a new TRUNCATE while saved nodetool output shows a node as down.',
   rationale: joinSentences(
     'TRUNCATE needs every node. Cassandra 4.0 to 5.0 rejects a change of replication while a node is shut down.',
     'After a crash it accepts the change, but the repair that fills the new replicas cannot finish.',
@@ -44,7 +47,7 @@ export default defineRule({
   sources: ['Measured with Cassandra 5.0.9'],
   invalid: `${createExample('DN')}
 ALTER KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
---                       ^^^^^^^^^^^ warning[change/blocked-by-down-node]: db3
+--                                     ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[change/blocked-by-down-node]: db3
 `,
   valid: `${createExample('UN')}
 ALTER KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
@@ -61,31 +64,42 @@ ALTER KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1
     for (const change of changes) {
       const keyspace = cluster.keyspaces.find(({ name }) => name === (change.operation.keyspace ?? change.name))
       if (!keyspace && !cluster.isOnlyCluster) continue
-      if (change.action === 'truncated') {
-        yield { ...locateSchemaChange(edit, change), headline: text`This TRUNCATE will fail while [node|nodes] ${down} [is|are] down`, help }
-        continue
-      }
-      const replication = keyspace && getRingReplication(keyspace)
-      const kept = replication && listReplicaDatacenters(cluster, replication)
-      // This is how a lost datacenter is given up, so its nodes will not come back.
-      const givesUpNodes = kept && down.every(({ location }) => !kept.includes(knownValue(location.datacenter) ?? kept[0]!))
-      const rejects = cluster.version.candidates.some(series => isSince(series, '4.0') && !isSince(series, '6.0'))
-      if (givesUpNodes && !rejects) continue
-      yield {
-        ...locateSchemaChange(edit, change),
-        headline: text`This change of replication ${givesUpNodes ? 'may' : 'will'} fail while [node|nodes] ${down} [is|are] down`,
-        detail: joinSentences(
-          rejects && 'Cassandra rejects it if a node was shut down cleanly.',
-          !givesUpNodes && 'If it is accepted, the repair that must follow cannot finish.',
-        ),
-        help: givesUpNodes ? 'If it fails, remove the dead nodes first, as the plan to remove a datacenter describes' : help,
-      }
+      const problem =
+        change.action === 'truncated'
+          ? { headline: text`This TRUNCATE will fail while [node|nodes] ${down} [is|are] down` }
+          : describeReplicationChange(cluster, keyspace, down)
+      if (problem) yield { ...locateSchemaChange(edit, change), help, ...problem }
     }
   },
 })
 
+function describeReplicationChange(cluster: Cluster, keyspace: Keyspace | undefined, down: readonly Node[]) {
+  const replication = keyspace && getRingReplication(keyspace)
+  const kept = replication && listReplicaDatacenters(cluster, replication)
+  // This is how a lost datacenter is given up, so its nodes may not come back.
+  const givesUpNodes = kept && down.every(({ location }) => !kept.includes(knownValue(location.datacenter) ?? kept[0]!))
+  const rejects = cluster.version.candidates.some(series => isSince(series, '4.0') && !isSince(series, '6.0'))
+  if (givesUpNodes && !rejects) return undefined
+  return {
+    headline: text`This change of replication ${givesUpNodes ? 'may' : 'will'} fail while [node|nodes] ${down} [is|are] down`,
+    detail: joinSentences(
+      rejects && 'Cassandra rejects it if a node was shut down cleanly.',
+      !givesUpNodes && 'If it is accepted, the repair that must follow cannot finish.',
+    ),
+    ...(givesUpNodes && {
+      help: 'If it fails, start the nodes again, or follow the plan that removes a lost datacenter',
+    }),
+  }
+}
+
 function needsEveryNode(change: SchemaChange): boolean {
   const { action, skippedBecause, operation } = change
   if (skippedBecause || operation.role !== 'forward') return false
-  return action === 'truncated' || (action === 'changed' && operation.verb === 'alter' && change.attribute.name === 'replication' && operation.objectKind === 'keyspace')
+  return (
+    action === 'truncated' ||
+    (action === 'changed' &&
+      operation.verb === 'alter' &&
+      change.attribute.name === 'replication' &&
+      operation.objectKind === 'keyspace')
+  )
 }

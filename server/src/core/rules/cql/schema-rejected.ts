@@ -104,19 +104,19 @@ CREATE TABLE shop.pages (page text PRIMARY KEY, title text);
 })
 
 /**
- * A history runs after the scripts without a number, unless those need a table that it creates. Two histories have no
- * order between them.
+ * A history runs after the scripts without a number, unless it creates the table itself: they are then a copy of its
+ * result. Two histories have no order between them.
  */
 function isOrdered({ operation, origin, other }: ReplayError, operations: readonly ScriptOperation[]): boolean {
   const { path } = operation.script.file
-  const findCreation = (wanted: string | undefined) =>
-    operations.find(({ verb, name }) => verb === 'create' && name.value === wanted)
-  const table = origin ?? findCreation(operation.name.value)
-  const dependentPath = findCreation(other)?.script.file.path ?? path
+  const listHistories = (wanted: string | undefined) =>
+    operations.flatMap(({ verb, name, script: { file } }) =>
+      verb === 'create' && name.value === wanted && isNumberedScript(file.path) ? getSequence(file.path) : [],
+    )
   return (
     isNumberedScript(path) &&
-    !(table && isNumberedScript(table.script.file.path)) &&
-    (!isNumberedScript(dependentPath) || getSequence(dependentPath) === getSequence(path))
+    listHistories((origin ?? operation).name.value).length === 0 &&
+    listHistories(other).every(history => history === getSequence(path))
   )
 }
 
