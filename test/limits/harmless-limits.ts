@@ -87,6 +87,7 @@ export const harmlessLimits: Readonly<Record<string, readonly string[]>> = {
     'entry/cli-entry 160 40',
   ],
   'The context around a match, which is far longer than what is looked for.': [
+    'syntax/cql/tool-settings 99 300',
     'syntax/table-users importsLength maxNameDistance',
     'syntax/source-code/query-files maxStatementLength',
     'model/keyspace/misspelled-names 200',
@@ -126,6 +127,7 @@ export const harmlessLimits: Readonly<Record<string, readonly string[]>> = {
     'workspace/provisioned-files maxDepth',
   ],
   'It tells one kind of text from another, such as generated code, prose or a log.': [
+    'syntax/cql/parser 2000',
     'deployments/embedded-cql/keyspace-statement maxHeaderTokens',
     'model/joins/template-use 5',
     'model/keyspace/migration-name maxConsecutiveNumber',

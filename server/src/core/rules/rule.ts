@@ -219,7 +219,7 @@ export interface QueryMistake {
 export interface Rule<S extends RuleScope> {
   /** `group/name` in kebab-case. The id names the problem and is never reused. */
   readonly id: string
-  /** The rule that reported its findings in earlier releases. Baselines, suppressions and options that name it still apply. */
+  /** The rule that had its findings in earlier releases. Baselines, settings and options with that id still apply. */
   readonly formerId?: string
   readonly scope: S
   readonly effects: readonly [FindingEffect, ...FindingEffect[]]

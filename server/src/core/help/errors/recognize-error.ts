@@ -72,7 +72,7 @@ const ownProgramPattern =
 const otherProgramPattern =
   /kafka|zookeeper|postgres|mysql|mariadb|redis|mongo|elasticsearch|opensearch|rabbitmq|hadoop|hbase|neo4j|jdbc|sqlite|nginx|servlet|catalina|gradle|maven|jenkins|minecraft|openvpn|grpc|spark|trino|presto|clickhouse|\b(?:gax|hive|npm|pip|dpkg|ssh|smtp|ldap)\b|\b(?:http|sql)|\bERROR \d{4} \(/i
 
-/** How cqlsh and the drivers introduce a statement that is rejected. With `-f`, cqlsh puts the script and its line first. */
+/** How cqlsh and the drivers introduce a rejection. With `-f`, cqlsh puts the script and its line first. */
 const rejectionPattern =
   /(?:^|:\d{1,9}:)(?:(?:InvalidRequest|ConfigurationException|SyntaxException|AlreadyExists|Unauthorized|FunctionFailure): |Incomplete statement|Invalid syntax at )|Error from server: code=2[0-4]00|InvalidQueryException/m
 

@@ -36,6 +36,12 @@ export function findToolValue(run: Settings, option: ToolOption): string | undef
 export const hasDefaults = (run: Settings, ...options: readonly ToolOption[]): boolean =>
   options.every(option => findToolValue(run, option) === migrationTools[run.tool].options[option]?.[1]?.toLowerCase())
 
+/** Checks whether the tool may read files with the extension of a script. */
+export function hasSuffix(run: ToolRun, path: string): boolean {
+  const suffixes = listToolValues(run, 'suffixes')
+  return suffixes.length === 0 || suffixes.some(suffix => suffix === unseenValue || path.endsWith(suffix))
+}
+
 export interface ToolName {
   readonly version: string
   readonly title: string

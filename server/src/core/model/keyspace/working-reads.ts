@@ -58,7 +58,7 @@ function listReads(
     return isNumberedScript(file.path)
       ? []
       : listQueryRanges(parsed)
-          .filter(({ start }) => /^select/i.test(file.text.slice(start, start + 6)))
+          .filter(({ start }) => /^select/i.test(file.text.slice(start, start + 'select'.length)))
           .map(({ start, end, session }) => ({
             span: createSpan(file, start, end),
             text: file.text.slice(start, end),

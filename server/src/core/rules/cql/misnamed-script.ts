@@ -10,13 +10,13 @@ import type { TableCatalog } from '../../model/keyspace/table-catalog.ts'
 import {
   findToolValue,
   hasDefaults,
+  hasSuffix,
   listToolValues,
   readToolName,
   type ToolRun,
 } from '../../model/keyspace/tool-runs.ts'
 import { baseName, dirName } from '../../source/source-file.ts'
 import { compareNaturally } from '../../strings/compare-strings.ts'
-import { unseenValue } from '../../syntax/cql/tool-settings.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import {
   describeToolSource,
@@ -94,11 +94,6 @@ const groupByFolder = memoize(({ files }: TableCatalog) =>
 )
 
 const getSuffix = (path: string): string => path.slice(path.lastIndexOf('.'))
-
-function hasSuffix(run: ToolRun, path: string): boolean {
-  const suffixes = listToolValues(run, 'suffixes')
-  return suffixes.length === 0 || suffixes.some(suffix => suffix === unseenValue || path.endsWith(suffix))
-}
 
 function adviseOnName(run: ToolRun, path: string, others: readonly string[]): Pick<Violation, 'help' | 'newName'> {
   const [, digits = '', rest = ''] = /^(?:v?(\d{1,40}(?:\.\d{1,40}){0,9}))?[._ -]{0,9}(.*)/i.exec(baseName(path))!
