@@ -114,7 +114,7 @@ export async function editBesidePanel({ editor, step, picture, status, whatIf }:
   await step('the palette finds commands by the words that users try', async () => {
     await status('6 nodes in 2 datacenters')
     await page.keyboard.press('F1')
-    for (const word of ['simulate', 'quorum', 'error', 'report', 'new cluster', 'wireguard']) {
+    for (const word of ['simulate', 'outage', 'error', 'plan', 'new cluster', 'lesson']) {
       await typeInPalette(`>${word}`)
       await quickInput.locator('.monaco-list-row', { hasText: 'Foretell:' }).filter({ hasText: word }).first().waitFor()
     }

@@ -11,7 +11,7 @@ export const unsupportedFeatures: Readonly<Record<string, string>> = {
   'textDocument/typeDefinition': 'Configuration files define no types.',
   'textDocument/implementation': 'Configuration files define no types.',
   'inlineValue, inlineCompletion, moniker, hierarchies, colors': 'Configuration files have no use for them.',
-  'textDocument/didSave, willSave': 'Files are checked as you type.',
+  'textDocument/willSave': 'Files are checked as you type.',
   'workspace/textDocumentContent': 'Few editors request it yet.',
 }
 

@@ -94,7 +94,7 @@ export interface Finding extends FindingOccurrence {
   /** The id of the finding whose fix removes this one. */
   readonly causedBy?: string
   /** Set if it is no plain consequence: it holds only once an ignored edit is applied, or it shares a reason. */
-  readonly relation?: 'if-applied' | 'same-reason'
+  readonly relation?: 'if-applied' | 'same-reason' | undefined
   /** Set if it is reported only because of the findings that it causes. */
   readonly isInferred?: true
   /** Set where consequences are folded (`consequences.ts`): the findings that it stands for, the most severe first. */

@@ -25,6 +25,7 @@ const usualClasses: ReadonlySet<string> = new Set([
 
 const hotSpots = 'Avoid: overloads some nodes, and cannot be changed later'
 const oneRack = 'Avoid: puts every node in one datacenter and rack'
+/** The worst class of each setting comes first. */
 const harmfulClasses: ReadonlyMap<string, string> = new Map([
   ['ByteOrderedPartitioner', hotSpots],
   ['OrderPreservingPartitioner', hotSpots],
@@ -42,8 +43,11 @@ const getSimpleName = (name: string): string => name.slice(name.lastIndexOf('.')
 export function suggestClass(label: string): Suggestion {
   const name = getSimpleName(label)
   const harm = harmfulClasses.get(name)
-  const [rank, detail] = usualClasses.has(name) ? [0, 'usual in production'] : [harm ? 2 : 1, harm ?? 'class']
-  return { label, kind: 'value', insertText: label, rank, detail }
+  const item = { label, kind: 'value', insertText: label } as const
+  if (usualClasses.has(name)) return { ...item, rank: 0, detail: 'usual in production' }
+  if (harm === undefined) return { ...item, rank: 1, detail: 'class' }
+  // A long class name leaves little room for the detail.
+  return { ...item, rank: 2 + [...harmfulClasses.keys()].reverse().indexOf(name), detail: harm, documentation: harm }
 }
 
 const findValue = (node: YamlNode | undefined, key: string): YamlNode | undefined =>
@@ -61,7 +65,9 @@ export function preferValuesOfNodes(
     const value = yaml?.template ? undefined : keys.reduce<YamlNode | undefined>(findValue, yaml?.root)
     if (value?.kind !== 'scalar' || value.text === '') return []
     const known = suggestions.find(
-      ({ label }) => label === value.text || (spec && (getSimpleName(label) === value.text || `${spec.package}${label}` === value.text)),
+      ({ label }) =>
+        label === value.text ||
+        (spec && (getSimpleName(label) === value.text || `${spec.package}${label}` === value.text)),
     )
     return known?.label ?? (getSpanText(value.span) === value.text ? value.text : [])
   })

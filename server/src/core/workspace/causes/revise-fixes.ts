@@ -14,6 +14,7 @@ export function markConsequence(finding: Finding, cause: Finding, isSlip: boolea
   const help = `Fix the cause first: ${cause.headline}`
   return reviseFinding(finding, occurrence => ({
     causedBy: cause.id,
+    relation: undefined,
     ...(isSlip && {
       ...withHelp(occurrence, help),
       goal: undefined,
