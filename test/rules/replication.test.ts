@@ -92,7 +92,7 @@ test('reports one finding per rejected statement, wherever the error is', () => 
 CREATE KEYSPACE a WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc1': 3};
 --                                                                                  ^^^^^ error[replication/statement-refused]: twice
 CREATE KEYSPACE b WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3} WITH durable_writes = true;
---                                                                                  ^^^^ error[syntax/cql-unreadable]: \`;\` is missing
+--                                                                                  ^^^^ error[syntax/cql-unreadable]: expected the end of the statement
 CREATE KEYSPACE c USING CONSISTENCY QUORUM WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 --                ^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[syntax/cql-consistency-clause]
 CREATE KEYSPACE d WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3} AND strategy_class = 'x';
@@ -226,14 +226,14 @@ test('compares gc_grace_seconds with the longest hint window', () => {
 
 test('keys and clustering order must name columns of the table', () => {
   checkOnly(
-    'repair/removed-table-option',
+    'cql/invalid-primary-key',
     `#- schema.cql
 CREATE TABLE a.t (id int, day date, note text, PRIMARY KEY (id, dai));
---                                                              ^^^ error[repair/removed-table-option]: unknown column
+--                                                              ^^^ error[cql/invalid-primary-key]: unknown column
 CREATE TABLE a.u (id int, day date, note text, PRIMARY KEY (id, day)) WITH CLUSTERING ORDER BY (note DESC);
---                                                                                              ^^^^ error[repair/removed-table-option]: \`day\` at the position of \`note\`
+--                                                                                              ^^^^ error[cql/invalid-primary-key]: \`day\` at the position of \`note\`
 CREATE TABLE a.v (id int PRIMARY KEY, note text STATIC);
---                                    ^^^^ error[repair/removed-table-option]: static
+--                                    ^^^^ error[cql/invalid-primary-key]: static
 CREATE TABLE a.w (id int, day date, hour int, PRIMARY KEY (id, day, hour)) WITH CLUSTERING ORDER BY (day DESC);
 `,
   )

@@ -55,7 +55,7 @@ describe('a placeholder in CQL', () => {
 
 describe.each(['<<<<<<< HEAD', '=======', ">>>>>>> 1a2b3c (Don't wait)"])('the leftover marker %s', marker => {
   test.each([
-    ['schema.cql', 'CREATE TABLE a.b (id int, PRIMARY KEY (key));', 'error', 'repair/removed-table-option'],
+    ['schema.cql', 'CREATE TABLE a.b (id int, PRIMARY KEY (key));', 'error', 'cql/invalid-primary-key'],
     ['dc1/db1/jvm-server.options', '-Xss1GB', 'warning', 'jvm/startup-refused'],
     ['dc1/db1/cassandra-env.sh', 'JVM_OPTS="$JVM_OPTS -Xss1GB"', 'error', 'jvm/startup-refused'],
     ['dc1/db1/cassandra-rackdc.properties', 'dc=dc1\nrakc=r1', 'warning', 'snitch/missing-dc-or-rack'],
