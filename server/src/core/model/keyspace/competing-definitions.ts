@@ -17,6 +17,7 @@ import { findCqlMapValue, findCqlProperty } from '../../validation/cql/replicati
 import type { Cluster, Keyspace, KeyspaceStatementExecution } from '../cluster/cluster.ts'
 import { listCreatedKeyspaces } from './schema-precedence.ts'
 import { isNumberedScript } from './schema-scripts.ts'
+import type { ToolRun } from './tool-runs.ts'
 
 /** Returns the files of the competing statements. The result is empty if they agree. */
 export function findCompetingSchemaFiles(
@@ -100,4 +101,24 @@ export function normalizeReplication(statement: CqlKeyspaceStatement): string {
   if (value?.kind !== 'map') return value ? getSpanText(value.span) : ''
   const options = value.entries.filter(({ key }) => key.text !== 'class')
   return [readStrategy(statement), ...options.map(({ key, value }) => `${key.text}:${value?.text}`).sort()].join()
+}
+
+/**
+ * Finds the CREATE KEYSPACE that a tool gets ahead of. That does no harm if the statement has IF NOT EXISTS, and either
+ * asks for the same replication or is followed by an ALTER.
+ */
+export function findPreemptedCreation({
+  name,
+  statement: deciding,
+  statements,
+  toolRuns,
+}: Pick<Keyspace, 'name' | 'statement' | 'statements' | 'toolRuns'>):
+  | { readonly run: ToolRun; readonly statement: CqlKeyspaceStatement }
+  | undefined {
+  const run = toolRuns?.find(({ createdKeyspaces }) => createdKeyspaces.includes(name))
+  const statement = statements.find(({ statement }) => statement.kind === 'create-keyspace')?.statement
+  if (!run || !statement) return undefined
+  const isLost =
+    statement.span === deciding && normalizeReplication(statement) !== 'SimpleStrategy,replication_factor:1'
+  return isLost || !statement.conditional ? { run, statement } : undefined
 }

@@ -22,12 +22,11 @@ import { findCqlProperty, readReplication, resolveReplication } from '../../vali
 import { isKeyspaceStatementValid } from '../../validation/cql/validate-keyspace.ts'
 import type { Cluster, Keyspace, KeyspaceContents, KeyspaceStatementExecution } from '../cluster/cluster.ts'
 import { toKeyspaceName } from '../names.ts'
-import { resolveCompetingDefinitions } from './competing-definitions.ts'
+import { findPreemptedCreation, resolveCompetingDefinitions } from './competing-definitions.ts'
 import { gatherKeyspaceContents, listEffectiveStatements, noContents } from './keyspace-contents.ts'
 import { getKeyspaceRelatedSettings } from './keyspace-settings.ts'
 import { compareScriptPaths } from './migration-name.ts'
 import { classifySchemaScript, hasResetName } from './schema-scripts.ts'
-import { findPreemptedCreation } from './tool-runs.ts'
 
 interface KeyspaceDraft {
   readonly name: CqlName
@@ -140,7 +139,8 @@ function applyKeyspaceStatement(
   const withoutEarlier = isCreate ? 'none' : undefined
   const previous = earlier?.exists ? earlier.replication : withoutEarlier
   const exists = earlier?.exists && earlier.statements.some(({ applied }) => applied)
-  const applied = (isRecord || hasConflict || isKeyspaceStatementValid(statement, version.series)) && !(isCreate && exists)
+  const applied =
+    (isRecord || hasConflict || isKeyspaceStatementValid(statement, version.series)) && !(isCreate && exists)
   const property = findCqlProperty(statement.properties, 'replication')
   const replication = hasConflict
     ? ({ kind: 'unrecognised', className: '', span: statement.span } as const)

@@ -2,10 +2,7 @@
 
 import { type MigrationToolName, migrationTools, type ToolOption } from '../../catalog/migration-tools.ts'
 import { baseName } from '../../source/source-file.ts'
-import type { CqlKeyspaceStatement } from '../../syntax/cql/syntax-tree.ts'
 import { type ToolOptions, unseenValue } from '../../syntax/cql/tool-settings.ts'
-import type { Keyspace } from '../cluster/cluster.ts'
-import { normalizeReplication } from './competing-definitions.ts'
 import { normalizeVersion } from './migration-name.ts'
 
 export interface ToolRun {
@@ -54,24 +51,4 @@ export function readToolName({ tool }: Pick<ToolRun, 'tool'>, path: string): Too
   const [, digits, title = ''] = namePattern.exec(baseName(path)) ?? []
   const isRollback = rollbackPattern?.test(baseName(path)) ?? false
   return digits === undefined ? undefined : { version: normalizeVersion(digits), title, isRollback }
-}
-
-/**
- * Finds the CREATE KEYSPACE that a tool gets ahead of. That does no harm if the statement has IF NOT EXISTS, and either
- * asks for the same replication or is followed by an ALTER.
- */
-export function findPreemptedCreation({
-  name,
-  statement: deciding,
-  statements,
-  toolRuns,
-}: Pick<Keyspace, 'name' | 'statement' | 'statements' | 'toolRuns'>):
-  | { readonly run: ToolRun; readonly statement: CqlKeyspaceStatement }
-  | undefined {
-  const run = toolRuns?.find(({ createdKeyspaces }) => createdKeyspaces.includes(name))
-  const statement = statements.find(({ statement }) => statement.kind === 'create-keyspace')?.statement
-  if (!run || !statement) return undefined
-  const isLost =
-    statement.span === deciding && normalizeReplication(statement) !== 'SimpleStrategy,replication_factor:1'
-  return isLost || !statement.conditional ? { run, statement } : undefined
 }

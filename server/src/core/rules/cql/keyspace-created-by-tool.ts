@@ -1,7 +1,7 @@
 /** Reports a CREATE KEYSPACE that comes too late, because the migration tool has created the keyspace. */
 
 import { code, joinSentences } from '../../format/message-template.ts'
-import { findPreemptedCreation } from '../../model/keyspace/tool-runs.ts'
+import { findPreemptedCreation } from '../../model/keyspace/competing-definitions.ts'
 import { defineRule } from '../rule.ts'
 import { toolMeasurement } from '../shared/migration-tools.ts'
 
