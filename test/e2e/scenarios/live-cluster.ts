@@ -123,7 +123,7 @@ export async function pastedOutput({ editor, folder, step, picture, whatIf, stat
     await picture('diagnosis')
   })
   await step('the paste is saved on request, and can be discarded', async () => {
-    assert.deepEqual(readdirSync(folder), [])
+    assert.deepEqual(readdirSync(folder), ['.git'])
     await runCommand('Foretell: Save Pasted Output')
     await quickInput.locator('.monaco-list-row', { hasText: '..' }).first().waitFor()
     await quickInput.getByRole('button', { name: 'OK' }).click()

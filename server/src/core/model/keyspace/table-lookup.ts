@@ -106,9 +106,7 @@ function replayTable(catalog: TableCatalog, name: string, position: QueryPositio
   const creations = own.filter(operation => isCreation(operation) && mayBeIn(operation, position.keyspace))
   const bases = creations.flatMap(creation => parseViewDefinition(creation)?.baseTable.text ?? [])
   const names = [...new Set([name, ...bases])]
-  const operations = [...names.flatMap(table => operationsByTable.get(table) ?? []), ...sharedOperations].sort(
-    (a, b) => compareScriptPaths(getPath(a), getPath(b)) || a.span.start - b.span.start,
-  )
+  const operations = [...names.flatMap(table => operationsByTable.get(table) ?? []), ...sharedOperations]
   const origins = [
     ...groupBy(creations, creation => `${getSequence(getPath(creation))}\n${getOperationKeyspace(creation)}`).values(),
   ].map(([first]) => first!)
@@ -116,9 +114,10 @@ function replayTable(catalog: TableCatalog, name: string, position: QueryPositio
   const local = origins.filter(origin => getSequence(getPath(origin)) === getSequence(position.path ?? ''))
   const results = (local.length > 0 ? local : selectOwnService(origins, position)).map(origin => {
     const keyspace = getOperationKeyspace(origin) ?? position.keyspace
-    const related = operations.filter(
-      operation => mayBeIn(operation, keyspace) && followsOrigin(operation, origin, origins),
-    )
+    const follows = createOriginTest(origin, origins)
+    const related = operations
+      .filter(operation => mayBeIn(operation, keyspace) && follows(operation))
+      .sort((a, b) => compareScriptPaths(getPath(a), getPath(b)) || a.span.start - b.span.start)
     const { history, isOrderKnown } = orderHistory(related, origin, position)
     const drop = findFinalDrop(history, origin, catalog)
     const built = buildQueryTable(
@@ -168,18 +167,19 @@ function findFinalDrop(
 }
 
 /** If several scripts create a table, another script continues those that are closest to it. */
-function followsOrigin(
-  operation: ScriptedOperation,
+function createOriginTest(
   origin: ScriptedOperation,
   origins: readonly ScriptedOperation[],
-): boolean {
-  const path = getPath(operation)
-  const getProximity = (other: ScriptedOperation) =>
-    getSequence(getPath(other)) === getSequence(path)
-      ? Number.POSITIVE_INFINITY
-      : countCommonFolders(getPath(other), path)
-  const proximity = getProximity(origin)
-  return origins.every(other => getProximity(other) <= proximity || !mayBeIn(other, getOperationKeyspace(origin)))
+): (operation: ScriptedOperation) => boolean {
+  const rivals = origins.filter(other => mayBeIn(other, getOperationKeyspace(origin))).map(getPath)
+  const [sequence, rivalSequences] = [getSequence(getPath(origin)), new Set(rivals.map(getSequence))]
+  return operation => {
+    const path = getPath(operation)
+    const own = getSequence(path)
+    if (own === sequence || rivalSequences.has(own)) return own === sequence
+    const proximity = countCommonFolders(getPath(origin), path)
+    return rivals.every(rival => countCommonFolders(rival, path) <= proximity)
+  }
 }
 
 /** A program drops a column after the table is created. Unless something adds it too, the order is clear. */
