@@ -174,8 +174,8 @@ export function isIrrelevantFile(file: SourceFile): boolean {
   if (isDependencyList(path)) return !findDriverDependency(file)
   if (isPrivateKeyName(path)) return !findFileKey(file)
   if (isSavedOutputCandidate(path) && mentionsSavedOutput(file.text.slice(0, getOutputSearchLength(path)))) return false
-  if (isServicePath(path)) return !mayConcernRepairs(file) && listClientMentions(file).length === 0
   if (mayConcernRepairs(file)) return false
+  if (isServicePath(path)) return listClientMentions(file).length === 0
   if (isContentCandidate(path)) return !isSchemaCandidate(path) || !isRelevantSource(path, file.text)
   const kind = detectFileKindByName(path)
   const isUndecided = kind === 'image-script' || (kind === undefined && mayDeclareNodes(path))
