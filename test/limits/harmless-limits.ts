@@ -146,7 +146,6 @@ export const harmlessLimits: Readonly<Record<string, readonly string[]>> = {
     'client/src/workspace-detection maxListedFiles maxFileBytes',
   ],
   'Source code is matched by tokens, and docs/limits.md says that most of it is not read.': [
-    'model/keyspace/program-tables maxDefinitionLength',
     'model/keyspace/table-lookup maxOperations maxDefinitions',
     'syntax/source-code/call-arguments maxValueSteps',
     'syntax/source-code/code-statements 500 maxExpressionTokens maxNesting',
