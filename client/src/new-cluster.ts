@@ -144,7 +144,9 @@ async function showReadmeAndMap(whatIf: WhatIfPanel, folder: vscode.Uri): Promis
 
 async function findEmptyWorkspaceFolder(): Promise<vscode.Uri | undefined> {
   const [only, second] = vscode.workspace.workspaceFolders ?? []
-  return only && !second && (await vscode.workspace.fs.readDirectory(only.uri)).length === 0 ? only.uri : undefined
+  if (!only || second) return undefined
+  const entries = await vscode.workspace.fs.readDirectory(only.uri)
+  return entries.every(([name]) => name === '.git') ? only.uri : undefined
 }
 
 async function pickNewFolder(name: string): Promise<vscode.Uri | undefined> {
