@@ -37,15 +37,6 @@ const pendingReplica: KnownCause = {
 
 const unavailableCauses: readonly KnownCause[] = [
   {
-    ...cause(
-      'The client picks coordinators in every datacenter, and a local level counts the replicas beside the coordinator.',
-      'Give the client a local datacenter. That needs no new replicas.',
-      'client/remote-coordinators',
-    ),
-    tag: 'remote-coordinators',
-    when: ({ level }) => level === undefined || level.startsWith('LOCAL_'),
-  },
-  {
     ...serialLevel,
     tag: 'serial-spans-datacenters',
     when: facts => facts.level === 'SERIAL' && mayNeedRemoteReplicas(facts),
@@ -101,6 +92,15 @@ const unavailableCauses: readonly KnownCause[] = [
     when: facts => !needsOneReplica(facts) && facts.available !== 0,
   },
   nodesDown,
+  {
+    ...cause(
+      'The client picks coordinators in every datacenter, and a local level counts the replicas beside the coordinator.',
+      'Give the client a local datacenter. That needs no new replicas.',
+      'client/remote-coordinators',
+    ),
+    tag: 'remote-coordinators',
+    when: ({ level }) => level === undefined || level.startsWith('LOCAL_'),
+  },
   {
     ...cause(
       'The keyspace uses SimpleStrategy, which may put the replicas in another datacenter.',
