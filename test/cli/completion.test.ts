@@ -23,7 +23,7 @@ test.each([
   ['foretell check --format js', ['json']],
   ['foretell check --update', ['--update-baseline']],
   ['foretell schema ', ['3.11', '4.0', '4.1', '5.0', '6.0']],
-  ['foretell explain seeds/too', ['seeds/too-few']],
+  ['foretell explain seeds/too', ['seeds/too-few', 'seeds/too-many']],
   ['foretell plan add-n', ['add-node']],
   ['foretell init --', ['--write', '--cassandra']],
   ['foretell calculate --format ', ['pretty', 'json']],

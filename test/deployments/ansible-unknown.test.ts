@@ -22,6 +22,7 @@ commitlog_sync: periodic
 commitlog_sync_period: 10s
 disk_failure_policy: stop
 authenticator: PasswordAuthenticator
+authorizer: CassandraAuthorizer
 default_keyspace_rf: 3
 allocate_tokens_for_local_replication_factor: 3
 endpoint_snitch: GossipingPropertyFileSnitch

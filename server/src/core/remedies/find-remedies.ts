@@ -27,6 +27,8 @@ export interface RemedySearch {
   readonly obstacle?: string
   /** What must be corrected first, as an imperative phrase. Nothing else is offered then. */
   readonly firstStep?: string
+  /** The finding that `firstStep` names. */
+  readonly blocker?: RawFinding
 }
 
 /** A remedy that changes only these needs no word on why the RF is not enough. */
@@ -67,8 +69,8 @@ function deferTo(finding: RawFinding | undefined, goal: Goal): RemedySearch {
     return { remedies: remedies.filter(remedy => reaches(goal, remedy)) }
   const firstStep = `First fix ${finding.rule}: ${finding.headline}`
   // Changing what a node has stored is safe only under the conditions that the finding itself gets.
-  if (finding.changesStored) return { remedies: [], firstStep }
-  return { remedies: [], firstStep: `${firstStep}. ${remedies[0]?.help ?? finding.help}` }
+  if (finding.changesStored) return { remedies: [], firstStep, blocker: finding }
+  return { remedies: [], firstStep: `${firstStep}. ${remedies[0]?.help ?? finding.help}`, blocker: finding }
 }
 
 /** A goal that the remedy of the keyspace does not reach gets one that includes it, or at least leaves it alone. */
