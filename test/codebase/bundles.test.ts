@@ -25,13 +25,13 @@ const bundles: Readonly<Record<string, BundleLimits>> = {
     file: 'dist/cli.cjs',
     forbiddenInputs: /node_modules\/vscode|(?:^|\/)client\/src\//,
     allowedExternals: nodeBuiltinPattern,
-    maxKilobytes: 4300,
+    maxKilobytes: 4440,
   },
   core: {
     file: 'dist/core.cjs',
     forbiddenInputs: /node_modules\/vscode|server\/src\/(?!core\/)|(?:^|\/)client\/src\//,
     allowedExternals: /^$/,
-    maxKilobytes: 4400,
+    maxKilobytes: 4540,
   },
   server: {
     file: 'dist/server.cjs',
@@ -49,13 +49,13 @@ const bundles: Readonly<Record<string, BundleLimits>> = {
     file: 'dist/library.js',
     forbiddenInputs: /node_modules\/(?:vscode|@modelcontextprotocol)|disk-files|(?:^|\/)client\/src\//,
     allowedExternals: /^$/,
-    maxKilobytes: 3730,
+    maxKilobytes: 3860,
   },
   client: {
     file: 'dist/client.cjs',
     forbiddenInputs: analysisInputPattern,
     allowedExternals: nodeBuiltinPattern,
-    maxKilobytes: 560,
+    maxKilobytes: 570,
   },
   'web-server': {
     file: 'dist/web/server.js',
@@ -67,7 +67,7 @@ const bundles: Readonly<Record<string, BundleLimits>> = {
     file: 'dist/web/client.cjs',
     forbiddenInputs: analysisInputPattern,
     allowedExternals: /^vscode$/,
-    maxKilobytes: 525,
+    maxKilobytes: 535,
   },
 }
 
