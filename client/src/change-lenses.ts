@@ -36,7 +36,10 @@ export function createChangeLensProvider(client: BaseLanguageClient) {
       provideCodeLenses: document =>
         // A line shows its first effect, and a fix if there is room. They stay until the next result.
         [...groupBy(getLines(document), ({ range }) => range.start.line).values()].flatMap(([line]) =>
-          [{ title: line!.title, command: 'foretell.explainRule', arguments: [line!.rule] }, ...line!.fixes.map(toCommand)]
+          [
+            { title: line!.title, command: 'foretell.explainRule', arguments: [line!.rule] },
+            ...line!.fixes.map(toCommand),
+          ]
             .slice(0, line!.room)
             .map(command => new vscode.CodeLens(toVsCodeRange(line!), command)),
         ),

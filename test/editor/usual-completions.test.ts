@@ -55,7 +55,10 @@ describe('cassandra.yaml', () => {
   })
 
   test.each(['', '# To do'])('the fix of the empty file "%s" makes it start', text => {
-    const snapshot = buildSnapshot({ ...parseFixture('#- cassandra: 5.0\n'), files: [{ path: 'cassandra.yaml', text }] })
+    const snapshot = buildSnapshot({
+      ...parseFixture('#- cassandra: 5.0\n'),
+      files: [{ path: 'cassandra.yaml', text }],
+    })
     const [fix] = snapshot.findings.find(({ rule }) => rule === 'settings/missing-key')!.fixes()
     const fixed = snapshot.withTexts(new Map([['cassandra.yaml', applyEdits(fix!.edits[0]!.span.file, fix!.edits)]]))
     expect(fixed.findings.filter(({ severity }) => severity === 'error')).toEqual([])

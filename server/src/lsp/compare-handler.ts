@@ -10,9 +10,13 @@ import { groupChanges, summarizeChangeReport } from '../core/change-review/chang
 import { buildChangeLenses } from '../core/change-review/change-lenses.ts'
 import { renderChangeMarkdown } from '../core/change-review/change-markdown.ts'
 import { buildChangeReportTask } from '../core/change-review/change-report.ts'
+import { type FoldedChanges, foldChanges } from '../core/change-review/fold-changes.ts'
 import { err, ok, type Result } from '../core/control-flow/result.ts'
 import type { Task } from '../core/control-flow/task.ts'
+import { getCodeLenses, maxLensesPerLine } from '../core/editor/code-lens.ts'
+import { foldConsequences } from '../core/findings/consequences.ts'
 import { joinSentences } from '../core/format/message-template.ts'
+import { offsetToPosition } from '../core/source/line-index.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 import type { Span } from '../core/source/span.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
@@ -20,15 +24,11 @@ import { createWorkspace, type Workspace } from '../core/workspace/workspace.ts'
 import { getFilesSnapshot } from './analysis.ts'
 import { toWorkspaceVersionOptions } from './client-settings.ts'
 import type { CompareParams, CompareResponse } from './custom-requests.ts'
-import { offsetToPosition } from '../core/source/line-index.ts'
-import { type FoldedChanges, foldChanges } from '../core/change-review/fold-changes.ts'
-import { foldConsequences } from '../core/findings/consequences.ts'
-import { getCodeLenses, maxLensesPerLine } from '../core/editor/code-lens.ts'
-import { holdBack } from './typing.ts'
 import { addChanges, groupDiagnosticsByUri } from './diagnostics.ts'
 import { setChanges, setComparisonBase } from './session.ts'
 import type { LanguageServerSession } from './session-state.ts'
 import { toLspLocation, toWorkspaceEdit } from './to-lsp.ts'
+import { holdBack } from './typing.ts'
 import { createWorkspaceRoots, findRootUri, uriToPath } from './uri-paths.ts'
 
 export const emptyCompareResponse: CompareResponse = { markdown: '', verdict: '', files: [], groups: [], lenses: [] }
@@ -172,7 +172,9 @@ export function* compareWithBaseRevision(session: LanguageServerSession): Task<C
         const edit = toWorkspaceEdit(edits, main.toUri)
         return edit ? [{ title, edit }] : []
       })
-      return location ? [{ ...lens, ...location, fixes: edits, room: Math.max(0, maxLensesPerLine - countLenses(span)) }] : []
+      return location
+        ? [{ ...lens, ...location, fixes: edits, room: Math.max(0, maxLensesPerLine - countLenses(span)) }]
+        : []
     }),
   }
 }

@@ -1,14 +1,14 @@
 /** Converts findings to LSP diagnostics, grouped by file. */
 
 import type { Diagnostic } from 'vscode-languageserver'
+import { getProblemKey } from '../core/change-review/fold-changes.ts'
 import { addToGroup } from '../core/collections/group-by.ts'
 import type { RuleUrlResolver } from '../core/editor/document-links.ts'
-import { getProblemKey } from '../core/change-review/fold-changes.ts'
-import type { LanguageServerSession } from './session-state.ts'
 import { addConsequences, foldConsequences } from '../core/findings/consequences.ts'
 import { expandOccurrences, type Finding, type FindingAtOccurrence } from '../core/findings/finding.ts'
 import type { Span } from '../core/source/span.ts'
 import { compareByLocation } from '../core/workspace/finding-order.ts'
+import type { LanguageServerSession } from './session-state.ts'
 import { getUnderlinedSpan, toDiagnostic, type UriResolver } from './to-lsp.ts'
 
 /** Lists findings as an editor shows them: consequences folded, and one entry for each occurrence. */
@@ -16,7 +16,10 @@ export const listProblems = (findings: readonly Finding[]): readonly FindingAtOc
   foldConsequences(findings).flatMap(expandOccurrences)
 
 /** Adds what the last comparison folded under a finding. */
-export function addChanges({ changes, base }: LanguageServerSession, finding: FindingAtOccurrence): FindingAtOccurrence {
+export function addChanges(
+  { changes, base }: LanguageServerSession,
+  finding: FindingAtOccurrence,
+): FindingAtOccurrence {
   return addConsequences(finding, changes?.folded.get(getProblemKey(finding)), base?.name)
 }
 

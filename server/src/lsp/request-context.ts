@@ -1,17 +1,17 @@
 /** Finds the snapshot and the file that a request about a document refers to. */
 import type { Range } from 'vscode-languageserver'
+import { getProblemKey } from '../core/change-review/fold-changes.ts'
+import type { FindingAtOccurrence } from '../core/findings/finding.ts'
 import { offsetToPosition } from '../core/source/line-index.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { applyChanges, getAnalysis } from './analysis.ts'
-import { getProblemKey } from '../core/change-review/fold-changes.ts'
-import type { FindingAtOccurrence } from '../core/findings/finding.ts'
-import { holdBack, keepLenses } from './typing.ts'
 import { addChanges, listFindingsInRange, toDiagnostics } from './diagnostics.ts'
 import { getEarlyFindings, getKnownPart, getSnapshotOfFile } from './first-pass.ts'
 import type { LanguageServerSession, LspRequestContext } from './session-state.ts'
 import { getStaleLineMap, hasErrorOnLine, shiftLspPositions, toShownDiagnostics } from './stale-files.ts'
 import type { Analysis } from './synced-workspace.ts'
 import { toDiagnostic, type UriResolver } from './to-lsp.ts'
+import { holdBack, keepLenses } from './typing.ts'
 import { canonicalizeUri, toStandalonePath, uriToPath } from './uri-paths.ts'
 
 const isPaste = ({ paste }: LanguageServerSession, uri: string): boolean =>

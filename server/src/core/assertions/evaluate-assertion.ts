@@ -127,7 +127,8 @@ function settleLocality({ scenario: { cluster, logins }, doubts, expected }: Ass
       ? listGapsAffecting({ complete: false, notAnalyzed: doubt.entries }, ['clients'])
       : [],
   )
-  if (entries.length > 0) return createUndecidedResult(describeDoubts([{ reason: 'not-analyzed', entries }])[0]!.cause, makeReadable)
+  if (entries.length > 0)
+    return createUndecidedResult(describeDoubts([{ reason: 'not-analyzed', entries }])[0]!.cause, makeReadable)
   return logins && expected.requests.some(hasUnknownUser) ? assumedRoleResult : passedAssertionResult
 }
 

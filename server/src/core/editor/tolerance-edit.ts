@@ -13,7 +13,9 @@ import { listSimulatedClusters, type Snapshot } from '../workspace/snapshot.ts'
 /** Returns undefined if as many nodes may be down as in the base, or if one of the numbers is not known. */
 export function describeToleranceEdit(base: Snapshot, after: Keyspace): string | undefined {
   const before = listSimulatedClusters(base)
-    .filter(({ name, hasAssumedNodes }) => (hasAssumedNodes ? after.cluster?.hasAssumedNodes : name === after.cluster?.name))
+    .filter(({ name, hasAssumedNodes }) =>
+      hasAssumedNodes ? after.cluster?.hasAssumedNodes : name === after.cluster?.name,
+    )
     .flatMap(({ keyspaces }) => keyspaces)
     .find(({ name, nameSpan }) => name === after.name && nameSpan.file.path === after.nameSpan.file.path)
   if (!before) return undefined

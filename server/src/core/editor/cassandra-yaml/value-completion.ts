@@ -77,8 +77,7 @@ function suggestValues(context: ValueContext): readonly Suggestion[] {
   const { series, key, definition, isItem } = context
   if (isSecretSetting(key)) return []
   const classes = listValidClasses(context)
-  if (classes.length > 0)
-    return acceptsClassName(context) ? classes.map(suggestClass) : []
+  if (classes.length > 0) return acceptsClassName(context) ? classes.map(suggestClass) : []
   if (key === 'inherits' || !definition) return []
   const isList = definition.type.endsWith('[]') || definition.type === 'List' || definition.type === 'Set'
   if (isItem && !isList) return []
@@ -206,7 +205,9 @@ function findCandidateClusters(snapshot: Snapshot, path: string): readonly Clust
 
 /** Lists the nodes that a file is likely to resemble, without those that use it. */
 export function listOtherNodes(snapshot: Snapshot, path: string): readonly Node[] {
-  return findCandidateClusters(snapshot, path).flatMap(({ nodes }) => nodes.filter(({ yaml }) => yaml?.file.path !== path))
+  return findCandidateClusters(snapshot, path).flatMap(({ nodes }) =>
+    nodes.filter(({ yaml }) => yaml?.file.path !== path),
+  )
 }
 
 function findNodeAddress(node: Node): string | undefined {

@@ -25,7 +25,9 @@ export function suggestInAlterTable(context: StatementContext): readonly Suggest
   const table = rest.length === 0 || startsItem(rest) ? findTableAfter(tokens[nameIndex - 1]!.text, context) : undefined
   // Only the columns of the primary key can be renamed, and only the others can be dropped.
   return [...(table?.columns.values() ?? [])]
-    .filter(({ name }) => isKeyColumn(table!, name) === (action === 'rename') && !rest.some(({ text }) => text === name))
+    .filter(
+      ({ name }) => isKeyColumn(table!, name) === (action === 'rename') && !rest.some(({ text }) => text === name),
+    )
     .map(({ name, type }, rank) => {
       const label = formatCqlIdentifier(name)
       return { label, kind: 'key', detail: formatCqlType(type), insertText: label, rank }

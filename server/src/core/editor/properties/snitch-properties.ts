@@ -66,7 +66,12 @@ function suggestUnusedKeys(parsed: ParsedSnitchProperties): readonly Suggestion[
 function suggestValues(key: string, { clusters }: Snapshot, parsed: ParsedSnitchProperties): readonly Suggestion[] {
   const datacenters = clusters.flatMap(cluster => cluster.datacenters)
   if (key === 'dc')
-    return dedupeByLabel(datacenters.map(({ name, nodes }) => ({ ...suggestName(name, pluralize(nodes.length, 'node')), rank: -nodes.length })))
+    return dedupeByLabel(
+      datacenters.map(({ name, nodes }) => ({
+        ...suggestName(name, pluralize(nodes.length, 'node')),
+        rank: -nodes.length,
+      })),
+    )
   if (key === 'prefer_local') return ['false', 'true'].map(label => ({ label, kind: 'value', insertText: label }))
   if (key !== 'rack') return []
   const selected = datacenters.filter(({ name }) => name === findPropertyEntry(parsed, 'dc')?.value.trim())

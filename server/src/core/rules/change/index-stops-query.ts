@@ -1,11 +1,11 @@
 /** Reports a new index that a working query will use before it is built. */
 
 import { lazy } from '../../cache/memoize.ts'
+import type { ModelRevision } from '../../changes/model-revision.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { createIndexUserSearch } from '../../model/keyspace/working-reads.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
-import type { ModelRevision } from '../../changes/model-revision.ts'
 import { defineRule } from '../rule.ts'
 import { getLineNumber } from '../shared/line-edits.ts'
 import { locateSchemaChange } from './schema-change-locations.ts'
@@ -58,8 +58,11 @@ CREATE INDEX by_status ON orders (status);
     for (const edit of [...clusters, outsideClusters])
       for (const change of edit.schemaChanges) {
         const { action, operation, skippedBecause } = change
-        if (action !== 'created' || operation.objectKind !== 'index' || skippedBecause || operation.role !== 'forward') continue
-        const queries = reported.has(operation.span) ? [] : getSearch()(operation).map(span => findInRevision(span, after))
+        if (action !== 'created' || operation.objectKind !== 'index' || skippedBecause || operation.role !== 'forward')
+          continue
+        const queries = reported.has(operation.span)
+          ? []
+          : getSearch()(operation).map(span => findInRevision(span, after))
         reported.add(operation.span)
         if (queries.length === 0) continue
         const places = queries.map(span => `${span.file.path}:${getLineNumber(span)}`)
@@ -68,7 +71,9 @@ CREATE INDEX by_status ON orders (status);
           headline: `The ${places.length > 1 ? 'queries' : 'query'} at ${formatList(places, 3)} will fail until this index is built`,
           detail: 'Cassandra uses the index at once, and each node builds it from the whole table.',
           help: 'Create the index while such failures are acceptable, or first deploy code that does not restrict the column',
-          related: queries.filter(({ file }) => file === after.parsed.get(file.path)?.file).map(span => ({ span, message: 'the query' })),
+          related: queries
+            .filter(({ file }) => file === after.parsed.get(file.path)?.file)
+            .map(span => ({ span, message: 'the query' })),
         }
       }
   },
