@@ -42,6 +42,14 @@ const dropTestExamples = {
   },
 }
 
+/** The MCP SDK imports zod as a whole, with its messages in every language. Only the English ones are ever used. */
+const dropZodLocales = {
+  name: 'drop-zod-locales',
+  setup({ onLoad }) {
+    onLoad({ filter: /zod.v4.locales.index\.js$/ }, () => ({ contents: "export { default as en } from './en.js'" }))
+  },
+}
+
 const servers = { node: 'server/src/entry/node.ts', browser: 'server/src/entry/browser.ts' }
 
 /** Every bundle: where it starts, where it goes. */
@@ -70,7 +78,7 @@ export const bundles = {
     external: ['./core.cjs'],
     plugins: [coreFrom("require('./core.cjs')")],
   },
-  mcp: { entry: 'server/src/entry/mcp.ts', outfile: 'dist/mcp.cjs', ...node },
+  mcp: { entry: 'server/src/entry/mcp.ts', outfile: 'dist/mcp.cjs', ...node, plugins: [dropZodLocales] },
   library: {
     entry: 'server/src/library/analyse.ts',
     outfile: 'dist/library.js',

@@ -43,7 +43,7 @@ const bundles: Readonly<Record<string, BundleLimits>> = {
     file: 'dist/mcp.cjs',
     forbiddenInputs: /server\/src\/(?:cli|lsp)\/|server\/src\/core\/(?!catalog\/versions\/version-series\.ts)/,
     allowedExternals: nodeBuiltinPattern,
-    maxKilobytes: 700,
+    maxKilobytes: 470,
   },
   library: {
     file: 'dist/library.js',

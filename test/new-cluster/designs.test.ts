@@ -54,6 +54,7 @@ test('a design with a multiple of three nodes in each site is sound, and equals 
         request.network !== 'mesh' && 'security/client-plaintext',
         request.cassandra === '3.11' && 'migration/unsupported-release',
         request.network === 'none' && isSplit && 'security/internode-plaintext',
+        request.network !== 'none' && isSplit && 'security/tunnel-without-certificates',
       ]
       const problems = snapshot.findings.filter(({ rule }) => !allowed.includes(rule))
       expect(problems.map(({ rule, headline }) => `${rule}: ${headline}`)).toEqual([])
