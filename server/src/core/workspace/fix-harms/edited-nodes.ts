@@ -1,7 +1,7 @@
 /** Finds the nodes that a fix changes, and builds each as it would be afterward. */
 
 import { LruCache } from '../../cache/lru-cache.ts'
-import { memoize, memoizeByKey } from '../../cache/memoize.ts'
+import { memoize, memoizeByKey, memoizeWithKey } from '../../cache/memoize.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { replaceNodeFile } from '../../model/node/create-node.ts'
@@ -21,12 +21,13 @@ export type NodeSources = Pick<Snapshot, 'nodes' | 'templates' | 'withTexts'>
 
 export function listEditedNodes(edits: readonly TextEdit[], sources: NodeSources): readonly BeforeAfter<Node>[] {
   const edited = new Map<Node, Node>()
+  const parse = sources.nodes.length > maxCachedNodes ? parseWithEdits : parseOnce
   for (const [path, fileEdits] of groupBy(edits, ({ span }) => span.file.path)) {
     const owners = [sources.nodes, sources.templates].flatMap(nodes => indexNodesByFile(nodes)(path))
     if (owners.some(node => node.deployed && !findNodeFile(node, path) && !isHostFile(node, path)))
       return renderAgain(edits, sources)
     const { file } = fileEdits[0]!.span
-    const parseEdited = memoize((parsed: NodeFile) => parseWithEdits(parsed, file, fileEdits))
+    const parseEdited = memoize((parsed: NodeFile) => parse(parsed, file, fileEdits))
     for (const node of owners) {
       const parsed = findNodeFile(node, path)
       if (parsed && (parsed.kind !== 'cassandra-yaml' || fileEdits.some(mayChangeIdentity)))
@@ -45,16 +46,23 @@ const findNodeFile = ({ yaml, rackdc, topology }: Node, path: string): NodeFile 
 const isHostFile = ({ jvmOptions, environmentScript, wireguard }: Node, path: string): boolean =>
   [...jvmOptions, environmentScript, ...wireguard].some(parsed => parsed?.file.path === path)
 
-const maxEditedFiles = 200
-/** Every full pass assesses the same fixes again, often one for each node of a cluster. */
-const editedFiles = new LruCache<string, { file: SourceFile; before: NodeFile; after: ParsedFile }>(maxEditedFiles)
+const parseWithEdits = (before: NodeFile, file: SourceFile, edits: readonly TextEdit[]): ParsedFile =>
+  parseAs(before, { ...file, text: applyEdits(file, edits) })
 
-function parseWithEdits(before: NodeFile, file: SourceFile, edits: readonly TextEdit[]): ParsedFile {
-  const key = JSON.stringify([file.path, ...edits.map(({ span, newText }) => [span.start, span.end, newText])])
-  const cached = editedFiles.get(key)
-  if (cached?.before === before && cached.file === file) return cached.after
-  const after = parseAs(before, { ...file, text: applyEdits(file, edits) })
-  editedFiles.set(key, { file, before, after })
+/** With more nodes, a second parsed file for each would take too much memory. */
+const maxCachedNodes = 200
+const maxCachedFixes = 4
+const getEditedFiles = memoizeWithKey(
+  (_before: NodeFile, _file: SourceFile) => new LruCache<string, ParsedFile>(maxCachedFixes),
+  (before, file) => [before, file],
+)
+
+/** Every full pass assesses the same fixes again, often one for each node of a cluster. */
+function parseOnce(before: NodeFile, file: SourceFile, edits: readonly TextEdit[]): ParsedFile {
+  const cache = getEditedFiles(before, file)
+  const key = JSON.stringify(edits.map(({ span, newText }) => [span.start, span.end, newText]))
+  const after = cache.get(key) ?? parseWithEdits(before, file, edits)
+  cache.set(key, after)
   return after
 }
 
