@@ -207,3 +207,11 @@ test('a history has no order to the index of another', () => {
   expect(check(`${schema}#- a/1_index.cql\n${index}\n${drop}`)).toEqual([])
   expect(check(`${schema}${index}\n${drop}`)).toEqual(['error cql/schema-rejected'])
 })
+
+test('the Flyway of a service with an SQL database claims no folder of the same name elsewhere', () => {
+  const settings =
+    '#- billing/src/main/resources/application.properties\nspring.flyway.locations=classpath:db/migration\n'
+  const scripts = (service: string) => `#- ${service}/src/main/resources/db/migration/001_orders.cql\n${orders}\n`
+  expect(check(settings + scripts('orders'))).toEqual([])
+  expect(String(check(settings + scripts('billing')))).toContain('cql/misnamed-script')
+})

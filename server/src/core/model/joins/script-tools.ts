@@ -6,7 +6,7 @@ import { type MigrationToolName, migrationToolNames, migrationTools } from '../.
 import { groupBy } from '../../collections/group-by.ts'
 import { keepBest, unique } from '../../collections/lists.ts'
 import { isRendered } from '../../source/rendered-file.ts'
-import { baseName, dirName, getCommonFolder, type SourceFile } from '../../source/source-file.ts'
+import { baseName, dirName, getCommonFolder, isInFolder, type SourceFile } from '../../source/source-file.ts'
 import { isDocumentation, listCqlshInputs, listKeyspaceCreations } from '../../syntax/cql/script-mentions.ts'
 import { listToolSettings, type ToolOptions, type ToolSettings, unseenValue } from '../../syntax/cql/tool-settings.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
@@ -99,10 +99,15 @@ function findToolByNames(scripts: readonly string[]): MigrationToolName | undefi
 /** A file with several commands of golang-migrate may give each folder other options. */
 function listUses(file: SourceFile, folders: Folders, paths: readonly string[]): readonly Use[] {
   return listToolSettings(file).flatMap(settings => {
+    // Another service may have a folder of the same name for its SQL database.
+    const mayBeOwn = (folder: string): boolean =>
+      settings.isForCassandra ||
+      isInFolder(`${folder}/*`, dirName(file.path)) ||
+      fitsTool(settings.tool, folder, folders.get(folder)!)
     const commands = listCommands(file).flatMap(command =>
       listToolSettings(command).flatMap(own => {
         if (own.tool !== settings.tool) return []
-        const named = listNamedFolders(command, own, folders, paths)
+        const named = listNamedFolders(command, own, folders, paths).filter(mayBeOwn)
         const isComplete = own.tool === 'golang-migrate' && own.isForCassandra
         return named.length > 0
           ? { ...(isComplete ? own : settings), path: file.path, folders: named, isCertain: true }
@@ -110,7 +115,7 @@ function listUses(file: SourceFile, folders: Folders, paths: readonly string[]):
       }),
     )
     if (commands.length > 0) return commands
-    const named = listNamedFolders(file, settings, folders, paths)
+    const named = listNamedFolders(file, settings, folders, paths).filter(mayBeOwn)
     const fitting = [...folders].flatMap(([folder, scripts]) =>
       fitsTool(settings.tool, folder, scripts) ? folder : [],
     )
