@@ -1,5 +1,6 @@
 /** Applies a fix to a copy of the workspace, and reports which findings go and which come. */
 
+import { memoize } from '../../cache/memoize.ts'
 import type { Task } from '../../control-flow/task.ts'
 import { listFindingEntityNames } from '../../findings/create-finding.ts'
 import type { EntityResolver } from '../../findings/entity-names.ts'
@@ -25,11 +26,11 @@ export interface Trial {
  * An id can change with a fix, for example with the name of the cluster. So a finding is also recognized by its rule
  * and its line, whether that line has moved or was edited.
  */
-function listPlaceKeys({ rule, span }: RawFinding): readonly string[] {
+const listPlaceKeys = memoize(({ rule, span }: RawFinding): readonly string[] => {
   const { file, start } = resolveOrigin(span)
   const { line } = offsetToPosition(file, start)
   return [`${rule} ${file.path} ${line}`, `${rule} ${file.path}\n${getLineText(file, line).slice(0, 200)}`]
-}
+})
 
 const listKeys = ({ occurrences }: Finding) => occurrences.flatMap(listPlaceKeys)
 
