@@ -15,6 +15,7 @@ export const harmlessLimits: Readonly<Record<string, readonly string[]>> = {
     'syntax/yaml/block-cache maxBlockCharacters maxKeyIndexes',
     'syntax/yaml/tool-yaml-blocks minSplitLength maxSplitDepth maxCachedCharacters',
     'syntax/yaml/yaml-tree maxCachedYamlEntries',
+    'workspace/fix-harms/assess-fixes maxAssessedHelps',
     'workspace/fix-harms/edited-nodes maxCachedNodes maxLinesOfSetting',
     'workspace/incremental-check maxOwners',
     'entry/content-scan overlapLength',

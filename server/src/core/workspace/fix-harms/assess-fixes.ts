@@ -3,7 +3,7 @@
  * them, before they are mapped to templates and manifests. `state-harms.ts` puts the result into words.
  */
 
-import { lazy } from '../../cache/memoize.ts'
+import { lazy, memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import type { EntityResolver } from '../../findings/entity-names.ts'
 import type { RawFinding } from '../../findings/finding.ts'
@@ -21,7 +21,12 @@ export interface HarmContext extends Pick<NodeHarmContext, 'findDeployed'> {
   readonly snapshot: NodeSources & Pick<Snapshot, 'joins' | 'configs' | 'getFallbackVersion'>
   readonly names: EntityResolver
   readonly errorLines: ErrorLines
+  /** Counts the places in the file of a finding that its rule reports. */
+  readonly countAlike: (finding: RawFinding) => number
 }
+
+/** Each fix parses cassandra.yaml again. With more findings of one rule in it, only the fixes state conditions. */
+const maxAssessedHelps = 50
 
 /** `findings` are all that the rules report on the snapshot. */
 export function createHarmContext(
@@ -29,7 +34,11 @@ export function createHarmContext(
   names: EntityResolver,
   findings: readonly RawFinding[],
 ): HarmContext {
-  return { snapshot, names, errorLines: indexErrorLines(findings, names) }
+  const getKey = ({ rule, span }: RawFinding): string => `${rule} ${span.file.path}`
+  const getAlike = lazy(() => groupBy(findings, getKey))
+  const countPlaces = memoize((alike: readonly RawFinding[]) => new Set(alike.map(({ span }) => span.start)).size)
+  const countAlike = (finding: RawFinding): number => countPlaces(getAlike().get(getKey(finding)) ?? [])
+  return { snapshot, names, errorLines: indexErrorLines(findings, names), countAlike }
 }
 
 const toNodeContext = ({ names, findDeployed }: HarmContext): NodeHarmContext => ({
@@ -67,8 +76,10 @@ export function assessFixes(finding: RawFinding, context: HarmContext): RawFindi
   const getFixes = lazy(() => finding.fixes(context.names).map(assess))
   const listAdviceHarms = (): readonly FixHarm[] => {
     if (finding.newName) return listRunHarms(finding.span.file)
+    const kind = context.snapshot.joins.getKind(finding.span.file)
+    const isCrowded = kind === 'cassandra-yaml' && context.countAlike(finding) > maxAssessedHelps
     // No fix of a tunnel has a condition, and those of a large mesh take long to compute.
-    const [first] = context.snapshot.joins.getKind(finding.span.file) === 'wireguard' ? [] : getFixes()
+    const [first] = kind === 'wireguard' || isCrowded ? [] : getFixes()
     if (first) return first.harms ?? []
     return finding.changesStored?.flatMap(change => assessStoredValue(change, toNodeContext(context))) ?? []
   }
