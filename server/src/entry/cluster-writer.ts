@@ -62,7 +62,8 @@ function writeFolder(folder: string, files: readonly NewFile[]): string | undefi
       ? join(folder, '.foretell-')
       : join(dirname(folder), `.foretell-${basename(folder).slice(0, 50)}-`)
     removeLeftovers(prefix)
-    if (exists && readdirSync(folder).length > 0) return 'it is not empty. Choose a new or empty folder'
+    if (exists && readdirSync(folder).some(name => name !== '.git'))
+      return 'it is not empty. Choose a new or empty folder'
     const staging = prefix + randomUUID()
     makeFolder(dirname(staging))
     mkdirSync(staging)

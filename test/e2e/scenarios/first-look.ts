@@ -98,6 +98,8 @@ export async function run(stage: Stage, checkAccessibility: () => Promise<void>)
     const viewport = page.viewportSize()!
     await runCommand('View: Close All Editors')
     await runCommand('Foretell: Get Started')
+    // VS Code remembers that an earlier scenario did this step, and then expands the next one.
+    await page.locator('.getting-started-step .step-title', { hasText: 'Sketch a cluster' }).click()
     await page.locator('.getting-started-step.expanded', { hasText: 'Sketch a cluster' }).waitFor()
     await picture('walkthrough')
     await page.locator('.getting-started-step.expanded').getByRole('button', { name: 'New Cluster…' }).click()
