@@ -4,7 +4,7 @@
  * source maps: `[watch] build started` and `[watch] build finished` are what .vscode/tasks.json waits for.
  */
 
-import { chmodSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { chmodSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as esbuild from 'esbuild'
 import { bundles } from './bundles.mjs'
@@ -27,6 +27,15 @@ function settingsOf(name) {
   }
 }
 
+/**
+ * esbuild escapes nothing in regular expressions and tagged templates. With one such character, V8 keeps two bytes for
+ * each character of the bundle.
+ */
+function escapeRemainingCharacters(path) {
+  const toEscape = character => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`
+  writeFileSync(path, readFileSync(path, 'utf8').replace(/[\u0080-\uffff]/g, toEscape))
+}
+
 /** As it is shipped; how many bytes it has. */
 async function build(name) {
   const settings = settingsOf(name)
@@ -37,6 +46,7 @@ async function build(name) {
     sourcemap: process.argv.includes('--sourcemap'),
     logLevel: 'warning',
   })
+  if (settings.charset === 'ascii') escapeRemainingCharacters(join(root, settings.outfile))
   if (name === 'cli') chmodSync(join(root, settings.outfile), 0o755)
   mkdirSync(join(root, 'dist/meta'), { recursive: true })
   writeFileSync(join(root, `dist/meta/${name}.json`), JSON.stringify(result.metafile))
