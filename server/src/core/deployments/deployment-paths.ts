@@ -1,4 +1,5 @@
 /** Lists the workspace files that a deployment is built from. */
+import { memoize } from '../cache/memoize.ts'
 import { listOriginFiles } from '../source/rendered-file.ts'
 import type { Deployment } from './deployment.ts'
 import type { UnreadableDeploymentFile } from './unreadable/unreadable-file.ts'
@@ -7,7 +8,7 @@ import type { UnreadableDeploymentFile } from './unreadable/unreadable-file.ts'
  * Returns the paths of the files that declare the deployment, and of those that its nodes start with or are rendered
  * from.
  */
-export function listDeploymentPaths(deployment: Deployment): readonly string[] {
+export const listDeploymentPaths = memoize((deployment: Deployment): readonly string[] => {
   const { nodes, nonNodes, meshHosts = [], schemas, usedPaths, readError } = deployment
   const rendered = [
     ...schemas,
@@ -20,7 +21,7 @@ export function listDeploymentPaths(deployment: Deployment): readonly string[] {
     ...[...nodes, ...nonNodes].map(({ span }) => span.file.path),
     ...rendered.flatMap(file => (file ? listOriginFiles(file).map(({ path }) => path) : [])),
   ]
-}
+})
 
 /** Checks whether a deployment declares a Cassandra node or a host of a mesh. */
 export const hasHosts = ({ nodes, meshHosts = [] }: Pick<Deployment, 'nodes' | 'meshHosts'>): boolean =>

@@ -31,7 +31,8 @@ const textSkippers = {
 /** Returns the marker lines of a file, without their line breaks. A file with a whole conflict has none. */
 export const listLeftoverMarkers = memoizeByKey((file: SourceFile, syntax: MarkerSyntax): readonly Span[] => {
   const { text } = file
-  const startsLine = (marker: string) => text.startsWith(marker) || text.includes(`\n${marker}`)
+  // A search for a text that starts with a line break stops at every line.
+  const startsLine = (marker: string) => text.includes(marker) && `\n${text}`.includes(`\n${marker}`)
   if (!['<<<<<<<', '=======', '>>>>>>>', '|||||||'].some(startsLine) || findMergeConflict(file)) return []
   const markers: Span[] = []
   for (let offset = 0; offset < text.length; ) {

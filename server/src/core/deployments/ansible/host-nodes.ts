@@ -129,10 +129,10 @@ function fillUnknownFile(hostFile: AnsibleHostFile, host: InventoryHost, invento
   const location = { path: `${inventoryPath}/${host.name}/${target.name}`, declaration: host.span }
   const content = file ?? createUnknownFile(target.kind, span, location)
   if (target.kind !== 'yaml') return { ...hostFile, file: content }
-  if (!`\n${content.text}`.includes(`\n${unknownLines}`))
-    return { ...hostFile, file: hostFile.origin === 'written' ? markWhole(content) : content }
+  const hasLine = (start: string) => content.text.startsWith(start) || content.text.includes(`\n${start}`)
+  if (!hasLine(unknownLines)) return { ...hostFile, file: hostFile.origin === 'written' ? markWhole(content) : content }
   // A file needs two settings to be recognized as a cassandra.yaml.
-  const missing = ['cluster_name', 'endpoint_snitch'].filter(key => !`\n${content.text}`.includes(`\n${key}:`))
+  const missing = ['cluster_name', 'endpoint_snitch'].filter(key => !hasLine(`${key}:`))
   const parts = missing.map(key => createJinjaString(`${key}: ${unknownLines}`))
   return { ...hostFile, file: spliceFile(content, [{ start: 0, end: 0, parts }], span) }
 }

@@ -11,6 +11,7 @@ import type { SourceFile } from '../../source/source-file.ts'
 import { parseFile } from '../../syntax/file-kind.ts'
 import { assembleNetworkConfigs, withManagedInterfaces } from '../../syntax/network-config/network-config.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
+import { getDerivedFileBlocks } from '../../syntax/yaml/block-cache.ts'
 import type { Project } from '../joins/file-purpose.ts'
 import type { NodeConfig } from '../project-config/project-config.ts'
 import { type DeploymentSummary, getDeploymentSummary } from './deployment-summary.ts'
@@ -19,7 +20,7 @@ import { addCompanionFile, isCompanionFile, type NodeDraft } from './node-draft.
 const emptyNodeConfig: NodeConfig = {}
 
 /** Parses a rendered file. Memoized by object identity. */
-const parseRenderedFile = memoize((file: SourceFile) => parseFile(file))
+const parseRenderedFile = memoize((file: SourceFile) => parseFile(file, getDerivedFileBlocks()))
 
 /** The workspace files that have already been parsed. */
 export type ParsedFiles = ReadonlyMap<SourceFile, ParsedFile>

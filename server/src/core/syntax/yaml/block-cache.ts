@@ -1,7 +1,7 @@
 /**
  * Parses cassandra.yaml block by block, a block being one top-level setting or one run of comments. The files of many
  * hosts differ in a few lines, so they share the parsed blocks, and an entry gets its spans in a file only on demand.
- * A file with anything but plain settings is parsed as a whole. `root.entries` computes all spans, so a rule that needs
+ * A file with anything but settings and comments is parsed whole. `root.entries` computes all spans, so a rule that needs
  * a few keys should use `findYamlEntry` or `createYamlEntrySearch`.
  *
  * Parsing every file as a whole costs 60% more CPU time and twice the memory at 1,000 nodes, beyond both limits.
@@ -36,7 +36,8 @@ export interface YamlBlockCache {
   readonly parseBlocks: TextPieceMapper<CachedBlock>
   /** By the joined keys, so that files with the same keys share one index. */
   readonly keyIndexes: LruCache<string, YamlKeyIndex>
-  readonly locatedEntries: LruCache<BlockFile, LocatedEntries>
+  /** Without it, each file keeps its own. */
+  readonly locatedEntries: LruCache<BlockFile, LocatedEntries> | undefined
 }
 
 /** The entries of one file with their spans in that file, created on demand. */
@@ -57,13 +58,16 @@ const maxBlockCharacters = 1_000_000
 const maxKeyIndexes = 16
 
 /** `maxLocatedFiles`: the number of files whose located entries are cached. */
-export function createYamlBlockCache(maxLocatedFiles: number): YamlBlockCache {
+export function createYamlBlockCache(maxLocatedFiles?: number): YamlBlockCache {
   return {
     parseBlocks: createTextPieceMapper(maxBlockCharacters, text => parseBlock({ path: '', text })),
     keyIndexes: new LruCache(maxKeyIndexes),
-    locatedEntries: new LruCache(maxLocatedFiles),
+    locatedEntries: maxLocatedFiles === undefined ? undefined : new LruCache(maxLocatedFiles),
   }
 }
+
+/** For the files that are derived from those of a workspace, by a deployment or a fix. It retains none of them. */
+export const getDerivedFileBlocks = lazy(() => createYamlBlockCache())
 
 /** Parses a file through the cache. Returns undefined if the file contains anything but settings and comments. */
 export function parseYamlWithBlockCache(file: SourceFile, cache: YamlBlockCache): YamlMapping | undefined {
@@ -90,7 +94,9 @@ export function parseYamlWithBlockCache(file: SourceFile, cache: YamlBlockCache)
 
 function createMapping(source: BlockFile, span: Span, { keyIndexes, locatedEntries }: YamlBlockCache): YamlMapping {
   const { blocks } = source
-  const locate = () => locatedEntries.get(source) ?? locatedEntries.set(source, locateOnDemand(source))
+  const locate = locatedEntries
+    ? () => locatedEntries.get(source) ?? locatedEntries.set(source, locateOnDemand(source))
+    : lazy(() => locateOnDemand(source))
   const joinedKeys = blocks.map(({ key }) => key.text).join('\n')
   const table: YamlEntryTable = {
     keys: keyIndexes.get(joinedKeys) ?? keyIndexes.set(joinedKeys, getYamlKeyIndex(blocks)),
@@ -118,40 +124,26 @@ function locateOnDemand(source: BlockFile): LocatedEntries {
   return { at, allEntries: lazy(() => source.blocks.map((_, index) => at(index))) }
 }
 
-/** Matches syntax whose effect may extend beyond its block: anchors, tags, block scalars and document markers. */
-const nonLocalSyntaxPattern = /[&*!|>]|^(?:---|\.\.\.|\?)/m
+/** Matches what may have an effect beyond its block: anchors, tags, block scalars, markers and open placeholders. */
+const nonLocalSyntaxPattern = /[&*!|>]|\{[{%#]|<%|ENC\[|^(?:---|\.\.\.|\?)/m
 const otherLineBreakPattern = /[\r\x85\u2028\u2029\ufeff]/
 const commentPattern = /(?:^|[ \t])#.*/gm
 
 function parseBlock(file: SourceFile): CachedBlock {
   const { text } = file
   const masked = maskYamlTemplate(file)
-  if (masked.text !== text || masked.isTemplate || masked.keysMayBeElsewhere) return 'whole'
-  // A bare `$NAME` is a placeholder that masking leaves as it is.
-  if (masked.overlapsPlaceholder(0, text.length)) return 'whole'
+  if (masked.isTemplate || masked.keysMayBeElsewhere) return 'whole'
   if (otherLineBreakPattern.test(text) || findControlCharacter(text)) return 'whole'
   if (/^[#\n]/.test(text)) return /^[ \t]*[^#\s]/m.test(text) ? 'whole' : 'comments'
-  if (!/^\w/.test(text) || nonLocalSyntaxPattern.test(text.replace(commentPattern, ''))) return 'whole'
-  const { root, problems } = parseYamlDocument(file)
+  if (!/^\w/.test(text) || nonLocalSyntaxPattern.test(masked.text.replace(commentPattern, ''))) return 'whole'
+  const { root, problems } = parseYamlDocument(file, masked)
   if (problems.length > 0 || root?.kind !== 'mapping' || root.flow || root.entries.length !== 1) return 'whole'
-  const [entry] = root.entries
-  const isTemplated = hasPlaceholder(markUppercasePlaceholders(root, file))
-  if (entry!.key.text === 'sops' || isTemplated) return 'whole'
+  const [entry] = markUppercasePlaceholders(root, file).entries
+  if (entry!.key.text === 'sops' || entry!.key.placeholder) return 'whole'
   // Using the string as a property name makes the engine intern it, so that map lookups need not compare its
   // characters.
   const [name] = Object.keys({ [entry!.key.text]: true })
   return { ...entry!, key: { ...entry!.key, text: name! } }
-}
-
-function hasPlaceholder(node: YamlNode | undefined): boolean {
-  switch (node?.kind) {
-    case 'mapping':
-      return node.entries.some(({ key, value }) => key.placeholder || hasPlaceholder(value))
-    case 'sequence':
-      return node.items.some(hasPlaceholder)
-    default:
-      return node?.placeholder === true
-  }
 }
 
 function relocateBlock({ file, blocks, starts }: BlockFile, index: number): YamlEntry {

@@ -1,7 +1,7 @@
 /** Parser for cassandra.yaml, which may also be a template. */
 
 import { hasTemplateSuffix, stripTemplateSuffix } from '../../source/placeholder.ts'
-import { isWholeFile } from '../../source/rendered-file.ts'
+import { isRendered, isWholeFile } from '../../source/rendered-file.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
 import { blankLeftoverMarkers } from '../leftover-markers.ts'
@@ -31,10 +31,15 @@ const hasStandardName = ({ path }: SourceFile) => /^cassandra\.ya?ml$/i.test(bas
  * `blockCache` holds from other files are not parsed again.
  */
 export function parseCassandraYaml(file: SourceFile, blockCache?: YamlBlockCache): ParsedCassandraYaml {
-  const isCacheable = !hasTemplateSuffix(file.path) && file.invalidUtf8Offset === undefined
+  const isCacheable = !hasTemplateSuffix(file.path) && file.invalidUtf8Offset === undefined && !hasBranches(file)
   const cachedRoot = blockCache && isCacheable ? parseYamlWithBlockCache(file, blockCache) : undefined
-  return cachedRoot ? createPlainResult(file, cachedRoot) : parseUncached(file)
+  return cachedRoot && !hasTemplatedIdentity(cachedRoot) ? createPlainResult(file, cachedRoot) : parseUncached(file)
 }
+
+const hasBranches = (file: SourceFile): boolean => isRendered(file) && file.text.includes('{%')
+
+const hasTemplatedIdentity = (root: YamlMapping | undefined): boolean =>
+  identifyingSettings.some(key => isTemplateValue(findYamlEntry(root, key)?.value))
 
 /** Creates the result for a file that has only settings and comments. */
 function createPlainResult(file: SourceFile, root: YamlMapping): ParsedCassandraYaml {
@@ -63,8 +68,7 @@ function parseUncached(file: SourceFile): ParsedCassandraYaml {
   })
   const marked = root?.kind === 'mapping' ? markUppercasePlaceholders(root, file) : undefined
   const mapping = marked && removeSopsMetadata(marked)
-  const template =
-    masked.isTemplate || identifyingSettings.some(key => isTemplateValue(findYamlEntry(mapping, key)?.value))
+  const template = masked.isTemplate || hasTemplatedIdentity(mapping)
   const hasTemplateSyntax = masked.text !== file.text || masked.isTemplate
   const reportedProblems = hasTemplateSyntax
     ? problems.filter(problem => !isOnTemplateLine(problem, masked.overlapsPlaceholder))

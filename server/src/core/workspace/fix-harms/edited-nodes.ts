@@ -14,6 +14,7 @@ import { getSpanText } from '../../source/span.ts'
 import { applyEdits, type TextEdit } from '../../source/text-edit.ts'
 import type { ParsedCassandraYaml, ParsedFile } from '../../syntax/parsed-file.ts'
 import { type ParsedSnitchProperties, parseSnitchProperties } from '../../syntax/properties/properties.ts'
+import { getDerivedFileBlocks } from '../../syntax/yaml/block-cache.ts'
 import { parseCassandraYaml } from '../../syntax/yaml/cassandra-yaml.ts'
 import type { Snapshot } from '../snapshot.ts'
 
@@ -21,7 +22,8 @@ export type NodeSources = Pick<Snapshot, 'nodes' | 'templates' | 'withTexts'>
 
 export function listEditedNodes(edits: readonly TextEdit[], sources: NodeSources): readonly BeforeAfter<Node>[] {
   const edited = new Map<Node, Node>()
-  const parse = sources.nodes.length > maxCachedNodes ? parseWithEdits : parseOnce
+  const [parse, replace] =
+    sources.nodes.length > maxCachedNodes ? [parseWithEdits, replaceNodeFile] : [parseOnce, replaceOnce]
   for (const [path, fileEdits] of groupBy(edits, ({ span }) => span.file.path)) {
     const owners = [sources.nodes, sources.templates].flatMap(nodes => indexNodesByFile(nodes)(path))
     if (owners.some(node => node.deployed && !findNodeFile(node, path) && !isHostFile(node, path)))
@@ -31,7 +33,7 @@ export function listEditedNodes(edits: readonly TextEdit[], sources: NodeSources
     for (const node of owners) {
       const parsed = findNodeFile(node, path)
       if (parsed && (parsed.kind !== 'cassandra-yaml' || fileEdits.some(mayChangeIdentity)))
-        edited.set(node, replaceNodeFile(edited.get(node) ?? node, parsed, parseEdited(parsed)))
+        edited.set(node, replace(edited.get(node) ?? node, parsed, parseEdited(parsed)))
     }
   }
   return [...edited].map(([before, after]) => ({ before, after }))
@@ -66,9 +68,11 @@ function parseOnce(before: NodeFile, file: SourceFile, edits: readonly TextEdit[
   return after
 }
 
+const replaceOnce = memoizeWithKey(replaceNodeFile, (node, before, after) => [node, before, after])
+
 const parseAs = (parsed: NodeFile, file: SourceFile): ParsedFile =>
   parsed.kind === 'cassandra-yaml'
-    ? { ...parsed, ...parseCassandraYaml(file) }
+    ? { ...parsed, ...parseCassandraYaml(file, getDerivedFileBlocks()) }
     : parseSnitchProperties(file, parsed.kind)
 
 const identityWords: readonly string[] = [...Object.keys(storedValueReaders), 'seed', '_provider', 'auto_bootstrap']
