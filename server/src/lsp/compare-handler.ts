@@ -17,10 +17,10 @@ import { getCodeLenses, maxLensesPerLine } from '../core/editor/code-lens.ts'
 import { foldConsequences } from '../core/findings/consequences.ts'
 import { joinSentences } from '../core/format/message-template.ts'
 import { offsetToPosition } from '../core/source/line-index.ts'
-import type { SourceFile } from '../core/source/source-file.ts'
+import { hasSameContents, type SourceFile } from '../core/source/source-file.ts'
 import type { Span } from '../core/source/span.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
-import { createWorkspace, type Workspace } from '../core/workspace/workspace.ts'
+import type { Workspace } from '../core/workspace/workspace.ts'
 import { getFilesSnapshot } from './analysis.ts'
 import { toWorkspaceVersionOptions } from './client-settings.ts'
 import type { CompareParams, CompareResponse } from './custom-requests.ts'
@@ -63,10 +63,16 @@ const filesPerStep = 32
 async function analyzeInBackground(session: LanguageServerSession, files: readonly SourceFile[]): Promise<Workspace> {
   const pause = () => new Promise<void>(resolve => void session.host.schedule(0, resolve))
   const getOptions = () => ({ today: session.host.today(), ...toWorkspaceVersionOptions(session) })
-  const workspace = createWorkspace(getOptions())
+  const workspace = session.main.workspace.createRevision(getOptions())
+  const { parsed } = getFilesSnapshot(session)
+  // What is known about an unchanged file then serves both revisions, and comparing it takes no time.
+  const reuse = (file: SourceFile) => {
+    const current = parsed.get(file.path)?.file
+    return current && hasSameContents(current, file) ? current : file
+  }
   for (let start = 0; start < files.length; start += filesPerStep) {
     await pause()
-    workspace.apply({ set: files.slice(start, start + filesPerStep) })
+    workspace.apply({ set: files.slice(start, start + filesPerStep).map(reuse) })
   }
   const [task, { settings }] = [workspace.check(), session]
   do await pause()

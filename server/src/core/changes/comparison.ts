@@ -3,7 +3,7 @@
  * compute the differences from this matching.
  */
 
-import { memoize } from '../cache/memoize.ts'
+import { memoize, memoizeWithKey } from '../cache/memoize.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import type { Client } from '../model/client/client.ts'
@@ -103,28 +103,26 @@ export function compareModels(
     )
     if (!origin) return []
     matchedBefore.add(origin)
-    return [
-      {
-        kind: 'changed-cluster' as const,
-        before: origin,
-        after: cluster,
-        afterWithGateways: keepFormerGateways(origin, cluster, after.meshes),
-        nodes,
-        added: added.filter(node => newClusterByNode.get(node) === cluster),
-        removed: removed.filter(node => oldClusterByNode.get(node) === origin),
-        clients: clients.filter(pair => origin.clients.includes(pair.before)),
-        keyspaces: ignoreObserved(
-          matchByKeys(origin.keyspaces, cluster.keyspaces, [({ name }) => name]),
-          ({ isObserved }) => isObserved === true,
-          true,
-        ),
-        schemaChanges: compareSchemas({ before: origin.schemas, after: cluster.schemas }, statements),
-        operators: filterOperators(
-          operators,
-          node => oldClusterByNode.get(node) === origin || newClusterByNode.get(node) === cluster,
-        ),
-      },
-    ]
+    return reuseIfAligned({
+      kind: 'changed-cluster',
+      before: origin,
+      after: cluster,
+      afterWithGateways: keepFormerGateways(origin, cluster, after.meshes),
+      nodes,
+      added: added.filter(node => newClusterByNode.get(node) === cluster),
+      removed: removed.filter(node => oldClusterByNode.get(node) === origin),
+      clients: clients.filter(pair => origin.clients.includes(pair.before)),
+      keyspaces: ignoreObserved(
+        matchByKeys(origin.keyspaces, cluster.keyspaces, [({ name }) => name]),
+        ({ isObserved }) => isObserved === true,
+        true,
+      ),
+      schemaChanges: compareSchemas({ before: origin.schemas, after: cluster.schemas }, statements),
+      operators: filterOperators(
+        operators,
+        node => oldClusterByNode.get(node) === origin || newClusterByNode.get(node) === cluster,
+      ),
+    })
   })
   const matchedAfter = new Set(clusters.map(change => change.after))
   const matched = [...matchedBefore, ...matchedAfter]
@@ -168,14 +166,37 @@ function ignoreObserved<T>(
   }
 }
 
+const internChange = memoizeWithKey(
+  (change: ChangedCluster) => change,
+  ({ before, after }) => [before, after],
+)
+
+/**
+ * If the nodes and clients of two clusters correspond in order, their comparison depends on nothing else. It then keeps
+ * its identity, so that an edit of one cluster does not review the others again.
+ */
+function reuseIfAligned(change: ChangedCluster): ChangedCluster {
+  const { before, after, schemaChanges, operators, added, removed } = change
+  const isAligned = <T>(pairs: readonly BeforeAfter<T>[], old: readonly T[], current: readonly T[]) =>
+    pairs.length === old.length &&
+    pairs.length === current.length &&
+    pairs.every((pair, i) => pair.before === old[i] && pair.after === current[i])
+  const isReusable =
+    [schemaChanges, added, removed, ...Object.values(operators)].every(({ length }) => length === 0) &&
+    change.afterWithGateways === after &&
+    isAligned(change.nodes, before.nodes, after.nodes) &&
+    isAligned(change.clients, before.clients, after.clients)
+  return isReusable ? internChange(change) : change
+}
+
 /** Lists the CQL of files and commands, and what source code embeds for a cluster. Test resources reach no cluster. */
-function listScripts({ parsed, renderedFiles, clusters, getPurpose }: ModelRevision): readonly ParsedCql[] {
+const listScripts = memoize(({ parsed, renderedFiles, clusters, getPurpose }: ModelRevision): readonly ParsedCql[] => {
   const commands = renderedFiles.filter(({ file }) => !getEmbedding(file))
   const files = [...parsed.values(), ...commands].flatMap(file =>
     file.kind === 'cql' && getPurpose(file.file.path) !== 'fixture' ? [file] : [],
   )
   return unique([...files, ...clusters.flatMap(({ schemas }) => schemas)])
-}
+})
 
 /** A keyspace that only gains or loses its cluster is neither added nor removed. */
 function matchStandaloneKeyspaces(before: readonly Keyspace[], after: readonly Keyspace[]): MatchResult<Keyspace> {

@@ -21,9 +21,9 @@ export function listEditedFiles(
 ): BeforeAfter<readonly SourceFile[]> {
   const list = ({ parsed, getPurpose }: ModelRevision, other: ModelRevision) =>
     [...parsed.values()].flatMap(({ file }) => {
-      const { path, text } = file
-      if (other.parsed.get(path)?.file.text === text || !pattern.test(text)) return []
-      return getPurpose(path) === 'fixture' ? [] : file
+      const counterpart = other.parsed.get(file.path)?.file
+      if (counterpart === file || counterpart?.text === file.text || !pattern.test(file.text)) return []
+      return getPurpose(file.path) === 'fixture' ? [] : file
     })
   return { before: list(before, after), after: list(after, before) }
 }

@@ -3,6 +3,7 @@
  * differences in order, spelling and units are ignored, and the values of secrets are never reported.
  */
 
+import { memoize } from '../cache/memoize.ts'
 import { addToGroup } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import { formatBytes } from '../format/text-format.ts'
@@ -63,7 +64,7 @@ export function listJvmOptionChanges(pair: BeforeAfter<Node>): readonly Revision
   }))
 }
 
-function collectJvmOptions(node: Node): ReadonlyMap<string, OptionValue> {
+const collectJvmOptions = memoize((node: Node): ReadonlyMap<string, OptionValue> => {
   const { flags, maxHeapBytes } = getJvmFacts(node)
   const options = new Map<string, OptionValue>()
   for (const { text, span, java } of flags) {
@@ -80,7 +81,7 @@ function collectJvmOptions(node: Node): ReadonlyMap<string, OptionValue> {
       span: maxHeapBytes.span,
     })
   return options
-}
+})
 
 function splitJvmFlag(flag: string): readonly [string, string] {
   if (/^-XX:[+-]/.test(flag)) return [`-XX:${flag.slice(5)}`, flag[4] === '+' ? 'on' : 'off']

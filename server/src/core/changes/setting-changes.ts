@@ -3,7 +3,7 @@
  * names, short class names, explicit defaults, comments and order are not changes.
  */
 
-import { memoize } from '../cache/memoize.ts'
+import { memoize, memoizeWithKey } from '../cache/memoize.ts'
 import { getLatestSettingName } from '../catalog/settings-catalog.ts'
 import { allVersionSeries } from '../catalog/versions/version-series.ts'
 import { unique } from '../collections/lists.ts'
@@ -49,7 +49,9 @@ export function listChangedDefaults(pair: BeforeAfter<Node>): readonly SettingCh
   )
 }
 
-const compareSettings = memoize((pair: BeforeAfter<Node>): readonly (SettingChange & { isDefault: boolean })[] => {
+const compareSettings = memoizeWithKey(diffSettings, ({ before, after }) => [before, after])
+
+function diffSettings(pair: BeforeAfter<Node>): readonly (SettingChange & { isDefault: boolean })[] {
   const { before, after } = pair
   if (!before.yaml?.root || !after.yaml?.root) return []
   if (before.yaml === after.yaml && before.version === after.version) return []
@@ -58,9 +60,10 @@ const compareSettings = memoize((pair: BeforeAfter<Node>): readonly (SettingChan
   const hasNewDefaults = getDefaultsKey(before) !== getDefaultsKey(after)
   return unique([...newEntries.keys(), ...oldEntries.keys()]).flatMap(name => {
     const [oldEntry, newEntry] = [oldEntries.get(name), newEntries.get(name)]
-    if (isUnchanged(pair, name, { oldEntry, newEntry })) return []
-    const edited = findEditedSpan(oldEntry?.span, newEntry?.span) ?? findOperatorField(pair, name)
     const isSameText = oldEntry && newEntry && serializeYaml(oldEntry.value) === serializeYaml(newEntry.value)
+    const isUntouched = isSameText && !hasNewDefaults && oldEntry.key.text === newEntry.key.text && newEntry.value
+    if (isUntouched || isUnchanged(pair, name, { oldEntry, newEntry })) return []
+    const edited = findEditedSpan(oldEntry?.span, newEntry?.span) ?? findOperatorField(pair, name)
     const { span, side } = edited ?? { span: (newEntry ?? oldEntry)!.span, side: newEntry ? 'after' : 'before' }
     const isDefault = hasNewDefaults && (!edited || isSameText === true)
     const oldValue = formatValue(before, name)
@@ -72,7 +75,7 @@ const compareSettings = memoize((pair: BeforeAfter<Node>): readonly (SettingChan
       : { before: oldValue, after: formatValue(after, name) }
     return [{ name, ...values, becomesUnknown, span, side, isDefault }]
   })
-})
+}
 
 /** Nodes with the same key have the same defaults. */
 const getDefaultsKey = ({ version, deployed }: Node) =>

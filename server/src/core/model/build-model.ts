@@ -353,10 +353,11 @@ function buildPartModel(
     const namesIgnoredDatacenter = isIgnoredDatacenterNamed(group, part.sources)
     const parts = { namesIgnoredDatacenter, templates: ownTemplates, schemas, selected, clients, repairJobs, meshes }
     const selection = serializeSelection(selected, schemas)
-    return caches.clusters.getOrCompute(
+    const cache = caches.clusters
+    return cache.getOrCompute(
       name,
       [...inputs, ...meshes, ...clients, ...repairJobs, namesIgnoredDatacenter, selection],
-      () => assembleCluster({ name, ...members[i]!, ...parts, config: outlines[i]!.config, isOnlyCluster }),
+      () => assembleCluster({ name, ...members[i]!, ...parts, config: outlines[i]!.config, isOnlyCluster, cache }),
     )
   })
   const standaloneVersion = getOverride(standaloneSchemas[0]?.file.path ?? '') ?? config.release ?? unspecifiedVersion

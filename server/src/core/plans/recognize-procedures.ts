@@ -101,7 +101,10 @@ function matchProcedure(
       files,
       preconditions:
         state === 'before' ? [] : (step.preconditions?.(newState) ?? []).map(({ description }) => description),
-      tolerance: state === 'done' ? describeClientTolerance(getClientResilienceRows(newState.cluster)) : [],
+      // It simulates every keyspace, and the editor does not show it.
+      get tolerance() {
+        return state === 'done' ? describeClientTolerance(getClientResilienceRows(newState.cluster)) : []
+      },
     }
   })
   const isOutOfOrder = done.size > 1 || steps.some(({ state }) => state === 'missing')

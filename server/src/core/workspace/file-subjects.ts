@@ -5,6 +5,7 @@ import { lazy, memoize } from '../cache/memoize.ts'
 import type { CassandraVersion } from '../catalog/cassandra-version.ts'
 import { compareSeries } from '../catalog/cassandra-version.ts'
 import { addToGroup, groupBy } from '../collections/group-by.ts'
+import { unique } from '../collections/lists.ts'
 import { listSyntaxErrors } from '../deployments/deployment-paths.ts'
 import { validateBaseline } from '../findings/baseline.ts'
 import type { Model } from '../model/build-model.ts'
@@ -16,7 +17,7 @@ import type { FileSubject, UnreadableFile } from '../model/file-subject.ts'
 import { getSequence } from '../model/keyspace/migration-name.ts'
 import { hasVariantForSeries } from '../model/keyspace/schema-variants.ts'
 import type { SelectedKeyspaces } from '../model/keyspace/scripted-operations.ts'
-import { createTableCatalog, replaceCatalogFile } from '../model/keyspace/table-catalog.ts'
+import { createTableCatalog, listCatalogInputs, replaceCatalogFile } from '../model/keyspace/table-catalog.ts'
 import { indexNodesByFile } from '../model/node/node.ts'
 import { getProjectConfig } from '../model/project-config/foretell-yaml.ts'
 import { findSetupProblems } from '../model/setup/find-setup-problems.ts'
@@ -117,7 +118,11 @@ function indexSchemaVersions({ clusters, reportingClusters }: Model): ReadonlyMa
 }
 
 const listPlacedSequences = (keyspaces: readonly Keyspace[]): ReadonlySet<string> =>
-  new Set(keyspaces.flatMap(({ operations }) => operations.map(({ script }) => getSequence(script.file.path))))
+  new Set(keyspaces.flatMap(listSequences))
+
+const listSequences = memoize(({ operations }: Keyspace) =>
+  unique(operations.map(({ script }) => getSequence(script.file.path))),
+)
 
 const getOldestVersion = memoize(
   ({ nodes, version }: Cluster): CassandraVersion =>
@@ -140,11 +145,7 @@ function createCatalogFinder(
 ): (parsed: ParsedFile, base: string) => FileSubject['tables'] {
   const getShared = lazy(() => {
     const catalog = createTableCatalog(files, selected)
-    return cache.getOrCompute(
-      '\0tables',
-      [...catalog.files, JSON.stringify([[...selected], catalog.signs])],
-      () => catalog,
-    )
+    return cache.getOrCompute('\0tables', listCatalogInputs(catalog), () => catalog)
   })
   return (parsed, base) => {
     if (parsed.kind !== 'cql' && !mayUseTables(parsed.file, base)) return undefined

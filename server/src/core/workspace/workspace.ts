@@ -72,6 +72,8 @@ export interface Workspace {
    * files of their nodes, by path. Returns undefined if an edit may have wider effects, which only a snapshot shows.
    */
   checkEdits(): ReadonlyMap<string, readonly FindingAtOccurrence[]> | undefined
+  /** Creates an empty workspace for another revision. A file object that both have is parsed once. */
+  createRevision(options: WorkspaceOptions): Workspace
 }
 
 const emptyConfig = createEmptyProjectConfig()
@@ -81,7 +83,17 @@ const filesPerStep = 100
  * Creates an empty workspace. `saveMemory` is for a long-running process on a shared machine: it caches the spans of
  * only a few files.
  */
-export function createWorkspace(initialOptions: WorkspaceOptions = {}, saveMemory = false): Workspace {
+export function createWorkspace(options: WorkspaceOptions = {}, saveMemory = false): Workspace {
+  const blocks = createYamlBlockCache(saveMemory ? 8 : 1500)
+  const parse = memoize((file: SourceFile) => parseSafely(file, blocks))
+  return createWithParser(options, parse, blocks)
+}
+
+function createWithParser(
+  initialOptions: WorkspaceOptions,
+  parse: WorkspaceCaches['parse'],
+  blocks: YamlBlockCache,
+): Workspace {
   const files = new Map<string, SourceFile>()
   /** Files that matter only while another file names them, or creates a table that they name. */
   const irrelevantFiles = new Map<string, SourceFile>()
@@ -91,12 +103,7 @@ export function createWorkspace(initialOptions: WorkspaceOptions = {}, saveMemor
     const used = [...relevant, ...[...irrelevantFiles.values()].filter(file => isTableUser(file, tables))]
     return [...used, ...collectNamedFiles(used, path => irrelevantFiles.get(path))]
   }
-  const blocks = createYamlBlockCache(saveMemory ? 8 : 1500)
-  const caches: WorkspaceCaches = {
-    parse: memoize(file => parseSafely(file, blocks)),
-    model: createModelCaches(),
-    subjects: new GenerationalCache(),
-  }
+  const caches: WorkspaceCaches = { parse, model: createModelCaches(), subjects: new GenerationalCache() }
   let options = initialOptions
   let current: Snapshot | undefined
   const editTracker = createEditTracker()
@@ -134,10 +141,11 @@ export function createWorkspace(initialOptions: WorkspaceOptions = {}, saveMemor
       const target = snapshot()
       yield* target.check()
       // Few of these entries are needed again, and they take most of the memory of a large workspace.
-      blocks.locatedEntries.clear()
+      blocks.locatedEntries?.clear()
       return target
     },
-    checkEdits: () => editTracker.check(caches.parse),
+    checkEdits: () => editTracker.check(parse),
+    createRevision: revisionOptions => createWithParser(revisionOptions, parse, blocks),
   }
 }
 

@@ -3,6 +3,7 @@
  * proven to have no effect, like a setting that is added with its default.
  */
 
+import { memoizeWithKey } from '../../cache/memoize.ts'
 import { listChangedInterfaces, listChangedStandaloneInterfaces } from '../../changes/changed-interfaces.ts'
 import type { ModelComparison } from '../../changes/comparison.ts'
 import { type BeforeAfter, matchByKeys } from '../../changes/match-by-keys.ts'
@@ -14,6 +15,9 @@ import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { type FileEdit, listFileEdits } from './file-edits.ts'
 import { listComparedNetworkEdits } from './network-config-edits.ts'
 
+/** After an edit, the files of the other clusters are compared with the same base again. */
+const compareFiles = memoizeWithKey(listFileEdits, (before, after) => [before!, after])
+
 export function listComparedEdits(comparison: ModelComparison): readonly FileEdit[] {
   const { clusters, templates } = comparison
   const seen = new Map<ParsedFile, ParsedFile>()
@@ -21,7 +25,7 @@ export function listComparedEdits(comparison: ModelComparison): readonly FileEdi
   const listEdits = (before: ParsedFile | undefined, after: ParsedFile | undefined) => {
     if (!before || !after || seen.get(before) === after) return []
     seen.set(before, after)
-    return listFileEdits(before, after).filter(edit => !listTexts(edit).some(isTemplateLogic))
+    return compareFiles(before, after).filter(edit => !listTexts(edit).some(isTemplateLogic))
   }
   const nodeEdits = [...clusters.flatMap(({ nodes }) => nodes), ...templates].flatMap(pair => {
     const { before, after } = pair

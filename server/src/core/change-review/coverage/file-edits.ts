@@ -28,7 +28,7 @@ export interface FileEdit extends OutlineEdit {
 
 /** Compares two revisions of a file. One of them is undefined if the file was added or removed. */
 export function listFileEdits(before: ParsedFile | undefined, after: ParsedFile | undefined): readonly FileEdit[] {
-  if (before?.file.text === after?.file.text || [before, after].every(isRecordOrMissing)) return []
+  if (before === after || before?.file.text === after?.file.text || [before, after].every(isRecordOrMissing)) return []
   const formats = new Set([before, after].flatMap(parsed => (parsed ? detectFormat(parsed) : [])))
   const format = formats.size === 1 ? [...formats][0]! : 'lines'
   const [oldOutline, newOutline] = [before, after].map(parsed => parsed && outlineFile(parsed, format))

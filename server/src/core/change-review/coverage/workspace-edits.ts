@@ -1,5 +1,6 @@
 /** Lists the edits between two revisions in the files that belong to a cluster, a mesh or a schema. */
 
+import { memoize } from '../../cache/memoize.ts'
 import type { ModelComparison } from '../../changes/comparison.ts'
 import { matchByKeys } from '../../changes/match-by-keys.ts'
 import { findMovedFiles } from '../../changes/moved-files.ts'
@@ -19,7 +20,7 @@ import { type FileEdit, listFileEdits } from './file-edits.ts'
 import { diffOutlines } from './outline.ts'
 
 /** Lists the files whose every line counts. In source code and scripts, only the CQL that they contain does. */
-export function listAccountedFiles(snapshot: Snapshot): readonly ParsedFile[] {
+export const listAccountedFiles = memoize((snapshot: Snapshot): readonly ParsedFile[] => {
   const { parsed, deployments, coverage, getPurpose } = snapshot
   const isMigration = createScriptFilter(snapshot)
   const declaring = deployments.filter(({ kind }) => kind !== 'source' && kind !== 'shell')
@@ -40,7 +41,7 @@ export function listAccountedFiles(snapshot: Snapshot): readonly ParsedFile[] {
       if ((kind === 'client-config' && problems.length === 0) || findDriverUse(file)) return []
       return paths.has(file.path) || kind === 'image-script' || isArchivingConfig(file.path) ? candidate : []
     })
-}
+})
 
 /** Returns a predicate for the `.sql` migrations that only their folder or a keyspace name identifies as CQL. */
 function createScriptFilter({ parsed, clusters }: Snapshot): (candidate: ParsedFile) => boolean {

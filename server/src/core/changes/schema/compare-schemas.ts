@@ -47,7 +47,8 @@ export function compareSchemas(
   match: StatementMatch & { readonly findRejection: RejectionLookup },
   alsoApplied: readonly ParsedCql[] = [],
 ): readonly SchemaChange[] {
-  if (match.added.size + match.removed.size === 0) return []
+  const own = new Set([...scripts.before, ...scripts.after])
+  if (![...match.added, ...match.removed].some(({ script }) => own.has(script))) return []
   const listOperations = (list: readonly ParsedCql[]) =>
     list
       .toSorted((a, b) => compareScriptPaths(a.file.path, b.file.path))

@@ -22,13 +22,14 @@ const groupScripts = ({ parsed }: ModelRevision) =>
     ({ file }) => dirName(file.path),
   )
 
+/** Lists the folders of migration tools in which some script has changed. */
 export const listToolScripts = memoize(({ before, after }: ModelComparison): readonly ToolScripts[] => {
   const oldScripts = groupScripts(before)
   return [...groupScripts(after)].flatMap(([folder, scripts]) => {
     const run = findToolRun(after.selectedKeyspaces, scripts[0]!.file.path)
-    return run
-      ? { run, before: indexByVersion(run, oldScripts.get(folder) ?? []), after: indexByVersion(run, scripts) }
-      : []
+    const old = oldScripts.get(folder) ?? []
+    const isUnchanged = old.length === scripts.length && old.every((script, i) => script === scripts[i])
+    return run && !isUnchanged ? { run, before: indexByVersion(run, old), after: indexByVersion(run, scripts) } : []
   })
 })
 

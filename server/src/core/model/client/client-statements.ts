@@ -11,7 +11,6 @@ import type { CodeStatement } from '../../syntax/source-code/driver-use.ts'
 import { mayBeSql } from '../../syntax/source-code/query-recipient.ts'
 import { classifyQuery, type QueryClass } from '../../validation/cql/query/classify-query.ts'
 import type { Cluster, Keyspace } from '../cluster/cluster.ts'
-import { createTableCatalog } from '../keyspace/table-catalog.ts'
 import { createTableLookup } from '../keyspace/table-lookup.ts'
 import { type Client, type ExecutionProfile, isStated } from './client.ts'
 import { findTruncatedTable, getStatementText, locateInStatement, parseStatement } from './statement-text.ts'
@@ -66,8 +65,6 @@ const mayChooseLocalSerial = memoize((client: Client): boolean => {
 const hasTable = ({ tables }: Keyspace, table: CqlTableName | undefined): boolean =>
   tables.some(({ name }) => name.value === table?.name.text)
 
-const getCatalog = memoize((scripts: Keyspace['scripts']) => createTableCatalog(scripts))
-
 const findSessionKeyspace = memoize(({ keyspace, statements = [] }: Client): string | undefined => {
   const used = statements.flatMap(
     code => /^\s{0,99}use (\w{1,48});?\s{0,99}$/i.exec(getStatementText(code)?.text ?? '')?.[1] ?? [],
@@ -114,7 +111,7 @@ function readStatement(cluster: Cluster, client: Client, code: CodeStatement): r
   const tables = parts.length > 0 ? parts.map(({ table }) => table) : [findTruncatedTable(code)]
   return [...groupBy(tables, table => findKeyspaceName(cluster, client, table))].flatMap(([name, [table]]) => {
     const keyspace = cluster.keyspaces.find(candidate => candidate.name === name)
-    const findTable = keyspace && createTableLookup(getCatalog(keyspace.scripts), { keyspace: name })
+    const findTable = keyspace && createTableLookup(cluster.tables, { keyspace: name })
     const queryClass =
       code.form && (!query || error) ? classesByForm[code.form] : query && classifyQuery(query, findTable)
     const isKnown = keyspace && table && (hasTable(keyspace, table) || findTable!(table))

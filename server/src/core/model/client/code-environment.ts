@@ -1,5 +1,6 @@
 /** The environment variables that source code reads, from the containers that run it or from the code's defaults. */
 
+import { memoize } from '../../cache/memoize.ts'
 import {
   type ApplicationContainer,
   connectionSettingPattern,
@@ -22,11 +23,11 @@ const unknownEnvironment: CodeEnvironment = { mayBeSet: () => true }
 const findVariable = (container: ApplicationContainer | undefined, name: string) =>
   container?.variables.findLast(variable => variable.name === name && variable.text !== '')
 
+const getFolderNames = memoize(({ path }: SourceFile) => new Set(dirName(path).split('/').filter(Boolean)))
+
 /** Ranks how well a container fits a source file. Zero means that nothing suggests that it runs the file. */
 function rankContainer({ build, aliases, mountedFiles }: ApplicationContainer, file: SourceFile): number {
-  const hasName = dirName(file.path)
-    .split('/')
-    .some(folder => folder !== '' && aliases.includes(folder))
+  const hasName = aliases.some(alias => getFolderNames(file).has(alias))
   if (!build) return Number(hasName || [...mountedFiles.values()].includes(file))
   if (!isInFolder(file.path, build.context)) return 0
   const folder = isInFolder(file.path, dirName(build.dockerfile)) ? dirName(build.dockerfile) : build.context

@@ -127,7 +127,8 @@ function findReachedGroup(groups: readonly NodeGroup[], client: Client): NodeGro
 
 /** `values-prod-east.yaml` is for the overlay `production`. */
 function sharesEnvironment({ deployment }: Client, node: Node): boolean {
-  const words = deployment && isHelmFileName(deployment.scope) ? baseName(deployment.scope).split(/[._-]/) : []
+  if (!deployment || !isHelmFileName(deployment.scope)) return false
+  const words = baseName(deployment.scope).split(/[._-]/)
   const folders = (node.deployment?.paths ?? []).flatMap(path => dirName(path).split('/'))
   return words.some(word => word.length > 2 && word !== 'values' && folders.some(folder => folder.startsWith(word)))
 }

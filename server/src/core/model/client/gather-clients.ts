@@ -295,9 +295,9 @@ const hasDriverOptions = (file: SourceFile): boolean => parseClientConfig(file) 
  */
 function readUndeployed(origin: Origin, running: readonly ApplicationContainer[]): readonly ClientDraft[] {
   const documents = listSpringDocuments(origin)
-  const deployed = running.map(container => readDeployed({ ...origin, container }))
   const usesSpring =
-    documents.some(hasCassandraProperties) || deployed.some(client => client && client.format !== 'hocon')
+    documents.some(hasCassandraProperties) ||
+    running.some(container => (readDeployed({ ...origin, container })?.format ?? 'hocon') !== 'hocon')
   const [main, ...variants] = usesSpring
     ? readSpringProfiles(origin, documents, running)
     : readHoconFiles(origin, running)

@@ -3,6 +3,8 @@
  * the workspace.
  */
 
+import { GenerationalCache } from '../../cache/generational-cache.ts'
+import { memoizeByKey } from '../../cache/memoize.ts'
 import { addToGroup } from '../../collections/group-by.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -14,6 +16,7 @@ import type { Client } from '../client/client.ts'
 import { gatherKeyspaces, sortSchemasByExecutionOrder } from '../keyspace/gather-keyspaces.ts'
 import { gatherKeyspaceContents } from '../keyspace/keyspace-contents.ts'
 import type { SelectedKeyspaces } from '../keyspace/scripted-operations.ts'
+import { createTableCatalog, listCatalogInputs } from '../keyspace/table-catalog.ts'
 import { findGatewayMesh } from '../mesh/gateway-mesh.ts'
 import type { Mesh } from '../mesh/mesh.ts'
 import type { DatacenterName, RackName } from '../names.ts'
@@ -39,6 +42,8 @@ export interface ClusterAssemblyInput {
   readonly meshes: readonly Mesh[]
   readonly config: ProjectConfig
   readonly isOnlyCluster: boolean
+  /** Keeps the tables replayed after an edit of the nodes, the replication or a client. */
+  readonly cache?: GenerationalCache
 }
 
 export function assembleCluster({
@@ -54,11 +59,14 @@ export function assembleCluster({
   meshes,
   config,
   isOnlyCluster,
+  cache = new GenerationalCache(),
 }: ClusterAssemblyInput): Cluster {
   const members = new Set(nodes)
   const datacenters: Datacenter[] = []
   const keyspaces: Keyspace[] = []
   const unplacedContents: KeyspaceContents[] = []
+  const scripts = sortSchemasByExecutionOrder(schemas)
+  const tables = createTableCatalog(scripts)
   const cluster: Cluster = {
     kind: 'cluster',
     name,
@@ -71,6 +79,7 @@ export function assembleCluster({
     keyspaces,
     unplacedContents,
     schemas,
+    tables: cache.getOrCompute(`\0tables ${name}`, listCatalogInputs(tables), () => tables),
     clients,
     repairJobs,
     namesIgnoredDatacenter,
@@ -83,7 +92,7 @@ export function assembleCluster({
     unpairedNodes,
   }
   for (const datacenter of buildDatacenters(cluster)) datacenters.push(datacenter)
-  const contents = gatherKeyspaceContents(sortSchemasByExecutionOrder(schemas), selected)
+  const contents = gatherKeyspaceContents(scripts, selected)
   for (const keyspace of gatherKeyspaces(schemas, cluster, cluster.version, contents)) keyspaces.push(keyspace)
   const declared = new Set(keyspaces.map(keyspace => keyspace.name))
   for (const keyspace of listObservedKeyspaces(cluster))
@@ -135,13 +144,16 @@ export function findNearestClusterIndexes(
   if (!file || groups.length === 0) return []
   const indexes = groups.map((_, i) => i)
   if (groups.length === 1) return indexes
-  const depths = groups.map(group =>
-    group.reduce((max, node) => Math.max(max, countCommonFolders(file.file.path, getNodeCassandraYamlPath(node))), 0),
-  )
+  const depths = groups.map(group => getProximity(group, file.file.path))
   const maxDepth = Math.max(...depths)
   const nearest = indexes.filter(i => depths[i] === maxDepth)
   return nearest.length === 1 ? nearest : []
 }
+
+/** Counts the leading folders that a path shares with the nearest node. */
+export const getProximity = memoizeByKey((nodes: readonly Node[], path: string): number =>
+  nodes.reduce((max, node) => Math.max(max, countCommonFolders(path, getNodeCassandraYamlPath(node))), 0),
+)
 
 export function buildDatacenters(cluster: Cluster): Datacenter[] {
   const byName = new Map<DatacenterName, Node[]>()

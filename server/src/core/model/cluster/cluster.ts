@@ -10,6 +10,7 @@ import type { GatedFeatureUse } from '../../validation/cql/gated-features.ts'
 import type { CqlReplication } from '../../validation/cql/replication.ts'
 import type { Client } from '../client/client.ts'
 import type { ScriptedOperation } from '../keyspace/scripted-operations.ts'
+import type { TableCatalog } from '../keyspace/table-catalog.ts'
 import type { ToolRun } from '../keyspace/tool-runs.ts'
 import type { FormerGateways, Mesh } from '../mesh/mesh.ts'
 import type { DatacenterName, KeyspaceName, RackName } from '../names.ts'
@@ -43,6 +44,8 @@ export interface Cluster {
   readonly unplacedContents?: readonly KeyspaceContents[]
   /** The CQL files that apply to the cluster, including rollback scripts. */
   readonly schemas: readonly ParsedCql[]
+  /** The tables of those that run. */
+  readonly tables: TableCatalog
   /** The clients whose contact points lead to the cluster. */
   readonly clients: readonly Client[]
   /** Set for a sketch: the clients that could not be read, and that may use it. */

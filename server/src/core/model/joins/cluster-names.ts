@@ -1,5 +1,6 @@
 /** Finds the clusters that a path names, whatever its case and separators, and with or without the environment. */
 
+import { memoizeByText } from '../../cache/lru-cache.ts'
 import { memoize } from '../../cache/memoize.ts'
 
 export type Environment = 'development' | 'staging' | 'production'
@@ -11,11 +12,14 @@ const environmentsByWord: ReadonlyMap<string, Environment> = new Map([
 ])
 
 /** `userData-v2` has the words `user`, `data` and `v2`. */
-const splitWords = (text: string): readonly string[] =>
-  text
-    .replace(/([a-z\d])([A-Z])/g, '$1 $2')
-    .toLowerCase()
-    .match(/[a-z\d]+/g) ?? []
+const splitWords = memoizeByText(
+  500_000,
+  (text): readonly string[] =>
+    text
+      .replace(/([a-z\d])([A-Z])/g, '$1 $2')
+      .toLowerCase()
+      .match(/[a-z\d]+/g) ?? [],
+)
 
 export function detectEnvironment(text: string, ignoredWord?: string): Environment | undefined {
   const named = splitWords(text.replace(/\d/g, ' ')).map(word => word !== ignoredWord && environmentsByWord.get(word))

@@ -1,5 +1,6 @@
 /** Decides whether a file is for a real cluster or for tests. Every later stage asks for this answer. */
 
+import { memoizeByText } from '../../cache/lru-cache.ts'
 import { lazy } from '../../cache/memoize.ts'
 import type { Deployment } from '../../deployments/deployment.ts'
 import { listDeploymentPaths, listHostPaths } from '../../deployments/deployment-paths.ts'
@@ -97,13 +98,15 @@ function listScriptRuns(files: readonly ParsedFile[]) {
 
 /** Only the folders below `base`, that of the foretell.yaml, count: a foretell.yaml among tests is deliberate. */
 function judgeByFolders(path: string, base: string): FilePurpose {
-  // Every pass asks this for every file, and few paths have any of the words that the tests below need.
-  if (!/src|test|fixtures|spec|e2e|cypress|mocks/i.test(path)) return 'real'
-  const relative = base === '' ? path : path.slice(base.length + 1)
+  return judgeRelativePath(base === '' ? path : path.slice(base.length + 1))
+}
+
+/** Every pass asks this several times for every file. */
+const judgeRelativePath = memoizeByText(2_000_000, (relative): FilePurpose => {
   const folders = relative.split('/').slice(0, -1)
   if (folders.some((name, i) => isFixtureFolder(name, folders[i + 1]))) return 'fixture'
   return isInTestFolder(relative) ? 'test-setup' : 'real'
-}
+})
 
 function isFixtureFolder(name: string, child = ''): boolean {
   if (name === 'src') return /^(?:it|test\w*|\w+Tests?)$/.test(child)

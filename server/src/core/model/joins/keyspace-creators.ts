@@ -11,16 +11,24 @@ const listKeyspaceWords = memoize(({ file }: ParsedCql): ReadonlySet<string | un
   return new Set(Array.from(matches, ([, selected, qualifier]) => selected ?? qualifier))
 })
 
+const indexCreators = memoize((creators: readonly ParsedCql[]) =>
+  creators.map(script => ({
+    script,
+    folder: dirName(getCqlSchemaPath(script)),
+    names: listCreatedKeyspaces(script).map(({ text }) => text.toLowerCase()),
+  })),
+)
+
 /**
  * The creators in the script's own folder count first. A script that names no keyspace belongs to those, or to the
  * keyspace that its folder is named after.
  */
 export function findKeyspaceCreators(script: ParsedCql, creators: readonly ParsedCql[]): readonly ParsedCql[] {
   const folder = dirName(getCqlSchemaPath(script))
-  const creating = (isWanted: (name: string) => boolean) =>
-    creators.filter(other => listCreatedKeyspaces(other).some(({ text }) => isWanted(text.toLowerCase())))
-  const named = creating(name => listKeyspaceWords(script).has(name))
-  const near = (named.length > 0 ? named : creators).filter(other => dirName(getCqlSchemaPath(other)) === folder)
-  if (near.length > 0) return near
-  return named.length > 0 ? named : creating(name => name === baseName(folder).toLowerCase())
+  const [all, words] = [indexCreators(creators), listKeyspaceWords(script)]
+  const named = all.filter(({ names }) => names.some(name => words.has(name)))
+  const near = (named.length > 0 ? named : all).filter(other => other.folder === folder)
+  const folderName = baseName(folder).toLowerCase()
+  const found = [near, named].find(({ length }) => length > 0) ?? all.filter(({ names }) => names.includes(folderName))
+  return found.map(creator => creator.script)
 }

@@ -1,16 +1,22 @@
 /** Joins what a Kustomize base or an operator declares to the clusters that are built from it. */
 
+import { memoize } from '../../cache/memoize.ts'
 import { listOriginFiles } from '../../source/rendered-file.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { Node } from '../node/node.ts'
 
+/** Every script of a workspace is looked up in these, for each cluster. */
+const collectPaths = memoize((nodes: readonly Node[]) => ({
+  overlayFiles: new Set(nodes.flatMap(({ deployment }) => deployment?.overlayFiles ?? [])),
+  operatorScripts: new Set(nodes.flatMap(({ deployment }) => deployment?.operatorScripts ?? [])),
+}))
+
 /** Checks whether a file is a part of the overlay that builds some of these nodes, and no other cluster. */
-export const isBuiltFrom = (nodes: readonly Node[], path: string): boolean =>
-  nodes.some(({ deployment }) => deployment?.overlayFiles.includes(path))
+export const isBuiltFrom = (nodes: readonly Node[], path: string): boolean => collectPaths(nodes).overlayFiles.has(path)
 
 export const isScriptBuiltFor = ({ file }: ParsedCql, nodes: readonly Node[]): boolean =>
   listOriginFiles(file).some(({ path }) => isBuiltFrom(nodes, path))
 
 /** Checks for the CQL with which the operator of these nodes sets up their system keyspaces. */
 export const isOperatorScript = ({ file }: ParsedCql, nodes: readonly Node[]): boolean =>
-  nodes.some(({ deployment }) => deployment?.operatorScripts.includes(file.path))
+  collectPaths(nodes).operatorScripts.has(file.path)

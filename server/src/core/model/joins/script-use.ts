@@ -3,6 +3,7 @@
  * deployment runs other scripts. Elsewhere, someone may run any of them by hand.
  */
 
+import { memoizeByText } from '../../cache/lru-cache.ts'
 import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { stripTemplateSuffix } from '../../source/placeholder.ts'
@@ -64,23 +65,37 @@ function listDeploymentFiles(files: readonly ParsedFile[]): readonly SourceFile[
   return [...declarations, ...candidates.filter(({ path }) => path.endsWith('.sh') && names.has(baseName(path)))]
 }
 
-const indexScripts = memoize((scripts: readonly string[]) => ({
-  byName: groupBy(scripts, path => baseName(stripTemplateSuffix(path))),
-  /** What the path of a script, or of a folder around one, can end with. */
-  components: new Set(['', '.', '..', ...scripts.flatMap(path => path.split('/'))]),
-}))
+/** The paths rarely change, so what each file names among them stays known from one edit to the next. */
+const indexPaths = memoizeByText(2_000_000, joined => {
+  const scripts = joined === '' ? [] : joined.split('\0')
+  return {
+    scripts,
+    byName: groupBy(scripts, path => baseName(stripTemplateSuffix(path))),
+    byFolder: groupBy(scripts, dirName),
+    /** What the path of a script, or of a folder around one, can end with. */
+    components: new Set(['', '.', '..', ...scripts.flatMap(path => path.split('/'))]),
+  }
+})
+
+const getFinder = memoize((scripts: readonly string[]) => createFinder(indexPaths(scripts.join('\0'))))
+const createFinder = memoize((index: ScriptIndex) => memoize((file: SourceFile) => findNamedScripts(file, index)))
+
+type ScriptIndex = ReturnType<typeof indexPaths>
 
 /** Lists the scripts that a file names, and those in a folder that it names without picking any of them. */
-export function listNamedScripts(file: SourceFile, scripts: readonly string[]): readonly string[] {
+export const listNamedScripts = (file: SourceFile, scripts: readonly string[]): readonly string[] =>
+  getFinder(scripts)(file)
+
+function findNamedScripts(file: SourceFile, { scripts, byName, byFolder, components }: ScriptIndex): readonly string[] {
   const words = listPathWords(file)
   const bases = listAncestorFolders(file.path).flatMap(folder => [folder, joinPath(folder, 'files')])
   const resolve = (word: string, folders = bases) => folders.map(base => joinPath(base, word.replace(/^\*\//, '')))
-  const { byName, components } = indexScripts(scripts)
   const mayNameScripts = (word: string) => !/^[./]+$/.test(word) && components.has(baseName(word))
   const folders = new Set(words.filter(mayNameScripts).flatMap(word => resolve(word)))
   const named = words.flatMap(word => {
     const name = baseName(word)
-    const matches = name.includes('*') ? scripts.filter(path => matchesGlob(path, name)) : (byName.get(name) ?? [])
+    const isGlob = name.includes('*') && hasCqlExtension(name)
+    const matches = isGlob ? scripts.filter(path => matchesGlob(path, name)) : (byName.get(name) ?? [])
     if (matches.length === 0) return []
     // A path in a container or on a host ends like that of its script, which usually comes from a named folder.
     const end = word.slice(word.lastIndexOf('/', word.lastIndexOf('/') - 1) + 1)
@@ -93,14 +108,13 @@ export function listNamedScripts(file: SourceFile, scripts: readonly string[]): 
     ]
     return preferences.map(test => matches.filter(test)).find(list => list.length > 0) ?? matches
   })
-  if (folders.size === 0) return named
   const pickedFrom = new Set(named.map(dirName))
-  return [...named, ...scripts.filter(path => folders.has(dirName(path)) && !pickedFrom.has(dirName(path)))]
+  return [...named, ...[...folders].flatMap(folder => (pickedFrom.has(folder) ? [] : (byFolder.get(folder) ?? [])))]
 }
 
 function matchesGlob(path: string, glob: string): boolean {
   const name = baseName(stripTemplateSuffix(path))
-  return hasCqlExtension(glob) && name.startsWith(glob.split('*', 1)[0]!) && name.endsWith(glob.split('*').at(-1)!)
+  return name.startsWith(glob.split('*', 1)[0]!) && name.endsWith(glob.split('*').at(-1)!)
 }
 
 /** Makes the values of `-path migrations` and `file://db/migrations` look like the paths that they are. */

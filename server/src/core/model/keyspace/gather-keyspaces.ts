@@ -3,6 +3,7 @@
  * each.
  */
 
+import { memoize } from '../../cache/memoize.ts'
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import { cqlFalseValues, cqlTrueValues, findSystemKeyspace } from '../../catalog/cql-replication.ts'
 import { type Fact, known, unknown } from '../../source/fact.ts'
@@ -57,26 +58,29 @@ function createKeyspaceDraft(name: CqlName, statement: Span): KeyspaceDraft {
 }
 
 /**
- * Sorts schema files into execution order: by path, in natural order (V2 before V10). Rollback files are dropped if
- * there are other scripts. Statements in programs and notes come first, since a script can only alter what they have
- * created.
+ * Leaves out the rollback files, if there are other scripts. Statements in programs and notes come first, since a
+ * script can only alter what they have created.
  */
-export function sortSchemasByExecutionOrder(files: readonly ParsedCql[]): readonly ParsedCql[] {
-  const sorted = files.toSorted((a, b) => compareScriptPaths(a.file.path, b.file.path))
-  const scripts = sorted.filter(({ file }) => !getEmbedding(file))
+export function listExecutedSchemas(files: readonly ParsedCql[]): readonly ParsedCql[] {
+  const scripts = files.filter(({ file }) => !getEmbedding(file))
   const forwardScripts = scripts.filter(
     script =>
       classifySchemaScript(script) === 'forward' &&
       !(hasResetName(script.file.path) && !script.statements.some(({ kind }) => kind.startsWith('create'))),
   )
   return [
-    ...sorted.filter(({ file }) => getEmbedding(file)),
+    ...files.filter(({ file }) => getEmbedding(file)),
     ...(forwardScripts.some(({ statements }) => statements.length > 0) ? forwardScripts : scripts),
   ]
 }
 
+/** Lists the schema files that run, by path, in natural order (V2 before V10). */
+export const sortSchemasByExecutionOrder = memoize((files: readonly ParsedCql[]): readonly ParsedCql[] =>
+  listExecutedSchemas(files.toSorted((a, b) => compareScriptPaths(a.file.path, b.file.path))),
+)
+
 /** Lists the datacenters in which a file's keyspaces have replicas. */
-export function listSchemaDatacenters(parsed: ParsedCql): readonly string[] {
+export const listSchemaDatacenters = memoize((parsed: ParsedCql): readonly string[] => {
   const names = new Set<string>()
   for (const statement of listEffectiveStatements(parsed)) {
     if (statement.kind !== 'create-keyspace' && statement.kind !== 'alter-keyspace') continue
@@ -86,7 +90,7 @@ export function listSchemaDatacenters(parsed: ParsedCql): readonly string[] {
       if (rf.kind === 'known' && rf.value.total > 0) names.add(datacenter.value)
   }
   return [...names]
-}
+})
 
 /**
  * Builds the final keyspaces from the files that run against one cluster, in order of first mention. `cluster` is

@@ -53,16 +53,29 @@ const indexScript = memoize((script: ParsedCql) =>
   ),
 )
 
+interface Creation {
+  readonly key: string
+  readonly name: string
+  /** Of some keyspaces, the catalog has only the name. */
+  readonly operation?: ScriptedOperation
+}
+
 const indexCatalog = memoize((catalog: TableCatalog) => {
   const operations = catalog.files.flatMap(parsed => (parsed.kind === 'cql' ? listScriptedOperations(parsed) : []))
-  const creations = [...operations, ...indexTableCatalog(catalog).programOperations].filter(
-    ({ verb }) => verb === 'create',
-  )
-  return { creations: groupBy(creations, getKey), byKeyspace: groupBy(operations, ({ keyspace }) => keyspace) }
+  const creations: readonly Creation[] = [
+    ...[...catalog.keyspaces.values()].flat().map(name => ({ key: `keyspace ${name}`, name })),
+    ...[...operations, ...indexTableCatalog(catalog).programOperations]
+      .filter(({ verb }) => verb === 'create')
+      .map(operation => ({ key: getKey(operation), name: operation.name.value, operation })),
+  ]
+  return {
+    creations: groupBy(creations, ({ key }) => key),
+    byKeyspace: groupBy(operations, ({ keyspace }) => keyspace),
+  }
 })
 
 /** Lists the creations of the objects that an unknown name may stand for. The key is the kind and the name. */
-const listSimilar = memoizeByKey((catalog: TableCatalog, key: string): readonly ScriptedOperation[] => {
+const listSimilar = memoizeByKey((catalog: TableCatalog, key: string): readonly Creation[] => {
   const { creations } = indexCatalog(catalog)
   const prefix = key.slice(0, key.indexOf(' ') + 1)
   const name = key.slice(prefix.length)
@@ -87,7 +100,9 @@ function findIntended(
   keyspace?: string,
 ): string | undefined {
   if (isInternalKeyspace(kind === 'keyspace' ? name : (keyspace ?? ''))) return undefined
-  const intended = listSimilar(catalog, `${kind} ${name}`).find(other => mayBeIn(other, keyspace))?.name.value
+  const intended = listSimilar(catalog, `${kind} ${name}`).find(
+    ({ operation }) => !operation || mayBeIn(operation, keyspace),
+  )?.name
   if (kind !== 'keyspace') return intended
   if (intended !== undefined) return isMisspelledAtCreation(catalog, intended, name) ? undefined : intended
   const system = Object.keys(systemKeyspaces).find(other => other.includes('_') && isTypoOf(name, other))
@@ -216,7 +231,7 @@ function checkCreatedKeyspace({ name, script }: ScriptedOperation, catalog: Tabl
     used =>
       used !== undefined &&
       isMisspelledAtCreation(catalog, name.value, used) &&
-      listSimilar(catalog, `keyspace ${used}`).some(other => other.name.value === name.value),
+      listSimilar(catalog, `keyspace ${used}`).some(other => other.name === name.value),
   )
   const { start, end } = name.span
   return intended ? [{ kind: 'keyspace', name: name.value, intended, isDefinition: true, start, end }] : []

@@ -7,13 +7,12 @@ import { redactWireGuardKeysInName } from '../../source/redact-secrets.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
-import { mayHaveExternalNodes } from '../cluster/assemble-cluster.ts'
+import { getProximity, mayHaveExternalNodes } from '../cluster/assemble-cluster.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import { countCommonFolders, getNodeCassandraYamlPath } from '../cluster/gather-clusters.ts'
 import type { Project } from '../joins/file-purpose.ts'
 import { isSnapshotNode } from '../observed/cluster-membership.ts'
 import { isSchemaOfAnyCluster } from '../project-config/cluster-config.ts'
-import { listSchemaDatacenters, sortSchemasByExecutionOrder } from './gather-keyspaces.ts'
+import { listExecutedSchemas, listSchemaDatacenters } from './gather-keyspaces.ts'
 import type { ClusterOutline } from './schema-fit.ts'
 import {
   filterClustersByDatacenters,
@@ -171,9 +170,8 @@ function isUnknownToSnapshot(schema: ParsedCql, { nodes }: SchemaMatchCluster): 
 }
 
 function listCandidates(cluster: SchemaMatchCluster, matches: SchemaMatches): readonly CqlSchemaCandidate[] {
-  return [...matches].flatMap(([schema, matched]) =>
-    matched.has(cluster) ? { schema, evidence: matched.get(cluster)! } : [],
-  )
+  const schemas = [...matches.keys()].filter(schema => matches.get(schema)!.has(cluster))
+  return schemas.map(schema => ({ schema, evidence: matches.get(schema)!.get(cluster)! }))
 }
 
 function explainExclusion(
@@ -186,11 +184,7 @@ function explainExclusion(
   if (getPurpose(schema.file.path) === 'fixture') return 'the schema is a test resource'
   if (clusters.length !== 1 || rankSchemaSource(schema) > 0) return undefined
   // A script far from the only cluster that repeats a keyspace of a closer script is intended for some other cluster.
-  const getProximity = ({ file }: ParsedCql) =>
-    clusters[0]!.nodes.reduce(
-      (max, node) => Math.max(max, countCommonFolders(file.path, getNodeCassandraYamlPath(node))),
-      0,
-    )
+  const getDepth = ({ file }: ParsedCql) => getProximity(clusters[0]!.nodes, file.path)
   const names = new Set(listCreatedKeyspaces(schema).map(({ text }) => text))
   if (names.size === 0) return undefined
   const nearer = schemas.find(
@@ -198,7 +192,7 @@ function explainExclusion(
       other !== schema &&
       rankSchemaSource(other) === 0 &&
       listCreatedKeyspaces(other).some(({ text }) => names.has(text)) &&
-      getProximity(other) > getProximity(schema),
+      getDepth(other) > getDepth(schema),
   )
   return nearer && `${getCqlSchemaPath(nearer)} creates the same keyspace and is closer to the nodes`
 }
@@ -244,7 +238,7 @@ function shareBeyondSingleNodes(
 
 function dropSuperseded(cluster: SchemaMatchCluster, matches: SchemaMatches, reasons: Map<ParsedCql, string>): void {
   const candidates = listCandidates(cluster, matches)
-  const executed = new Set(sortSchemasByExecutionOrder(candidates.map(({ schema }) => schema)))
+  const executed = new Set(listExecutedSchemas(candidates.map(({ schema }) => schema)))
   for (const [schema, reason] of findSupersededSchemas(candidates.filter(({ schema }) => executed.has(schema)))) {
     const matched = matches.get(schema)!
     matched.delete(cluster)
@@ -307,7 +301,7 @@ function listUndoScripts(
 ): SchemaClusterAssignment['omitted'] {
   return clusters.flatMap(cluster => {
     const schemas = listCandidates(cluster, matches).map(({ schema }) => schema)
-    const executed = new Set(sortSchemasByExecutionOrder(schemas))
+    const executed = new Set(listExecutedSchemas(schemas))
     return schemas
       .filter(schema => !executed.has(schema) && listCreatedKeyspaces(schema).length > 0)
       .map(schema => ({ file: getCqlSchemaPath(schema), why: 'the file name suggests a rollback or cleanup script' }))

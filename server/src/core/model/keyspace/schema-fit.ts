@@ -140,17 +140,16 @@ export function findIntendedClusters(
 const listLeadingFolders = (path: string): readonly string[] =>
   path.startsWith('/') ? [] : Array.from(path.matchAll(/\//g), ({ index }) => path.slice(0, index))
 
+const listScriptFolders = memoize(({ file }: ParsedCql) => listLeadingFolders(file.path))
+
 const collectFolders = memoize(
   (nodes: readonly Node[]): ReadonlySet<string> =>
     new Set(nodes.flatMap(node => listLeadingFolders(getNodeCassandraYamlPath(node)))),
 )
 
 /** Finds the clusters that share the most leading folders with the schema, or all clusters if none shares any. */
-export function findNearest(
-  { file }: ParsedCql,
-  clusters: readonly SchemaMatchCluster[],
-): readonly SchemaMatchCluster[] {
-  const folders = listLeadingFolders(file.path)
+export function findNearest(schema: ParsedCql, clusters: readonly SchemaMatchCluster[]): readonly SchemaMatchCluster[] {
+  const folders = listScriptFolders(schema)
   const depths = clusters.map(({ nodes }) => folders.findLastIndex(folder => collectFolders(nodes).has(folder)))
   const maxDepth = Math.max(...depths)
   return clusters.filter((_, i) => depths[i] === maxDepth)

@@ -1,9 +1,10 @@
 /** Weighs the evidence for the clusters of a script. docs/inputs.md gives the order. */
 
-import { lazy } from '../../cache/memoize.ts'
+import { lazy, memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
-import type { SourceFile } from '../../source/source-file.ts'
+import { isRendered } from '../../source/rendered-file.ts'
+import { dirName, type SourceFile } from '../../source/source-file.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { detectEnvironment, getNameStem } from '../joins/cluster-names.ts'
 import { bypassesContainer, mayRunLocally } from '../joins/development-container.ts'
@@ -17,10 +18,12 @@ import {
   selectByService,
 } from '../joins/script-clusters.ts'
 import { isStatedSchema } from '../project-config/cluster-config.ts'
+import { listSchemaDatacenters } from './gather-keyspaces.ts'
 import type { SchemaMatchCluster } from './schema-fit.ts'
 import { filterClustersByDatacenters, findNearest, matchSchemaToClusters } from './schema-fit.ts'
 import type { SchemaEvidence } from './schema-precedence.ts'
 import { getCqlSchemaPath, listCreatedKeyspaces } from './schema-precedence.ts'
+import { isNumberedScript } from './schema-scripts.ts'
 
 type Clusters = readonly SchemaMatchCluster[]
 type Match = Map<SchemaMatchCluster, SchemaEvidence>
@@ -75,22 +78,41 @@ export function createSchemaMatcher(
     return (own.length > 0 ? own : all).every(creator => getBypassing().includes(creator)) && !isRun(schema)
   }
 
+  // A history has hundreds of scripts, and only their folder and environment speak for most of them.
+  const matchesByPlace = new Map<string, Match>()
+  const matchFollower = (schema: ParsedCql, candidates: Clusters = clusters): Match => {
+    const { path } = schema.file
+    if (!isAnonymous(schema, clusters) || findTargets(schema).clusters.length > 0) return match(schema, candidates)
+    const place = [dirName(path), detectEnvironment(path), ...candidates.map(({ index }) => index)].join('\n')
+    if (!matchesByPlace.has(place)) matchesByPlace.set(place, match(schema, candidates))
+    return matchesByPlace.get(place)!
+  }
+
   const follow: SchemaMatcher['follow'] = (schema, placed) => {
     const isTied = clusters.some(({ nodes }) => isOperatorScript(schema, nodes))
     if (isTied || listStatedClusters(schema, clusters).length > 0) return match(schema)
-    if (clusters.length < 2) return followsBypassing(schema, [...placed.keys()]) ? new Map() : match(schema)
-    const creators = findKeyspaceCreators(schema, [...placed.keys()])
+    if (clusters.length < 2) return followsBypassing(schema, listScripts(placed)) ? new Map() : match(schema)
+    const creators = findKeyspaceCreators(schema, listScripts(placed))
     const homes = unique(creators.flatMap(creator => placed.get(creator)!))
-    if (homes.length === 0) return match(schema)
+    if (homes.length === 0) return matchFollower(schema)
     const { clusters: run, isExact } = findTargets(schema)
     if (isExact && !run.every(isSandbox)) return match(schema)
-    const chosen = creators.length > 1 ? narrow(homes, [...match(schema, homes).keys()]) : homes
+    const chosen = creators.length > 1 ? narrow(homes, [...matchFollower(schema, homes).keys()]) : homes
     const fitting = narrow(chosen, filterClustersByDatacenters(schema, chosen))
     return toMatch([...narrowByEnvironment(schema, fitting), ...(isExact ? run : [])], () => 'identified')
   }
   const matchCreator: SchemaMatcher['match'] = schema => (getBypassing().includes(schema) ? new Map() : match(schema))
   return { match: matchCreator, follow }
 }
+
+/** Checks for a migration whose own name, datacenters and overlay point to no cluster. */
+const isAnonymous = (schema: ParsedCql, clusters: Clusters): boolean =>
+  !isRendered(schema.file) &&
+  isNumberedScript(schema.file.path) &&
+  listSchemaDatacenters(schema).length === 0 &&
+  !clusters.some(({ nodes }) => isScriptBuiltFor(schema, nodes))
+
+const listScripts = memoize((placed: ReadonlyMap<ParsedCql, Clusters>) => [...placed.keys()])
 
 const toMatch = (clusters: Clusters, getEvidence: (cluster: SchemaMatchCluster) => SchemaEvidence): Match =>
   new Map(clusters.map(cluster => [cluster, getEvidence(cluster)]))

@@ -1,5 +1,6 @@
 /** Tells from the name of a CQL script how it is run: as a migration, as a rollback, or only on request. */
 
+import { memoize } from '../../cache/memoize.ts'
 import { migrationTools } from '../../catalog/migration-tools.ts'
 import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
@@ -38,29 +39,29 @@ export function countRollbackWords(path: string): number {
     .length
 }
 
-export function classifySchemaScript({
-  file: { path },
-  isOwnStep,
-}: Pick<ParsedCql, 'file' | 'isOwnStep'>): SchemaScriptRole {
-  const name = baseName(path)
-  if (migrationTools.Flyway.rollbackPattern!.test(name) || rollbackWords.has(baseName(dirName(path)))) return 'rollback'
-  const migration = findMigrationName(path)
-  if (migration && migrationTools['golang-migrate'].rollbackPattern!.test(name)) return 'rollback'
-  // A tool runs these whatever they are called, as in `V7__undo_rename.cql` and `008_cleanup.up.cql`.
-  if (migration?.tool) return 'forward'
-  const words = listWords(path)
-  const isRollback =
-    migration && numberPattern.test(name)
-      ? countRollbackWords(path) > 0 && !isOwnStep
-      : words.some(word => rollbackWords.has(word))
-  if (isRollback) return 'rollback'
-  const removes = (word: string) => cleanupWords.has(word) || rollbackWords.has(word)
-  if (!words.some(removes)) return 'forward'
-  // `003_drop_legacy_orders.cql` is a migration, and `99_drop_all.cql` is not.
-  const namesObject = words.some(word => !removes(word) && !generalWords.has(word))
-  const isStep = isTrackedMigration(path) && !words.some(word => wholeSchemaWords.has(word))
-  return (migration && namesObject) || isStep ? 'forward' : 'cleanup'
-}
+export const classifySchemaScript = memoize(
+  ({ file: { path }, isOwnStep }: Pick<ParsedCql, 'file' | 'isOwnStep'>): SchemaScriptRole => {
+    const name = baseName(path)
+    if (migrationTools.Flyway.rollbackPattern!.test(name) || rollbackWords.has(baseName(dirName(path))))
+      return 'rollback'
+    const migration = findMigrationName(path)
+    if (migration && migrationTools['golang-migrate'].rollbackPattern!.test(name)) return 'rollback'
+    // A tool runs these whatever they are called, as in `V7__undo_rename.cql` and `008_cleanup.up.cql`.
+    if (migration?.tool) return 'forward'
+    const words = listWords(path)
+    const isRollback =
+      migration && numberPattern.test(name)
+        ? countRollbackWords(path) > 0 && !isOwnStep
+        : words.some(word => rollbackWords.has(word))
+    if (isRollback) return 'rollback'
+    const removes = (word: string) => cleanupWords.has(word) || rollbackWords.has(word)
+    if (!words.some(removes)) return 'forward'
+    // `003_drop_legacy_orders.cql` is a migration, and `99_drop_all.cql` is not.
+    const namesObject = words.some(word => !removes(word) && !generalWords.has(word))
+    const isStep = isTrackedMigration(path) && !words.some(word => wholeSchemaWords.has(word))
+    return (migration && namesObject) || isStep ? 'forward' : 'cleanup'
+  },
+)
 
 /** Checks whether the name of a script, or of the shell script that contains it, says that it removes a schema. */
 export function hasResetName(path: string): boolean {

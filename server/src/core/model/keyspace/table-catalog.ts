@@ -21,6 +21,8 @@ import { listPlacedOperations, listScriptedOperations, type ScriptedOperation } 
 export interface TableCatalog {
   /** The files that say something about tables, and all numbered ones. */
   readonly files: readonly ParsedFile[]
+  /** The keyspaces that scripts create, by the script's path. An edit of their replication thus changes nothing here. */
+  readonly keyspaces: ReadonlyMap<string, readonly string[]>
   readonly selected: SelectedKeyspaces
   readonly signs: DatabaseSigns
   /** The other files of the workspace are unknown, as with `--isolated`. */
@@ -32,23 +34,45 @@ export function createTableCatalog(
   files: readonly ParsedFile[],
   selected: SelectedKeyspaces = new Map(),
 ): TableCatalog {
-  return { files: files.filter(belongsInCatalog), selected, signs: collectDatabaseSigns(files) }
+  const keyspaces = new Map(files.flatMap(listKeyspaceEntries))
+  return { files: files.filter(belongsInCatalog), keyspaces, selected, signs: collectDatabaseSigns(files) }
 }
 
-/** Returns the catalog with an edited version of a file, which is the same one if the file has only queries. */
+/** Catalogs for which this returns equal lists give the same answers. */
+export const listCatalogInputs = ({ files, keyspaces, selected, signs }: TableCatalog): readonly unknown[] => [
+  ...files,
+  JSON.stringify([[...keyspaces], [...selected], signs]),
+]
+
+/** Returns the catalog with an edited version of a file, which is the same one if no table or name has changed. */
 export function replaceCatalogFile(catalog: TableCatalog, edited: ParsedFile): TableCatalog {
-  const others = catalog.files.filter(({ file }) => file.path !== edited.file.path)
-  return others.length === catalog.files.length && !belongsInCatalog(edited)
-    ? catalog
-    : { ...catalog, files: [...others, edited].filter(belongsInCatalog) }
+  const { path } = edited.file
+  const others = catalog.files.filter(({ file }) => file.path !== path)
+  const created = listKeyspaceEntries(edited)
+  const hasSameKeyspaces = catalog.keyspaces.get(path)?.join() === created[0]?.[1].join()
+  if (hasSameKeyspaces && others.length === catalog.files.length && !belongsInCatalog(edited)) return catalog
+  const keyspaces = new Map([...[...catalog.keyspaces].filter(([other]) => other !== path), ...created])
+  return { ...catalog, keyspaces, files: [...others, edited].filter(belongsInCatalog) }
 }
+
+const listKeyspaceEntries = memoize((parsed: ParsedFile): readonly (readonly [string, readonly string[]])[] => {
+  const operations = parsed.kind === 'cql' ? listScriptedOperations(parsed) : []
+  const names = operations.filter(isKeyspaceCreation).map(({ name }) => name.value)
+  return names.length > 0 ? [[parsed.file.path, names]] : []
+})
+
+const isKeyspaceCreation = ({ verb, objectKind }: ScriptedOperation): boolean =>
+  verb === 'create' && objectKind === 'keyspace'
 
 /** A migration fills its place in the history even if it changes no table, or is a program. */
-function belongsInCatalog(parsed: ParsedFile): boolean {
+const belongsInCatalog = memoize((parsed: ParsedFile): boolean => {
   const { path } = parsed.file
   const isScript = parsed.kind === 'cql' || hasCqlExtension(path) || hasSchemaCandidateExtension(path)
   return (isScript && isNumberedScript(path)) || saysSomethingAboutTables(parsed)
-}
+})
+
+const affectsTables = ({ verb, objectKind }: ScriptedOperation): boolean =>
+  objectKind === 'keyspace' ? verb === 'drop' : verb !== 'truncate'
 
 const changesDefaultIndex = memoize((parsed: ParsedFile): boolean => {
   const root = parsed.kind === 'cassandra-yaml' ? parsed.root : undefined
@@ -58,7 +82,7 @@ const changesDefaultIndex = memoize((parsed: ParsedFile): boolean => {
 
 export function saysSomethingAboutTables(parsed: ParsedFile): boolean {
   if (parsed.kind === 'cassandra-yaml') return changesDefaultIndex(parsed)
-  if (parsed.kind === 'cql' && listScriptedOperations(parsed).some(({ verb }) => verb !== 'truncate')) return true
+  if (parsed.kind === 'cql' && listScriptedOperations(parsed).some(affectsTables)) return true
   return listUnreplayedNames(parsed).length > 0 || hasProgramSchema(parsed.file)
 }
 
@@ -144,9 +168,11 @@ export const indexTableCatalog = memoize(({ files, selected, signs }: TableCatal
   const programs = files.flatMap(({ file }) => (hasProgramSchema(file) ? readProgramSchema(file, signs) : []))
   const programOperations = programs.flatMap(({ operations }) => operations)
   const scripted = files.flatMap(parsed => (parsed.kind === 'cql' ? listPlacedOperations(parsed, selected) : []))
-  const definitions = new Set(scripted.filter(({ verb }) => verb === 'create').map(summarizeDefinition))
+  const getDefinitions = lazy(() => new Set(scripted.filter(({ verb }) => verb === 'create').map(summarizeDefinition)))
   const changes = programOperations.filter(
-    operation => operation.verb !== 'create' || !definitions.has(summarizeDefinition(operation)),
+    operation =>
+      operation.verb !== 'create' ||
+      !(isKeyspaceCreation(operation) || getDefinitions().has(summarizeDefinition(operation))),
   )
   const getStatements = lazy(() => new Set(scripted.map(({ span }) => normalizeStatement(getSpanText(span)))))
   const unreadCreations = programs.flatMap(({ unreadText }) => listNamesAfter(unreadText, /\bcreate\s{1,99}table\s/gi))
