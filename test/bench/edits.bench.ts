@@ -1,21 +1,30 @@
 /**
  * The CPU time of the language server from an edit in the monorepo until its last diagnostics, which are those of the
  * comparison with HEAD. With `EARLIER=FILE`, also against the server beside that cli.cjs of an earlier version.
+ * `MONOREPO=FOLDER` measures a copy of that folder instead.
  */
-import { dirname, resolve } from 'node:path'
+import { readdirSync, readFileSync, statSync } from 'node:fs'
+import { dirname, join, resolve } from 'node:path'
 import { createRepository } from '../e2e/repository.ts'
 import { loadBenchTools, median, printRatio, writeBenchFolder } from './measure.ts'
 import { monorepoFiles, range } from './monorepo-files.ts'
 
 const { openChecked, rounds } = await loadBenchTools()
-const folder = writeBenchFolder('edits', monorepoFiles)
+const { EARLIER: earlier, MONOREPO: other } = process.env
+const read = (root: string, path: string): string => readFileSync(join(root, path), 'utf8')
+const listFiles = (root: string): readonly (readonly [string, string])[] =>
+  readdirSync(root, { recursive: true, encoding: 'utf8' })
+    .filter(path => !path.startsWith('.git/') && statSync(join(root, path)).isFile())
+    .map(path => [path, read(root, path)])
+const files = [...(other ? listFiles(other) : monorepoFiles)].sort(([a], [b]) => (a < b ? -1 : 1))
+const folder = writeBenchFolder('edits', files)
 createRepository(folder)
 
-/** Each of `typed` replaces the character after `before` in turn. The last one restores the file. */
+/** The edit is in the first file with a match. Each of `typed` replaces the character after the match in turn. */
 const edits = [
-  { name: 'an RF', path: 'infra/keyspaces/events.cql', before: "'east': ", typed: '24123' },
-  { name: 'a setting', path: 'infra/inventories/prod/hosts', before: 'reads=', typed: '64563' },
-  { name: 'a query', path: 'services/service1/src/store1_0/Store.java', before: 'SELECT b', typed: 'xayzo' },
+  { name: 'an RF', before: /NetworkTopologyStrategy', '\w+': (?=3)/, typed: '24123' },
+  { name: 'a setting', before: /reads(?:=|: )(?=\d)/, typed: '45789' },
+  { name: 'a query', before: /SELECT \w/, typed: 'xayzo' },
 ]
 
 /** Returns the CPU time of the start with its first comparison, and the median of each kind of edit. */
@@ -24,11 +33,12 @@ async function measure(server: string): Promise<{ readonly start: number; readon
   const compare = () => editor.request('foretell/compare', { base: 'HEAD', again: true })
   await compare()
   const result = { start: editor.use().cpu, edits: [] as number[] }
-  for (const { path, before, typed } of edits) {
-    const text = monorepoFiles.get(path)!
+  for (const { before, typed } of edits) {
+    const [path, text] = files.find(([, content]) => before.test(content))!
+    const { index, 0: matched } = before.exec(text)!
     await Promise.all([editor.pass(), editor.open(path, text)])
     await compare()
-    const lines = text.slice(0, text.indexOf(before) + before.length).split('\n')
+    const lines = text.slice(0, index + matched.length).split('\n')
     const start = { line: lines.length - 1, character: lines.at(-1)!.length }
     const end = { ...start, character: start.character + 1 }
     const times: number[] = []
@@ -44,7 +54,6 @@ async function measure(server: string): Promise<{ readonly start: number; readon
   return result
 }
 
-const { EARLIER: earlier } = process.env
 const results: (readonly Awaited<ReturnType<typeof measure>>[])[] = []
 for (const _ of range(rounds))
   results.push([
