@@ -116,6 +116,12 @@ describe('foretell new', () => {
     expect(listEntries(path)).toEqual(before)
   })
 
+  test('writes into a repository that has no files yet', async () => {
+    const { path, foretell } = createTempFolder({ 'fresh/.git/HEAD': 'ref: refs/heads/main\n' })
+    expect(await foretell('new', 'fresh', '--datacenters', 'east:1')).toMatchObject({ status: 0 })
+    expect(readdirSync(join(path, 'fresh'))).toEqual(expect.arrayContaining(['.git', 'schema.cql']))
+  })
+
   test.each(['.', 'new/below'])('leaves nothing behind if a write to %s fails halfway', target => {
     const { path } = createTempFolder({})
     const files = ['first', 'x'.repeat(300)].map(name => ({ path: name, text: '' }))

@@ -60,6 +60,16 @@ test('gives the same result for random sequences of lines', () => {
     '%YAML 1.1',
     '{{ m }}: 1',
     'n: {{ o }}',
+    'password: "{{ a | b }}"',
+    '  secret: ${SECRET}',
+    'bare: $NAME',
+    'open: "{{ never"',
+    'shut: "closed }}"',
+    'sops_value: ENC[data]',
+    'remark: 1 {# note #}',
+    '{% if x %}',
+    'listen_address: {{ ip }}',
+    'keystore_password: YOUR_PASSWORD',
     '? p',
     ': q',
     'a: 2',
@@ -86,4 +96,10 @@ test('gives the same result for random sequences of lines', () => {
     }),
     { numRuns: 3000 },
   )
+})
+
+test('parses a file by blocks although a password is unknown', () => {
+  const file = { path: 'cassandra.yaml', text: 'num_tokens: 16\noptions:\n  password: "{{ vault | trim }}"\n' }
+  const root = parseYamlWithBlockCache(file, createYamlBlockCache())
+  expect(serialize(root)).toBe(serialize(parseCassandraYaml(file).root))
 })

@@ -21,7 +21,7 @@ import { listPlacedOperations, listScriptedOperations, type ScriptedOperation } 
 export interface TableCatalog {
   /** The files that say something about tables, and all numbered ones. */
   readonly files: readonly ParsedFile[]
-  /** The keyspaces that scripts create, by the script's path. An edit of their replication thus changes nothing here. */
+  /** The names of the keyspaces that scripts create, by path. An edit of their replication changes nothing here. */
   readonly keyspaces: ReadonlyMap<string, readonly string[]>
   readonly selected: SelectedKeyspaces
   readonly signs: DatabaseSigns

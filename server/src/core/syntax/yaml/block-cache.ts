@@ -1,7 +1,7 @@
 /**
  * Parses cassandra.yaml block by block, a block being one top-level setting or one run of comments. The files of many
  * hosts differ in a few lines, so they share the parsed blocks, and an entry gets its spans in a file only on demand.
- * A file with anything but settings and comments is parsed whole. `root.entries` computes all spans, so a rule that needs
+ * A file with more than settings and comments is parsed whole. `root.entries` computes all spans, so a rule that needs
  * a few keys should use `findYamlEntry` or `createYamlEntrySearch`.
  *
  * Parsing every file as a whole costs 60% more CPU time and twice the memory at 1,000 nodes, beyond both limits.
