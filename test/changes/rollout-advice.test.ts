@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { getSpanText } from '../../server/src/core/source/span.ts'
 import { runCommand } from '../cli/run-command.ts'
 import { getFindings } from '../support/check.ts'
+import { reviewFixture } from './review-fixture.ts'
 
 const patchAll = (settings: string) => `#- */*/cassandra.yaml (patch)\n${settings}\n`
 const seeds = (list: string) =>
@@ -64,4 +65,14 @@ test('diff accepts --cluster, and says that it is ignored', async () => {
   const { status, errorOutput } = await runCommand(['diff', '--base', 'old', 'new', '--cluster', 'prod'], files)
   expect(status).toBe(0)
   expect(errorOutput).toContain('Option --cluster is ignored')
+})
+
+test.each([
+  ['concurrent_reads: &count 32\nconcurrent_writes: *count', '32', '64', ['concurrent_reads', 'concurrent_writes']],
+  ['saved_caches_directory: null', 'null', '"null"', ['saved_caches_directory']],
+])('a setting changes with its meaning, although its value reads the same: %j', (settings, from, to, keys) => {
+  const { report } = reviewFixture(
+    `#- cluster: 1x1\n${patchAll(settings)}#- edit\n${patchAll(settings.replace(from, to))}`,
+  )
+  expect(report.changes.map(({ key }) => key)).toEqual(keys)
 })

@@ -45,6 +45,11 @@ describe('a schema statement', () => {
     python(run('CREATE TABLE loans (id int PRIMARY KEY title text)'), 'tests/setup.py'),
   ])('is no mistake: %s', text => expect(check(text)).toBe('0/0'))
 
+  test('that creates a keyspace leaves the table of the same name known', () => {
+    const keyspace = "CREATE KEYSPACE users WITH replication = {{'class': 'SimpleStrategy', 'replication_factor': 1}}"
+    expect(check(python(run(keyspace, 'SELECT nmae FROM shop.users')))).toBe('nmae 1/1')
+  })
+
   test('is quoted without the other strings of its line', () => {
     const text = 'login("hunter2").run("CREATE TABLE t (id int PRIMARY KEY n int)")\n'
     expect(redactQuotedLine({ path: 'schema.py', text }, 0, { start: 57, end: 58 })).toMatch(

@@ -1,5 +1,7 @@
 /** Tests that an edit of one application leaves the cluster of another as it was, and changes its own. */
+
 import { expect, test } from 'vitest'
+import { knownValue } from '../../server/src/core/source/fact.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { parseFixture } from '../support/fixture.ts'
 
@@ -26,4 +28,21 @@ test('only the client of an edited file is new, and an unrelated edit keeps the 
   expect(clients.map((client, index) => client === first.clients[index])).toEqual([true, false])
   expect(clients[1]!.profiles[0].consistency).toMatchObject({ value: 'ONE' })
   expect(clusters[0]).not.toBe(first.clusters[0])
+})
+
+test('a client follows the files that its application imports, also one that is added later', () => {
+  const workspace = createWorkspace()
+  const folder = 'cart/src/main/resources'
+  const main = {
+    path: `${folder}/application.properties`,
+    text: 'spring.config.import=optional:classpath:db/levels.properties\nspring.cassandra.contact-points=10.20.1.11\n',
+  }
+  const readLevel = (level?: string) => {
+    const text = `spring.cassandra.request.consistency=${level}\n`
+    if (level) workspace.apply({ set: [{ path: `${folder}/db/levels.properties`, text }] })
+    return knownValue(workspace.snapshot().clients[0]!.profiles[0].consistency)
+  }
+  workspace.apply({ set: [...parseFixture('#- cluster: 1x3\n').files, main] })
+  expect(readLevel()).not.toBe('QUORUM')
+  expect([readLevel('QUORUM'), readLevel('ALL')]).toEqual(['QUORUM', 'ALL'])
 })

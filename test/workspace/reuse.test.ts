@@ -1,5 +1,7 @@
 /** Tests which results outlive an edit, because an edit in a large repository is only quick if most of them do. */
+
 import { expect, test } from 'vitest'
+import { getKeyspaceSchema } from '../../server/src/core/model/keyspace/keyspace-schema.ts'
 import { compareSnapshots } from '../../server/src/core/workspace/compare-revisions.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 
@@ -36,6 +38,16 @@ test('keeps the tables of a cluster after an edit of its replication, but not of
   expect(getTables()).toBe(first)
   workspace.apply({ set: [{ ...tables, text: tables.text.replace('id', 'isbn') }] })
   expect(getTables()).not.toBe(first)
+})
+
+test('replays the tables of a keyspace once, however often its replication is edited', () => {
+  const workspace = openWorkspace()
+  const replay = () => getKeyspaceSchema(workspace.snapshot().keyspaces.find(({ name }) => name === 'library')!)
+  const first = replay()
+  workspace.apply({ set: [writeKeyspace('library', 2)] })
+  expect(replay()).toBe(first)
+  workspace.apply({ set: [{ ...tables, text: tables.text.replace('loans', 'readers') }] })
+  expect([...replay().tables.keys()]).toEqual(['readers'])
 })
 
 test('checks the tables again after their keyspace is misspelled where it is created', () => {

@@ -1,5 +1,6 @@
 /** Matches the clients of two revisions, and lists the differences in their modeled settings. */
 
+import { memoize } from '../cache/memoize.ts'
 import { unique } from '../collections/lists.ts'
 import { formatDuration } from '../format/duration.ts'
 import { capitalize } from '../format/text-format.ts'
@@ -30,7 +31,7 @@ interface DisplayedSetting {
 }
 
 /** Lists the modeled settings by their names. An execution profile has only those in which it differs. */
-export function listDisplayedSettings(client: Client): ReadonlyMap<string, DisplayedSetting> {
+export const listDisplayedSettings = memoize((client: Client): ReadonlyMap<string, DisplayedSetting> => {
   const { contactPoints, profiles } = client
   const points = contactPoints.map(({ host, port }) => (port.kind === 'known' ? `${host}:${port.value}` : host))
   const defaults = new Map(listProfileSettings(profiles[0]))
@@ -53,7 +54,7 @@ export function listDisplayedSettings(client: Client): ReadonlyMap<string, Displ
         .map(([name, setting]) => [`${name} of ${describeProfile(profile) ?? 'another place'}`, setting] as const),
     ),
   ])
-}
+})
 
 function listProfileSettings(profile: ExecutionProfile): readonly (readonly [string, DisplayedSetting])[] {
   const { localDatacenter, maxNodesPerRemoteDc, allowsLocalLevels, preferredRemoteDcs } = profile.loadBalancing

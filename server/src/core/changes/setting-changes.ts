@@ -60,12 +60,12 @@ function diffSettings(pair: BeforeAfter<Node>): readonly (SettingChange & { isDe
   const hasNewDefaults = getDefaultsKey(before) !== getDefaultsKey(after)
   return unique([...newEntries.keys(), ...oldEntries.keys()]).flatMap(name => {
     const [oldEntry, newEntry] = [oldEntries.get(name), newEntries.get(name)]
-    const isSameText = oldEntry && newEntry && serializeYaml(oldEntry.value) === serializeYaml(newEntry.value)
-    const isUntouched = isSameText && !hasNewDefaults && oldEntry.key.text === newEntry.key.text && newEntry.value
-    if (isUntouched || isUnchanged(pair, name, { oldEntry, newEntry })) return []
+    const isSameText = !!oldEntry && !!newEntry && serializeYaml(oldEntry.value) === serializeYaml(newEntry.value)
+    const isUntouched = isSameText && getSpanText(oldEntry.span) === getSpanText(newEntry.span)
+    if ((isUntouched && !hasNewDefaults) || isUnchanged(pair, name, isSameText)) return []
     const edited = findEditedSpan(oldEntry?.span, newEntry?.span) ?? findOperatorField(pair, name)
     const { span, side } = edited ?? { span: (newEntry ?? oldEntry)!.span, side: newEntry ? 'after' : 'before' }
-    const isDefault = hasNewDefaults && (!edited || isSameText === true)
+    const isDefault = hasNewDefaults && (!edited || isSameText)
     const oldValue = formatValue(before, name)
     const becomesUnknown =
       oldValue !== undefined &&
@@ -89,16 +89,11 @@ function findOperatorField({ before, after }: BeforeAfter<Node>, name: string): 
   return isEdited ? findEditedSpan(oldSpan, newSpan) : undefined
 }
 
-interface EntryPair {
-  readonly oldEntry: YamlEntry | undefined
-  readonly newEntry: YamlEntry | undefined
-}
-
-function isUnchanged({ before, after }: BeforeAfter<Node>, name: string, { oldEntry, newEntry }: EntryPair): boolean {
+function isUnchanged({ before, after }: BeforeAfter<Node>, name: string, isSameText: boolean): boolean {
   const [a, b] = [getSetting(before, name), getSetting(after, name)]
   if (a.kind !== 'unknown' && b.kind !== 'unknown') return isEqual(a, b, name)
   // A value that comes from a template is unchanged if the template text is unchanged.
-  if (oldEntry && newEntry && serializeYaml(oldEntry.value) === serializeYaml(newEntry.value)) return true
+  if (isSameText) return true
   // The candidate versions may read the setting differently, or the node's version may reject its name. Any version
   // that can read both values decides.
   return allVersionSeries.some(series => {

@@ -5,6 +5,7 @@
  * valid.
  */
 
+import { reuseEqual } from '../cache/reuse-equal.ts'
 import type { CassandraVersion } from '../catalog/cassandra-version.ts'
 import { sumBy } from '../collections/lists.ts'
 import type { Deployment } from '../deployments/deployment.ts'
@@ -21,7 +22,6 @@ import type { Client } from './client/client.ts'
 import { assignClients } from './client/contact-nodes.ts'
 import { type ClientSources, gatherClients } from './client/gather-clients.ts'
 import { addClientSchemas } from './client/packaged-clients.ts'
-import { reuseClients } from './client/reuse-clients.ts'
 import { assembleCluster, findNearestClusterIndexes, nameClusters } from './cluster/assemble-cluster.ts'
 import type { Cluster, Keyspace } from './cluster/cluster.ts'
 import { groupNodesIntoClusters } from './cluster/gather-clusters.ts'
@@ -195,7 +195,8 @@ function placeClients(
   clusterCount: number,
 ) {
   const { clients: gathered, skipped } = gatherClients(sources, clusterCount)
-  const clients = reuseClients(gathered, sources.cache)
+  // Any text file can affect a client. Without this, most edits would build and check every cluster again.
+  const clients = reuseEqual(sources.cache, 'reused clients', gathered)
   const clientsByGroup = assignClients(clients, parts, sources.configs)
   const tied = new Set([...clientsByGroup.values()].flat())
   const databases = parts.flatMap(part => part.databases)

@@ -4,6 +4,7 @@
  */
 
 import { LruCache } from '../cache/lru-cache.ts'
+import { memoizeByKey } from '../cache/memoize.ts'
 import { countLeading } from '../collections/lists.ts'
 import { trimEndChars } from '../strings/trim.ts'
 import type { SourceFile } from './source-file.ts'
@@ -39,6 +40,12 @@ export function offsetToPosition(file: SourceFile, offset: number): Position {
   const line = countLeading(starts, start => start <= clamped) - 1
   return { line, column: clamped - starts[line]! }
 }
+
+/** Finds the line of an offset that every pass asks for again, which may be in more files than keep their index. */
+export const findLineAt = memoizeByKey((file: SourceFile, offset: number) => {
+  const [{ line }, starts] = [offsetToPosition(file, offset), getLineStarts(file)]
+  return { line, start: starts[line]!, end: starts[line + 1] ?? file.text.length }
+})
 
 /** Converts a position to an offset. A position outside the text is clamped. */
 export function positionToOffset(file: SourceFile, position: Position): number {

@@ -12,9 +12,11 @@ import type { SourceFile } from './source-file.ts'
 
 const alwaysFalse = (): boolean => false
 
+export const hasUnresolvedBranches = (file: SourceFile): boolean => isRendered(file) && file.text.includes('{%')
+
 /** Returns a predicate that checks whether an offset of the file is inside an unresolved branch. */
 export const isInUnresolvedBranch: (file: SourceFile) => (offset: number) => boolean = memoize(file => {
-  if (!isRendered(file) || !file.text.includes('{%')) return alwaysFalse
+  if (!hasUnresolvedBranches(file)) return alwaysFalse
   const starts: number[] = []
   const ends: number[] = []
   let depth = 0

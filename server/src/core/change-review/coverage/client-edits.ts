@@ -3,6 +3,7 @@
  * application's files have nothing to do with Cassandra, and its options also come from other files.
  */
 
+import { memoize } from '../../cache/memoize.ts'
 import { listDisplayedSettings, matchClients } from '../../changes/client-changes.ts'
 import type { ModelComparison } from '../../changes/comparison.ts'
 import { unique } from '../../collections/lists.ts'
@@ -28,7 +29,9 @@ export function listClientEditGaps({ before, after, clusters }: ModelComparison)
         ]
   const edited = pairs.flatMap(pair => {
     const isCompared = compared.has(pair.after)
-    const [oldOptions, newOptions] = [pair.before, pair.after].map(client => listOptions(client, isCompared))
+    const [oldOptions, newOptions] = [pair.before, pair.after].map(client =>
+      isCompared ? listUnmodeledOptions(client) : client.options,
+    )
     const names = unique([...newOptions!.keys(), ...oldOptions!.keys()]).filter(name => {
       const [oldSpan, newSpan] = [oldOptions!.get(name), newOptions!.get(name)]
       return !oldSpan || !newSpan || getSpanText(oldSpan) !== getSpanText(newSpan)
@@ -44,13 +47,12 @@ export function listClientEditGaps({ before, after, clusters }: ModelComparison)
   return [...edited, ...added.flatMap(describeUnchecked)]
 }
 
-function listOptions(client: Client, skipsModeled: boolean): ReadonlyMap<string, Span> {
-  if (!skipsModeled) return client.options
+const listUnmodeledOptions = memoize((client: Client): ReadonlyMap<string, Span> => {
   const modeled = [...listDisplayedSettings(client).values()].flatMap(({ spans }) => spans)
   const isModeled = ({ file, start, end }: Span) =>
     modeled.some(span => span.file === file && start <= span.start && span.end <= end)
   return new Map([...client.options].filter(([name, span]) => !isModeled(span) && !isModeledProperty(name)))
-}
+})
 
 /** Spring properties that become settings. Their values may be placeholders, whose replacements have other spans. */
 function isModeledProperty(name: string): boolean {

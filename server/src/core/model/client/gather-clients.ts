@@ -5,9 +5,11 @@
 
 import type { GenerationalCache } from '../../cache/generational-cache.ts'
 import { memoize } from '../../cache/memoize.ts'
+import { reuseEqual } from '../../cache/reuse-equal.ts'
 import type { ApplicationContainer } from '../../deployments/applications/application-container.ts'
 import { listApplicationContainers } from '../../deployments/applications/list-containers.ts'
 import { createDeploymentSources } from '../../deployments/collect-deployments.ts'
+import { cacheWithFileReads } from '../../deployments/compose/tracked-sources.ts'
 import type { Deployment } from '../../deployments/deployment.ts'
 import { keepReadable, type SkippedInput } from '../../deployments/skipped-input.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -123,47 +125,35 @@ function readClients(
     cache,
   )
   const { byPath } = sources
-  const allContainers = listApplicationContainers(sources)
+  const allContainers = reuseEqual(cache, 'application containers', listApplicationContainers(sources))
   const containers = omitNodes(allContainers, deployments)
   const mounted = new Set(containers.flatMap(({ mountedFiles }) => [...mountedFiles.values()]))
   // A file that a container mounts belongs to that container, unless it is among the sources of an application.
   const ownFiles = files.filter(({ file }) => !mounted.has(file) || file.path.includes('src/main/resources/'))
-  const applications = listApplications(ownFiles.filter(({ file }) => getPurpose(file.path) !== 'fixture'))
+  const found = listApplications(ownFiles.filter(({ file }) => getPurpose(file.path) !== 'fixture'))
+  const applications = reuseEqual(cache, 'applications', found)
   const clientFiles = new Set(files.flatMap(({ kind, file }) => (kind === 'client-config' ? file : [])))
   const isClient = (application: Application) =>
     [...application.springFiles, ...application.hoconFiles].some(file => clientFiles.has(file)) ||
-    listSpringDocuments({ application, container: undefined, byPath }).some(hasCassandraProperties)
+    listSpringDocuments({ ...sources, application, container: undefined }).some(hasCassandraProperties)
   const matches = matchContainers(applications, containers, isClient)
   const real = [...byPath.values()].filter(({ path }) => getPurpose(path) === 'real')
   const values = joinValuesToApplications(real, deployments, applications, isClient)
-  const skipped: SkippedInput[] = []
-  const usedFiles = new Set<SourceFile>()
-  const usedContainers = new Set<ApplicationContainer>()
-  const read = (origin: Origin & { readonly container: ApplicationContainer }, hasVariants: boolean) => {
-    const client = readDeployed(origin)
-    if (client || configuresClient(origin.container)) usedContainers.add(origin.container)
-    return client ? [locateInContainer(client, origin.container, hasVariants)] : []
-  }
-  const clients = applications.flatMap(application => {
+  const results = applications.flatMap(application => {
+    const key = `application ${application.folder}`
     const running = containers.filter(container => matches.get(container) === application)
-    const released = values.byApplication.get(application)!
+    const released = reuseEqual(cache, `values of ${key}`, values.byApplication.get(application)!)
     if (!isClient(application) && ![...running, ...released].some(configuresClient)) return []
-    for (const file of listLoadedFiles({ application, container: undefined, byPath })) usedFiles.add(file)
-    const broken = listBrokenFiles(application)
-    skipped.push(...broken)
-    if (broken.length > 0) return []
-    // Values are only a guess, so they replace no configuration that names its own hosts.
-    const undeployed = readUndeployed({ application, container: undefined, byPath }, running).filter(
-      client => released.length === 0 || namesOwnHosts(client),
+    return cacheWithFileReads(sources, { key, inputs: [application, ...running, 'values', ...released] }, tracked =>
+      readApplication({ ...tracked, application, container: undefined }, running, released),
     )
-    const readAll = (some: readonly ApplicationContainer[]) =>
-      some.flatMap(container => read({ application, container, byPath }, undeployed.length > 0))
-    return [...readAll(running), ...locateOnHost(undeployed, running.length === 0), ...readAll(released)]
   })
-  const imageOnly = containers
-    .filter(container => !matches.has(container) && configuresClient(container))
-    .flatMap(container => read({ application: undefined, container, byPath }, false))
-  const configured = [...clients, ...imageOnly].flatMap(({ split, ...client }) => split?.(client) ?? client)
+  const imageOnly = containers.filter(container => !matches.has(container) && configuresClient(container))
+  const { clients } = readContainers({ ...sources, application: undefined, container: undefined }, imageOnly, false)
+  const configured = [...results.flatMap(result => result.clients), ...splitDrafts(clients)]
+  const skipped = results.flatMap(result => result.skipped)
+  const usedFiles = new Set(results.flatMap(result => result.usedFiles))
+  const usedContainers = [...results.flatMap(result => result.usedContainers), ...imageOnly]
   const released = [...[...values.byApplication.values()].flat(), ...values.forCode]
   if (!hasClusters) return { clients: markClientsOfValues(configured, released), skipped }
   const packaged = readPackagedClients(containers, [...byPath.values()])
@@ -185,6 +175,39 @@ function readClients(
   )
   return { clients: all, skipped: [...skipped, ...withCode.skipped, ...packaged.skipped, ...unread] }
 }
+
+interface ApplicationClients extends GatheredClients {
+  readonly usedFiles: readonly SourceFile[]
+  readonly usedContainers: readonly ApplicationContainer[]
+}
+
+/** `running` are the containers that run the application, and `released` those that only Helm values show. */
+function readApplication(
+  origin: Origin,
+  running: readonly ApplicationContainer[],
+  released: readonly ApplicationContainer[],
+): ApplicationClients {
+  const usedFiles = listLoadedFiles(origin)
+  const skipped = listBrokenFiles(origin.application!)
+  if (skipped.length > 0) return { clients: [], skipped, usedFiles, usedContainers: [] }
+  // Values are only a guess, so they replace no configuration that names its own hosts.
+  const undeployed = readUndeployed(origin, running).filter(client => released.length === 0 || namesOwnHosts(client))
+  const deployed = readContainers(origin, running, undeployed.length > 0)
+  const fromValues = readContainers(origin, released, undeployed.length > 0)
+  const drafts = [...deployed.clients, ...locateOnHost(undeployed, running.length === 0), ...fromValues.clients]
+  return { clients: splitDrafts(drafts), skipped, usedFiles, usedContainers: deployed.used }
+}
+
+function readContainers(origin: Origin, containers: readonly ApplicationContainer[], hasVariants: boolean) {
+  const drafts = containers.map(container => readDeployed({ ...origin, container }))
+  return {
+    clients: drafts.flatMap((draft, i) => (draft ? locateInContainer(draft, containers[i]!, hasVariants) : [])),
+    used: containers.filter((container, i) => drafts[i] || configuresClient(container)),
+  }
+}
+
+const splitDrafts = (drafts: readonly ClientDraft[]): readonly Client[] =>
+  drafts.flatMap(({ split, ...client }) => split?.(client) ?? client)
 
 function omitNodes(
   containers: readonly ApplicationContainer[],

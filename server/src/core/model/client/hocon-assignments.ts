@@ -33,7 +33,7 @@ export interface FlatHocon {
 }
 
 export interface HoconFiles {
-  readonly byPath: ReadonlyMap<string, SourceFile>
+  readonly byPath: Pick<ReadonlyMap<string, SourceFile>, 'get'>
   /** The root of the classpath. */
   readonly folder: string
 }

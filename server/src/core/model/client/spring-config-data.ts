@@ -7,6 +7,7 @@ import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import type { ApplicationContainer } from '../../deployments/applications/application-container.ts'
+import type { ComposeWorkspaceFiles } from '../../deployments/compose/tracked-sources.ts'
 import type { SkippedInput } from '../../deployments/skipped-input.ts'
 import type { Unknown } from '../../source/fact.ts'
 import { inputLimits, throwIfOverLimit } from '../../source/limits.ts'
@@ -43,11 +44,10 @@ export interface SpringDocument {
   readonly skipped: readonly SkippedInput[]
 }
 
-export interface SpringOrigin {
+export interface SpringOrigin extends ComposeWorkspaceFiles {
   /** Undefined if the container's image is not built from files of the workspace. */
   readonly application: Application | undefined
   readonly container: ApplicationContainer | undefined
-  readonly byPath: ReadonlyMap<string, SourceFile>
 }
 
 interface SpringConfigFile {
@@ -156,7 +156,7 @@ const listFileDocuments = memoize((file: SourceFile) =>
 function findFiles(
   location: SpringValue,
   importer: SourceFile | undefined,
-  { application, container, byPath }: SpringOrigin,
+  { application, container, byPath, listPaths }: SpringOrigin,
 ): readonly SpringConfigFile[] {
   if (location.kind !== 'string') return []
   const target = toImportPath(location.text).replace(/^\/\/\//, '/')
@@ -169,8 +169,12 @@ function findFiles(
       return ending && ending === (extension ?? ending) ? { path, file, profile } : []
     })
   const after = (start: string) => (path: string) => (path.startsWith(start) ? path.slice(start.length) : undefined)
-  const selectIn = (folder: string | undefined) =>
-    folder === undefined ? [] : select(byPath, after(joinPath(folder, stem)))
+  const selectIn = (folder: string | undefined) => {
+    if (folder === undefined) return []
+    const start = joinPath(folder, stem)
+    const paths = listPaths(dirName(start)).filter(path => path.startsWith(start))
+    return select(new Map(paths.map(path => [path, byPath.get(path)!])), after(start))
+  }
   // The working folder of a container is unknown, so a relative path may start anywhere.
   const mounted = select(
     container?.mountedFiles ?? [],

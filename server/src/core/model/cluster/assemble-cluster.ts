@@ -15,7 +15,7 @@ import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import type { Client } from '../client/client.ts'
 import { gatherKeyspaces, sortSchemasByExecutionOrder } from '../keyspace/gather-keyspaces.ts'
 import { gatherKeyspaceContents } from '../keyspace/keyspace-contents.ts'
-import type { SelectedKeyspaces } from '../keyspace/scripted-operations.ts'
+import { type SelectedKeyspaces, serializeSelection } from '../keyspace/scripted-operations.ts'
 import { createTableCatalog, listCatalogInputs } from '../keyspace/table-catalog.ts'
 import { findGatewayMesh } from '../mesh/gateway-mesh.ts'
 import type { Mesh } from '../mesh/mesh.ts'
@@ -92,7 +92,9 @@ export function assembleCluster({
     unpairedNodes,
   }
   for (const datacenter of buildDatacenters(cluster)) datacenters.push(datacenter)
-  const contents = gatherKeyspaceContents(scripts, selected)
+  const contents = cache.getOrCompute(`\0contents ${name}`, [...scripts, serializeSelection(selected, scripts)], () =>
+    gatherKeyspaceContents(scripts, selected),
+  )
   for (const keyspace of gatherKeyspaces(schemas, cluster, cluster.version, contents)) keyspaces.push(keyspace)
   const declared = new Set(keyspaces.map(keyspace => keyspace.name))
   for (const keyspace of listObservedKeyspaces(cluster))

@@ -65,22 +65,23 @@ function listDeploymentFiles(files: readonly ParsedFile[]): readonly SourceFile[
   return [...declarations, ...candidates.filter(({ path }) => path.endsWith('.sh') && names.has(baseName(path)))]
 }
 
-/** The paths rarely change, so what each file names among them stays known from one edit to the next. */
-const indexPaths = memoizeByText(2_000_000, joined => {
-  const scripts = joined === '' ? [] : joined.split('\0')
-  return {
-    scripts,
-    byName: groupBy(scripts, path => baseName(stripTemplateSuffix(path))),
-    byFolder: groupBy(scripts, dirName),
-    /** What the path of a script, or of a folder around one, can end with. */
-    components: new Set(['', '.', '..', ...scripts.flatMap(path => path.split('/'))]),
-  }
+const indexScripts = (scripts: readonly string[]) => ({
+  scripts,
+  byName: groupBy(scripts, path => baseName(stripTemplateSuffix(path))),
+  byFolder: groupBy(scripts, dirName),
+  /** What the path of a script, or of a folder around one, can end with. */
+  components: new Set(['', '.', '..', ...scripts.flatMap(path => path.split('/'))]),
 })
 
-const getFinder = memoize((scripts: readonly string[]) => createFinder(indexPaths(scripts.join('\0'))))
-const createFinder = memoize((index: ScriptIndex) => memoize((file: SourceFile) => findNamedScripts(file, index)))
+type ScriptIndex = ReturnType<typeof indexScripts>
 
-type ScriptIndex = ReturnType<typeof indexPaths>
+/** The paths rarely change, so what each file names among them stays known from one edit to the next. */
+const createFinder = memoizeByText(2_000_000, joined => {
+  const index = indexScripts(joined === '' ? [] : joined.split('\0'))
+  return memoize((file: SourceFile) => findNamedScripts(file, index))
+})
+
+const getFinder = memoize((scripts: readonly string[]) => createFinder(scripts.join('\0')))
 
 /** Lists the scripts that a file names, and those in a folder that it names without picking any of them. */
 export const listNamedScripts = (file: SourceFile, scripts: readonly string[]): readonly string[] =>

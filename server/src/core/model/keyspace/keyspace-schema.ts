@@ -1,6 +1,6 @@
 /** The tables, views and indexes that a keyspace has after all scripts have run, and those of a single script. */
 
-import { memoize } from '../../cache/memoize.ts'
+import { memoize, memoizeWithKey } from '../../cache/memoize.ts'
 import { addToGroup } from '../../collections/group-by.ts'
 import { isInternalKeyspace } from '../../syntax/cql/schema-dump.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
@@ -21,7 +21,12 @@ const groupOperationsByKeyspace = memoize((script: ParsedCql) => {
 
 export const getKeyspaceSchema = ({ operations }: KeyspaceContents): ReplayedSchema => replayOperations(operations)
 
-const replayOperations = memoize((operations: KeyspaceContents['operations']) => replaySchema(operations))
+/** An edit of the replication changes no table, so it keeps the result. */
+const replayOperations = memoize((operations: KeyspaceContents['operations']) =>
+  replayOnce(operations.filter(({ objectKind, verb }) => objectKind !== 'keyspace' || verb === 'drop')),
+)
+
+const replayOnce = memoizeWithKey(replaySchema, operations => [operations[0] ?? operations, ...operations])
 
 /** Replays a script on its own, once for each keyspace in it. */
 const listScriptSchemas: (script: ParsedCql) => readonly ReplayedSchema[] = memoize(script => {

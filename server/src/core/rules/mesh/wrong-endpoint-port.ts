@@ -8,8 +8,7 @@ import { getInventoryHost, listOwnAddresses } from '../../model/mesh/mesh-interf
 import { findEndpointHost, formatInterfaceName, indexPeersByEndpointHost } from '../../model/mesh/mesh-queries.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
-import { isRendered } from '../../source/rendered-file.ts'
-import { isInUnresolvedBranch } from '../../source/unresolved-branches.ts'
+import { hasUnresolvedBranches, isInUnresolvedBranch } from '../../source/unresolved-branches.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { nameInterface } from '../shared/interface-messages.ts'
 import { replaceSpan } from '../shared/line-edits.ts'
@@ -153,7 +152,7 @@ function hasUnconditionalPort({ interface: { settings } }: MeshInterface['file']
   const [setting, ...others] = settings.filter(({ key }) => key === 'ListenPort')
   if (!setting || others.length > 0) return false
   const { file, start } = setting.lineSpan
-  return isRendered(file) && file.text.includes('{%') && !isInUnresolvedBranch(file)(start)
+  return hasUnresolvedBranches(file) && !isInUnresolvedBranch(file)(start)
 }
 
 function createViolation({ iface, endpoint, remote, reverse, matchedBy }: MeshPeer, port: number): Violation {

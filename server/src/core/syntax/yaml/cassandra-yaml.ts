@@ -1,9 +1,10 @@
 /** Parser for cassandra.yaml, which may also be a template. */
 
 import { hasTemplateSuffix, stripTemplateSuffix } from '../../source/placeholder.ts'
-import { isRendered, isWholeFile } from '../../source/rendered-file.ts'
+import { isWholeFile } from '../../source/rendered-file.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
+import { hasUnresolvedBranches } from '../../source/unresolved-branches.ts'
 import { blankLeftoverMarkers } from '../leftover-markers.ts'
 import { blankConflicts, findMergeConflict } from '../merge-conflict.ts'
 import type { ParsedCassandraYaml } from '../parsed-file.ts'
@@ -31,12 +32,11 @@ const hasStandardName = ({ path }: SourceFile) => /^cassandra\.ya?ml$/i.test(bas
  * `blockCache` holds from other files are not parsed again.
  */
 export function parseCassandraYaml(file: SourceFile, blockCache?: YamlBlockCache): ParsedCassandraYaml {
-  const isCacheable = !hasTemplateSuffix(file.path) && file.invalidUtf8Offset === undefined && !hasBranches(file)
+  const isCacheable =
+    !hasTemplateSuffix(file.path) && file.invalidUtf8Offset === undefined && !hasUnresolvedBranches(file)
   const cachedRoot = blockCache && isCacheable ? parseYamlWithBlockCache(file, blockCache) : undefined
   return cachedRoot && !hasTemplatedIdentity(cachedRoot) ? createPlainResult(file, cachedRoot) : parseUncached(file)
 }
-
-const hasBranches = (file: SourceFile): boolean => isRendered(file) && file.text.includes('{%')
 
 const hasTemplatedIdentity = (root: YamlMapping | undefined): boolean =>
   identifyingSettings.some(key => isTemplateValue(findYamlEntry(root, key)?.value))

@@ -3,7 +3,7 @@
  * suspicion, because hosts may differ on purpose. `trace-causes.ts` keeps those whose correction removes a finding.
  */
 
-import { memoize, memoizeByKey } from '../../cache/memoize.ts'
+import { memoize, memoizeByKey, memoizeWithKey } from '../../cache/memoize.ts'
 import { addToGroup, groupBy } from '../../collections/group-by.ts'
 import { keepBest, unique } from '../../collections/lists.ts'
 import { formatIpPrefix, prefixContains, toIpPrefix } from '../../ip/ip-network.ts'
@@ -39,8 +39,15 @@ interface HostLine {
 export type ComparedFiles = 'all' | 'rackdc'
 
 /** Lists the odd lines of a cluster, the best evidence first. */
-export const listOddNodeLines = memoizeByKey((cluster: Cluster, files: ComparedFiles): readonly OddLine[] => {
-  const { nodes, datacenters, keyspaces } = cluster
+export const listOddNodeLines = memoizeByKey((cluster: Cluster, files: ComparedFiles): readonly OddLine[] => [
+  ...compareNodesOnce(cluster, files),
+  ...cluster.keyspaces.flatMap(compareFactors),
+])
+
+/** An edit of a script or a client leaves the nodes as they were. */
+const compareNodesOnce = memoizeWithKey(compareNodes, ({ nodes }, files) => [nodes[0] ?? nodes, ...nodes, files])
+
+function compareNodes({ nodes, datacenters }: Cluster, files: ComparedFiles): readonly OddLine[] {
   const read = (node: Node) => readNode(node, files)
   const all = nodes.map(read)
   const local = datacenters.length > 1 ? datacenters.map(datacenter => datacenter.nodes.map(read)) : []
@@ -50,9 +57,8 @@ export const listOddNodeLines = memoizeByKey((cluster: Cluster, files: ComparedF
     ...compareTwins(all),
     ...compareKeys(all, 'the other nodes have'),
     ...compareSubnets(nodes, files),
-    ...keyspaces.flatMap(compareFactors),
   ]
-})
+}
 
 /** Lists the odd lines of a mesh, the best evidence first. */
 export const listOddMeshLines = memoize((mesh: Mesh): readonly OddLine[] => {

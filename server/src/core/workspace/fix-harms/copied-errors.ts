@@ -4,7 +4,7 @@ import { lazy, memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import type { EntityResolver } from '../../findings/entity-names.ts'
 import { isErrorOrWarning, type RawFinding } from '../../findings/finding.ts'
-import { getLineStarts, getLineText, offsetToPosition } from '../../source/line-index.ts'
+import { findLineAt, getLineText } from '../../source/line-index.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import { applyEdits, type TextEdit } from '../../source/text-edit.ts'
@@ -27,22 +27,26 @@ const readLines = (text: string): readonly SettingLine[] =>
 const getSettingKey = ({ key, value }: SettingLine): string =>
   `${key} ${value.replace(/^org\.apache\.cassandra\.\w{1,40}\./, '').replaceAll(' ', '')}`
 
-const getLine = ({ file, start }: Span): number => offsetToPosition(file, start).line
+const getLine = ({ file, start }: Span) => findLineAt(file, start)
 
-const getLineKey = (span: Span): string => `${getLine(span)} ${span.file.path}`
+const getLineKey = (span: Span): string => `${getLine(span).line} ${span.file.path}`
+
+const findSettingKey = memoize(
+  (span: Span): string | undefined => readLines(getLineText(span.file, getLine(span).line)).map(getSettingKey)[0],
+)
 
 /** A longer line is a whole mapping, and not the value of one setting. It may have thousands of findings. */
 const maxLineLength = 10_000
 
 function isSettingLine(span: Span): boolean {
-  const [starts, line] = [getLineStarts(span.file), getLine(span)]
-  return (starts[line + 1] ?? span.file.text.length) - starts[line]! <= maxLineLength
+  const { start, end } = getLine(span)
+  return end - start <= maxLineLength
 }
 
 function listWrittenLines({ span, newText }: TextEdit): readonly SettingLine[] {
   if (!isSettingLine(span)) return []
   const { file } = span
-  const start = getLineStarts(file)[getLine(span)]!
+  const { start } = getLine(span)
   const text = file.text.slice(start, file.text.indexOf('\n', span.end) >>> 0)
   const excerpt: SourceFile = { path: '', text }
   const edited = applyEdits(excerpt, [{ span: createSpan(excerpt, span.start - start, span.end - start), newText }])
@@ -79,9 +83,7 @@ export function indexErrorLines(
       ),
   )
   const getByLine = lazy(() => groupBy(getFaults(), ({ span }) => getLineKey(span)))
-  const getBySetting = lazy(() =>
-    groupBy(getFaults(), ({ span }) => readLines(getLineText(span.file, getLine(span))).map(getSettingKey)[0]),
-  )
+  const getBySetting = lazy(() => groupBy(getFaults(), ({ span }) => findSettingKey(span)))
   const listKinds = memoize((faults: Readonly<ReturnType<typeof getFaults>>) =>
     [...groupBy(faults, ({ finding }) => `${finding.rule} ${finding.severity}`).values()].map(some => ({
       sample: some[0]!.finding,

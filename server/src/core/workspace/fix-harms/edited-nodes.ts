@@ -7,7 +7,7 @@ import { groupBy } from '../../collections/group-by.ts'
 import { replaceNodeFile } from '../../model/node/create-node.ts'
 import { indexNodesByFile, type Node } from '../../model/node/node.ts'
 import { storedValueReaders } from '../../model/node/stored-values.ts'
-import { getLineText, offsetToPosition } from '../../source/line-index.ts'
+import { findLineAt, getLineText } from '../../source/line-index.ts'
 import { mapEditToSource } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { getSpanText } from '../../source/span.ts'
@@ -79,7 +79,7 @@ const identityWords: readonly string[] = [...Object.keys(storedValueReaders), 's
 
 /** Parsing cassandra.yaml for every fix would be slow, and most edit a setting that cannot matter. */
 function mayChangeIdentity({ span, newText }: TextEdit): boolean {
-  const { line } = offsetToPosition(span.file, span.start)
+  const { line } = findLineAt(span.file, span.start)
   return mayHoldIdentity(span.file, line) || [getSpanText(span), newText].some(hasIdentityWord)
 }
 

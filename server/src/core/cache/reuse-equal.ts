@@ -1,14 +1,11 @@
-/**
- * Keeps the identity of the clients that an edit leaves as they were. Any text file can affect a client, so all are
- * read again after most edits. Without this, every cluster would then be built and checked again too.
- */
+/** Keeps the identity of plain data that is computed again with the same result, and so all that is memoized on it. */
 
-import type { GenerationalCache } from '../../cache/generational-cache.ts'
-import type { Client } from './client.ts'
+import type { GenerationalCache } from './generational-cache.ts'
 
-export function reuseClients(clients: readonly Client[], cache: GenerationalCache): readonly Client[] {
-  return cache.getOrCompute<readonly Client[]>('reused clients', [clients], (earlier = []) =>
-    clients.map((client, index) => (isSameValue(earlier[index], client, maxDepth) ? earlier[index]! : client)),
+/** Replaces each value by the one at its index in the last generation, if the two are equal. */
+export function reuseEqual<T>(cache: GenerationalCache, key: string, values: readonly T[]): readonly T[] {
+  return cache.getOrCompute<readonly T[]>(key, [values], (earlier = []) =>
+    values.map((value, index) => (isSameValue(earlier[index], value, maxDepth) ? earlier[index]! : value)),
   )
 }
 
