@@ -1,6 +1,9 @@
 /** Tests the fixes of CQL scripts that may have run, that move replicas, or that would start to delete data. */
 
 import { describe, expect, test } from 'vitest'
+import { createEmptyProjectConfig } from '../../server/src/core/model/project-config/foretell-yaml.ts'
+import { createSpan } from '../../server/src/core/source/span.ts'
+import { listScriptHarms } from '../../server/src/core/workspace/fix-harms/script-harms.ts'
 import { getFindings } from '../support/check.ts'
 import { findAdvice, listFindings } from './harm-fixtures.ts'
 
@@ -85,6 +88,17 @@ describe('a replication map', () => {
     expect(findAdvice('replication/implicit-factor', implicit).titles).toEqual([
       'List each datacenter in the replication map',
     ])
+  })
+
+  test.each([
+    [0, []],
+    [1, ['moves-replicas']],
+  ])('that gets a datacenter with RF %i has the harms %j', (rf, kinds) => {
+    const file = { path: 'schema.cql', text: formatKeyspace('CREATE', `${strategy}, 'dc1': 3`) }
+    const end = file.text.indexOf('}')
+    const edit = { span: createSpan(file, end, end), newText: `, 'dc2': ${rf}` }
+    const harms = listScriptHarms([edit], { series: '5.0', cluster: undefined, config: createEmptyProjectConfig() })
+    expect(harms.map(({ kind }) => kind)).toEqual(kinds)
   })
 
   test('with a syntax error is fixed unasked in CREATE, but not in ALTER', () => {

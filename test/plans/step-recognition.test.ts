@@ -56,3 +56,11 @@ describe.each(share(procedureCases.filter(({ isRoundTrip }) => !isRoundTrip)))(
     })
   },
 )
+
+test('says what the cluster tolerates after the step that an edit is, and after no other', () => {
+  const { snapshot } = loadTwoDatacenters()
+  const { path, text } = [...snapshot.parsed.values()].find(({ kind }) => kind === 'cql')!.file
+  const edited = snapshot.withTexts(new Map([[path, text.replace(/(shop .*'frankfurt': )3/, '$12')]]))
+  const { steps } = buildChangeReport(snapshot, edited, undefined).procedures[0]!
+  expect(steps.filter(({ tolerance }) => tolerance.length > 0).map(({ state }) => state)).toEqual(['done'])
+})
