@@ -23,6 +23,7 @@ import { describeFileError } from './file-errors.ts'
 import { decodeFileText, readBytes } from './file-text.ts'
 import { resolveGitBase } from './git-base.ts'
 import { FrameWriter, validateLspFraming } from './lsp-streams.ts'
+import { delayOptimizer } from './optimizer.ts'
 import { readFilesAtRevision } from './revision-host.ts'
 import { queryGit } from './run-git.ts'
 import { today } from './today.ts'
@@ -147,6 +148,8 @@ function connect(options: ConnectionOptions): Connection {
   const output = new FrameWriter(process.stdout) as unknown as NodeJS.WritableStream
   return createConnection(ProposedFeatures.all, input, output, options)
 }
+
+delayOptimizer()
 
 serveLsp(connect, (connection, client) => {
   const clientFileAccess = client.clientFiles ? createClientFileAccess(connection) : undefined
