@@ -7,7 +7,6 @@ export const harmlessLimits: Readonly<Record<string, readonly string[]>> = {
     'deployments/ansible/inventory/fact-store maxChainLength',
     'deployments/compose/dockerfile 1000',
     'deployments/embedded-cql/keyspace-statement usualLength',
-    'cache/reuse-equal maxDepth',
     'model/keyspace/script-queries maxCachedLength',
     'source/file-interner minTextLength maxJoinedTexts maxInternedCharacters',
     'source/text-pieces maxFileNames',

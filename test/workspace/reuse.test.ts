@@ -4,6 +4,7 @@ import { expect, test } from 'vitest'
 import { getKeyspaceSchema } from '../../server/src/core/model/keyspace/keyspace-schema.ts'
 import { compareSnapshots } from '../../server/src/core/workspace/compare-revisions.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
+import { parseFixture } from '../support/fixture.ts'
 
 const writeNode = (cluster: string, address: string) => ({
   path: `${cluster}/db1/cassandra.yaml`,
@@ -69,4 +70,25 @@ test('reviews only the edited cluster again', () => {
   }
   const [first, second] = [compare(2), compare(3)]
   expect(first.map((change, i) => change === second[i])).toEqual([false, true])
+})
+
+test('a keystroke and the model after it read no file of another node, although a fix would append to each', () => {
+  const fixture = parseFixture('#- cluster: 2x3\n#- */*/cassandra.yaml (patch)\nhints_directory: /srv/hints\n')
+  const [edited, ...others] = fixture.files.filter(({ path }) => path.endsWith('cassandra.yaml'))
+  const read = new Set<string>()
+  const watched = others.slice(1).map(({ path, text }) => ({
+    path,
+    get text() {
+      read.add(path)
+      return text
+    },
+  }))
+  const workspace = createWorkspace()
+  workspace.apply({ set: [...fixture.files, ...watched] })
+  expect(workspace.snapshot().findings.map(({ rule }) => rule)).toContain('detection/hasty-phi')
+  read.clear()
+  workspace.apply({ set: [{ ...edited!, text: `# A remark\n${edited!.text}` }] })
+  expect(workspace.checkEdits()).toBeDefined()
+  expect(workspace.snapshot().nodes).toHaveLength(6)
+  expect([...read]).toEqual([])
 })

@@ -15,7 +15,7 @@ export const isSchedulerPath = (path: string): boolean =>
 const mayScheduleRepair = ({ path, text }: SourceFile): boolean =>
   isTimerPath(path) || (isSchedulerPath(path) && /repair|\.(?:ba)?sh\b/i.test(text))
 
-export const isRepairScript = ({ path, text }: SourceFile): boolean =>
-  /\.(?:ba)?sh$/.test(stripTemplateSuffix(path)) && mayRunRepair(text)
+export const isRepairScript = (file: SourceFile): boolean =>
+  /\.(?:ba)?sh$/.test(stripTemplateSuffix(file.path)) && mayRunRepair(file.text)
 
 export const mayConcernRepairs = (file: SourceFile): boolean => mayScheduleRepair(file) || isRepairScript(file)

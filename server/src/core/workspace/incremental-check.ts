@@ -23,6 +23,7 @@ import type { CheckedModel } from './check-model.ts'
 import { runFileRules, runNodeRules, runNodeTemplateRules } from './check-subjects.ts'
 import { replaceSubjectFile } from './file-subjects.ts'
 import { finalizeFindings } from './finalize-findings.ts'
+import { assessFixes } from './fix-harms/assess-fixes.ts'
 import { stateHarms } from './fix-harms/state-harms.ts'
 import { listWholeFileProblems } from './last-good-files.ts'
 import type { WorkspaceOptions } from './workspace-options.ts'
@@ -85,16 +86,18 @@ export function checkIncrementally(
   ]
   const toPreviousEntity = createEntityMapper(edited, pairs as readonly ChangedNode[])
   const mapSpan = createSpanMapper(edited)
+  const { names, joins, harms } = lastPass.checked
   const rawFindings = [
     ...localFindings.map(finding => ({
       ...finding,
       entities: finding.entities.map(toPreviousEntity),
       relatedEntities: finding.relatedEntities.map(toPreviousEntity),
     })),
-    ...selectCrossNodeFindings(lastPass.checked, paths, localFindings).map(finding => moveFinding(finding, mapSpan)),
+    ...selectCrossNodeFindings(lastPass.checked, paths, localFindings).map(finding =>
+      moveFinding(assessFixes(finding, harms), mapSpan),
+    ),
   ]
   const { configs } = lastPass.model
-  const { names, joins, harms } = lastPass.checked
   const { today, isolated = false } = lastPass.options
   const previous = [...paths].flatMap(path => lastPass.getFileFindings(path))
   const oddFindings = previous.flatMap(({ isInferred, id }) => {

@@ -11,7 +11,7 @@ export function markVagrantMachines(
   files: readonly SourceFile[],
 ): readonly Deployment[] {
   const vagrantfiles = files.filter(
-    ({ path, text }) => baseName(path) === 'Vagrantfile' && !cloudProviderPattern.test(text),
+    file => baseName(file.path) === 'Vagrantfile' && !cloudProviderPattern.test(file.text),
   )
   if (vagrantfiles.length === 0) return deployments
   return deployments.map(deployment => {

@@ -18,8 +18,10 @@ export interface DatabaseSigns {
   readonly sqlTables: readonly string[]
 }
 
-export const isSqlScript = ({ kind, file: { path, text } }: ParsedFile): boolean =>
-  kind === 'unrecognised' && /\.sql$/i.test(path) && !(mentionsCqlSchema(path, text) && /keyspace/i.test(text))
+export const isSqlScript = ({ kind, file }: ParsedFile): boolean =>
+  kind === 'unrecognised' &&
+  /\.sql$/i.test(file.path) &&
+  !(mentionsCqlSchema(file.path, file.text) && /keyspace/i.test(file.text))
 
 /** The file is for an SQL database, and has no sign of Cassandra. */
 export const isOnlyForSql = memoize(

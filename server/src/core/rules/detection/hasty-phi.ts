@@ -14,6 +14,7 @@ import { getNumberSetting } from '../../model/node/setting.ts'
 import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
 import { type Fact, knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
+import { appendLines } from '../shared/line-edits.ts'
 import { supersededByMisspelledKey, supersededByOutOfRange } from '../shared/supersessions.ts'
 
 /** A node is marked down after phi × ln 10 × its mean heartbeat interval, which is one second in a healthy cluster. */
@@ -104,13 +105,9 @@ phi_convict_threshold: 12
             safe: false,
             edits: sharedSpans.map(shared => {
               const valueSpan = findFactSpan(getPhi(shared.nodes[0]!))
-              if (valueSpan) return { span: valueSpan, newText: '12' }
-              const { file } = shared.span
-              const end = file.text.length
-              return {
-                span: { file, start: end, end },
-                newText: `${end === 0 || file.text.endsWith('\n') ? '' : '\n'}phi_convict_threshold: 12\n`,
-              }
+              return valueSpan
+                ? { span: valueSpan, newText: '12' }
+                : appendLines(shared.span, 'phi_convict_threshold: 12')
             }),
           },
         ],

@@ -1,6 +1,8 @@
 /** Text edits that insert or delete whole lines, for use in fixes, and line numbers for use in messages. */
 
+import { memoize } from '../../cache/memoize.ts'
 import { offsetToPosition } from '../../source/line-index.ts'
+import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
@@ -93,13 +95,16 @@ export function insertLineAbove({ file, start }: Span, line: string): TextEdit {
   return { span: createSpan(file, offset, offset), newText: `${line}\n` }
 }
 
+/** One fix can append to the file of each node, whose text is joined for every read. */
+const getEnd = memoize(({ text }: SourceFile) => ({
+  end: text.length,
+  lineBreak: text === '' || text.endsWith('\n') ? '' : '\n',
+}))
+
 /** Appends lines to the file that contains the span. */
-export function appendLines(span: Span, ...lines: readonly string[]): TextEdit {
-  const { text } = span.file
-  return {
-    span: createSpan(span.file, text.length, text.length),
-    newText: `${text === '' || text.endsWith('\n') ? '' : '\n'}${lines.join('\n')}\n`,
-  }
+export function appendLines({ file }: Span, ...lines: readonly string[]): TextEdit {
+  const { end, lineBreak } = getEnd(file)
+  return { span: createSpan(file, end, end), newText: `${lineBreak}${lines.join('\n')}\n` }
 }
 
 /** The fix is not safe, because the replacement is a guess, and puts into effect what did nothing before. */

@@ -67,8 +67,13 @@ function listFixHarms(edits: readonly TextEdit[], finding: RawFinding, context: 
 }
 
 /** Gives the fixes of a finding their harms, on demand. A fix that has any is not safe. */
-export function assessFixes(finding: RawFinding, context: HarmContext): RawFinding {
-  if (finding.listAdviceHarms) return finding
+export const assessFixes = (finding: RawFinding, context: HarmContext): RawFinding =>
+  finding.listAdviceHarms ? finding : getAssessor(context)(finding)
+
+/** The keystrokes until the next pass reuse its answers. */
+const getAssessor = memoize((context: HarmContext) => memoize((finding: RawFinding) => addHarms(finding, context)))
+
+function addHarms(finding: RawFinding, context: HarmContext): RawFinding {
   const assess = (fix: Fix): Fix => {
     const harms = listFixHarms(fix.edits, finding, context)
     return harms.length > 0 ? { ...fix, safe: false, harms } : fix

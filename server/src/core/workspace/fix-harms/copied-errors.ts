@@ -1,6 +1,6 @@
 /** Recognizes an edit that gives a host a line which is an error on another host. */
 
-import { lazy, memoize } from '../../cache/memoize.ts'
+import { lazy, memoize, memoizeWithKey } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import type { EntityResolver } from '../../findings/entity-names.ts'
 import { isErrorOrWarning, type RawFinding } from '../../findings/finding.ts'
@@ -43,7 +43,13 @@ function isSettingLine(span: Span): boolean {
   return end - start <= maxLineLength
 }
 
-function listWrittenLines({ span, newText }: TextEdit): readonly SettingLine[] {
+/** Every pass asks again, and one fix can edit the file of each node. */
+const listWrittenLines = memoizeWithKey(readWrittenLines, ({ span, newText }) => [
+  span.file,
+  `${span.start} ${span.end} ${newText}`,
+])
+
+function readWrittenLines({ span, newText }: TextEdit): readonly SettingLine[] {
   if (!isSettingLine(span)) return []
   const { file } = span
   const { start } = getLine(span)

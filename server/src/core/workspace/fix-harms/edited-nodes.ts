@@ -79,8 +79,11 @@ const identityWords: readonly string[] = [...Object.keys(storedValueReaders), 's
 
 /** Parsing cassandra.yaml for every fix would be slow, and most edit a setting that cannot matter. */
 function mayChangeIdentity({ span, newText }: TextEdit): boolean {
-  const { line } = findLineAt(span.file, span.start)
-  return mayHoldIdentity(span.file, line) || [getSpanText(span), newText].some(hasIdentityWord)
+  const { line, start, end } = findLineAt(span.file, span.start)
+  if (hasIdentityWord(newText)) return true
+  // A key that is appended on a new line starts a setting of its own.
+  if (span.start === end && /^\n\w/.test(start === end ? `\n${newText}` : newText)) return false
+  return mayHoldIdentity(span.file, line) || (span.end > end && hasIdentityWord(getSpanText(span)))
 }
 
 const hasIdentityWord = (text: string): boolean => identityWords.some(word => text.includes(word))
