@@ -149,9 +149,9 @@ function connect(options: ConnectionOptions): Connection {
   return createConnection(ProposedFeatures.all, input, output, options)
 }
 
-delayOptimizer()
-
 serveLsp(connect, (connection, client) => {
+  // The answer to `initialize` comes first.
+  setTimeout(delayOptimizer)
   const clientFileAccess = client.clientFiles ? createClientFileAccess(connection) : undefined
   const getFileAccess = (uri: string) =>
     uri.startsWith('file:') || !clientFileAccess ? diskFileAccess : clientFileAccess
