@@ -72,7 +72,7 @@ for (const [index, { name }] of edits.entries()) {
   if (earlier)
     printRatio(
       `${label}, between versions (CPU time)`,
-      'version 0.4.0',
+      'the earlier version',
       divide(([, old]) => old!.edits[index]!),
     )
 }

@@ -15,4 +15,8 @@ compare('a monorepo, with remedies', 'without them', () => check(monorepo) / che
 compare("a monorepo that holds Foretell's own bundle", 'without it', () => check(withBundle) / check(monorepo))
 const { EARLIER: earlier } = process.env
 if (earlier)
-  compare('a monorepo', 'version 0.3.0', () => check(monorepo) / processorOf([resolve(earlier), 'check'], 1, monorepo))
+  compare(
+    'a monorepo',
+    'the earlier version',
+    () => check(monorepo) / processorOf([resolve(earlier), 'check'], 1, monorepo),
+  )
