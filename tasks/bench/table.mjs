@@ -81,7 +81,7 @@ const ours = [join(root, 'dist/server.cjs'), '--stdio']
 
 /** Starts a server on a folder, and asks what an editor asks of one file; milliseconds, and megabytes. */
 async function conversation(server, folder, settings) {
-  const { took: initialise, value: editor } = await timed(() => openEditor(server, folder, { settings }))
+  const editor = await openEditor(server, folder, { settings })
   const text = readFileSync(join(folder, stockFile), 'utf8')
   const open = await timed(async () => {
     const said = editor.diagnostics(stockFile)
@@ -104,7 +104,7 @@ async function conversation(server, folder, settings) {
   const completion = await ask('textDocument/completion')
   const { memory } = editor.use()
   await editor.close()
-  return { initialise, open: open.took, change: middle(changes), completion, memory }
+  return { open: open.took, change: middle(changes), completion, memory }
 }
 
 const pause = (milliseconds = 400) => new Promise(resolve => setTimeout(resolve, milliseconds))
@@ -246,6 +246,19 @@ export async function hoversBesidePeer(folder = oneFile()) {
   return times.map(middle)
 }
 
+/** One start differs from the next by a third, so each round takes the median of seven for both servers, in turn. */
+async function startupsBesidePeer(folder) {
+  const servers = [ours, [peerServer(), '--stdio']]
+  const times = servers.map(() => [])
+  for (let start = 0; start < 7; start++)
+    for (const [i, server] of servers.entries()) {
+      const { took, value: editor } = await timed(() => openEditor(server, folder))
+      times[i].push(took)
+      await editor.close()
+    }
+  return times.map(middle)
+}
+
 /** Both servers in turn. */
 async function besidePeer() {
   const folder = oneFile()
@@ -253,10 +266,12 @@ async function besidePeer() {
   const taken = []
   for (let i = 0; i < rounds; i++) {
     const other = await peerConversation(folder)
-    taken.push({ own: await conversation(ours, folder, {}), other, hovers: await hoversBesidePeer(folder) })
+    const own = await conversation(ours, folder, {})
+    taken.push({ own, other, hovers: await hoversBesidePeer(folder), startups: await startupsBesidePeer(folder) })
   }
   const found = { hover: ratioOf(taken.map(({ hovers }) => hovers)) }
-  for (const name of ['initialise', 'open', 'change', 'completion', 'memory'])
+  found.initialise = ratioOf(taken.map(({ startups }) => startups))
+  for (const name of ['open', 'change', 'completion', 'memory'])
     found[name] = ratioOf(taken.map(({ own, other }) => [own[name], other[name]]))
   const { keystrokes, cold, memory } = await oneLargeWorkspace(many)
   found.changeAmongMany = ratioOf(taken.map(({ other }, i) => [keystrokes[i], other.change]))
