@@ -93,11 +93,11 @@ describe('a replication map', () => {
   test.each([
     [0, []],
     [1, ['moves-replicas']],
-  ])('that gets a datacenter with RF %i has the harms %j', (rf, kinds) => {
+  ])('that gets a datacenter with RF %i has the harms %j on 3.11, which keeps a zero', (rf, kinds) => {
     const file = { path: 'schema.cql', text: formatKeyspace('CREATE', `${strategy}, 'dc1': 3`) }
     const end = file.text.indexOf('}')
     const edit = { span: createSpan(file, end, end), newText: `, 'dc2': ${rf}` }
-    const harms = listScriptHarms([edit], { series: '5.0', cluster: undefined, config: createEmptyProjectConfig() })
+    const harms = listScriptHarms([edit], { series: '3.11', cluster: undefined, config: createEmptyProjectConfig() })
     expect(harms.map(({ kind }) => kind)).toEqual(kinds)
   })
 
