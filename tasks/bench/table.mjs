@@ -19,15 +19,13 @@ import { fileURLToPath, pathToFileURL } from 'node:url'
 import { largeWorkspace } from '../large-workspace.mjs'
 import { openEditor } from './editor.mjs'
 import { hostileFiles } from './hostile-files.mjs'
-import { growth, rows, sizes } from './rows.mjs'
+import { exponentOf, growth, middle, ratioOf, ratioRows, shown, sizes } from './rows.mjs'
 
 const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))))
 const cache = join(root, '.cache/bench')
 const peerRelease = '1.25'
 const stockFile = 'dc1/db1/cassandra.yaml'
 export const rounds = Number(process.env.ROUNDS ?? 3)
-
-const middle = values => [...values].sort((a, b) => a - b)[values.length >> 1]
 
 /** A folder with the files of so many nodes, written once. */
 export function workspaceOf(nodes, stripped = false) {
@@ -79,16 +77,18 @@ async function timed(work) {
 
 const ours = [join(root, 'dist/server.cjs'), '--stdio']
 
+async function openStockFile(editor, text) {
+  const said = editor.diagnostics(stockFile)
+  await editor.start()
+  await editor.open(stockFile, text)
+  await said
+}
+
 /** Starts a server on a folder, and asks what an editor asks of one file; milliseconds, and megabytes. */
 async function conversation(server, folder, settings) {
   const editor = await openEditor(server, folder, { settings })
   const text = readFileSync(join(folder, stockFile), 'utf8')
-  const open = await timed(async () => {
-    const said = editor.diagnostics(stockFile)
-    await editor.start()
-    await editor.open(stockFile, text)
-    await said
-  })
+  await openStockFile(editor, text)
   await pause()
   const changes = await typeInto(editor, edits.setting, text, 7)
   const at = { textDocument: { uri: editor.uri(stockFile) }, position: { line: lineOfSetting(text), character: 3 } }
@@ -104,7 +104,7 @@ async function conversation(server, folder, settings) {
   const completion = await ask('textDocument/completion')
   const { memory } = editor.use()
   await editor.close()
-  return { open: open.took, change: middle(changes), completion, memory }
+  return { change: middle(changes), completion, memory }
 }
 
 const pause = (milliseconds = 400) => new Promise(resolve => setTimeout(resolve, milliseconds))
@@ -202,12 +202,6 @@ function processorOfChildren() {
   return (Number(fields[13]) + Number(fields[14])) * 10
 }
 
-/** Median, least and most of the ratios of all rounds. */
-function ratioOf(pairs) {
-  const ratios = pairs.map(([own, other]) => own / other).sort((a, b) => a - b)
-  return { ratio: middle(ratios), least: ratios[0], most: ratios.at(-1), own: middle(pairs.map(([own]) => own)) }
-}
-
 function peerSettings(folder) {
   // The full path, because the peer's wildcards do not match below a folder whose name starts with a dot.
   const schema = { [pathToFileURL(join(cache, 'schema.json')).href]: join(folder, stockFile) }
@@ -230,8 +224,7 @@ export async function hoversBesidePeer(folder = oneFile()) {
     await openEditor(ours, folder),
     await openEditor([peerServer(), '--stdio'], folder, { settings: peerSettings(folder) }),
   ]
-  for (const editor of editors)
-    await Promise.all([editor.diagnostics(stockFile), editor.start(), editor.open(stockFile, text)])
+  for (const editor of editors) await openStockFile(editor, text)
   await pause()
   const lines = text.split('\n').flatMap((each, line) => (/^[a-z_]+:/.test(each) ? line : []))
   const times = editors.map(() => [])
@@ -248,15 +241,17 @@ export async function hoversBesidePeer(folder = oneFile()) {
 
 /** One start differs from the next by a third, so each round takes the median of seven for both servers, in turn. */
 async function startupsBesidePeer(folder) {
-  const servers = [ours, [peerServer(), '--stdio']]
-  const times = servers.map(() => [])
+  const text = readFileSync(join(folder, stockFile), 'utf8')
+  const servers = [[ours], [[peerServer(), '--stdio'], { settings: peerSettings(folder) }]]
+  const [starts, opens] = [servers.map(() => []), servers.map(() => [])]
   for (let start = 0; start < 7; start++)
-    for (const [i, server] of servers.entries()) {
-      const { took, value: editor } = await timed(() => openEditor(server, folder))
-      times[i].push(took)
+    for (const [i, [server, options]] of servers.entries()) {
+      const { took, value: editor } = await timed(() => openEditor(server, folder, options))
+      starts[i].push(took)
+      opens[i].push((await timed(() => openStockFile(editor, text))).took)
       await editor.close()
     }
-  return times.map(middle)
+  return { initialise: starts.map(middle), open: opens.map(middle) }
 }
 
 /** Both servers in turn. */
@@ -270,8 +265,8 @@ async function besidePeer() {
     taken.push({ own, other, hovers: await hoversBesidePeer(folder), startups: await startupsBesidePeer(folder) })
   }
   const found = { hover: ratioOf(taken.map(({ hovers }) => hovers)) }
-  found.initialise = ratioOf(taken.map(({ startups }) => startups))
-  for (const name of ['open', 'change', 'completion', 'memory'])
+  for (const name of ['initialise', 'open']) found[name] = ratioOf(taken.map(({ startups }) => startups[name]))
+  for (const name of ['change', 'completion', 'memory'])
     found[name] = ratioOf(taken.map(({ own, other }) => [own[name], other[name]]))
   const { keystrokes, cold, memory } = await oneLargeWorkspace(many)
   found.changeAmongMany = ratioOf(taken.map(({ other }, i) => [keystrokes[i], other.change]))
@@ -359,26 +354,6 @@ function besideThousand(bySize) {
     changeAt5000: ratio(5000, 'setting'),
     changeAt10000: ratio(10_000, 'setting'),
   }
-}
-
-/** Of the power of the number of nodes that a cost grows with, from 100 on: below that a start is most of it. */
-function exponentOf(costs) {
-  const points = sizes.flatMap((nodes, i) => (nodes < 100 ? [] : [[Math.log(nodes), Math.log(costs[i])]]))
-  const mean = axis => points.reduce((sum, point) => sum + point[axis], 0) / points.length
-  const [x, y] = [mean(0), mean(1)]
-  const slope = points.reduce((sum, point) => sum + (point[0] - x) * (point[1] - y), 0)
-  return slope / points.reduce((sum, point) => sum + (point[0] - x) ** 2, 0)
-}
-
-const shown = value => (value >= 100 ? value.toFixed(0) : value.toPrecision(2))
-
-function ratioRows(found) {
-  return Object.entries(rows).flatMap(([name, [what, peer]]) => {
-    const one = found[name]
-    return one
-      ? `| ${what} | ${peer} | ${one.ratio.toPrecision(one.ratio < 1 ? 2 : 3)} | ${shown(one.least)} to ${shown(one.most)} |`
-      : []
-  })
 }
 
 /** Each part returns its rows. */
