@@ -44,6 +44,7 @@ test.each([
   [`${alter} MODIFY note int;`, 'cannot be changed'],
   [`${alter} ADD CONSTRAINT u UNIQUE (note);`, 'no keys or constraints'],
   [`${alter} ADD a int nonsense;`, 'expected the end'],
+  [`${alter} ADD a int nonsense NOT NULL;`, 'expected the end'],
   [`${alter} DROP note DROP total;`, 'expected the end'],
   ['CREATE SEQUENCE numbers;', 'a kind of object'],
 ])('%s has no fix', (statement, reason) => {

@@ -21,6 +21,7 @@ describe('several statements in a script of golang-migrate', () => {
 
   test.each([
     make(url),
+    `${make(url)}#- try.sh\ncqlsh -f db/migrations/1_orders.up.cql\n`,
     make('"cassandra://$(HOST):9042/$(KEYSPACE)?username=app&password=$(PASSWORD)"'),
     make(`"${url}?x-multi-statement=false"`),
     `#- Makefile\nURL ?= ${url}\nmigrate:\n\tmigrate -path db/migrations -database $(URL) up\n`,
@@ -35,6 +36,7 @@ describe('several statements in a script of golang-migrate', () => {
   test.each([
     '',
     make('$(DATABASE_URL)'),
+    `${make(url)}#- flyway.conf\nflyway.url=jdbc:cassandra://db1:9042\nflyway.locations=filesystem:db/migrations\n`,
     make(`"${url}?$(OPTIONS)"`),
     make(`"${url}$(OPTIONS)"`),
     make(`"${url}?x-multi-statement=$(MULTI)"`),

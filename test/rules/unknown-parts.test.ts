@@ -45,6 +45,7 @@ describe('a placeholder in CQL', () => {
     'CREATE TABLE stops (id uuid PRIMARY KEY) {{ options }};',
     'CREATE TABLE {{ ks }}.%s (id uuid PRIMARY KEY);',
     'ALTER TABLE rides ADD {{ column }};',
+    '-- {% if old %}\nCREATE INDEX ON rides (fare)\n-- {% else %}\nCREATE INDEX ON rides (leg)\n-- {% endif %}\n;',
     "CREATE KEYSPACE {{ ks }} WITH replication = {'class': 'NetworkTopologyStrategy', {{ factors }} };",
     "CREATE KEYSPACE {{ ks }} WITH replication = {'class': 'NetworkTopologyStrategy', '{{ sites['a'] }}': 3};",
     '{% if old %}ALTER TABLE rides ADD tip int;{% else %}ALTER TABLE rides ADD tip decimal;{% endif %}',
