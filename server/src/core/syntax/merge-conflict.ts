@@ -36,6 +36,27 @@ export function blankConflicts(text: string): string {
   return text.split('\n').map(blank).join('\n')
 }
 
+const partsByMarker = [
+  ['<<<<<<< ', 'ours'],
+  ['|||||||', 'base'],
+  ['=======', 'theirs'],
+  ['>>>>>>> ', 'both'],
+] as const
+
+/** Replaces each conflict by one of its sides. No marker remains. */
+export function resolveConflicts(text: string, side: 'ours' | 'theirs'): string {
+  let part = 'both'
+  const isKept = (line: string): boolean => {
+    const next = partsByMarker.find(([marker]) => line.startsWith(marker))?.[1]
+    if (next && (next === 'ours' || part !== 'both')) part = next
+    return !next && (part === 'both' || part === side)
+  }
+  return text
+    .split(/\r\n|\r|\n/)
+    .filter(isKept)
+    .join('\n')
+}
+
 const markerPattern = /(?:(?:<{7}|>{7}|\|{7})(?: [^\r\n]{0,400})?|={7}[ \t]{0,99})(?![^\r\n])/y
 
 /** Returns the end of the line that starts at an offset, if it is one of the markers. */

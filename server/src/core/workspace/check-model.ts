@@ -27,6 +27,7 @@ import {
   runProjectConfigRules,
   runStandInRules,
 } from './check-subjects.ts'
+import { findConflictEffects } from './conflict-sides.ts'
 import { createFileSubjects } from './file-subjects.ts'
 import { type CheckResult, finalizeFindings } from './finalize-findings.ts'
 import { createHarmContext, type HarmContext } from './fix-harms/assess-fixes.ts'
@@ -40,6 +41,8 @@ export interface CheckedModel extends CheckResult {
   readonly subjects: ReadonlyMap<ParsedFile, FileSubject>
   readonly joins: FileJoins
   readonly harms: HarmContext
+  /** The ids of the findings that are left out, because they depend on a merge conflict. */
+  readonly conflictEffects: ReadonlySet<string>
   /** The raw findings that involve more than one file or node. */
   readonly crossNodeFindings: readonly RawFinding[]
 }
@@ -107,7 +110,12 @@ export function* checkModel(
     hasMissingNodes: (config: ProjectConfig) => hasMissingNodes(model, config),
     joins,
   }
-  const finalize = (oddFindings?: readonly RawFinding[]) => finalizeFindings(rawFindings, context, oddFindings)
+  const first = finalizeFindings(rawFindings, context)
+  const conflictEffects = yield* findConflictEffects(first.findings, snapshot)
+  const finalize = (oddFindings?: readonly RawFinding[]): CheckResult => {
+    const all = oddFindings ? finalizeFindings(rawFindings, context, oddFindings) : first
+    return { ...all, findings: all.findings.filter(({ id }) => !conflictEffects.has(id)) }
+  }
   const result = yield* traceCauses({ snapshot, options, names, rawFindings, harms, finalize })
   return {
     ...result,
@@ -116,6 +124,7 @@ export function* checkModel(
     names,
     subjects,
     joins,
+    conflictEffects,
     crossNodeFindings: rawFindings.slice(localCount),
   }
 }

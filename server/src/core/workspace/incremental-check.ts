@@ -65,6 +65,7 @@ export function checkIncrementally(
 ): ReadonlyMap<string, readonly FindingAtOccurrence[]> | undefined {
   const deploymentInputs = getDeploymentInputs(lastPass.model)
   if (
+    lastPass.checked.conflictEffects.size > 0 ||
     !edited.every(({ before, after }) => canCheckIncrementally(before, after) && !deploymentInputs.has(after.file.path))
   )
     return undefined

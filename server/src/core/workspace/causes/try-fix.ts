@@ -69,7 +69,7 @@ function isAmongRaw(finding: Finding, raw: readonly RawFinding[], resolver: Enti
   return earlier.length > 0 && finding.names().every(name => names.has(name))
 }
 
-function compareFindings(
+export function compareFindings(
   before: readonly Finding[],
   after: readonly Finding[],
   wasHidden: (finding: Finding) => boolean,
