@@ -1,6 +1,6 @@
 /**
- * Lists the files that are generated from the code and committed. `npm run generate` writes them, and generated.test.ts
- * checks that they are up to date.
+ * Lists the files that are generated from the code and committed. `npm run generate` writes them, and the tests
+ * beside this file check that they are up to date.
  */
 import { rulePagesFolder } from '../../server/src/core/help/documentation-url.ts'
 import { getForetellSchema } from '../../server/src/core/help/foretell-schema.ts'
@@ -19,9 +19,12 @@ export const generatedFolders: readonly string[] = [rulePagesFolder]
 const pagesWithRuleCount = ['README.md', 'site/pages/index.md']
 
 /** Returns the text of each generated file, by its path from the repository root. */
-export function generateFiles(): ReadonlyMap<string, string> {
+export const generateFiles = (): ReadonlyMap<string, string> =>
+  new Map([...generateRulePages(), ...generateSingleFiles()])
+
+/** All but the pages of the rules, which take long because they run every example. */
+export function generateSingleFiles(): ReadonlyMap<string, string> {
   const files = new Map([
-    ...generateRulePages(),
     ['docs/features.md', renderFeaturesPage()],
     ['docs/sources.md', generateSourcesPage()],
     ['docs/changes.md', generateChangesPage()],

@@ -1,20 +1,15 @@
 /** Tests that the committed generated files are up to date. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { toolVersion } from '../../server/src/cli/tool-version.ts'
-import { generatedFolders, generateFiles } from './generated-files.ts'
+import { generateSingleFiles } from './generated-files.ts'
 
 const root = join(import.meta.dirname, '../..')
-const generatedFiles = generateFiles()
+const generatedFiles = generateSingleFiles()
 
 test.each([...generatedFiles])('%s is up to date (npm run generate)', (path, text) => {
   expect(existsSync(join(root, path)) ? readFileSync(join(root, path), 'utf8') : 'missing').toBe(text)
-})
-
-test.each(generatedFolders)('%s has no file that is no longer generated (npm run generate)', folder => {
-  const paths = readdirSync(join(root, folder)).map(name => `${folder}/${name}`)
-  expect(paths.filter(path => !generatedFiles.has(path))).toEqual([])
 })
 
 test('the tool reports the version in package.json', () => {

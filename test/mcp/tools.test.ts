@@ -2,24 +2,9 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { Client } from '@modelcontextprotocol/sdk/client/index.js'
-import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js'
+import type { Client } from '@modelcontextprotocol/sdk/client/index.js'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-
-const root = join(import.meta.dirname, '../..')
-
-async function connect(folder: string): Promise<Client> {
-  const client = new Client({ name: 'test', version: '1' })
-  const args = [join(root, 'dist/cli.cjs'), 'mcp', folder]
-  await client.connect(new StdioClientTransport({ command: process.execPath, args, stderr: 'pipe' }))
-  return client
-}
-
-async function callTool(client: Client, name: string, args: Record<string, unknown> = {}) {
-  const { content, isError } = await client.callTool({ name, arguments: args })
-  const [firstContent] = content as { type: string; text: string }[]
-  return { text: firstContent!.text, isError: isError === true }
-}
+import { callTool, connect, root } from './mcp-client.ts'
 
 describe('MCP tools on a sample', () => {
   let client: Client
@@ -52,39 +37,6 @@ describe('MCP tools on a sample', () => {
   test("returns the CLI's JSON when the format is json", async () => {
     const { text } = await callTool(client, 'nodes', { format: 'json' })
     expect(JSON.parse(text)).toMatchObject({ version: 1, clusters: [{ nodes: { length: 6 } }] })
-  })
-
-  test('JSON that is too long keeps the scorecard, and names the fields that it drops', async () => {
-    const largerClient = await connect(join(root, 'samples/two-datacenters'))
-    onTestFinished(() => largerClient.close())
-    const { content, isError } = await largerClient.callTool({ name: 'resilience', arguments: { format: 'json' } })
-    const [text, note] = (content as { text: string }[]).map(item => item.text)
-    expect(isError).not.toBe(true)
-    const { clusters, omitted } = JSON.parse(text!)
-    expect(omitted).toEqual(['rows'])
-    expect(clusters[0]).not.toHaveProperty('rows')
-    expect(clusters[0].scorecard).toContainEqual({ failure: 'datacenter', result: 'ok', example: null })
-    expect(clusters[0].restartBatches.flat()).toHaveLength(6)
-    expect(note).toMatch(/Omitted: rows\. Narrow the request/)
-    const narrowed = await callTool(largerClient, 'resilience', { format: 'json', level: 'QUORUM' })
-    expect(JSON.parse(narrowed.text)).not.toHaveProperty('omitted')
-    expect(JSON.parse(narrowed.text).clusters[0].rows.length).toBeGreaterThan(0)
-  })
-
-  test('other JSON that is too long is an error, and is never truncated', async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'foretell-mcp-'))
-    onTestFinished(() => rmSync(folder, { recursive: true }))
-    const settings = Array.from({ length: 400 }, (_, index) => `no_such_setting_${index}: 1\n`)
-    writeFileSync(
-      join(folder, 'cassandra.yaml'),
-      `cluster_name: shop\nnum_tokens: 16\nlisten_address: 10.0.0.1\n${settings.join('')}`,
-    )
-    const largerClient = await connect(folder)
-    onTestFinished(() => largerClient.close())
-    expect(await callTool(largerClient, 'check', { format: 'json' })).toEqual({
-      isError: true,
-      text: expect.stringContaining('Narrow the request'),
-    })
   })
 
   test('an unknown name is an error with a suggestion', async () => {
