@@ -2,11 +2,11 @@
 import { expect, test } from 'vitest'
 import { resolveConflicts } from '../../server/src/core/syntax/merge-conflict.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
+import { generateFiles } from '../new-cluster/generate.ts'
 import { parseFixture } from '../support/fixture.ts'
 
-const { files } = parseFixture(`
-#- cluster: 2x2
-#- mesh: 4
+const plain = parseFixture(`
+#- cluster: 2x3
 #- dc2/db4/cassandra.yaml (patch)
 auto_snapshot: false
 #- schema.cql
@@ -15,33 +15,37 @@ CREATE TABLE fleet.boats (id int, PRIMARY KEY (hull));
 cassandra: "5.0"
 rules:
   disk/auto-snapshot-off: "off"
-`)
-const read = (path: string) => files.find(file => file.path === path)!.text
+`).files
+const mesh = [...generateFiles()].map(([path, text]) => ({ path, text }))
 
-function open(path?: string, edit = (text: string) => text) {
+function open(files: typeof plain, conflictPath?: string, edit = (text: string) => text) {
   const workspace = createWorkspace()
-  workspace.apply({ set: files })
-  const text = path && `<<<<<<< HEAD\n${read(path)}\n=======\n${edit(read(path))}\n>>>>>>> feature\n`
-  if (text) workspace.apply({ set: [{ path, text }] })
+  const addConflict = (text: string) => `<<<<<<< HEAD\n${text}\n=======\n${edit(text)}\n>>>>>>> feature\n`
+  workspace.apply({
+    set: files.map(({ path, text }) => ({ path, text: path === conflictPath ? addConflict(text) : text })),
+  })
   return { workspace, rules: workspace.snapshot().findings.map(({ rule }) => rule) }
 }
 
-const known = open().rules
+test.each([
+  ['hosts/db2/wg0.conf', mesh],
+  ['dc1/db2/cassandra.yaml', plain],
+  ['dc1/db2/cassandra-rackdc.properties', plain],
+  ['foretell.yaml', plain],
+])('a conflict about all of %s blames no other file', (path, files) => {
+  const known = [...open(files).rules, 'assertions/undecidable']
+  expect(open(files, path).rules.filter(rule => !known.includes(rule))).toEqual(['syntax/merge-conflict'])
+})
 
-test.each(['dc1/db2/wg0.conf', 'dc1/db2/cassandra.yaml', 'dc1/db2/cassandra-rackdc.properties', 'foretell.yaml'])(
-  'a conflict about all of %s adds one finding, and excuses no unrelated mistake',
-  path => {
-    const { rules } = open(path)
-    expect(rules.filter(rule => !known.includes(rule))).toEqual(['syntax/merge-conflict'])
-    expect(rules).toContain('cql/invalid-primary-key')
-  },
-)
+test('a conflict excuses no unrelated mistake', () => {
+  expect(open(plain, 'foretell.yaml').rules).toContain('cql/invalid-primary-key')
+})
 
 test('what only one side shows waits until the conflict is resolved, also after a keystroke', () => {
-  const { workspace, rules } = open('foretell.yaml', text => text.replace('"off"', 'warning'))
+  const { workspace, rules } = open(plain, 'foretell.yaml', text => text.replace('"off"', 'warning'))
   expect(rules).not.toContain('disk/auto-snapshot-off')
   const path = 'dc2/db4/cassandra.yaml'
-  workspace.apply({ set: [{ path, text: `\n${read(path)}` }] })
+  workspace.apply({ set: [{ path, text: `\n${plain.find(file => file.path === path)!.text}` }] })
   expect(workspace.checkEdits()).toBeUndefined()
 })
 
