@@ -206,7 +206,8 @@ export async function unrelatedProject({ editor, folder, step, status, picture }
     writeK8ssandra(`${folder}-later`)
     renameSync(`${folder}-later`, join(folder, 'db'))
     await status('3 nodes')
-    assert.equal(await page.locator(statusItemSelector).count(), 1)
+    await status('since HEAD')
+    assert.equal(await page.locator(statusItemSelector).count(), 2)
     assert.equal(countServers(), 1)
   })
 }
