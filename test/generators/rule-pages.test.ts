@@ -1,13 +1,12 @@
-/** Tests that the committed pages of the rules are up to date. */
+/** Tests that all that `npm run generate` writes is up to date, including the pages of the rules. */
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { readSource } from '../support/source-files.ts'
-import { generatedFolders } from './generated-files.ts'
-import { generateRulePages } from './generated-rule-pages.ts'
+import { generatedFolders, generateFiles } from './generated-files.ts'
 
 const root = join(import.meta.dirname, '../..')
-const pages = generateRulePages()
+const pages = generateFiles()
 
 test.each([...pages])('%s is up to date (npm run generate)', (path, text) => expect(readSource(path)).toBe(text))
 
