@@ -22,6 +22,8 @@ export async function whatIfPage(stage, asked) {
   await step(`${nodes} nodes: the map is shown, and a press answered`, async () => {
     const start = Date.now()
     await page.locator('.statusbar-item[id^="foretell."]', { hasText: `${nodes} nodes` }).waitFor({ timeout: 120_000 })
+    // The first comparison with HEAD makes an open page simulate again, and dims its answer meanwhile.
+    await page.locator('.statusbar-item', { hasText: 'Comparing with HEAD' }).waitFor({ timeout: 120_000 })
     const judged = Date.now()
     await editor.showMap()
     await runCommand('View: Toggle Primary Side Bar Visibility')
@@ -35,7 +37,7 @@ export async function whatIfPage(stage, asked) {
     await whatIf.locator('.scorecard').waitFor({ state: 'detached', timeout: 90_000 })
     await whatIf.locator('main[aria-busy="false"]').waitFor({ timeout: 90_000 })
     console.log(
-      `    ms: judged ${judged - start}, map ${shown - judged}, first answer ${answered - shown}, press ${Date.now() - answered}`,
+      `    ms: judged and compared ${judged - start}, map ${shown - judged}, first answer ${answered - shown}, press ${Date.now() - answered}`,
     )
     const frame = await (await whatIf.locator('main').elementHandle()).ownerFrame()
     const isInView = () => document.querySelector('.levels').getBoundingClientRect().bottom <= innerHeight
@@ -77,6 +79,7 @@ export async function inThemes({ editor, step, picture, whatIf }, { modules, nod
       await typeInPalette(themes[theme].title)
       await quickInput.locator('.monaco-list-row', { hasText: themes[theme].title }).first().click()
       await whatIf.locator(`body.vscode-${themes[theme].kind}`).waitFor()
+      await whatIf.locator('main[aria-busy="true"]').waitFor({ state: 'detached' })
       await picture(theme)
       const found = await mistakesOf(whatIf, modules)
       if (found.length > 0) throw new Error(found.join('\n'))
