@@ -12,19 +12,21 @@ export type FileInterner = (file: SourceFile) => SourceFile
 
 /** A shorter text is smaller than the list of its pieces. */
 const minTextLength = 1000
-const maxJoinedTexts = 12
+/** A longer text counts as this long, so that at least twelve texts stay joined. */
+const maxCountedLength = 60_000
 const maxInternedCharacters = 1_500_000
 
 export function createFileInterner(): FileInterner {
   const intern = createTextPieceMapper(maxInternedCharacters, () => undefined)
-  const joinedTexts = new LruCache<readonly string[], string>(maxJoinedTexts)
+  const joinedTexts = new LruCache<readonly string[], string>(12 * maxCountedLength)
   return ({ text, ...metadata }) => {
     if (text.length < minTextLength) return { ...metadata, text }
     const pieces = intern(metadata.path, splitIntoTextPieces(text)).map(piece => piece.text)
+    const size = Math.min(text.length, maxCountedLength)
     return {
       ...metadata,
       get text() {
-        return joinedTexts.get(pieces) ?? joinedTexts.set(pieces, pieces.join(''))
+        return joinedTexts.get(pieces) ?? joinedTexts.set(pieces, pieces.join(''), size)
       },
     }
   }
