@@ -1,4 +1,4 @@
-/** Code lenses and quick fixes on the changed lines of a comparison: the effect on running nodes, and reverts. */
+/** Code lenses on the changed lines of a comparison: the effect on running nodes, and reverts. */
 
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
@@ -43,18 +43,6 @@ export function createChangeLensProvider(client: BaseLanguageClient) {
             .slice(0, line!.room)
             .map(command => new vscode.CodeLens(toVsCodeRange(line!), command)),
         ),
-    }),
-    vscode.languages.registerCodeActionsProvider('*', {
-      provideCodeActions: (document, range, { diagnostics }) =>
-        (isUnchanged(document) ? getLines(document) : [])
-          .flatMap(line => (toVsCodeRange(line).intersection(range) ? line.fixes : []))
-          .map(fix => ({
-            title: fix.title,
-            kind: vscode.CodeActionKind.QuickFix,
-            // Without them, the fix would come after the rows for explaining and suppressing.
-            diagnostics: [...diagnostics],
-            command: toCommand(fix),
-          })),
     }),
   )
   return {

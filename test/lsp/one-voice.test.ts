@@ -1,6 +1,6 @@
 /** Tests what an edit looks like while it is typed and compared with HEAD: one problem, and lenses that stay. */
 import { afterEach, describe, expect, test } from 'vitest'
-import { type CodeLens, type Diagnostic, DiagnosticSeverity, type Hover } from 'vscode-languageserver'
+import { type CodeAction, type CodeLens, type Diagnostic, DiagnosticSeverity, type Hover } from 'vscode-languageserver'
 import { ok } from '../../server/src/core/control-flow/result.ts'
 import { type CompareResponse, compareRequest } from '../../server/src/lsp/custom-requests.ts'
 import { longPass } from '../../server/src/lsp/first-pass.ts'
@@ -179,5 +179,29 @@ describe('unfinished text', () => {
     await listLenses(rackdc)
     await lsp.edit(rackdc, 'dc=dc2\n')
     expect(await listLenses(rackdc)).toHaveLength(1)
+  })
+})
+
+describe('the light bulb of an edited line', () => {
+  async function listTitles(path: string, { range }: Diagnostic, word: string) {
+    const params = { textDocument: { uri: lsp.uri(path) }, range, context: { diagnostics: [] } }
+    const actions = await lsp.request<CodeAction[]>('textDocument/codeAction', params)
+    return actions.map(({ title }) => title).filter(title => title.includes(word))
+  }
+
+  test('offers an edit once, with its condition', async () => {
+    await start()
+    const [problem] = await edit(rackdc, 'dc=dc2', 'dc=DC2')
+    expect(await listTitles(rackdc, problem!, 'dc2')).toEqual([expect.stringContaining('only if')])
+  })
+
+  test('changes the line back, but not at the offsets of an older text', async () => {
+    await start()
+    const [problem] = await edit(rackdc, 'rack=r2', 'rack=r9')
+    expect(await listTitles(rackdc, problem!, 'back')).toEqual(['Change the rack back to r2'])
+    await lsp.edit(rackdc, files[rackdc]!.replace('rack=r2', 'rack=r99'))
+    expect(await listTitles(rackdc, problem!, 'back')).toEqual([])
+    await compare()
+    expect(await listTitles(rackdc, problem!, 'back')).toEqual(['Change the rack back to r2'])
   })
 })

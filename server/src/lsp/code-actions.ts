@@ -4,6 +4,7 @@
  */
 
 import { type CodeAction, type CodeActionContext, CodeActionKind, type Diagnostic } from 'vscode-languageserver'
+import { groupBy } from '../core/collections/group-by.ts'
 import { unique } from '../core/collections/lists.ts'
 import type { QuickFix } from '../core/editor/editor-types.ts'
 import { getSuppressionActions } from '../core/editor/hide-findings.ts'
@@ -12,6 +13,7 @@ import { getRemedyActions } from '../core/editor/remedy-actions.ts'
 import type { FindingAtOccurrence } from '../core/findings/finding.ts'
 import { collectSafeFixEdits } from '../core/findings/safe-fixes.ts'
 import type { Span } from '../core/source/span.ts'
+import { getResultKey } from '../core/workspace/causes/try-fix.ts'
 import { addToTitle } from '../core/workspace/fix-harms/state-harms.ts'
 import { listFindingsInRange } from './diagnostics.ts'
 import type { LspRequestContext } from './session-state.ts'
@@ -53,8 +55,8 @@ export function getCodeActions(
     if (canRenameFiles) actions.push(...findingsInRange.flatMap(finding => toRename(finding, request)))
     const remedies = getRemedyActions(snapshot, findingsInRange)
     // A remedy says what it gives up, so it replaces a fix that makes the same edits.
-    const isRemedy = ({ edits }: QuickFix) =>
-      remedies.some(remedy => 'edits' in remedy && getEditsKey(remedy.edits) === getEditsKey(edits))
+    const isRemedy = (fix: QuickFix) =>
+      remedies.some(remedy => 'edits' in remedy && getResultKey(remedy) === getResultKey(fix))
     const first = remedies.filter(remedy => 'plan' in remedy && remedy.isDeployed)
     const fixes = getQuickFixes(findingsInRange).filter(other => !isRemedy(other))
     // The plan of a finding stands beside its fixes.
@@ -68,6 +70,8 @@ export function getCodeActions(
         actions.push({ title, kind: CodeActionKind.QuickFix, diagnostics: getDiagnostics(rule), command })
       }
     }
+    const offered = others.filter(fix => 'edits' in fix)
+    for (const fix of listReverts(request, range, offered)) addAction(toCodeAction(fix, context.diagnostics, toUri))
     // VS Code lists the actions that name a diagnostic first, so these two name none.
     const rules = [...diagnosticByRule.keys()]
     if (canExplain && rules.length > 0) {
@@ -88,6 +92,21 @@ export function getCodeActions(
       })
   }
   return actions.filter(({ edit }) => Object.keys(edit?.changes ?? {}).every(isEditable))
+}
+
+/** Lists the fixes of the comparison, without those that give the same files as one that is offered already. */
+function listReverts(
+  { listChanges, snapshot }: LspRequestContext,
+  range: Span,
+  offered: readonly QuickFix[],
+): readonly QuickFix[] {
+  const reverts = listFindingsInRange(listChanges(), range)
+    .flatMap(({ span, fixes }) => fixes().map((fix): QuickFix => ({ ...fix, span, preferred: false, purpose: 'fix' })))
+    // A fix may reach into a file that was edited after the comparison.
+    .filter(({ edits }) => edits.every(({ span: { file } }) => snapshot.parsed.get(file.path)?.file.text === file.text))
+  if (reverts.length === 0) return []
+  const firsts = [...groupBy([...offered, ...reverts], getResultKey).values()].map(([first]) => first)
+  return reverts.filter(fix => firsts.includes(fix))
 }
 
 function listSuppressions(
@@ -126,6 +145,3 @@ function toCreation({ title, edits: [edit] }: QuickFix, root: WorkspaceRoot): Co
   const documentChanges = [{ kind: 'create', uri } as const, { textDocument: { uri, version: null }, edits }]
   return { title, kind: CodeActionKind.QuickFix, edit: { documentChanges } }
 }
-
-const getEditsKey = (edits: QuickFix['edits']): string =>
-  edits.map(({ span, newText }) => `${span.file.path} ${span.start} ${newText}`).join('\n')

@@ -77,6 +77,7 @@ function createContext(
   const listFindings = () => (firstPass ? getEarlyFindings(firstPass, file) : snapshot.getFileFindings(path))
   const isMain = toUri === session.main.toUri
   const withChanges = (finding: FindingAtOccurrence) => (isMain ? addChanges(session, finding) : finding)
+  const isInFile = ({ span }: FindingAtOccurrence) => span.file.path === path && span.file.text === file.text
   return {
     snapshot,
     getBase: () => (isMain ? session.base?.workspace.snapshot() : undefined),
@@ -87,14 +88,13 @@ function createContext(
     file,
     lineMap,
     listFindings,
+    listChanges: () => session.changes?.all.filter(isInFile) ?? [],
     toDiagnostic: finding => toDiagnostic(withChanges(finding), toUri, getDocsUrl),
     listShownFindings: offset => {
       const position = offsetToPosition(file, offset)
       // After an edit, the findings take a full pass, which a line without a diagnostic should not wait for.
       const isMarked = session.publisher.hasDiagnosticOnLine(uri, (lineMap?.shiftPosition(position) ?? position).line)
-      const changes = (session.changes?.leading ?? []).filter(
-        ({ span }) => span.file.path === path && span.file.text === file.text,
-      )
+      const changes = session.changes?.leading.filter(isInFile) ?? []
       const findings = [...(isMarked ? listFindings() : []), ...changes]
       return listFindingsInRange(findings, { start: offset, end: offset }).flatMap(finding => [
         finding,

@@ -35,7 +35,9 @@ export interface LspRequestContext {
   readonly lineMap: LineMap | undefined
   /** Runs the rules, unless a pass has done so. */
   readonly listFindings: () => readonly FindingAtOccurrence[]
-  /** Converts one of them to the diagnostic that was published for it. */
+  /** Lists the findings of the last comparison, unless the file has changed since. */
+  readonly listChanges: () => readonly FindingAtOccurrence[]
+  /** Converts a finding to the diagnostic that was published for it. */
   readonly toDiagnostic: (finding: FindingAtOccurrence) => Diagnostic
   /** Lists the findings that the editor marks at an offset, including those of the comparison. */
   readonly listShownFindings: (offset: number) => readonly FindingAtOccurrence[]

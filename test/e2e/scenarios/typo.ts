@@ -33,6 +33,7 @@ export async function typo({ editor, step, picture, status }: Stage): Promise<vo
     await page.locator('.codelens-decoration a', { hasText: 'Node db6 will not start' }).waitFor()
     await openQuickFix('Replace with helsinki')
     await page.locator('.action-widget .monaco-list-row.focused', { hasText: 'Replace with helsinki' }).waitFor()
+    assert.equal(await page.locator('.action-widget .monaco-list-row', { hasText: 'helsinki' }).count(), 1)
     await picture('misspelled-datacenter', [page.locator('.part.editor'), page.locator('.part.panel')])
     await page.keyboard.press('Enter')
     await page.locator('.view-line', { hasText: /^dc=helsinki/ }).waitFor()

@@ -9,7 +9,9 @@ import type { Span } from '../source/span.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
 export interface FoldedChanges {
-  /** The findings of the change rules that stay problems of their own. */
+  /** The findings of the change rules, the worst first. */
+  readonly all: readonly FindingAtOccurrence[]
+  /** Those that stay problems of their own. */
   readonly leading: readonly FindingAtOccurrence[]
   /** The others, by the `getProblemKey` of the finding that they are folded under. */
   readonly folded: ReadonlyMap<string, readonly FindingAtOccurrence[]>
@@ -46,7 +48,7 @@ export function foldChanges(added: readonly Finding[], snapshot: Snapshot): Fold
     else if (!folded.get(getProblemKey(lead))?.some(({ id }) => id === change.id))
       addToGroup(folded, getProblemKey(lead), change)
   }
-  return { leading: [...leadingByPath.values()].flat(), folded }
+  return { all: changes, leading: [...leadingByPath.values()].flat(), folded }
 }
 
 function shareLine(a: Span, b: Span): boolean {

@@ -89,7 +89,7 @@ export function compareFindings(
 }
 
 /** Is equal for fixes that lead to the same files, however their edits are cut. */
-export function getResultKey({ edits }: Fix): string {
+export function getResultKey({ edits }: Pick<Fix, 'edits'>): string {
   const files = new Map(edits.map(({ span }) => [span.file.path, span.file]))
   return [...files].map(([path, file]) => `${path}\n${applyEdits(file, edits)}`).join('\0')
 }
