@@ -4,7 +4,6 @@
  */
 
 import { type CodeAction, type CodeActionContext, CodeActionKind, type Diagnostic } from 'vscode-languageserver'
-import { groupBy } from '../core/collections/group-by.ts'
 import { unique } from '../core/collections/lists.ts'
 import type { QuickFix } from '../core/editor/editor-types.ts'
 import { getSuppressionActions } from '../core/editor/hide-findings.ts'
@@ -55,8 +54,7 @@ export function getCodeActions(
     if (canRenameFiles) actions.push(...findingsInRange.flatMap(finding => toRename(finding, request)))
     const remedies = getRemedyActions(snapshot, findingsInRange)
     // A remedy says what it gives up, so it replaces a fix that makes the same edits.
-    const isRemedy = (fix: QuickFix) =>
-      remedies.some(remedy => 'edits' in remedy && getResultKey(remedy) === getResultKey(fix))
+    const isRemedy = (fix: QuickFix) => remedies.some(remedy => 'edits' in remedy && haveSameResult(remedy, fix))
     const first = remedies.filter(remedy => 'plan' in remedy && remedy.isDeployed)
     const fixes = getQuickFixes(findingsInRange).filter(other => !isRemedy(other))
     // The plan of a finding stands beside its fixes.
@@ -104,9 +102,14 @@ function listReverts(
     .flatMap(({ span, fixes }) => fixes().map((fix): QuickFix => ({ ...fix, span, preferred: false, purpose: 'fix' })))
     // A fix may reach into a file that was edited after the comparison.
     .filter(({ edits }) => edits.every(({ span: { file } }) => snapshot.parsed.get(file.path)?.file.text === file.text))
-  if (reverts.length === 0) return []
-  const firsts = [...groupBy([...offered, ...reverts], getResultKey).values()].map(([first]) => first)
-  return reverts.filter(fix => firsts.includes(fix))
+  return reverts.filter((fix, i) => ![...offered, ...reverts.slice(0, i)].some(other => haveSameResult(fix, other)))
+}
+
+/** Only fixes that touch are applied, because a selection may have thousands. */
+function haveSameResult(a: QuickFix, b: QuickFix): boolean {
+  const first = a.edits[0]?.span
+  const touches = b.edits.some(({ span }) => first && span.start <= first.end && first.start <= span.end)
+  return touches && getResultKey(a) === getResultKey(b)
 }
 
 function listSuppressions(
