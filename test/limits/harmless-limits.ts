@@ -8,7 +8,7 @@ export const harmlessLimits: Readonly<Record<string, readonly string[]>> = {
     'deployments/compose/dockerfile 1000',
     'deployments/embedded-cql/keyspace-statement usualLength',
     'model/keyspace/script-queries maxCachedLength',
-    'source/file-interner minTextLength maxJoinedTexts maxInternedCharacters',
+    'source/file-interner minTextLength maxCountedLength maxInternedCharacters',
     'source/text-pieces maxFileNames',
     'syntax/cql/statement-splitter shortScanLength',
     'syntax/yaml/block-cache maxBlockCharacters maxKeyIndexes',
