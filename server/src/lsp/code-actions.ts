@@ -14,6 +14,7 @@ import { collectSafeFixEdits } from '../core/findings/safe-fixes.ts'
 import type { Span } from '../core/source/span.ts'
 import { getResultKey } from '../core/workspace/causes/try-fix.ts'
 import { addToTitle } from '../core/workspace/fix-harms/state-harms.ts'
+import { hasFileText } from '../core/workspace/snapshot.ts'
 import { listFindingsInRange } from './diagnostics.ts'
 import type { LspRequestContext } from './session-state.ts'
 import { toCodeAction, toLspRange, toWorkspaceEdit } from './to-lsp.ts'
@@ -101,7 +102,7 @@ function listReverts(
   const reverts = listFindingsInRange(listChanges(), range)
     .flatMap(({ span, fixes }) => fixes().map((fix): QuickFix => ({ ...fix, span, preferred: false, purpose: 'fix' })))
     // A fix may reach into a file that was edited after the comparison.
-    .filter(({ edits }) => edits.every(({ span: { file } }) => snapshot.parsed.get(file.path)?.file.text === file.text))
+    .filter(({ edits }) => edits.every(({ span }) => hasFileText(snapshot, span.file)))
   return reverts.filter((fix, i) => ![...offered, ...reverts.slice(0, i)].some(other => haveSameResult(fix, other)))
 }
 

@@ -19,7 +19,7 @@ import { joinSentences } from '../core/format/message-template.ts'
 import { offsetToPosition } from '../core/source/line-index.ts'
 import { hasSameContents, type SourceFile } from '../core/source/source-file.ts'
 import type { Span } from '../core/source/span.ts'
-import type { Snapshot } from '../core/workspace/snapshot.ts'
+import { hasFileText, type Snapshot } from '../core/workspace/snapshot.ts'
 import type { Workspace } from '../core/workspace/workspace.ts'
 import { getFilesSnapshot } from './analysis.ts'
 import { toWorkspaceVersionOptions } from './client-settings.ts'
@@ -150,8 +150,7 @@ export function* compareWithBaseRevision(session: LanguageServerSession): Task<C
   const report = yield* getChangeReport(base.workspace.snapshot(), host.today())(snapshot)
   const groups = groupChanges({ ...report, added: foldConsequences(report.added) })
   // A span in the base's text of a file does not match the current lines.
-  const isInCurrentText = ({ file }: Span) => snapshot.parsed.get(file.path)?.file.text === file.text
-  const findLocation = (span: Span) => (isInCurrentText(span) ? toLspLocation(span, main.toUri) : undefined)
+  const findLocation = (span: Span) => (hasFileText(snapshot, span.file) ? toLspLocation(span, main.toUri) : undefined)
   const changes = foldChanges(report.added, snapshot)
   if (session.base === base) setChanges(session, changes)
   const countLenses = ({ file, start }: Span) =>

@@ -6,7 +6,7 @@ import { compareSeverity, foldConsequences } from '../findings/consequences.ts'
 import { expandOccurrences, type Finding, type FindingAtOccurrence, isErrorOrWarning } from '../findings/finding.ts'
 import { offsetToPosition } from '../source/line-index.ts'
 import type { Span } from '../source/span.ts'
-import type { Snapshot } from '../workspace/snapshot.ts'
+import { hasFileText, type Snapshot } from '../workspace/snapshot.ts'
 
 export interface FoldedChanges {
   /** The findings of the change rules, the worst first. */
@@ -30,7 +30,7 @@ export function foldChanges(added: readonly Finding[], snapshot: Snapshot): Fold
   const changes = foldConsequences(added.filter(({ rule }) => rule.startsWith('change/')))
     .flatMap(expandOccurrences)
     // A span in the base's text of a file does not match the current lines.
-    .filter(({ span: { file } }) => snapshot.parsed.get(file.path)?.file.text === file.text)
+    .filter(({ span }) => hasFileText(snapshot, span.file))
     .sort((a, b) => compareSeverity(a, b) || a.span.end - a.span.start - (b.span.end - b.span.start))
   const leadingByPath = new Map<string, FindingAtOccurrence[]>()
   const folded = new Map<string, FindingAtOccurrence[]>()

@@ -18,6 +18,7 @@ import type { Node } from '../model/node/node.ts'
 import type { OmittedFiles } from '../model/omitted-files.ts'
 import type { ProjectConfigIndex } from '../model/project-config/project-config-index.ts'
 import type { Coverage } from '../source/not-analyzed.ts'
+import type { SourceFile } from '../source/source-file.ts'
 import type { TextEdit } from '../source/text-edit.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 
@@ -64,6 +65,10 @@ export const listSimulatedClusters = ({
 export function listSnapshotPaths(clusters: readonly Cluster[]): readonly string[] {
   return unique(clusters.flatMap(({ observed }) => observed?.outputs.map(({ span }) => span.file.path) ?? []))
 }
+
+/** Checks whether a file, which may be of another revision, has the same text in the snapshot. */
+export const hasFileText = ({ parsed }: Snapshot, { path, text }: SourceFile): boolean =>
+  parsed.get(path)?.file.text === text
 
 export interface Snapshot {
   /** The files by path, without the excluded ones. */

@@ -4,7 +4,7 @@
  */
 import type { SourceFile } from '../../source/source-file.ts'
 import { getSpanText } from '../../source/span.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
+import { hasFileText, type Snapshot } from '../../workspace/snapshot.ts'
 import { controlsNodes } from './controlling-objects.ts'
 import { type FileEdit, listFileEdits, outlineYamlFile } from './file-edits.ts'
 import { diffOutlines } from './outline.ts'
@@ -18,8 +18,7 @@ export function listSupportingEdits(
   const accounted = new Set(context.files)
   const listEdited = (snapshot: Snapshot, other: Snapshot) =>
     [...snapshot.parsed.values()].filter(
-      ({ kind, file }) =>
-        kind === 'unrecognised' && !accounted.has(file) && other.parsed.get(file.path)?.file.text !== file.text,
+      ({ kind, file }) => kind === 'unrecognised' && !accounted.has(file) && !hasFileText(other, file),
     )
   const [oldFiles, newFiles] = [listEdited(before, after), listEdited(after, before)]
   const paths = new Set([...oldFiles, ...newFiles].map(({ file }) => file.path))
