@@ -7,6 +7,7 @@ import { pluralize } from '../../server/src/core/format/text-format.ts'
 import { pasteScheme } from './nodetool-output.ts'
 import type { LanguageServerController } from './server-lifecycle.ts'
 import { type ClusterTreeNode, type LspFileLocation, requestClusterTree } from './server-requests.ts'
+import { createViewContent, type ViewContent } from './view-content.ts'
 
 const icons: { readonly [K in ClusterTreeNode['kind']]: string } = {
   cluster: 'globe',
@@ -28,27 +29,32 @@ export function createClusterTree(
 ): vscode.Disposable {
   const changed = new vscode.EventEmitter<undefined>()
   let isReady = false
-  const provider: vscode.TreeDataProvider<ClusterTreeNode> = {
-    onDidChangeTreeData: changed.event,
-    async getChildren(parent) {
-      if (parent) return [...parent.children]
+  const roots: ViewContent<ClusterTreeNode[]> = createViewContent({
+    isVisible: () => view.visible,
+    async load() {
       if (!isReady) return []
       const { clusters, notAnalyzed: children = [] } = await requestClusterTree(client)
       if (children.length === 0) return [...clusters]
       const detail = pluralize(children.length, 'item')
       return [{ kind: 'gap', name: 'Not analyzed', detail, cluster: '', children }, ...clusters]
     },
+    redraw: () => changed.fire(undefined),
+  })
+  const provider: vscode.TreeDataProvider<ClusterTreeNode> = {
+    onDidChangeTreeData: changed.event,
+    getChildren: parent => (parent ? [...parent.children] : roots.get()),
     getTreeItem: toTreeItem,
   }
+  const view = vscode.window.createTreeView('foretell.clusters', { treeDataProvider: provider, showCollapseAll: true })
   return vscode.Disposable.from(
-    vscode.window.createTreeView('foretell.clusters', { treeDataProvider: provider, showCollapseAll: true }),
+    view,
     onDidChangeState(({ kind }) => {
       isReady = kind === 'ready'
       // The empty view explains itself according to this state.
       void vscode.commands.executeCommand('setContext', 'foretell.serverState', kind)
-      changed.fire(undefined)
+      void roots.update()
     }),
-    onDidChangeComparison(() => changed.fire(undefined)),
+    onDidChangeComparison(roots.update),
     changed,
   )
 }
@@ -100,16 +106,17 @@ const maxFilesWithoutPrompt = 5
 
 /** Opens the files of a tree item and its descendants. If there are many, the user selects one. */
 export async function openTreeItemFiles(item?: ClusterTreeNode): Promise<void> {
+  if (!item) return void vscode.window.showInformationMessage('The view has just changed. Select Open Files again.')
   const listLocations = ({ at, children }: ClusterTreeNode): LspFileLocation[] => [
     ...children.flatMap(listLocations),
     ...(at ? [at] : []),
   ]
-  const locations = new Map((item ? listLocations(item) : []).map(location => [location.uri, location]))
+  const locations = new Map(listLocations(item).map(location => [location.uri, location]))
   const files = [...locations.values()].map(location => ({
     label: vscode.workspace.asRelativePath(vscode.Uri.parse(location.uri)),
     location,
   }))
-  const title = `Open a file of ${item?.kind} ${item?.name}`
+  const title = `Open a file of ${item.kind} ${item.name}`
   const picked = files.length > maxFilesWithoutPrompt ? [await vscode.window.showQuickPick(files, { title })] : files
   for (const { location } of picked.flatMap(file => file ?? [])) {
     const selection = toVsCodeRange(location)

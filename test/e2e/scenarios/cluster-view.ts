@@ -103,18 +103,19 @@ export async function clusterView({ editor, folder, step, picture, status, whatI
     await selectInContextMenu(page, 'node db4', 'Open Files')
     for (const name of ['cassandra.yaml', 'wg0.conf']) await page.locator('.tab', { hasText: name }).waitFor()
   })
+  await step('the context menu plans the replacement of the down node', async () => {
+    await selectInContextMenu(page, 'node db2', 'Replace Dead Node')
+    await editor.quickInput.locator('.monaco-list-row', { hasText: 'Keep the address' }).click()
+    await plan.getByRole('heading', { name: /replace.*db2/ }).waitFor()
+    await picture('replace')
+  })
+  // This comes last, because the new file may redraw the view under an open menu.
   await step('Create foretell.yaml writes the file once', async () => {
     await runCommand('Foretell: Create foretell.yaml')
     await page.locator('.tab.active', { hasText: 'foretell.yaml' }).waitFor()
     assert.match(readFileSync(join(folder, 'foretell.yaml'), 'utf8'), /# assertions:/)
     await runCommand('Foretell: Create foretell.yaml')
     await page.locator('.notification-toast', { hasText: 'already exists' }).waitFor()
-  })
-  await step('the context menu plans the replacement of the down node', async () => {
-    await selectInContextMenu(page, 'node db2', 'Replace Dead Node')
-    await editor.quickInput.locator('.monaco-list-row', { hasText: 'Keep the address' }).click()
-    await plan.getByRole('heading', { name: /replace.*db2/ }).waitFor()
-    await picture('replace')
   })
 }
 
