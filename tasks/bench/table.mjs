@@ -254,14 +254,25 @@ async function startupsBesidePeer(folder) {
   return { initialise: starts.map(middle), open: opens.map(middle) }
 }
 
+/** Memory differs by a third between starts, so each round takes the median of seven. The peer comes first. */
+async function conversationsBesidePeer(folder) {
+  const [other, own] = [[], []]
+  for (let start = 0; start < 7; start++) {
+    other.push(await peerConversation(folder))
+    own.push(await conversation(ours, folder, {}))
+  }
+  return [other, own].map(runs =>
+    Object.fromEntries(Object.keys(runs[0]).map(name => [name, middle(runs.map(run => run[name]))])),
+  )
+}
+
 /** Both servers in turn. */
 async function besidePeer() {
   const folder = oneFile()
   const many = workspaceOf(1000)
   const taken = []
   for (let i = 0; i < rounds; i++) {
-    const other = await peerConversation(folder)
-    const own = await conversation(ours, folder, {})
+    const [other, own] = await conversationsBesidePeer(folder)
     taken.push({ own, other, hovers: await hoversBesidePeer(folder), startups: await startupsBesidePeer(folder) })
   }
   const found = { hover: ratioOf(taken.map(({ hovers }) => hovers)) }
