@@ -37,7 +37,7 @@ export function selectResult(
   const keyspace = chosen && (isCurrent || getSeverity(chosen) >= getSeverity(first)) ? chosen : first
   const keepsRow = keyspace === chosen && (isCurrent || getSeverity(keyspace) === 0)
   const chosenRow = keyspace.rows.find(({ label }) => keepsRow && label === choice!.row)
-  const row = chosenRow ?? keyspace.rows[0]!
+  const row = chosenRow ?? findDefaultRow(keyspace)
   const chosenCell = row.cells.find(({ client }) => keepsRow && isCurrent && client === choice!.client)
   return {
     keyspace,
@@ -45,6 +45,12 @@ export function selectResult(
     cell: chosenCell ?? row.cells.toSorted(compareCells)[0]!,
     isRowChosen: chosenRow !== undefined,
   }
+}
+
+/** The deciding level comes first. A keyspace without expected requests has none, and shows its quorum. */
+function findDefaultRow({ rows, result, isSystem }: KeyspaceAnswer): LevelRow {
+  const quorum = rows.find(({ level }) => level === 'LOCAL_QUORUM' || level === 'QUORUM')
+  return (result === undefined && !isSystem && quorum) || rows[0]!
 }
 
 const countSpare = ({ counts }: ResultCell): number => Math.min(...counts.map(({ alive, needed }) => alive - needed))

@@ -218,6 +218,15 @@ describe('restarts in pasted output', () => {
   })
 })
 
+test('a keyspace that no workload names opens on the quorum that its lens speaks of', () => {
+  const workloads = 'workloads: [{ keyspace: payments, read: ONE, write: ONE }]'
+  const lose = ['node:east1']
+  const answer = ask(load({ ...nodes, 'schema.cql': schema, 'foretell.yaml': workloads }), lose)
+  const { row, cell } = selectResult(answer, { keyspace: 'sessions', lose })!
+  expect([row.level, cell.client, cell.counts[0]!.text]).toEqual(['LOCAL_QUORUM', 'east', '1 up, 2 needed'])
+  expect(selectResult(answer, { keyspace: 'payments', lose })!.row.level).toBe('ONE')
+})
+
 describe("the user's choice", () => {
   const choice = { keyspace: 'payments', row: 'ALL', client: 'west' }
   const describeSelection = (lose: string[], chosenDuring: string[]) => {
