@@ -1,5 +1,8 @@
 /** What every scenario has: an editor on a folder, steps that are told and pictured, and the what-if page. */
 import { join } from 'node:path'
+import { loadSources } from '../../tasks/load-sources.mjs'
+
+const { measure } = await loadSources('test/e2e/measure.ts')
 
 /**
  * @typedef {ReturnType<typeof setStage>} Stage
@@ -15,7 +18,7 @@ export function setStage(editor, folder, { pictures, name, passed }) {
   const picture = async (what, parts) =>
     page.screenshot({
       path: join(pictures, `${name}-${String(++number).padStart(2, '0')}-${what}.png`),
-      ...(parts && { clip: surround(await Promise.all(parts.map(part => part.boundingBox()))) }),
+      ...(parts && { clip: surround(await Promise.all(parts.map(measure))) }),
     })
   return {
     editor,

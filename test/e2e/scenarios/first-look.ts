@@ -7,6 +7,7 @@ import { execFileSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Locator } from 'playwright-core'
+import { measure } from '../measure.ts'
 import { findIcon } from './cluster-view.ts'
 import { findWholeHover } from './remedies.ts'
 import type { Stage } from './stage-types.ts'
@@ -32,8 +33,8 @@ export async function run(stage: Stage, checkAccessibility: () => Promise<void>)
     return page.locator('.codelens-decoration a').allInnerTexts()
   }
   const expectInView = async (button: Locator) => {
-    const [box, frame] = [await button.boundingBox(), await page.locator('iframe.webview.ready').first().boundingBox()]
-    assert.ok(box!.y >= frame!.y && box!.y + box!.height <= frame!.y + frame!.height, 'the button is out of view')
+    const [box, frame] = [await measure(button), await measure(page.locator('iframe.webview.ready').first())]
+    assert.ok(box.y >= frame.y && box.y + box.height <= frame.y + frame.height, 'the button is out of view')
   }
   await step('the hover of a keyspace teaches, and fits', async () => {
     await status('6 nodes in 2 datacenters')

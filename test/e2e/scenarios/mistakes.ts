@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { measure } from '../measure.ts'
 import type { Stage } from './stage-types.ts'
 
 export function write(folder: string): void {
@@ -68,7 +69,6 @@ async function checkLensesAndHover({ editor: { page, runCommand } }: Stage): Pro
   assert.deepEqual(await lenses.allInnerTexts(), ['LOCAL_QUORUM tolerates 1 node → 0', 'Simulate failure…'])
   await runCommand('Show or Focus Hover')
   const hover = page.locator('.monaco-hover', { hasText: 'A quorum is a majority' }).first()
-  await hover.waitFor()
-  const [box, sentence] = [await hover.boundingBox(), await hover.getByText('A quorum is a majority').boundingBox()]
-  assert.ok(sentence!.y + sentence!.height <= box!.y + box!.height, 'the quorum sentence is out of view')
+  const [box, sentence] = [await measure(hover), await measure(hover.getByText('A quorum is a majority'))]
+  assert.ok(sentence.y + sentence.height <= box.y + box.height, 'the quorum sentence is out of view')
 }

@@ -27,6 +27,8 @@ export async function networkFailures({ editor, step, picture, status, whatIf }:
   }
   await step('the panel opens on the scorecard, and a row plays its failure', async () => {
     await status('6 nodes in 2 datacenters')
+    // The first comparison redraws the panel, which would swallow a click.
+    await status('Comparing with HEAD')
     await runCommand('View: Toggle Primary Side Bar Visibility')
     await editor.showMap()
     const row = whatIf.locator('.scorecard').getByRole('button', { name: /If link amsterdam\/frankfurt/ })

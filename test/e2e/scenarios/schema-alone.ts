@@ -17,6 +17,7 @@ export async function schemaAlone({ editor, step, picture, status, whatIf }: Sta
   const { page, openFile, goTo, runCommand } = editor
   await step('the warning is on the 2', async () => {
     await status('Foretell')
+    await status('Comparing with HEAD')
     await openFile('schema.cql')
     await page.locator('.squiggly-warning').first().waitFor()
     assert.equal(await page.locator('.squiggly-warning').count(), 1)
@@ -54,6 +55,7 @@ export const writeTable = (folder: string): void =>
 export async function nothingToSimulate({ editor, step, picture, status, whatIf }: Stage): Promise<void> {
   await step('without a cluster or a keyspace, the panel offers a sketch and a new cluster', async () => {
     await status('Foretell')
+    await status('Comparing with HEAD')
     await editor.openFile('tables.cql')
     await editor.runCommand('Foretell: Simulate Failure…')
     await whatIf.getByRole('button', { name: 'New cluster…' }).waitFor()
