@@ -86,9 +86,9 @@ async function openStockFile(editor, text) {
 
 /** Starts a server on a folder, and asks what an editor asks of one file; milliseconds, and megabytes. */
 async function conversation(server, folder, settings) {
-  const editor = await openEditor(server, folder, { settings })
   const text = readFileSync(join(folder, stockFile), 'utf8')
-  await openStockFile(editor, text)
+  const { took: initialise, value: editor } = await timed(() => openEditor(server, folder, { settings }))
+  const { took: open } = await timed(() => openStockFile(editor, text))
   await pause()
   const changes = await typeInto(editor, edits.setting, text, 7)
   const at = { textDocument: { uri: editor.uri(stockFile) }, position: { line: lineOfSetting(text), character: 3 } }
@@ -104,7 +104,7 @@ async function conversation(server, folder, settings) {
   const completion = await ask('textDocument/completion')
   const { memory } = editor.use()
   await editor.close()
-  return { change: middle(changes), completion, memory }
+  return { initialise, open, change: middle(changes), completion, memory }
 }
 
 const pause = (milliseconds = 400) => new Promise(resolve => setTimeout(resolve, milliseconds))
@@ -239,22 +239,7 @@ export async function hoversBesidePeer(folder = oneFile()) {
   return times.map(middle)
 }
 
-/** One start differs from the next by a third, so each round takes the median of seven for both servers, in turn. */
-async function startupsBesidePeer(folder) {
-  const text = readFileSync(join(folder, stockFile), 'utf8')
-  const servers = [[ours], [[peerServer(), '--stdio'], { settings: peerSettings(folder) }]]
-  const [starts, opens] = [servers.map(() => []), servers.map(() => [])]
-  for (let start = 0; start < 7; start++)
-    for (const [i, [server, options]] of servers.entries()) {
-      const { took, value: editor } = await timed(() => openEditor(server, folder, options))
-      starts[i].push(took)
-      opens[i].push((await timed(() => openStockFile(editor, text))).took)
-      await editor.close()
-    }
-  return { initialise: starts.map(middle), open: opens.map(middle) }
-}
-
-/** Memory differs by a third between starts, so each round takes the median of seven. The peer comes first. */
+/** One start differs from the next by a third, so each round takes the median of seven. The peer comes first. */
 async function conversationsBesidePeer(folder) {
   const [other, own] = [[], []]
   for (let start = 0; start < 7; start++) {
@@ -273,11 +258,10 @@ async function besidePeer() {
   const taken = []
   for (let i = 0; i < rounds; i++) {
     const [other, own] = await conversationsBesidePeer(folder)
-    taken.push({ own, other, hovers: await hoversBesidePeer(folder), startups: await startupsBesidePeer(folder) })
+    taken.push({ own, other, hovers: await hoversBesidePeer(folder) })
   }
   const found = { hover: ratioOf(taken.map(({ hovers }) => hovers)) }
-  for (const name of ['initialise', 'open']) found[name] = ratioOf(taken.map(({ startups }) => startups[name]))
-  for (const name of ['change', 'completion', 'memory'])
+  for (const name of ['initialise', 'open', 'change', 'completion', 'memory'])
     found[name] = ratioOf(taken.map(({ own, other }) => [own[name], other[name]]))
   const { keystrokes, cold, memory } = await oneLargeWorkspace(many)
   found.changeAmongMany = ratioOf(taken.map(({ other }, i) => [keystrokes[i], other.change]))
