@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { defineConfig } from 'vitest/config'
 import { compiledFolderPattern, compileSources } from './tasks/compiled-sources.ts'
 import { packageDefines, root } from './tasks/load-sources.mjs'
+import { neutralEnvironment } from './test/support/neutral-environment.ts'
 
 const slowTests = readFileSync(`${root}/test/slow-tests.txt`, 'utf8')
   .split(/\r?\n/)
@@ -16,16 +17,12 @@ export default defineConfig(({ mode }) => ({
   test: {
     include: mode === 'slow' ? slowTests : ['test/**/*.test.ts'],
     exclude: ['test/e2e/**', '**/node_modules/**', ...(mode === 'quick' ? slowTests : [])],
-    env: mode === 'all' ? { TEST_SIZE: 'full' } : {},
+    env: { ...neutralEnvironment, ...(mode === 'all' && { TEST_SIZE: 'full' }) },
     testTimeout: 180_000,
     hookTimeout: 180_000,
     setupFiles: ['test/support/properties.ts'],
-    execArgv: [
-      // Most snapshots then die young, instead of being copied to the old generation.
-      '--max-semi-space-size=128',
-      // V8 then optimizes only code that runs often, which saves more than it costs.
-      '--interrupt-budget=1000000',
-    ],
+    // Most snapshots then die young, instead of being copied to the old generation.
+    execArgv: ['--max-semi-space-size=128'],
     // By default, vitest leaves one core unused, which doubles the time on two cores.
     maxWorkers: '100%',
     // The core is pure, and loading it for each file took longer than all tests.

@@ -42,8 +42,8 @@ export function downloadCorpus(sources: readonly CorpusSource[], folder: string,
 
 function downloadFromRepository(sources: readonly CorpusSource[], folder: string, url: string): string[] {
   const cwd = mkdtempSync(join(tmpdir(), 'foretell-corpus-'))
-  // GitHub asks for a password if a repository has been deleted.
-  const env = { ...process.env, GIT_TERMINAL_PROMPT: '0' }
+  // GitHub asks for a password if a repository has been deleted. Git translates the `fatal:` that is read below.
+  const env = { ...process.env, GIT_TERMINAL_PROMPT: '0', LC_ALL: 'C' }
   const git = (...words: string[]): Buffer =>
     execFileSync('git', words, { cwd, env, stdio: 'pipe', maxBuffer: 2 ** 26 })
   const fetched = new Set<string>()

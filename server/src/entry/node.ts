@@ -23,7 +23,6 @@ import { describeFileError } from './file-errors.ts'
 import { decodeFileText, readBytes } from './file-text.ts'
 import { resolveGitBase } from './git-base.ts'
 import { FrameWriter, validateLspFraming } from './lsp-streams.ts'
-import { delayOptimizer } from './optimizer.ts'
 import { readFilesAtRevision } from './revision-host.ts'
 import { queryGit } from './run-git.ts'
 import { today } from './today.ts'
@@ -150,8 +149,6 @@ function connect(options: ConnectionOptions): Connection {
 }
 
 serveLsp(connect, (connection, client) => {
-  // The answer to `initialize` comes first.
-  setTimeout(delayOptimizer)
   const clientFileAccess = client.clientFiles ? createClientFileAccess(connection) : undefined
   const getFileAccess = (uri: string) =>
     uri.startsWith('file:') || !clientFileAccess ? diskFileAccess : clientFileAccess
