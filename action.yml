@@ -31,7 +31,8 @@ runs:
       shell: bash
       run: |
         cd "$GITHUB_ACTION_PATH"
-        node --input-type=module < tasks/build-cli.ts
+        npm ci --include=dev --ignore-scripts --no-audit --no-fund
+        npm run build -- cli
         mkdir -p "$RUNNER_TEMP/foretell"
         ln -sf "$PWD/dist/cli.cjs" "$RUNNER_TEMP/foretell/foretell"
         echo "$RUNNER_TEMP/foretell" >> "$GITHUB_PATH"

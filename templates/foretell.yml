@@ -25,7 +25,7 @@ foretell:
     - git -C "$source_dir" init --quiet
     - git -C "$source_dir" fetch --quiet --depth 1 "$CI_SERVER_PROTOCOL://gitlab-ci-token:$CI_JOB_TOKEN@$CI_SERVER_FQDN/$FORETELL_PROJECT.git" "$FORETELL_VERSION"
     - git -C "$source_dir" checkout --quiet FETCH_HEAD
-    - (cd "$source_dir" && node --input-type=module < tasks/build-cli.ts)
+    - (cd "$source_dir" && npm ci --include=dev --ignore-scripts --no-audit --no-fund && npm run build -- cli)
     - node "$source_dir/dist/cli.cjs" check --format gitlab --output-file foretell-quality.json --fail-on "$FORETELL_FAIL_ON" -- "$FORETELL_PATH"
   artifacts:
     when: always

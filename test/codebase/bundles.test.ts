@@ -105,10 +105,3 @@ describe.each(Object.entries(bundles))('%s', (name, limits) => {
     expect(statSync(join(root, limits.file)).size / 1024).toBeLessThan(limits.maxKilobytes)
   })
 })
-
-test('the build for pipelines installs every package of the CLI', () => {
-  const { inputs } = JSON.parse(readFileSync(join(root, 'dist/meta/cli.json'), 'utf8'))
-  const packages = Object.keys(inputs).flatMap(path => /^node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(path)?.[1] ?? [])
-  const installed = /const needed = '(.*?)'/.exec(readFileSync(join(root, 'tasks/build-cli.ts'), 'utf8'))![1]!
-  expect(installed.split(' ').sort()).toEqual([...new Set(['esbuild', ...packages])].sort())
-})

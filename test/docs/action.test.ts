@@ -46,8 +46,6 @@ beforeEach(() => {
   git('commit', '--quiet', '--message', 'first')
   // The action's checkout. The fake npm "builds" it by linking the bundle that the tests already have.
   mkdirSync(toPath('action/dist'), { recursive: true })
-  for (const path of ['package.json', 'tasks/build-cli.ts'])
-    write(`action/${path}`, readFileSync(join(root, path), 'utf8'))
   write(
     'bin/npm',
     `#!/bin/sh\necho "$PWD $*" >> "${toPath('npm-log')}"\n` +

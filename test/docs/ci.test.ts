@@ -73,7 +73,7 @@ test('the GitLab job writes the report that it saves as an artifact', () => {
 function createFakeProject(sandbox: string): void {
   const commit = 'git -c user.name=test -c user.email=test@localhost commit --no-gpg-sign -qm first'
   const script = `mkdir -p bin group/foretell.git && cd group/foretell.git && git init -q
-    mkdir tasks && cp "${root}/package.json" . && cp "${root}/tasks/build-cli.ts" tasks && git add . && ${commit} && git tag v1`
+    cp "${root}/package.json" . && git add . && ${commit} && git tag v1`
   expect(spawnSync('sh', ['-ec', script], { cwd: sandbox }).status).toBe(0)
   writeFileSync(
     join(sandbox, 'bin/npm'),
