@@ -1,8 +1,6 @@
 /** The bundles that are shipped: where each starts, where it goes, and what it runs on. */
 
-import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { parseSync } from 'oxc-parser'
 import { coreFolder, coreFrom, coreOf, coreVariable } from './shared-core.mjs'
 import { tablesOnDemand } from './tables-on-demand.mjs'
 
@@ -26,22 +24,6 @@ const dropUnusedCore = {
   },
 }
 
-/** Only tests read the further examples of a rule. They are replaced by line breaks, which keeps source maps right. */
-const dropTestExamples = {
-  name: 'drop-test-examples',
-  setup({ onLoad }) {
-    onLoad({ filter: /core.rules..*\.ts$/ }, ({ path }) => {
-      const text = readFileSync(path, 'utf8')
-      if (!text.includes('moreInvalid: [')) return undefined
-      const rule = parseSync(path, text).program.body.find(({ type }) => type === 'ExportDefaultDeclaration')
-      const examples = rule?.declaration.arguments?.[0].properties.find(({ key }) => key?.name === 'moreInvalid')?.value
-      if (!examples) return undefined
-      const breaks = text.slice(examples.start, examples.end).replace(/[^\n]/g, '')
-      return { contents: `${text.slice(0, examples.start)}[${breaks}]${text.slice(examples.end)}`, loader: 'ts' }
-    })
-  },
-}
-
 /** The MCP SDK imports zod as a whole, with its messages in every language. Only the English ones are ever used. */
 const dropZodLocales = {
   name: 'drop-zod-locales',
@@ -60,7 +42,7 @@ export const bundles = {
     ...node,
     banner: { js: '#!/usr/bin/env node' },
     charset: 'ascii',
-    plugins: [tablesOnDemand, dropTestExamples],
+    plugins: [tablesOnDemand],
   },
   core: {
     entry: coreFolder,
@@ -70,7 +52,7 @@ export const bundles = {
     globalName: coreVariable,
     footer: { js: `if (typeof module === 'object') module.exports = ${coreVariable};` },
     charset: 'ascii',
-    plugins: [coreOf(Object.values(servers)), tablesOnDemand, dropTestExamples],
+    plugins: [coreOf(Object.values(servers)), tablesOnDemand],
   },
   server: {
     entry: servers.node,
@@ -86,7 +68,6 @@ export const bundles = {
     outfile: 'dist/library.js',
     ...browser,
     format: 'esm',
-    plugins: [dropTestExamples],
   },
   client: {
     entry: 'client/src/node.ts',

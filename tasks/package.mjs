@@ -48,7 +48,7 @@ await createVSIX({
 })
 
 /** A person waits for it on a slow line. */
-const mostBytes = 2_250_000
+const mostBytes = 2_750_000
 const { size } = statSync(packagePath)
 if (size > mostBytes) {
   console.error(`${packagePath} has ${size} bytes, more than ${mostBytes}: see what is new in dist/meta`)

@@ -39,8 +39,8 @@ beforeAll(() => {
 }, 300_000)
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-test('is smaller than 5 MB and has no dependencies', () => {
-  expect(statSync(getTarballPath()).size).toBeLessThan(5_000_000)
+test('is smaller than 6.25 MB and has no dependencies', () => {
+  expect(statSync(getTarballPath()).size).toBeLessThan(6_250_000)
   expect(readdirSync(join(folder, 'node_modules')).filter(name => !name.startsWith('.'))).toEqual(['foretell'])
 })
 
