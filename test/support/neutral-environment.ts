@@ -7,5 +7,5 @@ export const neutralEnvironment = {
   GIT_CONFIG_COUNT: '0',
   GIT_CONFIG_PARAMETERS: '',
   LANGUAGE: 'en',
-  LC_ALL: 'C',
+  LC_ALL: process.platform === 'darwin' ? 'en_US.UTF-8' : 'C.UTF-8',
 }
