@@ -6,6 +6,7 @@ import {
   latestStableSeries,
   previewSeries,
 } from '../../server/src/core/catalog/versions/version-series.ts'
+import { splitPairList } from '../../server/src/core/strings/split-list.ts'
 import type { NewClusterParams, NewClusterResponse } from '../../server/src/lsp/new-cluster-requests.ts'
 import { requestClusterMaps, requestNewCluster } from './server-requests.ts'
 import { defaultSketch, type WhatIfPanel } from './what-if-panel.ts'
@@ -25,7 +26,7 @@ interface TextQuestion {
   toParams(text: string): Partial<NewClusterParams>
 }
 
-const toEntries = (text: string): readonly string[] => text.split(',').filter(entry => entry.trim() !== '')
+const toEntries = (text: string): readonly string[] => splitPairList(text, '=').filter(Boolean)
 
 const textQuestions: readonly TextQuestion[] = [
   {

@@ -3,6 +3,7 @@ import { listRuleIds } from '../core/findings/rule-by-id.ts'
 import { getRuleGroup } from '../core/help/documentation-url.ts'
 import { listRuleTitles } from '../core/help/rule-page.ts'
 import type { Severity } from '../core/rules/rule.ts'
+import { splitList } from '../core/strings/split-list.ts'
 import { type CliCommandOptions, parseCliArguments } from './arguments.ts'
 import { severityThresholds } from './command-table.ts'
 import { createUnknownNameUsageError, UsageError } from './usage.ts'
@@ -75,8 +76,8 @@ function parseRuleSelectors(lists: readonly string[]): readonly string[] {
   const ids = listRuleTitles().map(({ id }) => id)
   const validSelectors = new Set([...ids, ...ids.map(getRuleGroup)])
   return lists
-    .flatMap(list => list.split(','))
-    .map(selector => selector.trim().replace(/\/\*$/, ''))
+    .flatMap(list => splitList(list))
+    .map(selector => selector.replace(/\/\*$/, ''))
     .filter(selector => selector !== '')
     .map(selector => {
       if (!validSelectors.has(selector))

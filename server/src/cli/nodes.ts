@@ -7,6 +7,7 @@ import { renderMarkdown } from '../core/reports/document.ts'
 import { selectMeshes } from '../core/reports/mesh/select-meshes.ts'
 import { buildNodesDocument } from '../core/reports/nodes-document.ts'
 import { buildNodesReport, prepareNodesReportForOutput } from '../core/reports/nodes-report.ts'
+import { splitList } from '../core/strings/split-list.ts'
 import { parseCliArguments } from './arguments.ts'
 import { getCoverageStatus } from './coverage.ts'
 import type { CliHost } from './host.ts'
@@ -51,7 +52,7 @@ export async function runNodesCommand(argv: readonly string[], host: CliHost): P
  * validated.
  */
 function parseSettingNames(lists: readonly string[]): readonly string[] {
-  const names = lists.flatMap(list => list.split(',')).flatMap(name => name.trim() || [])
+  const names = lists.flatMap(list => splitList(list)).filter(Boolean)
   for (const name of names) {
     const topLevelName = name.split('.')[0]!
     if (listSeriesWithSetting(topLevelName).length === 0)

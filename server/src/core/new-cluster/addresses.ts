@@ -18,6 +18,7 @@ import {
   prefixContains,
   prefixesOverlap,
 } from '../ip/ip-network.ts'
+import { splitPairList } from '../strings/split-list.ts'
 
 export interface AddressRequest {
   /** Entries such as `east=10.1.0.0/24`. */
@@ -109,7 +110,7 @@ function parseAssignments<T>(
   parseValue: (text: string, name: string) => Result<T>,
 ): Result<Map<string, T>> {
   const values = new Map<string, T>()
-  for (const entry of entries?.flatMap(text => text.split(',')) ?? []) {
+  for (const entry of entries?.flatMap(text => splitPairList(text, '=')) ?? []) {
     const invalid = (reason: string) => err(`Invalid ${noun} "${entry}". ${reason}`)
     const [name = '', text, extra] = entry.split('=').map(part => part.trim())
     if (text === undefined || extra !== undefined)

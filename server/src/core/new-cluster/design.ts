@@ -15,6 +15,7 @@ import { toRingReplication } from '../plans/replication-edits.ts'
 import { recommendedRf } from '../rules/shared/replica-advice.ts'
 import { formatReplication, parseReplicationOption } from '../simulation/scenario/replication-option.ts'
 import { describeLimit, inputLimits } from '../source/limits.ts'
+import { splitPairList } from '../strings/split-list.ts'
 import { type AddressRequest, assignAddresses, getHostAddress, getNodeAddress } from './addresses.ts'
 
 /** The first kind is the default. */
@@ -124,7 +125,7 @@ function createSite(name: string, subnet: IpPrefix, nodeNames: readonly string[]
 function parseDatacenters(text: string): Result<ReadonlyMap<string, number>> {
   const invalid = (reason: string) => err(`Invalid datacenters "${text}". ${reason}`)
   const sizes = new Map<string, number>()
-  for (const entry of text.split(',')) {
+  for (const entry of splitPairList(text, ':')) {
     const [name = '', size = '', extra] = entry.split(':').map(part => part.trim())
     if (extra !== undefined || !/^\d+$/.test(size))
       return invalid('Give each datacenter as NAME:NODES, such as east:3,west:3.')

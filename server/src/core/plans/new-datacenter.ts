@@ -8,6 +8,7 @@ import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import { mayStoreIn } from '../model/keyspace/residency.ts'
 import type { Node } from '../model/node/node.ts'
 import { findJoiningNodes } from '../simulation/scenario/joining-nodes.ts'
+import { splitList } from '../strings/split-list.ts'
 import { listDatacenterNodes, listNames } from './data-commands.ts'
 import { type NewNode, validateNodeCopyable } from './new-node-files.ts'
 import type { PlanError } from './plan-error.ts'
@@ -120,7 +121,7 @@ function selectKeyspaces(
   candidates: FactorsByKeyspace,
   sources: readonly Datacenter[],
 ): Result<FactorsByKeyspace, PlanError> {
-  const requested = option?.split(',')
+  const requested = option === undefined ? undefined : splitList(option)
   const unknown = requested?.find(name => !candidates.has(name))
   if (unknown !== undefined)
     return findKeyspace(cluster, unknown)

@@ -3,6 +3,7 @@ import { omitUndefined } from '../collections/omit-undefined.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import { code, joinSentences } from '../format/message-template.ts'
 import { parseIpAddress } from '../ip/ip-network.ts'
+import { splitList } from '../strings/split-list.ts'
 import type { NewHost, PlanRequest } from './procedure.ts'
 
 /** The options of `foretell plan` that describe the change. */
@@ -48,8 +49,11 @@ export const isValidName = (name: string): boolean => /^\w[\w.-]*$/.test(name)
  * address when it starts.
  */
 function parseNewHost(text: string): NewHost | undefined {
-  const [name = '', ...rest] = text.split('=')
-  const [address = '', rack = '', endpoint = '', ...extra] = rest.join('=').split(',')
+  const [host = '', rack = '', endpoint = '', ...extra] = splitList(text)
+  const [name = '', ...rest] = host.split('=')
+  // `db7,db8` is a list of hosts, and not a host with its rack.
+  if (rest.length === 0 && host !== text) return undefined
+  const address = rest.join('=')
   const isValid = isValidName(name) && (rack === '' || isValidName(rack)) && extra.length === 0
   if (!isValid || (address !== '' && !parseIpAddress(address))) return undefined
   return { name, address, ...(rack === '' ? {} : { rack }), ...(endpoint === '' ? {} : { endpoint }) }

@@ -14,6 +14,7 @@ import { createUnknownNameError, formatUnknownName } from '../../help/unknown-na
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { mayStoreIn } from '../../model/keyspace/residency.ts'
 import { findJoiningNodes } from '../../simulation/scenario/joining-nodes.ts'
+import { splitList } from '../../strings/split-list.ts'
 import { stableRingPrecondition } from '../cluster-checks.ts'
 import { buildCleanupAction, buildRebuildAction, buildRepairAction, listDatacenterNodes } from '../data-commands.ts'
 import { noRepairPrecondition } from '../data-preconditions.ts'
@@ -131,8 +132,6 @@ function listFactorsOfAllDatacenters(cluster: Cluster, keyspace: string): RfByDa
   return new Map([...factors, ...cluster.datacenters.map(({ name }) => [name, factors.get(name) ?? 0] as const)])
 }
 
-const splitList = (list: string): readonly string[] => list.split(',').map(item => item.trim())
-
 /** Skips a datacenter that has its RF, so that the same command continues a plan. */
 function resolveChanges(
   { keyspace, datacenter, to }: PlanRequest,
@@ -197,7 +196,8 @@ function resolveKeyspaceChanges(
 
 /** `to` has one RF for all datacenters, or one for each. */
 function parseTargets(datacenters: string, to: string, choices: RfByDatacenter): Result<RfByDatacenter, PlanError> {
-  const [names, rfs] = [choices.has(datacenters) ? [datacenters] : splitList(datacenters), splitList(to)]
+  const names = choices.has(datacenters) ? [datacenters] : splitList(datacenters, name => choices.has(name))
+  const rfs = splitList(to)
   const unknown = names.find(name => !choices.has(name))
   if (unknown !== undefined) return err(formatUnknownName('datacenter', unknown, choices.keys()))
   const repeated = names.find((name, index) => names.indexOf(name) < index)

@@ -10,6 +10,7 @@ import { normalizeIpAddress } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { getSeedHost } from '../../model/node/loopback-seeds.ts'
 import { describeNodeLocation } from '../../reports/failure-target-list.ts'
+import { splitList } from '../../strings/split-list.ts'
 import { createPlanFileDrafts, validateNodesEditable } from '../file-drafts.ts'
 import { nodetoolCommands } from '../operator-commands.ts'
 import type { OptionChoice, PlanStep, Procedure } from '../procedure.ts'
@@ -30,7 +31,7 @@ export const changeSeedsProcedure: Procedure = {
     },
   ],
   plan({ to }, state) {
-    const newSeeds = (to ?? '').split(',').flatMap(seed => seed.trim() || [])
+    const newSeeds = splitList(to ?? '').filter(Boolean)
     if (newSeeds.length === 0) return err('change-seeds needs --to ADDRESS,ADDRESS.')
     const { nodes } = state.cluster
     const unknownSeed = newSeeds.find(

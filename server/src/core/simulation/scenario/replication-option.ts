@@ -2,6 +2,7 @@
 
 import { type RingReplication, unknownDatacenter } from '../../analysis/ring/cluster-topology.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
+import { splitPairList } from '../../strings/split-list.ts'
 
 export type RequestedReplication =
   | RingReplication
@@ -15,7 +16,7 @@ const maxFactor = 50
 export function parseReplicationOption(text: string): Result<RequestedReplication> {
   const invalid = (reason: string) =>
     err(`Invalid replication "${text}". ${reason} Examples: dc1:3,dc2:2 or 3 or SimpleStrategy:3`)
-  const entries = text.split(',').map(entry => {
+  const entries = splitPairList(text, ':').map(entry => {
     const colon = entry.lastIndexOf(':')
     return { name: entry.slice(0, Math.max(0, colon)).trim(), factor: entry.slice(colon + 1).trim() }
   })
