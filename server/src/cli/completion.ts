@@ -47,7 +47,7 @@ ${cases.join('\n')}
   fi
   COMPREPLY=()
   # With no candidates, the shell completes paths.
-  [ -n "$words" ] && mapfile -t COMPREPLY < <(compgen -W "$words" -- "$current")
+  [ -n "$words" ] && COMPREPLY=($(compgen -W "$words" -- "$current"))
 }
 complete -o default -F _foretell foretell`
 }
