@@ -8,8 +8,8 @@ import { applyChanges } from './analysis.ts'
 import { type FirstPassChange, longPass, publishEarlyFindings, updateFirstPass } from './first-pass.ts'
 import type { FileText } from './host.ts'
 import type { LanguageServerSession } from './session-state.ts'
-import { findRootUri, uriToPath } from './uri-paths.ts'
-import { setDiskFile } from './workspace-files.ts'
+import { adoptSpelling, findRootUri, ignoresCase, uriToPath } from './uri-paths.ts'
+import { listLinkUris, removeFolderFromWorkspace, respellFile, setDiskFile } from './workspace-files.ts'
 
 /** Reads the files in the order in which the open documents need them. */
 export async function readFolders(session: LanguageServerSession, generation: number): Promise<void> {
@@ -58,6 +58,33 @@ export async function listChangedFiles(session: LanguageServerSession, uri: stri
   const root = findRootUri(roots, uri)!
   const users = searchedTables.size > 0 ? await host.listFiles(root, uri, searchedTables) : []
   return unique([...(await host.listFiles(root, uri)), ...users])
+}
+
+export interface DiskChange {
+  readonly uri: string
+  readonly isDeleted: boolean
+}
+
+/** Forgets what was read at a changed path. Returns the URIs of the files that have to be read again. */
+export async function forgetChangedFiles(
+  session: LanguageServerSession,
+  { uri, isDeleted }: DiskChange,
+): Promise<readonly string[]> {
+  const { roots, referencedPaths } = session
+  const { files } = session.main
+  const path = uriToPath(roots, uri)
+  if (path === undefined) return []
+  const links = listLinkUris(files, path)
+  setDiskFile(files, path, uri, undefined)
+  if (isDeleted) removeFolderFromWorkspace(files, path, ignoresCase(roots, uri))
+  if (referencedPaths.has(path)) return [...links, uri]
+  // On Windows, a deleted `v2.cql` may still be there as `V2.cql`.
+  const listed = isDeleted && !ignoresCase(roots, uri) ? [] : await listChangedFiles(session, uri)
+  for (const fileUri of listed) {
+    const previous = adoptSpelling(roots, fileUri)
+    if (previous !== undefined) respellFile(files, previous, uriToPath(roots, fileUri)!)
+  }
+  return [...links, ...listed]
 }
 
 export function shouldLoad({ host, referencedPaths }: LanguageServerSession, path: string): boolean {

@@ -23,21 +23,22 @@ import { addChanges, groupDiagnosticsByUri, listProblems, toDiagnostics } from '
 import { createDiagnosticsPublisher } from './diagnostics-publisher.ts'
 import { beginFirstPass, endFirstPass, publishEarlyFindings, updateFirstPass } from './first-pass.ts'
 import type { LanguageServerHost } from './host.ts'
-import { listChangedFiles, readFiles, readFolders, readTableUsers, shouldLoad } from './read-files.ts'
+import {
+  type DiskChange,
+  forgetChangedFiles,
+  listChangedFiles,
+  readFiles,
+  readFolders,
+  readTableUsers,
+  shouldLoad,
+} from './read-files.ts'
 import type { LspSessionOutput } from './session-output.ts'
 import type { LanguageServerSession, LspSessionOptions, OpenDocument } from './session-state.ts'
 import { toShownDiagnostics } from './stale-files.ts'
 import { type Analysis, createSyncedWorkspace } from './synced-workspace.ts'
 import { holdBack, recordKeystroke } from './typing.ts'
 import { canonicalizeUri, createWorkspaceRoots, pathToUri, toStandalonePath, uriToPath } from './uri-paths.ts'
-import {
-  clearDiskFiles,
-  closeDocument,
-  listLinkUris,
-  openDocument,
-  removeFolderFromWorkspace,
-  setDiskFile,
-} from './workspace-files.ts'
+import { clearDiskFiles, closeDocument, listLinkUris, openDocument } from './workspace-files.ts'
 
 export function createLanguageServerSession(
   host: LanguageServerHost,
@@ -142,6 +143,10 @@ export function handleDocumentClose(session: LanguageServerSession, uri: string)
   const document = session.documents.get(canonicalizeUri(uri))
   session.documents.delete(canonicalizeUri(uri))
   syncDocument(session, uri, undefined, document?.languageId ?? '')
+  // After a rename that only changes case, the editor may open the new name before it closes the old one.
+  for (const [key, other] of session.documents)
+    if (key.toLowerCase() === canonicalizeUri(uri).toLowerCase())
+      syncDocument(session, other.uri, other.text, other.languageId)
   scheduleFullPass(session)
 }
 
@@ -158,24 +163,11 @@ export async function mayAffectAnalysis(session: LanguageServerSession, uri: str
 }
 
 /** Handles files or folders that were created, deleted or changed on disk. */
-export async function handleDiskChanges(
-  session: LanguageServerSession,
-  changes: readonly { readonly uri: string; readonly isDeleted: boolean }[],
-): Promise<void> {
+export async function handleDiskChanges(session: LanguageServerSession, changes: readonly DiskChange[]): Promise<void> {
   const generation = session.folderGeneration
-  const { files } = session.main
   await trackRead(session, async () => {
     const urisToRead: string[] = []
-    for (const { uri, isDeleted } of changes) {
-      const path = uriToPath(session.roots, uri)
-      if (path === undefined) continue
-      urisToRead.push(...listLinkUris(files, path))
-      // Forget the file. It is read again if it still exists and is relevant.
-      setDiskFile(files, path, uri, undefined)
-      if (isDeleted) removeFolderFromWorkspace(files, path)
-      if (session.referencedPaths.has(path)) urisToRead.push(uri)
-      else if (!isDeleted) for (const fileUri of await listChangedFiles(session, uri)) urisToRead.push(fileUri)
-    }
+    for (const change of changes) for (const uri of await forgetChangedFiles(session, change)) urisToRead.push(uri)
     await readFiles(session, urisToRead, generation)
     await readTableUsers(session, generation)
   })

@@ -17,7 +17,7 @@ export interface WorkspaceRoot {
    */
   readonly prefix: string
   /**
-   * On Windows, where paths are case-insensitive, maps each lowercase path to the spelling that was seen first.
+   * On Windows, where paths are case-insensitive, maps each lowercase path to the spelling that the workspace uses.
    * Undefined on other systems.
    */
   readonly pathSpellings: Map<string, string> | undefined
@@ -72,6 +72,16 @@ export function uriToPath(roots: readonly WorkspaceRoot[], uri: string): string 
   const spelling = root.pathSpellings?.get(path.toLowerCase())
   if (spelling === undefined) root.pathSpellings?.set(path.toLowerCase(), path)
   return spelling ?? path
+}
+
+export const ignoresCase = (roots: readonly WorkspaceRoot[], uri: string): boolean =>
+  findDeepestRoot(roots, uri)?.pathSpellings !== undefined
+
+/** Makes a URI's own spelling the one that its path has from now on. Returns the previous path if that differs. */
+export function adoptSpelling(roots: readonly WorkspaceRoot[], uri: string): string | undefined {
+  const previous = uriToPath(roots, uri)
+  if (previous !== undefined) findDeepestRoot(roots, uri)?.pathSpellings?.delete(previous.toLowerCase())
+  return uriToPath(roots, uri) === previous ? undefined : previous
 }
 
 /** Finds the URI of the root that contains a URI. */

@@ -57,10 +57,23 @@ export function setDiskFile(files: LspWorkspaceFiles, path: string, uri: string,
   files.dirtyPaths.add(path)
 }
 
+/** Gives a file another spelling of its path. An open document moves along, and the disk has to be read again. */
+export function respellFile(files: LspWorkspaceFiles, previous: string, path: string): void {
+  const text = files.documents.get(previous)
+  if (text !== undefined) openDocument(files, path, files.uris.get(previous)!, text)
+  closeDocument(files, previous)
+  files.disk.delete(previous)
+}
+
 /** Removes a folder that was deleted from disk, with all its files. */
-export function removeFolderFromWorkspace({ disk, dirtyPaths }: LspWorkspaceFiles, folder: string): void {
+export function removeFolderFromWorkspace(
+  { disk, dirtyPaths }: LspWorkspaceFiles,
+  folder: string,
+  ignoresCase: boolean,
+): void {
+  const fold = (path: string): string => (ignoresCase ? path.toLowerCase() : path)
   for (const path of [...disk.keys()]) {
-    if (!path.startsWith(`${folder}/`)) continue
+    if (!fold(path).startsWith(`${fold(folder)}/`)) continue
     disk.delete(path)
     dirtyPaths.add(path)
   }
