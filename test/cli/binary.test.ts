@@ -7,9 +7,12 @@ import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 import { healthyCluster } from '../support/fixture.ts'
+import { requirePosixTools } from '../support/platform.ts'
 import { isFullSize, share } from '../support/test-size.ts'
+
+beforeEach(requirePosixTools)
 
 const binary = join(import.meta.dirname, '../../dist/cli.cjs')
 let root = ''

@@ -3,8 +3,11 @@ import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
+import { requirePosixTools } from '../support/platform.ts'
 import { runCommand } from './run-command.ts'
+
+beforeEach(requirePosixTools)
 
 const getScript = async (shell: string) => (await runCommand(['completion', shell], [])).output
 

@@ -4,13 +4,14 @@
  *
  * Uses the real file system, because directories above the working directory affect the result.
  */
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import fc from 'fast-check'
 import { afterEach, describe, expect, onTestFinished, test } from 'vitest'
 import { runCli } from '../cases/run-cli.ts'
 import { healthyCluster } from '../support/fixture.ts'
+import { createLink } from '../support/platform.ts'
 import { share } from '../support/test-size.ts'
 
 interface JsonFinding {
@@ -123,7 +124,7 @@ describe('workspace of a path', () => {
     expect((await runCli(workspace, ['check'])).output).toContain('Cannot read the baseline ../own.txt')
     expect((await runCli(workspace, ['check', '--update-baseline'])).status).toBe(2)
     writeFileSync(join(workspace, 'foretell.yaml'), 'baseline: known.json\n')
-    symlinkSync(join(root, 'own.txt'), join(workspace, 'known.json'))
+    createLink(join(root, 'own.txt'), join(workspace, 'known.json'))
     expect((await runCli(workspace, ['check'])).output).toContain('Cannot read the baseline known.json')
     expect((await runCli(workspace, ['check', '--update-baseline'])).status).toBe(2)
     expect(readFileSync(join(root, 'own.txt'), 'utf8')).toBe(outsideText)
@@ -134,7 +135,7 @@ describe('workspace of a path', () => {
       'a/cassandra-rackdc.properties': unusedSuppression,
       'b/cassandra-rackdc.properties': unusedSuppression,
     })
-    symlinkSync(join(root, 'a/cassandra-rackdc.properties'), join(root, 'link.properties'))
+    createLink(join(root, 'a/cassandra-rackdc.properties'), join(root, 'link.properties'))
     await runCli(root, ['check', '--fix', 'a'])
     const { output } = await runCli(root, ['check', '--format', 'concise', '--ignore', 'identity'])
     expect(output).toMatch(/^b\/cassandra-rackdc\.properties:1:1: .*needless/)

@@ -6,6 +6,9 @@ import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { healthyCluster } from '../support/fixture.ts'
+import { requirePosixTools } from '../support/platform.ts'
+
+beforeEach(requirePosixTools)
 
 interface Step {
   readonly name: string

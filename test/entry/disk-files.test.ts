@@ -1,5 +1,5 @@
 /** Tests reading files from disk: directory traversal, skipped files and .gitignore patterns. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -14,7 +14,7 @@ const write = (path: string, text: string | Buffer) => {
 }
 
 beforeAll(() => {
-  root = mkdtempSync(join(tmpdir(), 'foretell-'))
+  root = realpathSync.native(mkdtempSync(join(tmpdir(), 'foretell-')))
   mkdirSync(join(root, '.git'))
   write('.gitignore', 'build/\n*.tmp.cql\n')
   write('foretell.yaml', '')
@@ -36,7 +36,7 @@ describe('reading a folder', () => {
     expect(listPaths(['.'])).toEqual(['db1/cassandra.yaml', 'foretell.yaml', 'sub/wg0.conf', 'sub/x.cql'])
     expect(listPaths(['.'], path => path === 'db1')).toEqual(['foretell.yaml', 'sub/wg0.conf', 'sub/x.cql'])
     expect(listPaths(['sub'])).toEqual(['sub/wg0.conf', 'sub/x.cql'])
-    expect(listFiles(root).map(path => path.slice(root.length + 1))).toEqual([
+    expect(listFiles(root).map(path => path.slice(root.length + 1).replaceAll('\\', '/'))).toEqual([
       'db1/cassandra.yaml',
       'foretell.yaml',
       'sub/wg0.conf',

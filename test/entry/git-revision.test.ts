@@ -3,12 +3,13 @@
  */
 
 import { execFileSync } from 'node:child_process'
-import { readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { runToCompletion } from '../../server/src/core/control-flow/task.ts'
 import { readFilesAtRevision } from '../../server/src/entry/revision-host.ts'
 import { healthyCluster } from '../support/fixture.ts'
+import { createLink } from '../support/platform.ts'
 import { unwrap } from '../support/unwrap.ts'
 import { createTempFolder, type TempFolder } from './temp-folder.ts'
 
@@ -128,7 +129,7 @@ const rackError = 'Node db3 will not start'
 test('compares a folder that is reached through a symbolic link', async () => {
   const { path } = createRepository()
   const outside = createTempFolder({})
-  symlinkSync(path, join(outside.path, 'link'))
+  createLink(path, join(outside.path, 'link'))
   renameRack(path)
   const { status, output } = await outside.foretell('diff', '--base', 'main', 'link/dc1')
   expect([status, output.includes(rackError)]).toEqual([1, true])

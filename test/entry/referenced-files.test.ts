@@ -5,8 +5,11 @@
  */
 import { existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
+import { requirePosixTools } from '../support/platform.ts'
 import { createTempFolder } from './temp-folder.ts'
+
+beforeEach(requirePosixTools)
 
 const yaml = 'cluster_name: prod\nnum_tokens: 1\nlisten_address: 10.0.0.1\nnothing: 1\n'
 const checkArgv = ['check', '--format', 'concise', '--select', 'syntax', '.']

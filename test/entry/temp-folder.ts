@@ -1,13 +1,16 @@
 /** Test helper that runs the CLI in a temporary folder on disk, which is removed after the test. */
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { execFileSync } from 'node:child_process'
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { onTestFinished } from 'vitest'
 import { runCommandLine } from '../../server/src/cli/main.ts'
 import { createNodeJsCliHost } from '../../server/src/entry/node-host.ts'
+import { createLink } from '../support/platform.ts'
 
 export interface TempFolder {
   readonly path: string
+  git(...args: string[]): void
   /** Runs a command in the folder. Returns the exit status, and standard output and standard error combined. */
   foretell(...argv: string[]): Promise<{ readonly status: number; readonly output: string }>
 }
@@ -16,15 +19,16 @@ export interface TempFolder {
 export function createTempFolder(
   files: Readonly<Record<string, string | Buffer | { readonly to: string }>>,
 ): TempFolder {
-  const path = mkdtempSync(join(tmpdir(), 'foretell-'))
+  const path = realpathSync.native(mkdtempSync(join(tmpdir(), 'foretell-')))
   onTestFinished(() => rmSync(path, { recursive: true, force: true }))
   for (const [name, content] of Object.entries(files)) {
     mkdirSync(dirname(join(path, name)), { recursive: true })
-    if (typeof content === 'object' && 'to' in content) symlinkSync(content.to, join(path, name))
+    if (typeof content === 'object' && 'to' in content) createLink(content.to, join(path, name))
     else writeFileSync(join(path, name), content)
   }
   return {
     path,
+    git: (...args) => void execFileSync('git', args, { cwd: path, stdio: 'pipe' }),
     foretell: async (...argv) => {
       let output = ''
       const append = (text: string) => {

@@ -3,13 +3,14 @@
  * `npm run build`.
  */
 import { spawn } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, test } from 'vitest'
 import { createProtocolConnection, StreamMessageReader, StreamMessageWriter } from 'vscode-languageserver/node'
 import { statusNotification, type WorkspaceStatus } from '../../server/src/lsp/custom-requests.ts'
+import { createLink } from '../support/platform.ts'
 import { createTwoDcFiles } from './two-datacenters.ts'
 
 const dist = join(import.meta.dirname, '../../dist')
@@ -32,7 +33,7 @@ test.each([
       write('.gitignore', 'old/\n')
       write('old/db9/cassandra.yaml', createTwoDcFiles()['dc1/db11/cassandra.yaml']!)
       write('dc1/db11/big.conf', '\u0000'.repeat(1000))
-      symlinkSync(folder, join(folder, 'dc1/again'))
+      createLink(folder, join(folder, 'dc1/again'))
       const child = spawn(process.execPath, [join(dist, file), ...args], { stdio: ['pipe', 'pipe', 'inherit'] })
       const exited = new Promise<number | null>(resolve => child.once('exit', resolve))
       const earlyExit = exited.then(code => Promise.reject(new Error(`the server stopped with ${code}: npm run build`)))

@@ -1,9 +1,10 @@
 /** Tests every MCP tool of the built server, using the MCP SDK's client. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Client } from '@modelcontextprotocol/sdk/client/index.js'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { createLink } from '../support/platform.ts'
 import { callTool, connect, root } from './mcp-client.ts'
 
 describe('MCP tools on a sample', () => {
@@ -72,7 +73,7 @@ test("reads no files outside the server's folder", async () => {
   writeFileSync(join(folder, 'foretell.yaml'), 'cassandra: "3.11"\n')
   writeFileSync(join(folder, 'cassandra.yaml'), 'cluster_name: outside\nnum_tokens: 16\nlisten_address: 10.0.0.9\n')
   writeFileSync(join(inside, 'cassandra.yaml'), 'cluster_name: inside\nnum_tokens: 16\nlisten_address: 10.0.0.1\n')
-  symlinkSync('../cassandra.yaml', join(inside, 'cassandra-link.yaml'))
+  createLink('../cassandra.yaml', join(inside, 'cassandra-link.yaml'))
   const client = await connect(inside)
   try {
     for (const path of ['..', '../cassandra.yaml', join(folder, 'cassandra.yaml'), 'cassandra-link.yaml']) {

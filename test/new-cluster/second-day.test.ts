@@ -2,13 +2,16 @@
 import { execFileSync, spawnSync } from 'node:child_process'
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test } from 'vitest'
 import { networkKinds } from '../../server/src/core/new-cluster/design.ts'
 import { redactLine } from '../../server/src/core/source/redact-secrets.ts'
 import { createClusterWriter } from '../../server/src/entry/cluster-writer.ts'
 import { runCommand } from '../cli/run-command.ts'
 import { createTempFolder } from '../entry/temp-folder.ts'
+import { requirePosixTools } from '../support/platform.ts'
 import { generateFiles } from './generate.ts'
+
+beforeEach(requirePosixTools)
 
 const mesh = generateFiles()
 const keepsKey = `wg syncconf wg0 <(wg-quick strip wg0; printf '[Interface]\\nPrivateKey = %s\\n' "$(cat /etc/wireguard/wg0.key)")`

@@ -73,13 +73,14 @@ export function compareDirectoryWithBase(
     )
   }
   const hosts = comparison.value
+  const folder = host.toRootRelativePath('', directory ?? '.') || '.'
   const request = { paths: ['.'], cassandra, config }
   const before = loadWorkspace(request, hosts.before)
   const after = loadWorkspace({ ...request, previous: before }, hosts.after)
   return {
     base,
     report: buildChangeReport(before.snapshot, after.snapshot, host.today()),
-    formatPath: (path: string) => host.formatPath(directory ?? '.', hosts.after.formatPath(after.root, path)),
+    formatPath: (path: string) => host.formatPath(folder, hosts.after.formatPath(after.root, path)),
     missing: hosts.missing,
     listInputIds: () => [...listInputFileIds(before, hosts.before), ...listInputFileIds(after, hosts.after)],
     incomplete: before.incomplete || after.incomplete,

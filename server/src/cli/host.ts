@@ -10,6 +10,8 @@ import type { SourceFile } from '../core/source/source-file.ts'
 export interface FileAccessError {
   readonly path: string
   readonly reason: string
+  /** Set for a folder that a walk found and could not search. */
+  readonly isFolder?: true
 }
 
 export interface ReadPathsResult {

@@ -2,7 +2,7 @@
 
 import type { CassandraVersion } from '../core/catalog/cassandra-version.ts'
 import { unique } from '../core/collections/lists.ts'
-import { escapeControlCharacters, stringifyCiSafeJson } from '../core/format/escape.ts'
+import { stringifyCiSafeJson } from '../core/format/escape.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import type { Cluster } from '../core/model/cluster/cluster.ts'
 import type { ProjectConfig } from '../core/model/project-config/project-config.ts'
@@ -12,8 +12,10 @@ import {
   dirName,
   getLinkTarget,
   hasSameContents,
+  isAbsolutePath,
   isInFolder,
   type SourceFile,
+  withText,
 } from '../core/source/source-file.ts'
 import { collectNamedFiles } from '../core/syntax/named-files.ts'
 import { listUnreadBundleParts } from '../core/workspace/diagnostics-bundles.ts'
@@ -26,6 +28,7 @@ import type { WorkspaceOptions } from '../core/workspace/workspace-options.ts'
 import { parseCassandraVersionOption } from './arguments.ts'
 import type { CliHost, FileAccessError, ReadPathsResult } from './host.ts'
 import { stdinPath } from './host.ts'
+import { reportReadErrors, skipContainerData } from './read-errors.ts'
 import { readReferencedFile } from './referenced-files.ts'
 import { createUnknownNameUsageError, UsageError } from './usage.ts'
 
@@ -79,18 +82,19 @@ function loadFiles(request: WorkspaceLoadOptions, host: CliHost): LoadedWorkspac
   const paths = readsOnlyGivenPaths ? request.paths : listPathsToRead(requestedPaths, request, host)
   const resolved = resolveConfig(request, [...paths, ...pipedPaths], host)
   const { root, config } = resolved
-  const readResult = host.readPaths(root, paths, path => {
+  const found = host.readPaths(root, paths, path => {
     host.showProgress?.('Reading files', path)
     return config !== undefined && isExcludedByConfig(config, path, resolved.baseDirectory)
   })
   const scope = [...requestedPaths, ...pipedPaths].map(path => host.toRootRelativePath(root, path))
+  const readResult = skipContainerData(found, scope, host)
   const isInScope = (path: string) => scope.some(scopePath => isInFolder(path, scopePath))
   // The findings of a shared file are reported at the symbolic links to it.
   const requestedLinks = new Set(
     readResult.files.flatMap(file => (file.link && isInScope(getLinkTarget(file)) ? file.path : [])),
   )
   const isRequested = (path: string) => isInScope(path) || requestedLinks.has(path)
-  const incomplete = reportReadErrors(readResult, request, isRequested, host)
+  const incomplete = reportReadErrors(readResult, request.paths, isRequested, host)
   const foundFiles = collectFiles(readResult, resolved, request, host)
   const files = isolated
     ? foundFiles
@@ -193,14 +197,12 @@ interface ResolvedConfig {
 }
 
 function resolveConfig(request: WorkspaceLoadOptions, paths: readonly string[], host: CliHost): ResolvedConfig {
-  const explicitFile = request.config === undefined ? undefined : readConfigFile(request.config, host)
   const nearest =
-    explicitFile || request.isolated
+    request.config !== undefined || request.isolated
       ? undefined
       : paths.map(path => host.findForetellFileAbove(path)).find(location => location !== undefined)
-  // If foretell.yaml is above the working directory, paths are relative to the directory of that file. Otherwise they
-  // are relative to the working directory.
-  const root = nearest && /^\.\.(?:\/\.\.)*$/.test(nearest.root) ? nearest.root : ''
+  const root = chooseRoot(nearest?.root, paths, host)
+  const explicitFile = request.config === undefined ? undefined : readConfigFile(request.config, root, host)
   const path =
     nearest && host.toRootRelativePath(root, nearest.root === '' ? nearest.name : `${nearest.root}/${nearest.name}`)
   const discoveredFile =
@@ -213,6 +215,13 @@ function resolveConfig(request: WorkspaceLoadOptions, paths: readonly string[], 
     config: effectiveFile && loadProjectConfig(effectiveFile),
     baseDirectory: discoveredFile ? dirName(discoveredFile.path) : '',
   }
+}
+
+/** The root is the working directory, unless foretell.yaml is above that or the workspace is on another drive. */
+function chooseRoot(configFolder: string | undefined, [path = '.']: readonly string[], host: CliHost): string {
+  if (configFolder !== undefined && /^\.\.(?:\/\.\.)*$/.test(configFolder)) return configFolder
+  const workspace = configFolder ?? host.resolveWorkspaceRoot(path)
+  return isAbsolutePath(workspace) ? workspace : ''
 }
 
 /**
@@ -229,26 +238,6 @@ function listPathsToRead(
   return unique([...workspaceRoots, ...request.paths])
 }
 
-/**
- * Prints an error for each path that could not be read, so that the rest can still be analyzed. Throws a UsageError if
- * none of the requested paths can be opened. Returns whether anything that was requested is missing.
- */
-function reportReadErrors(
-  { openErrors, unreadable }: ReadPathsResult,
-  { paths }: WorkspaceLoadOptions,
-  isRequested: (path: string) => boolean,
-  host: CliHost,
-): boolean {
-  const requestedErrors = openErrors.filter(({ path }) => paths.includes(path))
-  if (requestedErrors.length > 0 && requestedErrors.length === new Set(paths).size)
-    throw new UsageError(...requestedErrors.map(({ path, reason }) => `Cannot read ${path}: ${reason}`))
-  for (const { path, reason } of openErrors)
-    host.writeStderr(`foretell: Cannot read ${escapeControlCharacters(path)}: ${reason}\n`)
-  for (const { path, reason } of unreadable)
-    host.writeStderr(`foretell: Skipped ${escapeControlCharacters(path)}: ${reason}\n`)
-  return openErrors.some(({ path }) => paths.includes(path) || isRequested(path))
-}
-
 /** Collects the files that were read, foretell.yaml, the overlay, and the files that foretell.yaml references. */
 function collectFiles(
   readResult: ReadPathsResult,
@@ -262,6 +251,8 @@ function collectFiles(
   if (request.overlay) {
     const path = host.toRootRelativePath(root, request.overlay.path)
     files.set(path, { ...request.overlay, path })
+    for (const file of readResult.files)
+      if (file.link && getLinkTarget(file) === path) files.set(file.path, withText(file, request.overlay.text))
   }
   // Each foretell.yaml references files for its own directory. A file given by `--config` replaces all of them.
   const discoveredConfigs = request.isolated ? [] : [...files.values()].filter(isForetellFile)
@@ -305,8 +296,8 @@ function readReferencedFiles(
   return references.map(reference => readReferencedFile(reference, configFile.path, root, host))
 }
 
-function readConfigFile(path: string, host: CliHost): SourceFile {
-  const result = host.readFile('', path)
+function readConfigFile(path: string, root: string, host: CliHost): SourceFile {
+  const result = host.readFile(root, host.toRootRelativePath(root, path))
   if (!result.ok) throw new UsageError(`Cannot read --config ${path}: ${result.error.reason}`)
   return result.value
 }

@@ -1,7 +1,7 @@
 /** Standard input as the path `-`, for the output of tools such as `helm template` and `docker compose config`. */
 
 import { unique } from '../core/collections/lists.ts'
-import type { SourceFile } from '../core/source/source-file.ts'
+import { isOutsideRoot, type SourceFile } from '../core/source/source-file.ts'
 import {
   detectableFormats,
   detectPathByContent,
@@ -45,7 +45,7 @@ function relativizeComposePaths(file: SourceFile, host: CliHost): PipedInput {
     const [, key, absolutePath] = /^( {1,20}(?:source|context|file): )((?:\/|[A-Z]:\\).*)/.exec(line) ?? []
     if (key === undefined || absolutePath === undefined) return line
     const path = host.toRootRelativePath('', absolutePath)
-    if (/^(?:\.\.(?:\/|$)|\/|[A-Z]:)/.test(path)) return line
+    if (isOutsideRoot(path)) return line
     const target = key.includes('source') ? (allLines[index + 1] ?? '') : ''
     const isConfiguration = key.includes('context') || configurationMountPattern.test(target.trimEnd())
     const isReadable = path !== '' && host.getFileId('', path) !== undefined

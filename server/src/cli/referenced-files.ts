@@ -1,6 +1,6 @@
 /** Reads foretell.yaml and the files that it references. Their paths come from a workspace that may be untrusted. */
 import { err } from '../core/control-flow/result.ts'
-import { dirName, type SourceFile } from '../core/source/source-file.ts'
+import { dirName, isOutsideRoot, type SourceFile } from '../core/source/source-file.ts'
 import type { CliHost } from './host.ts'
 
 interface ReferencedPath {
@@ -18,7 +18,7 @@ export function validateReferencedPath(
   root: string,
   host: CliHost,
 ): string | undefined {
-  const workspace = /^\.\.(?:\/|$)/.test(directory) ? directory : ''
+  const workspace = isOutsideRoot(directory) ? directory : ''
   const rejection = host.validateConfiguredPath(root, workspace, path)
   const repository =
     rejection !== undefined && purpose === 'baseline' ? host.findRepositoryRoot(root, directory) : undefined

@@ -1,6 +1,5 @@
 /** Entry point of the command line on Node. It provides the host that `cli/` needs and sets the exit status. */
 
-import { realpathSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { runCommandLine } from '../cli/main.ts'
 import { toolVersion } from '../cli/tool-version.ts'
@@ -65,7 +64,7 @@ const host = createNodeJsCliHost(process.cwd(), {
   },
   startMcpServer: folder => {
     const { serveTools } = loadServer('mcp.cjs') as typeof import('./mcp.ts')
-    return serveTools(toolVersion, createSandboxedCliRunner(realpathSync(folder)))
+    return serveTools(toolVersion, createSandboxedCliRunner(folder))
   },
 })
 

@@ -1,6 +1,6 @@
 /** Finds and reads files on disk. */
 
-import { statSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import type { FileAccessError, ReadPathsResult } from '../cli/host.ts'
 import { err, ok, type Result } from '../core/control-flow/result.ts'
@@ -17,10 +17,12 @@ import { listSearchedTables } from '../core/syntax/table-users.ts'
 import { describeFileError, fileTooLargeError } from './file-errors.ts'
 import { decodeFileText, type FileText, readBytes, readFileStart } from './file-text.ts'
 import { addIgnoreFile, skippedFolderNames, walkFolder } from './folder-walk.ts'
-import { createTrackedFileTest } from './git-index.ts'
+import { createTrackingLookup } from './git-index.ts'
 import { type IgnoreFile, isIgnored } from './ignore-file.ts'
+import { resolveRealPath } from './real-paths.ts'
 import {
   describeLink,
+  foldCase,
   isBelow,
   toForwardSlashes,
   validateInsideFolder,
@@ -62,7 +64,7 @@ export function readFilesAtPaths(
   }
   const folders: string[] = []
   for (const requested of paths) {
-    const absolute = resolve(workingFolder, requested)
+    const absolute = resolveRealPath(workingFolder, requested)
     const path = relativePath(base, absolute)
     try {
       const stats = statSync(absolute)
@@ -101,8 +103,7 @@ function collectFolder(
   exclude: (path: string) => boolean,
   collected: CollectedFiles,
 ): void {
-  const { files, openErrors, unreadable, skipped } = collected
-  const problemLists = { error: openErrors, unreadable, skipped }
+  const { files, openErrors } = collected
   const workspace = validateInsideFolder(base, folder) === undefined ? base : folder
   const prefix = folder === base ? '' : `${relativePath(base, folder)}/`
   const nameOffset = folder.length + (folder.endsWith(sep) ? 0 : 1)
@@ -118,7 +119,8 @@ function collectFolder(
     if (result.kind === 'file')
       addFoundFile(path, readFoundFile(result.path, path, result.isLinked ? workspace : undefined), collected)
     else if (result.kind === 'broken-link') files.set(path, { path, text: '', readError: result.reason })
-    else problemLists[result.kind].push({ path, reason: result.reason })
+    else if (result.kind === 'error') openErrors.push({ path, reason: result.reason, isFolder: true })
+    else collected[result.kind].push({ path, reason: result.reason })
   }
 }
 
@@ -189,7 +191,7 @@ export function* walkFiles(
   tables?: ReadonlySet<string>,
 ): Generator<string> {
   const [workspace, scope] = [resolve(folder), resolve(path)]
-  if (!isBelow(scope, workspace)) return
+  if (!isBelow(foldCase(scope), foldCase(workspace))) return
   for (const result of walkFolder(workspace, { workspace, tables, ...(scope === workspace ? {} : { scope }) })) {
     const { kind, path } = result
     if (kind === 'file') yield path
@@ -214,7 +216,8 @@ export function readSourceFile(absolute: string, path: string): Result<SourceFil
 export function createIgnoreMatcher(root: string): (path: string) => 'folder' | 'file' | undefined {
   const ignoreFiles = new Map<string, readonly IgnoreFile[]>([['', addIgnoreFile([], root)]])
   const ignoredFolders = new Map<string, boolean>([['', false]])
-  const isTracked = createTrackedFileTest(root)
+  const getTracking = createTrackingLookup(root)
+  const isTracked = (path: string) => getTracking(join(root, path)) === 'entry'
   const getParent = (path: string) => path.slice(0, Math.max(0, path.lastIndexOf('/')))
   const toAbsolute = (path: string) => toForwardSlashes(join(root, path))
   const getIgnoreFiles = (folder: string): readonly IgnoreFile[] => {
@@ -225,22 +228,26 @@ export function createIgnoreMatcher(root: string): (path: string) => 'folder' | 
   const isFolderIgnored = (folder: string): boolean => {
     const result =
       ignoredFolders.get(folder) ??
-      (isFolderIgnored(getParent(folder)) || isIgnored(toAbsolute(folder), true, getIgnoreFiles(getParent(folder))))
+      ((isFolderIgnored(getParent(folder)) || isIgnored(toAbsolute(folder), true, getIgnoreFiles(getParent(folder)))) &&
+        !isTracked(folder))
     ignoredFolders.set(folder, result)
     return result
   }
   return path => {
-    if (isFolderIgnored(getParent(path))) return 'folder'
-    return isIgnored(toAbsolute(path), false, getIgnoreFiles(getParent(path))) && !isTracked(join(root, path))
-      ? 'file'
-      : undefined
+    if (isFolderIgnored(getParent(path))) return isTracked(path) ? undefined : 'folder'
+    return isIgnored(toAbsolute(path), false, getIgnoreFiles(getParent(path))) && !isTracked(path) ? 'file' : undefined
   }
 }
 
-/** Checks, from the path alone, whether a directory walk would skip a file. */
-export function isSkippedByWalk(path: string, findIgnoredPart: ReturnType<typeof createIgnoreMatcher>): boolean {
+/** Checks whether a walk would skip a file of a revision. One that `git rm` has deleted counts as tracked. */
+export function isSkippedByWalk(
+  root: string,
+  path: string,
+  findIgnoredPart: ReturnType<typeof createIgnoreMatcher>,
+): boolean {
   const names = path.split('/')
   const ignored = findIgnoredPart(path)
-  if (ignored === 'folder' || names.slice(0, -1).some(name => skippedFolderNames.has(name))) return true
-  return ignored === 'file' && !isWellKnownConfigName(names.at(-1)!)
+  if (names.slice(0, -1).some(name => skippedFolderNames.has(name))) return true
+  const isSkipped = ignored === 'folder' || (ignored === 'file' && !isWellKnownConfigName(names.at(-1)!))
+  return isSkipped && existsSync(join(root, path))
 }

@@ -1,8 +1,9 @@
 /**
  * Walks a folder on disk and selects the files whose names may be relevant. All paths are absolute.
  *
- * The walk skips the folders that git ignores, and ignored files with generic names that any program may use. It
- * follows the symbolic links that stay inside the workspace, and yields their files under the name of the link.
+ * The walk skips the folders that git ignores, and ignored files with generic names that any program may use, but no
+ * file that git tracks. It follows the symbolic links that stay inside the workspace, and yields their files under the
+ * name of the link.
  */
 
 import { type Dirent, readdirSync, realpathSync } from 'node:fs'
@@ -24,12 +25,18 @@ import {
 import { hasRelevantContent } from './content-scan.ts'
 import { describeFileError } from './file-errors.ts'
 import { decodeFileText, readBytes } from './file-text.ts'
+import { createTrackingLookup, type Tracking } from './git-index.ts'
 import { type IgnoreFile, isIgnored, parseIgnoreFile } from './ignore-file.ts'
-import { findRepositoryRoot, getEntryKind, isBelow, resolveLink, toForwardSlashes } from './workspace-boundary.ts'
+import {
+  findRepositoryRoot,
+  foldCase,
+  getEntryKind,
+  isBelow,
+  resolveLink,
+  toForwardSlashes,
+} from './workspace-boundary.ts'
 
 export const skippedFolderNames: ReadonlySet<string> = new Set(['.git', 'node_modules'])
-
-import { createTrackedFileTest } from './git-index.ts'
 
 export interface WalkOptions {
   /** The folder that symbolic links must stay in. */
@@ -59,12 +66,14 @@ interface Walk extends WalkOptions {
   /** Links can make a small tree arbitrarily large, so the entries below them are counted. */
   linkedEntryCount: number
   readonly isInRepository: boolean
-  readonly isTracked: (path: string) => boolean
+  readonly getTracking: (path: string) => Tracking
 }
 
 interface Folder {
   readonly path: string
   readonly ignoreFiles: readonly IgnoreFile[]
+  /** Git ignores the folder, so only what it tracks there is read. */
+  readonly isIgnored?: boolean
   /** The real paths of the folders that contain the links followed to reach this folder. */
   readonly linkParents: readonly string[]
 }
@@ -87,7 +96,7 @@ export function walkFolder(path: string, options: WalkOptions): Generator<WalkRe
     ...options,
     linkedEntryCount: 0,
     isInRepository: root !== undefined,
-    isTracked: createTrackedFileTest(root),
+    getTracking: createTrackingLookup(root),
   })
 }
 
@@ -96,7 +105,7 @@ function* visitFolder(parent: Folder, walk: Walk): Generator<WalkResult> {
   try {
     dirents = readdirSync(parent.path, { withFileTypes: true }).sort((a, b) => compareAscending(a.name, b.name))
   } catch (error) {
-    return yield { kind: 'error', path: parent.path, reason: describeFileError(error) }
+    return yield { kind: parent.isIgnored ? 'skipped' : 'error', path: parent.path, reason: describeFileError(error) }
   }
   if (parent.linkParents.length > 0) {
     const { max } = inputLimits.linkedEntries
@@ -109,7 +118,7 @@ function* visitFolder(parent: Folder, walk: Walk): Generator<WalkResult> {
   const folder = hasIgnoreFile ? { ...parent, ignoreFiles: addIgnoreFile(parent.ignoreFiles, parent.path) } : parent
   for (const dirent of dirents) {
     const path = joinName(folder.path, dirent.name)
-    if (walk.scope !== undefined && !isBelow(walk.scope, path) && !isBelow(path, walk.scope)) continue
+    if (walk.scope !== undefined && !overlaps(foldCase(walk.scope), foldCase(path))) continue
     if (dirent.isFile()) walk.onFileSeen?.(path)
     const entry = dirent.isSymbolicLink()
       ? inspectLink(dirent, path, dirents, walk)
@@ -120,29 +129,36 @@ function* visitFolder(parent: Folder, walk: Walk): Generator<WalkResult> {
 
 function* visitEntry(entry: Entry, folder: Folder, walk: Walk): Generator<WalkResult> {
   const { name, path, isFolder, target, linkError, readError } = entry
-  const isGitIgnored = () =>
-    (isFolder || !isWellKnownConfigName(name)) &&
-    isIgnored(toForwardSlashes(path), isFolder, folder.ignoreFiles) &&
-    (isFolder || !walk.isTracked(path))
+  const isListed = isListedInIgnoreFile(entry, folder)
+  const tracking = isListed ? walk.getTracking(path) : undefined
+  const isGitIgnored = isListed && tracking === undefined
   // A private key that stays out of Git is where it belongs.
-  if (!isFolder && isPrivateKeyName(name) && (!walk.isInRepository || isGitIgnored())) return
+  if (!isFolder && isPrivateKeyName(name) && (!walk.isInRepository || isGitIgnored)) return
   // Linux allows any bytes in a name, but such a file cannot be opened by its decoded name.
   if (name.includes('\ufffd') && getEntryKind(path) === undefined)
     yield { kind: 'unreadable', path, reason: 'its name is not valid UTF-8' }
   else if (walk.isExcluded?.(path)) yield { kind: 'skipped', path, reason: 'excluded by foretell.yaml' }
-  else if (isGitIgnored()) {
+  else if (isGitIgnored) {
     if (isFolder && target === undefined && linkError === undefined) reportFilesIn(path, walk)
     yield { kind: 'skipped', path, reason: 'ignored by .gitignore' }
   } else if (linkError !== undefined) yield { kind: 'broken-link', path, reason: linkError }
   else if (readError !== undefined) yield { kind: 'unreadable', path, reason: readError }
   else if (!isFolder) yield { kind: 'file', path, isLinked: target !== undefined || folder.linkParents.length > 0 }
-  else if (target === undefined) yield* visitFolder({ ...folder, path }, walk)
+  else if (target === undefined) yield* visitFolder({ ...folder, path, isIgnored: tracking === 'parent' }, walk)
   else {
     const linkParents = [...folder.linkParents, realpathSync.native(folder.path)]
     const isLoop = linkParents.some(linkParent => isBelow(linkParent, target))
-    if (!isLoop) yield* visitFolder({ ...folder, path, linkParents }, walk)
+    if (!isLoop) yield* visitFolder({ ...folder, path, linkParents, isIgnored: false }, walk)
   }
 }
+
+function isListedInIgnoreFile({ name, path, isFolder }: Entry, parent: Folder): boolean {
+  if (parent.isIgnored) return true
+  return (isFolder || !isWellKnownConfigName(name)) && isIgnored(toForwardSlashes(path), isFolder, parent.ignoreFiles)
+}
+
+/** Checks whether one of two paths contains the other. */
+const overlaps = (a: string, b: string): boolean => isBelow(a, b) || isBelow(b, a)
 
 function reportFilesIn(folder: string, { onFileSeen }: Walk): void {
   if (!onFileSeen) return

@@ -3,25 +3,54 @@
  * git in an untrusted repository can start programs that the repository configures.
  */
 import { lstatSync } from 'node:fs'
-import { join, relative, sep } from 'node:path'
+import { join, parse, relative, resolve } from 'node:path'
+import { LruCache } from '../core/cache/lru-cache.ts'
 import { lazy } from '../core/cache/memoize.ts'
+import { dirName } from '../core/source/source-file.ts'
 import { readBytes } from './file-text.ts'
+import { getEntryKind, toForwardSlashes } from './workspace-boundary.ts'
+
+/** An `entry` is a tracked file, link or submodule, and a `parent` is a folder above one. */
+export type Tracking = 'entry' | 'parent' | undefined
+
+/** An editor asks again for each file that a build writes to an ignored folder. */
+const indexes = new LruCache<string, ReadonlyMap<string, Tracking>>(4)
 
 /**
- * Returns a test for absolute paths, which reads the index on first use. No file counts as tracked in a linked
- * worktree, in a SHA-256 repository, or with version 4 of the index format.
+ * Returns a lookup for absolute paths, which reads the index on first use. No file counts as tracked in a SHA-256
+ * repository.
  */
-export function createTrackedFileTest(root: string | undefined): (path: string) => boolean {
-  if (root === undefined) return () => false
-  const getPaths = lazy(() => {
+export function createTrackingLookup(root: string | undefined): (path: string) => Tracking {
+  if (root === undefined) return () => undefined
+  const getIndex = lazy(() => {
     try {
-      const path = join(root, '.git', 'index')
-      return new Set(lstatSync(path).isFile() ? parseIndexPaths(readBytes(path)) : [])
+      const path = join(findGitFolder(root), 'index')
+      const stats = lstatSync(path)
+      const key = [path, stats.ino, stats.size, stats.mtimeMs].join()
+      return stats.isFile() ? (indexes.get(key) ?? indexes.set(key, readIndex(path))) : undefined
     } catch {
-      return new Set<string>()
+      return undefined
     }
   })
-  return path => getPaths().has(relative(root, path).replaceAll(sep, '/'))
+  return path => getIndex()?.get(toForwardSlashes(relative(root, path)))
+}
+
+/** In a linked worktree and in a submodule, `.git` is a file that names the folder. */
+function findGitFolder(root: string): string {
+  const path = join(root, '.git')
+  if (getEntryKind(path) !== 'file') return path
+  const folder = resolve(root, readBytes(path).toString().slice('gitdir: '.length).trim())
+  // A path such as \\server\share would make Windows connect to that server.
+  return folder.startsWith('\\\\') && parse(folder).root !== parse(root).root ? path : folder
+}
+
+function readIndex(indexPath: string): ReadonlyMap<string, Tracking> {
+  const index = new Map<string, Tracking>()
+  for (const path of parseIndexPaths(readBytes(indexPath))) {
+    index.set(path, 'entry')
+    for (let folder = dirName(path); !index.has(folder); folder = dirName(folder)) index.set(folder, 'parent')
+  }
+  return index
 }
 
 const headerLength = 12
@@ -31,15 +60,30 @@ const extendedFlag = 0x4000
 
 /** Throws a RangeError if the index is truncated. */
 function parseIndexPaths(index: Buffer): readonly string[] {
-  if (index.toString('latin1', 0, 4) !== 'DIRC' || index.readUInt32BE(4) > 3) return []
+  if (index.toString('latin1', 0, 4) !== 'DIRC') return []
+  const sharesPrefixes = index.readUInt32BE(4) === 4
   const paths: string[] = []
+  let path: Buffer = Buffer.alloc(0)
   for (let start = headerLength; paths.length < index.readUInt32BE(8); ) {
-    const pathStart = start + flagsOffset + (index.readUInt16BE(start + flagsOffset) & extendedFlag ? 4 : 2)
+    const offset = start + flagsOffset + (index.readUInt16BE(start + flagsOffset) & extendedFlag ? 4 : 2)
+    // Version 4 says how many bytes to drop from the previous path, and then what to append.
+    const [dropped, pathStart] = sharesPrefixes ? readVariableInteger(index, offset) : [path.length, offset]
     const pathEnd = index.indexOf(0, pathStart)
     if (pathEnd < 0) break
-    paths.push(index.toString('utf8', pathStart, pathEnd))
-    // An entry is padded with one to eight zero bytes, to a multiple of eight.
-    start += (pathEnd - start + 8) & ~7
+    // The low bits of the flags hold the length of the path.
+    const length = index.readUInt16BE(start + flagsOffset) & 0xfff
+    path = Buffer.concat([path.subarray(0, path.length - dropped), index.subarray(pathStart, pathEnd)], length)
+    paths.push(path.toString())
+    // Earlier versions pad an entry with one to eight zero bytes, to a multiple of eight.
+    start = sharesPrefixes ? pathEnd + 1 : start + ((pathEnd - start + 8) & ~7)
   }
   return paths
+}
+
+function readVariableInteger(bytes: Buffer, start: number): readonly [value: number, end: number] {
+  for (let [value, offset] = [-1, start]; ; offset++) {
+    const byte = bytes.readUInt8(offset)
+    value = (value + 1) * 0x80 + (byte & 0x7f)
+    if (byte < 0x80) return [value, offset + 1]
+  }
 }

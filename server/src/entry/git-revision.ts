@@ -1,17 +1,20 @@
 /** Reads the files of a Git revision from the repository's objects. The working tree is not touched. */
 
-import { realpathSync } from 'node:fs'
+import { join } from 'node:path'
 import type { FileAccessError } from '../cli/host.ts'
 import { groupBy } from '../core/collections/group-by.ts'
+import { unique } from '../core/collections/lists.ts'
 import { err, ok, type Result } from '../core/control-flow/result.ts'
-import type { SourceFile } from '../core/source/source-file.ts'
-import { relativePath } from './disk-files.ts'
+import { hasSameLines } from '../core/source/line-ends.ts'
+import { isInFolder, type SourceFile } from '../core/source/source-file.ts'
+import { isLikelyConfigPath } from '../core/syntax/file-kind.ts'
+import { readSourceFile, relativePath } from './disk-files.ts'
 import { decodeFileText, maxFileSize } from './file-text.ts'
 import { resolveGitBase } from './git-base.ts'
 import { type GitBlob, type GitTree, listGitTree } from './git-tree.ts'
 import { followRevisionLinks } from './revision-links.ts'
 import { runGit } from './run-git.ts'
-import { resolveWorkspaceRoot } from './workspace-boundary.ts'
+import { getEntryKind, resolveWorkspaceRoot } from './workspace-boundary.ts'
 
 export const unavailableReason = 'its content at the base revision is not available in this clone'
 
@@ -24,6 +27,8 @@ export interface GitRevision {
   readonly unavailable: readonly string[]
   /** The paths of the symbolic links. */
   readonly links: readonly string[]
+  /** Links that the checkout has as plain files, and whose targets were edited. Their hosts cannot be compared. */
+  readonly editedStubs: readonly string[]
   /** The link at which the limit on linked files was reached. */
   readonly firstSkippedLink: string | undefined
   /** Reads files in the given order. A file whose contents are unavailable gives an error. */
@@ -45,20 +50,41 @@ function createRevision(
   { files: objects, links: linkObjects, unavailable }: GitTree,
 ): GitRevision {
   const links = [...linkObjects.keys()]
-  const linkTexts = links.length === 0 ? [] : readObjects(linkObjects, links)
+  const linkTexts = readObjects(linkObjects, links).flatMap(result => (result.ok ? result.value : []))
   const { linkedFiles, firstSkipped } = followRevisionLinks({
     files: [...objects.keys()],
-    links: new Map(linkTexts.flatMap(result => (result.ok ? [[result.value.path, result.value.text] as const] : []))),
-    workspace: relativePath(root, realpathSync(resolveWorkspaceRoot(folder, '.'))),
+    links: new Map(linkTexts.map(({ path, text }) => [path, text])),
+    workspace: relativePath(root, resolveWorkspaceRoot(folder, '.')),
   })
-  for (const [path, { realPath }] of linkedFiles) objects.set(path, objects.get(realPath)!)
+  // Without `core.symlinks`, git checks a link out as a stub: a plain file that holds the path of the target.
+  const stubs = linkTexts.filter(file => isOnDisk(root, file)).map(({ path }) => path)
+  const unreachable: { readonly stub: string; readonly realPath: string }[] = []
+  for (const [path, { realPath }] of linkedFiles) {
+    const stub = stubs.find(link => isInFolder(path, link))
+    if (stub === undefined) objects.set(path, objects.get(realPath)!)
+    else if (isLikelyConfigPath(path)) unreachable.push({ stub, realPath })
+  }
+  for (const path of stubs) objects.set(path, linkObjects.get(path)!)
+  const targets = readObjects(
+    objects,
+    unreachable.map(({ realPath }) => realPath),
+  )
+  const editedStubs = unique(
+    targets.flatMap((target, i) => (target.ok && isOnDisk(root, target.value) ? [] : unreachable[i]!.stub)),
+  )
   const addLink = (file: SourceFile): SourceFile => {
     const link = linkedFiles.get(file.path)?.link
-    return link ? { ...file, link } : file
+    return link && !stubs.includes(file.path) ? { ...file, link } : file
   }
   const read: GitRevision['read'] = paths =>
     readObjects(objects, paths).map(result => (result.ok ? ok(addLink(result.value)) : result))
-  return { root, objects, links, unavailable, firstSkippedLink: firstSkipped, read }
+  return { root, objects, links, unavailable, editedStubs, firstSkippedLink: firstSkipped, read }
+}
+
+/** Checks whether the working tree has a regular file with this path and text. */
+function isOnDisk(root: string, { path, text }: SourceFile): boolean {
+  const current = getEntryKind(join(root, path)) === 'file' ? readSourceFile(join(root, path), path) : undefined
+  return current?.ok === true && hasSameLines(current.value.text, text)
 }
 
 function readObjects(objects: ReadonlyMap<string, GitBlob>, paths: readonly string[]): ReturnType<GitRevision['read']> {

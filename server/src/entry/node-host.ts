@@ -1,6 +1,6 @@
 /** The command line's host on Node: file access relative to a working directory, and the current date. */
 
-import { existsSync, readFileSync, realpathSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import type { CliHost } from '../cli/host.ts'
 import { toolVersion } from '../cli/tool-version.ts'
@@ -9,6 +9,7 @@ import { err, ok } from '../core/control-flow/result.ts'
 import { createClusterWriter } from './cluster-writer.ts'
 import { readFilesAtPaths, readSourceFile, relativePath } from './disk-files.ts'
 import { findCommit } from './git-base.ts'
+import { resolveRealPath } from './real-paths.ts'
 import { getFileId, replaceDiskFile, validateEditable } from './replace-file.ts'
 import { createGitComparisonHosts } from './revision-host.ts'
 import { today } from './today.ts'
@@ -30,7 +31,9 @@ export type ProcessIo = Pick<
   'write' | 'writeStderr' | 'showProgress' | 'terminal' | 'readStdin' | 'startLanguageServer' | 'startMcpServer'
 >
 
-export function createNodeJsCliHost(workingFolder: string, io: ProcessIo): CliHost {
+export function createNodeJsCliHost(folder: string, io: ProcessIo): CliHost {
+  const workingFolder = resolveRealPath(folder)
+  const resolveArgument = (path: string): string => resolveRealPath(workingFolder, path)
   return {
     ...io,
     openComparison: (base, path) => openComparison(workingFolder, base, path, io),
@@ -55,15 +58,16 @@ export function createNodeJsCliHost(workingFolder: string, io: ProcessIo): CliHo
     },
     validateConfiguredPath: (root, baseFolder, path) =>
       validateProjectConfigPath(resolve(workingFolder, root, baseFolder), resolve(workingFolder, root, path)),
-    resolveWorkspaceRoot: path => relativePath(workingFolder, resolveWorkspaceRoot(workingFolder, path)),
+    resolveWorkspaceRoot: path =>
+      relativePath(workingFolder, resolveWorkspaceRoot(workingFolder, resolveArgument(path))),
     isSharedFolder: path => isSharedFolder(resolve(workingFolder, path)),
     findForetellFileAbove: path => {
-      const configPath = findForetellFileAbove(workingFolder, path)
+      const configPath = findForetellFileAbove(workingFolder, resolveArgument(path))
       return configPath === undefined
         ? undefined
         : { root: relativePath(workingFolder, dirname(configPath)), name: basename(configPath) }
     },
-    toRootRelativePath: (root, path) => relativePath(resolve(workingFolder, root), resolve(workingFolder, path)),
+    toRootRelativePath: (root, path) => relativePath(resolve(workingFolder, root), resolveArgument(path)),
     formatPath: (root, path) => relativePath(workingFolder, resolve(workingFolder, root, path)),
   }
 }
@@ -74,7 +78,7 @@ function openComparison(
   path: string,
   io: ProcessIo,
 ): ReturnType<CliHost['openComparison']> {
-  const folder = resolve(workingFolder, path)
+  const folder = resolveRealPath(workingFolder, path)
   const baseFolder = resolve(workingFolder, base)
   if (isFolder(baseFolder)) {
     if (!base.endsWith('/') && !base.startsWith('.') && findCommit(folder, base) !== undefined)
@@ -85,8 +89,7 @@ function openComparison(
     return ok({ before: createNodeJsCliHost(baseFolder, io), after: createNodeJsCliHost(folder, io), missing: [] })
   }
   if (!isFolder(folder)) return err({ path: base, reason: `${path} is not a folder, so it cannot be compared` })
-  const realFolder = realpathSync(folder)
-  const hosts = createGitComparisonHosts(base, realFolder, createNodeJsCliHost(realFolder, io))
+  const hosts = createGitComparisonHosts(base, folder, createNodeJsCliHost(folder, io))
   return hosts.ok ? hosts : err({ path: base, reason: hosts.error })
 }
 

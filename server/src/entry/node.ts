@@ -67,7 +67,8 @@ const diskFileAccess: Pick<LanguageServerHost, 'listFiles' | 'readFile' | 'readR
   async readFile(uri, folder) {
     await letMessagesIn()
     const readError = walkErrors.get(uri)
-    if (readError !== undefined && walkErrors.delete(uri)) return { text: '', readError }
+    if (readError !== undefined && walkErrors.delete(uri))
+      return { text: '', readError, ...(uri.endsWith('/') && { isFolder: true }) }
     try {
       return readWorkspaceFile(resolve(fileURLToPath(folder)), resolve(fileURLToPath(uri)))
     } catch {

@@ -4,7 +4,7 @@
  * Files that git ignores are in no revision, so their current contents are used.
  */
 
-import { existsSync, realpathSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import type { CliHost, ComparisonCliHosts, FileAccessError } from '../cli/host.ts'
 import { err, ok, type Result } from '../core/control-flow/result.ts'
@@ -24,6 +24,7 @@ import {
   relativePath,
 } from './disk-files.ts'
 import { type GitRevision, openGitRevision, unavailableReason } from './git-revision.ts'
+import { resolveRealPath } from './real-paths.ts'
 import { resolveWorkspaceRoot, validateProjectConfigPath } from './workspace-boundary.ts'
 
 type FileResult = Result<SourceFile, FileAccessError>
@@ -36,6 +37,8 @@ interface RevisionContents {
   readonly ignored: ReadonlyMap<string, SourceFile>
 }
 
+const editedStubReason = 'it links to an edited file, but this clone has no symbolic links (core.symlinks is false)'
+
 /** Git runs synchronously, so the language server can respond only between batches. */
 const configurationsPerBatch = 500
 
@@ -46,7 +49,10 @@ function* loadRevision(name: string, folder: string): Task<Result<RevisionConten
   const folderInRepository = relativePath(revision.root, folder)
   const findIgnoredPart = createIgnoreMatcher(revision.root)
   const paths = [...revision.objects.keys()].filter(
-    path => isInFolder(path, folderInRepository) && shouldReadFile(path) && !isSkippedByWalk(path, findIgnoredPart),
+    path =>
+      isInFolder(path, folderInRepository) &&
+      shouldReadFile(path) &&
+      !isSkippedByWalk(revision.root, path, findIgnoredPart),
   )
   const configurations: FileResult[] = []
   const configurationPaths = paths.filter(path => !isContentCandidate(path))
@@ -79,7 +85,10 @@ function* loadRevision(name: string, folder: string): Task<Result<RevisionConten
   const read = new Set(texts.map(result => (result.ok ? result.value : result.error).path))
   const unread = tables.size > 0 ? paths.filter(path => isSchemaCandidate(path) && !read.has(path)) : []
   const users = yield* readContentCandidates(revision, unread, file => isTableUser(file, tables))
-  const results: readonly FileResult[] = [...texts, ...users, ...named.map(file => ok(file))]
+  const stubs = revision.editedStubs
+    .filter(path => isInFolder(path, folderInRepository))
+    .map(path => err({ path, reason: editedStubReason }))
+  const results: readonly FileResult[] = [...texts, ...users, ...named.map(file => ok(file)), ...stubs]
   return ok({
     revision,
     texts: new Map(results.map(result => [result.ok ? result.value.path : result.error.path, result])),
@@ -138,7 +147,7 @@ function* readContentCandidates(
 
 /** Reads the files below a folder at a revision. The returned files have absolute paths. */
 export function* readFilesAtRevision(name: string, folder: string): Task<Result<readonly SourceFile[]>> {
-  const realFolder = realpathSync(folder)
+  const realFolder = resolveRealPath(folder)
   const loaded = yield* loadRevision(name, realFolder)
   if (!loaded.ok) return loaded
   const { revision, texts, ignored } = loaded.value

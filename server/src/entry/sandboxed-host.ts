@@ -1,20 +1,19 @@
 /** A read-only command line host that is confined to one folder. The MCP server runs its commands with it. */
 
-import { resolve } from 'node:path'
 import type { CliHost, FileAccessError } from '../cli/host.ts'
 import { runCommandLine } from '../cli/main.ts'
 import { err } from '../core/control-flow/result.ts'
 import { createNodeJsCliHost } from './node-host.ts'
+import { resolveRealPath } from './real-paths.ts'
 import { validateInsideFolder } from './workspace-boundary.ts'
 
 /**
- * Returns a function that runs a CLI command and captures its output. The command can read only below `root`, which
- * must be an absolute path without symbolic links.
+ * Returns a function that runs a CLI command and captures its output. The command can read only below `root`.
  */
 export const createSandboxedCliRunner = (root: string) => async (argv: readonly string[]) => {
   let output = ''
   let errorOutput = ''
-  const host = createSandboxedHost(root, {
+  const host = createSandboxedHost(resolveRealPath(root), {
     write: text => {
       output += text
     },
@@ -35,7 +34,7 @@ function createSandboxedHost(root: string, streams: Pick<CliHost, 'write' | 'wri
     startMcpServer: async () => undefined,
   })
   const validatePath = (base: string, path: string): FileAccessError | undefined => {
-    const reason = validateInsideFolder(root, resolve(root, base, path))
+    const reason = validateInsideFolder(root, resolveRealPath(root, base, path))
     return reason === undefined ? undefined : { path, reason }
   }
   return {

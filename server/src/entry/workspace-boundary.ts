@@ -11,6 +11,9 @@ import { danglingLinkError, describeFileError, outsideLinkError } from './file-e
 
 export const toForwardSlashes = (path: string): string => (sep === '/' ? path : path.replaceAll(sep, '/'))
 
+/** An editor on Windows may name a file in another case than the disk has. */
+export const foldCase = (path: string): string => (sep === '/' ? path : path.toLowerCase())
+
 export const isBelow = (path: string, folder: string): boolean =>
   path === folder || path.startsWith(folder.endsWith(sep) ? folder : folder + sep)
 
@@ -117,9 +120,8 @@ export function findForetellFileAbove(base: string, path: string): string | unde
 
 /** Checks whether an absolute path is the root of the file system or a folder for temporary files. */
 export function isSharedFolder(folder: string): boolean {
-  return (
-    dirname(folder) === folder || [resolve(tmpdir()), '/tmp', '/private/tmp', '/var/tmp', '/dev/shm'].includes(folder)
-  )
+  const temporary = isFolder(tmpdir()) ? realpathSync.native(tmpdir()) : undefined
+  return dirname(folder) === folder || [temporary, '/tmp', '/private/tmp', '/var/tmp', '/dev/shm'].includes(folder)
 }
 
 export function findRepositoryRoot(folder: string): string | undefined {

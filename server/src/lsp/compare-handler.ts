@@ -16,6 +16,7 @@ import type { Task } from '../core/control-flow/task.ts'
 import { getCodeLenses, maxLensesPerLine } from '../core/editor/code-lens.ts'
 import { foldConsequences } from '../core/findings/consequences.ts'
 import { joinSentences } from '../core/format/message-template.ts'
+import { withLineEndsOf } from '../core/source/line-ends.ts'
 import { offsetToPosition } from '../core/source/line-index.ts'
 import { hasSameContents, type SourceFile } from '../core/source/source-file.ts'
 import type { Span } from '../core/source/span.ts'
@@ -68,7 +69,8 @@ async function analyzeInBackground(session: LanguageServerSession, files: readon
   // What is known about an unchanged file then serves both revisions, and comparing it takes no time.
   const reuse = (file: SourceFile) => {
     const current = parsed.get(file.path)?.file
-    return current && hasSameContents(current, file) ? current : file
+    const aligned = withLineEndsOf(file, current)
+    return current && hasSameContents(current, aligned) ? current : aligned
   }
   for (let start = 0; start < files.length; start += filesPerStep) {
     await pause()

@@ -14,7 +14,7 @@ import { getEffectOnRunningNode } from '../rules/shared/effect-on-running-node.t
 import { getClusterAnalysisInput, type MissingFact } from '../simulation/scenario/cluster-projection.ts'
 import type { Coverage } from '../source/not-analyzed.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
-import { copyScriptBases } from '../workspace/align-revisions.ts'
+import { copyLineEnds, copyScriptBases } from '../workspace/align-revisions.ts'
 import { listSnapshotPaths, type Snapshot } from '../workspace/snapshot.ts'
 import { computeEditCoverage, selectTouchedGaps } from './coverage/edit-coverage.ts'
 import { reviewRevisions } from './review-revisions.ts'
@@ -42,10 +42,11 @@ export function buildChangeReport(before: Snapshot, after: Snapshot, today: stri
 
 /** Like `buildChangeReport`, but yields between steps. */
 export function* buildChangeReportTask(
-  before: Snapshot,
+  base: Snapshot,
   edited: Snapshot,
   today: string | undefined,
 ): Task<ChangeReport> {
+  const before = copyLineEnds(edited, base)
   const after = copyScriptBases(before, edited)
   const review = yield* reviewRevisions(before, after, today)
   yield 'accounting for the edited lines'

@@ -118,13 +118,14 @@ function renderCodePart(code: string): string {
     .join('\\|')
 }
 
-/** Encodes a path as a relative URI, in which `#` and `?` are part of the path. */
+/** Encodes a path as a URI, including `#` and `?`. It is relative, except for another drive or share. */
 export function encodePathAsUri(path: string): string {
-  return path
+  const uri = path
     .replace(/\p{Surrogate}/gu, '\ufffd')
     .split('/')
     .map(encodeURIComponent)
     .join('/')
+  return uri.startsWith('//') ? `file:${uri}` : uri.replace(/^([A-Za-z])%3A\//, 'file:///$1:/')
 }
 
 /** Quotes a word if necessary, so that a shell reads it as one literal argument. */

@@ -9,6 +9,8 @@ export interface SourceFile {
   readonly text: string
   /** The reason why the host could not read the file, worded to follow a colon. If it is set, the text is empty. */
   readonly readError?: string
+  /** The path is a folder that could not be searched, and `readError` says why. */
+  readonly isFolder?: true
   /** The offset of the first bytes that are not valid UTF-8. The text has U+FFFD there. */
   readonly invalidUtf8Offset?: number
   /** How the file was saved, unless it is plain UTF-8. The text is always decoded, without the byte order mark. */
@@ -68,6 +70,11 @@ export function dirName(path: string): string {
   const slash = path.lastIndexOf('/')
   return slash < 0 ? '' : path.slice(0, slash)
 }
+
+/** On Windows, no relative path leads to another drive or a share, so `D:/repo` and `//server/repo` stay absolute. */
+export const isAbsolutePath = (path: string): boolean => /^(?:[A-Za-z]:)?\//.test(path)
+
+export const isOutsideRoot = (path: string): boolean => isInFolder(path, '..') || isAbsolutePath(path)
 
 /** Checks whether `path` is `folder` or is below it. The empty folder contains every path. */
 export function isInFolder(path: string, folder: string): boolean {

@@ -9,8 +9,9 @@ import { groupBy } from '../collections/group-by.ts'
 import type { Finding } from '../findings/finding.ts'
 import { getScriptGroup } from '../model/joins/stated-histories.ts'
 import { type Basis, certain } from '../source/basis.ts'
+import { withLineEndsOf } from '../source/line-ends.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
-import type { SourceFile } from '../source/source-file.ts'
+import { baseName, type SourceFile } from '../source/source-file.ts'
 import type { Snapshot } from './snapshot.ts'
 
 function listUnreadableFiles({ deployments, parsed }: Snapshot): readonly SourceFile[] {
@@ -41,6 +42,18 @@ export function copyUnreadableFiles(source: Snapshot, target: Snapshot): Snapsho
       if (!source.parsed.has(path)) texts.set(path, undefined)
     }
   return target.withTexts(texts)
+}
+
+/** Returns `target` with the line ends of `source`. Git converts them in a checkout, so they are no edit. */
+export function copyLineEnds(source: Snapshot, target: Snapshot): Snapshot {
+  // A file that `source` lacks may have been moved.
+  const added = [...source.parsed.values()].filter(({ file }) => !target.parsed.has(file.path))
+  const addedByName = new Map(added.map(parsed => [baseName(parsed.file.path), parsed]))
+  return target.withFiles(file => {
+    if (!target.parsed.has(file.path)) return file
+    const counterpart = source.parsed.get(file.path) ?? addedByName.get(baseName(file.path)) ?? added[0]
+    return withLineEndsOf(file, counterpart?.file)
+  })
 }
 
 /** Returns `target` with the saved output of `source`. A new snapshot records a change, but does not make one. */

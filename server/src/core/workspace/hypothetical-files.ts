@@ -2,8 +2,37 @@
 
 import { getLinkTarget, type SourceFile } from '../source/source-file.ts'
 import { applyEdits, type TextEdit } from '../source/text-edit.ts'
+import type { Snapshot } from './snapshot.ts'
+import type { WorkspaceOptions } from './workspace-options.ts'
 
-export function replaceTexts(
+export type TakeFork = (files: readonly SourceFile[], options: WorkspaceOptions) => Snapshot
+
+/** Creates the methods of a snapshot that try a change. */
+export function createForks(
+  files: readonly SourceFile[],
+  options: WorkspaceOptions,
+  fork: TakeFork,
+  getSnapshot: () => Snapshot,
+): Pick<Snapshot, keyof Snapshot & `with${string}`> {
+  const forkOptions = { ...options, skipsCauses: true, isFork: true }
+  return {
+    *withEdits(edits) {
+      const after = fork(editFiles(files, edits), forkOptions)
+      yield* after.check()
+      return after
+    },
+    withTexts: (texts, isShown) => fork(replaceTexts(files, texts), isShown ? options : forkOptions),
+    withDeployments: reviseDeployment => fork(files, { ...forkOptions, reviseDeployment }),
+    withBaseScripts: baseScripts => fork(files, { ...options, baseScripts }),
+    withFiles(revise) {
+      const revised = files.map(revise)
+      return revised.every((file, i) => file === files[i]) ? getSnapshot() : fork(revised, options)
+    },
+    withPaths: mapPath => fork(moveFiles(files, mapPath), forkOptions),
+  }
+}
+
+function replaceTexts(
   files: readonly SourceFile[],
   texts: ReadonlyMap<string, string | undefined>,
 ): readonly SourceFile[] {
@@ -11,7 +40,7 @@ export function replaceTexts(
   return [...files.filter(({ path }) => !texts.has(path)), ...replacements]
 }
 
-export function moveFiles(files: readonly SourceFile[], mapPath: (path: string) => string): readonly SourceFile[] {
+function moveFiles(files: readonly SourceFile[], mapPath: (path: string) => string): readonly SourceFile[] {
   return files.map(file => {
     const path = mapPath(file.path)
     return path === file.path ? file : { ...file, path }
@@ -19,7 +48,7 @@ export function moveFiles(files: readonly SourceFile[], mapPath: (path: string) 
 }
 
 /** An edit reaches every link to its file, and may create a file. */
-export function editFiles(files: readonly SourceFile[], edits: readonly TextEdit[]): readonly SourceFile[] {
+function editFiles(files: readonly SourceFile[], edits: readonly TextEdit[]): readonly SourceFile[] {
   const edited = new Map(edits.map(({ span }) => [span.file.path, span.file]))
   const texts = new Map(
     files.flatMap(file => (edited.delete(file.path) ? [[getLinkTarget(file), applyEdits(file, edits)] as const] : [])),

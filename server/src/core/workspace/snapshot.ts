@@ -126,6 +126,8 @@ export interface Snapshot {
   withDeployments(revise: (deployment: Deployment) => Deployment): Snapshot
   /** Returns the snapshot in which scripts are at least as certain to be Cassandra's as in the base of a `diff`. */
   withBaseScripts(scripts: BaseScripts): Snapshot
+  /** Returns the snapshot in which each file is replaced by its revision, or this one if none differs. */
+  withFiles(revise: (file: SourceFile) => SourceFile): Snapshot
   /** Returns the snapshot in which the files are moved to other paths. */
   withPaths(mapPath: (path: string) => string): Snapshot
   /** Returns the findings of a file as an editor shows them: consequences folded, and one entry for each occurrence. */

@@ -36,9 +36,10 @@ import { isTableUser, listSearchedTables } from '../syntax/table-users.ts'
 import { createYamlBlockCache, type YamlBlockCache } from '../syntax/yaml/block-cache.ts'
 import { parseForetellYaml } from '../syntax/yaml/foretell-yaml.ts'
 import { type CheckedModel, checkModel } from './check-model.ts'
+import { createContainerDataTest } from './container-data.ts'
 import { computeCoverage } from './coverage.ts'
 import { ignoreForeignJvmOptions, toUnrecognized } from './foreign-jvm-options.ts'
-import { editFiles, moveFiles, replaceTexts } from './hypothetical-files.ts'
+import { createForks, type TakeFork } from './hypothetical-files.ts'
 import { applyImageScripts } from './image-files.ts'
 import { checkIncrementally, type FullCheckResult } from './incremental-check.ts'
 import { createLastGoodTracker, type LastGoodAnalysis } from './last-good-files.ts'
@@ -214,7 +215,10 @@ function indexByPath(files: readonly ParsedFile[]): ReadonlyMap<string, ParsedFi
 
 /** Parses the files, builds their model, and sets aside those that are not to be checked. */
 function readFiles(files: readonly SourceFile[], options: WorkspaceOptions, caches: WorkspaceCaches) {
-  const sorted = [...files].sort((a, b) => compareAscending(a.path, b.path))
+  const isContainerData = createContainerDataTest(files)
+  const sorted = files
+    .filter(({ path, isFolder }) => !(isFolder && isContainerData(path)))
+    .sort((a, b) => compareAscending(a.path, b.path))
   const parsed = sorted.map(caches.parse)
   const config = options.configFile && parseForetellYaml(options.configFile)
   const configs = buildConfigIndex(parsed, config, options)
@@ -270,7 +274,7 @@ function takeSnapshot(
   const getOmitted = lazy(() => listOmittedFiles(model, workspaceFiles, { excluded, duplicates }, joins))
   const getCoverage = lazy(() => computeCoverage(model, checkedFiles, options, joins))
   const getAllFilesByPath = lazy(() => indexByPath([...workspaceFiles, ...model.renderedFiles]))
-  const forkOptions = { ...options, skipsCauses: true, isFork: true }
+  const fork: TakeFork = (revised, forkOptions) => takeForkedSnapshot(files, revised, forkOptions, caches)
   const snapshot: Snapshot = {
     parsed: filesByPath,
     ...model,
@@ -297,16 +301,7 @@ function takeSnapshot(
       return [...getChecked().names.failedFixes]
     },
     getFileFindings,
-    *withEdits(edits) {
-      const after = takeForkedSnapshot(files, editFiles(files, edits), forkOptions, caches)
-      yield* after.check()
-      return after
-    },
-    withTexts: (texts, isShown) =>
-      takeForkedSnapshot(files, replaceTexts(files, texts), isShown ? options : forkOptions, caches),
-    withDeployments: reviseDeployment => takeForkedSnapshot(files, files, { ...forkOptions, reviseDeployment }, caches),
-    withBaseScripts: baseScripts => takeForkedSnapshot(files, files, { ...options, baseScripts }, caches),
-    withPaths: mapPath => takeForkedSnapshot(files, moveFiles(files, mapPath), forkOptions, caches),
+    ...createForks(files, options, fork, () => snapshot),
     *check() {
       yield* check()
     },

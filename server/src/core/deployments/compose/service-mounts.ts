@@ -70,6 +70,8 @@ function readLongVolume(
   return { target: stripTrailingSlash(target), ...resolved, isReadOnly: readField('read_only') === 'true', span }
 }
 
+const isInWorkspace = (source: string): boolean => /^(?:\.{1,2}|\$\{PWD\})(?:\/|$)/.test(source)
+
 const toRelativePath = (path: string): string => path.replace(/^(?![./~$])/, './')
 
 const getVolumeContent = (type: string): 'as-image' | 'unknown' => (type === 'volume' ? 'as-image' : 'unknown')
@@ -84,8 +86,9 @@ function resolveVolumeSource(
   composeFile: ComposeFile,
   source: string,
   target: string,
-): Pick<ContainerMount, 'content' | 'isAssumed'> {
+): Pick<ContainerMount, 'content' | 'isAssumed' | 'hostPath'> {
   const content = resolveSource(sources, composeFile, source)
+  if (isInWorkspace(source)) return { content, hostPath: resolveComposePath(composeFile, source) }
   const isFolder = configFolderPattern.test(target)
   const isConfig = isFolder || configFileNamePattern.test(baseName(target))
   if (content !== 'unknown' || !isConfig || /^(?:\.|\$\{PWD\}|\/etc\/)/.test(source)) return { content }
@@ -120,8 +123,7 @@ function resolveSource(
   composeFile: ComposeFile,
   source: string,
 ): ContainerMount['content'] {
-  if (!/^(?:\.{1,2}|\$\{PWD\})(?:\/|$)/.test(source))
-    return /^[./~]|\$|^[A-Za-z]:/.test(source) ? 'unknown' : 'as-image'
+  if (!isInWorkspace(source)) return /^[./~]|\$|^[A-Za-z]:/.test(source) ? 'unknown' : 'as-image'
   const path = resolveComposePath(composeFile, source)
   const file = sources.byPath.get(path)
   if (file) return file

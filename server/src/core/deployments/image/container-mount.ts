@@ -7,6 +7,8 @@ import type { Span } from '../../source/span.ts'
 export interface ContainerMount {
   /** The absolute path of a file or folder in the container, without a trailing slash. */
   readonly target: string
+  /** The workspace path that a Compose service mounts. */
+  readonly hostPath?: string
   /**
    * A file, or the files of a folder by relative path. `unknown`: the content only exists on the machine. `as-image`: a
    * new volume, which is populated with the image's own files.
