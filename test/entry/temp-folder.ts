@@ -10,7 +10,7 @@ import { createLink } from '../support/platform.ts'
 
 export interface TempFolder {
   readonly path: string
-  git(...args: string[]): void
+  git(...args: string[]): string
   /** Runs a command in the folder. Returns the exit status, and standard output and standard error combined. */
   foretell(...argv: string[]): Promise<{ readonly status: number; readonly output: string }>
 }
@@ -28,7 +28,7 @@ export function createTempFolder(
   }
   return {
     path,
-    git: (...args) => void execFileSync('git', args, { cwd: path, stdio: 'pipe' }),
+    git: (...args) => execFileSync('git', args, { cwd: path, stdio: 'pipe', encoding: 'utf8' }),
     foretell: async (...argv) => {
       let output = ''
       const append = (text: string) => {
