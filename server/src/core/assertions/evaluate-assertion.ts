@@ -8,6 +8,7 @@ import { memoize } from '../cache/memoize.ts'
 import { formatDuration } from '../format/duration.ts'
 import { code } from '../format/message-template.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
+import { adviseOnRivals, describeRivals, listPossibleKeyspaces } from '../model/keyspace/competing-definitions.ts'
 import { superuserReadLevel } from '../model/keyspace/logins.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
 import type { SurvivalAssertion, ValidAssertion } from '../model/project-config/assertion.ts'
@@ -160,12 +161,17 @@ function evaluateUncached(cluster: Cluster, assertion: ValidAssertion, options: 
     ? cluster.keyspaces.filter(({ name }) => name === assertion.keyspace!.value)
     : cluster.keyspaces.filter(({ isSystem, replication }) => !isSystem && replication.kind !== 'local')
   if (keyspaces.length === 0) return createUndecidedResult('these files define no keyspace')
+  const evaluate = (keyspace: Keyspace): AssertionResult =>
+    assertion.kind === 'survives'
+      ? evaluateKeyspace(cluster, keyspace, assertion, options)
+      : evaluateLocalityAssertion(cluster, keyspace, assertion)
   return findWorstResult(
-    keyspaces.map(keyspace =>
-      assertion.kind === 'survives'
-        ? evaluateKeyspace(cluster, keyspace, assertion, options)
-        : evaluateLocalityAssertion(cluster, keyspace, assertion),
-    ),
+    keyspaces.map(keyspace => {
+      const [first, ...others] = listPossibleKeyspaces(keyspace).map(evaluate)
+      return others.every(({ kind }) => kind === first!.kind)
+        ? first!
+        : createUndecidedResult(describeRivals(keyspace.rivals!, undefined), adviseOnRivals(keyspace.rivals!, cluster))
+    }),
   )
 }
 

@@ -4,6 +4,7 @@ import { sumBy, unique } from '../collections/lists.ts'
 import { code, joinSentences, msg } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
 import { type Cluster, isClusterComplete, type Keyspace, unnamedDatacenter } from '../model/cluster/cluster.ts'
+import { listPossibleKeyspaces } from '../model/keyspace/competing-definitions.ts'
 import { getReplicationFactors } from '../model/keyspace/replication-factors.ts'
 import { adviseOnSimpleResidency, coversKeyspace, isAllowedBy } from '../model/keyspace/residency.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
@@ -13,6 +14,7 @@ import { describeDoubts } from '../simulation/wording/doubt-messages.ts'
 import { knownValue } from '../source/fact.ts'
 import { type Aspect, listGapsAffecting } from '../source/not-analyzed.ts'
 import { containsPlaceholder } from '../source/placeholder.ts'
+import { resolveOrigin } from '../source/rendered-file.ts'
 import { type AssertionResult, createUndecidedResult, findWorstResult } from './assertion-result.ts'
 
 const scope = 'This covers replicas, not backups, hints or clients elsewhere.'
@@ -20,7 +22,7 @@ const scope = 'This covers replicas, not backups, hints or clients elsewhere.'
 /** Both the files and saved output count: the first say what will be, and the second what is. */
 const listKeyspaces = (cluster: Cluster, assertion: ResidencyAssertion): readonly Keyspace[] =>
   unique([cluster, getRunningCluster(cluster)])
-    .flatMap(({ keyspaces }) => keyspaces)
+    .flatMap(({ keyspaces }) => keyspaces.flatMap(listPossibleKeyspaces))
     .filter(keyspace => keyspace.replication.kind !== 'local' && coversKeyspace(assertion, keyspace))
 
 export function evaluateResidencyAssertion(cluster: Cluster, assertion: ResidencyAssertion): AssertionResult {
@@ -74,6 +76,8 @@ function evaluateKeyspace(keyspace: Keyspace, assertion: ResidencyAssertion): As
   const placement = isSimple ? cluster.datacenters.map(({ name }) => [name, 1] as const) : listKnownFactors(keyspace)
   const outside = placement.filter(([datacenter]) => isRealName(datacenter) && !isAllowedBy(assertion, datacenter))
   if (outside.length > 0) return createFailure(keyspace, assertion, outside)
+  const rival = keyspace.unknownRival && resolveOrigin(keyspace.unknownRival).file.path
+  if (rival) return createUndecidedResult(`the replication of keyspace ${code(name)} in ${rival} is unknown`)
   const hasPlaceholder = namesItsDatacenters(keyspace) && !placement.every(([other]) => isRealName(other))
   if (!isSimple && (hasPlaceholder || !getReplicationFactors(keyspace)?.size))
     return createUndecidedResult(`the replication of keyspace ${code(name)} is unknown`)

@@ -105,6 +105,8 @@ export function findAssumedSeverity(finding: RawFinding): Severity | undefined {
   const { assumptions, severity, certainty } = finding
   if (!assumptions) return undefined
   if (severity === 'error') return assumptions.some(({ kind }) => kind === 'fixture') ? 'info' : 'warning'
+  // A second script that may raise the RF takes no warning away from the first.
+  if (assumptions.every(({ kind }) => kind === 'last-replication')) return undefined
   return severity === 'warning' && (certainty === 'advice' || isAdvice(finding)) ? 'info' : undefined
 }
 

@@ -3,35 +3,10 @@
  * edit would not reach the cluster, and migration tools reject a file whose checksum has changed.
  */
 
+import { parseSeriesFolder, parseSeriesName, type SeriesName } from '../model/keyspace/script-series.ts'
 import { baseName, dirName, joinPath } from '../source/source-file.ts'
 
-/** A name such as `V1_2__add_orders.cql`, in its parts. */
-interface MigrationName {
-  readonly prefix: string
-  /** One number, or several with separators. */
-  readonly version: string
-  readonly separator: string
-  readonly description: string
-  /** Includes a direction, as in `.up.cql`. */
-  readonly extension: string
-}
-
-function parseMigrationName(name: string): MigrationName | undefined {
-  const extension = /(?:\.up|\.down)?\.[a-z]{1,8}$/i.exec(name)?.[0] ?? ''
-  const stem = name.slice(0, name.length - extension.length)
-  const match = /(?<=^|[._-]|^v|[._-]v)(\d{1,20}(?:[._-]\d{1,20}){0,6})([._-]{1,2}|$)/i.exec(stem)
-  if (!match) return undefined
-  const [text, version = '', separator = ''] = match
-  return {
-    prefix: stem.slice(0, match.index),
-    version,
-    separator,
-    description: stem.slice(match.index + text.length),
-    extension,
-  }
-}
-
-function compareVersions(a: MigrationName, b: MigrationName): number {
+function compareVersions(a: SeriesName, b: SeriesName): number {
   const [left = [], right = []] = [a, b].map(({ version }) => version.split(/\D/).map(BigInt))
   const index = left.findIndex((part, i) => part !== right[i])
   if (index < 0) return left.length - right.length
@@ -39,10 +14,8 @@ function compareVersions(a: MigrationName, b: MigrationName): number {
 }
 
 /** Returns the name that follows the highest one in the series of `anchor`. */
-function continueSeries(anchor: MigrationName, siblings: readonly string[]): string {
-  const series = siblings
-    .flatMap(name => parseMigrationName(name) ?? [])
-    .filter(({ prefix }) => prefix === anchor.prefix)
+function continueSeries(anchor: SeriesName, siblings: readonly string[]): string {
+  const series = siblings.flatMap(name => parseSeriesName(name) ?? []).filter(({ prefix }) => prefix === anchor.prefix)
   const { prefix, version, separator, description } = [anchor, ...series].toSorted(compareVersions).at(-1)!
   const last = version.split(/\D/).at(-1)!
   const next = version.slice(0, -last.length) + String(BigInt(last) + 1n).padStart(last.length, '0')
@@ -56,10 +29,9 @@ export function findNextMigrationPath(anchor: string, paths: readonly string[]):
   const [folder, name] = [dirName(anchor), baseName(anchor)]
   const listNames = (parent: string, all: readonly string[]) =>
     all.filter(path => dirName(path) === parent).map(baseName)
-  const numbered = parseMigrationName(name)
+  const numbered = parseSeriesName(name)
   if (numbered) return joinPath(folder, continueSeries(numbered, listNames(folder, paths)))
-  // Some tools keep each migration in its own folder, as in `003_orders/up.cql`.
-  const numberedFolder = /^(?:up|migration)\./.test(name) ? parseMigrationName(baseName(folder)) : undefined
+  const numberedFolder = parseSeriesFolder(anchor)
   if (numberedFolder) {
     const parent = dirName(folder)
     return joinPath(joinPath(parent, continueSeries(numberedFolder, listNames(parent, paths.map(dirName)))), name)

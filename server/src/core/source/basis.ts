@@ -14,6 +14,8 @@ export type Assumption =
   | { readonly kind: 'shared-script'; readonly program: string }
   /** A script that fits several clusters, and is tried on each. */
   | { readonly kind: 'script-cluster' }
+  /** One of several statements that may have been the last to set the replication of a keyspace. */
+  | { readonly kind: 'last-replication'; readonly path: string }
   | { readonly kind: 'uninstalled-template' }
   /** A configuration file that no known node starts with, and no image installs. */
   | { readonly kind: 'unused-file' }

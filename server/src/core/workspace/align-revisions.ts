@@ -5,9 +5,13 @@
  * The nodes that depend on such a file are missing from that revision, which would look as if they had been removed or
  * added. The unreadable file is therefore put into the other revision as well, so that both lack the same nodes.
  */
+
 import { groupBy } from '../collections/group-by.ts'
 import type { Finding } from '../findings/finding.ts'
+import type { Keyspace, KeyspaceStatementExecution } from '../model/cluster/cluster.ts'
 import { getScriptGroup } from '../model/joins/stated-histories.ts'
+import { normalizeReplication } from '../model/keyspace/competing-definitions.ts'
+import { getSeries } from '../model/keyspace/script-series.ts'
 import { type Basis, certain } from '../source/basis.ts'
 import { withLineEndsOf } from '../source/line-ends.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
@@ -82,7 +86,25 @@ export function copyScriptBases(source: Snapshot, target: Snapshot): Snapshot {
     const before = findWeakest(source, earlier.get(group)!)
     return rank(before) < rank(now) ? [[group, before] as const] : []
   })
-  return weakened.length === 0 ? target : target.withBaseScripts(new Map(weakened))
+  const newScripts = new Set(target.keyspaces.flatMap(keyspace => listNewAlterScripts(keyspace, source, target)))
+  return weakened.length + newScripts.size === 0
+    ? target
+    : target.withBaseScripts({ baseScripts: new Map(weakened), newScripts })
+}
+
+/** Nothing orders `add_ohio.cql` and `expand.cql`, except that one is new. A script that is only renamed is not. */
+function listNewAlterScripts({ name, statements }: Keyspace, base: Snapshot, { parsed }: Snapshot): readonly string[] {
+  const getPath = ({ statement }: KeyspaceStatementExecution): string => statement.span.file.path
+  const alters = statements.filter(({ statement }) => statement.kind === 'alter-keyspace')
+  if (new Set(alters.map(getPath).map(getSeries)).size < 2) return []
+  const earlier = base.keyspaces.flatMap(keyspace => (keyspace.name === name ? keyspace.statements : []))
+  const isOld = (alter: KeyspaceStatementExecution): boolean =>
+    earlier.some(
+      old =>
+        normalizeReplication(old.statement) === normalizeReplication(alter.statement) &&
+        (getPath(old) === getPath(alter) || !parsed.has(getPath(old))),
+    )
+  return alters.filter(alter => !isOld(alter)).map(getPath)
 }
 
 /**

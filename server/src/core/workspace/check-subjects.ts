@@ -7,6 +7,7 @@ import { lazy, memoize, memoizeByKey, memoizeGenerator } from '../cache/memoize.
 import type { CassandraVersion } from '../catalog/cassandra-version.ts'
 import type { ChangedCluster, ClusterEdit, ModelComparison } from '../changes/comparison.ts'
 import type { BeforeAfter } from '../changes/match-by-keys.ts'
+import { groupBy } from '../collections/group-by.ts'
 import type { Task } from '../control-flow/task.ts'
 import { createFinding } from '../findings/create-finding.ts'
 import type { RawFinding } from '../findings/finding.ts'
@@ -14,6 +15,7 @@ import type { Cluster, Datacenter, Keyspace } from '../model/cluster/cluster.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import { type Entity, fileEntity } from '../model/entity.ts'
 import type { FileSubject } from '../model/file-subject.ts'
+import { adviseOnRivals, listPossibleKeyspaces } from '../model/keyspace/competing-definitions.ts'
 import type { Mesh } from '../model/mesh/mesh.ts'
 import type { Node } from '../model/node/node.ts'
 import type { StandIn } from '../model/node/stand-in-nodes.ts'
@@ -22,8 +24,10 @@ import { listProjectScopes } from '../model/project-subject.ts'
 import { allRules } from '../rules/all-rules.ts'
 import type { AnyRule, Rule, RuleScope, RuleSubjects, Violation } from '../rules/rule.ts'
 import type { WorkspaceContext } from '../simulation/verdict/doubts.ts'
+import { likely, onBasis } from '../source/basis.ts'
 import { inputLimits } from '../source/limits.ts'
-import { createSpan, type Span } from '../source/span.ts'
+import { resolveOrigin } from '../source/rendered-file.ts'
+import { createSpan, getSpanKey, type Span } from '../source/span.ts'
 import { withManagedInterfaces } from '../syntax/network-config/network-config.ts'
 import { detectOtherProduct } from '../validation/cassandra-yaml/other-products.ts'
 import { createRuleErrorFinding, getSubjectSpan } from './internal-error-findings.ts'
@@ -126,7 +130,9 @@ export const runMeshRules = memoize((mesh: Mesh) => checkSubject('mesh', mesh, u
 /** Not memoized, because any file that was not analyzed can leave an assertion undecided. */
 export const runProjectConfigRules = (project: ProjectSubject, workspace: WorkspaceContext): readonly RawFinding[] =>
   listProjectScopes(project).flatMap(scope => checkSubject('foretell', { ...scope, workspace }, undefined))
-export const runKeyspaceRules = memoize((keyspace: Keyspace) => checkSubject('keyspace', keyspace, keyspace.version))
+export const runKeyspaceRules = memoize((keyspace: Keyspace) =>
+  checkEachReplication(keyspace, subject => checkSubject('keyspace', subject, subject.version)),
+)
 export const runKeyspaceRule = memoizeByKey((keyspace: Keyspace, id: string): readonly RawFinding[] => {
   const context = { scope: 'keyspace', subject: keyspace, version: keyspace.version, entities: [keyspace] } as const
   return getChecks('keyspace').flatMap(ruleCheck => (ruleCheck.rule.id === id ? runCheck(ruleCheck, context) : []))
@@ -135,6 +141,25 @@ export const runChangeRules = memoize((change: ChangedCluster) => checkSubject('
 const checkDatacenter = memoize((datacenter: Datacenter) =>
   checkSubject('datacenter', datacenter, datacenter.cluster.version),
 )
+
+/** Adds the findings about each map that may be in effect. They get no remedy, because a plan needs the present map. */
+function checkEachReplication(
+  keyspace: Keyspace,
+  check: (subject: Keyspace) => readonly RawFinding[],
+): readonly RawFinding[] {
+  if (!keyspace.rivals) return check(keyspace)
+  const help = keyspace.cluster && adviseOnRivals(keyspace.rivals, keyspace.cluster)
+  const possible = listPossibleKeyspaces(keyspace).flatMap(subject => {
+    const restsOn = onBasis(likely({ kind: 'last-replication', path: resolveOrigin(subject.statement).file.path }))
+    return check(subject).map(({ goal, plan, ...finding }) => ({
+      ...finding,
+      restsOn,
+      ...((goal || plan) && help && { help }),
+    }))
+  })
+  const byPlace = groupBy([...check(keyspace), ...possible], ({ rule, span }) => `${rule} ${getSpanKey(span)}`)
+  return [...byPlace.values()].map(([first]) => first!)
+}
 
 /**
  * Checks a cluster with its datacenters and keyspaces. This is a task because cluster rules visit every node and

@@ -23,7 +23,7 @@ export function createForks(
     },
     withTexts: (texts, isShown) => fork(replaceTexts(files, texts), isShown ? options : forkOptions),
     withDeployments: reviseDeployment => fork(files, { ...forkOptions, reviseDeployment }),
-    withBaseScripts: baseScripts => fork(files, { ...options, baseScripts }),
+    withBaseScripts: scripts => fork(files, { ...options, ...scripts }),
     withFiles(revise) {
       const revised = files.map(revise)
       return revised.every((file, i) => file === files[i]) ? getSnapshot() : fork(revised, options)

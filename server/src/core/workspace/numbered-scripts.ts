@@ -10,8 +10,14 @@ import { isNumberedSql } from '../syntax/cql/schema-candidates.ts'
 import type { ParsedCql } from '../syntax/cql/syntax-tree.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 
-export const readNumberedScripts = (files: readonly ParsedFile[]): readonly ParsedFile[] =>
-  markOwnSteps(readSqlMigrations(files))
+/** `newPaths` are the scripts that a `diff` puts after those of its base. */
+export const readNumberedScripts = (
+  files: readonly ParsedFile[],
+  newPaths?: ReadonlySet<string>,
+): readonly ParsedFile[] =>
+  markOwnSteps(readSqlMigrations(files)).map(parsed =>
+    parsed.kind === 'cql' && newPaths?.has(parsed.file.path) ? { ...parsed, isNew: true } : parsed,
+  )
 
 const parseAsCql = memoize((file: SourceFile) => parseCql(file))
 

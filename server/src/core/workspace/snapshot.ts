@@ -12,7 +12,6 @@ import type { Model } from '../model/build-model.ts'
 import type { QueryCount } from '../model/client/checked-statements.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import type { FileJoins } from '../model/joins/file-joins.ts'
-import type { BaseScripts } from '../model/joins/stated-histories.ts'
 import type { Mesh, MeshInterface } from '../model/mesh/mesh.ts'
 import type { Node } from '../model/node/node.ts'
 import type { OmittedFiles } from '../model/omitted-files.ts'
@@ -21,6 +20,7 @@ import type { Coverage } from '../source/not-analyzed.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import type { TextEdit } from '../source/text-edit.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
+import type { WorkspaceOptions } from './workspace-options.ts'
 
 /**
  * Lists, in order, the paths of the files that configure Cassandra or WireGuard, either by their kind or because a
@@ -124,8 +124,8 @@ export interface Snapshot {
   withTexts(texts: ReadonlyMap<string, string | undefined>, isShown?: boolean): Snapshot
   /** Returns the snapshot in which each deployment that the files declare is replaced by its revision. */
   withDeployments(revise: (deployment: Deployment) => Deployment): Snapshot
-  /** Returns the snapshot in which scripts are at least as certain to be Cassandra's as in the base of a `diff`. */
-  withBaseScripts(scripts: BaseScripts): Snapshot
+  /** Returns the snapshot that takes into account what the scripts were in the base of a `diff`. */
+  withBaseScripts(scripts: Pick<WorkspaceOptions, 'baseScripts' | 'newScripts'>): Snapshot
   /** Returns the snapshot in which each file is replaced by its revision, or this one if none differs. */
   withFiles(revise: (file: SourceFile) => SourceFile): Snapshot
   /** Returns the snapshot in which the files are moved to other paths. */

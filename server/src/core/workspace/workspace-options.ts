@@ -30,6 +30,8 @@ export interface WorkspaceOptions {
   /** For a file that belongs to another foretell.yaml than the one above it, the path of that foretell.yaml. */
   readonly configPaths?: ReadonlyMap<string, string>
   readonly baseScripts?: BaseScripts
+  /** In a `diff`, the paths of the scripts that run after those of the base. */
+  readonly newScripts?: ReadonlySet<string>
   /** Do not search for the causes of findings, because nobody is shown them. */
   readonly skipsCauses?: boolean
   /** The files are hypothetical, and nobody is offered their fixes, so the conditions of those are not worded. */

@@ -310,11 +310,10 @@ function takeSnapshot(
 }
 
 /** Revises files whose meaning depends on the files around them. */
-function applyFileContext(files: readonly ParsedFile[], { isolated }: WorkspaceOptions): readonly ParsedFile[] {
-  if (isolated) return assembleNetworkConfigs(files, true)
-  return applyImageScripts(
-    applyProvisioningScripts(ignoreForeignJvmOptions(assembleNetworkConfigs(readNumberedScripts(files)))),
-  )
+function applyFileContext(files: readonly ParsedFile[], options: WorkspaceOptions): readonly ParsedFile[] {
+  if (options.isolated) return assembleNetworkConfigs(files, true)
+  const ordered = readNumberedScripts(files, options.newScripts)
+  return applyImageScripts(applyProvisioningScripts(ignoreForeignJvmOptions(assembleNetworkConfigs(ordered))))
 }
 
 /**

@@ -95,7 +95,8 @@ export function assembleCluster({
   const contents = cache.getOrCompute(`\0contents ${name}`, [...scripts, serializeSelection(selected, scripts)], () =>
     gatherKeyspaceContents(scripts, selected),
   )
-  for (const keyspace of gatherKeyspaces(schemas, cluster, cluster.version, contents)) keyspaces.push(keyspace)
+  for (const keyspace of gatherKeyspaces(schemas, cluster, cluster.version, { selected, contents }))
+    keyspaces.push(keyspace)
   const declared = new Set(keyspaces.map(keyspace => keyspace.name))
   for (const keyspace of listObservedKeyspaces(cluster))
     if (!declared.has(keyspace.name)) keyspaces.push({ ...keyspace, ...contents.get(keyspace.name) })

@@ -116,7 +116,14 @@ export interface KeyspaceStatementExecution {
   readonly applied: boolean
 }
 
-/** A keyspace after the last statement that changes it. */
+/** A statement that may have been the last to set the replication of a keyspace, and the result. */
+export interface PossibleReplication {
+  readonly statement: CqlKeyspaceStatement
+  readonly replication: CqlReplication
+  /** It is open whether the statement runs at all, and not only when. */
+  readonly isOptional: boolean
+}
+
 /** What the scripts put into a keyspace. */
 export interface KeyspaceContents {
   readonly tables: readonly Table[]
@@ -128,6 +135,7 @@ export interface KeyspaceContents {
   readonly toolRuns?: readonly ToolRun[]
 }
 
+/** A keyspace after the last statement that changes it. */
 export interface Keyspace extends KeyspaceContents {
   readonly kind: 'keyspace'
   readonly name: KeyspaceName
@@ -135,6 +143,10 @@ export interface Keyspace extends KeyspaceContents {
   /** The statement that set the final replication. */
   readonly statement: Span
   readonly replication: CqlReplication
+  /** Set if several maps may be in effect. `replication` is then unknown. See `listPossibleKeyspaces`. */
+  readonly rivals?: readonly PossibleReplication[] | undefined
+  /** Without nodes: a statement that may set the replication instead, but whose map is too unknown to simulate. */
+  readonly unknownRival?: Span | undefined
   readonly durableWrites: Fact<boolean>
   /** The scripts that run against the keyspace's cluster, in execution order. */
   readonly scripts: readonly ParsedCql[]

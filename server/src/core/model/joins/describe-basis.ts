@@ -24,6 +24,8 @@ export function describeAssumption(assumption: Assumption, file = 'this file'): 
       return `Foretell assumes that Apache Cassandra gets ${file}, although it may be for ${assumption.program}.`
     case 'script-cluster':
       return `Foretell assumes that ${file} runs on every cluster that it fits. To settle it, list it under \`clusters.NAME.schemas\` in foretell.yaml.`
+    case 'last-replication':
+      return `Foretell assumes that ${assumption.path} was the last to set the replication, although another statement may have replaced it.`
     case 'uninstalled-template':
       return `Foretell assumes that ${file} is installed as it is, but found no task that does so.`
     case 'unused-file':
@@ -54,6 +56,7 @@ export const conditionsByAssumption: { readonly [K in Assumption['kind']]: strin
   lesson: 'if the script is run',
   'shared-script': 'if it is for Cassandra',
   'script-cluster': 'if it is for this cluster',
+  'last-replication': 'if this replication is in effect',
   'uninstalled-template': 'if the template is installed',
   'unused-file': 'if a node uses this file',
   'packaged-file': 'if a server uses this file',

@@ -1,88 +1,80 @@
-/**
- * Handles conflicting definitions of a keyspace. If nothing says which one runs, or runs first, the replication is
- * unknown.
- */
+/** A keyspace for which several replication maps compete: its readings, and what to tell the user about them. */
 
-import { groupBy } from '../../collections/group-by.ts'
+import { memoize } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import { formatList } from '../../format/text-format.ts'
 import { unknown } from '../../source/fact.ts'
 import type { NotAnalyzed } from '../../source/not-analyzed.ts'
 import { getEmbedding, listOriginFiles } from '../../source/rendered-file.ts'
-import { dirName } from '../../source/source-file.ts'
-import { getSpanText, type Span } from '../../source/span.ts'
+import { getSpanText } from '../../source/span.ts'
 import type { CqlKeyspaceStatement } from '../../syntax/cql/syntax-tree.ts'
 import type { CqlReplication } from '../../validation/cql/replication.ts'
 import { findCqlMapValue, findCqlProperty } from '../../validation/cql/replication-map.ts'
-import type { Cluster, Keyspace, KeyspaceStatementExecution } from '../cluster/cluster.ts'
-import { listCreatedKeyspaces } from './schema-precedence.ts'
-import { isNumberedScript } from './schema-scripts.ts'
+import type { Cluster, Keyspace, PossibleReplication } from '../cluster/cluster.ts'
 import type { ToolRun } from './tool-runs.ts'
 
-/** Returns the files of the competing statements. The result is empty if they agree. */
-export function findCompetingSchemaFiles(
-  executions: readonly KeyspaceStatementExecution[],
-  decidingSpan: Span,
-  cluster: Cluster | undefined,
-): readonly string[] {
-  const all = executions.map(({ statement }) => statement)
-  const isInProgram = getEmbedding(decidingSpan.file) !== undefined
-  if (!isInProgram && !cluster) return []
-  const statements = isInProgram
-    ? all.filter(({ span }) => getEmbedding(span.file))
-    : listRivalDefinitions(all, cluster!)
-  if (new Set(statements.map(normalizeReplication)).size < 2) return []
-  return unique(statements.map(({ span }) => listOriginFiles(span.file)[0]!.path))
-}
+/** Lists the keyspace once for each map that may be in effect. That is usually just the keyspace itself. */
+export const listPossibleKeyspaces = memoize((keyspace: Keyspace): readonly Keyspace[] => {
+  const { rivals = [] } = keyspace
+  if (!rivals.some(isInScript)) return [keyspace]
+  return rivals.map(rival => ({ ...keyspace, ...toDefinition(rival), rivals: undefined }))
+})
 
-/**
- * Lists the last word of each script that defines a keyspace by itself. The numbered scripts of a folder count as one.
- * A keyspace that nothing creates, such as system_auth, is defined by the scripts that create others.
- */
-function listRivalDefinitions(
-  statements: readonly CqlKeyspaceStatement[],
-  { schemas }: Cluster,
-): readonly CqlKeyspaceStatement[] {
-  const getPath = ({ span }: CqlKeyspaceStatement) => listOriginFiles(span.file)[0]!.path
-  const withReplication = statements.filter(({ properties }) => findCqlProperty(properties, 'replication'))
-  const histories = [
-    ...groupBy(withReplication, statement =>
-      isNumberedScript(getPath(statement)) ? dirName(getPath(statement)) : getPath(statement),
-    ).values(),
-  ]
-  const creating = histories.filter(history => history.some(({ kind }) => kind === 'create-keyspace'))
-  const createsOthers = ({ span }: CqlKeyspaceStatement) =>
-    schemas.some(schema => schema.file === span.file && listCreatedKeyspaces(schema).length > 0)
-  const rivals = creating.length > 0 ? creating : histories.filter(history => history.some(createsOthers))
-  // A later script that alters the keyspace settles it, whichever created it.
-  return rivals.includes(histories.at(-1)!) ? rivals.map(history => history.at(-1)!) : []
-}
+/** A program may also compute a map, so its statements alone are no full list of the possibilities. */
+const isInScript = ({ statement }: PossibleReplication): boolean => !getEmbedding(statement.span.file)
+
+type Definition = Pick<Keyspace, 'replication' | 'statement' | 'nameSpan' | 'rivals'>
+
+const toDefinition = ({ statement, replication }: PossibleReplication): Definition => ({
+  replication,
+  statement: statement.span,
+  nameSpan: statement.name!.span,
+})
+
+export const listRivalFiles = (rivals: readonly PossibleReplication[] = []): readonly string[] =>
+  unique(rivals.map(({ statement }) => listOriginFiles(statement.span.file)[0]!.path)).toSorted()
 
 /**
  * Lists the scripts that compete for a keyspace. Only that keyspace is in doubt, which its unknown replication says.
  */
-export function listCompetingScripts({ name, statements, statement, cluster }: Keyspace): readonly NotAnalyzed[] {
-  if (!cluster || getEmbedding(statement.file)) return []
-  const reason = `Another script gives keyspace \`${name}\` a different replication. ${adviseOnSchemas(cluster)}.`
-  return findCompetingSchemaFiles(statements, statement, cluster).map(file => ({ file, reason, affects: ['settings'] }))
+export function listCompetingScripts({ name, rivals, cluster }: Keyspace): readonly NotAnalyzed[] {
+  if (!cluster || !rivals?.some(isInScript)) return []
+  const reason = `Another script gives keyspace \`${name}\` a different replication. ${adviseOnRivals(rivals, cluster)}.`
+  return listRivalFiles(rivals).map(file => ({ file, reason, affects: ['settings'] }))
 }
 
-const adviseOnSchemas = ({ name }: Cluster): string =>
-  `List the right one under \`clusters.${name}.schemas\` in foretell.yaml`
+/** Returns a clause, followed by advice. */
+export function describeRivals(rivals: readonly PossibleReplication[], cluster: Cluster | undefined): string {
+  const help = cluster ? `. ${adviseOnRivals(rivals, cluster)}` : ''
+  return `statements in ${formatList(listRivalFiles(rivals), 3)} set different replication${help}`
+}
 
-/** Returns `replication`, or an unknown replication if statements compete for the keyspace. */
+export function adviseOnRivals(rivals: readonly PossibleReplication[], { name }: Cluster): string {
+  if (!rivals.some(rival => isInScript(rival) && rival.statement.kind === 'alter-keyspace'))
+    return `List the right one under \`clusters.${name}.schemas\` in foretell.yaml`
+  const optional = listRivalFiles(rivals.filter(({ isOptional }) => isOptional))
+  return optional.length > 0
+    ? `To show whether ${formatList(optional, 3)} took effect, add the output of \`nodetool describecluster\``
+    : 'Number the scripts in one folder in the order in which they ran, or add the output of `nodetool describecluster`'
+}
+
+/** Returns the only possible definition, or one with an unknown replication if several compete. */
 export function resolveCompetingDefinitions(
-  replication: CqlReplication,
-  executions: readonly KeyspaceStatementExecution[],
-  decidingSpan: Span,
+  rivals: readonly PossibleReplication[],
+  cluster: Cluster | undefined,
+): Definition | undefined {
+  const first = rivals[0] && toDefinition(rivals.find(({ isOptional }) => !isOptional) ?? rivals[0])
+  return first && rivals.length > 1 ? { ...first, rivals, replication: toUnknown(first, rivals, cluster) } : first
+}
+
+function toUnknown(
+  { replication }: Definition,
+  rivals: readonly PossibleReplication[],
   cluster: Cluster | undefined,
 ): CqlReplication {
-  const files = findCompetingSchemaFiles(executions, decidingSpan, cluster)
-  if (files.length === 0) return replication
   const { span } = replication
-  const help = cluster ? `. ${adviseOnSchemas(cluster)}` : ''
-  const rf = unknown(`statements in ${formatList(files, 3)} set different replication${help}`, span)
-  const strategies = new Set(executions.map(({ statement }) => readStrategy(statement)))
+  const rf = unknown(describeRivals(rivals, cluster), span)
+  const strategies = new Set(rivals.map(({ statement }) => readStrategy(statement)))
   if (strategies.size === 1 && replication.kind === 'simple') return { kind: 'simple', rf, span }
   if (strategies.size === 1 && replication.kind === 'network-topology')
     return { kind: 'network-topology', factors: [], otherDatacenters: rf, span }

@@ -1,18 +1,16 @@
-/**
- * Replays schema files in the order of their names to find the resulting keyspaces, and the statement that defined
- * each.
- */
+/** Replays schema files to find the resulting keyspaces, and the statement that defined each. */
 
 import { memoize } from '../../cache/memoize.ts'
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import { cqlFalseValues, cqlTrueValues, findSystemKeyspace } from '../../catalog/cql-replication.ts'
+import { groupBy } from '../../collections/group-by.ts'
 import { type Fact, known, unknown } from '../../source/fact.ts'
 import { redactWireGuardKeysInName } from '../../source/redact-secrets.ts'
 import { getEmbedding } from '../../source/rendered-file.ts'
 import type { Span } from '../../source/span.ts'
+import { isInternalKeyspace } from '../../syntax/cql/schema-dump.ts'
 import type {
   CqlConstant,
-  CqlDropOrUse,
   CqlKeyspaceStatement,
   CqlName,
   CqlProperty,
@@ -21,13 +19,22 @@ import type {
 import type { CqlReplication } from '../../validation/cql/replication.ts'
 import { findCqlProperty, readReplication, resolveReplication } from '../../validation/cql/replication-map.ts'
 import { isKeyspaceStatementValid } from '../../validation/cql/validate-keyspace.ts'
-import type { Cluster, Keyspace, KeyspaceContents, KeyspaceStatementExecution } from '../cluster/cluster.ts'
+import type {
+  Cluster,
+  Keyspace,
+  KeyspaceContents,
+  KeyspaceStatementExecution,
+  PossibleReplication,
+} from '../cluster/cluster.ts'
 import { toKeyspaceName } from '../names.ts'
 import { findPreemptedCreation, resolveCompetingDefinitions } from './competing-definitions.ts'
 import { gatherKeyspaceContents, listEffectiveStatements, noContents } from './keyspace-contents.ts'
 import { getKeyspaceRelatedSettings } from './keyspace-settings.ts'
 import { compareScriptPaths } from './migration-name.ts'
+import { groupIntoHistories, type KeyspaceStep, listPossibleReplications } from './possible-replication.ts'
 import { classifySchemaScript, hasResetName } from './schema-scripts.ts'
+import { findToolRun, type SelectedKeyspaces } from './scripted-operations.ts'
+import { mayBeSkipped } from './tool-runs.ts'
 
 interface KeyspaceDraft {
   readonly name: CqlName
@@ -39,7 +46,6 @@ interface KeyspaceDraft {
   statement: Span
   nameSpan: Span
   durableWrites: Fact<boolean>
-  exists: boolean
   readonly statements: KeyspaceStatementExecution[]
   readonly rejectedDrops: Span[]
 }
@@ -51,7 +57,6 @@ function createKeyspaceDraft(name: CqlName, statement: Span): KeyspaceDraft {
     statement,
     nameSpan: name.span,
     durableWrites: known(true),
-    exists: true,
     statements: [],
     rejectedDrops: [],
   }
@@ -92,6 +97,11 @@ export const listSchemaDatacenters = memoize((parsed: ParsedCql): readonly strin
   return [...names]
 })
 
+interface ScriptContext {
+  readonly selected?: SelectedKeyspaces
+  readonly contents?: ReturnType<typeof gatherKeyspaceContents>
+}
+
 /**
  * Builds the final keyspaces from the files that run against one cluster, in order of first mention. `cluster` is
  * undefined if it is unknown.
@@ -100,26 +110,88 @@ export function gatherKeyspaces(
   files: readonly ParsedCql[],
   cluster: Cluster | undefined,
   version: CassandraVersion,
-  contents = gatherKeyspaceContents(sortSchemasByExecutionOrder(files), new Map()),
+  {
+    selected = new Map(),
+    contents = gatherKeyspaceContents(sortSchemasByExecutionOrder(files), selected),
+  }: ScriptContext = {},
 ): readonly Keyspace[] {
-  const drafts = new Map<string, KeyspaceDraft>()
-  const settings = getKeyspaceRelatedSettings(cluster)
+  const context = { version, defaultRf: getKeyspaceRelatedSettings(cluster).defaultRf }
   const scripts = sortSchemasByExecutionOrder(files)
-  for (const parsed of scripts) {
-    for (const statement of listEffectiveStatements(parsed)) {
-      if (statement.kind === 'create-keyspace' || statement.kind === 'alter-keyspace')
-        applyKeyspaceStatement(drafts, statement, {
-          version,
-          defaultRf: settings.defaultRf,
-          isRecord: parsed.isSchemaDump,
-          hasConflict: parsed.problems.length > 0,
-        })
-      else if (statement.kind === 'drop-keyspace') dropKeyspace(drafts, statement, version)
-    }
+  const steps = scripts.flatMap(script => listSteps(script, selected))
+  const stray = listStrayAlters(files, steps, selected)
+  return [...groupBy(steps, getStepName)].flatMap(([name, own]) => {
+    const draft = replaySteps(name, groupIntoHistories(own).flat(), context)
+    if (!draft) return []
+    const others = stray.filter(step => mayAlter(step, draft.name))
+    const all = [...own, ...others].sort((a, b) => compareScriptPaths(a.script.file.path, b.script.file.path))
+    const replay = (some: readonly KeyspaceStep[]) => findAcceptedMap(replaySteps(name, some, context), some)
+    const possible =
+      all.length > 1 || all[0]!.isOptional ? listPossibleReplications(groupIntoHistories(all), cluster, replay) : []
+    return buildKeyspace(draft, possible, contents.get(name) ?? noContents, { cluster, version, scripts })
+  })
+}
+
+const getStepName = ({ statement }: KeyspaceStep): string => statement.name!.text
+
+function listSteps(script: ParsedCql, selected: SelectedKeyspaces): readonly KeyspaceStep[] {
+  return listEffectiveStatements(script).flatMap(statement => {
+    const { kind } = statement
+    if ((kind !== 'create-keyspace' && kind !== 'alter-keyspace' && kind !== 'drop-keyspace') || !statement.name)
+      return []
+    const isOptional = !!getEmbedding(script.file) || mayBeSkipped(findToolRun(selected, script.file.path), script)
+    return { statement, script, isOptional }
+  })
+}
+
+/**
+ * Lists the ALTERs that may change a keyspace from outside its history: those of a script that is named like a cleanup,
+ * such as `drop_lyon.cql`, and those for a placeholder that no script creates.
+ */
+function listStrayAlters(
+  files: readonly ParsedCql[],
+  steps: readonly KeyspaceStep[],
+  selected: SelectedKeyspaces,
+): readonly KeyspaceStep[] {
+  const executed = new Set(sortSchemasByExecutionOrder(files))
+  const cleanups = files.filter(script => !executed.has(script) && classifySchemaScript(script) !== 'rollback')
+  const created = new Set(steps.filter(({ statement }) => statement.kind === 'create-keyspace').map(getStepName))
+  const unnamed = steps.filter(step => step.statement.name!.placeholder && !created.has(getStepName(step)))
+  return [...cleanups.flatMap(script => listSteps(script, selected)), ...unnamed]
+    .filter(({ statement }) => statement.kind === 'alter-keyspace')
+    .map(step => ({ ...step, isOptional: true }))
+}
+
+const mayAlter = ({ statement: { name } }: KeyspaceStep, { text }: CqlName): boolean =>
+  name!.placeholder ? name!.text !== text && !isInternalKeyspace(text) : name!.text === text
+
+function replaySteps(
+  name: string,
+  steps: readonly KeyspaceStep[],
+  context: Pick<ExecutionContext, 'version' | 'defaultRf'>,
+): KeyspaceDraft | undefined {
+  let draft: KeyspaceDraft | undefined
+  for (const { statement, script } of steps) {
+    draft ??= createKeyspaceDraft(statement.name!, statement.span)
+    if (statement.kind === 'create-keyspace' || statement.kind === 'alter-keyspace')
+      applyKeyspaceStatement(draft, statement, {
+        ...context,
+        isRecord: script.isSchemaDump,
+        hasConflict: script.problems.length > 0,
+      })
+    else if (findSystemKeyspace(name, context.version.series)) draft.rejectedDrops.push(statement.name!.span)
+    else draft = undefined
   }
-  return [...drafts.values()]
-    .filter(draft => draft.exists)
-    .map(draft => buildKeyspace(draft, contents.get(draft.name.text) ?? noContents, { cluster, version, scripts }))
+  return draft
+}
+
+function findAcceptedMap(
+  draft: KeyspaceDraft | undefined,
+  steps: readonly KeyspaceStep[],
+): PossibleReplication | undefined {
+  const { statement, applied } = draft?.statements.find(run => run.statement.span === draft.statement) ?? {}
+  if (!statement || !applied || !draft?.replication) return undefined
+  const { isOptional } = steps.find(step => step.statement === statement)!
+  return { statement, replication: draft.replication, isOptional }
 }
 
 interface ExecutionContext {
@@ -132,29 +204,25 @@ interface ExecutionContext {
 }
 
 function applyKeyspaceStatement(
-  drafts: Map<string, KeyspaceDraft>,
+  draft: KeyspaceDraft,
   statement: CqlKeyspaceStatement,
   { version, defaultRf, isRecord, hasConflict }: ExecutionContext,
 ): void {
-  const { name } = statement
-  if (!name || (!isRecord && skipExistingSystemKeyspace(drafts, statement, version))) return
-  const earlier = drafts.get(name.text)
+  if (!isRecord && createsSystemKeyspace(statement, version)) {
+    draft.statements.push({ statement, before: draft.replication, applied: false })
+    return
+  }
   const isCreate = statement.kind === 'create-keyspace'
-  const withoutEarlier = isCreate ? 'none' : undefined
-  const previous = earlier?.exists ? earlier.replication : withoutEarlier
-  const exists = earlier?.exists && earlier.statements.some(({ applied }) => applied)
+  const previous = isCreate && draft.statements.length === 0 ? 'none' : draft.replication
+  const exists = draft.statements.some(({ applied }) => applied)
   const applied =
     (isRecord || hasConflict || isKeyspaceStatementValid(statement, version.series)) && !(isCreate && exists)
   const property = findCqlProperty(statement.properties, 'replication')
   const replication = hasConflict
     ? ({ kind: 'unrecognised', className: '', span: statement.span } as const)
     : (readReplication(property, version.series) ?? readPlaceholderReplication(property))
-  const draft = earlier?.exists === true ? earlier : createKeyspaceDraft(name, statement.span)
-  drafts.set(name.text, draft)
-  const replaces = applied || !draft.statements.some(execution => execution.applied)
   draft.statements.push({ statement, before: previous, applied })
-  if (isCreate && exists && statement.conditional) return
-  if (!replaces) return
+  if (exists && !applied) return
   if (replication) {
     draft.replication = resolveReplication(
       typeof previous === 'object' ? previous : undefined,
@@ -163,29 +231,17 @@ function applyKeyspaceStatement(
       defaultRf,
     )
     draft.statement = statement.span
-    draft.nameSpan = name.span
+    draft.nameSpan = statement.name!.span
   }
   const durable = findCqlProperty(statement.properties, 'durable_writes')
   if (durable?.value?.kind === 'constant') draft.durableWrites = readDurableWrites(durable.value)
 }
 
-/**
- * Records a CREATE of a keyspace that Cassandra has already created as not applied, and returns whether the statement
- * was such a CREATE. Notes are exempt, because they quote the output of DESCRIBE.
- */
-function skipExistingSystemKeyspace(
-  drafts: Map<string, KeyspaceDraft>,
-  statement: CqlKeyspaceStatement,
-  version: CassandraVersion,
-): boolean {
-  const { kind, name, span } = statement
-  if (kind !== 'create-keyspace' || !name || getEmbedding(span.file) === 'notes') return false
-  if (findSystemKeyspace(name.text, version.series)?.kind !== 'replicated') return false
-  const draft = drafts.get(name.text) ?? createKeyspaceDraft(name, span)
-  draft.statements.push({ statement, before: draft.replication, applied: false })
-  drafts.set(name.text, draft)
-  return true
-}
+/** Checks for a CREATE of a keyspace that Cassandra has already created. Notes only quote the output of DESCRIBE. */
+const createsSystemKeyspace = ({ kind, name, span }: CqlKeyspaceStatement, { series }: CassandraVersion): boolean =>
+  kind === 'create-keyspace' &&
+  getEmbedding(span.file) !== 'notes' &&
+  findSystemKeyspace(name!.text, series)?.kind === 'replicated'
 
 /** Reads `replication = ${settings}`: the statement sets the replication, but not even the strategy is known. */
 function readPlaceholderReplication(property: CqlProperty | undefined): CqlReplication | undefined {
@@ -201,42 +257,39 @@ function readDurableWrites({ text, placeholder, span }: CqlConstant): Fact<boole
   return cqlFalseValues.has(word) ? known(false, span) : unknown(`"${text}" is not a boolean`, span)
 }
 
-function dropKeyspace(
-  drafts: Map<string, KeyspaceDraft>,
-  { name, span }: CqlDropOrUse,
-  version: CassandraVersion,
-): void {
-  if (!name) return
-  const draft = drafts.get(name.text)
-  if (findSystemKeyspace(name.text, version.series)) {
-    const systemDraft = draft ?? createKeyspaceDraft(name, span)
-    systemDraft.rejectedDrops.push(name.span)
-    drafts.set(name.text, systemDraft)
-  } else if (draft) {
-    draft.exists = false
-    drafts.delete(name.text)
-  }
-}
-
 function buildKeyspace(
   draft: KeyspaceDraft,
+  possible: readonly PossibleReplication[],
   contents: KeyspaceContents,
   { cluster, version, scripts }: Pick<Keyspace, 'cluster' | 'version' | 'scripts'>,
 ): Keyspace {
   const replication = draft.replication ?? { kind: 'unrecognised', className: '', span: draft.statement }
   const name = toKeyspaceName(draft.name.text)
-  const preempted = findPreemptedCreation({ ...draft, ...contents, name })
-  const rf =
-    preempted?.statement.span === draft.statement &&
-    unknown(`${preempted.run.tool} creates the keyspace with RF 1 before the script that sets it`, replication.span)
+  // Without a CREATE, as for system_auth, no file shows what is in effect if the scripts have not run.
+  const mayBeUnset =
+    possible.length > 0 &&
+    possible.every(
+      ({ isOptional, statement }) =>
+        isOptional && statement.kind === 'alter-keyspace' && !getEmbedding(statement.span.file),
+    )
+  const correct = (map: CqlReplication, statement: Span): CqlReplication => {
+    const preempted = findPreemptedCreation({ ...draft, ...contents, name, statement })
+    const doubt =
+      preempted?.statement.span === statement
+        ? `${preempted.run.tool} creates the keyspace with RF 1 before the script that sets it`
+        : mayBeUnset && `${statement.file.path} may not have run`
+    return doubt
+      ? { kind: 'network-topology', factors: [], otherDatacenters: unknown(doubt, map.span), span: map.span }
+      : map
+  }
+  const rivals = possible.map(map => ({ ...map, replication: correct(map.replication, map.statement.span) }))
   return {
     kind: 'keyspace',
     name,
     nameSpan: draft.nameSpan,
     statement: draft.statement,
-    replication: rf
-      ? { kind: 'network-topology', factors: [], otherDatacenters: rf, span: replication.span }
-      : resolveCompetingDefinitions(replication, draft.statements, draft.statement, cluster),
+    replication: correct(replication, draft.statement),
+    ...resolveCompetingDefinitions(rivals, cluster),
     durableWrites: draft.durableWrites,
     ...contents,
     scripts,

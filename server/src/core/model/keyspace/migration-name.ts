@@ -92,3 +92,6 @@ export function hasChecksum(path: string): boolean {
   const tool = findMigrationName(path)?.tool
   return tool !== undefined && migrationTools[tool].repairCommand !== undefined
 }
+
+/** Flyway runs a script such as `R__views.cql` again whenever its checksum changes. */
+export const isRepeatableScript = (path: string): boolean => baseName(path).startsWith('R__')

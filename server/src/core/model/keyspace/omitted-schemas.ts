@@ -5,7 +5,7 @@ import { isSqlOrText, mentionsKeyspaceStatement } from '../../syntax/cql/schema-
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { classifySourceCodeFile, isVendored } from '../../syntax/source-code/source-role.ts'
 import type { Model } from '../build-model.ts'
-import { findCompetingSchemaFiles } from './competing-definitions.ts'
+import { listRivalFiles } from './competing-definitions.ts'
 import type { SchemaClusterAssignment } from './schema-assignment.ts'
 
 export function listOmittedSchemas(
@@ -19,8 +19,8 @@ export function listOmittedSchemas(
     const role = classifySourceCodeFile(file, dirName(configs.getConfig(file.path).file?.path ?? ''))
     return role === 'application' ? [] : { file: file.path, why: `the keyspace statement is in ${role} code` }
   })
-  const competing = keyspaces.flatMap(({ name, statements, statement, cluster }) =>
-    findCompetingSchemaFiles(statements, statement, cluster).map(file => ({
+  const competing = keyspaces.flatMap(({ name, rivals }) =>
+    listRivalFiles(rivals).map(file => ({
       file,
       why: `the replication of keyspace \`${name}\` is unknown because another statement sets it differently`,
     })),

@@ -17,6 +17,7 @@ import { detectEnvironment } from '../joins/cluster-names.ts'
 import type { Node } from '../node/node.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
 import { listSchemaDatacenters } from './gather-keyspaces.ts'
+import { detectClusterEnvironment } from './possible-replication.ts'
 
 /**
  * The properties of a cluster that schemas are matched against. The cluster itself is assembled later, from its nodes
@@ -52,9 +53,7 @@ export function profileClusterForSchemas(
 ): SchemaMatchCluster {
   const { nodes } = outline
   const datacenters = nodes.map(node => knownValue(node.location.datacenter))
-  const namedEnvironment = detectEnvironment(
-    `${getNodeCassandraYamlPath(nodes[0]!)} ${knownValue(nodes[0]!.clusterName) ?? ''}`,
-  )
+  const namedEnvironment = detectClusterEnvironment(nodes)
   return {
     ...outline,
     name: outline.name.split(' (', 1)[0]!,

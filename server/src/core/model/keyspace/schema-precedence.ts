@@ -81,8 +81,10 @@ function explainSupersession(
     if (placeholder && isEmbedded && outranks(best))
       return `the keyspace name is not a literal, and is assumed to be one that ${getCqlSchemaPath(best.schema)} creates`
   }
-  // An ALTER next to the CREATE makes the replication unknown (see gatherKeyspaces). Any other may never be executed.
+  // A program's ALTER competes with the CREATE (see possible-replication.ts), unless foretell.yaml lists that script.
   const [altered] = isEmbedded ? listAlteredKeyspaces(schema) : []
-  if (!altered || (creators.has(altered.text) && !outranks(creators.get(altered.text)))) return undefined
+  const creator = altered && creators.get(altered.text)
+  const competes = getEmbedding(schema.file) === 'program' && creator?.evidence !== 'stated'
+  if (!altered || (creator && (competes || !outranks(creator)))) return undefined
   return `ALTER KEYSPACE \`${redactWireGuardKeysInName(altered.text)}\` is not in a script, so it may never be executed`
 }

@@ -4,7 +4,7 @@ import { memoize } from '../../cache/memoize.ts'
 import { migrationTools } from '../../catalog/migration-tools.ts'
 import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
-import { findMigrationName } from './migration-name.ts'
+import { findMigrationName, isRepeatableScript } from './migration-name.ts'
 
 /**
  * - `forward`: the script is part of the sequence that produces the schema.
@@ -80,6 +80,15 @@ export function isTrackedMigration(path: string): boolean {
   const name = findMigrationName(path)
   return name !== undefined && (name.tool !== undefined || /\.up\.|migrat|versioned\//i.test(path))
 }
+
+/** Checks whether a tool may have recorded the script, so that an edit fails a checksum or runs it again. */
+export const mayBeRecorded = ({ path, text }: SourceFile): boolean =>
+  isNumberedScript(path) ||
+  isRepeatableScript(path) ||
+  liquibasePattern.test(text) ||
+  /changelog|changeset|liquibase/i.test(path)
+
+const liquibasePattern = /--[ \t]{0,9}(?:liquibase formatted|changeset )/i
 
 /** dbmate, goose, sql-migrate and Pillar keep the rollback in the same file, below this comment. */
 const rollbackSectionPattern = /^--[ \t]*(?:(?:migrate:down|\+goose down|\+migrate down)\b|down:[ \t\r]*$)/im

@@ -1,9 +1,17 @@
 /** How a migration tool runs a folder of scripts: its options, and what it makes of each name. */
 
-import { type MigrationToolName, migrationTools, type ToolOption } from '../../catalog/migration-tools.ts'
+import {
+  type MigrationToolName,
+  migrationTools,
+  type SendFault,
+  type ToolOption,
+} from '../../catalog/migration-tools.ts'
 import { baseName } from '../../source/source-file.ts'
+import type { Span } from '../../source/span.ts'
+import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { type ToolOptions, unseenValue } from '../../syntax/cql/tool-settings.ts'
-import { normalizeVersion } from './migration-name.ts'
+import { findSendFaults } from '../../validation/cql/send-faults.ts'
+import { isRepeatableScript, normalizeVersion } from './migration-name.ts'
 
 export interface ToolRun {
   readonly tool: MigrationToolName
@@ -51,4 +59,26 @@ export function readToolName({ tool }: Pick<ToolRun, 'tool'>, path: string): Too
   const [, digits, title = ''] = namePattern.exec(baseName(path)) ?? []
   const isRollback = rollbackPattern?.test(baseName(path)) ?? false
   return digits === undefined ? undefined : { version: normalizeVersion(digits), title, isRollback }
+}
+
+/** Checks whether the tool skips or refuses a script of its folder because of the name. */
+export const isMisnamed = (run: ToolRun, { file: { path }, template }: ParsedCql): boolean =>
+  !template &&
+  !run.runByHand.includes(path) &&
+  hasDefaults(run, 'prefix', 'separator') &&
+  !(readToolName(run, path) && hasSuffix(run, path))
+
+/** Lists what the tool sends so that Cassandra rejects it, with its place in the script. */
+export function listSendFaults(run: ToolRun, script: ParsedCql): readonly (readonly [SendFault, Span])[] {
+  if (!run.source || !readToolName(run, script.file.path) || script.template || script.problems.length > 0) return []
+  const places = findSendFaults(script)
+  return ['always', findToolValue(run, 'multiStatement'), findToolValue(run, 'driver')]
+    .flatMap(key => migrationTools[run.tool].faults[key ?? ''] ?? [])
+    .flatMap(fault => (places.has(fault) ? [[fault, places.get(fault)!] as const] : []))
+}
+
+/** The tool does not apply such a script, but somebody may have run it by hand. */
+export function mayBeSkipped(run: ToolRun | undefined, script: ParsedCql): boolean {
+  if (!run || (run.tool === 'Flyway' && isRepeatableScript(script.file.path))) return false
+  return isMisnamed(run, script) || listSendFaults(run, script).length > 0
 }

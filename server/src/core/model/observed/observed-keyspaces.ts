@@ -7,8 +7,8 @@ import { isInternalKeyspace } from '../../syntax/cql/schema-dump.ts'
 import type { KeyspaceRecord } from '../../syntax/saved-output/saved-output.ts'
 import type { CqlReplication, CqlReplicationFactor } from '../../validation/cql/replication.ts'
 import type { Cluster, Keyspace } from '../cluster/cluster.ts'
-import { gatherKeyspaces, sortSchemasByExecutionOrder } from '../keyspace/gather-keyspaces.ts'
-import { gatherKeyspaceContents, noContents } from '../keyspace/keyspace-contents.ts'
+import { gatherKeyspaces } from '../keyspace/gather-keyspaces.ts'
+import { noContents } from '../keyspace/keyspace-contents.ts'
 import type { SelectedKeyspaces } from '../keyspace/scripted-operations.ts'
 import { toKeyspaceName } from '../names.ts'
 
@@ -23,8 +23,7 @@ export function listStandaloneKeyspaces(
   version: Cluster['version'],
   selected: SelectedKeyspaces,
 ): readonly Keyspace[] {
-  const contents = gatherKeyspaceContents(sortSchemasByExecutionOrder(schemas), selected)
-  const declared = gatherKeyspaces(schemas, undefined, version, contents)
+  const declared = gatherKeyspaces(schemas, undefined, version, { selected })
   const others = records.filter(({ name }) => !declared.some(keyspace => keyspace.name === name.value))
   return [...declared, ...toKeyspaces(others, undefined, version)]
 }

@@ -5,13 +5,14 @@ import { sumBy } from '../../collections/lists.ts'
 import { knownValue } from '../../source/fact.ts'
 import { inputLimits } from '../../source/limits.ts'
 import { dirName } from '../../source/source-file.ts'
-import { located } from '../../source/span.ts'
+import { getSpanKey, located } from '../../source/span.ts'
 import { isInternalKeyspace } from '../../syntax/cql/schema-dump.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { findCqlProperty, readFactorFact } from '../../validation/cql/replication-map.ts'
 import { type Keyspace, unnamedDatacenter } from '../cluster/cluster.ts'
-import { normalizeReplication } from '../keyspace/competing-definitions.ts'
+import { listPossibleKeyspaces, normalizeReplication } from '../keyspace/competing-definitions.ts'
 import { findReplicationStatement } from '../keyspace/keyspace-validation.ts'
+import { compareStrength } from '../keyspace/possible-replication.ts'
 import { getCqlSchemaPath } from '../keyspace/schema-precedence.ts'
 import { isNumberedScript } from '../keyspace/schema-scripts.ts'
 
@@ -60,12 +61,14 @@ export function groupKeyspaces(
 ): readonly KeyspaceGroup[] {
   const all = listVariants(schemas)
     .flatMap(gather)
+    .flatMap(listPossibleKeyspaces)
     .filter(({ name, isSystem, replication }) => !isSystem && !isInternalKeyspace(name) && replication.kind !== 'local')
-  const keyspaces = [...groupBy(all, ({ statement }) => statement).values()].map(([first]) =>
-    acceptPlaceholderNames(first!),
+  const keyspaces = [...groupBy(all, ({ name, statement }) => `${name} ${getSpanKey(statement)}`).values()].map(
+    ([first]) => acceptPlaceholderNames(first!),
   )
   const groups = new Map<string, Keyspace[]>()
-  for (const keyspace of keyspaces.filter(countReplicas)) {
+  const byName = [...groupBy(keyspaces.filter(countReplicas), ({ name }) => name).values()]
+  for (const keyspace of byName.flatMap(variants => variants.toSorted(compareStrength))) {
     const datacenters = JSON.stringify([...countReplicas(keyspace)!.keys()].sort())
     let copy = 0
     while (groups.get(`${datacenters} ${copy}`)?.some(({ name }) => name === keyspace.name)) copy++
@@ -79,7 +82,11 @@ export function groupKeyspaces(
     const mayBeMember = ({ name, replication }: Keyspace): boolean =>
       !members.some(member => member.name === name) &&
       listFactors(replication).some(([datacenter]) => datacenter === unnamedDatacenter || sizes.has(datacenter))
-    return { sizes, keyspaces: members, unknownKeyspaces: unknown.filter(mayBeMember) }
+    const marked = members.map(member => ({
+      ...member,
+      unknownRival: unknown.find(({ name }) => name === member.name)?.statement,
+    }))
+    return { sizes, keyspaces: marked, unknownKeyspaces: unknown.filter(mayBeMember) }
   })
 }
 

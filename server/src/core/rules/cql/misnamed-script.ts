@@ -9,8 +9,8 @@ import { findToolRun } from '../../model/keyspace/scripted-operations.ts'
 import type { TableCatalog } from '../../model/keyspace/table-catalog.ts'
 import {
   findToolValue,
-  hasDefaults,
   hasSuffix,
+  isMisnamed,
   listToolValues,
   readToolName,
   type ToolRun,
@@ -63,9 +63,8 @@ ALTER TABLE orders ADD note text;
   *check({ parsed, tables }) {
     const { path } = parsed.file
     const run = findToolRun(tables?.selected, path)
-    if (parsed.kind !== 'cql' || !run || parsed.template || run.runByHand.includes(path)) return
+    if (parsed.kind !== 'cql' || !run || !isMisnamed(run, parsed)) return
     const isInScheme = readToolName(run, path) !== undefined
-    if ((isInScheme && hasSuffix(run, path)) || !hasDefaults(run, 'prefix', 'separator')) return
     const refuses =
       hasSuffix(run, path) &&
       (migrationTools[run.tool].misnamed === 'refuses' || findToolValue(run, 'refusesNames') === 'true')

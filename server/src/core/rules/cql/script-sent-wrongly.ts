@@ -1,10 +1,9 @@
 /** Reports valid CQL that a migration tool splits or sends so that Cassandra rejects it. */
 
-import { migrationTools, type SendFault } from '../../catalog/migration-tools.ts'
+import type { SendFault } from '../../catalog/migration-tools.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { findToolRun } from '../../model/keyspace/scripted-operations.ts'
-import { findToolValue, readToolName } from '../../model/keyspace/tool-runs.ts'
-import { findSendFaults } from '../../validation/cql/send-faults.ts'
+import { listSendFaults, readToolName } from '../../model/keyspace/tool-runs.ts'
 import { defineRule } from '../rule.ts'
 import { describeToolSource, toolMeasurement } from '../shared/migration-tools.ts'
 
@@ -68,21 +67,18 @@ CREATE TABLE carts (id uuid PRIMARY KEY);
   *check({ parsed, tables }) {
     const run = findToolRun(tables?.selected, parsed.file.path)
     const name = run?.source && readToolName(run, parsed.file.path)
-    if (parsed.kind !== 'cql' || !name || parsed.template || parsed.problems.length > 0) return
+    if (parsed.kind !== 'cql' || !name) return
     if (parsed.file.readError !== undefined || parsed.encryption) return
     const count = parsed.statements.length + parsed.dataExtents.length / 3
     // `migrate create` writes an empty rollback, and many are never filled in.
     if (name.isRollback && count === 0) return
-    const places = findSendFaults(parsed)
-    const faults = ['always', findToolValue(run, 'multiStatement'), findToolValue(run, 'driver')]
-      .flatMap(key => migrationTools[run.tool].faults[key ?? ''] ?? [])
-      .filter(fault => places.has(fault))
-    for (const fault of faults) {
+    const faults = listSendFaults(run, parsed)
+    for (const [fault, span] of faults) {
       // Without its USE or its command of cqlsh, this script has only one statement.
       if (fault === 'second-statement' && faults.length > 1 && count === 2) continue
       const [reason, help] = descriptions[fault]
       yield {
-        span: places.get(fault)!,
+        span,
         headline: `${run.tool} will fail on this script because ${reason}`,
         detail: describeToolSource(run),
         help,

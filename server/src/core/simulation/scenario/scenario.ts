@@ -13,6 +13,7 @@ import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { describeAssumedPlaces, listAssumedClientSettings } from '../../model/client/assumed-settings.ts'
 import type { Cluster, Datacenter, Keyspace } from '../../model/cluster/cluster.ts'
+import { describeRivals, listPossibleKeyspaces } from '../../model/keyspace/competing-definitions.ts'
 import {
   authKeyspaceName,
   findLoginWorkload,
@@ -25,6 +26,7 @@ import { type DerivedReplication, deriveReplication } from '../../model/observed
 import { getRunningCluster } from '../../model/observed/running-cluster.ts'
 import { growSketch } from '../../model/sketch/build-sketches.ts'
 import { absent, known } from '../../source/fact.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
 import { located, type Span } from '../../source/span.ts'
 import type { CqlReplication } from '../../validation/cql/replication.ts'
 import { assumeDatacenters } from './assumed-datacenter.ts'
@@ -63,6 +65,11 @@ export interface Scenario {
   readonly derived: DerivedReplication | undefined
   /** Keyspaces that cannot be simulated, each with the reason as a clause. */
   readonly skippedKeyspaces: ReadonlyMap<string, string>
+  /**
+   * The further readings of the keyspaces whose maps compete, while `cluster` has the one with the fewest replicas.
+   * Such a keyspace also counts as skipped, except in a verdict on which all its readings agree.
+   */
+  readonly rivalKeyspaces: readonly Keyspace[]
   /** Some nodes are in the placeholder datacenter, which has no clients. */
   readonly hasUnplacedNodes: boolean
   /** Undefined without authentication, or if `system_auth` cannot be simulated. */
@@ -105,14 +112,17 @@ const getCachedScenario = memoizeByKey((given: Cluster, key: string): Scenario =
   const chosen = chooseReplications(original, cluster, requested, options.keyspaces)
   const { replications, isAssumed, derived } = chosen
   const skippedKeyspaces = new Map<string, string>()
+  const rivalKeyspaces: Keyspace[] = []
   for (const name of new Set([...original.keyspaces.map(({ name }) => name), ...replications.keys()])) {
     const keyspace = buildKeyspace(original, owner, name, replications.get(name))
     const reason = findSkipReason(keyspace, cluster)
     if (reason !== undefined) skippedKeyspaces.set(name, reason)
-    if (!needsUnplacedNodes(keyspace, cluster)) keyspaces.push(keyspace)
+    const [shown = keyspace, ...others] = listReadings(keyspace, cluster)
+    if (!needsUnplacedNodes(shown, cluster)) keyspaces.push(shown)
+    rivalKeyspaces.push(...others)
   }
   const [changed] = replications.values()
-  const isUnchanged = !placement && replications.size === 0
+  const isUnchanged = !placement && replications.size + rivalKeyspaces.length === 0
   const snapshot = getSnapshotState(original, options.allUp === true)
   const buildLogins = (workload: LoginWorkload | undefined) =>
     workload && !skippedKeyspaces.has(authKeyspaceName)
@@ -133,12 +143,14 @@ const getCachedScenario = memoizeByKey((given: Cluster, key: string): Scenario =
       ...(original.hasAssumedNodes ? [assumedNodesNotice] : []),
       ...(snapshot ? listSnapshotNotices(snapshot) : []),
       ...describeReplications(original, chosen),
+      ...keyspaces.filter(({ name }) => rivalKeyspaces.some(rival => rival.name === name)).map(describeReading),
       ...(placement ? [placement.assumption] : []),
     ],
     assumedKeyspaces: new Set(isAssumed ? replications.keys() : []),
     substitute: changed,
     derived,
     skippedKeyspaces,
+    rivalKeyspaces,
     hasUnplacedNodes: placement?.hasUnplacedNodes ?? false,
     logins: buildLogins(findLoginWorkload(original)),
     possibleLogins,
@@ -193,7 +205,7 @@ function chooseReplications(
   }
   if (selected?.includes(authKeyspaceName) && logins && !logins.keyspace)
     return replace([authKeyspaceName], createSimpleStrategy(logins.defaultRf))
-  const hasSchema = userKeyspaces.some(keyspace => findSkipReason({ ...keyspace, cluster }, cluster) === undefined)
+  const hasSchema = userKeyspaces.some(keyspace => listReadings({ ...keyspace, cluster }, cluster).length > 0)
   const replication = replicateInEachDatacenter(cluster, ({ nodes }) => Math.min(assumedFactor, nodes.length))
   const names = hasSchema ? [] : listAssumedKeyspaceNames(original)
   const derived = hasSchema ? undefined : deriveReplication(original)
@@ -254,7 +266,7 @@ function buildKeyspace(
   return {
     ...keyspace,
     cluster: owner,
-    replication: replication ? toCqlReplication(replication, span) : keyspace.replication,
+    ...(replication && { replication: toCqlReplication(replication, span), rivals: undefined }),
   }
 }
 
@@ -267,7 +279,17 @@ function toCqlReplication(replication: RingReplication, span: Span): CqlReplicat
   return { kind: 'network-topology', factors, otherDatacenters: absent, span }
 }
 
+/** Lists a user keyspace with each map that may be in effect, if all of them can be simulated. */
+function listReadings(keyspace: Keyspace, cluster: Cluster): readonly Keyspace[] {
+  const readings = keyspace.isSystem ? [] : listPossibleKeyspaces(keyspace)
+  return readings.every(reading => findSkipReason(reading, cluster) === undefined) ? readings : []
+}
+
+const describeReading = ({ name, statement }: Keyspace): string =>
+  `Each replication that keyspace ${name} may have is tried. The numbers are for the one in ${resolveOrigin(statement).file.path}.`
+
 function findSkipReason(keyspace: Keyspace, cluster: Cluster): string | undefined {
+  if (keyspace.rivals) return describeRivals(keyspace.rivals, cluster)
   const result = toAnalysisReplication(keyspace)
   if (!result.ok) return `its replication is unknown (${result.error})`
   const replication = result.value

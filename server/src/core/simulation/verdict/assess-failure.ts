@@ -6,7 +6,7 @@
 import type { FailureKind } from '../../analysis/network/failure-kinds.ts'
 import type { Failure } from '../../analysis/network/reachability.ts'
 import { isAnythingDown, noFailure } from '../../analysis/network/reachability.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
+import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { listClusterAssumptions } from '../../model/joins/describe-basis.ts'
 import { getNodeKeyspaceSettings } from '../../model/keyspace/keyspace-settings.ts'
 import { superuserReadLevel } from '../../model/keyspace/logins.ts'
@@ -21,7 +21,7 @@ import type { SimulatedFailure } from '../assessment/simulated-failure.ts'
 import { findOutcome } from '../assessment/simulated-failure.ts'
 import { type ExpectedRequests, listExpectedRequests, listLoginRequests } from '../requests/expected-requests.ts'
 import { hasUnknownUser } from '../requests/role-levels.ts'
-import type { RequestSelection } from '../requests/select-requests.ts'
+import { type RequestSelection, selectKeyspaceRequests } from '../requests/select-requests.ts'
 import type { ExpectedRequest } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import type { LoginScenario, Scenario } from '../scenario/scenario.ts'
@@ -84,7 +84,7 @@ export interface Assessment {
 export function assessFailure(subject: AssessedCluster, failure: Failure, onlyCertain = false): Assessment {
   const { scenario, expected } = subject
   const simulated = { basis: scenario, failure, onlyCertain }
-  const requests = assessRequests(subject, simulated, expected.requests)
+  const { requests, settled } = assessEachReplication(subject, simulated)
   const assessLogins = (logins: LoginScenario): readonly RequestResult[] => {
     const moved = requests.filter(({ client, outcome }) => outcome.clientDatacenter !== client)
     const targets = moved.map(({ outcome }) => outcome.clientDatacenter)
@@ -100,11 +100,13 @@ export function assessFailure(subject: AssessedCluster, failure: Failure, onlyCe
   const withoutZone = listNodesWithoutZone(getClusterAnalysisInput(scenario.cluster).topology, failure)
   const failsForPendingReplicas = requests.some(({ result, outcome }) => result === 'fails' && outcome.changingNodes)
   const doubts: readonly Doubt[] = [
-    ...subject.doubts.filter(doubt =>
-      doubt.reason === 'saved-error'
-        ? !doubt.isExplained || judgeResults(results) !== 'fails'
-        : doubt.reason !== 'stalled-join' || !failsForPendingReplicas,
-    ),
+    ...subject.doubts
+      .filter(doubt => doubt.reason !== 'skipped-keyspace' || !settled.has(doubt.keyspace))
+      .filter(doubt =>
+        doubt.reason === 'saved-error'
+          ? !doubt.isExplained || judgeResults(results) !== 'fails'
+          : doubt.reason !== 'stalled-join' || !failsForPendingReplicas,
+      ),
     // Saved output never shows the authenticator, so a scenario states it as an assumption instead.
     ...(mayBlockLogins && hasUnknownAuthenticator(scenario.cluster)
       ? [{ reason: 'unknown-authentication' } as const]
@@ -116,6 +118,32 @@ export function assessFailure(subject: AssessedCluster, failure: Failure, onlyCe
   const result = findWorstVerdict([judgeResults(results), isComplete ? 'ok' : 'unknown'])
   const assumesOrdinaryRole = result === 'ok' && !mayBlockLogins && failsForSuperuser(scenario, simulated, requests)
   return { result, results, doubts, mayBlockLogins, assumesOrdinaryRole }
+}
+
+/** Assesses the expected requests. A keyspace whose maps compete is `settled` if all of them give the same verdict. */
+function assessEachReplication(
+  subject: AssessedCluster,
+  simulated: SimulatedFailure,
+): { readonly requests: readonly RequestResult[]; readonly settled: ReadonlySet<string> } {
+  const { scenario, expected, selection } = subject
+  const shown = assessRequests(subject, simulated, expected.requests)
+  const agrees = (rival: Keyspace): boolean => {
+    const own = shown.filter(({ keyspace }) => keyspace === rival.name)
+    const requests = selectKeyspaceRequests(rival, selection)
+    const results = assessRequests(subject, simulated, requests)
+    // Clients in a further datacenter would add logins, or a switch that the gate does not accept.
+    const addsDemand = (result: RequestResult): boolean =>
+      (isAssumedToSwitch(result) || !!(scenario.logins ?? scenario.possibleLogins)) &&
+      !shown.some(({ client }) => client === result.client)
+    return (
+      results.length === requests.length && judgeResults(results) === judgeResults(own) && !results.some(addsDemand)
+    )
+  }
+  const open = new Set<string>(scenario.rivalKeyspaces.flatMap(rival => (agrees(rival) ? [] : rival.name)))
+  return {
+    requests: shown.map(result => (open.has(result.keyspace) ? castDoubt(result) : result)),
+    settled: new Set(scenario.rivalKeyspaces.flatMap(({ name }) => (open.has(name) ? [] : name))),
+  }
 }
 
 function markChronic(subject: AssessedCluster, simulated: SimulatedFailure, result: RequestResult): RequestResult {

@@ -50,7 +50,8 @@ export function* computeScorecard(subject: AssessedCluster): Task<Scorecard> {
   const { simulated } = getClusterAnalysisInput(scenario.cluster)
   const logins = scenario.logins ?? scenario.possibleLogins
   const requests = [...expected.requests, ...(logins ? listLoginRequests(scenario.cluster, logins) : [])]
-  const dependsOnTokens = requests.some(request => distinguishesNodes(scenario, request))
+  const dependsOnTokens =
+    scenario.rivalKeyspaces.length > 0 || requests.some(request => distinguishesNodes(scenario, request))
   const current = assessFailure(subject, addDownNodes(scenario, noFailure))
   // If a request fails already, the first failure is likely to show that too.
   const seeksNew = failsOnlyAsAlways(scenario, current)

@@ -157,6 +157,8 @@ export interface ParsedCql {
   readonly isSchemaDump: boolean
   /** Its title has a word such as `undo`, but no script with its number exists that it could undo. */
   readonly isOwnStep?: true
+  /** In a `diff`, it has an ALTER KEYSPACE that the base lacks, so it runs after the scripts of the base. */
+  readonly isNew?: true
   /**
    * Unresolved merge conflicts. Syntax errors depend on the Cassandra version and are found in validation/cql/grammar.
    */

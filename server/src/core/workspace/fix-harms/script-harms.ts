@@ -6,7 +6,7 @@ import { countLeading, unique } from '../../collections/lists.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName, findLoginWorkload } from '../../model/keyspace/logins.ts'
 import { findResidencyBreach } from '../../model/keyspace/residency.ts'
-import { isNumberedScript } from '../../model/keyspace/schema-scripts.ts'
+import { mayBeRecorded } from '../../model/keyspace/schema-scripts.ts'
 import { listObservedKeyspaces } from '../../model/observed/observed-keyspaces.ts'
 import type { ProjectConfig } from '../../model/project-config/project-config.ts'
 import type { FixHarm } from '../../rules/fix-harm.ts'
@@ -52,9 +52,7 @@ export function listScriptHarms(edits: readonly TextEdit[], target: ScriptTarget
     ...(objects.length > 0 ? [{ kind: 'deletes-data', objects } as const] : []),
     ...listResidencyBreaches(before, after, target),
     ...listMovedKeyspaces(before, after, target),
-    ...(isNumberedScript(file.path) && !getEmbedding(file)
-      ? [{ kind: 'edits-migration', path: file.path } as const]
-      : []),
+    ...(mayBeRecorded(file) && !getEmbedding(file) ? [{ kind: 'edits-migration', path: file.path } as const] : []),
   ]
 }
 
