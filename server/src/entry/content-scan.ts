@@ -10,6 +10,7 @@ import { detectEncoding } from '../core/source/file-encoding.ts'
 import {
   candidateStartLength,
   getOutputSearchLength,
+  isKafkaSink,
   isRelevantSource,
   isSavedOutputCandidate,
   isSchemaCandidate,
@@ -48,6 +49,7 @@ function searchFile(path: string, descriptor: number): boolean {
   const length = mayHaveSchema ? candidateStartLength : Math.min(outputLength, candidateStartLength)
   let bytes = readPart(descriptor, 0, length)
   const start = toSearchText(bytes)
+  if (isKafkaSink(path, start)) return true
   if ((mayHaveSchema && isRelevantSource(path, start)) || mentionsSavedOutput(start.slice(0, outputLength))) return true
   if (mayHaveSchema && bytes.length === length && isSearchedToEnd(path, start))
     return fstatSync(descriptor).size <= maxFileSize && isRelevantSource(path, toSearchText(readBytes(path)))

@@ -84,6 +84,7 @@ import clientLocalhostInContainer from './client/localhost-in-container.ts'
 import clientNoLocalReplicas from './client/no-local-replicas.ts'
 import clientQueryRejected from './client/query-rejected.ts'
 import clientRemoteCoordinators from './client/remote-coordinators.ts'
+import clientSetterDiscarded from './client/setter-discarded.ts'
 import clientSettingIgnored from './client/setting-ignored.ts'
 import clientStaleReadsAfterFailover from './client/stale-reads-after-failover.ts'
 import clientTimeoutTooShort from './client/timeout-too-short.ts'
@@ -473,6 +474,7 @@ export const allRules: readonly AnyRule[] = [
   clientNoLocalReplicas,
   clientQueryRejected,
   clientRemoteCoordinators,
+  clientSetterDiscarded,
   clientSettingIgnored,
   clientStaleReadsAfterFailover,
   clientTimeoutTooShort,

@@ -24,6 +24,12 @@ export const isClientFileCandidate = (path: string): boolean =>
 const configPathPattern = /\.(?:ya?ml|properties|conf|json|service|ini|env|tf|j2|tpl)$|(?:^|\/)\.env\b/
 const frameworkPattern =
   /(?:spring[._](?:data[._])?|quarkus[._])cassandra[._](?!repositories)|datastax-java-driver|(?:akka|pekko)\.persistence\.cassandra|spark\.cassandra\.connection\.host/gi
+/** The classes of Kafka Connect that write to Cassandra. */
+const sinkPattern = /(?:Cassandra(?:sink)?|Cql|Dse)SinkConnector/g
+
+export const isKafkaSink = (path: string, text: string): boolean =>
+  path.endsWith('.json') && text.search(sinkPattern) >= 0
+
 const contactPointsPattern = /contact[-_]?points?/gi
 /** The variables through which applications commonly find a cluster. Nodes and scripts use some of them too. */
 const variablePattern =
@@ -49,6 +55,7 @@ export const listClientMentions: (file: SourceFile) => readonly Span[] = memoize
     /(?:^|\/)templates\/[^/]{1,99}\.ya?ml$/.test(path)
   const offsets = [
     ...find(frameworkPattern),
+    ...find(sinkPattern),
     ...(isTool || isScript ? [] : find(contactPointsPattern).filter(isAboutCassandra)),
     ...(isTool || !startsProgram ? [] : find(variablePattern).filter(offset => text.startsWith('CASSANDRA', offset))),
   ]

@@ -10,6 +10,7 @@ import { isJanusGraphConfigName, isSpringConfigName, parseClientConfig } from '.
 import {
   isBuildFile,
   isClientFileCandidate,
+  isKafkaSink,
   listClientMentions,
   listKeysInCode,
   mayBeImportVariant,
@@ -56,7 +57,7 @@ import { parseCassandraYaml } from './yaml/cassandra-yaml.ts'
 import { looksLikeCassandraYaml } from './yaml/cassandra-yaml-detection.ts'
 import { parseForetellYaml } from './yaml/foretell-yaml.ts'
 
-export { getOutputSearchLength, isSavedOutputCandidate, mentionsSavedOutput }
+export { getOutputSearchLength, isKafkaSink, isSavedOutputCandidate, mentionsSavedOutput }
 
 export type FileKind = ParsedFile['kind']
 
@@ -170,7 +171,7 @@ const isAlwaysKept = (path: string): boolean =>
 /** Returns whether a file that was read only because it might declare something turns out to be irrelevant. */
 export function isIrrelevantFile(file: SourceFile): boolean {
   const { path } = file
-  if (file.readError !== undefined || isAlwaysKept(path)) return false
+  if (file.readError !== undefined || isAlwaysKept(path) || isKafkaSink(path, file.text)) return false
   if (isDependencyList(path)) return !findDriverDependency(file)
   if (isPrivateKeyName(path)) return !findFileKey(file)
   if (isSavedOutputCandidate(path) && mentionsSavedOutput(file.text.slice(0, getOutputSearchLength(path)))) return false

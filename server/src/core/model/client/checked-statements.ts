@@ -6,7 +6,7 @@ import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { unique } from '../../collections/lists.ts'
 import { containsControlStructure } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import type { Span } from '../../source/span.ts'
+import type { Located, Span } from '../../source/span.ts'
 import type { CqlTableName } from '../../syntax/cql/query-tree.ts'
 import { type CqlQuery, listSingleQueries } from '../../syntax/cql/query-tree.ts'
 import { type CodeStatement, findCodeStatements, findDriverUse } from '../../syntax/source-code/driver-use.ts'
@@ -222,6 +222,10 @@ const checkFile = memoize((subject: Subject): readonly CheckedStatement[] => {
   const keyspace = findFileKeyspace(file)
   return findCodeStatements(file).statements.flatMap(statement => checkStatement(statement, subject, keyspace) ?? [])
 })
+
+/** Lists the setters in an application's file whose result is thrown away, each with the variable of its statement. */
+export const listLostSettings = ({ parsed, tables }: Subject): readonly Located<string>[] =>
+  (tables && findDriverUse(parsed.file)?.discardedSetters) ?? []
 
 export function countQueries(subjects: readonly FileSubject[]): QueryCount {
   const statements = subjects.flatMap(checkStatements)

@@ -4,6 +4,7 @@ import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { knownValue } from '../../source/fact.ts'
+import { containsPlaceholder } from '../../source/placeholder.ts'
 import type { Span } from '../../source/span.ts'
 import { type CqlTableName, listSingleQueries } from '../../syntax/cql/query-tree.ts'
 import type { StatementForm } from '../../syntax/source-code/code-statements.ts'
@@ -12,8 +13,14 @@ import { mayBeSql } from '../../syntax/source-code/query-recipient.ts'
 import { classifyQuery, type QueryClass } from '../../validation/cql/query/classify-query.ts'
 import type { Cluster, Keyspace } from '../cluster/cluster.ts'
 import { createTableLookup } from '../keyspace/table-lookup.ts'
-import { type Client, type ExecutionProfile, isStated } from './client.ts'
-import { findTruncatedTable, getStatementText, locateInStatement, parseStatement } from './statement-text.ts'
+import type { Client, ExecutionProfile } from './client.ts'
+import {
+  findTruncatedTable,
+  getStatementText,
+  isInStatement,
+  locateInStatement,
+  parseStatement,
+} from './statement-text.ts'
 
 export interface ClientStatement {
   readonly code: CodeStatement
@@ -65,16 +72,24 @@ const mayChooseLocalSerial = memoize((client: Client): boolean => {
 const hasTable = ({ tables }: Keyspace, table: CqlTableName | undefined): boolean =>
   tables.some(({ name }) => name.value === table?.name.text)
 
-const findSessionKeyspace = memoize(({ keyspace, statements = [] }: Client): string | undefined => {
+const isSystemName = (name = ''): boolean => /^system(?:_|$)/.test(name)
+
+const findUsedKeyspace = memoize(({ statements = [] }: Client): string | undefined => {
   const used = statements.flatMap(
     code => /^\s{0,99}use (\w{1,48});?\s{0,99}$/i.exec(getStatementText(code)?.text ?? '')?.[1] ?? [],
   )
-  return knownValue(keyspace) ?? (unique(used).length === 1 ? used[0]!.toLowerCase() : undefined)
+  return unique(used).length === 1 ? used[0]!.toLowerCase() : undefined
 })
 
 function findKeyspaceName({ keyspaces }: Cluster, client: Client, table: CqlTableName | undefined): string | undefined {
-  if (table?.keyspace && table.keyspace.kind !== 'placeholder') return table.keyspace.text
-  const session = findSessionKeyspace(client)
+  // A name that no keyspace has may be that of one whose CREATE has a placeholder.
+  const isSettled = (name: string | undefined) =>
+    isSystemName(name) ||
+    keyspaces.some(keyspace => keyspace.name === name) ||
+    !keyspaces.some(keyspace => containsPlaceholder(keyspace.name))
+  if (table?.keyspace && table.keyspace.kind !== 'placeholder' && isSettled(table.keyspace.text))
+    return table.keyspace.text
+  const session = knownValue(client.keyspace) ?? [findUsedKeyspace(client)].find(isSettled)
   const [only, second] = keyspaces.filter(keyspace => hasTable(keyspace, table))
   const owner = second ? undefined : only?.name
   return table?.keyspace ? (owner ?? session) : (session ?? owner)
@@ -113,13 +128,17 @@ function readStatement(cluster: Cluster, client: Client, code: CodeStatement): r
     const keyspace = cluster.keyspaces.find(candidate => candidate.name === name)
     const findTable = keyspace && createTableLookup(cluster.tables, { keyspace: name })
     const queryClass =
-      code.form && (!query || error) ? classesByForm[code.form] : query && classifyQuery(query, findTable)
+      code.form && (!query || error || code.hasImportedCondition)
+        ? classesByForm[code.form]
+        : query && classifyQuery(query, findTable)
     const isKnown = keyspace && table && (hasTable(keyspace, table) || findTable!(table))
-    if (!queryClass || !isForCassandra(code, !!isKnown) || /^system(?:_|$)/.test(name ?? '')) return []
+    if (!queryClass || !isForCassandra(code, !!isKnown) || isSystemName(name)) return []
+    const span = locateInStatement(code, parts.find(({ clauses }) => clauses.IF)?.clauses.IF ?? query?.verb)
     return {
       code,
       client,
-      span: locateInStatement(code, parts.find(({ clauses }) => clauses.IF)?.clauses.IF ?? query?.verb),
+      // Several statements may share a constant.
+      span: isInStatement(code, span) ? span : code.span,
       queryClass,
       table: (parts.length <= 1 && table?.name.kind !== 'placeholder' && table?.name.text) || undefined,
       keyspace: name,
@@ -135,23 +154,6 @@ const indexStatements = memoize((cluster: Cluster) =>
 
 export const listClientStatements = (cluster: Cluster, client: Client): readonly ClientStatement[] =>
   indexStatements(cluster.sameClientsAs ?? cluster)(client)
-
-/**
- * Checks whether the code shows that no request is sent at the driver's default of LOCAL_ONE. Any other default level
- * was chosen for some requests, so it counts even if they are not found.
- */
-export function leavesDefaultUnused(cluster: Cluster, client: Client): boolean {
-  const { setsEveryLevel, format, profiles, statements = [] } = client
-  if (!setsEveryLevel || (format !== 'hocon' && format !== 'code')) return false
-  const found = listClientStatements(cluster, client)
-  const hasOwnLevel = (statement: ClientStatement): boolean =>
-    !statement.code.form &&
-    !isTransaction(statement) &&
-    statement.keyspace !== undefined &&
-    statement.profiles.some(({ origin, consistency }) => origin && isStated(consistency))
-  const isDefault = knownValue(profiles[0].consistency) === 'LOCAL_ONE' && !isStated(profiles[0].serialConsistency)
-  return isDefault && found.length > 0 && found.length >= statements.length && found.every(hasOwnLevel)
-}
 
 const indexKeyspaces = memoize((statements: readonly ClientStatement[]) => {
   const byLevel = new Map<Span | 'all', Set<string | undefined>>()

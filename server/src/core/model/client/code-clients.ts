@@ -25,6 +25,7 @@ import { type CodeEnvironment, listEnvironments, toSetting } from './code-enviro
 import { addRouting, applyBuilders, readPolicyClass } from './code-routing.ts'
 import { isExampleFile } from './contact-nodes.ts'
 import { toStoredName } from './driver-settings.ts'
+import { createConditionMarker } from './imported-conditions.ts'
 import type { QueryFiles } from './loaded-statements.ts'
 import { listLoadedStatements } from './loaded-statements.ts'
 import { locateOnHost } from './local-contact-points.ts'
@@ -47,7 +48,11 @@ export function addCodeClients(
     classifySourceCodeFile(file, dirName(configs.getConfig(file.path).file?.path ?? '')) === 'application'
   const found = files.flatMap(file => findDriverUse(file) ?? []).filter(({ span }) => isApplication(span.file))
   const loaded = found.map(use => listLoadedStatements(use, sources.queryFiles))
-  const uses = found.map((use, index) => ({ ...use, statements: [...use.statements, ...loaded[index]!.statements] }))
+  const markCondition = createConditionMarker(files)
+  const uses = found.map((use, index) => ({
+    ...use,
+    statements: [...use.statements.map(markCondition), ...loaded[index]!.statements],
+  }))
   const created = new Map(uses.map(use => [use, createClients(use, configured, sources)]))
   const clients = [...configured, ...[...created.values()].flatMap(list => list ?? [])]
   const added = new Map<Client, DriverUse[]>()
@@ -360,6 +365,5 @@ function addRequests(client: Client, use: DriverUse, environments: readonly Code
     ...client,
     profiles: [...client.profiles, ...added],
     statements: unique([...(client.statements ?? []), ...use.statements]),
-    setsEveryLevel: client.setsEveryLevel !== false && use.setsEveryLevel === true,
   }
 }

@@ -115,7 +115,14 @@ const readStatements = memoize((parsed: ParsedFile): readonly CodeStatement[] =>
     const text = file.text.slice(start, end)
     const form = findStatementForm(text)
     const shape = `${form} ${/^insert/i.test(text) ? text.split('(', 1)[0] : text}`
-    const string = { start, end, parts: [{ kind: 'text', start, end }], callee: undefined, isDocstring: false } as const
+    const string = {
+      start,
+      end,
+      parts: [{ kind: 'text', start, end }],
+      constants: [],
+      callee: undefined,
+      isDocstring: false,
+    } as const
     if (!byShape.has(shape)) byShape.set(shape, { ...loaded, span: createSpan(file, start, end), string, form })
   }
   return [...byShape.values()]

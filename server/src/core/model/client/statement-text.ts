@@ -63,8 +63,21 @@ export function findTruncatedTable(statement: CodeStatement): CqlTableName | und
   return name ? parseCqlQuery(`SELECT * FROM ${name}`, latestStableSeries)?.query.table : undefined
 }
 
+/** Returns false for a place in one of the statement's constants. */
+export const isInStatement = ({ span, string }: CodeStatement, { start, end }: Span): boolean =>
+  !string?.constants.length || (span.start <= start && end <= span.end)
+
 /** Maps a range of the CQL to the source file. Without one, returns the whole statement. */
 export function locateInStatement(statement: CodeStatement, range: CqlRange | undefined): Span {
   const cql = getStatementText(statement)
-  return (cql && range && findMappedSpan(sliceMappedText(cql, range.start, range.end))) ?? statement.span
+  const slice = cql && range && sliceMappedText(cql, range.start, range.end)
+  const span = slice && findMappedSpan(slice)
+  // A range that starts in one constant and ends in another would cover the code between them.
+  return span && (isInStatement(statement, span) || slice.segments.length === 1) ? span : statement.span
+}
+
+/** Checks that a span is inside one literal. A fix must not replace the name of a constant. */
+export function isEditable(statement: CodeStatement, span: Span): boolean {
+  const { parts = [] } = statement.string ?? {}
+  return parts.some(({ kind, start, end }) => kind === 'text' && start <= span.start && span.end <= end)
 }

@@ -8,7 +8,12 @@ import type { SkippedInput } from '../../deployments/skipped-input.ts'
 import { listOriginFiles, resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName, dirName, isInFolder, type SourceFile } from '../../source/source-file.ts'
 import { getSpanText, type Span } from '../../source/span.ts'
-import { hasClientVariable, listClientMentions, operatorToolPattern } from '../../syntax/client-mentions.ts'
+import {
+  hasClientVariable,
+  isKafkaSink,
+  listClientMentions,
+  operatorToolPattern,
+} from '../../syntax/client-mentions.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { classifySourceCodeFile } from '../../syntax/source-code/source-role.ts'
 import { detectUnreadForm } from '../../syntax/unread-forms.ts'
@@ -110,12 +115,16 @@ function listUnreadFiles({ files, containers, deployments }: WorkspaceParts, rea
       if (passed?.some(values => values.includes(name))) return false
       // Nodes and their charts have variables such as CASSANDRA_HOST too.
       return (
-        /spring|quarkus|datastax|contact/i.test(name) || !(ofNodes.has(path) || /^FROM \S{0,200}cassandra/im.test(text))
+        /spring|quarkus|datastax|contact|connector/i.test(name) ||
+        !(ofNodes.has(path) || /^FROM \S{0,200}cassandra/im.test(text))
       )
     })
-    const isLocal = mentions.some(({ start }) =>
-      /^[^\n]{0,40}contact[-_]?points?\W{1,20}(?:localhost|127\.0\.0\.1)/i.test(text.slice(start, start + 99)),
-    )
+    // Kafka Connect may well run on a node.
+    const isLocal =
+      !isKafkaSink(path, text) &&
+      mentions.some(({ start }) =>
+        /^[^\n]{0,40}contact[-_]?points?\W{1,20}(?:localhost|127\.0\.0\.1)/i.test(text.slice(start, start + 99)),
+      )
     return span && !isLocal ? skipClient(span, 'It looks like the settings of a client, and they were not read.') : []
   })
 }

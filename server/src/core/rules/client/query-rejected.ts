@@ -8,6 +8,7 @@ import { locateInStatement } from '../../model/client/statement-text.ts'
 import { statementEntity } from '../../model/entity.ts'
 import { getSpanText } from '../../source/span.ts'
 import { defineRule, type Violation } from '../rule.ts'
+import { withLiteralFixes } from '../shared/code-fixes.ts'
 import { toQuerySyntaxViolation, toQueryViolation } from '../shared/query-violations.ts'
 import { formatCassandraWithVersion } from '../shared/replication-maps.ts'
 import { toSchemaViolation } from '../shared/schema-error-messages.ts'
@@ -60,11 +61,17 @@ find = SimpleStatement("SELECT email FROM users WHERE id = %s")
       })
       if (syntaxError) {
         const range = { start: Math.min(syntaxError.start, syntaxError.end - 1), end: syntaxError.end }
-        yield { ...toQuerySyntaxViolation(text, syntaxError, locateInStatement(statement, range)), ...identify('') }
+        yield {
+          ...withLiteralFixes(
+            statement,
+            toQuerySyntaxViolation(text, syntaxError, locateInStatement(statement, range)),
+          ),
+          ...identify(''),
+        }
       }
       for (const error of errors)
         yield {
-          ...toQueryViolation(error, locateInStatement(statement, error)),
+          ...withLiteralFixes(statement, toQueryViolation(error, locateInStatement(statement, error))),
           ...identify(`${error.kind} ${error.name ?? ''}`),
           // A quote would need the escaping of the string that it goes into.
           ...(/\W/.test(error.replacement ?? '') && { fixes: () => [] }),
@@ -74,7 +81,7 @@ find = SimpleStatement("SELECT email FROM users WHERE id = %s")
       const [head] = getSpanText(rejection.statement.span).split(/[(']/, 1)
       const name = `${head!.match(/\w+/g)!.join(' ')} ${rejection.kind === 'syntax' ? '' : rejection.error.kind}`
       yield {
-        ...reportSchemaRejection(rejection, subject.version),
+        ...withLiteralFixes(rejection.code, reportSchemaRejection(rejection, subject.version)),
         entities: [statementEntity(subject.parsed, name.trim())],
       }
     }

@@ -13,6 +13,7 @@ import { createSpan } from '../../source/span.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import type { Violation } from '../rule.ts'
 import { defineRule } from '../rule.ts'
+import { withLiteralFixes } from '../shared/code-fixes.ts'
 import { offerReplacement } from '../shared/line-edits.ts'
 import { isAboutUnknownName, toSchemaViolation } from '../shared/schema-error-messages.ts'
 
@@ -59,7 +60,8 @@ ALTER TABLE orders ADD note text;
   *check(subject) {
     const { parsed, tables, version } = subject
     for (const { statement, typos } of checkStatements(subject))
-      for (const typo of typos ?? []) yield reportTypo(parsed, typo, locateInStatement(statement, typo))
+      for (const typo of typos ?? [])
+        yield withLiteralFixes(statement, reportTypo(parsed, typo, locateInStatement(statement, typo)))
     if (parsed.kind !== 'cql' || parsed.isSchemaDump) return
     const typos = (tables ? findMisspelledNames(parsed, tables, version.series) : []).map(typo => ({
       name: typo.name,

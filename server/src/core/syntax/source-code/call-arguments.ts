@@ -40,6 +40,17 @@ export const createCode = (source: string, tokens: readonly SourceCodeToken[]): 
 
 export const getText = ({ tokens }: Code, index: number): string => tokens[index]?.text ?? ''
 
+/** Returns the index of the last token that starts at or before an offset. */
+export function findTokenAt({ tokens }: Code, offset: number): number {
+  let [low, high] = [0, tokens.length - 1]
+  while (low < high) {
+    const middle = Math.ceil((low + high) / 2)
+    if (tokens[middle]!.start <= offset) low = middle
+    else high = middle - 1
+  }
+  return low
+}
+
 /** Returns the start of a range without its comments, with `"` in place of each string. */
 export const joinTokens = ({ tokens }: Code, { first, end }: TokenRange, separator = ''): string =>
   tokens

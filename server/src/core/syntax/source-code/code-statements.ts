@@ -1,12 +1,14 @@
 /** Finds the statements that source code sends, as strings or through a mapper, and the levels that are set on each. */
 
+import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
 import { findCqlCommentEnd } from '../cql/lexer.ts'
-import { type Code, getText, joinTokens, readValue, type TokenRange } from './call-arguments.ts'
+import { type Code, findTokenAt, getText, joinTokens, readValue, type TokenRange } from './call-arguments.ts'
 import { isConditional } from './conditions.ts'
 import { findAssignment, isAssignedOnce, listOwnUses, listUses, readLineBefore } from './constants.ts'
-import { senderPattern } from './receiving-calls.ts'
+import { type FilledString, readStringValue } from './filled-strings.ts'
+import { listStringReads, senderPattern } from './receiving-calls.ts'
 import { mayBeExecuted, type SourceCodeString } from './string-expressions.ts'
 
 export type StatementForm = 'transaction' | 'batch' | 'truncate' | 'schema'
@@ -15,7 +17,7 @@ export interface StatementPlace {
   /** Its first token. */
   readonly index: number
   /** Undefined if a mapper or a query builder writes the text. */
-  readonly string?: SourceCodeString
+  readonly string?: FilledString
   /** What the code shows about a statement whose text cannot be parsed. */
   readonly form?: StatementForm | undefined
 }
@@ -29,8 +31,26 @@ const writePattern = /\binsert\s{1,99}into\s|\bwhere\s{1,99}(?:\w{1,99}\s{0,9}(?
 const conditionPattern = /[\s)?"'`]if\s{1,99}(?:(?:not\s{1,99})?exists\b|[\w".[\]']{1,99}\s{0,9}(?:[=<>!]|in\b))/i
 /** Reads, schema changes and the procedures of SQL have an IF that is no transaction. */
 const otherConditionPattern = /^(?:select|use)|exists ?\(|\b(?:create|drop|then)\s/i
-/** A condition that is appended to a statement. */
-const fragmentPattern = /^ {1,9}if (?:not )?exists;?$/i
+/** The end of a statement, such as ` IF total = ?`. In a schema statement, a name follows `IF EXISTS`. */
+const fragmentPattern =
+  /(?:^|[\s)?])(if)\s{1,9}(?:(?:not )?exists[\s;]{0,99}(?:$|using\s)|[\w".[\]']{1,99} ?(?:[<>!]?=|[<>]| in) ?(?:$|[?:%{'(\d]|value|null|true|false))/i
+
+/** A message may have an "if" too, so one in lower case counts only at the start or after a marker. */
+function isConditionFragment(text: string): boolean {
+  const match = fragmentPattern.exec(text)
+  if (!match || otherConditionPattern.test(text)) return false
+  return match[1] === 'IF' || /^(?:value)?$|(?:\?|%s)\)?$/.test(text.slice(0, match.index).trim())
+}
+
+const conditionConstantPattern = /\b(\w{1,60})(?:: ?\w{1,9})? {0,40}[:=]\s{0,40}["'`]( {0,9}if [^"`\n]{1,99}?)["'`]/gi
+
+/** A text search for names such as `ONCE` in `ONCE = " IF NOT EXISTS"`, which other files may append to a write. */
+export const listConditionConstants = (text: string): readonly string[] =>
+  /["'`] {0,9}if /i.test(text)
+    ? [...text.matchAll(conditionConstantPattern)].flatMap(([, name, value]) =>
+        isConditionFragment(`${value}`) ? name! : [],
+      )
+    : []
 
 /** The name may be a field, such as `%s`. Without `TABLE`, a message such as "Truncate failed" looks the same. */
 const truncatePattern = /^truncate\s{1,99}(?:(?:table|columnfamily)\s{1,99})?[^\s;]{1,200}[\s;]{0,99}$/i
@@ -87,11 +107,6 @@ const otherMeanings: { readonly [F in StatementForm]?: RegExp } = {
   batch: /unlogged|counter|logged:false|^(?:def|func|async)/i,
 }
 
-function readPart(source: string, part: SourceCodeString['parts'][number]): string {
-  if (part.kind === 'escape') return part.value
-  return part.kind === 'text' ? source.slice(part.start, part.end) : 'value'
-}
-
 /** Skips whitespace, comments and the margin of Scala and Kotlin. */
 function findFirstWord(text: string): number {
   let offset = 0
@@ -108,30 +123,53 @@ function hasMisspelledVerb(query: string, { callee = '' }: SourceCodeString): bo
   return verb !== undefined && findClosestName(verb.toLowerCase(), verbs) !== undefined
 }
 
-/** Returns the value of a string, with the word `value` for each expression in it. */
-export const readStringValue = (source: string, { parts }: SourceCodeString): string =>
-  parts.map(part => readPart(source, part)).join('')
+/** Returns a test for the constants that are only used inside these statements. */
+function createPartTest(code: Code, statements: readonly FilledString[]): (string: FilledString) => boolean {
+  const uses = groupBy(
+    statements.flatMap(({ constants }) => constants),
+    ({ start }) => start,
+  )
+  return string => {
+    const ends = uses.get(string.start)?.map(({ use }) => use.end)
+    return ends !== undefined && !listStringReads(code, string)?.some(read => !ends.includes(code.tokens[read]!.end))
+  }
+}
 
-export function findStatements(
-  code: Code,
-  strings: readonly SourceCodeString[],
-  importsDriver: boolean,
-): StatementPlaces {
+/** Checks for a condition that the program may append to a write, in a way that was not followed. */
+function isLooseCondition(code: Code, string: FilledString, importsDriver: boolean): boolean {
+  if (!isConditionFragment(readStringValue(code.source, string))) return false
+  const reads = listStringReads(code, string) ?? []
+  const offsets = reads.length > 0 ? reads.map(read => code.tokens[read]!.start) : [string.start]
+  return offsets.some(offset => {
+    const before = code.source.slice(Math.max(0, offset - 500), offset)
+    const verb = before.match(/["'`]\s{0,99}(?:create|drop|alter|insert|update|delete)\s/gi)?.at(-1) ?? ''
+    if (/create|drop|alter/i.test(verb) && !senderPattern.test(string.callee ?? '')) return false
+    return (
+      importsDriver ||
+      senderPattern.test(string.callee ?? '') ||
+      writePattern.test(before + code.source.slice(offset, offset + 500))
+    )
+  })
+}
+
+export function findStatements(code: Code, strings: readonly FilledString[], importsDriver: boolean): StatementPlaces {
   const { source, tokens } = code
-  const indexes = new Map(tokens.map(({ start }, index) => [start, index]))
-  const places = new Map<number, StatementPlace>()
-  for (const string of strings.filter(mayBeExecuted)) {
-    const index = indexes.get(string.start)!
+  const candidates = strings.filter(mayBeExecuted).map(string => {
     const text = readStringValue(source, string)
     const query = text.slice(findFirstWord(text))
     const form = findStatementForm(query)
     const isQuery = queryPattern.test(query) || (importsDriver && hasMisspelledVerb(query, string))
-    if (isQuery || form === 'schema' || form === 'truncate') places.set(index, { index, string, form })
-    else if (
-      fragmentPattern.test(text) &&
-      writePattern.test(source.slice(Math.max(0, string.start - 500), string.start))
-    )
-      places.set(index, { index, form: 'transaction' })
+    return { string, form, isStatement: isQuery || form === 'schema' || form === 'truncate' }
+  })
+  const isPart = createPartTest(
+    code,
+    candidates.flatMap(({ string, isStatement }) => (isStatement ? string : [])),
+  )
+  const places = new Map<number, StatementPlace>()
+  for (const { string, form, isStatement } of candidates.filter(({ string }) => !isPart(string))) {
+    const index = findTokenAt(code, string.start)
+    if (isStatement) places.set(index, { index, string, form })
+    else if (isLooseCondition(code, string, importsDriver)) places.set(index, { index, form: 'transaction' })
   }
   for (const index of tokens.keys()) {
     const form = findMapperForm(code, index, importsDriver)

@@ -2,7 +2,7 @@
  * Resolves a value as far as its own file shows it: through a name that is assigned once, a conversion, and a read of
  * an environment variable with its default. It follows no call and no parameter.
  */
-import { memoize } from '../../cache/memoize.ts'
+import { memoize, memoizeByKey } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import {
   type Code,
@@ -68,6 +68,7 @@ function mayGetOtherValue(code: Code, index: number): boolean {
   const after = joinTokens(code, { first: index + 1, end: index + 3 })
   if (/^(?:\+=|=>|->|\.(?:append|extend|push|add|addAll|update)$)/.test(after)) return true
   if (/\b(?:for|as|lambda|for \( \w{1,30})$|\bimport\b|&$/.test(before)) return true
+  if (/\bfor /.test(before) && !/[=:.]| (?:in|of)\b/.test(before)) return true
   if (findAssignment(code, index))
     return (
       before.endsWith(',') || (/\b(?:private|protected)\b/.test(before) && !/\b(?:final|val|readonly)\b/.test(before))
@@ -148,4 +149,33 @@ export function resolveValue(code: Code, { first, end }: TokenRange, steps = 0):
     resolveCall(code, range, steps + 1) ??
     resolveName(code, range, steps + 1)
   return resolved && resolved.end > resolved.first ? resolved : range
+}
+
+/** Returns the index at which a name gets its only value, and that value. */
+const findDefinition = memoizeByKey((code: Code, name: string) => {
+  const [use = -1] = indexWords(code).get(name) ?? []
+  const [index, second] = listUses(code, use).filter(other => findAssignment(code, other))
+  const value =
+    index === undefined || second !== undefined ? undefined : resolveName(code, { first: index, end: index + 1 }, 0)
+  return { index: index ?? -1, value: value?.variable === undefined ? value : undefined }
+})
+
+/** A local variable is visible from its assignment to the end of its block or, in Python, of its function. */
+function isVisible(code: Code, definition: number, use: number): boolean {
+  if (getText(code, definition - 1) === '.') return false
+  const open = code.enclosing[definition]!
+  if (getText(code, open) === '{') return open < use && use < (code.closing.get(open) ?? code.tokens.length)
+  const isIndented = /[ \t]/.test(code.source.charAt(code.tokens[definition]!.start - 1))
+  const functions = isIndented && code.tokens[definition]!.startsLine && open < 0 ? indexWords(code).get('def') : []
+  return !functions?.some(start => start > definition !== start > use)
+}
+
+/** Resolves `NAME`, `self.name` or `Class.NAME`, as it is written at the token `use`, if nothing can replace it. */
+export function resolveConstant(code: Code, written: string, use: number): TokenRange | undefined {
+  const [name, owner, outer] = written.split('.').reverse()
+  const { index, value } = findDefinition(code, name!)
+  if (!value || outer !== undefined) return undefined
+  if (owner === undefined) return name === name!.toUpperCase() || isVisible(code, index, use) ? value : undefined
+  const isClass = (word: number) => word < index && /^(?:class|object|interface)$/.test(getText(code, word - 1))
+  return /^(?:self|this|cls)$/.test(owner) || indexWords(code).get(owner)?.some(isClass) ? value : undefined
 }

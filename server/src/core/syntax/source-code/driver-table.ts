@@ -54,6 +54,8 @@ export interface Driver extends DriverTraits {
   readonly imports: RegExp
   readonly defaultLevel: 'LOCAL_ONE' | 'QUORUM'
   readonly defaultPolicy: DriverPolicy
+  /** The setters of a statement return a changed copy. */
+  readonly hasImmutableStatements?: boolean
   /** The base classes that set the local datacenter to `datacenter1`. */
   readonly baseClasses?: readonly string[]
   readonly places: Readonly<Partial<Record<DriverSetting, string>>>
@@ -175,6 +177,7 @@ export const java4: Driver = {
   imports: /import (?:static )?com\.datastax\.oss\.driver\.|import [\w.]{1,60}\.CqlSessionBuilderCustomizer\b/g,
   defaultLevel: 'LOCAL_ONE',
   defaultPolicy: 'default',
+  hasImmutableStatements: true,
   datacenterOption: 'withLocalDatacenter',
   localPolicy: 'withLocalDatacenter("DC")',
   serialOption: 'setSerialConsistencyLevel',
@@ -230,6 +233,7 @@ const java3: Driver = {
   imports: /import (?:static )?com\.datastax\.driver\./g,
   defaultPolicy: 'inferring',
   choosesLiveNodes: true,
+  hasImmutableStatements: false,
   datacenterOption: 'withLocalDc',
   localPolicy: 'DCAwareRoundRobinPolicy.builder().withLocalDc("DC").build()',
   wrongDatacenter: 'The driver will ignore every node, and fail with NoHostAvailableException.',

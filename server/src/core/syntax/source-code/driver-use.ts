@@ -15,10 +15,11 @@ import {
   listItems,
   type TokenRange,
 } from './call-arguments.ts'
-import { bindLevel, findStatements, readStringValue, type StatementPlace } from './code-statements.ts'
+import { bindLevel, findStatements, type StatementPlace } from './code-statements.ts'
 import { isConditional } from './conditions.ts'
 import { type ResolvedValue, readLineBefore, resolveValue } from './constants.ts'
-import { findRetryPolicyName, isProgrammaticLoader, sendsOnly, wrapsPolicy } from './driver-policies.ts'
+import { type DiscardedSetter, listDiscardedSetters } from './discarded-setters.ts'
+import { findRetryPolicyName, isProgrammaticLoader, wrapsPolicy } from './driver-policies.ts'
 import {
   type Driver,
   type DriverPolicy,
@@ -27,6 +28,7 @@ import {
   drivers,
   unreadDrivers,
 } from './driver-table.ts'
+import { listFilledStrings, readStringValue } from './filled-strings.ts'
 import { detectProgrammingLanguage, type ProgrammingLanguage } from './languages.ts'
 import { listLooseLevels, readLevelName } from './level-names.ts'
 import type { NamedFile } from './query-files.ts'
@@ -35,7 +37,6 @@ import { findRecipient, importsSqlLibrary, type QueryRecipient } from './query-r
 import { findStringUses } from './receiving-calls.ts'
 import { hasSourceKeyword, mentionsRequests } from './request-mentions.ts'
 import { tokenizeSourceCode } from './source-lexer.ts'
-import { findSourceCodeStrings } from './string-expressions.ts'
 
 export interface CodeValue {
   readonly setting: DriverSetting
@@ -59,6 +60,8 @@ export interface CodeStatement extends Pick<StatementPlace, 'string' | 'form'> {
   readonly isWhole: boolean
   /** The Python driver gets its `%s` as they are, so each is one value. */
   readonly hasBoundFields?: boolean
+  /** It ends with a constant of another file that holds a condition. */
+  readonly hasImportedCondition?: true
   /** Its file imports the driver. */
   readonly isBesideDriver: boolean
   readonly recipient: QueryRecipient
@@ -82,8 +85,8 @@ export interface DriverUse {
   readonly namedFiles?: readonly NamedFile[]
   /** Where the file extends one of the driver's `baseClasses`. */
   readonly baseClass?: Span | undefined
-  /** Each request that the file sends has a level of its own. */
-  readonly setsEveryLevel?: boolean
+  /** The setters that have no effect, each with the variable of its statement. */
+  readonly discardedSetters?: readonly Located<string>[]
   /** Undefined if the file chooses none. */
   readonly policy: DriverPolicy | undefined
 }
@@ -127,7 +130,7 @@ export const findDriverUse: (file: SourceFile) => DriverUse | undefined = memoiz
 
 type CodeContents = Pick<
   DriverUse,
-  'values' | 'statements' | 'schemaStatements' | 'namedFiles' | 'policy' | 'baseClass' | 'setsEveryLevel'
+  'values' | 'statements' | 'schemaStatements' | 'namedFiles' | 'policy' | 'baseClass' | 'discardedSetters'
 >
 
 const nothingRead: CodeContents = { values: [], statements: [], policy: undefined }
@@ -201,12 +204,12 @@ function readCode(code: CodeFile, driver: Driver | undefined, importsDriver: boo
   const base = code.tokens.find(
     ({ text }, index) => baseClasses.includes(text) && /(?:extends|:)$/.test(readLineBefore(code, index)),
   )
-  const requests = readRequests(code, all, importsDriver)
-  const hasLevel = ({ levels, span }: CodeStatement): boolean =>
-    levels.some(({ start }) => !isConditional(code.source, start, span.start))
+  const setters = driver.hasImmutableStatements ? listDiscardedSetters(code) : []
   return {
-    ...requests,
-    setsEveryLevel: driver.family === 'java' && sendsOnly(code, requests.statements.filter(hasLevel).length),
+    ...readRequests(code, all, importsDriver, setters),
+    discardedSetters: setters.flatMap(({ first, statement }) =>
+      statement === undefined ? [] : located(statement, toSpan(code, { first, end: first + 1 })),
+    ),
     policy: named ?? (values.some(({ setting }) => setting === 'policy') ? 'custom' : undefined),
     baseClass: base && createSpan(code.file, base.start, base.end),
   }
@@ -261,12 +264,16 @@ function readRequests(
   code: CodeFile,
   placed: readonly PlacedValue[],
   importsDriver: boolean,
+  setters: readonly DiscardedSetter[] = [],
 ): Pick<DriverUse, 'values' | 'statements' | 'schemaStatements' | 'namedFiles'> {
-  const strings = findSourceCodeStrings(code.source, code.language, code.tokens)
+  const strings = listFilledStrings(code)
   const places = findStatements(code, strings, importsDriver)
   const levels = new Map<StatementPlace, Span[]>()
   const values = placed.flatMap(({ value, range }): readonly CodeValue[] => {
     if (!Object.values(statementSettings).includes(value.setting)) return [value]
+    const setter = setters.find(({ first, end }) => first < range.first && range.first < end)
+    // A level that may be lost replaces that of no statement.
+    if (setter) return setter.statement === undefined ? [value] : []
     const { statements, onlyFor } = bindLevel(code, places, range.first)
     if (onlyFor === 'nothing') return []
     for (const place of statements) addToGroup(levels, place, value.span)
@@ -276,7 +283,7 @@ function readRequests(
     const { index, ...statement } = place
     const { string } = place
     const { start, end } = string ?? code.tokens[index]!
-    const { calls = [], isWhole = false, isFormatted = false } = string ? findStringUses(code, index, string) : {}
+    const { calls = [], isWhole = false, isFormatted = false } = string ? findStringUses(code, string) : {}
     const tag = /^\w{0,30}/.exec(code.source.slice(start, end))![0]
     const text = string ? readStringValue(code.source, string) : ''
     return {

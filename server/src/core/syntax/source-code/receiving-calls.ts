@@ -1,5 +1,5 @@
 /** Finds the calls that receive a string in source code: directly, or under the name that it is assigned to. */
-import { type Code, getText, joinTokens, readValue, type TokenRange } from './call-arguments.ts'
+import { type Code, findTokenAt, getText, joinTokens, readValue, type TokenRange } from './call-arguments.ts'
 import { findAssignment, listUses } from './constants.ts'
 import { formatFunctionPattern, mayBeExecuted, type SourceCodeString } from './string-expressions.ts'
 
@@ -34,7 +34,7 @@ function findLinkStart(code: Code, last: number): number {
   return (getText(code, last - 1) === '(' ? last - 1 : code.enclosing[last - 1]!) - 1
 }
 
-function readCall(code: Code, open: number): ReceivingCall | undefined {
+export function readCall(code: Code, open: number): ReceivingCall | undefined {
   if (getText(code, open) !== '(' || code.tokens[open - 1]?.kind !== 'word') return undefined
   if (/^(?:return|const|var)$/.test(getText(code, open - 1))) return undefined
   let first = open - 1
@@ -61,7 +61,7 @@ function widenOnce(code: Code, { first, end }: TokenRange): TokenRange | undefin
   return isFormatted ? { first: call.first, end: close + 1 } : undefined
 }
 
-function includeFormatting(code: Code, range: TokenRange, steps = 0): TokenRange {
+export function includeFormatting(code: Code, range: TokenRange, steps = 0): TokenRange {
   const wider = steps < maxSteps ? widenOnce(code, range) : undefined
   return wider ? includeFormatting(code, wider, steps + 1) : range
 }
@@ -110,11 +110,22 @@ const toNameRange = (code: Code, use: number): TokenRange => ({
   end: use + 1,
 })
 
-/** `index` is that of the string's first token. */
-export function findStringUses(code: Code, index: number, string: SourceCodeString): StringUses {
-  let last = index
-  while (code.tokens[last]!.end < string.end) last = code.closing.get(last + 1) ?? last + 1
-  const range = includeFormatting(code, { first: index, end: last + 1 })
+export const findStringRange = (code: Code, { start, end }: SourceCodeString): TokenRange => ({
+  first: findTokenAt(code, start),
+  end: findTokenAt(code, end - 1) + 1,
+})
+
+const isExecuted = (code: Code, use: number): boolean =>
+  mayBeExecuted({ callee: findEnclosingCall(code, use)?.name, isDocstring: false })
+
+/** Lists where the name of a string is read, other than to log it. Undefined if the string has no name. */
+export function listStringReads(code: Code, string: SourceCodeString): readonly number[] | undefined {
+  const name = findAssignedName(code, includeFormatting(code, findStringRange(code, string)).first)
+  return name === undefined ? undefined : listReads(code, name).filter(use => isExecuted(code, use))
+}
+
+export function findStringUses(code: Code, string: SourceCodeString): StringUses {
+  const range = includeFormatting(code, findStringRange(code, string))
   const name = findAssignedName(code, range.first)
   const isFormatted = ({ first, end }: TokenRange) =>
     code.tokens.slice(first, end).some(({ text }) => text === '%' || /format|printf/i.test(text))

@@ -4,7 +4,7 @@
  */
 
 import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
-import { mentionsCondition } from './code-statements.ts'
+import { listConditionConstants, mentionsCondition } from './code-statements.ts'
 import type { ProgrammingLanguage } from './languages.ts'
 
 interface Keywords {
@@ -39,9 +39,9 @@ const tests: readonly (readonly [string, (text: string) => boolean])[] = [
   ['Quorum', matches(/(?:ocal|ach)Quorum/)],
   ['.cql', matches(/\.cql["'`]|go:embed/)],
   ['BLE ', text => text.includes('CREATE TABLE ') && text.includes('PRIMARY KEY')],
-  ['IF ', mentionsCondition],
+  ['IF ', text => mentionsCondition(text) || listConditionConstants(text).length > 0],
   ['pdate ', mentionsCondition],
-  ['xists', text => mapperPattern.test(text) || mentionsCondition(text)],
+  ['xists', text => mapperPattern.test(text) || mentionsCondition(text) || listConditionConstants(text).length > 0],
 ]
 
 const namedLevelPattern = /consistenc[^;]{1,80}\b(?:any|one|two|three|all|quorum|serial|local\w{3,7})\b/i

@@ -32,16 +32,19 @@ interface Parser {
   parts: StringLiteralPart[]
 }
 
+/** `isString` says whether the word at an index starts a string too, as a constant does. */
 export function findSourceCodeStrings(
   text: string,
   language: ProgrammingLanguage,
   tokens = tokenizeSourceCode(text, language),
+  isString: (index: number) => boolean = () => false,
 ): readonly SourceCodeString[] {
   const parser: Parser = { text, language, tokens, ...matchBrackets(tokens), index: 0, parts: [] }
   const expressions: SourceCodeString[] = []
   const consumed = new Set<number>()
   for (const [index, token] of tokens.entries()) {
-    if (token.kind !== 'string' || consumed.has(token.parts[0]!.start)) continue
+    if (token.kind === 'symbol' || consumed.has((token.parts[0] ?? token).start)) continue
+    if (token.kind === 'word' && !isString(index)) continue
     const expression = parseExpression(parser, index)
     for (const part of expression.parts) consumed.add(part.start)
     expressions.push(expression)
@@ -109,22 +112,26 @@ function parseConcatenation(parser: Parser): void {
   }
 }
 
+const isFormatMethod = (parser: Parser, dot: number): boolean =>
+  /^(?:format|formatted|stripMargin|trimIndent)$/.test(getTokenText(parser, dot + 1))
+
 /** A literal contributes its parts. Anything else, such as `config.name()` or `(a ? b : c)`, is one unknown part. */
 function parseOperand(parser: Parser): void {
-  const { tokens } = parser
-  const first = tokens[parser.index]
+  const { tokens, index: start } = parser
+  const first = tokens[start]
   if (!first || (first.kind === 'symbol' && !isOpening(first.text))) return
   if (first.kind === 'string') {
     for (const part of first.parts) parser.parts.push(part)
     parser.index++
     // `"a {}".format(x) + "b"` continues after the call.
-    if (/^(?:format|formatted|stripMargin|trimIndent)$/.test(getTokenText(parser, parser.index + 1)))
-      skipPostfix(parser)
+    if (isFormatMethod(parser, parser.index)) skipPostfix(parser)
     return
   }
   skipTokenOrGroup(parser)
   skipPostfix(parser)
-  const range = { start: first.start, end: tokens[parser.index - 1]!.end }
+  // In `FIND.format(x)`, the operand is `FIND`.
+  const nameEnd = [1, 3].map(length => start + length).find(index => isFormatMethod(parser, index))
+  const range = { start: first.start, end: tokens[Math.min(nameEnd ?? parser.index, parser.index) - 1]!.end }
   const isLineBreak = /(?:NewLine|lineSeparator\(\)|linesep|EOL)$/.test(parser.text.slice(range.end - 15, range.end))
   parser.parts.push(isLineBreak ? { kind: 'escape', value: '\n', ...range } : { kind: 'expression', ...range })
 }
@@ -164,12 +171,16 @@ function isJoinedList(parser: Parser, first: number): boolean {
  */
 function parseListItems(parser: Parser): void {
   for (let comma = parser.tokens[parser.index]; comma?.text === ','; comma = parser.tokens[parser.index]) {
-    const start = parser.tokens[parser.index + 1]?.parts[0]?.start ?? comma.end
-    if (/^\s*(?:create|alter|drop|use|insert)\s/i.test(parser.text.slice(start, start + 40))) return
+    if (/^\s*(?:create|alter|drop|use|insert)\s/i.test(readLiteralStart(parser, parser.index + 1))) return
     parser.parts.push({ kind: 'escape', value: '\n', start: comma.start, end: comma.end })
     parser.index++
     parseConcatenation(parser)
   }
+}
+
+function readLiteralStart({ text, tokens }: Parser, index: number): string {
+  const start = tokens[index]?.parts[0]?.start
+  return start === undefined ? '' : text.slice(start, start + 40)
 }
 
 const maxNameTokens = 12
@@ -221,7 +232,14 @@ function parseAppends(parser: Parser, target: string | undefined, firstCallee: s
   for (;;) {
     const { end } = parser.tokens[parser.index - 1]!
     const next = findNextAppend(parser, target, callee)
-    if (!next) return
+    // `statements.append("CREATE …")` adds to a list, and not to the statement before it.
+    if (
+      !next ||
+      (parser.language === 'python' &&
+        next.method === 'append' &&
+        /^\s*create\s/i.test(readLiteralStart(parser, next.operand)))
+    )
+      return
     if (/appendLine$/i.test(callee)) parser.parts.push({ kind: 'escape', value: '\n', start: end, end })
     callee = next.method
     parser.index = next.operand
