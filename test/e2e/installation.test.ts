@@ -1,47 +1,26 @@
-/** Installs Foretell from a Git URL outside the checkout, with npm and with the real pre-commit. */
-import { spawnSync } from 'node:child_process'
+/** Installs Foretell outside the checkout: with npm, with the real pre-commit, and as the GitHub Action does. */
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { parse } from 'yaml'
+import { copyRepository, root, run, runSuccessfully } from './shell.ts'
 
-const root = join(import.meta.dirname, '../..')
 const home = mkdtempSync(join(tmpdir(), 'foretell-install-'))
 const repository = join(home, 'foretell')
 const url = `git+file://${repository}`
-const commit = 'git add . && git -c user.name=test -c user.email=test@localhost commit --no-gpg-sign -qm'
-
-/** Runs a script without the variables that `npm run` sets for this package. */
-function run(cwd: string, script: string) {
-  const inherited = Object.entries(process.env).filter(
-    ([name]) => !/^(?:INIT_CWD|npm_(?:package|lifecycle|config_(?:local_prefix|foreground|omit)))/i.test(name),
-  )
-  const env = { ...Object.fromEntries(inherited), PRE_COMMIT_HOME: join(home, 'hooks'), npm_config_audit: 'false' }
-  const { status, stdout, stderr } = spawnSync('bash', ['-ec', script], { cwd, env, encoding: 'utf8' })
-  return { status, output: stdout + stderr }
-}
-
-function runSuccessfully(cwd: string, script: string): string {
-  const { status, output } = run(cwd, script)
-  expect(status, output).toBe(0)
-  return output
-}
 
 function createFolder(name: string): string {
   mkdirSync(join(home, name))
   return join(home, name)
 }
 
-beforeAll(() => {
-  for (const path of runSuccessfully(root, 'git ls-files -z --cached --others --exclude-standard').split('\0'))
-    if (path && existsSync(join(root, path))) cpSync(join(root, path), join(repository, path))
-  runSuccessfully(repository, `git init -qb main && ${commit} All && git tag v1`)
-})
+beforeAll(() => copyRepository(repository))
 afterAll(() => rmSync(home, { recursive: true, force: true }))
 
 test('npm install gives the CLI, the library and its types', () => {
   const project = createFolder('project')
-  runSuccessfully(project, `echo {} > package.json && npm install ${url}`)
+  runSuccessfully(project, `echo {} > package.json && npm install --allow-git=all ${url}`)
   const output = runSuccessfully(project, 'npx --no foretell check node_modules/foretell/samples/single-seed')
   expect(output).toContain('seeds/too-few')
   const script = `import { analyse } from 'foretell'
@@ -52,12 +31,12 @@ test('npm install gives the CLI, the library and its types', () => {
 })
 
 test('npx runs the CLI', () => {
-  const script = `npx --yes --package ${url} foretell check ${repository}/samples/single-seed`
+  const script = `npx --yes --allow-git=all --package ${url} foretell check ${repository}/samples/single-seed`
   expect(runSuccessfully(createFolder('npx'), script)).toContain('seeds/too-few')
 })
 
 test('npm pack gives a tarball for a global installation', () => {
-  const script = `npm pack ${url} && npm install --global --prefix global ./foretell-*.tgz && global/bin/foretell -V`
+  const script = `npm pack --allow-git=all ${url} && npm install --global --prefix global ./foretell-*.tgz && global/bin/foretell -V`
   expect(runSuccessfully(createFolder('pack'), script)).toMatch(/^foretell \d/m)
 })
 
@@ -69,8 +48,8 @@ test('the pre-commit hooks reject an edit of an inventory, and pass without it',
     .split('# .pre-commit-config.yaml\n')[1]!
     .split('```')[0]!
   writeFileSync(join(project, '.pre-commit-config.yaml'), example.replace('URL', repository).replace('REF', 'v1'))
-  const preCommit = `${home}/python/bin/pre-commit run`
-  runSuccessfully(project, `git init -qb main && ${commit} All`)
+  const preCommit = `PRE_COMMIT_HOME=${home}/hooks ${home}/python/bin/pre-commit run`
+  runSuccessfully(project, `git init -qb main && git add . && git commit -qm All`)
   expect(runSuccessfully(project, `${preCommit} foretell-diff`)).toContain('Passed')
 
   runSuccessfully(project, "sed -i 's/rack: r1/rack: r9/' hosts.yml && git add .")
@@ -81,4 +60,21 @@ test('the pre-commit hooks reject an edit of an inventory, and pass without it',
 
   writeFileSync(join(project, 'wg9.conf'), '[Interface]\nListenPort = many\n')
   expect(run(project, `${preCommit} foretell`)).toEqual({ status: 1, output: expect.stringContaining('wg9.conf') })
+})
+
+test('the Action builds from an archive, and checks a sample', () => {
+  const [archive, runner] = [createFolder('action'), createFolder('runner')]
+  runSuccessfully(repository, `git archive v1 | tar -x -C ${archive}`)
+  const steps: { name: string; run: string }[] = parse(readFileSync(join(archive, 'action.yml'), 'utf8')).runs.steps
+  const getScript = (name: string) => steps.find(step => step.name === name)!.run
+  const read = (name: string) => readFileSync(join(runner, name), 'utf8').trim()
+  runSuccessfully(runner, getScript('Build'), {
+    env: { GITHUB_ACTION_PATH: archive, RUNNER_TEMP: runner, GITHUB_PATH: join(runner, 'path') },
+  })
+
+  cpSync(join(root, 'samples/single-seed'), join(runner, 'ring'), { recursive: true })
+  const files = { GITHUB_OUTPUT: 'output', GITHUB_STEP_SUMMARY: 'summary', PATH: `${read('path')}:${process.env.PATH}` }
+  runSuccessfully(runner, getScript('Check'), { env: { ...files, FOLDER: 'ring', FAIL_ON: 'warning', SARIF: 'true' } })
+  expect(read('output')).toBe('status=1')
+  expect(JSON.parse(read('foretell.sarif')).runs[0].results[0].ruleId).toBe('seeds/too-few')
 })

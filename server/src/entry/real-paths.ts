@@ -1,6 +1,6 @@
 /** Gives each path that a user types one spelling, so that the rest of Foretell can compare paths as strings. */
 import { realpathSync } from 'node:fs'
-import { basename, dirname, join, resolve } from 'node:path'
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
 import { getEntryKind, isFolder } from './workspace-boundary.ts'
 
 /**
@@ -10,7 +10,9 @@ import { getEntryKind, isFolder } from './workspace-boundary.ts'
 export function resolveRealPath(...segments: readonly string[]): string {
   const path = resolve(...segments)
   try {
-    if (getEntryKind(path) !== 'link' || isFolder(path)) return realpathSync.native(path)
+    const real = getEntryKind(path) !== 'link' || isFolder(path) ? realpathSync.native(path) : ''
+    // Wine answers for a share with a name that cannot be opened.
+    if (isAbsolute(real)) return real
   } catch {
     // Whoever opens the path reports why that fails.
   }
