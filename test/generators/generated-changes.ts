@@ -18,13 +18,15 @@ foretell diff                          # compare the working tree with HEAD
 foretell diff --base main...           # compare it with the commit at which your branch started
 \`\`\`
 
-Foretell assumes that the cluster runs the base revision. It compares effective values, so comments, key order, units
-and moved files are not changes. It groups the changes by [how they take effect](cli.md#diff-json), with the most severe
+Foretell assumes that the cluster runs the base revision. It compares effective values, so comments, key order, units,
+line ends and moved files are not changes.
+It groups the changes by [how they take effect](cli.md#diff-json), with the most severe
 first, and the [\`change\` rules](rules/change.md) describe each risky edit. The output ends with the new findings, the
 procedure steps that the edit performs or skips, the changes in failure tolerance, and the data to stream. Under an
 operator, every setting takes a restart.
 
 The exit status is 2 if a partial clone or a submodule lacks a file of the base,
+if you edited the target of a link in a clone that has no symbolic links,
 or if the base is both a folder and a branch: write \`./name\` or \`name~0\`. VS Code
 [compares with HEAD](editors.md#comparison-with-head) as you type, and a [CI job](ci.md#github) can post the result on a
 pull request. This is the comment for a renamed rack:
