@@ -30,7 +30,7 @@ describe('jvm', () => {
     ],
     [
       '-Xmn with G1 from 4.0',
-      { 'jvm-server.options': '-Xms4G\n-Xmx4G\n-Xmn1G\n-XX:+UseG1GC' },
+      { 'jvm11-server.options': '-Xms4G\n-Xmx4G\n-Xmn1G\n-XX:+UseG1GC' },
       '4.1',
       ['error[jvm/startup-refused]'],
     ],
@@ -59,13 +59,13 @@ describe('jvm', () => {
     ],
     [
       'one heap variable without the other',
-      { 'jvm-server.options': '-Xss1m', 'cassandra-env.sh': 'MAX_HEAP_SIZE="4G"' },
+      { 'jvm11-server.options': '-Xss1m', 'cassandra-env.sh': 'MAX_HEAP_SIZE="4G"' },
       '4.1',
       ['error[jvm/startup-refused]'],
     ],
     [
       'one heap variable with G1',
-      { 'jvm-server.options': '-XX:+UseG1GC', 'cassandra-env.sh': 'MAX_HEAP_SIZE="4G"' },
+      { 'jvm11-server.options': '-XX:+UseG1GC', 'cassandra-env.sh': 'MAX_HEAP_SIZE="4G"' },
       '4.1',
       [],
     ],
@@ -96,7 +96,7 @@ describe('jvm', () => {
       '5.0',
       ['warning[jvm/compressed-oops-lost]'],
     ],
-    ['32 GiB under ZGC', { 'jvm-server.options': '-Xms32G\n-Xmx32G\n-XX:+UseZGC' }, '5.0', []],
+    ['32 GiB under ZGC', { 'jvm17-server.options': '-Xms32G\n-Xmx32G\n-XX:+UseZGC' }, '5.0', []],
     ['a heap from a template', { 'jvm-server.options': '-Xms{{ heap }}\n-Xmx{{ heap }}\n-XX:+UseG1GC' }, '5.0', []],
     [
       'a setting by system property without permission',

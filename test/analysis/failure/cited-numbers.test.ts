@@ -9,7 +9,7 @@ import {
   computeOutagesPerCentury,
 } from '../../../server/src/core/analysis/failure/outage-probability.ts'
 import { listFailureTimelineEvents } from '../../../server/src/core/analysis/failure/timeline.ts'
-import { computeDefaultHeap } from '../../../server/src/core/catalog/heap-sizing.ts'
+import { computeHeapBytes, getCalculatedHeap } from '../../../server/src/core/catalog/heap-sizing.ts'
 
 describe('vnodes and outages (Lynch and Snyder 2018)', () => {
   it.each([
@@ -33,13 +33,13 @@ describe('vnodes and outages (Lynch and Snyder 2018)', () => {
 
 describe('default heap size (cassandra-env.sh)', () => {
   it.each([
-    [1, 512, 128],
-    [2, 1024, 256],
-    [8, 2048, 512],
-    [16, 4096, 800],
-    [32, 8192, 800],
-  ] as const)('%i GiB of memory gives a heap of %i MiB and a young generation of %i MiB', (gib, heap, newSize) => {
-    expect(computeDefaultHeap(gib * 1024, 8)).toEqual({ heap, newSize })
+    [1, 512],
+    [2, 1024],
+    [8, 2048],
+    [16, 4096],
+    [32, 8192],
+  ] as const)('%i GiB of memory gives a heap of %i MiB', (gib, heap) => {
+    expect(computeHeapBytes(getCalculatedHeap('quarter', true), gib * 2 ** 30)).toBe(heap * 2 ** 20)
   })
 })
 

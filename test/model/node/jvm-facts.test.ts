@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { formatBytes } from '../../../server/src/core/format/text-format.ts'
+import { getHeap } from '../../../server/src/core/model/node/heap.ts'
 import { getJvmFacts, parseJvmSize } from '../../../server/src/core/model/node/jvm-facts.ts'
 import { buildSnapshot } from '../../support/check.ts'
 import { exampleCluster } from '../../support/example-cluster.ts'
@@ -14,10 +15,11 @@ function summarizeJvm(files: Readonly<Record<string, string>>, version = '4.1') 
   const snapshot = buildSnapshot(
     parseFixture(`#- cassandra: ${version}\n${exampleCluster('1x1', {}, jvmFiles.join(''))}`),
   )
-  const { maxHeapBytes, gc, properties, flags } = getJvmFacts(snapshot.nodes[0]!)
+  const { maxBytes, collectors } = getHeap(snapshot.nodes[0]!)
+  const { properties, flags } = getJvmFacts(snapshot.nodes[0]!)
   return {
-    heap: maxHeapBytes.kind === 'known' ? formatBytes(maxHeapBytes.value) : maxHeapBytes.kind,
-    collector: gc.kind === 'known' ? gc.value : gc.kind,
+    heap: maxBytes.kind === 'known' ? formatBytes(maxBytes.value) : maxBytes.kind,
+    collector: collectors.map(({ name }) => name).join(' or '),
     properties: [...properties.keys()],
     flags: flags.map(flag => flag.text),
   }
@@ -53,7 +55,7 @@ test('reads only the server option files that the Cassandra version uses', () =>
 
 test('needs the Java version in foretell.yaml when the files for different Java versions disagree', () => {
   const perJavaFiles = { 'jvm8-server.options': '-XX:+UseConcMarkSweepGC', 'jvm11-server.options': '-XX:+UseG1GC' }
-  expect(summarizeJvm(perJavaFiles).collector).toBe('unknown')
+  expect(summarizeJvm(perJavaFiles).collector).toBe('CMS or G1')
   expect(summarizeJvm({ ...perJavaFiles, 'foretell.yaml': 'java: 11' }).collector).toBe('G1')
   expect(summarizeJvm({ ...perJavaFiles, 'foretell.yaml': 'nodes: { db1: { java: 8 } }' }).collector).toBe('CMS')
 })

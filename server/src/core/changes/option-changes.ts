@@ -9,6 +9,7 @@ import { unique } from '../collections/lists.ts'
 import { formatBytes } from '../format/text-format.ts'
 import { formatIpPrefix, parseIpPrefix } from '../ip/ip-network.ts'
 import type { MeshInterface, MeshPeer } from '../model/mesh/mesh.ts'
+import { getHeap } from '../model/node/heap.ts'
 import { getJvmFacts, parseJvmSize, redactJvmFlag } from '../model/node/jvm-facts.ts'
 import type { Node } from '../model/node/node.ts'
 import { knownValue } from '../source/fact.ts'
@@ -65,7 +66,8 @@ export function listJvmOptionChanges(pair: BeforeAfter<Node>): readonly Revision
 }
 
 const collectJvmOptions = memoize((node: Node): ReadonlyMap<string, OptionValue> => {
-  const { flags, maxHeapBytes } = getJvmFacts(node)
+  const { flags } = getJvmFacts(node)
+  const { maxBytes } = getHeap(node)
   const options = new Map<string, OptionValue>()
   for (const { text, span, java } of flags) {
     const [name, value] = splitJvmFlag(text)
@@ -74,11 +76,11 @@ const collectJvmOptions = memoize((node: Node): ReadonlyMap<string, OptionValue>
     options.set(key, { normalized, display: redactJvmFlag(text) === text ? value : undefined, span })
   }
   // MAX_HEAP_SIZE sets the same flag.
-  if (maxHeapBytes.kind === 'known' && maxHeapBytes.span)
+  if (maxBytes.kind === 'known' && maxBytes.span)
     options.set('-Xmx', {
-      normalized: String(maxHeapBytes.value),
-      display: formatBytes(maxHeapBytes.value),
-      span: maxHeapBytes.span,
+      normalized: String(maxBytes.value),
+      display: formatBytes(maxBytes.value),
+      span: maxBytes.span,
     })
   return options
 })

@@ -22,12 +22,21 @@ export interface ContainerFacts {
   readonly composeService?: ComposeServiceFacts
 }
 
+/** What a container's rendered cassandra-env.sh and option files do not show. */
+export interface ContainerJvmFacts {
+  /** An entrypoint, a script, a file or a variable that was not read may set the heap or the garbage collector. */
+  readonly hasUnreadInput: boolean
+  /** The names of the option files that come from the image. */
+  readonly imageFiles: readonly string[]
+  /** A file of the workspace replaces the image's cassandra-env.sh. */
+  readonly hasOwnScript: boolean
+  /** The image has the tag `latest`, or none. */
+  readonly isLatest: boolean
+}
+
 /** What follows from a container's image, variables and start command. */
 export interface StartupFacts {
-  /** Nothing sets the heap size, so cassandra-env.sh calculates it. */
-  readonly hasDefaultHeap: boolean
-  /** MAX_HEAP_SIZE or HEAP_NEWSIZE, if only one of them is set and the image's garbage collector is unchanged. */
-  readonly unpairedHeapVariable: Located<string> | undefined
+  readonly jvm: ContainerJvmFacts
   /** The directories and `auto_bootstrap` have the image's defaults, even if its other settings are unknown. */
   readonly hasImageDefaults: boolean
   /** The image or a script may keep the data somewhere other than `storageFolder`. */

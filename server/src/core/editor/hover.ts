@@ -26,6 +26,7 @@ import { getDeploymentVariableHover, getImageVariableHover } from './deployments
 import type { EditorCommand, Hover, LayeredHover } from './editor-types.ts'
 import { type LinkRenderer, renderFindingHovers } from './finding-hover.ts'
 import { getProjectConfigHover, getProjectConfigKeyHover } from './foretell-yaml/hover.ts'
+import { getHeapHover } from './jvm/heap-hover.ts'
 import { getJavaOptionHover } from './jvm/java-options.ts'
 import { createKeyspaceCommand } from './keyspace-command.ts'
 import { renderEntityHover } from './occurrences/entity-hover.ts'
@@ -100,6 +101,12 @@ function findDocumentation(parsed: ParsedFile, offset: number): Hover | undefine
 }
 
 function findHover(snapshot: Snapshot, path: string, offset: number): LayeredHover | undefined {
+  const hover = findHoverByFormat(snapshot, path, offset)
+  const heap = getHeapHover(snapshot, path, offset)
+  return heap ? { ...heap, ...(hover && { span: hover.span, background: hover.markdown }) } : hover
+}
+
+function findHoverByFormat(snapshot: Snapshot, path: string, offset: number): LayeredHover | undefined {
   const parsed = snapshot.parsed.get(path)
   if (parsed?.kind === 'saved-output')
     return getSuppressedRuleHover(parsed, offset) ?? getSavedOutputHover(snapshot, parsed.file, offset)

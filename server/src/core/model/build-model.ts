@@ -26,7 +26,7 @@ import { assembleCluster, findNearestClusterIndexes, nameClusters } from './clus
 import type { Cluster, Keyspace } from './cluster/cluster.ts'
 import { groupNodesIntoClusters } from './cluster/gather-clusters.ts'
 import { isIgnoredDatacenterNamed } from './cluster/ignored-locations.ts'
-import { getOrCreateNode, nameDrafts, unspecifiedVersion } from './draft-nodes.ts'
+import { applyMachineConfig, getOrCreateNode, nameDrafts, unspecifiedVersion } from './draft-nodes.ts'
 import { separateForeignClients } from './joins/databases.ts'
 import { mergePurposes, type PurposeLookup } from './joins/file-purpose.ts'
 import { joinScriptsToKeyspaces } from './joins/script-keyspaces.ts'
@@ -317,10 +317,12 @@ function buildPartModel(
   caches: ModelCaches,
 ) {
   const { config, files, deployments, groups, nodes: provisional, draftByNode, clientsByGroup, records } = part
-  const finalGroups = applyClusterVersions(part, names, getOverride, caches)
+  const finalGroups = applyClusterVersions(part, names, getOverride, caches).map((group, i) =>
+    group.map(node => applyMachineConfig(node, getClusterConfig(config, names[i]!), caches)),
+  )
   const members = finalGroups.map(splitUnpairedMembers)
   const nodes = members.flatMap(group => group.nodes)
-  const templates = provisional.filter(node => !node.counted)
+  const templates = provisional.filter(node => !node.counted).map(node => applyMachineConfig(node, config, caches))
   const clusterTemplates = templates.filter(({ role }) => role === 'template' || role === 'alternative')
   const meshes = buildPartMeshes(part, nodes, caches)
   const users = listPossibleUsers(part.sources)

@@ -3,6 +3,8 @@
 import { memoize } from '../cache/memoize.ts'
 import type { CassandraVersion } from '../catalog/cassandra-version.ts'
 import { allVersionSeries, latestStableSeries } from '../catalog/versions/version-series.ts'
+import { omitUndefined } from '../collections/omit-undefined.ts'
+import { knownValue } from '../source/fact.ts'
 import type { ModelCaches } from './model-caches.ts'
 import { createNode } from './node/create-node.ts'
 import { resolveDraftVersion, type VersionOverride } from './node/draft-version.ts'
@@ -11,6 +13,7 @@ import type { Node } from './node/node.ts'
 import { listNodeInputs, type NodeDraft } from './node/node-draft.ts'
 import { nameUnnamedDrafts } from './node/unnamed-drafts.ts'
 import { findUnusedNodeFiles, type UnusedFile } from './node/unused-files.ts'
+import type { MachineConfig, NodeConfig, ProjectConfig } from './project-config/project-config.ts'
 import type { ProjectPart } from './project-parts.ts'
 
 /** The version to assume without any evidence: every series is a candidate, and the newest stable one is displayed. */
@@ -30,7 +33,22 @@ export function getOrCreateNode(draft: NodeDraft, version: CassandraVersion, cac
 
 function getNodeCacheKey(draft: NodeDraft, version: CassandraVersion): string {
   const paths = [draft.yaml, draft.rackdc, draft.observedCluster?.outputs[0]?.span].map(part => part?.file.path)
-  return `${draft.name} ${paths.join(' ')} ${serializeVersion(version)}`
+  const { memoryBytes, cores } = draft.config
+  return `${draft.name} ${paths.join(' ')} ${memoryBytes} ${cores} ${serializeVersion(version)}`
+}
+
+/** Memoized, because a new config object would cause the node to be checked again after every edit. */
+const inheritMachine = memoize((outer: MachineConfig) => {
+  const { memoryBytes, memorySpan, cores } = outer
+  const inherited = omitUndefined({ memoryBytes, memorySpan, cores })
+  return memoize((own: NodeConfig): NodeConfig => ((memoryBytes ?? cores) ? { ...inherited, ...own } : own))
+})
+
+/** Gives a node the memory and cores of its datacenter or of all nodes, unless foretell.yaml states its own. */
+export function applyMachineConfig(node: Node, project: ProjectConfig, caches: ModelCaches): Node {
+  const datacenter = project.datacenters.get(knownValue(node.location.datacenter) ?? '')
+  const config = inheritMachine(project)(datacenter ? inheritMachine(datacenter)(node.config) : node.config)
+  return config === node.config ? node : getOrCreateNode({ ...node.draft, config }, node.version, caches)
 }
 
 /** Gives the drafts distinct names and removes unused files, which must not change what a real node is called. */

@@ -21,6 +21,8 @@ export type Assumption =
   | { readonly kind: 'unused-file' }
   /** A cassandra.yaml in the resources of a Java program, where only an embedded server would read it. */
   | { readonly kind: 'packaged-file' }
+  /** An option file that the workspace lacks, taken to select the garbage collector that it is shipped with. */
+  | { readonly kind: 'shipped-collector'; readonly collector: string }
   /** A value that the file at this path may replace. */
   | { readonly kind: 'replaceable-value'; readonly path: string }
   /** Nodes that are one cluster only because they are declared together. */

@@ -17,6 +17,7 @@ import {
   listViewsInCode,
 } from '../model/keyspace/script-gaps.ts'
 import { listUnmatchedWireGuardOutputs } from '../model/mesh/observed-interfaces.ts'
+import { listHeapGaps } from '../model/node/heap.ts'
 import { listOmittedConfigParts } from '../model/project-config/omitted-config-parts.ts'
 import { listUnreadRepairJobs } from '../model/repair/repair-schedule.ts'
 import { describeLimit, LimitExceededError } from '../source/limits.ts'
@@ -77,12 +78,16 @@ export function computeCoverage(
     ...(options.unreadCaptures ?? []),
     ...(options.isolated ? [] : listUnrenderedTemplates(model, deployable)),
   ]
-  return createCoverage([
+  const gaps = [
     ...entries.filter(({ file }) => !isFixture(file)),
     ...model.deployments.flatMap(deployment => listDeploymentGaps(deployment, isFixture)),
     ...model.configs.all.flatMap(listOmittedConfigParts),
     ...listClientGaps(model, isFixture),
-  ])
+  ]
+  // A line with an unknown variable, or a whole template, may be listed already.
+  const isNew = ({ file, line }: NotAnalyzed) =>
+    !isFixture(file) && !gaps.some(gap => gap.file === file && (gap.line ?? line) === line)
+  return createCoverage([...gaps, ...model.nodes.flatMap(listHeapGaps).filter(isNew)])
 }
 
 /**

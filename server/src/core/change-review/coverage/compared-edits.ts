@@ -7,6 +7,7 @@ import { memoizeWithKey } from '../../cache/memoize.ts'
 import { listChangedInterfaces, listChangedStandaloneInterfaces } from '../../changes/changed-interfaces.ts'
 import type { ModelComparison } from '../../changes/comparison.ts'
 import { type BeforeAfter, matchByKeys } from '../../changes/match-by-keys.ts'
+import { getHeap } from '../../model/node/heap.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { baseName } from '../../source/source-file.ts'
@@ -71,8 +72,9 @@ function isJvmOption(edit: FileEdit, nodes: BeforeAfter<Node>): boolean {
   return (['before', 'after'] as const).every(side => {
     const part = edit[side]
     if (!part) return true
-    const { flags, maxHeapBytes } = getJvmFacts(nodes[side])
-    const spans = [...flags.map(({ span }) => span), maxHeapBytes.kind === 'known' ? maxHeapBytes.span : undefined]
+    const { flags } = getJvmFacts(nodes[side])
+    const { maxBytes } = getHeap(nodes[side])
+    const spans = [...flags.map(({ span }) => span), maxBytes.kind === 'known' ? maxBytes.span : undefined]
     const { file, start, end } = part.span
     return spans.some(span => span?.file === file && start <= span.start && span.start < end)
   })

@@ -37,6 +37,7 @@ export const jvmOptionFileNames = [
   'jvm8-server.options',
   'jvm11-server.options',
   'jvm17-server.options',
+  'jvm21-server.options',
 ]
 
 export function getMountedFile(lookup: FileLookup): SourceFile | undefined {

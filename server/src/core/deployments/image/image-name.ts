@@ -9,6 +9,8 @@ export interface CassandraImage {
   readonly entryPoint: 'official' | 'bitnami' | 'google-samples' | 'other'
   /** The version, such as `4.1` or `4.1.8`. Undefined for a moving tag or a tag without a version. */
   readonly version?: Located<string>
+  /** The tag is `latest`, or there is none. */
+  readonly isLatest?: boolean
   /** The tag contains a variable, or names a version that Foretell has no catalog for. */
   readonly tagProblem?: 'variable' | 'unsupported'
 }
@@ -21,6 +23,7 @@ export function identifyCassandraImage(image: Located<string>): CassandraImage |
   const tag = image.value.slice(name.length)
   // The tags of the sample image are its own numbers. It was last built with Cassandra 3.11.
   const version = entryPoint === 'google-samples' ? seriesByMajor[3] : parseTagVersion(tag)
+  if (version === undefined && (tag === '' || tag === ':latest')) return { entryPoint, isLatest: true }
   if (version === undefined) return containsPlaceholder(tag) ? { entryPoint, tagProblem: 'variable' } : { entryPoint }
   const located = { value: version, span: image.span }
   if (parseCassandraVersion(version)) return { entryPoint, version: located }

@@ -70,6 +70,13 @@ function setGossipingSnitch({ image }: Container, variables: Variables): void {
   })
 }
 
+const jvmVariables = ['MAX_HEAP_SIZE', 'HEAP_NEWSIZE', 'JVM_OPTS', 'JVM_EXTRA_OPTS', 'LOCAL_JMX']
+
+const canBeQuoted = ({ text }: MappedText): boolean => !/["\\`]/.test(text)
+
+export const isRenderedJvmVariable = (name: string, value: MappedText): boolean =>
+  jvmVariables.includes(name) && canBeQuoted(value) && findMappedSpan(value) !== undefined
+
 /**
  * Returns assignments for the variables that size the heap and add JVM flags, and for the system properties among the
  * arguments of `cassandra`. The start script sees them before any of its own lines.
@@ -77,13 +84,11 @@ function setGossipingSnitch({ image }: Container, variables: Variables): void {
 export function renderJvmEnvAssignments({ variables }: Container, args: readonly MappedText[]): readonly MappedText[] {
   const renderAssignment = (prefix: string, value: MappedText) => {
     const span = findMappedSpan(value)
-    if (!span || /["\\`\n]/.test(value.text)) return []
+    if (!span || !canBeQuoted(value)) return []
     return [createBuiltInDefaultText(prefix, span), value, createBuiltInDefaultText('"\n', span)]
   }
   return [
-    ...['MAX_HEAP_SIZE', 'HEAP_NEWSIZE', 'JVM_OPTS', 'JVM_EXTRA_OPTS', 'LOCAL_JMX'].flatMap(name =>
-      renderAssignment(`${name}="`, variables.get(name)?.value ?? emptyMappedText),
-    ),
+    ...jvmVariables.flatMap(name => renderAssignment(`${name}="`, variables.get(name)?.value ?? emptyMappedText)),
     ...args.filter(({ text }) => text.startsWith('-D')).flatMap(arg => renderAssignment('JVM_OPTS="$JVM_OPTS ', arg)),
   ]
 }

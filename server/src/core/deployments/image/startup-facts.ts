@@ -1,10 +1,12 @@
 /** Derives what a container's variables and start command imply for its heap, storage, start time and login. */
+
 import { containsPlaceholder } from '../../source/placeholder.ts'
-import type { Located } from '../../source/span.ts'
 import type { LoginFacts, StartupFacts } from '../runtime-facts.ts'
+import { getMountedFile } from './configuration-files.ts'
 import type { Container } from './container.ts'
 import { findNonEmptyVariable } from './container-variables.ts'
-import { hasUnknownEntryPoint, type Startup } from './startup-inputs.ts'
+import { isRenderedJvmVariable } from './other-entry-points.ts'
+import { hasUnknownEntryPoint, type Startup, type StartupFile } from './startup-inputs.ts'
 
 export function readStartupFacts(startup: Startup, shellCode: string): StartupFacts {
   const { container, image, command, yaml } = startup
@@ -15,8 +17,12 @@ export function readStartupFacts(startup: Startup, shellCode: string): StartupFa
   const firstArgument = container.command?.[0]?.text ?? 'cassandra'
   const hasCustomCommand = firstArgument !== 'cassandra' && !firstArgument.startsWith('-')
   return {
-    hasDefaultHeap: !isOpaque && image.entryPoint !== 'google-samples' && !maySetHeap(startup, scripts),
-    unpairedHeapVariable: isOpaque ? undefined : findUnpairedHeapVariable(startup, scripts),
+    jvm: {
+      hasUnreadInput: isOpaque || image.entryPoint === 'google-samples' || mayChangeHeapUnseen(startup, scripts),
+      imageFiles: startup.jvmOptions.flatMap(({ name, lookup }) => (lookup === 'image' ? name : [])),
+      hasOwnScript: getMountedFile(startup.environmentScript.lookup) !== undefined,
+      isLatest: image.isLatest === true,
+    },
     hasImageDefaults: !isOpaque && yaml.lookup === 'image' && yaml.edits.length === 0 && !mayOverrideDefaults(startup),
     // The Bitnami entrypoint does not write its directories into a mounted cassandra.yaml.
     hasUnknownStorage: isOpaque || /\bln -|storagedir/.test(scripts) || (isBitnami && typeof yaml.lookup === 'object'),
@@ -42,39 +48,25 @@ function mayOverrideDefaults({ container, image }: Startup): boolean {
   return container.mayHaveMoreVariables || names.some(name => /_DIR(?:ECTORY|ECTORIES)?$|_AUTO_BOOTSTRAP$/.test(name))
 }
 
-const heapPattern = /MAX_HEAP_SIZE|-Xmx|MaxHeapSize/
+const heapPattern = /MAX_HEAP_SIZE|HEAP_NEWSIZE|-Xm[sxn]|MaxHeapSize|Use\w{1,20}GC\b/
 
-const isCustomized = ({ lookup, edits }: Startup['environmentScript']) => lookup !== 'image' || edits.length > 0
+const isUnread = ({ lookup, edits }: StartupFile): boolean =>
+  edits.length > 0 || (typeof lookup === 'object' && !getMountedFile(lookup))
 
-function findUnpairedHeapVariable(startup: Startup, scripts: string): Located<string> | undefined {
-  const { container, image, environmentScript, jvmOptions } = startup
-  const { variables } = container
-  const names = ['MAX_HEAP_SIZE', 'HEAP_NEWSIZE'].filter(name => findNonEmptyVariable(container, name))
-  if (names.length !== 1 || (image.entryPoint !== 'official' && image.entryPoint !== 'bitnami')) return undefined
-  const { name, value } = variables.get(names[0]!)!
-  const mayChangeCollector = [...variables].some(
-    ([key, { value }]) =>
-      key.startsWith('CASSANDRA_CFG_ENV_') ||
-      (/_OPT(?:ION)?S$/.test(key) && (containsPlaceholder(value.text) || value.text.includes('UseG1GC'))),
-  )
-  const isUncertain =
-    container.mayHaveMoreVariables ||
-    containsPlaceholder(value.text) ||
-    [environmentScript, ...jvmOptions].some(isCustomized) ||
-    /MAX_HEAP_SIZE|HEAP_NEWSIZE|UseG1GC/.test(scripts)
-  return isUncertain || mayChangeCollector ? undefined : { value: names[0]!, span: name }
-}
-
-function maySetHeap({ container, command, environmentScript, jvmOptions }: Startup, scripts: string): boolean {
+function mayChangeHeapUnseen({ container, command, environmentScript, jvmOptions }: Startup, scripts: string): boolean {
   const args = command.kind === 'unknown' ? [] : command.args
+  const mayChangeHeap = (name: string, value: string) =>
+    name.startsWith('CASSANDRA_CFG_ENV_') ||
+    heapPattern.test(`${name} ${value}`) ||
+    (/_OPT(?:ION)?S$/.test(name) && containsPlaceholder(value))
   return (
     container.mayHaveMoreVariables ||
-    [environmentScript, ...jvmOptions].some(isCustomized) ||
+    environmentScript.lookup === undefined ||
+    [environmentScript, ...jvmOptions].some(isUnread) ||
     heapPattern.test([scripts, ...args.map(({ text }) => text)].join(' ')) ||
     [...container.variables].some(
       ([name, { value }]) =>
-        (value.text !== '' && heapPattern.test(`${name} ${value.text}`)) ||
-        (/_OPT(?:ION)?S$/.test(name) && containsPlaceholder(value.text)),
+        value.text !== '' && !isRenderedJvmVariable(name, value) && mayChangeHeap(name, value.text),
     )
   )
 }

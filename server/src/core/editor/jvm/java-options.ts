@@ -10,11 +10,12 @@ import {
   listNearestProbedJavas,
 } from '../../catalog/java-flags.ts'
 import { envScriptVariables, javaFlagDescriptions, javaSizeDescriptions } from '../../catalog/java-options-prose.ts'
+import { findJavaSupport } from '../../catalog/java-support.ts'
 import { addToGroup } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { formatList } from '../../format/text-format.ts'
 import { getUnlockFlag } from '../../rules/shared/java-option-messages.ts'
-import { findJavaSupport, listJavaVersionsForFlag } from '../../rules/shared/java-support.ts'
+import { listJavaVersionsForFlag } from '../../rules/shared/java-support.ts'
 import { getLineStarts, getLineText, offsetToPosition } from '../../source/line-index.ts'
 import { createSpan } from '../../source/span.ts'
 import type { ParsedEnvironmentScript, ParsedJvmOptions } from '../../syntax/jvm/jvm-options.ts'

@@ -32,6 +32,8 @@ export function describeAssumption(assumption: Assumption, file = 'this file'): 
       return `Foretell assumes that some node starts with ${file} as it is, but found none that does.`
     case 'packaged-file':
       return `Foretell assumes that a server starts with ${file}, although it is only a resource of a Java program.`
+    case 'shipped-collector':
+      return `Foretell assumes that the node's other JVM option files select ${assumption.collector}, as they do when shipped. To settle it, add them.`
     case 'replaceable-value':
       return `Foretell assumes that ${assumption.path} does not replace this value.`
     case 'nearby-nodes':
@@ -60,6 +62,7 @@ export const conditionsByAssumption: { readonly [K in Assumption['kind']]: strin
   'uninstalled-template': 'if the template is installed',
   'unused-file': 'if a node uses this file',
   'packaged-file': 'if a server uses this file',
+  'shipped-collector': 'with the shipped collector',
   'replaceable-value': 'unless overridden',
   'nearby-nodes': 'if they are one cluster',
   'client-cluster': 'if it uses this cluster',

@@ -1,17 +1,20 @@
 /**
- * Derives a node's JVM configuration from its option files and cassandra-env.sh: flags, heap size, garbage collector
- * and system properties.
+ * Derives a node's JVM configuration from its option files and cassandra-env.sh: flags and system properties.
  */
 
 import { memoizeByText } from '../../cache/lru-cache.ts'
 import { memoize } from '../../cache/memoize.ts'
-import { allVersionSeries } from '../../catalog/versions/version-series.ts'
-import { absent, type Fact, known, unknown } from '../../source/fact.ts'
+import { listOptionFileJavas } from '../../catalog/java-support.ts'
+import { allVersionSeries, type VersionSeries } from '../../catalog/versions/version-series.ts'
 import { stripTemplateSuffix } from '../../source/placeholder.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
-import type { JvmOptionLine, ParsedJvmOptions } from '../../syntax/jvm/jvm-options.ts'
+import type { JvmOptionLine, ParsedJvmOptions, ScriptFlag } from '../../syntax/jvm/jvm-options.ts'
 import type { Node } from './node.ts'
+import { isComputedByShippedScript, outlineScript, passesHeapVariable } from './shipped-script.ts'
+
+/** The parts of the command line, in order. `container` is a container's JVM_OPTS, and `extra` is JVM_EXTRA_OPTS. */
+const stages = ['container', 'file', 'script', 'extra'] as const
 
 /** A flag on the Java command line. */
 export interface JvmFlag {
@@ -20,22 +23,16 @@ export interface JvmFlag {
   readonly file: SourceFile
   /** The Java version of the file that contains the flag. Undefined if every Java version reads that file. */
   readonly java: number | undefined
+  readonly stage: (typeof stages)[number]
+  /** The flag is in a shell variable, not on a line of an option file. */
   readonly fromScript: boolean
   readonly placeholder: boolean
   readonly unconditional: boolean
 }
 
-export type GarbageCollector = 'G1' | 'CMS' | 'Parallel' | 'Serial' | 'Shenandoah' | 'ZGC'
-
 export interface JvmFacts {
-  /** The server's flags in command-line order: option files first, then cassandra-env.sh. */
+  /** The server's flags in command-line order, without those that only pass on a heap variable. */
   readonly flags: readonly JvmFlag[]
-  /**
-   * The maximum heap size in bytes: -Xmx, or else MAX_HEAP_SIZE. Absent if cassandra-env.sh calculates it from the
-   * machine's memory.
-   */
-  readonly maxHeapBytes: Fact<number>
-  readonly gc: Fact<GarbageCollector>
   /**
    * The system properties (`-Dname=value`). The last assignment wins, and a property without `=` has an empty value.
    */
@@ -45,16 +42,6 @@ export interface JvmFacts {
    * is not found may still be set.
    */
   readonly isComplete: boolean
-}
-
-const gcByFlag: Readonly<Record<string, GarbageCollector>> = {
-  UseG1GC: 'G1',
-  UseConcMarkSweepGC: 'CMS',
-  UseParallelGC: 'Parallel',
-  UseParallelOldGC: 'Parallel',
-  UseSerialGC: 'Serial',
-  UseShenandoahGC: 'Shenandoah',
-  UseZGC: 'ZGC',
 }
 
 const parseSystemProperty = memoizeByText(100_000, text => {
@@ -68,51 +55,38 @@ export const getJvmFacts: (node: Node) => JvmFacts = memoize(node => {
   for (const flag of flags) {
     const property = flag.unconditional && parseSystemProperty(flag.text)
     if (!property) continue
-    const { text, span, file, java, fromScript, placeholder, unconditional } = flag
+    const { text, span, file, java, stage, fromScript, placeholder, unconditional } = flag
     const { name, value } = property
-    properties.set(name, { text, span, file, java, fromScript, placeholder, unconditional, name, value })
+    properties.set(name, { text, span, file, java, stage, fromScript, placeholder, unconditional, name, value })
   }
   const script = node.environmentScript
   return {
     flags,
     properties,
-    maxHeapBytes: readMaxHeap(node, flags),
-    gc: readGarbageCollector(flags),
     isComplete:
       (node.jvmOptions.some(file => file.audience === 'server') || script !== undefined) &&
       !node.jvmOptions.some(file => file.template) &&
       !script?.template &&
-      flags.every(flag => flag.unconditional && !flag.placeholder),
+      !(script && outlineScript(script).unreadSpan) &&
+      flags.every(
+        flag => (flag.unconditional && !flag.placeholder) || (flag.fromScript && isComputedByShippedScript(flag.text)),
+      ),
   }
 })
 
 /**
- * Checks whether the node's server reads an option file: `jvm.options` up to 3.11, and `jvm-server.options` and
- * `jvmN-server.options` since 4.0.
+ * Checks whether a server reads an option file: `jvm.options` up to 3.11, and `jvm-server.options` and
+ * `jvmN-server.options` since 4.0. Without `java`, N may be any version.
  */
-export function isJvmOptionsFileReadByNode(file: ParsedJvmOptions, node: Node): boolean {
+export function isOptionFileOf(file: ParsedJvmOptions, series: VersionSeries, java: number | undefined): boolean {
   if (file.audience === 'clients') return false
-  return node.version.candidates.some(series => {
-    const isLegacy = series === allVersionSeries[0]
-    const isLegacyFile = /^jvm\.options$/i.test(baseName(stripTemplateSuffix(file.file.path)))
-    return isLegacy
-      ? isLegacyFile
-      : !isLegacyFile &&
-          !(
-            node.config.java !== undefined &&
-            file.java !== undefined &&
-            file.java !== findOptionFileJava(node, node.config.java)
-          )
-  })
+  const isLegacyFile = /^jvm\.options$/i.test(baseName(stripTemplateSuffix(file.file.path)))
+  if (series === allVersionSeries[0]) return isLegacyFile
+  return !isLegacyFile && (!java || !file.java || listOptionFileJavas(series, java).includes(file.java))
 }
 
-/** Finds the Java version of the newest option file that is not newer than the running Java. */
-function findOptionFileJava(node: Node, java: number): number | undefined {
-  const versions = node.jvmOptions.flatMap(file =>
-    file.audience === 'server' && file.java !== undefined && file.java <= java ? [file.java] : [],
-  )
-  return versions.length === 0 ? undefined : Math.max(...versions)
-}
+export const isJvmOptionsFileReadByNode = (file: ParsedJvmOptions, { version, config }: Node): boolean =>
+  version.candidates.some(series => isOptionFileOf(file, series, config.java))
 
 function listServerFlags(node: Node): JvmFlag[] {
   const flags: JvmFlag[] = []
@@ -122,8 +96,15 @@ function listServerFlags(node: Node): JvmFlag[] {
   for (const file of files)
     for (const line of file.lines) if (line.passedToJvm) for (const flag of splitIntoFlags(line, file)) flags.push(flag)
   for (const flag of node.environmentScript?.flags ?? [])
-    flags.push({ ...flag, file: flag.span.file, java: undefined, fromScript: true })
-  return flags
+    if (!passesHeapVariable(flag))
+      flags.push({ ...flag, file: flag.span.file, java: undefined, stage: getStage(node, flag), fromScript: true })
+  return flags.sort((a, b) => stages.indexOf(a.stage) - stages.indexOf(b.stage))
+}
+
+/** A container's variables are rendered as plain assignments, whereas a script appends to `$JVM_OPTS`. */
+function getStage({ deployed }: Node, { assignment }: ScriptFlag): JvmFlag['stage'] {
+  if (assignment.name === 'JVM_EXTRA_OPTS') return 'extra'
+  return deployed?.startup && !assignment.value.includes('JVM_OPTS') ? 'container' : 'script'
 }
 
 const tokenizeOptionLine = memoizeByText(100_000, line => {
@@ -139,51 +120,13 @@ function splitIntoFlags(
   return tokenizeOptionLine(line).map(({ text, from }) => {
     const start = span.start + from
     const flagSpan = from === 0 && start + text.length === span.end ? span : { file, start, end: start + text.length }
-    return { text, span: flagSpan, file, java, fromScript: false, placeholder, unconditional }
+    return { text, span: flagSpan, file, java, stage: 'file', fromScript: false, placeholder, unconditional }
   })
 }
 
-function readMaxHeap(node: Node, flags: readonly JvmFlag[]): Fact<number> {
-  const heapFlags = flags.filter(flag => /^-Xmx|^-XX:MaxHeapSize=/.test(flag.text) && !/MAX_HEAP_SIZE/.test(flag.text))
-  const sizes = new Set<number | undefined>()
-  for (const flag of heapFlags)
-    sizes.add(
-      flag.unconditional && !flag.placeholder
-        ? parseJvmSize(flag.text.replace(/^-Xmx|^-XX:MaxHeapSize=/, ''))
-        : undefined,
-    )
-  const last = heapFlags.at(-1)
-  if (last) {
-    // With option files for several Java versions, the size is known only if they all agree.
-    const size = parseJvmSize(last.text.replace(/^-Xmx|^-XX:MaxHeapSize=/, ''))
-    const isJavaSpecific = heapFlags.some(flag => flag.java !== undefined)
-    if (size === undefined || !last.unconditional || last.placeholder || (isJavaSpecific && sizes.size > 1))
-      return unknown('the heap size cannot be read', last.span)
-    return known(size, last.span)
-  }
-  const assignment = node.environmentScript?.assignments.findLast(
-    candidate => candidate.name === 'MAX_HEAP_SIZE' && (candidate.unconditional || !candidate.placeholder),
-  )
-  if (!assignment)
-    return node.jvmOptions.length === 0 && !node.environmentScript ? unknown('no JVM options were found') : absent
-  const size = assignment.unconditional && !assignment.placeholder ? parseJvmSize(assignment.value) : undefined
-  return size === undefined
-    ? unknown('the heap size cannot be read', assignment.valueSpan)
-    : known(size, assignment.valueSpan)
-}
-
-function readGarbageCollector(flags: readonly JvmFlag[]): Fact<GarbageCollector> {
-  const enabled = flags.flatMap(flag => {
-    const name = /^-XX:\+(\w+)$/.exec(flag.text)?.[1]
-    const gc = name ? gcByFlag[name] : undefined
-    return gc ? [{ gc, flag }] : []
-  })
-  if (enabled.length === 0) return absent
-  const distinct = new Set(enabled.map(entry => entry.gc))
-  const last = enabled.at(-1)!
-  return distinct.size === 1 && enabled.every(entry => entry.flag.unconditional)
-    ? known(last.gc, last.flag.span)
-    : unknown('several garbage collectors are enabled')
+/** Checks for a flag whose name is not known, such as `-XX:+Use{{ collector }}`, as opposed to `-Xss{{ size }}`. */
+export function mayBeAnyFlag({ placeholder, text }: JvmFlag): boolean {
+  return placeholder && !/^-(?:D|Xm[sxn]|Xss|Xlog|javaagent|agent|XX:\w{1,99}=)/.test(text)
 }
 
 /** Redacts the values of passwords, keys and secrets in a flag, so that messages can show it. */

@@ -20,6 +20,7 @@ import {
 import type { StartupError } from '../../validation/cassandra-yaml/startup/startup-error.ts'
 import { findStartupErrors } from '../../validation/cassandra-yaml/startup/validate-startup.ts'
 import { formatInferredVersionNote } from '../../validation/cassandra-yaml/version-messages.ts'
+import { getHeap } from './heap.ts'
 import { getJvmFacts } from './jvm-facts.ts'
 import type { Node } from './node.ts'
 
@@ -65,7 +66,7 @@ const getStartupInputs = memoize(
   (node: Node): { readonly flags: SettingsLoaderFlags; readonly environment: StartupEnvironment } => {
     const facts = getJvmFacts(node)
     const properties = new Map([...facts.properties].map(([name, flag]) => [name, flag.value]))
-    const heap = knownValue(facts.maxHeapBytes)
+    const heap = knownValue(getHeap(node).maxBytes)
     return {
       flags: { allowNewAndOldKeys: properties.get('cassandra.allow_new_old_config_keys') === 'true' },
       environment: {

@@ -9,6 +9,7 @@ import type {
   ClusterConfig,
   DatacenterProjectConfig,
   LinkConfig,
+  MachineConfig,
   NodeConfig,
   ProjectConfig,
   ProjectConfigFileReference,
@@ -30,6 +31,7 @@ export function buildProjectConfig(yaml: ForetellYaml, spans: SpanLookup): Omit<
     ...optionalField('release', parseOptionalVersion(yaml.cassandra)),
     ...optionalField('upgradeTo', parseOptionalVersion(yaml.upgradeTo)),
     ...optionalField('java', yaml.java),
+    ...readMachine(yaml, getValueSpan('memory')),
     ...optionalField('wireguardTools', yaml.wireguardTools?.toString()),
     clusters: readClusters(yaml, spans),
     ...readScopedEntries(yaml, spans),
@@ -96,6 +98,11 @@ function readClusters(
   )
 }
 
+function readMachine({ memory, cores }: Pick<ForetellYaml, 'memory' | 'cores'>, memorySpan: Span): MachineConfig {
+  const memoryBytes = parseOptional(memory, parseConfigSize)
+  return { ...(memoryBytes !== undefined && { memoryBytes, memorySpan }), ...optionalField('cores', cores) }
+}
+
 function parseOptionalVersion(value: string | number | undefined): CassandraVersion | undefined {
   return value === undefined ? undefined : parseCassandraVersion(String(value))
 }
@@ -135,6 +142,7 @@ function readDatacenters(
       {
         ...optionalField('role', datacenter.role),
         ...optionalField('state', datacenter.state),
+        ...readMachine(datacenter, getValueSpan('datacenters', name, 'memory')),
         ...optionalField('loadBytes', parseOptional(datacenter.load, parseConfigSize)),
         ...optionalField('diskBytes', parseOptional(datacenter.disk, parseConfigSize)),
         ...optionalField('readsPerSecond', datacenter.capacity?.readsPerSecond),
@@ -166,9 +174,8 @@ function readNodes({ nodes = {} }: ForetellYaml, { getKeySpan, getValueSpan }: S
         ...optionalField('rack', node.rack && located(node.rack, getValueSpan('nodes', name, 'rack'))),
         ...optionalField('zone', node.zone && located(node.zone, getValueSpan('nodes', name, 'zone'))),
         ...optionalField('cluster', node.cluster),
-        ...optionalField('memoryBytes', node.memory && parseConfigSize(node.memory)),
+        ...readMachine(node, getValueSpan('nodes', name, 'memory')),
         ...optionalField('diskBytes', parseOptional(node.disk, parseConfigSize)),
-        ...optionalField('cores', node.cores),
         ...optionalField('java', node.java),
         ...optionalField('volumes', node.volumes),
         ...optionalField('tokens', node.tokens),

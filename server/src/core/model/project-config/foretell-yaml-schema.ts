@@ -111,6 +111,8 @@ const datacenter = z.strictObject(
     ),
     state: z.optional(state),
     cassandra: z.optional(cassandraVersion.check(withoutEffect)),
+    memory: optional(size, 'The memory (RAM) of each machine in this datacenter.'),
+    cores: optional(positiveInteger, 'The number of CPU cores of each machine in this datacenter.'),
     load: optional(
       size,
       'The compressed size of the data on one node, as in the Load column of `nodetool status`.',
@@ -242,6 +244,11 @@ export const foretellYamlSchema = z.strictObject(
     cassandra: z.optional(cassandraVersion),
     upgradeTo: optional(cassandraVersion, 'The Cassandra version that you plan to upgrade to.'),
     java: optional(positiveInteger, 'The major version of Java, such as 11.'),
+    memory: optional(size, 'The memory (RAM) of each machine, unless its datacenter or node states another.'),
+    cores: optional(
+      positiveInteger,
+      'The number of CPU cores of each machine, unless its datacenter or node states another.',
+    ),
     wireguardTools: z.optional(toolsVersion),
     clusters: optional(
       recordByName(cluster),

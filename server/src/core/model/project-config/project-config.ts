@@ -8,14 +8,19 @@ import type { Located, Span } from '../../source/span.ts'
 import type { MergeConflict } from '../../syntax/merge-conflict.ts'
 import type { YamlProblem } from '../../syntax/yaml/yaml-problem.ts'
 
-export interface NodeConfig {
+/** Facts about a machine, which can be stated for one node, for a datacenter or for all nodes. */
+export interface MachineConfig {
+  readonly memoryBytes?: number
+  readonly memorySpan?: Span
+  readonly cores?: number
+}
+
+export interface NodeConfig extends MachineConfig {
   /** Globs for the node's files, relative to the folder of foretell.yaml. */
   readonly files?: readonly string[]
   readonly address?: Located<string>
-  readonly memoryBytes?: number
   /** The size of the data volume. */
   readonly diskBytes?: number
-  readonly cores?: number
   readonly java?: number
   readonly volumes?: Readonly<Record<string, string>>
   /** The path of a token file, relative to foretell.yaml. */
@@ -30,7 +35,7 @@ export interface NodeConfig {
   readonly span?: Span
 }
 
-export interface DatacenterProjectConfig {
+export interface DatacenterProjectConfig extends MachineConfig {
   readonly role?: 'operational' | 'analytics' | 'search'
   readonly state?: 'new' | 'joining'
   /** The size of the data on the disks of one node. */
@@ -116,7 +121,7 @@ export interface ClusterConfig extends Pick<ProjectConfig, 'release' | 'datacent
 }
 
 /** The contents of a foretell.yaml. `problems` holds the errors in the file itself (`syntax/foretell-unreadable`). */
-export interface ProjectConfig {
+export interface ProjectConfig extends MachineConfig {
   readonly file: SourceFile | undefined
   readonly release?: CassandraVersion
   readonly upgradeTo?: CassandraVersion

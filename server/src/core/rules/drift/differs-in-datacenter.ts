@@ -12,6 +12,7 @@ import {
   findSettingMismatches,
   formatNodeSettingValue,
 } from '../../model/node/compare-settings.ts'
+import { getHeap } from '../../model/node/heap.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { groupNodesByValue, type NodeValueGroup } from '../../model/node/value-groups.ts'
@@ -36,13 +37,13 @@ const otherProperties: readonly {
   {
     name: 'heap',
     subject: 'The heap size is',
-    getFact: memoize(node => toStringFact(getJvmFacts(node).maxHeapBytes)),
+    getFact: memoize(node => toStringFact(getHeap(node).maxBytes)),
     format: value => formatBytes(Number(value)),
   },
   {
     name: 'garbage collector',
     subject: 'The garbage collector is',
-    getFact: node => getJvmFacts(node).gc,
+    getFact: getStatedCollector,
     format: value => value,
   },
   {
@@ -190,6 +191,12 @@ function toStringFact(fact: Fact<number>): Fact<string> {
   return fact.kind === 'known' ? known(String(fact.value), fact.span) : fact
 }
 
+function getStatedCollector(node: Node): Fact<string> {
+  const [first, second] = getHeap(node).collectors
+  if (!first || second) return unknown('the files do not settle the garbage collector')
+  return first.flag ? known(first.name, first.flag.span) : absent
+}
+
 /**
  * Returns the node's -XX flags, sorted, without those for the heap and the garbage collector. System properties are
  * left out, because they often contain the host name.
@@ -198,7 +205,7 @@ const getComparableFlags: (node: Node) => Fact<string> = memoize(node => {
   const facts = getJvmFacts(node)
   if (!facts.isComplete || facts.flags.length === 0) return unknown('the JVM options cannot be read')
   const byName = new Map<string, string>()
-  for (const { text } of facts.flags) {
+  for (const { text } of facts.flags.filter(flag => flag.unconditional && !flag.placeholder)) {
     const name = /^-XX:[+-]?(\w+)/.exec(text)?.[1]
     if (name && !/^Use\w*GC$|HeapSize|HeapDumpPath|ErrorFile|LogFile|NewSize|OnOutOfMemory/.test(name))
       byName.set(name, text)

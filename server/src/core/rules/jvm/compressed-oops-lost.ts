@@ -6,8 +6,8 @@
 
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatBytes } from '../../format/text-format.ts'
+import { getHeap } from '../../model/node/heap.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
-import { knownValue } from '../../source/fact.ts'
 import { getSpanText } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
 import { minUncompressedHeapBytes } from './heap-thresholds.ts'
@@ -52,26 +52,20 @@ export default defineRule({
 -XX:+UseG1GC
 `,
   *check(node) {
-    const { maxHeapBytes, gc, flags } = getJvmFacts(node)
-    const heap = knownValue(maxHeapBytes)
-    const gcName = knownValue(gc)
-    const limit = gcName && minUncompressedHeapBytes[gcName]
-    if (
-      heap === undefined ||
-      limit === undefined ||
-      heap < limit ||
-      heap >= 48 * 2 ** 30 ||
-      maxHeapBytes.kind !== 'known'
-    )
+    const { maxBytes, collectors } = getHeap(node)
+    if (maxBytes.kind !== 'known' || collectors.length === 0) return
+    const heap = maxBytes.value
+    if (heap >= 48 * 2 ** 30 || collectors.some(({ name }) => heap < (minUncompressedHeapBytes[name] ?? Infinity)))
       return
-    const span = maxHeapBytes.span ?? node.span
-    const xmsFlags = flags.filter(flag => flag.text.startsWith('-Xms'))
+    const span = maxBytes.span ?? node.span
+    const xmsFlags = getJvmFacts(node).flags.filter(flag => flag.text.startsWith('-Xms'))
     yield {
       span,
       headline: `A heap of ${formatBytes(heap)} is too large for compressed object pointers`,
       detail: 'Each pointer doubles in size, so a heap of 31 GiB can hold as much data or more.',
       help: 'Set the heap size to `31G`',
       entities: [node],
+      restsOn: collectors[0],
       fixes: () => {
         const sourceText = getSpanText(span)
         const title = 'Set the heap size to 31G'

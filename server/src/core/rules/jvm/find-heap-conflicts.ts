@@ -1,10 +1,14 @@
 /** Combinations of heap sizes and garbage collectors that the startup script or the JVM rejects. */
 
-import { isCertainlyBefore, isSeriesBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
+import { isSince } from '../../catalog/cassandra-version.ts'
+import { computeHeapBytes } from '../../catalog/heap-sizing.ts'
+import { getShippedCollector } from '../../catalog/java-support.ts'
 import { msg } from '../../format/message-template.ts'
-import { type GarbageCollector, getJvmFacts, type JvmFlag, parseJvmSize } from '../../model/node/jvm-facts.ts'
+import { formatBytes } from '../../format/text-format.ts'
+import { isMeantAsSize } from '../../model/node/heap.ts'
+import { type JvmFlag, parseJvmSize } from '../../model/node/jvm-facts.ts'
+import { type JvmLaunch, listJvmLaunches, type SizeSetting } from '../../model/node/jvm-launches.ts'
 import type { Node } from '../../model/node/node.ts'
-import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import { validateJavaOption } from '../../validation/java/java-option.ts'
 import type { Violation } from '../rule.ts'
@@ -13,151 +17,148 @@ import { findWordSpan, replaceSpan } from '../shared/line-edits.ts'
 
 export interface HeapConflict extends JvmRefusal, Pick<Violation, 'related' | 'fixes' | 'restsOn'> {
   readonly span: Span
+  /** The flag at `span`. Undefined for a variable. */
+  readonly flag?: JvmFlag | undefined
+  /** The variable that identifies the finding, where `span` is only its value. */
+  readonly variable?: string
+  /** The node fails on most hosts, but starts on a small one. */
+  readonly isSuspected?: boolean
 }
 
-/** Finds the heap and garbage collector options that prevent a node from starting. */
-export function* findHeapConflicts(node: Node, flags: readonly JvmFlag[]): Generator<HeapConflict> {
-  // Without cassandra.yaml the option files are checked in isolation, and other files may supply the missing options.
-  if (node.yaml) yield* checkOptionFileHeap(node, flags)
-  yield* checkScriptHeap(node, flags)
-  yield* checkHeapVariables(node)
-  yield* checkHeapUnits(node, flags)
-  yield* checkMultipleCollectors(flags.filter(({ unconditional }) => unconditional))
-  if (flags.every(({ unconditional, placeholder }) => unconditional && !placeholder))
-    yield* checkMissingCollector(flags)
-}
+type Check = (launch: JvmLaunch, node: Node) => HeapConflict | undefined
 
-/**
- * Checks the heap flags in the option files. The startup script, which every installation has, requires -Xms and -Xmx
- * as a pair.
- */
-function* checkOptionFileHeap(node: Node, flags: readonly JvmFlag[]): Generator<HeapConflict> {
-  const fileFlags = flags.filter(flag => flag.unconditional && !flag.fromScript)
-  const [xmx, xms, xmn] = ['-Xmx', '-Xms', '-Xmn'].map(name => fileFlags.findLast(({ text }) => text.startsWith(name)))
-  const mayBeSet = (name: string) => flags.some(({ text }) => text.startsWith(name))
-  if (xmx && !mayBeSet('-Xms'))
-    yield { span: xmx.span, reason: 'the JVM option files set -Xmx without -Xms', help: 'Set both to the same size' }
-  if (xms && !mayBeSet('-Xmx'))
-    yield { span: xms.span, reason: 'the JVM option files set -Xms without -Xmx', help: 'Set both to the same size' }
-  if (xmn && !mayBeSet('-Xmx') && !xms)
-    yield {
-      span: xmn.span,
-      reason: 'the JVM option files set -Xmn without -Xmx',
-      help: 'Set the heap size too, or remove -Xmn',
+const checks: readonly Check[] = [
+  checkFlagPairs,
+  checkYoungSizeWithG1,
+  checkInitialSize,
+  checkVariablePair,
+  checkVariableUnits,
+  checkSeveralCollectors,
+  checkMissingCollector,
+]
+
+/** Finds the lines that prevent a node from starting with every version of Cassandra and Java that reads them. */
+export function* findHeapConflicts(node: Node): Generator<HeapConflict> {
+  if (!node.environmentScript && node.jvmOptions.length === 0) return
+  const launches = listJvmLaunches(node)
+  for (const check of checks) {
+    const results = launches.map(launch => check(launch, node))
+    const bySpan = new Map(results.flatMap(conflict => (conflict ? [[conflict.span, conflict] as const] : [])))
+    for (const conflict of bySpan.values()) {
+      const { flag } = conflict
+      if (launches.every(({ flags }, i) => results[i] || (flag && !flags.includes(flag)))) yield conflict
     }
-  if (xmn && fileFlags.some(isG1) && isVersionCertainlySince(node.version, '4.0'))
-    yield {
-      span: xmn.span,
-      reason: 'a fixed young generation size is not allowed with G1',
-      help: 'Remove -Xmn',
-      fixes: () => [
-        {
-          title: 'Comment out -Xmn',
-          safe: false,
-          edits: [{ span: { ...xmn.span, end: xmn.span.start }, newText: '#' }],
-        },
-      ],
-    }
-  if (xmx && xms && xms.java === xmx.java) yield* checkInitialHeapSize(xms, xmx)
-}
-
-const isG1 = ({ text }: JvmFlag): boolean => text === '-XX:+UseG1GC'
-
-function* checkInitialHeapSize(xms: JvmFlag, xmx: JvmFlag): Generator<HeapConflict> {
-  const [initialSize, maxSize] = [xms, xmx].map(({ text }) => text.slice(4))
-  if ((parseJvmSize(initialSize!) ?? 0) <= (parseJvmSize(maxSize!) ?? Infinity)) return
-  yield {
-    span: xms.span,
-    reason: `the initial heap size ${initialSize} exceeds the maximum ${maxSize}`,
-    help: 'Set both to the same size',
   }
 }
 
-/**
- * Checks MAX_HEAP_SIZE and HEAP_NEWSIZE in cassandra-env.sh. Only garbage collectors other than G1 require them as a
- * pair.
- */
-function* checkScriptHeap(node: Node, flags: readonly JvmFlag[]): Generator<HeapConflict> {
-  const script = node.environmentScript
-  if (!script || node.jvmOptions.length === 0 || flags.some(flag => isG1(flag) || flag.text.startsWith('-Xmx'))) return
-  const listAssignments = (name: string) => script.assignments.filter(assignment => assignment.name === name)
-  const isDefinite = (assignment: (typeof script.assignments)[number]) =>
-    assignment.unconditional && !assignment.placeholder
-  const findAssignment = (name: string) =>
-    listAssignments(name).findLast(assignment => isDefinite(assignment) && assignment.value !== '')
-  // The script's own heap calculation sets both variables, so its assignments do not count.
-  const mayBeSet = (name: string) =>
-    listAssignments(name).some(
-      assignment => !isDefinite(assignment) && !/max_heap_size_in_mb|desired_yg/.test(assignment.value),
-    )
-  const [heapSize, newSize] = [findAssignment('MAX_HEAP_SIZE'), findAssignment('HEAP_NEWSIZE')]
-  if (heapSize && !newSize && !mayBeSet('HEAP_NEWSIZE'))
-    yield {
-      span: heapSize.span,
-      reason: 'MAX_HEAP_SIZE is set without HEAP_NEWSIZE',
-      detail: 'The garbage collector is not G1, so it needs both.',
-      help: 'Set both or neither',
-    }
-  if (newSize && !heapSize && !mayBeSet('MAX_HEAP_SIZE'))
-    yield { span: newSize.span, reason: 'HEAP_NEWSIZE is set without MAX_HEAP_SIZE', help: 'Set both or neither' }
+const locate = ({ span, flag }: SizeSetting) => ({ span, flag })
+
+function checkFlagPairs(launch: JvmLaunch, node: Node): HeapConflict | undefined {
+  const { initial, max, young } = launch.found
+  const set = max ?? initial ?? young
+  // Without cassandra.yaml the option files are checked in isolation, and other files may supply the missing options.
+  if (!node.yaml || !launch.demandsPairs.flags || (initial && max) || !set?.flag?.unconditional) return undefined
+  if (launch.unreadSpan || (set.flag.fromScript && launch.hasUnreadInput)) return undefined
+  const subject = set.flag.fromScript ? 'JVM_OPTS sets' : 'the JVM option files set'
+  return {
+    ...locate(set),
+    reason: `${subject} ${set.name} without ${max ? '-Xms' : '-Xmx'}`,
+    help: set === young ? 'Set -Xms and -Xmx too, or remove -Xmn' : 'Set both to the same size',
+  }
 }
 
-/** Checks the same pair among the variables of a container. The images use CMS before Cassandra 5.0. */
-function* checkHeapVariables({ deployed, version }: Node): Generator<HeapConflict> {
-  const variable = deployed?.startup?.unpairedHeapVariable
-  if (!variable || !version.candidates.every(series => isSeriesBefore(series, '5.0'))) return
-  const [heapSize, newSize] = deployed.helm ? ['jvm.maxHeapSize', 'jvm.newHeapSize'] : ['MAX_HEAP_SIZE', 'HEAP_NEWSIZE']
-  const [set, missing] = variable.value === 'MAX_HEAP_SIZE' ? [heapSize, newSize] : [newSize, heapSize]
-  yield {
-    span: variable.span,
-    reason: `${set} is set without ${missing}`,
-    detail: 'This image uses the CMS garbage collector, which needs both.',
+function checkYoungSizeWithG1({ found, series, demandsPairs }: JvmLaunch, node: Node): HeapConflict | undefined {
+  const flag = found.young?.flag
+  const g1 = found.collectors?.find(({ name }) => name === 'G1')
+  if (!node.yaml || !flag?.unconditional || !g1 || !demandsPairs.flags || !isSince(series, '4.0')) return undefined
+  // Without a heap size, the same line has a finding already.
+  if (!found.max && !found.initial) return undefined
+  const edits = [{ span: { ...flag.span, end: flag.span.start }, newText: '#' }]
+  return {
+    span: flag.span,
+    flag,
+    restsOn: g1,
+    reason: 'a fixed young generation size is not allowed with G1',
+    help: 'Remove -Xmn',
+    fixes: () => (flag.fromScript ? [] : [{ title: 'Comment out -Xmn', safe: false, edits }]),
+  }
+}
+
+function checkInitialSize(launch: JvmLaunch, node: Node): HeapConflict | undefined {
+  const { initial, max } = launch.sizes
+  if (!node.yaml) return undefined
+  if (!initial || !max) return checkAgainstCalculatedSize(launch, node)
+  if ((parseJvmSize(initial.value ?? '') ?? 0) <= (parseJvmSize(max.value ?? '') ?? Infinity)) return undefined
+  const isOneFile = initial.flag?.file === max.flag?.file
+  if (launch.hasUnreadInput && !isOneFile) return undefined
+  return {
+    ...locate(isOneFile || !max.flag ? initial : max),
+    restsOn: node.deployed,
+    reason: `the initial heap size ${initial.value} exceeds the maximum ${max.value}`,
+    ...(!(initial.flag && max.flag) && { detail: 'cassandra-env.sh takes the other size from MAX_HEAP_SIZE.' }),
+    help: 'Set -Xms and -Xmx to the same size',
+  }
+}
+
+/** A lone `-Xmx1G` in JVM_EXTRA_OPTS replaces only one of the two sizes that the script has calculated. */
+function checkAgainstCalculatedSize(launch: JvmLaunch, { config }: Node): HeapConflict | undefined {
+  const { sizes, found, calculatedHeap } = launch
+  const set = sizes.max ?? sizes.initial
+  const bytes = parseJvmSize(set?.value ?? '')
+  if (!set || !bytes || !calculatedHeap || launch.hasUnreadInput || found.max || found.initial) return undefined
+  const calculated = computeHeapBytes(calculatedHeap, config.memoryBytes ?? Infinity)
+  if (sizes.max ? calculated <= bytes : bytes <= calculated) return undefined
+  const size = `${config.memoryBytes ? '' : 'up to '}${formatBytes(calculated)}`
+  return {
+    ...locate(set),
+    isSuspected: config.memoryBytes === undefined,
+    reason: `${set.name} is ${sizes.max ? 'below the calculated -Xms' : 'above the calculated -Xmx'}`,
+    detail: `cassandra-env.sh does not see this flag, and sets both sizes to ${size}, from the memory of the host.`,
+    help: 'Set -Xms and -Xmx to the same size',
+  }
+}
+
+/** Unless it finds G1, the script demands MAX_HEAP_SIZE and HEAP_NEWSIZE as a pair, even if flags set the heap. */
+function checkVariablePair(launch: JvmLaunch, { deployed }: Node): HeapConflict | undefined {
+  const { max, young } = launch.variables
+  const set = max ?? young
+  const { collectors } = launch.found
+  if (!set?.value || (max && young) || !launch.demandsPairs.variables || launch.hasUnreadInput) return undefined
+  if (!collectors || collectors.some(({ name }) => name === 'G1')) return undefined
+  const [heapSize, newSize] = deployed?.helm
+    ? ['jvm.maxHeapSize', 'jvm.newHeapSize']
+    : ['MAX_HEAP_SIZE', 'HEAP_NEWSIZE']
+  return {
+    span: set.span,
+    variable: set.name,
+    restsOn: collectors[0],
+    reason: max ? `${heapSize} is set without ${newSize}` : `${newSize} is set without ${heapSize}`,
+    detail: `cassandra-env.sh needs both, because the option files select ${collectors[0]?.name ?? 'no garbage collector'} instead of G1.`,
     help: `Set both, with ${newSize} at about a quarter of ${heapSize}`,
   }
 }
 
-export function usesCms(node: Node): boolean {
-  const { gc } = getJvmFacts(node)
-  const hasImageCollector =
-    gc.kind === 'absent' && node.deployed?.container !== undefined && node.jvmOptions.length === 0
-  return hasImageCollector ? isCertainlyBefore(node.version, '5.0') : knownValue(gc) === 'CMS'
-}
-
-/** Checks the sizes that cassandra-env.sh passes to Java unless a flag sets them. Only CMS gets HEAP_NEWSIZE. */
-function* checkHeapUnits(node: Node, flags: readonly JvmFlag[]): Generator<HeapConflict> {
-  const { deployed, environmentScript } = node
-  const variables = { MAX_HEAP_SIZE: '-Xmx', ...(usesCms(node) && { HEAP_NEWSIZE: '-Xmn' }) }
-  const rejected = Object.entries(variables).flatMap(([variable, option]) => {
-    if (flags.some(flag => flag.text.startsWith(option) && (flag.unconditional || !flag.fromScript))) return []
-    const last = environmentScript?.assignments.findLast(
-      ({ name, unconditional, placeholder }) => name === variable && (unconditional || !placeholder),
-    )
-    // Anything but a number with a unit may be a marker that a script replaces.
-    if (!last?.unconditional || last.placeholder || !/^\d[\w.]*$/.test(last.value)) return []
-    const error = validateJavaOption(`${option}${last.value}`, [], { ignoresUnknown: false, unlocked: new Set() })
-    return error?.kind === 'malformed-size' ? [last] : []
-  })
+/** Checks the variables that cassandra-env.sh passes to Java. */
+function checkVariableUnits({ sizes, found }: JvmLaunch, { deployed }: Node): HeapConflict | undefined {
+  const listRejected = (option: string, size: SizeSetting | undefined) => {
+    if (!size?.value || size.flag || !isMeantAsSize(size.value)) return []
+    const error = validateJavaOption(`${option}${size.value}`, [], { ignoresUnknown: false, unlocked: new Set() })
+    return error?.kind === 'malformed-size' ? [{ span: size.span, value: size.value }] : []
+  }
+  const rejected = [...listRejected('-Xmx', sizes.max), ...listRejected('-Xmn', sizes.young)]
   const [first, second] = rejected
-  if (!first) return
-  const corrected = rejected.map(({ value }) => correctHeapSize(value))
-  yield {
-    span: first.valueSpan,
-    restsOn: deployed,
+  if (!first) return undefined
+  const corrected = rejected.flatMap(({ value }) => correctHeapSize(value) ?? [])
+  const canCorrect = corrected.length === rejected.length
+  const createEdits = () =>
+    rejected.map(({ span, value }, i) => replaceSpan(findWordSpan(span, value) ?? span, corrected[i]!))
+  return {
+    span: first.span,
+    restsOn: first.span === sizes.young?.span ? found.collectors?.[0] : deployed,
     reason: `Java rejects the heap ${second ? `sizes ${first.value} and ${second.value}` : `size ${first.value}`}`,
     detail: 'Java takes only an integer followed by K, M or G.',
-    help: corrected.includes(undefined) ? 'Use an integer followed by M or G' : `Use ${corrected.join(' and ')}`,
-    fixes: () =>
-      corrected.includes(undefined)
-        ? []
-        : [
-            {
-              title: msg`Replace with ${corrected as string[]}`,
-              safe: false,
-              edits: rejected.map(({ valueSpan, value }, i) =>
-                replaceSpan(findWordSpan(valueSpan, value) ?? valueSpan, corrected[i]!),
-              ),
-            },
-          ],
+    help: canCorrect ? `Use ${corrected.join(' and ')}` : 'Use an integer followed by M or G',
+    fixes: () => (canCorrect ? [{ title: msg`Replace with ${corrected}`, safe: false, edits: createEdits() }] : []),
   }
 }
 
@@ -168,50 +169,32 @@ function correctHeapSize(size: string): string | undefined {
   return digits.includes('.') ? `${Math.floor(Number(digits) * (unit === 'G' ? 1024 : 1))}M` : `${digits}${unit}`
 }
 
-const gcByFlag: Readonly<Record<string, GarbageCollector>> = {
-  UseG1GC: 'G1',
-  UseConcMarkSweepGC: 'CMS',
-  UseParallelGC: 'Parallel',
-  UseSerialGC: 'Serial',
-  UseShenandoahGC: 'Shenandoah',
-  UseZGC: 'ZGC',
+/** Of two collectors, the one that Cassandra does not ship with is the one that was typed. */
+function checkSeveralCollectors({ collectors = [], series, java }: JvmLaunch, node: Node): HeapConflict | undefined {
+  const shipped = getShippedCollector(series, java)
+  const added = collectors.findLast(({ name }) => name !== shipped.name)
+  const other = collectors.find(collector => collector !== added)
+  if (!added?.flag || !other || !(other.flag || node.yaml)) return undefined
+  return {
+    span: added.flag.span,
+    flag: added.flag,
+    restsOn: other,
+    reason: `two garbage collectors are selected, ${other.name} and ${added.name}`,
+    help: other.flag
+      ? 'Remove one of them'
+      : `Remove this flag, or remove the ${other.name} options from ${shipped.fileName}`,
+    related: other.flag ? [{ span: other.flag.span, message: `${other.name} is selected here` }] : [],
+  }
 }
 
-/**
- * Finds G1 disabled with no other collector selected. Since Java 9, G1 is the default on any machine that can run
- * Cassandra.
- */
-function* checkMissingCollector(flags: readonly JvmFlag[]): Generator<HeapConflict> {
-  const last = flags.findLast(({ text }) => /^-XX:[+-]UseG1GC$/.test(text))
-  if (last?.text !== '-XX:-UseG1GC' || (last.java ?? 8) < 9) return
-  const selectsCollector = ({ text }: JvmFlag) => text.startsWith('-XX:+') && text.slice(5) in gcByFlag
-  if (!flags.some(selectsCollector))
-    yield {
-      span: last.span,
-      reason: 'G1 is disabled, and no other garbage collector is selected',
-      help: 'Remove the line',
-    }
-}
-
-/** Finds two garbage collectors selected among the flags that one Java version reads. */
-function* checkMultipleCollectors(flags: readonly JvmFlag[]): Generator<HeapConflict> {
-  const javaVersions = new Set(flags.flatMap(flag => flag.java ?? []))
-  for (const java of javaVersions.size === 0 ? [undefined] : javaVersions) {
-    const selected = new Map<GarbageCollector, JvmFlag>()
-    for (const flag of flags.filter(candidate => candidate.java === undefined || candidate.java === java)) {
-      const [, toggle, name = ''] = /^-XX:([+-])(\w+)$/.exec(flag.text) ?? []
-      const gc = gcByFlag[name]
-      if (gc && toggle === '+') selected.set(gc, flag)
-      else if (gc) selected.delete(gc)
-    }
-    const [first, ...rest] = selected
-    const last = rest.at(-1)
-    if (!first || !last) continue
-    yield {
-      span: last[1].span,
-      reason: `two garbage collectors are selected, ${first[0]} and ${last[0]}`,
-      help: 'Remove one of them',
-      related: [{ span: first[1].span, message: `${first[0]} is selected here` }],
-    }
+/** Since Java 9, G1 is the default on any machine that can run Cassandra, and nothing takes its place. */
+function checkMissingCollector({ flags, collectors, java }: JvmLaunch): HeapConflict | undefined {
+  const flag = flags.findLast(({ text }) => text === '-XX:-UseG1GC')
+  if (!flag || java < 9 || collectors?.length !== 0) return undefined
+  return {
+    span: flag.span,
+    flag,
+    reason: 'G1 is disabled, and no other garbage collector is selected',
+    help: 'Remove the flag',
   }
 }

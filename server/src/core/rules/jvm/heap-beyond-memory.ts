@@ -1,16 +1,15 @@
 /** Reports a heap that takes more than half of the node's memory. Cassandra also needs memory outside the heap. */
 
-import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
-import { getCalculatedHeap } from '../../catalog/heap-sizing.ts'
+import type { CalculatedHeap } from '../../catalog/heap-sizing.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { sumBy } from '../../collections/lists.ts'
 import { parseKubernetesQuantity } from '../../deployments/kubernetes/quantities.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { formatBytes } from '../../format/text-format.ts'
+import { findAvailableMemory, getHeap } from '../../model/node/heap.ts'
 import { getJvmFacts, parseJvmSize } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
-import { knownValue } from '../../source/fact.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { createSpan, getSpanText, type Located } from '../../source/span.ts'
 import { defineRule, type Fix, type Violation, type ViolationText } from '../rule.ts'
@@ -86,17 +85,16 @@ nodes:
 `,
   *check(node) {
     const limit = node.deployed?.memoryLimit
-    if (limit && node.deployed?.startup?.hasDefaultHeap) yield* checkCalculatedHeap(node, limit)
-    const { maxHeapBytes } = getJvmFacts(node)
-    const hostMemory = node.config.memoryBytes
-    const isLimited = limit !== undefined && (hostMemory === undefined || limit.value <= hostMemory)
-    const memory = isLimited ? limit.value : hostMemory
-    if (maxHeapBytes.kind !== 'known' || memory === undefined) return
-    const heap = maxHeapBytes.value
+    if (limit && hasDefaultHeap(node)) yield* checkCalculatedHeap(node, limit)
+    const available = findAvailableMemory(node)
+    if (!available) return
+    const { bytes: memory, isContainerLimit: isLimited, span: memorySpan } = available
+    const { maxBytes } = getHeap(node)
+    if (maxBytes.kind !== 'known') return
+    const heap = maxBytes.value
     if (heap * 2 <= memory * (isLimited ? decimalUnitTolerance : 1)) return
-    const memorySpan = isLimited ? limit.span : node.config.span
     yield {
-      span: maxHeapBytes.span ?? node.span,
+      span: maxBytes.span ?? node.span,
       effect: 'breaks-later',
       ...(isLimited ? describeContainerHeap(node, heap, memory) : describeHostHeap(node, heap, memory)),
       related: memorySpan ? [{ span: memorySpan, message: isLimited ? 'memory limit' : 'memory of the node' }] : [],
@@ -166,13 +164,18 @@ function describeContainerHeap(node: Node, heap: number, limit: number): Violati
   }
 }
 
-const getDefaultHeap = (node: Node) => getCalculatedHeap(node.version, knownValue(getJvmFacts(node).gc) === 'CMS')
+const hasDefaultHeap = (node: Node): boolean => getHeap(node).formulas.length > 0
+
+/** For an unknown version, this is the smaller of the formulas. */
+const getDefaultHeap = (node: Node): CalculatedHeap => getHeap(node).formulas[0]!
+
+const usesOnlyG1 = (node: Node): boolean => getHeap(node).collectors.every(({ name }) => name === 'G1')
 
 /** A container with a memory limit is checked against that limit instead. */
-function findHostOfDefaultHeap({ deployed }: Node): string | undefined {
-  const { container, startup, memoryLimit, machine } = deployed ?? {}
+function findHostOfDefaultHeap(node: Node): string | undefined {
+  const { container, memoryLimit, machine } = node.deployed ?? {}
   const startsWithOthers = container?.composeService?.mayStartSeparately === false
-  return startsWithOthers && startup?.hasDefaultHeap && !memoryLimit ? machine : undefined
+  return startsWithOthers && hasDefaultHeap(node) && !memoryLimit ? machine : undefined
 }
 
 /** Each container sizes its heap as if it were alone on the host, and Java touches all of it at startup. */
@@ -190,7 +193,7 @@ function* checkSharedHost(nodes: readonly Node[]): Generator<Violation> {
       'Each sizes its heap from the memory of the whole host.',
       `Unless the host has well over ${formatBytes(maxBytes)}, it ${share < 1 ? 'may' : 'will'} swap or kill a container with exit status 137.`,
     ),
-    help: nodes.every(({ version }) => isVersionCertainlySince(version, '5.0'))
+    help: nodes.every(usesOnlyG1)
       ? 'Set MAX_HEAP_SIZE for each container, such as 1G for a test cluster'
       : 'Set MAX_HEAP_SIZE and HEAP_NEWSIZE for each container, such as 1G and 256M for a test cluster',
     entities: [first],
@@ -216,9 +219,7 @@ function* checkCalculatedHeap(node: Node, limit: Located<number>): Generator<Vio
       text`Cassandra sizes the heap of node ${node} from the host memory and ignores the ${formatBytes(limit.value)} container limit.`,
       `On such a host, the heap is at least ${formatBytes(limit.value)}.`,
     ),
-    help: isVersionCertainlySince(node.version, '5.0')
-      ? help
-      : `${help}, and before 5.0 also HEAP_NEWSIZE to a quarter of that`,
+    help: usesOnlyG1(node) ? help : `${help}, and HEAP_NEWSIZE to a quarter of that`,
     entities: [node],
   }
 }

@@ -1,5 +1,5 @@
 /** Heap sizes, in bytes, at which the JVM or its garbage collectors change behavior. */
-import type { GarbageCollector } from '../../model/node/jvm-facts.ts'
+import type { GarbageCollector } from '../../catalog/java-support.ts'
 
 const mebibyte = 2 ** 20
 const gibibyte = 2 ** 30

@@ -7,6 +7,7 @@ import { text } from '../../format/text.ts'
 import { fileEntity, settingEntity } from '../../model/entity.ts'
 import { getJvmFacts, isJvmOptionsFileReadByNode, redactJvmFlag } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
+import { outlineScript } from '../../model/node/shipped-script.ts'
 import { baseName } from '../../source/source-file.ts'
 import { isTypoOf } from '../../strings/closest-name.ts'
 import { defineRule, type Violation } from '../rule.ts'
@@ -26,6 +27,7 @@ export default defineRule({
       'Its line does not start with `-`.',
       'A later line in the same file sets the option to another value.',
       'It is a typo of a common `-Dcassandra.*` property, such as `-Dcassandra.replace_adress`.',
+      'It is a MAX_HEAP_SIZE below the line of cassandra-env.sh that passes it to Java.',
       'It is in jvm.options, which Cassandra 4.0 and later do not read.',
       'It is a `-Dcassandra.settings.*` property, but `-Dcassandra.config.allow_system_properties=true` is not set.',
     ),
@@ -42,6 +44,7 @@ export default defineRule({
       'Line does not start with `-`: remove any indentation, and add the `-` if it is missing.',
       'Misspelled property: correct the name.',
       'Option set twice: remove one of the lines.',
+      'MAX_HEAP_SIZE too far down: move it to the top of the script, together with HEAP_NEWSIZE.',
       'Option in jvm.options: move it to jvm-server.options (Cassandra 4.0 and later).',
       '`-Dcassandra.settings.*` property: also add `-Dcassandra.config.allow_system_properties=true`.',
     ),
@@ -101,6 +104,7 @@ Xss1m
       }
     }
     yield* checkOverriddenFlags(node)
+    yield* checkLateHeapSize(node)
     yield* checkSettingProperties(node)
     yield* checkPropertyNames(node)
   },
@@ -116,6 +120,20 @@ function* checkUnreadFile(node: Node, file: Node['jvmOptions'][number]): Generat
     headline: text`Cassandra 4.0 and later do not read ${baseName(file.file.path)}, so its options have no effect`,
     help: 'Move the options that your Java version supports to jvm-server.options',
     entities: [fileEntity(file.file)],
+    relatedEntities: [node],
+  }
+}
+
+function* checkLateHeapSize(node: Node): Generator<Violation> {
+  const outline = node.environmentScript && outlineScript(node.environmentScript)
+  const late = outline?.lateSizes.find(({ name, placeholder }) => name === 'MAX_HEAP_SIZE' && !placeholder)
+  if (!late || !outline?.heapFlag) return
+  yield {
+    span: late.span,
+    headline: 'MAX_HEAP_SIZE has no effect because the script has set the heap before this line',
+    help: 'Move it to the top of the script. Unless the node uses G1, set HEAP_NEWSIZE there too',
+    related: [{ span: outline.heapFlag.span, message: 'the heap is set here' }],
+    entities: [settingEntity(node, late.name)],
     relatedEntities: [node],
   }
 }

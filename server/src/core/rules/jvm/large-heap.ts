@@ -3,8 +3,7 @@
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { formatBytes } from '../../format/text-format.ts'
-import { getJvmFacts } from '../../model/node/jvm-facts.ts'
-import { knownValue } from '../../source/fact.ts'
+import { getHeap } from '../../model/node/heap.ts'
 import { defineRule } from '../rule.ts'
 import { nameNode } from '../shared/node-messages.ts'
 import { largeHeapBytes } from './heap-thresholds.ts'
@@ -49,21 +48,12 @@ export default defineRule({
 -XX:+UseG1GC
 `,
   *check(node) {
-    const { maxHeapBytes, gc } = getJvmFacts(node)
-    const heap = knownValue(maxHeapBytes)
-    const gcName = knownValue(gc)
-    if (
-      heap === undefined ||
-      heap <= largeHeapBytes ||
-      gcName === 'ZGC' ||
-      gcName === 'Shenandoah' ||
-      gc.kind === 'unknown' ||
-      maxHeapBytes.kind !== 'known'
-    )
-      return
+    const { maxBytes, collectors } = getHeap(node)
+    if (maxBytes.kind !== 'known' || maxBytes.value <= largeHeapBytes) return
+    if (collectors.some(({ name }) => name === 'ZGC' || name === 'Shenandoah')) return
     yield {
-      span: maxHeapBytes.span ?? node.span,
-      headline: `With a heap of ${formatBytes(heap)}, a full GC may get a node marked down`,
+      span: maxBytes.span ?? node.span,
+      headline: `With a heap of ${formatBytes(maxBytes.value)}, a full GC may get a node marked down`,
       detail: text`It may pause ${nameNode(node)} for longer than the other nodes wait.`,
       help: 'Use a heap of 8 to 16 GiB, unless measurements show that you need more',
       entities: [node],

@@ -1,5 +1,6 @@
 /** Reports JVM options that the JVM or cassandra-env.sh rejects, so that the node will not start. */
 
+import { findJavaSupport } from '../../catalog/java-support.ts'
 import { addToGroup } from '../../collections/group-by.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
@@ -20,7 +21,7 @@ import {
   type JvmRefusal,
 } from '../shared/java-option-messages.ts'
 import { getJavaOptionName } from '../shared/java-option-name.ts'
-import { findJavaSupport, listJavaVersionsForFlag } from '../shared/java-support.ts'
+import { listJavaVersionsForFlag } from '../shared/java-support.ts'
 import { insertLineAbove, offerReplacement } from '../shared/line-edits.ts'
 import { nameNode } from '../shared/node-messages.ts'
 import { findRejectedJavaOptions, type RejectedJavaOption } from '../shared/rejected-java-options.ts'
@@ -109,15 +110,18 @@ export default defineRule({
 -Xmx8G
 `,
   *check(node) {
-    const { flags } = getJvmFacts(node)
-    for (const { span, related, fixes, restsOn, ...refusal } of findHeapConflicts(node, flags))
+    const rejected = [...findRejectedJavaOptions(node, getJvmFacts(node).flags)]
+    const conflicts = [...findHeapConflicts(node)].filter(({ flag }) => !rejected.some(other => other.flag === flag))
+    for (const { span, related, fixes, restsOn, variable, isSuspected, ...refusal } of conflicts)
       yield {
         ...createViolation(node, span, refusal),
+        ...(isSuspected && describeSuspicion(refusal)),
+        ...(variable && { entities: [settingEntity(node, variable)] }),
         restsOn,
         ...(related ? { related } : {}),
         ...(fixes ? { fixes } : {}),
       }
-    yield* checkRejectedOptions(node, flags)
+    yield* checkRejectedOptions(node, rejected)
     yield* checkTrailingComments(node)
     for (const { span, ...refusal } of findSystemPropertyErrors(node)) yield createViolation(node, span, refusal)
     yield* checkJavaVersion(node)
@@ -136,13 +140,17 @@ function createViolation(node: Node, span: Span, { reason, detail, help }: JvmRe
   }
 }
 
+function describeSuspicion({ reason }: JvmRefusal): Pick<Violation, 'effect' | 'headline'> {
+  return { effect: 'breaks-later', headline: `Cassandra will probably not start because ${reason}` }
+}
+
 /**
  * Reports rejected options. Options that a Java version has removed get one finding per file, because they were added
  * together.
  */
-function* checkRejectedOptions(node: Node, flags: readonly JvmFlag[]): Generator<Violation> {
+function* checkRejectedOptions(node: Node, options: readonly RejectedJavaOption[]): Generator<Violation> {
   const removedByFile = new Map<string, RejectedJavaOption[]>()
-  for (const rejected of findRejectedJavaOptions(node, flags)) {
+  for (const rejected of options) {
     const { flag, error, java } = rejected
     const linePrefix = getLinePrefix(flag)
     if (error.kind !== 'gone' || linePrefix) {
@@ -157,13 +165,7 @@ function* checkRejectedOptions(node: Node, flags: readonly JvmFlag[]): Generator
         }),
         fixes: () => (linePrefix ? [] : createFixes(rejected, node)),
       }
-      yield error.kind === 'misspelt' && error.isSuspected
-        ? {
-            ...violation,
-            effect: 'breaks-later',
-            headline: `Cassandra will probably not start because ${refusal.reason}`,
-          }
-        : violation
+      yield error.kind === 'misspelt' && error.isSuspected ? { ...violation, ...describeSuspicion(refusal) } : violation
 
       continue
     }

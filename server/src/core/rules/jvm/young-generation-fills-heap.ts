@@ -2,12 +2,12 @@
 
 import { joinSentences } from '../../format/message-template.ts'
 import { formatBytes } from '../../format/text-format.ts'
-import { getJvmFacts, parseJvmSize } from '../../model/node/jvm-facts.ts'
+import { getHeap } from '../../model/node/heap.ts'
+import { parseJvmSize } from '../../model/node/jvm-facts.ts'
+import type { SelectedCollector, SizeSetting } from '../../model/node/jvm-launches.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
-import { type Located, located } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
-import { usesCms } from './find-heap-conflicts.ts'
 
 export default defineRule({
   id: 'jvm/young-generation-fills-heap',
@@ -48,15 +48,16 @@ services:
       HEAP_NEWSIZE: 256M
 `,
   *check(node) {
-    const heap = knownValue(getJvmFacts(node).maxHeapBytes)
+    const heap = knownValue(getHeap(node).maxBytes)
     const young = heap === undefined ? undefined : findYoungGeneration(node)
     if (heap === undefined || !young) return
-    const size = parseJvmSize(young.value) ?? 0
+    const size = parseJvmSize(young.value ?? '') ?? 0
     const place = { span: young.span, restsOn: node.deployed }
     const quarter = `a quarter of the heap, ${Math.max(1, Math.floor(heap / 2 ** 22))}M`
     if (young.isPassed && size >= heap)
       yield {
         ...place,
+        ...(size === heap && young.collector && { restsOn: young.collector }),
         headline: `The young generation takes the whole ${formatBytes(heap)} heap`,
         detail: 'With no room for long-lived objects, the node will pause for full collections, or run out of memory.',
         help: `Set it to ${quarter}`,
@@ -72,15 +73,21 @@ services:
   },
 })
 
-/** `isPassed` says that Java is known to get the size. */
-function findYoungGeneration(node: Node): (Located<string> & { readonly isPassed: boolean }) | undefined {
-  // cassandra-env.sh passes the variable unless an option file has the flag.
-  const flag = getJvmFacts(node).flags.findLast(({ text }) => text.startsWith('-Xmn') && !text.includes('HEAP_NEWSIZE'))
-  if (flag) return flag.unconditional ? { ...located(flag.text.slice(4), flag.span), isPassed: true } : undefined
-  const variable = node.environmentScript?.assignments.findLast(
-    ({ name, unconditional, placeholder }) => name === 'HEAP_NEWSIZE' && (unconditional || !placeholder),
+interface YoungGeneration extends SizeSetting {
+  /** Java is known to get the size. */
+  readonly isPassed: boolean
+  /** The shipped collector for which the script passes the variable. */
+  readonly collector: SelectedCollector | undefined
+}
+
+function findYoungGeneration(node: Node): YoungGeneration | undefined {
+  const { launches, collectors } = getHeap(node)
+  const setting = launches.findLast(({ sizes }) => sizes.young?.flag)?.sizes.young ?? launches[0]!.variables.young
+  return (
+    setting && {
+      ...setting,
+      isPassed: setting.flag !== undefined || launches.every(({ sizes }) => sizes.young),
+      collector: setting.flag ? undefined : collectors.find(({ flag }) => !flag),
+    }
   )
-  return variable?.unconditional
-    ? { ...located(variable.value, variable.valueSpan), isPassed: usesCms(node) }
-    : undefined
 }

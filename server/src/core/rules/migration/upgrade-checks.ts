@@ -1,5 +1,7 @@
 /** Checks for schemas and Java options that the current Cassandra version accepts and the upgrade target rejects. */
+
 import { type CassandraVersion, isSeriesBefore, isSince } from '../../catalog/cassandra-version.ts'
+import { findJavaSupport } from '../../catalog/java-support.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
@@ -13,7 +15,6 @@ import { validateTableStatement } from '../../validation/cql/validate-table.ts'
 import type { Violation } from '../rule.ts'
 import { describeJavaOptionError } from '../shared/java-option-messages.ts'
 import { getJavaOptionName } from '../shared/java-option-name.ts'
-import { findJavaSupport } from '../shared/java-support.ts'
 import { describeKeyspaceError, keyspaceErrorsReportedElsewhere } from '../shared/keyspace-errors.ts'
 import { findRejectedJavaOptions } from '../shared/rejected-java-options.ts'
 import { describeTableError } from '../shared/table-error-messages.ts'

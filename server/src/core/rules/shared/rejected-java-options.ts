@@ -1,6 +1,6 @@
 /** Detection of the Java options of a node that the JVM rejects, in the order in which the JVM reads them. */
 
-import type { JvmFlag } from '../../model/node/jvm-facts.ts'
+import { type JvmFlag, mayBeAnyFlag } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import type { Span } from '../../source/span.ts'
 import { type JavaOptionError, javaOptionTakesArgument, validateJavaOption } from '../../validation/java/java-option.ts'
@@ -21,9 +21,9 @@ export function* findRejectedJavaOptions(node: Node, flags: readonly JvmFlag[]):
   let rejectedLine: Span | undefined
   for (const { flag, text } of joinOptionValues(flags)) {
     const isUnknown = !flag.unconditional || flag.placeholder
-    // A conditional or templated flag could be any flag, including one that unlocks others.
-    for (const lock of lockKinds) if (isUnknown || text === getUnlockFlag(lock)) context.unlocked.add(lock)
-    if (isUnknown || text === '-XX:+IgnoreUnrecognizedVMOptions') context.ignoresUnknown = true
+    // A flag with a placeholder in its name could be one that unlocks others.
+    for (const lock of lockKinds) if (mayBeAnyFlag(flag) || text === getUnlockFlag(lock)) context.unlocked.add(lock)
+    if (mayBeAnyFlag(flag) || text === '-XX:+IgnoreUnrecognizedVMOptions') context.ignoresUnknown = true
     const javaVersions = listJavaVersionsForFlag(node, flag)
     const error = isUnknown ? undefined : validateJavaOption(text, javaVersions, context)
     // The JVM stops at the first rejected token of a line, so later tokens are not reported.

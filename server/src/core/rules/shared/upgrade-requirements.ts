@@ -2,7 +2,9 @@
  * What an upgrade between two Cassandra versions requires besides new binaries. The migration rules, `plan upgrade` and
  * `diff` all read it from here, so that they agree.
  */
+
 import { type CassandraVersion, isSeriesBefore, isSeriesBetween, isSince } from '../../catalog/cassandra-version.ts'
+import { findJavaSupport } from '../../catalog/java-support.ts'
 import { getSstableFormatGeneration } from '../../catalog/sstable-format.ts'
 import { findStorageCompatibilityMode } from '../../catalog/upgrade-path.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
@@ -12,7 +14,6 @@ import { getInternodeEncryption } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting, getStringSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
-import { findJavaSupport } from './java-support.ts'
 
 export interface UpgradeRequirements {
   /** The oldest version in the cluster. */

@@ -6,14 +6,14 @@
 import { countLeading } from '../../collections/lists.ts'
 import { containsControlStructure, containsPlaceholder, hasTemplateSuffix } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { createSpan } from '../../source/span.ts'
+import { createSpan, type Span } from '../../source/span.ts'
 import { substringBefore } from '../../strings/trim.ts'
 import { blankLeftoverMarkers } from '../leftover-markers.ts'
 import { findMergeConflict } from '../merge-conflict.ts'
 import { type ShellOperator, tokenizeShell } from '../shell/shell-lexer.ts'
 import { findExpansionEnd, type ShellWord } from '../shell/shell-words.ts'
 import { advanceTemplateDepth } from '../yaml/template-depth.ts'
-import type { JvmOptionLine, ParsedEnvironmentScript, ScriptAssignment } from './jvm-options.ts'
+import type { ParsedEnvironmentScript, ScriptAssignment, ScriptFlag } from './jvm-options.ts'
 
 /** Whether a part of the script runs, in three-valued logic. */
 type Execution = 'always' | 'maybe' | 'never'
@@ -33,7 +33,8 @@ interface Block {
 interface ScriptState {
   readonly file: SourceFile
   readonly assignments: ScriptAssignment[]
-  readonly flags: JvmOptionLine[]
+  readonly flags: ScriptFlag[]
+  readonly expansions: Span[]
   readonly calls: ParsedEnvironmentScript['calls'][number][]
   /** The variables that the script has set so far. An unknown value is undefined. */
   readonly variables: Map<string, string | undefined>
@@ -62,6 +63,7 @@ export function parseEnvironmentScript(file: SourceFile): ParsedEnvironmentScrip
     file,
     assignments: script.assignments,
     flags: script.flags,
+    expansions: script.expansions,
     calls: script.calls,
     template: hasTemplateSuffix(file.path) || (!conflict && hasTemplateControl(file.text)),
     problems: conflict ? [conflict] : [],
@@ -73,6 +75,7 @@ function createScriptState(file: SourceFile): ScriptState {
     file,
     assignments: [],
     flags: [],
+    expansions: [],
     calls: [],
     variables: new Map(),
     blocks: [],
@@ -323,16 +326,21 @@ function skipWordPart(text: string, offset: number): number {
 }
 
 /** Records the flags that an assignment adds. */
-function recordFlags({ file, variables, flags }: ScriptState, assignment: ScriptAssignment): void {
+function recordFlags({ file, variables, flags, expansions }: ScriptState, assignment: ScriptAssignment): void {
   const source = file.text.slice(assignment.valueSpan.start, assignment.valueSpan.end)
   for (const word of splitArguments(source)) {
     const { raw } = word
-    if (!raw.startsWith('-')) continue
     const start = assignment.valueSpan.start + word.start
+    const span = createSpan(file, start, start + raw.length)
+    if (!raw.startsWith('-')) {
+      if (/[$`]/.test(raw) || containsPlaceholder(raw)) expansions.push(span)
+      continue
+    }
     const text = expandVariables({ text: raw, expands: /[$`]/.test(raw) }, variables)
     flags.push({
       text: text ?? raw,
-      span: createSpan(file, start, start + raw.length),
+      span,
+      assignment,
       placeholder: text === undefined || containsPlaceholder(text),
       passedToJvm: true,
       unconditional: assignment.unconditional,

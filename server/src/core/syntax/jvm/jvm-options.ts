@@ -58,6 +58,11 @@ export interface ScriptAssignment {
   readonly unconditional: boolean
 }
 
+export interface ScriptFlag extends JvmOptionLine {
+  /** The assignment to JVM_OPTS or JVM_EXTRA_OPTS that has the flag. */
+  readonly assignment: ScriptAssignment
+}
+
 export interface ParsedEnvironmentScript {
   readonly kind: 'cassandra-env'
   readonly file: SourceFile
@@ -66,7 +71,9 @@ export interface ParsedEnvironmentScript {
    * The flags added by `JVM_OPTS="$JVM_OPTS -X…"`, one entry per flag. Flags in comments or under a condition that is
    * certainly false are omitted.
    */
-  readonly flags: readonly JvmOptionLine[]
+  readonly flags: readonly ScriptFlag[]
+  /** The variables and placeholders among those flags, such as `$JVM_OPTS`. Each may stand for any flags. */
+  readonly expansions: readonly Span[]
   /** The commands and functions that the script calls, such as `configure_jmx`. */
   readonly calls: readonly { readonly name: string; readonly span: Span }[]
   readonly template: boolean

@@ -4,7 +4,7 @@
  */
 
 import { isSeriesBefore, isSeriesBetween, isSince } from '../../../catalog/cassandra-version.ts'
-import { getCalculatedHeap } from '../../../catalog/heap-sizing.ts'
+import { getCalculatedHeap, getHeapFormula } from '../../../catalog/heap-sizing.ts'
 import { findQuantityType, parseQuantity } from '../../../catalog/quantity.ts'
 import { getSettingsCatalog } from '../../../catalog/settings-catalog.ts'
 import { knownValue } from '../../../source/fact.ts'
@@ -132,7 +132,7 @@ const reserveSettings = [
 ]
 /** The largest heap size that cassandra-env.sh computes in any release of the series, with any garbage collector. */
 const getMaxComputedHeapBytes = ({ series }: StartupConfig): number =>
-  getCalculatedHeap({ stated: true, series, candidates: [series] }, false).maxBytes
+  getCalculatedHeap(getHeapFormula(series), false).maxBytes
 
 function* validateMessageSizes(config: StartupConfig): Iterable<StartupError> {
   const internode = getKnownAmount(config, 'internode_max_message_size')
