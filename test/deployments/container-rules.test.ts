@@ -330,7 +330,11 @@ describeRule('jvm/startup-refused', [
   ['both heap sizes', compose({ db1: heap('1G') })],
   ['image with G1', variables(heapOnly, { image: 'cassandra:5.0' })],
   ['image of unknown version', variables(heapOnly, { image: 'cassandra' })],
-  ['G1 before the option files', variables({ ...heapOnly, JVM_OPTS: '-XX:-UseConcMarkSweepGC -XX:+UseG1GC' }), 'CMS and G1'],
+  [
+    'G1 before the option files',
+    variables({ ...heapOnly, JVM_OPTS: '-XX:-UseConcMarkSweepGC -XX:+UseG1GC' }),
+    'CMS and G1',
+  ],
   ['unread variables', variables(heapOnly, { env_file: 'missing.env' })],
   ['options from the host', variables(heapOnly, { volumes: ['/srv/jvm:/etc/cassandra/jvm11-server.options'] })],
 ])

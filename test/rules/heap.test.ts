@@ -73,9 +73,15 @@ function hover(fixture: string, path: string, word: string): string | undefined 
 test('explains the heap in its hover', () => {
   const script = 'dc1/db1/cassandra-env.sh'
   const options = '#- dc1/db1/jvm17-server.options\n-Xms6G\n-Xmx6G\n-XX:+UseG1GC\n'
-  expect(hover(host('MAX_HEAP_SIZE=4G') + options, script, '4G')).toMatchInlineSnapshot(`"**The heap is 6 GiB**, set by \`-Xmx\` in jvm17-server.options:2, which overrides \`MAX_HEAP_SIZE\`. The garbage collector is G1 (jvm17-server.options:3). Of the node's 16 GiB, 10 GiB is left for off-heap data and the page cache."`)
-  expect(hover(host(''), script, '#MAX_HEAP_SIZE')).toMatchInlineSnapshot(`"**The heap is 4 GiB**. No line sets it, so cassandra-env.sh takes a quarter of the host's memory, up to 8 GiB. The garbage collector is G1 (the default). Of the node's 16 GiB, 12 GiB is left for off-heap data and the page cache."`)
+  expect(hover(host('MAX_HEAP_SIZE=4G') + options, script, '4G')).toMatchInlineSnapshot(
+    `"**The heap is 6 GiB**, set by \`-Xmx\` in jvm17-server.options:2, which overrides \`MAX_HEAP_SIZE\`. The garbage collector is G1 (jvm17-server.options:3). Of the node's 16 GiB, 10 GiB is left for off-heap data and the page cache."`,
+  )
+  expect(hover(host(''), script, '#MAX_HEAP_SIZE')).toMatchInlineSnapshot(
+    `"**The heap is 4 GiB**. No line sets it, so cassandra-env.sh takes a quarter of the host's memory, up to 8 GiB. The garbage collector is G1 (the default). Of the node's 16 GiB, 12 GiB is left for off-heap data and the page cache."`,
+  )
   const compose = `${containers('cassandra:5.0', { MAX_HEAP_SIZE: '1G' })}  app: { image: shop, command: java -Xmx3G }\n`
-  expect(hover(compose, 'compose.yaml', 'MAX_HEAP_SIZE')).toMatchInlineSnapshot(`"**The heap is 1 GiB**, set by \`MAX_HEAP_SIZE\` in compose.yaml:3. The garbage collector is G1 (the default). To see how much memory is left, set \`memory\` in foretell.yaml."`)
+  expect(hover(compose, 'compose.yaml', 'MAX_HEAP_SIZE')).toMatchInlineSnapshot(
+    `"**The heap is 1 GiB**, set by \`MAX_HEAP_SIZE\` in compose.yaml:3. The garbage collector is G1 (the default). To see how much memory is left, set \`memory\` in foretell.yaml."`,
+  )
   expect(hover(compose, 'compose.yaml', '-Xmx3G')).toBeUndefined()
 })

@@ -44,6 +44,7 @@ function takeSnapshot(fixture: Fixture, skipsCauses: boolean): Snapshot {
     skipsCauses,
     today: fixture.today ?? defaultToday,
     isolated: fixture.isolated,
+    isOutsideGit: () => fixture.isOutsideGit === true,
     ...(fixture.version ? { versionOverride: fixture.version } : {}),
   }
   const workspace = createWorkspace(options)

@@ -31,6 +31,7 @@ export interface Fixture {
   readonly version: CassandraVersion | undefined
   readonly today: string | undefined
   readonly isolated: boolean
+  readonly isOutsideGit?: boolean
 }
 
 const markLinePattern =
@@ -53,6 +54,7 @@ export function parseFixture(text: string): Fixture {
   let version: CassandraVersion | undefined
   let today: string | undefined
   let isolated = false
+  let isOutsideGit = false
   let before: Fixture['before']
   for (const section of splitSections(text)) {
     const [directive, value = ''] = section.header.split(': ')
@@ -61,6 +63,7 @@ export function parseFixture(text: string): Fixture {
     else if (directive === 'cassandra') version = parseCassandraVersion(value)
     else if (directive === 'today') today = value
     else if (directive === 'isolated') isolated = true
+    else if (directive === 'outside-git') isOutsideGit = true
     else if (directive === 'edit') before = [...contents].map(([path, content]) => ({ path, text: content }))
     else if (directive === 'removed') removePath(contents, value)
     else {
@@ -87,7 +90,7 @@ export function parseFixture(text: string): Fixture {
     marks.push(...parseMarks(file))
   }
   for (const file of before ?? []) if (!contents.has(file.path)) marks.push(...parseMarks(file))
-  return { before, files, marks, cursor, version, today, isolated }
+  return { before, files, marks, cursor, version, today, isolated, isOutsideGit }
 }
 
 function splitSections(text: string): Section[] {

@@ -75,6 +75,8 @@ export interface CliHost {
   validateConfiguredPath(root: string, directory: string, path: string): string | undefined
   /** Returns the root of the repository that contains `directory`, if there is one. Both are relative to `root`. */
   findRepositoryRoot(root: string, directory: string): string | undefined
+  /** Checks whether a file is certainly in no Git repository. `path` is relative to `root`. */
+  isOutsideGit?(root: string, path: string): boolean
   /** Returns a value that is equal for all paths of one file, including links. Undefined if the file does not exist. */
   getFileId(root: string, path: string): string | undefined
   /** Returns the reason why an existing file cannot be edited without side effects, or undefined if it can. */

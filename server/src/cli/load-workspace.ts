@@ -103,6 +103,8 @@ function loadFiles(request: WorkspaceLoadOptions, host: CliHost): LoadedWorkspac
     today: host.today(),
     isolated,
     requestedPaths: scope,
+    // Piped text may come from anywhere.
+    isOutsideGit: path => !host.pipedInput && host.isOutsideGit?.(root, path) === true,
     unreadPaths: [...readResult.openErrors, ...readResult.unreadable],
     ...(version ? { versionOverride: version } : {}),
     ...(resolved.explicitFile ? { configFile: resolved.explicitFile } : {}),

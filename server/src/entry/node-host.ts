@@ -17,6 +17,7 @@ import {
   findForetellFileAbove,
   findRepositoryRoot,
   isFolder,
+  isOutsideGit,
   isSharedFolder,
   resolveWorkspaceRoot,
   validateProjectConfigPath,
@@ -56,6 +57,7 @@ export function createNodeJsCliHost(folder: string, io: ProcessIo): CliHost {
       const repository = findRepositoryRoot(resolve(workingFolder, root, directory))
       return repository === undefined ? undefined : relativePath(resolve(workingFolder, root), repository)
     },
+    isOutsideGit: (root, path) => isOutsideGit(resolve(workingFolder, root, path)),
     validateConfiguredPath: (root, baseFolder, path) =>
       validateProjectConfigPath(resolve(workingFolder, root, baseFolder), resolve(workingFolder, root, path)),
     resolveWorkspaceRoot: path =>
@@ -86,7 +88,9 @@ function openComparison(
         path: base,
         reason: `both a folder and a Git revision have this name. Use ./${base} for the folder, or ${base}~0 for the revision`,
       })
-    return ok({ before: createNodeJsCliHost(baseFolder, io), after: createNodeJsCliHost(folder, io), missing: [] })
+    // A folder to compare is often an exported revision, and its place must not change a finding.
+    const open = (side: string): CliHost => ({ ...createNodeJsCliHost(side, io), isOutsideGit: () => false })
+    return ok({ before: open(baseFolder), after: open(folder), missing: [] })
   }
   if (!isFolder(folder)) return err({ path: base, reason: `${path} is not a folder, so it cannot be compared` })
   const hosts = createGitComparisonHosts(base, folder, createNodeJsCliHost(folder, io))

@@ -26,7 +26,7 @@ import { FrameWriter, validateLspFraming } from './lsp-streams.ts'
 import { readFilesAtRevision } from './revision-host.ts'
 import { queryGit } from './run-git.ts'
 import { today } from './today.ts'
-import { findRepositoryRoot, isBelow, validateProjectConfigPath } from './workspace-boundary.ts'
+import { findRepositoryRoot, isBelow, isOutsideGit, validateProjectConfigPath } from './workspace-boundary.ts'
 
 /** The disk is read synchronously, which is faster, but for at most this many milliseconds at a time. */
 const maxBusyTime = 10
@@ -110,6 +110,14 @@ function findPackageFile(path: string): string | undefined {
 /** Does not start git, which on macOS would ask a user who has never used it to install it. */
 const isInRepository = (folder: string) => findRepositoryRoot(realpathSync(fileURLToPath(folder))) !== undefined
 
+function isUriOutsideGit(uri: string): boolean {
+  try {
+    return isOutsideGit(fileURLToPath(uri))
+  } catch {
+    return false
+  }
+}
+
 function resolveRevision(folder: string, revision: string) {
   try {
     const path = fileURLToPath(folder)
@@ -164,6 +172,7 @@ serveLsp(connect, (connection, client) => {
     },
     readRevision,
     resolveRevision,
+    isOutsideGit: isUriOutsideGit,
     savePage,
     findPackageFile,
     toDiskPath: uri => (uri.startsWith('file:') ? fileURLToPath(uri) : undefined),

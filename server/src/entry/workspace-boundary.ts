@@ -131,6 +131,15 @@ export function findRepositoryRoot(folder: string): string | undefined {
   }
 }
 
+/** A link such as /etc/wireguard/wg0.conf may lead into a repository, and GIT_DIR may name one that is elsewhere. */
+export function isOutsideGit(path: string): boolean {
+  try {
+    return !process.env.GIT_DIR && [path, realpathSync.native(path)].every(file => !findRepositoryRoot(dirname(file)))
+  } catch {
+    return false
+  }
+}
+
 /** Returns what is at a path, without following a symbolic link. Returns undefined if nothing can be found there. */
 export function getEntryKind(path: string): 'file' | 'folder' | 'link' | 'other' | undefined {
   try {

@@ -9,6 +9,7 @@ import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { toWorkspaceVersionOptions } from './client-settings.ts'
 import type { LanguageServerSession } from './session-state.ts'
 import { type Analysis, syncWorkspace } from './synced-workspace.ts'
+import { pathToUri } from './uri-paths.ts'
 
 export function getAnalysis(session: LanguageServerSession): Analysis {
   const { snapshot, staleFiles } = getLastGoodAnalysis(session)
@@ -36,9 +37,14 @@ export function applyChanges(session: LanguageServerSession): void {
   // Suppressions expire at midnight, with or without an edit.
   if (today !== session.lastCheckDate) session.areOptionsStale = true
   session.lastCheckDate = today
-  const options = session.areOptionsStale ? { today, ...toWorkspaceVersionOptions(session) } : undefined
+  const askHost = (uri: string | undefined) => uri !== undefined && session.host.isOutsideGit?.(uri) === true
+  const isOutsideGit = (path: string) => askHost(pathToUri(session.roots, path))
+  const options = session.areOptionsStale ? { today, isOutsideGit, ...toWorkspaceVersionOptions(session) } : undefined
   session.areOptionsStale = false
   syncWorkspace(session.main, options)
   if (options) session.base?.workspace.apply({ options })
-  syncWorkspace(session.standalone, options && { ...options, isolated: true })
+  syncWorkspace(
+    session.standalone,
+    options && { ...options, isolated: true, isOutsideGit: path => askHost(`file:///${path}`) },
+  )
 }

@@ -43,6 +43,8 @@ export interface LanguageServerHost {
     folder: string,
     revision: string,
   ): { readonly gitFolder: string; readonly commit?: string } | undefined
+  /** Checks whether a file is certainly in no Git repository. Not available without a file system. */
+  isOutsideGit?(uri: string): boolean
   /**
    * Writes a page to a file that the editor can open. Resolves to its URI, or to undefined on failure. Not available
    * without a file system.

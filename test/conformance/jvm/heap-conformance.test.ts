@@ -18,7 +18,9 @@ function readConf(version: string): ConfFiles {
   const collector = version < '5' ? '-XX:+UseConcMarkSweepGC' : '-XX:+UseG1GC'
   const files = {
     'cassandra-env.sh': createStartupScript(version < '5.0.4' ? 'quarter' : 'half'),
-    ...(version < '4' ? { 'jvm.options': collector } : { 'jvm-server.options': '-ea', 'jvm11-server.options': collector }),
+    ...(version < '4'
+      ? { 'jvm.options': collector }
+      : { 'jvm-server.options': '-ea', 'jvm11-server.options': collector }),
   }
   const folder = process.env.CASSANDRA_RELEASES
   const read = (name: string) => readFileSync(`${folder}/${version}/conf/${name}`, 'utf8')

@@ -64,7 +64,7 @@ function buildRevision(sections: readonly Section[]): PageBlock[] {
     else if (directive === 'cassandra') setup.push(`Cassandra ${value}`)
     else if (directive === 'today') setup.push(`checked on ${value}`)
     else if (directive === 'removed') blocks.push(createTextBlock(`\`${value}\` is removed.`))
-    else if (directive !== 'isolated') blocks.push(buildFile(section))
+    else if (directive !== 'isolated' && directive !== 'outside-git') blocks.push(buildFile(section))
   }
   if (setup.length === 0) return blocks
   return [createTextBlock(capitalize(setup.join(', ')) + (blocks[0]?.kind === 'code' ? ', with:' : '.')), ...blocks]

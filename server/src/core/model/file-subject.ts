@@ -16,6 +16,8 @@ export interface FileSubject {
   readonly wireguardTools: string | undefined
   /** Whether the file belongs to a Cassandra node. Undefined if that is unknown, as with `--isolated`. */
   readonly belongsToNode: boolean | undefined
+  /** Set for a file with WireGuard settings that is certainly in no Git repository. */
+  readonly isOutsideGit?: boolean | undefined
   /** The MTU of the underlay network, from foretell.yaml. */
   readonly underlayMtu?: number | undefined
   /** For a foretell.yaml, the files that it references and that could not be read, each with the reason. */

@@ -22,6 +22,8 @@ export interface CronEntry {
   readonly command: MappedText
   /** It is a file that cron runs, and not a line of a crontab. */
   readonly isScript?: boolean
+  /** The script has a name such as `repair.sh`, which `run-parts` skips on Debian and runs on Red Hat. */
+  readonly mayBeSkipped?: boolean
   /** The job may start later than its schedule says, or in another time zone. */
   readonly mayWait?: boolean
 }
@@ -29,7 +31,9 @@ export interface CronEntry {
 /** Lists the jobs. A script in a folder such as `cron.weekly` is one job. */
 export function parseCrontab(file: SourceFile): readonly CronEntry[] {
   const period = periodicFolderPattern.exec(baseName(dirName(file.path)))?.[1]
-  if (period) return [{ schedule: `@${period}`, command: mapWholeFile(file), isScript: true, mayWait: true }]
+  const mayBeSkipped = baseName(stripTemplateSuffix(file.path)).includes('.')
+  if (period)
+    return [{ schedule: `@${period}`, command: mapWholeFile(file), isScript: true, mayWait: true, mayBeSkipped }]
   const isConditional = containsControlStructure(file.text)
   const mayWait = /^(?:RANDOM_DELAY|CRON_TZ)=/m.test(file.text)
   return [...file.text.matchAll(/[^\r\n]+/g)].flatMap(({ 0: line, index }) => {

@@ -77,7 +77,7 @@ export function* checkModel(
   const allFiles = model.renderedFiles.length === 0 ? files : [...files, ...model.renderedFiles]
   add([...listParserErrorFindings(files), ...listDeploymentErrorFindings(model.deployments)])
   const standIns = listStandIns(model, files, getVersion, subjectCache)
-  const subjects = createFileSubjects(model, allFiles, isolated, subjectCache)
+  const subjects = createFileSubjects(model, allFiles, options, subjectCache)
   for (const subject of subjects.values()) if (add(runFileRules(subject))) yield 'checking files'
   for (const node of model.nodes) if (add(runNodeRules(node))) yield 'checking nodes'
   for (const node of model.templates) add([...runNodeRules(node), ...runNodeTemplateRules(node)])

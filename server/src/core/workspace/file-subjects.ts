@@ -21,10 +21,11 @@ import { createTableCatalog, listCatalogInputs, replaceCatalogFile } from '../mo
 import { indexNodesByFile } from '../model/node/node.ts'
 import { getProjectConfig } from '../model/project-config/foretell-yaml.ts'
 import { findSetupProblems } from '../model/setup/find-setup-problems.ts'
-import { resolveOrigin } from '../source/rendered-file.ts'
+import { listOriginFiles, resolveOrigin } from '../source/rendered-file.ts'
 import { dirName } from '../source/source-file.ts'
 import type { Span } from '../source/span.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
+import type { WorkspaceOptions } from './workspace-options.ts'
 
 /**
  * Pairs each file with the version and tools of the node or cluster that it belongs to. While these are unchanged the
@@ -33,7 +34,7 @@ import type { ParsedFile } from '../syntax/parsed-file.ts'
 export function createFileSubjects(
   model: Model,
   files: readonly ParsedFile[],
-  isolated: boolean,
+  { isolated = false, isOutsideGit: checkPath = () => false }: WorkspaceOptions,
   cache: GenerationalCache,
 ): ReadonlyMap<ParsedFile, FileSubject> {
   const subjects = new Map<ParsedFile, FileSubject>()
@@ -64,7 +65,10 @@ export function createFileSubjects(
     const setupProblems = problemsByPath.get(path)
     const tables = findTables(parsed, dirName(config.file?.path ?? ''))
     const isInKeyspace = placed.has(getSequence(path))
+    const isOutsideGit =
+      mayHaveSecretKey(parsed) && listOriginFiles(parsed.file).every(origin => checkPath(origin.path))
     const inputs = [
+      isOutsideGit,
       isInKeyspace,
       tables,
       clients,
@@ -90,6 +94,7 @@ export function createFileSubjects(
       clients,
       setupProblems,
       isInKeyspace,
+      isOutsideGit,
       tables,
     })
     subjects.set(parsed, cache.getOrCompute(path, inputs, create))
@@ -191,4 +196,11 @@ function listUnreadFiles(parsed: ParsedFile, readErrors: ReadonlyMap<string, str
     const reason = readErrors.get(reference.path)
     return reason === undefined ? [] : [{ ...reference, reason }]
   })
+}
+
+/** The host looks at the disk for each file that it is asked about, so it is asked only about these. */
+function mayHaveSecretKey(parsed: ParsedFile): boolean {
+  if (parsed.kind !== 'wireguard') return parsed.kind === 'network-config'
+  const keys = [parsed.interface.privateKey, ...parsed.peers.map(({ presharedKey }) => presharedKey)]
+  return parsed.commentedKeys.length > 0 || keys.some(({ kind }) => kind === 'known')
 }

@@ -25,6 +25,8 @@ export interface WorkspaceOptions {
   readonly requestedPaths?: readonly string[]
   /** Files and folders that the host could not read. Each reason is worded to follow a colon. */
   readonly unreadPaths?: readonly { readonly path: string; readonly reason: string }[]
+  /** Checks whether the host can see that a file is in no Git repository. */
+  readonly isOutsideGit?: (path: string) => boolean
   /** Files that may be newer saved output than what was read. */
   readonly unreadCaptures?: readonly NotAnalyzed[]
   /** For a file that belongs to another foretell.yaml than the one above it, the path of that foretell.yaml. */

@@ -3,6 +3,7 @@
 import { groupBy } from '../../collections/group-by.ts'
 import { baseName, dirName, isInFolder, type SourceFile } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
+import { substringBefore } from '../../strings/trim.ts'
 import { findAnsibleConfig } from './inventory/ansible-config.ts'
 import { assembleInventory } from './inventory/inventory.ts'
 import type { InventoryEntry } from './inventory/inventory-entries.ts'
@@ -13,6 +14,7 @@ import { parsePlaybook } from './plays/playbooks.ts'
 import { type AnsibleRepository, workspaceRoot } from './plays/repository.ts'
 import { createRootScope, findImportedPlaybook, runPlaybook } from './plays/run-playbook.ts'
 import { runRole, runTasks } from './plays/run-tasks.ts'
+import type { AnsibleTask } from './plays/tasks.ts'
 
 /** A playbook that may affect a node, with a run that shows which of its plays do. */
 export interface ProbedPlaybook {
@@ -139,6 +141,17 @@ function belongsToOtherProject(playbook: SourceFile, { repository, source }: Inv
 const writesCassandraYaml = ({ files }: PlaybookRun): boolean =>
   [...files.values()].some(hostFiles => hostFiles.get('cassandra.yaml')?.origin === 'written')
 
+/** Checks for a role whose tasks were all read, and whose templates no task or variable names. */
+function leavesTemplatesUnused(folder: string, inferred: readonly AnsibleTask[], run: PlaybookRun): boolean {
+  const { roles, all } = run.repository
+  if (run.gaps.length > 0 || !roles.get(folder)?.some(({ path }) => path.includes('tasks/main.'))) return false
+  const templates = inferred.map(({ span }) => span.file)
+  const namesTemplate = (text: string) => templates.some(({ path }) => text.includes(baseName(path)))
+  return !all
+    .filter(file => !templates.includes(file) && namesTemplate(file.text))
+    .some(({ text }) => text.split('\n').some(line => namesTemplate(substringBefore(line, '#'))))
+}
+
 function runInferredTasks(
   input: InventoryRunInput,
   getProximity: (folder: string) => number,
@@ -162,7 +175,7 @@ function runInferredTasks(
     const span = tasks[0]?.span
     if (span && repository.roles.has(role.folder))
       runRole({ name: `${workspaceRoot}/${role.folder}`, span, entryPoints: {} }, roleScope, targets)
-    if (roleScope.run.files.size > 0) return roleScope.run
+    if (roleScope.run.files.size > 0 || leavesTemplatesUnused(role.folder, tasks, roleScope.run)) return roleScope.run
     const scope = createScope('templates')
     runTasks(
       tasks,

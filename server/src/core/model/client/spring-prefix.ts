@@ -71,7 +71,8 @@ export function listIgnoredProperties(
   { prefix, version, keysInCode }: SpringBinding,
 ): readonly IgnoredSetting[] {
   const mayBeOld = prefix === oldPrefix && !(version && isBootSince(version, 2, 4))
-  const tlsNames = version && !isBootSince(version, 3, 1) ? ['ssl'] : ['ssl.enabled', 'ssl.bundle', 'ssl']
+  const tlsNames =
+    version && !isBootSince(version, 3, 1) ? ['ssl'] : ['ssl.enabled', 'ssl.bundle', 'ssl.verify-hostname', 'ssl']
   const names = [...springPropertyNames, ...tlsNames]
   const boundNames = mayBeOld ? [...names, ...removedNames] : names
   const placeholders = environment.sources

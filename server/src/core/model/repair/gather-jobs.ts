@@ -72,8 +72,10 @@ function listRepairJobs(file: SourceFile, callees: Callees): readonly RepairJob[
   if (isTimerPath(file.path)) return readTimer(file, { place, callees })
   if (!mayRepair(file.text, callees) && !/reaper/i.test(file.text)) return []
   if (isCrontabPath(file.path))
-    return parseCrontab(file).flatMap(({ command, isScript, ...entry }) =>
-      (isScript ? readScript : readCronLine)(command, { ...entry, place, callees }),
+    return parseCrontab(file).flatMap(({ command, isScript, mayBeSkipped, ...entry }) =>
+      (isScript ? readScript : readCronLine)(command, { ...entry, place, callees }).map(job =>
+        mayBeSkipped ? { ...job, isGuessed: true, mayBeSkipped } : job,
+      ),
     )
   const reapers = toReaperJobs(listRepairSchedulers(file, /^reaper:/m.test(file.text)))
   const scheduled = listJobs(file).flatMap(({ isTask, words, schedule, disabledBy, span, program }) => {

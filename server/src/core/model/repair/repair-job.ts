@@ -11,6 +11,8 @@ export interface RepairJob {
   readonly command?: RepairCommand | undefined
   /** The job may repair Cassandra, but was not understood. It can prevent a finding, but not cause one. */
   readonly isGuessed?: boolean | undefined
+  /** It is guessed because only some systems run a script with its name. */
+  readonly mayBeSkipped?: boolean
   /** The job may start later than its schedule says, as after `sleep` or `flock`. */
   readonly mayWait?: boolean | undefined
   /** The place of the schedule, if the command is in a script or a service. */

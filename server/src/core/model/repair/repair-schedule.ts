@@ -83,12 +83,14 @@ function findLongestGap(jobs: readonly RepairJob[], cluster: Cluster): Located<n
   return gaps.sort((a, b) => b.value - a.value)[0]
 }
 
+const skippedScriptReason =
+  'On Debian and Ubuntu, cron skips a script with a dot in its name, so this repair may never run. Remove the extension.'
 const unreadJobReason =
   'This job may run repairs, but Foretell cannot tell which or how often. Set `repair.interval` in foretell.yaml.'
 
 export function listUnreadRepairJobs(cluster: Cluster): readonly NotAnalyzed[] {
   if (cluster.config.repairIntervalMillis || isSingleNodeCluster(cluster)) return []
-  return listWorkingJobs(cluster).flatMap(({ isGuessed, span }) =>
-    isGuessed ? notAnalyzedAt(span, unreadJobReason, ['settings']) : [],
+  return listWorkingJobs(cluster).flatMap(({ isGuessed, mayBeSkipped, span }) =>
+    isGuessed ? notAnalyzedAt(span, mayBeSkipped ? skippedScriptReason : unreadJobReason, ['settings']) : [],
   )
 }

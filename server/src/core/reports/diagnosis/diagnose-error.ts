@@ -1,12 +1,16 @@
 /** Joins an error message to a workspace: the failure behind its numbers, its findings and lines, and its causes. */
+
 import type { FindingOccurrence } from '../../findings/finding.ts'
 import type { KnownCause } from '../../help/errors/known-error.ts'
 import type { ErrorReading } from '../../help/errors/recognize-error.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
+import { isDeploymentDefault, resolveOrigin } from '../../source/rendered-file.ts'
 import type { Span } from '../../source/span.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { judgeCause } from './cause-evidence.ts'
 import { type MatchingFindings, matchFindings } from './matching-findings.ts'
 import type { Evidence } from './membership-evidence.ts'
+import { isNamedNode } from './membership-evidence.ts'
 import { createLineScorer, findNamedLines } from './message-words.ts'
 import { checkQuotedStatement } from './quoted-statement-check.ts'
 import { diagnoseRequest, type RequestDiagnosis } from './request-shortages.ts'
@@ -74,9 +78,16 @@ export function diagnoseError(error: ErrorReading, snapshot: Snapshot, replicati
   const common = { error, request, causes, isProven: remaining === proven, statementFindings, contradictsState }
   // The words of a failed request, such as its level, are on many lines that have nothing to do with it.
   if (facts.level !== undefined || request) return { ...common, findings: { ...findings, named: [] }, lines: [] }
-  return {
-    ...common,
-    findings,
-    lines: findings.causing.length + statementFindings.length > 0 ? [] : findNamedLines(snapshot, score),
-  }
+  if (findings.causing.length + statementFindings.length > 0) return { ...common, findings, lines: [] }
+  const rpcLines = causes.some(({ tag }) => tag === 'wrong-port') ? findRpcAddressLines(snapshot, error) : []
+  return { ...common, findings, lines: rpcLines.length > 0 ? rpcLines : findNamedLines(snapshot, score) }
+}
+
+/** The address that a client tried is often on the line of `listen_address`, but `rpc_address` decides. */
+function findRpcAddressLines({ nodes }: Snapshot, { facts }: ErrorReading): readonly Span[] {
+  const named = nodes.filter(node => isNamedNode(node, facts))
+  return (nodes.length === 1 ? nodes : named).flatMap(({ addresses }) => {
+    const span = findFactSpan(addresses.rpc)
+    return span && !isDeploymentDefault(span) ? resolveOrigin(span) : []
+  })
 }

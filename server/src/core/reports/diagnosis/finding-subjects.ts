@@ -72,5 +72,7 @@ export function concernsOtherNode(finding: FindingOccurrence, snapshot: Snapshot
 
 export function concernsOtherSetting(finding: FindingOccurrence, { kind, facts }: ErrorReading): boolean {
   const names = listEntities(finding).flatMap(entity => (entity.kind === 'setting' ? entity.name.split('.') : []))
+  // Clients do not connect to listen_address.
+  if (kind === 'client') return names.includes('listen_address')
   return kind === 'startup' && areApart(names, facts.settings)
 }

@@ -47,7 +47,7 @@ export default defineRule({
   versions: 'all',
   title: 'system_auth with too few replicas for logins',
   description: joinParagraphs(
-    'Reports keyspace `system_auth` if one node failure can block logins, or if logins depend on another datacenter.',
+    'With authentication enabled, reports keyspace `system_auth` if one node failure can block logins, or if logins depend on another datacenter.',
     joinSentences(
       'If your files do not set the replication of `system_auth`,',
       'Foretell assumes that the keyspace has its default replication.',
@@ -93,6 +93,8 @@ export default defineRule({
   ],
   invalid: `
 #- cluster: 2x3
+#- */*/cassandra.yaml (patch)
+authenticator: PasswordAuthenticator
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 --              ^^^^ 💡 info[replication/system-keyspace-not-per-datacenter]: system_auth
@@ -110,6 +112,8 @@ ALTER KEYSPACE system_auth WITH replication =
   ],
   valid: `
 #- cluster: 2x3
+#- */*/cassandra.yaml (patch)
+authenticator: PasswordAuthenticator
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 ALTER KEYSPACE system_auth WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
@@ -119,7 +123,7 @@ ALTER KEYSPACE system_auth WITH replication = {'class': 'NetworkTopologyStrategy
     const keyspace = cluster.keyspaces.find(
       keyspace => keyspace.name === authKeyspaceName && isReplicationStatementAccepted(keyspace),
     )
-    const violation = keyspace ? logins && checkExplicit(cluster, keyspace, logins) : checkDefault(cluster, logins)
+    const violation = logins && (keyspace ? checkExplicit(cluster, keyspace, logins) : checkDefault(cluster, logins))
     if (violation) yield { ...violation, entities: [keyspaceEntity(cluster, authKeyspaceName)] }
   },
 })
@@ -218,17 +222,15 @@ function checkSuperuserReads({ cluster, replication }: ReplicaAdviceQuery): Prob
  * Checks the default replication, which applies if no statement in the files changes it. Such a statement may still
  * have been run on the cluster.
  */
-function checkDefault(cluster: Cluster, logins: LoginWorkload | undefined): Violation | undefined {
+function checkDefault(cluster: Cluster, logins: LoginWorkload): Violation | undefined {
   if (cluster.nodes.length < 2 || cluster.nodes.some(hasReplicationProperty)) return undefined
-  const rf = logins?.defaultRf ?? 1
+  const rf = logins.defaultRf
   const replication: RingReplication = { kind: 'simple', rf: { total: rf, transient: 0 } }
   const hasSeveralDatacenters = cluster.datacenters.length > 1
   const toleratesNodeDown =
-    logins && rf > 1 && isAvailable({ cluster, keyspace: authKeyspaceName, replication, level: logins.level })
+    rf > 1 && isAvailable({ cluster, keyspace: authKeyspaceName, replication, level: logins.level })
   if (toleratesNodeDown && !hasSeveralDatacenters) return undefined
   const userKeyspace = cluster.keyspaces.find(({ isSystem }) => !isSystem)
-  const altersSystemKeyspace = cluster.keyspaces.some(({ name }) => replicatedSystemKeyspaces.includes(name))
-  if (!logins && (!userKeyspace || altersSystemKeyspace)) return undefined
   const [node] = cluster.nodes as [Node]
   const consequence = toleratesNodeDown
     ? 'logins depend on other datacenters'
@@ -241,7 +243,7 @@ function checkDefault(cluster: Cluster, logins: LoginWorkload | undefined): Viol
     effect: 'informs',
     headline: `By default, keyspace system_auth has SimpleStrategy with RF ${rf}, which can make logins fail`,
     detail: joinSentences(
-      `${logins ? 'Unless you changed it manually' : 'If you enable authentication'}, ${consequence}.`,
+      `Unless you changed it manually, ${consequence}.`,
       'Replicate `system_auth` to every datacenter with ALTER KEYSPACE, then repair the keyspace.',
       'Do the same for `system_distributed` and `system_traces`.',
     ),
@@ -320,14 +322,14 @@ function formatFactors(replication: RingReplication, shortages: readonly Replica
  */
 function fixReplication(
   cluster: Cluster,
-  logins: LoginWorkload | undefined,
+  logins: LoginWorkload,
   createEdit: (map: string) => TextEdit,
 ): readonly Fix[] {
   if (cluster.mayHaveExternalNodes || cluster.datacenters.length === 0) return []
   const rfEntries = cluster.datacenters.map(({ name, nodes }) => [name, Math.min(recommendedRf, nodes.length)] as const)
   const rfByDatacenter = new Map(rfEntries.map(([name, total]) => [name as string, { total, transient: 0 }]))
   const replication: RingReplication = { kind: 'networkTopology', rfByDatacenter }
-  if (logins && !isAvailable({ cluster, keyspace: authKeyspaceName, replication, level: logins.level })) return []
+  if (!isAvailable({ cluster, keyspace: authKeyspaceName, replication, level: logins.level })) return []
   return [
     {
       title: 'Replicate system_auth to every datacenter',

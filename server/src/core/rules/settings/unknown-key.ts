@@ -4,7 +4,8 @@ import { isSince } from '../../catalog/cassandra-version.ts'
 import { findNamedProtection } from '../../catalog/protection-names.ts'
 import { findQuantityType, parseQuantity } from '../../catalog/quantity.ts'
 import { acceptsSetting, findConfigClassProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
-import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import { isNewerThanCatalog } from '../../catalog/settings-since-patch.ts'
+import { latestVersionBySeries, type VersionSeries } from '../../catalog/versions/version-series.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -37,6 +38,7 @@ export default defineRule({
     'Reports a key in cassandra.yaml that no supported Cassandra version has.',
     'Examples are a typo such as `concurent_reads`, or a setting of another product.',
     'In a file for Cassandra 2 or DataStax Enterprise, and in a part of a file, only a near miss of a known setting is reported, as a warning.',
+    'If you state a release that is newer than those that Foretell knows, a key that resembles no setting is a warning too.',
   ),
   rationale:
     'Cassandra will not start if cassandra.yaml has a key that it does not know. A single typo keeps the node down.',
@@ -89,6 +91,10 @@ concurent_reads: 64
     for (const { error, suggestions } of listUnknownKeys(node)) {
       const mistakenKey =
         error.owner === rootConfigClass ? findUnknownSettingAdvice(getRejectedSettingKey(error)) : undefined
+      if (!mistakenKey && mayBeNewSetting(node, error, suggestions)) {
+        yield reportPossiblyNewSetting(node, error)
+        continue
+      }
       const { detail, help } = mistakenKey ?? adviseOnKey(error, suggestions, node)
       yield {
         span: error.span,
@@ -103,6 +109,24 @@ concurent_reads: 64
     }
   },
 })
+
+function mayBeNewSetting({ version }: Node, { path }: SettingLoadError, { names }: SettingNameSuggestions): boolean {
+  return (
+    isNewerThanCatalog(version) && names.length === 0 && !findOtherProductBySetting(path) && !findNamedProtection(path)
+  )
+}
+
+function reportPossiblyNewSetting(node: Node, { span, path }: SettingLoadError): Violation {
+  const { series, patch } = node.version
+  return {
+    span,
+    effect: 'breaks-later',
+    headline: `There is no setting ${path} in Cassandra ${latestVersionBySeries[series]}, the newest ${series} that Foretell knows`,
+    detail: `Unless ${series}.${patch} has added it, Cassandra will not start.`,
+    help: `Look the setting up in the documentation of ${series}.${patch}, or update Foretell`,
+    entities: [nodeSettingEntity(node, path)],
+  }
+}
 
 function* reportNearMisses(node: Node): Iterable<Violation> {
   for (const { error, suggestions } of listNearMisses(node)) {

@@ -16,6 +16,7 @@ import { findWordSpan, offerReplacement, replaceSpan } from '../shared/line-edit
 import { describeExpectedType, formatSettingValue } from '../shared/setting-values.ts'
 import { createSlipFixes } from '../shared/slip-fixes.ts'
 import { supersededByMalformedAddress } from '../shared/supersessions.ts'
+import { describeBrokenParameters } from './broken-parameters.ts'
 
 export default defineRule({
   id: 'settings/wrong-type',
@@ -81,6 +82,7 @@ sstable:
           detail: error.versionNote,
           entities: [nodeSettingEntity(node, error.path)],
           fixes: () => buildFixes(error, node.version.series),
+          ...describeBrokenParameters(error),
         }
     }
     for (const error of getNodeStartupErrors(node)) {

@@ -12,6 +12,7 @@ import { getReplicationFactors } from '../../model/keyspace/replication-factors.
 import type { Node } from '../../model/node/node.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import type { Located } from '../../source/span.ts'
+import { findNearMiss } from '../../strings/closest-name.ts'
 import { findPropertyEntry } from '../../syntax/properties/properties.ts'
 import { defineRule } from '../rule.ts'
 import { adviseGossipingSnitch, isFromContainerVariable } from './container-variables.ts'
@@ -122,6 +123,9 @@ function collectReferencedDatacenters(cluster: Cluster, nodes: readonly Node[]):
   for (const [name, datacenter] of cluster.isOnlyCluster ? cluster.config.datacenters : [])
     if (!inFiles.has(name)) inFiles.set(name, { value: name, span: datacenter.span })
   const inKeyspaces = collectKeyspaceDatacenters(cluster)
+  // `datacenter-1` is a typo of SimpleSnitch's own datacenter, unless a node is meant to have that name.
+  for (const name of inKeyspaces.keys())
+    if (!inFiles.has(name) && findNearMiss(name, ['datacenter1'])) inKeyspaces.delete(name)
   // The default rackdc file says dc1 and is not read, so a single name is left to snitch/file-ignored.
   const datacenters = inFiles.size >= 2 ? new Map([...inFiles, ...inKeyspaces]) : inKeyspaces
   datacenters.delete('datacenter1')

@@ -255,10 +255,9 @@ function handleRejectedLine(parser: ParserState, line: RejectedWireGuardLine, te
     parser.amneziaKeys.push(located(line.word, line.span))
     return
   }
-  if (
-    /^\.{2,}$/.test(text) ||
-    (line.setting ? line.setting.placeholder : isPlaceholderValue(text) && !text.startsWith('['))
-  )
+  // No value makes `AllowedIP = {{ network }}` right.
+  const hasFixedName = /^(?:\[|[A-Z][\w -]{1,40}=)/i.test(text)
+  if (/^\.{2,}$/.test(text) || (line.setting ? line.setting.placeholder : isPlaceholderValue(text) && !hasFixedName))
     return
   parser.errors.push({ kind: line.reason, span: line.span, tool: 'wg', word: line.word })
 }

@@ -41,6 +41,7 @@ const otherAddress: KnownCause = {
     'The node listens on another address or port. By default, `rpc_address` admits only local clients.',
     'Compare the contact point with `ss -ltn` on the node, and with the published ports of its container.',
     'client/wrong-port',
+    'identity/loopback-in-cluster',
   ),
   tag: 'wrong-port',
 }
