@@ -11,6 +11,6 @@ test.each([
 ])('with a repository at %s, a key is: %s', async (repository, severity) => {
   const folder = createTempFolder({ 'tunnels/wg0.conf': tunnel })
   if (repository) folder.git('init', repository)
-  const { text } = await folder.run('check', '--select', 'security')
-  expect(text).toContain(`${severity} security/committed-key`)
+  const { output } = await folder.foretell('check', '--select', 'security')
+  expect(output).toContain(`${severity} security/committed-key`)
 })

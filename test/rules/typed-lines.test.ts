@@ -20,7 +20,7 @@ test.each([
   '- 10.20.1.11',
 ])('blames the line %s', line => {
   const provider = `seed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n    parameters:\n      ${line}`
-  expect(listLines('settings', patch(provider))).toEqual([`error ${line}`])
+  expect(listLines('settings/wrong-type', patch(provider))).toEqual([`error ${line}`])
 })
 
 test.each([
@@ -55,7 +55,7 @@ test.each(['1x1', '1x3'])('leads from a refused client to rpc_address in a clust
     ['explain', error],
     files.map(({ path, text }) => [path, text] as const),
   )
-  expect(output).toContain('rpc_address: localhost')
+  expect(output).toMatch(/cassandra.yaml:4: [^.]*rpc_address/)
   expect(output).not.toContain('listen_address:')
 })
 

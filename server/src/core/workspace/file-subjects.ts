@@ -34,7 +34,7 @@ import type { WorkspaceOptions } from './workspace-options.ts'
 export function createFileSubjects(
   model: Model,
   files: readonly ParsedFile[],
-  { isolated = false, isOutsideGit: checkPath = () => false }: WorkspaceOptions,
+  { isolated = false, ...options }: WorkspaceOptions,
   cache: GenerationalCache,
 ): ReadonlyMap<ParsedFile, FileSubject> {
   const subjects = new Map<ParsedFile, FileSubject>()
@@ -65,15 +65,10 @@ export function createFileSubjects(
     const setupProblems = problemsByPath.get(path)
     const tables = findTables(parsed, dirName(config.file?.path ?? ''))
     const isInKeyspace = placed.has(getSequence(path))
-    const isOutsideGit =
-      mayHaveSecretKey(parsed) && listOriginFiles(parsed.file).every(origin => checkPath(origin.path))
+    const isOutsideGit = hasKeyOutsideGit(parsed, options)
+    const context = { isOutsideGit, isInKeyspace, tables, clients, setupProblems, undefinedVariables }
     const inputs = [
-      isOutsideGit,
-      isInKeyspace,
-      tables,
-      clients,
-      setupProblems,
-      undefinedVariables,
+      ...Object.values(context),
       parsed,
       serializeVersion(version),
       wireguardTools,
@@ -90,12 +85,7 @@ export function createFileSubjects(
       underlayMtu,
       unreadableFiles,
       unreadableDeployment,
-      undefinedVariables,
-      clients,
-      setupProblems,
-      isInKeyspace,
-      isOutsideGit,
-      tables,
+      ...context,
     })
     subjects.set(parsed, cache.getOrCompute(path, inputs, create))
   }
@@ -198,7 +188,11 @@ function listUnreadFiles(parsed: ParsedFile, readErrors: ReadonlyMap<string, str
   })
 }
 
-/** The host looks at the disk for each file that it is asked about, so it is asked only about these. */
+/** The host looks at the disk for each file that it is asked about, so it is asked only about those with keys. */
+function hasKeyOutsideGit(parsed: ParsedFile, { isOutsideGit }: WorkspaceOptions): boolean {
+  return mayHaveSecretKey(parsed) && listOriginFiles(parsed.file).every(({ path }) => isOutsideGit?.(path))
+}
+
 function mayHaveSecretKey(parsed: ParsedFile): boolean {
   if (parsed.kind !== 'wireguard') return parsed.kind === 'network-config'
   const keys = [parsed.interface.privateKey, ...parsed.peers.map(({ presharedKey }) => presharedKey)]

@@ -1,4 +1,4 @@
-/** Hover on a heap setting: the size in effect, the line that decides it, the collector, and the memory that is left. */
+/** Hover on a heap setting: the size in effect, the line that decides it, the collector, and the memory left. */
 
 import type { CalculatedHeap } from '../../catalog/heap-sizing.ts'
 import { groupBy } from '../../collections/group-by.ts'
