@@ -90,7 +90,8 @@ test.each([
 ${task}
 #- roles/store/templates/cassandra.yaml.j2
 ${parseFixture(patch('concurent_reads: 8')).files[0]!.text}`
-  expect(listLines('settings/unknown-key', fixture)).toEqual([`${severity} concurent_reads: 8`])
+  for (const files of [fixture, `${fixture}\n#- removed: site.yml\n`])
+    expect(listLines('settings/unknown-key', files)).toEqual([`${severity} concurent_reads: 8`])
 })
 
 test.each([

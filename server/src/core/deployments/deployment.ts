@@ -302,6 +302,8 @@ export interface Deployment {
    * copied into the image, and templates. None of them counts as a node by itself.
    */
   readonly usedPaths: ReadonlySet<string>
+  /** The templates among them that no known task installs. */
+  readonly uninstalledPaths?: readonly string[]
   readonly image?: ImageFacts
   /** All files that the tool merges, such as overrides and `.env`, even if no modeled value comes from them. */
   readonly projectPaths?: readonly string[]

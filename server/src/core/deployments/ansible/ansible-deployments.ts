@@ -282,6 +282,7 @@ function createDeployment(
     nonNodes: [],
     schemas: [],
     usedPaths: hasHosts(result) ? listUsedPaths(source, [...nodes, ...meshHosts], repository) : new Set(),
+    uninstalledPaths: result.runs.flatMap(run => run.uninstalledPaths ?? []),
     ...(cronTasks.length > 0 ? { cronTasks } : {}),
     ...(meshHosts.length > 0 ? { meshHosts } : {}),
     ...(gaps.length > 0 ? { notAnalyzed: listNotAnalyzed(unique(gaps)) } : {}),

@@ -175,13 +175,16 @@ function runInferredTasks(
     const span = tasks[0]?.span
     if (span && repository.roles.has(role.folder))
       runRole({ name: `${workspaceRoot}/${role.folder}`, span, entryPoints: {} }, roleScope, targets)
-    if (roleScope.run.files.size > 0 || leavesTemplatesUnused(role.folder, tasks, roleScope.run)) return roleScope.run
+    if (roleScope.run.files.size > 0) return roleScope.run
+    const isUnused = leavesTemplatesUnused(role.folder, tasks, roleScope.run)
+    // Only a play that is not in the workspace could still install them.
+    if (isUnused && repository.playbooks.length > 0) return roleScope.run
     const scope = createScope('templates')
     runTasks(
       tasks,
       { ...scope, variables: { parameters: [], overrides: role.variables, defaults: role.defaults } },
       targets,
     )
-    return scope.run
+    return isUnused ? { ...scope.run, uninstalledPaths: tasks.map(task => task.span.file.path) } : scope.run
   })
 }

@@ -3,7 +3,7 @@
 import { lazy, memoize } from '../../cache/memoize.ts'
 import { hasHosts, listDeploymentPaths } from '../../deployments/deployment-paths.ts'
 import { type Basis, certain, getBasis, isUsable, likely, open } from '../../source/basis.ts'
-import { getEmbedding, resolveOrigin } from '../../source/rendered-file.ts'
+import { getEmbedding, listOriginFiles, resolveOrigin } from '../../source/rendered-file.ts'
 import { isInFolder, type SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
@@ -83,6 +83,7 @@ export function createFileJoins(model: Model, files: readonly ParsedFile[], opti
     const reader = getReaderBases().get(file.path) ?? certain
     if (!isUsable(reader)) return reader
     if (isFixture(file.path)) return likely({ kind: 'fixture' })
+    if (isUninstalled(model, file)) return likely({ kind: 'uninstalled-template' })
     const parsed = getByPath().get(file.path)
     return reader.kind === 'certain' && parsed ? getWorkspaceFileBasis(parsed) : reader
   }
@@ -99,6 +100,11 @@ export function createFileJoins(model: Model, files: readonly ParsedFile[], opti
   }
   const getAssignmentBasis = (script: SourceFile) => model.scriptClusters.get(script) ?? certain
   return { getFileBasis, getValueBasis, getAssignmentBasis, getKind, getPurpose, isFixture }
+}
+
+function isUninstalled({ deployments }: Model, file: SourceFile): boolean {
+  const isOrigin = (path: string) => listOriginFiles(file).some(origin => origin.path === path)
+  return deployments.some(({ uninstalledPaths }) => uninstalledPaths?.some(isOrigin))
 }
 
 /** Returns a function that says how sure it is that anyone runs a script. */

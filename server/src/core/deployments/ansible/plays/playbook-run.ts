@@ -35,6 +35,8 @@ import type { AnsibleTask } from './tasks.ts'
 export type PlayStep = AnsibleTask | RoleReference | Play
 
 export interface PlaybookRun {
+  /** The templates that the run renders although no task of their role installs them. */
+  readonly uninstalledPaths?: readonly string[]
   /** Identifies the run in the cache. */
   readonly key: string
   readonly repository: AnsibleRepository
