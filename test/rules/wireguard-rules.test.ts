@@ -51,7 +51,7 @@ describe('a single file', () => {
     const text = `#- wg0.conf\n${exampleInterface(1, { MTU: undefined, Address: 'fd00::1/64' })}`
     expect(listFindings('mtu', text)).toEqual([])
     expect(listFindings('mtu', `#- foretell.yaml\nnetwork:\n  underlayMtu: 1340\n${text}`)).toEqual([
-      'error mtu/loses-ipv6',
+      'warning mtu/loses-ipv6',
     ])
   })
 

@@ -9,7 +9,7 @@ import { escapeMarkdownText, formatBold } from '../../format/escape.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { formatTruncatedList, pluralize } from '../../format/text-format.ts'
 import { formatIpAddress, formatIpPrefix } from '../../ip/ip-network.ts'
-import { canTunnelComeUp } from '../../model/mesh/handshakes.ts'
+import { assessEndpoints, assessTunnel } from '../../model/mesh/handshakes.ts'
 import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
 import {
   defaultUnderlayMtu,
@@ -85,7 +85,7 @@ function renderPeerHover(mesh: Mesh, peer: MeshPeer): string {
   )
   if (routes.length > 0) lines.push(`Routed to this peer: ${formatTruncatedList(routes, 12)}`)
   if (remote) {
-    lines.push(describeTunnelStatus(peer, reverse), describeTunnelMtu(mesh, peer, remote))
+    lines.push(describeTunnelStatus(mesh, peer, reverse), describeTunnelMtu(mesh, peer, remote))
   }
   return lines.join('  \n')
 }
@@ -105,7 +105,7 @@ function describeTunnelMtu(mesh: Mesh, peer: MeshPeer, remote: MeshInterface): s
   )
 }
 
-function describeTunnelStatus(peer: MeshPeer, reversePeer: MeshPeer | undefined): string {
+function describeTunnelStatus(mesh: Mesh, peer: MeshPeer, reversePeer: MeshPeer | undefined): string {
   const remoteName = escapeMarkdownText(formatInterfaceName(peer.remote!))
   if (!reversePeer)
     return peer.matchedBy === 'key' && peer.iface.publicKey !== undefined
@@ -113,7 +113,11 @@ function describeTunnelStatus(peer: MeshPeer, reversePeer: MeshPeer | undefined)
       : `It is unknown whether host ${remoteName} lists this host as a peer.`
   if (doPresharedKeysMatch(peer.section, reversePeer.section) === false)
     return 'The tunnel will not come up, because the preshared keys differ.'
-  if (!canTunnelComeUp(peer)) return 'The tunnel will not come up, because neither side has a usable Endpoint.'
+  if (assessEndpoints(mesh, peer) === 'fails')
+    return 'The tunnel will not come up, because neither side has a usable Endpoint.'
+  const state = assessTunnel(mesh, peer)
+  if (state === 'fails') return 'The tunnel will not come up, because one of its keys is unusable.'
+  if (state === 'uncertain') return 'The files do not prove that the tunnel comes up.'
   const missing = [...findUncoveredAddresses(peer), ...findUncoveredAddresses(reversePeer)].map(({ address }) =>
     formatIpAddress(address),
   )

@@ -1,6 +1,7 @@
-/** Whether the handshake of a tunnel can succeed, given the keys and the endpoints of its two ends. */
+/** Whether a tunnel comes up, given the keys, endpoints and ports of its ends. Rules and simulations both ask here. */
 
 import { memoize } from '../../cache/memoize.ts'
+import { groupBy } from '../../collections/group-by.ts'
 import {
   classifyIpAddress,
   formatIpAddress,
@@ -8,11 +9,15 @@ import {
   type IpPrefix,
   prefixContains,
 } from '../../ip/ip-network.ts'
+import { knownValue } from '../../source/fact.ts'
 import { haveSamePresharedKey } from '../../syntax/wireguard/keys.ts'
-import type { MeshPeer } from './mesh.ts'
+import { findOtherListenPort, isLikelyWrongPort } from './endpoint-ports.ts'
+import { listDoubtfulInterfaces } from './interface-doubts.ts'
+import type { Mesh, MeshInterface, MeshPeer } from './mesh.ts'
 import { isShareableSubnet } from './mesh-interfaces.ts'
 import { isSameAddress } from './mesh-queries.ts'
 import { findPeerForAddress, isRoutedElsewhere, routesAllowedIps } from './mesh-routes.ts'
+import { findPeerWithPublicEndpoint } from './private-endpoints.ts'
 
 /** Why an Endpoint cannot lead to the peer. A loopback address can, through a forwarder. */
 export type EndpointProblem =
@@ -46,19 +51,94 @@ function findTunnelPrefix({ iface }: MeshPeer, address: IpAddress): IpPrefix | u
   return assigned?.network ?? allowed?.prefix
 }
 
+/** Checks that neither a setting nor a hook gives the peer an endpoint. */
+export function hasNoEndpoint({ section, iface }: MeshPeer): boolean {
+  if (section.endpoint.kind !== 'absent' || iface.file.linesMayBeElsewhere) return false
+  if (section.settings.some(({ key }) => key === 'Endpoint')) return false
+  return !iface.file.interface.hooks.some(({ fullCommand }) => /\bendpoint\b/.test(fullCommand))
+}
+
+const forwarderPattern = /udp2raw|phantun|wstunnel|socat|udptunnel|obfs|shadowsocks|ssh\b|stunnel|proxy/i
+
+/** Checks for a loopback Endpoint of a known host, in a file that mentions nothing that could relay the packets. */
+export const lacksForwarder = ({ iface, endpoint, remote }: MeshPeer): boolean =>
+  !!remote &&
+  !!endpoint?.address &&
+  classifyIpAddress(endpoint.address) === 'loopback' &&
+  !forwarderPattern.test(iface.file.file.text)
+
 /**
- * Checks whether the handshake between a peer and its remote interface can succeed. Unknown values count as success.
- * One usable Endpoint is enough, because the other end replies to the address that the handshake came from.
+ * Returns the normalized `host:port` of a peer whose public key is known. Endpoints on the local host are skipped
+ * because a forwarder may handle them.
  */
-export const canTunnelComeUp: (peer: MeshPeer) => boolean = memoize(peer => {
-  const { remote, reverse } = peer
-  if (!remote) return true
-  if (!reverse) {
-    if (remote.file.linesMayBeElsewhere) return true
-    const isCertain = peer.matchedBy === 'key' && peer.iface.publicKey !== undefined
-    // Without keys, the handshake fails only if every remote [Peer] section is known to refer to another interface.
-    return !isCertain && !remote.peers.every(other => other.remote)
-  }
-  if (haveSamePresharedKey(peer.section, reverse.section) === false) return false
-  return [peer, reverse].some(end => end.section.endpoint.kind !== 'absent' && !findEndpointProblem(end))
+export function findEndpointKey({ endpoint, section }: MeshPeer): string | undefined {
+  if (!endpoint || section.publicKey.kind !== 'known' || endpoint.port === 0) return undefined
+  const { address, host, port } = endpoint
+  if (!address) return `${host.toLowerCase()}:${port}`
+  const kind = classifyIpAddress(address)
+  if (kind !== 'public' && kind !== 'private') return undefined
+  return address.family === 6 ? `[${formatIpAddress(address)}]:${port}` : `${formatIpAddress(address)}:${port}`
+}
+
+export type TunnelState = 'works' | 'uncertain' | 'fails'
+
+/** Decides whether the tunnel of a section comes up. Values that a template fills in are taken to be right. */
+export const assessTunnel = (mesh: Mesh, peer: MeshPeer): TunnelState => getTunnelStates(mesh)(peer)
+
+const getTunnelStates = memoize((mesh: Mesh) =>
+  memoize((peer: MeshPeer): TunnelState => {
+    const state = haveMatchingKeys(peer) ? assessEndpoints(mesh, peer) : 'fails'
+    const doubtful = listDoubtfulInterfaces(mesh)
+    return state === 'works' && [peer.iface, peer.remote].some(end => end && doubtful.has(end)) ? 'uncertain' : state
+  }),
+)
+
+export const allZeroKey = `${'A'.repeat(43)}=`
+
+function haveMatchingKeys({ iface, section, remote, reverse, matchedBy }: MeshPeer): boolean {
+  const key = knownValue(section.publicKey)
+  if (key === allZeroKey || [iface, remote].some(end => end && knownValue(end.file.interface.privateKey)?.isZero))
+    return false
+  if (key !== undefined && key === iface.publicKey) return false
+  if (reverse) return haveSamePresharedKey(section, reverse.section) !== false
+  if (!remote || remote.file.linesMayBeElsewhere) return true
+  const isCertain = matchedBy === 'key' && iface.publicKey !== undefined
+  // Without keys, the handshake fails only if every remote [Peer] section is known to refer to another interface.
+  return !isCertain && !remote.peers.every(other => other.remote)
+}
+
+/** One usable Endpoint is enough, because the other end replies to the address that the handshake came from. */
+export function assessEndpoints(mesh: Mesh, peer: MeshPeer): TunnelState {
+  const own = assessCall(mesh, peer)
+  if (own === 'works') return own
+  // The other end is unknown. A section without an Endpoint expects it to call, and one with a bad Endpoint does not.
+  if (!peer.reverse) return peer.endpoint ? 'uncertain' : 'works'
+  const other = assessCall(mesh, peer.reverse)
+  return other === 'fails' ? own : other
+}
+
+/** Decides whether one end can start the handshake. */
+function assessCall(mesh: Mesh, peer: MeshPeer): TunnelState {
+  const { section, endpoint, reverse } = peer
+  if (section.endpoint.kind === 'absent') return hasNoEndpoint(peer) ? 'fails' : 'uncertain'
+  const port = findOtherListenPort(peer)
+  // A router can forward a port to another one, but not to a random one.
+  if (findEndpointProblem(peer) || port === 0 || (endpoint?.portKind === 'number' && endpoint.port === 0))
+    return 'fails'
+  if (port !== undefined && isLikelyWrongPort(mesh, peer, port))
+    return reverse && hasNoEndpoint(reverse) ? 'fails' : 'uncertain'
+  const isTruncated = Number(endpoint?.portText) > 65_535
+  return isTruncated || lacksForwarder(peer) || sharesEndpoint(peer) || findPeerWithPublicEndpoint(mesh, peer)
+    ? 'uncertain'
+    : 'works'
+}
+
+const sharesEndpoint = (peer: MeshPeer): boolean => listPeersSharingEndpoints(peer.iface).has(peer)
+
+const listPeersSharingEndpoints = memoize(({ peers }: MeshInterface): ReadonlySet<MeshPeer> => {
+  const hasSeveralKeys = (group: readonly MeshPeer[]): boolean =>
+    group.length > 1 && new Set(group.map(({ section }) => knownValue(section.publicKey))).size > 1
+  return new Set(
+    [...groupBy(peers, findEndpointKey)].flatMap(([key, group]) => (key && hasSeveralKeys(group) ? group : [])),
+  )
 })

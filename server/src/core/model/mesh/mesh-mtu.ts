@@ -94,10 +94,12 @@ export function usesSmallestLinkMtu(mesh: Mesh, iface: MeshInterface): boolean {
 }
 
 /**
- * Computes the MTU that wg-quick would choose, assuming 1500 bytes for every link that foretell.yaml does not describe.
+ * Computes the MTU that wg-quick would choose. It reads the network card and never probes the path, so a network below
+ * 1500 bytes, as behind a PPPoE router, changes nothing. A larger one needs a card that is as large.
  */
 export function computeInterfaceAutoMtu(mesh: Mesh, iface: MeshInterface): number {
   if (iface.file.managed) return kernelDefaultMtu
+  const cardMtu = Math.max(mesh.config.underlayMtu?.value ?? 0, defaultUnderlayMtu)
   const endpoints = iface.peers.flatMap(peer => {
     const address = peer.endpoint?.address
     if (!address) return []
@@ -105,12 +107,9 @@ export function computeInterfaceAutoMtu(mesh: Mesh, iface: MeshInterface): numbe
       classifyIpAddress(address) === 'loopback' ||
       classifyIpAddress(address) === 'unspecified' ||
       iface.addresses.some(assigned => isSameAddress(assigned.address, address))
-    return [isLocal ? loopbackDeviceMtu : (mesh.config.underlayMtu?.value ?? defaultUnderlayMtu)]
+    return [isLocal ? loopbackDeviceMtu : cardMtu]
   })
-  return computeAutomaticMtu(
-    { endpoints, defaultRoute: mesh.config.underlayMtu?.value },
-    usesSmallestLinkMtu(mesh, iface),
-  )
+  return computeAutomaticMtu({ endpoints, defaultRoute: cardMtu }, usesSmallestLinkMtu(mesh, iface))
 }
 
 /** Returns the MTU that the interface runs with. */

@@ -39,8 +39,8 @@ export function areAllPeerKeysKnown(iface: MeshInterface): boolean {
 }
 
 /**
- * Finds the addresses of the remote interface that are in a network that both sides share, but are missing from the
- * peer's AllowedIPs.
+ * Finds the addresses of the remote interface that are missing from the peer's AllowedIPs, although both sides share
+ * their network, or the section lists only single addresses that lead nowhere.
  */
 export function findUncoveredAddresses(peer: MeshPeer): readonly InterfaceAddress[] {
   const { remote, iface } = peer
@@ -49,12 +49,54 @@ export function findUncoveredAddresses(peer: MeshPeer): readonly InterfaceAddres
     remoteAddress =>
       remoteAddress.entry !== undefined &&
       !isLinkLocal(remoteAddress.address) &&
-      iface.addresses.some(
-        localAddress =>
-          isShareableSubnet(localAddress.network) && prefixContains(localAddress.network, remoteAddress.address),
-      ) &&
+      (iface.addresses.some(
+        ({ network }) => isShareableSubnet(network) && prefixContains(network, remoteAddress.address),
+      ) ||
+        listsOnlyWrongHosts(peer, remoteAddress.address)) &&
       !iface.addresses.some(localAddress => isSameAddress(localAddress.address, remoteAddress.address)) &&
       !peer.prefixes.some(({ prefix }) => prefixContains(prefix, remoteAddress.address)),
+  )
+}
+
+const isHostPrefix = ({ length, family }: IpPrefix): boolean => length === getAddressWidth(family)
+
+function listsOnlyWrongHosts(peer: MeshPeer, { family }: IpAddress): boolean {
+  const { addresses, file } = peer.remote!
+  const isWrong = ({ prefix }: MeshPeer['prefixes'][number]): boolean =>
+    isHostPrefix(prefix) && !addresses.some(({ address }) => isSameAddress(address, prefix))
+  return (
+    peer.prefixes.every(isWrong) &&
+    peer.prefixes.some(({ prefix }) => prefix.family === family) &&
+    !file.interface.addressesUnknown &&
+    !leadsToOtherNetworks(peer)
+  )
+}
+
+/** A site-to-site tunnel may carry only the networks or servers behind its hosts, and not their tunnel addresses. */
+export function leadsToOtherNetworks(peer: MeshPeer): boolean {
+  return peer.prefixes.some(
+    ({ prefix }) =>
+      !peer.iface.addresses.some(({ network }) => prefixContains(network, prefix)) &&
+      (!isHostPrefix(prefix) || mayBeBehind(peer, prefix)),
+  )
+}
+
+/** For a peer at 10.70.0.6, 192.168.1.9 may be a server in its LAN. 10.70.0.5 is not, unless it relays that. */
+function mayBeBehind({ iface, remote }: MeshPeer, address: IpAddress): boolean {
+  if (!remote) return false
+  const onward = findPeerForAddress(remote, address)
+  if (onward && onward.remote !== iface)
+    return !iface.peers.some(other => other.remote && other.remote === onward.remote)
+  return !remote.addresses.some(own => areAlike(own.address, address))
+}
+
+/** Checks whether two addresses have the same first half, or differ in only one of their numbers. */
+function areAlike(a: IpAddress, b: IpAddress): boolean {
+  if (a.family !== b.family) return false
+  const [left, right] = [a, b].map(address => formatIpAddress(address).split(a.family === 4 ? '.' : ':'))
+  return (
+    prefixContains(toIpPrefix(a, getAddressWidth(a.family) / 2), b) ||
+    left!.filter((part, i) => part !== right![i]).length === 1
   )
 }
 

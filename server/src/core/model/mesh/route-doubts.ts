@@ -6,7 +6,7 @@ import { memoize } from '../../cache/memoize.ts'
 import { keepBest, unique } from '../../collections/lists.ts'
 import { knownValue } from '../../source/fact.ts'
 import { compareNaturally } from '../../strings/compare-strings.ts'
-import { findEndpointProblem } from './handshakes.ts'
+import { assessTunnel, findEndpointProblem } from './handshakes.ts'
 import type { Mesh, MeshInterface, MeshPeer } from './mesh.ts'
 import { findOversizedMtu } from './mesh-mtu.ts'
 import { isInterfaceRejected } from './node-faults.ts'
@@ -57,7 +57,10 @@ function createUncertaintyTest(mesh: Mesh): (peer: MeshPeer) => boolean {
           active === iface && (isInterfaceRejected(mesh, standby) || !hasSameRoutes(standby, active)),
       ),
   )
-  return peer => isUncertain(peer.iface) || findEndpointProblem(peer)?.kind === 'inside-tunnel'
+  return peer =>
+    isUncertain(peer.iface) ||
+    assessTunnel(mesh, peer) === 'uncertain' ||
+    findEndpointProblem(peer)?.kind === 'inside-tunnel'
 }
 
 /** Removes the routes that use a selected section, and lists the sections that some route has reached. */

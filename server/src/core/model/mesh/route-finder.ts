@@ -5,7 +5,7 @@ import type { NodeRouteTable } from '../../analysis/network/route-table.ts'
 import { createRouteTableFromNodeGroups } from '../../analysis/network/route-table.ts'
 import { memoize } from '../../cache/memoize.ts'
 import { type ForwardingTables, specialNextHops } from './forwarding-tables.ts'
-import { canTunnelComeUp } from './handshakes.ts'
+import { assessTunnel } from './handshakes.ts'
 import { getPeerHost, getPeersByHost, isExternalHost } from './host-graph.ts'
 import type { Mesh, MeshHost, MeshInterface, MeshPeer } from './mesh.ts'
 import { hasUnknownAllowedIps } from './mesh-queries.ts'
@@ -194,15 +194,17 @@ function createTunnelCrossing({
   const misdirected = new Set(mesh.misdirectedPeers.map(({ peer }) => peer))
   const isDown = memoize((iface: MeshInterface) => isInterfaceDown(mesh, iface))
   const isBlocked = memoize((iface: MeshInterface) => findBlockedStoragePort(mesh, iface) !== undefined)
+  const isDead = (peer: MeshPeer): boolean =>
+    (peer.remote ? isDown(peer.remote) : misdirected.has(peer)) || assessTunnel(mesh, peer) === 'fails'
   return (peer, sourceAddress, target) => {
     const { remote, reverse, iface } = peer
+    if (isDead(peer)) return 'lost'
     if (!remote) {
-      if (misdirected.has(peer) || isCut?.(peer)) return 'lost'
+      if (isCut?.(peer)) return 'lost'
       notes.add('foreign-peers', iface.host.name)
       return findExternalGateway(mesh, peer, target) ?? 'outside'
     }
-    if (isDown(remote) || !canTunnelComeUp(peer) || (remote.host === target.host && isBlocked(remote))) return 'lost'
-    if (isCut?.(peer)) return 'lost'
+    if ((remote.host === target.host && isBlocked(remote)) || isCut?.(peer)) return 'lost'
     if (peer.matchedBy === 'likely') notes.add('likely-peers', iface.host.name)
     const isAccepted = reverse
       ? acceptsSource(tables, reverse, sourceAddress)

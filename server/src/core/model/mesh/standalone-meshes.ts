@@ -14,6 +14,7 @@ import { isRendered, resolveOrigin } from '../../source/rendered-file.ts'
 import { dirName, getCommonFolder } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import type { Cluster } from '../cluster/cluster.ts'
+import { assessTunnel, type TunnelState } from './handshakes.ts'
 import type { Mesh, MeshHost, MeshInterface, MeshPeer } from './mesh.ts'
 import { findEndpointHost, formatEndpoint, isLinkLocal } from './mesh-queries.ts'
 import { hasOnlyBlankedKeys, isInterfaceRejected } from './node-faults.ts'
@@ -30,6 +31,7 @@ export interface StandaloneMesh {
   /** The sections that have the wrong key for their host. */
   readonly misdirectedPeers: ReadonlySet<MeshPeer>
   readonly rejectedInterfaces: ReadonlySet<MeshInterface>
+  readonly assessTunnel: (peer: MeshPeer) => TunnelState
 }
 
 export interface StandaloneHost {
@@ -172,6 +174,7 @@ function buildStandaloneMesh(name: string, group: readonly Mesh[]): StandaloneMe
       neighbors.get(host)!.add(other)
       neighbors.get(other)!.add(host)
     }
+  const meshByInterface = new Map(group.flatMap(mesh => mesh.interfaces.map(iface => [iface, mesh])))
   const rejected = group.flatMap(mesh =>
     mesh.interfaces.filter(iface => isInterfaceRejected(mesh, iface) && !hasOnlyBlankedKeys(iface)),
   )
@@ -182,6 +185,7 @@ function buildStandaloneMesh(name: string, group: readonly Mesh[]): StandaloneMe
     neighbors,
     misdirectedPeers: new Set(intended.keys()),
     rejectedInterfaces: new Set(rejected),
+    assessTunnel: peer => assessTunnel(meshByInterface.get(peer.iface)!, peer),
   }
 }
 

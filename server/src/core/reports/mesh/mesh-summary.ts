@@ -104,7 +104,7 @@ export function describeExistingGaps(pairs: readonly HostPair[], coverage: Cover
   const unknown = describeKind('unknown', subject =>
     joinSentences(
       `Contact is unknown between ${subject}.`,
-      'It depends on addresses or routes that are not in these files.',
+      'It depends on addresses, routes, ports or keys that are not in these files.',
     ),
   )
   const warning = formatCoverageWarning(coverage, ['network'])

@@ -5,6 +5,7 @@ import { joinTexts, text, type Wording } from '../../format/text.ts'
 import { prefixContains } from '../../ip/ip-network.ts'
 import { interfaceTunnelEntity } from '../../model/entity.ts'
 import { chooseEndpoint } from '../../model/mesh/endpoint-choice.ts'
+import { hasNoEndpoint } from '../../model/mesh/handshakes.ts'
 import type { Mesh, MeshPeer } from '../../model/mesh/mesh.ts'
 import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { defineRule, type Fix } from '../rule.ts'
@@ -145,13 +146,6 @@ PersistentKeepalive = 25
     }
   },
 })
-
-/** Checks that neither a setting nor a hook gives the peer an endpoint. */
-function hasNoEndpoint({ section, iface }: MeshPeer): boolean {
-  if (section.endpoint.kind !== 'absent' || iface.file.linesMayBeElsewhere) return false
-  if (section.settings.some(({ key }) => key === 'Endpoint')) return false
-  return !iface.file.interface.hooks.some(({ fullCommand }) => /\bendpoint\b/.test(fullCommand))
-}
 
 /** Finds the name of another peer that has an endpoint and whose AllowedIPs also cover the remote host. */
 function findGatewayName({ iface, remote }: MeshPeer): Wording | undefined {

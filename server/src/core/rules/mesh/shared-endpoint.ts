@@ -2,8 +2,8 @@
 
 import { joinSentences } from '../../format/message-template.ts'
 import { joinTexts, renderText, text } from '../../format/text.ts'
-import { classifyIpAddress, formatIpAddress } from '../../ip/ip-network.ts'
 import { hostEntity, peerEntity } from '../../model/entity.ts'
+import { findEndpointKey } from '../../model/mesh/handshakes.ts'
 import type { MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule, type Violation } from '../rule.ts'
@@ -105,17 +105,4 @@ function* checkInterface(iface: MeshInterface): Generator<Violation> {
       relatedEntities: [hostEntity(iface), peerEntity(iface.file, other.section)],
     }
   }
-}
-
-/**
- * Returns the normalized `host:port` of a peer whose public key is known. Endpoints on the local host are skipped
- * because a forwarder may handle them.
- */
-function findEndpointKey({ endpoint, section }: MeshPeer): string | undefined {
-  if (!endpoint || section.publicKey.kind !== 'known' || endpoint.port === 0) return undefined
-  const { address, host, port } = endpoint
-  if (!address) return `${host.toLowerCase()}:${port}`
-  const kind = classifyIpAddress(address)
-  if (kind !== 'public' && kind !== 'private') return undefined
-  return address.family === 6 ? `[${formatIpAddress(address)}]:${port}` : `${formatIpAddress(address)}:${port}`
 }

@@ -2,9 +2,8 @@
 
 import { joinSentences, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
-import { formatIpAddress } from '../../ip/ip-network.ts'
 import { hostEntity, interfaceTunnelEntity } from '../../model/entity.ts'
-import type { MeshInterface } from '../../model/mesh/mesh.ts'
+import { areDifferentHosts } from '../../model/mesh/interface-doubts.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { defineRule } from '../rule.ts'
 import { nameInterface } from '../shared/interface-messages.ts'
@@ -61,7 +60,7 @@ PersistentKeepalive = 25
     for (const interfaces of mesh.interfacesByKey.values()) {
       const [first, ...rest] = interfaces
       for (const iface of rest) {
-        if (iface.host === first!.host || !areDifferentHosts(first!, iface)) continue
+        if (!areDifferentHosts(first!, iface)) continue
         const privateKey = getWireGuardTerms(iface.file).noun('PrivateKey')
         const [localName, firstName] = [nameInterface(iface), nameInterface(first!)]
         yield {
@@ -79,14 +78,3 @@ PersistentKeepalive = 25
     }
   },
 })
-
-/**
- * Checks whether two interfaces with the same key belong to different hosts. Files that also share an address are
- * copies of one host's file.
- */
-function areDifferentHosts(a: MeshInterface, b: MeshInterface): boolean {
-  if (a.node && b.node) return a.node !== b.node
-  const listAddresses = (iface: MeshInterface) => iface.addresses.map(({ address }) => formatIpAddress(address)).sort()
-  const [addressesA, addressesB] = [listAddresses(a), listAddresses(b)]
-  return addressesA.length > 0 && addressesB.length > 0 && !addressesA.some(address => addressesB.includes(address))
-}

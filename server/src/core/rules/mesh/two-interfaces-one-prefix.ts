@@ -2,13 +2,10 @@
 
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
-import { formatIpPrefix, getIpPrefixMapKey, type IpPrefix, prefixContains } from '../../ip/ip-network.ts'
+import { formatIpPrefix } from '../../ip/ip-network.ts'
 import { hostEntity, ipPrefixEntity } from '../../model/entity.ts'
-import type { MeshHost, MeshInterface } from '../../model/mesh/mesh.ts'
-import { isShareableSubnet } from '../../model/mesh/mesh-interfaces.ts'
-import { routesAllowedIps } from '../../model/mesh/mesh-routes.ts'
-import { knownValue } from '../../source/fact.ts'
-import type { Span } from '../../source/span.ts'
+import type { MeshHost } from '../../model/mesh/mesh.ts'
+import { listRouteConflicts, type RouteConflict } from '../../model/mesh/route-conflicts.ts'
 import { defineRule, type Violation } from '../rule.ts'
 
 export default defineRule({
@@ -94,45 +91,14 @@ Endpoint = 192.0.2.4:51820
 PersistentKeepalive = 25
 `,
   *check(mesh) {
-    for (const host of mesh.hosts) if (host.node && host.interfaces.length > 1) yield* checkHost(host)
+    for (const host of mesh.hosts)
+      for (const conflict of listRouteConflicts(host)) yield createViolation(host, conflict)
   },
 })
 
-interface Route {
-  readonly iface: MeshInterface
-  readonly prefix: IpPrefix
-  readonly span: Span
-  readonly table: string
-  /**
-   * Whether `ip route add` creates the route, which fails if it already exists. The route of an interface address is
-   * added without an error.
-   */
-  readonly isExplicit: boolean
-}
-
-function* checkHost(host: MeshHost): Generator<Violation> {
-  const routes = new Map<string, Route>()
-  for (const iface of host.interfaces)
-    for (const route of listRoutes(iface)) {
-      const key = `${route.table} ${formatIpPrefix(route.prefix)}`
-      const existing = routes.get(key)
-      if (!existing) routes.set(key, route)
-      if (!existing || existing.iface === iface || areAlternatives(existing.iface, iface)) continue
-      const violation = checkRoutePair(host, existing, route)
-      if (violation) yield violation
-    }
-}
-
-function checkRoutePair(host: MeshHost, existing: Route, route: Route): Violation | undefined {
-  // In IPv6, the route of an address has a lower metric than an explicit route, so both can exist.
-  const failsToStart =
-    route.prefix.family === 6 ? existing.isExplicit && route.isExplicit : existing.isExplicit || route.isExplicit
-  // With a separate table, policy routing decides which interface gets the packets.
-  if (!failsToStart && ![existing.iface, route.iface].every(routesAllowedIps)) return undefined
-  // Report the route that `ip route add` creates, because it fails if it comes second.
-  const [offender, other] = route.isExplicit || !existing.isExplicit ? [route, existing] : [existing, route]
-  const prefix = formatIpPrefix(route.prefix)
-  const destination = route.table === 'main' ? prefix : `${prefix} in table ${route.table}`
+function createViolation(host: MeshHost, { offender, other, failsToStart }: RouteConflict): Violation {
+  const prefix = formatIpPrefix(offender.prefix)
+  const destination = offender.table === 'main' ? prefix : `${prefix} in table ${offender.table}`
   return {
     span: offender.span,
     headline: joinTexts(
@@ -147,33 +113,4 @@ function checkRoutePair(host: MeshHost, existing: Route, route: Route): Violatio
     entities: [ipPrefixEntity(offender.iface.file, prefix)],
     relatedEntities: [hostEntity(offender.iface)],
   }
-}
-
-function* listRoutes(iface: MeshInterface): Generator<Route> {
-  const setting = knownValue(iface.file.interface.table) ?? 'auto'
-  if (setting === 'off' || iface.file.interface.table.kind === 'unknown') return
-  const table = routesAllowedIps(iface) ? 'main' : setting
-  const networks = iface.addresses.filter(({ network, entry }) => entry && isShareableSubnet(network))
-  for (const { network, span } of networks) yield { iface, prefix: network, span, table: 'main', isExplicit: false }
-  const seen = new Set<string | number>()
-  for (const peer of iface.peers)
-    for (const { prefix, entry } of peer.prefixes) {
-      const key = getIpPrefixMapKey(prefix)
-      // Only with `Table = auto` does wg-quick skip a covered prefix and give a default route a table of its own.
-      const isSkipped =
-        setting === 'auto' && (prefix.length === 0 || networks.some(({ network }) => prefixContains(network, prefix)))
-      if (isSkipped || seen.has(key)) continue
-      seen.add(key)
-      yield { iface, prefix, span: entry.span, table, isExplicit: true }
-    }
-}
-
-/**
- * Checks whether two files share a private key or a remote host. Such files are alternative connections, and only one
- * is up at a time.
- */
-function areAlternatives(a: MeshInterface, b: MeshInterface): boolean {
-  if (a.publicKey !== undefined && a.publicKey === b.publicKey) return true
-  const peerKeys = new Set(a.peers.map(({ section }) => knownValue(section.publicKey)))
-  return b.peers.some(({ section }) => section.publicKey.kind !== 'known' || peerKeys.has(section.publicKey.value))
 }

@@ -6,7 +6,7 @@ import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/mes
 import { joinTexts, text } from '../../format/text.ts'
 import { classifyIpAddress, formatIpAddress, formatIpPrefix } from '../../ip/ip-network.ts'
 import { hostEntity, interfaceTunnelEntity, peerEntity } from '../../model/entity.ts'
-import { findEndpointProblem } from '../../model/mesh/handshakes.ts'
+import { findEndpointProblem, lacksForwarder } from '../../model/mesh/handshakes.ts'
 import type { MeshPeer } from '../../model/mesh/mesh.ts'
 import { defineRule } from '../rule.ts'
 import { nameInterface } from '../shared/interface-messages.ts'
@@ -95,10 +95,7 @@ PersistentKeepalive = 25
   },
 })
 
-const forwarderPattern = /udp2raw|phantun|wstunnel|socat|udptunnel|obfs|shadowsocks|ssh\b|stunnel|proxy/i
-
 function describeEndpointProblem(peer: MeshPeer): string | undefined {
-  const { iface, endpoint, remote } = peer
   const problem = findEndpointProblem(peer)
   switch (problem?.kind) {
     case 'unspecified':
@@ -109,11 +106,8 @@ function describeEndpointProblem(peer: MeshPeer): string | undefined {
       return pointsToItself
     case 'inside-tunnel':
       return msg`is inside the tunnel (${formatIpPrefix(problem.prefix)}), so encrypted packets will loop back into it`
-    case undefined: {
-      // A local forwarder may relay the packets. Report only if the remote host is known and the file mentions none.
-      const isLoopback = endpoint?.address && classifyIpAddress(endpoint.address) === 'loopback'
-      return isLoopback && remote && !forwarderPattern.test(iface.file.file.text) ? pointsToItself : undefined
-    }
+    case undefined:
+      return lacksForwarder(peer) ? pointsToItself : undefined
   }
 }
 

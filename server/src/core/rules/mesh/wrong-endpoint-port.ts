@@ -3,12 +3,11 @@
 import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { interfaceTunnelEntity } from '../../model/entity.ts'
-import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
-import { getInventoryHost, listOwnAddresses } from '../../model/mesh/mesh-interfaces.ts'
-import { findEndpointHost, formatInterfaceName, indexPeersByEndpointHost } from '../../model/mesh/mesh-queries.ts'
+import { findOtherListenPort, isLikelyWrongPort } from '../../model/mesh/endpoint-ports.ts'
+import { assessEndpoints } from '../../model/mesh/handshakes.ts'
+import type { MeshPeer } from '../../model/mesh/mesh.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
-import { knownValue } from '../../source/fact.ts'
-import { hasUnresolvedBranches, isInUnresolvedBranch } from '../../source/unresolved-branches.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { nameInterface } from '../shared/interface-messages.ts'
 import { replaceSpan } from '../shared/line-edits.ts'
@@ -29,6 +28,7 @@ export default defineRule({
     ),
     joinSentences(
       'Also reports an Endpoint for a peer that has no fixed ListenPort.',
+      'Either is an error if the peer cannot start the handshake from its side.',
       'The rule skips cases that look like port forwarding.',
     ),
   ),
@@ -130,40 +130,26 @@ PersistentKeepalive = 25
   *check(mesh) {
     for (const iface of mesh.interfaces)
       for (const peer of iface.peers) {
-        const port = peer.remote && findListenPort(peer.remote)
-        if (port === undefined || !peer.endpoint || peer.endpoint.portKind === 'any') continue
-        if (port !== peer.endpoint.port && isLikelyMistake(mesh, peer, port)) yield createViolation(peer, port)
+        const port = findOtherListenPort(peer)
+        if (port === undefined) continue
+        const isDown = peer.reverse !== undefined && assessEndpoints(mesh, peer) === 'fails'
+        if (isLikelyWrongPort(mesh, peer, port) || (isDown && port === 0)) yield createViolation(peer, port, isDown)
       }
   },
 })
 
-/**
- * Returns the listen port of an interface: 0 if it is chosen randomly at every start, and undefined if it is unknown.
- */
-function findListenPort({ file }: MeshInterface): number | undefined {
-  const { listenPort, hooks } = file.interface
-  if (listenPort.kind === 'unknown' || (file.linesMayBeElsewhere && !hasUnconditionalPort(file))) return undefined
-  if (hooks.some(({ fullCommand }) => /\blisten-port\b/.test(fullCommand))) return undefined
-  return listenPort.kind === 'known' ? listenPort.value : 0
-}
-
-/** Checks whether a rendered file has unresolved conditions, and its only ListenPort is outside them. */
-function hasUnconditionalPort({ interface: { settings } }: MeshInterface['file']): boolean {
-  const [setting, ...others] = settings.filter(({ key }) => key === 'ListenPort')
-  if (!setting || others.length > 0) return false
-  const { file, start } = setting.lineSpan
-  return hasUnresolvedBranches(file) && !isInUnresolvedBranch(file)(start)
-}
-
-function createViolation({ iface, endpoint, remote, reverse, matchedBy }: MeshPeer, port: number): Violation {
+function createViolation(
+  { iface, endpoint, remote, reverse, matchedBy }: MeshPeer,
+  port: number,
+  isDown: boolean,
+): Violation {
   const [localName, remoteName] = [nameInterface(iface), nameInterface(remote!)]
   const [terms, remoteTerms] = [getWireGuardTerms(iface.file), getWireGuardTerms(remote!.file)]
   const { portText, portSpan } = endpoint!
-  const isRemotePassive =
-    reverse?.section.endpoint.kind === 'absent' && matchedBy === 'key' && !remote!.file.linesMayBeElsewhere
+  const lack = reverse?.endpoint ? 'no working' : 'no'
   return {
     span: portSpan,
-    effect: isRemotePassive ? 'never-works' : 'breaks-later',
+    effect: isDown && matchedBy === 'key' ? 'never-works' : 'breaks-later',
     headline:
       port === 0
         ? joinTexts(
@@ -171,8 +157,8 @@ function createViolation({ iface, endpoint, remote, reverse, matchedBy }: MeshPe
             text`but host ${remoteName} picks a random port at every start`,
           )
         : text`Host ${localName} connects to port ${portText}, but host ${remoteName} listens on port ${port}`,
-    detail: isRemotePassive
-      ? text`The tunnel will never come up, because ${remoteName} has no ${terms.key('Endpoint')} for ${localName}.`
+    detail: isDown
+      ? text`The tunnel will never come up, because ${remoteName} has ${lack} ${terms.key('Endpoint')} for ${localName}.`
       : text`The tunnel will stay down until ${remoteName} connects from its side.`,
     help:
       port === 0
@@ -199,42 +185,4 @@ function createViolation({ iface, endpoint, remote, reverse, matchedBy }: MeshPe
             },
           ],
   }
-}
-
-/** Checks whether a port other than the listen port is more likely wrong than forwarded. */
-function isLikelyMistake(mesh: Mesh, peer: MeshPeer, listenPort: number): boolean {
-  const [remote, host, { port }] = [peer.remote!, findEndpointHost(peer)!, peer.endpoint!]
-  if (mayRedirectPort(remote, port)) return false
-  const peersByRemote = indexPeersByEndpointHost(mesh)
-  const peersUsingHost = peersByRemote.get(remote)!.get(host)!
-  const agreeing = countPeersUsingPort(peersUsingHost, port)
-  if (countPeersUsingPort(peersUsingHost, listenPort) >= agreeing) return true
-  // No router can forward to a random port.
-  if (listenPort === 0 && agreeing >= 3) return true
-  if (!isOwnAddress(remote, host) && !(agreeing >= 3 && isUsualPort(peer.iface, port))) return false
-  // An address that leads to several hosts is a router's.
-  return ![...peersByRemote].some(([other, peersByHost]) => other.host !== remote.host && peersByHost.has(host))
-}
-
-function countPeersUsingPort(peers: readonly MeshPeer[], port: number): number {
-  return peers.filter(({ endpoint }) => endpoint?.port === port).length
-}
-
-function mayRedirectPort({ file }: MeshInterface, port: number): boolean {
-  return file.interface.hooks.some(
-    ({ fullCommand }) => /\b(?:redirect|dnat)\b/i.test(fullCommand) && fullCommand.split(/\D/).includes(String(port)),
-  )
-}
-
-function isOwnAddress(iface: MeshInterface, host: string): boolean {
-  const inventoryHost = getInventoryHost(iface)
-  const names = [inventoryHost?.name, inventoryHost?.address]
-  return names.some(name => name?.toLowerCase() === host) || listOwnAddresses(iface).includes(host)
-}
-
-/** Checks whether an interface listens on a port itself, or uses it for most of its peers. */
-function isUsualPort({ file, peers }: MeshInterface, port: number): boolean {
-  return (
-    knownValue(file.interface.listenPort) === port || countPeersUsingPort(peers, port) > Math.max(1, peers.length / 2)
-  )
 }

@@ -4,7 +4,7 @@ import { computeAutomaticMtu, minIpv6Mtu } from '../../analysis/network/tunnel-m
 import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { settingEntity } from '../../model/entity.ts'
-import { knownValue } from '../../source/fact.ts'
+import { losesIpv6 } from '../../model/mesh/interface-doubts.ts'
 import { defineRule } from '../rule.ts'
 import { replaceSpan } from '../shared/line-edits.ts'
 import { getWireGuardTerms } from '../wireguard-terms.ts'
@@ -12,15 +12,15 @@ import { getWireGuardTerms } from '../wireguard-terms.ts'
 export default defineRule({
   id: 'mtu/loses-ipv6',
   scope: 'file',
-  effects: ['never-works'],
+  effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard MTU below 1280 with an IPv6 address',
   description: joinParagraphs(
     'Reports a WireGuard interface that has an IPv6 address and an MTU below 1280. The rule skips netplan tunnels.',
     joinSentences(
-      'If the WireGuard file sets no MTU, Foretell calculates the value that wg-quick would choose.',
-      'The calculation needs `network.underlayMtu` in foretell.yaml.',
+      'If the WireGuard file sets no MTU, the rule warns when `network.underlayMtu` in foretell.yaml is below 1360.',
+      'On a network card with that MTU, wg-quick would choose less than 1280.',
     ),
   ),
   rationale: joinSentences(
@@ -43,6 +43,18 @@ ListenPort = 51820
 MTU = 1200
 #     ^^^^ 💡 error[mtu/loses-ipv6]: fd00::1
 `,
+  moreInvalid: [
+    `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = fd00::1/64
+#         ^^^^^^^^^^ warning[mtu/loses-ipv6]: 1220
+ListenPort = 51820
+#- foretell.yaml
+network: { underlayMtu: 1300 }
+`,
+  ],
   valid: `
 #- wg0.conf
 [Interface]
@@ -55,10 +67,8 @@ MTU = 1280
     if (parsed.kind !== 'wireguard') return
     const { mtu, addresses, settings, headers } = parsed.interface
     const ipv6Address = addresses.find(({ family }) => family === 6)
-    // For netplan, systemd-networkd raises the MTU instead.
-    if (!ipv6Address || parsed.managed?.tool === 'netplan') return
-    const explicitMtu = knownValue(mtu)
-    if (explicitMtu !== undefined && explicitMtu >= 68 && explicitMtu < minIpv6Mtu) {
+    if (!ipv6Address) return
+    if (losesIpv6(parsed)) {
       const terms = getWireGuardTerms(parsed)
       const setting = settings.findLast(({ key }) => key === 'MTU')!
       yield {
@@ -84,13 +94,11 @@ MTU = 1280
     if (autoMtu >= minIpv6Mtu) return
     yield {
       span: ipv6Address.span,
-      headline: joinTexts(
-        text`The interface will come up without ${ipv6Address.text},`,
-        'because its MTU will be too small for IPv6',
-      ),
+      effect: 'breaks-later',
+      headline: text`The network MTU of ${underlayMtu} leaves too little room for the IPv6 address ${ipv6Address.text}`,
       detail: joinSentences(
-        `With a network MTU of ${underlayMtu}, wg-quick will set the tunnel MTU to ${autoMtu},`,
-        `but IPv6 needs at least ${minIpv6Mtu}.`,
+        `If the network card has that MTU, wg-quick will set the tunnel MTU to ${autoMtu},`,
+        `but IPv6 needs at least ${minIpv6Mtu}. Otherwise the tunnel MTU will be too large for the network.`,
       ),
       help: 'Remove the IPv6 address',
       related: headers.slice(0, 1).map(span => ({ span, message: 'MTU is not set in this section' })),

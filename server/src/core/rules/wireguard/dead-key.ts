@@ -3,10 +3,9 @@
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { settingEntity } from '../../model/entity.ts'
+import { allZeroKey } from '../../model/mesh/handshakes.ts'
 import { defineRule } from '../rule.ts'
 import { getWireGuardTerms } from '../wireguard-terms.ts'
-
-const allZeroKey = `${'A'.repeat(43)}=`
 
 export default defineRule({
   id: 'wireguard/dead-key',

@@ -2,7 +2,7 @@
 
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
-import { baseName } from '../../source/source-file.ts'
+import { lacksPrivateKey } from '../../model/mesh/interface-doubts.ts'
 import { createSpan } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
 import { insertLinesBelow } from '../shared/line-edits.ts'
@@ -74,26 +74,8 @@ Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
   *check({ parsed }) {
-    if (parsed.kind !== 'wireguard' || parsed.linesMayBeElsewhere || parsed.template || parsed.settings.length === 0)
-      return
-    const { headers, privateKey, hooks } = parsed.interface
-    if (
-      privateKey.kind !== 'absent' ||
-      parsed.settings.some(({ key, placeholder }) => key === 'PrivateKey' || placeholder)
-    )
-      return
-    if (
-      parsed.problems.length > 0 ||
-      parsed.errors.some(({ kind }) => kind === 'unknown-section' || kind === 'no-section')
-    )
-      return
-    if (
-      hooks.some(({ fullCommand }) =>
-        /private-key|\b(?:set|add|sync)conf\b|\.sh\b|\bsource\b|\beval\b|^\s*\.\s/.test(fullCommand),
-      )
-    )
-      return
-    const header = headers[0]
+    if (parsed.kind !== 'wireguard' || !lacksPrivateKey(parsed)) return
+    const [header] = parsed.interface.headers
     if (parsed.managed) {
       // The key is often in a file that is deliberately kept out of the repository.
       const isNetplan = parsed.managed.tool === 'netplan'
@@ -109,8 +91,6 @@ PersistentKeepalive = 25
       }
       return
     }
-    // A file with only peers and an unconventional name is a fragment that another tool assembles.
-    if (!header && !/^wg\d+\.conf$/i.test(baseName(parsed.file.path))) return
     yield {
       span: header ?? parsed.peers[0]?.header ?? createSpan(parsed.file, 0, 0),
       effect: 'never-works',

@@ -6,10 +6,9 @@
  */
 
 import { memoize } from '../../cache/memoize.ts'
-import { getAddressWidth, type IpAddress, prefixContains } from '../../ip/ip-network.ts'
-import { canTunnelComeUp } from '../../model/mesh/handshakes.ts'
+import { type IpAddress, prefixContains } from '../../ip/ip-network.ts'
 import type { MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
-import { hasUnknownAllowedIps, isSameAddress } from '../../model/mesh/mesh-queries.ts'
+import { hasUnknownAllowedIps, isSameAddress, leadsToOtherNetworks } from '../../model/mesh/mesh-queries.ts'
 import {
   findLongestRouteLength,
   findPeerForAddress,
@@ -86,15 +85,6 @@ function findPeer(mesh: StandaloneMesh, host: StandaloneHost, remote: Standalone
   return host.interfaces.flatMap(({ peers }) => peers).findLast(peer => mesh.hostByPeer.get(peer) === remote)
 }
 
-/** A site-to-site tunnel may carry only the networks behind its hosts, and not their tunnel addresses. */
-function leadsToOtherNetworks({ prefixes, iface }: MeshPeer): boolean {
-  return prefixes.some(
-    ({ prefix }) =>
-      prefix.length < getAddressWidth(prefix.family) &&
-      !iface.addresses.some(({ network }) => prefixContains(network, prefix)),
-  )
-}
-
 /** Traces a request to each address of `to`, and its response. */
 function listRoundTrips(mesh: StandaloneMesh, from: StandaloneHost, to: StandaloneHost): readonly Trace[] {
   return to.addresses.flatMap((destination): readonly Trace[] => {
@@ -152,8 +142,8 @@ function forwardPacket(mesh: StandaloneMesh, host: StandaloneHost, { source, des
   if (problem) return problem
   const next = mesh.hostByPeer.get(peer)!
   const { remote, reverse } = peer
-  if (!remote) return next
-  if (reverse && findPeerForAddress(remote, source) === reverse) return next
+  if (!remote || (reverse && findPeerForAddress(remote, source) === reverse))
+    return mesh.assessTunnel(peer) === 'works' ? next : 'unknown'
   if (!reverse || hasUnknownAllowedIps([remote])) return 'unknown'
   return { kind: 'source-not-allowed', host: next, peer: host, address: source }
 }
@@ -186,7 +176,7 @@ function findTunnelProblem(mesh: StandaloneMesh, host: StandaloneHost, peer: Mes
   const remoteHost = mesh.hostByPeer.get(peer)!
   if (mesh.rejectedInterfaces.has(peer.iface)) return { kind: 'rejected', host }
   if (peer.remote && mesh.rejectedInterfaces.has(peer.remote)) return { kind: 'rejected', host: remoteHost }
-  const comesUp = !mesh.misdirectedPeers.has(peer) && canTunnelComeUp(peer)
+  const comesUp = !mesh.misdirectedPeers.has(peer) && mesh.assessTunnel(peer) !== 'fails'
   return comesUp ? undefined : { kind: 'no-handshake', host, peer: remoteHost }
 }
 
