@@ -147,6 +147,29 @@ test('only the catalog compares a Cassandra version with a literal', () => {
   expect(findLines(paths, comparison, readCode)).toEqual([])
 })
 
+const listFilesWith = (pattern: RegExp): readonly string[] =>
+  productFiles
+    .filter(path => pattern.test(readCode(path)))
+    .map(path => posix.basename(path))
+    .sort()
+
+test('only getPurpose concludes from a path what a file is for', () => {
+  expect(listFilesWith(/\b(?:classifySourcePath|isInTestFolder)\b/)).toEqual(['file-purpose.ts', 'source-role.ts'])
+  // These choose the files that are read at all, so no deployment is known yet.
+  expect(listFilesWith(/\bisVendored\b/)).toEqual([
+    'file-kind.ts',
+    'quoted-output.ts',
+    'source-role.ts',
+    'table-users.ts',
+  ])
+})
+
+test('only one file lists the names of environments', () => {
+  const name = '(?:prod|production|prd|preprod|stag|stage|staging|stg|dev|development|local|qa|uat)'
+  const list = new RegExp(`\\b${name}(?:\\||', '| )${name}\\b|prod\\(\\?:uction|\\b(?:prd|stg|uat)\\b`)
+  expect(listFilesWith(list)).toEqual(['environments.ts'])
+})
+
 test('every file starts with a header comment', () => {
   const header = /^(?:#!.*\n)?(?:\/\/ @ts-check\n)?\/\*\*[\s\S]{20,}?\*\//
   expect(allFiles.filter(path => !header.test(readSource(path)))).toEqual([])

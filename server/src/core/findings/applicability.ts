@@ -31,7 +31,7 @@ export function isAdvice({ rule, appliesTo, effect, certainty, goal }: RawFindin
 export function isAdviceForLab(finding: RawFinding, resolver: EntityResolver, getPurpose: PurposeLookup): boolean {
   const subject = findSubject(finding)
   if (finding.severity !== 'warning' || !isAdvice(finding) || !subject) return false
-  if (getPurpose(finding.span.file.path) !== 'real') return true
+  if (['test-setup', 'fixture'].includes(getPurpose(finding.span.file.path))) return true
   const cluster = resolver.findCluster(subject)
   return cluster ? isLabCluster(cluster) : subject.kind === 'keyspace' || subject.kind === 'table'
 }

@@ -1,15 +1,19 @@
 /** Splits a workspace into the parts that each foretell.yaml governs, and reads their deployments. */
 
+import { memoize } from '../cache/memoize.ts'
 import { addToGroup } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
-import { collectDeployments } from '../deployments/collect-deployments.ts'
+import { listBuiltServices } from '../deployments/applications/list-containers.ts'
+import { collectDeployments, createDeploymentSources } from '../deployments/collect-deployments.ts'
 import type { Deployment } from '../deployments/deployment.ts'
 import { markScaledDeployments } from '../deployments/scaling.ts'
 import { certain, isUsable } from '../source/basis.ts'
+import { listOriginFiles } from '../source/rendered-file.ts'
+import type { SourceFile } from '../source/source-file.ts'
 import { withManagedInterfaces } from '../syntax/network-config/network-config.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { listDeclaredDatabases } from './joins/databases.ts'
-import { createPurposeLookup, type Project } from './joins/file-purpose.ts'
+import { createPurposeLookup, isApplicationFile, type Project } from './joins/file-purpose.ts'
 import { joinScriptsToReaders, type StatedReaders } from './joins/script-readers.ts'
 import { getCqlSchemaPath } from './keyspace/schema-precedence.ts'
 import { assignWireGuardByAddress } from './mesh/wireguard-addresses.ts'
@@ -37,6 +41,8 @@ export interface ProjectPart extends Project {
   readonly repairFiles: RepairFiles
 }
 
+const mayBuildService = memoize(({ text }: SourceFile) => text.includes('build:'))
+
 export function splitIntoParts(
   files: readonly ParsedFile[],
   configs: ProjectConfigIndex,
@@ -51,11 +57,18 @@ export function splitIntoParts(
   return [...filesByConfig].map(([config, partFiles]) => {
     const sources = partFiles.map(({ file }) => file)
     const declared = collectDeployments(sources, caches.deployments)
-    const getPurpose = createPurposeLookup(partFiles, declared, config)
+    const isReadable = !declared.some(({ kind, readError }) => kind === 'compose' && readError)
+    const services =
+      isReadable && sources.some(mayBuildService)
+        ? listBuiltServices(createDeploymentSources(sources, caches.deployments))
+        : []
+    const getPurpose = createPurposeLookup(partFiles, declared, config, services)
+    const isInUse = ({ kind, schemas }: Deployment) =>
+      kind !== 'source' || schemas.flatMap(listOriginFiles).every(file => isApplicationFile(file, getPurpose))
     const isUsed = ({ file }: ParsedFile) => getPurpose(file.path) !== 'fixture'
     const usedFiles = partFiles.filter(isUsed)
     const deployments = markScaledDeployments(
-      declared,
+      declared.filter(isInUse),
       usedFiles.map(({ file }) => file),
     ).map(reviseDeployment)
     const usedPaths = new Set(deployments.flatMap(deployment => [...deployment.usedPaths]))

@@ -5,6 +5,8 @@
  * Most files with a matching path have nothing to do with Cassandra or WireGuard, and a quick search of their text
  * excludes them. A file that another one names is read in any case (see `named-files.ts`).
  */
+
+import { isForDevelopers, isStageWord } from '../source/environments.ts'
 import { baseName, dirName } from '../source/source-file.ts'
 import { isOtherJvmServerConfig } from './jvm/detection.ts'
 
@@ -31,7 +33,11 @@ const podResourcePattern =
   /^kind[ \t]*:[ \t]*["']?(?:ConfigMap|Service|StatefulSet|Deployment|List|HorizontalPodAutoscaler|ScaledObject|NetworkPolicy|PodDisruptionBudget|Application|HelmRelease|HelmRepository|OCIRepository)\b/m
 /** The names of small files that supply values to other files. */
 const variableFilePattern =
-  /^(?:\.env(?:\.[\w-]+)?|[\w.-]*\.env|(?:hosts|inventory|production|staging)(?:\.\w+)?|vars\.ya?ml|kustomization(?:\.ya?ml)?|ansible\.cfg|vagrantfile)$/i
+  /^(?:\.env(?:\.[\w-]+)?|[\w.-]*\.env|(?:hosts|inventory)(?:\.\w+)?|vars\.ya?ml|kustomization(?:\.ya?ml)?|ansible\.cfg|vagrantfile)$/i
+
+/** An inventory or its variables, such as `staging.yml`. A file such as `ci.yml` is more often a pipeline. */
+const isNamedAfterStage = (name: string): boolean =>
+  isStageWord(name.toLowerCase().split('.', 1)[0]!) && !isForDevelopers(name)
 
 /** Returns whether a file is named like a chart or like Helm values. An overlay need not mention Cassandra. */
 export const isHelmFileName = (path: string): boolean =>
@@ -53,6 +59,7 @@ export function mayConcernClusterOrMesh(path: string, text: string): boolean {
     ansibleDirectoryPattern.test(path) ||
     /(?:^|\/)(?:tasks|defaults|meta)\/[^/]+\.ya?ml$/.test(path) ||
     variableFilePattern.test(name) ||
+    isNamedAfterStage(name) ||
     name.includes('rackdc') ||
     isHelmFileName(path) ||
     isOtherJvmServerConfig(path)

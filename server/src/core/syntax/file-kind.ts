@@ -46,7 +46,7 @@ import { findDriverDependency, isDependencyList, mentionsDriver } from './source
 import { detectProgrammingLanguage } from './source-code/languages.ts'
 import { findDemandingStatements } from './source-code/query-files.ts'
 import { hasSourceKeyword, mentionsRequests } from './source-code/request-mentions.ts'
-import { classifySourceCodeFile, isMinified, isVendored } from './source-code/source-role.ts'
+import { isGeneratedCode, isMinified, isVendored } from './source-code/source-role.ts'
 import { mayHaveStartCommand, passesExtraVariables, startsDeployment } from './start-commands.ts'
 import { isServicePath } from './systemd-timer.ts'
 import { detectUnreadForm, isUnreadFormCandidate } from './unread-forms.ts'
@@ -136,9 +136,7 @@ export const candidateStartLength = 2 ** 20
 
 /** Returns false for a dump of another database and for generated code, from which no schema or client is taken. */
 export function isSearchedToEnd(path: string, start: string): boolean {
-  return isSqlOrText(path)
-    ? !isOtherDatabaseDump(start)
-    : classifySourceCodeFile({ path: baseName(path), text: start }, '') !== 'generated'
+  return isSqlOrText(path) ? !isOtherDatabaseDump(start) : !isGeneratedCode({ path, text: start })
 }
 
 /** Returns whether a schema candidate has a schema, a driver or requests, or reads the keys of a client. */

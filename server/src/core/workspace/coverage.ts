@@ -34,7 +34,6 @@ import { createSpan } from '../source/span.ts'
 import { listHiddenStatements } from '../syntax/cql/hidden-statements.ts'
 import type { CqlStatement, ParsedCql } from '../syntax/cql/syntax-tree.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
-import { isVendored } from '../syntax/source-code/source-role.ts'
 import { detectUnreadForm } from '../syntax/unread-forms.ts'
 import { detectOtherProduct } from '../validation/cassandra-yaml/other-products.ts'
 import { validateCqlSyntax } from '../validation/cql/grammar/validate-syntax.ts'
@@ -59,7 +58,7 @@ export function computeCoverage(
   // The rules for token files report what is wrong with those.
   const tokenFiles = new Set(model.configs.all.flatMap(listReferencedPaths))
   const isTokenFile = ({ kind, file }: ParsedFile) => kind === 'saved-output' && tokenFiles.has(file.path)
-  const deployable = files.filter(({ file: { path } }) => !isVendored(path) && !isFixture(path))
+  const deployable = files.filter(({ file: { path } }) => model.getPurpose(path) !== 'vendored' && !isFixture(path))
   const entries = [
     ...(options.unreadPaths ?? []).map(({ path, reason }) => describeUnreadFile(path, reason)),
     ...files.filter(parsed => !baselines.has(parsed.file.path) && !isTokenFile(parsed)).flatMap(getFileGaps),
@@ -74,7 +73,7 @@ export function computeCoverage(
     ...listUnreadScripts(model, files),
     ...listUnplacedStatements(model.clusters),
     ...model.clusters.flatMap(listUnreadRepairJobs),
-    ...(model.clusters.length > 0 ? deployable.flatMap(({ file }) => listViewsInCode(file)) : []),
+    ...(model.clusters.length > 0 ? deployable.flatMap(({ file }) => listViewsInCode(file, model.getPurpose)) : []),
     ...(options.unreadCaptures ?? []),
     ...(options.isolated ? [] : listUnrenderedTemplates(model, deployable)),
   ]

@@ -16,13 +16,11 @@ import { serializeVersion, unspecifiedVersion } from '../model/draft-nodes.ts'
 import type { FileSubject, UnreadableFile } from '../model/file-subject.ts'
 import { getSequence } from '../model/keyspace/migration-name.ts'
 import { hasVariantForSeries } from '../model/keyspace/schema-variants.ts'
-import type { SelectedKeyspaces } from '../model/keyspace/scripted-operations.ts'
 import { createTableCatalog, listCatalogInputs, replaceCatalogFile } from '../model/keyspace/table-catalog.ts'
 import { indexNodesByFile } from '../model/node/node.ts'
 import { getProjectConfig } from '../model/project-config/foretell-yaml.ts'
 import { findSetupProblems } from '../model/setup/find-setup-problems.ts'
 import { listOriginFiles, resolveOrigin } from '../source/rendered-file.ts'
-import { dirName } from '../source/source-file.ts'
 import type { Span } from '../source/span.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { WorkspaceOptions } from './workspace-options.ts'
@@ -47,7 +45,7 @@ export function createFileSubjects(
   const variablesByPath = groupByPath(model.deployments.flatMap(({ undefinedVariables = [] }) => undefinedVariables))
   const clientsByPath = groupClientsByProblemPath(model)
   const problemsByPath = groupByPath(isolated ? [] : findSetupProblems(model, files))
-  const findTables = createCatalogFinder(files, model.selectedKeyspaces, isolated, cache)
+  const findTables = createCatalogFinder(files, model, isolated, cache)
   for (const parsed of files) {
     const { path } = parsed.file
     const config = model.configs.getConfig(path)
@@ -63,7 +61,7 @@ export function createFileSubjects(
     const undefinedVariables = variablesByPath.get(path)
     const clients = clientsByPath.get(path)
     const setupProblems = problemsByPath.get(path)
-    const tables = findTables(parsed, dirName(config.file?.path ?? ''))
+    const tables = findTables(parsed)
     const isInKeyspace = placed.has(getSequence(path))
     const isOutsideGit = hasKeyOutsideGit(parsed, options)
     const context = { isOutsideGit, isInKeyspace, tables, clients, setupProblems, undefinedVariables }
@@ -134,16 +132,16 @@ const groupByPath = <T extends { readonly span: Span }>(items: readonly T[]) =>
 /** The catalog keeps its identity while the schemas are unchanged, so editing one file of queries affects no other. */
 function createCatalogFinder(
   files: readonly ParsedFile[],
-  selected: SelectedKeyspaces,
+  model: Model,
   isolated: boolean,
   cache: GenerationalCache,
-): (parsed: ParsedFile, base: string) => FileSubject['tables'] {
+): (parsed: ParsedFile) => FileSubject['tables'] {
   const getShared = lazy(() => {
-    const catalog = createTableCatalog(files, selected)
+    const catalog = createTableCatalog(files, model)
     return cache.getOrCompute('\0tables', listCatalogInputs(catalog), () => catalog)
   })
-  return (parsed, base) => {
-    if (parsed.kind !== 'cql' && !mayUseTables(parsed.file, base)) return undefined
+  return parsed => {
+    if (parsed.kind !== 'cql' && !mayUseTables(parsed.file, model.getPurpose)) return undefined
     return isolated ? { ...createTableCatalog([parsed]), isPartial: true } : getShared()
   }
 }

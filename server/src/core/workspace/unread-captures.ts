@@ -10,7 +10,6 @@ import { substringBefore } from '../strings/trim.ts'
 import { commandErrorReason, findCommandError } from '../syntax/saved-output/command-errors.ts'
 import { getOutputSearchLength, isSavedOutputCandidate, mentionsSavedOutput } from '../syntax/saved-output/detection.ts'
 import { recognizeSavedOutput } from '../syntax/saved-output/recognize.ts'
-import { isVendored } from '../syntax/source-code/source-role.ts'
 import { listMemberListPaths, listsMembers } from './named-captures.ts'
 import type { Snapshot } from './snapshot.ts'
 
@@ -42,7 +41,7 @@ export function listUnreadCaptures(snapshot: Snapshot, search: CaptureSearch): r
   const isCandidate = (path: string) =>
     (snapshot.parsed.get(path)?.kind ?? 'unrecognised') === 'unrecognised' &&
     isSavedOutputCandidate(path) &&
-    !isVendored(path) &&
+    snapshot.getPurpose(path) !== 'vendored' &&
     snapshot.getPurpose(path) !== 'fixture'
   return search.seenPaths.filter(isCandidate).flatMap(path => {
     const { folder, name, words, extension } = describeName(path)

@@ -1,6 +1,7 @@
 /** Marks the hosts of an inventory that a Vagrantfile creates on the developer's machine. */
 
 import { memoize } from '../../cache/memoize.ts'
+import { detectEnvironment } from '../../source/environments.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'
 import type { DeployedNode, Deployment } from '../deployment.ts'
 
@@ -18,7 +19,7 @@ export function markVagrantMachines(
     const { kind, scope, nodes } = deployment
     const isLocal =
       kind === 'ansible' &&
-      !/(?<![a-z])(?:prod|prd)/i.test(scope) &&
+      detectEnvironment(scope) !== 'production' &&
       vagrantfiles.some(file => nodes.length > 0 && nodes.every(node => definesMachine(file, node)))
     return isLocal ? { ...deployment, nodes: nodes.map(toLocalVm) } : deployment
   })

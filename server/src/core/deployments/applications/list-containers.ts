@@ -33,6 +33,26 @@ export function listApplicationContainers(sources: DeploymentSources): readonly 
   return [...listComposeContainers(sources), ...listKubernetesContainers(sources)]
 }
 
+/** A Compose service that is built from the workspace. */
+export interface BuiltService {
+  /** The first file of its Compose project. */
+  readonly scope: string
+  readonly context: string
+  /** The words of its `entrypoint` and `command`. */
+  readonly command: readonly string[]
+}
+
+export function listBuiltServices(sources: DeploymentSources): readonly BuiltService[] {
+  return findComposeProjects(sources).flatMap(project =>
+    collectComposeServices(sources, loadComposeProjectFiles(sources, project)).flatMap(service => {
+      const build = readBuild(service)
+      const argv = ['entrypoint', 'command'].flatMap(key => (build && readServiceArgv(service, key)) ?? [])
+      const command = argv.flatMap(({ text }) => text.split(' '))
+      return build ? { scope: project.paths[0]!, context: build.context, command } : []
+    }),
+  )
+}
+
 function listComposeContainers(sources: DeploymentSources): readonly ApplicationContainer[] {
   return findComposeProjects(sources).flatMap(project => {
     const files = loadComposeProjectFiles(sources, project)

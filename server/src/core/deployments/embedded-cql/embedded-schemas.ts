@@ -9,14 +9,13 @@ import {
   toRenderedFile,
 } from '../../source/mapped-text.ts'
 import type { RenderedFile } from '../../source/rendered-file.ts'
-import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
+import { dirName, type SourceFile } from '../../source/source-file.ts'
 import { isSqlOrText, mentionsKeyspaceStatement } from '../../syntax/cql/schema-candidates.ts'
 import { isCqlScript } from '../../syntax/cql/script-detection.ts'
 import { isContentCandidate, isSavedOutputCandidate, isSchemaCandidate } from '../../syntax/file-kind.ts'
 import { recognizeSavedOutput } from '../../syntax/saved-output/recognize.ts'
 import type { ParsedSavedOutput } from '../../syntax/saved-output/saved-output.ts'
 import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
-import { classifySourceCodeFile } from '../../syntax/source-code/source-role.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
 import { findCqlInNotes } from './cql-in-notes.ts'
 import { findCqlInSourceCode } from './cql-in-source.ts'
@@ -58,10 +57,9 @@ function renderDescribedSchema({ file, schemaStatements, otherProduct }: ParsedS
 }
 
 export function findEmbeddedSchemas({ byPath }: DeploymentSources): readonly Deployment[] {
-  const base = dirName([...byPath.keys()].find(path => baseName(path) === 'foretell.yaml') ?? '')
   return [...byPath.values()].flatMap(file => {
     const schemas = extractEmbeddedCql(file)
-    if (schemas.length === 0 || classifySourceCodeFile(file, base) !== 'application') return []
+    if (schemas.length === 0) return []
     return [
       { kind: 'source', scope: dirName(file.path), nodes: [], nonNodes: [], schemas, usedPaths: new Set<string>() },
     ]

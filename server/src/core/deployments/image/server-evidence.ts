@@ -3,6 +3,8 @@
  * images (`cassandra-custom`) and applications (`cassandra-api`) are named alike, so the rest of the declaration must
  * decide.
  */
+
+import { isStageWord } from '../../source/environments.ts'
 import { getSpanText } from '../../source/span.ts'
 import type { Container } from './container.ts'
 import { hasUnknownImageName, isToolImage, listExtraImageNameWords } from './image-name.ts'
@@ -10,8 +12,8 @@ import { hasUnknownImageName, isToolImage, listExtraImageNameWords } from './ima
 const toWordSet = (words: string): ReadonlySet<string> => new Set(words.split(/\s+/))
 
 /** Words that describe a build of the server. */
-const serverWords = toWordSet(`apache alpine base centos cluster custom database db debian dev docker image img jdk jmx
-  k s kubernetes local lucene my name node prod registry repo repository ring seed server ssl swarm tag tls ubuntu v
+const serverWords = toWordSet(`apache alpine base centos cluster custom database db debian docker image img jdk jmx
+  k s kubernetes lucene my name node registry repo repository ring seed server ssl swarm tag tls ubuntu v
   version`)
 const applicationWords =
   toWordSet(`api app application backend client consumer controller crud dashboard django exporter
@@ -42,7 +44,7 @@ export function runsNonCassandraApplication(container: Container): boolean {
   const opensServerPort = ports.some(port => serverPorts.has(port))
   if (words.some(word => applicationWords.has(word))) return !(opensServerPort && hasVariable(clusterVariablePattern))
   if (opensServerPort) return false
-  const isNamedAsServer = words.every(word => serverWords.has(word))
+  const isNamedAsServer = words.every(word => serverWords.has(word) || isStageWord(word))
   if (isNamedAsServer && hasVariable(clusterVariablePattern)) return false
   if (hasVariable(clientVariablePattern) || ports.some(port => port !== 22)) return true
   const hasNodeName = (uniqueName.match(/[a-z]+/g) ?? []).some(word => nodeWords.has(word))

@@ -3,6 +3,7 @@
  * which is not possible for a file with a syntax error.
  */
 import { memoize } from '../../cache/memoize.ts'
+import { mayStartWithEnvironment } from '../../source/environments.ts'
 import { hasTemplateSuffix } from '../../source/placeholder.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'
 
@@ -50,7 +51,7 @@ function startsWithList(text: string): boolean {
 function guessInventory({ path, text }: SourceFile, isYaml: boolean): AnsibleFileRole | undefined {
   const hasInventoryPath = /(?:^|[/._-])(?:hosts?|inventor(?:y|ies))(?:[/._-]|$)/i.test(path)
   const hasEnvironmentName =
-    /^(?:prod|stag|dev|test|qa|uat|lab)|\.ini$/i.test(baseName(path)) || path.includes('environments/')
+    mayStartWithEnvironment(baseName(path)) || /\.ini$/i.test(path) || path.includes('environments/')
   if (!hasInventoryPath && !hasEnvironmentName) return undefined
   if (isYaml) {
     const hasGroups = /^[ \t]+["']?(?:hosts|children)\b/m.test(text) && !/^(?:apiVersion|services)\b/m.test(text)
@@ -60,7 +61,7 @@ function guessInventory({ path, text }: SourceFile, isYaml: boolean): AnsibleFil
   }
   if (
     /\.(?!ini$)[a-z]{1,10}$/.test(path) &&
-    !/^(?:hosts|inventory)\.(?:prod|stag|dev|test|qa|uat|lab)/.test(baseName(path))
+    !mayStartWithEnvironment(baseName(path).split(/^(?:hosts|inventory)\./)[1] ?? '')
   )
     return undefined
   // Other programs have INI files too, and those consist of assignments.

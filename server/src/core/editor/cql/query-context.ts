@@ -11,8 +11,8 @@ import { type ParsedQuery, parseCqlQuery } from '../../validation/cql/grammar/pa
 import type { QueryTable } from '../../validation/cql/query/query-table.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
-export const getTableCatalog = memoize(({ parsed, renderedFiles, selectedKeyspaces }: Snapshot) =>
-  createTableCatalog([...parsed.values(), ...renderedFiles], selectedKeyspaces),
+export const getTableCatalog = memoize(({ parsed, renderedFiles, selectedKeyspaces, getPurpose }: Snapshot) =>
+  createTableCatalog([...parsed.values(), ...renderedFiles], { selectedKeyspaces, getPurpose }),
 )
 
 /** An offset after the `;` is outside the query. */

@@ -17,7 +17,6 @@ import {
 import { isBuildFile, listKeysInCode } from '../../syntax/client-mentions.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
-import { isVendored } from '../../syntax/source-code/source-role.ts'
 import { parseSpringFile } from '../../syntax/spring/spring-documents.ts'
 import { countCommonFolders } from '../cluster/node-layout.ts'
 import { type BootVersion, findBootVersion } from './boot-version.ts'
@@ -45,7 +44,7 @@ export function listApplications(files: readonly ParsedFile[]): readonly Applica
     .filter(({ kind }) => kind === 'client-config' || kind === 'unrecognised')
     .map(({ file }) => file)
     .filter(({ readError }) => readError === undefined)
-    .filter(({ path }) => !isVendored(path) && !buildOutputPattern.test(path))
+    .filter(({ path }) => !buildOutputPattern.test(path))
   const isHocon = (file: SourceFile) => file.path.endsWith('.conf') || isOtherDriverFile(file)
   const byFolder = groupBy(
     candidates.filter(file => isSpringConfigName(file.path) || isHocon(file)),

@@ -11,7 +11,6 @@ import type { CqlTableName } from '../../syntax/cql/query-tree.ts'
 import { type CqlQuery, listSingleQueries } from '../../syntax/cql/query-tree.ts'
 import { type CodeStatement, findCodeStatements, findDriverUse } from '../../syntax/source-code/driver-use.ts'
 import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
-import { classifySourceCodeFile } from '../../syntax/source-code/source-role.ts'
 import {
   findIntendedKeyword,
   hasOtherProductSyntax,
@@ -21,6 +20,7 @@ import {
 import type { TableLookup } from '../../validation/cql/query/query-table.ts'
 import { findQueryRejection, type QueryRejection } from '../../validation/cql/query/validate-query.ts'
 import type { FileSubject } from '../file-subject.ts'
+import { isApplicationFile, type PurposeLookup } from '../joins/file-purpose.ts'
 import { findStatementRecipient, hasSqlDatabase, isOnlyForSql, type Recipient } from '../joins/query-recipients.ts'
 import type { MisspelledName } from '../keyspace/misspelled-names.ts'
 import { findMisspelledQueryNames } from '../keyspace/misspelled-names.ts'
@@ -59,11 +59,8 @@ export interface QueryCount {
 
 type Subject = Pick<FileSubject, 'parsed' | 'version' | 'tables'>
 
-/** `base` is the folder of the file's foretell.yaml. */
-export const mayUseTables = (file: SourceFile, base: string): boolean =>
-  detectProgrammingLanguage(file.path) !== undefined &&
-  !isOnlyForSql(file) &&
-  classifySourceCodeFile(file, base) === 'application'
+export const mayUseTables = (file: SourceFile, getPurpose: PurposeLookup): boolean =>
+  detectProgrammingLanguage(file.path) !== undefined && !isOnlyForSql(file) && isApplicationFile(file, getPurpose)
 
 /** A misspelled FROM or INTO hides the table. */
 function correctKeyword(text: string, { query, error }: ParsedQuery, series: VersionSeries): CqlQuery {

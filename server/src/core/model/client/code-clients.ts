@@ -16,8 +16,8 @@ import { type Driver, type DriverSetting, java4 } from '../../syntax/source-code
 import { type CodeValue, type DriverUse, findDriverUse, isLevelSetting } from '../../syntax/source-code/driver-use.ts'
 import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
 import { toLevelName } from '../../syntax/source-code/level-names.ts'
-import { classifySourceCodeFile } from '../../syntax/source-code/source-role.ts'
 import { countCommonFolders } from '../cluster/node-layout.ts'
+import { isApplicationFile, type PurposeLookup } from '../joins/file-purpose.ts'
 import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
 import type { Client, ClientSetting, ContactPoint, ExecutionProfile } from './client.ts'
 import { skipClient } from './client-gaps.ts'
@@ -35,6 +35,7 @@ interface CodeSources {
   readonly files: readonly SourceFile[]
   readonly containers: readonly ApplicationContainer[]
   readonly configs: ProjectConfigIndex
+  readonly getPurpose: PurposeLookup
   readonly queryFiles: QueryFiles
 }
 
@@ -43,10 +44,10 @@ export function addCodeClients(
   configured: readonly Client[],
   sources: CodeSources,
 ): { readonly clients: readonly Client[]; readonly skipped: readonly SkippedInput[] } {
-  const { files, containers, configs } = sources
-  const isApplication = (file: SourceFile) =>
-    classifySourceCodeFile(file, dirName(configs.getConfig(file.path).file?.path ?? '')) === 'application'
-  const found = files.flatMap(file => findDriverUse(file) ?? []).filter(({ span }) => isApplication(span.file))
+  const { files, containers, configs, getPurpose } = sources
+  const found = files
+    .flatMap(file => findDriverUse(file) ?? [])
+    .filter(({ span }) => isApplicationFile(span.file, getPurpose))
   const loaded = found.map(use => listLoadedStatements(use, sources.queryFiles))
   const markCondition = createConditionMarker(files)
   const uses = found.map((use, index) => ({

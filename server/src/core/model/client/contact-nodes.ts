@@ -85,7 +85,7 @@ export function listContactNodes(nodes: readonly Node[], client: Client): readon
 
 export function isExampleFile(span: Span, configs: ProjectConfigIndex): boolean {
   const { path } = resolveOrigin(span).file
-  return isExample(path, dirName(configs.getConfig(path).file?.path ?? ''))
+  return isExample(path.slice(dirName(configs.getConfig(path).file?.path ?? '').length))
 }
 
 /** The nodes of one cluster. */

@@ -12,6 +12,7 @@ import { createDeploymentSources } from '../../deployments/collect-deployments.t
 import { cacheWithFileReads } from '../../deployments/compose/tracked-sources.ts'
 import type { Deployment } from '../../deployments/deployment.ts'
 import { keepReadable, type SkippedInput } from '../../deployments/skipped-input.ts'
+import { isForDevelopers } from '../../source/environments.ts'
 import { knownValue } from '../../source/fact.ts'
 import { describeLimit, LimitExceededError } from '../../source/limits.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
@@ -25,6 +26,7 @@ import { findDriverUse } from '../../syntax/source-code/driver-use.ts'
 import { parseSpringFile } from '../../syntax/spring/spring-documents.ts'
 import { joinValuesToApplications, markClientsOfValues } from '../joins/application-values.ts'
 import type { PurposeLookup } from '../joins/file-purpose.ts'
+import { isForTests } from '../joins/file-purpose.ts'
 import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
 import { type Application, listApplications, matchContainers, setsCassandraOptions } from './applications.ts'
 import type { Client } from './client.ts'
@@ -92,7 +94,7 @@ export function gatherClients(sources: ClientSources, clusterCount: number): Gat
     'clients',
     [
       ...files,
-      files.filter(({ file }) => sources.getPurpose(file.path) === 'fixture').length,
+      files.map(({ file }) => sources.getPurpose(file.path)).join(),
       ...queryFiles.holders,
       ...queryFiles.cqlNames,
       ...configs.all,
@@ -130,14 +132,16 @@ function readClients(
   const mounted = new Set(containers.flatMap(({ mountedFiles }) => [...mountedFiles.values()]))
   // A file that a container mounts belongs to that container, unless it is among the sources of an application.
   const ownFiles = files.filter(({ file }) => !mounted.has(file) || file.path.includes('src/main/resources/'))
-  const found = listApplications(ownFiles.filter(({ file }) => getPurpose(file.path) !== 'fixture'))
+  const found = listApplications(
+    ownFiles.filter(({ file }) => !['fixture', 'vendored'].includes(getPurpose(file.path))),
+  )
   const applications = reuseEqual(cache, 'applications', found)
   const clientFiles = new Set(files.flatMap(({ kind, file }) => (kind === 'client-config' ? file : [])))
   const isClient = (application: Application) =>
     [...application.springFiles, ...application.hoconFiles].some(file => clientFiles.has(file)) ||
     listSpringDocuments({ ...sources, application, container: undefined }).some(hasCassandraProperties)
   const matches = matchContainers(applications, containers, isClient)
-  const real = [...byPath.values()].filter(({ path }) => getPurpose(path) === 'real')
+  const real = [...byPath.values()].filter(({ path }) => !isForTests(getPurpose(path)))
   const values = joinValuesToApplications(real, deployments, applications, isClient)
   const results = applications.flatMap(application => {
     const key = `application ${application.folder}`
@@ -161,12 +165,13 @@ function readClients(
     files: [...byPath.values()],
     containers: [...containers, ...values.forCode],
     configs,
+    getPurpose,
     queryFiles,
   })
   const all = [...markClientsOfValues(withCode.clients, released), ...packaged.clients]
   const usedValues = released.filter(({ scope }) => all.some(({ deployment }) => deployment?.scope === scope))
   const unread = listUnreadClients(
-    { files, containers: [...allContainers, ...usedValues], deployments, configs },
+    { files, containers: [...allContainers, ...usedValues], deployments, getPurpose },
     {
       clients: all,
       usedFiles,
@@ -333,15 +338,13 @@ function readUndeployed(origin: Origin, running: readonly ApplicationContainer[]
   if (main && others.length === 0) return [main]
   // Tests and developers supply their own contact points, even if their profile inherits those of the cluster.
   const inheritsContactPoints = ({ span }: Client) => span.file === main?.span.file && span.start === main.span.start
-  const complete = others.filter(client => !inheritsContactPoints(client) || !developmentPattern.test(client.variant!))
+  const complete = others.filter(client => !inheritsContactPoints(client) || !isForDevelopers(client.variant!))
   const isExample = ({ profiles }: Client) => knownValue(profiles[0].loadBalancing.localDatacenter) === 'datacenter1'
   // If a profile replaces the datacenter of the examples, the application probably does not run without it.
   const needsProfile =
     main && isExample(main) && complete.some(client => inheritsContactPoints(client) && !isExample(client))
   return main && ((isComplete && !needsProfile) || complete.length === 0) ? [main, ...complete] : complete
 }
-
-const developmentPattern = /\b(?:local|dev|development|test)\b/
 
 /** Returns the client without a requested profile, followed by one for each profile that no container activates. */
 function readSpringProfiles(

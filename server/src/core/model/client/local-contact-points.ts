@@ -1,5 +1,6 @@
 /** Decides where a client's contact points lead if they name its own machine, or if it has none. */
 import type { ApplicationContainer } from '../../deployments/applications/application-container.ts'
+import { detectEnvironment } from '../../source/environments.ts'
 import { type Client, hasIgnoredContactPoints } from './client.ts'
 import { isDevelopmentClient } from './client-gaps.ts'
 import { dockerHost, isLocalHost } from './contact-nodes.ts'
@@ -18,7 +19,7 @@ export function locateOnHost<C extends Client>(clients: readonly C[], isUndeploy
   return clients.map(client => {
     const { variant } = client
     const isLocal = variant
-      ? /\b(?:local|dev|development)\b/.test(variant) && isDevelopmentClient(client)
+      ? detectEnvironment(variant) === 'development' && isDevelopmentClient(client)
       : isDevelopmentClient(client) || dialsDefault(client)
     return dialsDockerHost(client) || (isUndeployed && clients.length === 1 && isLocal)
       ? { ...client, usesPublishedPorts: true }

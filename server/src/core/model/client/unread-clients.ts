@@ -5,8 +5,9 @@ import type { ApplicationContainer } from '../../deployments/applications/applic
 import type { Deployment } from '../../deployments/deployment.ts'
 import { hasHosts, listDeploymentPaths } from '../../deployments/deployment-paths.ts'
 import type { SkippedInput } from '../../deployments/skipped-input.ts'
+import { isForDevelopers } from '../../source/environments.ts'
 import { listOriginFiles, resolveOrigin } from '../../source/rendered-file.ts'
-import { baseName, dirName, isInFolder, type SourceFile } from '../../source/source-file.ts'
+import { baseName, isInFolder, type SourceFile } from '../../source/source-file.ts'
 import { getSpanText, type Span } from '../../source/span.ts'
 import {
   hasClientVariable,
@@ -15,9 +16,8 @@ import {
   operatorToolPattern,
 } from '../../syntax/client-mentions.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
-import { classifySourceCodeFile } from '../../syntax/source-code/source-role.ts'
 import { detectUnreadForm } from '../../syntax/unread-forms.ts'
-import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
+import { isApplicationFile, type PurposeLookup } from '../joins/file-purpose.ts'
 import type { Client } from './client.ts'
 import { skipClient } from './client-gaps.ts'
 import { findRunningContainers } from './code-environment.ts'
@@ -27,7 +27,7 @@ interface WorkspaceParts {
   /** Includes the nodes. */
   readonly containers: readonly ApplicationContainer[]
   readonly deployments: readonly Deployment[]
-  readonly configs: ProjectConfigIndex
+  readonly getPurpose: PurposeLookup
 }
 
 interface ReadParts {
@@ -39,15 +39,15 @@ interface ReadParts {
 /** Build output, pipelines, and files that are named for tests or for a developer's machine. */
 const isIncidental = (path: string): boolean =>
   /\/(?:build\/resources|out\/production|bin\/main|\.github|\.circleci|\.devcontainer)\//.test(`/${path}`) ||
+  isForDevelopers(baseName(path)) ||
   baseName(path)
     .split(/[._-]/)
-    .some(word => /^(?:tests?|it|e2e|ci|travis|local|dev|development)$/i.test(word))
+    .some(word => /^(?:tests|it|e2e|travis)$/i.test(word))
 
 export function listUnreadClients(workspace: WorkspaceParts, read: ReadParts): readonly SkippedInput[] {
   const isReal = ({ span }: SkippedInput) => {
     const { path } = resolveOrigin(span).file
-    const base = dirName(workspace.configs.getConfig(path).file?.path ?? '')
-    return !isIncidental(path) && classifySourceCodeFile({ path, text: '' }, base) === 'application'
+    return !isIncidental(path) && isApplicationFile({ path, text: '' }, workspace.getPurpose)
   }
   return [...listUnreadContainers(workspace, read), ...listUnreadFiles(workspace, read)].filter(isReal)
 }

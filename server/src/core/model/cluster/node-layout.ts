@@ -5,6 +5,7 @@
  * no result.
  */
 import { memoize } from '../../cache/memoize.ts'
+import { listEnvironmentNames } from '../../source/environments.ts'
 import { knownValue } from '../../source/fact.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName, dirName } from '../../source/source-file.ts'
@@ -48,8 +49,7 @@ export function splitNameIntoWords(text: string): readonly string[] {
 }
 
 const variantWords: ReadonlySet<string> = new Set(
-  `prod production prd preprod stage staging stg dev development test testing qa uat ci local sandbox demo perf
-  example examples sample samples old older legacy backup bak orig`.split(/\s+/),
+  'example examples sample samples old older legacy backup bak orig'.split(' '),
 )
 const versionSuffixPattern = /(?:^|[-_.])(v[2-6]|v?[2-6]\.\d{1,2}(?:\.\d{1,2})?)(?:\.ya?ml)?$/
 const ipv4Pattern = /\d\.\d{1,3}\.\d{1,3}\.\d/
@@ -102,6 +102,7 @@ function computeNodePosition(node: Node, isLocation: (segment: string) => boolea
 function findVariants(segment: string): readonly string[] {
   const version = ipv4Pattern.test(segment) ? undefined : versionSuffixPattern.exec(segment)?.[1]
   return [
+    ...listEnvironmentNames(segment),
     ...splitNameIntoWords(segment).filter(word => variantWords.has(word)),
     ...(version === undefined ? [] : [version]),
   ]

@@ -2,6 +2,7 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
+import { detectEnvironment } from '../../source/environments.ts'
 import { knownValue } from '../../source/fact.ts'
 import { isDeploymentDefault } from '../../source/rendered-file.ts'
 import { getSpanText, type Span } from '../../source/span.ts'
@@ -57,7 +58,7 @@ export const isLabCluster = memoize(({ nodes, templates, observed, mayHaveExtern
   if (nodes.every(({ deployed }) => deployed?.isLocalVm)) return true
   const machine = nodes[0]!.deployed?.machine
   if (machine === undefined || mayHaveExternalNodes || templates.length > 0) return false
-  if (/(?<![a-z])prod(?:uction)?(?![a-z])/i.test(machine)) return false
+  if (detectEnvironment(machine) === 'production') return false
   return nodes.every(({ deployed, wireguard }) => deployed?.machine === machine && wireguard.length === 0)
 })
 

@@ -1,38 +1,15 @@
 /** Finds the clusters that a path names, whatever its case and separators, and with or without the environment. */
 
-import { memoizeByText } from '../../cache/lru-cache.ts'
 import { memoize } from '../../cache/memoize.ts'
-
-export type Environment = 'development' | 'staging' | 'production'
-
-const environmentsByWord: ReadonlyMap<string, Environment> = new Map([
-  ...['prod', 'production', 'prd'].map(word => [word, 'production'] as const),
-  ...['staging', 'stage', 'stg'].map(word => [word, 'staging'] as const),
-  ...['dev', 'development', 'local', 'ci'].map(word => [word, 'development'] as const),
-])
-
-/** `userData-v2` has the words `user`, `data` and `v2`. */
-const splitWords = memoizeByText(
-  500_000,
-  (text): readonly string[] =>
-    text
-      .replace(/([a-z\d])([A-Z])/g, '$1 $2')
-      .toLowerCase()
-      .match(/[a-z\d]+/g) ?? [],
-)
-
-export function detectEnvironment(text: string, ignoredWord?: string): Environment | undefined {
-  const named = splitWords(text.replace(/\d/g, ' ')).map(word => word !== ignoredWord && environmentsByWord.get(word))
-  return (['production', 'staging', 'development'] as const).find(environment => named.includes(environment))
-}
+import { isStageWord, splitWords } from '../../source/environments.ts'
 
 /** Words of a cluster's name that do not tell it from others. */
-const fillerWords: ReadonlySet<string> = new Set(['cassandra', 'cass', 'cluster', 'db', 'ring', 'test', 'qa', 'uat'])
+const fillerWords: ReadonlySet<string> = new Set(['cassandra', 'cass', 'cluster', 'db', 'ring'])
 
 /** Returns the part of a name that all environments of a cluster share: `userdata` for `User Data Prod Cluster`. */
 export const getNameStem = (name: string): string =>
   splitWords(name)
-    .filter(word => !environmentsByWord.has(word) && !fillerWords.has(word))
+    .filter(word => !isStageWord(word) && !fillerWords.has(word))
     .join('')
 
 /** Lists the items whose names are in a text. `search-archive.cql` names `search-archive`, and not `search` as well. */

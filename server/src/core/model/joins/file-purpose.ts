@@ -1,13 +1,23 @@
-/** Decides whether a file is for a real cluster or for tests. Every later stage asks for this answer. */
+/** Decides whether a file is in real use, or only for tests or reference. Every later stage asks for this answer. */
 
 import { memoizeByText } from '../../cache/lru-cache.ts'
 import { lazy } from '../../cache/memoize.ts'
+import type { BuiltService } from '../../deployments/applications/list-containers.ts'
 import type { Deployment } from '../../deployments/deployment.ts'
 import { listDeploymentPaths, listHostPaths } from '../../deployments/deployment-paths.ts'
-import { dirName, joinPath, listAncestorFolders } from '../../source/source-file.ts'
+import { listEnvironmentNames } from '../../source/environments.ts'
+import {
+  baseName,
+  dirName,
+  isInFolder,
+  joinPath,
+  listAncestorFolders,
+  type SourceFile,
+} from '../../source/source-file.ts'
 import { listPathWords } from '../../syntax/cql/script-mentions.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
-import { isInTestFolder } from '../../syntax/source-code/source-role.ts'
+import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
+import { classifySourcePath, isGeneratedCode, isInTestFolder } from '../../syntax/source-code/source-role.ts'
 import { isSchemaOfAnyCluster } from '../project-config/cluster-config.ts'
 import { matchesAnyPathPattern } from '../project-config/path-pattern.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
@@ -15,14 +25,22 @@ import type { ProjectConfigIndex } from '../project-config/project-config-index.
 import { listPossibleUsers } from './script-use.ts'
 
 /**
- * - `real`: nothing says that only tests use it.
- * - `test-setup`: it starts a cluster for tests, as in `test/config`. It must work, but needs no redundancy.
+ * - `real`: nothing says otherwise.
+ * - `test-setup`: it is a test, or starts a cluster for tests. Such a cluster must work, but needs no redundancy.
  * - `fixture`: it is the input of a unit test, as in `testdata`. It forms no cluster, and may be wrong on purpose.
+ * - `example`: it shows how something is used, as in `docs`. It is checked, but is no client of a real cluster.
+ * - `vendored`, `generated`: it is third-party code or build output, and supplies no client, query or schema.
  */
-export type FilePurpose = 'real' | 'test-setup' | 'fixture'
+export type FilePurpose = 'real' | 'test-setup' | 'fixture' | 'example' | 'vendored' | 'generated'
 
 /** Accepts the path of a workspace file or of a rendered one. */
 export type PurposeLookup = (path: string) => FilePurpose
+
+export const isForTests = (purpose: FilePurpose): boolean => purpose === 'test-setup' || purpose === 'fixture'
+
+/** Checks for a file that an application's own authors wrote, and that is no test. */
+export const isApplicationFile = (file: SourceFile, getPurpose: PurposeLookup): boolean =>
+  ['real', 'example'].includes(getPurpose(file.path)) && !isGeneratedCode(file)
 
 /** The scope of one foretell.yaml. */
 export interface Project {
@@ -38,9 +56,10 @@ export function createPurposeLookup(
   files: readonly ParsedFile[],
   deployments: readonly Deployment[],
   config: ProjectConfig,
+  services: readonly BuiltService[] = [],
 ): PurposeLookup {
   const base = dirName(config.file?.path ?? '')
-  const judge = (path: string) => judgeByFolders(path, base)
+  const judge = (path: string) => judgeByFolders(toRelative(path, base))
   const getUses = lazy(() => {
     const uses = [
       ...deployments.map(deployment => ({
@@ -56,12 +75,27 @@ export function createPurposeLookup(
         .flatMap(({ paths }) => paths.filter(path => judge(`${path}/`) !== 'real'))
     return { real: new Set(listUsed('real')), 'test-setup': new Set(listUsed('test-setup')) }
   })
+  const running = services
+    .filter(
+      ({ scope }) =>
+        judgePath(toRelative(scope, base)) === 'real' && !listEnvironmentNames(baseName(scope)).includes('test'),
+    )
+    .filter(
+      ({ command, context }) => isInFolder(`${context}/`, base) && !command.some(word => testRunnerPattern.test(word)),
+    )
+    .sort((a, b) => b.context.length - a.context.length)
   return path => {
-    const byFolders = judge(path)
-    if (byFolders === 'real' || isStatedFile(path, config, base)) return 'real'
+    if (judgePath(toRelative(path, base)) === 'real') return 'real'
+    // With `build: services/vendor`, that folder is a service. With `build: .`, it is still third-party code.
+    const builders = running.filter(({ context }) => isInFolder(path, context))
+    const isStarted = builders.some(({ context, command }) => command.some(word => joinPath(context, word) === path))
+    const byPath = judgePath(toRelative(path, builders[0]?.context ?? base))
+    if (byPath === 'real' || isStarted || isStatedFile(path, config, base)) return 'real'
+    // A deployment that mounts a folder of fixtures does not run the tests in it.
+    if (!isForTests(byPath) || detectProgrammingLanguage(path)) return byPath
     const places = [path, ...listAncestorFolders(path)]
     const users = (['real', 'test-setup'] as const).find(purpose => places.some(at => getUses()[purpose].has(at)))
-    return users ?? byFolders
+    return users ?? byPath
   }
 }
 
@@ -97,16 +131,23 @@ function listScriptRuns(files: readonly ParsedFile[]) {
 }
 
 /** Only the folders below `base`, that of the foretell.yaml, count: a foretell.yaml among tests is deliberate. */
-function judgeByFolders(path: string, base: string): FilePurpose {
-  return judgeRelativePath(base === '' ? path : path.slice(base.length + 1))
-}
+const toRelative = (path: string, base: string): string => (base === '' ? path : path.slice(base.length + 1))
+
+const testRunnerPattern = /^(?:test|pytest|unittest|jest|mocha|vitest|cypress|playwright)$/
 
 /** Every pass asks this several times for every file. */
-const judgeRelativePath = memoizeByText(2_000_000, (relative): FilePurpose => {
+const judgePath = memoizeByText(
+  2_000_000,
+  (relative): FilePurpose =>
+    judgeByFolders(relative) === 'fixture' ? 'fixture' : (classifySourcePath(relative) ?? 'real'),
+)
+
+/** Tells only tests from the rest. */
+function judgeByFolders(relative: string): FilePurpose {
   const folders = relative.split('/').slice(0, -1)
   if (folders.some((name, i) => isFixtureFolder(name, folders[i + 1]))) return 'fixture'
   return isInTestFolder(relative) ? 'test-setup' : 'real'
-})
+}
 
 function isFixtureFolder(name: string, child = ''): boolean {
   if (name === 'src') return /^(?:it|test\w*|\w+Tests?)$/.test(child)

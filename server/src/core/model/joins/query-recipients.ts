@@ -6,7 +6,6 @@ import { dirName, joinPath, type SourceFile } from '../../source/source-file.ts'
 import { mentionsCqlSchema } from '../../syntax/cql/schema-candidates.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { type CodeStatement, findDriverUse } from '../../syntax/source-code/driver-use.ts'
-import { classifySourceCodeFile } from '../../syntax/source-code/source-role.ts'
 import { isSqlClient, listCreatedTables, listMentionedTables } from '../../syntax/table-users.ts'
 
 /** Modules are paths as an import writes them: without the extension, `/index` or `/__init__`. */
@@ -35,7 +34,7 @@ const toModule = ({ path }: SourceFile): string => path.replace(/(?:\/index|\/__
 
 export function collectDatabaseSigns(files: readonly ParsedFile[]): DatabaseSigns {
   const code = files.flatMap(({ kind, file }) => (kind === 'unrecognised' ? file : []))
-  const sqlClients = code.filter(file => isSqlClient(file) && classifySourceCodeFile(file, '') !== 'test')
+  const sqlClients = code.filter(isSqlClient)
   return {
     driverModules: code.filter(file => findDriverUse(file)?.isOnlyForCassandra).map(toModule),
     sqlModules: sqlClients.map(toModule),

@@ -1,13 +1,14 @@
 /** Decides which clusters an unread file could change, if it is not among the files of any. */
 
 import type { Deployment, DeploymentKind } from '../../deployments/deployment.ts'
+import { detectEnvironment } from '../../source/environments.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { NotAnalyzed } from '../../source/not-analyzed.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { detectUnreadForm, type Platform } from '../../syntax/unread-forms.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { countCommonFolders, getNodeCassandraYamlPath } from '../cluster/gather-clusters.ts'
-import { detectEnvironment, getNameStem, selectNamed } from './cluster-names.ts'
+import { getNameStem, selectNamed } from './cluster-names.ts'
 
 export interface UnreadContext {
   readonly clusters: readonly Cluster[]

@@ -1,23 +1,26 @@
 /** Lists the keyspace statements that were found but are not used, for the output of `foretell nodes`. */
 import { extractEmbeddedCql } from '../../deployments/embedded-cql/embedded-schemas.ts'
-import { dirName } from '../../source/source-file.ts'
 import { isSqlOrText, mentionsKeyspaceStatement } from '../../syntax/cql/schema-candidates.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
-import { classifySourceCodeFile, isVendored } from '../../syntax/source-code/source-role.ts'
 import type { Model } from '../build-model.ts'
+import { isApplicationFile, isForTests } from '../joins/file-purpose.ts'
 import { listRivalFiles } from './competing-definitions.ts'
 import type { SchemaClusterAssignment } from './schema-assignment.ts'
 
 export function listOmittedSchemas(
-  { omittedSchemas, keyspaces, configs }: Pick<Model, 'omittedSchemas' | 'keyspaces' | 'configs'>,
+  { omittedSchemas, keyspaces, getPurpose }: Pick<Model, 'omittedSchemas' | 'keyspaces' | 'getPurpose'>,
   files: readonly ParsedFile[],
 ): SchemaClusterAssignment['omitted'] {
   const outsideApplication = files.flatMap(({ kind, file }) => {
     if (kind !== 'unrecognised') return []
-    const isVendoredScript = isSqlOrText(file.path) && isVendored(file.path) && mentionsKeyspaceStatement(file.text)
+    const purpose = getPurpose(file.path)
+    const isVendoredScript = isSqlOrText(file.path) && purpose === 'vendored' && mentionsKeyspaceStatement(file.text)
     if (!isVendoredScript && extractEmbeddedCql(file).length === 0) return []
-    const role = classifySourceCodeFile(file, dirName(configs.getConfig(file.path).file?.path ?? ''))
-    return role === 'application' ? [] : { file: file.path, why: `the keyspace statement is in ${role} code` }
+    const origin = purpose === 'vendored' ? purpose : 'generated'
+    const role = isForTests(purpose) ? 'test' : origin
+    return isApplicationFile(file, getPurpose)
+      ? []
+      : { file: file.path, why: `the keyspace statement is in ${role} code` }
   })
   const competing = keyspaces.flatMap(({ name, rivals }) =>
     listRivalFiles(rivals).map(file => ({

@@ -20,7 +20,6 @@ import { tokenizeCqlQuery } from '../../syntax/cql/query-tokens.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { type CodeStatement, findCodeStatements, findDriverUse } from '../../syntax/source-code/driver-use.ts'
 import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
-import { classifySourceCodeFile } from '../../syntax/source-code/source-role.ts'
 import { validateCqlSyntax } from '../../validation/cql/grammar/validate-syntax.ts'
 import { getStatementText } from '../client/statement-text.ts'
 import {
@@ -50,13 +49,11 @@ const schemaWordPattern =
 const modelPattern = /\bsync_table\((\w{1,99})|__table_name__ = ["'](\w{1,99})/g
 const builderPattern = /\b(?:alterTable|onTable)\((?:[^()]{0,99}"(\w{1,99})"\))?/g
 
-/** A test creates its tables in a cluster of its own. */
 export const hasProgramSchema = memoize(
   (file: SourceFile): boolean =>
     detectProgrammingLanguage(file.path) !== undefined &&
     (schemaWordPattern.test(file.text) || listBuilderCalls(file).length > 0) &&
-    !isOnlyForSql(file) &&
-    classifySourceCodeFile(file, '') !== 'test',
+    !isOnlyForSql(file),
 )
 
 /** Lists the table of each call, or undefined if the program computes it. */
@@ -146,12 +143,12 @@ const creationOrder = ['type', 'table', 'alter', 'index', 'view']
 const getRank = ({ verb, objectKind }: ScriptedOperation): number =>
   creationOrder.indexOf(verb === 'alter' ? verb : objectKind)
 
-/** `recipients` has a word for each schema statement of the file. */
-const readSchema = memoizeByKey((file: SourceFile, recipients: string): ProgramSchema => {
-  const kinds = recipients.split(' ')
+/** `key` has a word for the origin of the file, and one for the recipient of each of its schema statements. */
+const readSchema = memoizeByKey((file: SourceFile, key: string): ProgramSchema => {
+  const [origin, ...kinds] = key.split(' ')
   const all = (findCodeStatements(file).schemaStatements ?? []).map((statement, i) => ({ statement, kind: kinds[i] }))
   const own = all.flatMap(({ statement, kind }) => (kind === 'cassandra' || kind === 'probable' ? statement : []))
-  const read = new Set(classifySourceCodeFile(file, '') === 'application' ? own.filter(isRead) : [])
+  const read = new Set(origin === 'own' ? own.filter(isRead) : [])
   const changes = [...read]
     .flatMap(statement => listChanges(statement).map(operation => ({ statement, operation })))
     .sort((a, b) => getRank(a.operation) - getRank(b.operation))
@@ -187,7 +184,10 @@ const readSchema = memoizeByKey((file: SourceFile, recipients: string): ProgramS
   }
 })
 
-export function readProgramSchema(file: SourceFile, signs: DatabaseSigns): ProgramSchema {
+export function readProgramSchema(file: SourceFile, signs: DatabaseSigns, isOwn: boolean): ProgramSchema {
   const { schemaStatements = [] } = findCodeStatements(file)
-  return readSchema(file, schemaStatements.map(statement => findSchemaRecipient(statement, signs)).join(' '))
+  return readSchema(
+    file,
+    [isOwn ? 'own' : 'foreign', ...schemaStatements.map(statement => findSchemaRecipient(statement, signs))].join(' '),
+  )
 }

@@ -9,8 +9,8 @@ import type { SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import { createSpan, getSpanText } from '../../source/span.ts'
 import { findDriverUse } from '../../syntax/source-code/driver-use.ts'
-import { classifySourceCodeFile } from '../../syntax/source-code/source-role.ts'
 import type { Cluster } from '../cluster/cluster.ts'
+import { isApplicationFile, type PurposeLookup } from '../joins/file-purpose.ts'
 import { getKeyspaceSchema } from './keyspace-schema.ts'
 import type { ScriptedOperation } from './scripted-operations.ts'
 import { getOperationKeyspace } from './scripted-operations.ts'
@@ -65,9 +65,12 @@ export function listUnplacedStatements(clusters: readonly Cluster[]): readonly N
 }
 
 /** Tables in source code are not simulated, but a view there would change a verdict. */
-export const listViewsInCode = memoize((file: SourceFile): readonly NotAnalyzed[] => {
+export const listViewsInCode = (file: SourceFile, getPurpose: PurposeLookup): readonly NotAnalyzed[] =>
+  listViews(file).filter(() => isApplicationFile(file, getPurpose))
+
+const listViews = memoize((file: SourceFile): readonly NotAnalyzed[] => {
   const offset = findDriverUse(file) ? file.text.search(/["'`]\s{0,99}create\s{1,99}materialized\s{1,99}view\s/i) : -1
-  if (offset < 0 || classifySourceCodeFile(file, '') !== 'application') return []
+  if (offset < 0) return []
   const reason = 'It creates a materialized view, which Foretell simulates only from a CQL script.'
   return [notAnalyzedAt(createSpan(file, offset, offset), reason, ['clients'])]
 })

@@ -12,6 +12,7 @@ import { hasCqlExtension } from '../../syntax/cql/script-mentions.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
 import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
+import { isApplicationFile, isForTests, type PurposeLookup } from '../joins/file-purpose.ts'
 import { collectDatabaseSigns, type DatabaseSigns, isSqlScript } from '../joins/query-recipients.ts'
 import { hasProgramSchema, readProgramSchema } from './program-tables.ts'
 import { isNumberedScript } from './schema-scripts.ts'
@@ -24,6 +25,8 @@ export interface TableCatalog {
   /** The names of the keyspaces that scripts create, by path. An edit of their replication changes nothing here. */
   readonly keyspaces: ReadonlyMap<string, readonly string[]>
   readonly selected: SelectedKeyspaces
+  /** The paths of vendored and generated code. It may change a table, but defines none. */
+  readonly foreignPrograms: readonly string[]
   readonly signs: DatabaseSigns
   /** The other files of the workspace are unknown, as with `--isolated`. */
   readonly isPartial?: boolean
@@ -32,16 +35,31 @@ export interface TableCatalog {
 /** This is cheap, because the tables are replayed only when a query asks for them. */
 export function createTableCatalog(
   files: readonly ParsedFile[],
-  selected: SelectedKeyspaces = new Map(),
+  {
+    selectedKeyspaces: selected = new Map(),
+    getPurpose = () => 'real',
+  }: { readonly selectedKeyspaces?: SelectedKeyspaces; readonly getPurpose?: PurposeLookup } = {},
 ): TableCatalog {
   const keyspaces = new Map(files.flatMap(listKeyspaceEntries))
-  return { files: files.filter(belongsInCatalog), keyspaces, selected, signs: collectDatabaseSigns(files) }
+  // A test creates its tables in a cluster of its own.
+  const used = files.filter(({ file: { path } }) => !(detectProgrammingLanguage(path) && isForTests(getPurpose(path))))
+  const members = used.filter(belongsInCatalog)
+  const foreignPrograms = members.flatMap(({ file }) =>
+    hasProgramSchema(file) && !isApplicationFile(file, getPurpose) ? file.path : [],
+  )
+  return { files: members, keyspaces, selected, foreignPrograms, signs: collectDatabaseSigns(used) }
 }
 
 /** Catalogs for which this returns equal lists give the same answers. */
-export const listCatalogInputs = ({ files, keyspaces, selected, signs }: TableCatalog): readonly unknown[] => [
+export const listCatalogInputs = ({
+  files,
+  keyspaces,
+  selected,
+  foreignPrograms,
+  signs,
+}: TableCatalog): readonly unknown[] => [
   ...files,
-  JSON.stringify([[...keyspaces], [...selected], signs]),
+  JSON.stringify([[...keyspaces], [...selected], foreignPrograms, signs]),
 ]
 
 /** Returns the catalog with an edited version of a file, which is the same one if no table or name has changed. */
@@ -164,8 +182,10 @@ interface CatalogIndex {
   readonly looseColumns: ReadonlySet<string>
 }
 
-export const indexTableCatalog = memoize(({ files, selected, signs }: TableCatalog): CatalogIndex => {
-  const programs = files.flatMap(({ file }) => (hasProgramSchema(file) ? readProgramSchema(file, signs) : []))
+export const indexTableCatalog = memoize(({ files, selected, foreignPrograms, signs }: TableCatalog): CatalogIndex => {
+  const programs = files.flatMap(({ file }) =>
+    hasProgramSchema(file) ? readProgramSchema(file, signs, !foreignPrograms.includes(file.path)) : [],
+  )
   const programOperations = programs.flatMap(({ operations }) => operations)
   const scripted = files.flatMap(parsed => (parsed.kind === 'cql' ? listPlacedOperations(parsed, selected) : []))
   const getDefinitions = lazy(() => new Set(scripted.filter(({ verb }) => verb === 'create').map(summarizeDefinition)))

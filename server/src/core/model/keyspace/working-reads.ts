@@ -1,6 +1,5 @@
 /** Lists the SELECT statements of a revision that Cassandra accepts, to find those that a new index would serve. */
 
-import { dirName } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import { parseIndexDefinition } from '../../syntax/cql/definitions.ts'
 import { listQueryRanges } from '../../syntax/cql/query-ranges.ts'
@@ -15,7 +14,7 @@ import { mayBeIn, type ScriptedOperation } from './scripted-operations.ts'
 import { createTableCatalog, type TableCatalog } from './table-catalog.ts'
 import { createTableLookup, type QueryPosition } from './table-lookup.ts'
 
-type Revision = Pick<Model, 'renderedFiles' | 'selectedKeyspaces' | 'configs' | 'getPurpose' | 'getFallbackVersion'> & {
+type Revision = Pick<Model, 'renderedFiles' | 'selectedKeyspaces' | 'getPurpose' | 'getFallbackVersion'> & {
   readonly parsed: ReadonlyMap<string, ParsedFile>
 }
 
@@ -28,7 +27,7 @@ interface Read {
 /** Returns a function that lists the places of the queries that work without an index, and would use it. */
 export function createIndexUserSearch(revision: Revision): (creation: ScriptedOperation) => readonly Span[] {
   const files = [...revision.parsed.values()]
-  const tables = createTableCatalog([...files, ...revision.renderedFiles], revision.selectedKeyspaces)
+  const tables = createTableCatalog([...files, ...revision.renderedFiles], revision)
   const reads = files
     .filter(({ file }) => revision.getPurpose(file.path) !== 'fixture')
     .flatMap(parsed => listReads(parsed, revision, tables))
@@ -50,7 +49,7 @@ export function createIndexUserSearch(revision: Revision): (creation: ScriptedOp
 /** A query in a migration has run already. */
 function listReads(
   parsed: ParsedFile,
-  { configs, getFallbackVersion }: Revision,
+  { getPurpose, getFallbackVersion }: Revision,
   tables: TableCatalog,
 ): readonly Read[] {
   const { file } = parsed
@@ -64,7 +63,7 @@ function listReads(
             text: file.text.slice(start, end),
             position: { keyspace: session.keyspace, path: file.path, offset: session.offset },
           }))
-  if (!mayUseTables(file, dirName(configs.getConfig(file.path).file?.path ?? ''))) return []
+  if (!mayUseTables(file, getPurpose)) return []
   return checkStatements({ parsed, version: getFallbackVersion(file.path), tables })
     .filter(({ uncheckedBecause }) => !uncheckedBecause)
     .map(({ statement: { span }, text }) => ({

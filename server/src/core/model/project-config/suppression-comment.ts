@@ -9,7 +9,6 @@ import { createSpan, type Span } from '../../source/span.ts'
 import { listEnclosingLines } from '../../syntax/comments/comment-syntax.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
-import { classifySourceCodeFile } from '../../syntax/source-code/source-role.ts'
 import { type ExpiryDate, parseExpiryDate } from './expiry-date.ts'
 
 export interface DateProblem {
@@ -45,7 +44,7 @@ const emptyOrCommentPattern = /^[ \t]*(?:#|--|\/\/|[!;]|\{#|$)/
 
 /** Such code is not checked. A bundle of Foretell itself is full of example comments. */
 const isGeneratedCode = (file: SourceFile): boolean =>
-  detectProgrammingLanguage(file.path) !== undefined && classifySourceCodeFile(file, '') === 'generated'
+  detectProgrammingLanguage(file.path) !== undefined && isGeneratedCode(file)
 
 /** Returns every suppression comment of a file, in order. */
 export const getSuppressionComments = memoize((file: SourceFile): readonly SuppressionComment[] => {

@@ -10,7 +10,7 @@ import { type ContainerMount, listMountedFiles } from '../../deployments/image/c
 import { initFolderPath } from '../../deployments/image/init-folder.ts'
 import { isGuessed } from '../../source/basis.ts'
 import { isRendered, listOriginFiles, resolveOrigin } from '../../source/rendered-file.ts'
-import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
+import { baseName, type SourceFile } from '../../source/source-file.ts'
 import { isBuildFile } from '../../syntax/client-mentions.ts'
 import {
   hasCqlExtension,
@@ -19,11 +19,11 @@ import {
   listKeyspaceCreations,
 } from '../../syntax/cql/script-mentions.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
-import { classifySourceCodeFile } from '../../syntax/source-code/source-role.ts'
 import type { Model } from '../build-model.ts'
 import { type Client, isStated } from '../client/client.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { isDevelopmentCluster, isLabCluster } from '../cluster/single-node.ts'
+import { isForTests } from '../joins/file-purpose.ts'
 import type { Node } from '../node/node.ts'
 import type { SetupProblem } from './setup-problem.ts'
 
@@ -36,8 +36,7 @@ interface Evidence {
 
 export function findSetupProblems(model: Model, allFiles: readonly ParsedFile[]): readonly SetupProblem[] {
   const getOwnFiles = lazy(() => allFiles.filter(({ file }) => !isRendered(file)))
-  const isTest = (file: SourceFile) =>
-    classifySourceCodeFile(file, dirName(model.configs.getConfig(file.path).file?.path ?? '')) === 'test'
+  const isTest = (file: SourceFile) => isForTests(model.getPurpose(file.path))
   const evidence: Evidence = {
     getFiles: lazy(() =>
       getOwnFiles().filter(({ kind, file }) => kind !== 'cassandra-yaml' && !(kind !== 'cql' && isTest(file))),

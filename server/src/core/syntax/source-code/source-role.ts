@@ -1,10 +1,8 @@
 /**
- * Classifies source files as application, test, third-party or generated code, by the conventions of each language. A
- * schema outside application code is not the cluster's schema.
+ * Signs of test, third-party, generated and example code, by the conventions of each language. A deployment can
+ * overrule a path, so what a file is for is decided in `model/joins/file-purpose.ts`.
  */
 import { baseName, type SourceFile } from '../../source/source-file.ts'
-
-export type SourceCodeRole = 'application' | 'test' | 'vendored' | 'generated'
 
 const testFolderPattern =
   /^(?:tests?|testing|specs?|e2e|cypress|__tests?__|__mocks__|__fixtures__|fixtures|test[-_]?(?:data|utils?|kit|helpers?))$/i
@@ -33,24 +31,20 @@ const minMinifiedLineLength = 1000
  */
 const minBundleLength = 500_000
 
-/**
- * Classifies a source file. `base` is the folder of the governing foretell.yaml, and the folders above it are ignored.
- */
-export function classifySourceCodeFile({ path, text }: SourceFile, base: string): SourceCodeRole {
-  const name = baseName(path)
-  const relative = base === '' ? path : path.slice(base.length + 1)
-  const folders = listLayoutFolders(relative)
-  if (folders.some(folder => vendorFolderPattern.test(folder))) return 'vendored'
-  if (isInTestFolder(relative) || testNamePatterns.some(pattern => pattern.test(name))) return 'test'
-  const isGenerated =
-    folders.some(folder => outputFolderPattern.test(folder)) ||
-    generatedNamePattern.test(name) ||
-    generatedHeaderPattern.test(text.slice(0, headerLength)) ||
-    isMinified({ path, text })
-  return isGenerated ? 'generated' : 'application'
+/** Returns undefined for the path of ordinary code. */
+export function classifySourcePath(path: string): 'vendored' | 'test-setup' | 'generated' | 'example' | undefined {
+  if (isVendored(path)) return 'vendored'
+  if (isInTestFolder(path) || testNamePatterns.some(pattern => pattern.test(baseName(path)))) return 'test-setup'
+  if (listLayoutFolders(path).some(folder => outputFolderPattern.test(folder))) return 'generated'
+  return isExample(path) ? 'example' : undefined
 }
 
-/** Checks the path alone. Whether only tests use a configuration file is decided in `model/joins/file-purpose.ts`. */
+/** Checks for the output of a compiler or bundler, in whatever folder. */
+export const isGeneratedCode = ({ path, text }: SourceFile): boolean =>
+  generatedNamePattern.test(baseName(path)) ||
+  generatedHeaderPattern.test(text.slice(0, headerLength)) ||
+  isMinified({ path, text })
+
 export function isInTestFolder(path: string): boolean {
   return listLayoutFolders(path).some(
     (folder, i, folders) =>
@@ -65,9 +59,9 @@ export const isMinified = ({ path, text }: SourceFile): boolean =>
   path.endsWith('js') &&
   (text.length > minBundleLength || text.length / text.split('\n').length > minMinifiedLineLength)
 
-/** Checks for a file that only shows how something is used. `base` is the same as in `classifySourceCodeFile`. */
-export function isExample(path: string, base: string): boolean {
-  const folders = listLayoutFolders(base === '' ? path : path.slice(base.length + 1))
+/** Checks for a file that only shows how something is used. */
+export function isExample(path: string): boolean {
+  const folders = listLayoutFolders(path)
   return (
     folders.some(folder => /^(?:_?examples?|samples?|docs?)$/i.test(folder)) ||
     /[._-](?:example|sample)(?:\.|$)/i.test(baseName(path))

@@ -6,6 +6,7 @@
 import { memoize } from '../../../cache/memoize.ts'
 import { addToGroup } from '../../../collections/group-by.ts'
 import { unique } from '../../../collections/lists.ts'
+import { mayStartWithEnvironment } from '../../../source/environments.ts'
 import { stripTemplateSuffix } from '../../../source/placeholder.ts'
 import { baseName, dirName, getCommonFolder, joinPath, type SourceFile } from '../../../source/source-file.ts'
 import { hasInventoryPluginKey } from '../../../syntax/deployment-candidates.ts'
@@ -45,7 +46,7 @@ const ignoredSuffixPattern =
 function isInventoryName(name: string): boolean {
   const words = name.toLowerCase().split(/[._-]/)
   if (words.some(word => /^(?:hosts?|inventor(?:y|ies))$/.test(word))) return true
-  return words.at(-1) === 'ini' || /^(?:prod|stag|dev|test|qa|uat|lab)\w*$/i.test(name)
+  return words.at(-1) === 'ini' || (!name.includes('.') && mayStartWithEnvironment(name))
 }
 
 /**

@@ -6,6 +6,7 @@
 import type { GenerationalCache } from '../../../cache/generational-cache.ts'
 import { groupBy } from '../../../collections/group-by.ts'
 import { unique } from '../../../collections/lists.ts'
+import { isStageWord, listEnvironmentNames, mayStartWithEnvironment, splitWords } from '../../../source/environments.ts'
 import { baseName, dirName, type SourceFile } from '../../../source/source-file.ts'
 import { createSpan } from '../../../source/span.ts'
 import type { SkippedInput } from '../../skipped-input.ts'
@@ -28,8 +29,11 @@ export function isInventoryFile(file: SourceFile): boolean {
   return isYaml(file) ? findYamlInventoryRoot(file) !== undefined : looksLikeIniInventory(file.text)
 }
 
-const environmentNamePattern =
-  /(?:^|[._-])(?:dev\w*|test\w*|tst|qa|uat|stag\w*|stg|pre-?prod|prod\w*|prd|live|lab|local|vagrant|sandbox|demo|ci|example|sample|docker|aws|gcp|azure)(?:[._-]|$)/i
+/** Checks for one of several inventories that are used in place of each other. */
+const isAlternative = (name: string): boolean =>
+  splitWords(name).some(
+    word => mayStartWithEnvironment(word) || /^(?:vagrant|example|sample|docker|aws|gcp|azure)$/.test(word),
+  )
 
 /** Groups inventory files. Each list in `configured` holds the files that an ansible.cfg names as one inventory. */
 export function listInventorySources(
@@ -54,29 +58,16 @@ export function listInventorySources(
       folderFiles.length > 1 &&
       isInventoryFolder(folder) &&
       !sources.has(folder) &&
-      !folderFiles.some(({ path }) => environmentNamePattern.test(baseName(path)))
+      !folderFiles.some(({ path }) => isAlternative(baseName(path)))
     if (isOneInventory) return [{ path: folder, folders: [folder], files: folderFiles }]
     return folderFiles.map(file => ({ path: file.path, folders: [folder], files: [file] }))
   })
   return [...sources.values(), ...found]
 }
 
-const stages: readonly (readonly string[])[] = [
-  ['preprod', 'pre'],
-  ['prod', 'production', 'prd', 'live'],
-  ['stage', 'staging', 'stg'],
-  ['test', 'testing', 'tst'],
-  ['dev', 'development'],
-  ['qa'],
-  ['uat'],
-]
-
-function findStage({ path }: SourceFile): number {
-  const words = baseName(path)
-    .toLowerCase()
-    .split(/[^a-z]/)
-  return stages.findIndex(names => names.some(name => words.includes(name)))
-}
+/** `local` usually lists the control machine, and belongs to every environment. */
+const findStage = ({ path }: SourceFile): string | undefined =>
+  listEnvironmentNames(baseName(path)).find(name => isStageWord(name) && name !== 'local')
 
 /**
  * Ansible merges a folder that has a file for each environment, but its owner then runs one of them with `-i` or
@@ -84,7 +75,9 @@ function findStage({ path }: SourceFile): number {
  */
 function splitByEnvironment(files: readonly SourceFile[]): readonly (readonly SourceFile[])[] {
   const byStage = groupBy(files, findStage)
-  const inventories = [...byStage].flatMap(([stage, own]) => (stage < 0 ? [] : [[...own, ...(byStage.get(-1) ?? [])]]))
+  const inventories = [...byStage].flatMap(([stage, own]) =>
+    stage === undefined ? [] : [[...own, ...(byStage.get(undefined) ?? [])]],
+  )
   return inventories.length > 1 ? inventories : [files]
 }
 

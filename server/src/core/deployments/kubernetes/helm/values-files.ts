@@ -3,6 +3,8 @@
  * values files on their own. The command line of `helm install` is unknown, so the names of the files have to tell
  * which of them belong together.
  */
+
+import { startsWithEnvironment } from '../../../source/environments.ts'
 import { LimitExceededError } from '../../../source/limits.ts'
 import { baseName, dirName, joinPath, type SourceFile } from '../../../source/source-file.ts'
 import { createSpan } from '../../../source/span.ts'
@@ -27,8 +29,6 @@ function findOverlayName(path: string, basePath: string): string | undefined {
   return name.endsWith(stem) && '-._'.includes(name.at(-stem.length - 1)!) ? name.slice(0, -stem.length - 1) : undefined
 }
 
-const environmentPattern = /^(?:dev|development|local|test|qa|uat|stage|staging|preprod|prod|production)\b/
-
 /** Checks for a file such as `envs/prod/values.yaml` or `values/prod.yaml` below the folder of `values.yaml`. */
 function isInEnvironmentFolder(path: string, basePath: string): boolean {
   const folder = dirName(basePath)
@@ -36,7 +36,7 @@ function isInEnvironmentFolder(path: string, basePath: string): boolean {
   const relative = stripExtension(path.slice(folder === '' ? 0 : folder.length + 1))
   const [, parent, name = ''] =
     /^(envs?\/|environments\/|overlays\/|values\/)?([^/]+)(?:\/values)?$/.exec(relative) ?? []
-  return parent !== undefined || environmentPattern.test(name)
+  return parent !== undefined || startsWithEnvironment(name)
 }
 
 function createInstallation(name: string, files: readonly [SourceFile, ...SourceFile[]]): HelmInstallation {
@@ -100,7 +100,7 @@ export function readStandaloneReleases(files: readonly SourceFile[], context: He
     // `values-kafka.yaml` and `values-dc2.yaml` are not overlays of `values.yaml`.
     const overlays = unused.filter(
       file =>
-        environmentPattern.test(findOverlayName(file.path, base.path) ?? '') ||
+        startsWithEnvironment(findOverlayName(file.path, base.path) ?? '') ||
         (/cassandra/i.test(base.path) && isInEnvironmentFolder(file.path, base.path)),
     )
     for (const { path } of [base, ...overlays]) context.usedPaths.add(path)
