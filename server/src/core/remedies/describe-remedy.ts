@@ -9,12 +9,13 @@ import { code, joinSentences, msg } from '../format/message-template.ts'
 import { formatPlanCommand, linkFactorPlan, type PlanLink } from '../format/plan-link.ts'
 import { capitalize, formatBytes, formatList } from '../format/text-format.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
-import { isSketch } from '../model/cluster/cluster.ts'
+import { isClusterComplete, isSketch } from '../model/cluster/cluster.ts'
 import { compareLevels, usesLocalLevel } from './client-candidates.ts'
 import type { Goal } from './goals.ts'
 import {
   type AddedNode,
   type ChangeTarget,
+  dropsReplicas,
   type Factors,
   findFactors,
   type LevelChange,
@@ -36,7 +37,7 @@ export interface Remedy {
   /** The plan that changes the replication, or that adds the nodes for it. Undefined if no data moves,
    * and while the plan would refuse to start, because larger volumes or other levels come first. */
   readonly plan: PlanLink | undefined
-  /** It lowers a consistency level or an RF. */
+  /** It lowers a consistency level or the number of copies. */
   readonly isWeakening: boolean
   /** The cost names a problem that the cluster still has afterward. */
   readonly leavesProblem: boolean
@@ -58,7 +59,7 @@ export function describeRemedy(
       : weaker.some(({ kind }) => kind !== 'serial') && 'weaker consistency',
     change.serial !== undefined && 'transactions must then come from one datacenter at a time',
     change.authRead !== undefined && 'nodes may see changes of roles late',
-    listFactorChanges(keyspace, replication).some(isLowering) && 'fewer copies',
+    losesCopies(keyspace, change) && 'fewer copies',
     isStrong && change.failover !== undefined && usesLocalLevel(goal, change) && 'reads may then be stale',
   ].filter(loss => loss !== false)
   const title =
@@ -148,9 +149,7 @@ export function describeAction(goal: Goal, change: RemedyChange, needsLevelsFirs
 
 export function isWeakening({ keyspace }: ChangeTarget, change: RemedyChange): boolean {
   return (
-    change.authRead !== undefined ||
-    listLevelChanges(keyspace, change).some(isWeaker) ||
-    listFactorChanges(keyspace, change.replication).some(isLowering)
+    change.authRead !== undefined || listLevelChanges(keyspace, change).some(isWeaker) || losesCopies(keyspace, change)
   )
 }
 
@@ -163,6 +162,17 @@ interface FactorChange {
 }
 
 const isLowering = ({ from, to }: FactorChange): boolean => to < from
+
+/** A node holds one copy at most, so going from RF 5 to RF 3 on three nodes loses none. */
+function losesCopies(keyspace: Keyspace, change: RemedyChange): boolean {
+  const { datacenters } = keyspace.cluster!
+  const lowered = listFactorChanges(keyspace, change.replication).filter(isLowering)
+  return datacenters.some(
+    ({ name, nodes }) =>
+      (dropsReplicas({ keyspace }, change) || lowered.some(({ datacenter }) => datacenter === name)) &&
+      (change.replication![name]! < nodes.length || !isClusterComplete(keyspace.cluster!)),
+  )
+}
 
 /** Empty for a change of strategy, where the old factors say nothing about a datacenter. */
 function listFactorChanges(keyspace: Keyspace, replication: Factors = {}): readonly FactorChange[] {
@@ -320,7 +330,8 @@ function describeCost(goal: Goal, change: RemedyChange, { findings, losesRemoteW
     change.replication &&
       !findFactors(keyspace) &&
       'Replicas can move to other nodes, which needs a full repair and a cleanup.',
-    factors.some(isLowering) && 'The data has fewer copies. The change needs a repair and a cleanup.',
+    losesCopies(keyspace, change) && 'The data has fewer copies.',
+    factors.some(isLowering) && 'The change needs a repair and a cleanup.',
     change.authReplication && 'Requests can fail until the repair of system_auth ends.',
     change.authRead && 'The setting needs a rolling restart. A node may miss a changed password until a repair.',
     keyspace.cluster!.datacenters.length > 1 &&

@@ -8,7 +8,7 @@ import { type Datacenter, isClusterComplete } from '../model/cluster/cluster.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
 import { listKeyspacesKeptOut } from '../rules/shared/replication-maps.ts'
 import { findJoiningNodes } from '../simulation/scenario/joining-nodes.ts'
-import { type ChangeTarget, findFactors, type RemedyChange } from './remedy-change.ts'
+import { type ChangeTarget, dropsReplicas, findFactors, type RemedyChange } from './remedy-change.ts'
 
 export const commonRfs: readonly number[] = [3, 5]
 /** Limits the search among the combinations of many datacenters. */
@@ -25,8 +25,13 @@ export const layoutListers: { readonly [M in LayoutMove]: (target: LayoutTarget)
   raise: target =>
     findFactors(target.keyspace)
       ? combineLayouts(target, listOnPresentNodes)
-      : listStrategyChanges(target).filter(({ addNodes }) => !addNodes),
-  lower: target => combineLayouts(target, (_, rf) => [rf, ...commonRfs.filter(to => to < rf)].map(keepNodes)),
+      : listStrategyChanges(target).filter(change => !change.addNodes && !dropsReplicas(target, change)),
+  lower: target =>
+    findFactors(target.keyspace)
+      ? combineLayouts(target, (_, rf) => [rf, ...listRfsBelow(rf)].map(keepNodes))
+      : listStrategyChanges(target)
+          .filter(change => !change.addNodes && dropsReplicas(target, change))
+          .reverse(),
   nodes: target =>
     (findFactors(target.keyspace) ? combineLayouts(target, listWithMoreNodes) : listStrategyChanges(target)).filter(
       ({ addNodes }) => addNodes,
@@ -48,6 +53,8 @@ const keepNodes = (rf: number): Layout => ({ rf, racks: [] })
 
 /** Lists an RF and the common ones above it. */
 const listRfsFrom = (rf: number): readonly number[] => [rf, ...commonRfs.filter(to => to > rf)]
+
+const listRfsBelow = (rf: number): readonly number[] => commonRfs.filter(to => to < rf)
 
 /**
  * A datacenter for analytics or search gets no replicas that it does not have. Nor does one for some keyspaces only.
@@ -142,7 +149,10 @@ function toChange(datacenters: readonly Datacenter[], layouts: readonly Layout[]
   return { ...(changesRf && { replication: Object.fromEntries(entries) }), ...(addNodes.length > 0 && { addNodes }) }
 }
 
-/** A keyspace with SimpleStrategy gets what `change-strategy` gives it: the same RF in every datacenter. */
+/**
+ * A keyspace with SimpleStrategy gets what `change-strategy` gives it: the same RF in every datacenter. It keeps
+ * its number of replicas, unless that exceeds the nodes.
+ */
 function listStrategyChanges(target: ChangeTarget): readonly RemedyChange[] {
   const replication = getRingReplication(target.keyspace)
   const cluster = target.keyspace.cluster!
@@ -153,7 +163,7 @@ function listStrategyChanges(target: ChangeTarget): readonly RemedyChange[] {
     racks: chooseRacks(datacenter, rf - datacenter.nodes.length),
   })
   return commonRfs
-    .filter(rf => rf * datacenters.length >= replication.rf.total)
+    .filter(rf => rf * datacenters.length >= replication.rf.total || replication.rf.total > cluster.nodes.length)
     .filter(rf => datacenters.every(datacenter => datacenter.nodes.length >= rf || canGrow(datacenter)))
     .map(rf =>
       toChange(
@@ -179,7 +189,7 @@ function listWithMoreNodes(datacenter: Datacenter, current: number, highest: num
   const grow = (rf: number, size: number): Layout => ({ rf, racks: chooseRacks(datacenter, size - length) })
   if (current === 0) return [keepNodes(0), grow(chooseFirstRf(highest, length), Math.max(length, commonRfs[0]!))]
   // A node beyond the RF helps where a failure would leave the clients without a coordinator.
-  return listRfsFrom(current).flatMap(rf =>
+  return [...(current > length ? listRfsBelow(current) : []), ...listRfsFrom(current)].flatMap(rf =>
     listRange(Math.max(rf, length), Math.max(rf, length, commonRfs[0]!)).map(size => grow(rf, size)),
   )
 }

@@ -2,6 +2,7 @@
 
 import type { ConsistencyLevel } from '../analysis/requests/consistency-level.ts'
 import { memoize } from '../cache/memoize.ts'
+import { sumBy } from '../collections/lists.ts'
 import { type Client, type ClientSetting, isStated } from '../model/client/client.ts'
 import type { StatementUse } from '../model/client/statement-uses.ts'
 import { buildDatacenters } from '../model/cluster/assemble-cluster.ts'
@@ -59,6 +60,12 @@ export function findFactors(keyspace: Keyspace): ReadonlyMap<string, number> | u
   const replication = getRingReplication(keyspace)
   if (replication?.kind !== 'networkTopology') return undefined
   return new Map([...replication.rfByDatacenter].flatMap(([name, { total }]) => (total > 0 ? [[name, total]] : [])))
+}
+
+/** Checks whether a keyspace that leaves SimpleStrategy gets a lower RF in total. */
+export function dropsReplicas({ keyspace }: Pick<ChangeTarget, 'keyspace'>, { replication }: RemedyChange): boolean {
+  const current = getRingReplication(keyspace)
+  return current?.kind === 'simple' && !!replication && sumBy(Object.values(replication), rf => rf) < current.rf.total
 }
 
 /** Returns the keyspace of the target in a copy of its cluster that has the change. */

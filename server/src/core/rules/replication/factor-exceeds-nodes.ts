@@ -37,7 +37,7 @@ export default defineRule({
     ),
     'For example, with two nodes and RF 3, LOCAL_QUORUM needs both nodes.',
   ),
-  remedy: 'Add nodes, or lower the replication factor to the number of nodes.',
+  remedy: 'Lower the replication factor to the number of nodes, or add nodes.',
   errorMessages: [
     'Your replication factor … for keyspace … is higher than the number of nodes …',
     'UnavailableException',
@@ -74,7 +74,7 @@ CREATE KEYSPACE shop WITH replication =
         span,
         headline: `Keyspace ${name} has RF ${rf}, but ${scope} has only ${pluralize(nodeCount, 'node')}`,
         detail: `${level} needs ${computeQuorum(rf)} replicas${describeOutcome(computeQuorum(rf), nodeCount)}.`,
-        help: `${keyspace.cluster?.nodes.length === 1 ? 'Lower' : 'Add nodes, or lower'} the replication factor to ${target}`,
+        help: `Lower the replication factor to ${target}${keyspace.cluster?.nodes.length === 1 ? '' : ', or add nodes'}`,
         entities: [keyspace, ...(datacenter ? keyspaceDatacenterEntities(keyspace, datacenter) : [])],
         relatedEntities: datacenter ? [] : (keyspace.cluster?.datacenters ?? []),
         fixes: () =>

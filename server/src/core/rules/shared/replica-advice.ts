@@ -100,7 +100,7 @@ export function adviseOnUnmetLevel(
       help: msg`Add replicas${datacenter !== null && ` in datacenter ${datacenter}`}, and rebuild or repair them before clients read from them`,
     }
   if (fixedReplicaCounts[request.level] !== undefined) return adviseOnRf(request, [datacenter], toCommonRf(needed))
-  return { help: 'Add nodes, or lower the replication factor to the number of nodes' }
+  return { help: 'Lower the replication factor to the number of nodes, or add nodes' }
 }
 
 /**

@@ -52,10 +52,12 @@ function describeReplicaCause({ cluster }: Scenario, unit: FailureUnit, results:
   if (level === 'ALL') return `consistency level ALL on ${keyspaces}`
   if (rf === 0) return `${keyspaces} without replicas in ${datacenter}`
   if (needed >= rf) return `RF ${rf} of ${keyspaces}`
+  const shortage = msg`only ${nodes.length} [node|nodes] for RF ${rf} of ${keyspaces}`
+  if (unit.kind === 'node' && needed >= cluster.nodes.length) return shortage
   if (isSimple && (unit.kind !== 'node' || datacenter !== null)) return `SimpleStrategy in ${keyspaces}`
   if (unit.kind === 'datacenter' || unit.kind === 'link')
     return isLocalLevel(level) ? describeFailureUnit(unit) : `${level} across datacenters on ${keyspaces}`
-  if (needed >= nodes.length) return msg`only ${nodes.length} [node|nodes] for RF ${rf} of ${keyspaces}`
+  if (needed >= nodes.length) return shortage
   if (unit.kind === 'node' || alive >= needed) return describeFailureUnit(unit)
   return `${rf - alive} of the ${rf} replicas of ${keyspaces} in one ${unit.kind}`
 }
