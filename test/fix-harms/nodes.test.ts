@@ -77,7 +77,7 @@ describe('a wrong cluster name', () => {
     expect(titles).toEqual([
       'Set cluster_name to prod (only if db4 last ran with prod, or its data directory is empty)',
     ])
-    expect(help).toMatch(/If db4 has stored prdo, back up .* empty its data/)
+    expect(help).toMatch(/If db4 has stored prdo, go on only if .* back up .* empty its data/)
   })
 
   test('has no fix if saved output shows the node in a ring of its own', () => {
@@ -96,7 +96,7 @@ describe('a node that is its own only seed', () => {
     expect(titles).toEqual([
       'Use 10.20.1.11 and 10.20.1.12 as seeds on db4 (only if db4 last ran in the ring of db1, or its data directory is empty)',
     ])
-    expect(help).toMatch(/If db4 has formed a ring of its own, back up .* empty its data/)
+    expect(help).toMatch(/If db4 has formed a ring of its own, go on only if .* back up .* empty its data/)
   })
 
   test.each([

@@ -7,7 +7,7 @@ import { findPlanLink, renderText, type Wording } from '../format/text.ts'
 import { pluralize } from '../format/text-format.ts'
 import type { Entity } from '../model/entity.ts'
 import { composeMessage } from '../rules/compose-message.ts'
-import { isCertainHarm } from '../rules/fix-harm.ts'
+import { type FixHarm, isCertainHarm } from '../rules/fix-harm.ts'
 import { type AnyRule, type Fix, type FixContext, severityByEffect, type Violation } from '../rules/rule.ts'
 import { containsRedactedKey } from '../source/redact-secrets.ts'
 import { getSpanText } from '../source/span.ts'
@@ -104,6 +104,7 @@ export function createFindingsWithIds(groups: readonly FindingGroup[], resolver:
     return {
       ...first,
       occurrences,
+      ...(others.length > 0 && first.listAdviceHarms && { listAdviceHarms: () => findAdviceHarms(occurrences) }),
       fixes: occurrences.length === 1 ? first.fixes : lazy(() => mergeFixes(occurrences.map(({ fixes }) => fixes()))),
       requireFixes: required => mergeFixes(occurrences.map(({ requireFixes }) => requireFixes(required))),
       id: ordinal === 1 ? baseId : `${baseId} ${ordinal}`,
@@ -112,6 +113,11 @@ export function createFindingsWithIds(groups: readonly FindingGroup[], resolver:
       names: () => unique(occurrences.flatMap(occurrence => listFindingEntityNames(occurrence, resolver))),
     }
   })
+}
+
+/** One help stands for all occurrences, so it needs a condition even if the first occurrence has none. */
+function findAdviceHarms(occurrences: readonly RawFinding[]): readonly FixHarm[] {
+  return occurrences.find(({ listAdviceHarms }) => listAdviceHarms?.().length)?.listAdviceHarms?.() ?? []
 }
 
 /** Lists the names of a finding's entities, followed by the names of its related entities. */

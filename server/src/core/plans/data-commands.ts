@@ -3,13 +3,13 @@
  * data-safety check sees what the operator will run.
  */
 
-import { isSince } from '../catalog/cassandra-version.ts'
 import type { DataOperation } from '../changes/data-operation.ts'
 import { quoteShellWord } from '../format/escape.ts'
 import { code, joinSentences } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
 import type { Cluster, Datacenter } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
+import { formatDecommission, formatRemoveNode } from '../simulation/recovery/leaving-nodes.ts'
 import { knownValue } from '../source/fact.ts'
 import { formatNames, formatNodes } from './name-lists.ts'
 import { nodetoolCommands, quoteCqlName } from './operator-commands.ts'
@@ -139,7 +139,7 @@ export function buildDecommissionAction(
   return {
     kind: 'run',
     on: `${formatNodes(nodes)}${nodes.length === 1 ? '' : ', one at a time'}`,
-    command: `${nodetoolCommands.decommission}${isForced ? ' --force' : ''}`,
+    command: formatDecommission(isForced),
     verify: `On another node, ${code(nodetoolCommands.status)} no longer lists it.`,
     undo: 'To bring a node back, empty its data directories and add it as a new node.',
     isIrreversible: true,
@@ -166,18 +166,16 @@ export function buildConfirmDeadAction(nodes: readonly Node[]): PlanStepAction {
   }
 }
 
-/** Before 6.0, removenode does not check replication factors. Since then, it needs `--force` like a decommission. */
 export function listRemoveNodeActions(
   cluster: Cluster,
   nodes: readonly Node[],
   isForced: boolean,
   hostIds: PlanRequest['hostIds'],
 ): readonly PlanStepAction[] {
-  const force = isForced && isSince(cluster.version.series, '6.0') ? '--force ' : ''
   const build = (group: readonly Node[], on: string, hostId: string): PlanStepAction => ({
     kind: 'run',
     on,
-    command: `nodetool removenode ${force}${hostId}`,
+    command: formatRemoveNode(cluster, isForced, hostId),
     verify: joinSentences(
       `${code(nodetoolCommands.status)} no longer lists the dead node.`,
       '`nodetool removenode status` shows the progress.',

@@ -18,7 +18,6 @@ export const nodetoolCommands = {
   describeCluster: 'nodetool describecluster',
   netstats: 'nodetool netstats',
   drain: 'nodetool drain',
-  decommission: 'nodetool decommission',
   cleanup: 'nodetool cleanup',
   upgradeSstables: 'nodetool upgradesstables',
   repair: (keyspace: string) => `nodetool repair -full ${quoteShellWord(keyspace)}`,

@@ -27,10 +27,20 @@ export type FixHarm = (
         readonly stored: string | undefined
       })
   /** The nodes may have a ring of their own, and would enter that of `member` without their share of its data. */
-  | (NodeHarm & { readonly kind: 'joins-rings'; readonly member: Node; readonly staysSeed: boolean })
+  | (NodeHarm & {
+      readonly kind: 'joins-rings'
+      readonly member: Node
+      readonly staysSeed: boolean
+      /** The evidence shows that the ring of `member` is the one to keep. */
+      readonly isDecided: boolean
+    })
   /** A seed that has not joined yet joins without its data. */
   | (NodeHarm & { readonly kind: 'makes-seed' })
   | { readonly kind: 'skips-bootstrap' }
+  /** The edit lets the nodes bootstrap, which is too late for one that has joined without its data. */
+  | (NodeHarm & { readonly kind: 'bootstraps-late' })
+  /** The edit may change what a node stores or which ring it joins, but was not examined. */
+  | { readonly kind: 'may-change-identity' }
   | {
       readonly kind: 'moves-replicas'
       readonly keyspace: string

@@ -40,12 +40,15 @@ export function chooseCommonSeeds(cluster: Cluster): readonly string[] {
 }
 
 function chooseDatacenterSeeds(datacenter: Datacenter, votes: ReadonlyMap<Node, number>): readonly string[] {
+  // A node that only its own list names may be new, and would join without its data if it stayed a seed.
+  const isSettled = (node: Node) => !isSeedForItselfOnly(datacenter.cluster, node)
   const listedNodes = datacenter.nodes
-    .filter(node => votes.has(node) && formatSeedAddress(node) !== undefined)
+    .filter(node => votes.has(node) && isSettled(node) && formatSeedAddress(node) !== undefined)
     .sort((a, b) => votes.get(b)! - votes.get(a)!)
   const first = listedNodes[0] ?? listSeedCandidates(datacenter, new Set())[0]
   if (!first) return []
   const isInAnotherRack = (node: Node) => knownValue(node.location.rack) !== knownValue(first.location.rack)
-  const second = listedNodes.slice(1).find(isInAnotherRack) ?? listSeedCandidates(datacenter, new Set([first]))[0]
+  const second =
+    listedNodes.slice(1).find(isInAnotherRack) ?? listSeedCandidates(datacenter, new Set([first])).find(isSettled)
   return [first, ...(second && datacenter.nodes.length > 2 ? [second] : [])].map(node => formatSeedAddress(node)!)
 }

@@ -47,6 +47,15 @@ export const hasNotJoined = (cluster: Cluster, node: Node): boolean =>
 export const findRingApart = ({ observed }: Cluster, { knownAddresses }: Node): ObservedNode | undefined =>
   observed?.separateRings?.flat().find(({ address }) => knownAddresses.includes(address!))
 
+/** Groups the nodes of a cluster by the ring that saved output shows them in. */
+export function listSavedRings(cluster: Cluster): readonly (readonly Node[])[] {
+  const members = listObservedNodes(cluster).filter(({ observed }) => observed!.isMember)
+  const separate = (cluster.observed?.separateRings ?? []).map(ring =>
+    cluster.nodes.filter(node => ring.some(({ address }) => node.knownAddresses.includes(address!))),
+  )
+  return [members, ...separate].filter(({ length }) => length > 0)
+}
+
 /** Checks whether some nodes are known only from output that does not list all members. */
 export function isPartialSnapshot(cluster: Cluster): boolean {
   return cluster.observed?.hasMemberList === false && listObservedNodes(cluster).some(isSnapshotNode)

@@ -10,6 +10,7 @@ import { formatUnknownName } from '../../help/unknown-name.ts'
 import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findClusterKey } from '../../model/project-config/cluster-config.ts'
+import { needsForce } from '../../simulation/recovery/leaving-nodes.ts'
 import { knownValue } from '../../source/fact.ts'
 import { clockPrecondition, stableRingPrecondition } from '../cluster-checks.ts'
 import {
@@ -34,7 +35,7 @@ import type {
   Procedure,
 } from '../procedure.ts'
 import { createDatacenterOption } from '../procedure-options.ts'
-import { findKeyspace, getRfIn } from '../replication-edits.ts'
+import { getRfIn } from '../replication-edits.ts'
 import { listRepairSteps } from '../replication-steps.ts'
 import { describeStop } from '../stop-joining-node.ts'
 import { createTunnelStep } from './add-site.ts'
@@ -158,22 +159,14 @@ const createJoinStep = (host: NewNode, { name: referenceName, version }: Node, a
       ),
 })
 
-/** Since 4.0, a decommission needs `--force` if fewer nodes remain than a keyspace has replicas. */
-function listLeaveActions(cluster: Cluster, { name, datacenter }: NewNode): readonly PlanStepAction[] {
-  const remaining = cluster.nodes.length - 1
-  const needsNode =
-    cluster.keyspaces.some(
-      keyspace => getRfIn(keyspace, datacenter) >= listDatacenterNodes(cluster, datacenter).length,
-    ) ||
-    listOversizedSimpleKeyspaces(cluster, remaining).length > 0 ||
-    (remaining < 3 && !findKeyspace(cluster, 'system_distributed'))
+function listLeaveActions(cluster: Cluster, { name }: NewNode): readonly PlanStepAction[] {
   return [
     {
       kind: 'do',
       instruction: `If node ${name} is still joining, stop it. ${describeStop(cluster, 'bootstrap')}`,
     },
     { kind: 'do', instruction: `If node ${name} has joined:` },
-    buildDecommissionAction([{ name }], needsNode && isSince(cluster.version.series, '4.0')),
+    buildDecommissionAction([{ name }], needsForce(cluster, [{ name }])),
   ]
 }
 

@@ -9,6 +9,7 @@ import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
+import { listReplicaShortages } from '../../simulation/recovery/leaving-nodes.ts'
 import { stableRingPrecondition } from '../cluster-checks.ts'
 import { buildDecommissionAction } from '../data-commands.ts'
 import {
@@ -29,7 +30,7 @@ import {
 import type { PlanError } from '../plan-error.ts'
 import type { PlanPrecondition, PlanStep, Procedure } from '../procedure.ts'
 import { createNodeOption } from '../procedure-options.ts'
-import { findKeyspace, getRfIn } from '../replication-edits.ts'
+import { findKeyspace } from '../replication-edits.ts'
 import { listRepairSteps } from '../replication-steps.ts'
 
 export const decommissionProcedure: Procedure = {
@@ -53,7 +54,7 @@ export const decommissionProcedure: Procedure = {
       ),
       steps: [
         ...listRepairSteps(
-          listShrinkingKeyspaces(cluster, node),
+          listReplicaShortages(cluster, [node]).map(({ keyspace }) => keyspace),
           `Repair, so that no data exists only on node ${name}`,
           `No other node can take over the replicas of node ${name}, so a write that only this node has will be lost.`,
         ),
@@ -81,17 +82,6 @@ export function validateNotLastNode(
     isDead,
     when: 'instead',
   }
-}
-
-/** Lists the keyspaces that lose a replica, because too few nodes remain for their replication factor. */
-function listShrinkingKeyspaces(cluster: Cluster, node: Node): readonly string[] {
-  const datacenter = cluster.datacenters.find(({ nodes }) => nodes.includes(node))
-  return [
-    ...cluster.keyspaces.flatMap(keyspace =>
-      datacenter && getRfIn(keyspace, datacenter.name) >= datacenter.nodes.length ? keyspace.name : [],
-    ),
-    ...listOversizedSimpleKeyspaces(cluster, cluster.nodes.length - 1),
-  ]
 }
 
 /** Since 4.0, a decommission is rejected if any keyspace has more replicas than nodes remain, system keyspaces too. */

@@ -8,7 +8,7 @@ import { getReplicationFactors } from '../../model/keyspace/replication-factors.
 import type { Node } from '../../model/node/node.ts'
 import { readObservedValues, type StoredValue, storedValueReaders } from '../../model/node/stored-values.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
-import { adviseOnFreshStart } from '../../simulation/recovery/down-node-advice.ts'
+import { adviseOnFreshStart } from '../../simulation/recovery/fresh-start-advice.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { getSpanKey } from '../../source/span.ts'
 import { isTypoOf } from '../../strings/closest-name.ts'
@@ -27,7 +27,9 @@ function listMistakenNodes(cluster: Cluster, { property, stored, configured }: S
     property === 'datacenter' && cluster.keyspaces.some(keyspace => getReplicationFactors(keyspace)?.has(stored))
   // A rack of its own, or another number of tokens, may well be intended.
   const isTypo = isTypoOf(stored, configured)
-  if (isInUse || withStored.length > Math.min(1, withConfigured.length) || (property === 'rack' && !isTypo)) return []
+  // One running node against another is a tie.
+  const isContested = withStored.length > (withConfigured.length > 1 ? 1 : 0)
+  if (isInUse || isContested || (property === 'rack' && !isTypo)) return []
   const unconfirmed = candidates.filter(node => !withConfigured.includes(node))
   if (withConfigured.length > 0)
     return withStored.length > 0 ? unconfirmed.filter(node => withStored.includes(node)) : unconfirmed
@@ -57,5 +59,7 @@ export function adviseOnStoredMistake(context: MembershipContext): string | unde
     place: mismatch.property === 'cluster_name' ? 'apart' : 'stopped',
     isSeed: suspects.some(node => isOwnSeed(cluster, node)),
   })
-  return `The node has stored ${mismatch.stored}, so ${steps}.`
+  // All files may have been given the typo, and then every node has stored the right value.
+  const command = mismatch.property === 'cluster_name' ? 'describecluster' : 'status'
+  return `The node has stored ${mismatch.stored}, so if \`nodetool ${command}\` shows that other nodes run with ${mismatch.configured}, ${steps}.`
 }

@@ -4,6 +4,7 @@ import { groupBy } from '../../collections/group-by.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { datacenterEntity } from '../../model/entity.ts'
+import { generalDecommissionAdvice } from '../../simulation/recovery/leaving-nodes.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -33,6 +34,7 @@ export default defineRule({
       'If they have already joined, do not run `nodetool cleanup`.',
       'Decommission them one at a time, which returns their ranges to the old owners, and add them again.',
     ),
+    generalDecommissionAdvice,
   ),
   sources: ['Cassandra: StorageService.shouldBootstrap', 'cassandra.yaml: auto_bootstrap'],
   invalid: `

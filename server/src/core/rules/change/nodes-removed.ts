@@ -12,6 +12,13 @@ import { text } from '../../format/text.ts'
 import { collectSeedNodes } from '../../model/cluster/seed-map.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import type { Node } from '../../model/node/node.ts'
+import { getRunningCluster } from '../../model/observed/running-cluster.ts'
+import {
+  formatDecommission,
+  generalDecommissionAdvice,
+  listReplicaShortages,
+  needsForce,
+} from '../../simulation/recovery/leaving-nodes.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule, type FindingEffect, type ViolationText } from '../rule.ts'
 import { referToPlan } from './change-advice.ts'
@@ -37,6 +44,7 @@ export default defineRule({
       'Run `nodetool decommission` and wait until it finishes. For a dead node, use `nodetool removenode` instead.',
       'Remove the node from the configuration files.',
     ),
+    generalDecommissionAdvice,
   ),
   sources: ['Cassandra: StorageService.decommission', 'Cassandra: NodeTool'],
   invalid: `
@@ -120,12 +128,16 @@ function describeManualRemoval(change: ChangedCluster): ViolationText {
   const affectedKeyspace = findKeyspaceWithoutQuorum(change)
   const seeds = collectSeedNodes(before, before.nodes)
   const removesAllSeeds = seeds !== undefined && seeds.size > 0 && [...seeds].every(seed => removed.includes(seed))
-  const decommission =
-    removed.length > 1 ? '`nodetool decommission` on one node at a time' : text`\`nodetool decommission\` on ${removed}`
+  const running = getRunningCluster(before)
+  const oversized = listReplicaShortages(running, removed).map(({ keyspace }) => keyspace)
+  const command = code(formatDecommission(needsForce(running, removed)))
+  const decommission = text`${oversized.length > 0 && 'a full repair and then '}${command} on ${removed.length > 1 ? 'one node at a time' : removed}`
+  const loss =
+    oversized.length > 0 && msg`. That leaves [keyspace|keyspaces] ${oversized} with fewer nodes than replicas`
   const [datacenter] = removedDatacenters
   const directHelp = removesAllSeeds
-    ? text`First add other nodes to every seed list, then run ${decommission}`
-    : text`Run ${decommission} before you apply this edit`
+    ? text`First add other nodes to every seed list, then run ${decommission}${loss}`
+    : text`Run ${decommission} before you apply this edit${loss}`
   return {
     headline: text`[Node|Nodes] ${removed} [is|are] no longer in your files, but will stay in the ring until decommissioned`,
     detail: joinSentences(

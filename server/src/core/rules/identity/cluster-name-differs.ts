@@ -2,8 +2,8 @@
 
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
+import { rankValues } from '../../model/cluster/rank-values.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
-import { groupNodesByValue } from '../../model/node/value-groups.ts'
 import { getSpanText } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByEntrypointBypassed } from '../shared/supersessions.ts'
@@ -15,7 +15,7 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'different cluster names in one cluster',
-  description: 'Reports a node whose cluster_name differs from the name that most other nodes in its cluster use.',
+  description: 'Reports a node whose cluster_name differs from the name that the other nodes in its cluster use.',
   rationale: joinSentences(
     'The node will never see the other nodes, because Cassandra ignores gossip with a different cluster name.',
     'Names must match exactly, including case.',
@@ -46,19 +46,19 @@ cluster_name: Prod
 `,
   valid: '#- cluster: 1x3',
   *check(cluster) {
-    const [majority, ...otherGroups] = groupNodesByValue(cluster.nodes, node => node.clusterName)
-    if (!majority) return
-    const reference = majority.nodes[0]!
+    const [right, ...otherGroups] = rankValues(cluster, 'cluster_name', node => node.clusterName).sides
+    if (!right) return
+    const reference = right.nodes[0]!
     for (const group of otherGroups)
       for (const { node, span } of group.nodes) {
         const reportSpan = span ?? node.span
         yield {
           span: reportSpan,
-          headline: text`Node ${node} has cluster_name "${group.value}", but the other nodes have "${majority.value}"`,
+          headline: text`Node ${node} has cluster_name "${group.value}", but the other nodes have "${right.value}"`,
           detail: text`They will ignore its gossip, so ${node} will never join the cluster.`,
-          help: `Set cluster_name to ${majority.value}`,
-          changesStored: [{ nodes: [node], property: 'cluster_name', value: majority.value }],
-          related: reference.span ? [{ span: reference.span, message: `cluster_name "${majority.value}"` }] : [],
+          help: `Set cluster_name to ${right.value}`,
+          changesStored: [{ nodes: [node], property: 'cluster_name', value: right.value }],
+          related: reference.span ? [{ span: reference.span, message: `cluster_name "${right.value}"` }] : [],
           entities: [nodeSettingEntity(node, 'cluster_name')],
           relatedEntities: [node],
           fixes: () =>

@@ -2,8 +2,8 @@
 
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
+import { rankValues } from '../../model/cluster/rank-values.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
-import { groupNodesByValue } from '../../model/node/value-groups.ts'
 import { getSpanText } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
 
@@ -14,7 +14,7 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'different partitioners in one cluster',
-  description: 'Reports a node that uses a different partitioner than most other nodes in its cluster.',
+  description: 'Reports a node that uses a different partitioner than the other nodes in its cluster.',
   rationale: joinSentences(
     'The node will never join the cluster, because Cassandra ignores gossip from nodes with a different partitioner.',
     'The partitioner decides where each row is stored, so all nodes must use the same one.',
@@ -33,25 +33,25 @@ partitioner: RandomPartitioner
 `,
   valid: '#- cluster: 1x3',
   *check(cluster) {
-    const [majority, ...otherGroups] = groupNodesByValue(cluster.nodes, node => node.partitioner)
-    if (!majority) return
-    const reference = majority.nodes[0]!
+    const [right, ...otherGroups] = rankValues(cluster, 'partitioner', node => node.partitioner).sides
+    if (!right) return
+    const reference = right.nodes[0]!
     for (const group of otherGroups)
       for (const { node, span } of group.nodes)
         yield {
           span: span ?? node.span,
-          headline: text`Node ${node} uses ${group.value}, but the other nodes use ${majority.value}`,
+          headline: text`Node ${node} uses ${group.value}, but the other nodes use ${right.value}`,
           detail: text`They will ignore its gossip, so ${node} will never join the cluster.`,
-          help: `Set partitioner to ${majority.value}`,
-          changesStored: [{ nodes: [node], property: 'partitioner', value: majority.value }],
-          related: reference.span ? [{ span: reference.span, message: `uses ${majority.value}` }] : [],
+          help: `Set partitioner to ${right.value}`,
+          changesStored: [{ nodes: [node], property: 'partitioner', value: right.value }],
+          related: reference.span ? [{ span: reference.span, message: `uses ${right.value}` }] : [],
           entities: [nodeSettingEntity(node, 'partitioner')],
           relatedEntities: [node],
           fixes: () =>
             span && reference.span
               ? [
                   {
-                    title: `Set partitioner to ${majority.value}`,
+                    title: `Set partitioner to ${right.value}`,
                     safe: false,
                     edits: [{ span, newText: getSpanText(reference.span) }],
                   },

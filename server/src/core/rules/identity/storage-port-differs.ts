@@ -3,10 +3,10 @@
 import { listSeriesBefore } from '../../catalog/cassandra-version.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
+import { rankValues } from '../../model/cluster/rank-values.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getInternodeEncryption } from '../../model/node/encryption.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
-import { groupNodesByValue } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 
@@ -46,13 +46,13 @@ storage_port: 7010
   *check(cluster) {
     const encrypted = cluster.nodes.some(node => (knownValue(getInternodeEncryption(node)) ?? 'none') !== 'none')
     for (const name of ['storage_port', ...(encrypted ? ['ssl_storage_port'] : [])]) {
-      const [majority, ...otherGroups] = groupNodesByValue(cluster.nodes, node => getNumberSetting(node, name))
-      if (!majority) continue
+      const [right, ...otherGroups] = rankValues(cluster, name, node => getNumberSetting(node, name)).sides
+      if (!right) continue
       for (const group of otherGroups)
         for (const { node, span } of group.nodes)
           yield {
             span: span ?? node.span,
-            headline: text`Node ${node} has ${name} ${group.value}, but the other nodes have ${majority.value}`,
+            headline: text`Node ${node} has ${name} ${group.value}, but the other nodes have ${right.value}`,
             detail:
               'Cassandra 3.x assumes that all nodes use the same port, so nodes with different ports will not connect.',
             help: 'Use the same port on all nodes',

@@ -7,6 +7,7 @@ import { claimedDatacenterEntity, claimedRackEntity, type Entity, nodeSettingEnt
 import type { Node } from '../../model/node/node.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
 import { readObservedValues } from '../../model/node/stored-values.ts'
+import { generalDecommissionAdvice } from '../../simulation/recovery/leaving-nodes.ts'
 import { getSpanText } from '../../source/span.ts'
 import { defineRule, type FindingEffect, type Fix, type ViolationText } from '../rule.ts'
 import { appendLines, replaceSpan } from '../shared/line-edits.ts'
@@ -42,6 +43,7 @@ export default defineRule({
       'If you need another datacenter, rack or number of tokens, decommission the node.',
       'Then add it again as a new, empty node.',
     ),
+    generalDecommissionAdvice,
     'Do not force a node to start in another rack or datacenter, because Cassandra will not move the data.',
   ),
   errorMessages: [

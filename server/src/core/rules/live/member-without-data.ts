@@ -8,6 +8,7 @@ import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { listOwnershipOutputs, maxSystemBytes, sumOwnership } from '../../model/observed/derived-replication.ts'
 import { isSettingsOutput } from '../../model/observed/identity-keys.ts'
 import { findKeyspaceListProblem } from '../../model/observed/keyspace-evidence.ts'
+import { generalDecommissionAdvice } from '../../simulation/recovery/leaving-nodes.ts'
 import type { ClusterOutput, NodeRecord } from '../../syntax/saved-output/saved-output.ts'
 import { defineRule } from '../rule.ts'
 
@@ -43,9 +44,10 @@ export default defineRule({
     bulletList(
       'If a volume is missing, stop the node and mount it.',
       'If the node replaced or lost its own data, run a full repair on it.',
-      'If it is an additional node, decommission it, and add it again with `foretell plan add-node --dc DATACENTER --new NAME=ADDRESS,RACK`.',
+      'If it is an additional node, run a full repair on it too. That cannot restore a keyspace at RF 1: then decommission the node, and add it again with `foretell plan add-node --dc DATACENTER --new NAME=ADDRESS,RACK`.',
       'If the datacenter is new, finish `foretell plan add-datacenter --dc DATACENTER --new NAME=ADDRESS,RACK`.',
     ),
+    generalDecommissionAdvice,
   ),
   sources: ['Cassandra: StorageService.shouldBootstrap'],
   invalid: `

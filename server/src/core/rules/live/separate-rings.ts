@@ -29,8 +29,9 @@ export default defineRule({
       'It would become responsible for rows that it does not have.',
     ),
     numberedList(
+      'Find out which ring your clients use. That is the main cluster. If they use both, or you cannot tell, stop here.',
       'Back up the data of the separate node.',
-      'Delete the data on that node.',
+      'If `nodetool status` in the main cluster does not list the node, stop it and delete its data. Do so for its whole ring.',
       'Give all nodes the same seed list, without the separate node.',
       'Check that all nodes reach each other on the storage port.',
       'Let the separate node join the main cluster as a new node.',

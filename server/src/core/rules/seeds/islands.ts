@@ -4,8 +4,8 @@ import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/mes
 import { text } from '../../format/text.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { chooseCommonSeeds } from '../../model/cluster/common-seeds.ts'
-import { listSeedGroups } from '../../model/cluster/seed-groups.ts'
-import { getResolvedSeedMap, getSeedNodes, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
+import { findIslands } from '../../model/cluster/seed-groups.ts'
+import { getResolvedSeedMap, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { findSeedsScalar } from '../../model/node/identity-settings.ts'
 import { broadcastsLoopback, hasOnlyLoopbackSeeds } from '../../model/node/loopback-seeds.ts'
@@ -93,22 +93,16 @@ seed_provider:
   ],
   valid: '#- cluster: 2x3',
   *check(cluster) {
-    const seedMap = getResolvedSeedMap(cluster)
     const stranded = findNodesWithDefaultSeed(cluster)
     if (stranded.length > 0) {
       yield reportDefaultSeed(cluster, stranded)
       return
     }
-    // A node made from a template may have seeds in both groups.
-    if (!seedMap.isComplete || cluster.nodes.length < 2 || cluster.templates.length > 0) return
-    const groups = listSeedGroups(cluster)
-    if (
-      groups.length < 2 ||
-      groups.some(group => group.every(node => getSeedNodes(seedMap.editableLists.get(node)!).size === 0))
-    )
-      return
-    const [largest, ...others] = groups
-    const reference = largest![0]!
+    const islands = findIslands(cluster)
+    if (!islands) return
+    const { sides, isTie } = islands
+    const [main, ...others] = sides.map(({ members }) => members)
+    const reference = main![0]!
     for (const group of others)
       yield {
         span: findFactSpan(group[0]!.seeds) ?? group[0]!.span,
@@ -121,7 +115,11 @@ seed_provider:
         effect: 'never-works',
         entities: [cluster],
         relatedEntities: [...group, ...group.flatMap(listContainerSeedSetting)],
-        fixes: () => buildAdoptionFix(group, largest!) ?? buildCommonSeedsFix(cluster, cluster.nodes),
+        fixes: () => {
+          const adopts = sharesDatacenters(group, main!) && (!isTie || main!.length > 1)
+          const common = adopts ? [] : buildCommonSeedsFix(cluster, cluster.nodes)
+          return common.length > 0 ? common : buildAdoptionFix(group, main!)
+        },
       }
   },
   *checkTemplate(template) {
@@ -182,11 +180,14 @@ function reportDefaultSeed(cluster: Cluster, nodes: readonly Node[]): Violation 
 }
 
 /** A node must not stay a seed in a datacenter that has others, or it would join without its data. */
-function buildAdoptionFix(group: readonly Node[], largest: readonly Node[]): readonly Fix[] | undefined {
+function sharesDatacenters(group: readonly Node[], main: readonly Node[]): boolean {
   const getDatacenter = ({ location }: Node) => knownValue(location.datacenter)
-  const datacenters = new Set(largest.map(getDatacenter))
-  if (largest.length < 2 || !group.every(node => datacenters.has(getDatacenter(node)))) return undefined
-  const seeds = knownValue(largest[0]!.seeds)!.map(({ value }) => value.text)
+  const datacenters = new Set(main.map(getDatacenter))
+  return group.every(node => datacenters.has(getDatacenter(node)))
+}
+
+function buildAdoptionFix(group: readonly Node[], main: readonly Node[]): readonly Fix[] {
+  const seeds = knownValue(main[0]!.seeds)!.map(({ value }) => value.text)
   return [{ title: msg`Use ${seeds} as seeds on ${group}`, safe: false, edits: rewriteSeedLists(group, () => seeds) }]
 }
 

@@ -119,9 +119,21 @@ function reportSelfSeeded(cluster: Cluster, nodes: readonly Node[]): Violation {
     relatedEntities: nodes.flatMap(node => [node, nodeSettingEntity(node, 'seed_provider')]),
     fixes: () => {
       const seeds = chooseCommonSeeds(cluster)
-      const edits = seeds.length === 0 ? [] : rewriteSeedLists(cluster.nodes, () => seeds)
+      if (seeds.length === 0) return [buildRemovalFix(cluster, nodes)]
+      const edits = rewriteSeedLists(cluster.nodes, () => seeds)
       return edits.length > 0 ? [{ title: msg`Use ${seeds} as seeds on all nodes`, safe: false, edits }] : []
     },
+  }
+}
+
+function buildRemovalFix(cluster: Cluster, nodes: readonly Node[]): Fix {
+  const { editableLists } = getResolvedSeedMap(cluster)
+  const listOthers = (node: Node) =>
+    editableLists.get(node)!.flatMap(({ entry, target }) => (target === node ? [] : entry.value.text))
+  return {
+    title: msg`Take ${nodes} out of [its own seed list|their own seed lists]`,
+    safe: false,
+    edits: nodes.flatMap(node => rewriteSeedLists([node], () => listOthers(node))),
   }
 }
 

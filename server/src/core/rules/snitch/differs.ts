@@ -2,8 +2,8 @@
 
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
+import { rankValues } from '../../model/cluster/rank-values.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
-import { groupNodesByValue } from '../../model/node/value-groups.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByEntrypointBypassed } from '../shared/supersessions.ts'
 
@@ -14,7 +14,7 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'nodes of one cluster with different snitches',
-  description: 'Reports nodes whose snitch differs from the most common snitch in the cluster.',
+  description: 'Reports nodes whose snitch differs from that of the other nodes in the cluster.',
   rationale: joinSentences(
     'Nodes with different snitches may look for the same data on different replicas.',
     'The snitch tells a node the datacenter and rack of every other node, and two snitches may disagree.',
@@ -36,18 +36,18 @@ endpoint_snitch: RackInferringSnitch
 `,
   valid: '#- cluster: 1x3',
   *check(cluster) {
-    const [majority, ...minorities] = groupNodesByValue(cluster.nodes, node => node.snitch)
-    const reference = majority?.nodes[0]
-    for (const minority of minorities) {
-      const [outlier, ...rest] = minority.nodes
-      const nodes = minority.nodes.map(({ node }) => node)
+    const [right, ...otherGroups] = rankValues(cluster, 'endpoint_snitch', node => node.snitch).sides
+    const reference = right?.nodes[0]
+    for (const group of otherGroups) {
+      const [outlier, ...rest] = group.nodes
+      const nodes = group.nodes.map(({ node }) => node)
       yield {
         span: outlier!.span ?? outlier!.node.span,
-        headline: text`[Node|Nodes] ${nodes} [uses|use] ${minority.value}, but ${minorities.length === 1 ? 'the other' : 'other'} nodes use ${majority!.value}`,
+        headline: text`[Node|Nodes] ${nodes} [uses|use] ${group.value}, but ${otherGroups.length === 1 ? 'the other' : 'other'} nodes use ${right!.value}`,
         detail: 'The nodes may disagree about which replicas hold the data.',
         help: 'Use the same snitch on all nodes, keeping the datacenter and rack names of nodes with data',
         related: [
-          ...(reference?.span ? [{ span: reference.span, message: msg`${majority!.value} is set here` }] : []),
+          ...(reference?.span ? [{ span: reference.span, message: msg`${right!.value} is set here` }] : []),
           ...rest
             .slice(0, 20)
             .map(({ node, span }) => ({ span: span ?? node.span, message: msg`same snitch on node ${node}` })),

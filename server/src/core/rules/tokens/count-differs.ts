@@ -3,8 +3,8 @@
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { formatDecimal } from '../../format/text-format.ts'
+import { rankValues } from '../../model/cluster/rank-values.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
-import { groupNodesByValue } from '../../model/node/value-groups.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByOutOfRange } from '../shared/supersessions.ts'
 
@@ -15,7 +15,7 @@ export default defineRule({
   certainty: 'advice',
   versions: 'all',
   title: 'nodes of one datacenter with different num_tokens',
-  description: 'Reports a node whose num_tokens differs from the most common value in its datacenter.',
+  description: 'Reports a node whose num_tokens differs from that of the other nodes in its datacenter.',
   rationale: joinSentences(
     'Data and requests are spread unevenly.',
     'A node with four times as many tokens gets about four times as much data and four times as many requests.',
@@ -36,23 +36,24 @@ num_tokens: 64
   valid: '#- cluster: 1x3',
   *check(datacenter) {
     if (datacenter.config?.state !== undefined || datacenter.nodes.some(node => node.config.state !== undefined)) return
-    const [majority, ...minorities] = groupNodesByValue(datacenter.nodes, node => node.tokenCount)
-    if (!majority) return
-    const reference = majority.nodes[0]!
-    for (const minority of minorities)
-      for (const { node, span } of minority.nodes) {
-        const ratio = minority.value / majority.value
+    const { cluster, nodes } = datacenter
+    const [right, ...otherGroups] = rankValues(cluster, 'num_tokens', node => node.tokenCount, nodes).sides
+    if (!right) return
+    const reference = right.nodes[0]!
+    for (const group of otherGroups)
+      for (const { node, span } of group.nodes) {
+        const ratio = group.value / right.value
         yield {
           span: span ?? node.span,
-          headline: text`Node ${node} has ${minority.value} [token|tokens], but ${majority.nodes.map(member => member.node)} [has|have] ${majority.value}`,
+          headline: text`Node ${node} has ${group.value} [token|tokens], but ${right.nodes.map(member => member.node)} [has|have] ${right.value}`,
           detail: joinTexts(
             text`Node ${node} gets about ${ratio < 0.1 ? `1/${Math.round(1 / ratio)}` : `${formatDecimal(ratio)} times`} as much data.`,
             'A node that has joined cannot change num_tokens.',
           ),
-          help: `Set num_tokens to ${majority.value}`,
-          changesStored: [{ nodes: [node], property: 'num_tokens', value: String(majority.value) }],
+          help: `Set num_tokens to ${right.value}`,
+          changesStored: [{ nodes: [node], property: 'num_tokens', value: String(right.value) }],
           related: reference.span
-            ? [{ span: reference.span, message: `num_tokens is ${majority.value} on node ${reference.node.name}` }]
+            ? [{ span: reference.span, message: `num_tokens is ${right.value} on node ${reference.node.name}` }]
             : [],
           entities: [nodeSettingEntity(node, 'num_tokens')],
           relatedEntities: [node, datacenter],

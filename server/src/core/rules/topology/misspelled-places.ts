@@ -3,8 +3,10 @@
 import { groupBy } from '../../collections/group-by.ts'
 import { sumBy, unique } from '../../collections/lists.ts'
 import type { Cluster, Datacenter, Rack } from '../../model/cluster/cluster.ts'
+import { isDatacenterInUse } from '../../model/cluster/rank-values.ts'
 import { findNodeSubnet } from '../../model/node/node-subnet.ts'
 import { isTypoOf, splitName } from '../../strings/closest-name.ts'
+import { compareAscending } from '../../strings/compare-strings.ts'
 
 type Place = Datacenter | Rack
 
@@ -14,14 +16,8 @@ interface MisspelledPlace {
 }
 
 export function* findMisspelledPlaces(cluster: Cluster): Generator<MisspelledPlace> {
-  const { datacenters, keyspaces, config } = cluster
-  const isUsed = (name: string) =>
-    config.datacenters.has(name) ||
-    keyspaces.some(
-      ({ replication }) =>
-        replication.kind === 'network-topology' &&
-        replication.factors.some(({ datacenter }) => datacenter.value === name),
-    )
+  const { datacenters } = cluster
+  const isUsed = (name: string) => isDatacenterInUse(cluster, name)
   for (const typo of findTypos(datacenters, countNodesByStem(datacenters), isUsed))
     if (!isInOtherSubnet(typo)) yield typo
   const countNodes = countNodesByStem(datacenters.flatMap(({ racks }) => racks))
@@ -44,7 +40,9 @@ function* findTypos(
         isTypoOf(place.name, other.name),
     )
     // `us-est-1` is as close to `us-east-1` as to `us-west-1`. The smaller one is missing a node.
-    const [intended] = candidates.sort((a, b) => a.nodes.length - b.nodes.length)
+    const [intended] = candidates.sort(
+      (a, b) => a.nodes.length - b.nodes.length || compareAscending<string>(a.name, b.name),
+    )
     if (intended && !isUsed(place.name) && !differsInSeparators(place, intended)) yield { place, intended }
   }
 }

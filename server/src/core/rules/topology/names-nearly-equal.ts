@@ -4,9 +4,11 @@
  * Cassandra compares names exactly, so each spelling is a separate datacenter or rack.
  */
 
+import { groupBy } from '../../collections/group-by.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import type { Cluster, Datacenter, Rack } from '../../model/cluster/cluster.ts'
+import { rankValues } from '../../model/cluster/rank-values.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { type Fact, knownValue } from '../../source/fact.ts'
@@ -52,11 +54,13 @@ rack=r3
   valid: '#- cluster: 1x3',
   *check(cluster) {
     yield* checkSpellings(
+      cluster,
       { nodes: cluster.nodes, kind: 'datacenter', entities: cluster.datacenters },
       node => node.location.datacenter,
     )
     for (const datacenter of cluster.datacenters)
       yield* checkSpellings(
+        cluster,
         { nodes: datacenter.nodes, kind: 'rack', entities: datacenter.racks, parent: datacenter },
         node => node.location.rack,
       )
@@ -74,32 +78,16 @@ interface NameScope {
 
 type NameGetter = (node: Node) => Fact<string>
 
-function* checkSpellings(scope: NameScope, getName: NameGetter): Generator<Violation> {
-  for (const spellings of groupSpellings(scope.nodes, getName)) {
-    const [majority, ...minorities] = [...spellings].sort((a, b) => b[1].length - a[1].length)
-    for (const [name, outliers] of minorities)
-      for (const node of outliers)
-        yield reportVariant(scope, node, getName, { name, expected: majority![0], reference: majority![1][0]! })
+function* checkSpellings(cluster: Cluster, scope: NameScope, getName: NameGetter): Generator<Violation> {
+  const byName = groupBy(scope.nodes, node => knownValue(getName(node)) ?? '')
+  for (const spellings of groupBy([...byName.keys()], normalizeName).values()) {
+    if (spellings.length < 2) continue
+    const nodes = spellings.flatMap(name => byName.get(name)!)
+    const [right, ...others] = rankValues(cluster, scope.kind, getName, nodes).sides
+    for (const { value: name, members } of others)
+      for (const node of members)
+        yield reportVariant(scope, node, getName, { name, expected: right!.value, reference: right!.members[0]! })
   }
-}
-
-/** Groups the names that differ only in spelling. Each group maps a spelling to its nodes. */
-function groupSpellings(nodes: readonly Node[], getName: NameGetter): readonly ReadonlyMap<string, readonly Node[]>[] {
-  const groups = new Map<string, Map<string, Node[]>>()
-  const nodesByName = new Map<string, Node[]>()
-  for (const node of nodes) {
-    const name = knownValue(getName(node))
-    if (name === undefined) continue
-    const existing = nodesByName.get(name)
-    if (existing) {
-      existing.push(node)
-      continue
-    }
-    const members = [node]
-    nodesByName.set(name, members)
-    groups.set(normalizeName(name), (groups.get(normalizeName(name)) ?? new Map<string, Node[]>()).set(name, members))
-  }
-  return [...groups.values()].filter(({ size }) => size > 1)
 }
 
 /** A typo supersedes nothing, because it is only a suspicion. What follows from it is folded under it. */

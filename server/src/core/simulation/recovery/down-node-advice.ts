@@ -109,48 +109,7 @@ export function adviseOnNodes(cluster: Cluster, isLost: (node: Node) => boolean)
   return adviseOnDownNodes(scenario, addDownNodes(scenario, { ...noFailure, hosts }), { nodes: all.filter(isLost) })
 }
 
-export interface FreshStart {
-  /** A `member` may have joined the cluster's ring, and so may a `stopped` node. One that is `apart` cannot have. */
-  readonly place: 'member' | 'stopped' | 'apart'
-  /** Some node is in its own seed list, so it would join without its data. */
-  readonly isSeed: boolean
-  /** All the nodes that have the mistake, which may together hold the only copy of some data. */
-  readonly affected?: readonly Node[]
-}
-
-const firstSteps: { readonly [P in FreshStart['place']]: string } = {
-  member: 'remove it from the ring if it has joined (`nodetool decommission`), stop it',
-  stopped: 'remove it from the ring if it has joined (`nodetool removenode HOST_ID` on another node)',
-  apart: 'back up any rows that clients wrote to it, stop it',
-}
-
-/**
- * Says how nodes that have stored a mistake start over with the corrected files, worded to follow a comma. Without
- * `nodes`, the advice holds for any one node.
- */
-export function adviseOnFreshStart(
-  cluster: Cluster,
-  nodes: readonly Node[],
-  { place, isSeed, affected = nodes }: FreshStart,
-): string {
-  const names = new Set(affected.map(({ name }) => name))
-  const { copies, keyspacesAtRisk } =
-    names.size > 0 ? adviseOnNodes(cluster, ({ name }) => names.has(name)) : adviseOnDownNodes(buildScenario(cluster))
-  if (copies === 'only-here') {
-    const data = describeData(keyspacesAtRisk)
-    return `keep ${nodes.length > 1 ? 'their' : 'its'} data and leave ${nodes.length > 1 ? 'them' : 'it'} as ${nodes.length > 1 ? 'they' : 'it'} last ran, because ${data} may have no other copy`
-  }
-  const steps = [
-    place !== 'apart' && copies === 'unverified' && 'check that other nodes have replicas of every keyspace',
-    firstSteps[place],
-    'empty its data, commitlog and hints directories',
-    isSeed && 'take it out of its own seed list until it has joined',
-    'and start it again with the corrected files',
-  ]
-  return `${nodes.length > 1 ? 'take one node at a time: ' : ''}${steps.filter(Boolean).join(', ')}`
-}
-
-function describeData(keyspaces: readonly string[]): string {
+export function describeData(keyspaces: readonly string[]): string {
   const names = keyspaces.filter(name => name !== assumedKeyspaceName)
   return names.length > 0 ? msg`part of [keyspace|keyspaces] ${names}` : 'some data'
 }

@@ -8,6 +8,7 @@ import { addToGroup, groupBy } from '../../collections/group-by.ts'
 import { keepBest, unique } from '../../collections/lists.ts'
 import { formatIpPrefix, prefixContains, toIpPrefix } from '../../ip/ip-network.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
+import { isRightNode } from '../../model/cluster/rank-values.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import type { Mesh, MeshInterface } from '../../model/mesh/mesh.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -40,7 +41,7 @@ export type ComparedFiles = 'all' | 'rackdc'
 
 /** Lists the odd lines of a cluster, the best evidence first. */
 export const listOddNodeLines = memoizeByKey((cluster: Cluster, files: ComparedFiles): readonly OddLine[] => [
-  ...compareNodesOnce(cluster, files),
+  ...compareNodesOnce(cluster, files).filter(({ host, key }) => !isRightNode(cluster, host, key)),
   ...cluster.keyspaces.flatMap(compareFactors),
 ])
 

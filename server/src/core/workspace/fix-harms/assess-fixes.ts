@@ -13,19 +13,19 @@ import type { Fix } from '../../rules/rule.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { type ErrorLines, indexErrorLines } from './copied-errors.ts'
-import { listEditedNodes, type NodeSources } from './edited-nodes.ts'
-import { assessStoredValue, listNodeHarms, type NodeHarmContext } from './node-harms.ts'
+import { listEditedNodes, mayChangeIdentity, type NodeSources } from './edited-nodes.ts'
+import { assessLateBootstrap, assessStoredValue, listNodeHarms, type NodeHarmContext } from './node-harms.ts'
 import { listRunHarms, listScriptHarms } from './script-harms.ts'
 
 export interface HarmContext extends Pick<NodeHarmContext, 'findDeployed'> {
   readonly snapshot: NodeSources & Pick<Snapshot, 'joins' | 'configs' | 'getFallbackVersion'>
   readonly names: EntityResolver
   readonly errorLines: ErrorLines
-  /** Counts the places in the file of a finding that its rule reports. */
-  readonly countAlike: (finding: RawFinding) => number
+  /** Checks whether the fix may change the identity of a node, and its rule has too many such fixes in the file. */
+  readonly isCrowded: (finding: RawFinding) => boolean
 }
 
-/** Each fix parses cassandra.yaml again. With more findings of one rule in it, only the fixes state conditions. */
+/** Each such fix parses cassandra.yaml again. With more of one rule in it, their helps get a general condition. */
 const maxAssessedHelps = 50
 
 /** `findings` are all that the rules report on the snapshot. */
@@ -36,10 +36,19 @@ export function createHarmContext(
 ): HarmContext {
   const getKey = ({ rule, span }: RawFinding): string => `${rule} ${span.file.path}`
   const getAlike = lazy(() => groupBy(findings, getKey))
-  const countPlaces = memoize((alike: readonly RawFinding[]) => new Set(alike.map(({ span }) => span.start)).size)
-  const countAlike = (finding: RawFinding): number => countPlaces(getAlike().get(getKey(finding)) ?? [])
-  return { snapshot, names, errorLines: indexErrorLines(findings, names), countAlike }
+  const countPlaces = memoize(
+    (alike: readonly RawFinding[]) =>
+      new Set(alike.filter(finding => needsParsing(finding, names)).map(({ span }) => span.start)).size,
+  )
+  const isCrowded = (finding: RawFinding): boolean => {
+    const alike = getAlike().get(getKey(finding)) ?? []
+    return alike.length > maxAssessedHelps && countPlaces(alike) > maxAssessedHelps && needsParsing(finding, names)
+  }
+  return { snapshot, names, errorLines: indexErrorLines(findings, names), isCrowded }
 }
+
+const needsParsing = (finding: RawFinding, names: EntityResolver): boolean =>
+  finding.fixes(names)[0]?.edits.some(mayChangeIdentity) ?? false
 
 const toNodeContext = ({ names, findDeployed }: HarmContext): NodeHarmContext => ({
   findCluster: names.findCluster,
@@ -82,9 +91,9 @@ function addHarms(finding: RawFinding, context: HarmContext): RawFinding {
   const listAdviceHarms = (): readonly FixHarm[] => {
     if (finding.newName) return listRunHarms(finding.span.file)
     const kind = context.snapshot.joins.getKind(finding.span.file)
-    const isCrowded = kind === 'cassandra-yaml' && context.countAlike(finding) > maxAssessedHelps
+    if (kind === 'cassandra-yaml' && context.isCrowded(finding)) return [{ kind: 'may-change-identity' }]
     // No fix of a tunnel has a condition, and those of a large mesh take long to compute.
-    const [first] = kind === 'wireguard' || isCrowded ? [] : getFixes()
+    const [first] = kind === 'wireguard' ? [] : getFixes()
     if (first) return first.harms ?? []
     return finding.changesStored?.flatMap(change => assessStoredValue(change, toNodeContext(context))) ?? []
   }
@@ -99,6 +108,7 @@ export function isPossibleAfter(
 ): boolean {
   if (harm.kind === 'edits-migration') return base.findFile(harm.path) !== undefined
   if (harm.kind === 'changes-stored-value') return assessStoredValue(harm, toNodeContext(context)).length > 0
+  if (harm.kind === 'bootstraps-late') return assessLateBootstrap(harm.nodes[0]!, toNodeContext(context)).length > 0
   if (harm.kind !== 'joins-rings' || harm.isCertain) return true
   const [member, ...nodes] = [harm.member, ...harm.nodes].map(node => context.findDeployed?.(node))
   const ring = base.clusters.flatMap(listSeedGroups).find(group => member && group.includes(member))

@@ -1,19 +1,26 @@
 /** The words for what a fix can harm. No rule has its own. */
 
+import type { SavedStateProperty } from '../../catalog/saved-state.ts'
 import { unique } from '../../collections/lists.ts'
 import { omitUndefined } from '../../collections/omit-undefined.ts'
 import type { RawFinding } from '../../findings/finding.ts'
 import { msg } from '../../format/message-template.ts'
 import { namePlan, text, type Wording } from '../../format/text.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
+import { judgeCorrection } from '../../model/cluster/rank-values.ts'
 import { isOwnSeed } from '../../model/cluster/seed-map.ts'
 import { findMigrationName } from '../../model/keyspace/migration-name.ts'
 import { describeResidency } from '../../model/keyspace/residency.ts'
 import type { Node } from '../../model/node/node.ts'
-import { type StoredProperty, storedValueReaders } from '../../model/node/stored-values.ts'
+import type { StoredProperty } from '../../model/node/stored-values.ts'
 import type { FixHarm } from '../../rules/fix-harm.ts'
 import { describeChecksumUpdate } from '../../rules/shared/migration-tools.ts'
-import { adviseOnFreshStart, type FreshStart } from '../../simulation/recovery/down-node-advice.ts'
+import {
+  adviseOnFreshStart,
+  adviseOnMissingData,
+  type FreshStart,
+  undecidedAdvice,
+} from '../../simulation/recovery/fresh-start-advice.ts'
 import { knownValue } from '../../source/fact.ts'
 
 export interface HarmWording {
@@ -37,7 +44,7 @@ export function describeHarms(harms: readonly [FixHarm, ...FixHarm[]]): HarmWord
     case 'changes-stored-value':
       return describeStoredValues(harms as readonly HarmOf<'changes-stored-value'>[], nodes)
     case 'joins-rings':
-      return describeJoin(harm, nodes)
+      return describeJoin(harms as readonly HarmOf<'joins-rings'>[], nodes)
     case 'makes-seed':
       return {
         condition: msg`${nodes} [has|have] joined the ring, or the cluster is new`,
@@ -46,6 +53,15 @@ export function describeHarms(harms: readonly [FixHarm, ...FixHarm[]]): HarmWord
       }
     case 'skips-bootstrap':
       return { condition: 'all non-system keyspaces use NetworkTopologyStrategy' }
+    case 'bootstraps-late':
+      return {
+        effect: 'streams no data to a node that has joined',
+        otherwise: () =>
+          msg`If ${nodes.length > 1 && 'one of '}${nodes} has already joined without its data, ${adviseOnMissingData(harm.cluster!, nodes)}`,
+        standsAlone: true,
+      }
+    case 'may-change-identity':
+      return { condition: 'the node last ran with the resulting settings, or its data directory is empty' }
     case 'moves-replicas':
       return describeMove(harm)
     case 'breaks-residency':
@@ -64,9 +80,12 @@ export function describeHarms(harms: readonly [FixHarm, ...FixHarm[]]): HarmWord
 
 function describeMove({ keyspace, changesStrategy, hasPlan, datacenter, rf }: HarmOf<'moves-replicas'>): HarmWording {
   const factor = omitUndefined({ dc: datacenter, to: rf?.toString() })
-  const plan = changesStrategy
-    ? namePlan('change-strategy', { keyspace })
-    : namePlan('change-factor', { keyspace, ...factor })
+  // An RF without a datacenter is that of SimpleStrategy, which `change-factor` refuses.
+  const staysSimple = !changesStrategy && datacenter === undefined && rf !== undefined
+  const plan =
+    changesStrategy || staysSimple
+      ? namePlan('change-strategy', { keyspace, ...(staysSimple && factor) })
+      : namePlan('change-factor', { keyspace, ...factor })
   const caution = 'Editing the map moves replicas, so do that only if it is not deployed yet, and otherwise'
   return {
     effect: 'moves replicas',
@@ -86,7 +105,7 @@ function adviseOnAppliedScript({ path }: HarmOf<'edits-migration'>, { effect, ru
 }
 
 /** Where a node is that has stored a wrong value. It can keep any other value in the table, or get it back. */
-const placesByProperty: Partial<Record<StoredProperty, FreshStart['place']>> = {
+const placesByProperty: Record<SavedStateProperty, FreshStart['place']> = {
   cluster_name: 'apart',
   partitioner: 'apart',
   num_tokens: 'member',
@@ -103,19 +122,14 @@ function describeStoredValues(harms: readonly HarmOf<'changes-stored-value'>[], 
     unique(harms.flatMap(harm => (harm[field] === undefined ? [] : formatValue(harm.property, harm[field]))))
   const [values, stored] = [listValues('value'), listValues('stored')]
   const subject = nodes.map(node => (node.counted ? node.name : 'each node'))
-  const { cluster, property, isCertain } = harms[0]!
+  const { isCertain } = harms[0]!
   const otherwise = ({ effect }: RawFinding): string | undefined => {
     // A node has not stored a value that it refuses to start with.
     if (stored.length === 0 || (effect === 'refuses' && !isCertain)) return undefined
-    const listNodesWith = (value: string | undefined) =>
-      cluster?.nodes.filter(node => String(knownValue(storedValueReaders[property](node))) === value) ?? []
-    const place = placesByProperty[property]
-    // Starting over with a value that no other node has would move the node out of its cluster or its datacenter.
-    const canStartOver = cluster && place && listNodesWith(harms[0]!.value).length > 0
-    const affected = property === 'datacenter' ? [...nodes, ...listNodesWith(harms[0]!.stored)] : nodes
-    const steps = canStartOver
-      ? adviseOnFreshStart(cluster, nodes, { place, affected, isSeed: nodes.some(node => isOwnSeed(cluster, node)) })
-      : 'keep that'
+    const alike = harms.filter(({ property, stored }) => property === harms[0]!.property && stored === harms[0]!.stored)
+    // The evidence against one value says nothing about nodes with another.
+    const isUniform = unique(alike.flatMap(harm => harm.nodes)).length === nodes.length
+    const steps = isUniform ? adviseOnStoredValue(harms[0]!, nodes) : 'keep that'
     const has = msg`${subject} [has|have] stored ${formatList(stored)}`
     return isCertain ? `Saved output shows that ${has}, so ${steps}` : `If ${has}, ${steps}`
   }
@@ -128,15 +142,40 @@ function describeStoredValues(harms: readonly HarmOf<'changes-stored-value'>[], 
   return { condition: `${formatList(subject)} last ran with ${formatList(values)}, or ${isEmpty}`, otherwise }
 }
 
-function describeJoin(
-  { cluster, member, staysSeed, isCertain }: HarmOf<'joins-rings'>,
+const hasPlace = (property: StoredProperty): property is SavedStateProperty => property in placesByProperty
+
+function adviseOnStoredValue(
+  { cluster, property, stored, value }: HarmOf<'changes-stored-value'>,
   nodes: readonly Node[],
-): HarmWording {
+): string {
+  if (!cluster || !hasPlace(property)) return 'keep that'
+  const judgment = judgeCorrection(cluster, { node: nodes[0]!, property, stored, value })
+  // Starting over with a value that no other node has would move the node out of its cluster or its datacenter.
+  if (judgment.kind !== 'proven') return judgment.kind === 'undecided' ? undecidedAdvice : 'keep that'
+  const alike =
+    property === 'datacenter' ? cluster.nodes.filter(({ location }) => knownValue(location.datacenter) === stored) : []
+  return adviseOnFreshStart(cluster, nodes, {
+    place: placesByProperty[property],
+    witness: judgment.witness,
+    affected: [...nodes, ...alike],
+    isSeed: nodes.some(node => isOwnSeed(cluster, node)),
+  })
+}
+
+function describeJoin(harms: readonly HarmOf<'joins-rings'>[], nodes: readonly Node[]): HarmWording {
+  const { cluster, member, isCertain } = harms[0]!
+  const advise = (): string =>
+    harms.every(({ isDecided }) => isDecided)
+      ? adviseOnFreshStart(cluster!, nodes, {
+          place: 'apart',
+          witness: member,
+          isSeed: harms.some(({ staysSeed }) => staysSeed),
+        })
+      : undecidedAdvice
   const isEmpty = nodes.length > 1 ? 'their data directories are empty' : 'its data directory is empty'
   const has = msg`${nodes} [has|have] formed [a ring of its own|a ring of their own]`
   return {
     condition: msg`${nodes} last ran in the ring of ${member}, or ${isEmpty}`,
-    otherwise: () =>
-      `${capitalize(isCertain ? `saved output shows that ${has}, so` : `if ${has},`)} ${adviseOnFreshStart(cluster!, nodes, { place: 'apart', isSeed: staysSeed })}`,
+    otherwise: () => `${capitalize(isCertain ? `saved output shows that ${has}, so` : `if ${has},`)} ${advise()}`,
   }
 }

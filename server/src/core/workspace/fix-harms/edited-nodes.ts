@@ -78,7 +78,7 @@ const parseAs = (parsed: NodeFile, file: SourceFile): ParsedFile =>
 const identityWords: readonly string[] = [...Object.keys(storedValueReaders), 'seed', '_provider', 'auto_bootstrap']
 
 /** Parsing cassandra.yaml for every fix would be slow, and most edit a setting that cannot matter. */
-function mayChangeIdentity({ span, newText }: TextEdit): boolean {
+export function mayChangeIdentity({ span, newText }: TextEdit): boolean {
   const { line, start, end } = findLineAt(span.file, span.start)
   if (hasIdentityWord(newText)) return true
   // A key that is appended on a new line starts a setting of its own.

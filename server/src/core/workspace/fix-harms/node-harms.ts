@@ -4,6 +4,7 @@ import { memoize } from '../../cache/memoize.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { chooseRunningNode, findWitness, rankSides } from '../../model/cluster/rank-sides.ts'
 import { listSeedGroups } from '../../model/cluster/seed-groups.ts'
 import { getResolvedSeedMap, getSeedNodes, isOwnSeed } from '../../model/cluster/seed-map.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -14,7 +15,7 @@ import {
   type StoredValue,
   storedValueReaders,
 } from '../../model/node/stored-values.ts'
-import { findRingApart, hasNotJoined } from '../../model/observed/cluster-membership.ts'
+import { findRingApart, hasNotJoined, listSavedRings } from '../../model/observed/cluster-membership.ts'
 import type { FixHarm, StoredValueChange } from '../../rules/fix-harm.ts'
 import { knownValue } from '../../source/fact.ts'
 import { isRendered, resolveOrigin } from '../../source/rendered-file.ts'
@@ -32,6 +33,8 @@ const properties = Object.keys(storedValueReaders) as readonly StoredProperty[]
 const toText = (fact: StoredValue | undefined): string | undefined =>
   fact?.kind === 'known' ? String(fact.value) : undefined
 
+const bootstraps = (node: Node): boolean | undefined => knownValue(getBooleanSetting(node, 'auto_bootstrap'))
+
 export function listNodeHarms(
   edited: readonly BeforeAfter<Node>[],
   edits: readonly TextEdit[],
@@ -41,15 +44,28 @@ export function listNodeHarms(
   const reseeded = edited.filter(
     ({ before, after }) => before.seeds.kind === 'known' && formatSeeds(before) !== formatSeeds(after),
   )
-  const bootstraps = (node: Node) => knownValue(getBooleanSetting(node, 'auto_bootstrap'))
   const skipsBootstrap = edited.some(({ before, after }) => bootstraps(before) && bootstraps(after) === false)
   return [
     ...changes.flatMap(change => assessStoredValue(change, context)),
     ...[...groupBy(reseeded, ({ before }) => context.findCluster(before))].flatMap(([cluster, pairs]) =>
       cluster ? listSeedHarms(cluster, pairs, context) : [],
     ),
+    ...edited.flatMap(({ before, after }) =>
+      bootstraps(before) === false && bootstraps(after) ? assessLateBootstrap(before, context) : [],
+    ),
     ...(skipsBootstrap ? [{ kind: 'skips-bootstrap' } as const] : []),
   ]
+}
+
+/** Gives no harm for a node that is known not to have joined, or that was deployed with files that let it bootstrap. */
+export function assessLateBootstrap(node: Node, { findCluster, findDeployed }: NodeHarmContext): readonly FixHarm[] {
+  const cluster = findCluster(node)
+  const deployed = findDeployed ? findDeployed(node) : node
+  const isDeployed =
+    deployed && bootstraps(deployed) === bootstraps(node) && formatSeeds(deployed) === formatSeeds(node)
+  return cluster && isDeployed && !hasNotJoined(cluster, node)
+    ? [{ kind: 'bootstraps-late', nodes: [node], cluster }]
+    : []
 }
 
 const formatSeeds = ({ seeds }: Node): string | undefined =>
@@ -102,8 +118,9 @@ export function assessStoredValue(change: StoredValueChange, context: NodeHarmCo
 function listSeedHarms(
   cluster: Cluster,
   pairs: readonly BeforeAfter<Node>[],
-  { findDeployed }: NodeHarmContext,
+  context: NodeHarmContext,
 ): readonly FixHarm[] {
+  const { findDeployed } = context
   const edited = new Map(pairs.map(({ before, after }) => [before, after]))
   const toEdited = (node: Node) => edited.get(node) ?? node
   const editedCluster = { ...cluster, nodes: cluster.nodes.map(toEdited) }
@@ -115,27 +132,27 @@ function listSeedHarms(
   )
   const staysSeed = (node: Node) => isOwnSeed(editedCluster, toEdited(node))
   const joined = listJoinedRings(cluster, editedCluster, toEdited)
-  const apart = [...edited.keys(), ...newSeeds].filter(node => findRingApart(cluster, node))
-  const member = cluster.nodes.find(node => node.observed?.isMember)
+  const saved = listSavedRingHarms(cluster, [...edited.keys(), ...newSeeds], staysSeed)
   return [
-    ...(apart.length > 0 && member
-      ? [
-          {
-            kind: 'joins-rings',
-            nodes: [...new Set(apart)],
-            cluster,
-            member,
-            staysSeed: apart.some(staysSeed),
-            isCertain: true,
-          } as const,
-        ]
-      : joined.filter(({ nodes }) => !findDeployed || nodes.some(findDeployed))),
+    ...(saved.length > 0 ? saved : joined.filter(({ nodes }) => !findDeployed || nodes.some(findDeployed))),
     ...[...new Set(newSeeds)].flatMap((node): readonly FixHarm[] => {
       const isCertain = hasNotJoined(cluster, node) || (findDeployed !== undefined && !findDeployed(node))
       const hasJoined = !isCertain && (node.observed?.isMember || findDeployed !== undefined)
       return hasJoined ? [] : [{ kind: 'makes-seed', nodes: [node], cluster, isCertain }]
     }),
+    ...[...edited.keys()]
+      .filter(node => joined.length === 0 && !staysSeed(node) && mayHaveJoinedAsSeed(cluster, node))
+      .flatMap(node => assessLateBootstrap(node, context)),
   ]
+}
+
+/** A seed that the others list is one of the first nodes, unless every node is added to the lists before it starts. */
+function mayHaveJoinedAsSeed(cluster: Cluster, node: Node): boolean {
+  if (!isOwnSeed(cluster, node) || knownValue(node.seeds)!.length < 2) return false
+  return (
+    getAllSeeds(cluster).size === cluster.nodes.length ||
+    cluster.nodes.every(other => other === node || !getSeeds(cluster, other).has(node))
+  )
 }
 
 const getSeeds = (cluster: Cluster, node: Node): ReadonlySet<Node> =>
@@ -154,20 +171,58 @@ function listJoinedRings(
   cluster: Cluster,
   editedCluster: Cluster,
   toEdited: (node: Node) => Node,
-): readonly (FixHarm & { readonly kind: 'joins-rings' })[] {
+): readonly RingHarm[] {
   const rings = listPossibleRings(cluster)
   if (rings.length < 2) return []
   const groups = new Map(listSeedGroups(editedCluster).flatMap(group => group.map(node => [node, group] as const)))
-  return [...groupBy(rings, ring => groups.get(toEdited(ring[0]!))).values()].flatMap(([main, ...others]) =>
-    others.flatMap(ring => {
-      const isMember = (node: Node) => node.observed?.isMember
-      const nodes = ring.filter(node => !isMember(node) || !main!.some(isMember))
+  const isMember = (node: Node) => node.observed?.isMember
+  return [...groupBy(rings, ring => groups.get(toEdited(ring[0]!))).values()].flatMap(joining => {
+    const { main, harms } = mergeRings(cluster, joining, node => isOwnSeed(editedCluster, toEdited(node)))
+    return harms.flatMap(harm => {
+      const nodes = harm.nodes.filter(node => !isMember(node) || !main.some(isMember))
       // The saved ring has these nodes, and certainly none of the others.
-      const isCertain = nodes.some(isMember) && main!.every(node => hasNotJoined(cluster, node))
-      const staysSeed = nodes.some(node => isOwnSeed(editedCluster, toEdited(node)))
-      return nodes.length > 0
-        ? { kind: 'joins-rings' as const, nodes, cluster, member: main![0]!, staysSeed, isCertain }
-        : []
+      const isCertain = nodes.some(isMember) && main.every(node => hasNotJoined(cluster, node))
+      return nodes.length > 0 ? { ...harm, nodes, isCertain } : []
+    })
+  })
+}
+
+/** If saved output shows several rings, new seeds must not lead a node out of a smaller one. */
+function listSavedRingHarms(
+  cluster: Cluster,
+  touched: readonly Node[],
+  staysSeed: (node: Node) => boolean,
+): readonly RingHarm[] {
+  const rings = listSavedRings(cluster)
+  if (rings.length < 2) return []
+  return mergeRings(cluster, rings, staysSeed).harms.flatMap(harm =>
+    harm.nodes.some(node => touched.includes(node)) ? { ...harm, isCertain: true } : [],
+  )
+}
+
+type RingHarm = Extract<FixHarm, { readonly kind: 'joins-rings' }>
+
+/** Chooses the ring to keep, and gives each other one its harm. */
+function mergeRings(
+  cluster: Cluster,
+  rings: readonly (readonly Node[])[],
+  staysSeed: (node: Node) => boolean,
+): { readonly main: readonly Node[]; readonly harms: readonly RingHarm[] } {
+  const ranking = rankSides(
+    cluster,
+    rings.map(members => ({ members })),
+  )
+  const main = ranking.sides[0]!.members
+  const member = chooseRunningNode(cluster, main)!
+  const harms = ranking.sides.slice(1).map(
+    (side): RingHarm => ({
+      kind: 'joins-rings',
+      nodes: side.members,
+      cluster,
+      member,
+      staysSeed: side.members.some(staysSeed),
+      isDecided: findWitness(cluster, ranking, side) !== undefined,
     }),
   )
+  return { main, harms }
 }

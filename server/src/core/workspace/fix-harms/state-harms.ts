@@ -48,14 +48,16 @@ function reviseHelp(finding: FindingOccurrence, harms: readonly FixHarm[]): Part
   if (harms.length === 0 || finding.plan || (finding.goal && certain.length === 0)) return undefined
   const wordings = listWordings(certain.length > 0 ? certain : harms)
   // The advice for the first harm covers the others.
-  const [otherwise] = wordings.flatMap(wording => wording.otherwise?.(finding) ?? [])
+  const advice = wordings.map(wording => wording.otherwise?.(finding))
+  const first = advice.findIndex(Boolean)
+  const otherwise = advice[first]
   const sentences = [
     ...(certain.length > 0 && otherwise
       ? []
       : [
           addCaveat(
             finding.help,
-            wordings.filter((wording, index) => index > 0 || !wording.standsAlone),
+            wordings.filter((wording, index) => index !== first || !wording.standsAlone),
           ),
         ]),
     ...(otherwise ? [renderText(otherwise, undefined, finding.span.file.isSketch)] : []),
