@@ -1,6 +1,6 @@
 /**
  * Runs real nodes on the files of a workspace, for the labs that carry out plans. Uses the loopback addresses
- * 127.0.0.41 to 127.0.0.45.
+ * 127.0.0.41 to 127.0.0.48.
  */
 
 import type { ChildProcess } from 'node:child_process'

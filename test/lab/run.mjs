@@ -10,7 +10,7 @@
  * `--new-mesh`: a mesh of `foretell new` that is reloaded and gets a node instead (new-mesh-lab.ts).
  * `--logs`: what `explain` says about the logs of real starts instead (log-lab.ts).
  * `--gate`: a rolling restart that the gate drives, under load, instead (gate-lab.ts).
- * `--fixes`: the advice for three mistakes that were deployed instead (fix-lab.ts).
+ * `--fixes`: the advice for mistakes that were deployed instead (fix-lab.ts).
  * `--checklist`: repairs that start together, and a clock that is behind, instead (checklist-lab.ts).
  * `--small` leaves out the slow link and the slowest partition.
  * `--changes`: edits and plans instead (changes-lab.ts). Signals reach it, so that it can end its nodes.
