@@ -174,10 +174,18 @@ const renderZone = (zone: string, text: string): HTMLElement =>
   renderTargetButton(`zone:${zone}`, 'zone', text, `zone ${zone}`)
 
 /** A node that saved output shows as down is no failure target, but can still be focused. */
-function renderNode({ name, address, isGateway }: ClusterMapNode, { map, labels }: SiteContext): HTMLElement {
+function renderNode(
+  { name, address, isGateway, isAssumed }: ClusterMapNode,
+  { map, labels }: SiteContext,
+): HTMLElement {
   const isDead = map.snapshot?.down.includes(name) ?? false
-  const label = [`${map.isMesh ? 'host' : 'node'} ${name}`, isGateway && 'a gateway', address !== name && address]
-  const kind = `node${isGateway ? ' passes-on' : ''}`
+  const label = [
+    `${map.isMesh ? 'host' : 'node'} ${name}`,
+    isAssumed && 'assumed',
+    isGateway && 'a gateway',
+    address !== name && address,
+  ]
+  const kind = `node${isGateway ? ' passes-on' : ''}${isAssumed ? ' assumed' : ''}`
   const button = renderTargetButton(`node:${name}`, kind, labels.get(name) ?? name, label.filter(Boolean).join(', '))
   Object.assign(button.dataset, { node: name, search: `${name} ${address}`.toLowerCase() })
   if (isDead) {

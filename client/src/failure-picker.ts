@@ -5,7 +5,13 @@ import { groupBy } from '../../server/src/core/collections/group-by.ts'
 import { formatList, pluralize } from '../../server/src/core/format/text-format.ts'
 import { formatClusterName } from '../../server/src/core/model/cluster/cluster-name.ts'
 import type { ClusterSummary } from '../../server/src/core/reports/cluster-summaries.ts'
-import { type FailureTargetItem, requestFailureTargets, requestSimulation } from './server-requests.ts'
+import type { ProductionLayout } from '../../server/src/core/reports/production-layouts.ts'
+import {
+  type FailureTargetItem,
+  requestClusterMaps,
+  requestFailureTargets,
+  requestSimulation,
+} from './server-requests.ts'
 import type { WhatIfSelection } from './what-if-panel.ts'
 
 /** A row opens the map, or puts a name into the input. */
@@ -71,9 +77,28 @@ async function answer(
   return similar.length > 0 ? similar : [{ label: `$(info) ${problem}`, alwaysShow: true }]
 }
 
-/** Returns what to open on the map, or undefined if the user cancels. With one cluster, it asks nothing. */
+/** A node for development tolerates no failure, so the question is what production looks like. */
+async function pickLayout(
+  layouts: readonly ProductionLayout[],
+  hasCluster: boolean,
+): Promise<WhatIfSelection | undefined> {
+  const rows: readonly Row[] = [
+    ...layouts.map(({ title, replication }) => ({
+      label: title,
+      description: replication,
+      opens: { lose: [], replication },
+    })),
+    ...(hasCluster ? [{ label: 'As in the files', description: 'one node', opens: { lose: [] } }] : []),
+  ]
+  const placeHolder = 'Your queries are simulated on assumed nodes. You can change the replication on the map.'
+  return (await vscode.window.showQuickPick(rows, { title: 'What does production look like?', placeHolder }))?.opens
+}
+
+/** Returns what to open on the map, or undefined if the user cancels. With one real cluster, it asks nothing. */
 export async function pickFailure(client: BaseLanguageClient): Promise<WhatIfSelection | undefined> {
   const targets = await requestFailureTargets(client)
+  const { layouts } = await requestClusterMaps(client)
+  if (layouts) return pickLayout(layouts, targets.length > 0)
   if (targets.every(({ cluster }) => cluster === targets[0]!.cluster)) return { lose: [] }
   const picker = Object.assign(vscode.window.createQuickPick<Row>(), {
     title: 'What if this fails?',

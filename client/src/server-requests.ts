@@ -65,7 +65,7 @@ export function requestWhatIf(
 
 export function requestClusterMaps(
   client: BaseLanguageClient,
-  params: SketchParams = {},
+  params: SketchParams & { readonly cluster?: string | undefined; readonly replication?: string | undefined } = {},
 ): Promise<requests.ClusterMapsResponse> {
   return client.sendRequest(clusterMapsMethod, params)
 }

@@ -136,11 +136,8 @@ async function handlePageMessage(
     case 'ready':
     case 'ask':
       return refreshPanel(server, state, true)
-    case 'lose': {
-      const { kind: _, ...selection } = message
-      state.selection = { ...selection, sketch: state.selection.sketch }
-      return refreshPanel(server, state, false)
-    }
+    case 'lose':
+      return select(server, state, message)
     case 'keep':
       return vscode.commands.executeCommand('foretell.savePastedOutput')
     case 'discard':
@@ -204,7 +201,7 @@ async function handlePageMessage(
 /**
  * Simulates the current selection and posts the result to the page. Cancels any earlier request that is still pending.
  */
-async function refreshPanel(server: LanguageServerController, state: PanelState, filesChanged: boolean): Promise<void> {
+async function refreshPanel(server: LanguageServerController, state: PanelState, mapsChanged: boolean): Promise<void> {
   state.pendingRequest?.cancel()
   const request = new vscode.CancellationTokenSource()
   state.pendingRequest = request
@@ -213,11 +210,12 @@ async function refreshPanel(server: LanguageServerController, state: PanelState,
       void state.panel?.webview.postMessage(buildHostMessage(state, phase, includeMaps, problem))
   }
   try {
-    const needsMaps = filesChanged || state.clusters.length === 0
+    const needsMaps = mapsChanged || state.clusters.length === 0
     if (needsMaps) {
       if (state.clusters.length === 0) postState('loading', true)
       await server.ensureStarted()
-      const { clusters } = await requestClusterMaps(server.client, { sketch: state.selection.sketch })
+      const { sketch, cluster, replication } = state.selection
+      const { clusters } = await requestClusterMaps(server.client, { sketch, cluster, replication })
       if (state.pendingRequest !== request) return
       state.clusters = clusters
     }
@@ -286,4 +284,16 @@ function renderPanelHtml(webview: vscode.Webview, extensionUri: vscode.Uri): str
 </head>
 <body><main aria-label="What if"></main><script src="${getAssetUri('what-if.js')}"></script></body>
 </html>`
+}
+
+/** Another replication may need other assumed nodes, and so another map. */
+function select(
+  server: LanguageServerController,
+  state: PanelState,
+  message: Extract<MessageFromWhatIfPage, { kind: 'lose' }>,
+): Promise<void> {
+  const { kind: _, ...selection } = message
+  const changesMap = selection.replication !== state.selection.replication
+  state.selection = { ...selection, sketch: state.selection.sketch }
+  return refreshPanel(server, state, changesMap)
 }

@@ -3,6 +3,8 @@
 import { describe, expect, test } from 'vitest'
 import { getCodeLenses } from '../../server/src/core/editor/code-lens.ts'
 import { getHover } from '../../server/src/core/editor/hover.ts'
+import { hasKnownNodes } from '../../server/src/core/model/cluster/cluster.ts'
+import { listSimulatedClusters } from '../../server/src/core/model/cluster/complete-cluster.ts'
 import { buildClusterMaps } from '../../server/src/core/reports/cluster-map.ts'
 import type { FailureReport } from '../../server/src/core/reports/failure-report.ts'
 import type { ResilienceReport } from '../../server/src/core/reports/resilience-report.ts'
@@ -24,10 +26,12 @@ const load = (files: Files) => createSnapshot(toSources(files))
 const listFindings = (files: Files): readonly string[] =>
   load(files).findings.map(({ severity, rule }) => `${severity} ${rule}`)
 const listSketches = (files: Files): readonly string[] =>
-  load(files).sketches.map(
-    ({ datacenters, keyspaces }) =>
-      `${keyspaces.map(({ name }) => name)} on ${datacenters.map(({ name, nodes }) => `${name}:${nodes.length}`)}`,
-  )
+  listSimulatedClusters(load(files))
+    .filter(cluster => !hasKnownNodes(cluster))
+    .map(
+      ({ datacenters, keyspaces }) =>
+        `${keyspaces.map(({ name }) => name)} on ${datacenters.map(({ name, nodes }) => `${name}:${nodes.length}`)}`,
+    )
 
 async function run(command: string, files: Files) {
   const { status, output, errorOutput } = await runCommand(command.split(' '), Object.entries(files))
@@ -69,9 +73,45 @@ describe('the sketch of a replication map', () => {
       ['a,b on x:2,y:3'],
     ],
     [
-      'other datacenters get their own',
-      { 'a.cql': create('a', "'x': 2") + create('b', "'y': 3") },
+      'other datacenters in another script get their own',
+      { 'a.cql': create('a', "'x': 2"), 'b.cql': create('b', "'y': 3") },
       ['a on x:2', 'b on y:3'],
+    ],
+    ['one script has one', { 'a.cql': create('a', "'x': 2") + create('b', "'y': 3") }, ['a,b on x:2,y:3']],
+    ['so has one history', { 'V1__a.cql': create('a', "'x': 2"), 'V2__b.cql': createSimple('b', 3) }, ['a,b on x:3']],
+    [
+      'a shared datacenter joins scripts',
+      { 'a.cql': create('a', "'x': 2"), 'b.cql': create('b', "'x': 1, 'y': 3") },
+      ['a,b on x:2,y:3'],
+    ],
+    [
+      'but not environments, which each get the common script',
+      {
+        'common.cql': create('c', "'x': 1"),
+        'prod/a.cql': create('a', "'x': 3"),
+        'staging/b.cql': create('b', "'x': 2"),
+      },
+      ['c,a on x:3', 'c,b on x:2'],
+    ],
+    [
+      'a typo is no datacenter',
+      { 'a.cql': create('a', "'bergen': 2"), 'b.cql': create('b', "'bregen': 3") },
+      ['a,b on bergen:2'],
+    ],
+    [
+      'another number is one',
+      { 'a.cql': create('a', "'north-1': 2") + create('b', "'north-2': 3") },
+      ['a,b on north-1:2,north-2:3'],
+    ],
+    ['so is a similar name in the same map', schema("'bergen': 2, 'borgen': 3"), ['fair on bergen:2,borgen:3']],
+    [
+      'an ALTER for production leaves the container',
+      {
+        'init.cql': createSimple('a', 1),
+        'live.cql': create('a', "'x': 3").replace('CREATE', 'ALTER'),
+        ...container(),
+      },
+      ['a on x:3'],
     ],
     [
       'a map without datacenters has an unnamed one',
@@ -111,7 +151,8 @@ describe('the sketch of a replication map', () => {
 
   test('its nodes are no facts', async () => {
     const { clusters, nodes, keyspaces } = load(healthy)
-    expect([clusters, nodes, keyspaces.map(({ cluster }) => cluster)]).toEqual([[], [], [undefined]])
+    expect([clusters.map(cluster => cluster.nodes), nodes]).toEqual([[[]], []])
+    expect(keyspaces.map(({ cluster }) => cluster === clusters[0])).toEqual([true])
     expect(JSON.parse((await run('nodes --format json', healthy)).output).clusters).toEqual([])
     expect(await run('check --require-complete', healthy)).toMatchObject({
       status: 0,
@@ -121,7 +162,7 @@ describe('the sketch of a replication map', () => {
 
   test('beside a container, the migrations follow their keyspace, and the check is complete', async () => {
     const files = { 'db/V1__a.cql': create('fair', "'oslo': 2"), 'db/V2__b.cql': tickets, ...container() }
-    expect(load(files).sketches[0]!.keyspaces[0]!.tables).toHaveLength(1)
+    expect(load(files).clusters[1]!.keyspaces[0]!.tables).toHaveLength(1)
     expect(listFindings(files)).toContain('warning failure/lost-with-one-node')
     expect((await run('check --require-complete', files)).status).toBe(0)
   })

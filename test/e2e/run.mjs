@@ -74,9 +74,8 @@ const { remedies, writeRfTwo } = await loadSources('test/e2e/scenarios/remedies.
 const { applications, writeApplications } = await loadSources('test/e2e/scenarios/applications.ts')
 const wireguard = await loadSources('test/e2e/scenarios/wireguard.ts')
 const { statements, writeStatements } = await loadSources('test/e2e/scenarios/statements.ts')
-const { nothingToSimulate, schemaAlone, writeSchema, writeTable } = await loadSources(
-  'test/e2e/scenarios/schema-alone.ts',
-)
+const { askAboutProduction, nothingToSimulate, oneHost, schemaAlone, writeDevelopmentSchema, writeSchema, writeTable } =
+  await loadSources('test/e2e/scenarios/schema-alone.ts')
 const panel = await loadSources('test/e2e/scenarios/panel.ts')
 const deployments = await loadSources('test/e2e/scenarios/deployments.ts')
 const fixtures = await loadSources('test/e2e/scenarios/deployment-workspaces.ts')
@@ -140,6 +139,8 @@ const scenarios = {
   'first-look-dark': firstLookIn('dark'),
   'first-look-light': { ...firstLookIn('light'), settings: inLight },
   'schema-alone': { write: writeSchema, run: schemaAlone },
+  'schema-one-host': { write: copyOf('samples/one-host'), run: oneHost },
+  'schema-production': { write: writeDevelopmentSchema, run: askAboutProduction },
   'schema-missing': { write: writeTable, run: nothingToSimulate },
   typo: { write: writeTypoWorkspace, run: typo },
   'typo-six-mistakes': { ...(await loadSources('test/e2e/scenarios/mistakes.ts')) },

@@ -51,7 +51,8 @@ const lostQuorum = readFolder('samples/lost-quorum')
 
 test('for a schema alone, the page says once that the nodes are assumed, and tries a higher RF without a plan', () => {
   const { read, click } = openPage(readFolder('samples/booking-service'), { lose: ['node:db4'] })
-  expect(read('main')[0]!.match(/The nodes are assumed/g)).toHaveLength(1)
+  expect(read('main')[0]!.match(/5 nodes are assumed/g)).toHaveLength(1)
+  expect(read('.node.assumed')).toHaveLength(5)
   expect(read('main')[0]).not.toMatch(/\d %\s*(?:unavailable|of the data)/)
   expect(read('.sentence.fail')).toHaveLength(1)
   click('Try it')

@@ -87,7 +87,9 @@ function expectUnion(first: NamedWorkspace, second: NamedWorkspace): void {
 
 describe('two workspaces side by side have the same findings as each alone', () => {
   // A service without nodes may use the cluster beside it.
-  const complete = samples.filter(({ files }) => buildSnapshot(toFixture(files)).sketches.length === 0)
+  const complete = samples.filter(({ files }) =>
+    buildSnapshot(toFixture(files)).clusters.every(({ nodes }) => nodes.length > 0),
+  )
   for (const [first, second] of share(complete.flatMap((a, i) => complete.slice(i).map(b => [a, b] as const))))
     test(`${first.name} and ${second.name}`, () => expectUnion(first, second))
 

@@ -1,8 +1,9 @@
 /**
- * Draws clusters, and removes their node files. An OK or a FAIL of the schema alone must never contradict the answer for
- * the real nodes, however many there are.
+ * Draws clusters, and removes their node files. An OK or a FAIL of the schema alone must never contradict the answer
+ * for the real nodes, however many there are.
  */
 import { expect, test } from 'vitest'
+import { completeCluster } from '../../server/src/core/model/cluster/complete-cluster.ts'
 import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
 import { buildResilienceReport } from '../../server/src/core/reports/resilience-report.ts'
 import { getOutcomeKey } from '../../server/src/core/simulation/assessment/simulated-failure.ts'
@@ -37,7 +38,7 @@ function draw(seed: number) {
 
 /** Names the same failure in either workspace: `east/1` is the second node of that datacenter. */
 function toTargets(snapshot: Snapshot, failure: readonly string[]): readonly (string | undefined)[] {
-  const { datacenters } = snapshot.clusters[0] ?? snapshot.sketches[0]!
+  const { datacenters } = completeCluster(snapshot.clusters[0]!)
   return failure.map(part => {
     if (part.includes(':')) return part
     const [site, index] = part.split('/')

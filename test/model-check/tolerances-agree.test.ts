@@ -6,6 +6,7 @@ import { expect, test } from 'vitest'
 import { settleAssertion } from '../../server/src/core/assertions/evaluate-assertion.ts'
 import type { ResilienceChange } from '../../server/src/core/changes/resilience-changes.ts'
 import { runToCompletion } from '../../server/src/core/control-flow/task.ts'
+import { completeKeyspace } from '../../server/src/core/model/cluster/complete-cluster.ts'
 import { parseAssertion } from '../../server/src/core/model/project-config/assertion.ts'
 import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
 import { summarizeKeyspaceTolerance } from '../../server/src/core/reports/keyspace-hover.ts'
@@ -114,31 +115,30 @@ test.each(seeds)('rules, the editor, plans and diff agree with the scorecard for
   expect(losses.length > 0).toBe(after === 'fails')
 })
 
-test.each(seeds)(
-  'nothing is tolerated in a partly known cluster, and the surfaces agree on what fails, for seed %i',
-  seed => {
-    const drawn = generateApplication(seed)
-    const application = { ...drawn, cluster: { ...drawn.cluster, interfaces: [] } }
-    const files = renderApplication(application).map(({ path, text }) => ({
-      path,
-      text: text.replace("seeds: '", "seeds: '10.9.9.9,"),
-    }))
-    const { snapshot, resilience, assert, node } = load(application, files)
-    const keyspace = snapshot.keyspaces.find(({ name }) => name === 'shop')!
-    const hover = unwrap(computeSingleFailureTolerance(keyspace)).levels.find(
-      row => row.level === application.level && row.clientDatacenter !== 'west',
-    )!
-    const lens = summarizeKeyspaceTolerance(keyspace)!
-    expect(lens).not.toContain('tolerates')
-    for (const { failure, result } of resilience.scorecard) {
-      expect(result, failure).not.toBe('ok')
-      expect(assert(`any 1 ${failure}`), failure).not.toBe('ok')
-      expect(hover.judge(failure)?.verdict, failure).not.toBe('survives')
-    }
-    expect(assert('any 1 node')).toBe(node)
-    expect(lens.includes('fail'), lens).toBe(node === 'fails')
-  },
-)
+test.each(seeds)('no assertion holds in a partly known cluster, and the surfaces agree, for seed %i', seed => {
+  const drawn = generateApplication(seed)
+  const application = { ...drawn, cluster: { ...drawn.cluster, interfaces: [] } }
+  const files = renderApplication(application).map(({ path, text }) => ({
+    path,
+    text: text.replace("seeds: '", "seeds: '10.9.9.9,10.9.8.8,"),
+  }))
+  const { snapshot, resilience, assert, node } = load(application, files)
+  const keyspace = completeKeyspace(snapshot.keyspaces.find(({ name }) => name === 'shop')!)
+  const hover = unwrap(computeSingleFailureTolerance(keyspace)).levels.find(
+    row => row.level === application.level && row.clientDatacenter !== 'west',
+  )!
+  const lens = summarizeKeyspaceTolerance(keyspace)!
+  const whole = load(application).resilience.scorecard
+  for (const { failure, result } of resilience.scorecard) {
+    expect(assert(`any 1 ${failure}`), failure).not.toBe('ok')
+    if (result === 'ok') expect(whole.find(row => row.failure === failure)!.result, failure).toBe('ok')
+    if (failure === 'rack' || failure === 'zone') expect(result, failure).not.toBe('ok')
+    if (failure !== 'datacenter' && result !== 'unknown')
+      expect(hover.judge(failure)?.verdict === 'survives', failure).toBe(result === 'ok')
+  }
+  expect(assert('any 1 node')).toBe(node === 'ok' ? 'unknown' : node)
+  if (node !== 'unknown') expect(lens.includes('tolerates one node'), lens).toBe(node === 'ok')
+})
 
 test.each(seeds)('the surfaces agree with brute force while nodes are down, join or leave, for seed %i', seed => {
   const state = generateClusterState(seed)

@@ -117,7 +117,9 @@ describe('nodes whose datacenter is unknown', () => {
       { ...unknownDatacenter, 'schema.cql': createKeyspace('shop', { east: 1, west: 2 }) },
       '--lose db1',
     )
-    expect(says.filter(line => line.says.includes('shop')).map(({ status }) => status)).toEqual(['UNKNOWN'])
+    expect(new Set(says.filter(line => line.says.includes('shop')).map(({ status }) => status))).toEqual(
+      new Set(['UNKNOWN']),
+    )
   })
 
   describe('next to two known datacenters', () => {

@@ -8,7 +8,7 @@ test.each([
   ['3', [3, 3]],
   ['bergen:2,oslo:5', [2, 5]],
 ])('RF 2 with the replication %s has %j nodes', (replication, sizes) => {
-  const { sketches } = createSnapshot([{ path: 'schema.cql', text: createKeyspace('fair', { bergen: 2, oslo: 2 }) }])
-  const { datacenters } = buildScenario(sketches[0]!, { replication }).cluster
+  const { clusters } = createSnapshot([{ path: 'schema.cql', text: createKeyspace('fair', { bergen: 2, oslo: 2 }) }])
+  const { datacenters } = buildScenario(clusters[0]!, { replication }).cluster
   expect(datacenters.map(({ nodes }) => nodes.length)).toEqual(sizes)
 })

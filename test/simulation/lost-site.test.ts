@@ -102,8 +102,8 @@ describe('several clusters', () => {
   })
 
   const sketches = {
-    'a/schema.cql': createKeyspace('carts', { fra: 3, ams: 3 }),
-    'b/schema.cql': createKeyspace('users', { fra: 3, oslo: 3 }),
+    'prod/schema.cql': createKeyspace('carts', { fra: 3, ams: 3 }),
+    'staging/schema.cql': createKeyspace('users', { fra: 3, oslo: 3 }),
   }
 
   test.each([[[]], [['--verbose']], [['--fail-on-outage']], [['--fail-on-outage', '--verbose']]])(
@@ -111,7 +111,7 @@ describe('several clusters', () => {
     async options => {
       const output = await run(sketches, 'simulate', '--lose', 'fra', ...options)
       expect(output.match(/requests succeed if clients in fra switch/g)).toHaveLength(2)
-      expect(output.match(/The nodes are assumed/g)).toHaveLength(1)
+      expect(output.match(/The nodes are assumed|add the files of all nodes/g)).toHaveLength(1)
     },
   )
 })

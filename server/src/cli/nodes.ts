@@ -3,6 +3,8 @@
 import { listSeriesWithSetting, listTopLevelSettings } from '../core/catalog/settings-catalog.ts'
 import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
 import { stringifyCiSafeJson } from '../core/format/escape.ts'
+import { hasKnownNodes } from '../core/model/cluster/cluster.ts'
+import { listSimulatedClusters } from '../core/model/cluster/complete-cluster.ts'
 import { renderMarkdown } from '../core/reports/document.ts'
 import { selectMeshes } from '../core/reports/mesh/select-meshes.ts'
 import { buildNodesDocument } from '../core/reports/nodes-document.ts'
@@ -36,7 +38,7 @@ export async function runNodesCommand(argv: readonly string[], host: CliHost): P
   if (format === 'json') host.write(`${stringifyCiSafeJson(report)}\n`)
   else {
     const wireguardFileCount = [...snapshot.parsed.values()].filter(({ kind }) => kind === 'wireguard').length
-    const hasSketch = snapshot.sketches.length > 0
+    const hasSketch = !listSimulatedClusters(snapshot).every(hasKnownNodes)
     const document = buildNodesDocument(report, { verbose: values.verbose, wireguardFileCount, hasSketch })
     host.write(
       format === 'markdown'

@@ -30,7 +30,7 @@ export async function runPlanCommand(argv: readonly string[], host: CliHost): Pr
     host,
   )
   const [cluster, ...otherClusters] = selectClusters(snapshot, values.cluster)
-  if (!cluster && snapshot.sketches.length > 0)
+  if (!cluster && snapshot.clusters.length > 0)
     throw new UsageError(
       'No Cassandra cluster was found. A plan needs the real nodes, so add their files or the output of `nodetool status`.',
     )

@@ -27,7 +27,9 @@ export async function runResilienceCommand(argv: readonly string[], host: CliHos
     const coverage = mapCoveragePaths(snapshot.coverage, path => host.formatPath(root, path))
     const meshBlocks = report.meshes.flatMap(mesh => buildMeshResilienceBlocks(mesh, values.verbose))
     const clusterBlocks =
-      pages.length === 0 && meshBlocks.length > 0 ? [] : buildResilienceDocument(pages, values.verbose)
+      pages.length === 0 && meshBlocks.length > 0
+        ? []
+        : buildResilienceDocument(pages, values.verbose, snapshot.clusters.length > 0)
     const document = [...clusterBlocks, ...meshBlocks, ...buildCoverageBlocks(coverage)]
     host.write(
       format === 'markdown'

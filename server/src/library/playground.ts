@@ -47,25 +47,26 @@ self.onmessage = ({ data: request }) => {
     const check = buildCheckReport(snapshot.findings, scope, toolVersion, path => path)
     self.postMessage({ sample: request.sample, check, explanation: explainPaste(request.files, snapshot) })
     if (request.lose) question = { cluster: '', lose: request.lose }
-    postAnswer(snapshot, buildClusterMaps(snapshot))
+    postAnswer(snapshot, buildClusterMaps(snapshot, question))
     return
   }
   if (!snapshot) return
+  const { replication } = question
   if (request.kind === 'lose') question = request
   else {
     smallest = findSmallestFailure(snapshot, request.request)
     question = { ...question, trial: undefined, lose: smallest.sets[0]?.map(name => `node:${name}`) ?? question.lose }
   }
-  postAnswer(snapshot)
+  postAnswer(snapshot, replication === question.replication ? undefined : buildClusterMaps(snapshot, question))
 }
 
 /** Returns the meaning and causes of a pasted error message, as Markdown. */
 function explainPaste(files: readonly File[], current: Snapshot): string | undefined {
   const text =
-    files.length === 1 && (current.clusters.length === 0 || current.parsed.get(files[0]!.path)?.kind === 'saved-output')
+    files.length === 1 && (current.nodes.length === 0 || current.parsed.get(files[0]!.path)?.kind === 'saved-output')
       ? files[0]!.text
       : ''
-  const isKnown = current.clusters.length > 0 || recognizeError(text) !== undefined
+  const isKnown = current.nodes.length > 0 || recognizeError(text) !== undefined
   const document = !isKnown ? undefined : explainText(text, createWorkspace({ today: today() }).snapshot())
   return document && renderMarkdown(document.filter(({ kind }) => kind !== 'footnote'))
 }

@@ -12,6 +12,7 @@ import { formatList, pluralize } from '../core/format/text-format.ts'
 import type { Client } from '../core/model/client/client.ts'
 import type { Cluster, Datacenter, Keyspace } from '../core/model/cluster/cluster.ts'
 import { formatClusterName } from '../core/model/cluster/cluster-name.ts'
+import { listSimulatedClusters } from '../core/model/cluster/complete-cluster.ts'
 import type { StandaloneMesh } from '../core/model/mesh/standalone-meshes.ts'
 import type { Node } from '../core/model/node/node.ts'
 import { getRunningCluster } from '../core/model/observed/running-cluster.ts'
@@ -43,7 +44,7 @@ export function buildClusterTree(
     ...snapshot.findings.flatMap(({ occurrences }) => occurrences),
     ...changeFindings,
   ])
-  const clusters = snapshot.clusters.map((cluster): ClusterTreeNode => {
+  const clusters = listSimulatedClusters(snapshot).map((cluster): ClusterTreeNode => {
     const scorecard = buildClusterScorecard(cluster, snapshot)
     const item = buildClusterItem(cluster, snapshot, { toUri, listErrors })
     return { ...item, children: [buildScorecardItem(scorecard, cluster.name), ...item.children] }
@@ -151,7 +152,7 @@ function buildClusterItem(
   return {
     kind: 'cluster',
     name: formatClusterName(cluster),
-    detail: `${isPasted ? 'pasted · ' : ''}${countDown(nodes, context)}${describeVersion(declared)} · ${pluralize(nodes.length, 'node')}`,
+    detail: `${isPasted ? 'pasted · ' : ''}${countDown(nodes, context)}${describeVersion(declared)} · ${countNodes(nodes)}`,
     ...(isPasted && { isPasted }),
     cluster,
     children: [
@@ -192,6 +193,12 @@ function buildKeyspaceItem(
   }
 }
 
+function countNodes(nodes: readonly Node[]): string {
+  const assumed = nodes.filter(({ isAssumed }) => isAssumed).length
+  if (assumed === nodes.length) return pluralize(assumed, 'assumed node')
+  return `${pluralize(nodes.length - assumed, 'node')}${assumed > 0 ? ` and ${assumed} assumed` : ''}`
+}
+
 function countDown(nodes: readonly Node[], { down }: ClusterContext): string {
   const count = nodes.filter(node => down.has(node)).length
   return count === 0 ? '' : `${count} down · `
@@ -217,7 +224,7 @@ function buildDatacenterItem(
   return {
     kind: 'datacenter',
     name,
-    detail: `${countDown(nodes, context)}${pluralize(nodes.length, 'node')}, ${pluralize(racks.length, 'rack')}`,
+    detail: `${countDown(nodes, context)}${countNodes(nodes)}${nodes.some(({ isAssumed }) => isAssumed) ? '' : `, ${pluralize(racks.length, 'rack')}`}`,
     loseId: `dc:${name}`,
     cluster,
     ...toLocationField(span, toUri),

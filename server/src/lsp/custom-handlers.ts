@@ -8,6 +8,7 @@ import type { Task } from '../core/control-flow/task.ts'
 import { findRuleById, listRuleTitles, renderRulePage } from '../core/help/rule-page.ts'
 import { buildClusterMaps } from '../core/reports/cluster-map.ts'
 import type { NamedRevision } from '../core/reports/failure-comparison.ts'
+import { listProductionLayouts } from '../core/reports/production-layouts.ts'
 import { findSmallestFailure } from '../core/reports/smallest-failure.ts'
 import { askWhatIf, type WhatIfResponse } from '../core/reports/what-if/ask-what-if.ts'
 import { addPastedOutput } from '../core/workspace/pasted-output.ts'
@@ -159,7 +160,7 @@ function registerWhatIfHandlers(connection: Connection, runner: LspRequestRunner
     (params: unknown): ClusterMapsResponse =>
       withSession<ClusterMapsResponse>('cluster maps', { clusters: [] }, session => {
         const snapshot = getRequestedSnapshot(session, params)
-        return snapshot.ok ? { clusters: buildClusterMaps(snapshot.value) } : { clusters: [], problem: snapshot.error }
+        return snapshot.ok ? handleClusterMaps(snapshot.value, params) : { clusters: [], problem: snapshot.error }
       }),
   )
   connection.onRequest(
@@ -251,4 +252,10 @@ async function applyMigration(
     edit: response.edit,
   })
   return applied ? response : { ...response, problem: 'The editor did not apply the changes.' }
+}
+
+function handleClusterMaps(snapshot: Snapshot, params: unknown): ClusterMapsResponse {
+  const [cluster, replication] = ['cluster', 'replication'].map(key => findJsonStringProperty(params, key))
+  const layouts = listProductionLayouts(snapshot)
+  return { clusters: buildClusterMaps(snapshot, { cluster, replication }), ...(layouts.length > 0 && { layouts }) }
 }

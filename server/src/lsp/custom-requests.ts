@@ -14,6 +14,7 @@ import type { PlanQuestion } from '../core/plans/plan-questions.ts'
 import type { ClusterMap } from '../core/reports/cluster-map.ts'
 import type { ClusterSummary } from '../core/reports/cluster-summaries.ts'
 import type { OutageAdvice } from '../core/reports/outage-advice.ts'
+import type { ProductionLayout } from '../core/reports/production-layouts.ts'
 import type { SmallestFailure } from '../core/reports/smallest-failure.ts'
 import type { WhatIfQuestion } from '../core/reports/what-if/ask-what-if.ts'
 import type { Coverage } from '../core/source/not-analyzed.ts'
@@ -113,6 +114,8 @@ export interface SimulateResponse {
 export type WhatIfParams = WhatIfQuestion & PastedOutputParams
 
 export interface ClusterMapsResponse {
+  /** Set if the files show only what developers run: common replications to try instead. */
+  readonly layouts?: readonly ProductionLayout[]
   readonly clusters: readonly ClusterMap[]
   /** Tells the user why `output` cannot be used, and what to paste instead. */
   readonly problem?: string

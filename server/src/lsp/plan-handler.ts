@@ -3,7 +3,7 @@
 import type { CreateFile, DeleteFile, TextDocumentEdit, WorkspaceEdit } from 'vscode-languageserver'
 import { LruCache } from '../core/cache/lru-cache.ts'
 import { escapeControlCharacters, renderMarkdownText } from '../core/format/escape.ts'
-import type { Cluster } from '../core/model/cluster/cluster.ts'
+import { type Cluster, hasKnownNodes } from '../core/model/cluster/cluster.ts'
 import { allProcedures, describeProcedure } from '../core/plans/all-procedures.ts'
 import { generatePlan } from '../core/plans/generate-plan.ts'
 import type { Plan, PlannedFileChange, PlannedStep } from '../core/plans/plan.ts'
@@ -61,10 +61,11 @@ export function handlePlanRequest(
   recentPlans: RecentPlans,
 ): PlanResponse {
   const { snapshot } = analysis
-  const cluster = snapshot.clusters.find(candidate => clusterName === undefined || candidate.name === clusterName)
+  const clusters = snapshot.clusters.filter(hasKnownNodes)
+  const cluster = clusters.find(candidate => clusterName === undefined || candidate.name === clusterName)
   const listing = {
     procedures: allProcedures.map(procedure => toProcedureItem(procedure, cluster)),
-    clusters: snapshot.clusters.map(cluster => cluster.name),
+    clusters: clusters.map(cluster => cluster.name),
     markdown: '',
   }
   const problem = findStaleProblem(analysis)

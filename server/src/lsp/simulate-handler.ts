@@ -4,7 +4,8 @@ import { sumBy } from '../core/collections/lists.ts'
 import type { Task } from '../core/control-flow/task.ts'
 import { foldConsequences } from '../core/findings/consequences.ts'
 import { escapeMarkdownText, renderMarkdownText } from '../core/format/escape.ts'
-import type { Keyspace } from '../core/model/cluster/cluster.ts'
+import { hasKnownNodes, type Keyspace } from '../core/model/cluster/cluster.ts'
+import { completeKeyspace } from '../core/model/cluster/complete-cluster.ts'
 import { summarizeCluster, summarizeMesh } from '../core/reports/cluster-summaries.ts'
 import { renderMarkdown } from '../core/reports/document.ts'
 import { compareFailureWithBase, type NamedRevision } from '../core/reports/failure-comparison.ts'
@@ -37,10 +38,10 @@ export function* handleSimulate(
   const selectedKeyspace =
     lose.length === 0 &&
     replication === undefined &&
-    [...snapshot.keyspaces, ...snapshot.sketches.flatMap(({ keyspaces }) => keyspaces)].find(
+    snapshot.keyspaces.find(
       candidate => candidate.name === keyspace && (cluster === undefined || candidate.cluster?.name === cluster),
     )
-  if (selectedKeyspace) return { markdown: renderKeyspacePage(snapshot, selectedKeyspace) }
+  if (selectedKeyspace) return { markdown: renderKeyspacePage(snapshot, completeKeyspace(selectedKeyspace)) }
   const result = yield* buildFailureReportTask(snapshot, params)
   if (!result.ok) return { problem: result.error, markdown: '' }
   const { report, pages } = result.value
@@ -72,10 +73,11 @@ function renderKeyspacePage(snapshot: Snapshot, keyspace: Keyspace): string {
 export function computeWorkspaceStatus(snapshot: Snapshot): WorkspaceStatus {
   const counts = { error: 0, warning: 0, info: 0, hint: 0 }
   for (const finding of foldConsequences(snapshot.findings)) counts[finding.severity]++
-  const versions = new Set(snapshot.clusters.map(({ version }) => `${version.series}${version.stated ? '' : '?'}`))
+  const clusters = snapshot.clusters.filter(hasKnownNodes)
+  const versions = new Set(clusters.map(({ version }) => `${version.series}${version.stated ? '' : '?'}`))
   return {
-    clusters: snapshot.clusters.length,
-    datacenters: sumBy(snapshot.clusters, cluster => cluster.datacenters.length),
+    clusters: clusters.length,
+    datacenters: sumBy(clusters, cluster => cluster.datacenters.length),
     nodes: snapshot.nodes.length,
     keyspaces: snapshot.keyspaces.length,
     files: listConfigurationPaths(snapshot).length,

@@ -1,4 +1,7 @@
-/** Folders without nodes: one with a single schema, and one whose script creates no keyspace. */
+/**
+ * Folders that lack nodes: a schema alone, one host beside it, a schema for developers, and a script without a
+ * keyspace.
+ */
 import assert from 'node:assert/strict'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -30,7 +33,7 @@ export async function schemaAlone({ editor, step, picture, status, whatIf }: Sta
   await step('the hover of the keyspace says that the nodes are assumed, and fits', async () => {
     await goTo('1:19')
     await runCommand('Show or Focus Hover')
-    await findWholeHover(page, 'The nodes are assumed')
+    await findWholeHover(page, '4 nodes are assumed')
     await picture('hover')
     await page.keyboard.press('Escape')
   })
@@ -38,7 +41,7 @@ export async function schemaAlone({ editor, step, picture, status, whatIf }: Sta
     await page.locator('.codelens-decoration a', { hasText: 'fails with one node down' }).click()
     await whatIf.locator('.sentence.fail', { hasText: 'part of the data' }).waitFor()
     await whatIf.getByRole('button', { name: /^node db4/ }).waitFor()
-    assert.equal(await whatIf.getByText('The nodes are assumed').count(), 1)
+    assert.equal(await whatIf.getByText('4 nodes are assumed').count(), 1)
     await picture('map')
   })
   await step('RF 3 can be tried, and has no plan', async () => {
@@ -62,5 +65,49 @@ export async function nothingToSimulate({ editor, step, picture, status, whatIf 
     await picture('empty')
     await whatIf.getByRole('button', { name: 'Try a sketch' }).click()
     await whatIf.getByRole('button', { name: /^node db6/ }).waitFor()
+  })
+}
+
+export async function oneHost({ editor, step, picture, status, whatIf }: Stage): Promise<void> {
+  const { page, openFile, goTo, runCommand } = editor
+  await step('the warning is on the RF of the datacenter without files', async () => {
+    await status('Foretell')
+    await status('Comparing with HEAD')
+    await openFile('schema.cql')
+    await page.locator('.squiggly-warning').first().waitFor()
+    await goTo('3:26')
+    await runCommand('Show or Focus Hover')
+    await page.locator('.monaco-hover', { hasText: 'one node in dublin is down' }).first().waitFor()
+    await page.keyboard.press('Escape')
+  })
+  await step('the hover of the keyspace counts the assumed nodes', async () => {
+    await goTo('1:19')
+    await runCommand('Show or Focus Hover')
+    await findWholeHover(page, '1 node is known, and 4 are assumed')
+    await picture('hover')
+    await page.keyboard.press('Escape')
+  })
+  await step('the other datacenter can be lost', async () => {
+    await runCommand('Foretell: Simulate Failure…')
+    await whatIf.getByRole('button', { name: /^datacenter dublin/ }).click()
+    await whatIf.locator('.sentence.ok', { hasText: 'datacenter dublin down' }).waitFor()
+    assert.equal(await whatIf.locator('.node.assumed').count(), 4)
+    await picture('map')
+  })
+}
+
+export const writeDevelopmentSchema = (folder: string): void =>
+  writeFileSync(join(folder, 'schema.cql'), schema.replace("'paris': 2, 'lyon': 2", "'datacenter1': 1"))
+
+export async function askAboutProduction({ editor, step, picture, status, whatIf }: Stage): Promise<void> {
+  await step('with RF 1, the command offers layouts for production', async () => {
+    await status('Foretell')
+    await status('Comparing with HEAD')
+    await editor.openFile('schema.cql')
+    await editor.runCommand('Foretell: Simulate Failure…')
+    await editor.page.locator('.quick-input-list .monaco-list-row', { hasText: 'Two datacenters' }).click()
+    await whatIf.getByRole('button', { name: /^datacenter west/ }).click()
+    await whatIf.locator('.sentence.ok', { hasText: 'datacenter west down' }).waitFor()
+    await picture('map')
   })
 }

@@ -7,7 +7,8 @@ import { resolveFailureUnits } from '../analysis/network/reachability.ts'
 import { memoize } from '../cache/memoize.ts'
 import { formatDuration } from '../format/duration.ts'
 import { code } from '../format/message-template.ts'
-import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
+import { type Cluster, hasKnownNodes, type Keyspace } from '../model/cluster/cluster.ts'
+import { completeCluster } from '../model/cluster/complete-cluster.ts'
 import { adviseOnRivals, describeRivals, listPossibleKeyspaces } from '../model/keyspace/competing-definitions.ts'
 import { superuserReadLevel } from '../model/keyspace/logins.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
@@ -56,7 +57,8 @@ export function evaluateAssertion(
 ): AssertionResult {
   const cache = getResultCache(cluster)
   const key = JSON.stringify([assertion, options], (name, value) => (name === 'span' ? undefined : value))
-  const result = cache.get(key) ?? limitToSketch(cluster, assertion, evaluateUncached(cluster, assertion, options))
+  const result =
+    cache.get(key) ?? limitToAssumedNodes(cluster, assertion, evaluateUncached(cluster, assertion, options))
   cache.set(key, result)
   return result
 }
@@ -67,11 +69,19 @@ export function settleAssertion(
   assertion: ValidAssertion,
   workspace: WorkspaceContext,
 ): AssertionResult {
+  const completed = completeCluster(cluster)
+  const result = settle(hasKnownNodes(cluster) ? cluster : completed, assertion, workspace)
+  // Beside known nodes, assumed ones can only refute.
+  const assumed = evaluateAssertion(completed, assertion)
+  return result.kind !== 'failed' && assumed.kind === 'failed' ? assumed : result
+}
+
+function settle(cluster: Cluster, assertion: ValidAssertion, workspace: WorkspaceContext): AssertionResult {
   const result = evaluateAssertion(cluster, assertion)
   if (result.kind === 'holds' && assertion.kind === 'stored only in')
     return findResidencyDoubt(cluster, assertion, workspace) ?? result
   if (result.kind !== 'holds' || (assertion.kind !== 'survives' && assertion.kind !== 'stays local')) return result
-  const scenario = buildScenario(cluster, { allUp: true })
+  const scenario = buildScenario(cluster, { allUp: true, knownNodesOnly: true })
   const selection = {
     ...toRequestSelection(assertion),
     ...(assertion.keyspace && { keyspaces: [assertion.keyspace.value] }),
@@ -140,7 +150,7 @@ export const assumedNodesResult: AssertionResult = {
 }
 
 /** A replication map can refute that an outage is survived. Only real nodes can confirm it, or show settings. */
-function limitToSketch(cluster: Cluster, assertion: ValidAssertion, result: AssertionResult): AssertionResult {
+function limitToAssumedNodes(cluster: Cluster, assertion: ValidAssertion, result: AssertionResult): AssertionResult {
   const needsNoNodes = assertion.kind === 'stays local' || assertion.kind === 'stored only in'
   if (!cluster.hasAssumedNodes || result.kind === 'elsewhere' || needsNoNodes) return result
   const isRefuted = result.kind === 'failed' && assertion.kind === 'survives' && assertion.outageSeconds === undefined

@@ -88,7 +88,7 @@ function evaluateKeyspace(keyspace: Keyspace, assertion: ResidencyAssertion): As
   )
 }
 
-/** A sketch also has datacenters for a placeholder and for a map that names none. */
+/** A completed cluster also has datacenters for a placeholder and for a map that names none. */
 const isRealName = (datacenter: string): boolean => datacenter !== unnamedDatacenter && !containsPlaceholder(datacenter)
 
 function createFailure(

@@ -7,7 +7,7 @@ import { memoize, memoizeWithKey } from '../cache/memoize.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import type { Client } from '../model/client/client.ts'
-import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
+import { type Cluster, detachFromEmptyCluster, hasKnownNodes, type Keyspace } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
 import { isSnapshotNode } from '../model/observed/cluster-membership.ts'
 import { getEmbedding } from '../source/rendered-file.ts'
@@ -140,8 +140,8 @@ export function compareModels(
       schemaChanges: compareSchemas(otherScripts, statements, tasks.after.length > 0 ? clusterScripts : []),
       operators: filterOperators(operators, isOutside),
     },
-    addedClusters: after.clusters.filter(cluster => !matchedAfter.has(cluster)),
-    removedClusters: before.clusters.filter(cluster => !matchedBefore.has(cluster)),
+    addedClusters: after.clusters.filter(hasKnownNodes).filter(cluster => !matchedAfter.has(cluster)),
+    removedClusters: before.clusters.filter(hasKnownNodes).filter(cluster => !matchedBefore.has(cluster)),
     templates: matchNodesAcrossRevisions(before.templates, after.templates).pairs,
   }
 }
@@ -195,13 +195,23 @@ const listScripts = memoize(({ parsed, renderedFiles, clusters, getPurpose }: Mo
   const files = [...parsed.values(), ...commands].flatMap(file =>
     file.kind === 'cql' && getPurpose(file.file.path) !== 'fixture' ? [file] : [],
   )
-  return unique([...files, ...clusters.flatMap(({ schemas }) => schemas)])
+  return unique([...files, ...clusters.filter(hasKnownNodes).flatMap(({ schemas }) => schemas)])
 })
+
+const getOrigin = ({ name, statements }: Keyspace): string => `${name} ${statements[0]?.statement.span.file.path}`
+
+/** Lists the keyspaces without nodes. One that several clusters share is listed once. */
+function listStandalone(keyspaces: readonly Keyspace[]): readonly Keyspace[] {
+  const standalone = keyspaces.map(detachFromEmptyCluster).filter(({ cluster }) => !cluster)
+  return [...groupBy(standalone, getOrigin).values()].map(copies => copies.at(-1)!)
+}
 
 /** A keyspace that only gains or loses its cluster is neither added nor removed. */
 function matchStandaloneKeyspaces(before: readonly Keyspace[], after: readonly Keyspace[]): MatchResult<Keyspace> {
-  const listStandalone = (keyspaces: readonly Keyspace[]) => keyspaces.filter(({ cluster }) => !cluster)
-  const { pairs, added, removed } = matchByKeys(listStandalone(before), listStandalone(after), [({ name }) => name])
+  const { pairs, added, removed } = matchByKeys(listStandalone(before), listStandalone(after), [
+    getOrigin,
+    ({ name }) => name,
+  ])
   const isMissingIn = (others: readonly Keyspace[]) => (keyspace: Keyspace) =>
     !others.some(({ name }) => name === keyspace.name)
   return { pairs, added: added.filter(isMissingIn(before)), removed: removed.filter(isMissingIn(after)) }

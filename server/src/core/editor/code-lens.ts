@@ -7,6 +7,7 @@ import { groupBy } from '../collections/group-by.ts'
 import { pluralize } from '../format/text-format.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
+import { completeKeyspace, listSimulatedClusters } from '../model/cluster/complete-cluster.ts'
 import { getResolvedSeedMap } from '../model/cluster/seed-map.ts'
 import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
 import type { Node } from '../model/node/node.ts'
@@ -17,7 +18,6 @@ import { offsetToPosition } from '../source/line-index.ts'
 import { isDeploymentDefault, resolveOrigin } from '../source/rendered-file.ts'
 import { getSpanText, type Span } from '../source/span.ts'
 import { findDriverUse } from '../syntax/source-code/driver-use.ts'
-import { listSketchedKeyspaces } from '../workspace/sketched-keyspaces.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { getClientCodeLenses } from './clients/code-lens.ts'
 import { listNodeDeclarations, type NodeDeclaration } from './deployments/node-declarations.ts'
@@ -46,9 +46,10 @@ function listLenses(snapshot: Snapshot, path: string, base: Snapshot | undefined
   if (parsed.kind === 'client-config') return getClientCodeLenses(snapshot, path)
   const lenses = [...createKeyspaceLenses(snapshot, path, base)]
   if (findDriverUse(parsed.file)) lenses.push(...getClientCodeLenses(snapshot, path))
-  for (const cluster of snapshot.clusters) lenses.push(...createDeploymentLenses(cluster, path))
+  for (const cluster of listSimulatedClusters(snapshot)) lenses.push(...createDeploymentLenses(cluster, path))
   const nodes = snapshot.nodes.filter(node => node.files.some(file => file.path === path))
-  const cluster = nodes.length === 1 && snapshot.clusters.find(candidate => candidate.nodes.includes(nodes[0]!))
+  const cluster =
+    nodes.length === 1 && listSimulatedClusters(snapshot).find(candidate => candidate.nodes.includes(nodes[0]!))
   // There is nothing to simulate in a single-node cluster.
   if (!cluster || cluster.nodes.length < 2) return lenses
   if (parsed.kind === 'rackdc') lenses.push(...createRackDcLenses(cluster, nodes[0]!, path))
@@ -58,20 +59,22 @@ function listLenses(snapshot: Snapshot, path: string, base: Snapshot | undefined
 
 function createKeyspaceLenses(snapshot: Snapshot, path: string, base: Snapshot | undefined): readonly CodeLens[] {
   const { keyspaces, reportingClusters } = snapshot
-  const shown = [...keyspaces, ...listSketchedKeyspaces(snapshot)].filter(keyspace => {
-    const { cluster, nameSpan, isSystem } = keyspace
-    if (!cluster || resolveOrigin(nameSpan).file.path !== path || isDeploymentDefault(nameSpan)) return false
-    // A schema that several clusters share has lenses only for the clusters whose findings it shows.
-    if (isSingleNodeWithoutGoal(cluster) || reportingClusters.get(nameSpan.file)?.includes(cluster) === false)
-      return false
-    return !isSystem || (listRequestsInUse(keyspace).length > 0 && isKeyspaceWeak(keyspace))
-  })
+  const shown = keyspaces
+    .filter(keyspace => {
+      const { cluster, nameSpan, isSystem } = keyspace
+      if (!cluster || resolveOrigin(nameSpan).file.path !== path || isDeploymentDefault(nameSpan)) return false
+      // A schema that several clusters share has lenses only for the clusters whose findings it shows.
+      if (isSingleNodeWithoutGoal(cluster) || reportingClusters.get(nameSpan.file)?.includes(cluster) === false)
+        return false
+      return !isSystem || (listRequestsInUse(keyspace).length > 0 && isKeyspaceWeak(keyspace))
+    })
+    .map(completeKeyspace)
+    .filter(({ cluster }) => cluster)
   return [...groupBy(shown, ({ nameSpan }) => resolveOrigin(nameSpan).start).values()].flatMap(copies => {
     const lenses = copies
       .toSorted((a, b) => Number(isKeyspaceWeak(b)) - Number(isKeyspaceWeak(a)))
       .map(keyspace => createToleranceLens(keyspace, reportingClusters.has(keyspace.nameSpan.file), base))
-    const { cluster, isSystem } = copies[0]!
-    if (isSystem || cluster!.nodes.length === 0) return lenses
+    if (copies[0]!.isSystem) return lenses
     return [
       ...lenses,
       { span: lenses[0]!.span, title: 'Simulate failure…', command: createKeyspaceCommand('simulate', copies[0]!) },

@@ -8,13 +8,14 @@ import { escapeMarkdownText, formatBold } from '../format/escape.ts'
 import { joinSentences } from '../format/message-template.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
+import { completeKeyspace } from '../model/cluster/complete-cluster.ts'
 import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
 import { renderKeyspaceHover } from '../reports/keyspace-hover.ts'
 import { isKeyspaceWeak } from '../reports/level-in-use.ts'
 import { redactMessage } from '../source/redact-secrets.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
+import type { Span } from '../source/span.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
-import { toSketchedKeyspace } from '../workspace/sketched-keyspaces.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { getCassandraYamlHover, getSettingDescriptionHover } from './cassandra-yaml/hover.ts'
 import { getInitialTokenHover } from './cassandra-yaml/token-hover.ts'
@@ -155,7 +156,7 @@ function getOccurrenceHover(snapshot: Snapshot, occurrence: NameOccurrence): Lay
   const { span } = occurrence
   const found = findKeyspace(snapshot, occurrence)
   if (found) {
-    const keyspace = toSketchedKeyspace(snapshot, found, span.file.path)
+    const keyspace = completeKeyspace(findVariant(snapshot, found, span))
     const { markdown, ...rest } = renderKeyspaceHover(keyspace)
     const isShared = keyspace.cluster !== undefined && snapshot.reportingClusters.has(keyspace.nameSpan.file)
     const hasNodes = keyspace.cluster !== undefined && !isSingleNodeWithoutGoal(keyspace.cluster)
@@ -192,4 +193,10 @@ function findKeyspace(
   }
   if (entity.kind !== 'missing' || entity.expectedKind !== 'keyspace') return undefined
   return keyspaces.find(keyspace => keyspace.name === name)
+}
+
+/** Without nodes, `dev.cql` and `prod.cql` name one keyspace, and each file shows its own definition. */
+function findVariant({ keyspaces }: Snapshot, found: Keyspace, { file }: Span): Keyspace {
+  if (found.cluster?.nodes.length) return found
+  return keyspaces.find(({ name, statement }) => name === found.name && statement.file.path === file.path) ?? found
 }

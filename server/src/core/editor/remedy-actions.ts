@@ -38,7 +38,7 @@ export function getRemedyActions(snapshot: Snapshot, findings: readonly Finding[
       isDeployed: observed !== undefined,
       plan: { link, answers: toPlanAnswers(link), ...(cluster !== undefined && { cluster }) },
     })
-    const procedure = snapshot.clusters.length > 0 && allProcedures.find(({ name }) => name === link?.procedure)
+    const procedure = snapshot.nodes.length > 0 && allProcedures.find(({ name }) => name === link?.procedure)
     return [
       ...remedies.flatMap((remedy): readonly (QuickFix | PlanAction)[] => {
         const { title, plan } = remedy

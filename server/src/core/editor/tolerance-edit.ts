@@ -3,19 +3,19 @@
 import { getReplicationKey } from '../analysis/ring/cluster-topology.ts'
 import { msg } from '../format/message-template.ts'
 import { pluralize } from '../format/text-format.ts'
-import type { Keyspace } from '../model/cluster/cluster.ts'
+import { hasKnownNodes, type Keyspace } from '../model/cluster/cluster.ts'
+import { listSimulatedClusters } from '../model/cluster/complete-cluster.ts'
 import { findLevelInUse, listRequestsInUse } from '../reports/level-in-use.ts'
 import { computeSingleFailureTolerance } from '../simulation/tolerance/keyspace-survival.ts'
 import { toCutSets } from '../simulation/tolerance/tolerance.ts'
 import { computeListedTolerance } from '../simulation/tolerance/tolerance-rows.ts'
-import { listSimulatedClusters, type Snapshot } from '../workspace/snapshot.ts'
+import { markAssumedNodes } from '../simulation/wording/assumed-node-messages.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
 
 /** Returns undefined if as many nodes may be down as in the base, or if one of the numbers is not known. */
 export function describeToleranceEdit(base: Snapshot, after: Keyspace): string | undefined {
   const before = listSimulatedClusters(base)
-    .filter(({ name, hasAssumedNodes }) =>
-      hasAssumedNodes ? after.cluster?.hasAssumedNodes : name === after.cluster?.name,
-    )
+    .filter(cluster => (hasKnownNodes(cluster) ? cluster.name === after.cluster!.name : !hasKnownNodes(after.cluster!)))
     .flatMap(({ keyspaces }) => keyspaces)
     .find(({ name, nameSpan }) => name === after.name && nameSpan.file.path === after.nameSpan.file.path)
   if (!before) return undefined
@@ -30,5 +30,5 @@ export function describeToleranceEdit(base: Snapshot, after: Keyspace): string |
     return size ? size - 1 : undefined
   })
   if (from === undefined || to === undefined || from === to) return undefined
-  return msg`${level} tolerates ${pluralize(from, 'node')} → ${to}${after.cluster!.hasAssumedNodes && ' (assumed nodes)'}`
+  return msg`${level} tolerates ${pluralize(from, 'node')} → ${to}${markAssumedNodes(after.cluster)}`
 }

@@ -7,7 +7,7 @@
 import { lazy, memoize } from '../cache/memoize.ts'
 import { unique } from '../collections/lists.ts'
 import type { Model } from '../model/build-model.ts'
-import type { Cluster } from '../model/cluster/cluster.ts'
+import { type Cluster, hasKnownNodes } from '../model/cluster/cluster.ts'
 import { toStoredClusterName } from '../model/cluster/cluster-name.ts'
 import type { ClaimedLocationEntity, Entity, FileEntity, HostEntity } from '../model/entity.ts'
 import type { MeshHost } from '../model/mesh/mesh.ts'
@@ -103,12 +103,12 @@ function formatEntityName(
   { provider, clusterByNode, getNodePath, getOwnerPath }: NamingContext,
   entity: Entity,
 ): string | undefined {
-  // A keyspace has the same name with and without its sketch.
+  // A keyspace has the same name in a cluster without nodes as outside any.
   const getClusterName = (cluster: Cluster | undefined) =>
-    cluster && !cluster.hasAssumedNodes ? provider.cluster(cluster) : undefined
+    cluster && hasKnownNodes(cluster) ? provider.cluster(cluster) : undefined
   switch (entity.kind) {
     case 'cluster':
-      return entity.hasAssumedNodes ? undefined : `cluster:${joinSegments(provider.cluster(entity))}`
+      return !hasKnownNodes(entity) ? undefined : `cluster:${joinSegments(provider.cluster(entity))}`
     case 'datacenter':
       return `datacenter:${joinSegments(getClusterName(entity.cluster), entity.name)}`
     case 'rack':

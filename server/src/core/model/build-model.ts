@@ -26,6 +26,7 @@ import { assembleCluster, findNearestClusterIndexes, nameClusters } from './clus
 import type { Cluster, Keyspace } from './cluster/cluster.ts'
 import { groupNodesIntoClusters } from './cluster/gather-clusters.ts'
 import { isIgnoredDatacenterNamed } from './cluster/ignored-locations.ts'
+import { buildSchemaClusters, dropSimulatedScripts, listKeyspacesOutside } from './cluster/schema-clusters.ts'
 import { applyMachineConfig, getOrCreateNode, nameDrafts, unspecifiedVersion } from './draft-nodes.ts'
 import { separateForeignClients } from './joins/databases.ts'
 import { mergePurposes, type PurposeLookup } from './joins/file-purpose.ts'
@@ -35,6 +36,7 @@ import { listPossibleUsers } from './joins/script-use.ts'
 import type { BaseScripts } from './joins/stated-histories.ts'
 import {
   assignSchemas,
+  definesKeyspace,
   mergeSchemaAssignments,
   type SchemaClusterAssignment,
   type UnassignedKeyspace,
@@ -61,12 +63,10 @@ import type { ProjectPart } from './project-parts.ts'
 import { joinScripts, splitIntoParts } from './project-parts.ts'
 import type { ProjectSubject } from './project-subject.ts'
 import { selectRepairJobs } from './repair/gather-jobs.ts'
-import { buildSketches, dropSketchedScripts } from './sketch/build-sketches.ts'
 
 export interface Model {
+  /** Those with nodes come first, and then those of which the files have only a schema. */
   readonly clusters: readonly Cluster[]
-  /** The clusters that are assumed for the keyspaces without one. Their nodes and keyspaces are in no other field. */
-  readonly sketches: readonly Cluster[]
   /** The counted nodes of all clusters, in path order. */
   readonly nodes: readonly Node[]
   /**
@@ -137,7 +137,7 @@ export function buildModel(
   const deployments = parts.flatMap(part => part.deployments)
   const getPurpose = mergePurposes(parts, configs)
   const sources = { files, deployments, configs, getPurpose, cache: caches.deployments }
-  const { clients, foreignClients, skipped, clientsByGroup, tied } = placeClients(sources, provisional, names.length)
+  const { clients, foreignClients, skipped, allSkipped, clientsByGroup, tied } = placeClients(sources, provisional)
   const models = provisional.map(part => {
     const offset = sumBy(provisional.slice(0, provisional.indexOf(part)), ({ groups }) => groups.length)
     const partNames = names.slice(offset, offset + part.groups.length)
@@ -150,37 +150,37 @@ export function buildModel(
   const projects = models.flatMap(model => findProjectSubject(model, caches) ?? [])
   const nodes = internNodeList('nodes', models, caches)
   const templates = internNodeList('templates', models, caches)
-  // Without a cluster, only a sketch needs the clients in code. What is unknown about them stays out of the coverage.
-  const readAll = () => placeClients({ ...sources, cache: caches.sketchClients }, provisional, 1)
-  const sketches = buildSketches(models, names.length > 0 ? () => ({ clients, skipped }) : readAll, configs)
+  const schemaClusters = buildSchemaClusters(models, { clients, skipped: allSkipped }, configs, caches.clusters)
+  const clusters = [...models.flatMap(model => model.clusters), ...schemaClusters]
+  // Without nodes, only a simulation depends on the clients in programs, and it gets them from its cluster.
+  const checked = clients.filter(({ format }) => names.length > 0 || (format !== 'code' && format !== 'packaged'))
   for (const cache of Object.values(caches)) cache.endGeneration()
   const schemas = mergeSchemaAssignments(models)
   const modelByConfig = new Map(models.map(model => [model.config, model]))
   return {
-    clusters: models.flatMap(model => model.clusters),
-    sketches,
+    clusters,
     nodes,
     templates,
     unusedFiles,
     keyspaces: [
-      ...models.flatMap(model => model.clusters.flatMap(cluster => cluster.keyspaces)),
-      ...models.flatMap(model => model.standaloneKeyspaces),
+      ...clusters.flatMap(cluster => cluster.keyspaces),
+      ...models.flatMap(model => listKeyspacesOutside(model.standaloneKeyspaces, schemaClusters)),
     ],
     ...schemas,
-    scriptClusters: dropSketchedScripts(schemas.scriptClusters, sketches),
+    scriptClusters: dropSimulatedScripts(schemas.scriptClusters, schemaClusters),
     unassignedOutputs: provisional.flatMap(part => part.unassignedOutputs),
     meshes: models.flatMap(model => model.meshes),
     configs,
     getPurpose,
     deployments,
-    clients: clients.map(client => (assumed.has(client) ? toAssumedClient(client) : client)),
-    skippedClients: skipped,
+    clients: checked.map(client => (assumed.has(client) ? toAssumedClient(client) : client)),
+    skippedClients: names.length > 0 ? allSkipped : skipped,
     foreignClients,
     scriptReaders: new Map(provisional.flatMap(part => [...part.scriptReaders])),
     selectedKeyspaces: new Map(models.flatMap(model => [...model.selected])),
     renderedFiles: [
       ...provisional.flatMap(part => part.renderedFiles),
-      ...clients.flatMap(({ schemas }) => schemas ?? []),
+      ...checked.flatMap(({ schemas }) => schemas ?? []),
     ],
     projects,
     getFallbackVersion: path =>
@@ -189,18 +189,24 @@ export function buildModel(
 }
 
 /** Reads the clients, and ties them to the nodes that their contact points name. */
-function placeClients(
-  sources: ClientSources,
-  parts: readonly ReturnType<typeof joinScripts<ProvisionalPart>>[],
-  clusterCount: number,
-) {
-  const { clients: gathered, skipped } = gatherClients(sources, clusterCount)
+function placeClients(sources: ClientSources, parts: readonly ReturnType<typeof joinScripts<ProvisionalPart>>[]) {
+  const mayHaveClusters = parts.some(
+    ({ groups, records, files }) =>
+      groups.length + records.length > 0 || files.some(file => file.kind === 'cql' && definesKeyspace(file)),
+  )
+  const { clients: gathered, skipped, skippedPrograms = [] } = gatherClients(sources, mayHaveClusters)
   // Any text file can affect a client. Without this, most edits would build and check every cluster again.
   const clients = reuseEqual(sources.cache, 'reused clients', gathered)
   const clientsByGroup = assignClients(clients, parts, sources.configs)
   const tied = new Set([...clientsByGroup.values()].flat())
   const databases = parts.flatMap(part => part.databases)
-  return { ...separateForeignClients(clients, tied, databases), skipped, clientsByGroup, tied }
+  return {
+    ...separateForeignClients(clients, tied, databases),
+    skipped,
+    allSkipped: [...skipped, ...skippedPrograms],
+    clientsByGroup,
+    tied,
+  }
 }
 
 /** The same array for the same nodes. */

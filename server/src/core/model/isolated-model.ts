@@ -29,7 +29,6 @@ export function buildIsolatedModel(
     selectedKeyspaces: new Map(),
     foreignClients: [],
     clusters: [],
-    sketches: [],
     nodes: fileModels.flatMap(model => model.nodes),
     templates: fileModels.flatMap(model => model.templates),
     unusedFiles: [],

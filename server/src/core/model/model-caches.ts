@@ -11,7 +11,6 @@ export interface ModelCaches {
   readonly deployments: GenerationalCache
   readonly nodeLists: GenerationalCache
   readonly observations: GenerationalCache
-  readonly sketchClients: GenerationalCache
 }
 
 export function createModelCaches(): ModelCaches {
@@ -23,13 +22,12 @@ export function createModelCaches(): ModelCaches {
     deployments: new GenerationalCache(),
     nodeLists: new GenerationalCache(),
     observations: new GenerationalCache(),
-    sketchClients: new GenerationalCache(),
   }
 }
 
 /** Independent caches for a hypothetical snapshot, in which the files at the `changed` paths have other texts. */
 export function forkModelCaches(
-  { nodes, clusters, meshes, projects, deployments, nodeLists, observations, sketchClients }: ModelCaches,
+  { nodes, clusters, meshes, projects, deployments, nodeLists, observations }: ModelCaches,
   changed: ReadonlySet<string>,
 ): ModelCaches {
   return {
@@ -40,6 +38,5 @@ export function forkModelCaches(
     deployments: deployments.fork(key => !isExcerptCacheKey(key, changed)),
     nodeLists: nodeLists.fork(),
     observations: observations.fork(),
-    sketchClients: sketchClients.fork(key => !isExcerptCacheKey(key, changed)),
   }
 }

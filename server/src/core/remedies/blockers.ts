@@ -7,7 +7,7 @@ import { memoize } from '../cache/memoize.ts'
 import type { RawFinding } from '../findings/finding.ts'
 import { ruleById } from '../findings/rule-by-id.ts'
 import { resolveSeverity } from '../findings/suppressions.ts'
-import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
+import { type Cluster, hasKnownNodes, type Keyspace } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import type { DependencyScope } from '../simulation/requests/dependencies.ts'
 import { selectKeyspaceRequests } from '../simulation/requests/select-requests.ts'
@@ -61,7 +61,7 @@ export function findBlocker(goal: Goal): Blocker | undefined {
 /** A wrong name, in a map or on a node, makes a datacenter look smaller than it is, whether or not requests fail. */
 function findMisspelledDatacenter(keyspace: Keyspace): RawFinding | undefined {
   const cluster = keyspace.cluster!
-  if (cluster.hasAssumedNodes) return undefined
+  if (!hasKnownNodes(cluster)) return undefined
   const ofNodes = runClusterRule(cluster, 'topology/names-nearly-equal').filter(({ changesStored }) =>
     changesStored?.some(({ property }) => property === 'datacenter'),
   )

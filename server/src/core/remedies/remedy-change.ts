@@ -7,12 +7,12 @@ import { type Client, type ClientSetting, isStated } from '../model/client/clien
 import type { StatementUse } from '../model/client/statement-uses.ts'
 import { buildDatacenters } from '../model/cluster/assemble-cluster.ts'
 import type { Cluster, Datacenter, Keyspace } from '../model/cluster/cluster.ts'
+import { growCluster } from '../model/cluster/complete-cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import { getRingReplication, getWorkloads, type Workload, type WorkloadOperation } from '../model/keyspace/workload.ts'
 import { toDatacenterName, toNodeName, toRackName } from '../model/names.ts'
 import type { Node } from '../model/node/node.ts'
 import type { WorkloadConfig } from '../model/project-config/project-config.ts'
-import { growSketch } from '../model/sketch/build-sketches.ts'
 import { recommendedRf } from '../rules/shared/replica-advice.ts'
 import { listKeyspaceRequests } from '../simulation/requests/workload-requests.ts'
 import { absent, known } from '../source/fact.ts'
@@ -71,7 +71,8 @@ export function dropsReplicas({ keyspace }: Pick<ChangeTarget, 'keyspace'>, { re
 /** Returns the keyspace of the target in a copy of its cluster that has the change. */
 export function applyChange(target: ChangeTarget, change: RemedyChange): Keyspace {
   const { replication, authReplication, authRead, addNodes = [] } = change
-  const original = growSketch(target.keyspace.cluster!, name => replication?.[name] ?? 0)
+  const given = target.keyspace.cluster!
+  const original = given.hasAssumedNodes ? growCluster(given, new Map(Object.entries(replication ?? {}))) : given
   const datacenters: Datacenter[] = []
   const keyspaces: Keyspace[] = []
   const workloads = changeWorkloads(target, change)

@@ -2,9 +2,10 @@
 
 import { settleAssertion } from '../assertions/evaluate-assertion.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
+import { canSimulate } from '../model/cluster/complete-cluster.ts'
 import { parseAssertion } from '../model/project-config/assertion.ts'
 import type { Located } from '../source/span.ts'
-import { listSimulatedClusters, type Snapshot } from '../workspace/snapshot.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
 
 export interface AssertionReportEntry {
   readonly cluster: string
@@ -16,9 +17,9 @@ export interface AssertionReportEntry {
 }
 
 export function buildAssertionReport(snapshot: Snapshot): readonly AssertionReportEntry[] {
-  return listSimulatedClusters(snapshot).flatMap(cluster =>
-    cluster.config.assertions.flatMap(source => buildEntry(cluster, source, snapshot) ?? []),
-  )
+  return snapshot.clusters
+    .filter(canSimulate)
+    .flatMap(cluster => cluster.config.assertions.flatMap(source => buildEntry(cluster, source, snapshot) ?? []))
 }
 
 function buildEntry(cluster: Cluster, source: Located<string>, snapshot: Snapshot): AssertionReportEntry | undefined {

@@ -11,23 +11,27 @@ import {
   locateHosts,
   type NetworkModel,
 } from '../analysis/network/reachability.ts'
+import { omitUndefined } from '../collections/omit-undefined.ts'
 import { joinSentences } from '../format/message-template.ts'
 import { canFailOver, listLocalDatacenters } from '../model/client/client-routing.ts'
-import type { Cluster } from '../model/cluster/cluster.ts'
+import { type Cluster, hasKnownNodes } from '../model/cluster/cluster.ts'
+import { listSimulatedClusters } from '../model/cluster/complete-cluster.ts'
 import { isIdleContainer } from '../model/cluster/single-node.ts'
 import { listStandaloneMeshes } from '../model/mesh/standalone-meshes.ts'
 import type { Node } from '../model/node/node.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import { adviseOnSavedState } from '../simulation/recovery/down-node-advice.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
-import { assumedNodesNotice, buildScenario } from '../simulation/scenario/scenario.ts'
+import { buildScenario } from '../simulation/scenario/scenario.ts'
 import { describeSnapshotSource, getSnapshotState } from '../simulation/scenario/snapshot-state.ts'
 import { getRestartPlan } from '../simulation/verdict/restart-plan.ts'
+import { describeAssumedNodes } from '../simulation/wording/assumed-node-messages.ts'
 import { knownValue } from '../source/fact.ts'
 import { baseName, pastedFileName } from '../source/source-file.ts'
 import { compareNaturally } from '../strings/compare-strings.ts'
-import { listSimulatedClusters, type Snapshot } from '../workspace/snapshot.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
 import { buildMeshMap } from './mesh/mesh-map.ts'
+import { type ScenarioRequest, selectScenarios } from './select-scenarios.ts'
 
 export interface ClusterMap {
   readonly cluster: string
@@ -37,7 +41,7 @@ export interface ClusterMap {
   readonly links: readonly ClusterMapLink[]
   /** User keyspaces whose replication is known. */
   readonly keyspaces: readonly string[]
-  /** Set if no file has the nodes. It says so, and how to supply them. */
+  /** Set if the files lack some or all nodes. It says how many, and how to supply them. */
   readonly assumedNodes?: string
   /** Set if saved output describes the cluster. */
   readonly snapshot?: ClusterMapSnapshot
@@ -85,6 +89,8 @@ export interface ClusterMapNode {
   /** Whether the node forwards traffic for other nodes. */
   readonly isGateway: boolean
   readonly zone?: string
+  /** No file has the node. */
+  readonly isAssumed?: true
 }
 
 /** All tunnels between two sites, or within one site. A link that only foretell.yaml declares has no tunnels. */
@@ -97,10 +103,20 @@ export interface ClusterMapLink {
 
 const maxNamedTunnels = 1500
 
-export function buildClusterMaps(snapshot: Snapshot): readonly ClusterMap[] {
+/** A replication that is being `tried` may add assumed nodes and datacenters to its cluster. */
+export function buildClusterMaps(
+  snapshot: Snapshot,
+  tried: Pick<ScenarioRequest, 'cluster' | 'replication'> = {},
+): readonly ClusterMap[] {
+  const { cluster: name, replication } = tried
+  const selected = replication === undefined ? undefined : selectScenarios(snapshot, { cluster: name, replication })
+  const grown = (selected?.ok ? selected.value : [])
+    .map(({ scenario }) => scenario.cluster)
+    .filter(({ hasAssumedNodes }) => hasAssumedNodes)
+  const shown = snapshot.clusters.map(cluster => grown.find(other => other.name === cluster.name) ?? cluster)
   // The panel opens the first map, which should be the one that has the keyspaces.
-  const rank = (cluster: Cluster) => Number(snapshot.sketches.length > 0 && isIdleContainer(cluster))
-  const clusters = listSimulatedClusters(snapshot).toSorted((a, b) => rank(a) - rank(b))
+  const rank = (cluster: Cluster) => Number(!snapshot.clusters.every(hasKnownNodes) && isIdleContainer(cluster))
+  const clusters = listSimulatedClusters({ clusters: shown }).toSorted((a, b) => rank(a) - rank(b))
   return [
     ...clusters.map(getRunningCluster).map(buildClusterMap),
     ...listStandaloneMeshes(snapshot).map(mesh => buildMeshMap(mesh, maxNamedTunnels)),
@@ -116,8 +132,9 @@ export function buildClusterMap(cluster: Cluster): ClusterMap {
       ? network.hosts.filter((name, i) => i >= topology.nodes.length && gateways.has(name) && siteByHost[i] === site)
       : []
   const racksByDatacenter = new Map<string, Map<string, Node[]>>()
+  const siteByNode = new Map(cluster.datacenters.flatMap(({ name, nodes }) => nodes.map(node => [node, name] as const)))
   for (const node of cluster.nodes) {
-    const datacenter = knownValue(node.location.datacenter) ?? ''
+    const datacenter = siteByNode.get(node) ?? ''
     const rack = knownValue(node.location.rack) ?? ''
     const racks = racksByDatacenter.get(datacenter) ?? new Map<string, Node[]>()
     racksByDatacenter.set(datacenter, racks.set(rack, [...(racks.get(rack) ?? []), node]))
@@ -140,7 +157,7 @@ export function buildClusterMap(cluster: Cluster): ClusterMap {
     keyspaces: cluster.keyspaces
       .filter(({ name, isSystem }) => !isSystem && keyspaces.some(keyspace => keyspace.name === name))
       .map(({ name }) => name),
-    ...(cluster.hasAssumedNodes && { assumedNodes: assumedNodesNotice }),
+    ...omitUndefined({ assumedNodes: describeAssumedNodes(cluster) }),
     ...toSnapshotField(cluster),
   }
 }
@@ -176,11 +193,12 @@ function toClientsField(cluster: Cluster, datacenter: string): Pick<ClusterMapDa
 export const formatClientName = ({ name, variant }: Cluster['clients'][number]): string =>
   variant === undefined ? name : `${name} (${variant})`
 
-function toMapNode({ name, addresses, zone }: Node, gateways: ReadonlySet<string>): ClusterMapNode {
+function toMapNode({ name, addresses, zone, isAssumed }: Node, gateways: ReadonlySet<string>): ClusterMapNode {
   return {
     name,
     address: knownValue(addresses.effectiveBroadcast) ?? '',
     isGateway: gateways.has(name),
+    ...(isAssumed && { isAssumed }),
     ...(zone.kind === 'known' && { zone: zone.value }),
   }
 }

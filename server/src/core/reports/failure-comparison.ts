@@ -1,6 +1,11 @@
 /** Simulates the same failure before and after an edit, to show which results the edit changes. */
-import { compareModels } from '../changes/comparison.ts'
+
+import { type ChangedCluster, compareModels } from '../changes/comparison.ts'
+import { keepBest } from '../collections/lists.ts'
 import type { Task } from '../control-flow/task.ts'
+import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
+import { completeCluster } from '../model/cluster/complete-cluster.ts'
+import type { Node } from '../model/node/node.ts'
 import { getOutcomeKey } from '../simulation/assessment/simulated-failure.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { buildFailureReportTask, type ClusterFailureReport, type FailureRequest } from './failure-report.ts'
@@ -20,12 +25,20 @@ export function* compareFailureWithBase(
   failure: ClusterFailureReport,
   { lose, replication, allUp }: Pick<FailureRequest, 'lose' | 'replication' | 'allUp'>,
 ): Task<{ readonly failure: ClusterFailureReport; readonly note: string }> {
-  const changed = compareModels(base.snapshot, current).clusters.find(({ after }) => after.name === failure.cluster)
+  const changed = findInBase(base.snapshot, current, failure.cluster)
   if (!changed) return { failure, note: `This cluster does not exist in ${base.name}, so there is nothing to compare.` }
-  const baseTargets = new Map(changed.nodes.map(({ before, after }) => [`node:${after.name}`, `node:${before.name}`]))
+  const baseTargets = new Map(
+    [...pairAssumedNodes(changed), ...changed.nodes].map(({ before, after }) => [
+      `node:${after.name}`,
+      `node:${before.name}`,
+    ]),
+  )
   const request = { cluster: changed.before.name, lose: lose.map(id => baseTargets.get(id) ?? id), replication, allUp }
   const result = yield* buildFailureReportTask(base.snapshot, request)
-  const before = result.ok ? result.value.report.clusters[0] : undefined
+  const isUnpaired = ({ name, isAssumed }: Node): boolean =>
+    isAssumed === true && lose.includes(`node:${name}`) && !baseTargets.has(`node:${name}`)
+  const isComparable = result.ok && !completeCluster(changed.after).nodes.some(isUnpaired)
+  const before = isComparable ? result.value.report.clusters[0] : undefined
   if (!before)
     return {
       failure,
@@ -40,4 +53,35 @@ export function* compareFailureWithBase(
     ? `A cell with an arrow shows the result on ${base.name}, then the result with your changes.`
     : `Your changes do not alter any result, compared with ${base.name}.`
   return { failure: { ...failure, outcomes }, note }
+}
+
+type MatchedCluster = Pick<ChangedCluster, 'before' | 'after' | 'nodes'>
+
+/** Clusters are matched by their nodes, or by their keyspaces if one of them has none. */
+function findInBase(base: Snapshot, current: Snapshot, name: string): MatchedCluster | undefined {
+  const byNodes = compareModels(base, current).clusters.find(({ after }) => after.name === name)
+  const after = current.clusters.find(cluster => cluster.name === name)
+  if (byNodes || !after) return byNodes
+  const shares =
+    (getKey: (keyspace: Keyspace) => string) =>
+    (other: Cluster): boolean =>
+      other.keyspaces.some(old => after.keyspaces.some(keyspace => getKey(keyspace) === getKey(old)))
+  const [before] = keepBest(
+    base.clusters
+      .filter(other => other.nodes.length === 0 || after.nodes.length === 0)
+      .filter(shares(keyspace => keyspace.name)),
+    shares(({ statement }) => statement.file.path),
+    other => other.name === name,
+  )
+  return before && { before, after, nodes: [] }
+}
+
+/** Another RF renumbers the assumed nodes, so they are paired by their position in the datacenter. */
+function pairAssumedNodes({ before, after }: MatchedCluster): MatchedCluster['nodes'] {
+  return completeCluster(after).datacenters.flatMap(({ name, nodes }) => {
+    const old = completeCluster(before).datacenters.find(other => other.name === name)?.nodes ?? []
+    return nodes.flatMap((node, index) =>
+      old[index] && (node.isAssumed || old[index].isAssumed) ? { before: old[index], after: node } : [],
+    )
+  })
 }

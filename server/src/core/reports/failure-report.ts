@@ -13,6 +13,8 @@ import { unique } from '../collections/lists.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import { runToCompletion, type Task } from '../control-flow/task.ts'
 import { joinSentences } from '../format/message-template.ts'
+import { formatAlternatives } from '../format/text-format.ts'
+import { isForDevelopment } from '../model/cluster/assumed-production.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import type { Verdict } from '../simulation/assessment/assess-request.ts'
@@ -38,10 +40,11 @@ import {
   resolveNodeAlias,
 } from '../simulation/scenario/failure-targets.ts'
 import { expandToAllKeyspaces, type KeyspaceRepresentatives } from '../simulation/scenario/representative-keyspaces.ts'
-import { assumedNodesNotice, type Scenario } from '../simulation/scenario/scenario.ts'
+import type { Scenario } from '../simulation/scenario/scenario.ts'
 import { describeUnpairedNodes, listOutageAssumptions } from '../simulation/scenario/snapshot-state.ts'
-import { addKindDoubts, assessFailure } from '../simulation/verdict/assess-failure.ts'
+import { addKindDoubts, addPlaceDoubt, assessFailure } from '../simulation/verdict/assess-failure.ts'
 import type { GateInput } from '../simulation/verdict/outage-gate.ts'
+import { describeAssumedNodes } from '../simulation/wording/assumed-node-messages.ts'
 import { describeIndexQueries } from '../simulation/wording/dependency-messages.ts'
 import type { SimulationSummaryLine } from '../simulation/wording/summary-lines.ts'
 import { describeVerdict } from '../simulation/wording/verdict-messages.ts'
@@ -53,6 +56,7 @@ import { describeSituation, listSummaryLines, selectShownLines } from './failure
 import { buildOutageGate, type OutageGate } from './gate-report.ts'
 import { buildMeshFailureReport, type MeshFailureReport } from './mesh/mesh-failure-report.ts'
 import { describeUnknownMeshTarget, selectMeshes } from './mesh/select-meshes.ts'
+import { productionOffer, unknownReplicationText } from './production-layouts.ts'
 import { type ReportedSnapshot, reportNodeSource } from './scenario-lines.ts'
 import { type ScenarioRequest, selectScenarios, toScenarioOptions, toTableFilter } from './select-scenarios.ts'
 
@@ -75,7 +79,7 @@ export interface ClusterFailureReport {
   readonly result: Verdict
   /** The verdict as a sentence, and a second one if the share of the data understates it. */
   readonly headline: string
-  /** Set if no file has the nodes, so that they are assumed from the replication of the keyspaces. */
+  /** Set if the files lack some or all nodes, so that the rest is assumed from the replication of the keyspaces. */
   readonly assumedNodes?: true
   /** Set if the results rest on saved output. */
   readonly snapshot?: ReportedSnapshot
@@ -184,9 +188,7 @@ export function* buildFailureReportTask(
   const unmatched = lose.find(text => !isMeshTarget(text))
   if (selected.length === 0 && unmatched !== undefined)
     return err(
-      selectedMeshes.length > 0
-        ? describeUnknownMeshTarget(unmatched, selectedMeshes)
-        : describeMissingCluster(snapshot.coverage),
+      selectedMeshes.length > 0 ? describeUnknownMeshTarget(unmatched, selectedMeshes) : describeNoSimulation(snapshot),
     )
   const getKnownTargets = lazy(() =>
     selected.flatMap(({ scenario }) => listFailureTargetNames(getClusterAnalysisInput(scenario.cluster))),
@@ -234,10 +236,21 @@ export function* buildFailureReportTask(
   return ok({ report: { version: 1, clusters, meshes, coverage, ...gate }, pages })
 }
 
-/** The user knows the names of the real nodes and racks, and not those of a sketch. */
+const describeNoSimulation = ({ clusters, coverage }: Snapshot): string =>
+  clusters.length > 0 && coverage.complete ? unknownReplicationText : describeMissingCluster(coverage)
+
+/** The user knows the names of the real nodes and racks, and not those of assumed ones. */
 function addAssumedTargets(problem: string, clusters: readonly Cluster[]): string {
-  const [node] = clusters.flatMap(({ hasAssumedNodes, nodes }) => (hasAssumedNodes ? nodes : []))
-  return joinSentences(problem, node && `${assumedNodesNotice} To lose any one node, use \`--lose ${node.name}\`.`)
+  const [advice] = clusters.flatMap(cluster => {
+    const examples = cluster.datacenters.flatMap(({ name, nodes }) => {
+      const node = nodes.find(({ isAssumed }) => isAssumed)
+      return node ? `\`--lose ${node.name}\`${cluster.datacenters.length > 1 ? ` for ${name}` : ''}` : []
+    })
+    return examples.length > 0
+      ? `${describeAssumedNodes(cluster)} To lose any one node, use ${formatAlternatives(examples)}.`
+      : []
+  })
+  return joinSentences(problem, clusters.length > 0 && clusters.every(isForDevelopment) ? productionOffer : advice)
 }
 
 /** Explains a target that names a node which is declared, but is not part of any running cluster. */
@@ -274,7 +287,7 @@ function* simulateCluster(
   const { representatives } = simulation
   const outcomes = yield* addHealthyVerdicts(scenario, simulation.outcomes)
   const kinds = failureKinds.filter(kind => request.targets.some(target => getTargetKind(target) === kind))
-  const assessment = assessFailure(addKindDoubts(subject, kinds), failure)
+  const assessment = assessFailure(addPlaceDoubt(addKindDoubts(subject, kinds), request.targets), failure)
   const isPartitioned = hasPartition(projection.simulated, failure)
   const lines = listSummaryLines({ subject, assessment, failure }, isPartitioned, namedFailure.idleTunnels)
   const assuming = [...scenario.notices, ...projection.assuming, ...subject.listAssumptions()]

@@ -9,6 +9,7 @@ import {
 } from '../analysis/network/reachability.ts'
 import { pluralize } from '../format/text-format.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
+import { listSimulatedClusters } from '../model/cluster/complete-cluster.ts'
 import { listStandaloneMeshes } from '../model/mesh/standalone-meshes.ts'
 import type { Node } from '../model/node/node.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
@@ -18,7 +19,7 @@ import { formatFailureTarget, formatUnitName } from '../simulation/wording/unit-
 import { knownValue } from '../source/fact.ts'
 import type { Span } from '../source/span.ts'
 import { compareAscending } from '../strings/compare-strings.ts'
-import { listSimulatedClusters, type Snapshot } from '../workspace/snapshot.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
 import { listMeshFailureTargets } from './mesh/mesh-map.ts'
 
 /**
@@ -115,6 +116,6 @@ function formatLocation({ location }: Node): string {
 /** Describes the location and address of a node, as far as they are known: `dc1/r1 · 10.0.0.1`. */
 export function describeNodeLocation(node: Node): string {
   const location = formatLocation(node)
-  const address = knownValue(node.addresses.effectiveBroadcast)
+  const address = node.isAssumed ? 'assumed' : knownValue(node.addresses.effectiveBroadcast)
   return address === undefined ? location : `${location} · ${address}`
 }

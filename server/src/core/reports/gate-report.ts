@@ -34,17 +34,17 @@ export function buildOutageGate(
     checked.length > 0 &&
     checked.every(({ input, obstacles }) => input.assessment.result === 'ok' && obstacles.length === 0)
   const passed = isSafe && !isIncomplete
-  const sketches = inputs.map(({ subject }) => subject.scenario).filter(({ cluster }) => cluster.hasAssumedNodes)
-  const names = sketches.map(({ cluster }) => formatClusterName(cluster.name))
+  const completed = inputs.map(({ subject }) => subject.scenario).filter(({ cluster }) => cluster.hasAssumedNodes)
+  const names = completed.map(({ cluster }) => formatClusterName(cluster.name))
   const reasons = [
     ...(inputs.length === 0 ? ['No cluster was found.'] : []),
     ...checked.flatMap(({ input, obstacles }) => {
       const prefix = inputs.length > 1 ? `Cluster ${formatClusterName(input.subject.scenario.cluster.name)}: ` : ''
-      const own = obstacles.filter(({ kind }) => kind !== 'assumed-nodes' || sketches.length < 2)
+      const own = obstacles.filter(({ kind }) => kind !== 'assumed-nodes' || completed.length < 2)
       return describeGateProblems(input, own).map(reason => prefix + reason)
     }),
-    ...(sketches.length > 1
-      ? [msg`Clusters ${names}: ${describeObstacle({ kind: 'assumed-nodes' }, sketches[0]!)}`]
+    ...(completed.length > 1
+      ? [msg`Clusters ${names}: ${describeObstacle({ kind: 'assumed-nodes' }, completed[0]!)}`]
       : []),
     ...(isSafe && isIncomplete ? ['Some input was not analyzed.'] : []),
   ]

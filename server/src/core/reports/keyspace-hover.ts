@@ -25,6 +25,7 @@ import {
   type KeyspaceSurvival,
   type LevelSurvival,
 } from '../simulation/tolerance/keyspace-survival.ts'
+import { countAssumedNodes, markAssumedNodes } from '../simulation/wording/assumed-node-messages.ts'
 import { knownValue } from '../source/fact.ts'
 import { renderMarkdownTable } from './document.ts'
 import { findLevelInUse, isKeyspaceWeak, listRelevantLevels, renderLevelMath } from './level-in-use.ts'
@@ -88,8 +89,7 @@ export function renderKeyspaceHover(
 function listCaveats({ cluster }: Keyspace, { unknown }: KeyspaceSurvival): readonly (string | false)[] {
   return [
     hasUnknownRoles(cluster) && unknownRolesNote,
-    cluster?.hasAssumedNodes === true &&
-      'The nodes are assumed. To use the real ones, add their files or the output of `nodetool status`.',
+    (cluster && countAssumedNodes(cluster)) ?? false,
     unknown.length > 0 && `Some results are unknown, because ${renderMarkdownText(formatList(unknown))}.`,
   ]
 }
@@ -283,7 +283,7 @@ export function summarizeKeyspaceTolerance(keyspace: Keyspace): string | undefin
   const summary = inUse && summarizeRows(keyspace, result.value, inUse.rows)
   return (
     summary &&
-    msg`${inUse.level} ${summary}${keyspace.cluster?.hasAssumedNodes && ' (assumed nodes)'}${listTruncations(keyspace).length > 0 && '; TRUNCATE needs every node'}`
+    msg`${inUse.level} ${summary}${markAssumedNodes(keyspace.cluster)}${listTruncations(keyspace).length > 0 && '; TRUNCATE needs every node'}`
   )
 }
 

@@ -4,11 +4,12 @@
  */
 
 import type { Task } from '../control-flow/task.ts'
+import { listSimulatedClusters } from '../model/cluster/complete-cluster.ts'
 import { listStandaloneMeshes } from '../model/mesh/standalone-meshes.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import { resolveMeshFailure } from '../simulation/mesh/mesh-failure.ts'
 import { getSnapshotState } from '../simulation/scenario/snapshot-state.ts'
-import { listSimulatedClusters, type Snapshot } from '../workspace/snapshot.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
 import {
   buildFailureOverview,
   type FailureOverview,

@@ -15,7 +15,7 @@ import { computeRandomPartitionerToken } from '../analysis/ring/random-partition
 import { err, ok, type Result } from '../control-flow/result.ts'
 import { formatTruncatedList } from '../format/text-format.ts'
 import { formatUnknownName } from '../help/unknown-name.ts'
-import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
+import { type Cluster, hasKnownNodes, isClusterComplete } from '../model/cluster/cluster.ts'
 import { isSnapshotNode } from '../model/observed/cluster-membership.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import {
@@ -64,7 +64,8 @@ export interface ReplicaReportRequest {
 export function buildReplicaReport(snapshot: Snapshot, request: ReplicaReportRequest): Result<ReplicaReport> {
   const key = request.key ? parseKeyToken(request.key) : undefined
   if (key && !key.ok) return key
-  const selected = snapshot.clusters
+  const withNodes = snapshot.clusters.filter(hasKnownNodes)
+  const selected = withNodes
     .map(getRunningCluster)
     .filter(cluster => request.cluster === undefined || cluster.name === request.cluster)
   if (selected.length === 0 && request.cluster !== undefined)
@@ -72,7 +73,7 @@ export function buildReplicaReport(snapshot: Snapshot, request: ReplicaReportReq
       formatUnknownName(
         'cluster',
         request.cluster,
-        snapshot.clusters.map(({ name }) => name),
+        withNodes.map(({ name }) => name),
       ),
     )
   const names = new Set(selected.flatMap(cluster => cluster.keyspaces.map(({ name }) => name as string)))

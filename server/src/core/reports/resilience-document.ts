@@ -5,6 +5,9 @@ import { noFailure } from '../analysis/network/reachability.ts'
 import { sumBy } from '../collections/lists.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
 import { formatList, pluralize } from '../format/text-format.ts'
+import { isForDevelopment } from '../model/cluster/assumed-production.ts'
+import { formatClusterName } from '../model/cluster/cluster-name.ts'
+import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
 import { listDependencies } from '../simulation/requests/dependencies.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { formatReplication } from '../simulation/scenario/replication-option.ts'
@@ -13,6 +16,7 @@ import { describeObstacle } from '../simulation/wording/gate-messages.ts'
 import { describeScorecard, formatScorecardLine, type ScorecardLine } from '../simulation/wording/scorecard-messages.ts'
 import { statusByVerdict } from '../simulation/wording/summary-lines.ts'
 import { noClusterText, type ReportBlock } from './document.ts'
+import { productionOffer, unknownReplicationText } from './production-layouts.ts'
 import type { ResilienceTextReportData } from './resilience-report.ts'
 import { buildRestartBlocks } from './restart-document.ts'
 import {
@@ -31,17 +35,28 @@ const maxTables = 4
 export function buildResilienceDocument(
   pages: readonly ResilienceTextReportData[],
   verbose: boolean,
+  hasKeyspaces = false,
 ): readonly ReportBlock[] {
-  if (pages.length === 0) return [{ kind: 'footnote', text: noClusterText }]
+  if (pages.length === 0) return [{ kind: 'footnote', text: hasKeyspaces ? unknownReplicationText : noClusterText }]
+  const offer = pages.every(({ scenario }) => isForDevelopment(scenario.cluster)) && productionOffer
   const blocks = sortLargestClusterFirst(pages, ({ scenario }) => scenario).flatMap((page): readonly ReportBlock[] => {
     const { scenario, restartPlan } = page
     const { cluster } = scenario
+    if (
+      !verbose &&
+      isForDevelopment(cluster) &&
+      isSingleNodeWithoutGoal(cluster) &&
+      page.scorecard.current.result !== 'fails'
+    ) {
+      const text = `Cluster ${formatClusterName(cluster.name)} is one node for development, which tolerates no failure.`
+      return [{ kind: 'paragraph', text: joinSentences(text, offer) }]
+    }
     const { size, assumptions, now, warning, lines, weakestPoint, notes } = describeScorecard(page, page.scorecard)
     const assuming = assumptions.length > 0 && `, assuming ${formatList(assumptions, 6)}`
     const closing = joinSentences(weakestPoint && `Weakest point: ${weakestPoint}.`, ...notes)
     const footnote = joinSentences(
       ...scenario.notices.slice(cluster.hasAssumedNodes ? 1 : 0),
-      scenario.assumedKeyspaces.size > 0 && 'Use `--replication` to try another replication.',
+      offer || (scenario.assumedKeyspaces.size > 0 && 'Use `--replication` to try another replication.'),
       !verbose && 'Use `--verbose` for all levels, tables and assumptions.',
     )
     return [

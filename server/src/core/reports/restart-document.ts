@@ -24,9 +24,9 @@ export function buildRestartBlocks(
   conditions: readonly string[],
   verbose: boolean,
 ): readonly ReportBlock[] {
-  const { nodes } = cluster
+  const nodes = cluster.nodes.filter(({ isAssumed }) => !isAssumed)
   const { batches, sequentialReason, blockedNodes, interruptedWorkloads } = plan
-  if (nodes.length < 2 || cluster.hasAssumedNodes) return []
+  if (nodes.length < 2) return []
   const heading = `Rolling restart${plan.isReplicationEntered ? ', with the replication that you entered' : ''}`
   const notes = [...describeInterruptions(interruptedWorkloads, cluster), ...conditions]
   if (blockedNodes.length > 0) {

@@ -1,11 +1,12 @@
 /** The lines of a report that describe its scenario: its cluster, its saved output and its assumptions. */
 
 import { groupBy } from '../collections/group-by.ts'
-import { joinSentences, msg } from '../format/message-template.ts'
+import { joinSentences } from '../format/message-template.ts'
 import { capitalize } from '../format/text-format.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import type { MissingFact } from '../simulation/scenario/cluster-projection.ts'
-import { assumedNodesNotice, type Scenario } from '../simulation/scenario/scenario.ts'
+import type { Scenario } from '../simulation/scenario/scenario.ts'
+import { addRealNodes, countAssumedNodes } from '../simulation/wording/assumed-node-messages.ts'
 import { buildReportListBlock, type ReportBlock } from './document.ts'
 
 /**
@@ -43,11 +44,13 @@ export function reportNodeSource({ snapshot, cluster }: Scenario): {
 
 /** Says once for all clusters of a report that some have assumed nodes. */
 export function buildAssumedNodesBlocks(scenarios: readonly Scenario[]): readonly ReportBlock[] {
-  const names = scenarios.flatMap(({ cluster }) => (cluster.hasAssumedNodes ? cluster.name : []))
-  const scope = names.length < scenarios.length && msg`No file has the nodes of [cluster|clusters] ${names}.`
-  return names.length === 0
+  const counts = scenarios.flatMap(({ cluster }) => {
+    const count = countAssumedNodes(cluster)
+    return count && scenarios.length > 1 ? `In cluster ${formatClusterName(cluster.name)}, ${count}` : (count ?? [])
+  })
+  return counts.length === 0
     ? []
-    : [{ kind: 'statuses', lines: [{ status: 'NOTE', text: joinSentences(scope, assumedNodesNotice) }] }]
+    : [{ kind: 'statuses', lines: [{ status: 'NOTE', text: joinSentences(...counts, addRealNodes) }] }]
 }
 
 /** Builds the lists of what is assumed and what is not known, apart from what the status lines say. */

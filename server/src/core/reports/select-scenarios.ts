@@ -9,20 +9,21 @@ import { unique } from '../collections/lists.ts'
 import { type Err, err, ok, type Result } from '../control-flow/result.ts'
 import { formatUnknownName } from '../help/unknown-name.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
+import { selectNamedClusters } from '../model/cluster/schema-clusters.ts'
+import { isIdleContainer } from '../model/cluster/single-node.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import { listStandaloneMeshes } from '../model/mesh/standalone-meshes.ts'
-import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import type { RequestSelection } from '../simulation/requests/select-requests.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { buildScenario, type Scenario, type ScenarioOptions } from '../simulation/scenario/scenario.ts'
 import { type AssessedCluster, prepareAssessment } from '../simulation/verdict/assess-failure.ts'
-import { listSimulatedClusters, type Snapshot } from '../workspace/snapshot.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
 import { addSavedErrors } from './diagnosis/saved-errors.ts'
 import { selectByReplication } from './select-by-replication.ts'
 
 type OneOrMore = string | readonly string[] | undefined
 
-export interface ScenarioRequest {
+export interface ScenarioRequest extends Pick<ScenarioOptions, 'knownNodesOnly'> {
   readonly cluster?: string | undefined
   readonly keyspace?: OneOrMore
   /** Keyspaces to leave out, such as one that a load test left behind. */
@@ -45,22 +46,31 @@ export interface SelectedScenario extends AssessedCluster {
 
 const toList = (value: OneOrMore): readonly string[] => unique([value ?? []].flat())
 
-export function toScenarioOptions({ replication, keyspace, allUp, noAuth }: ScenarioRequest): ScenarioOptions {
+export function toScenarioOptions({
+  replication,
+  keyspace,
+  allUp,
+  noAuth,
+  knownNodesOnly,
+}: ScenarioRequest): ScenarioOptions {
   const keyspaces = toList(keyspace)
-  return { replication, allUp, noAuth, keyspaces: keyspaces.length > 0 ? keyspaces : undefined }
+  return { replication, allUp, noAuth, knownNodesOnly, keyspaces: keyspaces.length > 0 ? keyspaces : undefined }
 }
 
 export function selectScenarios(snapshot: Snapshot, request: ScenarioRequest): Result<readonly SelectedScenario[]> {
-  const named = listSimulatedClusters(snapshot)
-    .map(getRunningCluster)
-    .filter(({ name }) => request.cluster === undefined || name === request.cluster)
+  const named =
+    request.cluster === undefined ? snapshot.clusters : selectNamedClusters(snapshot.clusters, request.cluster)
   if (named.length === 0 && request.cluster !== undefined) {
-    const names = [...listSimulatedClusters(snapshot), ...listStandaloneMeshes(snapshot)].map(({ name }) => name)
+    const names = [...snapshot.clusters, ...listStandaloneMeshes(snapshot)].map(({ name }) => name)
     if (!names.includes(request.cluster)) return err(formatUnknownName('cluster', request.cluster, names))
   }
-  const matching = selectByReplication(named, request.replication)
+  const matching = selectByReplication(named, request.replication, snapshot)
   if (!matching.ok) return matching
-  const clusters = matching.value
+  // An empty container would answer for the keyspace of a workload too, with an assumed replication.
+  const hasKeyspace = matching.value.some(({ keyspaces }) =>
+    keyspaces.some(({ name }) => toList(request.keyspace).includes(name)),
+  )
+  const clusters = matching.value.filter(cluster => !(hasKeyspace && isIdleContainer(cluster)))
   const keyspaceError = checkKeyspace(clusters, request)
   if (keyspaceError) return keyspaceError
   const scenarios = clusters.map(original => buildScenario(original, toScenarioOptions(request)))

@@ -7,20 +7,16 @@ import type { Task } from '../control-flow/task.ts'
 import { listSyntaxErrors } from '../deployments/deployment-paths.ts'
 import { createEntityResolver, type EntityResolver } from '../findings/entity-names.ts'
 import type { RawFinding } from '../findings/finding.ts'
-import { mergeClusterFindings } from '../findings/schema-findings.ts'
 import type { Model, VersionOverride } from '../model/build-model.ts'
-import type { Cluster } from '../model/cluster/cluster.ts'
 import type { FileSubject } from '../model/file-subject.ts'
 import type { FileJoins } from '../model/joins/file-joins.ts'
 import { listStandIns } from '../model/node/stand-in-nodes.ts'
 import type { ProjectConfig } from '../model/project-config/project-config.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { traceCauses } from './causes/trace-causes.ts'
-import { listSketchFindings } from './check-sketch.ts'
+import { checkClusters } from './check-clusters.ts'
 import {
-  runClusterRules,
   runFileRules,
-  runKeyspaceRules,
   runMeshRules,
   runNodeRules,
   runNodeTemplateRules,
@@ -83,12 +79,7 @@ export function* checkModel(
   for (const node of model.templates) add([...runNodeRules(node), ...runNodeTemplateRules(node)])
   const localCount = rawFindings.length
   add(standIns.flatMap(runStandInRules))
-  const findingsByCluster: [Cluster, readonly RawFinding[]][] = []
-  if (!isolated)
-    for (const cluster of model.clusters) findingsByCluster.push([cluster, yield* runClusterRules(cluster)])
-  add(mergeClusterFindings(findingsByCluster, model.reportingClusters))
-  for (const keyspace of model.keyspaces) if (isolated || !keyspace.cluster) add(runKeyspaceRules(keyspace))
-  add(listSketchFindings(model.sketches))
+  add(yield* checkClusters(model))
   if (!isolated) {
     for (const mesh of model.meshes) add(runMeshRules(mesh))
     // foretell.yaml may name the nodes and keyspaces that are missing because of a syntax error.

@@ -6,6 +6,7 @@ import type { Deployment } from '../deployments/deployment.ts'
 import { hasHosts, listDeploymentPaths, listHostPaths } from '../deployments/deployment-paths.ts'
 import type { Model } from '../model/build-model.ts'
 import { listClientGaps } from '../model/client/client-gaps.ts'
+import { hasKnownNodes } from '../model/cluster/cluster.ts'
 import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
 import { listScriptGaps } from '../model/joins/describe-basis.ts'
 import type { FileJoins } from '../model/joins/file-joins.ts'
@@ -71,9 +72,9 @@ export function computeCoverage(
     ...model.unassignedOutputs,
     ...model.keyspaces.flatMap(listCompetingScripts),
     ...listUnreadScripts(model, files),
-    ...listUnplacedStatements(model.clusters),
+    ...listUnplacedStatements(model.clusters.filter(hasKnownNodes)),
     ...model.clusters.flatMap(listUnreadRepairJobs),
-    ...(model.clusters.length > 0 ? deployable.flatMap(({ file }) => listViewsInCode(file, model.getPurpose)) : []),
+    ...(model.nodes.length > 0 ? deployable.flatMap(({ file }) => listViewsInCode(file, model.getPurpose)) : []),
     ...(options.unreadCaptures ?? []),
     ...(options.isolated ? [] : listUnrenderedTemplates(model, deployable)),
   ]
@@ -101,7 +102,8 @@ export function omitClientNotices({
   readonly coverage: Coverage
   readonly parsed: ReadonlyMap<string, ParsedFile>
 }): Coverage {
-  if (clusters.length === 0 || !clusters.every(isSingleNodeWithoutGoal)) return coverage
+  const withNodes = clusters.filter(hasKnownNodes)
+  if (withNodes.length === 0 || !withNodes.every(isSingleNodeWithoutGoal)) return coverage
   const isUnread = (file: ParsedFile | undefined) => !file || listWholeFileGaps(file).length > 0
   return createCoverage(
     coverage.notAnalyzed.filter(

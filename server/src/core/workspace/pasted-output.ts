@@ -39,7 +39,6 @@ export const addPastedOutput: (snapshot: Snapshot, text: string) => Result<Snaps
     return ok<Snapshot>(
       Object.create(paste.snapshot, {
         clusters: { value: paste.clusters },
-        sketches: { value: [] },
         meshes: { value: [] },
       }),
     )

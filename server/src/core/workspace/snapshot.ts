@@ -10,7 +10,7 @@ import type { Finding, FindingAtOccurrence } from '../findings/finding.ts'
 import type { SuppressedFinding } from '../findings/suppressions.ts'
 import type { Model } from '../model/build-model.ts'
 import type { QueryCount } from '../model/client/checked-statements.ts'
-import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
+import { type Cluster, hasKnownNodes, type Keyspace } from '../model/cluster/cluster.ts'
 import type { FileJoins } from '../model/joins/file-joins.ts'
 import type { Mesh, MeshInterface } from '../model/mesh/mesh.ts'
 import type { Node } from '../model/node/node.ts'
@@ -48,18 +48,12 @@ export function summarizeCheckScope(snapshot: Snapshot) {
   return {
     files: listCheckedPaths(snapshot, () => true).length,
     nodes: sumBy(clusters, cluster => cluster.nodes.length),
-    clusters: clusters.length,
+    clusters: clusters.filter(hasKnownNodes).length,
     coverage,
     snapshots: listSnapshotPaths(clusters),
     queries: snapshot.countQueries(() => true),
   }
 }
-
-/** Lists the clusters that can be simulated: those of the files, and then the sketches of the other keyspaces. */
-export const listSimulatedClusters = ({
-  clusters,
-  sketches,
-}: Pick<Snapshot, 'clusters' | 'sketches'>): readonly Cluster[] => [...clusters, ...sketches]
 
 /** Lists the files of saved output that are part of these clusters. */
 export function listSnapshotPaths(clusters: readonly Cluster[]): readonly string[] {
@@ -74,7 +68,6 @@ export interface Snapshot {
   /** The files by path, without the excluded ones. */
   readonly parsed: ReadonlyMap<string, ParsedFile>
   readonly clusters: readonly Cluster[]
-  readonly sketches: Model['sketches']
   /** The counted nodes, in path order. */
   readonly nodes: readonly Node[]
   /** Configurations that are not nodes of their own, including templates. They are checked file by file. */

@@ -34,7 +34,7 @@ const maxErrorLength = 2 ** 14
 export function listUnreadCaptures(snapshot: Snapshot, search: CaptureSearch): readonly NotAnalyzed[] {
   const capturePaths = unique(snapshot.clusters.flatMap(listMemberListPaths))
   const captures = capturePaths.filter(path => !search.namedPaths.has(path)).map(describeName)
-  if (snapshot.clusters.length === 0 || (captures.length === 0 && capturePaths.length > 0)) return []
+  if (snapshot.nodes.length === 0 || (captures.length === 0 && capturePaths.length > 0)) return []
   const folders = new Set(captures.map(({ folder }) => folder))
   const names = new Set(captures.map(({ name }) => name))
   const extensions = new Set(captures.map(({ extension }) => extension))

@@ -12,6 +12,7 @@ import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import type { Finding } from '../../findings/finding.ts'
 import { code } from '../../format/message-template.ts'
+import { hasKnownNodes } from '../../model/cluster/cluster.ts'
 import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import type { Node } from '../../model/node/node.ts'
 import {
@@ -131,6 +132,7 @@ function listRemovedClusters({ aligned, comparison, added }: RevisionReview): re
     ),
   )
   return aligned.before.clusters
+    .filter(hasKnownNodes)
     .filter(cluster => !comparison.clusters.some(({ before }) => before === cluster))
     .map(({ name, nodes }) => ({
       file: resolveOrigin(nodes[0]!.span).file.path,

@@ -3,8 +3,9 @@
 import type { Client } from '../../model/client/client.ts'
 import { listLocalDatacenters } from '../../model/client/client-routing.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { listSimulatedClusters } from '../../model/cluster/complete-cluster.ts'
 import { knownValue } from '../../source/fact.ts'
-import { listSimulatedClusters, type Snapshot } from '../../workspace/snapshot.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CodeLens } from '../editor-types.ts'
 
 export function getClientCodeLenses(snapshot: Snapshot, path: string): readonly CodeLens[] {

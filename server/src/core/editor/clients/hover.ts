@@ -1,6 +1,7 @@
 /** The hover of a consistency level in the configuration of a client: the quorum table for that client. */
 
 import { type ConsistencyLevel, isSerialLevel } from '../../analysis/requests/consistency-level.ts'
+import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { formatBold, renderMarkdownText } from '../../format/escape.ts'
 import { joinSentences } from '../../format/message-template.ts'
@@ -10,8 +11,9 @@ import { canFailOver, hasUnknownFailover, listLocalDatacenters } from '../../mod
 import { listProfileKeyspaces, showsKeyspace } from '../../model/client/client-workloads.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { formatClusterName } from '../../model/cluster/cluster-name.ts'
+import { completeKeyspace } from '../../model/cluster/complete-cluster.ts'
+import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
 import { renderClientLevel } from '../../reports/keyspace-hover.ts'
-import { listSketchedKeyspaces } from '../../workspace/sketched-keyspaces.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { renderConsistencyLevelHover } from '../cql/hover.ts'
 import type { LayeredHover } from '../editor-types.ts'
@@ -19,10 +21,12 @@ import type { LayeredHover } from '../editor-types.ts'
 const maxListedClients = 4
 
 export function getClientLevelHover(snapshot: Snapshot, path: string, offset: number): LayeredHover | undefined {
-  const sketched = unique(listSketchedKeyspaces(snapshot).map(({ cluster }) => cluster!))
-  const ofSketches = sketched.flatMap(({ clients }) => clients)
-  const clusters = [...snapshot.clusters, ...sketched]
-  const clients = [...ofSketches, ...snapshot.clients.filter(({ id }) => !ofSketches.some(other => other.id === id))]
+  const shownClusters = snapshot.keyspaces.flatMap(keyspace => completeKeyspace(keyspace).cluster ?? [])
+  const clusters = unique([...shownClusters, ...snapshot.clusters.filter(({ keyspaces }) => keyspaces.length === 0)])
+    // A client of the developers' container may also use the schema for production, which tells more.
+    .sort((a, b) => Number(isDevelopmentCluster(a)) - Number(isDevelopmentCluster(b)))
+  const placed = unique(clusters.flatMap(cluster => cluster.clients))
+  const clients = [...groupBy([...placed, ...snapshot.clients], ({ id }) => id).values()].map(([first]) => first!)
   const uses = clients.flatMap(client =>
     client.profiles.flatMap(profile =>
       [profile.consistency, profile.serialConsistency].flatMap(setting => {

@@ -2,13 +2,13 @@
 
 import { checkStatements } from '../../model/client/checked-statements.ts'
 import { parseStatement } from '../../model/client/statement-text.ts'
+import { completeKeyspace } from '../../model/cluster/complete-cluster.ts'
 import { createTableLookup } from '../../model/keyspace/table-lookup.ts'
 import { listKeyspaceRequests } from '../../simulation/requests/workload-requests.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { type CodeStatement, findDriverUse } from '../../syntax/source-code/driver-use.ts'
 import { mayBeSql } from '../../syntax/source-code/query-recipient.ts'
 import { classifyQuery } from '../../validation/cql/query/classify-query.ts'
-import { listSketchedKeyspaces } from '../../workspace/sketched-keyspaces.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { getTableCatalog } from '../cql/query-context.ts'
 import { type DescribedStatement, describeStatement } from '../cql/statement-hover.ts'
@@ -41,7 +41,7 @@ export function getCodeStatementHover(snapshot: Snapshot, parsed: ParsedFile, of
 }
 
 function findRequests(snapshot: Snapshot, code: CodeStatement): DescribedStatement | undefined {
-  for (const keyspace of [...snapshot.keyspaces, ...listSketchedKeyspaces(snapshot)]) {
+  for (const keyspace of snapshot.keyspaces.map(completeKeyspace)) {
     const matches = listKeyspaceRequests(keyspace).flatMap(request => {
       const use = request.statements?.find(({ statement }) => statement?.code === code)
       return use ? { request, use } : []

@@ -1,7 +1,8 @@
 /** Lookups by offset in a CQL file: the enclosing statement, its keyspace, and the tokens before the cursor. */
 
 import { unique } from '../../collections/lists.ts'
-import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { detachFromEmptyCluster, type Keyspace, unnamedDatacenter } from '../../model/cluster/cluster.ts'
+import { completeCluster } from '../../model/cluster/complete-cluster.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import { type CqlToken, tokenizeCql } from '../../syntax/cql/lexer.ts'
 import { parseCql } from '../../syntax/cql/parser.ts'
@@ -96,11 +97,11 @@ export function findKeyspaceAtOffset(snapshot: Snapshot, path: string, offset: n
   const statement = parsed && findCqlStatementAtOffset(parsed, offset)
   const name = statement && resolveKeyspaceName(parsed, statement)
   if (name === undefined) return undefined
-  return (
+  const found =
     snapshot.keyspaces.find(
       keyspace => keyspace.name === name && keyspace.statements.some(run => run.statement.span.file.path === path),
     ) ?? snapshot.keyspaces.find(keyspace => keyspace.name === name)
-  )
+  return found && detachFromEmptyCluster(found)
 }
 
 /**
@@ -114,7 +115,8 @@ export function listCandidateDatacenters(snapshot: Snapshot, path: string): read
       .flatMap(keyspace => keyspace.cluster ?? []),
   )
   const clusters = ownClusters.size > 0 ? [...ownClusters] : snapshot.clusters
-  return unique(clusters.flatMap(cluster => cluster.datacenters.map(({ name }) => name as string)))
+  const names = clusters.flatMap(cluster => completeCluster(cluster).datacenters.map(({ name }): string => name))
+  return unique(names).filter(name => name !== unnamedDatacenter)
 }
 
 /** The tokens of a statement before the cursor, and the word that contains or ends at the cursor. */

@@ -1,6 +1,6 @@
 /** Inlay hints for CQL: what the level in use needs, after a replication map, such as `LOCAL_QUORUM needs 2 of 3`. */
 
-import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { detachFromEmptyCluster, type Keyspace } from '../../model/cluster/cluster.ts'
 import { findLevelInUse, renderLevelMath, summarizeLevelNeeds } from '../../reports/level-in-use.ts'
 import { computeSingleFailureTolerance } from '../../simulation/tolerance/keyspace-survival.ts'
 import { findCqlProperty } from '../../validation/cql/replication-map.ts'
@@ -12,7 +12,7 @@ import { findCqlFile } from './cursor-context.ts'
 export function getCqlInlayHints(snapshot: Snapshot, path: string): readonly InlayHint[] {
   if (!findCqlFile(snapshot, path)) return []
   const hints: InlayHint[] = []
-  for (const keyspace of snapshot.keyspaces) {
+  for (const keyspace of snapshot.keyspaces.map(detachFromEmptyCluster)) {
     const definition = keyspace.statements.find(
       ({ statement }) => statement.span === keyspace.statement && statement.span.file.path === path,
     )

@@ -4,6 +4,7 @@ import { isConsistencyLevel } from '../../analysis/requests/consistency-level.ts
 import { unique } from '../../collections/lists.ts'
 import { formatBold, formatCodeSpan } from '../../format/escape.ts'
 import { capitalize } from '../../format/text-format.ts'
+import { completeKeyspace } from '../../model/cluster/complete-cluster.ts'
 import { createTableLookup, getQueryKeyspace } from '../../model/keyspace/table-lookup.ts'
 import { formatCqlType } from '../../syntax/cql/column-type.ts'
 import { listSingleQueries } from '../../syntax/cql/query-tree.ts'
@@ -11,7 +12,6 @@ import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { classifyQuery } from '../../validation/cql/query/classify-query.ts'
 import { formatPrimaryKey, type QueryTable } from '../../validation/cql/query/query-table.ts'
 import { findQueryRejection } from '../../validation/cql/query/validate-query.ts'
-import { toSketchedKeyspace } from '../../workspace/sketched-keyspaces.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Hover } from '../editor-types.ts'
 import { findQueryRange, getQueryPosition, getTableCatalog, parseQueryRange, toQuerySpan } from './query-context.ts'
@@ -60,7 +60,7 @@ export function getQueryHover(snapshot: Snapshot, script: ParsedCql, offset: num
   const isMain = ({ cluster, nameSpan }: (typeof candidates)[number]) =>
     cluster && cluster === snapshot.reportingClusters.get(nameSpan.file)?.[0]
   const found = candidates.find(isMain) ?? candidates.find(({ scripts }) => scripts.includes(script)) ?? candidates[0]
-  const keyspace = found && toSketchedKeyspace(snapshot, found, path)
+  const keyspace = found && completeKeyspace(found)
   // A rejected query asks nothing of the cluster.
   const version = keyspace?.version ?? snapshot.getFallbackVersion(path)
   if (findQueryRejection(text.slice(range.start, range.end), version, findTable)) return undefined

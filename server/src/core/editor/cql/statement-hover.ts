@@ -21,7 +21,7 @@ import {
   getDefaultCommitLevel,
   hasDefaultCommitLevel,
 } from '../../simulation/requests/workload-requests.ts'
-import { assumedNodesNotice, buildScenario } from '../../simulation/scenario/scenario.ts'
+import { buildScenario } from '../../simulation/scenario/scenario.ts'
 import {
   type AssessedCluster,
   assessRequests,
@@ -30,6 +30,7 @@ import {
 } from '../../simulation/verdict/assess-failure.ts'
 import type { ScorecardRow } from '../../simulation/verdict/scorecard.ts'
 import { computeScorecard } from '../../simulation/verdict/scorecard.ts'
+import { describeAssumedNodes } from '../../simulation/wording/assumed-node-messages.ts'
 import { describeScorecard, formatScorecardLine } from '../../simulation/wording/scorecard-messages.ts'
 import { statusByVerdict } from '../../simulation/wording/summary-lines.ts'
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
@@ -142,7 +143,7 @@ function renderAssessment(subject: AssessedCluster): readonly string[] {
     warning,
     assumptions.length > 0 && `Assuming ${formatList(assumptions, assumptions.length)}.`,
     ...notes,
-    subject.scenario.cluster.hasAssumedNodes && assumedNodesNotice,
+    describeAssumedNodes(subject.scenario.cluster),
   )
   const failures = [...lines, renderMarkdownText(caveats)].filter(Boolean).join('  \n')
   return [renderMarkdownText(needs || 'Its replicas are unknown.'), failures]

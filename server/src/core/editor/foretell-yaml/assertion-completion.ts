@@ -6,6 +6,7 @@
 import { listAssertableNames } from '../../assertions/assertion-result.ts'
 import { unique } from '../../collections/lists.ts'
 import { type Cluster, unnamedDatacenter } from '../../model/cluster/cluster.ts'
+import { completeCluster } from '../../model/cluster/complete-cluster.ts'
 import {
   canContinueAssertion,
   type PartialAssertion,
@@ -82,9 +83,8 @@ function suggestOperands(
       const unit = valueKind === 'thing of the unit' ? (draft.unit ?? 'datacenter') : valueKind
       const names = unique(
         clusters.flatMap(cluster =>
-          listAssertableNames(cluster, unit).filter(
-            name =>
-              !cluster.hasAssumedNodes || unit === 'keyspace' || (unit === 'datacenter' && name !== unnamedDatacenter),
+          listAssertableNames(unit === 'datacenter' ? completeCluster(cluster) : cluster, unit).filter(
+            name => name !== unnamedDatacenter,
           ),
         ),
       )

@@ -49,8 +49,10 @@ export function getProjectConfigCompletions(
     const currentWord = takeSuffixWhile(cursor.prefix, char => !/[\s,]/.test(char))
     const replace = createSpan(file, offset - currentWord.length, cursor.word.end)
     const before = cursor.prefix.slice(0, cursor.prefix.length - currentWord.length)
-    const sketches = snapshot.sketches.filter(({ config }) => config.file === file)
-    return suggestAssertionWords([...clusters, ...sketches], before).map(suggestion => ({ ...suggestion, replace }))
+    return suggestAssertionWords(clusters, before).map(suggestion => ({
+      ...suggestion,
+      replace,
+    }))
   }
   // A complete word already precedes the cursor. In a list, the prefix covers only the current item.
   if (/\s/.test(cursor.prefix.trim())) return []

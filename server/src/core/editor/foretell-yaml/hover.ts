@@ -11,13 +11,14 @@ import { formatRuleReference } from '../../help/documentation-url.ts'
 import { findRuleById } from '../../help/rule-page.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { formatClusterName } from '../../model/cluster/cluster-name.ts'
+import { canSimulate } from '../../model/cluster/complete-cluster.ts'
 import { parseAssertion, type ValidAssertion } from '../../model/project-config/assertion.ts'
 import { getProjectConfig } from '../../model/project-config/foretell-yaml.ts'
 import { describeWriteOrder, findTimeoutWithinSkew } from '../../rules/shared/clock-skew.ts'
 import { listRequestsDelayedByLink } from '../../simulation/estimates/keyspace-latencies.ts'
 import { getSpanText, located } from '../../source/span.ts'
 import type { ParsedForetellYaml } from '../../syntax/parsed-file.ts'
-import { listSimulatedClusters, type Snapshot } from '../../workspace/snapshot.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Hover, LayeredHover } from '../editor-types.ts'
 import { findProjectConfigCursorContext } from './completion-context.ts'
 import type { NameInProjectConfig } from './config-names.ts'
@@ -41,8 +42,8 @@ export function getProjectConfigHover(
     name?.kind === 'assertion'
       ? describeAssertion(
           name,
-          listSimulatedClusters(snapshot)
-            .filter(({ config }) => config.file === parsed.file)
+          clusters
+            .filter(canSimulate)
             .filter(cluster => name.scope === undefined || isClusterName(cluster, name.scope)),
           snapshot,
         )

@@ -6,7 +6,7 @@
 import { memoize, memoizeByKey } from '../../cache/memoize.ts'
 import { keepBest } from '../../collections/lists.ts'
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
+import { type Cluster, hasKnownNodes } from '../../model/cluster/cluster.ts'
 import { createHostNameResolver } from '../../model/cluster/seed-targets.ts'
 import { addressEntity, datacenterEntity, keyspaceEntity, type MissingEntity } from '../../model/entity.ts'
 import { parseTopologyLocation } from '../../model/node/location.ts'
@@ -47,11 +47,15 @@ export const getNameOccurrences = memoize((snapshot: Snapshot): readonly NameOcc
     seen.set(key, [...entities, entity])
     occurrences.push({ entity, name, span, isDefinition })
   }
-  for (const cluster of snapshot.clusters) addClusterOccurrences(cluster, add)
-  for (const cluster of snapshot.clusters) addClientOccurrences(cluster, createClusterNameResolver(cluster), add)
-  for (const sketch of snapshot.sketches)
-    if (sketch.schemas[0]) addClientOccurrences(sketch, createSchemaNameResolver(snapshot, sketch.schemas[0]), add)
-  const configOccurrences = snapshot.clusters.flatMap(cluster => listConfigOccurrences(snapshot, cluster))
+  const withNodes = snapshot.clusters.filter(hasKnownNodes)
+  for (const cluster of withNodes) addClusterOccurrences(cluster, add)
+  for (const cluster of snapshot.clusters)
+    addClientOccurrences(
+      cluster,
+      hasKnownNodes(cluster) ? createClusterNameResolver(cluster) : createScriptNameResolver(snapshot),
+      add,
+    )
+  const configOccurrences = withNodes.flatMap(cluster => listConfigOccurrences(snapshot, cluster))
   const isMissing = ({ entity }: NameOccurrence) => entity.kind === 'missing'
   for (const { entity, name, span, isDefinition } of [
     ...configOccurrences.filter(occurrence => !isMissing(occurrence)),
@@ -81,16 +85,21 @@ export function createSchemaNameResolver(snapshot: Snapshot, parsed: ParsedCql):
   const definedKeyspace = snapshot.keyspaces.find(
     keyspace => keyspace.cluster && keyspace.statements.some(({ statement }) => statement.span.file === parsed.file),
   )
-  const [nearest, tied] = keepBest(snapshot.clusters, ({ schemas }) =>
+  const [nearest, tied] = keepBest(snapshot.clusters.filter(hasKnownNodes), ({ schemas }) =>
     schemas.some(({ file }) => dirName(file.path) === dirName(parsed.file.path)),
   )
   const isUnassigned =
-    snapshot.clusters.length > 1 && snapshot.unassignedKeyspaces.some(({ file }) => file === parsed.file.path)
+    snapshot.clusters.filter(hasKnownNodes).length > 1 &&
+    snapshot.unassignedKeyspaces.some(({ file }) => file === parsed.file.path)
   const cluster = definedKeyspace?.cluster ?? (tied || isUnassigned ? undefined : nearest)
-  if (cluster) return createClusterNameResolver(cluster)
+  return cluster && hasKnownNodes(cluster) ? createClusterNameResolver(cluster) : createScriptNameResolver(snapshot)
+}
+
+/** Without nodes, a name means the same in all scripts, so that a rename reaches `dev.cql` and `prod.cql`. */
+function createScriptNameResolver(snapshot: Snapshot): NameResolver {
   return (kind, name) => {
     const keyspace = snapshot.keyspaces.find(
-      candidate => kind === 'keyspace' && !candidate.cluster && candidate.name === name,
+      candidate => kind === 'keyspace' && !candidate.cluster?.nodes.length && candidate.name === name,
     )
     return keyspace ?? (kind === 'keyspace' ? getMissingKeyspace : getMissingDatacenter)(snapshot, name)
   }

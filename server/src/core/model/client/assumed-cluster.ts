@@ -1,9 +1,13 @@
 /** Ties a client whose hosts the files leave open to the cluster that a reader would choose. */
 
 import { memoize } from '../../cache/memoize.ts'
+import { unique } from '../../collections/lists.ts'
 import { likely, onBasis } from '../../source/basis.ts'
 import { knownValue } from '../../source/fact.ts'
+import { findNearMiss } from '../../strings/closest-name.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
+import { mayHaveExternalNodes } from '../cluster/assemble-cluster.ts'
+import { listSchemaDatacenters } from '../keyspace/gather-keyspaces.ts'
 import { listCreatedKeyspaces } from '../keyspace/schema-precedence.ts'
 import type { Node } from '../node/node.ts'
 import type { ObservedCluster } from '../observed/observed.ts'
@@ -32,6 +36,24 @@ function hasOpenHosts({ contactPoints, hasUnknownContactPoints, dialsItself, sch
   return hasUnknownContactPoints || contactPoints.some(({ unlessVariable }) => unlessVariable !== undefined)
 }
 
+/** The contact points may be nodes without files, if the client's keyspace and datacenter fit the cluster's schema. */
+function mayNameMissingHosts(client: Client, cluster: CandidateCluster): boolean {
+  const { contactPoints, dialsItself, schemas = [], keyspace, profiles } = client
+  if (dialsItself || schemas.length > 0 || cluster.saved || contactPoints.every(({ host }) => isLocalHost(host)))
+    return false
+  const keyspaces = listKeyspaces(cluster)
+  const local = knownValue(profiles[0].loadBalancing.localDatacenter)
+  const datacenters = [
+    ...(cluster.schemas ?? []).flatMap(listSchemaDatacenters),
+    ...cluster.nodes.flatMap(({ location }) => knownValue(location.datacenter) ?? []),
+  ]
+  return (
+    keyspaces.some(name => name === (knownValue(keyspace) ?? name)) &&
+    (local === undefined || datacenters.length === 0 || findNearMiss(local, unique(datacenters)) !== undefined) &&
+    mayHaveExternalNodes(cluster.nodes)
+  )
+}
+
 /** Returns the same copy each time, so that an unchanged cluster keeps its identity. */
 export const toAssumedClient = memoize(
   (client: Client): Client => ({
@@ -46,11 +68,11 @@ function findAssumedCluster(
   clusters: readonly CandidateCluster[],
   configs: ProjectConfigIndex,
 ): CandidateCluster | undefined {
-  if (!hasOpenHosts(client)) return undefined
   const keyspace = knownValue(client.keyspace) ?? ''
   const [only, second] =
     clusters.length > 1 ? clusters.filter(cluster => listKeyspaces(cluster).includes(keyspace)) : clusters
-  return only && !second && mayUseNodes(client, only.nodes, configs) ? only : undefined
+  if (!only || second || !mayUseNodes(client, only.nodes, configs)) return undefined
+  return hasOpenHosts(client) || mayNameMissingHosts(client, only) ? only : undefined
 }
 
 /** Lists the clients that are assumed for each of the clusters. */

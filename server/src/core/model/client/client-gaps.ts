@@ -7,7 +7,8 @@ import { isGuessed } from '../../source/basis.ts'
 import { type NotAnalyzed, withAspects } from '../../source/not-analyzed.ts'
 import type { Span } from '../../source/span.ts'
 import { mayBeSql } from '../../syntax/source-code/query-recipient.ts'
-import type { Cluster } from '../cluster/cluster.ts'
+import { type Cluster, hasKnownNodes } from '../cluster/cluster.ts'
+import { completeCluster, listSimulatedClusters } from '../cluster/complete-cluster.ts'
 import { isDevelopmentCluster } from '../cluster/single-node.ts'
 import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
 import { type Client, describeClient, hasIgnoredContactPoints, isStated } from './client.ts'
@@ -19,7 +20,6 @@ import { listStatementUses } from './statement-uses.ts'
 
 interface ModelClients {
   readonly clusters: readonly Cluster[]
-  readonly sketches: readonly Cluster[]
   readonly clients: readonly Client[]
   readonly skippedClients: readonly SkippedInput[]
   readonly configs: ProjectConfigIndex
@@ -41,11 +41,12 @@ export function listClientsWithoutCluster({
   clusters,
   clients,
 }: Pick<ModelClients, 'clusters' | 'clients'>): readonly Client[] {
-  const connected = new Set(clusters.flatMap(cluster => cluster.clients))
+  const connected = new Set(clusters.filter(hasKnownNodes).flatMap(cluster => cluster.clients))
   return clients.filter(client => !connected.has(client))
 }
 
-export function listClientGaps(model: ModelClients, isFixture: (path: string) => boolean): readonly NotAnalyzed[] {
+export function listClientGaps(whole: ModelClients, isFixture: (path: string) => boolean): readonly NotAnalyzed[] {
+  const model = { ...whole, clusters: whole.clusters.filter(hasKnownNodes) }
   const getApplication = ({ application, id }: Client) => application ?? id
   const checked = new Set(
     model.clusters.flatMap(({ clients }) => clients.filter(client => !isGuessed(client)).map(getApplication)),
@@ -54,7 +55,7 @@ export function listClientGaps(model: ModelClients, isFixture: (path: string) =>
   const isForOtherCluster = (client: Client) =>
     !client.hasUnknownContactPoints && !client.deployment && checked.has(getApplication(client))
   // One node on a developer's machine has no failures to simulate, and the driver's default contact point leads to it.
-  const simulated = model.clusters.filter(cluster => !isDevelopmentCluster(cluster))
+  const simulated = model.clusters.filter(cluster => !isDevelopmentCluster(cluster)).map(completeCluster)
   const isDevelopmentProject = model.clusters.length > 0 && simulated.length === 0
   const isLocalByDefault = ({ contactPoints, hasUnknownContactPoints }: Client) =>
     isDevelopmentProject && !hasUnknownContactPoints && contactPoints.every(({ host }) => isLocalHost(host))
@@ -67,14 +68,14 @@ export function listClientGaps(model: ModelClients, isFixture: (path: string) =>
   const isSettled = ({ kind }: SkippedInput) =>
     kind === 'client' && model.clusters.every(isDescribed) && model.clusters.length > 0
   const isReal = ({ span }: SkippedInput) => !isFixture(span.file.path) && !isExampleFile(span, model.configs)
-  // Beside a real cluster, a client of a sketch may use that cluster too.
-  const sketches = simulated.length === 0 ? model.sketches : []
+  // Beside a real cluster, a client of a schema without nodes may use that cluster too.
+  const assumed = simulated.length === 0 ? listSimulatedClusters(whole).filter(cluster => !hasKnownNodes(cluster)) : []
   const describe = (client: Client): readonly SkippedInput[] => {
     const entry = describeUnconnected(client, model)
     const isSame = ({ id }: Client) => id === client.id
-    const joined = isSettled(entry) ? [] : sketches.filter(({ clients }) => clients.some(isSame))
+    const joined = isSettled(entry) ? [] : assumed.filter(({ clients }) => clients.some(isSame))
     return joined.length > 0
-      ? joined.flatMap(sketch => listGapsInSketch(sketch, sketch.clients.filter(isSame)))
+      ? joined.flatMap(cluster => listGapsInCluster(cluster, cluster.clients.filter(isSame)))
       : [entry]
   }
   return toClientGaps(
@@ -94,29 +95,37 @@ const toClientGaps = (entries: readonly SkippedInput[]): readonly NotAnalyzed[] 
 
 const isDescribed = ({ config }: Cluster): boolean => config.workloads.some(hasLevels)
 
-export const listSketchClientGaps = (sketch: Cluster): readonly NotAnalyzed[] =>
+export const listOwnClientGaps = (cluster: Cluster): readonly NotAnalyzed[] =>
   toClientGaps([
-    ...(sketch.skippedClients ?? []).filter(({ kind }) => kind !== 'client' || !isDescribed(sketch)),
-    ...listGapsInSketch(sketch, sketch.clients),
+    ...(cluster.skippedClients ?? []).filter(({ kind }) => kind !== 'client' || !isDescribed(cluster)),
+    ...listGapsInCluster(cluster, cluster.clients),
   ])
 
-function listGapsInSketch(sketch: Cluster, clients: readonly Client[]): readonly SkippedInput[] {
+function listGapsInCluster(cluster: Cluster, clients: readonly Client[]): readonly SkippedInput[] {
   return [
-    ...clients.flatMap(client => [...listSkippedSettings(sketch, client), ...listSimulationGaps(sketch, client)]),
-    ...listUnplacedStatements(sketch, clients),
-  ].filter(({ kind }) => kind !== 'client' || !isDescribed(sketch))
+    ...clients.flatMap(client => [...listSkippedSettings(cluster, client), ...listSimulationGaps(cluster, client)]),
+    ...listUnplacedStatements(cluster, clients),
+  ].filter(({ kind }) => kind !== 'client' || !isDescribed(cluster))
 }
 
 /** An assumed cluster stands in for unknown contact points, and an unknown datacenter is tried in each. */
 function listSkippedSettings(cluster: Cluster, client: Client): readonly SkippedInput[] {
   const skipped = client.skipped.filter(({ option }) => option !== 'local-datacenter')
-  if (!isGuessed(client) && !cluster.hasAssumedNodes) return skipped
+  if (!isGuessed(client) && hasKnownNodes(cluster)) return skipped
   return skipped
     .filter(({ option }) => option !== 'contact-points' && option !== 'port')
     .map(entry => (entry.affects ? entry : skipRequests(client, entry, [cluster])))
 }
 
-function describeUnconnected(client: Client, { clusters }: ModelClients): SkippedInput {
+/** Lists what coverage says about these clients if their contact points lead to none of the nodes in the files. */
+export const listUnconnectedGaps = (clients: readonly Client[], clusters: readonly Cluster[]): readonly NotAnalyzed[] =>
+  toClientGaps(
+    clients.flatMap(client =>
+      hasIgnoredContactPoints(client) ? [] : describeUnconnected(client, { clusters: clusters.filter(hasKnownNodes) }),
+    ),
+  )
+
+function describeUnconnected(client: Client, { clusters }: Pick<ModelClients, 'clusters'>): SkippedInput {
   if (hasIgnoredContactPoints(client))
     return {
       span: client.span,
@@ -152,7 +161,7 @@ function skipRequests(client: Client, { span, reason }: SkippedInput, clusters: 
 
 function listSimulationGaps(cluster: Cluster, client: Client): readonly SkippedInput[] {
   const { keyspace, span } = client
-  const skip = (entry: SkippedInput, canSettle = cluster.hasAssumedNodes ?? isGuessed(client)) =>
+  const skip = (entry: SkippedInput, canSettle = !hasKnownNodes(cluster) || isGuessed(client)) =>
     canSettle ? skipRequests(client, entry, [cluster]) : entry
   const notSimulated = (cause: string, at = span, canSettle?: true) =>
     skip(

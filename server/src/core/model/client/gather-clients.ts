@@ -57,6 +57,8 @@ export interface GatheredClients {
   readonly clients: readonly Client[]
   /** Applications that were not read at all. */
   readonly skipped: readonly SkippedInput[]
+  /** The same for source code, packaged applications and whatever only looks like a client. */
+  readonly skippedPrograms?: readonly SkippedInput[]
 }
 
 export interface ClientSources {
@@ -76,9 +78,8 @@ const mentionsClientOptions = memoize(
     listClientMentions(file).length > 0,
 )
 
-export function gatherClients(sources: ClientSources, clusterCount: number): GatheredClients {
-  // Without a cluster, no result depends on what only looks like a client.
-  const hasClusters = clusterCount > 0
+/** Without a cluster, no result depends on the clients in programs, which take time to find. */
+export function gatherClients(sources: ClientSources, hasClusters: boolean): GatheredClients {
   const { cache, configs, deployments } = sources
   const files = sources.files.filter(({ kind }) => /^(?:client-config|unrecognised|image-script)$/.test(kind))
   const first = files.find(
@@ -178,7 +179,7 @@ function readClients(
       usedContainers: new Set([...usedContainers, ...usedValues, ...containers.filter(findPackagedApplication)]),
     },
   )
-  return { clients: all, skipped: [...skipped, ...withCode.skipped, ...packaged.skipped, ...unread] }
+  return { clients: all, skipped, skippedPrograms: [...withCode.skipped, ...packaged.skipped, ...unread] }
 }
 
 interface ApplicationClients extends GatheredClients {

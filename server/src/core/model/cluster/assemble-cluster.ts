@@ -6,7 +6,7 @@
 import { GenerationalCache } from '../../cache/generational-cache.ts'
 import { memoizeByKey } from '../../cache/memoize.ts'
 import { addToGroup } from '../../collections/group-by.ts'
-import { isLoopback } from '../../ip/ip-network.ts'
+import { formatIpAddress, isLoopback } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { redactWireGuardKeysInName } from '../../source/redact-secrets.ts'
 import { getCommonFolder } from '../../source/source-file.ts'
@@ -158,10 +158,13 @@ export const getProximity = memoizeByKey((nodes: readonly Node[], path: string):
   nodes.reduce((max, node) => Math.max(max, countCommonFolders(path, getNodeCassandraYamlPath(node))), 0),
 )
 
-export function buildDatacenters(cluster: Cluster): Datacenter[] {
+export function buildDatacenters(
+  cluster: Cluster,
+  locate = (node: Node): DatacenterName | undefined => knownValue(node.location.datacenter),
+): Datacenter[] {
   const byName = new Map<DatacenterName, Node[]>()
   for (const node of cluster.nodes) {
-    const name = knownValue(node.location.datacenter)
+    const name = locate(node)
     if (name === undefined) continue
     addToGroup(byName, name, node)
   }
@@ -208,6 +211,7 @@ function isOtherLocalNode(address: string, nodes: readonly Node[]): boolean {
  */
 export function mayHaveExternalNodes(nodes: readonly Node[]): boolean {
   if (nodes[0]?.draft.observedCluster?.hasAllMembers) return false
+  if (nodes.length === 1 && listensToPeers(nodes[0]!)) return true
   const byAddress = indexNodesByAddress(nodes)
   const resolveHostName = createHostNameResolver(nodes)
   return nodes.some(node => {
@@ -219,3 +223,11 @@ export function mayHaveExternalNodes(nodes: readonly Node[]): boolean {
     })
   })
 }
+
+/** A node that has no other nodes to talk to would not listen for them on a tunnel. */
+const listensToPeers = ({ addresses, wireguard }: Node): boolean =>
+  wireguard.some(
+    file =>
+      file.peers.length > 0 &&
+      file.interface.addresses.some(address => formatIpAddress(address) === knownValue(addresses.effectiveBroadcast)),
+  )

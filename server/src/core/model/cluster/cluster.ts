@@ -1,6 +1,7 @@
 /** The cluster and its datacenters, racks and keyspaces. They refer to each other, so they are declared together. */
 
 import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
+import { memoize } from '../../cache/memoize.ts'
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import type { SkippedInput } from '../../deployments/skipped-input.ts'
 import type { Fact } from '../../source/fact.ts'
@@ -23,7 +24,7 @@ export interface Cluster {
   readonly kind: 'cluster'
   /** The `cluster_name`, followed by the cluster's folder if several clusters have that name. */
   readonly name: string
-  /** The counted nodes, in path order. */
+  /** The counted nodes, in path order. Empty if the files have only a schema. */
   readonly nodes: readonly Node[]
   readonly datacenters: readonly Datacenter[]
   /** The counted nodes whose datacenter is unknown. */
@@ -35,8 +36,10 @@ export interface Cluster {
    * such as "no node has X" cannot be proven.
    */
   readonly mayHaveExternalNodes: boolean
-  /** Set for the sketch of a replication map. No file has its nodes, and the real ones may be more. */
+  /** Set only by `completeCluster`: every replica has a node, known or assumed, and the real nodes may be more. */
   readonly hasAssumedNodes?: true
+  /** The names that the nodes of other clusters have. Assumed nodes avoid them. */
+  readonly takenNodeNames?: readonly string[]
   /** The workspace has no other cluster, so every name in foretell.yaml is expected to be in this one. */
   readonly isOnlyCluster: boolean
   readonly keyspaces: readonly Keyspace[]
@@ -48,7 +51,7 @@ export interface Cluster {
   readonly tables: TableCatalog
   /** The clients whose contact points lead to the cluster. */
   readonly clients: readonly Client[]
-  /** Set for a sketch: the clients that could not be read, and that may use it. */
+  /** Set if the files have no nodes: the clients that could not be read, and that may use it. */
   readonly skippedClients?: readonly SkippedInput[]
   /** The scheduled repairs in the files that are closest to the cluster. */
   readonly repairJobs?: readonly RepairJob[] | undefined
@@ -163,8 +166,16 @@ export interface Keyspace extends KeyspaceContents {
 }
 
 /** Checks whether the nodes of a cluster are on no disk, so that no plan can be made for them. */
-export const isSketch = ({ nodes, hasAssumedNodes }: Cluster): boolean =>
-  hasAssumedNodes ?? nodes[0]?.span.file.isSketch === true
+export const isSketch = (cluster: Cluster): boolean =>
+  !hasKnownNodes(cluster) || cluster.nodes[0]!.span.file.isSketch === true
 
-/** The datacenter in the sketch of a replication map that names none. */
+export const hasKnownNodes = ({ nodes }: Cluster): boolean => nodes.some(({ isAssumed }) => !isAssumed)
+
+/** Returns a keyspace for code that compares it with nodes. To such code, a cluster without nodes is no cluster. */
+export const detachFromEmptyCluster = memoize(
+  (keyspace: Keyspace): Keyspace =>
+    keyspace.cluster?.nodes.length === 0 ? { ...keyspace, cluster: undefined } : keyspace,
+)
+
+/** The datacenter of assumed nodes if no replication map names one. */
 export const unnamedDatacenter = '(unnamed)'

@@ -8,12 +8,11 @@ import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { isLocalHost } from '../client/contact-nodes.ts'
 import { listSchemaDatacenters } from '../keyspace/gather-keyspaces.ts'
 import { type SchemaMatchCluster, schemaNeedsSeveralNodes } from '../keyspace/schema-fit.ts'
-import { listCreatedKeyspaces } from '../keyspace/schema-precedence.ts'
 import { listCommands } from './script-commands.ts'
 import { listNamedScripts } from './script-use.ts'
 
 /**
- * Checks whether a script creates its keyspaces in other datacenters than the container has, and nothing runs it there.
+ * Checks whether a script puts its keyspaces in other datacenters than the container has, and nothing runs it there.
  * A single replica, or a near miss of the container's datacenter, is more likely a mistake in a script for it.
  */
 export function bypassesContainer(
@@ -22,7 +21,7 @@ export function bypassesContainer(
   isRun: (script: ParsedCql) => boolean,
 ): boolean {
   const [only, second] = clusters
-  if (!only || second || !isDevelopmentContainer(only) || listCreatedKeyspaces(script).length === 0) return false
+  if (!only || second || !isDevelopmentContainer(only)) return false
   const names = listSchemaDatacenters(script)
   const isElsewhere = names.length > 0 && names.every(name => findNearMiss(name, [...only.datacenters]) === undefined)
   return isElsewhere && schemaNeedsSeveralNodes(script) && !isRun(script)

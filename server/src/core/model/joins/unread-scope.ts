@@ -6,7 +6,7 @@ import { knownValue } from '../../source/fact.ts'
 import type { NotAnalyzed } from '../../source/not-analyzed.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { detectUnreadForm, type Platform } from '../../syntax/unread-forms.ts'
-import type { Cluster } from '../cluster/cluster.ts'
+import { type Cluster, hasKnownNodes } from '../cluster/cluster.ts'
 import { countCommonFolders, getNodeCassandraYamlPath } from '../cluster/gather-clusters.ts'
 import { getNameStem, selectNamed } from './cluster-names.ts'
 
@@ -34,7 +34,10 @@ export function couldChange({ file, affects }: NotAnalyzed, cluster: Cluster, co
   const form = parsed && detectUnreadForm(parsed.file)
   if (readers.length === 0 && !form) return true
   const platforms = form ? [form.platform] : readers.map(({ kind }) => platformsByKind[kind])
-  return platforms.some(platform => couldReach(platform, cluster)) && !namesOnlyOthers(file, cluster, context.clusters)
+  return (
+    platforms.some(platform => couldReach(platform, cluster)) &&
+    !namesOnlyOthers(file, cluster, context.clusters.filter(hasKnownNodes))
+  )
 }
 
 /** A deployment declares all of its nodes, unless it names seeds or datacenters outside of it. */

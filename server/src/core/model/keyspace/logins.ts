@@ -46,10 +46,14 @@ export const findLoginWorkload: (cluster: Cluster) => LoginWorkload | undefined 
 
 /**
  * Returns the login workload that a cluster would have, if neither its files nor its output name an authenticator. A
- * sketch has none, because any failure of its logins would be invented.
+ * schema alone has none, because any failure of its logins would be invented.
  */
 export function findPossibleLoginWorkload(cluster: Cluster): LoginWorkload | undefined {
-  if (cluster.hasAssumedNodes || findLoginWorkload(cluster) || listObservedAuthentication(cluster).length > 0)
+  if (
+    cluster.nodes.every(({ isAssumed, yaml }) => isAssumed && !yaml) ||
+    findLoginWorkload(cluster) ||
+    listObservedAuthentication(cluster).length > 0
+  )
     return undefined
   const facts = listConfiguredNodes(cluster)
     .filter(({ yaml }) => yaml?.root)

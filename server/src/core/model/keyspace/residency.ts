@@ -1,12 +1,13 @@
 /** Where foretell.yaml lets a keyspace have replicas. Rules, fixes, remedies and plans all ask here. */
+
 import { memoize } from '../../cache/memoize.ts'
 import { findSystemKeyspace } from '../../catalog/cql-replication.ts'
 import { msg } from '../../format/message-template.ts'
-import type { Cluster } from '../cluster/cluster.ts'
+import { type Cluster, hasKnownNodes } from '../cluster/cluster.ts'
 import { isDevelopmentCluster } from '../cluster/single-node.ts'
 import { parseAssertion, type ResidencyAssertion } from '../project-config/assertion.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
-import { isDevelopmentKeyspace } from '../sketch/sketch-keyspaces.ts'
+import { isDevelopmentKeyspace } from './map-replicas.ts'
 
 /** A keyspace by its name. Without a cluster, it needs the foretell.yaml that applies to its script. */
 export interface ResidentKeyspace {
@@ -26,7 +27,7 @@ export const isAllowedBy = ({ datacenters }: ResidencyAssertion, datacenter: str
 export function coversKeyspace({ keyspace }: ResidencyAssertion, { name, cluster }: ResidentKeyspace): boolean {
   if (keyspace ? keyspace.value !== name : findSystemKeyspace(name, cluster?.version.series ?? '5.0')) return false
   if (!cluster) return true
-  return cluster.hasAssumedNodes
+  return !hasKnownNodes(cluster)
     ? cluster.isOnlyCluster || !cluster.keyspaces.some(other => other.name === name && isDevelopmentKeyspace(other))
     : !isDevelopmentCluster(cluster)
 }

@@ -158,7 +158,7 @@ function listGuessedSchemas(matches: SchemaMatches): readonly SourceFile[] {
   )
 }
 
-const definesKeyspace = (schema: ParsedCql): boolean =>
+export const definesKeyspace = (schema: ParsedCql): boolean =>
   listCreatedKeyspaces(schema).length > 0 || listAlteredKeyspaces(schema).length > 0
 
 /** Checks whether only saved output describes the cluster, and shows none of the keyspaces that the schema creates. */

@@ -75,6 +75,7 @@ export function createSchemaMatcher(
 
   const followsBypassing = (schema: ParsedCql, all: readonly ParsedCql[]): boolean => {
     if (getBypassing().length === 0) return false
+    if (getBypassing().includes(schema)) return true
     const own = findKeyspaceCreators(schema, all)
     return (own.length > 0 ? own : all).every(creator => getBypassing().includes(creator)) && !isRun(schema)
   }

@@ -66,6 +66,8 @@ export interface Node {
   readonly role: NodeConfigRole
   /** Whether this is an actual node, which means that its role is `node`. */
   readonly counted: boolean
+  /** No file has the node. Only `completeCluster` creates such nodes. */
+  readonly isAssumed?: true
   readonly version: CassandraVersion
   /** Several nodes may share the same parsed object. Undefined if the node has only rackdc or WireGuard files. */
   readonly yaml: ParsedCassandraYaml | undefined

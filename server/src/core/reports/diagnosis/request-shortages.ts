@@ -13,7 +13,6 @@ import { sumBy } from '../../collections/lists.ts'
 import type { ErrorReading } from '../../help/errors/recognize-error.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
-import { getRunningCluster } from '../../model/observed/running-cluster.ts'
 import { addDownNodes } from '../../simulation/assessment/down-node-impact.ts'
 import { getSimulatedCluster, type SimulatedFailure } from '../../simulation/assessment/simulated-failure.ts'
 import { isOnlyUnit, listSingleFailures, type UnitFailure } from '../../simulation/assessment/single-failures.ts'
@@ -58,7 +57,7 @@ export function diagnoseRequest(
 ): RequestDiagnosis | undefined {
   if (error.kind !== 'unavailable' && error.kind !== 'timeout' && error.kind !== 'auth-unavailable') return undefined
   const select = (tried: string | undefined) => {
-    const clusters = selectByReplication(snapshot.clusters.map(getRunningCluster), tried)
+    const clusters = selectByReplication(snapshot.clusters, tried, snapshot)
     const prepare = (cluster: Cluster) =>
       prepareAssessment(buildScenario(cluster, { replication: tried }), {}, snapshot)
     return clusters.ok ? clusters.value.map(prepare) : []

@@ -5,7 +5,7 @@ import type { Task } from '../../control-flow/task.ts'
 import { escapeMarkdownText, renderMarkdownText } from '../../format/escape.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { formatPlanCommand, toPlanAnswers } from '../../format/plan-link.ts'
-import { type Cluster, isSketch } from '../../model/cluster/cluster.ts'
+import { isSketch } from '../../model/cluster/cluster.ts'
 import type { Entity } from '../../model/entity.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import type { Remedy } from '../../remedies/describe-remedy.ts'
@@ -16,7 +16,7 @@ import { assessFailure, prepareAssessment } from '../../simulation/verdict/asses
 import { computeScorecard } from '../../simulation/verdict/scorecard.ts'
 import { adviseOnDependency } from '../../simulation/wording/dependency-messages.ts'
 import { formatFailureTarget } from '../../simulation/wording/unit-names.ts'
-import { listSimulatedClusters, type Snapshot } from '../../workspace/snapshot.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
 import { compareFailureWithBase, type NamedRevision } from '../failure-comparison.ts'
 import { renderFailureMarkdown } from '../failure-document.ts'
 import { buildFailureReportTask, type FailureTextReportData } from '../failure-report.ts'
@@ -71,8 +71,7 @@ export function* askWhatIf(snapshot: Snapshot, asked: WhatIfQuestion, base?: Nam
     lose,
     ...(scorecard && { scorecard: buildWhatIfScorecard(page.subject, scorecard) }),
     // Real nodes are restarted, so a remedy that is only being tried does not count.
-    ...(scorecard &&
-      buildRestartField(listSimulatedClusters(snapshot).find(({ name }) => name === failure.cluster)!, replication)),
+    ...(scorecard && buildRestartField(snapshot.clusters.find(({ name }) => name === failure.cluster)!, replication)),
     ...(comparison && { compared: comparison.note }),
   }
   if (tried) {
@@ -182,10 +181,9 @@ export function* applyTrial(
       .find(({ title }) => title === trial.title)
   if (!remedy) return undefined
   const changed = applyChange(remedy.target, remedy.change).cluster!
-  const replace = (clusters: readonly Cluster[]) => ({
-    value: clusters.map(other => (other.name === changed.name ? changed : other)),
-  })
-  const fields = { clusters: replace(snapshot.clusters), sketches: replace(snapshot.sketches) }
+  const fields = {
+    clusters: { value: snapshot.clusters.map(other => (other.name === changed.name ? changed : other)) },
+  }
   // A spread would run the rules, because the findings are a getter.
   return { snapshot: Object.create(snapshot, fields), remedy }
 }

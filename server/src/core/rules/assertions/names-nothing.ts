@@ -9,6 +9,8 @@ import {
 import { unique } from '../../collections/lists.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
+import { hasKnownNodes } from '../../model/cluster/cluster.ts'
+import { listSimulatedClusters } from '../../model/cluster/complete-cluster.ts'
 import { missingEntity } from '../../model/entity.ts'
 import { getCqlSchemaPath } from '../../model/keyspace/schema-precedence.ts'
 import { parseAssertion } from '../../model/project-config/assertion.ts'
@@ -76,7 +78,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 assertions:
   - shop LOCAL_QUORUM from dc1 survives any 1 rack
 `,
-  *check({ config, clusters, workspace: { sketches = [] } }) {
+  *check({ config, clusters, workspace }) {
     if (clusters.length === 0) return
     yield* checkClusterEntries({ config, clusters })
     const reported = new Set<string>()
@@ -86,8 +88,12 @@ assertions:
     ]
     for (const { entity, isInAssertion } of references) {
       const { unit, name, span } = entity
-      const isSketched = unit !== 'node' && sketches.some(sketch => checkEntityExists(sketch, unit, name) === 'yes')
-      const isNonexistent = !isSketched && clusters.every(cluster => checkEntityExists(cluster, unit, name) === 'no')
+      const isInSchema =
+        unit !== 'node' &&
+        listSimulatedClusters(workspace).some(
+          other => !hasKnownNodes(other) && checkEntityExists(other, unit, name) === 'yes',
+        )
+      const isNonexistent = !isInSchema && clusters.every(cluster => checkEntityExists(cluster, unit, name) === 'no')
       if (!isNonexistent || reported.has(`${span.start} ${name}`)) continue
       reported.add(`${span.start} ${name}`)
       const names = unique(clusters.flatMap(cluster => listAssertableNames(cluster, unit)))

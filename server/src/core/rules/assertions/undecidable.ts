@@ -11,7 +11,8 @@ import { assumedNodesResult, settleAssertion } from '../../assertions/evaluate-a
 import { unique } from '../../collections/lists.ts'
 import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
+import { type Cluster, hasKnownNodes } from '../../model/cluster/cluster.ts'
+import { listSimulatedClusters } from '../../model/cluster/complete-cluster.ts'
 import { isIdleContainer } from '../../model/cluster/single-node.ts'
 import { type Entity, fileEntity, workloadEntity } from '../../model/entity.ts'
 import { getWorkloads } from '../../model/keyspace/workload.ts'
@@ -70,14 +71,18 @@ assertions:
   - shop LOCAL_QUORUM survives any 1 rack
 `,
   *check({ config, clusters, workspace }) {
-    const sketches = config.own ? [] : (workspace.sketches ?? []).filter(sketch => sketch.config.file === config.file)
-    // Beside a sketch, an assertion is not meant for a container that lacks the keyspace.
-    const asserted = sketches.length > 0 && clusters.every(isIdleContainer) ? [] : clusters
+    const withoutNodes = config.own
+      ? []
+      : listSimulatedClusters(workspace).filter(
+          cluster => !hasKnownNodes(cluster) && cluster.config.file === config.file,
+        )
+    // Beside a schema without nodes, an assertion is not meant for a container that lacks the keyspace.
+    const asserted = withoutNodes.length > 0 && clusters.every(isIdleContainer) ? [] : clusters
     for (const { value, span } of config.assertions) {
       const assertion = parseAssertion({ value, span })
       if (assertion.kind === 'unreadable') continue
       const results = asserted.map(cluster => ({ cluster, result: settleAssertion(cluster, assertion, workspace) }))
-      if (assertion.kind === 'stored only in' && clusters.length + sketches.length === 0)
+      if (assertion.kind === 'stored only in' && clusters.length + withoutNodes.length === 0)
         yield reportUndecided({ value, span }, fileEntity(span.file), 'no file shows the replication of the keyspace')
       const undecided = results.flatMap(({ cluster, result }) =>
         result.kind === 'undecidable' ? [{ cluster, reason: result.missing, help: result.help }] : [],
@@ -89,7 +94,7 @@ assertions:
         undecided.push({ cluster: clusters[0]!, reason: noClusterReason, help: undefined })
       for (const { cluster, reason, help } of undecided) yield reportUndecided({ value, span }, cluster, reason, help)
     }
-    yield* checkSketches(sketches, asserted, workspace)
+    yield* checkWithoutNodes(withoutNodes, asserted, workspace)
     for (const cluster of clusters) yield* checkClientDatacenters(cluster)
     yield* checkStrongReads({ config, clusters })
   },
@@ -108,18 +113,21 @@ function reportUndecided({ value, span }: Located<string>, entity: Entity, reaso
 
 const noKeyspaceResult = createUndecidedResult('no file defines the keyspace', 'Correct its name, or add its schema')
 
-/** Reports each assertion once that a sketch leaves open, or that names something which only real nodes could show. */
-function* checkSketches(
-  sketches: readonly Cluster[],
+/**
+ * Reports each assertion once that a schema alone leaves open, or that names something which only real nodes could
+ * show.
+ */
+function* checkWithoutNodes(
+  withoutNodes: readonly Cluster[],
   clusters: readonly Cluster[],
   workspace: WorkspaceContext,
 ): Generator<Violation> {
-  for (const source of unique(sketches.flatMap(({ config }) => config.assertions))) {
+  for (const source of unique(withoutNodes.flatMap(({ config }) => config.assertions))) {
     const assertion = parseAssertion(source)
     if (assertion.kind === 'unreadable') continue
-    const results = sketches
+    const results = withoutNodes
       .filter(({ config }) => config.assertions.includes(source))
-      .map(sketch => settleAssertion(sketch, assertion, workspace))
+      .map(cluster => settleAssertion(cluster, assertion, workspace))
     const isNowhere = clusters.length === 0 && results.every(({ kind }) => kind === 'elsewhere')
     const noMatch = assertion.kind === 'stored only in' ? noKeyspaceResult : assumedNodesResult
     const result = isNowhere ? noMatch : results.find(({ kind }) => kind === 'undecidable')

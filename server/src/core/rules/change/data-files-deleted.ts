@@ -1,6 +1,8 @@
 /** Reports a new task or job that deletes the data directory or the commit log of a node. */
+
 import { listNewDeletions } from '../../changes/job-changes.ts'
 import { joinSentences } from '../../format/message-template.ts'
+import { hasKnownNodes } from '../../model/cluster/cluster.ts'
 import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
 import { fileEntity } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
@@ -52,7 +54,7 @@ export default defineRule({
 `,
   check: () => [],
   *checkRevisions(comparison) {
-    if (comparison.before.clusters.every(isDevelopmentCluster)) return
+    if (comparison.before.clusters.filter(hasKnownNodes).every(isDevelopmentCluster)) return
     for (const span of listNewDeletions(comparison))
       yield {
         span,

@@ -65,7 +65,7 @@ spec:
   *checkRevisions(comparison) {
     const { before, clusters } = comparison
     // Without a cluster in either revision, the nodes are declared somewhere else.
-    if (before.clusters.length > 0 && clusters.every(({ after }) => isSingleNodeCluster(after))) return
+    if (before.nodes.length > 0 && clusters.every(({ after }) => isSingleNodeCluster(after))) return
     for (const { name, span, disabledBy } of listRemovedSchedulers(comparison))
       yield {
         span: disabledBy ?? span,

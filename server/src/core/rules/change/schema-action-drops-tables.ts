@@ -1,9 +1,11 @@
 /** Reports a Spring application that starts to drop its tables at every start. */
+
 import { matchClients } from '../../changes/client-changes.ts'
 import type { ModelRevision } from '../../changes/model-revision.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { type Client, describeOverride } from '../../model/client/client.ts'
 import { isDevelopmentClient } from '../../model/client/client-gaps.ts'
+import { hasKnownNodes } from '../../model/cluster/cluster.ts'
 import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
 import { fileEntity } from '../../model/entity.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -71,7 +73,8 @@ spring.cassandra.schema-action=recreate
       const { schemaAction: action, keyspace, name, variant } = client
       if (action?.kind !== 'known' || rateLoss(client, after) <= rateLoss(oldClients.get(client), before)) continue
       const span = action.span ?? client.span
-      const isCertain = after.clusters.some(({ clients }) => clients.includes(client)) && !action.unlessVariable
+      const isCertain =
+        after.clusters.filter(hasKnownNodes).some(({ clients }) => clients.includes(client)) && !action.unlessVariable
       const tables = action.value === 'RECREATE' ? 'its tables in' : 'every table of'
       yield {
         span,

@@ -5,8 +5,11 @@ import { code, joinParagraphs, joinSentences, msg } from '../../format/message-t
 import { text } from '../../format/text.ts'
 import { type Client, getDriver, isStated } from '../../model/client/client.ts'
 import { canFailOver, listContactDatacenters } from '../../model/client/client-routing.ts'
-import { type Cluster, isClusterComplete } from '../../model/cluster/cluster.ts'
+import { type Cluster, hasKnownNodes, isClusterComplete } from '../../model/cluster/cluster.ts'
+import { isOpen } from '../../model/cluster/complete-cluster.ts'
+import { listUnmatchedDatacenters } from '../../model/cluster/map-datacenters.ts'
 import { datacenterEntity } from '../../model/entity.ts'
+import { listMapDatacenters } from '../../model/keyspace/map-replicas.ts'
 import { findIntendedName, findNearMiss } from '../../strings/closest-name.ts'
 import { defineRule, type Fix } from '../rule.ts'
 import {
@@ -102,7 +105,7 @@ function* checkMissingDatacenter({ cluster, client, profile, name }: ProfileSubj
   const { localDatacenter, policy } = profile.loadBalancing
   // The driver takes the datacenter of its own default contact point. Spring Boot passes one explicitly.
   const isInferred = client.contactPoints.length === 0 && client.format !== 'spring'
-  if (localDatacenter.kind !== 'absent' || policy !== 'default' || isInferred || cluster.hasAssumedNodes) return
+  if (localDatacenter.kind !== 'absent' || policy !== 'default' || isInferred || !hasKnownNodes(cluster)) return
   const contacted = listContactDatacenters(cluster, client)
   yield {
     span: client.span,
@@ -133,6 +136,12 @@ function* checkLocalDatacenter(subject: ProfileSubject): Generator<ClientViolati
   if (localDatacenter.kind !== 'known' || !localDatacenter.span || policy === 'custom' || names.length === 0) return
   const { value, span } = localDatacenter
   if (names.includes(value)) return
+  if (
+    isOpen(cluster) &&
+    cluster.keyspaces.some(keyspace => listMapDatacenters(keyspace).includes(value)) &&
+    !listUnmatchedDatacenters(cluster).some(({ name }) => name === value)
+  )
+    return
   const sameLetters = names.find(other => other.toLowerCase() === value.trim().toLowerCase())
   // The name may be that of nodes outside the workspace, unless it is a typical mistake.
   const isComplete = isClusterComplete(cluster)

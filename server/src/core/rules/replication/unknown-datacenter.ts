@@ -4,10 +4,12 @@ import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { listUnmatchedDatacenters } from '../../model/cluster/map-datacenters.ts'
 import { keyspaceDatacenterEntities } from '../../model/entity.ts'
 import { countNodesByDatacenter } from '../../model/keyspace/keyspace-validation.ts'
+import type { Span } from '../../source/span.ts'
 import { findIntendedName } from '../../strings/closest-name.ts'
-import { defineRule } from '../rule.ts'
+import { defineRule, type Fix, type Violation } from '../rule.ts'
 import { supersededByLocationName } from '../shared/supersessions.ts'
 
 export default defineRule({
@@ -20,6 +22,7 @@ export default defineRule({
   description: joinSentences(
     'Reports a replication map that names a datacenter without nodes.',
     "An example is `'DC2': 3` when the datacenter is named `dc2`.",
+    'Where the files lack nodes, it reports a near miss of a name in another replication map.',
   ),
   rationale: joinParagraphs(
     'Datacenter names must match exactly, including case. The effect of an unknown name depends on the version:',
@@ -68,6 +71,7 @@ CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 `,
   *check(keyspace) {
+    yield* checkSpelling(keyspace)
     const nodeCounts = countNodesByDatacenter(keyspace.cluster)
     const { replication, version } = keyspace
     if (!nodeCounts || nodeCounts.size === 0 || replication.kind !== 'network-topology') return
@@ -93,20 +97,35 @@ CREATE KEYSPACE shop WITH replication =
         detail: joinSentences(`Known datacenters: ${formatList([...nodeCounts.keys()], 6)}.`, furtherEffect),
         help: adviseOnName(suggestion, isRejected),
         entities: [keyspace, ...keyspaceDatacenterEntities(keyspace, name)],
-        fixes: () =>
-          suggestion
-            ? [
-                {
-                  title: `Change the datacenter name to '${suggestion}'`,
-                  safe: false,
-                  edits: [{ span: datacenter.span, newText: `'${suggestion.replaceAll("'", "''")}'` }],
-                },
-              ]
-            : [],
+        fixes: () => (suggestion ? [createNameFix(datacenter.span, suggestion)] : []),
       }
     }
   },
 })
+
+const createNameFix = (span: Span, name: string): Fix => ({
+  title: `Change the datacenter name to '${name}'`,
+  safe: false,
+  edits: [{ span, newText: `'${name.replaceAll("'", "''")}'` }],
+})
+
+function* checkSpelling(keyspace: Keyspace): Generator<Violation> {
+  const { cluster, replication } = keyspace
+  if (!cluster?.hasAssumedNodes || replication.kind !== 'network-topology') return
+  for (const { kind, name, other } of listUnmatchedDatacenters(cluster)) {
+    const span = replication.factors.find(({ datacenter }) => datacenter.value === name)?.datacenter.span
+    if (kind !== 'map-typo' || !span) continue
+    yield {
+      span,
+      effect: 'never-works',
+      headline: `Keyspace ${keyspace.name} replicates to "${name}", but another keyspace spells it "${other}"`,
+      detail: 'Cassandra 4.0 and later reject a datacenter that has no nodes, and 3.x stores no replicas for it.',
+      help: adviseOnName(other, false),
+      entities: [keyspace, ...keyspaceDatacenterEntities(keyspace, name)],
+      fixes: () => [createNameFix(span, other)],
+    }
+  }
+}
 
 function describeEffect(
   { name, isObserved }: Keyspace,

@@ -1,24 +1,34 @@
 /**
- * Limits the outcomes in a sketch of a schema to what holds for every cluster with its replication map.
+ * Limits the outcomes on a completed cluster to what holds for every larger cluster with its replication maps.
  *
- * A lost node takes at most one replica of a range, so a request that survives in the sketch survives anywhere. The
+ * A lost node takes at most one replica of a range, so a request that survives here survives anywhere. The
  * real cluster may have more nodes, though. A lost node then takes only a part of the data, two lost nodes may share
  * none, and a datacenter still has coordinators.
  */
 
 import { lacksCoordinators } from '../../analysis/failure/failure-summary.ts'
-import type { Failure } from '../../analysis/network/reachability.ts'
+import type { SimulatedCluster } from '../../analysis/failure/simulated-cluster.ts'
+import type { FailureKind } from '../../analysis/network/failure-kinds.ts'
+import { type Failure, listGateways } from '../../analysis/network/reachability.ts'
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
-import type { ClusterTopology } from '../../analysis/ring/cluster-topology.ts'
+import { type ClusterTopology, getDatacenterRf, type Replication } from '../../analysis/ring/cluster-topology.ts'
 import { memoizeWithKey } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
+import { sumBy } from '../../collections/lists.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { ExplainedOutcome } from './simulate-failure.ts'
+
+/**
+ * Any number of the missing nodes may be in a rack or a zone, or behind a gateway, so no such loss is known to be safe.
+ */
+export const dependsOnRealNodes = ({ hasAssumedNodes }: Cluster, kind: FailureKind): boolean =>
+  hasAssumedNodes === true && kind !== 'node' && kind !== 'datacenter' && kind !== 'link'
 
 /** Lists the nodes that are down by themselves, and not with their whole datacenter. */
 export const listSingleLostNodes = (
   { nodes }: ClusterTopology,
   { hosts, datacenters = [] }: Failure,
-): readonly number[] => [...hosts].filter(host => !datacenters.includes(nodes[host]!.datacenter))
+): readonly number[] => [...hosts].filter(host => host < nodes.length && !datacenters.includes(nodes[host]!.datacenter))
 
 /** Checks whether all assumed nodes of a datacenter are down, which says nothing about the other real ones. */
 export const mayHaveCoordinators = (topology: ClusterTopology, failure: Failure, datacenter: string): boolean =>
@@ -39,37 +49,87 @@ const reduceFailure = memoizeWithKey(
 const anyShare = { fraction: null, basis: 'bounds', lower: 0, upper: 1 } as const
 
 /** `findOutcomeIn` returns the limited outcome of the same request in a smaller failure. */
-export function limitToReplicationMap(
-  outcome: ExplainedOutcome,
-  topology: ClusterTopology,
-  failure: Failure,
-  findOutcomeIn: (failure: Failure) => ExplainedOutcome | undefined,
-): ExplainedOutcome {
+interface LimitedRequest {
+  readonly cluster: SimulatedCluster
+  readonly replication: Replication
+  readonly failure: Failure
+  readonly findOutcomeIn: (failure: Failure) => ExplainedOutcome | undefined
+}
+
+export function toUnknownOutcome({ timeouts: _, ...outcome }: ExplainedOutcome, because: string): ExplainedOutcome {
+  return { ...outcome, verdict: 'unknown', failsWith: null, ring: anyShare, because }
+}
+
+export function limitToReplicationMap(outcome: ExplainedOutcome, request: LimitedRequest): ExplainedOutcome {
+  const { cluster, replication, failure } = request
+  const isByDatacenter =
+    failure.datacenters?.length || failure.links || isLocalLevel(outcome.level) || outcome.level === 'EACH_QUORUM'
+  const isScattered = replication.kind === 'simple' && cluster.topology.datacenters.length > 1 && isByDatacenter
+  if (outcome.verdict === 'survives') {
+    const doubt = isScattered && outcome.level !== 'ANY' ? scatteredReplicas : doubtSuccess(outcome, request)
+    return doubt ? toUnknownOutcome(outcome, doubt) : outcome
+  }
+  const limited = limitFailure(outcome, request)
+  return limited.verdict === 'partial' ? { ...limited, ring: anyShare } : limited
+}
+
+const scatteredReplicas = 'only the real nodes show in which datacenters SimpleStrategy puts the replicas'
+const sharedData = 'only the real nodes show whether the lost ones share any data'
+
+/** A request may owe its success to the racks, tokens or routes of the few nodes that are known. */
+function doubtSuccess({ required }: ExplainedOutcome, request: LimitedRequest): string | undefined {
+  const { cluster, replication, failure, findOutcomeIn } = request
+  const { topology, network } = cluster
   const single = listSingleLostNodes(topology, failure)
-  if (single.length === 0 || outcome.verdict === 'survives') return outcome
+  const mayCutOthers = (host: number): boolean =>
+    single.includes(host) || (failure.hosts.has(host) && topology.datacenters.length > 2)
+  if (network && listGateways(network).some(mayCutOthers))
+    return 'only the real nodes show which of them need the lost gateway'
+  if (single.length < 2) return undefined
+  const lost = [...groupBy(single, node => topology.nodes[node]!.datacenter)].map(([name, { length }]) => ({
+    name,
+    replicas: replication.kind === 'networkTopology' ? Math.min(length, getDatacenterRf(replication, name)) : length,
+  }))
+  const before = findOutcomeIn(reduceFailure(topology, failure).withoutNodes)?.required ?? required
+  const hasSpare = before.every(
+    ({ datacenter, alive, needed, batchlog }) =>
+      batchlog ||
+      needed === 0 ||
+      alive - sumBy(lost, ({ name, replicas }) => ((datacenter ?? name) === name ? replicas : 0)) >= needed,
+  )
+  return hasSpare ? undefined : sharedData
+}
+
+function limitFailure(outcome: ExplainedOutcome, request: LimitedRequest): ExplainedOutcome {
+  const { cluster, replication, failure, findOutcomeIn } = request
+  const { topology, network } = cluster
+  const single = listSingleLostNodes(topology, failure)
+  if (single.length === 0) return outcome
   const { withoutNodes, withOneNode } = reduceFailure(topology, failure)
   const whole = findOutcomeIn(withoutNodes)
-  if (whole?.verdict === 'fails') return whole
-  const leaveOpen = (because: string): ExplainedOutcome => {
-    const { timeouts: _, ...rest } = outcome
-    return { ...rest, verdict: 'unknown', failsWith: null, ring: anyShare, because }
-  }
+  if (whole?.verdict === 'fails' || whole?.verdict === 'partial') return whole
+  const leaveOpen = (because: string): ExplainedOutcome => toUnknownOutcome(outcome, because)
   if (single.length > 1)
     return (
       withOneNode.map(findOutcomeIn).find(other => other?.verdict === 'partial' || other?.verdict === 'fails') ??
-      leaveOpen('only the real nodes show whether the lost ones share any data')
+      leaveOpen(sharedData)
     )
   const { level, clientDatacenter, operation, required } = outcome
   const needsLocalReplica =
     isLocalLevel(level) ||
     ['ALL', 'EACH_QUORUM'].includes(level) ||
-    (topology.datacenters.length === 1 && level !== 'ANY')
+    (topology.datacenters.length === 1 && level !== 'ANY') ||
+    // QUORUM needs both replicas of 1 + 1, whichever node coordinates.
+    (whole?.required.some(
+      ({ datacenter, needed, alive, batchlog }) => !batchlog && datacenter === null && needed > 0 && alive === needed,
+    ) === true &&
+      (replication.kind !== 'networkTopology' || getDatacenterRf(replication, clientDatacenter) > 0))
   if (mayHaveCoordinators(topology, failure, clientDatacenter) && !needsLocalReplica)
     return leaveOpen(`only the real nodes show whether ${clientDatacenter} has another coordinator`)
   if (outcome.verdict === 'unknown') return leaveOpen(outcome.because)
   if (operation === 'batch' && required.every(({ batchlog, alive, needed }) => batchlog || alive >= needed))
     return leaveOpen(`only the real nodes show whether ${clientDatacenter} has enough others for the batchlog`)
-  if (operation === 'truncate') return outcome
+  if (operation === 'truncate' || (network && listGateways(network).includes(single[0]!))) return outcome
   const because = `${level} cannot spare a replica, so the data on a lost node is unavailable`
   // A scan needs every range.
   return { ...outcome, verdict: operation === 'scan' ? 'fails' : 'partial', ring: anyShare, because }

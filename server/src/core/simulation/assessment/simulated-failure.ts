@@ -158,10 +158,15 @@ function adjustOutcome(
   if (hasUnplacedNodes && outcome.clientDatacenter === unknownDatacenter) return undefined
   const { topology } = getClusterAnalysisInput(cluster)
   if (cluster.hasAssumedNodes)
-    return limitToReplicationMap(outcome, topology, failure, smaller => {
-      const request = { ...outcome, replication } as Request
-      const found = findOutcome({ ...simulated, failure: smaller }, request, outcome.clientDatacenter)
-      return found && { ...found, keyspace: outcome.keyspace }
+    return limitToReplicationMap(outcome, {
+      cluster: getSimulatedCluster(basis),
+      replication,
+      failure,
+      findOutcomeIn: smaller => {
+        const request = { ...outcome, replication } as Request
+        const found = findOutcome({ ...simulated, failure: smaller }, request, outcome.clientDatacenter)
+        return found && { ...found, keyspace: outcome.keyspace }
+      },
     })
   const placed = hasUnplacedNodes ? downgradeForUnplacedNodes(outcome, replication, topology, failure) : outcome
   if (!snapshot) return placed

@@ -342,7 +342,9 @@ function describeReplacement(cluster: Cluster, nodes: readonly Node[]): string {
       msg`First remove ${seeds} from the seed lists, because a replacement node that is a seed will not start.`,
     `Replace ${subject} with an empty node started with ${flag}, then run a repair.`,
     !(isSingle && addresses[0]) && `ADDRESS is ${address}.`,
-    !isSketch(cluster) && `For the steps, run \`foretell plan replace-node --node ${toArgument(nodes[0]!.name)}\`.`,
+    !isSketch(cluster) &&
+      !nodes[0]!.isAssumed &&
+      `For the steps, run \`foretell plan replace-node --node ${toArgument(nodes[0]!.name)}\`.`,
     'To continue with fewer nodes, use the `remove-node` plan instead.',
   )
 }

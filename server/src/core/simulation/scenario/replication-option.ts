@@ -2,6 +2,8 @@
 
 import { type RingReplication, unknownDatacenter } from '../../analysis/ring/cluster-topology.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
+import { type Cluster, unnamedDatacenter } from '../../model/cluster/cluster.ts'
+import type { MapReplicas } from '../../model/keyspace/map-replicas.ts'
 import { splitPairList } from '../../strings/split-list.ts'
 
 export type RequestedReplication =
@@ -46,4 +48,15 @@ export function formatReplication(replication: RingReplication): string {
     name === unknownDatacenter ? format(factor) : `${name}: ${format(factor)}`,
   )
   return `RF ${factors.join(', ') || 0}`
+}
+
+/** Returns the nodes that each datacenter needs for a replication. */
+export function countRequestedNodes(
+  { datacenters }: Pick<Cluster, 'datacenters'>,
+  requested: RequestedReplication,
+): MapReplicas {
+  if (requested.kind === 'networkTopology')
+    return new Map([...requested.rfByDatacenter].map(([name, { total }]) => [name, total]))
+  const names = datacenters.length > 0 ? datacenters.map(({ name }) => name) : [unnamedDatacenter]
+  return new Map(names.map(name => [name, requested.kind === 'uniform' ? requested.factor : requested.rf.total]))
 }

@@ -12,7 +12,8 @@ import { memoizeByKey } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { describeAssumedPlaces, listAssumedClientSettings } from '../../model/client/assumed-settings.ts'
-import type { Cluster, Datacenter, Keyspace } from '../../model/cluster/cluster.ts'
+import { type Cluster, type Datacenter, hasKnownNodes, type Keyspace } from '../../model/cluster/cluster.ts'
+import { completeCluster, growCluster } from '../../model/cluster/complete-cluster.ts'
 import { describeRivals, listPossibleKeyspaces } from '../../model/keyspace/competing-definitions.ts'
 import {
   authKeyspaceName,
@@ -24,14 +25,19 @@ import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { toKeyspaceName } from '../../model/names.ts'
 import { type DerivedReplication, deriveReplication } from '../../model/observed/derived-replication.ts'
 import { getRunningCluster } from '../../model/observed/running-cluster.ts'
-import { growSketch } from '../../model/sketch/build-sketches.ts'
-import { absent, known } from '../../source/fact.ts'
+import { absent, known, knownValue } from '../../source/fact.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { located, type Span } from '../../source/span.ts'
 import type { CqlReplication } from '../../validation/cql/replication.ts'
+import { describeAssumedNodes, listAssumedLocations } from '../wording/assumed-node-messages.ts'
 import { assumeDatacenters } from './assumed-datacenter.ts'
 import { toAnalysisReplication } from './cluster-projection.ts'
-import { formatReplication, parseReplicationOption, type RequestedReplication } from './replication-option.ts'
+import {
+  countRequestedNodes,
+  formatReplication,
+  parseReplicationOption,
+  type RequestedReplication,
+} from './replication-option.ts'
 import { getSnapshotState, listSnapshotAssumptions, listSnapshotNotices, type SnapshotState } from './snapshot-state.ts'
 
 /** Not a valid CQL name, so it cannot collide with a real keyspace. */
@@ -50,6 +56,8 @@ export interface ScenarioOptions {
   readonly allUp?: boolean | undefined
   /** States that authentication is disabled, unless the input shows that it is enabled. */
   readonly noAuth?: boolean | undefined
+  /** Does not complete an open cluster. Assertions and restart batches are promises, which rest on no assumed node. */
+  readonly knownNodesOnly?: boolean | undefined
 }
 
 export interface Scenario {
@@ -91,11 +99,17 @@ export interface LoginScenario extends Pick<LoginWorkload, 'cacheMillis'> {
 }
 
 export function buildScenario(cluster: Cluster, options: ScenarioOptions = {}): Scenario {
-  const { replication, keyspaces, allUp = false, noAuth = false } = options
+  const { replication, keyspaces, allUp = false, noAuth = false, knownNodesOnly } = options
   const isKeyspaceRelevant = replication !== undefined || keyspaces?.includes(authKeyspaceName)
   return getCachedScenario(
     getRunningCluster(cluster),
-    JSON.stringify({ replication, keyspaces: isKeyspaceRelevant ? keyspaces : undefined, allUp, noAuth }),
+    JSON.stringify({
+      replication,
+      keyspaces: isKeyspaceRelevant ? keyspaces : undefined,
+      allUp,
+      noAuth,
+      knownNodesOnly,
+    }),
   )
 }
 
@@ -103,7 +117,7 @@ const getCachedScenario = memoizeByKey((given: Cluster, key: string): Scenario =
   const options: ScenarioOptions = JSON.parse(key)
   const parsed = options.replication === undefined ? undefined : parseReplicationOption(options.replication)
   const requested = parsed?.ok ? parsed.value : undefined
-  const original = growSketch(given, name => getRequestedRf(requested, name))
+  const original = completeFor(given, requested, options)
   const placement = assumeDatacenters(original, listNamedDatacenters(original, requested))
   const keyspaces: Keyspace[] = []
   const cluster: Cluster = { ...original, datacenters: placement?.datacenters ?? original.datacenters, keyspaces }
@@ -136,11 +150,12 @@ const getCachedScenario = memoizeByKey((given: Cluster, key: string): Scenario =
       ...(snapshot ? listSnapshotAssumptions(original) : []),
       ...(snapshot && possibleLogins ? [noAuthenticationAssumption] : []),
       ...new Set(original.nodes.flatMap(({ deployment }) => deployment?.assumptions ?? [])),
+      ...listAssumedLocations(original),
       ...new Set(describeAssumedPlaces(original)),
       ...new Set(listAssumedClientSettings(original).map(({ text }) => text)),
     ],
     notices: [
-      ...(original.hasAssumedNodes ? [assumedNodesNotice] : []),
+      ...[describeAssumedNodes(original) ?? []].flat(),
       ...(snapshot ? listSnapshotNotices(snapshot) : []),
       ...describeReplications(original, chosen),
       ...keyspaces.filter(({ name }) => rivalKeyspaces.some(rival => rival.name === name)).map(describeReading),
@@ -157,16 +172,17 @@ const getCachedScenario = memoizeByKey((given: Cluster, key: string): Scenario =
   }
 })
 
-export const assumedNodesNotice =
-  'The nodes are assumed: one for each replica, with default settings. For racks, logins and shares of the data, add the files of the real nodes or the output of `nodetool status`.'
-
 const noAuthenticationAssumption =
   'Authentication is assumed to be disabled, because the saved nodetool output does not show whether it is enabled.'
 
-function getRequestedRf(requested: RequestedReplication | undefined, datacenter: string): number {
-  if (!requested) return 0
-  if (requested.kind === 'uniform') return requested.factor
-  return requested.kind === 'simple' ? requested.rf.total : (requested.rfByDatacenter.get(datacenter)?.total ?? 0)
+function completeFor(
+  declared: Cluster,
+  requested: RequestedReplication | undefined,
+  { knownNodesOnly }: ScenarioOptions,
+): Cluster {
+  if (knownNodesOnly && declared.nodes.length > 0) return declared
+  const cluster = completeCluster(declared)
+  return requested ? growCluster(cluster, countRequestedNodes(cluster, requested)) : cluster
 }
 
 function listNamedDatacenters({ keyspaces }: Cluster, requested: RequestedReplication | undefined): readonly string[] {
@@ -219,12 +235,14 @@ function chooseReplications(
 
 /**
  * Returns names for assumed keyspaces. The workloads in foretell.yaml name the keyspaces that a missing schema would
- * create.
+ * create. So do the clients of an application that asks about its production.
  */
-function listAssumedKeyspaceNames({ config, keyspaces }: Cluster): readonly string[] {
-  const names = config.workloads
-    .map(({ keyspace }) => keyspace as string)
-    .filter(name => name !== authKeyspaceName && !keyspaces.some(keyspace => keyspace.name === name))
+function listAssumedKeyspaceNames(cluster: Cluster): readonly string[] {
+  const { config, keyspaces, clients } = cluster
+  const ofClients = hasKnownNodes(cluster) ? [] : clients.flatMap(({ keyspace }) => knownValue(keyspace) ?? [])
+  const names = [...config.workloads.map(({ keyspace }): string => keyspace), ...ofClients].filter(
+    name => name !== authKeyspaceName && !keyspaces.some(keyspace => keyspace.name === name),
+  )
   return names.length > 0 ? unique(names) : [assumedKeyspaceName]
 }
 

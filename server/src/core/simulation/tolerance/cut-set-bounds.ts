@@ -160,7 +160,7 @@ function confirmFailure(
 function boundWithoutOwnNodes(query: ToleranceQuery, kind: FailureKind, own: readonly FailureUnit[]): Tolerance {
   const { request, upTo = -1 } = query
   const { client, failover, loadBalancing } = request
-  // The real datacenter may have more nodes than its sketch.
+  // The real datacenter may have more nodes than are assumed.
   if (query.basis.cluster.hasAssumedNodes && kind === 'node') return doubtFrom({ size: own.length })
   const all = listSiteUnits(query, [client, ...failover], kind)
   const fails = all ? { size: all.length, units: all, ...(all.length <= upTo && tryUnits(query, all)) } : noSuchFailure

@@ -9,6 +9,7 @@ import { sumBy } from '../../collections/lists.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
 import type { RequestAssessment } from '../assessment/assess-request.ts'
 import { assessRequest, needsAssumedRole } from '../assessment/assess-request.ts'
+import { dependsOnRealNodes } from '../assessment/assumed-nodes.ts'
 import { addDownNodes } from '../assessment/down-node-impact.ts'
 import { getSimulatedCluster } from '../assessment/simulated-failure.ts'
 import type { UnitFailure } from '../assessment/single-failures.ts'
@@ -121,7 +122,8 @@ function tryFailure(query: ToleranceQuery, units: readonly FailureUnit[], own: F
   const assessment =
     samplesRings && certain.result === 'unknown' && !needsAssumedRole(certain) ? assess(false)! : certain
   const dependency = assessment.unmet?.dependency
-  return dependency?.kind === 'role' && !isCertainFor(dependency)
+  const isUnproven = assessment.result === 'ok' && units.some(({ kind }) => dependsOnRealNodes(cluster, kind))
+  return isUnproven || (dependency?.kind === 'role' && !isCertainFor(dependency))
     ? { size, gap: 'topology' }
     : { size, units, assessment }
 }

@@ -21,6 +21,7 @@ import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
 import type { WorkloadUse } from '../../model/keyspace/workload.ts'
 import { createDefaultWorkload, listConfiguredLevels } from '../../model/keyspace/workload.ts'
+import { dependsOnRealNodes } from '../assessment/assumed-nodes.ts'
 import { listSingleFailures } from '../assessment/single-failures.ts'
 import type { Dependency } from '../requests/dependencies.ts'
 import type { ExpectedRequest } from '../requests/workload-requests.ts'
@@ -244,7 +245,11 @@ function judgeRequests(
 ): LevelVerdict | undefined {
   const { simulated } = getClusterAnalysisInput(cluster)
   const count = listSingleFailures(simulated, kind, false).failures.length
-  if ((kind !== 'rack' || cluster.hasAssumedNodes) && count < (kind === 'datacenter' ? 2 : 1)) return undefined
+  if (dependsOnRealNodes(cluster, kind)) {
+    const proven = count > 0 ? judgeWeakest(cluster, requests, kind) : undefined
+    return proven?.verdict === 'fails' ? proven : undefined
+  }
+  if (kind !== 'rack' && count < (kind === 'datacenter' ? 2 : 1)) return undefined
   const judge = (some: readonly ExpectedRequest[]): LevelVerdict => judgeWeakest(cluster, some, kind)
   const all = judge(requests)
   const staying = requests.flatMap(request => (isLocalLevel(request.level) ? { ...request, failover: [] } : []))
@@ -255,7 +260,7 @@ function judgeRequests(
 }
 
 function judgeWeakest(cluster: Cluster, some: readonly ExpectedRequest[], kind: FailureKind): LevelVerdict {
-  const isComplete = cluster.hasAssumedNodes ?? isClusterComplete(cluster)
+  const isComplete = cluster.hasAssumedNodes ? !dependsOnRealNodes(cluster, kind) : isClusterComplete(cluster)
   if (some.length === 0) return { verdict: 'survives' }
   const { mayFail, fails } = computeListedTolerance(
     { cluster },

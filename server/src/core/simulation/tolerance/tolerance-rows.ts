@@ -112,7 +112,9 @@ export function* computeToleranceTable(
   return { rows, representatives }
 }
 
-/** A sketch shows how many nodes it takes to break a request, but not which share data, and nothing of racks. */
+/**
+ * A completed cluster shows how many nodes it takes to break a request, but not which share data, and nothing of racks.
+ */
 function limitRow(basis: OutcomeBasis, row: ResilienceRow): ResilienceRow {
   if (!basis.cluster.hasAssumedNodes) return row
   const { nodes, racks } = row.smallestFatal

@@ -6,7 +6,8 @@
 import type { FailureKind } from '../../analysis/network/failure-kinds.ts'
 import type { Failure } from '../../analysis/network/reachability.ts'
 import { isAnythingDown, noFailure } from '../../analysis/network/reachability.ts'
-import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
+import { unique } from '../../collections/lists.ts'
+import type { Cluster, Datacenter, Keyspace } from '../../model/cluster/cluster.ts'
 import { listClusterAssumptions } from '../../model/joins/describe-basis.ts'
 import { getNodeKeyspaceSettings } from '../../model/keyspace/keyspace-settings.ts'
 import { superuserReadLevel } from '../../model/keyspace/logins.ts'
@@ -17,15 +18,23 @@ import {
   type RequestAssessment,
   type Verdict,
 } from '../assessment/assess-request.ts'
+import { dependsOnRealNodes, toUnknownOutcome } from '../assessment/assumed-nodes.ts'
 import type { SimulatedFailure } from '../assessment/simulated-failure.ts'
 import { findOutcome } from '../assessment/simulated-failure.ts'
 import { type ExpectedRequests, listExpectedRequests, listLoginRequests } from '../requests/expected-requests.ts'
 import { hasUnknownUser } from '../requests/role-levels.ts'
 import { type RequestSelection, selectKeyspaceRequests } from '../requests/select-requests.ts'
 import type { ExpectedRequest } from '../requests/workload-requests.ts'
-import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
+import { createNodeFailure, getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import type { LoginScenario, Scenario } from '../scenario/scenario.ts'
-import { canOverturn, type Doubt, listDoubts, listNodesWithoutZone, type WorkspaceContext } from './doubts.ts'
+import {
+  canOverturn,
+  createMissingNodesDoubt,
+  type Doubt,
+  listDoubts,
+  listNodesWithoutZone,
+  type WorkspaceContext,
+} from './doubts.ts'
 import { findAssumedNetworkDoubt } from './network-doubts.ts'
 import { dependsOnRackAwareness } from './rack-awareness.ts'
 
@@ -59,8 +68,26 @@ export function prepareAssessment(
 
 /** Adds the doubts about failures of some kinds. They apply even if no unit of such a kind is known. */
 export function addKindDoubts(subject: AssessedCluster, kinds: readonly FailureKind[]): AssessedCluster {
-  const doubt = findAssumedNetworkDoubt(subject.scenario.cluster, kinds)
+  const { cluster } = subject.scenario
+  const doubt =
+    findAssumedNetworkDoubt(cluster, kinds) ??
+    (kinds.some(kind => dependsOnRealNodes(cluster, kind)) && createMissingNodesDoubt(cluster))
   return doubt ? { ...subject, doubts: [...subject.doubts, doubt] } : subject
+}
+
+/**
+ * A lost node whose datacenter is only assumed leaves a doubt, unless a node of any datacenter gives the same verdict.
+ */
+export function addPlaceDoubt(subject: AssessedCluster, targets: readonly string[]): AssessedCluster {
+  const { cluster } = subject.scenario
+  if (!cluster.hasAssumedNodes || cluster.datacenters.length < 2) return subject
+  const nodes = cluster.nodes.flatMap(({ name, location }) =>
+    location.datacenter.kind !== 'known' && targets.includes(`node:${name}`) ? name : [],
+  )
+  const judge = (datacenter: Datacenter): Verdict =>
+    assessFailure(subject, createNodeFailure(cluster, datacenter.nodes.slice(0, 1))).result
+  const isSettled = nodes.length === 0 || (targets.length === 1 && unique(cluster.datacenters.map(judge)).length === 1)
+  return isSettled ? subject : { ...subject, doubts: [...subject.doubts, { reason: 'unknown-place', nodes }] }
 }
 
 export interface RequestResult extends ExpectedRequest, RequestAssessment {
@@ -184,6 +211,12 @@ export function assessRequests(
     const assessment = assessRequest(simulated, request)
     if (!assessment) return []
     const result = { ...request, ...assessment, isDoubted: false }
+    if (doubts.some(({ reason }) => reason === 'unknown-place'))
+      return {
+        ...result,
+        result: 'unknown',
+        outcome: toUnknownOutcome(result.outcome, 'the datacenter of a lost node is unknown'),
+      }
     const deciding = result.unmet?.dependency.kind === 'role' ? result.unmet.dependency : request
     const isOpen = result.result === 'fails' && doubts.some(doubt => canOverturn(doubt, deciding, simulated))
     const mayNotExist = scenario.derived?.mayBeSystem && request.source === 'default' && !result.hasNoCoordinator

@@ -1,10 +1,12 @@
 /** Selects the coverage entries that can change the results of one cluster. */
 
 import { memoize } from '../../cache/memoize.ts'
+import { isDeepEqual } from '../../collections/deep-equal.ts'
 import { unique } from '../../collections/lists.ts'
 import type { Client } from '../../model/client/client.ts'
-import { listSketchClientGaps } from '../../model/client/client-gaps.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
+import { listOwnClientGaps, listUnconnectedGaps } from '../../model/client/client-gaps.ts'
+import { type Cluster, hasKnownNodes } from '../../model/cluster/cluster.ts'
+import { isOpen } from '../../model/cluster/complete-cluster.ts'
 import type { FileJoins } from '../../model/joins/file-joins.ts'
 import { couldChange, type UnreadContext } from '../../model/joins/unread-scope.ts'
 import type { UnassignedKeyspace } from '../../model/keyspace/schema-assignment.ts'
@@ -25,15 +27,35 @@ import { resolveOrigin } from '../../source/rendered-file.ts'
 export interface WorkspaceContext extends UnreadContext {
   readonly coverage: Coverage
   readonly unassignedKeyspaces: readonly UnassignedKeyspace[]
-  readonly sketches?: readonly Cluster[]
   readonly clients?: readonly Client[]
   readonly joins?: FileJoins
 }
 
 /** An entry in a file of other clusters does not count. One in a file of none counts for all that it could change. */
 export function listClusterGaps(cluster: Cluster, workspace: WorkspaceContext): readonly NotAnalyzed[] {
-  if (cluster.hasAssumedNodes) return listSketchGaps(cluster, workspace)
-  const { coverage, clusters, clients = [] } = workspace
+  if (!isOpen(cluster)) return listGapsAroundNodes(cluster, workspace)
+  // Coverage leaves out what no check depends on, and judges clients by the datacenters of the maps.
+  const all = createCoverage([
+    ...(hasKnownNodes(cluster) ? listGapsAroundNodes(cluster, workspace) : listGapsAroundSchema(cluster, workspace)),
+    ...listOwnClientGaps(cluster),
+    ...listUnplacedStatements([cluster]),
+  ])
+  if (!cluster.hasAssumedNodes) return listGapsAffecting(all, outageAspects)
+  // The outcomes hold for any further nodes, and the assumed ones stand for the hosts of the templates.
+  const templates = new Set(
+    cluster.templates.flatMap(({ yaml, rackdc }) =>
+      [yaml, rackdc].flatMap(parsed => (parsed?.template ? parsed.file.path : [])),
+    ),
+  )
+  const aspects = outageAspects.filter(aspect =>
+    hasKnownNodes(cluster) ? aspect !== 'membership' : aspect === 'replication' || aspect === 'clients',
+  )
+  return listGapsAffecting(all, aspects).filter(({ file, line }) => line !== undefined || !templates.has(file))
+}
+
+function listGapsAroundNodes(cluster: Cluster, workspace: WorkspaceContext): readonly NotAnalyzed[] {
+  const { coverage, clients = [] } = workspace
+  const clusters = workspace.clusters.filter(hasKnownNodes)
   if (coverage.complete) return []
   const others = clusters.filter(({ name }) => name !== cluster.name)
   const original = clusters.find(({ name }) => name === cluster.name) ?? cluster
@@ -53,19 +75,14 @@ export function listClusterGaps(cluster: Cluster, workspace: WorkspaceContext): 
   ]
 }
 
-/**
- * Nothing about nodes can change the results of a sketch. What is unknown about its own clients and scripts can, even
- * where coverage leaves it out because a check without nodes does not depend on it.
- */
-function listSketchGaps(sketch: Cluster, { coverage, sketches = [] }: WorkspaceContext): readonly NotAnalyzed[] {
-  const own = listClusterPaths(sketch)
-  const isElsewhere = (path: string) => !own.has(path) && sketches.some(other => listClusterPaths(other).has(path))
-  const all = createCoverage([
-    ...coverage.notAnalyzed.filter(({ file }) => !isElsewhere(file)),
-    ...listSketchClientGaps(sketch),
-    ...listUnplacedStatements([sketch]),
-  ])
-  return listGapsAffecting(all, ['replication', 'clients'])
+function listGapsAroundSchema(cluster: Cluster, { coverage, clusters }: WorkspaceContext): readonly NotAnalyzed[] {
+  const own = listClusterPaths(cluster)
+  const others = clusters.filter(other => !hasKnownNodes(other))
+  // Its own clients are simulated, wherever their contact points lead.
+  const settled = listUnconnectedGaps(cluster.clients, clusters)
+  return coverage.notAnalyzed
+    .filter(entry => !settled.some(other => isDeepEqual(other, entry)))
+    .filter(({ file }) => own.has(file) || !others.some(other => listClusterPaths(other).has(file)))
 }
 
 const listClientPaths = ({ span, codeFile, options, skipped }: Client): readonly string[] => [

@@ -5,10 +5,15 @@ import { countReplicasPerRange } from '../../analysis/failure/single-points-of-f
 import type { Failure } from '../../analysis/network/reachability.ts'
 import { noFailure } from '../../analysis/network/reachability.ts'
 import type { ClusterTopology, RingReplication } from '../../analysis/ring/cluster-topology.ts'
+import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
-import { type Cluster, isClusterComplete } from '../../model/cluster/cluster.ts'
+import { type Cluster, hasKnownNodes, isClusterComplete, unnamedDatacenter } from '../../model/cluster/cluster.ts'
+import { hasNodesFor } from '../../model/cluster/complete-cluster.ts'
+import { listUnmatchedDatacenters, type UnmatchedDatacenter } from '../../model/cluster/map-datacenters.ts'
 import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
+import { listPossibleKeyspaces } from '../../model/keyspace/competing-definitions.ts'
 import { authKeyspaceName, findLoginWorkload } from '../../model/keyspace/logins.ts'
+import { listMapFactors } from '../../model/keyspace/map-replicas.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { findKeyspaceListProblem, type KeyspaceListProblem } from '../../model/observed/keyspace-evidence.ts'
 import { findUnansweredView, isUnreachableJoiner } from '../../model/observed/state-doubts.ts'
@@ -44,6 +49,8 @@ export type Doubt =
   | { readonly reason: 'missing-datacenters'; readonly names: readonly string[] }
   | { readonly reason: 'not-analyzed'; readonly entries: readonly NotAnalyzed[] }
   | { readonly reason: 'unknown-authentication' }
+  | { readonly reason: 'unmatched-datacenters'; readonly entries: readonly UnmatchedDatacenter[] }
+  | { readonly reason: 'unknown-place'; readonly nodes: readonly string[] }
   | { readonly reason: 'stalled-join' | 'unanswered'; readonly nodes: readonly string[] }
   | { readonly reason: 'unknown-zones'; readonly nodes: readonly string[] }
   | { readonly reason: 'no-request' | 'no-replicas' | 'unknown-strategy' }
@@ -62,14 +69,13 @@ export function listDoubts(
   const doubts: readonly (Doubt | false)[] = [
     ...listSplitDoubts(cluster, expected.requests),
     ...listKeyspaceDoubts(scenario, expected, workspace),
+    ...listDatacenterDoubts(cluster, expected),
     findStalledJoin(scenario, expected),
     silent.length > 0 && { reason: 'unanswered', nodes: silent.map(({ name }) => name) },
-    // The outcomes in a sketch already hold for any number of nodes.
+    // The outcomes on a completed cluster already hold for any number of nodes.
     !cluster.hasAssumedNodes &&
-      !isClusterComplete({ ...cluster, nodesWithoutDatacenter: [] }) && {
-        reason: 'missing-nodes',
-        knownCount: cluster.nodes.length,
-      },
+      !isClusterComplete({ ...cluster, nodesWithoutDatacenter: [] }) &&
+      createMissingNodesDoubt(cluster),
     names.length > 0 && { reason: 'missing-datacenters', names },
     scenario.derived?.total === 0 && { reason: 'no-replicas' },
     entries.length > 0 && { reason: 'not-analyzed', entries },
@@ -81,15 +87,16 @@ export function listDoubts(
 function listKeyspaceDoubts(
   { cluster, skippedKeyspaces, assumedKeyspaces }: Scenario,
   { coversKeyspace, unresolved }: ExpectedRequests,
-  { unassignedKeyspaces, clusters, sketches = [] }: WorkspaceContext,
+  { unassignedKeyspaces, clusters }: WorkspaceContext,
 ): readonly Doubt[] {
   const has = ({ keyspaces }: Cluster, name: string): boolean => keyspaces.some(keyspace => keyspace.name === name)
   const matters = (name: string): boolean =>
     name === authKeyspaceName ? findLoginWorkload(cluster) !== undefined : coversKeyspace(name)
-  // A sketch has every keyspace that may be in it. Beside a real cluster, its own may still be that cluster's.
-  const isSketched = (name: string): boolean =>
-    cluster.hasAssumedNodes ?? (isDevelopmentCluster(cluster) && sketches.some(sketch => has(sketch, name)))
-  const unassigned = unassignedKeyspaces.filter(({ name }) => !has(cluster, name) && matters(name) && !isSketched(name))
+  // A cluster without nodes has every keyspace that may be in it. Its own may still be those of a real cluster.
+  const isPlaced = (name: string): boolean =>
+    !hasKnownNodes(cluster) ||
+    (isDevelopmentCluster(cluster) && clusters.some(other => !hasKnownNodes(other) && has(other, name)))
+  const unassigned = unassignedKeyspaces.filter(({ name }) => !has(cluster, name) && matters(name) && !isPlaced(name))
   // One foretell.yaml can have the workloads of several clusters.
   const isExplained = ({ kind, name }: UnresolvedName): boolean =>
     kind === 'keyspace' &&
@@ -98,7 +105,7 @@ function listKeyspaceDoubts(
       unassigned.some(keyspace => keyspace.name === name) ||
       (!cluster.clients.some(({ keyspace }) => knownValue(keyspace) === name) &&
         !cluster.config.own?.workloads.some(({ keyspace }) => keyspace === name) &&
-        [...clusters, ...sketches].some(other => other.name !== cluster.name && has(other, name))))
+        clusters.some(other => other.name !== cluster.name && has(other, name))))
   const problem = assumedKeyspaces.size === 0 ? findKeyspaceListProblem(cluster) : undefined
   return [
     ...unresolved.filter(entry => !isExplained(entry)).map(entry => ({ reason: 'unresolved-name', ...entry }) as const),
@@ -109,6 +116,27 @@ function listKeyspaceDoubts(
     ...(problem ? [{ reason: 'keyspace-list', problem } as const] : []),
   ]
 }
+
+/** The datacenters of a completed cluster come from names, which may be misspelled, or too many to assume. */
+function listDatacenterDoubts(cluster: Cluster, { coversKeyspace }: ExpectedRequests): readonly Doubt[] {
+  if (!cluster.hasAssumedNodes) return []
+  const counts = cluster.keyspaces
+    .filter(({ name }) => coversKeyspace(name))
+    .flatMap(listPossibleKeyspaces)
+    .flatMap(keyspace => listMapFactors(keyspace).filter(([name]) => name !== unnamedDatacenter))
+  const entries = listUnmatchedDatacenters(cluster).filter(entry => counts.some(([name]) => name === entry.name))
+  if (entries.length > 0)
+    return [...groupBy(entries, ({ other }) => other).values()].map(entries => ({
+      reason: 'unmatched-datacenters',
+      entries,
+    }))
+  return hasNodesFor(cluster, counts) ? [] : [createMissingNodesDoubt(cluster)]
+}
+
+export const createMissingNodesDoubt = ({ nodes }: Cluster): Doubt => ({
+  reason: 'missing-nodes',
+  knownCount: nodes.filter(({ isAssumed }) => !isAssumed).length,
+})
 
 /** Writes wait for a joining node that is down, and the output may not show that it replaces a dead one. */
 function findStalledJoin(scenario: Scenario, { requests }: ExpectedRequests): Doubt | false {
@@ -152,6 +180,8 @@ export function canOverturn(
     case 'missing-nodes':
     case 'missing-datacenters':
       return dependsOnNodes()
+    case 'unmatched-datacenters':
+      return doubt.entries.some(({ kind }) => kind === 'alias')
     case 'keyspace-list':
       return doubt.problem === 'ownership-contradicts' && !isObserved
     case 'not-analyzed': {
@@ -168,13 +198,14 @@ export function canOverturn(
 
 /**
  * Checks whether an outcome is the same in any larger cluster. It is if every replica has a known node, and if the
- * failure takes at most one replica of a range, or all those of some datacenters. A sketch has no other outcomes.
+ * failure takes at most one replica of a range, or all those of some datacenters.
+ * A completed cluster has no other outcomes.
  */
 export function holdsWithMoreNodes(cluster: Cluster, replication: RingReplication, failure: Failure): boolean {
-  if (cluster.hasAssumedNodes) return true
   const { topology, network } = getClusterAnalysisInput(cluster)
   const count = (isComplete: boolean): number => countReplicasPerRange(topology, replication, isComplete).total
   if (count(true) < count(false)) return false
+  if (cluster.hasAssumedNodes) return true
   if (replication.kind === 'simple' && topology.datacenters.length > 1) return false
   const { kind, names } = summarizeFailure(topology, network, failure)
   return kind === 'datacenter' ? failure.hosts.size > names.length : failure.hosts.size + failure.tunnels.size <= 1

@@ -14,7 +14,7 @@ import { resolveFailureUnits } from '../../analysis/network/reachability.ts'
 import { getDatacenterRf, getTotalRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { memoizeWithKey } from '../../cache/memoize.ts'
 import { msg } from '../../format/message-template.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
+import { type Cluster, hasKnownNodes } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import type { KeyspaceViews } from '../../model/keyspace/views.ts'
 import { findKeyspaceViews } from '../../model/keyspace/views.ts'
@@ -72,12 +72,12 @@ export function getRestartPlan(
   options: ScenarioOptions = {},
   ignoredKeyspaces: readonly string[] = [],
 ): ClusterRestartPlan {
-  if (original.hasAssumedNodes) return noRestartPlan
+  if (!hasKnownNodes(original)) return noRestartPlan
   const running = getRunningCluster(original)
   const entered = enterMissingReplication(running, options)
   const isContradicted = entered !== undefined && contradictsOwnership(running, entered.substitute!)
   const cluster = entered && !isContradicted ? entered.cluster : running
-  const scenario = buildScenario(cluster, { allUp: options.allUp })
+  const scenario = buildScenario(cluster, { allUp: options.allUp, knownNodesOnly: true })
   const { protectedRequests: _, interruptedRequests: __, ...healthy } = getHealthyRestartPlan(cluster, ignoredKeyspaces)
   const plan = { ...healthy, isReplicationEntered: cluster !== running }
   const down = scenario.snapshot?.down ?? []
@@ -126,7 +126,11 @@ function enterMissingReplication(cluster: Cluster, { replication, keyspaces }: S
   const stated = listUserKeyspaces(cluster)
   const unknown = stated.filter(keyspace => !getRingReplication(keyspace)).map(({ name }): string => name)
   const open = stated.length === 0 ? keyspaces : unknown.filter(name => keyspaces?.includes(name) ?? true)
-  const scenario = buildScenario(cluster, { replication, keyspaces: open?.filter(name => name !== authKeyspaceName) })
+  const scenario = buildScenario(cluster, {
+    replication,
+    knownNodesOnly: true,
+    keyspaces: open?.filter(name => name !== authKeyspaceName),
+  })
   return scenario.substitute && scenario
 }
 

@@ -5,6 +5,7 @@ import { failureKinds } from '../../analysis/network/failure-kinds.ts'
 import { type FailureUnit, noFailure } from '../../analysis/network/reachability.ts'
 import type { Task } from '../../control-flow/task.ts'
 import { findWorstVerdict, needsAssumedRole, type Verdict } from '../assessment/assess-request.ts'
+import { dependsOnRealNodes } from '../assessment/assumed-nodes.ts'
 import { addDownNodes } from '../assessment/down-node-impact.ts'
 import { distinguishesNodes, isOnlyUnit, listSingleFailures, type UnitFailure } from '../assessment/single-failures.ts'
 import { listLoginRequests } from '../requests/expected-requests.ts'
@@ -61,7 +62,7 @@ export function* computeScorecard(subject: AssessedCluster): Task<Scorecard> {
     const { failures, isTruncated } = listSingleFailures(simulated, kind, dependsOnTokens)
     const common = { kind, distinctUnits: failures.map(({ unit }) => unit), isTruncated }
     const doubted = addKindDoubts(subject, [kind])
-    if (failures.length === 0 && doubted !== subject) {
+    if (failures.length === 0 && doubted !== subject && !dependsOnRealNodes(scenario.cluster, kind)) {
       const assessment = assessFailure(doubted, addDownNodes(scenario, noFailure))
       rows.push({ ...common, result: assessment.result, unit: undefined, assessment, needsSwitch: false })
     }

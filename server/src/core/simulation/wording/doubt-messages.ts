@@ -5,6 +5,7 @@ import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { renderText } from '../../format/text.ts'
 import { capitalize } from '../../format/text-format.ts'
+import type { UnmatchedDatacenter } from '../../model/cluster/map-datacenters.ts'
 import { baseName } from '../../source/source-file.ts'
 import type { UnresolvedName } from '../requests/expected-requests.ts'
 import { nameSavedFile } from '../scenario/snapshot-state.ts'
@@ -97,8 +98,11 @@ function describeDoubt(doubt: Doubt, keyspaces: readonly string[]): DoubtText {
       }
     case 'stalled-join':
     case 'unanswered':
+    case 'unknown-place':
     case 'unknown-zones':
       return describeNodeDoubt[doubt.reason](doubt.nodes)
+    case 'unmatched-datacenters':
+      return describeUnmatchedDatacenters(doubt.entries)
     case 'saved-error':
       return describeSavedError(doubt)
     case 'unknown-strategy':
@@ -119,10 +123,23 @@ const describeNodeDoubt = {
     cause: msg`[node|nodes] ${nodes} [is|are] up in \`nodetool status\` but [answers|answer] no request`,
     help: 'Coordinators still wait for such a node, and writes may not reach it. Check the MTU between the nodes.',
   }),
+  'unknown-place': (nodes: readonly string[]): DoubtText => ({
+    cause: msg`no file states the datacenter of [node|nodes] ${nodes}`,
+    help: 'Add cassandra-rackdc.properties, or the output of `nodetool status`.',
+  }),
   'unknown-zones': (nodes: readonly string[]): DoubtText => ({
     cause: msg`no file states the zone of [node|nodes] ${nodes}`,
     help: 'Set `nodes.NAME.zone` in foretell.yaml.',
   }),
+}
+
+function describeUnmatchedDatacenters(entries: readonly UnmatchedDatacenter[]): DoubtText {
+  const { kind, other } = entries[0]!
+  const source = kind === 'map-typo' ? 'another has' : 'the known nodes are in'
+  return {
+    cause: msg`a replication map has [datacenter|datacenters] ${entries.map(({ name }) => name)}, but ${source} ${other}`,
+    help: 'If the same datacenter is meant, the names must be equal. `nodetool status` shows the real ones.',
+  }
 }
 
 function describeSavedError({ file, level, isExplained }: SavedErrorDoubt): DoubtText {

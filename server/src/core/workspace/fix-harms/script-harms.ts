@@ -3,7 +3,7 @@
 import { memoize } from '../../cache/memoize.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { countLeading, unique } from '../../collections/lists.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
+import { type Cluster, hasKnownNodes } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName, findLoginWorkload } from '../../model/keyspace/logins.ts'
 import { findResidencyBreach } from '../../model/keyspace/residency.ts'
 import { mayBeRecorded } from '../../model/keyspace/schema-scripts.ts'
@@ -177,7 +177,7 @@ function listResidencyBreaches(before: ParsedCql, after: ParsedCql, target: Scri
 
 /** A plan needs the real nodes, and a keyspace that they are known to use. */
 function canPlan(keyspace: string, { cluster }: ScriptTarget): boolean {
-  if (!cluster || cluster.hasAssumedNodes) return false
+  if (!cluster || !hasKnownNodes(cluster)) return false
   return (
     cluster.keyspaces.some(({ name }) => name === keyspace) ||
     (keyspace === authKeyspaceName && findLoginWorkload(cluster) !== undefined)

@@ -1,0 +1,207 @@
+/**
+ * Completes an open cluster for a simulation, with assumed nodes up to the highest RF of each datacenter.
+ *
+ * Assumed nodes are no facts, so the model never has them. `simulation/assessment/assumed-nodes.ts` limits the outcomes
+ * on a completed cluster to those that hold for every larger one.
+ */
+
+import { memoize } from '../../cache/memoize.ts'
+import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
+import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
+import { sumBy, unique } from '../../collections/lists.ts'
+import { known, knownValue, unknown } from '../../source/fact.ts'
+import { fitClientToMaps } from '../client/open-datacenter.ts'
+import { listPossibleKeyspaces } from '../keyspace/competing-definitions.ts'
+import { getNodeKeyspaceSettings } from '../keyspace/keyspace-settings.ts'
+import {
+  acceptPlaceholderNames,
+  canAssume,
+  countMapReplicas,
+  isDevelopmentKeyspace,
+  listMapDatacenters,
+  type MapReplicas,
+} from '../keyspace/map-replicas.ts'
+import { toDatacenterName } from '../names.ts'
+import { createNode } from '../node/create-node.ts'
+import { createDraft } from '../node/gather-nodes.ts'
+import type { Node } from '../node/node.ts'
+import { buildDatacenters } from './assemble-cluster.ts'
+import {
+  type Cluster,
+  type Datacenter,
+  detachFromEmptyCluster,
+  hasKnownNodes,
+  isClusterComplete,
+  type Keyspace,
+  unnamedDatacenter,
+} from './cluster.ts'
+import { listUnmatchedDatacenters } from './map-datacenters.ts'
+import { isSingleNodeCluster } from './single-node.ts'
+
+/**
+ * Checks whether the files show only a part of the nodes, or none. Saved output has its own rules for missing nodes.
+ */
+export function isOpen(cluster: Cluster): boolean {
+  if (cluster.observed || isClusterComplete(cluster) || isSingleNodeCluster(cluster)) return false
+  if (!isClusterComplete({ ...cluster, nodesWithoutDatacenter: [] })) return true
+  // Some nodes lack only their datacenter. That matters if there is a choice, and the others do not suffice.
+  const counts = listCountedKeyspaces(cluster).flatMap(keyspace => [...countMapReplicas(keyspace)!])
+  return (
+    listDatacenterNames(cluster).length > 1 &&
+    !hasNodesFor(
+      cluster,
+      counts.filter(([name]) => name !== unnamedDatacenter),
+    )
+  )
+}
+
+export const hasNodesFor = (
+  { datacenters }: Cluster,
+  counts: Iterable<readonly [string, number | undefined]>,
+): boolean =>
+  [...counts].every(([name, count = 0]) => count <= (datacenters.find(other => other.name === name)?.nodes.length ?? 0))
+
+/** Lists the datacenters of the nodes and of the maps. A typo in a map is no further datacenter. */
+function listDatacenterNames(cluster: Cluster): readonly string[] {
+  const typos = listUnmatchedDatacenters(cluster).flatMap(({ kind, name }) => (kind === 'alias' ? [] : name))
+  const mapped = listCountedKeyspaces(cluster).flatMap(listMapDatacenters)
+  return unique([...cluster.datacenters.map(({ name }) => name), ...mapped.filter(name => !typos.includes(name))])
+}
+
+const listCountedKeyspaces = ({ keyspaces }: Cluster): readonly Keyspace[] =>
+  keyspaces.flatMap(listPossibleKeyspaces).filter(countMapReplicas)
+
+/** Returns the same cluster if it is closed, or if no map says how many nodes it needs. */
+export const completeCluster: (cluster: Cluster) => Cluster = memoize(cluster => {
+  if (cluster.hasAssumedNodes || !isOpen(cluster)) return cluster
+  const keyspaces = listCountedKeyspaces(cluster)
+  if (keyspaces.every(({ isSystem }) => isSystem)) return cluster
+  const names = listDatacenterNames(cluster)
+  const sizes = new Map((names.length > 0 ? names : [unnamedDatacenter]).map(name => [name, 1]))
+  const [simple, others] = [true, false].map(is =>
+    keyspaces.filter(({ replication }) => (replication.kind === 'simple') === is),
+  )
+  for (const counts of others!.map(countMapReplicas))
+    for (const [name, size] of sizes)
+      sizes.set(name, Math.max(size, counts!.get(name) ?? counts!.get(unnamedDatacenter) ?? 0))
+  // SimpleStrategy takes its replicas from all datacenters together.
+  const total = Math.max(0, ...simple!.map(keyspace => countMapReplicas(keyspace)!.get(unnamedDatacenter)!))
+  const [first, size] = [...sizes][0]!
+  sizes.set(first, size + Math.max(0, total - sumBy(sizes.values(), Number)))
+  return assumeNodes(cluster, sizes)
+})
+
+/** A cluster that has neither nodes nor a known RF cannot be simulated. */
+export const canSimulate = (cluster: Cluster): boolean => completeCluster(cluster).nodes.length > 0
+
+export const listSimulatedClusters = ({ clusters }: { readonly clusters: readonly Cluster[] }): readonly Cluster[] =>
+  clusters.filter(canSimulate).map(completeCluster)
+
+/** Returns a keyspace in its completed cluster. Without any known node, one for development is not worth simulating. */
+export function completeKeyspace(keyspace: Keyspace): Keyspace {
+  const { cluster } = keyspace
+  if (!cluster) return keyspace
+  if (!hasKnownNodes(cluster) && (!countMapReplicas(keyspace) || isDevelopmentKeyspace(keyspace)))
+    return detachFromEmptyCluster(keyspace)
+  const completed = completeCluster(cluster)
+  return completed === cluster ? keyspace : completed.keyspaces.find(({ name }) => name === keyspace.name)!
+}
+
+/** Gives an open cluster enough nodes for a replication that is being tried. The present nodes keep their names. */
+export function growCluster(cluster: Cluster, sizes: MapReplicas): Cluster {
+  return !isOpen(cluster) || (cluster.hasAssumedNodes && hasNodesFor(cluster, sizes))
+    ? cluster
+    : assumeNodes(cluster, sizes)
+}
+
+function assumeNodes(original: Cluster, sizes: MapReplicas): Cluster {
+  const version = narrowVersion(original)
+  const places = placeNodes({ ...original, version }, sizes)
+  const datacenters: Datacenter[] = []
+  const keyspaces: Keyspace[] = []
+  const names = unique([...places.values()])
+  const cluster: Cluster = {
+    ...original,
+    hasAssumedNodes: true,
+    mayHaveExternalNodes: true,
+    nodes: unique([...original.nodes, ...places.keys()]),
+    nodesWithoutDatacenter: [],
+    clients: original.clients.map(client =>
+      original.datacenters.length > 0 ? client : fitClientToMaps(client, names),
+    ),
+    version,
+    datacenters,
+    keyspaces,
+  }
+  datacenters.push(...buildDatacenters(cluster, node => toDatacenterName(places.get(node)!)))
+  for (const keyspace of original.keyspaces) {
+    const replication = acceptPlaceholderNames(keyspace, names.length === 1 ? names[0] : undefined)
+    keyspaces.push({ ...keyspace, replication, cluster, version })
+  }
+  return cluster
+}
+
+/** Returns the datacenter of each node. A known node without one stands for a node that would otherwise be assumed. */
+function placeNodes(cluster: Cluster, sizes: MapReplicas): ReadonlyMap<Node, string> {
+  const places = new Map<Node, string>()
+  const missing = new Map([...sizes].filter(([, size]) => size > 0))
+  const place = (node: Node, name: string): void => {
+    places.set(node, name)
+    missing.set(name, (missing.get(name) ?? 0) - 1)
+  }
+  for (const { name, nodes } of cluster.datacenters) for (const node of nodes) place(node, name)
+  for (const node of cluster.nodesWithoutDatacenter)
+    place(node, [...missing].reduce((a, b) => (b[1] > a[1] ? b : a))[0])
+  const nodeNames = generateNodeNames(cluster)
+  const added = new Map<string, number>()
+  // A datacenter beyond the limits gets no assumed nodes, which leaves the verdicts unknown.
+  for (const [name, count] of missing)
+    if (count > 0 && canAssume(added.set(name, count)))
+      for (let index = 0; index < count; index++)
+        places.set(createAssumedNode(cluster, nodeNames.next().value, name), name)
+  return places
+}
+
+/** Beside real nodes, a name such as `db2` could be taken for a real host in another datacenter. */
+function* generateNodeNames(cluster: Cluster): Generator<string, never> {
+  const taken = new Set<string>([...cluster.nodes.map(({ name }) => name), ...(cluster.takenNodeNames ?? [])])
+  const prefix = hasKnownNodes(cluster) ? 'assumed' : 'db'
+  for (let number = 1; ; number++) if (!taken.has(prefix + number)) yield prefix + number
+}
+
+/** It has the settings of a known node or a template, but not their addresses, tokens or rack. */
+function createAssumedNode(cluster: Cluster, name: string, datacenter: string): Node {
+  const { datacenters, nodes, templates, keyspaces, version } = cluster
+  const init = { name, hostFolder: '', yaml: undefined, yamlIsShared: false, role: 'node', config: {} } as const
+  const blank = createNode(createDraft(init), version)
+  const neighbors = datacenters.find(other => other.name === datacenter)?.nodes ?? []
+  const configured = [...neighbors, ...templates, ...nodes].filter(node => node.yaml?.root)
+  // Logins are a demand, so a file that may enable them is not passed over.
+  const mayAuthenticate = (node: Node): boolean => knownValue(getNodeKeyspaceSettings(node).authEnabled) !== false
+  const model = configured.find(mayAuthenticate) ?? configured[0] ?? blank
+  const span =
+    (keyspaces.find(keyspace => listMapDatacenters(keyspace).includes(datacenter)) ?? keyspaces[0])?.nameSpan ??
+    model.span
+  return {
+    ...blank,
+    isAssumed: true,
+    version: model.version,
+    yaml: model.yaml,
+    tokenCount: model.tokenCount,
+    span,
+    location: {
+      datacenter: known(toDatacenterName(datacenter), span),
+      rack: unknown('the node is assumed'),
+      source: 'unknown',
+    },
+  }
+}
+
+/** Only some versions accept `replication_factor` with NetworkTopologyStrategy, so the cluster runs one of those. */
+function narrowVersion({ keyspaces, version }: Cluster): CassandraVersion {
+  const isExpanded = keyspaces.some(
+    ({ replication }) => replication.kind === 'network-topology' && replication.otherDatacenters.kind === 'known',
+  )
+  const candidates = version.candidates.filter(series => hasReplicationBehavior('expands-replication-factor', series))
+  return isExpanded && candidates.includes(version.series) ? { ...version, candidates } : version
+}

@@ -1,0 +1,37 @@
+/** Says which nodes of a completed cluster are assumed. Every surface has its words from here. */
+
+import { msg } from '../../format/message-template.ts'
+import { pluralize } from '../../format/text-format.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+
+/** Returns one short sentence, or undefined if the cluster was not completed. */
+export function countAssumedNodes({ nodes, hasAssumedNodes }: Cluster): string | undefined {
+  if (!hasAssumedNodes) return undefined
+  const assumed = nodes.filter(({ isAssumed }) => isAssumed).length
+  const known = nodes.length - assumed
+  const verb = (count: number): string => (count === 1 ? 'is' : 'are')
+  if (known === 0) return `${pluralize(assumed, 'node')} ${verb(assumed)} assumed from the replication map.`
+  const rest = assumed === 0 ? 'there may be more' : `${assumed} ${verb(assumed)} assumed from the replication map`
+  return `${pluralize(known, 'node')} ${verb(known)} known, and ${rest}.`
+}
+
+export const addRealNodes =
+  'For racks and shares of the data, add the files of all nodes or the output of `nodetool status`.'
+
+export function describeAssumedNodes(cluster: Cluster): string | undefined {
+  const count = countAssumedNodes(cluster)
+  return count && `${count} ${addRealNodes}`
+}
+
+/** For the end of a code lens. */
+export const markAssumedNodes = (cluster: Cluster | undefined): string =>
+  cluster?.nodes.some(({ isAssumed }) => isAssumed) ? ' (assumed nodes)' : ''
+
+/** Says where the known nodes without a datacenter were put. */
+export const listAssumedLocations = ({ datacenters }: Cluster): readonly string[] =>
+  datacenters.flatMap(({ name, nodes }) => {
+    const unplaced = nodes.filter(({ location }) => location.datacenter.kind !== 'known')
+    return unplaced.length > 0
+      ? msg`The datacenter of ${unplaced} is unknown, so [it stands|they stand] for [a node|nodes] in ${name}.`
+      : []
+  })
