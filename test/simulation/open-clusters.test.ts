@@ -172,7 +172,14 @@ test.each<[string, Files, string, RegExp]>([
     /^UNKNOWN .*oslo and bergen.* dc1/,
   ],
   ['a template takes no answer away', template(''), 'simulate --lose db1', /^OK/],
-  ['its logins count', template(logins), 'simulate --lose db1', /^UNKNOWN .*system_auth/],
+  ['nor does a container beside it', { ...template(''), ...container }, 'simulate --lose db1', /^OK/],
+  [
+    'a host keeps a client on localhost that names its datacenter',
+    { ...healthy, ...oneHost, ...application('"localhost"', 'oslo') },
+    'simulate --lose dc:bergen',
+    /^FAIL .*sell.py:7/,
+  ],
+  ['the logins of a template count', template(logins), 'simulate --lose db1', /^UNKNOWN .*system_auth/],
   [
     'SimpleStrategy may have every replica in a larger datacenter',
     { 'a.cql': create('fair', "'oslo': 3, 'bergen': 1") + simple },
@@ -254,4 +261,11 @@ test('the map marks assumed nodes, and follows a replication that is tried', () 
     'west ?,?,?',
   ])
   expect(listProductionLayouts(load({ ...container, ...healthy }))).toEqual([])
+})
+
+test('the panel answers for production, although the files have neither nodes nor an RF', () => {
+  const question = { cluster: 'sketch', lose: [], replication: 'east:2' }
+  const snapshot = load(schema("'main': {{ rf }}"))
+  const { answer } = runToCompletion(askWhatIf(snapshot, question, { name: 'HEAD', snapshot }))
+  expect(answer!.scorecard!.rows.map(({ result }) => result)).toEqual(['fails'])
 })

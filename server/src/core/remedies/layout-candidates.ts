@@ -5,6 +5,7 @@
 
 import { listWorkloadConfigs } from '../model/client/client-workloads.ts'
 import { type Datacenter, isClusterComplete } from '../model/cluster/cluster.ts'
+import { countAllRacks } from '../model/cluster/exact-counts.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
 import { listKeyspacesKeptOut } from '../rules/shared/replication-maps.ts'
 import { findJoiningNodes } from '../simulation/scenario/joining-nodes.ts'
@@ -174,7 +175,7 @@ function listStrategyChanges(target: ChangeTarget): readonly RemedyChange[] {
     )
 }
 
-const canGrow = ({ cluster, racksUnknown }: Datacenter): boolean => isClusterComplete(cluster) && !racksUnknown
+const canGrow = (datacenter: Datacenter): boolean => countAllRacks(datacenter) !== undefined
 
 const canNameLocations = ({ nodes }: Datacenter): boolean => nodes[0]!.location.source !== 'simple-snitch'
 

@@ -9,6 +9,7 @@ import { unique } from '../collections/lists.ts'
 import { type Err, err, ok, type Result } from '../control-flow/result.ts'
 import { formatUnknownName } from '../help/unknown-name.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
+import { isOpen } from '../model/cluster/complete-cluster.ts'
 import { selectNamedClusters } from '../model/cluster/schema-clusters.ts'
 import { isIdleContainer } from '../model/cluster/single-node.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
@@ -67,9 +68,9 @@ export function selectScenarios(snapshot: Snapshot, request: ScenarioRequest): R
   const matching = selectByReplication(named, request.replication, snapshot)
   if (!matching.ok) return matching
   // An empty container would answer for the keyspace of a workload too, with an assumed replication.
-  const hasKeyspace = matching.value.some(({ keyspaces }) =>
-    keyspaces.some(({ name }) => toList(request.keyspace).includes(name)),
-  )
+  const hasKeyspace = matching.value
+    .filter(isOpen)
+    .some(({ keyspaces }) => keyspaces.some(({ name }) => toList(request.keyspace).includes(name)))
   const clusters = matching.value.filter(cluster => !(hasKeyspace && isIdleContainer(cluster)))
   const keyspaceError = checkKeyspace(clusters, request)
   if (keyspaceError) return keyspaceError

@@ -39,17 +39,20 @@ function hasOpenHosts({ contactPoints, hasUnknownContactPoints, dialsItself, sch
 /** The contact points may be nodes without files, if the client's keyspace and datacenter fit the cluster's schema. */
 function mayNameMissingHosts(client: Client, cluster: CandidateCluster): boolean {
   const { contactPoints, dialsItself, schemas = [], keyspace, profiles } = client
-  if (dialsItself || schemas.length > 0 || cluster.saved || contactPoints.every(({ host }) => isLocalHost(host)))
-    return false
+  if (dialsItself || schemas.length > 0 || cluster.saved) return false
   const keyspaces = listKeyspaces(cluster)
   const local = knownValue(profiles[0].loadBalancing.localDatacenter)
   const datacenters = [
     ...(cluster.schemas ?? []).flatMap(listSchemaDatacenters),
     ...cluster.nodes.flatMap(({ location }) => knownValue(location.datacenter) ?? []),
   ]
+  // A client on `localhost` is for a developer's machine, unless it names a datacenter of the cluster.
+  const isLocal = contactPoints.every(({ host }) => isLocalHost(host))
   return (
     keyspaces.some(name => name === (knownValue(keyspace) ?? name)) &&
-    (local === undefined || datacenters.length === 0 || findNearMiss(local, unique(datacenters)) !== undefined) &&
+    (local === undefined || datacenters.length === 0
+      ? !isLocal
+      : findNearMiss(local, unique(datacenters)) !== undefined) &&
     mayHaveExternalNodes(cluster.nodes)
   )
 }

@@ -9,6 +9,7 @@ import { memoize } from '../../cache/memoize.ts'
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
 import { sumBy, unique } from '../../collections/lists.ts'
+import { isGuessed } from '../../source/basis.ts'
 import { known, knownValue, unknown } from '../../source/fact.ts'
 import { fitClientToMaps } from '../client/open-datacenter.ts'
 import { listPossibleKeyspaces } from '../keyspace/competing-definitions.ts'
@@ -127,7 +128,7 @@ function assumeNodes(original: Cluster, sizes: MapReplicas): Cluster {
     nodes: unique([...original.nodes, ...places.keys()]),
     nodesWithoutDatacenter: [],
     clients: original.clients.map(client =>
-      original.datacenters.length > 0 ? client : fitClientToMaps(client, names),
+      original.datacenters.length > 0 && !isGuessed(client) ? client : fitClientToMaps(client, names),
     ),
     version,
     datacenters,

@@ -147,7 +147,9 @@ function listOutlines(source: SchemaSource): readonly Outline[] {
   const unplacedContents = [...gatherKeyspaceContents(sortSchemasByExecutionOrder(schemas), selected)].flatMap(
     ([name, contents]) => (defined.has(name) ? [] : contents),
   )
-  const templates = clusters.length > 0 ? [] : source.templates.filter(({ role }) => role === 'template')
+  const templates = clusters.some(({ keyspaces, nodes }) => keyspaces.length > 0 || nodes.length > 1)
+    ? []
+    : source.templates.filter(({ role }) => role === 'template')
   // Only a template can show that there are logins, which read system_auth.
   const auth = standaloneKeyspaces.filter(
     ({ name }) => name === authKeyspaceName && templates.length > 0 && groups.length === 1,

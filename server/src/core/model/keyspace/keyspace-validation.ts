@@ -10,7 +10,7 @@ import type { CqlKeyspaceStatement } from '../../syntax/cql/syntax-tree.ts'
 import type { KeyspaceError } from '../../validation/cql/keyspace-result.ts'
 import { type CqlServerState, createUnknownCqlServerState } from '../../validation/cql/server-state.ts'
 import { validateKeyspaceStatement } from '../../validation/cql/validate-keyspace.ts'
-import type { Cluster, Keyspace, KeyspaceStatementExecution } from '../cluster/cluster.ts'
+import { type Cluster, isClusterComplete, type Keyspace, type KeyspaceStatementExecution } from '../cluster/cluster.ts'
 import { getKeyspaceRelatedSettings } from './keyspace-settings.ts'
 
 /**
@@ -23,8 +23,7 @@ export function countNodesByDatacenter(cluster: Cluster | undefined): ReadonlyMa
 
 /** Memoized by cluster, like the number of tokens, because every keyspace needs it. */
 const computeNodeCounts = memoize((cluster: Cluster): ReadonlyMap<string, number> | undefined => {
-  if (cluster.mayHaveExternalNodes || cluster.nodesWithoutDatacenter.length > 0 || cluster.templates.length > 0)
-    return undefined
+  if (!isClusterComplete(cluster)) return undefined
   return new Map(cluster.datacenters.map(({ name, nodes }) => [name as string, nodes.length]))
 })
 

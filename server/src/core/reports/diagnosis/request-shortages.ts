@@ -56,8 +56,8 @@ export function diagnoseRequest(
   replication: string | undefined,
 ): RequestDiagnosis | undefined {
   if (error.kind !== 'unavailable' && error.kind !== 'timeout' && error.kind !== 'auth-unavailable') return undefined
+  const clusters = selectByReplication(snapshot.clusters, replication, snapshot)
   const select = (tried: string | undefined) => {
-    const clusters = selectByReplication(snapshot.clusters, tried, snapshot)
     const prepare = (cluster: Cluster) =>
       prepareAssessment(buildScenario(cluster, { replication: tried }), {}, snapshot)
     return clusters.ok ? clusters.value.map(prepare) : []

@@ -135,7 +135,7 @@ export function buildClusterAnswer(
 }
 
 export function buildRestartField(cluster: Cluster, replication?: string): Pick<WhatIfAnswer, 'restart'> {
-  if (!buildScenario(cluster).snapshot?.down.length) return {}
+  if (!cluster.observed || !buildScenario(cluster).snapshot?.down.length) return {}
   const { blockedNodes, criticalNodes: critical, unprovenReason } = getRestartPlan(cluster, { replication })
   return { restart: { critical, unproven: blockedNodes.filter(name => !critical.includes(name)), unprovenReason } }
 }

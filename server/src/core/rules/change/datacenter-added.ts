@@ -8,7 +8,8 @@ import type { ClusterEdit } from '../../changes/comparison.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { listReplicationRisks } from '../../changes/replication-risks.ts'
 import { bulletList, joinParagraphs, msg, numberedList } from '../../format/message-template.ts'
-import { isClusterComplete, type Keyspace } from '../../model/cluster/cluster.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { lacksDatacenter } from '../../model/cluster/exact-counts.ts'
 import { keyspaceDatacenterEntities } from '../../model/entity.ts'
 import { mayStoreIn } from '../../model/keyspace/residency.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
@@ -161,9 +162,9 @@ function findRebuildSource(keyspace: Keyspace): string | undefined {
   const replication = getRingReplication(keyspace)
   if (replication?.kind !== 'networkTopology') return undefined
   const { cluster } = keyspace
-  const mayExist = (name: string) =>
-    !cluster || !isClusterComplete(cluster) || cluster.datacenters.some(datacenter => datacenter.name === name)
-  const replicated = [...replication.rfByDatacenter].filter(([name, { total }]) => total > 0 && mayExist(name))
+  const replicated = [...replication.rfByDatacenter].filter(
+    ([name, { total }]) => total > 0 && !lacksDatacenter(cluster, name),
+  )
   return replicated.sort(([nameA, rfA], [nameB, rfB]) => rfB.total - rfA.total || (nameA < nameB ? -1 : 1))[0]?.[0]
 }
 

@@ -6,7 +6,8 @@
 import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
-import { type Cluster, isClusterComplete } from '../../model/cluster/cluster.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import { countAllRacks } from '../../model/cluster/exact-counts.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getInternodeEncryption, supportsTlsFallback } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -163,7 +164,7 @@ const firstEncryptedLink = { all: 0, rack: 1, dc: 2, none: 3 } as const
 /** Lists the kinds of connection that a node has: 0 within its rack, 1 to other racks and 2 to other datacenters. */
 function listLinks(cluster: Cluster, node: Node): readonly number[] {
   const datacenter = cluster.datacenters.find(({ nodes }) => nodes.includes(node))
-  if (!datacenter || datacenter.racksUnknown || !isClusterComplete(cluster)) return [0, 1, 2]
+  if (!datacenter || countAllRacks(datacenter) === undefined) return [0, 1, 2]
   const sharesRack = datacenter.racks.some(({ nodes }) => nodes.length > 1 && nodes.includes(node))
   return [sharesRack, datacenter.racks.length > 1, cluster.datacenters.length > 1].flatMap((exists, link) =>
     exists ? link : [],

@@ -11,7 +11,8 @@ import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { listReplicationRisks } from '../../changes/replication-risks.ts'
 import { code, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
-import { isClusterComplete, type Keyspace } from '../../model/cluster/cluster.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { countAllNodes } from '../../model/cluster/exact-counts.ts'
 import { isDeploymentDefault } from '../../source/rendered-file.ts'
 import { defineRule, type Violation, type ViolationText } from '../rule.ts'
 import { createRevertFixes } from './change-advice.ts'
@@ -105,10 +106,7 @@ const isGeneratedByOperator = ({ statement }: Keyspace) => isDeploymentDefault(s
 
 /** Counts the nodes that can be replicas. Returns infinity if the files may not show all of them. */
 function countNodes({ cluster }: Keyspace, datacenter: string | undefined): number {
-  if (!cluster || !isClusterComplete(cluster)) return Number.POSITIVE_INFINITY
-  const nodes =
-    datacenter === undefined ? cluster.nodes : cluster.datacenters.find(({ name }) => name === datacenter)?.nodes
-  return nodes?.length ?? 0
+  return countAllNodes(cluster, datacenter) ?? Number.POSITIVE_INFINITY
 }
 
 function describeKeptReplicas(nodeCount: number, datacenter: string | undefined): string {

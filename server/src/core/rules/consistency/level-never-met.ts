@@ -4,9 +4,9 @@ import type { ReplicaShortage } from '../../analysis/failure/single-points-of-fa
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { listAssumedClientSettings } from '../../model/client/assumed-settings.ts'
+import { lacksDatacenter } from '../../model/cluster/exact-counts.ts'
 import { datacenterEntity, workloadEntity } from '../../model/entity.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
-import { isNonexistentDatacenter } from '../../simulation/requests/workload-requests.ts'
 import {
   evaluateWorkloadUses,
   findShortageWithAllNodesUp,
@@ -114,7 +114,7 @@ workloads:
       addShortage(tolerance)
       // A driver fails over to any datacenter, which client/failover-without-effect checks.
       for (const client of tolerance.workload.config?.failoverFrom ? [] : tolerance.workload.failover)
-        if (!isNonexistentDatacenter(cluster, client))
+        if (!lacksDatacenter(cluster, client))
           addShortage({
             ...tolerance,
             client,

@@ -1,9 +1,11 @@
 /** Message text for requests that fail while a node, rack, tunnel or gateway is down. */
+
 import type { ReplicaShortage, SinglePointOfFailure } from '../../analysis/failure/single-points-of-failure.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
 import { listWorkloadAssumptions } from '../../model/client/assumed-settings.ts'
-import { isClusterComplete, type Keyspace } from '../../model/cluster/cluster.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { countAllNodes } from '../../model/cluster/exact-counts.ts'
 import type { WorkloadUseTolerance } from '../../simulation/tolerance/workload-tolerance.ts'
 import { describeReplicaShortage } from '../../simulation/wording/shortage-messages.ts'
 import { describeAssumedLevel, formatDatacenters, formatShare } from '../shared/workload-findings.ts'
@@ -41,9 +43,8 @@ export function describeAffectedData(keyspace: Keyspace, failures: readonly Sing
 }
 
 function isEveryNodeReplica({ cluster, replication }: Keyspace, { datacenter, placed }: SinglePointOfFailure): boolean {
-  if (!cluster || !isClusterComplete(cluster)) return false
-  const scope = replication.kind === 'simple' ? cluster : cluster.datacenters.find(({ name }) => name === datacenter)
-  return scope !== undefined && placed >= scope.nodes.length
+  const nodes = countAllNodes(cluster, replication.kind === 'simple' ? undefined : datacenter)
+  return nodes !== undefined && nodes > 0 && placed >= nodes
 }
 
 /** Formats the clients as a clause, such as ` to clients in datacenter dc1`. Empty if they can be anywhere. */

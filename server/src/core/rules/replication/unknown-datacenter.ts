@@ -120,7 +120,7 @@ function* checkSpelling(keyspace: Keyspace): Generator<Violation> {
       effect: 'never-works',
       headline: `Keyspace ${keyspace.name} replicates to "${name}", but another keyspace spells it "${other}"`,
       detail: 'Cassandra 4.0 and later reject a datacenter that has no nodes, and 3.x stores no replicas for it.',
-      help: adviseOnName(other, false),
+      help: `If you meant "${other}", correct the name`,
       entities: [keyspace, ...keyspaceDatacenterEntities(keyspace, name)],
       fixes: () => [createNameFix(span, other)],
     }

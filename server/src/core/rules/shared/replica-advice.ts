@@ -14,6 +14,7 @@ import { linkFactorPlan } from '../../format/plan-link.ts'
 import { namePlan, text, type Wording } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
 import { type Cluster, isClusterComplete, type Keyspace } from '../../model/cluster/cluster.ts'
+import { countAllNodes, lacksDatacenter } from '../../model/cluster/exact-counts.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { describeResidency, findBreachIn, hasResidency, mayStoreIn } from '../../model/keyspace/residency.ts'
@@ -118,7 +119,7 @@ export function adviseOnRf(
   if (barred) return barred
   const currentRf = Math.min(...datacenters.map(name => getCurrentRf(replication, name)))
   const neededNodes = Math.max(targetRf, currentRf)
-  const tooSmall = datacenters.filter(name => isClusterComplete(cluster) && countNodes(cluster, name) < neededNodes)
+  const tooSmall = datacenters.filter(name => (countAllNodes(cluster, name) ?? neededNodes) < neededNodes)
   const locationClause = tooSmall.includes(null) ? 'the cluster has' : msg`${tooSmall as string[]} [has|each have]`
   const addNodes = tooSmall.length > 0 && `Add nodes until ${locationClause} at least ${neededNodes}`
   if (currentRf >= targetRf) return { help: addNodes || 'Use a consistency level that needs fewer replicas' }
@@ -187,8 +188,7 @@ export function listUnknownDatacenters(
   cluster: Cluster,
   factors: Iterable<readonly [string, { readonly total: number }]>,
 ): readonly string[] {
-  if (!isClusterComplete(cluster) || cluster.datacenters.length === 0) return []
-  return [...factors].flatMap(([name, { total }]) => (total > 0 && countNodes(cluster, name) === 0 ? name : []))
+  return [...factors].flatMap(([name, { total }]) => (total > 0 && lacksDatacenter(cluster, name) ? name : []))
 }
 
 export function adviseOnUnknownDatacenters(names: readonly string[]): string {

@@ -6,7 +6,7 @@ import { listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { joinTexts, type Text, text } from '../../format/text.ts'
 import type { Datacenter, Rack } from '../../model/cluster/cluster.ts'
-import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { countAllRacks } from '../../model/cluster/exact-counts.ts'
 import { collectSeedNodes } from '../../model/cluster/seed-map.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -84,7 +84,7 @@ rack=r3
 nodes: { db4: { state: new }, db5: { state: new }, db6: { state: new } }
 `,
   *check(datacenter) {
-    if (datacenter.racksUnknown || !isClusterComplete(datacenter.cluster)) return
+    if (countAllRacks(datacenter) === undefined) return
     const nodesAtRisk = datacenter.nodes.filter(node => mayBeRejected(datacenter, node))
     const [first] = nodesAtRisk
     if (!first) return

@@ -7,7 +7,7 @@
 import { listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text, type Wording } from '../../format/text.ts'
-import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { countAllRacks } from '../../model/cluster/exact-counts.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -81,8 +81,8 @@ nodes: { db3: { state: new } }
 allocate_tokens_for_local_replication_factor: 3
 `,
   *check(datacenter) {
-    const { racks, racksUnknown, cluster, name, nodes } = datacenter
-    if (racksUnknown || racks.length < 2 || !isClusterComplete(cluster)) return
+    const { racks, cluster, name, nodes } = datacenter
+    if ((countAllRacks(datacenter) ?? 0) < 2) return
     const allocating = nodes.filter(node => {
       const rf = findTokenAllocationRf(node)
       return rf !== undefined && racks.length < rf

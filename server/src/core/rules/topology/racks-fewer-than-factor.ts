@@ -2,7 +2,7 @@
 
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
-import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { countAllRacks } from '../../model/cluster/exact-counts.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByLocationName } from '../shared/supersessions.ts'
@@ -58,11 +58,11 @@ CREATE KEYSPACE shop WITH replication =
     const factors = getReplicationFactors(keyspace)
     // Report the racks only for user keyspaces, to avoid repeating the finding.
     if (keyspace.isSystem) return
-    if (!cluster || !factors || !isClusterComplete(cluster) || replication.kind !== 'network-topology') return
+    if (!cluster || !factors || replication.kind !== 'network-topology') return
     for (const datacenter of cluster.datacenters) {
       const rf = factors.get(datacenter.name)?.total ?? 0
-      const rackCount = datacenter.racks.length
-      if (datacenter.racksUnknown || rackCount <= 1 || rackCount >= rf) continue
+      const rackCount = countAllRacks(datacenter)
+      if (rackCount === undefined || rackCount <= 1 || rackCount >= rf) continue
       const entry = replication.factors.find(candidate => candidate.datacenter.value === datacenter.name)
       const span = entry && (entry.rf.kind === 'known' ? entry.rf.span : undefined)
       yield {

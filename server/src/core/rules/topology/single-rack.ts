@@ -1,7 +1,7 @@
 /** Reports a datacenter whose nodes are all configured in one rack. */
 
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
-import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { countAllRacks } from '../../model/cluster/exact-counts.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByLocationName } from '../shared/supersessions.ts'
@@ -44,8 +44,8 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 `,
   valid: '#- cluster: 1x3',
   *check(datacenter) {
-    const { cluster, name, nodes, racks, racksUnknown } = datacenter
-    if (racksUnknown || racks.length !== 1 || nodes.length < 3 || !isClusterComplete(cluster)) return
+    const { cluster, name, nodes, racks } = datacenter
+    if (countAllRacks(datacenter) !== 1 || nodes.length < 3) return
     // With SimpleSnitch, the single rack is the default rather than a choice.
     if (nodes.every(node => node.location.source === 'simple-snitch')) return
     const maxRf = cluster.keyspaces.reduce(

@@ -2,7 +2,7 @@
 
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatDecimal, pluralize } from '../../format/text-format.ts'
-import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { countAllRacks } from '../../model/cluster/exact-counts.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByLocationName, supersededByNodeJoining } from '../shared/supersessions.ts'
@@ -60,8 +60,8 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
   ],
   valid: '#- cluster: 1x3',
   *check(datacenter) {
-    const { cluster, name, racks, racksUnknown } = datacenter
-    if (racksUnknown || racks.length < 2 || !isClusterComplete(cluster)) return
+    const { cluster, name, racks } = datacenter
+    if ((countAllRacks(datacenter) ?? 0) < 2) return
     if (datacenter.config?.state !== undefined || datacenter.nodes.some(node => node.config.state !== undefined)) return
     const factors = cluster.keyspaces.map(keyspace => getReplicationFactors(keyspace)?.get(name)?.total ?? 0)
     // If the replication factor equals the number of nodes, every node stores all the data.

@@ -21,7 +21,8 @@ import {
 } from '../../model/client/client-routing.ts'
 import { hasAssumedDatacenter } from '../../model/client/client-workloads.ts'
 import { listStatementUses, type StatementUse } from '../../model/client/statement-uses.ts'
-import { type Cluster, isClusterComplete, type Keyspace } from '../../model/cluster/cluster.ts'
+import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
+import { lacksDatacenter } from '../../model/cluster/exact-counts.ts'
 import {
   createDefaultWorkload,
   getRingReplication,
@@ -107,7 +108,7 @@ export function resolveClientDatacenters(
   replication: RingReplication,
   workload: Workload,
 ): ClientDatacenters {
-  const keepExisting = (names: readonly string[]) => names.filter(name => !isNonexistentDatacenter(cluster, name))
+  const keepExisting = (names: readonly string[]) => names.filter(name => !lacksDatacenter(cluster, name))
   const withReplicas = listReplicaDatacenters(cluster, replication)
   const clients = keepExisting(workload.clients)
   const routing = workload.config?.failoverFrom?.profile.loadBalancing
@@ -131,11 +132,6 @@ export function omitAssumedInJoining<R extends ExpectedRequest>(
 ): readonly R[] {
   const joining = findJoiningNodes(cluster).datacenters
   return requests.filter(({ client, isLocationAssumed }) => !isLocationAssumed || !joining.has(client))
-}
-
-/** Returns true if all nodes are known and none of them is in this datacenter. */
-export function isNonexistentDatacenter(cluster: Cluster, datacenter: string): boolean {
-  return isClusterComplete(cluster) && !cluster.datacenters.some(({ name }) => name === datacenter)
 }
 
 /** Lists the reads and writes of a keyspace. Empty if the replication is unknown. */

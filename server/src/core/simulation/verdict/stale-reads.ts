@@ -14,6 +14,7 @@ import { unique } from '../../collections/lists.ts'
 import { type Client, isStated } from '../../model/client/client.ts'
 import { toWorkloadConfig } from '../../model/client/client-workloads.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { lacksDatacenter } from '../../model/cluster/exact-counts.ts'
 import {
   getRingReplication,
   getWorkloads,
@@ -23,11 +24,7 @@ import {
 } from '../../model/keyspace/workload.ts'
 import { isGuessed } from '../../source/basis.ts'
 import { knownValue } from '../../source/fact.ts'
-import {
-  isNonexistentDatacenter,
-  listKeyspaceRequests,
-  resolveClientDatacenters,
-} from '../requests/workload-requests.ts'
+import { listKeyspaceRequests, resolveClientDatacenters } from '../requests/workload-requests.ts'
 import { findJoiningNodes } from '../scenario/joining-nodes.ts'
 
 /** The reads or the writes of a workload from one datacenter. */
@@ -99,9 +96,7 @@ function listDatacenters(workload: Workload, replication: RingReplication, level
   const { clients } = resolveClientDatacenters(cluster, replication, workload)
   if (workload.clients.length > 0) return clients
   const named = replication.kind === 'simple' ? [] : [...replication.rfByDatacenter.keys()]
-  const possible = named.filter(
-    name => getDatacenterRf(replication, name) > 0 && !isNonexistentDatacenter(cluster, name),
-  )
+  const possible = named.filter(name => getDatacenterRf(replication, name) > 0 && !lacksDatacenter(cluster, name))
   const all = unique([...clients, ...possible])
   return all.length > 0 || isLocalLevel(level) ? all : ['']
 }
