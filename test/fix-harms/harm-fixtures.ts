@@ -90,6 +90,6 @@ export function listEmptiedNodes(findings: readonly Finding[]): readonly string[
   const helps = findings.flatMap(({ occurrences }) => occurrences).map(({ help }) => help)
   const subjects = helps
     .filter(help => /empty (?:its|their) data/.test(help))
-    .map(help => /(?:If|shows that) (?:one of )?(.+?) ha(?:s|ve) /.exec(help)![1]!)
-  return [...new Set(subjects.flatMap(subject => subject.split(/, | and /)))].sort()
+    .map(help => /(?:If|shows that) (.+?) ha(?:s|ve) /.exec(help)![1]!)
+  return [...new Set(subjects.flatMap(subject => subject.split(/, | and | or /)))].sort()
 }

@@ -74,7 +74,13 @@ test('renaming the folders of hosts changes no verdict and no advice to delete d
       expect(await observe(hosts, mirrored, others)).toEqual(result)
       seen.add(result.verdict).add(result.emptied.length > 0 ? 'emptied' : 'kept')
     }),
-    { numRuns: shareOfRuns(300) },
+    {
+      numRuns: shareOfRuns(300),
+      examples: [
+        [{ mistake: 'snitch', mistaken: [3], seeds: [2], ring: [], rf: 3, folders: ['rowan', 'willow', 'alder'] }],
+        [{ mistake: 'own seed', mistaken: [2, 3], seeds: [3], ring: [], rf: 1, folders: ['maple', 'alder', 'willow'] }],
+      ],
+    },
   )
   expect([...seen]).toEqual(expect.arrayContaining(['FAIL', 'emptied', 'kept']))
 }, 600_000)

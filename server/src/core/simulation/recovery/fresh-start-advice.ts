@@ -79,7 +79,12 @@ export function adviseOnMissingData(cluster: Cluster, nodes: readonly Node[]): s
     return `${repair}. If rows are still missing, as at RF 1, run ${code(command)} on ${nodes.length > 1 ? 'all such nodes, and then add them' : 'it, and add it'} again`
   }
   const others = cluster.nodes.filter(node => !nodes.includes(node))
-  const start: FreshStart = { place: 'member', witness: chooseRunningNode(cluster, others), isSeed: false }
+  // If any node may be affected, so may those that stay seeds.
+  const start: FreshStart = {
+    place: 'member',
+    witness: chooseRunningNode(cluster, others),
+    isSeed: others.length === 0,
+  }
   const steps = joinSteps([
     ...listLeavingSteps(cluster, nodes, 'member'),
     nodes.length > 1 && 'do the same for every other such node',

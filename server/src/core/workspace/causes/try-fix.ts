@@ -58,13 +58,16 @@ export function createFixTrials(
 /** Checks whether the rule reported the same effect on the same line before the fix, and for all of its subjects. */
 function isAmongRaw(finding: Finding, raw: readonly RawFinding[], resolver: EntityResolver): boolean {
   const keys = new Set(listKeys(finding))
-  const earlier = raw.filter(
-    other =>
-      other.rule === finding.rule &&
-      other.effect === finding.effect &&
-      other.goal?.use?.level === finding.goal?.use?.level &&
-      listPlaceKeys(other).some(key => keys.has(key)),
+  const alike = raw.filter(
+    ({ rule, effect, goal }) =>
+      rule === finding.rule && effect === finding.effect && goal?.use?.level === finding.goal?.use?.level,
   )
+  const earlier = alike.filter(other => listPlaceKeys(other).some(key => keys.has(key)))
+  // A finding about a datacenter is shown on its first node, and the fix may have given it another first node.
+  if (earlier.length === 0 && finding.entities[0]?.kind === 'datacenter') {
+    const ids = new Set(alike.map(({ rule, entities }) => [rule, ...resolver.listNames(entities)].join(' ')))
+    return finding.occurrenceIds().every(id => ids.has(id))
+  }
   const names = new Set(earlier.flatMap(other => listFindingEntityNames(other, resolver)))
   return earlier.length > 0 && finding.names().every(name => names.has(name))
 }

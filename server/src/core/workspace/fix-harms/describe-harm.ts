@@ -57,7 +57,7 @@ export function describeHarms(harms: readonly [FixHarm, ...FixHarm[]]): HarmWord
       return {
         effect: 'streams no data to a node that has joined',
         otherwise: () =>
-          msg`If ${nodes.length > 1 && 'one of '}${nodes} has already joined without its data, ${adviseOnMissingData(harm.cluster!, nodes)}`,
+          msg`If ${nodes.length > 3 ? 'a node' : nodes.map(({ name }) => name).join(' or ')} has already joined without its data, ${adviseOnMissingData(harm.cluster!, nodes)}`,
         standsAlone: true,
       }
     case 'may-change-identity':

@@ -132,6 +132,7 @@ function listSeedHarms(
   )
   const staysSeed = (node: Node) => isOwnSeed(editedCluster, toEdited(node))
   const joined = listJoinedRings(cluster, editedCluster, toEdited)
+  const late = listLateSeeds(cluster)
   const saved = listSavedRingHarms(cluster, [...edited.keys(), ...newSeeds], staysSeed)
   return [
     ...(saved.length > 0 ? saved : joined.filter(({ nodes }) => !findDeployed || nodes.some(findDeployed))),
@@ -140,20 +141,20 @@ function listSeedHarms(
       const hasJoined = !isCertain && (node.observed?.isMember || findDeployed !== undefined)
       return hasJoined ? [] : [{ kind: 'makes-seed', nodes: [node], cluster, isCertain }]
     }),
-    ...[...edited.keys()]
-      .filter(node => joined.length === 0 && !staysSeed(node) && mayHaveJoinedAsSeed(cluster, node))
-      .flatMap(node => assessLateBootstrap(node, context)),
+    ...(joined.length > 0 || late.every(staysSeed) ? [] : late).flatMap(node => assessLateBootstrap(node, context)),
   ]
 }
 
-/** A seed that the others list is one of the first nodes, unless every node is added to the lists before it starts. */
-function mayHaveJoinedAsSeed(cluster: Cluster, node: Node): boolean {
-  if (!isOwnSeed(cluster, node) || knownValue(node.seeds)!.length < 2) return false
-  return (
-    getAllSeeds(cluster).size === cluster.nodes.length ||
-    cluster.nodes.every(other => other === node || !getSeeds(cluster, other).has(node))
-  )
-}
+/**
+ * Lists the seeds that may have joined a ring with data. A seed that the others list is one of the first nodes, unless
+ * every node is added to all lists before it starts.
+ */
+const listLateSeeds = memoize((cluster: Cluster): readonly Node[] => {
+  const { nodes } = cluster
+  if (nodes.length > 1 && nodes.every(node => getSeeds(cluster, node).size === nodes.length)) return nodes
+  const listed = new Set(nodes.flatMap(node => [...getSeeds(cluster, node)].filter(seed => seed !== node)))
+  return nodes.filter(node => !listed.has(node) && isOwnSeed(cluster, node) && knownValue(node.seeds)!.length > 1)
+})
 
 const getSeeds = (cluster: Cluster, node: Node): ReadonlySet<Node> =>
   getSeedNodes(getResolvedSeedMap(cluster).allLists.get(node) ?? [])
