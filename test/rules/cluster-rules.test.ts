@@ -142,7 +142,7 @@ describe('seeds', () => {
   test('reports several unknown seeds once', () => {
     const unknownSeeds = { seeds: '"10.20.1.11,10.20.7.7,10.20.7.8"' }
     const fixture = exampleCluster('1x3', { 'dc1/db1': unknownSeeds, 'dc1/db2': unknownSeeds, 'dc1/db3': unknownSeeds })
-    expect(listFindings('seeds', fixture)).toEqual(['warning[seeds/seed-is-no-node] dc1/db1/cassandra.yaml'])
+    expect(listFindings('seeds', fixture)).toEqual(['info[seeds/seed-is-no-node] dc1/db1/cassandra.yaml'])
   })
 
   test('accepts a seed that foretell.yaml declares as a node', () => {

@@ -23,6 +23,7 @@ import type { FileJoins } from './joins/file-joins.ts'
 import { listOmittedSchemas } from './keyspace/omitted-schemas.ts'
 import type { Node } from './node/node.ts'
 import { describeNonNodeRole } from './node/node-role.ts'
+import { listCopiedNodeFiles } from './node/non-node-files.ts'
 
 /** A workspace path, with a short reason (`why`) for omitting the file. */
 export interface OmittedFile {
@@ -75,6 +76,7 @@ export function listOmittedFiles(
       : [],
   )
   const imagePaths = new Set(deployments.flatMap(({ kind, usedPaths }) => (kind === 'image' ? [...usedPaths] : [])))
+  for (const path of listCopiedNodeFiles(files)) imagePaths.delete(path)
   const imageFiles = files.flatMap(yaml =>
     yaml.kind === 'cassandra-yaml' &&
     !yaml.template &&

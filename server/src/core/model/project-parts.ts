@@ -22,6 +22,7 @@ import { createDeployedNodeDrafts, listRenderedFiles } from './node/deployed-nod
 import { gatherNodes } from './node/gather-nodes.ts'
 import type { Node } from './node/node.ts'
 import type { NodeDraft } from './node/node-draft.ts'
+import { listCopiedNodeFiles } from './node/non-node-files.ts'
 import { createJvmOnlyNodeDrafts } from './node/standalone-jvm-options.ts'
 import { isSchemaOfAnyCluster } from './project-config/cluster-config.ts'
 import type { ProjectConfig } from './project-config/project-config.ts'
@@ -71,7 +72,12 @@ export function splitIntoParts(
       declared.filter(isInUse),
       usedFiles.map(({ file }) => file),
     ).map(reviseDeployment)
-    const usedPaths = new Set(deployments.flatMap(deployment => [...deployment.usedPaths]))
+    const copied = listCopiedNodeFiles(partFiles)
+    const usedPaths = new Set(
+      deployments.flatMap(({ kind, usedPaths }) =>
+        [...usedPaths].filter(path => kind !== 'image' || !copied.includes(path)),
+      ),
+    )
     const parsed = new Map(partFiles.map(file => [file.file, file]))
     const deployed = createDeployedNodeDrafts(deployments, { config, getPurpose }, parsed, caches.nodes)
     const standaloneFiles = partFiles

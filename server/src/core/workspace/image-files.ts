@@ -5,6 +5,7 @@
  * unknown, whether or not the file sets it.
  */
 
+import { listCopiedNodeFiles } from '../model/node/non-node-files.ts'
 import { baseName, dirName } from '../source/source-file.ts'
 import { copiesIntoImage, editsOnlyHomeFolder, namesFile, type ParsedImageScript } from '../syntax/image-script.ts'
 import { markSettingsUnknown } from '../syntax/image-settings.ts'
@@ -14,9 +15,11 @@ import type { ParsedCassandraYaml, ParsedFile } from '../syntax/parsed-file.ts'
 export function applyImageScripts(files: readonly ParsedFile[]): readonly ParsedFile[] {
   const scripts = files.filter((file): file is ParsedImageScript => file.kind === 'image-script')
   if (scripts.length === 0) return files
+  const copied = listCopiedNodeFiles(files)
   return files.map(file => {
     if (file.kind !== 'cassandra-yaml') return file
-    const names = new Set(findRelatedScripts(file, scripts).flatMap(({ settings }) => [...settings]))
+    const own = copied.includes(file.file.path) ? scripts.filter(({ isDockerfile }) => !isDockerfile) : scripts
+    const names = new Set(findRelatedScripts(file, own).flatMap(({ settings }) => [...settings]))
     return names.size === 0 ? file : markSettingsUnknown(file, names)
   })
 }

@@ -209,7 +209,7 @@ function isOtherLocalNode(address: string, nodes: readonly Node[]): boolean {
  * Checks whether the deployment is scaled up, or some seed is not a node of the cluster. Seed lists that a container's
  * entry point writes are no evidence when the cluster has several nodes.
  */
-export function mayHaveExternalNodes(nodes: readonly Node[]): boolean {
+export function mayHaveExternalNodes(nodes: readonly Node[], ignoredSeeds?: ReadonlySet<string>): boolean {
   if (nodes[0]?.draft.observedCluster?.hasAllMembers) return false
   if (nodes.length === 1 && listensToPeers(nodes[0]!)) return true
   const byAddress = indexNodesByAddress(nodes)
@@ -217,7 +217,8 @@ export function mayHaveExternalNodes(nodes: readonly Node[]): boolean {
   return nodes.some(node => {
     if (node.deployment?.isScaled || node.seeds.kind === 'unknown') return true
     return (knownValue(node.seeds) ?? []).some(({ value }) => {
-      if (value.text === '' || value.host === 'localhost') return false
+      if (value.text === '' || value.host === 'localhost' || ignoredSeeds?.has(value.address ?? value.host))
+        return false
       if (value.address === undefined) return resolveHostName(node, value.host).length === 0
       return isLoopback(value.address) ? isOtherLocalNode(value.address, nodes) : !byAddress.has(value.address)
     })

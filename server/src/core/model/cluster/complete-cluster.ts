@@ -26,7 +26,7 @@ import { toDatacenterName } from '../names.ts'
 import { createNode } from '../node/create-node.ts'
 import { createDraft } from '../node/gather-nodes.ts'
 import type { Node } from '../node/node.ts'
-import { buildDatacenters } from './assemble-cluster.ts'
+import { buildDatacenters, mayHaveExternalNodes } from './assemble-cluster.ts'
 import {
   type Cluster,
   type Datacenter,
@@ -38,13 +38,14 @@ import {
 } from './cluster.ts'
 import { listUnmatchedDatacenters } from './map-datacenters.ts'
 import { isSingleNodeCluster } from './single-node.ts'
+import { listMistakenSeeds } from './unknown-seeds.ts'
 
 /**
  * Checks whether the files show only a part of the nodes, or none. Saved output has its own rules for missing nodes.
  */
 export function isOpen(cluster: Cluster): boolean {
   if (cluster.observed || isClusterComplete(cluster) || isSingleNodeCluster(cluster)) return false
-  if (!isClusterComplete({ ...cluster, nodesWithoutDatacenter: [] })) return true
+  if (!isClusterComplete({ ...cluster, nodesWithoutDatacenter: [] })) return !lacksOnlyMistakenSeeds(cluster)
   // Some nodes lack only their datacenter. That matters if there is a choice, and the others do not suffice.
   const counts = listCountedKeyspaces(cluster).flatMap(keyspace => [...countMapReplicas(keyspace)!])
   return (
@@ -61,6 +62,13 @@ export const hasNodesFor = (
   counts: Iterable<readonly [string, number | undefined]>,
 ): boolean =>
   [...counts].every(([name, count = 0]) => count <= (datacenters.find(other => other.name === name)?.nodes.length ?? 0))
+
+/** A seed that is reported as a mistake adds no assumed nodes. It still leaves the verdicts unknown. */
+const lacksOnlyMistakenSeeds = memoize((cluster: Cluster): boolean => {
+  if (cluster.hasAssumedNodes || cluster.templates.length > 0) return false
+  const mistaken = listMistakenSeeds(cluster)
+  return mistaken.size > 0 && !mayHaveExternalNodes(cluster.nodes, mistaken)
+})
 
 /** Lists the datacenters of the nodes and of the maps. A typo in a map is no further datacenter. */
 function listDatacenterNames(cluster: Cluster): readonly string[] {

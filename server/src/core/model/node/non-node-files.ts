@@ -3,10 +3,11 @@
  * files, or part of an image.
  */
 
-import { addToGroup } from '../../collections/group-by.ts'
+import { lazy } from '../../cache/memoize.ts'
+import { addToGroup, groupBy } from '../../collections/group-by.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
-import { dirName, isInFolder } from '../../source/source-file.ts'
+import { baseName, dirName, isInFolder } from '../../source/source-file.ts'
 import { copiesIntoImage } from '../../syntax/image-script.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { defaultClusterName } from '../cluster/cluster-name.ts'
@@ -21,9 +22,51 @@ export function findNonNodeConfigRoles(
 ): ReadonlyMap<Node, NodeConfigRole> {
   const roles = new Map<Node, NodeConfigRole>()
   for (const node of findDefaultFiles(nodes)) roles.set(node, 'shipped')
-  for (const node of findBaseFiles(nodes)) roles.set(node, 'base')
-  for (const node of findImageFiles(nodes, files)) roles.set(node, 'image')
+  const getNumbered = lazy(() => findNumberedNodes(nodes))
+  for (const node of findBaseFiles(nodes)) if (!getNumbered().has(node)) roles.set(node, 'base')
+  for (const node of findImageFiles(nodes, files)) if (!getNumbered().has(node)) roles.set(node, 'image')
   return roles
+}
+
+const getFileSeries = (path: string): string => `${dirName(path)}/${baseName(path).replace(/[\d_-]/g, '')}`
+
+/** A Dockerfile that copies `cassandra-db1.yaml`, and not `cassandra-db2.yaml`, leaves it the file of one node. */
+export function listCopiedNodeFiles(files: readonly ParsedFile[]): readonly string[] {
+  const scripts = files.filter(parsed => parsed.kind === 'image-script')
+  if (scripts.length === 0) return []
+  const numbered = files.flatMap(({ kind, file: { path } }) =>
+    kind === 'cassandra-yaml' && baseName(path).match(/\d+/g)?.length === 1 ? path : [],
+  )
+  return [...groupBy(numbered, getFileSeries).values()].flatMap(series => {
+    const copied = series.filter(path => scripts.some(script => copiesIntoImage(script, path)))
+    return copied.length < series.length ? copied : []
+  })
+}
+
+/**
+ * Finds series such as `cassandra-db1.yaml` and `cassandra-db2.yaml` in one folder. `cassandra.yaml` is the first of
+ * one that starts at 2. Some file must name a host, or the numbers may be versions of Cassandra.
+ */
+function findNumberedNodes(nodes: readonly Node[]): ReadonlySet<Node> {
+  const getName = ({ yaml }: Node): string => baseName(yaml!.file.path)
+  const getNumber = (node: Node): number => Number(getName(node).match(/\d+/g)?.at(-1))
+  const namesHost = (node: Node): boolean =>
+    hasReachableAddress(node) ||
+    (knownValue(node.seeds) ?? []).some(({ value }) => value.host !== 'localhost' && !isLoopback(value.address ?? ''))
+  const series = groupBy(
+    nodes.filter(
+      node =>
+        node.counted && !node.deployed && node.yaml && (hasReachableAddress(node) || !/\d\.\d/.test(getName(node))),
+    ),
+    node => getFileSeries(node.yaml!.file.path),
+  )
+  return new Set(
+    [...series.values()].flatMap(members => {
+      if (members.length < 2 || !members.some(namesHost)) return []
+      const numbered = members.filter(node => getNumber(node) >= 0)
+      return Math.min(...numbered.map(getNumber)) === 2 ? members : numbered
+    }),
+  )
 }
 
 /** A file with an address of its own fits only one container, so it stays a node. */

@@ -2,9 +2,14 @@
  * Weighs the evidence that saved output and files describe the same cluster. Private addresses and default names repeat
  * between clusters, so one agreement is not enough. One disagreement is drift, which must still be found.
  */
+
+import { unique } from '../../collections/lists.ts'
+import { isLoopback } from '../../ip/ip-network.ts'
+import { detectEnvironment } from '../../source/environments.ts'
 import { knownValue } from '../../source/fact.ts'
 import { isInFolder } from '../../source/source-file.ts'
 import { defaultClusterName } from '../cluster/cluster-name.ts'
+import { getDeclaringPath } from '../cluster/node-layout.ts'
 import type { Node } from '../node/node.ts'
 import { findUnpairedDatacenters, hasNotStarted, lacksAddress } from './cluster-membership.ts'
 import { listNodeKeys, toHostKey } from './identity-keys.ts'
@@ -68,6 +73,28 @@ export function weighJoinEvidence(
     hasSameNodes: matches.size === declared.length && matches.size === members.length,
     isInNodeFolder: cluster.outputs.some(({ span }) => folders.some(folder => isInFolder(span.file.path, folder))),
   }
+}
+
+/**
+ * Weighs hosts that the output does not list, such as one that cannot join. They belong to the ring with at least
+ * half of their seeds, unless the paths show two environments, which may use the same addresses.
+ */
+export function weighSeedEvidence(
+  declared: readonly Node[],
+  { cluster, nodes }: MergedOutputs,
+): JoinEvidence | undefined {
+  const own = new Set(declared.flatMap(listNodeKeys))
+  const entries = declared.flatMap(({ seeds }) => knownValue(seeds) ?? []).map(({ value }) => value)
+  const remote = entries.filter(
+    ({ host, address }) => host !== '' && host !== 'localhost' && !isLoopback(address ?? ''),
+  )
+  const seeds = unique(remote.map(({ host }) => toHostKey(host))).filter(key => !own.has(key))
+  const members = new Set([...nodes].flatMap(([{ isMember }, keys]) => (isMember ? keys : [])))
+  if (seeds.length === 0 || 2 * seeds.filter(key => members.has(key)).length < seeds.length) return undefined
+  const paths = [getDeclaringPath(declared[0]!), cluster.outputs[0]!.span.file.path]
+  if (new Set(paths.flatMap(path => detectEnvironment(path) ?? [])).size > 1) return undefined
+  const hasSameName = declared.some(({ clusterName }) => knownValue(clusterName) === cluster.clusterName?.value)
+  return { members: [], hasSameName, disagreements: 1, hasSameNodes: false, isInNodeFolder: false }
 }
 
 /**

@@ -1,6 +1,6 @@
 /**
  * Joins saved output to the nodes that files declare, by address, by name, or by the host ID that a node's own
- * `nodetool info` gives. Output that shares no node with the files is a cluster of its own.
+ * `nodetool info` gives. Output that shares no node or seed with the files is a cluster of its own.
  */
 
 import type { GenerationalCache } from '../../cache/generational-cache.ts'
@@ -14,7 +14,7 @@ import { resolveRingTokenFilePath } from '../node/node-tokens.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
 import { groupOutputs } from './group-outputs.ts'
 import { type CassandraOutput, findShortNameKey, getKeyKind, indexByUniqueKey, listNodeKeys } from './identity-keys.ts'
-import { isPlausibleJoin, type JoinEvidence, weighJoinEvidence } from './join-evidence.ts'
+import { isPlausibleJoin, type JoinEvidence, weighJoinEvidence, weighSeedEvidence } from './join-evidence.ts'
 import type { JoinedCluster } from './joined-cluster.ts'
 import { addKeysToOutputs, type KeyedOutput } from './keyed-outputs.ts'
 import { type MergedOutputs, mergeOutputs } from './merge-outputs.ts'
@@ -153,9 +153,11 @@ function areRivals(a: Candidate, b: Candidate): boolean {
  * production with the same addresses may, the outputs join neither.
  */
 function assignToDeclaredClusters(outputGroups: readonly OutputGroup[], drafts: readonly ClusterDraft[]) {
-  const possible = outputGroups.flatMap(outputGroup =>
-    drafts.flatMap(draft => createCandidate(outputGroup, draft) ?? []),
-  )
+  const listCandidates = (some: readonly ClusterDraft[], weigh: typeof weighJoinEvidence): readonly Candidate[] =>
+    outputGroups.flatMap(outputGroup => some.flatMap(draft => createCandidate(outputGroup, draft, weigh) ?? []))
+  const described = listCandidates(drafts, weighJoinEvidence)
+  const unlisted = drafts.filter(draft => !described.some(other => other.draft === draft && listsMembers(other)))
+  const possible = [...described, ...listCandidates(unlisted, weighSeedEvidence)]
   const candidates = possible
     .filter(candidate =>
       isPlausibleJoin(
@@ -185,9 +187,13 @@ function assignToDeclaredClusters(outputGroups: readonly OutputGroup[], drafts: 
   return outputGroups.filter(({ group }) => !accepted.some(candidate => candidate.group === group))
 }
 
-function createCandidate({ group, merged }: OutputGroup, draft: ClusterDraft): Candidate | undefined {
+function createCandidate(
+  { group, merged }: OutputGroup,
+  draft: ClusterDraft,
+  weigh: typeof weighJoinEvidence,
+): Candidate | undefined {
   const matches = matchNodes(draft.declared, merged)
-  const evidence = weighJoinEvidence(draft.declared, merged, matches)
+  const evidence = weigh(draft.declared, merged, matches)
   if (!evidence) return undefined
   const { hasSameName, disagreements } = evidence
   const proximity = measureProximity(group, draft)

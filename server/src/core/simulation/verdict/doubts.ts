@@ -11,6 +11,7 @@ import { type Cluster, hasKnownNodes, isClusterComplete, unnamedDatacenter } fro
 import { hasNodesFor } from '../../model/cluster/complete-cluster.ts'
 import { listUnmatchedDatacenters, type UnmatchedDatacenter } from '../../model/cluster/map-datacenters.ts'
 import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
+import { listMistakenSeeds, listSeedsWithoutFiles } from '../../model/cluster/unknown-seeds.ts'
 import { listPossibleKeyspaces } from '../../model/keyspace/competing-definitions.ts'
 import { authKeyspaceName, findLoginWorkload } from '../../model/keyspace/logins.ts'
 import { listMapFactors } from '../../model/keyspace/map-replicas.ts'
@@ -45,7 +46,12 @@ export type Doubt =
   | { readonly reason: 'skipped-keyspace'; readonly keyspace: string; readonly cause: string }
   | { readonly reason: 'unassigned-keyspace'; readonly keyspace: string; readonly file: string }
   | { readonly reason: 'keyspace-list'; readonly problem: KeyspaceListProblem }
-  | { readonly reason: 'missing-nodes'; readonly knownCount: number }
+  | {
+      readonly reason: 'missing-nodes'
+      readonly knownCount: number
+      readonly seeds: readonly string[]
+      readonly areMistaken: boolean
+    }
   | { readonly reason: 'missing-datacenters'; readonly names: readonly string[] }
   | { readonly reason: 'not-analyzed'; readonly entries: readonly NotAnalyzed[] }
   | { readonly reason: 'unknown-authentication' }
@@ -133,10 +139,12 @@ function listDatacenterDoubts(cluster: Cluster, { coversKeyspace }: ExpectedRequ
   return hasNodesFor(cluster, counts) ? [] : [createMissingNodesDoubt(cluster)]
 }
 
-export const createMissingNodesDoubt = ({ nodes }: Cluster): Doubt => ({
-  reason: 'missing-nodes',
-  knownCount: nodes.filter(({ isAssumed }) => !isAssumed).length,
-})
+export function createMissingNodesDoubt(cluster: Cluster): Doubt {
+  const seeds = listSeedsWithoutFiles(cluster)
+  const knownCount = cluster.nodes.filter(({ isAssumed }) => !isAssumed).length
+  const areMistaken = seeds.length > 0 && seeds.length === listMistakenSeeds(cluster).size
+  return { reason: 'missing-nodes', knownCount, seeds, areMistaken }
+}
 
 /** Writes wait for a joining node that is down, and the output may not show that it replaces a dead one. */
 function findStalledJoin(scenario: Scenario, { requests }: ExpectedRequests): Doubt | false {

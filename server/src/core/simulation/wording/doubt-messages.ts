@@ -75,10 +75,7 @@ function describeDoubt(doubt: Doubt, keyspaces: readonly string[]): DoubtText {
         help: addKeyspaces,
       }
     case 'missing-nodes':
-      return {
-        cause: `the cluster may have more nodes than the ${doubt.knownCount} known`,
-        help: 'Add the whole output of `nodetool status`.',
-      }
+      return describeMissingNodes(doubt)
     case 'missing-datacenters':
       return {
         cause: msg`the saved output may be cut off: it has no node in ${doubt.names}`,
@@ -164,4 +161,19 @@ function describeUnresolvedName({ kind, name, keyspace }: UnresolvedName): Doubt
     level: `${clients} use ${name} where Cassandra rejects it`,
   }[kind]
   return { cause, help: 'Run `foretell check`.' }
+}
+
+export const describeUnknownSeeds = (seeds: readonly string[]): string =>
+  msg`[seed|seeds] ${seeds} [matches|match] no node in the files`
+
+function describeMissingNodes({
+  knownCount,
+  seeds,
+  areMistaken,
+}: Extract<Doubt, { reason: 'missing-nodes' }>): DoubtText {
+  const sign = seeds.length > 0 ? `${describeUnknownSeeds(seeds)}, so ` : ''
+  return {
+    cause: `${sign}the cluster may have more nodes than the ${knownCount} known`,
+    help: `${areMistaken ? 'Correct the seed list, or add' : 'Add'} the whole output of \`nodetool status\`.`,
+  }
 }

@@ -7,6 +7,7 @@ import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { describeClient } from '../../model/client/client.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { listSeedsWithoutFiles } from '../../model/cluster/unknown-seeds.ts'
 import { isKeyspaceListWhole } from '../../model/observed/keyspace-evidence.ts'
 import { lacksOwnInfo } from '../../model/observed/state-doubts.ts'
 import { needsAssumedRole } from '../assessment/assess-request.ts'
@@ -21,7 +22,7 @@ import {
   ordinaryRoleAssumption,
   stateAuthReplication,
 } from './dependency-messages.ts'
-import { describeDoubts, formatDoubt } from './doubt-messages.ts'
+import { describeDoubts, describeUnknownSeeds, formatDoubt } from './doubt-messages.ts'
 import { nameTruncation, requestOperationNouns } from './operation-nouns.ts'
 import { describeKeyspaces, describeNoCoordinator } from './summary-lines.ts'
 import { describeChronicFailures, describeIgnoredKeyspaces } from './verdict-messages.ts'
@@ -69,11 +70,16 @@ function describeEffect({ result, outcome, unmet }: RequestResult): string {
   return outcome.verdict === 'partial' ? 'will fail for part of the data' : 'will fail'
 }
 
+const describeAssumedNodes = (seeds: readonly string[]): string =>
+  seeds.length > 0
+    ? `Some nodes are unknown, because ${describeUnknownSeeds(seeds)}`
+    : 'The nodes are assumed, so their state is unknown'
+
 export function describeObstacle(obstacle: GateObstacle, scenario: Scenario): string {
   const { cluster, snapshot } = scenario
   switch (obstacle.kind) {
     case 'assumed-nodes':
-      return 'The nodes are assumed, so their state is unknown. Add the output of `nodetool status`.'
+      return `${describeAssumedNodes(listSeedsWithoutFiles(cluster))}. Add the output of \`nodetool status\`.`
     case 'replication-option':
       return 'The replication is assumed, because it comes from `--replication`.'
     case 'assumed-replication':

@@ -1,0 +1,116 @@
+/** Decides whether a seed that matches no node is a mistake, or shows a host whose files are elsewhere. */
+
+import { memoize } from '../../cache/memoize.ts'
+import { sumBy, unique } from '../../collections/lists.ts'
+import { formatIpAddress, getAddressWidth, isLoopback } from '../../ip/ip-network.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { Span } from '../../source/span.ts'
+import { findClosestName } from '../../strings/closest-name.ts'
+import { listMapFactors } from '../keyspace/map-replicas.ts'
+import type { Node } from '../node/node.ts'
+import { type Cluster, type Keyspace, unnamedDatacenter } from './cluster.ts'
+import { findIntendedSeedName, getResolvedSeedMap, getSeedNodes } from './seed-map.ts'
+
+interface SeedLocation {
+  readonly span: Span
+  readonly port: number | undefined
+  readonly node: Node
+}
+
+export type SeedsByAddress = ReadonlyMap<string, readonly SeedLocation[]>
+
+/**
+ * Groups the seed entries that match no node by address, with one location per file. Skips lists without any known
+ * node, which belong to a cluster outside the workspace.
+ */
+function findUnknownSeeds(cluster: Cluster): SeedsByAddress {
+  // With only one node in the workspace, the addresses of the other nodes are unknown.
+  if (cluster.nodes.length < 2 || cluster.templates.length > 0) return new Map()
+  if (cluster.nodes.some(node => node.addresses.effectiveBroadcast.kind !== 'known')) return new Map()
+  const configuredAddresses = new Set([...cluster.config.nodes.values()].flatMap(node => node.address?.value ?? []))
+  const unknownSeeds = new Map<string, SeedLocation[]>()
+  for (const [node, seeds] of getResolvedSeedMap(cluster).editableLists) {
+    if (!seeds.some(seed => typeof seed.target !== 'string' && !isLoopback(seed.entry.value.address ?? '127.0.0.1')))
+      continue
+    for (const { entry, target } of seeds) {
+      if (target !== 'stranger' || configuredAddresses.has(entry.value.address!)) continue
+      const locations = unknownSeeds.get(entry.value.address!) ?? []
+      if (!locations.some(location => location.span.file === entry.span.file))
+        locations.push({ span: entry.span, port: entry.value.port, node })
+      unknownSeeds.set(entry.value.address!, locations)
+    }
+  }
+  return unknownSeeds
+}
+
+/** Lists the addresses and names in the seed lists that belong to no known node. */
+export const listSeedsWithoutFiles = memoize((cluster: Cluster): readonly string[] =>
+  unique(
+    [...getResolvedSeedMap(cluster).editableLists.values()].flatMap(seeds =>
+      seeds.flatMap(({ entry, target }) => (target === 'stranger' || target === 'name' ? entry.value.host : [])),
+    ),
+  ),
+)
+
+interface UnknownSeeds {
+  /** Typos, and the only unknown seed of a cluster that is otherwise whole. */
+  readonly mistaken: SeedsByAddress
+  /** They count as further hosts, although nothing else in the files suggests any. */
+  readonly unexplained: SeedsByAddress
+}
+
+export const classifyUnknownSeeds = memoize((cluster: Cluster): UnknownSeeds => {
+  const all = findUnknownSeeds(cluster)
+  if (all.size === 0 || cluster.observed?.hasAllMembers) return { mistaken: all, unexplained: new Map() }
+  const peers = listPeersWithoutFiles(cluster)
+  const candidates = [...all].filter(([address]) => !peers.has(address))
+  const typos = new Map(candidates.filter(([address, [first]]) => isTypo(cluster, address, first!.node)))
+  const isWhole = candidates.length === all.size && cluster.keyspaces.every(keyspace => fitsNodes(keyspace, cluster))
+  const others = new Map(isWhole ? candidates.filter(([address]) => !typos.has(address)) : [])
+  return others.size === 1 ? { mistaken: all, unexplained: new Map() } : { mistaken: typos, unexplained: others }
+})
+
+/** Lists the addresses and names that are reported as mistakes, and so stand for no further node. */
+export const listMistakenSeeds = memoize((cluster: Cluster): ReadonlySet<string> => {
+  const names = [...getResolvedSeedMap(cluster).editableLists].flatMap(([node, seeds]) =>
+    seeds.flatMap(seed => (findIntendedSeedName(cluster, node, seed) === undefined ? [] : seed.entry.value.host)),
+  )
+  return new Set([...classifyUnknownSeeds(cluster).mistaken.keys(), ...names])
+})
+
+/** A WireGuard peer with exactly the address of a seed shows that the host exists. */
+function listPeersWithoutFiles({ mesh }: Cluster): ReadonlySet<string> {
+  const peers = (mesh?.interfaces ?? []).flatMap(iface => iface.peers.filter(({ remote }) => !remote?.node))
+  const prefixes = peers.flatMap(peer => peer.prefixes.map(({ prefix }) => prefix))
+  return new Set(prefixes.filter(({ length, family }) => length === getAddressWidth(family)).map(formatIpAddress))
+}
+
+/**
+ * The addresses of a cluster are all alike, so a near miss needs a second sign: another node of the datacenter has the
+ * same list, but with the similar address of a known node in its place.
+ */
+function isTypo(cluster: Cluster, address: string, node: Node): boolean {
+  const lists = getResolvedSeedMap(cluster).editableLists
+  const own = lists.get(node)!
+  const named = getSeedNodes(own)
+  return [...lists].some(([other, seeds]) => {
+    if (knownValue(other.location.datacenter) !== knownValue(node.location.datacenter)) return false
+    if (seeds.length !== own.length || seeds.some(({ entry }) => entry.value.address === address)) return false
+    const missing = seeds.filter(({ target }) => typeof target !== 'string' && !named.has(target))
+    return (
+      findClosestName(
+        address,
+        missing.map(({ entry }) => entry.value.host),
+      ) !== undefined
+    )
+  })
+}
+
+/** Checks that a map needs no further node. A datacenter that it misspells may be any that it does not name. */
+function fitsNodes(keyspace: Keyspace, { nodes, datacenters }: Cluster): boolean {
+  const factors = listMapFactors(keyspace)
+  const countNodes = (name: string): number => datacenters.find(other => other.name === name)?.nodes.length ?? 0
+  const spare = nodes.length - sumBy(factors, ([name]) => countNodes(name))
+  const unplaced = sumBy(factors, ([name, rf = 0]) => (name !== unnamedDatacenter && countNodes(name) === 0 ? rf : 0))
+  return unplaced <= spare && factors.every(([name, rf = 0]) => rf <= (countNodes(name) || nodes.length))
+}
