@@ -54,6 +54,7 @@ describe('the gate', () => {
     ['a script beside a history', { 'hotfix.cql': alter(two), 'm/1_b.cql': alter(three) }, 'UNKNOWN'],
     ['a rollback', { 'raise.cql': alter(three), 'raise_rollback.cql': alter(one) }, 'passes'],
     ['a script named like a cleanup', { 'a.cql': alter(three), 'drop_replica.cql': alter(two) }, 'UNKNOWN'],
+    ['a script that scales down', { 'a.cql': alter(three), 'scale_down.cql': alter(two) }, 'UNKNOWN'],
     ['weak production', { 'prod/rf.cql': alter(two), 'staging/rf.cql': alter(three) }, 'FAIL'],
     ['weak staging', { 'prod/rf.cql': alter(three), 'staging/rf.cql': alter(two) }, 'passes'],
     ['only staging is raised', { 'staging/rf.cql': alter(three) }, 'FAIL'],

@@ -32,7 +32,7 @@ import { gatherKeyspaceContents, listEffectiveStatements, noContents } from './k
 import { getKeyspaceRelatedSettings } from './keyspace-settings.ts'
 import { compareScriptPaths } from './migration-name.ts'
 import { groupIntoHistories, type KeyspaceStep, listPossibleReplications } from './possible-replication.ts'
-import { classifySchemaScript, hasResetName } from './schema-scripts.ts'
+import { classifySchemaScript, hasResetName, isNumberedScript } from './schema-scripts.ts'
 import { findToolRun, type SelectedKeyspaces } from './scripted-operations.ts'
 import { mayBeSkipped } from './tool-runs.ts'
 
@@ -153,13 +153,18 @@ function listStrayAlters(
   selected: SelectedKeyspaces,
 ): readonly KeyspaceStep[] {
   const executed = new Set(sortSchemasByExecutionOrder(files))
-  const cleanups = files.filter(script => !executed.has(script) && classifySchemaScript(script) !== 'rollback')
+  const cleanups = files.filter(script => !executed.has(script) && !undoesAnother(script))
   const created = new Set(steps.filter(({ statement }) => statement.kind === 'create-keyspace').map(getStepName))
   const unnamed = steps.filter(step => step.statement.name!.placeholder && !created.has(getStepName(step)))
   return [...cleanups.flatMap(script => listSteps(script, selected)), ...unnamed]
     .filter(({ statement }) => statement.kind === 'alter-keyspace')
     .map(step => ({ ...step, isOptional: true }))
 }
+
+/** In `scale_down.cql`, "down" is about the size of the cluster. */
+const undoesAnother = (script: ParsedCql): boolean =>
+  classifySchemaScript(script) === 'rollback' &&
+  (isNumberedScript(script.file.path) || !['scale_down', 'scale-down'].some(words => script.file.path.includes(words)))
 
 const mayAlter = ({ statement: { name } }: KeyspaceStep, { text }: CqlName): boolean =>
   name!.placeholder ? name!.text !== text && !isInternalKeyspace(text) : name!.text === text
