@@ -28,6 +28,15 @@ test.each([
   ['a removed flag at the end', host('', append('-XX:+PrintGCDateStamps')), ['error jvm/startup-refused']],
   ['a setting at the end', host('', append('-Dcassandra.settings.concurrent_reads=8')), ['warning jvm/ignored-option']],
   ['the tag latest', containers('cassandra:latest'), ['warning jvm/heap-beyond-memory']],
+  [
+    'a mounted script under a limit',
+    `#- compose.yaml
+services:
+  db1: { image: 'cassandra:5.0', mem_limit: 2g, volumes: ['./cassandra-env.sh:/etc/cassandra/cassandra-env.sh'] }
+#- cassandra-env.sh
+${createStartupScript('half')}`,
+    ['warning jvm/heap-beyond-memory'],
+  ],
   ['no tag', containers('cassandra'), ['warning jvm/heap-beyond-memory']],
   ['one variable without a tag', containers('cassandra', { MAX_HEAP_SIZE: '1G' }), []],
   ['an unknown host', containers('cassandra:5.0', { JVM_EXTRA_OPTS: '-Xmx1G' }), ['warning jvm/startup-refused']],

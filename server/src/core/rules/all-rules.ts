@@ -168,6 +168,7 @@ import hintsSecondOutageNotHinted from './hints/second-outage-not-hinted.ts'
 import hintsSlowerThanTheOutage from './hints/slower-than-the-outage.ts'
 import hintsSwitchedOff from './hints/switched-off.ts'
 import hintsUnknownDatacenter from './hints/unknown-datacenter.ts'
+import identityClientAddressUnusable from './identity/client-address-unusable.ts'
 import identityClusterNameDiffers from './identity/cluster-name-differs.ts'
 import identityDuplicateAddress from './identity/duplicate-address.ts'
 import identityLoopbackInCluster from './identity/loopback-in-cluster.ts'
@@ -558,6 +559,7 @@ export const allRules: readonly AnyRule[] = [
   hintsSlowerThanTheOutage,
   hintsSwitchedOff,
   hintsUnknownDatacenter,
+  identityClientAddressUnusable,
   identityClusterNameDiffers,
   identityDuplicateAddress,
   identityLoopbackInCluster,

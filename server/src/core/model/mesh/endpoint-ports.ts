@@ -7,8 +7,9 @@ import { getInventoryHost, listOwnAddresses } from './mesh-interfaces.ts'
 import { findEndpointHost, indexPeersByEndpointHost } from './mesh-queries.ts'
 
 /** Returns the port that the peer listens on, if the Endpoint has another. It is 0 for a random one. */
-export function findOtherListenPort({ remote, endpoint }: MeshPeer): number | undefined {
-  if (!remote || !endpoint || endpoint.portKind === 'any') return undefined
+export function findOtherListenPort({ iface, remote, endpoint }: MeshPeer): number | undefined {
+  // A section with the host's own key is meant for some other host, whose port is unknown.
+  if (!remote || remote === iface || !endpoint || endpoint.portKind === 'any') return undefined
   const port = findListenPort(remote)
   return port === endpoint.port || mayRedirectPort(remote, endpoint.port) ? undefined : port
 }
@@ -16,7 +17,7 @@ export function findOtherListenPort({ remote, endpoint }: MeshPeer): number | un
 /**
  * Returns the listen port of an interface: 0 if it is chosen randomly at every start, and undefined if it is unknown.
  */
-function findListenPort({ file }: MeshInterface): number | undefined {
+export function findListenPort({ file }: MeshInterface): number | undefined {
   const { listenPort, hooks } = file.interface
   if (listenPort.kind === 'unknown' || (file.linesMayBeElsewhere && !hasUnconditionalPort(file))) return undefined
   if (hooks.some(({ fullCommand }) => /\blisten-port\b/.test(fullCommand))) return undefined

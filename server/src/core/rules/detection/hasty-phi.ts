@@ -7,6 +7,7 @@ import { memoize } from '../../cache/memoize.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { formatDecimal } from '../../format/text-format.ts'
+import { hasSeveralDatacenters } from '../../model/cluster/cluster-extent.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { areOnOneMachine } from '../../model/node/exposure.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -71,7 +72,7 @@ phi_convict_threshold: 8
 phi_convict_threshold: 12
 `,
   *check(cluster) {
-    if (cluster.datacenters.length < 2 || areOnOneMachine(cluster.nodes)) return
+    if (!hasSeveralDatacenters(cluster) || (cluster.datacenters.length > 1 && areOnOneMachine(cluster.nodes))) return
     const listNodesWithPhi = (min: number, max: number) =>
       cluster.nodes.filter(node => {
         const phi = knownValue(getPhi(node))

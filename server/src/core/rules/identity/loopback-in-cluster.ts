@@ -4,8 +4,13 @@ import { bulletList, joinParagraphs, joinSentences } from '../../format/message-
 import { text } from '../../format/text.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { listensOnlyOnLoopback, spansHosts } from '../../model/cluster/loopback-nodes.ts'
+import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { listWireGuardAddresses } from '../../model/mesh/wireguard-addresses.ts'
+import { areOnOneMachine } from '../../model/node/exposure.ts'
+import { broadcastsLoopback } from '../../model/node/loopback-seeds.ts'
+import type { Node } from '../../model/node/node.ts'
 import { findFactSpan, listSpansByFile, type SpanSharedByNodes } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule, type Violation } from '../rule.ts'
@@ -21,7 +26,9 @@ export default defineRule({
   title: 'loopback address in a multi-node cluster',
   description: joinSentences(
     'Reports a node that gives other nodes or clients a loopback address, such as 127.0.0.1, to connect to.',
-    'The rule skips single-node clusters and test clusters that run on one host.',
+    'Also reports a node that broadcasts a network address, but listens only on a loopback one.',
+    'The files of one node are enough if its seeds are on other hosts.',
+    'The rule skips a node for development, and test clusters that run on one host.',
   ),
   rationale: joinSentences(
     'Nodes and clients on other hosts cannot connect to a loopback address such as 127.0.0.1.',
@@ -58,18 +65,21 @@ rpc_address: localhost
   ],
   valid: '#- cluster: 1x3',
   *check(cluster) {
-    if (cluster.nodes.length < 2 || runsOnOneHost(cluster)) return
-    const unreachable = cluster.nodes.filter(node => isLoopback(knownValue(node.addresses.effectiveBroadcast) ?? ''))
+    if (!isDevelopmentCluster(cluster)) yield* checkListenAddresses(cluster)
+    if (!spansHosts(cluster)) return
+    const unreachable = cluster.nodes.filter(broadcastsLoopback)
     const loopbackSpans = listSpansByFile(unreachable, node => findFactSpan(node.addresses.effectiveBroadcast))
     if (loopbackSpans.length === cluster.nodes.length && loopbackSpans.length > 1)
       yield reportAllOnLoopback(cluster, loopbackSpans)
     else for (const shared of loopbackSpans) yield reportLoopbackAddress(cluster, shared)
 
+    yield* checkClientBroadcasts(cluster.nodes.filter(node => !unreachable.includes(node)))
     const localRpcNodes = cluster.nodes.filter(
       node =>
         !unreachable.includes(node) &&
         isLoopback(knownValue(node.addresses.rpc) ?? '') &&
-        node.addresses.broadcastRpc.kind === 'absent',
+        !isLoopback(knownValue(node.addresses.broadcastRpc) ?? '') &&
+        node.addresses.broadcastRpc.kind !== 'unknown',
     )
     const [first, ...rest] = listSpansByFile(localRpcNodes, node => findFactSpan(node.addresses.rpc))
     if (first)
@@ -95,7 +105,10 @@ function reportLoopbackAddress(cluster: Cluster, { span, nodes }: SpanSharedByNo
     node!.wireguard.flatMap(listWireGuardAddresses).find(candidate => !isLoopback(candidate))
   return {
     span,
-    headline: text`The other nodes cannot reach [node|nodes] ${nodes} at the loopback address ${address}`,
+    headline:
+      cluster.nodes.length === 1
+        ? `The seeds on other hosts cannot reach this node at the loopback address ${address}`
+        : text`The other nodes cannot reach [node|nodes] ${nodes} at the loopback address ${address}`,
     help: 'Use an address that is reachable from the other hosts',
     entities: [cluster],
     relatedEntities: nodes.flatMap(node => [node, nodeSettingEntity(node, 'listen_address')]),
@@ -119,11 +132,30 @@ function reportAllOnLoopback(cluster: Cluster, sharedSpans: readonly SpanSharedB
   }
 }
 
-/** Checks for a test cluster on one host, where every node has its own loopback address or port. */
-function runsOnOneHost(cluster: Cluster): boolean {
-  const endpoints = cluster.nodes.map(node => {
-    const address = knownValue(node.addresses.effectiveBroadcast)
-    return address !== undefined && isLoopback(address) ? `${address} ${knownValue(node.storagePort)}` : undefined
-  })
-  return endpoints.every(endpoint => endpoint !== undefined) && new Set(endpoints).size === endpoints.length
+function* checkListenAddresses({ nodes }: Cluster): Generator<Violation> {
+  for (const shared of listSpansByFile(nodes.filter(listensOnlyOnLoopback), node =>
+    findFactSpan(node.addresses.listen),
+  ))
+    yield {
+      span: shared.span,
+      headline: text`Other nodes cannot connect to [node|nodes] ${shared.nodes}, because listen_address is a loopback address`,
+      detail: 'They connect to broadcast_address, where nothing listens unless a proxy forwards the storage port.',
+      help: 'Set listen_address to a network address of the host',
+      entities: shared.nodes.map(node => nodeSettingEntity(node, 'listen_address')),
+    }
+}
+
+/** Containers on one host may publish a port each, for clients on that host. */
+function* checkClientBroadcasts(reachable: readonly Node[]): Generator<Violation> {
+  if (reachable.length > 1 && areOnOneMachine(reachable)) return
+  const nodes = reachable.filter(node => isLoopback(knownValue(node.addresses.broadcastRpc) ?? ''))
+  for (const shared of listSpansByFile(nodes, node => findFactSpan(node.addresses.broadcastRpc)))
+    yield {
+      span: shared.span,
+      appliesTo: 'production',
+      headline: text`Drivers on other hosts cannot discover [node|nodes] ${shared.nodes}, because broadcast_rpc_address is a loopback address`,
+      detail: 'A driver connects to each node at that address, so it is left with its contact points.',
+      help: 'Use an address of the node that the clients can reach',
+      entities: shared.nodes.map(node => nodeSettingEntity(node, 'broadcast_rpc_address')),
+    }
 }

@@ -3,12 +3,13 @@
 import { code, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { joinTexts, text, type Wording } from '../../format/text.ts'
 import { prefixContains } from '../../ip/ip-network.ts'
-import { interfaceTunnelEntity } from '../../model/entity.ts'
+import { interfaceTunnelEntity, settingEntity } from '../../model/entity.ts'
 import { chooseEndpoint } from '../../model/mesh/endpoint-choice.ts'
+import { findListenPort } from '../../model/mesh/endpoint-ports.ts'
 import { hasNoEndpoint } from '../../model/mesh/handshakes.ts'
-import type { Mesh, MeshPeer } from '../../model/mesh/mesh.ts'
-import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
-import { defineRule, type Fix } from '../rule.ts'
+import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
+import { formatInterfaceName, mayAddPeersInHooks } from '../../model/mesh/mesh-queries.ts'
+import { defineRule, type Fix, type Violation } from '../rule.ts'
 import { nameInterface } from '../shared/interface-messages.ts'
 import { addPeerLinesWithKeepalive, needsKeepalive } from '../shared/peer-edits.ts'
 import { supersededByUnmatchedPeer } from '../shared/supersessions.ts'
@@ -24,6 +25,7 @@ export default defineRule({
   title: 'WireGuard tunnel with no Endpoint on either side',
   description: joinSentences(
     'Reports a tunnel where neither host has an Endpoint for the other.',
+    'Without the files of the peers, it warns about a host that has neither a ListenPort nor any Endpoint.',
     'The tunnel is not reported if a hook, such as PostUp, sets an Endpoint.',
   ),
   rationale: joinSentences(
@@ -116,6 +118,7 @@ AllowedIPs = 10.20.1.12/32
 PersistentKeepalive = 25
 `,
   *check(mesh) {
+    yield* mesh.interfaces.filter(cannotCallOrBeCalled).map(reportIsolatedInterface)
     for (const { a, b } of mesh.tunnels) {
       if (!hasNoEndpoint(a) || !hasNoEndpoint(b)) continue
       const [localName, remoteName] = [nameInterface(a.iface), nameInterface(b.iface)]
@@ -146,6 +149,31 @@ PersistentKeepalive = 25
     }
   },
 })
+
+/** A rejected line may be a misspelled ListenPort or Endpoint, and has its own finding. */
+function cannotCallOrBeCalled(iface: MeshInterface): boolean {
+  const { peers, file } = iface
+  return (
+    peers.length > 0 &&
+    peers.every(peer => !peer.remote && hasNoEndpoint(peer)) &&
+    findListenPort(iface) === 0 &&
+    file.errors.length === 0 &&
+    !file.managed?.issues.length &&
+    !mayAddPeersInHooks(iface)
+  )
+}
+
+function reportIsolatedInterface({ file, span }: MeshInterface): Violation {
+  const terms = getWireGuardTerms(file)
+  return {
+    span,
+    effect: 'breaks-later',
+    headline: `No tunnel will come up, because this host has no ${terms.key('ListenPort')} and no ${terms.key('Endpoint')}`,
+    detail: 'It knows no address to call, and its peers cannot call a port that changes at every start.',
+    help: `Set the ${terms.key('ListenPort')} that the peers call, or add an ${terms.key('Endpoint')} for each peer`,
+    entities: [settingEntity(file, 'ListenPort')],
+  }
+}
 
 /** Finds the name of another peer that has an endpoint and whose AllowedIPs also cover the remote host. */
 function findGatewayName({ iface, remote }: MeshPeer): Wording | undefined {

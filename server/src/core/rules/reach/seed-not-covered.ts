@@ -1,24 +1,17 @@
 /** Reports a seed in the tunnel network that the AllowedIPs of the node's peers do not cover. */
 
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
-import { joinTexts, text } from '../../format/text.ts'
-import { formatIpAddress, parseIpAddress } from '../../ip/ip-network.ts'
+import { text } from '../../format/text.ts'
+import { listUncoveredSeeds } from '../../model/cluster/uncovered-seeds.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
-import {
-  areAllPeerKeysKnown,
-  getNodeInterfaces,
-  hasUnknownAllowedIps,
-  isInTunnelNetwork,
-  ownsOrRoutesAddress,
-} from '../../model/mesh/mesh-queries.ts'
-import { knownValue } from '../../source/fact.ts'
+import { getNodeInterfaces } from '../../model/mesh/mesh-queries.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByLoopback } from '../shared/supersessions.ts'
 
 export default defineRule({
   id: 'reach/seed-not-covered',
   scope: 'cluster',
-  effects: ['never-works'],
+  effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
   title: 'seed that is unreachable through the tunnel',
@@ -28,6 +21,7 @@ export default defineRule({
       'For example, db1 uses the tunnel address of db2 as a seed, but no [Peer] section on db1 has that address in',
       'AllowedIPs.',
     ),
+    'A seed outside the network of the tunnel is a warning, if the node listens on its tunnel address and no hook adds a route.',
     'This rule is only for seeds that match no node in your files. For other seeds, see reach/missing-path.',
   ),
   rationale: joinSentences(
@@ -51,42 +45,39 @@ seed_provider:
       - seeds: "10.20.1.11,10.20.1.12,10.20.1.99"
 #                                     ^^^^^^^^^^ error[reach/seed-not-covered]: 10.20.1.99
 `,
+  moreInvalid: [
+    `
+#- cluster: 1x2
+#- mesh: 2
+#- removed: dc1/db2
+#- dc1/db1/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.12,10.20.2.11"
+#                          ^^^^^^^^^^ warning[reach/seed-not-covered]: no other route
+`,
+  ],
   valid: `
 #- cluster: 1x2
 #- mesh: 2
 `,
   *check(cluster) {
-    const { mesh } = cluster
-    if (!mesh) return
-    const broadcastAddresses = new Set(
-      cluster.nodes.flatMap(node => knownValue(node.addresses.effectiveBroadcast) ?? []),
-    )
-    for (const node of cluster.nodes) {
-      const interfaces = getNodeInterfaces(mesh, node)
-      if (interfaces.length === 0 || hasUnknownAllowedIps(interfaces) || !interfaces.every(areAllPeerKeysKnown))
-        continue
-      for (const { value, span } of knownValue(node.seeds) ?? []) {
-        const address = value.address === undefined ? undefined : parseIpAddress(value.address)
-        // An unreachable seed that is the address of a node is left to reach/missing-path, which gives more detail.
-        if (
-          !address ||
-          broadcastAddresses.has(value.address!) ||
-          !isInTunnelNetwork(mesh, address) ||
-          ownsOrRoutesAddress(interfaces, address)
-        )
-          continue
-        yield {
-          span,
-          headline: joinTexts(
-            text`Node ${node} cannot reach seed ${formatIpAddress(address)},`,
-            'because no WireGuard peer allows that address',
-          ),
-          help: 'Add the address to the allowed IPs of the peer that leads to the seed, or remove the seed',
-          related: [{ span: interfaces[0]!.span, message: `the WireGuard interface of node ${node.name}` }],
-          entities: [nodeSettingEntity(node, 'seeds')],
-          relatedEntities: [node],
-        }
+    for (const { node, address, span, isCertain } of listUncoveredSeeds(cluster))
+      yield {
+        span,
+        effect: isCertain ? 'never-works' : 'breaks-later',
+        headline: text`Node ${node} cannot reach seed ${address}, because no WireGuard peer allows that address`,
+        detail: isCertain ? undefined : 'The node listens on its tunnel address, and its files show no other route.',
+        help: 'Add the address to the allowed IPs of the peer that leads to the seed, or remove the seed',
+        related: [
+          {
+            span: getNodeInterfaces(cluster.mesh, node)[0]!.span,
+            message: `the WireGuard interface of node ${node.name}`,
+          },
+        ],
+        entities: [nodeSettingEntity(node, 'seeds')],
+        relatedEntities: [node],
       }
-    }
   },
 })

@@ -3,6 +3,7 @@
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import type { Datacenter } from '../../model/cluster/cluster.ts'
+import { listDistinctDatacenters } from '../../model/cluster/cluster-extent.ts'
 import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { adviseOnSimpleResidency, findBreachIn } from '../../model/keyspace/residency.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -75,8 +76,8 @@ CREATE KEYSPACE shop WITH replication =
       !isReplicationStatementAccepted(keyspace)
     )
       return
-    const isMultiDatacenter = cluster.datacenters.length >= 2
-    const names = cluster.datacenters.map(datacenter => datacenter.name as string)
+    const names = listDistinctDatacenters(cluster)
+    const isMultiDatacenter = names.length >= 2
     const rf = knownValue(replication.rf)?.total
     const breach = findBreachIn(keyspace, names)
     yield {
@@ -95,7 +96,8 @@ CREATE KEYSPACE shop WITH replication =
         : text`Switch to NetworkTopologyStrategy with ${formatStrategyPlan(name)}`,
       entities: [keyspace],
       fixes: () => {
-        if (rf === undefined || breach || cluster.mayHaveExternalNodes) return []
+        if (rf === undefined || breach || cluster.mayHaveExternalNodes || names.length > cluster.datacenters.length)
+          return []
         const chooseRf = ({ nodes }: Datacenter) => Math.max(1, Math.min(rf, nodes.length))
         // Rack-aware placement needs a rack for each replica. With fewer racks, the user has to choose the replication
         // factor.

@@ -2,6 +2,7 @@
 
 import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { joinTexts, namePlan, text } from '../../format/text.ts'
+import { hasSeveralDatacenters } from '../../model/cluster/cluster-extent.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { isTunnelAddress } from '../../model/mesh/wireguard-addresses.ts'
 import { getClientEncryption } from '../../model/node/encryption.ts'
@@ -86,7 +87,7 @@ client_encryption_options:
   require_client_auth: true
 `,
   *check(cluster) {
-    if (cluster.datacenters.length < 2) return
+    if (!hasSeveralDatacenters(cluster)) return
     const plaintextNodes = cluster.nodes.filter(node => {
       const mode = knownValue(getClientEncryption(node))
       const address = knownValue(node.addresses.rpc)
@@ -111,7 +112,8 @@ client_encryption_options:
     const { detail, help } = describeRemedy(node!)
     yield {
       span: first.span,
-      effect: openNodes.length > 0 ? 'exposes' : 'informs',
+      // Advice that rests on assumed nodes is an info.
+      effect: openNodes.length > 0 && cluster.datacenters.length > 1 ? 'exposes' : 'informs',
       headline: text`[Node|Nodes] ${nodes} [accepts|accept] unencrypted client connections`,
       detail: joinTexts(
         'Clients can connect without TLS on',

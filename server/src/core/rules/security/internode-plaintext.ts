@@ -5,6 +5,7 @@ import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/m
 import { joinTexts, namePlan, text } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { hasSeveralDatacenters, listDistinctDatacenters } from '../../model/cluster/cluster-extent.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getInternodeEncryption } from '../../model/node/encryption.ts'
 import { areOnOneMachine, hasOverlayAddress } from '../../model/node/exposure.ts'
@@ -80,19 +81,28 @@ server_encryption_options:
   *check(cluster) {
     // If the topology files differ, the datacenter of a node is uncertain. drift/differs-in-cluster reports that.
     if (areOnOneMachine(cluster.nodes)) return
-    if (cluster.datacenters.length < 2 || groupByTopologyFile(cluster.nodes).length > 1) return
+    if (!hasSeveralDatacenters(cluster) || groupByTopologyFile(cluster.nodes).length > 1) return
     const plaintextNodes = cluster.nodes.filter(node => knownValue(getInternodeEncryption(node)) === 'none')
-    const plaintextDatacenters = new Set(plaintextNodes.flatMap(node => knownValue(node.location.datacenter) ?? []))
+    // The other datacenters are known only from the maps, and a tunnel to them may be in files that are missing too.
+    const isOneSite = cluster.datacenters.length < 2
+    if (isOneSite && cluster.mesh) return
+    const plaintextDatacenters = new Set(
+      isOneSite
+        ? listDistinctDatacenters(cluster)
+        : plaintextNodes.flatMap(node => knownValue(node.location.datacenter) ?? []),
+    )
     if (plaintextDatacenters.size < 2) return
     const exposedNodes = findExposedSenders(cluster, plaintextNodes)
     const [first, ...rest] = listSpansByFile(exposedNodes, node => findFactSpan(getInternodeEncryption(node)))
     if (!first) return
     const findExample = (name: string) => exposedNodes.find(node => knownValue(node.location.datacenter) === name)
-    const examples = [...plaintextDatacenters].flatMap(name => findExample(name) ?? []).slice(0, 2)
+    const examples = isOneSite
+      ? exposedNodes.slice(0, 2)
+      : [...plaintextDatacenters].flatMap(name => findExample(name) ?? []).slice(0, 2)
     const isOverlay = exposedNodes.every(hasOverlayAddress)
     yield {
       span: first.span,
-      effect: isOverlay ? 'informs' : 'exposes',
+      effect: isOverlay || isOneSite ? 'informs' : 'exposes',
       headline: `Cassandra does not encrypt the traffic between datacenters ${formatList([...plaintextDatacenters], 4)}`,
       detail: joinTexts(
         text`For example, [node|nodes] ${examples} [has|have] \`internode_encryption: none\`.`,

@@ -3,6 +3,7 @@
 import { memoize } from '../../cache/memoize.ts'
 import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { joinTexts, namePlan, text } from '../../format/text.ts'
+import { hasSeveralNodes } from '../../model/cluster/cluster-extent.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getClientExposure } from '../../model/node/exposure.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -64,7 +65,7 @@ authenticator: PasswordAuthenticator
 authorizer: CassandraAuthorizer
 `,
   *check(cluster) {
-    if (cluster.nodes.length < 2) return
+    if (!hasSeveralNodes(cluster)) return
     const nodesWithoutAuth = cluster.nodes.filter(isAuthDisabled)
     // Nodes that are open to every network take priority. Those on an internal network are reported only if there are
     // none.
@@ -80,7 +81,8 @@ authorizer: CassandraAuthorizer
     const address = knownValue(node!.addresses.rpc)
     yield {
       span: first.span,
-      effect: exposed.length > 0 ? 'exposes' : 'informs',
+      // Advice that rests on assumed nodes is an info.
+      effect: exposed.length > 0 && cluster.nodes.length > 1 ? 'exposes' : 'informs',
       headline: text`Authentication is disabled on [node|nodes] ${nodes}`,
       detail: joinTexts(
         `Anyone who can reach client port ${port}`,

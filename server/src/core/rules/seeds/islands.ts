@@ -2,6 +2,7 @@
 
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
+import { isLoopback } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { chooseCommonSeeds } from '../../model/cluster/common-seeds.ts'
 import { findIslands } from '../../model/cluster/seed-groups.ts'
@@ -154,9 +155,17 @@ seed_provider:
  */
 function findNodesWithDefaultSeed(cluster: Cluster): readonly Node[] {
   // If a node does listen on a loopback address, the seed may be right and the address wrong.
-  if (cluster.nodes.length < 2 || cluster.nodes.some(broadcastsLoopback)) return []
+  if (cluster.nodes.some(broadcastsLoopback)) return []
+  if (cluster.nodes.length < 2 && !cluster.nodes.every(listensOnNetwork)) return []
   const { editableLists } = getResolvedSeedMap(cluster)
   return cluster.nodes.filter(node => editableLists.has(node) && hasOnlyLoopbackSeeds(node))
+}
+
+/** A name without a dot may be a marker that a script replaces, or an alias of the loopback address. */
+function listensOnNetwork({ addresses, broadcastHostName = '' }: Node): boolean {
+  const address = knownValue(addresses.effectiveBroadcast)
+  if (isLoopback(knownValue(addresses.listen) ?? '') || address === '0.0.0.0') return false
+  return address !== undefined || (broadcastHostName.includes('.') && !broadcastHostName.startsWith('localhost'))
 }
 
 /** A misspelled variable may be the reason for the seeds of a container. */
@@ -165,17 +174,19 @@ const listContainerSeedSetting = (node: Node) =>
 
 function reportDefaultSeed(cluster: Cluster, nodes: readonly Node[]): Violation {
   const [first, ...others] = nodes.map(node => findFactSpan(node.seeds) ?? node.span)
+  const isAlone = cluster.nodes.length === 1
   const seed = knownValue(nodes[0]!.seeds)!.find(({ value }) => value.text !== '')!.value.text
   return {
     span: first!,
     headline: text`[Node|Nodes] ${nodes} will not start, because seed ${seed} is a loopback address`,
     detail: 'No node listens there, so the start fails with "Unable to gossip with any peers".',
-    help: 'Set the seeds to the network addresses of real nodes',
+    help: `Set the seeds to the network addresses of real nodes${isAlone ? ', or to its own if it is the only node' : ''}`,
     related: others.slice(0, 20).map(span => ({ span, message: 'this seed list has the same problem' })),
-    effect: 'never-works',
+    effect: isAlone ? 'breaks-later' : 'never-works',
     entities: [cluster],
     relatedEntities: nodes,
-    fixes: () => buildCommonSeedsFix(cluster, nodes),
+    // As its own seed, a node that is meant to join others would start a ring of its own.
+    fixes: () => (isAlone ? [] : buildCommonSeedsFix(cluster, nodes)),
   }
 }
 

@@ -12,6 +12,7 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import { formatSeedEntry, getResolvedSeedMap, type ResolvedSeed } from '../../model/cluster/seed-map.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
+import { getNumberSetting } from '../../model/node/setting.ts'
 import { getNodeStartupErrors } from '../../model/node/settings-validation.ts'
 import { findFactSpan, groupNodesByValue } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -22,12 +23,13 @@ import { supersededByLoopback, supersededByMalformedAddress } from '../shared/su
 export default defineRule({
   id: 'seeds/port-mismatch',
   scope: 'cluster',
-  effects: ['never-works'],
+  effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
   title: 'seed entry with the wrong port',
   description: joinSentences(
     'Reports a seed entry whose port differs from the storage_port of the seed node.',
+    'If the files of the seed are not known, it warns about the client port, 9042.',
     'In Cassandra 3.x, the rule reports every seed entry that has a port.',
   ),
   rationale: joinParagraphs(
@@ -55,13 +57,27 @@ seed_provider:
 #- foretell.yaml
 cassandra: "5.0"
 `,
+  moreInvalid: [
+    `
+#- cassandra: 5.0
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.20.1.12:9042"
+#               ^^^^^^^^^^^^^^^ 💡 warning[seeds/port-mismatch]: client port
+`,
+  ],
   valid: '#- cluster: 1x3',
   *check(cluster) {
     for (const [node, seeds] of getResolvedSeedMap(cluster).editableLists) {
       const isBefore40 = isCertainlyBefore(node.version, '4.0')
-      if (!isBefore40 && !isVersionCertainlySince(node.version, '4.0')) continue
+      const isSince40 = isVersionCertainlySince(node.version, '4.0')
       for (const seed of seeds) {
-        const violation = isBefore40 ? checkUnsupportedPort(node, seed) : checkPortMismatch(cluster, node, seed)
+        const violation = isBefore40
+          ? checkUnsupportedPort(node, seed)
+          : (isSince40 && checkPortMismatch(cluster, node, seed)) || checkClientPort(node, seed)
         if (violation) yield violation
       }
     }
@@ -90,6 +106,25 @@ function checkUnsupportedPort(node: Node, { entry }: ResolvedSeed): Violation | 
     relatedEntities: [node, nodeSettingEntity(node, 'seed_provider.parameters.seeds')],
     cause: `unsupported port ${hasNoSeed}`,
     fixes: () => [{ title: msg`Change the seed entry to ${host}`, safe: true, edits: [replaceSpan(entry.span, host)] }],
+  }
+}
+
+function checkClientPort(node: Node, { entry, target }: ResolvedSeed): Violation | undefined {
+  const { host, port } = entry.value
+  const { storagePort } = typeof target === 'string' ? node : target
+  if (port === undefined || port === knownValue(storagePort)) return undefined
+  if (port !== 9042 && port !== knownValue(getNumberSetting(node, 'native_transport_port'))) return undefined
+  return {
+    span: entry.span,
+    effect: 'breaks-later',
+    headline: text`Seed ${nameSeed(host, port)} has the client port, on which no node answers gossip`,
+    help: 'Remove the port, so that the node uses storage_port',
+    entities: [nodeSettingEntity(node, 'seed_provider')],
+    relatedEntities: [node],
+    cause: 'client port',
+    fixes: () => [
+      { title: msg`Change the seed entry to ${host}`, safe: false, edits: [replaceSpan(entry.span, host)] },
+    ],
   }
 }
 

@@ -5,6 +5,8 @@
  */
 
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { hasSeveralDatacenters } from '../../model/cluster/cluster-extent.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 import { changeSnitchHelp } from './container-variables.ts'
@@ -47,7 +49,7 @@ endpoint_snitch: PropertyFileSnitch
 `,
   valid: '#- cluster: 2x1',
   *check(cluster) {
-    if (cluster.datacenters.length < 2) return
+    if (!hasSeveralDatacenters(cluster)) return
     const nodes = cluster.nodes.filter(node =>
       /^(?:PropertyFileSnitch|RackInferringSnitch)$/.test(knownValue(node.snitch) ?? ''),
     )
@@ -57,7 +59,7 @@ endpoint_snitch: PropertyFileSnitch
       span: (first.snitch.kind === 'known' ? first.snitch.span : undefined) ?? first.span,
       headline:
         knownValue(first.snitch) === 'PropertyFileSnitch'
-          ? msg`With PropertyFileSnitch, every node needs a topology file that lists all ${cluster.nodes.length} nodes`
+          ? msg`With PropertyFileSnitch, every node needs a topology file that lists all ${isClusterComplete(cluster) ? cluster.nodes.length : 'the'} nodes`
           : 'RackInferringSnitch takes the datacenter and rack from the second and third octets of the IP address',
       detail: joinSentences(
         'GossipingPropertyFileSnitch is easier to maintain, because each node sets only its own datacenter and rack.',

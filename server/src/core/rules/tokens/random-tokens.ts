@@ -6,6 +6,7 @@ import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { pluralize } from '../../format/text-format.ts'
+import { hasSeveralNodes } from '../../model/cluster/cluster-extent.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getSetting } from '../../model/node/setting.ts'
@@ -63,7 +64,7 @@ num_tokens: 16
 allocate_tokens_for_local_replication_factor: 3
 `,
   *check(cluster) {
-    if (cluster.nodes.length < 2) return
+    if (!hasSeveralNodes(cluster)) return
     const randomNodes = cluster.nodes.filter(usesRandomTokens)
     const withOneToken = randomNodes.filter(node => knownValue(node.tokenCount) === 1)
     const withFewTokens = randomNodes.filter(node => {

@@ -14,6 +14,7 @@ import { findFactSpan } from '../../model/node/value-groups.ts'
 import { type Fact, knownValue } from '../../source/fact.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { findMisspelledPlaces } from './misspelled-places.ts'
+import { checkUnmappedDatacenters } from './unmapped-datacenters.ts'
 
 export default defineRule({
   id: 'topology/names-nearly-equal',
@@ -26,6 +27,7 @@ export default defineRule({
     'Reports two datacenter names that differ only in case, spaces, hyphens or underscores, such as `DC1` and `dc1`.',
     'Rack names within a datacenter are compared in the same way.',
     'Also reports a typo, such as `helsinky` on one node beside `helsinki`, unless a keyspace or foretell.yaml uses that name.',
+    'If the files have only some of the nodes, it reports a datacenter that the replication maps spell differently, and the shipped `dc1` if no map has it.',
     'Names of a series, such as `us-east-1` and `us-east-2`, are not reported.',
   ),
   rationale: joinSentences(
@@ -65,6 +67,7 @@ rack=r3
         node => node.location.rack,
       )
     yield* checkTypos(cluster)
+    yield* checkUnmappedDatacenters(cluster)
   },
 })
 

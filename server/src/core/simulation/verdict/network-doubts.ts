@@ -9,7 +9,10 @@ import { memoizeWithKey } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { listensOnlyOnLoopback, spansHosts } from '../../model/cluster/loopback-nodes.ts'
+import { listUncoveredSeeds } from '../../model/cluster/uncovered-seeds.ts'
 import type { RouteEnd, RouteFault } from '../../model/mesh/route-faults.ts'
+import { broadcastsLoopback } from '../../model/node/loopback-seeds.ts'
 import type { ExpectedRequest } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput, listRouteFaults } from '../scenario/cluster-projection.ts'
 
@@ -17,14 +20,33 @@ export type NetworkDoubt =
   | { readonly reason: 'broken-route'; readonly cluster: Cluster; readonly fault: RouteFault }
   /** No route is at fault, but the tunnels do not come up. */
   | { readonly reason: 'split-datacenters'; readonly names: readonly [string, string]; readonly isProven: boolean }
+  | { readonly reason: 'loopback-nodes' | 'uncovered-seeds'; readonly nodes: readonly string[] }
   | { readonly reason: 'assumed-network'; readonly assumption: string }
 
 /** Checks whether a doubt is about replicas that are apart. Answers lead with these. */
 export const isSplitDoubt = ({ reason }: { readonly reason: string }): boolean =>
-  reason === 'broken-route' || reason === 'split-datacenters'
+  ['broken-route', 'split-datacenters', 'loopback-nodes', 'uncovered-seeds'].includes(reason)
+
+export function listSplitDoubts(cluster: Cluster, requests: readonly ExpectedRequest[]): readonly NetworkDoubt[] {
+  return [...listLoopbackDoubts(cluster), ...listSeedDoubts(cluster), ...listMeshSplitDoubts(cluster, requests)]
+}
+
+/** Saved output shows whether a node has joined despite its file, as it may behind a proxy. */
+function listLoopbackDoubts(cluster: Cluster): readonly NetworkDoubt[] {
+  const known = { nodes: cluster.nodes.filter(node => !node.isAssumed) }
+  if (cluster.observed || !spansHosts(known)) return []
+  const nodes = known.nodes.filter(node => broadcastsLoopback(node) || listensOnlyOnLoopback(node))
+  return nodes.length > 0 ? [{ reason: 'loopback-nodes', nodes: nodes.map(({ name }) => name) }] : []
+}
+
+/** Assumed nodes are taken to be reachable, but a seed that no peer allows is one that is not. */
+function listSeedDoubts(cluster: Cluster): readonly NetworkDoubt[] {
+  const nodes = cluster.hasAssumedNodes ? unique(listUncoveredSeeds(cluster).map(({ node }) => node.name)) : []
+  return nodes.length > 0 ? [{ reason: 'uncovered-seeds', nodes }] : []
+}
 
 /** Local requests succeed on both sides of a split, while the replicas diverge. */
-export function listSplitDoubts(cluster: Cluster, requests: readonly ExpectedRequest[]): readonly NetworkDoubt[] {
+function listMeshSplitDoubts(cluster: Cluster, requests: readonly ExpectedRequest[]): readonly NetworkDoubt[] {
   const { topology, network, nodes } = getClusterAnalysisInput(cluster)
   if (!network) return []
   const takesPart = ({ replication, client }: ExpectedRequest, name: string): boolean =>

@@ -43,6 +43,7 @@ const seeFinding = 'Replicas diverge while they are apart. `foretell check` show
 const addKeyspaces = 'Add the output of `nodetool describecluster` or `SELECT * FROM system_schema.keyspaces`.'
 
 function describeDoubt(doubt: Doubt, keyspaces: readonly string[]): DoubtText {
+  if ('nodes' in doubt) return describeNodeDoubt[doubt.reason](doubt.nodes)
   switch (doubt.reason) {
     case 'broken-route':
       return {
@@ -93,11 +94,6 @@ function describeDoubt(doubt: Doubt, keyspaces: readonly string[]): DoubtText {
         cause: 'the authenticator is unknown, so logins may fail',
         help: 'Without authentication, add `--no-auth`.',
       }
-    case 'stalled-join':
-    case 'unanswered':
-    case 'unknown-place':
-    case 'unknown-zones':
-      return describeNodeDoubt[doubt.reason](doubt.nodes)
     case 'unmatched-datacenters':
       return describeUnmatchedDatacenters(doubt.entries)
     case 'saved-error':
@@ -112,6 +108,14 @@ function describeDoubt(doubt: Doubt, keyspaces: readonly string[]): DoubtText {
 }
 
 const describeNodeDoubt = {
+  'loopback-nodes': (nodes: readonly string[]): DoubtText => ({
+    cause: msg`a loopback address cuts ${nodes} off from the other nodes`,
+    help: seeFinding,
+  }),
+  'uncovered-seeds': (nodes: readonly string[]): DoubtText => ({
+    cause: msg`[node|nodes] ${nodes} [has|have] a seed that no WireGuard peer allows`,
+    help: seeFinding,
+  }),
   'stalled-join': (nodes: readonly string[]): DoubtText => ({
     cause: msg`writes wait for the joining [node|nodes] ${nodes}, which [is|are] down`,
     help: 'Each counts as a replica that is down, until it is up again or has left the ring.',

@@ -1,0 +1,24 @@
+/** How large a cluster is at least, for advice that concerns only several nodes or several datacenters. */
+
+import type { Cluster } from './cluster.ts'
+import { completeCluster, isOpen } from './complete-cluster.ts'
+import { spansHosts } from './loopback-nodes.ts'
+import { listUnmatchedDatacenters } from './map-datacenters.ts'
+
+export const hasSeveralNodes = (cluster: Cluster): boolean =>
+  cluster.nodes.length > 1 || (isOpen(cluster) && (spansHosts(cluster) || completeCluster(cluster).nodes.length > 1))
+
+/**
+ * Lists the datacenters of the nodes, and in an open cluster those of the maps too. A node in `dc1` beside a map of
+ * `london` counts once, because they may be meant as one.
+ */
+export function listDistinctDatacenters(cluster: Cluster): readonly string[] {
+  const listNames = ({ datacenters }: Cluster): readonly string[] => datacenters.map(({ name }) => name)
+  const completed = completeCluster(cluster)
+  if (completed === cluster) return listNames(cluster)
+  const alias = listUnmatchedDatacenters(cluster).find(({ kind }) => kind === 'alias')?.other
+  return listNames(completed).filter(name => name !== alias)
+}
+
+export const hasSeveralDatacenters = (cluster: Cluster): boolean =>
+  cluster.datacenters.length > 1 || listDistinctDatacenters(cluster).length > 1

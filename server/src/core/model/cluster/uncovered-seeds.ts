@@ -1,0 +1,53 @@
+/** Finds the seeds without files that no WireGuard peer of a node allows. */
+
+import { memoize } from '../../cache/memoize.ts'
+import { isLoopback, parseIpAddress } from '../../ip/ip-network.ts'
+import { knownValue } from '../../source/fact.ts'
+import type { Span } from '../../source/span.ts'
+import {
+  areAllPeerKeysKnown,
+  getNodeInterfaces,
+  hasUnknownAllowedIps,
+  isInTunnelNetwork,
+  ownsOrRoutesAddress,
+} from '../mesh/mesh-queries.ts'
+import { isTunnelAddress } from '../mesh/wireguard-addresses.ts'
+import type { Node } from '../node/node.ts'
+import type { Cluster } from './cluster.ts'
+
+export interface UncoveredSeed {
+  readonly node: Node
+  readonly address: string
+  readonly span: Span
+  /** The seed is in the network of the tunnel. Otherwise a route that the files do not show may lead to it. */
+  readonly isCertain: boolean
+}
+
+export const listUncoveredSeeds = memoize(({ mesh, nodes }: Cluster): readonly UncoveredSeed[] => {
+  if (!mesh) return []
+  // The routes between known nodes are traced hop by hop, which gives more detail.
+  const ofNodes = new Set(nodes.map(node => knownValue(node.addresses.effectiveBroadcast)))
+  return nodes.flatMap(node => {
+    const interfaces = getNodeInterfaces(mesh, node)
+    if (interfaces.length === 0 || hasUnknownAllowedIps(interfaces) || !interfaces.every(areAllPeerKeysKnown)) return []
+    return (knownValue(node.seeds) ?? []).flatMap(({ value: { address }, span }) => {
+      if (address === undefined || ofNodes.has(address)) return []
+      const parsed = parseIpAddress(address)
+      if (!parsed || ownsOrRoutesAddress(interfaces, parsed)) return []
+      const isCertain = isInTunnelNetwork(mesh, parsed)
+      return isCertain || dependsOnTunnel(node, address, nodes) ? { node, address, span, isCertain } : []
+    })
+  })
+})
+
+/** Checks that the node listens on its tunnel address, and that nothing shows another way to a seed. */
+function dependsOnTunnel(node: Node, seed: string, nodes: readonly Node[]): boolean {
+  const { listen, effectiveBroadcast } = node.addresses
+  const hooks = node.wireguard.flatMap(file => file.interface.hooks)
+  return (
+    [listen, effectiveBroadcast].every(address => isTunnelAddress(node, knownValue(address) ?? '')) &&
+    !isLoopback(seed) &&
+    !nodes.some(({ knownAddresses }) => knownAddresses.includes(seed)) &&
+    !hooks.some(({ fullCommand }) => /\broute\b|\.sh\b|(?:add|set|sync)conf|allowed-ips/.test(fullCommand))
+  )
+}
