@@ -218,6 +218,11 @@ test('where nodes may be missing, nothing passes, and nothing fails with all nod
   const files = { ...Object.fromEntries(known), 'schema.cql': shop + createKeyspace('logs', { west: 3 }) }
   expect(await assert(files, 'logs survives any 1 link')).toMatchObject({ rule: 'assertions/undecidable' })
   expect(await runProse(files, 'plan rolling-restart --dc west')).toContain('the cluster may have more nodes')
-  expect(await runProse(files, 'resilience --verbose --keyspace shop')).not.toContain('fails with all nodes up')
-  expect(await runProse(files, 'simulate --verbose --keyspace shop')).not.toContain('always unavailable')
+  // The map gives west no replicas, so local levels fail there in any cluster.
+  expect(await runProse(files, 'resilience --verbose --keyspace shop --client-dc east')).not.toMatch(
+    /fails with all nodes up|can fail even if/,
+  )
+  expect(await runProse(files, 'simulate --verbose --keyspace shop --client-dc east')).not.toContain(
+    'always unavailable',
+  )
 })

@@ -24,9 +24,10 @@ export function buildRestartBlocks(
   conditions: readonly string[],
   verbose: boolean,
 ): readonly ReportBlock[] {
-  const nodes = cluster.nodes.filter(({ isAssumed }) => !isAssumed)
+  const { nodes } = cluster
   const { batches, sequentialReason, blockedNodes, interruptedWorkloads } = plan
-  if (nodes.length < 2) return []
+  // The batches count only the known nodes, and would contradict a scorecard that has assumed ones.
+  if (nodes.length < 2 || nodes.some(({ isAssumed }) => isAssumed)) return []
   const heading = `Rolling restart${plan.isReplicationEntered ? ', with the replication that you entered' : ''}`
   const notes = [...describeInterruptions(interruptedWorkloads, cluster), ...conditions]
   if (blockedNodes.length > 0) {
