@@ -26,6 +26,7 @@ const createGateway = (index: number, peer: number) => `#- gw${index}/wg0.conf
 [Interface]
 PrivateKey = ${keys[index - 1]!.private}
 Address = 10.255.0.${index}/32
+ListenPort = 51820
 [Peer]
 PublicKey = ${keys[peer - 1]!.public}
 AllowedIPs = 10.255.0.${peer}/32, 10.20.${peer}.0/24
