@@ -171,6 +171,12 @@ test.each<[string, Files, string, RegExp]>([
     'simulate --lose dc:bergen',
     /^UNKNOWN .*oslo and bergen.* dc1/,
   ],
+  [
+    'SimpleStrategy beside a map with two datacenters is reported',
+    { 'a.cql': healthy['schema.cql'] + simple },
+    'check',
+    /info replication\/simple-strategy: Keyspace logs/,
+  ],
   ['a template takes no answer away', template(''), 'simulate --lose db1', /^OK/],
   ['nor does a container beside it', { ...template(''), ...container }, 'simulate --lose db1', /^OK/],
   [

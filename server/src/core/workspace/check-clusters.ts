@@ -15,6 +15,7 @@ import { runClusterRule, runClusterRules, runKeyspaceRule, runKeyspaceRules } fr
 
 /** The findings of these rules follow from the replication maps and the clients alone. */
 const keyspaceRules = [
+  'replication/simple-strategy',
   'replication/unknown-datacenter',
   'failure/lost-with-one-node',
   'failure/lost-with-one-datacenter',

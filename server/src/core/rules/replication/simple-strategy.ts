@@ -2,12 +2,12 @@
 
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
-import type { Datacenter } from '../../model/cluster/cluster.ts'
+import { type Cluster, type Datacenter, hasKnownNodes } from '../../model/cluster/cluster.ts'
 import { listDistinctDatacenters } from '../../model/cluster/cluster-extent.ts'
 import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { adviseOnSimpleResidency, findBreachIn } from '../../model/keyspace/residency.ts'
 import { knownValue } from '../../source/fact.ts'
-import { defineRule } from '../rule.ts'
+import { defineRule, type Violation } from '../rule.ts'
 import { formatStrategyPlan, unrepairedReadsWarning } from '../shared/replica-advice.ts'
 import { formatNetworkTopologyMap } from '../shared/replication-maps.ts'
 import { formatDatacenters } from '../shared/workload-findings.ts'
@@ -78,6 +78,8 @@ CREATE KEYSPACE shop WITH replication =
       return
     const names = listDistinctDatacenters(cluster)
     const isMultiDatacenter = names.length >= 2
+    // The advice for one datacenter is about racks, which assumed nodes do not have.
+    if (cluster.hasAssumedNodes && !isMultiDatacenter) return
     const rf = knownValue(replication.rf)?.total
     const breach = findBreachIn(keyspace, names)
     yield {
@@ -91,9 +93,7 @@ CREATE KEYSPACE shop WITH replication =
         `The keyspace needs NetworkTopologyStrategy${isMultiDatacenter ? '' : ` with datacenter ${names[0]}`}, and then a full repair.`,
         unrepairedReadsWarning,
       ),
-      help: breach
-        ? adviseOnSimpleResidency(breach)
-        : text`Switch to NetworkTopologyStrategy with ${formatStrategyPlan(name)}`,
+      help: breach ? adviseOnSimpleResidency(breach) : adviseOnSwitch(cluster, name),
       entities: [keyspace],
       fixes: () => {
         if (rf === undefined || breach || cluster.mayHaveExternalNodes || names.length > cluster.datacenters.length)
@@ -114,3 +114,8 @@ CREATE KEYSPACE shop WITH replication =
     }
   },
 })
+
+const adviseOnSwitch = (cluster: Cluster, keyspace: string): Violation['help'] =>
+  hasKnownNodes(cluster)
+    ? text`Switch to NetworkTopologyStrategy with ${formatStrategyPlan(keyspace)}`
+    : 'Use NetworkTopologyStrategy if the keyspace is new. Otherwise add the output of `nodetool status` to get a plan'
