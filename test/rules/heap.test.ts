@@ -42,6 +42,8 @@ ${createStartupScript('half')}`,
   ['an unknown host', containers('cassandra:5.0', { JVM_EXTRA_OPTS: '-Xmx1G' }), ['warning jvm/startup-refused']],
   ['flags on two lines', containers('cassandra:5.0', { JVM_OPTS: '-Xms1G\n-Xmx1G\n' }), []],
   ['unknown further flags', containers('cassandra:5.0', { JVM_OPTS: '-Xmx1G ${MORE}' }), []],
+  ['an image whose script demands no pair', containers('cassandra:2.2', { JVM_OPTS: '-Xmx1G' }), []],
+  ['an option that a missing file may unlock', host('', append('-XX:G1NewSizePercent=40')), []],
   ['an unknown image', containers('acme/cassandra:5.0', { JVM_OPTS: '-Xmx1G' }), []],
 ])('%s', (_, fixture, expected) => {
   expect([...new Set(getFindings('jvm', fixture).map(({ severity, rule }) => `${severity} ${rule}`))]).toEqual(expected)
@@ -55,6 +57,11 @@ test.each([
   [append('$TUNING'), [1]],
 ])('lists the heap of `%s` as not analyzed on lines %j', (line, lines) => {
   expect(buildSnapshot(parseFixture(host(line))).coverage.notAnalyzed.map(gap => gap.line)).toEqual(lines)
+})
+
+test('lists the heap in a variable with quotes as not analyzed', () => {
+  const { coverage } = buildSnapshot(parseFixture(containers('cassandra:5.0', { JVM_OPTS: '-Xms1G -Xmx1G -Dx="y"' })))
+  expect(coverage.notAnalyzed[0]?.reason).toContain('The heap size was not checked')
 })
 
 test('takes memory and cores from the node, else from its datacenter, else from the top', () => {

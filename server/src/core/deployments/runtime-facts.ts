@@ -26,6 +26,8 @@ export interface ContainerFacts {
 export interface ContainerJvmFacts {
   /** An entrypoint, a script, a file or a variable that was not read may set the heap or the garbage collector. */
   readonly hasUnreadInput: boolean
+  /** A JVM_OPTS or JVM_EXTRA_OPTS that concerns the heap, but was not read because it has quotes. */
+  readonly unreadVariable: Span | undefined
   /** The names of the option files that come from the image. */
   readonly imageFiles: readonly string[]
   /** A file of the workspace replaces the image's cassandra-env.sh. */

@@ -1,6 +1,7 @@
 /** Derives what a container's variables and start command imply for its heap, storage, start time and login. */
 
 import { containsPlaceholder } from '../../source/placeholder.ts'
+import type { Span } from '../../source/span.ts'
 import type { LoginFacts, StartupFacts } from '../runtime-facts.ts'
 import { getMountedFile } from './configuration-files.ts'
 import type { Container } from './container.ts'
@@ -19,6 +20,7 @@ export function readStartupFacts(startup: Startup, shellCode: string): StartupFa
   return {
     jvm: {
       hasUnreadInput: isOpaque || image.entryPoint === 'google-samples' || mayChangeHeapUnseen(startup, scripts),
+      unreadVariable: findUnreadHeapVariable(container),
       imageFiles: startup.jvmOptions.flatMap(({ name, lookup }) => (lookup === 'image' ? name : [])),
       hasOwnScript: getMountedFile(startup.environmentScript.lookup) !== undefined,
       isLatest: image.isLatest === true,
@@ -52,6 +54,15 @@ const heapPattern = /MAX_HEAP_SIZE|HEAP_NEWSIZE|-Xm[sxn]|MaxHeapSize|Use\w{1,20}
 
 const isUnread = ({ lookup, edits }: StartupFile): boolean =>
   edits.length > 0 || (typeof lookup === 'object' && !getMountedFile(lookup))
+
+function findUnreadHeapVariable({ variables }: Container): Span | undefined {
+  return ['JVM_OPTS', 'JVM_EXTRA_OPTS'].flatMap(key => {
+    const variable = variables.get(key)
+    return variable && heapPattern.test(variable.value.text) && !isRenderedJvmVariable(key, variable.value)
+      ? variable.name
+      : []
+  })[0]
+}
 
 function mayChangeHeapUnseen({ container, command, environmentScript, jvmOptions }: Startup, scripts: string): boolean {
   const args = command.kind === 'unknown' ? [] : command.args

@@ -47,6 +47,8 @@ export const getHeap: (node: Node) => Heap = memoize(node => {
 
 function readMaxBytes({ deployed, environmentScript, jvmOptions }: Node, launch: JvmLaunch): Fact<number> {
   const { max } = launch.sizes
+  const variable = deployed?.startup?.jvm.unreadVariable
+  if (variable) return unknown('this variable has quotes or escapes', variable)
   if (max) {
     if (max.value === undefined) return unknown('it depends on a variable or a condition', max.span)
     const bytes = parseJvmSize(max.value)
@@ -97,7 +99,7 @@ export function findAvailableMemory({ deployed, config }: Node): AvailableMemory
 
 /** Lists the line that keeps the heap size of a node unknown. */
 export function listHeapGaps(node: Node): readonly NotAnalyzed[] {
-  if (!node.environmentScript && node.jvmOptions.length === 0) return []
+  if (!node.deployed?.startup && !node.environmentScript && node.jvmOptions.length === 0) return []
   const { maxBytes } = getHeap(node)
   return maxBytes.kind === 'unknown' && maxBytes.span
     ? [notAnalyzedAt(maxBytes.span, `The heap size was not checked, because ${maxBytes.reason}.`, ['settings'])]

@@ -110,7 +110,10 @@ function createLaunch(node: Node, runtime: Runtime, allFlags: readonly JvmFlag[]
     },
     collectors: selectCollectors(flags, shipped),
     calculatedHeap: formula && getCalculatedHeap(formula, usesCms),
-    demandsPairs: { flags: !own || own.searchOffset !== undefined, variables: !own || own.searchesForG1 },
+    demandsPairs: {
+      flags: own ? own.searchOffset !== undefined : !node.version.olderVersion?.startsWith('2.'),
+      variables: !own || own.searchesForG1,
+    },
     hasUnreadInput,
     unreadSpan,
   }

@@ -1,5 +1,6 @@
 /** Detection of the Java options of a node that the JVM rejects, in the order in which the JVM reads them. */
 
+import { isSince } from '../../catalog/cassandra-version.ts'
 import { type JvmFlag, mayBeAnyFlag } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import type { Span } from '../../source/span.ts'
@@ -24,6 +25,7 @@ export function* findRejectedJavaOptions(node: Node, flags: readonly JvmFlag[]):
     // A flag with a placeholder in its name could be one that unlocks others.
     for (const lock of lockKinds) if (mayBeAnyFlag(flag) || text === getUnlockFlag(lock)) context.unlocked.add(lock)
     if (mayBeAnyFlag(flag) || text === '-XX:+IgnoreUnrecognizedVMOptions') context.ignoresUnknown = true
+    if (mayFollowShippedUnlock(node, flag)) context.unlocked.add('experimental')
     const javaVersions = listJavaVersionsForFlag(node, flag)
     const error = isUnknown ? undefined : validateJavaOption(text, javaVersions, context)
     // The JVM stops at the first rejected token of a line, so later tokens are not reported.
@@ -31,6 +33,15 @@ export function* findRejectedJavaOptions(node: Node, flags: readonly JvmFlag[]):
     rejectedLine = findRestOfLine(flag)
     yield { flag, error, java: javaVersions.length === 1 ? `Java ${javaVersions[0]}` : 'Java' }
   }
+}
+
+/** Since 5.0, the G1 options in a jvm17-server.options that the workspace lacks may unlock experimental ones. */
+function mayFollowShippedUnlock({ version, jvmOptions }: Node, { stage }: JvmFlag): boolean {
+  return (
+    (stage === 'script' || stage === 'extra') &&
+    version.candidates.some(series => isSince(series, '5.0')) &&
+    jvmOptions.every(({ java }) => java === undefined)
+  )
 }
 
 /** Returns the span from a flag to the end of its line, or undefined if the flag is not from an option file. */
