@@ -26,7 +26,7 @@ test.each([
 ])('a missing column is reported: %s', text => expect(check(text)).toBe('nmae 0/0'))
 
 test.each([
-  user('@Column("NAME") String name; @Column String nmae; String other;'),
+  user('@Column("NAME") String name; @Column String id; String tags;'),
   user(`@Transient ${typo}`),
   user('@PrimaryKey("nmae") UserKey key;'),
   user(`@UserDefinedType static class Address { ${typo} }`),

@@ -28,6 +28,7 @@ export type QueryErrorKind =
   | 'marker-in-collection'
   | 'null-in-collection'
   | 'null-key'
+  | 'empty-key'
   | 'null-comparison'
   | 'unsupported-operation'
   | 'ttl-range'
@@ -43,6 +44,7 @@ export type QueryErrorKind =
   | 'filtered-indexes'
   | 'static-with-clustering'
   // SELECT
+  | 'read-at-any'
   | 'key-metadata'
   | 'list-selection'
   | 'distinct-columns'

@@ -11,6 +11,7 @@ import type { CqlTableName } from '../../syntax/cql/query-tree.ts'
 import { type CqlQuery, listSingleQueries } from '../../syntax/cql/query-tree.ts'
 import { type CodeStatement, findCodeStatements, findDriverUse } from '../../syntax/source-code/driver-use.ts'
 import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
+import { type DerivedMethod, findDerivedMethods } from '../../syntax/source-code/repositories.ts'
 import {
   findIntendedKeyword,
   hasOtherProductSyntax,
@@ -26,6 +27,9 @@ import type { MisspelledName } from '../keyspace/misspelled-names.ts'
 import { findMisspelledQueryNames } from '../keyspace/misspelled-names.ts'
 import { indexTableCatalog, type TableCatalog } from '../keyspace/table-catalog.ts'
 import { createVariantLookups, type QueryPosition, type ResolvedTable, resolveTable } from '../keyspace/table-lookup.ts'
+import { type CallMismatch, listCallMismatches } from './checked-calls.ts'
+import { listEntityTables } from './checked-entities.ts'
+import { findEntityClass, translateMethod } from './derived-queries.ts'
 import { toStoredName } from './driver-settings.ts'
 import { classifySyntaxError, hasAttachedField, hasMainClause, isProse } from './statement-gaps.ts'
 import { getStatementText } from './statement-text.ts'
@@ -38,6 +42,7 @@ export type UncheckedReason =
   | 'incomplete'
   | 'other-product'
   | 'old-migration'
+  | 'untranslated-method'
 
 export interface CheckedStatement {
   readonly statement: CodeStatement
@@ -46,6 +51,7 @@ export interface CheckedStatement {
   /** Set if its table, its recipient or a part of its text is unknown, and no error was found in the rest. */
   readonly uncheckedBecause?: UncheckedReason | undefined
   readonly rejection?: QueryRejection | undefined
+  readonly mismatches?: readonly CallMismatch[]
   readonly typos?: readonly MisspelledName[]
 }
 
@@ -91,26 +97,38 @@ const lastingErrors: ReadonlySet<QueryErrorKind> = new Set([
   'view-write',
 ])
 
-/** If the scripts define a table in several ways, an error counts only if each definition gives it. */
+type Outcome = Pick<CheckedStatement, 'rejection' | 'uncheckedBecause'>
+
+/**
+ * If the scripts define a table in several ways, an error counts only if each definition gives it. A query whose
+ * errors are all left out is not checked.
+ */
 function findCommonRejection(
   text: string,
   { version }: Subject,
   lookups: readonly TableLookup[],
-  { isWhole, hasGap }: { readonly isWhole: boolean; readonly hasGap: boolean },
-): QueryRejection | undefined {
-  const [first, ...others] = lookups.map(lookup =>
-    findQueryRejection(text, version, lookup, hasGap ? 'skip' : 'report'),
-  )
-  if (!first || first.syntaxError) return first
-  const errors = first.errors.filter(
-    ({ kind, start }) =>
-      (isWhole || lastingErrors.has(kind) || (kind === 'missing-key' && first.query.kind === 'insert')) &&
-      others.every(other => other?.errors.some(error => error.kind === kind && error.start === start)),
+  { isComplete, hasGap }: { readonly isComplete: boolean; readonly hasGap: boolean },
+): Outcome {
+  const all = lookups.map(lookup => findQueryRejection(text, version, lookup, hasGap ? 'skip' : 'report'))
+  const first = all.includes(undefined) ? undefined : all[0]
+  if (!first || first.syntaxError) return { rejection: first }
+  const common = first.errors.filter(({ kind, start }) =>
+    all.every(other => other?.errors.some(error => error.kind === kind && error.start === start)),
   )
   // The last word of an unfinished query may be only the start of a name.
-  const certain = errors.filter(({ end }) => isWhole || end < text.length)
-  return certain.length > 0 ? { ...first, errors: certain } : undefined
+  const errors = common.filter(
+    ({ kind, end }) =>
+      isComplete ||
+      (end < text.length && (lastingErrors.has(kind) || (kind === 'missing-key' && first.query.kind === 'insert'))),
+  )
+  if (errors.length > 0) return { rejection: { ...first, errors } }
+  return { uncheckedBecause: common.length > 0 ? 'incomplete' : 'uncertain-table' }
 }
+
+/** Checks that no file shows text being added to a query. */
+const isNeverExtended = ({ extension, isWhole, driverCalls = [] }: CodeStatement, { signs }: TableCatalog): boolean =>
+  (isWhole && driverCalls.length > 0) ||
+  (extension?.isExtended === false && !extension.names.some(name => signs.extendingNames.includes(name)))
 
 interface JoinedQuery {
   readonly text: string
@@ -119,6 +137,8 @@ interface JoinedQuery {
   readonly position: QueryPosition
   readonly recipient: Recipient
   readonly isWhole: boolean
+  /** It may go to a function of the application, but nothing shows that text is added. */
+  readonly isComplete: boolean
   /** Set if one of its tables is not fully known. */
   readonly tableDoubt: UncheckedReason | undefined
 }
@@ -165,16 +185,36 @@ function checkStatement(statement: CodeStatement, subject: Subject, keyspace?: s
     return { statement, text, uncheckedBecause: 'old-migration' }
   const tableDoubt = findTableDoubt(names, resolved)
   const typos = tableDoubt ? findMisspelledQueryNames(text, tables!, version.series, keyspace) : []
+  const isComplete = isNeverExtended(statement, tables!)
+  const query = { text, result, names, position, recipient, isWhole, isComplete, tableDoubt }
   return {
     statement,
     text,
     // The last word of an unfinished query may be only the start of a name.
-    typos: typos.filter(({ end }) => isWhole || end < text.length),
-    ...checkQuery({ text, result, names, position, recipient, isWhole, tableDoubt }, subject),
+    typos: typos.filter(({ end }) => isComplete || end < text.length),
+    ...addMismatches(checkQuery(query, subject), statement, query, tables!),
   }
 }
 
-function checkQuery(query: JoinedQuery, subject: Subject): Pick<CheckedStatement, 'rejection' | 'uncheckedBecause'> {
+/** A query that Cassandra rejects gets no second finding for its call. */
+function addMismatches(
+  outcome: Outcome,
+  statement: CodeStatement,
+  query: JoinedQuery,
+  tables: TableCatalog,
+): Outcome & Pick<CheckedStatement, 'mismatches'> {
+  const { result, names, position, recipient, isComplete } = query
+  if (outcome.rejection || recipient === 'unopposed' || !isComplete) return outcome
+  const isKnown = names[0] && indexTableCatalog(tables).looseColumns.size === 0
+  const mismatches = listCallMismatches(
+    statement,
+    result.query,
+    isKnown ? resolveTable(tables, names[0]!, position).variants : [],
+  )
+  return mismatches.length > 0 ? { mismatches } : outcome
+}
+
+function checkQuery(query: JoinedQuery, subject: Subject): Outcome {
   const { text, result, names, position, recipient, tableDoubt } = query
   const tables = subject.tables!
   if (hasOtherProductSyntax(text)) return { uncheckedBecause: 'other-product' }
@@ -184,17 +224,17 @@ function checkQuery(query: JoinedQuery, subject: Subject): Pick<CheckedStatement
   const error = result.error && classifySyntaxError(text, result.error, { isWhole, mayBeSql })
   if (error === 'doubtful' || containsControlStructure(text)) return { uncheckedBecause: tableDoubt ?? 'incomplete' }
   const lookups = tableDoubt ? [() => undefined] : createVariantLookups(tables, names, position)
-  const rejection = findCommonRejection(text, subject, lookups, { isWhole, hasGap: error === 'gap' })
-  if (!rejection) return { uncheckedBecause: tableDoubt ?? (error && 'incomplete') }
+  const isComplete = query.isComplete && !hasAttachedField(text) && !mayBeSql && (isWhole || !text.endsWith('_'))
+  const { rejection, uncheckedBecause } = findCommonRejection(text, subject, lookups, {
+    isComplete,
+    hasGap: error === 'gap',
+  })
+  if (!rejection) return { uncheckedBecause: tableDoubt ?? uncheckedBecause ?? (error && 'incomplete') }
   return omitExplainedErrors(rejection, tables, subject.parsed.file)
 }
 
 /** A program may add a column to a table whose name it computes, and may read a column before it drops it. */
-function omitExplainedErrors(
-  rejection: QueryRejection,
-  tables: TableCatalog,
-  { path }: SourceFile,
-): Pick<CheckedStatement, 'rejection' | 'uncheckedBecause'> {
+function omitExplainedErrors(rejection: QueryRejection, tables: TableCatalog, { path }: SourceFile): Outcome {
   const { looseColumns, programOperations } = indexTableCatalog(tables)
   const dropped = programOperations.flatMap(({ script, droppedColumns }) =>
     script.file.path === path ? droppedColumns.map(({ value }) => value) : [],
@@ -210,6 +250,34 @@ function omitExplainedErrors(
   return errors.length > 0 ? { rejection: { ...rejection, errors } } : { uncheckedBecause: 'uncertain-table' }
 }
 
+function checkDerivedMethod(method: DerivedMethod, subject: Subject): CheckedStatement | undefined {
+  const { span, entityClass, isForCassandra } = method
+  const tables = subject.tables!
+  const entity = findEntityClass(tables, entityClass, span.file.path)
+  if (!entity && !isForCassandra) return undefined
+  const statement: CodeStatement = {
+    span,
+    levels: [],
+    isWhole: true,
+    isBesideDriver: true,
+    recipient: { kind: 'cassandra' },
+  }
+  const variants = entity && !tables.mapping.createsTables ? listEntityTables(entity, tables) : []
+  const text = variants[0] && translateMethod(method, entity!, variants[0], tables)
+  if (!text) return { statement, text: '', uncheckedBecause: 'untranslated-method' }
+  const outcome = findCommonRejection(
+    text,
+    subject,
+    variants.map(table => () => table),
+    { isComplete: true, hasGap: false },
+  )
+  return {
+    statement,
+    text,
+    ...(outcome.rejection ? omitExplainedErrors(outcome.rejection, tables, span.file) : outcome),
+  }
+}
+
 /** Lists the queries of a source file that are for Cassandra, or may be. */
 export const checkStatements = (subject: Subject): readonly CheckedStatement[] =>
   subject.tables && subject.parsed.kind !== 'cql' ? checkFile(subject) : []
@@ -217,7 +285,10 @@ export const checkStatements = (subject: Subject): readonly CheckedStatement[] =
 const checkFile = memoize((subject: Subject): readonly CheckedStatement[] => {
   const { file } = subject.parsed
   const keyspace = findFileKeyspace(file)
-  return findCodeStatements(file).statements.flatMap(statement => checkStatement(statement, subject, keyspace) ?? [])
+  return [
+    ...findCodeStatements(file).statements.flatMap(statement => checkStatement(statement, subject, keyspace) ?? []),
+    ...findDerivedMethods(file).flatMap(method => checkDerivedMethod(method, subject) ?? []),
+  ]
 })
 
 /** Lists the setters in an application's file whose result is thrown away, each with the variable of its statement. */

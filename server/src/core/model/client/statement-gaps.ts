@@ -52,12 +52,20 @@ export function classifySyntaxError(
   const isAfterField = isUnknownText(tokens[index - 1]) && !(isAfterValue && tokens[index]?.kind === 'word')
   if (tokens.slice(0, index).some(token => hidesKeyword(text, token))) return 'gap'
   if (isUnknownText(tokens[index]) || isAfterField || (isAtEnd && !isWhole)) return 'gap'
-  if (isUnknownText(tokens[index + 1]) && !/^(?:or|offset)$/.test(tokens[index]!.text)) return 'doubtful'
+  if (isUnknownText(tokens[index + 1]) && mayStartValue(tokens, index)) return 'doubtful'
   if (isWhole && !mayBeSql) return 'mistake'
   if (isAtEnd) return 'doubtful'
   const isMisspelled = index > 0 && findIntendedKeyword(text, error) !== undefined && text.includes('=')
   const isEvident = isMisspelled || hasStrayComma(tokens, index) || (!mayBeSql && isBeyondRepair(text, tokens, index))
   return isEvident ? 'mistake' : 'doubtful'
+}
+
+/** A field can complete `now${call}` or `:${name}`, but not a keyword or a comma in the wrong place. */
+function mayStartValue(tokens: readonly CqlToken[], index: number): boolean {
+  const token = tokens[index]!
+  return token.kind === 'word'
+    ? isName(token) && /^[(=<>,]=?$/.test(tokens[index - 1]?.text ?? '')
+    : !/^[,)=]$/.test(token.text)
 }
 
 /** No dialect has a comma after a keyword or a bracket, or before the end of a list. */

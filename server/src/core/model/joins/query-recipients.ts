@@ -5,7 +5,7 @@ import { unique } from '../../collections/lists.ts'
 import { dirName, joinPath, type SourceFile } from '../../source/source-file.ts'
 import { mentionsCqlSchema } from '../../syntax/cql/schema-candidates.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
-import { type CodeStatement, findDriverUse } from '../../syntax/source-code/driver-use.ts'
+import { type CodeStatement, findCodeStatements, findDriverUse } from '../../syntax/source-code/driver-use.ts'
 import { isSqlClient, listCreatedTables, listMentionedTables } from '../../syntax/table-users.ts'
 
 /** Modules are paths as an import writes them: without the extension, `/index` or `/__init__`. */
@@ -15,6 +15,8 @@ export interface DatabaseSigns {
   readonly sqlModules: readonly string[]
   /** The tables that SQL scripts create, or that code for an SQL database names. */
   readonly sqlTables: readonly string[]
+  /** The constants and functions through which some file adds a clause to a query. */
+  readonly extendingNames: readonly string[]
 }
 
 export const isSqlScript = ({ kind, file }: ParsedFile): boolean =>
@@ -30,6 +32,10 @@ export const isOnlyForSql = memoize(
     !findDriverUse(file)?.statements.some(({ recipient }) => recipient.kind === 'cassandra' || recipient.modules),
 )
 
+const mayAddClause = memoize(
+  (file: SourceFile) => /["'`}s] ?(?:and|where|allow) /i.test(file.text) && !isOnlyForSql(file),
+)
+
 const toModule = ({ path }: SourceFile): string => path.replace(/(?:\/index|\/__init__)?\.\w{1,3}$/, '')
 
 export function collectDatabaseSigns(files: readonly ParsedFile[]): DatabaseSigns {
@@ -37,6 +43,7 @@ export function collectDatabaseSigns(files: readonly ParsedFile[]): DatabaseSign
   const sqlClients = code.filter(isSqlClient)
   return {
     driverModules: code.filter(file => findDriverUse(file)?.isOnlyForCassandra).map(toModule),
+    extendingNames: unique(code.flatMap(file => (mayAddClause(file) && findCodeStatements(file).extendingNames) || [])),
     sqlModules: sqlClients.map(toModule),
     sqlTables: unique([
       ...files.filter(isSqlScript).flatMap(({ file }) => listCreatedTables(file)),

@@ -12,9 +12,10 @@ import {
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { getSpanText, type Span } from '../../source/span.ts'
+import { removeCommentLines } from '../../syntax/comments/comment-lines.ts'
 import { isCqlSymbol, isCqlWord } from '../../syntax/cql/cursor.ts'
 import { getTargetName, parseIndexDefinition } from '../../syntax/cql/definitions.ts'
-import { getLanguageSigns } from '../../syntax/cql/detection.ts'
+import { getLanguageSigns, stripCqlCommentsAndStrings } from '../../syntax/cql/detection.ts'
 import { parseCql } from '../../syntax/cql/parser.ts'
 import { tokenizeCqlQuery } from '../../syntax/cql/query-tokens.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
@@ -29,12 +30,13 @@ import {
   isOnlyForSql,
   type Recipient,
 } from '../joins/query-recipients.ts'
+import { usesModels } from './model-tables.ts'
 import { listScriptedOperations, type ScriptedOperation } from './scripted-operations.ts'
 
 export interface ProgramSchema {
   /** In an order in which they can run, because that of the source says little. */
   readonly operations: readonly ScriptedOperation[]
-  /** The source without the statements that were read, or that are for another database. */
+  /** The statements that were not read, and that may be for Cassandra. */
   readonly unreadText: string
   /** The columns that it may add to a table, or index, while it computes the table's name. */
   readonly looseColumns: readonly string[]
@@ -45,27 +47,20 @@ export const anyColumn = '*'
 
 const schemaWordPattern =
   /\b(?:create|alter)\s{1,99}(?:table|columnfamily|type|index|custom|materialized|function|aggregate|or)\s/i
-/** Query builders change tables without a statement to read. So does cqlengine, for the table of a model. */
-const modelPattern = /\bsync_table\((\w{1,99})|__table_name__ = ["'](\w{1,99})/g
+/** Query builders change tables without a statement to read. */
 const builderPattern = /\b(?:alterTable|onTable)\((?:[^()]{0,99}"(\w{1,99})"\))?/g
 
 export const hasProgramSchema = memoize(
   (file: SourceFile): boolean =>
     detectProgrammingLanguage(file.path) !== undefined &&
-    (schemaWordPattern.test(file.text) || listBuilderCalls(file).length > 0) &&
+    (schemaWordPattern.test(file.text) || listBuilderCalls(file).length > 0 || usesModels(file)) &&
     !isOnlyForSql(file),
 )
 
 /** Lists the table of each call, or undefined if the program computes it. */
 function listBuilderCalls(file: SourceFile): readonly (string | undefined)[] {
   if (!findDriverUse(file)?.isOnlyForCassandra) return []
-  return [
-    ...Array.from(file.text.matchAll(builderPattern), ([, table]) => table),
-    ...Array.from(
-      file.text.matchAll(modelPattern),
-      ([, model, table]) => table ?? model!.replace(/(?<=[a-z])(?=[A-Z])/g, '_'),
-    ),
-  ]
+  return Array.from(removeCommentLines(file.text).matchAll(builderPattern), ([, table]) => table)
 }
 
 const toScript = (text: MappedText, span: Span): ParsedCql =>
@@ -139,6 +134,13 @@ function listLooseColumns(statement: CodeStatement): readonly string[] {
   return droppedColumns.length > 0 || /\b(?:with|drop)\s/i.test(text) ? [] : [anyColumn]
 }
 
+/** Checks for "Create table users" or "alter table users failed: %w", which go to a function of the application. */
+function isMessage(statement: CodeStatement): boolean {
+  const { text } = getStatementText(statement)!
+  if (statement.isWhole || /\(|\b(?:add|drop|rename|with|like)\b/i.test(text)) return false
+  return /^[A-Z][a-z]|:|\.\.|\s(?:failed|error|done|succe\w{1,9}|completed?)\b/.test(text)
+}
+
 const creationOrder = ['type', 'table', 'alter', 'index', 'view']
 const getRank = ({ verb, objectKind }: ScriptedOperation): number =>
   creationOrder.indexOf(verb === 'alter' ? verb : objectKind)
@@ -146,7 +148,9 @@ const getRank = ({ verb, objectKind }: ScriptedOperation): number =>
 /** `key` has a word for the origin of the file, and one for the recipient of each of its schema statements. */
 const readSchema = memoizeByKey((file: SourceFile, key: string): ProgramSchema => {
   const [origin, ...kinds] = key.split(' ')
-  const all = (findCodeStatements(file).schemaStatements ?? []).map((statement, i) => ({ statement, kind: kinds[i] }))
+  const all = (findCodeStatements(file).schemaStatements ?? [])
+    .map((statement, i) => ({ statement, kind: kinds[i] }))
+    .filter(({ statement }) => !isMessage(statement))
   const own = all.flatMap(({ statement, kind }) => (kind === 'cassandra' || kind === 'probable' ? statement : []))
   const read = new Set(origin === 'own' ? own.filter(isRead) : [])
   const changes = [...read]
@@ -167,14 +171,15 @@ const readSchema = memoizeByKey((file: SourceFile, key: string): ProgramSchema =
       ]),
     )
   const distinct = [...new Map(texts.map(text => [text.text, text])).values()]
-  const skipped = all.flatMap(({ statement, kind }) => (read.has(statement) || kind === 'sql' ? statement.span : []))
+  const unread = all.flatMap(({ statement, kind }) => (read.has(statement) || kind === 'sql' ? [] : statement))
   const builderCalls = listBuilderCalls(file)
   return {
     operations: changes[0]
       ? listScriptedOperations(toScript(concatMappedText(distinct), changes[0].statement.span))
       : [],
     unreadText: [
-      ...[{ end: 0 }, ...skipped].map(({ end }, i) => file.text.slice(end, skipped[i]?.start)),
+      ...unread.map(statement => stripCqlCommentsAndStrings(getStatementText(statement)!.text)),
+      ...(findCodeStatements(file).schemaScripts ?? []),
       ...builderCalls.flatMap(table => (table ? `ALTER TABLE ${table}` : [])),
     ].join(';'),
     looseColumns: [

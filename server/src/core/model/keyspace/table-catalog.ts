@@ -3,17 +3,21 @@
 import { lazy, memoize } from '../../cache/memoize.ts'
 import { addToGroup } from '../../collections/group-by.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
+import type { SourceFile } from '../../source/source-file.ts'
 import { getSpanText } from '../../source/span.ts'
+import { removeCommentLines } from '../../syntax/comments/comment-lines.ts'
 import { getTargetName, parseIndexDefinition } from '../../syntax/cql/definitions.ts'
-import { stripCqlCommentsAndStrings } from '../../syntax/cql/detection.ts'
+import { getLanguageSigns, stripCqlCommentsAndStrings } from '../../syntax/cql/detection.ts'
 import { listQueryRanges } from '../../syntax/cql/query-ranges.ts'
 import { hasSchemaCandidateExtension, mentionsCqlSchema } from '../../syntax/cql/schema-candidates.ts'
 import { hasCqlExtension } from '../../syntax/cql/script-mentions.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
 import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
+import { type EntityMapping, readEntityMapping } from '../client/entity-mapping.ts'
 import { isApplicationFile, isForTests, type PurposeLookup } from '../joins/file-purpose.ts'
 import { collectDatabaseSigns, type DatabaseSigns, isSqlScript } from '../joins/query-recipients.ts'
+import { listSynchronizedTables } from './model-tables.ts'
 import { hasProgramSchema, readProgramSchema } from './program-tables.ts'
 import { isNumberedScript } from './schema-scripts.ts'
 import type { SelectedKeyspaces } from './scripted-operations.ts'
@@ -27,6 +31,7 @@ export interface TableCatalog {
   readonly selected: SelectedKeyspaces
   /** The paths of vendored and generated code. It may change a table, but defines none. */
   readonly foreignPrograms: readonly string[]
+  readonly mapping: EntityMapping
   readonly signs: DatabaseSigns
   /** The other files of the workspace are unknown, as with `--isolated`. */
   readonly isPartial?: boolean
@@ -43,11 +48,12 @@ export function createTableCatalog(
   const keyspaces = new Map(files.flatMap(listKeyspaceEntries))
   // A test creates its tables in a cluster of its own.
   const used = files.filter(({ file: { path } }) => !(detectProgrammingLanguage(path) && isForTests(getPurpose(path))))
+  const mapping = readEntityMapping(files.flatMap(({ file }) => (isForTests(getPurpose(file.path)) ? [] : file)))
   const members = used.filter(belongsInCatalog)
   const foreignPrograms = members.flatMap(({ file }) =>
     hasProgramSchema(file) && !isApplicationFile(file, getPurpose) ? file.path : [],
   )
-  return { files: members, keyspaces, selected, foreignPrograms, signs: collectDatabaseSigns(used) }
+  return { files: members, keyspaces, selected, foreignPrograms, mapping, signs: collectDatabaseSigns(used) }
 }
 
 /** Catalogs for which this returns equal lists give the same answers. */
@@ -56,10 +62,12 @@ export const listCatalogInputs = ({
   keyspaces,
   selected,
   foreignPrograms,
+  mapping,
   signs,
 }: TableCatalog): readonly unknown[] => [
   ...files,
-  JSON.stringify([[...keyspaces], [...selected], foreignPrograms, signs]),
+  ...mapping.entityFiles,
+  JSON.stringify([[...keyspaces], [...selected], foreignPrograms, mapping.hasOwnNaming, mapping.createsTables, signs]),
 ]
 
 /** Returns the catalog with an edited version of a file, which is the same one if no table or name has changed. */
@@ -131,13 +139,27 @@ const summarizeDefinition = ({ objectKind, name, attributes }: ScriptedOperation
 
 const sqlFolderPattern = /(?:^|\/)(?:mysql|mariadb|postgres(?:ql)?|sqlite|mssql|oracle)\d{0,2}\//i
 
+/** A plain `ALTER TABLE a ADD b text` is the same in both languages, so there only the folder tells. */
+function isForSql(file: SourceFile): boolean {
+  const { sqlSigns, isOnlyCql } = getLanguageSigns(file)
+  return (sqlSigns > 0 && !isOnlyCql) || sqlFolderPattern.test(file.path)
+}
+
+/** Also removes the titles of tasks, and messages that go to no other command. */
+const removeRemarks = (text: string): string =>
+  removeCommentLines(text)
+    .split('\n')
+    .filter(line => !/^[ \t-]{0,99}(?:name:|description:|echo )/.test(line) || /[|>;(\\]/.test(line))
+    .join('\n')
+
 /** Lists the tables, types and functions that a script changes with statements that are not replayed. */
 const listUnreplayedNames = memoize((parsed: ParsedFile): readonly string[] => {
   const { path, text } = parsed.file
   // The migrations of an SQL database often have the same table names.
-  if (isSqlScript(parsed) && (!mentionsCqlSchema(path, text) || sqlFolderPattern.test(path))) return []
+  if (isSqlScript(parsed) && (!mentionsCqlSchema(path, text) || isForSql(parsed.file))) return []
   if (detectProgrammingLanguage(path)) return []
-  if (parsed.kind === 'unrecognised' || parsed.kind === 'image-script') return listChangedNames(text)
+  if (parsed.kind === 'unrecognised' || parsed.kind === 'image-script')
+    return text.search(changePattern) < 0 ? [] : listChangedNames(removeRemarks(text))
   if (parsed.kind !== 'cql') return []
   const replayed = new Set(
     listScriptedOperations(parsed)
@@ -156,11 +178,13 @@ const listUnreplayedNames = memoize((parsed: ParsedFile): readonly string[] => {
 const normalizeStatement = (text: string): string => text.split(';', 1)[0]!.toLowerCase().split(/\s+/).join('')
 
 /** Checks for a file such as a ConfigMap, all of whose changes a script has too. */
-const repeatsScripts = ({ kind, file: { text } }: ParsedFile, getStatements: () => ReadonlySet<string>): boolean =>
-  kind !== 'cql' &&
-  [...text.matchAll(changePattern)].every(({ index }) =>
+const repeatsScripts = ({ kind, file }: ParsedFile, getStatements: () => ReadonlySet<string>): boolean => {
+  if (kind === 'cql') return false
+  const text = removeRemarks(file.text)
+  return [...text.matchAll(changePattern)].every(({ index }) =>
     getStatements().has(normalizeStatement(text.slice(index, text.indexOf(';', index)))),
   )
+}
 
 interface CatalogIndex {
   /** The operations on each table or view and on its indexes, by the table's name, in any keyspace. */
@@ -229,6 +253,7 @@ export const indexTableCatalog = memoize(({ files, selected, foreignPrograms, si
       ...files.flatMap(parsed => (repeatsScripts(parsed, getStatements) ? [] : listUnreplayedNames(parsed))),
       ...programs.flatMap(({ unreadText }) => listChangedNames(unreadText)),
       ...unreadCreations,
+      ...listSynchronizedTables(files.map(({ file }) => file)),
     ]),
   }
 })

@@ -1,4 +1,4 @@
-/** Reports a column in the annotation of an entity that its table lacks. */
+/** Reports a column of an entity that its table lacks. */
 
 import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { listMissingColumns, type MissingColumn } from '../../model/client/checked-entities.ts'
@@ -18,7 +18,10 @@ export default defineRule({
   title: 'entity that maps a column which its table lacks',
   description: joinParagraphs(
     'Reports a column name in an annotation of Spring Data Cassandra, or of the mapper of a Java driver, that the table does not have.',
-    'The class must name its table, and that table must be fully known. A field without a name in an annotation is not checked.',
+    joinSentences(
+      'In Spring Data, a stored field without such a name needs a column too, ignoring case and underscores.',
+      'That is not checked if the application has its own naming strategy, or creates its tables from the entities.',
+    ),
   ),
   rationale: 'The mapper names the column in the statements that it writes, and Cassandra rejects them.',
   remedy: joinSentences(
@@ -56,7 +59,7 @@ class User {
   },
 })
 
-function describeMissingColumn({ entity, column: { value, span }, table }: MissingColumn): Violation {
+function describeMissingColumn({ entity, column: { value, span }, isStated, table }: MissingColumn): Violation {
   const mapping = `Entity ${entity.className} maps column ${value}`
   const detail = 'Cassandra will reject each statement of the mapper that names this column.'
   const removal = table.findRemoval(value.toLowerCase())
@@ -68,8 +71,9 @@ function describeMissingColumn({ entity, column: { value, span }, table }: Missi
       detail,
       help: intended
         ? `Did you mean ${code(intended)}?`
-        : 'Correct the name, or add the column to the table before you release this',
-      fixes: () => offerReplacement(span, intended?.match(/^\w+$/)?.[0]),
+        : `${isStated ? 'Correct the name' : 'Mark the field as `@Transient`'}, or add the column to the table before you release this`,
+      // Other code uses the name of a field.
+      fixes: () => (isStated ? offerReplacement(span, intended?.match(/^\w+$/)?.[0]) : []),
     }
   }
   const script = baseName(resolveOrigin(removal.span).file.path)

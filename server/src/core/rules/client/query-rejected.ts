@@ -4,10 +4,11 @@ import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { checkSchemaStatements, type SchemaRejection } from '../../model/client/checked-schema.ts'
 import { checkStatements } from '../../model/client/checked-statements.ts'
-import { locateInStatement } from '../../model/client/statement-text.ts'
+import { locateInStatement, parseStatement } from '../../model/client/statement-text.ts'
 import { statementEntity } from '../../model/entity.ts'
 import { getSpanText } from '../../source/span.ts'
 import { defineRule, type Violation } from '../rule.ts'
+import { describeCallMismatch } from '../shared/call-mismatch-messages.ts'
 import { withLiteralFixes } from '../shared/code-fixes.ts'
 import { toQuerySyntaxViolation, toQueryViolation } from '../shared/query-violations.ts'
 import { formatCassandraWithVersion } from '../shared/replication-maps.ts'
@@ -23,7 +24,8 @@ export default defineRule({
   title: 'query in source code that Cassandra rejects',
   description: joinParagraphs(
     joinSentences(
-      'Reports a query in source code that has a syntax error or does not fit its table.',
+      'Reports a query in source code that has a syntax error, or that does not fit its table or the call that sends it.',
+      'A method of a Spring Data repository, such as `findByEmail`, counts as a query.',
       'It also checks the statements with which a program creates or alters a table, type, index or view.',
     ),
     joinSentences(
@@ -53,7 +55,12 @@ from cassandra.query import SimpleStatement
 find = SimpleStatement("SELECT email FROM users WHERE id = %s")
 `,
   *check(subject) {
-    for (const { statement, text, rejection } of checkStatements(subject)) {
+    for (const { statement, text, rejection, mismatches = [] } of checkStatements(subject)) {
+      for (const mismatch of mismatches) {
+        const { kind, table } = parseStatement(statement)!.query
+        const entities = [statementEntity(subject.parsed, `${kind} ${table?.name.text ?? ''} ${mismatch.kind}`)]
+        yield { span: mismatch.span, ...describeCallMismatch(mismatch), entities }
+      }
       if (!rejection) continue
       const { query, syntaxError, errors } = rejection
       const identify = (problem: string): Pick<Violation, 'entities'> => ({

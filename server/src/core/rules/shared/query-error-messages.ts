@@ -121,6 +121,8 @@ const messages: Readonly<Record<QueryErrorKind, Describe>> = {
   ],
   'null-in-collection': () => ['a collection cannot contain null', 'Leave the element out'],
   'null-key': ({ name }) => [`key column ${name} cannot be null`, `Give ${code(name)} a value`],
+  'empty-key': ({ name }) => [`partition key ${name} cannot be empty`, `Give ${code(name)} a value that is not empty`],
+  'read-at-any': () => ['the consistency level ANY is only for writes', 'Read at LOCAL_ONE or a higher level'],
   'null-comparison': ({ name }) => [
     `it compares ${name} with null`,
     'Check for null in the application, or store a value that stands for none',

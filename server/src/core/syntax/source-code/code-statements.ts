@@ -181,6 +181,17 @@ export function findStatements(code: Code, strings: readonly FilledString[], imp
   return places
 }
 
+/** Lists the strings that have a schema statement after a `;`, a quote or a line break, and not at their start. */
+export const listSchemaScripts = ({ source }: Code, strings: readonly FilledString[]): readonly string[] =>
+  strings
+    .filter(mayBeExecuted)
+    .map(string => readStringValue(source, string))
+    .filter(
+      text =>
+        /(?:[;"'\n]|^value)[ \t]{0,99}(?:create|alter)\s/i.test(text) &&
+        !schemaPattern.test(text.slice(findFirstWord(text))),
+    )
+
 function findMapperForm(code: Code, index: number, importsDriver: boolean): StatementForm | undefined {
   if (
     !/if|CAS|batch|logged|@|when|builder|template|operations|table|keyspace|unique|existing/i.test(getText(code, index))

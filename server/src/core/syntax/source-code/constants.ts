@@ -67,6 +67,7 @@ function mayGetOtherValue(code: Code, index: number): boolean {
   const before = readLineBefore(code, index)
   const after = joinTokens(code, { first: index + 1, end: index + 3 })
   if (/^(?:\+=|=>|->|\.(?:append|extend|push|add|addAll|update)$)/.test(after)) return true
+  if (after.startsWith('.') && /\bfor\b/.test(before)) return false
   if (/\b(?:for|as|lambda|for \( \w{1,30})$|\bimport\b|&$/.test(before)) return true
   if (/\bfor /.test(before) && !/[=:.]| (?:in|of)\b/.test(before)) return true
   if (findAssignment(code, index))
@@ -178,4 +179,72 @@ export function resolveConstant(code: Code, written: string, use: number): Token
   if (owner === undefined) return name === name!.toUpperCase() || isVisible(code, index, use) ? value : undefined
   const isClass = (word: number) => word < index && /^(?:class|object|interface)$/.test(getText(code, word - 1))
   return /^(?:self|this|cls)$/.test(owner) || indexWords(code).get(owner)?.some(isClass) ? value : undefined
+}
+
+/** Returns the type with which a name is declared at an index, or else the value that it gets there. */
+function readDeclarationAt(code: Code, use: number): string | undefined {
+  const before = getText(code, use - (getText(code, use - 1) === '>' ? 4 : 1))
+  if (before === ']' || getText(code, use - 2) + before === '..') return 'Array'
+  if (/^(?:[A-Z]|(?:int|long|double|boolean)$)/.test(before) && !code.tokens[use]!.startsLine) return before
+  if (getText(code, use + 1) === ':' && /^[A-Z]/.test(getText(code, use + 2))) return getText(code, use + 2)
+  const value = /^va[lr]$/.test(before) ? findAssignment(code, use) : undefined
+  if (!value) return undefined
+  let chain = ''
+  for (let index = value.first; index < value.end; index = (code.closing.get(index) ?? index) + 1)
+    chain += getText(code, index)
+  return chain
+}
+
+/** Returns the type in the last declaration of a name in Java or Kotlin, or else the calls that give it its value. */
+export const readDeclaration = (code: Code, name: number): string | undefined =>
+  listUses(code, name)
+    .flatMap(use => (use < name && readDeclarationAt(code, use)) || [])
+    .at(-1)
+
+/** Returns the index at which the function around an index ends, or undefined outside a function. */
+function findFunctionEnd(code: Code, index: number): number | undefined {
+  let body: number | undefined
+  for (
+    let open = code.enclosing[index]!, steps = 0;
+    open >= 0 && steps < maxLineTokens;
+    open = code.enclosing[open]!, steps++
+  ) {
+    const head = readLineBefore(code, open)
+    if (getText(code, open) === '{' && /\)|throws|= >/.test(head) && !/\b(?:class|record|object)\b/.test(head))
+      body = open
+  }
+  if (body !== undefined) return code.closing.get(body)
+  const isIndented = /[ \t]/.test(code.source.charAt(code.tokens[index]!.start - 1)) && code.enclosing[index] === -1
+  const functions = isIndented ? indexWords(code).get('def') : undefined
+  return functions && functions[0]! < index ? (functions.find(start => start > index) ?? code.tokens.length) : undefined
+}
+
+/** Lists where the value that a name gets at an index may be used: in the rest of its function, or else anywhere. */
+export function listFollowingUses(
+  code: Code,
+  name: number,
+): { readonly uses: readonly number[]; readonly range: TokenRange } {
+  const isLocal = getText(code, name - 1) !== '.' && !isAssignedOnce(code, name)
+  const end = isLocal ? findFunctionEnd(code, name) : undefined
+  const range = { first: end === undefined ? 0 : name, end: end ?? code.tokens.length }
+  return { range, uses: listUses(code, name).filter(use => use !== name && range.first <= use && use < range.end) }
+}
+
+/** Lists where a name is read while it still has the value that it gets at an index. */
+export function listValueReads(code: Code, name: number): readonly number[] {
+  const { uses, range } = listFollowingUses(code, name)
+  const isMember = (use: number) => getText(code, use - 1) === '.'
+  const isOnly = isAssignedOnce(code, name) && uses.every(use => !findAssignment(code, use))
+  const own = listOwnUses(code, name).filter(use => uses.includes(use) && (isOnly || isMember(use) === isMember(name)))
+  if (isOnly) return own
+  const { end } = findAssignment(code, name)!
+  const later = own.filter(use => use >= end)
+  const isReplaced = (use: number) =>
+    findAssignment(code, use) ||
+    mayGetOtherValue(code, use) ||
+    (/^,\w{1,99}:?=/.test(joinTokens(code, { first: use + 1, end: use + 5 })) && code.tokens[use]!.startsLine)
+  const next = later.find(isReplaced)
+  // `query = prepare(query)` still reads the old value.
+  const limit = next === undefined ? range.end : (findAssignment(code, next)?.end ?? next)
+  return later.filter(use => use !== next && use < limit)
 }

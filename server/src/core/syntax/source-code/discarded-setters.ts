@@ -4,7 +4,7 @@
  */
 import { memoize } from '../../cache/memoize.ts'
 import { type Code, getText, joinTokens, type TokenRange } from './call-arguments.ts'
-import { findAssignment, listUses } from './constants.ts'
+import { readDeclaration } from './constants.ts'
 import type { ProgrammingLanguage } from './languages.ts'
 import { readCall } from './receiving-calls.ts'
 
@@ -18,24 +18,9 @@ type CodeFile = Code & { readonly language: ProgrammingLanguage }
 
 const setterPattern = /^set(?:[A-Z]|$)|^add(?:All)?$/
 
-/** Returns the type with which a name is declared at an index, or else the value that it gets there. */
-function readDeclaration(code: Code, use: number): string | undefined {
-  const before = getText(code, use - (getText(code, use - 1) === '>' ? 4 : 1))
-  if (/^[A-Z]/.test(before) && !code.tokens[use]!.startsLine) return before
-  if (getText(code, use + 1) === ':' && /^[A-Z]/.test(getText(code, use + 2))) return getText(code, use + 2)
-  const value = /^va[lr]$/.test(before) ? findAssignment(code, use) : undefined
-  if (!value) return undefined
-  let chain = ''
-  for (let index = value.first; index < value.end; index = (code.closing.get(index) ?? index) + 1)
-    chain += getText(code, index)
-  return chain
-}
-
 /** Returns undefined if the file does not show what the name at an index holds. */
 function isStatement(code: Code, name: number): boolean | undefined {
-  const declared = listUses(code, name)
-    .flatMap(use => (use < name && readDeclaration(code, use)) || [])
-    .at(-1)
+  const declared = readDeclaration(code, name)
   if (declared === undefined) return /builder|template/i.test(getText(code, name)) ? false : undefined
   if (declared === 'Statement') return !code.source.includes('java.sql.Statement')
   if (/^(?:Simple|Bound|Batch|Batchable)Statement(?:$|\.newInstance\()|\.bind\(/.test(declared)) return true

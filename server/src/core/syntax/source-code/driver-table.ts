@@ -48,7 +48,23 @@ export interface DriverTraits {
   readonly choosesLiveNodes?: true
 }
 
+/** A function that takes a query. The name includes its receiver, so that a function of the application differs. */
+export interface QueryCall {
+  readonly name: RegExp
+  /** `wraps` makes a statement object. `queries` is gocql's, whose result can be bound again and scanned. */
+  readonly role: 'sends' | 'prepares' | 'wraps' | 'queries' | 'annotates'
+  /** The position of the query among the arguments, if it is not the first. */
+  readonly position?: number
+  /** The values are the remaining arguments, or are all in the next one. */
+  readonly values?: 'arguments' | 'collection' | undefined
+}
+
 export interface Driver extends DriverTraits {
+  readonly calls: readonly QueryCall[]
+  /** How the `bind` of a prepared statement takes its values. */
+  readonly bindValues?: QueryCall['values']
+  /** It fills in the `%s` of a statement that is not prepared, and binds nothing. */
+  readonly formatsSimpleStatements?: true
   readonly languages: readonly ProgrammingLanguage[]
   /** A match counts if it starts at a token. */
   readonly imports: RegExp
@@ -67,6 +83,14 @@ const python: Driver = {
   name: 'Python driver',
   family: 'python',
   languages: ['python'],
+  calls: [
+    { name: /session\.execute(?:_async)?$|batch\w{0,20}\.add$/i, role: 'sends', values: 'collection' },
+    { name: /execute_concurrent_with_args$/, role: 'sends', position: 1 },
+    { name: /session\.prepare$/i, role: 'prepares' },
+    { name: /SimpleStatement$/, role: 'wraps' },
+  ],
+  bindValues: 'collection',
+  formatsSimpleStatements: true,
   imports: /from cassandra(?:\.\w{1,30}){0,3} import|import (?:[\w.]{1,30}, ){0,9}cassandra\b/g,
   defaultLevel: 'LOCAL_ONE',
   defaultPolicy: 'inferring',
@@ -103,6 +127,7 @@ const python: Driver = {
 const node: Driver = {
   name: 'Node.js driver 4',
   family: 'node',
+  calls: [{ name: /(?:client|session)\.(?:execute|eachRow|stream)$/i, role: 'sends', values: 'collection' }],
   languages: ['javascript'],
   imports: /["']cassandra-driver["'/]/g,
   defaultLevel: 'LOCAL_ONE',
@@ -137,6 +162,7 @@ const node: Driver = {
 export const gocql: Driver = {
   name: 'gocql',
   family: 'go',
+  calls: [{ name: /(?:sess(?:ion)?|batch|^[sb])\.Query$/i, role: 'queries', values: 'arguments' }],
   languages: ['go'],
   imports: /"github\.com\/(?:gocql\/gocql|apache\/cassandra-gocql-driver\/v2)"/g,
   defaultLevel: 'QUORUM',
@@ -172,6 +198,13 @@ export const gocql: Driver = {
 export const java4: Driver = {
   name: 'Java driver 4',
   family: 'java',
+  calls: [
+    { name: /session\.execute(?:Async|Reactive)?$/i, role: 'sends', values: 'arguments' },
+    { name: /session\.prepare(?:Async)?$/i, role: 'prepares' },
+    { name: /SimpleStatement(?:\.newInstance)?$/, role: 'wraps', values: 'arguments' },
+    { name: /^@Query$/, role: 'annotates' },
+  ],
+  bindValues: 'arguments',
   languages: ['java', 'kotlin', 'scala'],
   // Spring Boot hands the builder to a lambda, whose file needs no import of the driver.
   imports: /import (?:static )?com\.datastax\.oss\.driver\.|import [\w.]{1,60}\.CqlSessionBuilderCustomizer\b/g,

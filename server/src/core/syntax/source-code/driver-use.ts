@@ -15,10 +15,12 @@ import {
   listItems,
   type TokenRange,
 } from './call-arguments.ts'
-import { bindLevel, findStatements, type StatementPlace } from './code-statements.ts'
+import { bindLevel, findStatements, listSchemaScripts, type StatementPlace } from './code-statements.ts'
 import { isConditional } from './conditions.ts'
 import { type ResolvedValue, readLineBefore, resolveValue } from './constants.ts'
+import { describeStatement } from './describe-statement.ts'
 import { type DiscardedSetter, listDiscardedSetters } from './discarded-setters.ts'
+import type { DriverCall } from './driver-calls.ts'
 import { findRetryPolicyName, isProgrammaticLoader, wrapsPolicy } from './driver-policies.ts'
 import {
   type Driver,
@@ -28,13 +30,13 @@ import {
   drivers,
   unreadDrivers,
 } from './driver-table.ts'
-import { listFilledStrings, readStringValue } from './filled-strings.ts'
+import { listExtendingNames, type StringExtension } from './extended-strings.ts'
+import { listFilledStrings } from './filled-strings.ts'
 import { detectProgrammingLanguage, type ProgrammingLanguage } from './languages.ts'
 import { listLooseLevels, readLevelName } from './level-names.ts'
 import type { NamedFile } from './query-files.ts'
 import { listNamedFiles } from './query-files.ts'
-import { findRecipient, importsSqlLibrary, type QueryRecipient } from './query-recipient.ts'
-import { findStringUses } from './receiving-calls.ts'
+import { importsSqlLibrary, type QueryRecipient } from './query-recipient.ts'
 import { hasSourceKeyword, mentionsRequests } from './request-mentions.ts'
 import { tokenizeSourceCode } from './source-lexer.ts'
 
@@ -62,6 +64,9 @@ export interface CodeStatement extends Pick<StatementPlace, 'string' | 'form'> {
   readonly hasBoundFields?: boolean
   /** It ends with a constant of another file that holds a condition. */
   readonly hasImportedCondition?: true
+  /** Undefined if it is no query, or if a mapper writes it. */
+  readonly extension?: StringExtension | undefined
+  readonly driverCalls?: readonly DriverCall[]
   /** Its file imports the driver. */
   readonly isBesideDriver: boolean
   readonly recipient: QueryRecipient
@@ -81,6 +86,10 @@ export interface DriverUse {
   readonly statements: readonly CodeStatement[]
   /** The strings that create, change or drop something. They ask nothing of replicas. */
   readonly schemaStatements?: readonly CodeStatement[]
+  /** The names under which a query of any file may get a further clause in this one. */
+  readonly extendingNames?: readonly string[]
+  /** The strings that have a schema statement after some other text, such as a `USE` or a cqlsh command. */
+  readonly schemaScripts?: readonly string[]
   /** The files that it may load more statements from. */
   readonly namedFiles?: readonly NamedFile[]
   /** Where the file extends one of the driver's `baseClasses`. */
@@ -161,8 +170,8 @@ const defaultProfilePlace = 'EXEC_PROFILE_DEFAULT='
 
 function readCode(code: CodeFile, driver: Driver | undefined, importsDriver: boolean): CodeContents {
   if (!driver) {
-    const { statements, schemaStatements = [] } = readRequests(code, [], importsDriver)
-    return { ...nothingRead, statements: statements.filter(({ string }) => string), schemaStatements }
+    const { statements, namedFiles: _, ...others } = readRequests(code, [], importsDriver)
+    return { ...nothingRead, statements: statements.filter(({ string }) => string), ...others }
   }
   const { places, policies = [], baseClasses = [] } = driver
   const settings = new Map(
@@ -265,7 +274,7 @@ function readRequests(
   placed: readonly PlacedValue[],
   importsDriver: boolean,
   setters: readonly DiscardedSetter[] = [],
-): Pick<DriverUse, 'values' | 'statements' | 'schemaStatements' | 'namedFiles'> {
+): Pick<DriverUse, 'values' | 'statements' | 'schemaStatements' | 'namedFiles' | 'extendingNames' | 'schemaScripts'> {
   const strings = listFilledStrings(code)
   const places = findStatements(code, strings, importsDriver)
   const levels = new Map<StatementPlace, Span[]>()
@@ -279,38 +288,33 @@ function readRequests(
     for (const place of statements) addToGroup(levels, place, value.span)
     return [{ ...value, ...(onlyFor && { onlyFor }) }]
   })
-  const all = [...places.values()].map(place => {
-    const { index, ...statement } = place
-    const { string } = place
-    const { start, end } = string ?? code.tokens[index]!
-    const { calls = [], isWhole = false, isFormatted = false } = string ? findStringUses(code, string) : {}
-    const tag = /^\w{0,30}/.exec(code.source.slice(start, end))![0]
-    const text = string ? readStringValue(code.source, string) : ''
-    return {
-      ...statement,
-      isBesideDriver: importsDriver,
-      recipient: findRecipient(code, { tag, text, calls }, importsDriver),
-      isWhole,
-      hasBoundFields: isWhole && !isFormatted && code.language === 'python',
-      span: createSpan(code.file, start, end),
-      levels: levels.get(place) ?? [],
-    }
-  })
+  const all = [...places.values()].map(place => ({
+    ...describeStatement(code, place, importsDriver),
+    levels: levels.get(place) ?? [],
+  }))
   return {
     values,
     statements: all.filter(({ form }) => form !== 'schema'),
     schemaStatements: all.filter(({ form, string }) => form === 'schema' && string),
     namedFiles: listNamedFiles(code.file, strings),
+    extendingNames: listExtendingNames(code),
+    schemaScripts: listSchemaScripts(code, strings),
   }
 }
 
 /** Finds the statements of any source file, even one without a sign of a driver. */
-export const findCodeStatements = memoize((file: SourceFile): Pick<DriverUse, 'statements' | 'schemaStatements'> => {
-  const use = findDriverUse(file)
-  const language = detectProgrammingLanguage(file.path)
-  if (use || !language) return use ?? nothingRead
-  return readRequests({ ...createCode(file.text, tokenizeSourceCode(file.text, language)), file, language }, [], false)
-})
+export const findCodeStatements = memoize(
+  (file: SourceFile): Pick<DriverUse, 'statements' | 'schemaStatements' | 'extendingNames' | 'schemaScripts'> => {
+    const use = findDriverUse(file)
+    const language = detectProgrammingLanguage(file.path)
+    if (use || !language) return use ?? nothingRead
+    return readRequests(
+      { ...createCode(file.text, tokenizeSourceCode(file.text, language)), file, language },
+      [],
+      false,
+    )
+  },
+)
 
 function readValues(code: CodeFile, setting: DriverSetting, range: TokenRange): readonly CodeValue[] {
   const span = toSpan(code, range)

@@ -1,24 +1,36 @@
 /**
- * The classes that Spring Data Cassandra or the mapper of a Java driver stores in a table. Only names in annotations
- * are read: how a field's name becomes a column depends on settings in code.
+ * The classes that Spring Data Cassandra or the mapper of a Java driver stores in a table. Only for Spring Data
+ * does a field without a name in an annotation stand for a column.
  */
 
 import { memoize } from '../../cache/memoize.ts'
-import { groupBy } from '../../collections/group-by.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, getSpanText, type Located, located } from '../../source/span.ts'
-import { type Code, createCode, findPlainString, getText, joinTokens, listItems } from './call-arguments.ts'
+import { type Code, createCode, findPlainString, getText, listItems } from './call-arguments.ts'
+import { type Annotation, listMembers, type Member, readAnnotation } from './class-members.ts'
 import { resolveValue } from './constants.ts'
 import { detectProgrammingLanguage } from './languages.ts'
 import { tokenizeSourceCode } from './source-lexer.ts'
 
 export interface MappedEntity {
   readonly className: string
-  readonly table: Located<string>
+  readonly path: string
+  /** Undefined for a key class. Unless an annotation states the name, it is that of the class. */
+  readonly table: { readonly name: string; readonly isStated: boolean } | undefined
   readonly keyspace: string | undefined
   /** In the Java driver 4, the same annotations also map a user-defined type. */
   readonly mayBeType: boolean
-  readonly columns: readonly Located<string>[]
+  readonly fields: readonly EntityField[]
+}
+
+export interface EntityField {
+  /** Empty for a getter. */
+  readonly name: string
+  readonly type: string
+  /** Undefined if its name is computed, or if the field stands for several columns. */
+  readonly column?: Located<string> | undefined
+  /** An annotation names the column. Otherwise it is the name of the field. */
+  readonly isStated: boolean
 }
 
 interface Mapper {
@@ -27,6 +39,8 @@ interface Mapper {
   readonly marker: string
   readonly table: string
   readonly columns: readonly string[]
+  /** Without a name in an annotation, that of the class or field applies. */
+  readonly usesJavaNames?: true
 }
 
 const mappers: readonly Mapper[] = [
@@ -35,6 +49,7 @@ const mappers: readonly Mapper[] = [
     marker: 'Table',
     table: 'Table',
     columns: ['Column', 'PrimaryKey', 'PrimaryKeyColumn'],
+    usesJavaNames: true,
   },
   {
     imports: /import com\.datastax\.driver\.mapping\.annotations\./,
@@ -53,15 +68,9 @@ const mappers: readonly Mapper[] = [
 /** JPA and Spring Data JDBC have annotations of the same names. */
 const otherMapperPattern = /import [\w.]{1,99}\.(?:persistence|relational\.core\.mapping)\.(?:Table|Column|Entity|\*)/
 /** Such a member is not stored, or its name is only an alias. */
-const unstoredAnnotations = ['Transient', 'Computed', 'ReadOnlyProperty']
+const unstoredAnnotations = ['Transient', 'Computed', 'ReadOnlyProperty', 'Value', 'Autowired', 'transient']
 /** The name in `@PrimaryKey` means nothing if the key is a class with several columns. */
 const simpleTypePattern = /\b(?:UUID|String|[lL]ong|[iI]nt|Integer|Instant|Date|LocalDate|BigInteger)\b/
-
-interface Annotation {
-  readonly name: string
-  /** The index of its name. Its arguments follow. */
-  readonly index: number
-}
 
 /** The annotations of a class or a member. */
 interface Declaration {
@@ -75,10 +84,7 @@ function listDeclarations(code: Code): readonly Declaration[] {
   for (const [start, { text }] of code.tokens.entries()) {
     const last = declarations.at(-1)
     if (!text.startsWith('@') || (last && start < last.next)) continue
-    // Kotlin names a target, as in `@field:Column`.
-    const index = getText(code, start + 1) === ':' ? start + 2 : start
-    const annotation = { name: getText(code, index).replace('@', ''), index }
-    const next = (getText(code, index + 1) === '(' ? (code.closing.get(index + 1) ?? index) : index) + 1
+    const { annotation, next } = readAnnotation(code, start)
     const annotations = last?.next === start ? declarations.pop()!.annotations : []
     annotations.push(annotation)
     declarations.push({ annotations, next })
@@ -122,34 +128,97 @@ function readClass(
   return { name: getText(code, keyword + 1), brackets }
 }
 
+/** Returns the index of a field's name and the name of its type, or undefined for any other member. */
+function findField(code: Code, { indexes }: Member, isJava: boolean): { index: number; type: string } | undefined {
+  const words = indexes.map(index => getText(code, index))
+  if (!isJava) {
+    // A property with a getter or a delegate may have no field.
+    const keyword = words.some(word => /^(?:get|by|lazy)$/.test(word))
+      ? -1
+      : words.findIndex(word => /^va[lr]$/.test(word))
+    const index = keyword < 0 ? undefined : indexes[keyword + 1]
+    return index === undefined ? undefined : { index, type: words[keyword + 3] ?? '' }
+  }
+  const head = words.includes('=') ? words.slice(0, words.indexOf('=')) : words
+  const isField = head.length > 1 && /^\w/.test(head.at(-1)!) && /^\w/.test(head[0]!) && !head.includes('(')
+  return isField ? { index: indexes[head.length - 1]!, type: head.at(-2)! } : undefined
+}
+
+const hasName = (code: Code, { index }: Annotation): boolean =>
+  getText(code, index + 1) === '(' &&
+  listItems(code, index + 1).some(
+    ({ first }) => getText(code, first + 1) !== '=' || /^(?:value|name)$/.test(getText(code, first)),
+  )
+
+function listFields(code: Code, file: SourceFile, mapper: Mapper, brackets: readonly number[]): readonly EntityField[] {
+  const isJava = file.path.endsWith('.java')
+  const members = brackets.flatMap(open => listMembers(code, open, isJava))
+  const has = ({ annotations }: Member, names: readonly string[]) =>
+    annotations.some(({ name }) => names.includes(name))
+  // An annotation on a getter applies to its field.
+  const annotatedGetters = members
+    .filter(
+      member =>
+        has(member, [...mapper.columns, ...unstoredAnnotations, 'Embedded']) && !findField(code, member, isJava),
+    )
+    .flatMap(({ indexes }) =>
+      indexes.map(index =>
+        getText(code, index)
+          .replace(/^(?:get|set|is)/, '')
+          .toLowerCase(),
+      ),
+    )
+  return members.flatMap((member): EntityField | [] => {
+    const words = member.indexes.map(index => getText(code, index)).join(' ')
+    if (
+      has(member, unstoredAnnotations) ||
+      /(?<!\. |: )\b(?:class|record|enum|interface|transient|static) /.test(words)
+    )
+      return []
+    const { index = -1, type = '' } = findField(code, member, isJava) ?? {}
+    const name = getText(code, index)
+    const naming = member.annotations.find(
+      annotation => mapper.columns.includes(annotation.name) && hasName(code, annotation),
+    )
+    const mayBeKey = has(member, ['PrimaryKey']) || (!naming && (has(member, ['Id']) || /(?:Key|Id|P[kK])$/.test(type)))
+    if (has(member, ['Embedded']) || (mayBeKey && !simpleTypePattern.test(type || words)))
+      return { name, type, isStated: false }
+    if (naming) return { name, type, column: readName(code, file, naming, ['value', 'name']), isStated: true }
+    if (
+      index < 0 ||
+      !mapper.usesJavaNames ||
+      annotatedGetters.includes(name.replace(/^is/, '').toLowerCase()) ||
+      annotatedGetters.includes(name.toLowerCase())
+    )
+      return []
+    return { name, type, column: locateWord(code, file, index), isStated: false }
+  })
+}
+
+const locateWord = ({ tokens }: Code, file: SourceFile, index: number): Located<string> =>
+  located(tokens[index]!.text, createSpan(file, tokens[index]!.start, tokens[index]!.end))
+
 export const findMappedEntities = memoize((file: SourceFile): readonly MappedEntity[] => {
   const language = detectProgrammingLanguage(file.path)
   const mapper = language && mappers.find(({ imports }) => imports.test(file.text))
   if (!mapper || otherMapperPattern.test(file.text)) return []
   const code = createCode(file.text, tokenizeSourceCode(file.text, language))
-  const declarations = listDeclarations(code)
-  const membersByBracket = groupBy(declarations, ({ annotations }) => code.enclosing[annotations[0]!.index])
-  const listColumns = ({ annotations, next }: Declaration): readonly Located<string>[] => {
-    if (annotations.some(({ name }) => unstoredAnnotations.includes(name))) return []
-    const member = joinTokens(code, { first: next, end: next + 5 }, ' ').split(/[;,)]/, 1)[0]!
-    if (/\b(?:class|record|enum|transient)\b/.test(member)) return []
-    return annotations
-      .filter(({ name }) => mapper.columns.includes(name) && (name !== 'PrimaryKey' || simpleTypePattern.test(member)))
-      .flatMap(annotation => readName(code, file, annotation, ['value', 'name']) ?? [])
-  }
-  return declarations.flatMap(declaration => {
-    const [marker, naming] = [mapper.marker, mapper.table].map(wanted =>
+  return listDeclarations(code).flatMap(declaration => {
+    const [marker, naming, keyMarker] = [mapper.marker, mapper.table, 'PrimaryKeyClass'].map(wanted =>
       declaration.annotations.find(({ name }) => name === wanted),
     )
-    const table = naming && readName(code, file, naming, ['value', 'name'])
-    const declared = marker && table && readClass(declaration, code)
+    const declared = (marker ?? keyMarker) && readClass(declaration, code)
     if (!declared) return []
+    const isStated = !mapper.usesJavaNames || (naming !== undefined && hasName(code, naming))
+    const table = naming && (isStated ? readName(code, file, naming, ['value', 'name'])?.value : declared.name)
+    if (!table && !keyMarker) return []
     return {
+      path: file.path,
       className: declared.name,
-      table,
-      keyspace: readName(code, file, marker, ['keyspace', 'defaultKeyspace'])?.value,
+      table: table ? { name: table, isStated } : undefined,
+      keyspace: marker && readName(code, file, marker, ['keyspace', 'defaultKeyspace'])?.value,
       mayBeType: marker !== naming,
-      columns: declared.brackets.flatMap(open => membersByBracket.get(open) ?? []).flatMap(listColumns),
+      fields: listFields(code, file, mapper, declared.brackets),
     }
   })
 })

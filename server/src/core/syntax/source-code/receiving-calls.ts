@@ -67,7 +67,7 @@ export function includeFormatting(code: Code, range: TokenRange, steps = 0): Tok
 }
 
 /** Returns the call whose arguments contain a token, also in a list or an object, but not in a function's body. */
-function findEnclosingCall(code: Code, index: number): ReceivingCall | undefined {
+export function findEnclosingCall(code: Code, index: number): ReceivingCall | undefined {
   let open = code.enclosing[index]!
   for (let steps = 0; steps < maxSteps && open >= 0; steps++, open = code.enclosing[open]!) {
     if (getText(code, open) === '{' && !/^[(,=:[]$/.test(getText(code, open - 1))) break
@@ -85,7 +85,7 @@ function isSent(code: Code, { first, end }: TokenRange): boolean {
 }
 
 /** Returns the index of the name that is given the value at an index. */
-function findAssignedName(code: Code, value: number): number | undefined {
+export function findAssignedName(code: Code, value: number): number | undefined {
   if (getText(code, value - 1) !== '=') return undefined
   // In `query: String = …`, the type looks like a name too.
   return [4, 3, 2]
@@ -105,7 +105,7 @@ function listReads(code: Code, name: number): readonly number[] {
 }
 
 /** `self.query` and `Queries.FIND` start before their last word. */
-const toNameRange = (code: Code, use: number): TokenRange => ({
+export const toNameRange = (code: Code, use: number): TokenRange => ({
   first: getText(code, use - 1) === '.' ? use - 2 : use,
   end: use + 1,
 })
@@ -115,7 +115,7 @@ export const findStringRange = (code: Code, { start, end }: SourceCodeString): T
   end: findTokenAt(code, end - 1) + 1,
 })
 
-const isExecuted = (code: Code, use: number): boolean =>
+export const isExecuted = (code: Code, use: number): boolean =>
   mayBeExecuted({ callee: findEnclosingCall(code, use)?.name, isDocstring: false })
 
 /** Lists where the name of a string is read, other than to log it. Undefined if the string has no name. */

@@ -36,6 +36,7 @@ const mapperPattern = /\.if_(?:not_)?exists\(|[iI]f(?:Not)?Exists(?:\(|: true)/
 /** Each test runs only on a text with its word. */
 const tests: readonly (readonly [string, (text: string) => boolean])[] = [
   ['QUORUM', () => true],
+  ['W FILTERING', () => true],
   ['Quorum', matches(/(?:ocal|ach)Quorum/)],
   ['.cql', matches(/\.cql["'`]|go:embed/)],
   ['BLE ', text => text.includes('CREATE TABLE ') && text.includes('PRIMARY KEY')],

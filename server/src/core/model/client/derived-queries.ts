@@ -1,0 +1,82 @@
+/** Translates a method of a Spring Data repository, such as `findByEmail`, into the query that it sends. */
+
+import { formatCqlIdentifier } from '../../catalog/cql-keywords.ts'
+import { getSpanText } from '../../source/span.ts'
+import { findMappedEntities, type MappedEntity } from '../../syntax/source-code/entities.ts'
+import type { DerivedMethod } from '../../syntax/source-code/repositories.ts'
+import type { QueryTable } from '../../validation/cql/query/query-table.ts'
+import { countCommonFolders } from '../cluster/node-layout.ts'
+import type { TableCatalog } from '../keyspace/table-catalog.ts'
+import { findColumn, toComparableName } from './checked-entities.ts'
+
+/** If several services have a class of one name, a file means the nearest. */
+export function findEntityClass({ mapping }: TableCatalog, name: string, path: string): MappedEntity | undefined {
+  const [first, second] = mapping.entityFiles
+    .flatMap(file =>
+      findMappedEntities(file)
+        .filter(({ className }) => className === name)
+        .map(entity => ({ entity, nearness: countCommonFolders(file.path, path) + Number(file.path === path) })),
+    )
+    .sort((a, b) => b.nearness - a.nearness)
+  return first?.nearness === second?.nearness ? undefined : first?.entity
+}
+
+/** By the keyword after a property, in lower case. `#` stands for the column. */
+const restrictions: Readonly<Record<string, string>> = {
+  '': '# = ?',
+  equals: '# = ?',
+  true: '# = ?',
+  false: '# = ?',
+  after: '# > ?',
+  greaterthan: '# > ?',
+  greaterthanequal: '# >= ?',
+  before: '# < ?',
+  lessthan: '# < ?',
+  lessthanequal: '# <= ?',
+  between: '# > ? AND # < ?',
+  in: '# IN ?',
+  contains: '# CONTAINS ?',
+  containing: '# CONTAINS ?',
+}
+const orderings: Readonly<Record<string, string>> = { '': '#', asc: '# ASC', desc: '# DESC' }
+
+/** Returns undefined if a property or a keyword is not known. */
+export function translateMethod(
+  { span, allowsFiltering }: DerivedMethod,
+  entity: MappedEntity,
+  table: QueryTable,
+  catalog: TableCatalog,
+): string | undefined {
+  // `findByKeyDay` names the field `day` of the key class in the field `key`.
+  const properties = entity.fields.flatMap(field => {
+    const key = field.column ? undefined : findEntityClass(catalog, field.type, span.file.path)
+    return key && !key.table ? key.fields.map(inner => ({ ...inner, name: field.name + inner.name })) : field
+  })
+  const translate = (part: string, templates: typeof restrictions): string | undefined => {
+    const written = toComparableName(part)
+    const [property] = properties
+      .filter(({ name }) => written.startsWith(toComparableName(name)))
+      .sort((a, b) => b.name.length - a.name.length)
+    const column = property && findColumn(table, property)
+    if (!column || (!property.isStated && catalog.mapping.hasOwnNaming)) return undefined
+    const keyword = written.slice(toComparableName(property.name).length).replace(/^is/, '')
+    // For text, Spring Data writes LIKE instead.
+    if (!Object.hasOwn(templates, keyword) || (keyword.startsWith('contain') && column.type.kind !== 'collection'))
+      return undefined
+    return templates[keyword]!.replaceAll('#', formatCqlIdentifier(column.name))
+  }
+  const name = getSpanText(span)
+  const [criteria, order] = name.slice(name.search(/By[A-Z]/) + 2).split('OrderBy')
+  const where = criteria ? criteria.split(/And(?=[A-Z])/).map(part => translate(part, restrictions)) : []
+  const orderBy = order?.split(/(?<=Asc|Desc)(?=[A-Z])/).map(part => translate(part, orderings)) ?? []
+  if ([...where, ...orderBy].includes(undefined) || name.includes('Distinct')) return undefined
+  const deletes = /^(?:delete|remove)/.test(name)
+  return [
+    `${deletes ? 'DELETE' : 'SELECT *'} FROM ${formatCqlIdentifier(table.name)}`,
+    where.length > 0 && `WHERE ${where.join(' AND ')}`,
+    orderBy.length > 0 && !deletes && `ORDER BY ${orderBy.join(', ')}`,
+    allowsFiltering && !deletes && 'ALLOW FILTERING',
+  ]
+    .filter(Boolean)
+    .join(' ')
+}
