@@ -18,7 +18,7 @@ function describeUse(path: string, service: string, compose = 'compose.yaml') {
   }
 }
 
-test.each(['vendor', 'fixtures', 'specs', 'target'])('a service may be named %s', name => {
+test.each(['vendor', 'docs', 'samples', 'fixtures', 'specs', 'target'])('a service may be named %s', name => {
   const path = `services/${name}/main.py`
   expect(describeUse(path, `build: ./services/${name}`)).toEqual({ isClient: true, isChecked: true })
   expect(describeUse(path, 'build: .').isClient).toBe(false)

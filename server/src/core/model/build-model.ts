@@ -144,7 +144,12 @@ export function buildModel(
     const isOwn = ({ span }: Client) =>
       partNames.length === names.length || configs.getConfig(span.file.path) === part.config
     const untiedClients = clients.filter(client => !tied.has(client) && isOwn(client))
-    return buildPartModel({ ...part, clientsByGroup, untiedClients, configs }, partNames, getOverride, caches)
+    return buildPartModel(
+      { ...part, clientsByGroup, untiedClients, getAnyPurpose: getPurpose },
+      partNames,
+      getOverride,
+      caches,
+    )
   })
   const assumed = new Set(models.flatMap(model => model.assumedClients))
   const projects = models.flatMap(model => findProjectSubject(model, caches) ?? [])
@@ -197,7 +202,7 @@ function placeClients(sources: ClientSources, parts: readonly ReturnType<typeof 
   const { clients: gathered, skipped, skippedPrograms = [] } = gatherClients(sources, mayHaveClusters)
   // Any text file can affect a client. Without this, most edits would build and check every cluster again.
   const clients = reuseEqual(sources.cache, 'reused clients', gathered)
-  const clientsByGroup = assignClients(clients, parts, sources.configs)
+  const clientsByGroup = assignClients(clients, parts, sources)
   const tied = new Set([...clientsByGroup.values()].flat())
   const databases = parts.flatMap(part => part.databases)
   return {
@@ -239,7 +244,8 @@ interface PartWithClients extends ProvisionalPart {
   readonly clientsByGroup: ReadonlyMap<readonly Node[], readonly Client[]>
   /** The clients whose contact points lead to no cluster. */
   readonly untiedClients: readonly Client[]
-  readonly configs: ProjectConfigIndex
+  /** A client may be under another foretell.yaml. */
+  readonly getAnyPurpose: PurposeLookup
 }
 
 function buildProvisionalPart(part: ProjectPart, getOverride: VersionOverride, caches: ModelCaches): ProvisionalPart {
@@ -342,7 +348,7 @@ function buildPartModel(
   const { schemasByCluster, standaloneSchemas } = assignment
   const getObserved = ([first]: readonly Node[]) => draftByNode.get(first!)?.observedCluster
   const candidates = groups.map((nodes, i) => ({ nodes, schemas: schemasByCluster.get(i), saved: getObserved(nodes) }))
-  const assumedClients = listAssumedClients(part.untiedClients, candidates, part.configs)
+  const assumedClients = listAssumedClients(part.untiedClients, candidates, part.getAnyPurpose)
   const placed = joinScriptsToKeyspaces({
     users,
     clients: [...groups.flatMap(group => clientsByGroup.get(group) ?? []), ...part.untiedClients],

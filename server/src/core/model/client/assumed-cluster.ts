@@ -7,11 +7,11 @@ import { knownValue } from '../../source/fact.ts'
 import { findNearMiss } from '../../strings/closest-name.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { mayHaveExternalNodes } from '../cluster/assemble-cluster.ts'
+import type { PurposeLookup } from '../joins/file-purpose.ts'
 import { listSchemaDatacenters } from '../keyspace/gather-keyspaces.ts'
 import { listCreatedKeyspaces } from '../keyspace/schema-precedence.ts'
 import type { Node } from '../node/node.ts'
 import type { ObservedCluster } from '../observed/observed.ts'
-import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
 import type { Client } from './client.ts'
 import { describeClient } from './client.ts'
 import { isLocalHost, mayUseNodes } from './contact-nodes.ts'
@@ -69,12 +69,12 @@ export const toAssumedClient = memoize(
 function findAssumedCluster(
   client: Client,
   clusters: readonly CandidateCluster[],
-  configs: ProjectConfigIndex,
+  getPurpose: PurposeLookup,
 ): CandidateCluster | undefined {
   const keyspace = knownValue(client.keyspace) ?? ''
   const [only, second] =
     clusters.length > 1 ? clusters.filter(cluster => listKeyspaces(cluster).includes(keyspace)) : clusters
-  if (!only || second || !mayUseNodes(client, only.nodes, configs)) return undefined
+  if (!only || second || !mayUseNodes(client, only.nodes, getPurpose)) return undefined
   return hasOpenHosts(client) || mayNameMissingHosts(client, only) ? only : undefined
 }
 
@@ -82,8 +82,8 @@ function findAssumedCluster(
 export function listAssumedClients(
   clients: readonly Client[],
   clusters: readonly CandidateCluster[],
-  configs: ProjectConfigIndex,
+  getPurpose: PurposeLookup,
 ): readonly (readonly Client[])[] {
-  const chosen = clients.map(client => findAssumedCluster(client, clusters, configs))
+  const chosen = clients.map(client => findAssumedCluster(client, clusters, getPurpose))
   return clusters.map(cluster => clients.filter((_, index) => chosen[index] === cluster))
 }

@@ -10,7 +10,7 @@ import { mayBeSql } from '../../syntax/source-code/query-recipient.ts'
 import { type Cluster, hasKnownNodes } from '../cluster/cluster.ts'
 import { completeCluster, listSimulatedClusters } from '../cluster/complete-cluster.ts'
 import { isDevelopmentCluster } from '../cluster/single-node.ts'
-import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
+import type { PurposeLookup } from '../joins/file-purpose.ts'
 import { type Client, describeClient, hasIgnoredContactPoints, isStated } from './client.ts'
 import { hasOpenDatacenter, listLocalDatacenters } from './client-routing.ts'
 import { isTransaction, listClientStatements } from './client-statements.ts'
@@ -22,7 +22,7 @@ interface ModelClients {
   readonly clusters: readonly Cluster[]
   readonly clients: readonly Client[]
   readonly skippedClients: readonly SkippedInput[]
-  readonly configs: ProjectConfigIndex
+  readonly getPurpose: PurposeLookup
 }
 
 /** Lists a client whose requests are unknown, with the ways to settle that. `problem` is a sentence. */
@@ -67,7 +67,7 @@ export function listClientGaps(whole: ModelClients, isFixture: (path: string) =>
   )
   const isSettled = ({ kind }: SkippedInput) =>
     kind === 'client' && model.clusters.every(isDescribed) && model.clusters.length > 0
-  const isReal = ({ span }: SkippedInput) => !isFixture(span.file.path) && !isExampleFile(span, model.configs)
+  const isReal = ({ span }: SkippedInput) => !isFixture(span.file.path) && !isExampleFile(span, model.getPurpose)
   // Beside a real cluster, a client of a schema without nodes may use that cluster too.
   const assumed = simulated.length === 0 ? listSimulatedClusters(whole).filter(cluster => !hasKnownNodes(cluster)) : []
   const describe = (client: Client): readonly SkippedInput[] => {

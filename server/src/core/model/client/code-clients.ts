@@ -62,7 +62,7 @@ export function addCodeClients(
   const skipped = loaded.flatMap(({ skipped }) => skipped).filter(entry => !declaresSerial(entry))
   const withoutClient: DriverUse[] = []
   const managed = new Set(uses.filter(use => created.get(use)?.length === 0).map(({ name }) => name))
-  for (const use of uses.filter(use => !created.get(use) && !isExampleFile(use.span, configs))) {
+  for (const use of uses.filter(use => !created.get(use) && !isExampleFile(use.span, getPurpose))) {
     const level = use.values.find(isLevelSetting)
     const nearest = findNearestClients(use, clients)
     const owners = new Set(nearest.map(client => (client.driver ? knownValue(client.keyspace) : client.application)))

@@ -9,8 +9,8 @@ import { resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName, dirName } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import { isHelmFileName } from '../../syntax/deployment-candidates.ts'
-import { isExample } from '../../syntax/source-code/source-role.ts'
 import { listNodeHostNames } from '../cluster/seed-targets.ts'
+import type { PurposeLookup } from '../joins/file-purpose.ts'
 import type { Node } from '../node/node.ts'
 import { getNumberSetting, getStringSetting } from '../node/setting.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
@@ -83,17 +83,15 @@ export function listContactNodes(nodes: readonly Node[], client: Client): readon
   return unique(client.contactPoints.flatMap(point => findContactNodes(nodes, client, point)))
 }
 
-export function isExampleFile(span: Span, configs: ProjectConfigIndex): boolean {
-  const { path } = resolveOrigin(span).file
-  return isExample(path.slice(dirName(configs.getConfig(path).file?.path ?? '').length))
-}
+export const isExampleFile = (span: Span, getPurpose: PurposeLookup): boolean =>
+  getPurpose(resolveOrigin(span).file.path) === 'example'
 
 /** The nodes of one cluster. */
 type NodeGroup = readonly Node[]
 
 /** An example is a client of example clusters only. */
-export const mayUseNodes = (client: Client, group: NodeGroup, configs: ProjectConfigIndex): boolean =>
-  !isExampleFile(client.span, configs) || group.some(({ span }) => isExampleFile(span, configs))
+export const mayUseNodes = (client: Client, group: NodeGroup, getPurpose: PurposeLookup): boolean =>
+  !isExampleFile(client.span, getPurpose) || group.some(({ span }) => isExampleFile(span, getPurpose))
 
 /**
  * Assigns each client to the cluster that its contact points lead to, unless there is none or several. A client is
@@ -102,14 +100,14 @@ export const mayUseNodes = (client: Client, group: NodeGroup, configs: ProjectCo
 export function assignClients(
   clients: readonly Client[],
   projects: readonly { readonly config: ProjectConfig; readonly groups: readonly NodeGroup[] }[],
-  configs: ProjectConfigIndex,
+  { configs, getPurpose }: { readonly configs: ProjectConfigIndex; readonly getPurpose: PurposeLookup },
 ): ReadonlyMap<NodeGroup, readonly Client[]> {
   const byGroup = new Map<NodeGroup, Client[]>()
   for (const client of clients) {
     const config = configs.getConfig(client.span.file.path)
     const own = projects.find(project => project.config === config)?.groups ?? []
     const group = findReachedGroup(own.length > 0 ? own : projects.flatMap(({ groups }) => groups), client)
-    if (group && mayUseNodes(client, group, configs)) addToGroup(byGroup, group, client)
+    if (group && mayUseNodes(client, group, getPurpose)) addToGroup(byGroup, group, client)
   }
   return byGroup
 }

@@ -5,7 +5,6 @@ import { unique } from '../../collections/lists.ts'
 import { type Basis, isGuessed } from '../../source/basis.ts'
 import { getEmbedding } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import type { Span } from '../../source/span.ts'
 import type { CqlKeyspaceStatement, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { KeyspaceRecord } from '../../syntax/saved-output/saved-output.ts'
 import { toAssumedClient } from '../client/assumed-cluster.ts'
@@ -16,6 +15,7 @@ import { findSchemaClusters } from '../client/schema-clients.ts'
 import type { Cluster, Keyspace } from '../cluster/cluster.ts'
 import { isDevelopmentCluster } from '../cluster/single-node.ts'
 import type { Project } from '../joins/file-purpose.ts'
+import { mergePurposes } from '../joins/file-purpose.ts'
 import { findStatedCluster, getDefiningPath, groupKeyspaces } from '../joins/keyspace-groups.ts'
 import { listPossibleKeyspaces } from '../keyspace/competing-definitions.ts'
 import { sortSchemasByExecutionOrder } from '../keyspace/gather-keyspaces.ts'
@@ -56,9 +56,10 @@ export function buildSchemaClusters(
   if (outlines.length === 0) return []
   const others = sources.flatMap(source => source.clusters)
   const names = nameOutlines(outlines, others)
-  const isFixture = ({ file }: Span): boolean =>
-    sources.some(source => source.config === configs.getConfig(file.path) && source.getPurpose(file.path) === 'fixture')
-  const skippedClients = skipped.filter(({ span }) => !isExampleFile(span, configs) && !isFixture(span))
+  const getPurpose = mergePurposes(sources, configs)
+  const skippedClients = skipped.filter(
+    ({ span }) => !isExampleFile(span, getPurpose) && getPurpose(span.file.path) !== 'fixture',
+  )
   const isOnlyCluster = outlines.length + others.length === 1
   const nodeNames: string[] = others.flatMap(({ nodes }) => nodes.map(({ name }) => name))
   const clusters = outlines.map((outline, index) => {
@@ -77,7 +78,7 @@ export function buildSchemaClusters(
     .map(client => {
       const config = configs.getConfig(client.span.file.path)
       const usable = clusters.filter(
-        ({ keyspaces }) => !isExampleFile(client.span, configs) || isExampleFile(keyspaces[0]!.nameSpan, configs),
+        ({ keyspaces }) => !isExampleFile(client.span, getPurpose) || isExampleFile(keyspaces[0]!.nameSpan, getPurpose),
       )
       const own = usable.filter(cluster => cluster.config.file === config.file)
       const chosen = findSchemaClusters(client, own.length > 0 ? own : usable, others)

@@ -60,7 +60,7 @@ export const isMinified = ({ path, text }: SourceFile): boolean =>
   (text.length > minBundleLength || text.length / text.split('\n').length > minMinifiedLineLength)
 
 /** Checks for a file that only shows how something is used. */
-export function isExample(path: string): boolean {
+function isExample(path: string): boolean {
   const folders = listLayoutFolders(path)
   return (
     folders.some(folder => /^(?:_?examples?|samples?|docs?)$/i.test(folder)) ||
