@@ -175,7 +175,7 @@ test('the report lists five statements', () => {
 })
 
 describe('validation', () => {
-  const filter = '"SELECT * FROM users WHERE name = ?"'
+  const filter = `"SELECT * FROM users WHERE name = 'a'"`
   const listMarked = (text: string) =>
     load(cluster + text).findings.flatMap(({ rule, span }) =>
       rule === 'client/query-rejected' ? getSpanText(span) : [],
@@ -192,7 +192,7 @@ describe('validation', () => {
   test.each([
     inPython(`session.execute(${filter} + suffix)`),
     inPython(`query = ${filter}\nif slow:\n  query += " ALLOW FILTERING"\nsession.execute(query)`),
-    inPython(`scan(${filter})`),
+    inPython(`scan(${filter}, allow_filtering=True)`),
     inPython('session.execute("SELECT COLUMNS FROM users".replace("COLUMNS", names))'),
     inPython('report("SELECT * FROM orders o JOIN items i ON o.id = i.id")'),
     inPython(`session.execute("CREATE INDEX ON users (name)")\nsession.execute(${filter})`),

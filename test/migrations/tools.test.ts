@@ -217,3 +217,8 @@ test('the Flyway of a service with an SQL database claims no folder of the same 
   expect(check(settings + scripts('orders'))).toEqual([])
   expect(String(check(settings + scripts('billing')))).toContain('cql/misnamed-script')
 })
+
+test("Flyway's native URL shows that it runs the scripts", () => {
+  const settings = '#- flyway.conf\nflyway.url=cassandra://db1:9042/shop\nflyway.locations=filesystem:db\n'
+  expect(check(`${settings}#- db/V1__orders.cql\n${orders}\n`)).toEqual(['warning cql/misnamed-script'])
+})

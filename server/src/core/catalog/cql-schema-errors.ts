@@ -46,6 +46,8 @@ export type SchemaErrorKind =
   | 'view-on-counters'
   | 'view-gc-grace'
   | 'view-static'
+  | 'view-filter'
+  | 'view-order'
   | 'view-key-incomplete'
   | 'view-key-too-wide'
   | 'view-key-nullable'
@@ -80,6 +82,7 @@ export type SchemaErrorKind =
 
 /** The first version that raises an error. An error that is not listed occurs in every version. */
 const firstSeriesByError: { readonly [K in SchemaErrorKind]?: VersionSeries } = {
+  'view-order': '4.0',
   'view-key-not-selected': '4.0',
   'view-partition-key-nullable': '4.0',
   'unfrozen-type-dropped': '4.0',

@@ -70,7 +70,7 @@ export const migrationTools: { readonly [N in MigrationToolName]: MigrationTool 
     repairCommand: 'flyway repair',
     faults: { jdbc: ['batch-semicolon', 'comment-semicolon', 'dollar-semicolon', 'comment-at-end'] },
     sign: /flyway|out[_-]?of[_-]?order/i,
-    cassandraSign: /jdbc:cassandra:|flyway-database-(?:nc-)?cassandra/,
+    cassandraSign: /jdbc:cassandra:|(?:\burl|FLYWAY_URL)["' =:>]{1,9}cassandra:\/\/|flyway-database-(?:nc-)?cassandra/,
     options: {
       locations: ['locations'],
       keyspace: ['defaultschema schemas'],

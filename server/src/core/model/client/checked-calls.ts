@@ -41,8 +41,13 @@ function blankLiterals(text: string): string {
 }
 
 /** In a map, `{'a':true}` has no marker. */
-const cqlMarkerPattern =
-  /\?|(?<=(?:[=<>(,[:+{-]|\b(?:in|limit|ttl|timestamp|contains|key|like|json)\s)\s{0,40}):[a-z]\w{0,99}/gi
+const listCqlMarkers = ({ bare }: SentQuery): readonly RegExpExecArray[] =>
+  [...bare.matchAll(/\?|:[a-z]\w{0,99}/gi)].filter(({ 0: marker, index }) => {
+    const before = bare.slice(0, index)
+    const isInMap = marker !== '?' && before.split('{').length > before.split('}').length
+    return !isInMap || '{[(,:'.includes(before.trimEnd().at(-1)!)
+  })
+
 /** `total % 2` is arithmetic. */
 const foreignMarkerPattern = /(?<![\w)])(?:\$\d{1,2}|%(?:\(\w{1,60}\))?[sdv])\b/g
 const formatFieldPattern = /%(?:%|(?:\((\w{1,60})\))?s|[a-z]?)/g
@@ -59,7 +64,7 @@ function compareCount({ mayHaveMore }: SentQuery, { count, allowsFewer, span }: 
 
 /** The Python driver turns each value into text, and then applies `%` to the whole query, including its strings. */
 function compareFormatted(sent: SentQuery, call: Send): CallMismatch | undefined {
-  const [marker] = [...sent.bare.matchAll(cqlMarkerPattern), ...sent.bare.matchAll(/\$\d\b/g)]
+  const [marker] = [...listCqlMarkers(sent), ...sent.bare.matchAll(/\$\d\b/g)]
   if (marker) return { kind: 'unprepared-marker', ...locate(sent, marker) }
   const { count, names } = call
   if (count === 0) return compareCount(sent, call, sent.bare.match(foreignMarkerPattern)?.length ?? 0)
@@ -78,7 +83,7 @@ const hasTuples = ({ columns }: QueryTable): boolean => [...columns.values()].so
 function compareBound(sent: SentQuery, call: Send): CallMismatch | undefined {
   const [foreign] = sent.bare.matchAll(foreignMarkerPattern)
   if (foreign) return { kind: 'foreign-marker', ...locate(sent, foreign) }
-  const markers = [...sent.bare.matchAll(cqlMarkerPattern)]
+  const markers = listCqlMarkers(sent)
   const named = markers.filter(([marker]) => marker !== '?')
   const given = call.allowsFewer ? undefined : call.names?.map(name => `:${name.toLowerCase()}`)
   const missing = given && named.find(([marker]) => !given.includes(marker.toLowerCase()))

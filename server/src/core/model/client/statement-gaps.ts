@@ -81,6 +81,7 @@ function hasStrayComma(tokens: readonly CqlToken[], index: number): boolean {
 /** Nothing that is appended corrects the middle of a statement. But the program may replace a word such as `IDS`. */
 function isBeyondRepair(text: string, tokens: readonly CqlToken[], index: number): boolean {
   const token = tokens[index]!
+  if (token.kind === 'quoted-name') return /^[(=,]$/.test(tokens[index - 1]?.text ?? '')
   if (token.kind !== 'word')
     return [',', ')', '=', '?'].some(symbol => isCqlSymbol(token, symbol)) && !isName(tokens[index - 1])
   if (index === 0 || index === tokens.length - 1) return false

@@ -3,13 +3,14 @@
 import { LruCache } from '../../cache/lru-cache.ts'
 import { memoize } from '../../cache/memoize.ts'
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
-import { createSpan, type Span } from '../../source/span.ts'
+import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import { findConsistencyClauses } from '../../syntax/cql/consistency-clauses.ts'
 import { listQueryRanges, type ScriptSession } from '../../syntax/cql/query-ranges.ts'
 import { hasCqlOnlyClause } from '../../syntax/cql/query-tokens.ts'
 import { listSingleQueries } from '../../syntax/cql/query-tree.ts'
+import { hasCqlExtension } from '../../syntax/cql/script-mentions.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
-import { findIntendedKeyword } from '../../validation/cql/grammar/parse-query.ts'
+import { findIntendedKeyword, parseCqlQuery } from '../../validation/cql/grammar/parse-query.ts'
 import type { TableLookup } from '../../validation/cql/query/query-table.ts'
 import { findQueryRejection, type QueryRejection } from '../../validation/cql/query/validate-query.ts'
 import type { FileSubject } from '../file-subject.ts'
@@ -33,7 +34,7 @@ export const listRejectedQueries = memoize(({ parsed, version, tables }: FileSub
     listSingleQueries(query).flatMap(
       ({ table }) => (table && indexTableCatalog(tables).operationsByTable.get(table.name.text)?.[0]) ?? [],
     )
-  const rejected = checkQueries(parsed, version, tables)
+  const rejected = [...checkQueries(parsed, version, tables), ...checkCopies(parsed, version, tables)]
   if (!rejected.some(({ syntaxError }) => syntaxError)) return rejected
   const isCql = parsed.statements.some(statement => 'tree' in statement) || hasCqlOnlyClause(text)
   return rejected.filter(rejection => {
@@ -44,6 +45,12 @@ export const listRejectedQueries = memoize(({ parsed, version, tables }: FileSub
     if (syntaxError.start < (prosePattern.exec(text.slice(span.start, span.end))?.[0].length ?? 0)) return false
     const operations = listOperations(rejection)
     if (findConsistencyClauses(text, span.start, span.end).length > 0) return false
+    if (
+      hasCqlExtension(parsed.file.path) &&
+      syntaxError.expected === 'a value' &&
+      text[span.start + syntaxError.start] === '"'
+    )
+      return true
     // Otherwise it may be SQL for another database, but a misspelled keyword is wrong in every dialect.
     return (
       isCql || operations.length > 0 || findIntendedKeyword(text.slice(span.start, span.end), syntaxError) !== undefined
@@ -76,8 +83,35 @@ function checkQueries(script: ParsedCql, version: CassandraVersion, tables: Tabl
     const key = `${start < forwardEnd} ${session.keyspace ?? ''}\n${text}`
     const rejection = results && previous?.has(key) ? previous.get(key) : findQueryRejection(text, version, findTable)
     results?.set(key, rejection)
-    if (rejection) rejected.push({ ...rejection, span: createSpan(file, start, end) })
+    const first = rejection ?? (session.level === 'ANY' ? rejectRead(text, version) : undefined)
+    if (first) rejected.push({ ...first, span: createSpan(file, start, end) })
   }
   if (results) getRecentResults(tables).set(cacheKey, results, file.text.length)
   return rejected
+}
+
+function rejectRead(text: string, { series }: CassandraVersion): QueryRejection | undefined {
+  const { query, error } = parseCqlQuery(text, series) ?? {}
+  if (query?.kind !== 'select' || error) return undefined
+  return {
+    query,
+    syntaxError: undefined,
+    errors: [{ kind: 'read-at-any', start: query.verb.start, end: query.verb.end }],
+  }
+}
+
+const copyPattern = /^(copy\s{1,99}([\w."]{1,200})\s{0,99}\()([\w\s,"]{1,9999})\)/i
+
+/** cqlsh names the columns of a COPY in the queries that it sends, so they are checked as those of a SELECT. */
+function checkCopies(script: ParsedCql, version: CassandraVersion, tables: TableCatalog): readonly RejectedQuery[] {
+  let keyspace: string | undefined
+  return script.statements.flatMap(statement => {
+    const { kind, span } = statement
+    if (statement.kind === 'use') keyspace = statement.name?.placeholder ? undefined : statement.name?.text
+    const [, head, table, columns] = (kind === 'cqlsh' && copyPattern.exec(getSpanText(span))) || []
+    if (head === undefined || classifySchemaScript(script) === 'rollback') return []
+    const findTable = createTableLookup(tables, { keyspace, path: span.file.path, offset: span.start })
+    const rejection = findQueryRejection(`${'SELECT'.padEnd(head.length)}${columns} FROM ${table}`, version, findTable)
+    return rejection?.errors[0]?.kind === 'unknown-column' ? { ...rejection, span } : []
+  })
 }

@@ -1,7 +1,7 @@
 /** Finds the setup problems of a workspace. Each says that nothing does a job, so any file that may do it hides it. */
 
 import { GenerationalCache } from '../../cache/generational-cache.ts'
-import { lazy } from '../../cache/memoize.ts'
+import { lazy, memoize } from '../../cache/memoize.ts'
 import { type ApplicationContainer, getImageBaseName } from '../../deployments/applications/application-container.ts'
 import { listApplicationContainers } from '../../deployments/applications/list-containers.ts'
 import { createDeploymentSources } from '../../deployments/collect-deployments.ts'
@@ -10,7 +10,7 @@ import { type ContainerMount, listMountedFiles } from '../../deployments/image/c
 import { initFolderPath } from '../../deployments/image/init-folder.ts'
 import { isGuessed } from '../../source/basis.ts'
 import { isRendered, listOriginFiles, resolveOrigin } from '../../source/rendered-file.ts'
-import { baseName, type SourceFile } from '../../source/source-file.ts'
+import { baseName, isInFolder, type SourceFile } from '../../source/source-file.ts'
 import { isBuildFile } from '../../syntax/client-mentions.ts'
 import {
   hasCqlExtension,
@@ -25,12 +25,15 @@ import { type Cluster, hasKnownNodes } from '../cluster/cluster.ts'
 import { isDevelopmentCluster, isLabCluster } from '../cluster/single-node.ts'
 import { isForTests } from '../joins/file-purpose.ts'
 import type { Node } from '../node/node.ts'
+import { listFilesBehindSession } from './late-creations.ts'
 import type { SetupProblem } from './setup-problem.ts'
 
-/** Both lists are computed on demand, because few workspaces have a candidate. */
+/** The lists are computed on demand, because few workspaces have a candidate. */
 interface Evidence {
   /** The files that may set up a schema, other than tests. */
   readonly getFiles: () => readonly ParsedFile[]
+  /** The source files that cannot create a keyspace, because their only session needs it. */
+  readonly getBlockedFiles: (client: Client) => readonly SourceFile[]
   readonly getContainers: () => readonly ApplicationContainer[]
 }
 
@@ -41,6 +44,12 @@ export function findSetupProblems(model: Model, allFiles: readonly ParsedFile[])
     getFiles: lazy(() =>
       getOwnFiles().filter(({ kind, file }) => kind !== 'cassandra-yaml' && !(kind !== 'cql' && isTest(file))),
     ),
+    getBlockedFiles: memoize((client: Client) =>
+      listFilesBehindSession(
+        client,
+        evidence.getFiles().map(({ file }) => file),
+      ),
+    ),
     getContainers: lazy(() => {
       const sources = getOwnFiles().map(({ file }) => file)
       return listApplicationContainers(createDeploymentSources(sources, new GenerationalCache()))
@@ -50,7 +59,7 @@ export function findSetupProblems(model: Model, allFiles: readonly ParsedFile[])
   const clusters = model.clusters.filter(hasKnownNodes).filter(({ config }) => config.exclude.length === 0)
   return [
     ...model.deployments.flatMap(listReplacedServers),
-    ...clusters.flatMap(({ nodes }) => nodes.flatMap(node => listIgnoredInitScripts(node, evidence))),
+    ...clusters.flatMap(({ nodes, clients }) => nodes.flatMap(node => listIgnoredInitScripts(node, clients, evidence))),
     ...clusters.flatMap(cluster => listMissingKeyspaces(cluster, model.deployments, evidence)),
   ]
 }
@@ -64,7 +73,7 @@ function listReplacedServers({ nodes, nonNodes }: Deployment): readonly SetupPro
   )
 }
 
-function listIgnoredInitScripts(node: Node, evidence: Evidence): readonly SetupProblem[] {
+function listIgnoredInitScripts(node: Node, clients: readonly Client[], evidence: Evidence): readonly SetupProblem[] {
   const { mounts = [], isIgnored = false } = node.deployed?.initFolder ?? {}
   if (!isIgnored) return []
   const own = new Set(mounts.flatMap(listMountedFiles).map(({ path }) => path))
@@ -79,10 +88,13 @@ function listIgnoredInitScripts(node: Node, evidence: Evidence): readonly SetupP
       evidence.getContainers().some(({ mountedFiles }) => mountsElsewhere(mountedFiles, scripts))
     if (scripts.length === 0 || isApplied) return []
     const sources = listMountedFiles(mount)
-    const origins = sources.flatMap(listOriginFiles)
+    const ineffective = [
+      ...sources.flatMap(listOriginFiles),
+      ...clients.flatMap(client => evidence.getBlockedFiles(client)),
+    ]
     const created = others
       .filter(({ kind, file }) => (kind === 'cql' ? inputs.includes(baseName(file.path)) : !isDocumentation(file.path)))
-      .flatMap(({ file }) => (origins.includes(file) ? [] : listKeyspaceCreations(file)))
+      .flatMap(({ file }) => (ineffective.includes(file) ? [] : listKeyspaceCreations(file)))
     const keyspaces = sources.flatMap(listKeyspaceCreations)
     const isRedundant =
       keyspaces.length > 0 && keyspaces.every(name => created.includes(name) || created.includes(undefined))
@@ -126,15 +138,35 @@ function listMissingKeyspaces(
   return clients.flatMap(client => {
     const { keyspace } = client
     if (!isStated(keyspace) || !hasVisibleCode(client) || isGuessed(client)) return []
-    if (keyspace.value.startsWith('system') || keyspaces.some(({ name }) => name === keyspace.value)) return []
+    const blocked = evidence.getBlockedFiles(client)
+    const isCreatedLate = blocked.some(file =>
+      listKeyspaceCreations(file).some(name => name === undefined || name === keyspace.value),
+    )
+    const isDefined = keyspaces.some(
+      ({ name, statements }) =>
+        name === keyspace.value &&
+        !(isCreatedLate && statements.every(({ statement }) => blocked.includes(resolveOrigin(statement.span).file))),
+    )
+    if (keyspace.value.startsWith('system') || isDefined) return []
+    const runsClient = ({ build }: ApplicationContainer) =>
+      isCreatedLate && build && isInFolder(client.codeFile!.path, build.context)
     const mayExist =
       nodes.some(mayStartWithData) ||
-      evidence.getFiles().some(({ file }) => mayCreateKeyspace(file, keyspace.value, evidence)) ||
+      evidence
+        .getFiles()
+        .some(
+          ({ file }) => !(isCreatedLate && blocked.includes(file)) && mayCreateKeyspace(file, keyspace.value, evidence),
+        ) ||
       evidence
         .getContainers()
-        .some(container => container.scope === deployment.scope && isOpaque(container, deployment, clients))
+        .some(
+          container =>
+            container.scope === deployment.scope && !runsClient(container) && isOpaque(container, deployment, clients),
+        )
     const others = keyspaces.flatMap(({ name, isSystem }) => (isSystem ? [] : name))
-    return mayExist ? [] : { kind: 'keyspace-not-created', span: keyspace.span, keyspace: keyspace.value, others }
+    return mayExist
+      ? []
+      : { kind: 'keyspace-not-created', span: keyspace.span, keyspace: keyspace.value, others, isCreatedLate }
   })
 }
 

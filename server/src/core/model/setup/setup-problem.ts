@@ -18,6 +18,8 @@ export type SetupProblem =
       readonly kind: 'keyspace-not-created'
       readonly span: Span
       readonly keyspace: string
+      /** The client creates it, but through the session that needs it. */
+      readonly isCreatedLate: boolean
       /** The keyspaces that the files do create. */
       readonly others: readonly string[]
     }

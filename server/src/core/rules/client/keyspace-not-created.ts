@@ -11,7 +11,7 @@ export default defineRule({
   versions: 'all',
   title: 'client keyspace that nothing creates',
   description: joinParagraphs(
-    'Reports a client of a local Compose cluster whose keyspace no script, program or README creates.',
+    'Reports a client of a local Compose cluster whose keyspace no script, program or README creates. A program cannot create the keyspace that its only session opens.',
     joinSentences(
       'The rule is silent if anything that Foretell cannot read may create the keyspace.',
       'Examples are an unknown image, a missing script, a migration library and an external volume.',
@@ -62,7 +62,18 @@ spring.cassandra.local-datacenter=datacenter1
 spring.cassandra.keyspace-name=cart
 `,
   *check({ setupProblems = [] }) {
-    for (const { span, keyspace, others } of setupProblems.filter(problem => problem.kind === 'keyspace-not-created')) {
+    for (const { span, keyspace, others, isCreatedLate } of setupProblems.filter(
+      problem => problem.kind === 'keyspace-not-created',
+    )) {
+      if (isCreatedLate) {
+        yield {
+          span,
+          headline: `This client will fail to connect before it can create keyspace ${keyspace}`,
+          detail: 'Its only session opens that keyspace, which a new volume does not have.',
+          help: 'Create the keyspace through a session without a keyspace, before this one connects',
+        }
+        continue
+      }
       const similar = findClosestName(keyspace, others)
       yield {
         span,

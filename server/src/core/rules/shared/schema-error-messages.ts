@@ -158,6 +158,15 @@ const descriptions: { readonly [K in SchemaErrorKind]: Describe } = {
     `a materialized view cannot include the static column ${other} of table ${name}`,
     'Select the other columns by name',
   ],
+  'view-filter': (name, other) => [
+    `a materialized view cannot filter on ${name}, which is no key column of table ${other}`,
+    `Restrict ${code(name)} only with IS NOT NULL, and filter when you read the view`,
+    'Nodes accept it only with `-Dcassandra.mv.allow_filtering_nonkey_columns_unsafe=true`.',
+  ],
+  'view-order': (_, other) => [
+    "the view's CLUSTERING ORDER BY does not match its clustering columns",
+    other ? `List ${code(other)} in this order, each with ASC or DESC` : 'Remove CLUSTERING ORDER BY',
+  ],
   'view-key-incomplete': (name, other) => [
     `the view's primary key lacks key column ${other} of table ${name}`,
     "Add that column to the view's primary key",

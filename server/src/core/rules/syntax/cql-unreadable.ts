@@ -11,9 +11,11 @@ import type { TextEdit } from '../../source/text-edit.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
 import { findConsistencyClauses } from '../../syntax/cql/consistency-clauses.ts'
 import { findHiddenStatement } from '../../syntax/cql/hidden-statements.ts'
+import type { CqlRange } from '../../syntax/cql/query-tree.ts'
 import type { CqlStatement } from '../../syntax/cql/syntax-tree.ts'
 import { validateStatementHead } from '../../validation/cql/grammar/statement-heads.ts'
 import { type CqlSyntaxResult, validateCqlSyntax } from '../../validation/cql/grammar/validate-syntax.ts'
+import { listHashedStatements } from '../../validation/cql/hash-comments.ts'
 import { findCqlSlip, maxSlipSearches } from '../../validation/slips/cql-slips.ts'
 import { findSqlHabit } from '../../validation/slips/sql-habits.ts'
 import type { Violation } from '../rule.ts'
@@ -73,17 +75,34 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
     const { parsed, version } = subject
     if (parsed.kind !== 'cql') return
     yield* reportQuerySyntaxErrors(subject)
-    let attempts = 0
+    const reported = new Set<number>()
     for (const statement of parsed.statements) {
       const result = validate(statement, version.series)
       if (result.accepted !== false) continue
       if (/keyspace/.test(statement.kind) && result.reason !== 'grammar') continue
       if (!version.candidates.every(series => validate(statement, series).accepted === false)) continue
       if (findConsistencyClauses(parsed.file.text, statement.span.start, statement.span.end).length > 0) continue
-      yield reportError(subject, statement, result, attempts++ < maxSlipSearches)
+      yield reportError(subject, statement, result, reported.size < maxSlipSearches)
+      reported.add(result.start)
     }
+    for (const lines of getEmbedding(parsed.file) ? [] : listHashedStatements(parsed))
+      if (!lines.some(({ start }) => reported.has(start))) yield reportHashedStatement(parsed, lines)
   },
 })
+
+function reportHashedStatement(parsed: FileSubject['parsed'], lines: readonly CqlRange[]): Violation {
+  const signs = lines.map(({ start }) => createSpan(parsed.file, start, start + 1))
+  return {
+    span: signs[0]!,
+    headline: 'Cassandra will reject this line, because # does not start a comment',
+    help: 'Start the comment with `--`',
+    entities: [statementEntity(parsed, 'statement after #')],
+    cause: findSharedCause(signs[0]!),
+    fixes: () => [
+      { title: 'Start the comment with --', safe: true, edits: signs.map(span => ({ span, newText: '--' })) },
+    ],
+  }
+}
 
 /** A numbered script has no prose, unless someone pastes it and no tool runs it. */
 function validate(statement: CqlStatement, series: VersionSeries): CqlSyntaxResult {

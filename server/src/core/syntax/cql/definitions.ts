@@ -42,6 +42,10 @@ export interface ViewDefinition {
   readonly selectedColumns: readonly CqlName[] | '*'
   /** Every word and quoted name in the WHERE clause. */
   readonly restrictedNames: ReadonlySet<string>
+  /** The columns that it restricts with more than IS NOT NULL. */
+  readonly filteredColumns: readonly CqlName[]
+  /** The columns after CLUSTERING ORDER BY. */
+  readonly orderedColumns: readonly CqlName[]
   readonly primaryKey: readonly CqlName[]
   readonly partitionKey: readonly CqlName[]
 }
@@ -130,7 +134,13 @@ export const parseViewDefinition = memoize(({ name, span }: SchemaOperation): Vi
   const primaryKey = [...partitionKey, ...clusteringKey]
   const isTemplated = whereClause.some(({ kind }) => kind === 'placeholder') || primaryKey.some(key => key.placeholder)
   if (primaryKey.length === 0 || isTemplated) return undefined
+  const readName = (index: number) => parseCqlName({ ...parser, index }) ?? []
+  const order = parser.tokens.findIndex(token => isCqlWord(token, 'order'))
   return {
+    filteredColumns: whereClause.flatMap((token, i) =>
+      isCqlWord(token, 'where', 'and') && !isCqlWord(whereClause[i + 2], 'is') ? readName(parser.index + i + 1) : [],
+    ),
+    orderedColumns: order < 0 ? [] : listOrderedColumns({ ...parser, index: order + 3 }),
     baseTable,
     selectedColumns,
     restrictedNames: new Set(whereClause.map(({ text }) => text)),
@@ -138,6 +148,18 @@ export const parseViewDefinition = memoize(({ name, span }: SchemaOperation): Vi
     partitionKey,
   }
 })
+
+/** Returns none if a template may add a column. */
+function listOrderedColumns(parser: CqlParserState): readonly CqlName[] {
+  const names: CqlName[] = []
+  do {
+    const name = parseCqlName(parser)
+    if (!name || name.placeholder) return []
+    names.push(name)
+    if (isCqlWord(peekCqlToken(parser), 'asc', 'desc')) parser.index++
+  } while (consumeCqlSymbol(parser, ','))
+  return consumeCqlSymbol(parser, ')') ? names : []
+}
 
 function parseNames(parser: CqlParserState): readonly CqlName[] | undefined {
   const names: CqlName[] = []

@@ -56,12 +56,17 @@ export const listToolSettings = memoize(({ path, text: written }: SourceFile): r
     if (!isForCassandra && /jdbc:\w|\b(?:postgres(?:ql)?|mysql):\/\//.test(text)) return []
     const options = readOptions(tool, text)
     if (tool === 'golang-migrate') return { tool, isForCassandra, options: addUrlDefaults(options, text) }
-    if (tool !== 'Flyway' || !text.includes('jdbc:cassandra:')) return { tool, isForCassandra, options }
+    if (tool !== 'Flyway' || !isForCassandra || !/jdbc:cassandra:|cassandra:\/\//.test(text))
+      return { tool, isForCassandra, options }
     // `.cql` scripts suggest that the suffix is set out of sight, unless these are Flyway's whole settings.
     return {
       tool,
       isForCassandra,
-      options: { driver: ['jdbc'], ...(options.locations && { suffixes: ['.sql'] }), ...options },
+      options: {
+        ...(text.includes('jdbc:cassandra:') && { driver: ['jdbc'] }),
+        ...(options.locations && { suffixes: ['.sql'] }),
+        ...options,
+      },
     }
   })
 })

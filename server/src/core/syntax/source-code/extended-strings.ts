@@ -49,6 +49,8 @@ const listLeadingNames = memoize((code: CodeFile) =>
 )
 
 function isNameEdited(code: CodeFile, name: number): boolean {
+  // The uses of a very frequent name are not listed.
+  if (code.tokens[name]!.kind === 'word' && listUses(code, name).length === 0) return true
   const { uses, range } = listFollowingUses(code, name)
   return (
     uses.some(
@@ -139,16 +141,13 @@ export function findExtension(code: CodeFile, string: FilledString, calls: reado
   const isLocal = name !== undefined && calls.length > 0 && !/^[A-Z]/.test(getText(code, name))
   const isFollowed = name !== undefined || (before === '(' && getText(code, own.end) === ')' && calls.length > 0)
   // A string in a conditional expression or an object goes ways that are not followed, so any clause nearby counts.
-  const hasClauseNearby = () =>
-    listClauses(code).some(
-      ({ start }) => start > string.start && findFunctionAround(code, findTokenAt(code, start)) < own.first,
-    )
+  const clause = isFollowed ? undefined : listClauses(code).find(({ start }) => start > string.start)
   return {
     isExtended:
       isEdited(code, whole) ||
       (holder >= 0 && isNameEdited(code, holder)) ||
       calls.some(call => mayEditArgument(code, call)) ||
-      (!isFollowed && hasClauseNearby()),
+      (clause !== undefined && findFunctionAround(code, findTokenAt(code, clause.start)) < own.first),
     names: [...(isLocal || holder < 0 ? [] : [holder]), ...calls.map(call => call.open - 1)].flatMap(
       index => getText(code, index) || [],
     ),

@@ -20,7 +20,7 @@ export interface DerivedMethod {
 const derivedNamePattern = /^(?:find|read|get|query|search|stream|count|exists|delete|remove)(?:[A-Z]\w{0,99})?By[A-Z]/
 /** These use the primary key, whatever its name is. */
 const builtInPattern = /^(?:find|exists|delete)(?:All)?ById$/
-const basePattern = /\b(\w{0,20}(?:Cassandra|Crud)|)Repository [<[] (\w{1,99})/
+const basePattern = /(Cassandra|Crud| )Repository < (\w{1,99})/
 
 function readMethod(code: Code, { annotations, indexes }: Member) {
   const words = indexes.map(index => getText(code, index))
@@ -56,7 +56,7 @@ export const findDerivedMethods = memoize((file: SourceFile): readonly DerivedMe
       .map(({ name, allowsFiltering }) => ({
         span: createSpan(file, name.start, name.end),
         entityClass,
-        isForCassandra: base!.endsWith('Cassandra'),
+        isForCassandra: base === 'Cassandra',
         allowsFiltering,
       }))
   })

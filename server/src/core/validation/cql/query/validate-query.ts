@@ -1,6 +1,6 @@
 /**
- * Finds the reasons for which Cassandra rejects a query. If its table is not fully known, it has only a syntax and a
- * number of values.
+ * Finds the reasons for which Cassandra rejects a query. If its table is not fully known, only its syntax, its number
+ * of values and `= NULL` are checked.
  */
 
 import type { CassandraVersion } from '../../../catalog/cassandra-version.ts'
@@ -12,6 +12,7 @@ import { hasOtherProductSyntax, parseCqlQuery } from '../grammar/parse-query.ts'
 import type { CqlSyntaxError } from '../grammar/parser-primitives.ts'
 import type { QueryCheck, QueryError } from './query-error.ts'
 import type { QueryTable, TableLookup } from './query-table.ts'
+import { listNullRestrictions } from './validate-relations.ts'
 import { validateSelect } from './validate-select.ts'
 import { suggestIdentifier } from './validate-values.ts'
 import { listValueCountErrors, validateWrite } from './validate-write.ts'
@@ -58,7 +59,7 @@ function validateForSeries(
   for (const single of listSingleQueries(query)) {
     const table = single.table && findTable(single.table)
     if (table) checks.push(createCheck(single, table, series, errors))
-    else if (!syntaxError) errors.push(...listValueCountErrors(single))
+    else if (!syntaxError) errors.push(...listValueCountErrors(single), ...listNullRestrictions(single))
   }
   for (const check of checks)
     if (check.table.droppedAt) check.report('dropped-table', check.query.table!.name)

@@ -2,10 +2,10 @@
 
 import { type CqlType, isMultiCell, isNativeType } from '../../../syntax/cql/column-type.ts'
 import type { CqlQuery, CqlRelation } from '../../../syntax/cql/query-tree.ts'
-import { getColumnType, type QueryCheck } from './query-error.ts'
+import { getColumnType, type QueryCheck, type QueryError } from './query-error.ts'
 import { isKeyColumn } from './query-table.ts'
 import { isEqualityOrIn, isRange, isSlice, mayUseCustomIndex } from './read-plan.ts'
-import { hasPlaceholderTerm, resolveTarget, validateValue } from './validate-values.ts'
+import { hasPlaceholderTerm, resolveTarget, validateKeyValue, validateValue } from './validate-values.ts'
 
 const isContains = ({ operator }: CqlRelation) => operator.includes('CONTAINS')
 
@@ -13,6 +13,14 @@ const isContains = ({ operator }: CqlRelation) => operator.includes('CONTAINS')
 export const mayMatchNothing = ({ where }: CqlQuery) =>
   where.some(({ form, values }) => form === 'token' || values?.length === 0) ||
   where.filter(isSlice).flatMap(({ values }) => values ?? []).length > 1
+
+/** No column can be restricted with `= NULL`, so this needs no table. */
+export const listNullRestrictions = (query: CqlQuery): readonly QueryError[] =>
+  (mayMatchNothing(query) ? [] : query.where).flatMap(({ operator, values, column }) =>
+    operator === '=' && values?.[0]?.kind === 'null'
+      ? { kind: 'null-comparison', start: values[0].start, end: values[0].end, name: column.text }
+      : [],
+  )
 
 export function validateRestrictions(check: QueryCheck): void {
   const { query, table, report } = check
@@ -41,6 +49,8 @@ function validateColumnRestriction(check: QueryCheck, relation: CqlRelation): vo
       keyword: `${element ? '[…]' : operator} after WHERE`,
     })
   validateComparison(check, relation)
+  if (isEqualityOrIn(relation) && !mayMatchNothing(check.query))
+    for (const value of values ?? []) validateKeyValue(check, name, value)
   if (values?.[0]?.kind !== 'null' || operator.endsWith('IN')) return
   if (isKeyColumn(check.table, name)) {
     if (operator === '=') check.report('null-key', values[0], { name })

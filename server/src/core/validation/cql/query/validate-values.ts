@@ -146,3 +146,11 @@ export function resolveTarget(check: QueryCheck, { column, element, field }: Cql
   validateValue(check, element, { name, type: type.name === 'list' ? intType : type.parameters[0]! })
   return { name, type: type.parameters.at(-1)! }
 }
+
+/** A clustering column may be empty, and so may the parts of a partition key with several columns. */
+export function validateKeyValue({ table, report }: QueryCheck, name: string, value: CqlTerm): void {
+  const isEmpty =
+    value.kind === 'constant' &&
+    (value.token.kind === 'string' ? value.token.text === '' : /^0x$/i.test(value.token.text))
+  if (isEmpty && table.partitionKey.join() === name) report('empty-key', value, { name })
+}

@@ -14,7 +14,14 @@ import {
   validateComparison,
   validateRestrictions,
 } from './validate-relations.ts'
-import { hasPlaceholderTerm, type Receiver, readIntegerTerm, resolveTarget, validateValue } from './validate-values.ts'
+import {
+  hasPlaceholderTerm,
+  type Receiver,
+  readIntegerTerm,
+  resolveTarget,
+  validateKeyValue,
+  validateValue,
+} from './validate-values.ts'
 
 export function validateWrite(check: QueryCheck): void {
   const { query, table, report } = check
@@ -51,6 +58,7 @@ function validateInsert(check: QueryCheck): void {
     names.add(name)
     if (values.length !== targets.length) continue
     validateValue(check, values[i]!, { name, type: getColumnType(check, name) })
+    validateKeyValue(check, name, values[i]!)
     if (values[i]!.kind === 'null' && isKeyColumn(table, name)) report('null-key', values[i]!, { name })
   }
   const isMissing = (name: string) => !names.has(name)

@@ -138,6 +138,14 @@ export function* validateView(
   if (staticColumn !== undefined) return yield createSchemaError('view-static', baseTable, staticColumn)
   yield* validatePrimaryKey(primaryKey, base.columns)
   yield* validateViewKey(view, base)
+  const filtered = view.filteredColumns.find(
+    ({ text }) => base.columns.has(text) && !listKeyColumns(base).includes(text),
+  )
+  if (filtered) yield createSchemaError('view-filter', filtered, baseTable.text)
+  const [ordered, clustering] = [view.orderedColumns, primaryKey.slice(view.partitionKey.length)].map(names =>
+    names.map(({ text }) => text).join(', '),
+  )
+  if (ordered && ordered !== clustering) yield createSchemaError('view-order', view.orderedColumns[0]!, clustering)
 }
 
 function* validateViewKey(view: ViewDefinition, base: SchemaTable): Iterable<SchemaError> {
