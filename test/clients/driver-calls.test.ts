@@ -86,6 +86,8 @@ describe('the call of a query', () => {
     [node(`client.batch([{ query: ${add()}, params: [a] }])`), 'params'],
     [go(`session.Query(${add("?, '?'")}, a, *b).Exec()`), 'Query'],
     [go(`${read('*')}.WithContext(ctx).Scan(&a, &b)`), 'Scan'],
+    [go(`r.db.Query(${add()}, a).Exec()`), 'Query'],
+    [node(`db.execute(${add()}, [a], { prepare: true })`), 'execute'],
     [go(`iter := ${read('page')}.Iter()\nfor iter.Scan(&a, &b) {}`), 'Scan'],
     [java(`void f(String a) { session.execute(${add()}, a); }`), 'execute'],
     [java(`Db() { this.add = session.prepare(${add()}); }\nvoid f() { add.bind(a, b, c); }`), 'bind'],
@@ -94,6 +96,9 @@ describe('the call of a query', () => {
 
   test.each([
     python(`q = ${add()}\nq = session.prepare(q)\nsession.execute(q, [a])`),
+    python(`q = ${add('%s, %s')}\nq %= row\nsession.execute(q)`),
+    python(`if a:\n  q = other\nelse:\n  q = ${add('%s, %s')}\nif a:\n  session.execute(q, [a])`),
+    python('session.execute("SELECT * FROM users WHERE id IN (" + ",".join(markers) + ")", [a, b])'),
     python(`db.execute(${add()}, [a, b])`),
     python(`session.execute(${add("%s, 'why? 5%%'")}, [a])`),
     python(`session.execute(${add("'%s', '%d'")} % (a, b))`),

@@ -14,6 +14,7 @@ import {
   readValue,
   type TokenRange,
 } from './call-arguments.ts'
+import { isConditional } from './conditions.ts'
 
 /** With a variable, the range is its default, or else the expression that reads it. */
 export interface ResolvedValue extends TokenRange {
@@ -66,7 +67,7 @@ export function findAssignment(code: Code, index: number): TokenRange | undefine
 function mayGetOtherValue(code: Code, index: number): boolean {
   const before = readLineBefore(code, index)
   const after = joinTokens(code, { first: index + 1, end: index + 3 })
-  if (/^(?:\+=|=>|->|\.(?:append|extend|push|add|addAll|update)$)/.test(after)) return true
+  if (/^(?:[+%]=|=>|->|\.(?:append|extend|push|add|addAll|update)$)/.test(after)) return true
   if (after.startsWith('.') && /\bfor\b/.test(before)) return false
   if (/\b(?:for|as|lambda|for \( \w{1,30})$|\bimport\b|&$/.test(before)) return true
   if (/\bfor /.test(before) && !/[=:.]| (?:in|of)\b/.test(before)) return true
@@ -246,5 +247,8 @@ export function listValueReads(code: Code, name: number): readonly number[] {
   const next = later.find(isReplaced)
   // `query = prepare(query)` still reads the old value.
   const limit = next === undefined ? range.end : (findAssignment(code, next)?.end ?? next)
-  return later.filter(use => use !== next && use < limit)
+  // If each is under a condition of its own, the assignment and the read may never run together.
+  const maySkip = (index: number, base: number) =>
+    isConditional(code.source, code.tokens[index]!.start, code.tokens[base]!.start)
+  return later.filter(use => use !== next && use < limit && !(maySkip(name, use) && maySkip(use, name)))
 }

@@ -4,7 +4,7 @@
  */
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
-import { type Code, getText, listItems, readString, readValue, type TokenRange } from './call-arguments.ts'
+import { type Code, getText, joinTokens, listItems, readString, readValue, type TokenRange } from './call-arguments.ts'
 import { listOwnUses, listValueReads, readDeclaration, resolveValue } from './constants.ts'
 import type { Driver, QueryCall } from './driver-table.ts'
 import { findAssignedName, findEnclosingCall, type ReceivingCall, toNameRange } from './receiving-calls.ts'
@@ -210,8 +210,12 @@ function followArgument(search: Search, range: TokenRange, stage: Stage): void {
     return
   }
   const call = findEnclosingCall(code, range.first)
-  const row =
-    call?.open === open && driver.calls.find(({ name, position = 0 }) => name.test(call.name) && isAt(position))
+  if (call?.open !== open) return
+  const close = code.closing.get(open) ?? open
+  const ending = joinTokens(code, { first: listItems(code, open).at(-1)?.first ?? close, end: close + 3 })
+  const row = driver.calls.find(
+    ({ name, sign, position = 0 }) => name.test(call.name) && sign?.test(ending) !== false && isAt(position),
+  )
   if (row) followCall(search, call, row, stage)
 }
 

@@ -51,6 +51,8 @@ export interface DriverTraits {
 /** A function that takes a query. The name includes its receiver, so that a function of the application differs. */
 export interface QueryCall {
   readonly name: RegExp
+  /** For any receiver: what shows the driver in the call's last argument, or in the method that is chained to it. */
+  readonly sign?: RegExp
   /** `wraps` makes a statement object. `queries` is gocql's, whose result can be bound again and scanned. */
   readonly role: 'sends' | 'prepares' | 'wraps' | 'queries' | 'annotates'
   /** The position of the query among the arguments, if it is not the first. */
@@ -127,7 +129,10 @@ const python: Driver = {
 const node: Driver = {
   name: 'Node.js driver 4',
   family: 'node',
-  calls: [{ name: /(?:client|session)\.(?:execute|eachRow|stream)$/i, role: 'sends', values: 'collection' }],
+  calls: [
+    { name: /(?:client|session)\.(?:execute|eachRow|stream)$/i, role: 'sends', values: 'collection' },
+    { name: /\.(?:execute|eachRow|stream)$/, sign: /prepare:true/, role: 'sends', values: 'collection' },
+  ],
   languages: ['javascript'],
   imports: /["']cassandra-driver["'/]/g,
   defaultLevel: 'LOCAL_ONE',
@@ -162,7 +167,15 @@ const node: Driver = {
 export const gocql: Driver = {
   name: 'gocql',
   family: 'go',
-  calls: [{ name: /(?:sess(?:ion)?|batch|^[sb])\.Query$/i, role: 'queries', values: 'arguments' }],
+  calls: [
+    { name: /(?:sess(?:ion)?|batch|^[sb])\.Query$/i, role: 'queries', values: 'arguments' },
+    {
+      name: /\.Query$/,
+      sign: /\)\.(?:Exec|Iter|Scan|MapScan|WithContext|Consistency|PageSize)$/,
+      role: 'queries',
+      values: 'arguments',
+    },
+  ],
   languages: ['go'],
   imports: /"github\.com\/(?:gocql\/gocql|apache\/cassandra-gocql-driver\/v2)"/g,
   defaultLevel: 'QUORUM',

@@ -120,7 +120,10 @@ function parseOperand(parser: Parser): void {
   const { tokens, index: start } = parser
   const first = tokens[start]
   if (!first || (first.kind === 'symbol' && !isOpening(first.text))) return
-  if (first.kind === 'string') {
+  // In `"IN (" + ",".join(markers)`, the comma is only a separator.
+  const isSeparator =
+    parser.parts.length > 0 && getTokenText(parser, start + 1) + getTokenText(parser, start + 2) === '.join'
+  if (first.kind === 'string' && !isSeparator) {
     for (const part of first.parts) parser.parts.push(part)
     parser.index++
     // `"a {}".format(x) + "b"` continues after the call.
