@@ -91,7 +91,7 @@ test('explain empties no node on a tie', async () => {
 test.each([
   ['cluster name', withNames([1, 2], 'prod', 'prod', stock)],
   ['ring', withSeeds([1, 2], [1, 2], [3])],
-])('the gate counts on a node with another %s only if saved output lists it', async (_, hosts) => {
+])('the verdict and the gate count on a node with another %s only if saved output lists it', async (_, hosts) => {
   const runGate = async (saved: string) =>
     (
       await runCommand(
@@ -99,7 +99,7 @@ test.each([
         toFiles(hosts + formatSchema(3) + saved),
       )
     ).output
-  expect(await runGate('')).toMatch(/Outage check failed.*db3 may be outside the ring/s)
+  expect(await runGate('')).toMatch(/Outage check failed.*db3 may be outside the ring.*UNKNOWN/s)
   expect(
     await runGate(
       saveRing([1, 2, 3])

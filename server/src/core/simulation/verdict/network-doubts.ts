@@ -5,11 +5,13 @@ import { routeCodes } from '../../analysis/network/reachability.ts'
 import type { NodeRouteTable } from '../../analysis/network/route-table.ts'
 import { getDistinctRoutes, getRouteBetweenNodes } from '../../analysis/network/route-table.ts'
 import type { ClusterTopology } from '../../analysis/ring/cluster-topology.ts'
-import { memoizeWithKey } from '../../cache/memoize.ts'
+import { memoize, memoizeWithKey } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { listensOnlyOnLoopback, spansHosts } from '../../model/cluster/loopback-nodes.ts'
+import { rankValues } from '../../model/cluster/rank-values.ts'
+import { findIslands } from '../../model/cluster/seed-groups.ts'
 import { listUncoveredSeeds } from '../../model/cluster/uncovered-seeds.ts'
 import type { RouteEnd, RouteFault } from '../../model/mesh/route-faults.ts'
 import { broadcastsLoopback } from '../../model/node/loopback-seeds.ts'
@@ -20,16 +22,34 @@ export type NetworkDoubt =
   | { readonly reason: 'broken-route'; readonly cluster: Cluster; readonly fault: RouteFault }
   /** No route is at fault, but the tunnels do not come up. */
   | { readonly reason: 'split-datacenters'; readonly names: readonly [string, string]; readonly isProven: boolean }
-  | { readonly reason: 'loopback-nodes' | 'uncovered-seeds'; readonly nodes: readonly string[] }
+  | { readonly reason: 'loopback-nodes' | 'uncovered-seeds' | 'outside-ring'; readonly nodes: readonly string[] }
   | { readonly reason: 'assumed-network'; readonly assumption: string }
 
 /** Checks whether a doubt is about replicas that are apart. Answers lead with these. */
 export const isSplitDoubt = ({ reason }: { readonly reason: string }): boolean =>
-  ['broken-route', 'split-datacenters', 'loopback-nodes', 'uncovered-seeds'].includes(reason)
+  ['broken-route', 'split-datacenters', 'loopback-nodes', 'uncovered-seeds', 'outside-ring'].includes(reason)
 
 export function listSplitDoubts(cluster: Cluster, requests: readonly ExpectedRequest[]): readonly NetworkDoubt[] {
-  return [...listLoopbackDoubts(cluster), ...listSeedDoubts(cluster), ...listMeshSplitDoubts(cluster, requests)]
+  return [
+    ...listLoopbackDoubts(cluster),
+    ...listSeedDoubts(cluster),
+    ...listMeshSplitDoubts(cluster, requests),
+    ...listRingDoubts(cluster),
+  ]
 }
+
+/** A node whose files keep it out of the others' ring may be up, and still hold no replica. */
+const listRingDoubts = memoize((cluster: Cluster): readonly NetworkDoubt[] => {
+  if (cluster.nodes.every(({ observed }) => observed?.isMember)) return []
+  const known = cluster.nodes.filter(node => !node.isAssumed)
+  const rankings = [
+    rankValues(cluster, 'cluster_name', ({ clusterName }) => clusterName, known),
+    rankValues(cluster, 'partitioner', ({ partitioner }) => partitioner, known),
+    findIslands(cluster),
+  ]
+  const apart = rankings.flatMap(ranking => ranking?.sides.slice(1).flatMap(({ members }) => members) ?? [])
+  return apart.length > 0 ? [{ reason: 'outside-ring', nodes: unique(apart.map(({ name }) => name)) }] : []
+})
 
 /** Saved output shows whether a node has joined despite its file, as it may behind a proxy. */
 function listLoopbackDoubts(cluster: Cluster): readonly NetworkDoubt[] {

@@ -8,9 +8,6 @@ import { isAnythingDown } from '../../analysis/network/reachability.ts'
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { unique } from '../../collections/lists.ts'
 import { type AssumedClientSetting, listAssumedClientSettings } from '../../model/client/assumed-settings.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
-import { rankValues } from '../../model/cluster/rank-values.ts'
-import { findIslands } from '../../model/cluster/seed-groups.ts'
 import type { Node } from '../../model/node/node.ts'
 import type { ScenarioOptions } from '../scenario/scenario.ts'
 import { type AssessedCluster, type Assessment, isAssumedToSwitch } from './assess-failure.ts'
@@ -25,7 +22,7 @@ export type GateObstacle =
         | 'possible-logins'
     }
   | {
-      readonly kind: 'unknown-state' | 'unlocated' | 'misplaced' | 'apart' | 'changing'
+      readonly kind: 'unknown-state' | 'unlocated' | 'misplaced' | 'changing'
       readonly nodes: readonly Node[]
     }
   | { readonly kind: 'assumed-datacenter'; readonly setting: AssumedClientSetting }
@@ -78,19 +75,7 @@ function listNodeObstacles({ subject, failure }: GateInput, { allUp }: ScenarioO
     { kind: 'unknown-state', nodes: assumedUp },
     { kind: 'unlocated', nodes: cluster.nodes.filter(isUnlocated) },
     { kind: 'misplaced', nodes: cluster.nodes.filter(({ observed }) => observed?.hasDefaultLocation) },
-    { kind: 'apart', nodes: listNodesApart(cluster) },
     { kind: 'changing', nodes: isAnythingDown(failure) ? changing : possibleReplacements },
   ] as const
   return obstacles.filter(({ nodes }) => nodes.length > 0)
-}
-
-/** Lists the nodes whose files keep them out of the others' ring. Such a node may be up, and still hold no replica. */
-function listNodesApart(cluster: Cluster): readonly Node[] {
-  if (cluster.nodes.every(({ observed }) => observed?.isMember)) return []
-  const rankings = [
-    rankValues(cluster, 'cluster_name', ({ clusterName }) => clusterName),
-    rankValues(cluster, 'partitioner', ({ partitioner }) => partitioner),
-    findIslands(cluster),
-  ]
-  return unique(rankings.flatMap(ranking => ranking?.sides.slice(1).flatMap(({ members }) => members) ?? []))
 }

@@ -116,6 +116,10 @@ const describeNodeDoubt = {
     cause: msg`[node|nodes] ${nodes} [has|have] a seed that no WireGuard peer allows`,
     help: seeFinding,
   }),
+  'outside-ring': (nodes: readonly string[]): DoubtText => ({
+    cause: msg`[node|nodes] ${nodes} may be outside the ring, given [its|their] cluster name, partitioner or seeds`,
+    help: seeFinding,
+  }),
   'stalled-join': (nodes: readonly string[]): DoubtText => ({
     cause: msg`writes wait for the joining [node|nodes] ${nodes}, which [is|are] down`,
     help: 'Each counts as a replica that is down, until it is up again or has left the ring.',

@@ -104,8 +104,6 @@ export function describeObstacle(obstacle: GateObstacle, scenario: Scenario): st
       return msg`The datacenter or rack of [node|nodes] ${obstacle.nodes} is unknown. Add the output of \`nodetool status\`.`
     case 'misplaced':
       return msg`The real datacenter of the down [node|nodes] ${obstacle.nodes} is unknown.`
-    case 'apart':
-      return msg`[Node|Nodes] ${obstacle.nodes} may be outside the ring, because of [its|their] cluster name, partitioner or seeds. Run \`foretell check\`, or add the output of \`nodetool status\`.`
     case 'changing':
       return msg`Writes may fail while [node|nodes] ${obstacle.nodes} [is|are] joining, leaving or moving. Wait until that has finished.`
   }
