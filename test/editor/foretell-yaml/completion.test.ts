@@ -22,7 +22,7 @@ function complete(text: string) {
 const labels = (text: string) => complete(text).map(({ label }) => label)
 
 test.each([
-  ['$0', ['cassandra', 'upgradeTo', 'java', 'wireguardTools', 'clusters']],
+  ['$0', ['cassandra', 'upgradeTo', 'java', 'memory', 'cores', 'wireguardTools', 'clusters']],
   ['cassandra: "5.0"\n$0', ['upgradeTo', 'java']],
   ['network:\n  $0', ['underlayMtu', 'links']],
   ['network:\n  underlayMtu: 1500\n  li$0', ['links']],
