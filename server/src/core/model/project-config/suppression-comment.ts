@@ -9,6 +9,7 @@ import { createSpan, type Span } from '../../source/span.ts'
 import { listEnclosingLines } from '../../syntax/comments/comment-syntax.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
+import { isGeneratedCode } from '../../syntax/source-code/source-role.ts'
 import { type ExpiryDate, parseExpiryDate } from './expiry-date.ts'
 
 export interface DateProblem {
@@ -43,12 +44,12 @@ const directivePattern = /^([ \t]*)(?:#+|--|\/\/|[!;]|\{#-?)[ \t]*foretell:[ \t]
 const emptyOrCommentPattern = /^[ \t]*(?:#|--|\/\/|[!;]|\{#|$)/
 
 /** Such code is not checked. A bundle of Foretell itself is full of example comments. */
-const isGeneratedCode = (file: SourceFile): boolean =>
+const isGeneratedSource = (file: SourceFile): boolean =>
   detectProgrammingLanguage(file.path) !== undefined && isGeneratedCode(file)
 
 /** Returns every suppression comment of a file, in order. */
 export const getSuppressionComments = memoize((file: SourceFile): readonly SuppressionComment[] => {
-  if (!file.text.includes(marker) || isGeneratedCode(file)) return []
+  if (!file.text.includes(marker) || isGeneratedSource(file)) return []
   const comments: SuppressionComment[] = []
   const starts = getLineStarts(file)
   let markerOffset = file.text.indexOf(marker)
