@@ -30,7 +30,7 @@ export default defineRule({
     'Measured: restarts of nodes, 4.0.19, 4.1.10 and 5.0.9',
   ],
   supersededBy: [
-    { rule: 'seeds/seed-is-no-node', sharing: 'node' },
+    { rule: 'seeds/seed-is-no-node', sharing: 'node', minSeverity: 'warning' },
     { rule: 'seeds/not-the-broadcast-address', sharing: 'node' },
   ],
   invalid: `

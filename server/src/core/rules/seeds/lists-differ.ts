@@ -43,7 +43,7 @@ export default defineRule({
     supersededByLoopback,
     { rule: 'seeds/port-mismatch', sharing: 'node' },
     { rule: 'seeds/empty-entry', sharing: 'node' },
-    { rule: 'seeds/seed-is-no-node', sharing: 'node' },
+    { rule: 'seeds/seed-is-no-node', sharing: 'node', minSeverity: 'warning' },
     { rule: 'seeds/not-the-broadcast-address', sharing: 'node' },
     { rule: 'seeds/islands', sharing: 'cluster' },
     { rule: 'seeds/islands', sharing: 'node' },
