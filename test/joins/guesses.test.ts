@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { keyspace, run } from './workspace.ts'
 
 const settings = (extra: string) => `cluster_name: shop
+num_tokens: 16
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner
 commitlog_sync: periodic
 commitlog_sync_period: 10s

@@ -66,6 +66,7 @@ sops:
 PrivateKey = ENC[AES256_GCM,data:Zm9vYmFy,iv:YWJj,tag:ZGVm,type:str]
 Address = 10.0.0.1/24
 MTU = 1420
+ListenPort = 51820
 [Peer]
 PublicKey = ENC[AES256_GCM,data:Zm9vYmFy,iv:YWJj,tag:ZGVm,type:str]
 AllowedIPs = 10.0.0.2/32

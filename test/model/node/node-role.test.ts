@@ -110,6 +110,7 @@ describe('WireGuard files', () => {
 [Interface]
 PrivateKey = kPwDXE3/Y9+NIiYiFEfqtK/YKstNvSzZPFCA3aQBdXw=
 Address = 10.9.0.1/24
+ListenPort = 51820
 [Peer]
 PublicKey = lvi2IClLaDrGAS3QBE9fQjoGL2se7KrS9KT5QMX6wAI=
 AllowedIPs = 10.9.0.2/32
