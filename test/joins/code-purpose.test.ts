@@ -8,9 +8,9 @@ const code = `session = Cluster([${hosts}]).connect('shop')
 session.execute("CREATE TABLE carts (id int PRIMARY KEY)")
 session.execute("SELECT items FROM carts")`
 
-function describeUse(path: string, service: string, compose = 'compose.yaml') {
+function describeUse(path: string, service: string, compose = 'compose.yaml', others = '') {
   const { clusters, findings } = load(
-    `${twoDatacenters}#- ${compose}\nservices:\n  app: { ${service} }\n${python(code, path)}`,
+    `${twoDatacenters}${others}#- ${compose}\nservices:\n  app: { ${service} }\n${python(code, path)}`,
   )
   return {
     isClient: clusters[0]!.clients.length > 0,
@@ -36,6 +36,8 @@ test.each([
 
 test('the program that a service starts is no test', () => {
   expect(describeUse('app/ab_tests.py', 'build: app, command: python ab_tests.py').isClient).toBe(true)
+  const dockerfile = '#- app/Dockerfile\nFROM python:3.13\nCOPY . /srv\nCMD ["python", "/srv/ab_tests.py"]\n'
+  expect(describeUse('app/ab_tests.py', 'build: app', undefined, dockerfile).isClient).toBe(true)
 })
 
 test.each([

@@ -46,7 +46,7 @@ import { findDriverDependency, isDependencyList, mentionsDriver } from './source
 import { detectProgrammingLanguage } from './source-code/languages.ts'
 import { findDemandingStatements } from './source-code/query-files.ts'
 import { hasSourceKeyword, mentionsRequests } from './source-code/request-mentions.ts'
-import { isGeneratedCode, isMinified, isVendored } from './source-code/source-role.ts'
+import { isGeneratedCode, isMinified, isVendored, startsUnlikelyProgram } from './source-code/source-role.ts'
 import { mayHaveStartCommand, passesExtraVariables, startsDeployment } from './start-commands.ts'
 import { isServicePath } from './systemd-timer.ts'
 import { detectUnreadForm, isUnreadFormCandidate } from './unread-forms.ts'
@@ -190,6 +190,7 @@ const hasRelevantCommand = (file: SourceFile): boolean =>
   passesExtraVariables(file.text) ||
   mayScaleWorkloads(file) ||
   startsDeployment(file) ||
+  startsUnlikelyProgram(file.text) ||
   mayRunMigrations(file.text) ||
   configuresTool(file) ||
   listToolKeyspaceOptions(file).length > 0 ||

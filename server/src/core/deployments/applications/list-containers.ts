@@ -38,19 +38,20 @@ export interface BuiltService {
   /** The first file of its Compose project. */
   readonly scope: string
   readonly context: string
-  /** The words of its `entrypoint` and `command`. */
+  /** The words of its `entrypoint` and `command`, or else those of its Dockerfile. */
   readonly command: readonly string[]
 }
 
 export function listBuiltServices(sources: DeploymentSources): readonly BuiltService[] {
-  return findComposeProjects(sources).flatMap(project =>
-    collectComposeServices(sources, loadComposeProjectFiles(sources, project)).flatMap(service => {
-      const build = readBuild(service)
-      const argv = ['entrypoint', 'command'].flatMap(key => (build && readServiceArgv(service, key)) ?? [])
-      const command = argv.flatMap(({ text }) => text.split(' '))
-      return build ? { scope: project.paths[0]!, context: build.context, command } : []
-    }),
-  )
+  return findComposeProjects(sources).flatMap(project => {
+    const files = loadComposeProjectFiles(sources, project)
+    return relateServices(collectComposeServices(sources, files), files, new Set()).flatMap(related => {
+      const build = readBuild(related.service)
+      if (!build) return []
+      const argv = readStartCommand(related.service, resolveServiceImage(sources, related))
+      return { scope: project.paths[0]!, context: build.context, command: argv.flatMap(({ text }) => text.split(' ')) }
+    })
+  })
 }
 
 function listComposeContainers(sources: DeploymentSources): readonly ApplicationContainer[] {
@@ -82,8 +83,6 @@ function readService(
   const { service, builder = service } = projectService
   const image = resolveServiceImage(sources, projectService)
   const { variables, unreadFiles } = readServiceVariables(sources, service, image.variables)
-  const entryPoint = readServiceArgv(service, 'entrypoint')
-  const command = readServiceArgv(service, 'command') ?? (entryPoint ? [] : image.command)
   return {
     platform: 'compose',
     name: service.name,
@@ -93,10 +92,19 @@ function readService(
     aliases: [service.name, getImageBaseName(getServiceScalar(service, 'image')?.text ?? '')],
     image: getServiceScalar(service, 'image')?.text ?? '',
     build: readBuild(builder),
-    ...readLaunchValues(variables, [...(entryPoint ?? image.entryPoint ?? []), ...(command ?? [])]),
+    ...readLaunchValues(variables, readStartCommand(service, image)),
     unreadSource: (unreadFiles[0] ?? service.missingBase)?.span,
     ...readMounts(readServiceMounts(sources, projectService)),
   }
+}
+
+function readStartCommand(
+  service: ComposeService,
+  image: ReturnType<typeof resolveServiceImage>,
+): readonly MappedText[] {
+  const entryPoint = readServiceArgv(service, 'entrypoint')
+  const command = readServiceArgv(service, 'command') ?? (entryPoint ? [] : image.command)
+  return [...(entryPoint ?? image.entryPoint ?? []), ...(command ?? [])]
 }
 
 function readServiceArgv(service: ComposeService, key: string): readonly MappedText[] | undefined {

@@ -88,9 +88,12 @@ export function createPurposeLookup(
     if (judgePath(toRelative(path, base)) === 'real') return 'real'
     // With `build: services/vendor`, that folder is a service. With `build: .`, it is still third-party code.
     const builders = running.filter(({ context }) => isInFolder(path, context))
-    const isStarted = builders.some(({ context, command }) => command.some(word => joinPath(context, word) === path))
+    // In the image, the context is in a folder such as `/app`.
+    const isStarted = builders.some(({ context, command }) =>
+      command.some(word => `/${word}`.endsWith(`/${toRelative(path, context)}`)),
+    )
     const byPath = judgePath(toRelative(path, builders[0]?.context ?? base))
-    if (byPath === 'real' || isStarted || isStatedFile(path, config, base)) return 'real'
+    if (byPath === 'real' || (isStarted && byPath !== 'generated') || isStatedFile(path, config, base)) return 'real'
     // A deployment that mounts a folder of fixtures does not run the tests in it.
     if (!isForTests(byPath) || detectProgrammingLanguage(path)) return byPath
     const places = [path, ...listAncestorFolders(path)]

@@ -39,6 +39,13 @@ export function classifySourcePath(path: string): 'vendored' | 'test-setup' | 'g
   return isExample(path) ? 'example' : undefined
 }
 
+/** Checks for a line such as `CMD python ab_tests.py`, which shows that the program is no test or example. */
+export function startsUnlikelyProgram(dockerfile: string): boolean {
+  return (dockerfile.match(/^(?:CMD|ENTRYPOINT) .*/gm) ?? [])
+    .flatMap(line => line.split(/[\s"']/))
+    .some(word => (classifySourcePath(word) ?? 'generated') !== 'generated')
+}
+
 /** Checks for the output of a compiler or bundler, in whatever folder. */
 export const isGeneratedCode = ({ path, text }: SourceFile): boolean =>
   generatedNamePattern.test(baseName(path)) ||
