@@ -87,8 +87,7 @@ const measured: readonly (readonly [name: string, client: string, real: string, 
   ['4, failover in the builder', driver4(LQ) + code(loader(withMax('2'), withAllow)), 'ok ok ok'],
   ['4, downgrading', driver4(LQ, downgrading4), 'ok ok fails', 'ok unknown fails'],
   ['4, remote nodes, LOCAL_QUORUM', driver4(LQ, max), 'ok fails fails'],
-  // The session's level counts too, because code that was not read may use it.
-  ['4, TWO on the statement', driver4('LOCAL_ONE', max) + code('', send('TWO')), 'ok ok ok', 'ok ok fails'],
+  ['4, TWO on the statement', driver4('LOCAL_ONE', max) + code('', send('TWO')), 'ok ok ok'],
   ['4, remote nodes, TWO', driver4('TWO', max), 'ok ok ok'],
   ['4, LOCAL_QUORUM on the statement', driver4('TWO', max) + code('', send(LQ)), 'ok fails fails'],
   ['4, contact points in both', driver4(LQ, max, allow).replace('10.20.1.12', '10.20.2.11'), 'ok ok ok'],
@@ -115,6 +114,21 @@ describe('the level of a statement', () => {
       driver4(level, max, 'basic.request.serial-consistency = LOCAL_SERIAL') + code('', send(own, insert))
     expect(loseSite(withLevel('TWO', LQ)).statements).toMatchObject([{ operation: 'lwt', result: 'fails' }])
     expect(loseSite(withLevel(LQ, 'TWO')).statements).toBeUndefined()
+  })
+
+  test.each([
+    ['another request', `${send('TWO')}\n    session.execute(build(id));`],
+    ['a condition', send('TWO').replace('.setCons', ');\n    if (id > 0)\n      session.execute(s.setCons')],
+  ])('leaves the default level in force beside %s', (_name, body) => {
+    expect(loseSite(driver4('LOCAL_ONE', max) + code('', body)).result).toBe('fails')
+  })
+
+  test('does not replace the level of the session in a promise', () => {
+    const client = driver4('LOCAL_ONE', max) + code('', send('TWO'))
+    expect(loseSite(client).result).toBe('ok')
+    expect(simulate(client, { lose: ['dc:dc1'], failOnOutage: true, allUp: true }).result).toBe('fails')
+    const { findings } = load(`${cluster}${client}#- foretell.yaml\nassertions:\n  - shop survives any 1 datacenter\n`)
+    expect(findings.map(({ rule }) => rule)).toContain('assertions/failed')
   })
 
   test('is given by --level as well', () => {

@@ -7,6 +7,7 @@ import { resolveFailureUnits } from '../analysis/network/reachability.ts'
 import { memoize } from '../cache/memoize.ts'
 import { formatDuration } from '../format/duration.ts'
 import { code } from '../format/message-template.ts'
+import { countSessionLevels } from '../model/client/client-statements.ts'
 import { type Cluster, hasKnownNodes, type Keyspace } from '../model/cluster/cluster.ts'
 import { completeCluster } from '../model/cluster/complete-cluster.ts'
 import { adviseOnRivals, describeRivals, listPossibleKeyspaces } from '../model/keyspace/competing-definitions.ts'
@@ -58,7 +59,8 @@ export function evaluateAssertion(
   const cache = getResultCache(cluster)
   const key = JSON.stringify([assertion, options], (name, value) => (name === 'span' ? undefined : value))
   const result =
-    cache.get(key) ?? limitToAssumedNodes(cluster, assertion, evaluateUncached(cluster, assertion, options))
+    cache.get(key) ??
+    limitToAssumedNodes(cluster, assertion, evaluateUncached(countSessionLevels(cluster), assertion, options))
   cache.set(key, result)
   return result
 }
@@ -81,7 +83,7 @@ function settle(cluster: Cluster, assertion: ValidAssertion, workspace: Workspac
   if (result.kind === 'holds' && assertion.kind === 'stored only in')
     return findResidencyDoubt(cluster, assertion, workspace) ?? result
   if (result.kind !== 'holds' || (assertion.kind !== 'survives' && assertion.kind !== 'stays local')) return result
-  const scenario = buildScenario(cluster, { allUp: true, knownNodesOnly: true })
+  const scenario = buildScenario(cluster, { allUp: true, promise: 'other' })
   const selection = {
     ...toRequestSelection(assertion),
     ...(assertion.keyspace && { keyspaces: [assertion.keyspace.value] }),

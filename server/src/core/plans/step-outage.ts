@@ -21,7 +21,7 @@ export function buildOutagePrecondition(
   targets: readonly string[],
 ): PlanPrecondition {
   const requirement = `Client requests must succeed while ${subject} is down.`
-  const result = buildFailureReport(snapshot, { lose: targets, cluster: cluster.name, knownNodesOnly: true })
+  const result = buildFailureReport(snapshot, { lose: targets, cluster: cluster.name, promise: 'other' })
   const topic = 'prediction'
   if (!result.ok) return { description: `${requirement} Foretell cannot simulate this outage.`, topic }
   const { subject: assessed, assessment } = result.value.pages[0]!
@@ -41,7 +41,7 @@ export function listRecoveryActions(
   { snapshot, cluster }: PlanClusterState,
   targets: readonly string[],
 ): readonly PlanStepAction[] {
-  const result = buildFailureReport(snapshot, { lose: targets, cluster: cluster.name, knownNodesOnly: true })
+  const result = buildFailureReport(snapshot, { lose: targets, cluster: cluster.name, promise: 'other' })
   return (result.ok ? result.value.pages : [])
     .flatMap(({ advice }) => advice)
     .map(instruction => ({ kind: 'do', instruction }))

@@ -179,7 +179,7 @@ export function* buildFailureReportTask(
   snapshot: Snapshot,
   request: FailureRequest,
 ): Task<Result<FailureReportResult>> {
-  const selection = selectScenarios(snapshot, request)
+  const selection = selectScenarios(snapshot, request.failOnOutage ? { ...request, promise: 'gate' } : request)
   if (!selection.ok) return selection
   const selected = selection.value
   const { lose } = request

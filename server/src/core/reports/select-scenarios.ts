@@ -24,7 +24,7 @@ import { selectByReplication } from './select-by-replication.ts'
 
 type OneOrMore = string | readonly string[] | undefined
 
-export interface ScenarioRequest extends Pick<ScenarioOptions, 'knownNodesOnly'> {
+export interface ScenarioRequest extends Pick<ScenarioOptions, 'promise'> {
   readonly cluster?: string | undefined
   readonly keyspace?: OneOrMore
   /** Keyspaces to leave out, such as one that a load test left behind. */
@@ -47,15 +47,9 @@ export interface SelectedScenario extends AssessedCluster {
 
 const toList = (value: OneOrMore): readonly string[] => unique([value ?? []].flat())
 
-export function toScenarioOptions({
-  replication,
-  keyspace,
-  allUp,
-  noAuth,
-  knownNodesOnly,
-}: ScenarioRequest): ScenarioOptions {
+export function toScenarioOptions({ replication, keyspace, allUp, noAuth, promise }: ScenarioRequest): ScenarioOptions {
   const keyspaces = toList(keyspace)
-  return { replication, allUp, noAuth, knownNodesOnly, keyspaces: keyspaces.length > 0 ? keyspaces : undefined }
+  return { replication, allUp, noAuth, promise, keyspaces: keyspaces.length > 0 ? keyspaces : undefined }
 }
 
 export function selectScenarios(snapshot: Snapshot, request: ScenarioRequest): Result<readonly SelectedScenario[]> {

@@ -9,6 +9,7 @@ import { listStatedAssumptions } from '../joins/describe-basis.ts'
 import type { Workload } from '../keyspace/workload.ts'
 import { type ClientSetting, describeClient, describeOverride } from './client.ts'
 import { hasOpenDatacenter } from './client-routing.ts'
+import { leavesDefaultUnused } from './client-statements.ts'
 import { type ClientProfile, hasLevels, toWorkloadConfig } from './client-workloads.ts'
 
 export interface AssumedClientSetting extends Joined {
@@ -45,6 +46,8 @@ export function describeAssumedPlaces(cluster: Cluster): readonly string[] {
       !isDeclared &&
         hasOpenDatacenter(cluster, client, client.profiles[0]) &&
         `${name} is tried in each datacenter, because the files do not show its own.`,
+      leavesDefaultUnused(cluster, client) &&
+        `${name} is assumed to send only the statements in its code, each of which sets a consistency level.`,
     ].flatMap(sentence => sentence || [])
   })
 }

@@ -13,7 +13,7 @@ import { mayBeSql } from '../../syntax/source-code/query-recipient.ts'
 import { classifyQuery, type QueryClass } from '../../validation/cql/query/classify-query.ts'
 import type { Cluster, Keyspace } from '../cluster/cluster.ts'
 import { createTableLookup } from '../keyspace/table-lookup.ts'
-import type { Client, ExecutionProfile } from './client.ts'
+import { type Client, type ExecutionProfile, isStated } from './client.ts'
 import {
   findTruncatedTable,
   getStatementText,
@@ -154,6 +154,33 @@ const indexStatements = memoize((cluster: Cluster) =>
 
 export const listClientStatements = (cluster: Cluster, client: Client): readonly ClientStatement[] =>
   indexStatements(cluster.sameClientsAs ?? cluster)(client)
+
+/**
+ * Checks whether the code shows that no request is sent at the driver's default of LOCAL_ONE. Any other default level
+ * was chosen for some requests, so it counts even if they are not found.
+ */
+export function leavesDefaultUnused(cluster: Cluster, client: Client): boolean {
+  const { setsEveryLevel, format, profiles, statements = [] } = client
+  if (!setsEveryLevel || (format !== 'hocon' && format !== 'code')) return false
+  const found = listClientStatements(cluster, client)
+  const hasOwnLevel = (statement: ClientStatement): boolean =>
+    !statement.code.form &&
+    !isTransaction(statement) &&
+    statement.keyspace !== undefined &&
+    statement.profiles.some(({ origin, consistency }) => origin && isStated(consistency))
+  const isDefault = knownValue(profiles[0].consistency) === 'LOCAL_ONE' && !isStated(profiles[0].serialConsistency)
+  return isDefault && found.length > 0 && found.length >= statements.length && found.every(hasOwnLevel)
+}
+
+/** Returns the cluster in which every session's level counts, because code that was not read may use the session. */
+export const countSessionLevels = memoize((original: Cluster): Cluster => {
+  if (!original.clients.some(client => leavesDefaultUnused(original, client))) return original
+  const { sameClientsAs: _, ...rest } = original
+  const keyspaces: Keyspace[] = []
+  const cluster = { ...rest, keyspaces, clients: rest.clients.map(client => ({ ...client, setsEveryLevel: false })) }
+  for (const keyspace of original.keyspaces) keyspaces.push({ ...keyspace, cluster })
+  return cluster
+})
 
 const indexKeyspaces = memoize((statements: readonly ClientStatement[]) => {
   const byLevel = new Map<Span | 'all', Set<string | undefined>>()

@@ -17,7 +17,7 @@ import {
   listLocalDatacenters,
   usesEveryDatacenter,
 } from './client-routing.ts'
-import { listStatementKeyspaces } from './client-statements.ts'
+import { leavesDefaultUnused, listStatementKeyspaces } from './client-statements.ts'
 
 /** A workload of foretell.yaml, of a client, or of both. */
 export interface EffectiveWorkloadConfig extends WorkloadConfig {
@@ -142,7 +142,9 @@ export function listProfileKeyspaces(cluster: Cluster, { client, profile }: Clie
 }
 
 const listProfileWorkloads = (cluster: Cluster, source: ClientProfile): readonly EffectiveWorkloadConfig[] =>
-  listProfileKeyspaces(cluster, source).flatMap(keyspace => toWorkloadConfig(cluster, source, keyspace) ?? [])
+  source.profile === source.client.profiles[0] && leavesDefaultUnused(cluster, source.client)
+    ? []
+    : listProfileKeyspaces(cluster, source).flatMap(keyspace => toWorkloadConfig(cluster, source, keyspace) ?? [])
 
 /** Its `clients` are empty if the datacenter is open. */
 export function toWorkloadConfig(

@@ -101,6 +101,8 @@ export interface Client extends Joined {
   /** Its contact points lead to its own container. It is `possible` if something that was not read may set others. */
   readonly dialsItself?: 'certain' | 'possible'
   readonly statements?: readonly CodeStatement[]
+  /** Its code sends no request that was not seen to get a level of its own. */
+  readonly setsEveryLevel?: boolean
   /** Unknown entries are left out. */
   readonly contactPoints: readonly ContactPoint[]
   readonly hasUnknownContactPoints: boolean

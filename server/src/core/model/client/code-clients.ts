@@ -366,5 +366,6 @@ function addRequests(client: Client, use: DriverUse, environments: readonly Code
     ...client,
     profiles: [...client.profiles, ...added],
     statements: unique([...(client.statements ?? []), ...use.statements]),
+    setsEveryLevel: client.setsEveryLevel !== false && use.setsEveryLevel === true,
   }
 }

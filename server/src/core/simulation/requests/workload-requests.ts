@@ -19,6 +19,7 @@ import {
   listContactDatacenters,
   usesEveryDatacenter,
 } from '../../model/client/client-routing.ts'
+import { leavesDefaultUnused } from '../../model/client/client-statements.ts'
 import { hasAssumedDatacenter } from '../../model/client/client-workloads.ts'
 import { listStatementUses, type StatementUse } from '../../model/client/statement-uses.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
@@ -226,12 +227,12 @@ export function mayBeElsewhere({ workload }: KeyspaceRequest): boolean {
 
 /** A client whose level and keyspace are known needs no assumed level. A packaged application has other levels too. */
 function replacesDefault(request: KeyspaceRequest): boolean {
-  const { config, levelsAssumed } = request.workload
+  const { config, levelsAssumed, keyspace } = request.workload
   if (levelsAssumed || request.isLocationAssumed || mayBeElsewhere(request)) return false
   const { client } = config!.levelsFrom!
   if (isGuessed(client) || client.format === 'packaged') return false
   if (!client.driver) return isStated(client.keyspace)
-  const hasLevel = isStated(client.profiles[0].consistency)
+  const hasLevel = isStated(client.profiles[0].consistency) || leavesDefaultUnused(keyspace.cluster!, client)
   return hasLevel && (isStated(client.keyspace) || client.keyspace.kind === 'absent')
 }
 

@@ -6,12 +6,12 @@
  * Rules, assertions and restart batches work on the original cluster, so an assumption made here never affects them.
  */
 
-import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import { type RingReplication, unknownDatacenter } from '../../analysis/ring/cluster-topology.ts'
 import { memoizeByKey } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { describeAssumedPlaces, listAssumedClientSettings } from '../../model/client/assumed-settings.ts'
+import { countSessionLevels } from '../../model/client/client-statements.ts'
 import { type Cluster, type Datacenter, hasKnownNodes, type Keyspace } from '../../model/cluster/cluster.ts'
 import { completeCluster, growCluster } from '../../model/cluster/complete-cluster.ts'
 import { describeRivals, listPossibleKeyspaces } from '../../model/keyspace/competing-definitions.ts'
@@ -32,6 +32,12 @@ import type { CqlReplication } from '../../validation/cql/replication.ts'
 import { describeAssumedNodes, listAssumedLocations } from '../wording/assumed-node-messages.ts'
 import { assumeDatacenters } from './assumed-datacenter.ts'
 import { toAnalysisReplication } from './cluster-projection.ts'
+import {
+  buildLoginScenario,
+  createSimpleStrategy,
+  describeDefaultAuthReplication,
+  type LoginScenario,
+} from './login-scenario.ts'
 import {
   countRequestedNodes,
   formatReplication,
@@ -56,8 +62,11 @@ export interface ScenarioOptions {
   readonly allUp?: boolean | undefined
   /** States that authentication is disabled, unless the input shows that it is enabled. */
   readonly noAuth?: boolean | undefined
-  /** Does not complete an open cluster. Assertions and restart batches are promises, which rest on no assumed node. */
-  readonly knownNodesOnly?: boolean | undefined
+  /**
+   * Set if a program acts on the result, as on an assertion or a restart batch. Every session's level then counts, and
+   * no node is assumed. The `gate` still shows the assumed nodes, and does not pass because of them.
+   */
+  readonly promise?: 'gate' | 'other' | undefined
 }
 
 export interface Scenario {
@@ -90,16 +99,8 @@ export interface Scenario {
   readonly assuming: readonly string[]
 }
 
-export interface LoginScenario extends Pick<LoginWorkload, 'cacheMillis'> {
-  readonly level: ConsistencyLevel
-  readonly replication: RingReplication
-  /** No file states the replication, so it is Cassandra's default. */
-  readonly isAssumed: boolean
-  readonly assuming: readonly string[]
-}
-
 export function buildScenario(cluster: Cluster, options: ScenarioOptions = {}): Scenario {
-  const { replication, keyspaces, allUp = false, noAuth = false, knownNodesOnly } = options
+  const { replication, keyspaces, allUp = false, noAuth = false, promise } = options
   const isKeyspaceRelevant = replication !== undefined || keyspaces?.includes(authKeyspaceName)
   return getCachedScenario(
     getRunningCluster(cluster),
@@ -108,7 +109,7 @@ export function buildScenario(cluster: Cluster, options: ScenarioOptions = {}): 
       keyspaces: isKeyspaceRelevant ? keyspaces : undefined,
       allUp,
       noAuth,
-      knownNodesOnly,
+      promise,
     }),
   )
 }
@@ -176,11 +177,12 @@ const noAuthenticationAssumption =
   'Authentication is assumed to be disabled, because the saved nodetool output does not show whether it is enabled.'
 
 function completeFor(
-  declared: Cluster,
+  given: Cluster,
   requested: RequestedReplication | undefined,
-  { knownNodesOnly }: ScenarioOptions,
+  { promise }: ScenarioOptions,
 ): Cluster {
-  if (knownNodesOnly && declared.nodes.length > 0) return declared
+  const declared = promise ? countSessionLevels(given) : given
+  if (promise === 'other' && declared.nodes.length > 0) return declared
   const cluster = completeCluster(declared)
   return requested ? growCluster(cluster, countRequestedNodes(cluster, requested)) : cluster
 }
@@ -245,8 +247,6 @@ function listAssumedKeyspaceNames(cluster: Cluster): readonly string[] {
   )
   return names.length > 0 ? unique(names) : [assumedKeyspaceName]
 }
-
-const createSimpleStrategy = (rf: number): RingReplication => ({ kind: 'simple', rf: { total: rf, transient: 0 } })
 
 function replicateInEachDatacenter(
   { datacenters }: Cluster,
@@ -375,26 +375,4 @@ function describeDerivation({ replication, total, keyspace, isLowerBound, mayBeS
     mayBeSystem && 'A cluster without user keyspaces shows the same numbers.',
     'Add the output of `nodetool describecluster` (4.0 and later) or `DESCRIBE SCHEMA` to get real results.',
   )
-}
-
-const describeDefaultAuthReplication = (replication: RingReplication): string =>
-  'Foretell cannot find the replication of system_auth in your files, ' +
-  `so it assumes the default (${formatReplication(replication)}).`
-
-function buildLoginScenario(
-  original: Cluster,
-  logins: LoginWorkload,
-  keyspaces: readonly Keyspace[],
-  isReplaced: boolean,
-): LoginScenario {
-  const keyspace = logins.keyspace || isReplaced ? keyspaces.find(({ name }) => name === authKeyspaceName) : undefined
-  const replication = (keyspace && getRingReplication(keyspace)) ?? createSimpleStrategy(logins.defaultRf)
-  const { level, isLevelAssumed, cacheMillis } = logins
-  const assuming = [
-    ...(keyspace ? [] : [describeDefaultAuthReplication(replication)]),
-    ...(isLevelAssumed
-      ? [`Logins read system_auth at ${level}, the default of Cassandra ${original.version.series}.`]
-      : []),
-  ]
-  return { level, replication, isAssumed: !keyspace, cacheMillis, assuming }
 }

@@ -26,7 +26,8 @@ import { hasUnknownUser } from '../requests/role-levels.ts'
 import { type RequestSelection, selectKeyspaceRequests } from '../requests/select-requests.ts'
 import type { ExpectedRequest } from '../requests/workload-requests.ts'
 import { createNodeFailure, getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
-import type { LoginScenario, Scenario } from '../scenario/scenario.ts'
+import type { LoginScenario } from '../scenario/login-scenario.ts'
+import type { Scenario } from '../scenario/scenario.ts'
 import {
   canOverturn,
   createMissingNodesDoubt,

@@ -77,7 +77,7 @@ export function getRestartPlan(
   const entered = enterMissingReplication(running, options)
   const isContradicted = entered !== undefined && contradictsOwnership(running, entered.substitute!)
   const cluster = entered && !isContradicted ? entered.cluster : running
-  const scenario = buildScenario(cluster, { allUp: options.allUp, knownNodesOnly: true })
+  const scenario = buildScenario(cluster, { allUp: options.allUp, promise: 'other' })
   const { protectedRequests: _, interruptedRequests: __, ...healthy } = getHealthyRestartPlan(cluster, ignoredKeyspaces)
   const plan = { ...healthy, isReplicationEntered: cluster !== running }
   const down = scenario.snapshot?.down ?? []
@@ -128,7 +128,7 @@ function enterMissingReplication(cluster: Cluster, { replication, keyspaces }: S
   const open = stated.length === 0 ? keyspaces : unknown.filter(name => keyspaces?.includes(name) ?? true)
   const scenario = buildScenario(cluster, {
     replication,
-    knownNodesOnly: true,
+    promise: 'other',
     keyspaces: open?.filter(name => name !== authKeyspaceName),
   })
   return scenario.substitute && scenario

@@ -1,6 +1,6 @@
 /** Reads the policies and failover options that source code gives to a driver. */
 
-import { type Code, joinTokens, type TokenRange } from './call-arguments.ts'
+import { type Code, getText, joinTokens, type TokenRange } from './call-arguments.ts'
 import { resolveValue } from './constants.ts'
 import type { Driver } from './driver-table.ts'
 
@@ -29,4 +29,11 @@ export function isProgrammaticLoader(code: Code, range: TokenRange): boolean {
   const value = resolveValue(code, range)
   const builder = resolveValue(code, { first: value.first, end: value.first + 1 })
   return [value, builder].some(part => joinTokens(code, part).includes('programmaticBuilder()'))
+}
+
+/** Checks that a file sends no request but the statements that it was seen to give a level. */
+export function sendsOnly(code: Code, statementCount: number): boolean {
+  const isCall = (index: number): boolean => getText(code, index + 1) === '(' || getText(code, index - 1) === ':'
+  const calls = code.tokens.filter(({ text }, index) => text.startsWith('execute') && isCall(index))
+  return calls.length <= statementCount && !/\.(?:mapper|mapping|springframework)\./.test(code.source)
 }

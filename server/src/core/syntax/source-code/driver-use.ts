@@ -21,7 +21,7 @@ import { type ResolvedValue, readLineBefore, resolveValue } from './constants.ts
 import { describeStatement } from './describe-statement.ts'
 import { type DiscardedSetter, listDiscardedSetters } from './discarded-setters.ts'
 import type { DriverCall } from './driver-calls.ts'
-import { findRetryPolicyName, isProgrammaticLoader, wrapsPolicy } from './driver-policies.ts'
+import { findRetryPolicyName, isProgrammaticLoader, sendsOnly, wrapsPolicy } from './driver-policies.ts'
 import {
   type Driver,
   type DriverPolicy,
@@ -94,6 +94,8 @@ export interface DriverUse {
   readonly namedFiles?: readonly NamedFile[]
   /** Where the file extends one of the driver's `baseClasses`. */
   readonly baseClass?: Span | undefined
+  /** Each request that the file sends has a level of its own. */
+  readonly setsEveryLevel?: boolean
   /** The setters that have no effect, each with the variable of its statement. */
   readonly discardedSetters?: readonly Located<string>[]
   /** Undefined if the file chooses none. */
@@ -139,7 +141,14 @@ export const findDriverUse: (file: SourceFile) => DriverUse | undefined = memoiz
 
 type CodeContents = Pick<
   DriverUse,
-  'values' | 'statements' | 'schemaStatements' | 'namedFiles' | 'policy' | 'baseClass' | 'discardedSetters'
+  | 'values'
+  | 'statements'
+  | 'schemaStatements'
+  | 'namedFiles'
+  | 'policy'
+  | 'baseClass'
+  | 'discardedSetters'
+  | 'setsEveryLevel'
 >
 
 const nothingRead: CodeContents = { values: [], statements: [], policy: undefined }
@@ -214,8 +223,12 @@ function readCode(code: CodeFile, driver: Driver | undefined, importsDriver: boo
     ({ text }, index) => baseClasses.includes(text) && /(?:extends|:)$/.test(readLineBefore(code, index)),
   )
   const setters = driver.hasImmutableStatements ? listDiscardedSetters(code) : []
+  const requests = readRequests(code, all, importsDriver, setters)
+  const hasLevel = ({ levels, span }: CodeStatement): boolean =>
+    levels.some(({ start }) => !isConditional(code.source, start, span.start))
   return {
-    ...readRequests(code, all, importsDriver, setters),
+    ...requests,
+    setsEveryLevel: driver.family === 'java' && sendsOnly(code, requests.statements.filter(hasLevel).length),
     discardedSetters: setters.flatMap(({ first, statement }) =>
       statement === undefined ? [] : located(statement, toSpan(code, { first, end: first + 1 })),
     ),
