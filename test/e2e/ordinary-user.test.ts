@@ -39,5 +39,5 @@ test(`npm ci, npm start and npm test work on Node.js ${version}`, { timeout: 2_4
     runSuccessfully(clone, script, { env, ...(isRoot && { uid: nobody, gid: nobody }) })
   expect(runAsUser('node --version')).toContain(`v${version}.`)
   expect(runAsUser('npm ci && npm start')).toContain('With node db1 down')
-  expect(runAsUser('npm test')).toMatch(/Tests +\d+ passed/)
+  expect(runAsUser('npm test -- --reporter=dot')).toMatch(/Tests +\d+ passed/)
 })

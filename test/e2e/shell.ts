@@ -24,7 +24,7 @@ export function run(cwd: string, script: string, options: SpawnSyncOptions = {})
 
 export function runSuccessfully(cwd: string, script: string, options?: SpawnSyncOptions): string {
   const { status, output } = run(cwd, script, options)
-  expect(status, String(output).slice(-8000)).toBe(0)
+  expect(status, output).toBe(0)
   return output
 }
 
