@@ -35,6 +35,7 @@ const commands = [
   ['nodes'],
   ['simulate', '--lose', 'node:db1'],
   ['simulate', '--lose', 'node:db1', '--format', 'json'],
+  ['simulate', '--lose', 'node:db1', '--fail-on-outage'],
   ['simulate', '--lose', 'dc:none'],
   ['resilience'],
   ['resilience', '--format', 'json'],

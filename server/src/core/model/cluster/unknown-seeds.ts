@@ -4,6 +4,7 @@ import { memoize } from '../../cache/memoize.ts'
 import { sumBy, unique } from '../../collections/lists.ts'
 import { formatIpAddress, getAddressWidth, isLoopback } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
+import { redactMessage } from '../../source/redact-secrets.ts'
 import type { Span } from '../../source/span.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
 import { listMapFactors } from '../keyspace/map-replicas.ts'
@@ -43,13 +44,13 @@ function findUnknownSeeds(cluster: Cluster): SeedsByAddress {
   return unknownSeeds
 }
 
-/** Lists the addresses and names in the seed lists that belong to no known node. */
+/** Lists the addresses and names in the seed lists that belong to no known node, as messages may quote them. */
 export const listSeedsWithoutFiles = memoize((cluster: Cluster): readonly string[] =>
   unique(
     [...getResolvedSeedMap(cluster).editableLists.values()].flatMap(seeds =>
       seeds.flatMap(({ entry, target }) => (target === 'stranger' || target === 'name' ? entry.value.host : [])),
     ),
-  ),
+  ).map(seed => redactMessage(seed)),
 )
 
 interface UnknownSeeds {

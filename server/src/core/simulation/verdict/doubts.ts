@@ -20,7 +20,6 @@ import { findKeyspaceListProblem, type KeyspaceListProblem } from '../../model/o
 import { findUnansweredView, isUnreachableJoiner } from '../../model/observed/state-doubts.ts'
 import { knownValue } from '../../source/fact.ts'
 import { type Aspect, listGapsAffecting, type NotAnalyzed } from '../../source/not-analyzed.ts'
-import { redactMessage } from '../../source/redact-secrets.ts'
 import { addDownNodes } from '../assessment/down-node-impact.ts'
 import type { SimulatedFailure } from '../assessment/simulated-failure.ts'
 import { listRequestChanges } from '../assessment/simulated-failure.ts'
@@ -141,7 +140,7 @@ function listDatacenterDoubts(cluster: Cluster, { coversKeyspace }: ExpectedRequ
 }
 
 export function createMissingNodesDoubt(cluster: Cluster): Doubt {
-  const seeds = listSeedsWithoutFiles(cluster).map(seed => redactMessage(seed))
+  const seeds = listSeedsWithoutFiles(cluster)
   const knownCount = cluster.nodes.filter(({ isAssumed }) => !isAssumed).length
   const areMistaken = seeds.length > 0 && seeds.length === listMistakenSeeds(cluster).size
   return { reason: 'missing-nodes', knownCount, seeds, areMistaken }
