@@ -18,7 +18,7 @@ import {
   type RequestAssessment,
   type Verdict,
 } from '../assessment/assess-request.ts'
-import { dependsOnRealNodes, toUnknownOutcome } from '../assessment/assumed-nodes.ts'
+import { dependsOnRealNodes, mayHaveCoordinators, toUnknownOutcome } from '../assessment/assumed-nodes.ts'
 import type { SimulatedFailure } from '../assessment/simulated-failure.ts'
 import { findOutcome } from '../assessment/simulated-failure.ts'
 import { type ExpectedRequests, listExpectedRequests, listLoginRequests } from '../requests/expected-requests.ts'
@@ -113,19 +113,25 @@ export function assessFailure(subject: AssessedCluster, failure: Failure, onlyCe
   const { scenario, expected } = subject
   const simulated = { basis: scenario, failure, onlyCertain }
   const { requests, settled } = assessEachReplication(subject, simulated)
+  const { topology } = getClusterAnalysisInput(scenario.cluster)
+  // If the lost node was really the last one in east, its clients fail over, and nobody logs in there.
+  const mayHaveLeft = ({ client }: RequestResult): boolean =>
+    scenario.cluster.hasAssumedNodes === true &&
+    mayHaveCoordinators(topology, failure, client) &&
+    requests.some(request => request.client === client && request.failover.length > 0)
   const assessLogins = (logins: LoginScenario): readonly RequestResult[] => {
     const moved = requests.filter(({ client, outcome }) => outcome.clientDatacenter !== client)
     const targets = moved.map(({ outcome }) => outcome.clientDatacenter)
     return assessRequests(subject, simulated, listLoginRequests(scenario.cluster, logins, subject.selection, targets))
       .filter(({ hasNoCoordinator, client }) => !hasNoCoordinator || !moved.some(other => other.client === client))
-      .map(login => (logins.isAssumed ? castDoubt(login) : login))
+      .map(login => (logins.isAssumed || mayHaveLeft(login) ? castDoubt(login) : login))
   }
   const results = [...requests, ...(scenario.logins ? assessLogins(scenario.logins) : [])].map(result =>
     markChronic(subject, simulated, result),
   )
   const possible = isAnythingDown(failure) ? scenario.possibleLogins : undefined
   const mayBlockLogins = possible !== undefined && (possible.isAssumed || judgeResults(assessLogins(possible)) !== 'ok')
-  const withoutZone = listNodesWithoutZone(getClusterAnalysisInput(scenario.cluster).topology, failure)
+  const withoutZone = listNodesWithoutZone(topology, failure)
   const failsForPendingReplicas = requests.some(({ result, outcome }) => result === 'fails' && outcome.changingNodes)
   const doubts: readonly Doubt[] = [
     ...subject.doubts
