@@ -30,8 +30,8 @@ const examples = allRules.map(({ id, invalid }): NamedWorkspace => ({ name: id, 
  * Only workspaces with a cluster qualify. A schema or WireGuard file without one is correctly assigned to the
  * neighboring cluster.
  */
-const workspacesWithCluster = share([...samples, ...repositories, ...examples]).filter(
-  ({ files }) => buildSnapshot(toFixture(files)).clusters.length > 0,
+const workspacesWithCluster = share([...samples, ...repositories, ...examples]).filter(({ files }) =>
+  buildSnapshot(toFixture(files)).clusters.some(({ nodes }) => nodes.length > 0),
 )
 
 function toFixture(files: readonly SourceFile[]): Fixture {
