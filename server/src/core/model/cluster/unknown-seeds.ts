@@ -108,8 +108,10 @@ function isTypo(cluster: Cluster, address: string, node: Node): boolean {
 }
 
 /** Checks that a map needs no further node. A datacenter that it misspells may be any that it does not name. */
-function fitsNodes(keyspace: Keyspace, { nodes, datacenters }: Cluster): boolean {
+function fitsNodes(keyspace: Keyspace, { nodes, datacenters, nodesWithoutDatacenter }: Cluster): boolean {
   const factors = listMapFactors(keyspace)
+  // Nine nodes without rack files do not show that each of two datacenters has three.
+  if (factors.length > 1 && nodesWithoutDatacenter.length > 0) return false
   const countNodes = (name: string): number => datacenters.find(other => other.name === name)?.nodes.length ?? 0
   const spare = nodes.length - sumBy(factors, ([name]) => countNodes(name))
   const unplaced = sumBy(factors, ([name, rf = 0]) => (name !== unnamedDatacenter && countNodes(name) === 0 ? rf : 0))
