@@ -134,7 +134,8 @@ export async function compareMesh({ root, scratch, run }) {
       for (const words of [
         ['link', 'set', 'lo', 'up'],
         ['addr', 'add', `192.168.77.${host}/24`, 'dev', 'eth0'],
-        ['link', 'set', 'eth0', 'mtu', String(underlay), 'up'],
+        // Only the path is narrow, which wg-quick cannot see.
+        ['link', 'set', 'eth0', 'mtu', '1500', 'up'],
       ])
         run('ip', ['-n', namespace(host), ...words])
       inside(host, 'sysctl', '-qw', 'net.ipv4.ip_forward=1')
