@@ -38,7 +38,7 @@ describe.each(Object.entries(neighbors))('next to %s', (_name, neighbor) => {
     (_id, { invalid }) => {
       const fixture = parseFixture(invalid)
       // A schema without its own cluster would be assigned to the neighbor.
-      const hasOwnCluster = buildSnapshot(fixture).clusters.length > 0
+      const hasOwnCluster = buildSnapshot(fixture).clusters.some(({ nodes }) => nodes.length > 0)
       const exampleFiles = hasOwnCluster ? fixture.files : fixture.files.filter(({ path }) => !path.endsWith('.cql'))
       const alone = listFindingsInFolder('example', { ...fixture, files: moveIntoFolder('example', exampleFiles) })
       for (const folder of ['a', 'z']) {
