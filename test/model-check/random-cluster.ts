@@ -41,7 +41,8 @@ export function generateClusterSpec(seed: number): ClusterSpec {
     keyspaces: [1, 2].map(index =>
       generateKeyspace(random, { name: `ks${index}`, datacenters, hasTransient, isBefore40: version === '3.11' }),
     ),
-    interfaces: generateMesh(random, nodes),
+    // A lone node on a tunnel stands for a larger cluster, and the reference model needs all nodes.
+    interfaces: nodes.length > 1 ? generateMesh(random, nodes) : [],
     workloads: [],
     assertions: [],
   }
