@@ -77,21 +77,26 @@ export function computeEditDistance(a: string, b: string, limit = Math.max(a.len
   if (Math.abs(a.length - b.length) >= limit) return limit
   let rowBeforeLast: number[] = []
   let lastRow: number[] = []
+  let row: number[] = []
   for (let j = 0; j <= Math.min(b.length, limit); j++) lastRow.push(j)
   for (let i = 1; i <= a.length; i++) {
-    const row = [i]
+    // A cell further than `limit` from the diagonal is above the limit, so long texts take linear time.
+    const first = Math.max(1, i - limit)
+    row[first - 1] = i
     let rowMin = i
-    for (let j = 1; j <= Math.min(b.length, i + limit); j++) {
+    for (let j = first; j <= Math.min(b.length, i + limit); j++) {
       const mismatch = a[i - 1] === b[j - 1] ? 0 : 1
       let cost = Math.min((lastRow[j] ?? limit) + 1, row[j - 1]! + 1, lastRow[j - 1]! + mismatch)
       if (i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1])
         cost = Math.min(cost, rowBeforeLast[j - 2]! + 1)
-      row.push(cost)
+      row[j] = cost
       rowMin = Math.min(rowMin, cost)
     }
     if (rowMin >= limit) return limit
+    const spare = rowBeforeLast
     rowBeforeLast = lastRow
     lastRow = row
+    row = spare
   }
   return Math.min(lastRow[b.length]!, limit)
 }
