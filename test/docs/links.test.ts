@@ -46,7 +46,7 @@ test.each(pages)('%s has no dead links', page => {
 })
 
 test('detects a missing file or anchor, and ignores code', () => {
-  const text = '[a](cli.md#baselines) [b](cli.md#nothing) [c](nothing.md) [d](#nothing) `[e](nothing.md)`'
+  const text = '[a](cli.md#coverage) [b](cli.md#nothing) [c](nothing.md) [d](#nothing) `[e](nothing.md)`'
   expect(listDeadLinks('docs/ci.md', text)).toEqual(['cli.md#nothing', 'nothing.md', '#nothing'])
 })
 

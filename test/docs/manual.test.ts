@@ -18,7 +18,7 @@ function listCodeBlocks(page: string, language: string): string[] {
 /** These findings are about the sample: any failover can read stale data, and a suppression has nothing to hide. */
 const expectedRules = new Set(['consistency/stale-after-failover', 'suppressions/needless'])
 
-describe.each(['docs/configuration.md', 'docs/inputs.md', 'client/README.md'])('foretell.yaml in %s', page => {
+describe.each(['docs/configuration.md', 'docs/nodes.md', 'client/README.md'])('foretell.yaml in %s', page => {
   const examples = listCodeBlocks(page, 'yaml').filter(block => block.startsWith('# foretell.yaml\n'))
 
   test('has examples', () => expect(examples).not.toEqual([]))
@@ -33,7 +33,7 @@ describe.each(['docs/configuration.md', 'docs/inputs.md', 'client/README.md'])('
   })
 })
 
-describe('docs/cli.md', () => {
+describe('the reference of the command line', () => {
   const page = readSource('docs/cli.md')
 
   test('names every command', () => {
@@ -42,7 +42,8 @@ describe('docs/cli.md', () => {
 
   test('names no option that Foretell lacks, except one of git', () => {
     const options = new Set(Object.values(commandTable).flatMap(({ options }) => Object.keys(options)))
-    const named = [...page.matchAll(/[ `]--([a-z][a-z-]+)/g)].map(([, name]) => name!)
+    const text = ['cli', 'findings', 'errors', 'json'].map(name => readSource(`docs/${name}.md`)).join('')
+    const named = [...text.matchAll(/[ `]--([a-z][a-z-]+)/g)].map(([, name]) => name!)
     expect(named.filter(name => name !== 'help' && !options.has(name))).toEqual(['unidiff-zero'])
   })
 
@@ -50,7 +51,8 @@ describe('docs/cli.md', () => {
     'lists the JSON fields of %s',
     async command => {
       const argv = command.split(' ')
-      const section = page.split(/^### /m).find(text => text.startsWith(`${argv[0]} JSON`))!
+      const sections = readSource('docs/json.md').split(/^## /m)
+      const section = sections.find(text => text.startsWith(`${argv[0]} JSON`))!
       const documented = new Set(section.match(/\w+/g))
       const { coverage: _, ...report } = JSON.parse(
         (await runCommand([...argv, '--format', 'json'], sampleFiles)).output,

@@ -20,7 +20,7 @@ foretell diff --base main...           # compare it with the commit at which you
 
 Foretell assumes that the cluster runs the base revision. It compares effective values, so comments, key order, units,
 line ends and moved files are not changes.
-It groups the changes by [how they take effect](cli.md#diff-json), with the most severe
+It groups the changes by [how they take effect](json.md#diff-json), with the most severe
 first, and the [\`change\` rules](rules/change.md) describe each risky edit. The output ends with the new findings, the
 procedure steps that the edit performs or skips, the changes in failure tolerance, and the data to stream. Under an
 operator, every setting takes a restart.

@@ -1,4 +1,4 @@
-/** The verdict on a failure in the reference model, written from the rules in docs/simulation.md. */
+/** The verdict on a failure in the reference model, written from the rules in docs/requests.md. */
 import { type ClusterSpec, type KeyspaceSpec, type Level, listDatacenters } from './cluster-spec.ts'
 import { computeOutcome, type FailedUnit, type ReferenceModel, resolveFailure } from './model-failure.ts'
 

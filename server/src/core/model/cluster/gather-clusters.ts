@@ -1,6 +1,6 @@
 /**
  * Groups nodes into clusters, from the strongest evidence to the weakest: foretell.yaml, a shared file, a shared
- * deployment, seed lists, and finally the cluster name. docs/inputs.md describes the rules.
+ * deployment, seed lists, and finally the cluster name. docs/nodes.md describes the rules.
  */
 
 import { addToGroup } from '../../collections/group-by.ts'

@@ -1,6 +1,6 @@
 /**
  * Decides which replication maps of a keyspace may be in effect. Only numbers put scripts in order, so either of
- * `add_ohio.cql` and `expand_to_lyon.cql` may have run last. docs/inputs.md has the rules.
+ * `add_ohio.cql` and `expand_to_lyon.cql` may have run last. docs/schemas.md has the rules.
  */
 
 import { groupBy } from '../../collections/group-by.ts'

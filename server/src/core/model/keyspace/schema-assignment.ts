@@ -1,4 +1,4 @@
-/** Assigns schemas to clusters, and records why a schema that was found applies to none. See docs/inputs.md. */
+/** Assigns schemas to clusters, and records why a schema that was found applies to none. See docs/schemas.md. */
 
 import { unique } from '../../collections/lists.ts'
 import { formatList } from '../../format/text-format.ts'

@@ -1,4 +1,4 @@
-/** Weighs the evidence for the clusters of a script. docs/inputs.md gives the order. */
+/** Weighs the evidence for the clusters of a script. docs/schemas.md gives the order. */
 
 import { lazy, memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'

@@ -23,7 +23,7 @@ export default defineRule({
   versions: 'all',
   title: 'requests that fail with all nodes up',
   description: joinSentences(
-    'Reports a keyspace whose [expected requests](../simulation.md#expected-requests) lack replicas although every node is up.',
+    'Reports a keyspace whose [expected requests](../requests.md#expected-requests) lack replicas although every node is up.',
     'It is hidden if another finding names the cause.',
   ),
   rationale: joinSentences(

@@ -1,5 +1,5 @@
 /**
- * The requests that must keep working in a cluster. Every verdict is about this list, and docs/simulation.md states its
+ * The requests that must keep working in a cluster. Every verdict is about this list, and docs/requests.md states its
  * rules.
  */
 
