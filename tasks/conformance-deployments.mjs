@@ -1,6 +1,6 @@
 /**
  * `npm run conformance:deployments`: asks the programs that read declarations of clusters, as far as packages give them,
- * and compares. Each form has its questions in test/deployments/FORM/ask.ts; `-- ansible --count 100` asks one of them.
+ * and compares. Each form has its questions in test/conformance/deployments/FORM/ask.ts; `-- ansible --count 100` asks one of them.
  */
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
@@ -31,10 +31,10 @@ const programs = {
   },
 }
 
-/** Builds test/deployments/NAME/main.go, unless that was done for the same source and modules. */
+/** Builds test/conformance/deployments/NAME/main.go, unless that was done for the same source and modules. */
 function buildGoProgram(name, modules) {
   const folder = join(cache, `${name}-go`)
-  const source = readFileSync(join(root, 'test/deployments', name, 'main.go'), 'utf8')
+  const source = readFileSync(join(root, 'test/conformance/deployments', name, 'main.go'), 'utf8')
   const hash = createHash('sha256').update(source).update(modules.join()).digest('hex').slice(0, 12)
   const program = join(folder, `ask-${name}-${hash}`)
   if (!existsSync(program)) {
@@ -53,14 +53,15 @@ function run(command, given) {
 }
 
 mkdirSync(cache, { recursive: true })
-const forms = readdirSync(join(root, 'test/deployments')).filter(
-  name => (form === undefined || name === form) && existsSync(join(root, 'test/deployments', name, 'ask.ts')),
+const forms = readdirSync(join(root, 'test/conformance/deployments')).filter(
+  name =>
+    (form === undefined || name === form) && existsSync(join(root, 'test/conformance/deployments', name, 'ask.ts')),
 )
 if (forms.length === 0) throw new Error(`There is no conformance runner for ${form}.`)
 for (const name of forms) {
   const outfile = join(cache, `${name}.mjs`)
   await build({
-    entryPoints: [join(root, 'test/deployments', name, 'ask.ts')],
+    entryPoints: [join(root, 'test/conformance/deployments', name, 'ask.ts')],
     bundle: true,
     platform: 'node',
     format: 'esm',

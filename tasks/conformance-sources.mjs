@@ -54,7 +54,7 @@ const { getSettingActivation } = await loadSources('server/src/core/catalog/sett
 const { findSettingNameInSeries } = await loadSources('server/src/core/catalog/settings-catalog.ts')
 const wrongWays = []
 const { allRules } = await loadSources('server/src/core/rules/all-rules.ts')
-const { proseEvidence } = await loadSources('test/generators/prose-claims.ts')
+const { proseEvidence } = await loadSources('tasks/generators/prose-claims.ts')
 const { formulaSources } = await loadSources('server/src/core/simulation/estimates/cluster-estimate.ts')
 const cited = [
   ...new Set([

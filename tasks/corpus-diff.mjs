@@ -2,7 +2,7 @@
  * `npm run corpus:diff [REF] [-- --corpus FOLDER]`: shows which findings a change adds or removes.
  *
  * Builds the command line of REF (default: HEAD) and of the working tree into .cache/, checks the same files with both,
- * and prints the difference by rule with one example each. The files come from test/fixtures, from the corpus that
+ * and prints the difference by rule with one example each. The files come from test/support/fixtures, from the corpus that
  * FORETELL_CORPUS names, and from each `--corpus` folder. Each subfolder of such a folder is checked as one workspace,
  * and each file directly in it is checked alone. Writes only to .cache/.
  */
@@ -114,7 +114,7 @@ const subfoldersOf = folder =>
 const corpus = process.env.FORETELL_CORPUS
 if (!corpus) console.log('FORETELL_CORPUS is not set, so the corpus of real files is skipped.')
 const corpora = [
-  ...subfoldersOf(join(root, 'test/fixtures')),
+  ...subfoldersOf(join(root, 'test/support/fixtures')),
   ...(corpus ? subfoldersOf(resolve(corpus)) : []),
   ...values.corpus.map(folder => resolve(folder)),
 ]

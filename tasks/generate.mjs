@@ -17,8 +17,8 @@ function write(files) {
 }
 
 // The list of releases first: what comes after is made with it.
-write((await loadSources('test/generators/generated-versions.ts')).generateVersionFiles())
-const { generatedFolders, generateFiles } = await loadSources('test/generators/generated-files.ts')
+write((await loadSources('tasks/generators/generated-versions.ts')).generateVersionFiles())
+const { generatedFolders, generateFiles } = await loadSources('tasks/generators/generated-files.ts')
 const files = generateFiles()
 for (const folder of generatedFolders) rmSync(join(root, folder), { recursive: true, force: true })
 write(files)

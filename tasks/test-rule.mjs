@@ -1,5 +1,5 @@
 /**
- * `npm run test:rule -- seeds/too-few`: asks of a rule, or of a group of them (`seeds`), what test/sweeps/rules.test.ts asks
+ * `npm run test:rule -- seeds/too-few`: asks of a rule, or of a group of them (`seeds`), what test/properties/rules.test.ts asks
  * of all, with the same code and in a tenth of the time. `--all` asks all and says only what is wrong.
  */
 import { loadSources } from './load-sources.mjs'
@@ -9,7 +9,7 @@ if (words.length === 0) {
   console.error('npm run test:rule -- group/pattern …, or --all')
   process.exit(2)
 }
-const { allRules, listOverlappingRules, ruleChecks, selectRules } = await loadSources('test/sweeps/rule-checks.ts')
+const { allRules, listOverlappingRules, ruleChecks, selectRules } = await loadSources('test/properties/rule-checks.ts')
 const everyRule = words.includes('--all')
 const { rules, unknown } = everyRule ? { rules: allRules, unknown: [] } : selectRules(words)
 for (const problem of unknown) console.error(problem)

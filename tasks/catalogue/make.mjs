@@ -32,7 +32,7 @@ for (const { line, version } of releases) {
 const { corpus } = await loadSources('test/support/read-corpus.ts')
 if (corpus) {
   const { defaultConfigsPath, generateDefaultConfigsJson } = await loadSources(
-    'test/generators/generated-default-configs.ts',
+    'tasks/generators/generated-default-configs.ts',
   )
   update(join(root, defaultConfigsPath), generateDefaultConfigsJson(corpus), 'default files', 'corpus')
 } else console.log('default files: skipped, because FORETELL_CORPUS is not set')

@@ -3,7 +3,7 @@
  * against parsing its YAML.
  */
 import { resolve } from 'node:path'
-import { createProject } from '../deployments/ansible/playbook-project.ts'
+import { createProject } from '../conformance/deployments/ansible/playbook-project.ts'
 import { loadBenchTools, printRatio, writeBenchFolder } from './measure.ts'
 
 const { processorOf, processorOfCommand, rounds } = await loadBenchTools()

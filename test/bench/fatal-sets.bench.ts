@@ -9,8 +9,8 @@ import { planRestartBatches } from '../../server/src/core/analysis/cut-sets/rest
 import { resolveFailureUnits } from '../../server/src/core/analysis/network/reachability.ts'
 import { createTopology, type RingReplication } from '../../server/src/core/analysis/ring/cluster-topology.ts'
 import { buildTokenRing } from '../../server/src/core/analysis/ring/token-ring.ts'
-import { createFullMesh, simulateFailure } from '../analysis/constructors.ts'
 import { generateRingNodes } from '../conformance/placement/generated-rings.ts'
+import { createFullMesh, simulateFailure } from '../unit/analysis/constructors.ts'
 
 function measure<T>(label: string, work: () => T): T {
   const start = performance.now()

@@ -2,8 +2,8 @@
 import { execFileSync } from 'node:child_process'
 import { addRemedies } from '../../server/src/core/remedies/finding-remedies.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
-import { runCommand } from '../cli/run-command.ts'
 import { healthyCluster } from '../support/fixture.ts'
+import { runCommand } from '../unit/cli/run-command.ts'
 
 const pairCount = 9
 

@@ -10,8 +10,8 @@ test('names only files that exist, so that a renamed one does not return unnotic
 })
 
 test('leaves every module some of its tests', () => {
-  const getFolder = (name: string) => name.split('/')[0]
+  const getFolder = (name: string) => /^(?:(?:unit|scenarios|codebase)\/)?[^/]+(?=\/)/.exec(name)![0]
   const quickFolders = new Set(testNames.filter(name => !slowNames.includes(name)).map(getFolder))
   const slowFolders = new Set(slowNames.map(getFolder).filter(folder => !quickFolders.has(folder)))
-  expect([...slowFolders]).toEqual(['cases', 'fuzz', 'package'])
+  expect([...slowFolders]).toEqual(['codebase/package', 'fuzz', 'scenarios/cases', 'scenarios'])
 })

@@ -8,7 +8,7 @@ import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { listSchemaStatements } from '../conformance/cql/query-schema.ts'
 import { generateQueries } from '../conformance/cql/random-queries.ts'
 import type { SeededRandom } from '../model-check/seeded-random.ts'
-import { plantSecrets } from '../secrets/planted-secrets.ts'
+import { plantSecrets } from '../scenarios/secrets/planted-secrets.ts'
 import { healthyCluster } from '../support/fixture.ts'
 import { availableCollections, corpus, readFolder } from '../support/read-corpus.ts'
 
@@ -50,7 +50,7 @@ export function loadSeedInputs(): readonly FuzzInput[] {
       ...[...collection.readRepositories(), ...collection.readDefaultFolders()].map(({ files }) => limitFiles(files)),
       ...limitFiles(collection.read('wireguard')).map(file => [{ ...file, path: `${file.path}.conf` }]),
     ]),
-    ...['samples', 'test/cases', 'test/deployments'].flatMap(readWorkspaces).map(limitFiles),
+    ...['samples', 'test/scenarios/cases', 'test/unit/deployments'].flatMap(readWorkspaces).map(limitFiles),
     [...clusterFiles, { path: 'foretell.yaml', text: projectConfig }, { path: 'schema.cql', text: schema }],
     secretFiles,
     ...Array.from({ length: 30 }, (_, seed) => [

@@ -15,8 +15,8 @@ import { offsetToPosition } from '../../server/src/core/source/line-index.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import type { WorkspaceStatus } from '../../server/src/lsp/custom-requests.ts'
 import { getUnderlinedSpan } from '../../server/src/lsp/to-lsp.ts'
-import { type LspSession, startLspSession } from '../lsp/lsp-session.ts'
 import { createSeededRandom, type SeededRandom } from '../model-check/seeded-random.ts'
+import { type LspSession, startLspSession } from '../unit/lsp/lsp-session.ts'
 import { loadSeedInputs, mutateInput } from './inputs.ts'
 
 const { values } = parseArgs({

@@ -6,8 +6,8 @@
 import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { runCommand } from '../cli/run-command.ts'
-import { createClusterState } from '../plans/plan-fixtures.ts'
+import { runCommand } from '../unit/cli/run-command.ts'
+import { createClusterState } from '../unit/plans/plan-fixtures.ts'
 import { createNodeFiles, withNodes } from './cassandra-node.ts'
 import { executeCql } from './native-protocol.ts'
 import {

@@ -1,7 +1,7 @@
 /** Gives the errors that a real driver got to `foretell explain`, together with the output of `nodetool status`. */
 import { cpSync, rmSync } from 'node:fs'
-import { runCli } from '../cases/run-cli.ts'
-import { listCauses, unwrapAnswer } from '../diagnosis/explain.ts'
+import { runCli } from '../scenarios/cases/run-cli.ts'
+import { listCauses, unwrapAnswer } from '../scenarios/diagnosis/explain.ts'
 import { writeFiles } from './cassandra-node.ts'
 
 /** Returns the whole answer if its first cause does not match the true one. */

@@ -4,7 +4,7 @@ import type { ChildProcess } from 'node:child_process'
 import { join } from 'node:path'
 import { createTopology, type RingReplication } from '../../server/src/core/analysis/ring/cluster-topology.ts'
 import { createSplitMix64 } from '../../server/src/core/analysis/ring/sampled-rings.ts'
-import { computePartitionKeyToken } from '../analysis/constructors.ts'
+import { computePartitionKeyToken } from '../unit/analysis/constructors.ts'
 import {
   connectWhenReady,
   createNodeFiles,

@@ -5,8 +5,8 @@
 
 import { readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { runCommand } from '../cli/run-command.ts'
-import { createClusterState } from '../plans/plan-fixtures.ts'
+import { runCommand } from '../unit/cli/run-command.ts'
+import { createClusterState } from '../unit/plans/plan-fixtures.ts'
 import { createNodeFiles, stopNode, waitUntil, withNodes } from './cassandra-node.ts'
 import { countRows, executeCql } from './native-protocol.ts'
 import {

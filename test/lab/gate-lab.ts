@@ -9,7 +9,7 @@ import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { createSplitMix64 } from '../../server/src/core/analysis/ring/sampled-rings.ts'
-import { runCli } from '../cases/run-cli.ts'
+import { runCli } from '../scenarios/cases/run-cli.ts'
 import {
   connectWhenReady,
   createNodeFiles,

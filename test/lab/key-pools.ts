@@ -1,7 +1,8 @@
 /** The keys that the tunnel lab queries, grouped by their replicas. */
-import { computePartitionKeyToken } from '../analysis/constructors.ts'
+
 import type { KeyspaceSpec } from '../model-check/cluster-spec.ts'
 import { computeRanges, type Replica } from '../model-check/model-replicas.ts'
+import { computePartitionKeyToken } from '../unit/analysis/constructors.ts'
 import { tunnelCluster as cluster } from './tunnel-cluster.ts'
 
 /** The number of rows that are written before the first query. */

@@ -4,8 +4,8 @@
  */
 import { copyFileSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { runCli } from '../cases/run-cli.ts'
-import { unwrapAnswer } from '../diagnosis/explain.ts'
+import { runCli } from '../scenarios/cases/run-cli.ts'
+import { unwrapAnswer } from '../scenarios/diagnosis/explain.ts'
 import {
   connectWhenReady,
   createNodeFiles,

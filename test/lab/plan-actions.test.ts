@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import type { PlanStepAction } from '../../server/src/core/plans/procedure.ts'
 import { listUndoActions } from '../../server/src/core/plans/step-actions.ts'
-import { requirePlan } from '../plans/plan-fixtures.ts'
+import { requirePlan } from '../unit/plans/plan-fixtures.ts'
 import { parseAction } from './plan-actions.ts'
 import {
   createGrowingWorkspace,

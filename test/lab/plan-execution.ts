@@ -2,7 +2,7 @@
 
 import type { Plan, PlannedStep } from '../../server/src/core/plans/plan.ts'
 import { listUndoActions } from '../../server/src/core/plans/step-actions.ts'
-import { requirePlan } from '../plans/plan-fixtures.ts'
+import { requirePlan } from '../unit/plans/plan-fixtures.ts'
 import { parseAction } from './plan-actions.ts'
 import { assertClientsSucceed, deployFiles, type PlanCluster, waitForRing } from './plan-cluster.ts'
 import type { LabPlan } from './plan-workspaces.ts'

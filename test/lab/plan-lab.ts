@@ -5,7 +5,7 @@
  */
 
 import { buildChangeReport } from '../../server/src/core/change-review/change-report.ts'
-import { requestPlan } from '../plans/plan-fixtures.ts'
+import { requestPlan } from '../unit/plans/plan-fixtures.ts'
 import { waitUntil } from './cassandra-node.ts'
 import { countRows, type Login } from './native-protocol.ts'
 import { clientLogin } from './plan-actions.ts'

@@ -1,7 +1,7 @@
 /** The workspaces that the plan labs start from, and the plans that they carry out. */
 
 import type { PlanClusterState, PlanRequest } from '../../server/src/core/plans/procedure.ts'
-import { createClusterState } from '../plans/plan-fixtures.ts'
+import { createClusterState } from '../unit/plans/plan-fixtures.ts'
 import { createNodeFiles } from './cassandra-node.ts'
 
 /** The file with the initial schema, one statement per line. */

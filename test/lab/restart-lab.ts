@@ -6,7 +6,7 @@ import type { ChildProcess } from 'node:child_process'
 import { execFileSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { predictStartupErrors, type RecordedRestart, restarts, textsById } from '../changes/recorded-edits.ts'
+import { predictStartupErrors, type RecordedRestart, restarts, textsById } from '../unit/changes/recorded-edits.ts'
 import {
   hasExited,
   killNode,

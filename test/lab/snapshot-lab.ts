@@ -5,7 +5,7 @@
 
 import { listAllowedLevels } from '../../server/src/core/analysis/requests/consistency-level.ts'
 import type { ComparedOutcome } from '../../server/src/core/reports/failure-report.ts'
-import { runCli } from '../cases/run-cli.ts'
+import { runCli } from '../scenarios/cases/run-cli.ts'
 import { waitUntil, writeFiles } from './cassandra-node.ts'
 import { type FailureCluster, keyspaces, nodes, rangeKeys, topology } from './failure-cluster.ts'
 import type { Connection, WireLevel } from './native-protocol.ts'

@@ -4,15 +4,15 @@ import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { getDefaultYamlFiles } from '../../server/src/core/catalog/default-config-files.ts'
 import { allVersionSeries } from '../../server/src/core/catalog/versions/version-series.ts'
-import { defaultConfigsPath, generateDefaultConfigsJson } from '../generators/generated-default-configs.ts'
-import { isQuotationFound, isQuotedFromDefaultFile, proseEvidence } from '../generators/prose-claims.ts'
+import { defaultConfigsPath, generateDefaultConfigsJson } from '../../tasks/generators/generated-default-configs.ts'
+import { isQuotationFound, isQuotedFromDefaultFile, proseEvidence } from '../../tasks/generators/prose-claims.ts'
 import { describeCorpus } from './corpus-suites.ts'
 import { generateDefaultFolders, generateDefaultYaml } from './default-files.ts'
 import { corpus } from './read-corpus.ts'
 
 // The default reporter counts skipped tests but does not say why they were skipped.
 if (!corpus)
-  console.warn('FORETELL_CORPUS is not set, so tests on real files are skipped. See test/fixtures/README.md.')
+  console.warn('FORETELL_CORPUS is not set, so tests on real files are skipped. See test/support/fixtures/README.md.')
 
 const measure = (text: string) => ({ lines: text.split('\n').length - 1, characters: text.length })
 

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, test } from 'vitest'
 import { downloadCorpus, parseCorpusSources } from '../../tasks/download-corpus.ts'
-import { createTempFolder } from '../entry/temp-folder.ts'
+import { createTempFolder } from '../unit/entry/temp-folder.ts'
 
 const oldText = Buffer.from('# Gr\xfc\xdfe\r\nnum_tokens: 256\r\n', 'latin1')
 

@@ -1,5 +1,5 @@
 /** A repository with three clusters, of which the largest has a service that needs both of its sites. */
-import { createCluster, createKeyspace, type Files } from '../simulation/simulation-fixtures.ts'
+import { createCluster, createKeyspace, type Files } from '../unit/simulation/simulation-fixtures.ts'
 
 function writeCluster(name: string, octet: number, topology: Record<string, string>, schema: string): Files {
   const { 'foretell.yaml': _, ...nodes } = createCluster(topology)

@@ -1,9 +1,9 @@
 /**
  * Reads configuration files for tests from two collections with the same layout.
  *
- * The fixtures in test/fixtures are written for this project and are always available. The corpus holds files from
+ * The fixtures in test/support/fixtures are written for this project and are always available. The corpus holds files from
  * public repositories and is not part of this repository. `FORETELL_CORPUS` names its folder. See
- * test/fixtures/README.md.
+ * test/support/fixtures/README.md.
  */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, relative, resolve } from 'node:path'
@@ -26,7 +26,7 @@ export interface FileCollection {
 }
 
 /** Tests and benchmarks run from the root of the repository. */
-const fixturesRoot = resolve('test/fixtures')
+const fixturesRoot = resolve('test/support/fixtures')
 
 export const fixtures: FileCollection = {
   ...createReaders(fixturesRoot),

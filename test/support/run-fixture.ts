@@ -1,5 +1,5 @@
 /** Runs commands on the files of a fixture. */
-import { runCommand } from '../cli/run-command.ts'
+import { runCommand } from '../unit/cli/run-command.ts'
 import { parseFixture } from './fixture.ts'
 
 export interface PrintedFinding {

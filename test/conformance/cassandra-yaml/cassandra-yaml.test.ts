@@ -10,7 +10,7 @@ import { findSettingLoadErrors } from '../../../server/src/core/validation/cassa
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 import { describeCorpus } from '../../support/corpus-suites.ts'
 import { share } from '../../support/test-size.ts'
-import { validateStartup } from '../../validation/validators.ts'
+import { validateStartup } from '../../unit/validation/validators.ts'
 import {
   loadCommittedFiles,
   loadCorpusFiles,

@@ -19,7 +19,7 @@ import {
   type RequestResult,
 } from '../../../server/src/core/analysis/requests/request-result.ts'
 import type { VersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
-import { computePartitionKeyToken } from '../../analysis/constructors.ts'
+import { computePartitionKeyToken } from '../../unit/analysis/constructors.ts'
 import { readRecording, recordedCluster, ring, topology, toRingReplication } from './recorded-cluster.ts'
 
 function createCoordinatorView(

@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { runCommand } from '../../cli/run-command.ts'
+import { runCommand } from '../../unit/cli/run-command.ts'
 
 const root = join(import.meta.dirname, 'repository')
 const files = new Map(

@@ -10,7 +10,7 @@ import type {
   RequestOperation,
 } from '../../../server/src/core/analysis/requests/consistency-level.ts'
 import type { VersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
-import { simulateFailure } from '../../analysis/constructors.ts'
+import { simulateFailure } from '../../unit/analysis/constructors.ts'
 import { readRecording, recordedCluster, ring, topology, toRingReplication } from './recorded-cluster.ts'
 
 const keyspaces = Object.entries(recordedCluster.keyspaces).map(([name, { replication }]) => ({

@@ -16,7 +16,7 @@ import {
 } from '../../../server/src/core/validation/cql/replication-map.ts'
 import { validateKeyspaceStatement } from '../../../server/src/core/validation/cql/validate-keyspace.ts'
 import { validateTableStatement } from '../../../server/src/core/validation/cql/validate-table.ts'
-import { createDefaultCqlServerState, validateCqlText } from '../../validation/validators.ts'
+import { createDefaultCqlServerState, validateCqlText } from '../../unit/validation/validators.ts'
 import { acceptsSyntax, acceptsTableOptions } from './predictions.ts'
 
 const readRecording = (name: string) => JSON.parse(readFileSync(join(import.meta.dirname, name), 'utf8')) as unknown[]

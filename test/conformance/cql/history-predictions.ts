@@ -1,7 +1,7 @@
 /** Foretell's results for a generated history. `letters` has what a node said of each statement. */
 import type { VersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
 import { expandOccurrences, type Finding } from '../../../server/src/core/findings/finding.ts'
-import { findAll } from '../../rules/rule-results.ts'
+import { findAll } from '../../unit/rules/rule-results.ts'
 
 function findRejections(scripts: readonly string[], series: VersionSeries): readonly Finding[] {
   const files = scripts.map((text, i) => `#- migrations/V${i + 1}__step.cql\n${text}`)

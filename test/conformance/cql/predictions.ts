@@ -12,7 +12,7 @@ import {
   type QueryRejection,
 } from '../../../server/src/core/validation/cql/query/validate-query.ts'
 import { validateTableStatement } from '../../../server/src/core/validation/cql/validate-table.ts'
-import { validateCqlText } from '../../validation/validators.ts'
+import { validateCqlText } from '../../unit/validation/validators.ts'
 import { listSchemaStatements } from './query-schema.ts'
 
 /**

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { allVersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
 import { expandOccurrences } from '../../../server/src/core/findings/finding.ts'
-import { findAll } from '../../rules/rule-results.ts'
+import { findAll } from '../../unit/rules/rule-results.ts'
 import type { SchemaRecording } from './ask-nodes.ts'
 import schemas from './schemas.json' with { type: 'json' }
 

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest'
 import { buildChangeReport } from '../../../server/src/core/change-review/change-report.ts'
 import { isErrorOrWarning } from '../../../server/src/core/findings/finding.ts'
-import { createCluster, createKeyspace, runText } from '../../simulation/simulation-fixtures.ts'
 import { analyzeFiles } from '../../support/gateway-networks.ts'
+import { createCluster, createKeyspace, runText } from '../../unit/simulation/simulation-fixtures.ts'
 import recording from './answers.json' with { type: 'json' }
 import { type Files, keyspaceProjects, outageProjects, type Project, projects } from './folders.ts'
 

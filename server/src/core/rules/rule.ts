@@ -247,7 +247,7 @@ export interface Rule<S extends RuleScope> {
   readonly errorMessages?: readonly string[]
   /**
    * Public sources: Cassandra classes and members, documentation or measurements. At least one must be verifiable, and
-   * test/sweeps/rule-sources.ts checks every source that can be looked up.
+   * test/properties/rule-sources.ts checks every source that can be looked up.
    */
   readonly sources: readonly [string, ...string[]]
   /** A fixture (see CONTRIBUTING.md) with this rule's findings marked. It is a test and the documented example. */

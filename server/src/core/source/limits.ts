@@ -4,7 +4,7 @@
  * lacks.
  *
  * Every limit that can hide input, a finding or a change is here, and input beyond it gets a coverage entry. The tests
- * in test/limits have a case for each, and list the limits elsewhere with the reason why they hide nothing.
+ * in test/scenarios/limits have a case for each, and list the limits elsewhere with the reason why they hide nothing.
  */
 import type { Span } from './span.ts'
 

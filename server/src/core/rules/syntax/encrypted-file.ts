@@ -44,7 +44,7 @@ export default defineRule({
     ),
   ),
   sources: [
-    'Foretell: encrypted files and pointers of public repositories (test/cases)',
+    'Foretell: encrypted files and pointers of public repositories (test/scenarios/cases)',
     'Ansible documentation: Format of files encrypted with Ansible Vault',
     'Git LFS specification: The Pointer',
     'git-crypt, SOPS, age: descriptions of their file formats',

@@ -1,0 +1,18 @@
+/** Tests that the sample output in the README matches the samples' transcripts. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+
+const root = join(import.meta.dirname, '../../..')
+const readme = readFileSync(join(root, 'README.md'), 'utf8')
+
+test('sample output matches the current transcripts', () => {
+  const excerpts = [...readme.matchAll(/\]\((samples\/[^)]+)\).*\n\n```text\n([\s\S]*?)```/g)]
+  expect(excerpts).toHaveLength(3)
+  for (const [, path, block] of excerpts) expect(readFileSync(join(root, path!), 'utf8')).toContain(block)
+})
+
+test('Getting started installs with the commands that `npm run test:first-use` runs from the README', () => {
+  const [installation] = /^npm ci && .*/m.exec(readFileSync(join(root, 'docs/getting-started.md'), 'utf8'))!
+  for (const command of installation.split(' && ')) expect(readme).toContain(command)
+})

@@ -1,0 +1,150 @@
+/** Draws the what-if page in a DOM without a browser, and checks what it shows for the answers of the simulation. */
+import { runInContext } from 'node:vm'
+import { buildSync } from 'esbuild'
+import { type HTMLElement, Window } from 'happy-dom'
+import { expect, onTestFinished, test } from 'vitest'
+import type { MessageFromWhatIfPage, MessageToWhatIfPage } from '../../../client/panel/messages.ts'
+import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
+import { buildClusterMaps } from '../../../server/src/core/reports/cluster-map.ts'
+import { askWhatIf, type WhatIfQuestion } from '../../../server/src/core/reports/what-if/ask-what-if.ts'
+import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
+import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
+import { createNetwork, writeNetwork } from '../../support/gateway-networks.ts'
+import { estateFiles } from '../../support/lost-site.ts'
+import { readFolder } from '../../support/read-corpus.ts'
+
+const script = buildSync({ entryPoints: ['client/panel/what-if.ts'], bundle: true, write: false }).outputFiles[0]!.text
+
+/** Opens the page in place of VS Code. Each answer goes through JSON, as it does on its way to a webview. */
+function openPage(files: readonly SourceFile[], first: Partial<WhatIfQuestion> = {}) {
+  const workspace = createWorkspace({ today: '2026-01-31' })
+  workspace.apply({ set: files })
+  const snapshot = workspace.snapshot()
+  const clusters = buildClusterMaps(snapshot)
+  const window = new Window()
+  onTestFinished(() => window.happyDOM.close())
+  const sent: MessageFromWhatIfPage[] = []
+  const answer = (question: WhatIfQuestion, maps?: MessageToWhatIfPage['clusters']) => {
+    const { answer } = runToCompletion(askWhatIf(snapshot, question))
+    const message = { clusters: maps, now: { ...question, lose: answer!.lose, phase: 'ready', answer } }
+    window.dispatchEvent(new window.MessageEvent('message', { data: JSON.parse(JSON.stringify(message)) }))
+  }
+  const postMessage = (message: MessageFromWhatIfPage) => {
+    sent.push(message)
+    if (message.kind === 'ready') answer({ cluster: clusters[0]!.cluster, lose: [], ...first }, clusters)
+    if (message.kind === 'lose') answer(message)
+  }
+  window.document.body.innerHTML = '<main></main>'
+  runInContext(script, Object.assign(window, { acquireVsCodeApi: () => ({ postMessage, setState: () => {} }) }))
+  const findAll = (selector: string) => [...window.document.querySelectorAll(selector)] as HTMLElement[]
+  const read = (selector: string) => findAll(selector).map(({ textContent }) => textContent.replace(/\s+/g, ' ').trim())
+  const click = (text: string) =>
+    findAll('button')
+      .find(({ textContent }) => textContent === text)!
+      .click()
+  const selectCluster = (value: string) =>
+    Object.assign(findAll('select')[0]!, { value }).dispatchEvent(new window.Event('change'))
+  return { read, click, sent, selectCluster }
+}
+
+const lostQuorum = readFolder('samples/lost-quorum')
+
+test('for a schema alone, the page says once that the nodes are assumed, and tries a higher RF without a plan', () => {
+  const { read, click } = openPage(readFolder('samples/booking-service'), { lose: ['node:db4'] })
+  expect(read('main')[0]!.match(/5 nodes are assumed/g)).toHaveLength(1)
+  expect(read('.node.assumed')).toHaveLength(5)
+  expect(read('main')[0]).not.toMatch(/\d %\s*(?:unavailable|of the data)/)
+  expect(read('.sentence.fail')).toHaveLength(1)
+  click('Try it')
+  expect(read('.sentence.ok')).toHaveLength(1)
+  expect(read('button')).not.toContain('Open the plan')
+})
+
+test('with all nodes up, the page has the scorecard and no remedy', () => {
+  const { read } = openPage(lostQuorum)
+  const listConditions = (selector: string) => read(selector).map(text => text.split(',')[0])
+  expect(listConditions('.row:has(.fail)')).toEqual([
+    'If any node fails',
+    'If any rack fails',
+    'If any datacenter fails',
+  ])
+  expect(listConditions('.row:has(.ok)')).toEqual(['If any link fails'])
+  expect(read('.dots')).toEqual(['●●', '●●'])
+  expect(read('.node.lost')).toEqual([])
+  expect(read('.remedies')).toEqual([''])
+})
+
+test('a click takes a node down and shows which replicas are up, and another restores it', () => {
+  const { read, click } = openPage(lostQuorum)
+  click('db1')
+  expect(read('.count')).toEqual(['●○ 1 up, 2 needed for LOCAL_QUORUM', '●● 2 up, 2 needed for LOCAL_QUORUM'])
+  expect(read('.node.lost')).toEqual(['db1'])
+  expect(read('.node.replica')).toEqual(['db1', 'db2'])
+  expect(read('.headline')).toEqual([expect.stringMatching(/^FAIL With node db1 down/)])
+  click('db1')
+  expect(read('.node.lost')).toEqual([])
+})
+
+test('a failed datacenter takes its nodes down, but not the link', () => {
+  const { read, click } = openPage(lostQuorum)
+  click('west')
+  expect(read('.node.lost')).toEqual(['db4', 'db5', 'db6'])
+  expect(read('.link.cut')).toEqual([])
+})
+
+test('the bar leads from the failure to a trial, and from there to the plan', () => {
+  const { read, click, sent } = openPage(lostQuorum, { weakest: { keyspace: 'carts' } })
+  expect(read('.remedies > p')).toEqual([expect.stringMatching(/^Raise the RF of carts to 3.*Try it$/)])
+  click('Try it')
+  expect(read('.dots')).toEqual(['●●○', '●●●'])
+  expect(read('.headline')).toEqual([expect.stringMatching(/^OK /)])
+  expect(read('.remedies button')).toEqual(['Open the plan', 'Stop trying'])
+  click('Open the plan')
+  expect(sent.at(-1)).toEqual({ kind: 'plan' })
+})
+
+test('a failed gateway shows its link and its tunnel as down', () => {
+  const { read, click } = openPage(
+    [...writeNetwork(createNetwork({ shape: 'mesh', siteCount: 3 }))].map(([path, text]) => ({ path, text })),
+  )
+  expect(read('.scorecard .row').at(-1)).toMatch(/ link, gateway or tunnel fails, /)
+  expect(read('.link .lost')).toEqual([])
+  click('⇄ gw-west')
+  expect(read('.link.cut .lost')).toEqual([
+    'link east – west',
+    '1 of 1 tunnel down',
+    'link north – west',
+    '1 of 1 tunnel down',
+  ])
+  expect(read('.node.lost')).toEqual([])
+})
+
+test('a node that is down now is to be started before it is replaced', () => {
+  const { read } = openPage(readFolder('samples/running-cluster'))
+  expect(read('.node.dead')).toHaveLength(1)
+  expect(read('.down-now')).toEqual([
+    expect.stringMatching(/Start 10.1.0.12 again, unless .* 10 d .*Plan replacement$/),
+  ])
+})
+
+test('a lost site leads with what fails elsewhere, and its own clients are gray', () => {
+  const { read } = openPage(estateFiles, { cluster: 'core', lose: ['dc:fra'] })
+  expect(read('.headline')[0]).toMatch(/QUORUM reads and writes of keyspace shipments in ams fail/)
+  expect(read('.sentence p.quiet')).toEqual([expect.stringMatching(/^Clients in fra that do not fail over/)])
+  expect(read('.tab:has(.fail)')).toEqual([expect.stringMatching(/^shipments/)])
+  expect(read('.tab')[0]).toMatch(/^shipments/)
+  expect(read('.tab:has(.own-site)')).toEqual(['carts'])
+  expect(read('.statements li')).toEqual([expect.stringContaining('shipping/store.py')])
+  expect(read('.remedies p')[0]).toMatch(/LOCAL_QUORUM.*shipments/)
+})
+
+test('the failure stays when the cluster changes, also across a cluster that lacks it', () => {
+  const { read, click, selectCluster } = openPage(estateFiles, { cluster: 'core', lose: ['dc:fra'] })
+  selectCluster('archive')
+  expect(read('.node.lost')).toEqual([])
+  selectCluster('cache')
+  expect(read('.headline')[0]).toMatch(/With datacenter fra down/)
+  click('Reset failures')
+  selectCluster('core')
+  expect(read('.node.lost')).toEqual([])
+})

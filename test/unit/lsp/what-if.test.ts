@@ -1,0 +1,55 @@
+/** Tests the requests of the what-if panel: the cluster map, minimal cut sets, and advice by outage duration. */
+import { afterEach, expect, test } from 'vitest'
+import type {
+  ClusterMapsResponse,
+  SimulateResponse,
+  SmallestFailureResponse,
+} from '../../../server/src/lsp/custom-requests.ts'
+import { type LspSession, startLspSession } from './lsp-session.ts'
+import { createTwoDcFiles } from './two-datacenters.ts'
+
+let lsp: LspSession
+afterEach(() => lsp.end())
+
+test('the map lists racks in order, and has no links without tunnels', async () => {
+  lsp = await startLspSession(createTwoDcFiles())
+  const { clusters } = await lsp.request<ClusterMapsResponse>('foretell/clusterMaps', {})
+  expect(clusters).toHaveLength(1)
+  const [{ sites, links, keyspaces }] = clusters as [ClusterMapsResponse['clusters'][0]]
+  expect(
+    sites.map(({ name, racks }) => [name, ...racks.map(rack => rack.nodes.map(node => node.name).join())]),
+  ).toEqual([
+    ['dc1', 'db11', 'db12', 'db13'],
+    ['dc2', 'db21', 'db22', 'db23'],
+  ])
+  expect(links).toEqual([])
+  expect(keyspaces).toEqual(['shop'])
+})
+
+test('a smallest failing set breaks the request, and an unknown consistency level has none', async () => {
+  lsp = await startLspSession(createTwoDcFiles())
+  const requestCutSets = (level: string) =>
+    lsp.request<SmallestFailureResponse>('foretell/smallestLoss', {
+      cluster: 'prod',
+      keyspace: 'shop',
+      operation: 'read',
+      level,
+      clientDatacenter: 'dc1',
+    })
+  const { sets, says } = await requestCutSets('LOCAL_QUORUM')
+  expect(says).toMatch(/^It takes 2 nodes/)
+  const lose = sets[0]!.map(name => `node:${name}`)
+  const result = await lsp.request<SimulateResponse>('foretell/simulate', { lose, cluster: 'prod' })
+  expect(result.markdown).toMatch(/FAIL.*reads and writes of keyspace shop in dc1 fail, assuming LOCAL_QUORUM/)
+  expect((await requestCutSets('SIX')).sets).toEqual([])
+})
+
+test('advice depends on the duration of the outage', async () => {
+  lsp = await startLspSession(createTwoDcFiles())
+  const { advice } = await lsp.request<SimulateResponse>('foretell/simulate', { lose: ['node:db11'], cluster: 'prod' })
+  expect(advice!.map(({ after, says }) => [after, says[0]])).toEqual([
+    [0, expect.stringContaining('no repair is needed')],
+    [10800, expect.stringContaining('Run `nodetool repair --full` on db11')],
+    [864000, expect.stringContaining('db11')],
+  ])
+})

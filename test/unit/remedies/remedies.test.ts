@@ -1,0 +1,387 @@
+/** Remedies as the command line and the editor show them. */
+import { describe, expect, test } from 'vitest'
+import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
+import { getRemedyActions } from '../../../server/src/core/editor/remedy-actions.ts'
+import { askWhatIf, type WhatIfQuestion } from '../../../server/src/core/reports/what-if/ask-what-if.ts'
+import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
+import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
+import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
+import { parseFixture } from '../../support/fixture.ts'
+import { runCommand } from '../cli/run-command.ts'
+import { type ClusterSpec, findReported, threeRacks, writeCluster } from './cluster-spec.ts'
+
+const use = (level: string, ...clients: readonly string[]) => ({ read: level, write: level, clients })
+const rfTwo: ClusterSpec = { nodes: { east: threeRacks }, replication: { east: 2 }, workload: use('QUORUM', 'east') }
+const twoSites = { nodes: { east: threeRacks, west: threeRacks }, replication: { east: 3, west: 3 } }
+const twoRacks: ClusterSpec = {
+  nodes: { east: ['r1', 'r2', 'r1', 'r2'] },
+  replication: { east: 3 },
+  workload: use('LOCAL_QUORUM', 'east'),
+}
+const oneNode = 'failure/lost-with-one-node'
+
+const find = (spec: ClusterSpec, rule: string) => findReported(writeCluster(spec), rule)
+const listChanges = async (spec: ClusterSpec, rule: string) =>
+  (await find(spec, rule)).remedies!.map(({ change }) => change)
+const run = async (command: string, spec: ClusterSpec) =>
+  (await runCommand(command.split(' '), writeCluster(spec), { columns: 200 })).output.replace(/\s+/g, ' ')
+
+function load(files: Iterable<readonly [string, string]>): Snapshot {
+  const workspace = createWorkspace()
+  workspace.apply({ set: [...files].map(([path, text]) => ({ path, text })) })
+  return workspace.snapshot()
+}
+
+function listActions(files: Iterable<readonly [string, string]>, rule: string) {
+  const snapshot = load(files)
+  return getRemedyActions(
+    snapshot,
+    snapshot.findings.filter(finding => finding.rule === rule),
+  )
+}
+
+describe('the search', () => {
+  test('a higher RF comes first with its plan, and no level falls to one replica', async () => {
+    const { help, remedies } = await find(rfTwo, oneNode)
+    expect(help).toBe('Raise the RF of shop to 3 with `foretell plan change-factor --keyspace shop --dc east --to 3`')
+    expect(remedies).toEqual([
+      {
+        title: 'Raise the RF of shop to 3',
+        cost: 'The keyspace has 50 % more data per node in east, and needs a full repair.',
+        change: { replication: { east: 3 } },
+        plan: ['change-factor', '--keyspace', 'shop', '--dc', 'east', '--to', '3'],
+      },
+    ])
+  })
+
+  test('with one datacenter, no warning about its loss follows the higher RF', async () => {
+    const { remedies } = await find({ ...rfTwo, workload: use('QUORUM') }, oneNode)
+    expect(remedies![0]!.cost).not.toContain('warning')
+  })
+
+  test('`strong: true` rules out the local level', async () => {
+    const workload = { ...use('QUORUM', 'east', 'west'), strong: true }
+    const { detail, remedies } = await find(
+      { ...twoSites, workload, assertions: ['shop survives any 1 link'] },
+      'assertions',
+    )
+    expect(remedies!.filter(({ change }) => change.read)).toEqual([])
+    expect(detail).toContain('no RF gives QUORUM a majority')
+  })
+
+  test('`strong: true` allows a failover, whose help states the cost', async () => {
+    const workload = { ...use('LOCAL_QUORUM', 'east'), strong: true }
+    const spec = { ...twoSites, workload, assertions: ['shop survives any 1 datacenter'] }
+    const { help } = await find(spec, 'assertions/failed')
+    expect(help).toBe('Make the application fail over to west (reads may then be stale)')
+  })
+
+  test('a passing assertion rules out the RF that breaks it', async () => {
+    const spec: ClusterSpec = {
+      ...twoSites,
+      replication: { east: 3, west: 2 },
+      assertions: ['shop LOCAL_QUORUM from west survives any 1 node', 'shop QUORUM from east survives datacenter west'],
+    }
+    const { remedies } = await find(spec, 'assertions/failed')
+    expect(remedies!.map(({ change }) => change.replication)).toEqual([{ east: 5, west: 3 }])
+  })
+
+  test('QUORUM in two datacenters needs a local level and a failover, or else a third', async () => {
+    const spec = { ...twoSites, workload: use('QUORUM', 'east'), assertions: ['shop survives any 1 datacenter'] }
+    const { detail, remedies } = await find(spec, 'assertions/failed')
+    expect(detail).toContain('With two datacenters, no RF lets QUORUM survive the loss of either.')
+    expect(remedies!.map(({ change }) => change)).toEqual([
+      { read: 'LOCAL_QUORUM', write: 'LOCAL_QUORUM', failover: ['west'] },
+      {
+        replication: { east: 3, west: 3, dc3: 3 },
+        addNodes: threeRacks.map(rack => ({ datacenter: 'dc3', rack })),
+        failover: ['west'],
+      },
+    ])
+  })
+
+  test('QUORUM cannot survive a cut link on both sides, but a local level can', async () => {
+    const spec = { ...twoSites, workload: use('QUORUM', 'east', 'west'), assertions: ['shop survives any 1 link'] }
+    const { detail, remedies } = await find(spec, 'assertions/failed')
+    expect(detail).toContain('no RF gives QUORUM a majority on both sides of the link')
+    expect(remedies!.map(({ change }) => change)).toContainEqual({ read: 'LOCAL_QUORUM', write: 'LOCAL_QUORUM' })
+  })
+
+  test('two racks in one zone are outvoted by racks in new zones', async () => {
+    const files = writeCluster({ ...rfTwo, replication: { east: 3 } })
+    const zones = 'nodes: { east-1: { zone: a }, east-2: { zone: a }, east-3: { zone: b } }\n'
+    const { remedies } = await findReported(
+      files.set('foretell.yaml', files.get('foretell.yaml') + zones),
+      'failure/lost-with-one-zone',
+    )
+    expect(remedies![0]).toMatchObject({
+      change: { replication: { east: 5 } },
+      cost: expect.stringContaining('a new zone'),
+    })
+  })
+
+  test('a remedy for one of several keyspaces names the others', async () => {
+    const files = writeCluster({ ...rfTwo, workload: undefined, assertions: ['every keyspace survives any 1 node'] })
+    const schema = files.get('schema.cql')!
+    const { remedies } = await findReported(
+      files.set('schema.cql', schema + schema.replace('shop', 'carts')),
+      'assertions',
+    )
+    expect(remedies![0]!.cost).toContain('The assertion also fails for keyspace carts.')
+  })
+
+  test('a new rack is as large as the others', async () => {
+    const [first] = await listChanges(twoRacks, 'failure/lost-with-one-rack')
+    expect(first).toEqual({ addNodes: [1, 2].map(() => ({ datacenter: 'east', rack: 'r3' })) })
+  })
+
+  test('ALL with RF 2 gets RF 3 and QUORUM rather than ONE', async () => {
+    const spec = { ...rfTwo, workload: use('ALL', 'east') }
+    expect(await listChanges(spec, oneNode)).toEqual([{ replication: { east: 3 }, read: 'QUORUM', write: 'QUORUM' }])
+  })
+
+  test('SimpleStrategy leads to the change of strategy', async () => {
+    const { remedies } = await find({ ...rfTwo, replication: 2 }, oneNode)
+    expect(remedies![0]!.plan).toEqual(['change-strategy', '--keyspace', 'shop', '--to', '3'])
+  })
+
+  test('stale reads are never cured with fewer replicas', async () => {
+    const spec = { ...twoRacks, nodes: { east: threeRacks }, workload: use('ONE', 'east') }
+    expect(await listChanges(spec, 'consistency/read-may-miss-write')).toEqual([{ read: 'QUORUM', write: 'QUORUM' }])
+  })
+
+  test('the same RF in many datacenters is found beyond the limit of the enumeration', async () => {
+    const names = ['a', 'b', 'c', 'd', 'e', 'f', 'g']
+    const spec: ClusterSpec = {
+      nodes: Object.fromEntries(names.map(name => [name, [...threeRacks, 'r4']])),
+      replication: Object.fromEntries(names.map(name => [name, 2])),
+    }
+    expect(await listChanges(spec, oneNode)).toEqual([
+      { replication: Object.fromEntries(names.map(name => [name, 3])) },
+    ])
+  })
+})
+
+describe('the choice of an operator', () => {
+  const findFirst = async (spec: ClusterSpec, rule = 'assertions') => (await find(spec, rule)).remedies![0]!
+  const anyDatacenter = ['shop survives any 1 datacenter']
+
+  test.each([
+    [{ east: 3 }, { east: 3, west: 3 }],
+    [
+      { east: 3, west: 1 },
+      { east: 3, west: 3 },
+    ],
+    [
+      { east: 2, west: 2 },
+      { east: 3, west: 3 },
+    ],
+  ])('a failover from %j goes to three replicas', async (replication, after) => {
+    const spec = { ...twoSites, replication, workload: use('LOCAL_QUORUM', 'east'), assertions: anyDatacenter }
+    expect((await findFirst(spec)).change).toEqual({ replication: after, failover: ['west'] })
+  })
+
+  test('each datacenter fails over to the other', async () => {
+    const spec = { ...twoSites, workload: use('LOCAL_QUORUM', 'east', 'west'), assertions: anyDatacenter }
+    expect((await findFirst(spec)).title).toBe('Make the application fail over from east to west and from west to east')
+  })
+
+  test('reads stay fresh, also those of another workload', async () => {
+    const spec: ClusterSpec = {
+      ...rfTwo,
+      replication: { east: 3 },
+      workload: { read: 'ONE', write: 'ALL', clients: ['east'] },
+      moreWorkloads: [{ read: 'TWO', write: 'ALL', clients: ['east'] }],
+    }
+    expect((await findFirst(spec, oneNode)).change).toEqual({ read: 'QUORUM', write: 'QUORUM' })
+  })
+
+  test('a level that reaches the goal stays', async () => {
+    const analytics = { read: 'LOCAL_ONE', write: 'LOCAL_ONE', clients: ['west'] }
+    const spec = { ...twoSites, workload: use('EACH_QUORUM', 'east'), moreWorkloads: [analytics] }
+    expect((await findFirst(spec, 'failure/lost-with-one-datacenter')).title).toMatch(
+      /^Use LOCAL_QUORUM instead of EACH_QUORUM for shop/,
+    )
+  })
+
+  test('all findings of a keyspace and its scorecard have one remedy, with one plan', async () => {
+    const [workload, other] = ['east', 'west'].map(name => use('LOCAL_QUORUM', name))
+    const spec = { ...twoSites, replication: { east: 2, west: 2 }, workload, moreWorkloads: [other!] }
+    const help = 'to 3 in east and west with `foretell plan change-factor --keyspace shop --dc east,west --to 3`'
+    const { findings } = JSON.parse(await run(`check --format json --select ${oneNode}`, spec))
+    expect(findings.map((finding: { help: string }) => finding.help.endsWith(help))).toEqual([true, true])
+    expect(await run('resilience', spec)).toContain(help)
+  })
+
+  test('no datacenter gets the majority while another has clients', async () => {
+    const five = [...threeRacks, 'r4', 'r5']
+    const spec = {
+      ...twoSites,
+      nodes: { east: five, west: five },
+      workload: { ...use('QUORUM', 'east', 'west'), strong: true },
+    }
+    const changes = await listChanges(
+      { ...spec, assertions: ['shop from east survives datacenter west'] },
+      'assertions',
+    )
+    expect(changes.map(({ replication }) => replication)).toEqual([{ east: 3, west: 3, dc3: 3 }])
+  })
+
+  test('LOCAL_SERIAL is offered only for transactions from one datacenter', async () => {
+    const withClients = (...clients: readonly string[]): ClusterSpec => ({
+      ...twoSites,
+      workload: { ...use('LOCAL_QUORUM', ...clients), serial: 'SERIAL' },
+      assertions: ['shop survives any 1 link'],
+    })
+    expect((await findFirst(withClients('east'))).change).toEqual({ serial: 'LOCAL_SERIAL' })
+    expect((await listChanges(withClients('east', 'west'), 'assertions')).filter(({ serial }) => serial)).toEqual([])
+  })
+
+  test('one plan raises the RF of the keyspace and of system_auth', async () => {
+    const { help } = await find({ ...rfTwo, authReplication: { east: 2 } }, oneNode)
+    expect(help).toBe(
+      'Raise the RF of shop and system_auth to 3 with `foretell plan change-factor --keyspace shop,system_auth --dc east --to 3`',
+    )
+  })
+
+  test('roles that cannot be read get replicas, or else a lower level in every cassandra.yaml', async () => {
+    const spec = { ...rfTwo, replication: { east: 3 }, workload: use('LOCAL_ONE', 'east') }
+    const oneDown = { ...spec, authReplication: 1, assertions: ['shop survives any 1 node'] }
+    expect((await findFirst(oneDown)).plan).toEqual(['change-strategy', '--keyspace', 'system_auth', '--to', '3'])
+    const twoDown = { ...spec, authReplication: { east: 3 }, assertions: ['shop survives any 2 nodes'] }
+    const [action] = listActions(writeCluster(twoDown), 'assertions/failed')
+    const edits = action && 'edits' in action ? action.edits : []
+    const expected = writeCluster({ ...twoDown, authRead: 'LOCAL_ONE' })
+    expect(edits.map(edit => applyEdits(edit.span.file, [edit]))).toEqual(
+      [1, 2, 3].map(number => expected.get(`east/east-${number}/cassandra.yaml`)),
+    )
+  })
+
+  test('a wrong datacenter name comes before any remedy', async () => {
+    const spec = { ...rfTwo, replication: { eats: 3 }, workload: use('LOCAL_QUORUM', 'east') }
+    expect(await run('resilience', spec)).toMatch(/First fix replication\/unknown-datacenter: .*eats/)
+  })
+
+  test('a missing route comes before any remedy', async () => {
+    const files = new Map([
+      ...parseFixture('#- cluster: 1x3\n#- mesh: 3\n').files.map(({ path, text }) => [path, text] as const),
+      ['schema.cql', "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};"],
+    ])
+    files.set('dc1/db2/wg0.conf', files.get('dc1/db2/wg0.conf')!.replace('10.20.1.11/32', '10.20.1.111/32'))
+    const output = (await runCommand(['resilience'], files)).output.replace(/\s+/g, ' ')
+    expect(output).toMatch(/First fix (mesh|reach)\/.*db2/)
+    expect(output).not.toContain('To let shop survive any one node')
+  })
+
+  test('a single node gets no advice to buy machines, unless a goal is declared', async () => {
+    const spec = { nodes: { east: ['r1'] }, replication: { east: 1 } }
+    expect(await run('resilience', spec)).not.toContain('add-node')
+    expect((await findFirst({ ...spec, assertions: ['shop survives any 1 node'] })).change.addNodes).toHaveLength(2)
+  })
+})
+
+describe('the command line', () => {
+  test('a plan that leaves a finding says what comes next', async () => {
+    const spec = { ...twoSites, replication: { east: 2, west: 2 }, workload: use('LOCAL_QUORUM', 'east', 'west') }
+    expect(await run('plan change-factor --keyspace shop --dc east --to 3', spec)).toContain(
+      'Next: Raise the RF of shop to 3 in west with `foretell plan change-factor --keyspace shop --dc west --to 3`.',
+    )
+    expect(await run('plan change-factor --keyspace shop --dc east,west --to 3', spec)).not.toContain('Next:')
+  })
+
+  test('the scorecard is followed by its remedies', async () => {
+    expect(await run('resilience', twoRacks)).toContain(
+      'To let shop survive any one rack: Add a rack of 2 nodes to east with `foretell plan add-node --dc east --new NAME1=ADDRESS1,r3 --new NAME2=ADDRESS2,r3`. Needs 2 new machines.',
+    )
+  })
+
+  test('the command for many new nodes shows one for each rack', async () => {
+    const east = Array.from({ length: 20 }, (_, index) => `r${(index % 2) + 1}`)
+    expect(await run('resilience', { ...twoRacks, nodes: { east } })).toContain(
+      '`foretell plan add-node --dc east --new NAME=ADDRESS,r3`, with one `--new` for each node: 10 in r3.',
+    )
+  })
+
+  test('with several clusters, the command of a remedy names its cluster', async () => {
+    const inFolder = (name: string) =>
+      [...writeCluster({ ...rfTwo, workload: undefined })]
+        .filter(([path]) => path !== 'foretell.yaml')
+        .map(
+          ([path, text]) =>
+            [`${name}/${path}`, text.replace('prod', name).replaceAll('10.0.', `10.${name.length}.`)] as const,
+        )
+    const files = [...inFolder('live'), ...inFolder('staging')]
+    const { plan } = (await findReported(files, oneNode)).remedies![0]!
+    expect(await runCommand(['plan', ...plan!], files)).toMatchObject({ status: 0, errorOutput: '' })
+  })
+
+  test('--fix applies no remedy', async () => {
+    const files = writeCluster(rfTwo)
+    expect((await runCommand(['check', '--fix', '--select', 'failure'], files)).files).toEqual(files)
+  })
+
+  test('change-factor rebuilds a datacenter that has no replicas yet, and protects its readers', async () => {
+    const spec = { ...twoSites, replication: { east: 3 }, workload: use('ONE', 'east') }
+    const output = await run('plan change-factor --keyspace shop --dc west --to 3', spec)
+    const order = [
+      'repair -full -pr shop',
+      'from ONE to LOCAL_ONE',
+      "'west': 3",
+      'rebuild -ks shop -- east',
+      'back to ONE',
+    ]
+    const positions = order.map(text => (text === 'back to ONE' ? output.lastIndexOf(text) : output.indexOf(text)))
+    expect(positions).not.toContain(-1)
+    expect(positions).toEqual(positions.toSorted((a, b) => a - b))
+  })
+})
+
+describe('the editor', () => {
+  test('a new rack opens its plan with the number of nodes and their racks', () => {
+    expect(listActions(writeCluster(twoRacks), 'failure/lost-with-one-rack')[0]).toMatchObject({
+      title: 'Plan: Add a rack of 2 nodes to east…',
+      plan: { cluster: 'prod', link: { procedure: 'add-node' }, answers: { dc: 'east', count: '2', 'rack 2': 'r3' } },
+    })
+  })
+
+  test('a help that names a plan opens it', () => {
+    expect(listActions(writeCluster(twoSites), 'security/internode-plaintext')).toMatchObject([
+      { plan: { link: { procedure: 'internode-encryption' }, answers: { to: 'all' } } },
+    ])
+  })
+
+  test('a level is changed in the file of the client', () => {
+    const client = (level: string) =>
+      `spring:\n  cassandra:\n    contact-points: 10.0.0.1,10.0.0.2\n    local-datacenter: east\n    keyspace-name: shop\n    request:\n      consistency: ${level}\n`
+    const files = writeCluster({ ...rfTwo, replication: { east: 3 }, workload: undefined })
+    const [action] = listActions(files.set('app/application.yml', client('all')), oneNode)
+    const edits = action && 'edits' in action ? action.edits : []
+    expect(applyEdits(edits[0]!.span.file, edits)).toBe(client('QUORUM'))
+  })
+
+  test('a failover is added to a workload in flow style', () => {
+    const config = (rest: string) =>
+      `workloads: [{ keyspace: shop, clients: [east]${rest} }]\nassertions: [shop survives any 1 datacenter]\n`
+    const [action] = listActions(writeCluster(twoSites).set('foretell.yaml', config('')), 'assertions/failed')
+    const edits = action && 'edits' in action ? action.edits : []
+    expect(applyEdits(edits[0]!.span.file, edits)).toBe(config(', failover: [west]'))
+  })
+
+  test.each([
+    [rfTwo, 'node:east-1'],
+    [twoRacks, 'rack:east/r1'],
+  ])('trying a remedy changes the simulation, and not the workspace (%#)', (spec, target) => {
+    const snapshot = load(writeCluster(spec))
+    const lose = [target]
+    const simulate = (trial?: WhatIfQuestion['trial']) =>
+      runToCompletion(askWhatIf(snapshot, { lose, cluster: 'prod', trial }))
+    const { remedies = [] } = simulate().answer!
+    expect(remedies).not.toEqual([])
+    for (const { title } of remedies)
+      expect(simulate({ title, lose })).toMatchObject({ isTrial: true, answer: { result: 'ok' } })
+    expect(simulate({ title: remedies[0]!.title, lose }).answer!.trialPlan).toMatchObject({ answers: { dc: 'east' } })
+    expect(simulate({ title: 'No longer offered', lose })).toMatchObject({
+      answer: { result: 'fails' },
+    })
+  })
+})

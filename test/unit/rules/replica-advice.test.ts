@@ -1,0 +1,79 @@
+/** Tests that the advice for a consistency level with too few replicas works for that level and number of nodes. */
+import { expect, test } from 'vitest'
+import { getFindings } from '../../support/check.ts'
+
+const workspace = (shape: string, factors: string, level: string) => `#- cluster: ${shape}
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${factors}};
+#- foretell.yaml
+workloads:
+  - { keyspace: shop, ${level.includes('SERIAL') ? 'serial' : 'write'}: ${level}, clients: [dc1] }
+`
+
+const listMessages = (rule: string, text: string) => getFindings(rule, text).map(({ message }) => message)
+
+const warning = 'Until the repair has finished, reads can miss existing data.'
+
+const repair = `New replicas need a full repair. ${warning}`
+const ifStale = 'would still work, if stale reads are acceptable.'
+
+const raiseTo = (rf: number, datacenter = 'dc1') =>
+  `RF to ${rf} with \`foretell plan change-factor --keyspace shop --dc ${datacenter} --to ${rf}\``
+
+test.each([
+  ['ALL', '1x3', "'dc1': 3", 'ALL needs every replica, so no replication factor helps. Use QUORUM instead of ALL.'],
+  ['ALL', '1x3', "'dc1': 2", `${warning} Raise ${raiseTo(3)}, and use QUORUM.`],
+  ['THREE', '1x4', "'dc1': 3", `QUORUM would still work. ${repair} Add nodes until the cluster has at least 5`],
+  ['THREE', '1x3', "'dc1': 3", `Add nodes until the cluster has at least 5, then raise ${raiseTo(5)}`],
+  ['TWO', '1x3', "'dc1': 2", ` ONE ${ifStale} ${repair} Raise ${raiseTo(3)}.`],
+  [
+    'QUORUM',
+    '2x3',
+    "'dc1': 1, 'dc2': 1",
+    'Raise RF in dc1 and dc2 to 3 with `foretell plan change-factor --keyspace shop --dc dc1,dc2 --to 3`',
+  ],
+  ['LOCAL_QUORUM', '1x3', "'dc1': 2", `LOCAL_ONE ${ifStale} ${repair} Raise ${raiseTo(3)}.`],
+  ['LOCAL_QUORUM', '1x2', "'dc1': 2", `Add nodes until dc1 has at least 3, then raise ${raiseTo(3)}`],
+  ['LOCAL_ONE', '2x3', "'dc1': 1, 'dc2': 3", `Raise ${raiseTo(3)}`],
+  ['EACH_QUORUM', '2x3', "'dc1': 3, 'dc2': 2", `Raise ${raiseTo(3, 'dc2')}`],
+  ['EACH_QUORUM', '2x2', "'dc1': 2, 'dc2': 2", 'Add nodes until dc1 and dc2 each have at least 3'],
+])('gives advice for one node down at %s on %s nodes with %s', (level, shape, factors, advice) => {
+  expect(listMessages('failure/lost-with-one-node', workspace(shape, factors, level))).toEqual([
+    expect.stringContaining(advice),
+  ])
+})
+
+test.each([
+  ['LOCAL_SERIAL', "'dc1': 2, 'dc2': 2"],
+  ['LOCAL_QUORUM', "'dc1': 1, 'dc2': 1"],
+])('no weaker level is suggested for %s with %s', (level, factors) => {
+  expect(listMessages('failure/lost-with-one-node', workspace('2x3', factors, level))).toEqual([
+    expect.stringMatching(/existing data\. Raise RF to 3 with `foretell plan [^`]* --dc dc1 --to 3`\.$/),
+  ])
+})
+
+test('RF 1 on two nodes needs another node first', () => {
+  expect(listMessages('replication/single-copy', workspace('1x2', "'dc1': 1", 'ONE'))).toEqual([
+    expect.stringContaining('Add nodes until dc1 has at least 3'),
+  ])
+})
+
+test('THREE with RF 2 needs a higher replication factor, not a lower one', () => {
+  expect(listMessages('consistency/level-never-met', workspace('1x3', "'dc1': 2", 'THREE'))).toEqual([
+    expect.stringContaining(`Raise ${raiseTo(3)}`),
+  ])
+})
+
+test.each([
+  ['replication/single-copy', "'DC1': 1", ''],
+  [
+    'replication/datacenter-left-out',
+    "'DC1': 3, 'dc2': 3",
+    '. Editing the map moves replicas, so do that only if it is not deployed yet, and otherwise use `foretell plan change-factor --keyspace shop --dc dc1 --to 3`',
+  ],
+])('%s asks to correct a misspelled datacenter before anything else', (rule, factors, caveat) => {
+  const fixture = `#- cassandra: 3.11\n${workspace('2x3', factors, 'ONE')}`
+  expect(getFindings(rule, fixture).map(({ help }) => help)).toEqual([
+    `First correct the replication of the keyspace: no node is in datacenter DC1${caveat}`,
+  ])
+})

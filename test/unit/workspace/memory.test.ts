@@ -1,0 +1,73 @@
+/**
+ * Tests that old file versions are released, because a language server runs for weeks. Uses weak references and forced
+ * garbage collection instead of measuring the heap.
+ */
+import { setImmediate } from 'node:timers/promises'
+import { setFlagsFromString } from 'node:v8'
+import { runInNewContext } from 'node:vm'
+import { describe, expect, test } from 'vitest'
+import { offsetToPosition } from '../../../server/src/core/source/line-index.ts'
+import { baseName, type SourceFile } from '../../../server/src/core/source/source-file.ts'
+import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
+import { readFolder } from '../../support/read-corpus.ts'
+import { share } from '../../support/test-size.ts'
+
+setFlagsFromString('--expose-gc')
+const collectGarbage = runInNewContext('gc') as () => void
+
+const editCount = 40
+/**
+ * The last few versions may still be cached, and the parse results of the first are reused while its lines are
+ * unchanged.
+ */
+const shouldBeReleased = (edit: number) => edit >= 5 && edit < 20
+
+/** Applies a series of edits, and returns the paths of the old, replaced files that are still reachable. */
+async function findRetainedFiles(getFiles: (edit: number) => readonly SourceFile[]): Promise<readonly string[]> {
+  const workspace = createWorkspace({}, true)
+  const watched: WeakRef<SourceFile>[] = []
+  let previousFiles: readonly SourceFile[] = []
+  for (let edit = 0; edit < editCount; edit++) {
+    const files = getFiles(edit)
+    const set = files.filter(file => !previousFiles.includes(file))
+    const remove = previousFiles.map(({ path }) => path).filter(path => !files.some(file => file.path === path))
+    workspace.apply({ set, remove })
+    workspace.checkEdits()
+    Array.from(workspace.check())
+    for (const file of set) offsetToPosition(file, 0)
+    if (shouldBeReleased(edit)) watched.push(...set.map(file => new WeakRef(file)))
+    previousFiles = files
+  }
+  const listRetained = () => watched.flatMap(file => file.deref()?.path ?? [])
+  // A WeakRef keeps its target alive until the current task ends, and the JIT compiler retains what it is working on.
+  for (let attempt = 0; attempt < 10 && listRetained().length > 0; attempt++) {
+    await setImmediate()
+    collectGarbage()
+  }
+  expect(workspace.snapshot().parsed.size).toBeGreaterThan(0)
+  return listRetained()
+}
+
+const namePattern = /(?<=cluster_?name["']?[:=] ?["']?|^dc=|KEYSPACE (?!IF)|\bname: )\w+/gim
+
+describe.each(share(['two-datacenters', 'compose-two-datacenters', 'k8ssandra-two-datacenters', 'ansible-mesh']))(
+  '%s',
+  name => {
+    const files = readFolder(`samples/${name}`).filter(({ path }) => !/\.md$|expected/.test(path))
+    const filePerBaseName = [...new Map(files.map(file => [baseName(file.path), file])).values()]
+
+    test.each(share(filePerBaseName))('releases old versions of $path after its names are edited', async file => {
+      const editFile = (edit: number) => ({
+        ...file,
+        text: file.text.replace(namePattern, `$&${edit}`) + '\n'.repeat(edit),
+      })
+      expect(await findRetainedFiles(edit => files.map(other => (other === file ? editFile(edit) : other)))).toEqual([])
+    })
+
+    test('releases files whose folder was moved', async () => {
+      expect(
+        await findRetainedFiles(edit => files.map(({ path, text }) => ({ path: `take${edit}/${path}`, text }))),
+      ).toEqual([])
+    })
+  },
+)
