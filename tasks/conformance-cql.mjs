@@ -1,9 +1,9 @@
 /**
- * `npm run conformance:cql`: asks the jars of each release about the statements of test/conformance/cql: the parser about
+ * `npm run conformance -- cql`: asks the jars of each release about the statements of test/conformance/cql: the parser about
  * syntax.json, the validators of tables' options about table-options.json. Says where the committed verdicts differ; with
  * UPDATE=1 it writes them anew.
  *
- *     npm run conformance:cql -- --seed 7 --count 5000
+ *     npm run conformance -- cql --seed 7 --count 5000
  *
  * asks about as many slips and options drawn at random, and says where Foretell answers otherwise. Needs a JDK 17 and Maven; the
  * jars come from Maven Central into .cache/. With `-- --nodes [VERSION…]` it runs schemas.json on a real node of each version instead,

@@ -1,5 +1,5 @@
 /**
- * `npm run conformance:deployments`: asks the programs that read declarations of clusters, as far as packages give them,
+ * `npm run conformance -- deployments`: asks the programs that read declarations of clusters, as far as packages give them,
  * and compares. Each form has its questions in test/conformance/deployments/FORM/ask.ts; `-- ansible --count 100` asks one of them.
  */
 import { spawnSync } from 'node:child_process'

@@ -1,5 +1,5 @@
 /**
- * `npm run conformance:nodetool`: reads from the sources of each release which commands and options its nodetool has,
+ * `npm run conformance -- nodetool`: reads from the sources of each release which commands and options its nodetool has,
  * and says whether test/conformance/nodetool/commands.json still tells so; with UPDATE=1 it writes that file anew. Plans
  * may print no other command.
  */
@@ -58,7 +58,9 @@ if (process.env.UPDATE) {
   mkdirSync(dirname(listPath), { recursive: true })
   writeFileSync(listPath, text)
 } else if (!same) {
-  console.log('test/conformance/nodetool/commands.json differs: UPDATE=1 npm run conformance:nodetool writes it anew')
+  console.log(
+    'test/conformance/nodetool/commands.json differs: UPDATE=1 npm run conformance -- nodetool writes it anew',
+  )
   process.exitCode = 1
 }
 

@@ -1,5 +1,5 @@
 /**
- * `npm run conformance:sources`: looks up every class, member and quoted text that rules and the prose of hovers cite
+ * `npm run conformance -- sources`: looks up every class, member and quoted text that rules and the prose of hovers cite
  * from Cassandra in the sources of each release, with the commands that change settings of running nodes, and says what
  * is not there or differs from test/conformance/sources/found.json; with UPDATE=1 it writes that file anew. Needs Maven;
  * the sources come from Maven Central into .cache/.
@@ -80,6 +80,6 @@ const text = `{\n${rows.join(',\n')}\n}\n`
 const same = existsSync(listPath) && readFileSync(listPath, 'utf8') === text
 if (process.env.UPDATE) writeFileSync(listPath, text)
 else if (!same)
-  console.log('test/conformance/sources/found.json differs: UPDATE=1 npm run conformance:sources writes it anew')
+  console.log('test/conformance/sources/found.json differs: UPDATE=1 npm run conformance -- sources writes it anew')
 console.log(`${cited.length - nowhere.length} of ${cited.length} cited places stand in the sources of Cassandra`)
 if (nowhere.length > 0 || wrongWays.length > 0 || (!same && !process.env.UPDATE)) process.exitCode = 1

@@ -1,5 +1,5 @@
 /**
- * `npm run corpus:diff [REF] [-- --corpus FOLDER]`: shows which findings a change adds or removes.
+ * `npm run corpus -- diff [REF] [-- --corpus FOLDER]`: shows which findings a change adds or removes.
  *
  * Builds the command line of REF (default: HEAD) and of the working tree into .cache/, checks the same files with both,
  * and prints the difference by rule with one example each. The files come from test/support/fixtures, from the corpus that

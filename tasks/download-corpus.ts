@@ -68,8 +68,8 @@ function downloadFromRepository(sources: readonly CorpusSource[], folder: string
   }
 }
 
-/** `npm run corpus:download -- [FOLDER] [SERVER]` */
-export function runCorpusDownload([folder = '.cache/corpus', server = 'https://github.com']: readonly string[]): void {
+/** `npm run corpus -- download [FOLDER] [SERVER]` */
+export function main([folder = '.cache/corpus', server = 'https://github.com']: readonly string[]): void {
   const sources = parseCorpusSources(readFileSync('tasks/corpus-sources.tsv', 'utf8'))
   console.log(`Downloading ${sources.length} files from ${server} to ${folder}.`)
   const failures = downloadCorpus(sources, folder, server)

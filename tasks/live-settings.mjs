@@ -1,5 +1,5 @@
 /**
- * `npm run conformance:live-settings`: derives from the sources of each release which settings a running node can be
+ * `npm run conformance -- live-settings`: derives from the sources of each release which settings a running node can be
  * given, and says whether catalog/live-settings-table.ts still tells so; with UPDATE=1 it writes that file anew.
  *
  * A setting is live where a method of an MBean comes, call by call, to assign its field of Config. A command of
@@ -126,7 +126,7 @@ const rows = [...new Set(byRelease.flatMap(({ live }) => [...live.keys()]))].sor
 })
 const input = `/**
  * Settings that can be changed on a running node, and the command for each. Generated from the source of each version
- * by \`UPDATE=1 npm run conformance:live-settings\`. Do not edit: corrections go into setting-activation-table.ts.
+ * by \`UPDATE=1 npm run conformance -- live-settings\`. Do not edit: corrections go into setting-activation-table.ts.
  */
 import type { SettingActivationTable } from './setting-activation-table.ts'
 
@@ -137,6 +137,6 @@ const text = execFileSync(process.execPath, format, { cwd: root, input, encoding
 console.log(`live settings: ${byRelease.map(({ line, live }) => `${live.size} in ${line}`).join(', ')}`)
 if (process.env.UPDATE) writeFileSync(join(root, tablePath), text)
 else if (readFileSync(join(root, tablePath), 'utf8') !== text) {
-  console.log(`${tablePath} differs: UPDATE=1 npm run conformance:live-settings writes it anew`)
+  console.log(`${tablePath} differs: UPDATE=1 npm run conformance -- live-settings writes it anew`)
   process.exitCode = 1
 }

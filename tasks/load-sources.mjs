@@ -31,3 +31,7 @@ export async function loadSources(entry) {
   })
   return import(pathToFileURL(outfile).href)
 }
+
+// `node tasks/load-sources.mjs FILE ARGUMENT…` runs the file, and its `main` if it exports one.
+if (process.argv[1]?.endsWith('load-sources.mjs') && import.meta.url.endsWith('/load-sources.mjs'))
+  loadSources(process.argv[2]).then(task => task.main?.(process.argv.slice(3)))

@@ -1,5 +1,5 @@
 /**
- * `npm run catalogue`: reads the releases' jars and writes server/src/core/catalog/versions/*.json. With `--check` it
+ * `npm run catalogue -- settings`: reads the releases' jars and writes server/src/core/catalog/versions/*.json. With `--check` it
  * only says what is stale. default-files.json comes from Cassandra's default configuration files, so it is only written
  * when FORETELL_CORPUS is set.
  */

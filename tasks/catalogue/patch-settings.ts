@@ -1,5 +1,5 @@
 /**
- * `npm run catalogue:patches`: lists the fields of the class `Config` in the jar of every patch release, and writes
+ * `npm run catalogue -- patches`: lists the fields of the class `Config` in the jar of every patch release, and writes
  * which release first had each setting. Needs `mvn` and `javap`, and downloads about 500 MB into .cache/.
  */
 import { execFileSync } from 'node:child_process'

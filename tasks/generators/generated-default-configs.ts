@@ -2,7 +2,7 @@
  * Generates `core/catalog/versions/default-files.json` from the default cassandra.yaml of each version. Comments are
  * removed, except for the commented-out settings that the entry points of container images also set.
  *
- * The input comes from the corpus, so this runs in `npm run catalogue` and not in `npm run generate`.
+ * The input comes from the corpus, so this runs in `npm run catalogue -- settings` and not in `npm run generate`.
  */
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import type { FileCollection } from '../../test/support/read-corpus.ts'

@@ -4,12 +4,20 @@ import { findEvidence, listProseClaims } from './prose-claims.ts'
 
 /** A source belongs to the first kind whose pattern matches. */
 const sourceKinds: readonly (readonly [name: string, checked: string, pattern: RegExp])[] = [
-  ['Classes and members of Cassandra', '`npm run conformance:sources`, in the source of each version', /^Cassandra: /],
-  ['The settings catalog', '`npm run conformance:settings`, against the jars', /^(?:the catalogue|cassandra\.yaml: )/],
+  [
+    'Classes and members of Cassandra',
+    '`npm run conformance -- sources`, in the source of each version',
+    /^Cassandra: /,
+  ],
+  [
+    'The settings catalog',
+    '`npm run conformance -- settings`, against the jars',
+    /^(?:the catalogue|cassandra\.yaml: )/,
+  ],
   ['Default files of Cassandra', '`npm test`', /^shipped: |^jvm-server\.options of Cassandra/],
   [
     'Recorded responses and measurements',
-    '`npm run conformance:cql`, `:jvm`, `:wireguard`, `npm run lab`',
+    '`npm run conformance -- cql`, `:jvm`, `:wireguard`, `npm run lab`',
     /^(?:test\/|Answers of|asked of|Asked of|Measured|OpenJDK|Java: )/,
   ],
   ["Foretell's own behavior", '`npm test`', /^(?:Foretell: |server\/)/],

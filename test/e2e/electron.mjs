@@ -1,5 +1,5 @@
 /**
- * The extension's own interface, asked from inside of VS Code by @vscode/test-electron: `npm run test:electron`. With
+ * The extension's own interface, asked from inside of VS Code by @vscode/test-electron: `npm run test:machine -- electron`. With
  * `--download` in a downloaded VS Code, on a machine without a display by xvfb-run; else in the one that the end-to-end
  * suite has.
  */

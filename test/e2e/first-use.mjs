@@ -1,5 +1,5 @@
 /**
- * `npm run test:first-use`: runs every shell line of the README in a fresh copy of the repository, then tests the
+ * `npm run test:machine -- first-use`: runs every shell line of the README in a fresh copy of the repository, then tests the
  * installed package on newer Node.js versions.
  */
 import { spawnSync } from 'node:child_process'

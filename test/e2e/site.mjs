@@ -1,5 +1,5 @@
 /**
- * `npm run test:site`: builds the site and tests it in a real browser. Its links must resolve, its pages must have no
+ * `npm run test:machine -- site`: builds the site and tests it in a real browser. Its links must resolve, its pages must have no
  * serious accessibility violations, and the playground must report the same findings as the command line.
  */
 

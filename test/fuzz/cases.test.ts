@@ -1,5 +1,5 @@
 /**
- * Regression tests for the workspaces in which `npm run fuzz` has found a bug. Each must now satisfy all invariants.
+ * Regression tests for the workspaces in which `npm run fuzz -- files` has found a bug. Each must now satisfy all invariants.
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'

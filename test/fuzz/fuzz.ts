@@ -1,5 +1,5 @@
 /**
- * Mutation fuzzer: `npm run fuzz -- --seconds 120 --seed 1`.
+ * Mutation fuzzer: `npm run fuzz -- files --seconds 120 --seed 1`.
  *
  * Mutates seed workspaces at random and checks the invariants on each. With `--guided`, inputs that reach
  * new code are mutated further. Each kind of fault is printed once, with a minimized workspace that reproduces it. Add

@@ -1,5 +1,5 @@
 /**
- * Stress test for the language server: `npm run stress -- --edits 10000 --seed 1`.
+ * Stress test for the language server: `npm run fuzz -- edits --edits 10000 --seed 1`.
  *
  * Sends edits, requests, cancellations and malformed messages, and adds and removes folders and thousands of files.
  * After each round, the diagnostics must match a fresh analysis of the same files. The original files are then restored

@@ -2,7 +2,7 @@
  * Fuzzer that compares Foretell with the reference model on thousands of generated workspaces. It prints each kind of
  * difference once, with the smallest workspace that reproduces it.
  *
- *     npm run fuzz:simulation -- --seed N --count N
+ *     npm run fuzz -- simulation --seed N --count N
  */
 import { parseArgs } from 'node:util'
 import { describeCluster } from './describe-cluster.ts'

@@ -1,6 +1,6 @@
 /**
  * Tests Foretell against an independent brute-force reference model on a few generated workspaces. `npm run
- * fuzz:simulation` runs thousands.
+ * fuzz -- simulation` runs thousands.
  */
 import { expect, test } from 'vitest'
 import type { ClusterSpec } from './cluster-spec.ts'

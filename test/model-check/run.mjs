@@ -1,5 +1,5 @@
 /**
- * Bundles the fuzzer and runs it: `npm run fuzz:simulation -- --seed 1 --count 3000`. On the sources as they are, so
+ * Bundles the fuzzer and runs it: `npm run fuzz -- simulation --seed 1 --count 3000`. On the sources as they are, so
  * that a mended line is asked at once.
  */
 import { spawnSync } from 'node:child_process'

@@ -1,7 +1,7 @@
 /**
  * Checks that the sources a rule cites can be verified.
  *
- * `npm run conformance:sources` looks up Cassandra classes, members and quotations in the source code of each version.
+ * `npm run conformance -- sources` looks up Cassandra classes, members and quotations in the source code of each version.
  * Keys of cassandra.yaml are in the catalog, and measurements are in this repository. Web pages and books may accompany
  * those sources but are not enough alone.
  */
@@ -23,7 +23,7 @@ export function checkRuleSources(sources: readonly string[]): string[] {
 
 function checkSource(source: string): string | undefined {
   if (source.startsWith('Cassandra: ') && (versionsByCitation[source]?.length ?? 0) === 0)
-    return `not found in any release: ${source} (UPDATE=1 npm run conformance:sources looks it up)`
+    return `not found in any release: ${source} (UPDATE=1 npm run conformance -- sources looks it up)`
   const keys = /^cassandra\.yaml: ([a-z_, ]+)/.exec(source)?.[1]?.split(', ') ?? []
   const unknownKeys = keys.filter(key => listSeriesWithSetting(key.trim()).length === 0)
   return unknownKeys.length === 0 ? undefined : `no release has the setting ${unknownKeys}`

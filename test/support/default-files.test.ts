@@ -31,7 +31,7 @@ describeCorpus("Cassandra's own default files", collection => {
       expect(measure(text), path).toEqual(measure(realFiles.find(file => file.path === path)!.text))
   })
 
-  test('have the settings that the catalog lists (npm run catalogue)', () => {
+  test('have the settings that the catalog lists (npm run catalogue -- settings)', () => {
     expect(readFileSync(defaultConfigsPath, 'utf8')).toBe(generateDefaultConfigsJson(collection))
   })
 

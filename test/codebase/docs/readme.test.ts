@@ -12,7 +12,7 @@ test('sample output matches the current transcripts', () => {
   for (const [, path, block] of excerpts) expect(readFileSync(join(root, path!), 'utf8')).toContain(block)
 })
 
-test('Getting started installs with the commands that `npm run test:first-use` runs from the README', () => {
+test('Getting started installs with the commands that `npm run test:machine -- first-use` runs from the README', () => {
   const [installation] = /^npm ci && .*/m.exec(readFileSync(join(root, 'docs/getting-started.md'), 'utf8'))!
   for (const command of installation.split(' && ')) expect(readme).toContain(command)
 })

@@ -1,5 +1,5 @@
 /**
- * `npm run conformance:settings`: runs every recorded case through Cassandra's jars again and compares the results.
+ * `npm run conformance -- settings`: runs every recorded case through Cassandra's jars again and compares the results.
  * `-- --files` runs only the complete files, and `-- --errors` only the cases of startup-errors.jsonl. UPDATE=1 records
  * the new results, but never writes to the corpus.
  */

@@ -1,5 +1,5 @@
 /**
- * `npm run conformance:mutations -- --count 400 --seed 7`: edits whole files at random, runs them through the jars of
+ * `npm run conformance -- mutations --count 400 --seed 7`: edits whole files at random, runs them through the jars of
  * each version, and reports where Foretell disagrees. The originals include the corpus if FORETELL_CORPUS is set.
  */
 import { existsSync, mkdirSync } from 'node:fs'

@@ -1,5 +1,5 @@
 /**
- * `npm run conformance:clients`: loads random configurations with the real Java driver and Spring Boot 2, 3 and 4, and
+ * `npm run conformance -- clients`: loads random configurations with the real Java driver and Spring Boot 2, 3 and 4, and
  * compares their effective settings with Foretell's. Needs Maven and Java 17. `SEED=2` selects other cases.
  * It then runs `code-drivers.ts`.
  */

@@ -1,7 +1,7 @@
 /**
  * Conformance test for random inventories and templates, against recorded output of ansible-core 2.19.
  *
- * Compares every character and checks which parts are unknown. `UPDATE=1 npm run conformance:deployments -- ansible`
+ * Compares every character and checks which parts are unknown. `UPDATE=1 npm run conformance -- deployments ansible`
  * records the output again.
  */
 import { readFileSync } from 'node:fs'

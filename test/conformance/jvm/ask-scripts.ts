@@ -1,5 +1,5 @@
 /**
- * `npm run conformance:heap -- FOLDER` records heap.json. FOLDER has one unpacked Cassandra release for each version,
+ * `npm run conformance -- heap FOLDER` records heap.json. FOLDER has one unpacked Cassandra release for each version,
  * such as `4.1.7/conf` and `4.1.7/bin`. JAVA_HOME must be a Java 11, which has both CMS and G1, and the
  * machine needs more than 20 GiB of memory.
  *

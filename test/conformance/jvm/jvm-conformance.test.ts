@@ -1,6 +1,6 @@
 /**
  * Conformance tests for JVM option validation against the results recorded from Java 11, 17 and 21. `npm run
- * conformance:jvm` records them again.
+ * conformance -- jvm` records them again.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,5 +1,5 @@
 /**
- * `npm run conformance:migration-tools`: runs the projects of folders.ts with the real tools on a real node, and compares
+ * `npm run conformance -- migration-tools`: runs the projects of folders.ts with the real tools on a real node, and compares
  * the outcomes with answers.json. `UPDATE=1` records them. Needs Go, Maven and Java 17.
  */
 

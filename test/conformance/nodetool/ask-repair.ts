@@ -11,5 +11,6 @@ export function askAboutRepairs(jars: string, settingsFolder: string): void {
   const words = ['@tasks/catalogue/java-flags.txt', '-cp', classPath, 'tasks/catalogue/AskRepair.java']
   const answers = execFileSync('java', words, { input, encoding: 'utf8' })
   if (process.env.UPDATE) writeFileSync(path, answers)
-  else if (answers !== recorded) throw new Error(`${path} differs. UPDATE=1 npm run conformance:nodetool rewrites it.`)
+  else if (answers !== recorded)
+    throw new Error(`${path} differs. UPDATE=1 npm run conformance -- nodetool rewrites it.`)
 }

@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * `npm run conformance:wireguard`: asks the real wg-quick and wg for their verdict on the committed inputs and compares
+ * `npm run conformance -- wireguard`: asks the real wg-quick and wg for their verdict on the committed inputs and compares
  * it with the committed one and with the parser's; where network namespaces and wireguard-go are at hand, brings up a
  * small mesh and compares who reaches whom, and MTUs, with the simulator. `--update` writes new verdicts, `--reading
  * FILE…` asks about files. Needs Debian's wireguard-tools; without them it says so. WIREGUARD_TOOLS names a folder that

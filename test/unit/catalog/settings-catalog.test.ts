@@ -25,7 +25,7 @@ const documentedSettings = Object.keys(settingDocs)
 
 const generatorFolder = join(import.meta.dirname, '../../../tasks/catalogue')
 
-test('the data comes from the current generator and listed versions (npm run catalogue)', () => {
+test('the data comes from the current generator and listed versions (npm run catalogue -- settings)', () => {
   const generatorHash = createHash('sha256')
     .update(readFileSync(join(generatorFolder, 'Catalogue.java')))
     .digest('hex')

@@ -1,6 +1,6 @@
 /**
  * The CQL keywords of each Cassandra version. Each word is tested against the parser in that version's jars (`npm run
- * conformance:cql`).
+ * conformance -- cql`).
  */
 
 import { isSince } from './cassandra-version.ts'

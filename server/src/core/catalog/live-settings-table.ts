@@ -1,6 +1,6 @@
 /**
  * Settings that can be changed on a running node, and the command for each. Generated from the source of each version
- * by `UPDATE=1 npm run conformance:live-settings`. Do not edit: corrections go into setting-activation-table.ts.
+ * by `UPDATE=1 npm run conformance -- live-settings`. Do not edit: corrections go into setting-activation-table.ts.
  */
 import type { SettingActivationTable } from './setting-activation-table.ts'
 

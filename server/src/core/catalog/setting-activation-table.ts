@@ -5,7 +5,7 @@
  * nodetool command or JMX method changes the value immediately, until the next restart. `saved` means that the value is
  * compared with the one in the node's data.
  *
- * `npm run conformance:sources` looks up the commands in the source code of each version, and `npm run lab:changes`
+ * `npm run conformance -- sources` looks up the commands in the source code of each version, and `npm run lab:changes`
  * restarts nodes.
  */
 import type { VersionSeries } from './versions/version-series.ts'

@@ -2,8 +2,8 @@
  * The catalog of cassandra.yaml settings for each version: types, defaults, renames and enums, extracted from that
  * version's jars.
  *
- * The data files in versions/ are generated (`npm run catalogue`). This module defines their types and the common
- * queries.
+ * The data files in versions/ are generated (`npm run catalogue -- settings`). This module defines their types
+ * and the common queries.
  */
 import { isSince } from './cassandra-version.ts'
 import { settingsCatalogData } from './versions/all-catalogs.ts'

@@ -1,4 +1,4 @@
-/** What the catalog knows about patch releases. `npm run catalogue:patches` reads the table from their jars. */
+/** What the catalog knows about patch releases. `npm run catalogue -- patches` reads the table from their jars. */
 import type { CassandraVersion } from './cassandra-version.ts'
 import firstPatches from './versions/first-patches.json'
 import { latestVersionBySeries, previewSeries, type VersionSeries } from './versions/version-series.ts'

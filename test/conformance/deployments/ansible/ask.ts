@@ -1,5 +1,5 @@
 /**
- * Conformance runner for Ansible: `npm run conformance:deployments -- ansible`.
+ * Conformance runner for Ansible: `npm run conformance -- deployments ansible`.
  *
  * Renders random templates and runs random playbooks with ansible-core, and compares every file with Foretell's. The
  * default options are `--count 500 --playbooks 24 --seed 1`.

@@ -1,7 +1,6 @@
 /**
  * The published model of outages as a function of tokens per node.
- * test/unit/analysis/failure/cited-numbers.test.ts checks
- * it against the published digits.
+ * test/unit/analysis/failure/cited-numbers.test.ts checks it against the published digits.
  */
 
 export interface VnodeCluster {

@@ -42,7 +42,7 @@ export function createEstimate(value: number, unit: Estimate['unit'], relation: 
   return { value, unit, relation, told: formatEstimate({ value, unit, relation }) }
 }
 
-/** The source of each formula in Cassandra's code. `npm run conformance:sources` looks them up. */
+/** The source of each formula in Cassandra's code. `npm run conformance -- sources` looks them up. */
 export const formulaSources = {
   storedHints: 'Cassandra: StorageProxy.shouldHint, HintsBuffer.ENTRY_OVERHEAD_SIZE',
   deliveredHints: 'Cassandra: HintsDispatchExecutor.DispatchHintsTask, HintsReader.PAGE_SIZE',

@@ -1,6 +1,6 @@
 /**
  * The Cassandra drivers that are read in source code, with the places where each takes its settings.
- * `npm run conformance:clients` compares the defaults with the real Python, Node.js and Go drivers.
+ * `npm run conformance -- clients` compares the defaults with the real Python, Node.js and Go drivers.
  *
  * Places are separated by whitespace, and written as `listCodeArguments` names them.
  */

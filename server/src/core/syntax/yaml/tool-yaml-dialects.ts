@@ -1,4 +1,4 @@
-/** How the YAML parsers of the supported tools differ. `npm run conformance:deployments -- yaml` compares with them. */
+/** How the YAML parsers of the supported tools differ. `npm run conformance -- deployments yaml` compares with them. */
 
 export interface YamlDialect {
   /** Otherwise, a key may occur only once in a mapping. */
