@@ -13,7 +13,7 @@ import {
   type RequestResult,
 } from '../simulation/verdict/assess-failure.ts'
 import { losesOnlyOwnSite, rankBySite } from '../simulation/verdict/lost-sites.ts'
-import { statusByVerdict } from '../simulation/wording/summary-lines.ts'
+import { describeTrafficMove, getVerdictStatus } from '../simulation/wording/summary-lines.ts'
 import { isOtherwiseCertain, selectWorstResults } from '../simulation/wording/verdict-messages.ts'
 import type { ReportBlock, ReportStatusLine } from './document.ts'
 import type { FailureTextReportData } from './failure-report.ts'
@@ -39,7 +39,7 @@ export function summarizeCluster({ subject, assessment, targets }: FailureTextRe
   return {
     cluster: name,
     lose: targets,
-    status: statusByVerdict[assessment.result],
+    status: getVerdictStatus(assessment),
     text: first ? describeFailures(alike, assessment, datacenters.length > 1) : describeRest(assessment),
     clients: unique(clients),
   }
@@ -54,6 +54,7 @@ function describeRest({ result, results }: Assessment): string {
 function describeFailures(results: readonly RequestResult[], assessment: Assessment, hasSites: boolean): string {
   const first = results[0]!
   const sites = unique(results.map(({ client }) => client))
+  if (assessment.trafficMovesTo) return describeTrafficMove(assessment.trafficMovesTo)
   if (losesOnlyOwnSite(first))
     return isOtherwiseCertain(assessment)
       ? msg`only the clients in ${sites}, which have no node left`

@@ -9,7 +9,7 @@ import { formatDuration } from '../format/duration.ts'
 import { formatEstimate } from '../format/estimate.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
 import { capitalize } from '../format/text-format.ts'
-import { needsAssumedRole, verdictOrder } from '../simulation/assessment/assess-request.ts'
+import { needsAssumedRole } from '../simulation/assessment/assess-request.ts'
 import { adviseOnSavedState, hasOnlySingleReplicas } from '../simulation/recovery/down-node-advice.ts'
 import { summarizeRecovery } from '../simulation/recovery/recovery-advice.ts'
 import { canLeaveLiveDatacenter } from '../simulation/requests/workload-requests.ts'
@@ -19,9 +19,9 @@ import { losesOnlyOwnSite, rankBySite } from '../simulation/verdict/lost-sites.t
 import { isSplitDoubt } from '../simulation/verdict/network-doubts.ts'
 import {
   describeHealthyResult,
+  getVerdictStatus,
   type SimulationSummaryLine,
   type SummarizedResult,
-  statusByVerdict,
   summaryLineStatuses,
 } from '../simulation/wording/summary-lines.ts'
 import {
@@ -71,9 +71,9 @@ export function buildFailureDocument(
   const gate = report.gate ? [buildOutageGateBlock(report.gate)] : []
   const count = pages.length + report.meshes.length
   if (count === 0) return [...gate, { kind: 'footnote', text: noClusterText }]
-  const sorted = sortLargestClusterFirst(pages, ({ subject }) => subject.scenario).toSorted(
-    (a, b) => verdictOrder.indexOf(a.assessment.result) - verdictOrder.indexOf(b.assessment.result),
-  )
+  const rank = ({ assessment }: FailureTextReportData): number =>
+    summaryLineStatuses.indexOf(getVerdictStatus(assessment))
+  const sorted = sortLargestClusterFirst(pages, ({ subject }) => subject.scenario).toSorted((a, b) => rank(a) - rank(b))
   const summaries = [...sorted.map(summarizeCluster), ...report.meshes.map(summarizeMesh)]
   return [
     ...gate,
@@ -102,7 +102,7 @@ function buildClusterBlocks(
 ): readonly ReportBlock[] {
   const { scenario } = page.subject
   const help = !verbose && !hasGate && describeHowToSettle(page.assessment)
-  const verdict = { status: statusByVerdict[failure.result], text: joinSentences(failure.headline, help) }
+  const verdict = { status: getVerdictStatus(failure), text: joinSentences(failure.headline, help) }
   const shown = buildOutcomeTables(page, verbose)
   const isLong = verbose || showsTimeline
   const repair = !isLong && summarizeRecovery(scenario, page.failure, page.subject.selection.keyspaces)
@@ -185,7 +185,9 @@ export function selectFurtherProblems(page: FailureTextReportData): readonly Sim
   const isStated = ({ outcome, keyspace, client }: RequestResult): boolean =>
     stated.some(other => other.outcome === outcome && other.keyspace === keyspace && other.client === client)
   const doubts = lines.filter(({ status, results }) => status === 'UNKNOWN' && results.length === 0)
-  const others = lines.filter(({ status, results }) => status !== 'FAIL' || !results.every(losesOnlyOwnSite))
+  const others = lines.filter(
+    ({ results }) => results.length === 0 || !results.every(result => losesOnlyOwnSite(result) && !result.isLeftOut),
+  )
   return sortLinesBySite(selectShownLines(others)).filter(line => {
     const { status, results } = line
     if (line === doubts[0] && (assessment.result === 'unknown' || assessment.doubts.some(isSplitDoubt))) return false

@@ -43,6 +43,7 @@ import { expandToAllKeyspaces, type KeyspaceRepresentatives } from '../simulatio
 import type { Scenario } from '../simulation/scenario/scenario.ts'
 import { describeUnpairedNodes, listOutageAssumptions } from '../simulation/scenario/snapshot-state.ts'
 import { addKindDoubts, addPlaceDoubt, assessFailure } from '../simulation/verdict/assess-failure.ts'
+import { combineMovedTraffic, type MovedTraffic } from '../simulation/verdict/moved-traffic.ts'
 import type { GateInput } from '../simulation/verdict/outage-gate.ts'
 import { describeAssumedNodes } from '../simulation/wording/assumed-node-messages.ts'
 import { describeIndexQueries } from '../simulation/wording/dependency-messages.ts'
@@ -73,7 +74,7 @@ export interface FailureRequest extends ScenarioRequest {
   readonly onlyRepresentatives?: boolean
 }
 
-export interface ClusterFailureReport {
+export interface ClusterFailureReport extends MovedTraffic {
   readonly cluster: string
   /** The verdict for the expected requests, under the listed assumptions. */
   readonly result: Verdict
@@ -305,21 +306,18 @@ function* simulateCluster(
     ({ event, after }) => event !== 'hints-full' && after > (forSeconds ?? after),
   )
   const statements = listFailingStatements(assessment)
+  const { nodes, tunnels, gateways, links } = namedFailure
   const clusterFailure: ClusterFailureReport = {
     cluster: cluster.name,
     result: assessment.result,
+    ...combineMovedTraffic([assessment]),
     headline: joinSentences(
       describeVerdict(describeSituation(request.targets, scenario, forSeconds), subject, assessment),
       describeIndexQueries(assessment.results),
     ),
     ...reportNodeSource(scenario),
     ...(selection.ignoredKeyspaces && { ignoredKeyspaces: selection.ignoredKeyspaces }),
-    lost: {
-      nodes: namedFailure.nodes,
-      tunnels: namedFailure.tunnels,
-      gateways: namedFailure.gateways,
-      ...(namedFailure.links.length > 0 && { links: namedFailure.links }),
-    },
+    lost: { nodes, tunnels, gateways, ...(links.length > 0 && { links }) },
     get outcomes() {
       return getAllOutcomes()
     },

@@ -14,7 +14,7 @@ import { formatReplication } from '../simulation/scenario/replication-option.ts'
 import { listGateObstacles } from '../simulation/verdict/outage-gate.ts'
 import { describeObstacle } from '../simulation/wording/gate-messages.ts'
 import { describeScorecard, formatScorecardLine, type ScorecardLine } from '../simulation/wording/scorecard-messages.ts'
-import { statusByVerdict } from '../simulation/wording/summary-lines.ts'
+import { getVerdictStatus } from '../simulation/wording/summary-lines.ts'
 import { noClusterText, type ReportBlock } from './document.ts'
 import { productionOffer, unknownReplicationText } from './production-layouts.ts'
 import type { ResilienceTextReportData } from './resilience-report.ts'
@@ -77,7 +77,7 @@ export function buildResilienceDocument(
 
 export const buildScorecardBlock = (lines: readonly ScorecardLine[]): ReportBlock => ({
   kind: 'statuses',
-  lines: lines.map(line => ({ status: statusByVerdict[line.result], text: formatScorecardLine(line) })),
+  lines: lines.map(line => ({ status: getVerdictStatus(line), text: formatScorecardLine(line) })),
 })
 
 /** Lists what makes the gate reject a restart in a running cluster, whichever node it is. */

@@ -28,6 +28,7 @@ import type { ToleranceTable } from '../simulation/tolerance/tolerance-rows.ts'
 import { computeToleranceTable } from '../simulation/tolerance/tolerance-rows.ts'
 import type { AssessedCluster } from '../simulation/verdict/assess-failure.ts'
 import { canOverturn } from '../simulation/verdict/doubts.ts'
+import type { MovedTraffic } from '../simulation/verdict/moved-traffic.ts'
 import { type ClusterRestartPlan, getRestartPlan } from '../simulation/verdict/restart-plan.ts'
 import { computeScorecard, type Scorecard } from '../simulation/verdict/scorecard.ts'
 import { formatFailureTarget } from '../simulation/wording/unit-names.ts'
@@ -49,7 +50,7 @@ export interface ResilienceRowWithLatency extends ResilienceRow {
   readonly latencyFloor?: Estimate
 }
 
-export interface ScorecardEntry {
+export interface ScorecardEntry extends MovedTraffic {
   readonly failure: FailureKind
   /** The worst `result` of `simulate` over all single failures of this kind. */
   readonly result: Verdict
@@ -131,9 +132,10 @@ export function* buildResilienceReportTask(
       const getAllRows = lazy(() => expandToAllKeyspaces(rows.map(reportSizes), representatives))
       return {
         cluster: scenario.cluster.name,
-        scorecard: scorecard.rows.map(({ kind, result, unit, assessment }) => ({
+        scorecard: scorecard.rows.map(({ kind, result, unit, assessment, trafficMovesTo }) => ({
           failure: kind,
           result,
+          ...(trafficMovesTo && { trafficMovesTo }),
           example: assessment.result === 'fails' && unit ? [formatFailureTarget(unit)] : null,
         })),
         ...reportNodeSource(scenario),

@@ -12,7 +12,7 @@ import {
   listScorecardLines,
   type ScorecardText,
 } from '../simulation/wording/scorecard-messages.ts'
-import { statusByVerdict } from '../simulation/wording/summary-lines.ts'
+import { getVerdictStatus } from '../simulation/wording/summary-lines.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { addSavedErrors } from './diagnosis/saved-errors.ts'
 import type { FailureOverviewLine } from './failure-overview.ts'
@@ -36,7 +36,7 @@ interface ReportScorecard extends Omit<ScorecardText, 'lines' | 'now'> {
 export function describeReportScorecard(page: ResilienceTextReportData): ReportScorecard {
   const text = describeScorecard(page, page.scorecard)
   const lines = listScorecardLines(text).map(line => ({
-    status: statusByVerdict[line.result],
+    status: getVerdictStatus(line),
     says: formatScorecardLine(line),
   }))
   return { ...text, lines: text.warning ? [{ status: 'WARN', says: text.warning }, ...lines] : lines }

@@ -36,6 +36,7 @@ import {
   listNodesWithoutZone,
   type WorkspaceContext,
 } from './doubts.ts'
+import { combineMovedTraffic, type MovedTraffic, markMovedTraffic } from './moved-traffic.ts'
 import { findAssumedNetworkDoubt } from './network-doubts.ts'
 import { dependsOnRackAwareness } from './rack-awareness.ts'
 
@@ -91,14 +92,14 @@ export function addPlaceDoubt(subject: AssessedCluster, targets: readonly string
   return isSettled ? subject : { ...subject, doubts: [...subject.doubts, { reason: 'unknown-place', nodes }] }
 }
 
-export interface RequestResult extends ExpectedRequest, RequestAssessment {
+export interface RequestResult extends ExpectedRequest, RequestAssessment, MovedTraffic {
   /** The request fails as far as the input shows, but something unknown may change that. */
   readonly isDoubted: boolean
   /** Set in an outage if the request also fails with all nodes up: for the same share of the data, or for less. */
   readonly chronic?: 'same' | 'worsened'
 }
 
-export interface Assessment {
+export interface Assessment extends MovedTraffic {
   readonly result: Verdict
   /** The expected requests, followed by logins. */
   readonly results: readonly RequestResult[]
@@ -150,9 +151,15 @@ export function assessFailure(subject: AssessedCluster, failure: Failure, onlyCe
   ]
   const isComplete = doubts.length === 0 && requests.length === expected.requests.length
   const result = findWorstVerdict([judgeResults(results), isComplete ? 'ok' : 'unknown'])
-  const assumesOrdinaryRole = result === 'ok' && !mayBlockLogins && failsForSuperuser(scenario, simulated, requests)
-  return { result, results, doubts, mayBlockLogins, assumesOrdinaryRole }
+  const marked = isComplete ? markMovedTraffic(simulated, results) : results
+  const verdict = { result, ...combineMovedTraffic(marked.filter(countsForVerdict)) }
+  const assumesOrdinaryRole = canWork(verdict) && !mayBlockLogins && failsForSuperuser(scenario, simulated, requests)
+  return { ...verdict, results: marked, doubts, mayBlockLogins, assumesOrdinaryRole }
 }
+
+/** Checks for an OK, or for a failure that ends once the traffic moves. Both rest on the same assumptions. */
+export const canWork = ({ result, trafficMovesTo }: Pick<Assessment, 'result' | 'trafficMovesTo'>): boolean =>
+  result === 'ok' || trafficMovesTo !== undefined
 
 /** Assesses the expected requests. A keyspace whose maps compete is `settled` if all of them give the same verdict. */
 function assessEachReplication(
@@ -206,7 +213,7 @@ function failsForSuperuser(
   const read = { replication: logins.replication, operation: 'read', level: superuserReadLevel } as const
   const fails = ({ outcome }: RequestResult): boolean =>
     judgeOutcome(findOutcome(simulated, read, outcome.clientDatacenter)!) !== 'ok'
-  return results.some(result => fails(result) && hasUnknownUser(result))
+  return results.some(result => !result.hasNoCoordinator && fails(result) && hasUnknownUser(result))
 }
 
 export function assessRequests(

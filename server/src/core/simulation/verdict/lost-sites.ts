@@ -2,10 +2,14 @@
 
 import type { RequestResult } from './assess-failure.ts'
 
-type Placed = Pick<RequestResult, 'client' | 'outcome' | 'hasNoCoordinator' | 'isStranded' | 'result'>
+type Placed = Pick<
+  RequestResult,
+  'client' | 'outcome' | 'hasNoCoordinator' | 'isStranded' | 'result' | 'trafficMovesTo'
+>
 
 /** Checks whether a request fails only because its client does not leave a datacenter that is down. */
-export const losesOnlyOwnSite = ({ isStranded, result }: Placed): boolean => isStranded === true && result === 'fails'
+export const losesOnlyOwnSite = ({ isStranded, result, trafficMovesTo }: Placed): boolean =>
+  (isStranded === true && result === 'fails') || trafficMovesTo !== undefined
 
 /** Orders clients that are still connected to their datacenter, then those that try to leave it, then the others. */
 export function rankBySite(request: Placed): number {

@@ -22,9 +22,10 @@ import {
   isNewFailure,
   type RequestResult,
 } from './assess-failure.ts'
+import { combineMovedTraffic, type MovedTraffic } from './moved-traffic.ts'
 import { isSplitDoubt } from './network-doubts.ts'
 
-export interface ScorecardRow {
+export interface ScorecardRow extends MovedTraffic {
   readonly kind: FailureKind
   readonly result: Verdict
   /** The failure that decides the result, or the first if all are tolerated. An assumed network may have none. */
@@ -71,14 +72,16 @@ export function* computeScorecard(subject: AssessedCluster): Task<Scorecard> {
       doubted,
       failures.map(({ unit, failure }) => ({ unit, failure: addDownNodes(scenario, failure) })),
       passes,
-      ({ result, results }) => (seeksNew ? results.some(isNewFailure) : result === 'fails'),
+      ({ result, results, trafficMovesTo }) =>
+        !trafficMovesTo && (seeksNew ? results.some(isNewFailure) : result === 'fails'),
     )
     const worst = assessed.reduce((a, b) => (rankAssessment(b) > rankAssessment(a) ? b : a))
     const ofSingles = findWorstVerdict([worst.assessment.result, isTruncated ? 'unknown' : 'ok'])
     const result =
       ofSingles === 'unknown' && !isTruncated && mustSomeFail(subject, worst.assessment, kind) ? 'fails' : ofSingles
     const needsSwitch = assessed.some(({ assessment }) => assessment.results.some(isAssumedToSwitch))
-    rows.push({ ...common, result, ...worst, needsSwitch })
+    const moved = combineMovedTraffic(isTruncated ? [] : assessed.map(({ assessment }) => assessment))
+    rows.push({ ...common, result, ...worst, ...moved, needsSwitch })
   }
   return { current, rows }
 }
@@ -113,9 +116,12 @@ export const mayBeNewFailure = (result: RequestResult): boolean =>
 type AssessedUnit = Pick<ScorecardRow, 'unit' | 'assessment'>
 
 /** Of the failures with an unknown result, one that may break a request tells the most. */
-function rankAssessment({ assessment: { result, results, assumesOrdinaryRole } }: AssessedUnit): number {
+function rankAssessment({
+  assessment: { result, results, assumesOrdinaryRole, trafficMovesTo },
+}: AssessedUnit): number {
+  if (trafficMovesTo) return 4 + Number(assumesOrdinaryRole)
   if (result === 'ok') return Number(assumesOrdinaryRole)
-  if (result === 'fails') return 4 + Number(results.some(mayBeNewFailure)) + Number(results.some(isNewFailure))
+  if (result === 'fails') return 6 + Number(results.some(mayBeNewFailure)) + Number(results.some(isNewFailure))
   return results.every(request => request.result === 'ok') ? 2 : 3
 }
 

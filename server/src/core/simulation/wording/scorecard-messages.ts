@@ -12,11 +12,13 @@ import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import type { AssessedCluster, Assessment } from '../verdict/assess-failure.ts'
 import { isNewFailure } from '../verdict/assess-failure.ts'
 import { type FailureSpread, findFailureSpread } from '../verdict/failure-spread.ts'
+import { combineMovedTraffic, type MovedTraffic } from '../verdict/moved-traffic.ts'
 import type { Scorecard, ScorecardRow } from '../verdict/scorecard.ts'
 import { failsOnlyAsAlways, mayBeNewFailure } from '../verdict/scorecard.ts'
 import { stateAuthReplication } from './dependency-messages.ts'
 import { describeDoubts, describeSplit, formatDoubt } from './doubt-messages.ts'
 import { describeOversizedTunnels } from './network-messages.ts'
+import { describeTrafficMove } from './summary-lines.ts'
 import { describeFailureUnit, formatFailureTarget, formatUnitName } from './unit-names.ts'
 import {
   describeChronicFailures,
@@ -28,7 +30,7 @@ import {
 } from './verdict-messages.ts'
 import { describeWeakestPoint } from './weakest-point.ts'
 
-export interface ScorecardLine {
+export interface ScorecardLine extends MovedTraffic {
   readonly result: Verdict
   /** Such as `If any node fails` or `Now, with db2 down`. */
   readonly condition: string
@@ -61,8 +63,10 @@ export function describeScorecard(subject: AssessedCluster, { current, rows }: S
   const { leftOut } = subject.expected
   const down = snapshot?.down ?? []
   const problems = [describeSplit(current.doubts), describeWorstProblem(subject, current)].filter(Boolean)
+  if (current.trafficMovesTo) problems.push(`the application ${describeTrafficMove(current.trafficMovesTo)}`)
   const condition = down.length > 0 ? msg`Now, with ${down} down` : 'Now, with all nodes up'
-  const weakest = current.result === 'fails' ? undefined : rows.find(({ result }) => result === 'fails')
+  const weakest =
+    current.result === 'fails' ? undefined : rows.find(row => row.result === 'fails' && !row.trafficMovesTo)
   const assessments = [current, ...rows.map(({ assessment }) => assessment)]
   const doubts = describeDoubts(unique(assessments.flatMap(({ doubts }) => doubts))).map(formatDoubt)
   const keyspaces = unique(leftOut.map(({ keyspace }) => keyspace))
@@ -71,7 +75,12 @@ export function describeScorecard(subject: AssessedCluster, { current, rows }: S
     size: msg`${cluster.nodes.length} [node|nodes]${cluster.datacenters.length > 1 && ` in ${cluster.datacenters.length} datacenters`}`,
     assumptions: listVerdictAssumptions(subject, ...assessments),
     now: showsCurrent
-      ? { result: current.result, condition, effect: problems.join('; ') || effectByVerdict[current.result] }
+      ? {
+          result: current.result,
+          ...combineMovedTraffic([current]),
+          condition,
+          effect: problems.join('; ') || effectByVerdict[current.result],
+        }
       : undefined,
     warning: describeOversizedTunnels(getClusterAnalysisInput(cluster).network),
     lines: describeRows(subject, rows, current),
@@ -110,12 +119,12 @@ function describeRows(
       effectKey !== undefined && (isUnchanged || kind === 'link' || isMeshKind(kind)) ? `${result} ${effectKey}` : kind,
   )
   return [...groups.values()].map(group => {
-    const { result, effect, target, unit } = group[0]!
+    const { result, effect, target, unit, trafficMovesTo } = group[0]!
     const units = group.map(({ article, units }, index) =>
       article === undefined || article === group[index - 1]?.article ? units : `${article} ${units}`,
     )
     const condition = `If ${formatAlternatives(units)} ${isMore ? 'also ' : ''}fails`
-    return { result, condition, effect, unit, ...(target && { target }) }
+    return { result, condition, effect, unit, ...(target && { target }), ...(trafficMovesTo && { trafficMovesTo }) }
   })
 }
 
@@ -132,6 +141,10 @@ function describeRowParts(subject: AssessedCluster, row: ScorecardRow, current: 
   const { kind, result, unit, assessment } = row
   const affected = selectWorstResults(assessment)
   if (affected.length === 0 || !unit) return describeRowWithoutProblem(row)
+  if (row.trafficMovesTo) {
+    const effect = `the application ${describeTrafficMove(row.trafficMovesTo)}`
+    return { article: 'a', units: kind, effect, target: formatFailureTarget(unit) }
+  }
   if (result === 'fails' && assessment.result !== 'fails')
     return { units: `a certain ${kind}`, effect: `requests fail, and the tokens decide which ${kind} that is` }
   // A problem that exists without the failure is stated once.

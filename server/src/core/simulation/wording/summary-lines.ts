@@ -8,7 +8,7 @@ import { hasHiddenTimeouts } from '../../analysis/failure/outcome.ts'
 import type { RequestOperation } from '../../analysis/requests/consistency-level.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatUnavailableShare } from '../../format/percent.ts'
-import { capitalize, formatList } from '../../format/text-format.ts'
+import { capitalize, formatAlternatives, formatList } from '../../format/text-format.ts'
 import type { Verdict } from '../assessment/assess-request.ts'
 import { describeDriverDoubt } from '../assessment/driver-failover.ts'
 import type { ExplainedOutcome } from '../assessment/simulate-failure.ts'
@@ -110,6 +110,7 @@ function getMergeKey(result: SummarizedResult, context: SimulationSummaryContext
     outcome.timesOutBriefly,
     outcome.freshness,
     result.isLeftOut,
+    result.trafficMovesTo,
   ]
   if (outcome.verdict === 'survives') return JSON.stringify(common)
   const share = formatUnavailableShare(outcome.ring)
@@ -144,10 +145,20 @@ export const statusByVerdict: { readonly [V in Verdict]: ReportStatus } = {
   unknown: 'UNKNOWN',
 }
 
+/** Returns the status of a request, an assessment, or a row or line of the scorecard. */
+export const getVerdictStatus = (verdict: Pick<RequestResult, 'result' | 'trafficMovesTo'>): ReportStatus =>
+  verdict.trafficMovesTo ? 'WARN' : statusByVerdict[verdict.result]
+
+export const nameTrafficTargets = (datacenters: readonly string[]): string =>
+  datacenters.length > 0 ? formatAlternatives(datacenters) : 'a surviving datacenter'
+
+export const describeTrafficMove = (datacenters: readonly string[]): string =>
+  `works if its traffic moves to ${nameTrafficTargets(datacenters)}`
+
 /** Only what fails the verdict is a FAIL. */
 function getStatus(result: SummarizedResult): ReportStatus {
   if (result.result !== 'ok' && (result.isLeftOut || !countsForVerdict(result))) return 'WARN'
-  return result.result === 'ok' && result.outcome.timesOutBriefly ? 'WARN' : statusByVerdict[result.result]
+  return result.result === 'ok' && result.outcome.timesOutBriefly ? 'WARN' : getVerdictStatus(result)
 }
 
 function describeRequests(group: RequestGroup, context: SimulationSummaryContext): string {
@@ -177,6 +188,7 @@ function describeRequests(group: RequestGroup, context: SimulationSummaryContext
   if (outcome.verdict !== 'survives')
     return joinSentences(
       `${subject}: ${describeEffect(result, requests)}${failover}${describeReason(result, context)}`,
+      result.trafficMovesTo && `The application ${describeTrafficMove(result.trafficMovesTo)}.`,
       !context.scenario.snapshot?.isPartial && describeHealthyResult(result),
       leftOut,
     )

@@ -21,6 +21,7 @@ import { nameSavedFile } from '../scenario/snapshot-state.ts'
 import {
   type AssessedCluster,
   type Assessment,
+  canWork,
   countsForVerdict,
   isAssumedToSwitch,
   type RequestResult,
@@ -35,7 +36,7 @@ import {
 } from './dependency-messages.ts'
 import { describeDoubts, describeSplit } from './doubt-messages.ts'
 import { requestOperationNouns } from './operation-nouns.ts'
-import { describeOperations } from './summary-lines.ts'
+import { describeOperations, describeTrafficMove } from './summary-lines.ts'
 import { describeTimeouts } from './timeout-messages.ts'
 import { explainPendingReplicas } from './topology-changes.ts'
 
@@ -66,9 +67,11 @@ export const isOtherwiseCertain = ({ doubts, results }: Assessment): boolean =>
 
 function describeOnlyOwnSite(assessment: Assessment): string {
   const stranded = assessment.results.filter(request => losesOnlyOwnSite(request) && countsForVerdict(request))
+  const sites = distinct(stranded.map(({ client }) => client))
+  if (assessment.trafficMovesTo)
+    return msg`the application in ${sites} has no node left for ${nameKeyspaces(stranded)}, but ${describeTrafficMove(assessment.trafficMovesTo)}`
   const isAdded = assessment.results.some(request => request.chronic && countsForVerdict(request))
   const fail = `${isOtherwiseCertain(assessment) ? '' : 'are known to '}${isAdded ? 'start to ' : ''}fail`
-  const sites = distinct(stranded.map(({ client }) => client))
   return msg`only the clients in ${sites} ${fail}, because they have no node left for ${nameKeyspaces(stranded)}`
 }
 
@@ -149,6 +152,7 @@ export function selectWorstResults({ results }: Assessment): readonly RequestRes
     .sort(
       (a, b) =>
         Number(losesOnlyOwnSite(a)) - Number(losesOnlyOwnSite(b)) ||
+        Number(canWork(a)) - Number(canWork(b)) ||
         Number(a.operation === 'truncate') - Number(b.operation === 'truncate') ||
         Number(a.source === 'login') - Number(b.source === 'login') ||
         rankBySite(a) - rankBySite(b) ||
@@ -172,7 +176,7 @@ export function selectWorstResults({ results }: Assessment): readonly RequestRes
 /** Is equal for requests that fail in the same way. `isGeneral` leaves out how much of the data is affected. */
 function identifyEffect(request: RequestResult, isGeneral = false): string {
   const { source, operation, level, result, hasNoCoordinator, outcome, unmet } = request
-  if (losesOnlyOwnSite(request)) return 'own site'
+  if (losesOnlyOwnSite(request)) return `own site ${canWork(request)}`
   if (unmet) return JSON.stringify([result, identifyUnmetDependency(unmet)])
   return JSON.stringify([
     source === 'login',
@@ -295,9 +299,9 @@ export function listVerdictAssumptions(
   ...assessments: readonly Assessment[]
 ): readonly string[] {
   const { cluster, substitute, derived, snapshot, logins } = scenario
-  const isOk = assessments.some(({ result }) => result === 'ok')
+  const isOk = assessments.some(canWork)
   const requests = assessments.flatMap(assessment => {
-    if (assessment.result === 'ok') return assessment.results
+    if (canWork(assessment)) return assessment.results
     return assessment.result === 'fails' || assessment.doubts.length === 0 ? selectWorstResults(assessment) : []
   })
   const levels = distinct(
@@ -319,7 +323,7 @@ export function listVerdictAssumptions(
     logins?.isAssumed === true &&
       requests.some(({ source }) => source === 'login') &&
       'the default replication of system_auth',
-    assessments.some(({ result, mayBlockLogins }) => result === 'ok' && mayBlockLogins) && 'no authentication',
+    assessments.some(assessment => canWork(assessment) && assessment.mayBlockLogins) && 'no authentication',
     assessments.some(({ assumesOrdinaryRole }) => assumesOrdinaryRole) && ordinaryRoleAssumption,
     isOk && assumedUp.length > 0 && msg`that ${assumedUp} [is|are] up`,
     isOk &&
