@@ -23,6 +23,7 @@ serveLsp(connect, connection => ({
     const timer = setTimeout(run, milliseconds)
     return () => clearTimeout(timer)
   },
+  now: () => performance.now(),
   today: () => {
     const now = new Date()
     return `${now.getFullYear()}-${String(now.getMonth() + 1).padStart(2, '0')}-${String(now.getDate()).padStart(2, '0')}`

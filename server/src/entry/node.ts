@@ -177,6 +177,7 @@ serveLsp(connect, (connection, client) => {
     findPackageFile,
     toDiskPath: uri => (uri.startsWith('file:') ? fileURLToPath(uri) : undefined),
     clusterWriter: createClusterWriter(process.cwd()),
+    now: () => performance.now(),
     today,
   }
 })

@@ -28,6 +28,7 @@ import type { CompareParams, CompareResponse } from './custom-requests.ts'
 import { addChanges, groupDiagnosticsByUri } from './diagnostics.ts'
 import { setChanges, setComparisonBase } from './session.ts'
 import type { LanguageServerSession } from './session-state.ts'
+import { inTimeSlices } from './time-slices.ts'
 import { toLspLocation, toWorkspaceEdit } from './to-lsp.ts'
 import { holdBack } from './typing.ts'
 import { createWorkspaceRoots, findRootUri, uriToPath } from './uri-paths.ts'
@@ -76,7 +77,7 @@ async function analyzeInBackground(session: LanguageServerSession, files: readon
     await pause()
     workspace.apply({ set: files.slice(start, start + filesPerStep).map(reuse) })
   }
-  const [task, { settings }] = [workspace.check(), session]
+  const [task, { settings }] = [inTimeSlices(workspace.check(), session.host), session]
   do await pause()
   while (!session.stopped && !task.next().done)
   if (settings !== session.settings) workspace.apply({ options: getOptions() })

@@ -60,6 +60,8 @@ export interface LanguageServerHost {
   readonly clusterWriter?: ClusterWriter
   /** Calls `run` once after a delay. Returns a function that cancels the call. */
   schedule(milliseconds: number, run: () => void): () => void
+  /** Returns a time in milliseconds. Without it, long work pauses after each of its steps. */
+  readonly now?: () => number
   /** Returns the date in the user's time zone, as `YYYY-MM-DD`. It determines which suppressions have expired. */
   today(): string
 }

@@ -23,6 +23,7 @@ import { fromLspRange } from './from-lsp.ts'
 import { encodeLspPositions, type LineTextLookup, type PositionEncoding, toUtf16Position } from './position-encoding.ts'
 import { findAnalyzedContext, findLspRequestContext } from './request-context.ts'
 import type { LanguageServerSession, LspRequestContext } from './session-state.ts'
+import { inTimeSlices } from './time-slices.ts'
 
 /** The parameters of a request about a document, often with a position or range in it. */
 export interface DocumentParams {
@@ -203,7 +204,7 @@ async function runWithProgress<A>(
   const progress = connection.window.attachWorkDoneProgress(findProgressToken(params))
   progress.begin(`Foretell: ${label}`, undefined, undefined, true)
   try {
-    const task = handler(session)
+    const task = inTimeSlices(handler(session), session.host)
     for (;;) {
       const step = task.next()
       if (step.done) return step.value

@@ -36,6 +36,7 @@ import type { LspSessionOutput } from './session-output.ts'
 import type { LanguageServerSession, LspSessionOptions, OpenDocument } from './session-state.ts'
 import { toShownDiagnostics } from './stale-files.ts'
 import { type Analysis, createSyncedWorkspace } from './synced-workspace.ts'
+import { inTimeSlices } from './time-slices.ts'
 import { holdBack, recordKeystroke } from './typing.ts'
 import { canonicalizeUri, createWorkspaceRoots, pathToUri, toStandalonePath, uriToPath } from './uri-paths.ts'
 import { clearDiskFiles, closeDocument, listLinkUris, openDocument } from './workspace-files.ts'
@@ -232,7 +233,7 @@ function runFullPass(session: LanguageServerSession): void {
   if (session.stopped || session.pendingReads > 0 || session.firstPass?.stage === 'starting') return
   // This pass replaces any pending one.
   session.cancelPass?.()
-  const task = checkAndPublish(session)
+  const task = inTimeSlices(checkAndPublish(session), session.host)
   const runNextStep = () => {
     session.cancelPass = undefined
     try {

@@ -3,7 +3,7 @@
  * inferred, only errors that occur in every candidate version are reported.
  */
 
-import { memoize, memoizeByKey } from '../../cache/memoize.ts'
+import { lazy, memoize, memoizeByKey } from '../../cache/memoize.ts'
 import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { allVersionSeries } from '../../catalog/versions/version-series.ts'
@@ -37,8 +37,15 @@ export const validateSettingsForSeries = memoizeByKey(
   (node: Node, series: VersionSeries): SettingsValidation | undefined => {
     if (!node.yaml || !canValidate(node)) return undefined
     const { flags, environment } = getStartupInputs(node)
-    const config = createStartupConfig(node.yaml, series, environment, flags)
-    return { loadErrors: findSettingLoadErrors(node.yaml, series, flags), startupErrors: findStartupErrors(config) }
+    const { yaml } = node
+    // A load error is looked up in every version, which needs none of their startup checks.
+    const getStartupErrors = lazy(() => findStartupErrors(createStartupConfig(yaml, series, environment, flags)))
+    return {
+      loadErrors: findSettingLoadErrors(yaml, series, flags),
+      get startupErrors() {
+        return getStartupErrors()
+      },
+    }
   },
 )
 
