@@ -1,6 +1,6 @@
 /**
  * `npm run new-rule group/name [scope]`: creates a rule and adds it to all-rules.ts. The new rule reports a placeholder
- * value that no real file has, so its tests pass from the start and can be changed one step at a time.
+ * value that no real file has, so it can be changed one step at a time. `test:rule` fails until every TODO is gone.
  */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -8,8 +8,8 @@ import { fileURLToPath } from 'node:url'
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..')
 const [id = '', scope = 'node'] = process.argv.slice(2)
-const mark = `warning[${id}]: placeholder`
-const wording = ["headline: 'This is the placeholder value'", "help: 'Use another value'"]
+const mark = `warning[${id}]: TODO`
+const wording = ["headline: 'TODO: say what is wrong'", "help: 'TODO: give the next action'"]
 const message = wording.join(', ')
 
 /** The starting point for scopes whose subject is a node or has nodes. `loop` opens a block that binds `node`. */
@@ -117,6 +117,7 @@ ${bad}
   valid: \`
 ${good}
 \`,
+  // TODO: replace the examples above and the condition below.
   *check(${parameter}) {
 ${body.map(line => `    ${line}`).join('\n')}
   },

@@ -51,6 +51,7 @@ export const ruleChecks: readonly RuleCheck[] = [
   { name: 'has a plain headline and help, with names as values', problems: checkWording },
   { name: 'cites a verifiable source', problems: ({ sources }) => checkRuleSources(sources) },
   { name: 'has fixes that remove their findings', problems: checkFixes },
+  { name: 'has nothing left of its scaffold', problems: findScaffoldLines },
 ]
 
 /**
@@ -127,6 +128,13 @@ function findHiddenMarksOfRule({ id, invalid, moreInvalid = [] }: AnyRule): stri
   return [invalid, ...moreInvalid]
     .flatMap(example => findHiddenMarks(example, source))
     .map(mark => `write this mark on its own line, directly under the literal text it marks: ${mark}`)
+}
+
+/** `npm run new-rule` marks each text, example and condition that the author must replace. */
+function findScaffoldLines({ id }: AnyRule): string[] {
+  return readSource(`server/src/core/rules/${id}.ts`)
+    .split('\n')
+    .flatMap((line, index) => (line.includes('TODO') ? `replace line ${index + 1}: ${line.trim()}` : []))
 }
 
 function checkValidExample({ id, valid }: AnyRule): string[] {
