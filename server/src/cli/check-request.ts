@@ -1,5 +1,5 @@
 /** Parses the options of `foretell check` and rejects invalid combinations. */
-import { listRuleIds } from '../core/findings/rule-by-id.ts'
+import { listRuleGroups, listRuleIds } from '../core/findings/rule-by-id.ts'
 import { getRuleGroup } from '../core/help/documentation-url.ts'
 import { listRuleTitles } from '../core/help/rule-page.ts'
 import type { Severity } from '../core/rules/rule.ts'
@@ -88,7 +88,7 @@ function parseRuleSelectors(lists: readonly string[]): readonly string[] {
 
 /** Returns whether a rule is among the selectors, by its id or by its group. */
 export function matchesRuleSelector(rule: string, selectors: readonly string[]): boolean {
-  return [...listRuleIds(rule), getRuleGroup(rule)].some(id => selectors.includes(id))
+  return [...listRuleIds(rule), ...listRuleGroups(rule)].some(id => selectors.includes(id))
 }
 
 /** Returns whether a severity is at or above the `--fail-on` threshold. */

@@ -61,17 +61,20 @@ const table = 'CREATE TABLE shop.t (a int, PRIMARY KEY (b));\n'
 const check = (files: Readonly<Record<string, string>>, ...options: readonly string[]) =>
   runCommand(['check', ...options], Object.entries({ 'schema.cql': table, ...files }))
 
-test('an invalid primary key is selected by its former id, and not ignored with that group', async () => {
-  for (const options of [
-    ['--select', former],
-    ['--ignore', 'repair'],
-  ])
-    expect((await check({}, ...options)).output).toContain('cql/invalid-primary-key')
+test.each([former, 'repair', 'repair/*'])('an invalid primary key is selected and ignored by %s', async selector => {
+  expect((await check({}, '--select', selector)).output).toContain('cql/invalid-primary-key')
+  expect((await check({}, '--ignore', selector)).output).toContain('No problems found')
+})
+
+test('its present group overrides its former one', async () => {
+  const { output } = await check({ 'foretell.yaml': 'rules: { repair/*: "off", cql/*: warning }' })
+  expect(output).toContain('warning cql/invalid-primary-key')
 })
 
 test.each([
   { 'schema.cql': `-- foretell: ignore ${former} known\n${table}` },
   { 'foretell.yaml': `rules:\n  ${former}: off\n` },
+  { 'foretell.yaml': 'rules: { repair/*: "off" }' },
   { 'foretell.yaml': `suppress:\n  - { rule: ${former}, reason: known }\n` },
   {
     'foretell.yaml': 'baseline: known.json\n',

@@ -6,7 +6,9 @@ import { buildSnapshot } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
 
 const withIds = (...ids: readonly string[]) =>
-  ids.map(id => ({ id, occurrenceIds: (): readonly string[] => [id] }) as Finding)
+  ids.map(
+    id => ({ id, occurrenceIds: (): readonly string[] => [id], formerIds: (): readonly string[] => [] }) as Finding,
+  )
 const baselineFile = (text: string) => ({ path: 'known.json', text })
 const twoFindings = withIds('seeds/too-few datacenter:prod/dc1', 'seeds/too-few datacenter:prod/dc1 2')
 

@@ -89,13 +89,22 @@ export function applyBaseline(
       .map(name => name + current.slice(rule.length))
       .flatMap(id => (listedIds.has(id) ? id : patterns.filter(pattern => matchesStarPattern(pattern, id))))
   }
-  const shown = findings.filter(({ id, occurrenceIds }) => {
+  const unlisted = findings.filter(({ id, occurrenceIds }) => {
     const own = findEntries(id)
     // Findings that were separate when the baseline was written may be one now.
     const entries = own.length > 0 ? [own] : occurrenceIds().map(findEntries)
     if (entries.some(({ length }) => length === 0)) return true
     for (const entry of entries.flat()) usedIds.add(entry)
     return false
+  })
+  // An entry that still has a finding of its own was written for that one, and must not hide a second.
+  const takenIds = new Set(usedIds)
+  const shown = unlisted.filter(({ formerIds }) => {
+    const entries = formerIds()
+      .flatMap(findEntries)
+      .filter(entry => !takenIds.has(entry))
+    for (const entry of entries) usedIds.add(entry)
+    return entries.length === 0
   })
   const unusedIds = ids.filter(id => !usedIds.has(id))
   const unused = unusedIds.map(id => ({ rule: id.split(' ')[0]!, span: locateEntry(baseline, id) }))

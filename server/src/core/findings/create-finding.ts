@@ -1,6 +1,7 @@
 /** Converts the violations that rules report into the findings that every front end shows. */
 
 import { lazy, memoize } from '../cache/memoize.ts'
+import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import { omitUndefined } from '../collections/omit-undefined.ts'
 import { findPlanLink, renderText, type Wording } from '../format/text.ts'
@@ -28,13 +29,13 @@ export function createFinding(rule: RuleMetadata, violation: Violation, subject:
   const { effect, restsOn } = weighViolation(violation, violation.effect ?? rule.effects[0])
   const appliesTo = violation.appliesTo ?? rule.appliesTo
   const plan = findPlanLink(violation.help)
-  const { formerSpan, locatesCause, missingFact, isNeverApplied } = violation
+  const { formerSpan, formerFindings, locatesCause, missingFact, isNeverApplied } = violation
   return {
     rule: rule.id,
     severity: severityByEffect[effect],
     effect,
     certainty: violation.certainty ?? rule.certainty,
-    ...omitUndefined({ appliesTo, restsOn, formerSpan, locatesCause, missingFact, isNeverApplied }),
+    ...omitUndefined({ appliesTo, restsOn, formerSpan, formerFindings, locatesCause, missingFact, isNeverApplied }),
     ...renderViolation(violation),
     span: violation.span,
     related: (violation.related ?? []).map(({ span, message }) => ({ span, message: sanitizeMessage(message) })),
@@ -97,22 +98,39 @@ export function createFindingsWithIds(groups: readonly FindingGroup[], resolver:
   return groups.map(({ occurrences: [primary, ...others], sharedEntity }) => {
     const first = withFixes(primary)
     const occurrences = [first, ...others.map(withFixes)] as const
-    const sharedName = sharedEntity && resolver.getName(sharedEntity)
-    const baseId = `${first.rule} ${sharedName ?? joinNames(listCommonNames(occurrences, resolver))}`.trimEnd()
+    const baseId = formatId({ occurrences, sharedEntity }, resolver)
     const ordinal = (counts.get(baseId) ?? 0) + 1
     counts.set(baseId, ordinal)
+    const addOrdinal = (id: string) => (ordinal === 1 ? id : `${id} ${ordinal}`)
     return {
       ...first,
       occurrences,
       ...(others.length > 0 && first.listAdviceHarms && { listAdviceHarms: () => findAdviceHarms(occurrences) }),
       fixes: occurrences.length === 1 ? first.fixes : lazy(() => mergeFixes(occurrences.map(({ fixes }) => fixes()))),
       requireFixes: required => mergeFixes(occurrences.map(({ requireFixes }) => requireFixes(required))),
-      id: ordinal === 1 ? baseId : `${baseId} ${ordinal}`,
+      id: addOrdinal(baseId),
+      formerIds: () => listFormerIds({ occurrences, sharedEntity }, resolver.withFormerNames()).map(addOrdinal),
       occurrenceIds: () =>
         occurrences.map(({ rule, entities }) => `${rule} ${joinNames(resolver.listNames(entities))}`.trimEnd()),
       names: () => unique(occurrences.flatMap(occurrence => listFindingEntityNames(occurrence, resolver))),
     }
   })
+}
+
+function formatId({ occurrences, sharedEntity }: FindingGroup, resolver: EntityResolver): string {
+  const sharedName = sharedEntity && resolver.getName(sharedEntity)
+  return `${occurrences[0].rule} ${sharedName ?? joinNames(listCommonNames(occurrences, resolver))}`.trimEnd()
+}
+
+function listFormerIds(group: FindingGroup, resolver: EntityResolver): readonly string[] {
+  const byRule = groupBy(
+    group.occurrences.flatMap(({ formerFindings = [] }) => formerFindings),
+    ({ rule }) => rule,
+  )
+  const ofOtherRules = [...byRule].map(
+    ([rule, former]) => `${rule} ${generalizeEntityNames(resolver.listNames(former.map(({ entity }) => entity)))}`,
+  )
+  return [formatId(group, resolver), ...ofOtherRules]
 }
 
 /** One help stands for all occurrences, so it needs a condition even if the first occurrence has none. */

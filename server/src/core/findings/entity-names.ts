@@ -28,6 +28,8 @@ export interface EntityResolver extends FixContext {
   readonly resolveLocation: (location: ClaimedLocationEntity) => readonly Entity[]
   /** Lists the nodes that use the settings of a file. For a node, returns the node itself. */
   readonly listOwners: (owner: Node | ParsedFile) => readonly Node[]
+  /** Returns a resolver with the names that nodes have in older baselines. */
+  readonly withFormerNames: () => EntityResolver
   /** The ids of the rules that threw an exception when their fixes were requested. */
   readonly failedFixes: ReadonlySet<string>
 }
@@ -88,7 +90,10 @@ export function createEntityResolver(
   const findCluster = (entity: Entity) => findEntityCluster(entity, findOwnerCluster)
   const listNames = memoize((entities: readonly Entity[]) => entities.flatMap(entity => getName(entity) ?? []))
   const fixContext = { getClusterNodes, findRemoteInterface: createRemoteFinder(model.meshes), ...trackFailedFixes() }
-  return { getName, listNames, resolveLocation, listOwners, findCluster, ...fixContext }
+  const withFormerNames = lazy(() =>
+    createEntityResolver(model, { ...provider, node: node => node.draft.formerName ?? provider.node(node) }),
+  )
+  return { getName, listNames, resolveLocation, listOwners, findCluster, withFormerNames, ...fixContext }
 }
 
 /** The model-specific lookups that supply the parent segments of a name. */

@@ -7,6 +7,7 @@ import type {
   FindingEffect,
   Fix,
   FixContext,
+  FormerFinding,
   MissedGoal,
   QueryMistake,
   RelatedLocation,
@@ -37,6 +38,7 @@ export interface RawFinding {
   readonly renderWithout: (names: readonly string[]) => string
   readonly span: Span
   readonly formerSpan?: Span
+  readonly formerFindings?: readonly FormerFinding[]
   readonly locatesCause?: true
   readonly isNeverApplied?: true
   readonly missingFact?: string
@@ -87,6 +89,8 @@ export interface Finding extends FindingOccurrence {
   readonly id: string
   /** The id that each occurrence has as a finding of its own, which an older baseline may list. */
   readonly occurrenceIds: () => readonly string[]
+  /** The ids that earlier releases gave it, because they named a node differently or had it under another rule. */
+  readonly formerIds: () => readonly string[]
   /** The `kind:path` names of all entities and related entities. A path starts with the cluster: `node:prod/db1`. */
   readonly names: () => readonly string[]
   /** Set if it stands for several findings on one line of a client (`client-lines.ts`). */

@@ -33,8 +33,11 @@ export function applyLegacyEntries(
   const entriesByKey = groupBy(entries, getKey)
   const occurrencesByKey = groupBy(
     findings.flatMap(({ occurrences }) => occurrences),
-    ({ rule, span, formerSpan }) =>
-      `${listRuleIds(rule).at(-1)} ${(formerSpan ? resolveOrigin(formerSpan) : span).file.path}`,
+    ({ rule, span, formerSpan, formerFindings = [] }) => {
+      const { path } = (formerSpan ? resolveOrigin(formerSpan) : span).file
+      const keys = [...listRuleIds(rule), ...formerFindings.map(former => former.rule)].map(id => `${id} ${path}`)
+      return keys.find(key => entriesByKey.has(key)) ?? keys[0]!
+    },
   )
   const covered = new Set(
     [...occurrencesByKey].flatMap(([key, occurrences]) => selectKnown(occurrences, entriesByKey.get(key) ?? [])),

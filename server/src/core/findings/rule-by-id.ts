@@ -6,3 +6,6 @@ export const ruleById: ReadonlyMap<string, AnyRule> = new Map(allRules.map(rule 
 
 /** Lists the ids under which a user may know a rule. */
 export const listRuleIds = (rule: string): readonly string[] => [rule, ruleById.get(rule)?.formerId ?? []].flat()
+
+/** Lists the groups of those ids, the present one first. */
+export const listRuleGroups = (rule: string): readonly string[] => listRuleIds(rule).map(id => id.split('/', 1)[0]!)

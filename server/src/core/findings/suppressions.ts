@@ -25,7 +25,7 @@ import { applyBaseline, type UnusedBaselineEntry } from './baseline.ts'
 import { createFinding, createFindingsWithIds } from './create-finding.ts'
 import { createEntityResolver, getLastEntityNameSegment } from './entity-names.ts'
 import type { Finding, RawFinding } from './finding.ts'
-import { listRuleIds, ruleById } from './rule-by-id.ts'
+import { listRuleGroups, listRuleIds, ruleById } from './rule-by-id.ts'
 
 /** The parts of the workspace and of the run that suppressions depend on. */
 export interface SuppressionContext {
@@ -227,8 +227,13 @@ function indexByLastSegment(
 
 const isPattern = (id: string) => !ruleById.has(id)
 const isKnownRule = (id: string) => ruleById.has(id) || id === '*' || ruleGroups.has(id.replace(/\/\*$/, ''))
+/** Lists the ways to name a rule or its group, the most specific first. */
+const listSelectors = (rule: string) => [
+  ...listRuleIds(rule),
+  ...listRuleGroups(rule).flatMap(group => [group, `${group}/*`]),
+]
 export const matchesRule = (id: string, rule: string): boolean =>
-  listRuleIds(rule).includes(id) || id === '*' || (isPattern(id) && rule.startsWith(`${id.replace(/\/\*$/, '')}/`))
+  id === '*' || (isPattern(id) ? listSelectors(rule) : listRuleIds(rule)).includes(id)
 const runsInIsolation = (id: string) => ['file', 'node', 'keyspace'].includes(ruleById.get(id)?.scope ?? '')
 /**
  * Returns true if the id matches a rule that runs only when two revisions are compared. A suppression of such a rule is
@@ -241,8 +246,9 @@ const suggestRuleId = (id: string) => findClosestName(id, ruleById.keys())
 /** Returns the severity that foretell.yaml sets for the finding's rule or group, or else the finding's own severity. */
 export function resolveSeverity(config: ProjectConfig, finding: RawFinding): Severity | 'off' {
   if (config.rules.size === 0) return finding.severity
-  const group = finding.rule.slice(0, finding.rule.indexOf('/'))
-  const configured = [...listRuleIds(finding.rule), group, `${group}/*`].map(id => config.rules.get(id)).find(Boolean)
+  const configured = listSelectors(finding.rule)
+    .map(id => config.rules.get(id))
+    .find(Boolean)
   return (configured?.value as Severity | 'off' | undefined) ?? finding.severity
 }
 

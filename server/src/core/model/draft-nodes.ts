@@ -34,7 +34,7 @@ export function getOrCreateNode(draft: NodeDraft, version: CassandraVersion, cac
 function getNodeCacheKey(draft: NodeDraft, version: CassandraVersion): string {
   const paths = [draft.yaml, draft.rackdc, draft.observedCluster?.outputs[0]?.span].map(part => part?.file.path)
   const { memoryBytes, cores } = draft.config
-  return `${draft.name} ${paths.join(' ')} ${memoryBytes} ${cores} ${serializeVersion(version)}`
+  return `${draft.name} ${draft.formerName} ${paths.join(' ')} ${memoryBytes} ${cores} ${serializeVersion(version)}`
 }
 
 /** Memoized, because a new config object would cause the node to be checked again after every edit. */

@@ -158,11 +158,18 @@ export interface MissedGoal {
   readonly use?: WorkloadUse | undefined
 }
 
+export interface FormerFinding {
+  readonly rule: string
+  readonly entity: Entity
+}
+
 /** A problem as a rule reports it. Combined with the rule's metadata, it becomes a finding. */
 export interface Violation extends ViolationText {
   readonly span: Span
   /** Where an earlier release reported it. A suppression comment there, or a baseline by file, still hides it. */
   readonly formerSpan?: Span | undefined
+  /** What an earlier release may have reported instead. A baseline entry for one of them still hides it. */
+  readonly formerFindings?: readonly FormerFinding[]
   /**
    * A failed assertion that supersedes it does not show this place, so both are shown (`findings/assertion-causes.ts`).
    */

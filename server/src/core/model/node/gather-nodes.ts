@@ -319,21 +319,30 @@ export function disambiguateNodeNames(drafts: readonly NodeDraft[]): void {
   for (const draft of drafts) addToGroup(byName, draft.name, draft)
   for (const [name, namesakes] of byName) {
     if (namesakes.length < 2) continue
-    const options = (['folder', 'file', 'overlay'] as const).map(by => namesakes.map(d => getQualifyingPath(d, by)))
-    const distinct = options.find(option => new Set(option).size === namesakes.length) ?? options[1]!
-    const paths = distinct.map(path => path.split('/'))
-    const maxDepth = paths.reduce((max, path) => Math.max(max, path.length), 0)
-    for (let depth = 2; depth <= maxDepth + 1; depth++) {
-      const candidates = paths.map(path => path.slice(-depth).join('/'))
-      if (new Set(candidates).size === namesakes.length || depth > maxDepth) {
-        namesakes.forEach((draft, i) => {
-          draft.name =
-            new Set(candidates).size === namesakes.length
-              ? candidates[i]!
-              : `${candidates[i] || name} (${getNodeDraftPath(draft)})`
-        })
-        break
-      }
+    const [byFolder, byFile, byOverlay] = (['folder', 'file', 'overlay'] as const).map(by =>
+      namesakes.map(draft => getQualifyingPath(draft, by)),
+    )
+    const qualify = (paths: readonly string[]) =>
+      areDistinct(paths)
+        ? shortenPaths(paths)
+        : paths.map((path, i) => `${path || name} (${getNodeDraftPath(namesakes[i]!)})`)
+    const paths = [byFolder!, byFile!, byOverlay!].find(areDistinct) ?? byFile!
+    const names = qualify(paths)
+    const formerNames = paths === byOverlay ? qualify(byFile!) : []
+    for (const [i, draft] of namesakes.entries()) {
+      draft.name = names[i]!
+      draft.formerName = formerNames[i]
     }
+  }
+}
+
+const areDistinct = (names: readonly string[]): boolean => new Set(names).size === names.length
+
+/** Cuts distinct paths to the fewest last segments that keep them distinct, but at least two. */
+function shortenPaths(paths: readonly string[]): readonly string[] {
+  const segments = paths.map(path => path.split('/'))
+  for (let depth = 2; ; depth++) {
+    const suffixes = segments.map(parts => parts.slice(-depth).join('/'))
+    if (areDistinct(suffixes)) return suffixes
   }
 }

@@ -14,6 +14,8 @@ import type { NodeConfigRole } from './node-role.ts'
 
 export interface NodeDraft {
   name: string
+  /** For a node that is named after its Kustomize overlay: its name in baselines up to version 0.4.0. */
+  formerName?: string | undefined
   /** The nearest ancestor folder with a non-generic name. Empty at the root. */
   readonly hostFolder: string
   role: NodeConfigRole

@@ -16,7 +16,7 @@ import { resolveOrigin } from '../../source/rendered-file.ts'
 import { createSpan, getSpanKey, getSpanText, type Located, type Span } from '../../source/span.ts'
 import { computeEditDistance } from '../../strings/closest-name.ts'
 import { addressSettings, classifySeed, isWildcardAddress } from '../../validation/cassandra-yaml/startup/addresses.ts'
-import { defineRule, type Violation } from '../rule.ts'
+import { defineRule, type FormerFinding, type Violation } from '../rule.ts'
 import { listAddressCopies } from '../shared/address-copies.ts'
 
 export default defineRule({
@@ -164,11 +164,29 @@ function* checkSeeds(node: Node): Generator<AddressSlip> {
       entities: [nodeSettingEntity(node, 'seed_provider')],
       relatedEntities: [node, nodeSettingEntity(node, 'seed_provider.parameters.seeds')],
       cause: `${wording.effect} ${correction?.surplus ?? text}`,
+      formerFindings: listFormerFindings(node, wording),
       written: text,
       intended: toEntry(correction?.host),
       findInCluster: nodes => toEntry(findIntendedSeed(host, node, nodes)),
     }
   }
+}
+
+/** Up to version 0.4.0, these rules reported a malformed seed. An accepted info or warning must not hide an error. */
+function listFormerFindings(node: Node, { effect }: Wording): readonly FormerFinding[] {
+  const provider = nodeSettingEntity(node, 'seed_provider')
+  const seeds = nodeSettingEntity(node, 'seed_provider.parameters.seeds')
+  return effect === 'refuses'
+    ? [
+        { rule: 'settings/wrong-type', entity: seeds },
+        { rule: 'settings/missing-key', entity: seeds },
+        { rule: 'seeds/port-mismatch', entity: provider },
+        { rule: 'deploy/value-mangled', entity: node },
+      ]
+    : [
+        { rule: 'seeds/lists-differ', entity: provider },
+        { rule: 'deploy/seed-unresolvable', entity: node },
+      ]
 }
 
 /** Other rules report wrong separators, and a port in Cassandra 3.x. */
