@@ -5,6 +5,8 @@
 import { isEmptyChangeReport, summarizeChangeReport } from '../core/change-review/change-groups.ts'
 import { renderChangeMarkdown } from '../core/change-review/change-markdown.ts'
 import { buildChangeReport, type ChangeReport } from '../core/change-review/change-report.ts'
+import type { Finding } from '../core/findings/finding.ts'
+import { revealFindings } from '../core/findings/quiet-findings.ts'
 import { escapeCiCommands, stringifyCiSafeJson } from '../core/format/escape.ts'
 import { formatUntouchedNotes } from '../core/reports/coverage-text.ts'
 import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
@@ -46,12 +48,14 @@ export async function runDiffCommand(argv: readonly string[], host: CliHost): Pr
   // In a fresh checkout, a job without --base would otherwise pass without a sign that it compared nothing.
   if (values.base === undefined && isEmptyChangeReport(report))
     host.writeStderr('Only the edits since HEAD were compared. To review commits, use --base.\n')
-  const text = isSilent ? '' : printInFormat({ report, base, missing, format, verbose }, formatPath, host)
+  const failsRun = ({ severity }: Finding) => meetsSeverityThreshold(severity, failOn)
+  const shown = { ...report, added: revealFindings(report.added, failsRun) }
+  const text = isSilent ? '' : printInFormat({ report: shown, base, missing, format, verbose }, formatPath, host)
   // The github format consists of workflow commands, and escapes the text inside them.
   const safeText = format === 'github' ? text : escapeCiCommands(text)
   const writeFailed = writeReport(safeText, values['output-file'], host)
   if (incomplete || writeFailed) return 2
-  if (report.added.some(({ severity }) => meetsSeverityThreshold(severity, failOn))) return 1
+  if (report.added.some(failsRun)) return 1
   return getCoverageStatus(report.coverage, values['require-complete'])
 }
 

@@ -2,6 +2,7 @@
 
 import { sumBy } from '../core/collections/lists.ts'
 import type { Finding } from '../core/findings/finding.ts'
+import { revealFindings } from '../core/findings/quiet-findings.ts'
 import { escapeCiCommands, escapeControlCharacters } from '../core/format/escape.ts'
 import { addRemedies } from '../core/remedies/finding-remedies.ts'
 import { formatSnapshotNotes } from '../core/reports/coverage-text.ts'
@@ -9,6 +10,7 @@ import { addUnexplainedErrors } from '../core/reports/diagnosis/saved-errors.ts'
 import { type Coverage, mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { omitClientNotices } from '../core/workspace/coverage.ts'
 import { listCheckedPaths, listSnapshotPaths } from '../core/workspace/snapshot.ts'
+import { meetsSeverityThreshold } from './check-request.ts'
 import type { CheckRun } from './check-run.ts'
 import { warnAboutCoverage } from './coverage.ts'
 import { selectClusters } from './load-workspace.ts'
@@ -62,8 +64,10 @@ function printInFormat(findings: readonly Finding[], run: CheckRun): string {
       return printMarkdownFindings(findings, summary, formatPath)
     case 'pretty': {
       const terminal = request.outputFile === undefined ? host.terminal : { colors: false, columns: 100 }
+      const isWanted = ({ rule, severity }: Finding) =>
+        request.select.includes(rule) || meetsSeverityThreshold(severity, request.failOn)
       return printPrettyReport({
-        findings,
+        findings: revealFindings(findings, isWanted),
         ...summary,
         fixCount: request.fix ? fixCount : undefined,
         ...terminal,

@@ -6,6 +6,7 @@ import { formatList, pluralize } from '../format/text-format.ts'
 import { severities } from '../rules/rule.ts'
 import type { Finding } from './finding.ts'
 import { isErrorOrWarning } from './finding.ts'
+import { dropQuietFindings } from './quiet-findings.ts'
 
 /** Returns a function that gives the id of a finding's cause, if that is among these findings. */
 export function createCauseLookup(findings: readonly Finding[]): (finding: Finding) => string | undefined {
@@ -19,11 +20,16 @@ export function dropIdleCauses(findings: readonly Finding[]): readonly Finding[]
   return findings.filter(({ isInferred, id }) => !isInferred || causes.has(id))
 }
 
-/** Replaces each cause and its consequences with one finding, which has the highest severity among them. */
+/**
+ * Replaces each cause and its consequences with one finding, which has the highest severity among them, and leaves out
+ * the quiet infos.
+ */
 export function foldConsequences(findings: readonly Finding[]): readonly Finding[] {
-  if (findings.every(({ causedBy }) => causedBy === undefined)) return findings
+  if (findings.every(({ causedBy }) => causedBy === undefined)) return dropQuietFindings(findings)
   const byCause = groupBy(findings, createCauseLookup(findings))
-  return (byCause.get(undefined) ?? []).map(finding => addConsequences(finding, byCause.get(finding.id)))
+  return dropQuietFindings(
+    (byCause.get(undefined) ?? []).map(finding => addConsequences(finding, byCause.get(finding.id))),
+  )
 }
 
 const getRank = ({ severity }: Finding): number => severities.indexOf(severity)
@@ -43,7 +49,7 @@ export function addConsequences<F extends Finding>(
   const consequences = unsorted.toSorted(compareSeverity)
   const worst = consequences[0]!
   const severity = severities[Math.min(getRank(cause), getRank(worst))]!
-  // What the edit would do if it were applied contradicts the cause, which says that it is not.
+  // Below "A running cluster ignores this edit", a line such as "QUORUM now fails" would read as a contradiction.
   const listed = consequences.filter(({ relation }) => relation !== 'if-applied').slice(0, maxListed)
   const isShared = consequences.every(({ relation }) => relation === 'same-reason')
   const label = since === undefined ? 'Consequence' : `Since ${since}`

@@ -29,13 +29,22 @@ export function createFinding(rule: RuleMetadata, violation: Violation, subject:
   const { effect, restsOn } = weighViolation(violation, violation.effect ?? rule.effects[0])
   const appliesTo = violation.appliesTo ?? rule.appliesTo
   const plan = findPlanLink(violation.help)
-  const { formerSpan, formerFindings, locatesCause, missingFact, isNeverApplied } = violation
+  const { formerSpan, formerFindings, quiet, locatesCause, missingFact, isNeverApplied } = violation
   return {
     rule: rule.id,
     severity: severityByEffect[effect],
     effect,
     certainty: violation.certainty ?? rule.certainty,
-    ...omitUndefined({ appliesTo, restsOn, formerSpan, formerFindings, locatesCause, missingFact, isNeverApplied }),
+    ...omitUndefined({
+      appliesTo,
+      restsOn,
+      formerSpan,
+      formerFindings,
+      quiet,
+      locatesCause,
+      missingFact,
+      isNeverApplied,
+    }),
     ...renderViolation(violation),
     span: violation.span,
     related: (violation.related ?? []).map(({ span, message }) => ({ span, message: sanitizeMessage(message) })),

@@ -15,6 +15,7 @@ import type {
   RuleApplicability,
   RuleCertainty,
   Severity,
+  Violation,
 } from '../rules/rule.ts'
 import type { Assumption, Joined } from '../source/basis.ts'
 import type { Span } from '../source/span.ts'
@@ -41,6 +42,7 @@ export interface RawFinding {
   readonly formerFindings?: readonly FormerFinding[]
   readonly locatesCause?: true
   readonly isNeverApplied?: true
+  readonly quiet?: Violation['quiet']
   readonly missingFact?: string
   /** Set if only failed assertions supersede it. */
   readonly needsAssertion?: true

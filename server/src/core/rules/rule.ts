@@ -174,6 +174,8 @@ export interface Violation extends ViolationText {
    * A failed assertion that supersedes it does not show this place, so both are shown (`findings/assertion-causes.ts`).
    */
   readonly locatesCause?: true
+  /** Leaves an info out of the editor and the short text report: always, or if its text also has a warning. */
+  readonly quiet?: 'always' | 'beside-warning' | undefined
   /** Why an assertion cannot be checked. Those with the same reason are shown as one. */
   readonly missingFact?: string
   /** No running cluster will apply the edit, so what other rules say about it holds only if the user does. */

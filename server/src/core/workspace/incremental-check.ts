@@ -9,6 +9,7 @@ import { memoize } from '../cache/memoize.ts'
 import { addToGroup } from '../collections/group-by.ts'
 import { addConsequences } from '../findings/consequences.ts'
 import { expandOccurrences, type FindingAtOccurrence, type RawFinding } from '../findings/finding.ts'
+import { dropQuietFindings } from '../findings/quiet-findings.ts'
 import { includeSupersedingRules } from '../findings/supersession.ts'
 import type { Model } from '../model/build-model.ts'
 import { type Entity, fileEntity, settingEntity } from '../model/entity.ts'
@@ -112,8 +113,8 @@ export function checkIncrementally(
   )
   // What was folded stays so until the next full pass.
   const consequences = new Map(previous.map(({ id, consequences }) => [id, consequences]))
-  const occurrences = findings
-    .filter(({ id }) => indexFindings(lastPass.checked).get(id)?.causedBy === undefined)
+  const causes = findings.filter(({ id }) => indexFindings(lastPass.checked).get(id)?.causedBy === undefined)
+  const occurrences = dropQuietFindings(causes)
     .filter(({ occurrences }) => occurrences.some(({ span }) => paths.has(span.file.path)))
     .map(finding => stateHarms(finding))
     .flatMap(finding => expandOccurrences(addConsequences(finding, consequences.get(finding.id))))

@@ -35,6 +35,7 @@ export default defineRule({
     joinSentences(
       'If no transaction is found, reports a client that uses a local consistency level, such as LOCAL_QUORUM,',
       'but does not set `serial-consistency`.',
+      "If the client's queries were read, only `--verbose` and the formats for programs list that info.",
     ),
     "The rule applies only if the client's keyspace has replicas in several datacenters.",
   ),
@@ -98,7 +99,8 @@ const checkSettings = (cluster: Cluster): Iterable<Violation> =>
   checkProfiles(cluster, function* ({ client, profile, target, name }) {
     const { consistency, serialConsistency } = profile
     if (!target || serialConsistency.kind !== 'known' || serialConsistency.span) return
-    if (listClientStatements(cluster, client).some(isTransaction)) return
+    const statements = listClientStatements(cluster, client)
+    if (statements.some(isTransaction)) return
     if (consistency.kind !== 'known' || !isLocalLevel(consistency.value)) return
     const { keyspace, replication } = target
     const datacenters = cluster.datacenters.filter(datacenter => hasReplicasIn(replication, datacenter.name))
@@ -111,7 +113,8 @@ const checkSettings = (cluster: Cluster): Iterable<Violation> =>
     yield {
       span: locateSetting(client, consistency, client.keyspace),
       effect: 'informs',
-      headline: text`${name} uses ${consistency.value}, but its lightweight transactions cross datacenters`,
+      quiet: statements.length > 0 ? 'always' : undefined,
+      headline: text`${name} uses ${consistency.value}, but a lightweight transaction would cross datacenters`,
       detail: joinSentences(
         'Its serial consistency is SERIAL (the default).',
         `Any lightweight transaction in keyspace ${code(keyspace)} therefore needs`,

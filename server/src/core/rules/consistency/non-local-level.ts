@@ -22,6 +22,7 @@ export default defineRule({
   description: joinParagraphs(
     'Reports requests at ONE, TWO, THREE, QUORUM, ALL or SERIAL if the keyspace has replicas in a remote datacenter.',
     'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
+    'Beside a warning about the same level, only `--verbose` and the formats for programs list it.',
   ),
   rationale: joinSentences(
     'Requests may wait for a cross-datacenter round trip,',
@@ -63,6 +64,7 @@ workloads:
           ...locateConsistencyLevel(workload, use),
           headline: msg`${describeUsePlainly(keyspace, use)} may wait for replicas in ${remote}`,
           ...adviseLocalLevel(workload, use),
+          quiet: 'beside-warning',
           entities: [keyspace],
           relatedEntities: [workloadEntity(keyspace)],
         }

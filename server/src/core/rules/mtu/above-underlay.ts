@@ -90,13 +90,11 @@ network:
       const packetLength = String(computeOuterPacketLength(mtu, mtu, outerFamily))
       yield {
         span: setting.valueSpan,
-        headline: isConfigured
-          ? text`The MTU of host ${nameInterface(iface)} is too large for the network MTU of ${underlayMtu}`
-          : joinTexts(
-              text`The MTU of host ${nameInterface(iface)} is too large for the internet,`,
-              text`which carries at most ${underlayMtu} bytes`,
-            ),
-        detail: joinSentences(`Full-size packets are ${packetLength} bytes after encryption.`, oversizedMtuEffect),
+        headline: joinTexts(
+          text`The MTU of host ${nameInterface(iface)} gives packets of ${packetLength} bytes,`,
+          text`but the ${isConfigured ? 'network' : 'internet'} carries at most ${underlayMtu}`,
+        ),
+        detail: joinSentences(`WireGuard adds ${underlayMtu - maxMtu} bytes to each packet.`, oversizedMtuEffect),
         help: isConfigured
           ? `Set ${code(terms.assign('MTU', maxMtu))}`
           : `Find the path MTU, and set ${terms.noun('MTU')} to the path MTU minus ${underlayMtu - maxMtu}`,
