@@ -1,4 +1,4 @@
-# A tag v1.2.3 releases that version everywhere. CONTRIBUTING.md, *Release Foretell*, has the steps before that.
+# A tag v1.2.3 releases that version everywhere. docs/recipes.md, *Release Foretell*, has the steps before that.
 name: release
 on:
   push: { tags: ["v*.*.*"] }

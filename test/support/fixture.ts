@@ -1,6 +1,6 @@
 /**
- * Parser for fixtures: texts that hold several files and mark the findings expected in them. CONTRIBUTING.md describes
- * the notation. Marks are comments in the file's own format and stay in its text.
+ * Parser for fixtures: texts that hold several files and mark the findings expected in them.
+ * docs/writing-rules.md describes the notation. Marks are comments in the file's own format and stay in its text.
  */
 import { type CassandraVersion, parseCassandraVersion } from '../../server/src/core/catalog/cassandra-version.ts'
 import { getLineText, offsetToPosition } from '../../server/src/core/source/line-index.ts'

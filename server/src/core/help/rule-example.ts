@@ -1,6 +1,6 @@
 /**
  * Converts a rule's example to page blocks: a sentence that describes the setup, then each file under its path. The
- * fixture notation is described in CONTRIBUTING.md.
+ * fixture notation is described in docs/writing-rules.md.
  */
 import { capitalize, pluralize } from '../format/text-format.ts'
 import { type CodeLine, createTextBlock, type LineMark, type PageBlock } from './page-blocks.ts'

@@ -259,7 +259,7 @@ export interface Rule<S extends RuleScope> {
    * test/properties/rule-sources.ts checks every source that can be looked up.
    */
   readonly sources: readonly [string, ...string[]]
-  /** A fixture (see CONTRIBUTING.md) with this rule's findings marked. It is a test and the documented example. */
+  /** A fixture (docs/writing-rules.md) with this rule's findings marked. It is a test and the documented example. */
   readonly invalid: string
   /** More marked fixtures, one for each effect that `invalid` does not show. They are tested but not documented. */
   readonly moreInvalid?: readonly string[]
