@@ -1,6 +1,8 @@
 /** Tests that every command says what was not analyzed, and gives no all-clear then. */
+
 import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { nodeAspects } from '../../../server/src/core/source/not-analyzed.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 import { healthyCluster } from '../../support/fixture.ts'
 import { readFolder } from '../../support/read-corpus.ts'
@@ -20,7 +22,9 @@ test.each(commands)('%s lists what was not analyzed', async (...argv) => {
   expect(json.status).toBe(1)
   expect(JSON.parse(json.output).coverage).toEqual({
     complete: false,
-    notAnalyzed: [{ file: 'infra/main.tf', line: 1, reason: expect.stringContaining('Terraform') }],
+    notAnalyzed: [
+      { file: 'infra/main.tf', line: 1, affects: nodeAspects, reason: expect.stringContaining('Terraform') },
+    ],
   })
   const complete = await runCommand([...argv, '--format', 'json', '--require-complete'], cluster)
   expect([complete.status, JSON.parse(complete.output).coverage]).toEqual([0, { complete: true, notAnalyzed: [] }])

@@ -1,8 +1,10 @@
 /** Tests that unknown input casts doubt only on what it can affect, and that it always does there. */
+
 import { describe, expect, test } from 'vitest'
 import { listStandaloneMeshes } from '../../../server/src/core/model/mesh/standalone-meshes.ts'
 import { getClassSetting, getSetting } from '../../../server/src/core/model/node/setting.ts'
 import { knownValue } from '../../../server/src/core/source/fact.ts'
+import { allAspects, nodeAspects } from '../../../server/src/core/source/not-analyzed.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 import { runCommand } from './run-command.ts'
 
@@ -14,7 +16,7 @@ function analyze(files: Files) {
   return workspace.snapshot()
 }
 
-const listAspects = (files: Files) => analyze(files).coverage.notAnalyzed.map(({ affects }) => affects?.join() ?? 'all')
+const listAspects = (files: Files) => analyze(files).coverage.notAnalyzed.map(({ affects }) => affects.join())
 const listRules = (files: Files) => [...new Set(analyze(files).findings.map(({ rule }) => rule))].sort()
 const run = (argv: string[], files: Files) => runCommand(argv, Object.entries(files))
 
@@ -59,13 +61,13 @@ describe('what an entry affects', () => {
   test.each<[string, Files]>([
     ['settings', { 'compose.yaml': compose(undefined, 'MAX_HEAP_SIZE=${HEAP}') }],
     ['locations,settings', { 'compose.yaml': compose(undefined, 'CASSANDRA_DC=${DC}') }],
-    ['all', { 'compose.yaml': compose(undefined, 'JVM_OPTS=-Dcassandra.join_ring=${JOIN}') }],
+    [allAspects.join(), { 'compose.yaml': compose(undefined, 'JVM_OPTS=-Dcassandra.join_ring=${JOIN}') }],
     ['settings', { 'db.yaml': operator('5.0.4', ', heapNewGenSize: 1G') }],
     ['settings', { 'schema.cql': `${schema}CREATE TABLE mail.t (id int PRIMARY KEY) WITH;\n` }],
     ['replication,settings', { 'schema.cql': `${schema}CREATE KEYSPACE other WITH replication = {;\n` }],
     ['network', { 'vpn.nix': '{ networking.wireguard.enable = true; }\n' }],
     ['clients', { 'application.yml': 'spring:\n  cassandra:\n    contact-points: elsewhere.example.com\n' }],
-    ['all', { 'main.tf': 'resource "aws_instance" "cassandra" {\n}\n' }],
+    [nodeAspects.join(), { 'main.tf': 'resource "aws_instance" "cassandra" {\n}\n' }],
   ])('%s: %j', (aspects, files) => expect(listAspects(files)).toEqual([aspects]))
 
   test('a JVM option casts no doubt on a simulation, but prevents an all-clear of the check', async () => {
@@ -145,7 +147,7 @@ describe('test resources', () => {
 
   test('count if a real node uses them', () => {
     const mount = '    volumes: [./testdata/cassandra.yaml:/etc/cassandra/cassandra.yaml]\n'
-    expect(listAspects({ 'compose.yaml': compose() + mount, ...fixtures })).toEqual(['all'])
+    expect(listAspects({ 'compose.yaml': compose() + mount, ...fixtures })).toEqual([nodeAspects.join()])
   })
 })
 

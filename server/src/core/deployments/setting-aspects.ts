@@ -1,5 +1,5 @@
 /** Tells what an unknown setting, JVM option or file can change. Most cannot change the outcome of a failure. */
-import { type Aspect, allAspects } from '../source/not-analyzed.ts'
+import { type Aspect, allAspects, nodeAspects } from '../source/not-analyzed.ts'
 
 const patternsByAspect: Readonly<Record<Exclude<Aspect, 'settings'>, RegExp>> = {
   membership: /^(?:cluster_name|seed_provider|seeds|auto_bootstrap)$/,
@@ -27,5 +27,5 @@ export function listJvmOptionAspects(text: string): readonly Aspect[] {
 /** Takes the standard name of one of a node's files. */
 export function listFileAspects(name: string): readonly Aspect[] {
   if (name.endsWith('.options') || name === 'cassandra-env.sh') return ['settings']
-  return name.endsWith('.properties') ? ['locations', 'network'] : allAspects
+  return name.endsWith('.properties') ? ['locations', 'network'] : nodeAspects
 }

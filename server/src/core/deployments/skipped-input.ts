@@ -2,7 +2,7 @@
  * Input that a Compose or Kubernetes reader does not interpret. Each reader has tables of the keys that it knows, and
  * treats every other key as one that may change a node.
  */
-import { type Aspect, mergeNotAnalyzed, type NotAnalyzed, notAnalyzedAt } from '../source/not-analyzed.ts'
+import { type Aspect, allAspects, mergeNotAnalyzed, type NotAnalyzed, notAnalyzedAt } from '../source/not-analyzed.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import type { Span } from '../source/span.ts'
 import type { YamlNode } from '../syntax/yaml/yaml-tree.ts'
@@ -12,7 +12,7 @@ import type { Deployment } from './deployment.ts'
 export interface SkippedInput {
   readonly span: Span
   readonly reason: string
-  /** What the input can change. Undefined if it can be anything. */
+  /** What the input can change. Undefined if that is the same as for all input of its reader. */
   readonly affects?: readonly Aspect[] | undefined
   readonly kind?: NotAnalyzed['kind']
   readonly otherDatabase?: string
@@ -41,9 +41,12 @@ export const hasHiddenNodes = (skipped: readonly SkippedInput[]): boolean =>
   skipped.some(({ hidesNodes }) => hidesNodes)
 
 /** Creates one entry for each reason in each file, because replicas and similar services share their reasons. */
-export function listNotAnalyzed(skipped: readonly SkippedInput[]): NonNullable<Deployment['notAnalyzed']> {
+export function listNotAnalyzed(
+  skipped: readonly SkippedInput[],
+  readerAspects: readonly Aspect[],
+): NonNullable<Deployment['notAnalyzed']> {
   return mergeNotAnalyzed(
-    skipped.map(({ span, reason, affects, kind, otherDatabase }) => ({
+    skipped.map(({ span, reason, affects = readerAspects, kind, otherDatabase }) => ({
       ...notAnalyzedAt(span, reason, affects),
       ...(kind && { kind }),
       ...(otherDatabase && { otherDatabase }),
@@ -57,7 +60,7 @@ export function createSkippedDeployments(
   kind: Deployment['kind'],
   skipped: readonly SkippedInput[],
 ): readonly Deployment[] {
-  const notAnalyzed = listNotAnalyzed(skipped)
+  const notAnalyzed = listNotAnalyzed(skipped, allAspects)
   const [first] = notAnalyzed
   if (!first) return []
   return [{ kind, scope: first.file, nodes: [], nonNodes: [], schemas: [], usedPaths: new Set(), notAnalyzed }]

@@ -23,6 +23,16 @@ export type Aspect = (typeof allAspects)[number]
 /** The aspects that decide which requests succeed during a failure. */
 export const outageAspects: readonly Aspect[] = allAspects.filter(aspect => aspect !== 'settings')
 
+/** What the configuration of nodes can change. Only CQL changes the replication of a keyspace. */
+export const nodeAspects: readonly Aspect[] = allAspects.filter(aspect => aspect !== 'replication')
+
+/** The scope of an image or a file of variables. */
+export const nodeSetup = { affects: nodeAspects, kind: 'setup' } as const
+
+/** Checks whether an entry may hide the requests of a client, as opposed to the nodes that serve them. */
+export const isAboutClients = ({ affects }: NotAnalyzed): boolean =>
+  affects.includes('clients') && !affects.includes('membership')
+
 export interface NotAnalyzed {
   /** The path in the workspace. */
   readonly file: string
@@ -30,13 +40,16 @@ export interface NotAnalyzed {
   readonly line?: number
   /** One or two full sentences that name what was skipped. They may quote keys and paths, but never values. */
   readonly reason: string
-  /** What the skipped input can change. Absent if it can be anything. */
-  readonly affects?: readonly Aspect[]
+  /** What the skipped input can change. */
+  readonly affects: readonly Aspect[]
+  /** Set if it can change only these keyspaces. */
+  readonly keyspaces?: readonly string[]
   /**
    * `limit` means that the input exceeds a size limit, which is an error on the command line. `client` means that it
-   * only leaves the requests of a client unknown, so a workload or `--level` can stand in for it.
+   * only leaves the requests of a client unknown, so a workload or `--level` can stand in for it. `setup` means that
+   * it only configures containers that the files declare.
    */
-  readonly kind?: 'limit' | 'client'
+  readonly kind?: 'limit' | 'client' | 'setup'
   /** Set if the input is for this database. It then changes nothing in a Cassandra cluster. */
   readonly otherDatabase?: string
 }
@@ -44,23 +57,19 @@ export interface NotAnalyzed {
 /** Lists the entries that can change one of these aspects. */
 export function listGapsAffecting({ notAnalyzed }: Coverage, aspects: readonly Aspect[]): readonly NotAnalyzed[] {
   return notAnalyzed.filter(
-    ({ affects = allAspects, otherDatabase }) => !otherDatabase && affects.some(aspect => aspects.includes(aspect)),
+    ({ affects, otherDatabase }) => !otherDatabase && affects.some(aspect => aspects.includes(aspect)),
   )
 }
 
 /** Creates an entry for the line on which a span starts. A span in a rendered file is traced to its source. */
-export function notAnalyzedAt(span: Span, reason: string, affects?: readonly Aspect[]): NotAnalyzed {
+export function notAnalyzedAt(span: Span, reason: string, affects: readonly Aspect[]): NotAnalyzed {
   const origin = resolveOrigin(span)
   return withAspects({ file: origin.file.path, line: toOneBasedRange(origin).start.line, reason }, affects)
 }
 
-/** Replaces the aspects of an entry. Undefined stands for all of them. */
-export function withAspects(
-  { affects: _, ...entry }: NotAnalyzed,
-  aspects: readonly Aspect[] = allAspects,
-): NotAnalyzed {
-  const affects = allAspects.filter(aspect => aspects.includes(aspect))
-  return affects.length === allAspects.length ? entry : { ...entry, affects }
+/** Sets the aspects of an entry, in their standard order. */
+export function withAspects(entry: Omit<NotAnalyzed, 'affects'>, aspects: readonly Aspect[]): NotAnalyzed {
+  return { ...entry, affects: allAspects.filter(aspect => aspects.includes(aspect)) }
 }
 
 /** Keeps the first entry for each key, with the aspects of all entries that have the key. */
@@ -72,10 +81,16 @@ export function mergeNotAnalyzed(
   for (const entry of entries) {
     const key = getKey(entry)
     const first = merged.get(key)
-    if (!first) merged.set(key, entry)
-    else if (first.affects) merged.set(key, withAspects(first, [...first.affects, ...(entry.affects ?? allAspects)]))
+    merged.set(key, first ? widenScope(first, entry) : entry)
   }
   return [...merged.values()]
+}
+
+function widenScope({ keyspaces, ...first }: NotAnalyzed, other: NotAnalyzed): NotAnalyzed {
+  const entry = withAspects(first, [...first.affects, ...other.affects])
+  return keyspaces && other.keyspaces
+    ? { ...entry, keyspaces: [...new Set([...keyspaces, ...other.keyspaces])] }
+    : entry
 }
 
 /** What a result does not cover. This is the `coverage` field of the JSON output. */

@@ -7,7 +7,7 @@
 
 import { memoize } from '../cache/memoize.ts'
 import { findMappedSpan, mapWholeFile } from '../source/mapped-text.ts'
-import type { Aspect } from '../source/not-analyzed.ts'
+import { type Aspect, allAspects, nodeAspects } from '../source/not-analyzed.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import { parseShellCommands } from './shell/shell-commands.ts'
 import { splitYamlDocuments } from './yaml/yaml-stream.ts'
@@ -18,7 +18,7 @@ export type Platform = 'hosts' | 'kubernetes'
 export interface UnreadForm {
   /** What the file declares, in a sentence. */
   readonly reason: string
-  readonly affects: readonly Aspect[] | undefined
+  readonly affects: readonly Aspect[]
   /** Undefined if the nodes can be anywhere. */
   readonly platform: Platform | undefined
   readonly offset: number
@@ -27,7 +27,7 @@ export interface UnreadForm {
 interface FormDetector {
   readonly path: RegExp
   readonly reason: string
-  /** Absent if the form can change anything. */
+  /** Absent if the form sets up Cassandra nodes. */
   readonly affects?: readonly Aspect[]
   readonly platform?: Platform
   /** Returns the offset of the declaration, or -1. Comment lines in the text are blanked. */
@@ -160,10 +160,34 @@ export const detectUnreadForm: (file: SourceFile) => UnreadForm | undefined = me
   const code = { path, text: text.replace(/^[ \t]*(?:#|\/\/).*/gm, comment => ' '.repeat(comment.length)) }
   for (const { reason, affects, platform, find } of detectors) {
     const offset = find(code)
-    if (offset >= 0) return { reason, affects, platform, offset }
+    if (offset < 0) continue
+    const addsOnlyNodes = find === findStartCommand && isPlainStartScript(code)
+    return {
+      reason,
+      affects: affects ?? (addsOnlyNodes ? addedNodeAspects : listScriptAspects(code.text)),
+      platform,
+      offset,
+    }
   }
   return undefined
 })
+
+const addedNodeAspects: readonly Aspect[] = ['membership', 'locations', 'network', 'settings']
+const cqlSignPattern = /cqlsh|\.cql|keyspace|replication|schema|migrat|init.?db/i
+
+/** Takes what is known of something that sets up nodes: its text, or else its path. */
+export const listScriptAspects = (text: string): readonly Aspect[] =>
+  cqlSignPattern.test(text) ? allAspects : nodeAspects
+
+/**
+ * Checks for a script that starts one node for each call, and shows no sign of CQL, logins or files of its own. With
+ * fixed names, it may start fewer nodes than the replication suggests.
+ */
+function isPlainStartScript(file: SourceFile): boolean {
+  if (cqlSignPattern.test(file.text) || /auth|password|bitnami|consistency|scylla|dse-|\bccm\b|\.yaml/i.test(file.text))
+    return false
+  return /--name[ =]["']?[\w-]{0,40}\$\{?\d/.test(file.text)
+}
 
 /** Resource types that run something, as opposed to networks, DNS records and permissions. */
 const computeResourcePattern =

@@ -13,7 +13,7 @@ import type { FileJoins } from '../model/joins/file-joins.ts'
 import { listCompetingScripts } from '../model/keyspace/competing-definitions.ts'
 import {
   describeHiddenStatement,
-  listStatementAspects,
+  describeUnreadStatement,
   listUnplacedStatements,
   listViewsInCode,
 } from '../model/keyspace/script-gaps.ts'
@@ -24,9 +24,11 @@ import { listUnreadRepairJobs } from '../model/repair/repair-schedule.ts'
 import { describeLimit, LimitExceededError } from '../source/limits.ts'
 import {
   type Aspect,
+  allAspects,
   type Coverage,
   createCoverage,
   type NotAnalyzed,
+  nodeAspects,
   notAnalyzedAt,
   withAspects,
 } from '../source/not-analyzed.ts'
@@ -107,7 +109,7 @@ export function omitClientNotices({
   const isUnread = (file: ParsedFile | undefined) => !file || listWholeFileGaps(file).length > 0
   return createCoverage(
     coverage.notAnalyzed.filter(
-      ({ file, affects, kind }) => affects?.join() !== 'clients' || kind === 'limit' || isUnread(parsed.get(file)),
+      ({ file, affects, kind }) => affects.join() !== 'clients' || kind === 'limit' || isUnread(parsed.get(file)),
     ),
   )
 }
@@ -128,7 +130,7 @@ function listUnreadScripts(
 }
 
 function describeUnreadFile(file: string, cause: string): NotAnalyzed {
-  return { file, reason: `It could not be read: ${cause}.` }
+  return { file, reason: `It could not be read: ${cause}.`, affects: allAspects }
 }
 
 /** What a file can change. The other kinds can change anything. */
@@ -136,6 +138,7 @@ const aspectsByFileKind: Partial<Record<ParsedFile['kind'], readonly Aspect[]>> 
   wireguard: ['network'],
   'network-config': ['network'],
   cql: ['replication', 'authentication', 'settings'],
+  'cassandra-yaml': nodeAspects,
   rackdc: ['locations', 'network'],
   topology: ['locations'],
   'jvm-options': ['settings'],
@@ -145,15 +148,14 @@ const aspectsByFileKind: Partial<Record<ParsedFile['kind'], readonly Aspect[]>> 
 
 function listFileGaps(parsed: ParsedFile): readonly NotAnalyzed[] {
   const whole = listWholeFileGaps(parsed)
-  if (whole.length > 0) return whole.map(entry => withAspects(entry, aspectsByFileKind[parsed.kind]))
-  if (parsed.kind === 'saved-output') return parsed.skipped.map(({ span, reason }) => notAnalyzedAt(span, reason))
+  if (whole.length > 0) return whole.map(entry => withAspects(entry, aspectsByFileKind[parsed.kind] ?? allAspects))
+  if (parsed.kind === 'saved-output')
+    return parsed.skipped.map(({ span, reason }) => notAnalyzedAt(span, reason, allAspects))
   if (parsed.kind === 'cql') {
     const invalid = listInvalidStatements(parsed)
     const ends = new Set(invalid.map(({ span }) => span.end))
     return [
-      ...invalid.map(({ span }) =>
-        notAnalyzedAt(span, 'The statement has a syntax error.', listStatementAspects(span)),
-      ),
+      ...invalid.map(({ span }) => describeUnreadStatement(span, 'The statement has a syntax error.')),
       ...listHiddenStatements(parsed).flatMap(span => (ends.has(span.end) ? [] : describeHiddenStatement(span))),
     ]
   }
@@ -161,7 +163,7 @@ function listFileGaps(parsed: ParsedFile): readonly NotAnalyzed[] {
   return product
     ? [
         {
-          ...notAnalyzedAt(product.span, `It configures ${product.name}, which Foretell does not support.`),
+          ...notAnalyzedAt(product.span, `It configures ${product.name}, which Foretell does not support.`, allAspects),
           otherDatabase: product.name,
         },
       ]
@@ -171,14 +173,15 @@ function listFileGaps(parsed: ParsedFile): readonly NotAnalyzed[] {
 function listWholeFileGaps(parsed: ParsedFile): readonly NotAnalyzed[] {
   const { path, readError } = parsed.file
   if (readError !== undefined) return [describeUnreadFile(path, readError)]
-  if (parsed.encryption) return [{ file: path, reason: 'It is encrypted.' }]
+  if (parsed.encryption) return [{ file: path, reason: 'It is encrypted.', affects: allAspects }]
   if (parsed.kind === 'unrecognised' && parsed.error !== undefined)
-    return [{ file: path, reason: 'It could not be parsed because of a bug in Foretell.' }]
+    return [{ file: path, reason: 'It could not be parsed because of a bug in Foretell.', affects: allAspects }]
   const [problem] = parsed.problems
-  if (problem?.kind === 'over-limit') return [notAnalyzedAt(problem.span, `It has ${describeLimit(problem.limit)}.`)]
+  if (problem?.kind === 'over-limit')
+    return [notAnalyzedAt(problem.span, `It has ${describeLimit(problem.limit)}.`, allAspects)]
   if (problem) {
     const reason = problem.kind === 'merge-conflict' ? 'It has an unresolved merge conflict.' : 'It has a syntax error.'
-    return [notAnalyzedAt(problem.span, reason)]
+    return [notAnalyzedAt(problem.span, reason, allAspects)]
   }
   return []
 }
@@ -204,7 +207,7 @@ function listNetworkConfigGaps(model: Model, files: readonly ParsedFile[]): read
   const rendered = model.renderedFiles.filter(parsed => parsed.kind === 'network-config')
   const delivered = new Set(rendered.flatMap(({ file }) => listOriginFiles(file).map(({ path }) => path)))
   const own = files.filter(parsed => parsed.kind === 'network-config').filter(({ file }) => !delivered.has(file.path))
-  return [...own, ...rendered].flatMap(({ notAnalyzed }) => notAnalyzed.map(entry => withAspects(entry, ['network'])))
+  return [...own, ...rendered].flatMap(({ notAnalyzed }) => notAnalyzed)
 }
 
 function listDeploymentGaps(deployment: Deployment, isFixture: (path: string) => boolean): readonly NotAnalyzed[] {
@@ -215,7 +218,7 @@ function listDeploymentGaps(deployment: Deployment, isFixture: (path: string) =>
   if (!readError) return isRealProject ? notAnalyzed : notAnalyzed.filter(({ file }) => !isFixture(file))
   const { error, span } = readError
   const cause = error instanceof LimitExceededError ? `a limit (${error.message})` : 'a bug in Foretell'
-  return [...notAnalyzed, notAnalyzedAt(span, `None of the ${scope} were analyzed because of ${cause}.`)]
+  return [...notAnalyzed, notAnalyzedAt(span, `None of the ${scope} were analyzed because of ${cause}.`, allAspects)]
 }
 
 /** A template that no deployment renders is checked on its own, but the nodes that it stands for are not. */
@@ -227,5 +230,5 @@ function listUnrenderedTemplates({ deployments }: Model, files: readonly ParsedF
   return files
     .filter(parsed => 'template' in parsed && parsed.template && !parsed.encryption && !rendered.has(parsed.file.path))
     .filter(({ kind, file }) => kind !== 'cql' && file.readError === undefined)
-    .map(({ kind, file }) => withAspects({ file: file.path, reason }, aspectsByFileKind[kind]))
+    .map(({ kind, file }) => withAspects({ file: file.path, reason }, aspectsByFileKind[kind] ?? allAspects))
 }

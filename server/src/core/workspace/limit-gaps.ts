@@ -1,7 +1,7 @@
 /** Lists the parts of files that the readers skip because of a limit. A deployment reader throws instead. */
 
 import { describeLimit, type InputLimit, inputLimits } from '../source/limits.ts'
-import { type NotAnalyzed, withAspects } from '../source/not-analyzed.ts'
+import { allAspects, type NotAnalyzed, withAspects } from '../source/not-analyzed.ts'
 import type { Span } from '../source/span.ts'
 import { tokenizeCql } from '../syntax/cql/lexer.ts'
 import { listQueryRanges } from '../syntax/cql/query-ranges.ts'
@@ -15,7 +15,7 @@ export function listLimitGaps(parsed: ParsedFile): readonly NotAnalyzed[] {
   const reason = `Only a part of it was read, because it has ${describeLimit(limit)}.`
   const isSchema = limit !== inputLimits.scriptLength
   return [
-    withAspects({ file: parsed.file.path, reason, kind: 'limit' }, isSchema ? ['replication', 'settings'] : undefined),
+    withAspects({ file: parsed.file.path, reason, kind: 'limit' }, isSchema ? ['replication', 'settings'] : allAspects),
   ]
 }
 

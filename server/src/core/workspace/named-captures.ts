@@ -6,7 +6,7 @@
 import { type Cluster, hasKnownNodes } from '../model/cluster/cluster.ts'
 import { isSnapshotNode, listObservedNodes } from '../model/observed/cluster-membership.ts'
 import { isKeyspaceListWhole } from '../model/observed/keyspace-evidence.ts'
-import { createCoverage, type NotAnalyzed } from '../source/not-analyzed.ts'
+import { createCoverage, isAboutClients, type NotAnalyzed } from '../source/not-analyzed.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import type { SavedOutput } from '../syntax/saved-output/saved-output.ts'
 import { listReferencedPaths } from './project-config-file.ts'
@@ -52,10 +52,12 @@ export function focusOnCaptures(snapshot: Snapshot, paths: ReadonlySet<string>):
   const foreignPaths = new Set(snapshot.clusters.filter(hasKnownNodes).flatMap(listClusterPaths))
   for (const path of [...paths, ...clusters.flatMap(listClusterPaths)]) foreignPaths.delete(path)
   const hasAllMembers = clusters.every(({ observed }) => observed?.hasAllMembers)
-  const isSettled = ({ file, affects }: NotAnalyzed) =>
-    foreignPaths.has(file)
-      ? !affects?.includes('clients')
-      : hasAllMembers && !paths.has(file) && affects?.every(aspect => aspect === 'membership' || aspect === 'locations')
+  const isSettled = (entry: NotAnalyzed) =>
+    foreignPaths.has(entry.file)
+      ? !isAboutClients(entry)
+      : hasAllMembers &&
+        !paths.has(entry.file) &&
+        entry.affects.every(aspect => aspect === 'membership' || aspect === 'locations')
   // A spread would evaluate the lazy findings.
   return Object.create(snapshot, {
     clusters: { value: clusters },

@@ -16,6 +16,7 @@ import { hasKnownNodes } from '../../model/cluster/cluster.ts'
 import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import type { Node } from '../../model/node/node.ts'
 import {
+  allAspects,
   type Coverage,
   createCoverage,
   type NotAnalyzed,
@@ -137,6 +138,7 @@ function listRemovedClusters({ aligned, comparison, added }: RevisionReview): re
     .map(({ name, nodes }) => ({
       file: resolveOrigin(nodes[0]!.span).file.path,
       reason: `Cluster ${formatClusterName(name)} has no nodes after this edit. If the cluster is running, make sure that you mean to remove it.`,
+      affects: allAspects,
     }))
     .filter(({ file }) => !reportedFiles.has(file))
 }
@@ -163,7 +165,9 @@ function listUnknownSettings({ clusters }: ModelComparison): readonly NotAnalyze
   return clusters
     .flatMap(({ nodes }) => nodes.flatMap(listSettingChanges))
     .filter(({ becomesUnknown }) => becomesUnknown)
-    .map(({ name, span }) => notAnalyzedAt(span, `The new value of ${code(name)} is unknown, so it was not checked.`))
+    .map(({ name, span }) =>
+      notAnalyzedAt(span, `The new value of ${code(name)} is unknown, so it was not checked.`, allAspects),
+    )
 }
 
 /** The rules for changes check clusters, so a change that may cut a tunnel of another mesh is only listed. */
@@ -231,7 +235,7 @@ function createMembershipFilter(changes: readonly RevisionChange[]): (edit: File
 /** Describes each line once, although an edit of a YAML anchor appears wherever the anchor is used. */
 function describeEdits(edits: readonly FileEdit[]): readonly NotAnalyzed[] {
   const byLine = groupBy(edits, ({ before, after }) => {
-    const { file, line } = notAnalyzedAt((after ?? before)!.span, '')
+    const { file, line } = notAnalyzedAt((after ?? before)!.span, '', allAspects)
     return `${after ? '+' : '-'}${line} ${file}`
   })
   return [...byLine.values()].map(([edit]) => describeEdit(edit!))
@@ -243,9 +247,10 @@ function describeEdit(edit: FileEdit): NotAnalyzed {
   const entry = notAnalyzedAt(
     (after ?? before)!.span,
     `${describeSubject(edit)} was ${action}. Foretell cannot tell what effect that has.`,
+    allAspects,
   )
   // The line of a removed part exists only in the base revision.
-  return after ? entry : { file: entry.file, reason: entry.reason }
+  return after ? entry : { file: entry.file, reason: entry.reason, affects: entry.affects }
 }
 
 /** Names the edited part by its keys. Values and the text of lines are never quoted, because they may be secret. */

@@ -2,6 +2,7 @@
 
 import { memoizeByKey } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
+import { allAspects } from '../../source/not-analyzed.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import type { DeployedNode, Deployment, DeploymentFault, DeploymentSources } from '../deployment.ts'
 import { toSchemaFiles } from '../embedded-cql/schemas-in-scripts.ts'
@@ -85,7 +86,7 @@ function readProject(
     usedPaths: new Set(results.flatMap(result => result.usedPaths)),
     projectPaths: nodes.length === 0 ? [] : [...composePaths, ...project.envPaths],
     nodeGroups: counted.map(({ name, count }) => ({ kind: 'service', name, count })),
-    notAnalyzed: listNotAnalyzed(skipped),
+    notAnalyzed: listNotAnalyzed(skipped, allAspects),
   }
   return {
     deployment: counted.length + nonNodes.length + cql.length + skipped.length === 0 ? undefined : deployment,

@@ -3,6 +3,7 @@
  * or what its scripts write into the files at startup, so the files belong to the image and do not count as a node.
  */
 
+import { nodeAspects } from '../../source/not-analyzed.ts'
 import { baseName, dirName, listAncestorFolders } from '../../source/source-file.ts'
 import { getSpanText } from '../../source/span.ts'
 import { isDockerfileName } from '../../syntax/image-script.ts'
@@ -58,7 +59,7 @@ function readImage(sources: ComposeWorkspaceFiles, path: string, isBuilt: boolea
   const usedPaths = new Set(listConfigPaths(built))
   const reason =
     'The image contains Cassandra configuration, but no Compose file builds it. The nodes that run it were not checked.'
-  const notAnalyzed = listNotAnalyzed(isBuilt ? [] : [{ span, reason }])
+  const notAnalyzed = listNotAnalyzed(isBuilt ? [] : [{ span, reason }], nodeAspects)
   return usedPaths.size === 0
     ? undefined
     : { kind: 'image', scope: path, nodes: [], nonNodes: [], schemas: [], usedPaths, image, notAnalyzed }

@@ -1,5 +1,7 @@
 /** Resolves the image of a Compose service: the one that its `build` or a script produces, or the one it names. */
+
 import { findMappedSpan, type MappedText, toRenderedFile } from '../../source/mapped-text.ts'
+import { nodeAspects } from '../../source/not-analyzed.ts'
 import { baseName, dirName, joinPath, type SourceFile } from '../../source/source-file.ts'
 import { identifyCassandraImage } from '../image/image-name.ts'
 import { keepReadable, skipUnknownKeys } from '../skipped-input.ts'
@@ -36,7 +38,7 @@ export function resolveServiceImage(sources: ComposeWorkspaceFiles, projectServi
     return { ...built, skipped: [...(built.skipped ?? []), ...unknownKeys], hasUnknownFiles: true }
   }
   const reason = 'The Dockerfile of this image was not found in the workspace, so the files in the image are unknown.'
-  return { ...named, skipped: [{ span, reason }], hasUnknownFiles: true }
+  return { ...named, skipped: [{ span, reason, affects: nodeAspects }], hasUnknownFiles: true }
 }
 
 /** `build` is merged key by key, and its short form only sets the context. */
@@ -76,5 +78,9 @@ function findLocalImage(sources: ComposeWorkspaceFiles, folder: string, named: S
     dockerfile && simulateImageBuild(sources, { dockerfile, context: dirName(dockerfile.path), buildArgs: new Map() })
   if (!built) return undefined
   const reason = `No service builds this image. Foretell assumes that it is built from ${dockerfile.path}.`
-  return { ...built, dockerfilePath: dockerfile.path, skipped: [...(built.skipped ?? []), { span, reason }] }
+  return {
+    ...built,
+    dockerfilePath: dockerfile.path,
+    skipped: [...(built.skipped ?? []), { span, reason, affects: nodeAspects }],
+  }
 }

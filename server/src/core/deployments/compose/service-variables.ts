@@ -4,6 +4,7 @@
  */
 
 import { createComputedMappedText, findMappedSpan, type MappedText, sliceMappedText } from '../../source/mapped-text.ts'
+import { nodeSetup } from '../../source/not-analyzed.ts'
 import type { Span } from '../../source/span.ts'
 import { findYamlEntry, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { ContainerVariable } from '../image/container.ts'
@@ -51,6 +52,7 @@ export function readServiceVariables(
       unreadFiles.push({
         span,
         reason: `The \`env_file\` ${path} ${problem}, so the variables that it sets are unknown.`,
+        ...nodeSetup,
       })
       // The file may override any earlier variable.
       variables.clear()

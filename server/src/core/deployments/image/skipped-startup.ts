@@ -1,8 +1,10 @@
 /** Lists what is unknown about the start of a container, other than values that only exist at run time. */
 
 import { findMappedSpan } from '../../source/mapped-text.ts'
-import type { Aspect } from '../../source/not-analyzed.ts'
+import { type Aspect, nodeAspects, nodeSetup } from '../../source/not-analyzed.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
+import { getSpanText } from '../../source/span.ts'
+import { listScriptAspects } from '../../syntax/unread-forms.ts'
 import { listFileAspects, listJvmOptionAspects, listSettingAspects } from '../setting-aspects.ts'
 import { type SkippedInput, skipUnknownDefaults } from '../skipped-input.ts'
 import { type Container, runTimeValue } from './container.ts'
@@ -37,7 +39,7 @@ function listUnknownPrograms({ container, image, command, yaml }: Startup): read
     image.tagProblem === 'unsupported' &&
       'Foretell does not support the Cassandra version of this image, so its default settings are unknown.',
   ]
-  const skipped: SkippedInput[] = reasons.flatMap(reason => (reason ? [{ span, reason }] : []))
+  const skipped: SkippedInput[] = reasons.flatMap(reason => (reason ? [{ span, reason, ...nodeSetup }] : []))
   if (image.entryPoint === 'google-samples' && yaml.lookup === 'image')
     skipped.push(skipUnknownDefaults(span, "Google's sample image"))
   if (image.tagProblem === 'variable') {
@@ -45,13 +47,21 @@ function listUnknownPrograms({ container, image, command, yaml }: Startup): read
     skipped.push({ span, reason, affects: ['settings'] })
   }
   if (command.kind !== 'unknown' || image.entryPoint === 'other' || command.unreadScripts.length > 0) return skipped
-  return [...skipped, { span: command.span, reason: `Foretell cannot follow this start command. ${assumption}` }]
+  return [
+    ...skipped,
+    {
+      span: command.span,
+      reason: `Foretell cannot follow this start command. ${assumption}`,
+      affects: listScriptAspects(getSpanText(command.span)),
+    },
+  ]
 }
 
 export function listUnreadScripts({ unreadScripts }: ContainerStartCommand): readonly SkippedInput[] {
   return unreadScripts.map(path => ({
     span: findMappedSpan(path)!,
     reason: `The container runs \`${path.text}\`, which was not found in the workspace. It may configure or start Cassandra.`,
+    affects: listScriptAspects(path.text),
   }))
 }
 
@@ -86,15 +96,15 @@ function listEdits(files: readonly StartupFile[], cassandraYaml: string): readon
     const file = kinds[0] === 'jvm' ? 'the JVM options' : name
     const subject = kinds.length > 1 ? 'configuration files' : file
     const reason = `A command changes ${subject}, so the settings that it may change are unknown.`
-    return { span, reason, affects: kinds.length > 1 ? undefined : listEditAspects(edit, name, cassandraYaml) }
+    return { span, reason, affects: kinds.length > 1 ? nodeAspects : listEditAspects(edit, name, cassandraYaml) }
   })
 }
 
-function listEditAspects(edit: ConfigEdit, name: string, cassandraYaml: string): readonly Aspect[] | undefined {
+function listEditAspects(edit: ConfigEdit, name: string, cassandraYaml: string): readonly Aspect[] {
   if (edit.files[0] === 'jvm') return listJvmOptionAspects(edit.script)
   if (edit.files[0] !== 'yaml') return listFileAspects(name)
   const settings = listEditedSettings([edit], cassandraYaml)
-  return settings && [...settings].flatMap(listSettingAspects)
+  return settings ? [...settings].flatMap(listSettingAspects) : nodeAspects
 }
 
 function listUnknownVariables({ container, image }: Startup): readonly SkippedInput[] {
@@ -111,11 +121,11 @@ function listUnknownVariables({ container, image }: Startup): readonly SkippedIn
   })
 }
 
-function listVariableAspects(target: string, value: string): readonly Aspect[] | undefined {
+function listVariableAspects(target: string, value: string): readonly Aspect[] {
   if (target === 'JVM_OPTS') return listJvmOptionAspects(value)
   if (!target.startsWith('CASSANDRA_')) return listSettingAspects(target)
   const prefix = 'CASSANDRA_CFG_YAML_'
-  return target.startsWith(prefix) ? listSettingAspects(target.slice(prefix.length).toLowerCase()) : undefined
+  return target.startsWith(prefix) ? listSettingAspects(target.slice(prefix.length).toLowerCase()) : nodeAspects
 }
 
 function listSeedAliases({ hostAliases = [] }: Container, cassandraYaml: string): readonly SkippedInput[] {

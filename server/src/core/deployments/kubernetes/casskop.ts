@@ -3,6 +3,7 @@
  * span several Kubernetes clusters, each with its own override.
  */
 
+import { allAspects } from '../../source/not-analyzed.ts'
 import { createRenderedFileBuilder, type RenderedFile } from '../../source/rendered-file.ts'
 import { joinPath } from '../../source/source-file.ts'
 import type { Located, Span } from '../../source/span.ts'
@@ -75,10 +76,10 @@ export function readCasskopDeployment(object: KubernetesObject): Deployment | un
     nonNodes: [],
     schemas: [],
     usedPaths: new Set(),
-    notAnalyzed: listNotAnalyzed([
-      ...skipped,
-      ...(nodes.length > 0 ? [skipUnknownDefaults(object.name.span, 'CassKop')] : []),
-    ]),
+    notAnalyzed: listNotAnalyzed(
+      [...skipped, ...(nodes.length > 0 ? [skipUnknownDefaults(object.name.span, 'CassKop')] : [])],
+      allAspects,
+    ),
   }
 }
 

@@ -3,6 +3,7 @@
  * instead of inside it, and their racks are in alphabetical order.
  */
 
+import { allAspects } from '../../source/not-analyzed.ts'
 import { createRenderedFileBuilder, type RenderedFile } from '../../source/rendered-file.ts'
 import { joinPath } from '../../source/source-file.ts'
 import type { Located } from '../../source/span.ts'
@@ -46,10 +47,10 @@ export function readInstaclustrDeployment(object: KubernetesObject): Deployment 
     nonNodes: [],
     schemas: [],
     usedPaths: new Set(),
-    notAnalyzed: listNotAnalyzed([
-      ...skipped,
-      ...(size > 0 ? [skipUnknownDefaults(name.span, "Instaclustr's operator")] : []),
-    ]),
+    notAnalyzed: listNotAnalyzed(
+      [...skipped, ...(size > 0 ? [skipUnknownDefaults(name.span, "Instaclustr's operator")] : [])],
+      allAspects,
+    ),
   }
 }
 

@@ -5,6 +5,7 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
+import { allAspects } from '../../source/not-analyzed.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { findScriptedImage, listScriptedBuilds } from '../compose/scripted-builds.ts'
 import { cacheWithFileReads } from '../compose/tracked-sources.ts'
@@ -117,7 +118,10 @@ export function readManifestDeployments(
         .filter(workload => podsByWorkload.has(workload))
         .map(({ object, count }) => ({ kind: object.kind, name: object.name.value, count })),
       isScaled: workloads.some(({ object, isNode }) => isNode && skipAutoscalers(object, autoscalers).length > 0),
-      notAnalyzed: listNotAnalyzed(workloads.flatMap(workload => listSkipped(workload, autoscalers))),
+      notAnalyzed: listNotAnalyzed(
+        workloads.flatMap(workload => listSkipped(workload, autoscalers)),
+        allAspects,
+      ),
     }
   })
   const isEmpty = ({ nodeGroups = [], nonNodes, notAnalyzed = [] }: Deployment) =>

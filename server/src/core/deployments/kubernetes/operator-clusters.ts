@@ -1,5 +1,6 @@
 /** Reads the clusters that Kubernetes operators create. Datacenters that share their seeds form one cluster. */
 
+import { allAspects } from '../../source/not-analyzed.ts'
 import type { DeployedNode, Deployment, DeploymentFault, DeploymentSources } from '../deployment.ts'
 import { throwIfTooManyNodes } from '../node-limit.ts'
 import { createSkippedDeployments, hasHiddenNodes, listNotAnalyzed, skipUnknownDefaults } from '../skipped-input.ts'
@@ -121,7 +122,7 @@ function createDeployment(
     schemas:
       kind === 'k8ssandra' && nodes.length > 0 ? [renderSystemKeyspaces(datacenters, otherDatacenters, object)] : [],
     usedPaths: new Set(),
-    notAnalyzed: listNotAnalyzed([...skipped, ...(nodes.length > 0 ? withoutVersion : [])]),
+    notAnalyzed: listNotAnalyzed([...skipped, ...(nodes.length > 0 ? withoutVersion : [])], allAspects),
     nodeGroups: datacenters.flatMap(({ objectName, size }) => [
       { kind: 'CassandraDatacenter', name: objectName.value, count: size },
       ...(kind === 'k8ssandra' ? [{ kind: 'K8ssandraCluster', name: object.name.value, count: size }] : []),

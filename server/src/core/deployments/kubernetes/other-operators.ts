@@ -1,4 +1,5 @@
 /** Recognizes the resources of other databases, and of Cassandra operators that Foretell does not read. */
+import { allAspects } from '../../source/not-analyzed.ts'
 import type { Deployment } from '../deployment.ts'
 import { listNotAnalyzed, skipOtherDatabase } from '../skipped-input.ts'
 import type { KubernetesObject } from './objects.ts'
@@ -48,6 +49,6 @@ export function readUnsupportedResource(object: KubernetesObject): readonly Depl
         },
       ]
     : []
-  const notAnalyzed = listNotAnalyzed([skipped])
+  const notAnalyzed = listNotAnalyzed([skipped], allAspects)
   return [{ kind: 'kubernetes', scope: file.path, nodes: [], nonNodes, schemas: [], usedPaths: new Set(), notAnalyzed }]
 }

@@ -11,6 +11,7 @@ import {
   type MappedText,
   sliceMappedText,
 } from '../../source/mapped-text.ts'
+import { nodeSetup } from '../../source/not-analyzed.ts'
 import type { Span } from '../../source/span.ts'
 import { toMappedScalar } from '../../syntax/yaml/mapped-scalar.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
@@ -55,7 +56,7 @@ export function readPodVariables(container: YamlNode, pod: PodInstance, configMa
     if (map || !('CASSANDRA_'.startsWith(prefix) || prefix.startsWith('CASSANDRA_'))) continue
     const name = readManifestString(reference, 'name')?.value ?? ''
     const reason = `The files do not show which variables ${kind} \`${name}\` sets, so the settings that variables control are unknown.`
-    unreadSources.push({ span, reason })
+    unreadSources.push({ span, reason, ...nodeSetup })
     // The source may override any earlier variable.
     variables.clear()
   }

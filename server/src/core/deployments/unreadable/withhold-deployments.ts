@@ -2,8 +2,9 @@
  * Keeps files with syntax errors out of the model. The part of such a file that can be read would describe a cluster
  * with missing nodes and wrong values, so the deployments that depend on it are withheld as a whole.
  */
+
 import { LimitExceededError } from '../../source/limits.ts'
-import { notAnalyzedAt } from '../../source/not-analyzed.ts'
+import { allAspects, notAnalyzedAt } from '../../source/not-analyzed.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
 import { hasHosts, listDeploymentPaths } from '../deployment-paths.ts'
@@ -89,7 +90,7 @@ function createStandIn(
     nonNodes: [],
     schemas: [],
     usedPaths: new Set([...withheld.map(({ path }) => path), ...paths]),
-    notAnalyzed: [notAnalyzedAt(problem.span, reason)],
+    notAnalyzed: [notAnalyzedAt(problem.span, reason, allAspects)],
     unreadableFile: { tool, problem, isTemplate },
   }
 }

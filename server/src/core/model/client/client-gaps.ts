@@ -4,7 +4,7 @@ import { unique } from '../../collections/lists.ts'
 import { listNotAnalyzed, type SkippedInput } from '../../deployments/skipped-input.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
 import { isGuessed } from '../../source/basis.ts'
-import { type NotAnalyzed, withAspects } from '../../source/not-analyzed.ts'
+import type { NotAnalyzed } from '../../source/not-analyzed.ts'
 import type { Span } from '../../source/span.ts'
 import { mayBeSql } from '../../syntax/source-code/query-recipient.ts'
 import { type Cluster, hasKnownNodes } from '../cluster/cluster.ts'
@@ -90,8 +90,7 @@ export function listClientGaps(whole: ModelClients, isFixture: (path: string) =>
   )
 }
 
-const toClientGaps = (entries: readonly SkippedInput[]): readonly NotAnalyzed[] =>
-  listNotAnalyzed(entries).map(entry => withAspects(entry, entry.affects ?? ['clients']))
+const toClientGaps = (entries: readonly SkippedInput[]): readonly NotAnalyzed[] => listNotAnalyzed(entries, ['clients'])
 
 const isDescribed = ({ config }: Cluster): boolean => config.workloads.some(hasLevels)
 

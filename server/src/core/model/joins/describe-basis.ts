@@ -6,6 +6,7 @@ import { unique } from '../../collections/lists.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Assumption, Basis, ForeignEvidence } from '../../source/basis.ts'
 import type { NotAnalyzed } from '../../source/not-analyzed.ts'
+import { allAspects } from '../../source/not-analyzed.ts'
 import { listOriginFiles } from '../../source/rendered-file.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { getMembershipBasis } from './cluster-members.ts'
@@ -80,7 +81,12 @@ export const listStatedAssumptions = (basis: Basis, file?: string): readonly str
 export function listScriptGaps(file: string, basis: Basis): readonly NotAnalyzed[] {
   if (basis.kind === 'foreign')
     return [
-      { file, reason: `It is for ${basis.program}, which Foretell does not support.`, otherDatabase: basis.program },
+      {
+        file,
+        reason: `It is for ${basis.program}, which Foretell does not support.`,
+        affects: allAspects,
+        otherDatabase: basis.program,
+      },
     ]
   if (basis.kind !== 'open') return []
   if (basis.question === 'cluster') {

@@ -3,7 +3,7 @@
 import type { Deployment, DeploymentKind } from '../../deployments/deployment.ts'
 import { detectEnvironment } from '../../source/environments.ts'
 import { knownValue } from '../../source/fact.ts'
-import type { NotAnalyzed } from '../../source/not-analyzed.ts'
+import { isAboutClients, type NotAnalyzed } from '../../source/not-analyzed.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { detectUnreadForm, type Platform } from '../../syntax/unread-forms.ts'
 import { type Cluster, hasKnownNodes } from '../cluster/cluster.ts'
@@ -27,8 +27,9 @@ const platformsByKind: { readonly [K in DeploymentKind]?: Platform } = {
 }
 
 /** Only a file that sets up nodes has a scope. A client or a script may reach any cluster. */
-export function couldChange({ file, affects }: NotAnalyzed, cluster: Cluster, context: UnreadContext): boolean {
-  if (affects?.includes('clients') && !affects.includes('membership')) return true
+export function couldChange(entry: NotAnalyzed, cluster: Cluster, context: UnreadContext): boolean {
+  if (isAboutClients(entry)) return true
+  const { file } = entry
   const readers = (context.deployments ?? []).filter(({ notAnalyzed }) => notAnalyzed?.some(gap => gap.file === file))
   const parsed = readers.length === 0 ? context.findFile?.(file) : undefined
   const form = parsed && detectUnreadForm(parsed.file)

@@ -14,6 +14,7 @@ import { findCqlProperty, readReplication } from '../../validation/cql/replicati
 import type { Client } from '../client/client.ts'
 import { getNodeCassandraYamlPath } from '../cluster/gather-clusters.ts'
 import type { Node } from '../node/node.ts'
+import { isSnapshotNode } from '../observed/cluster-membership.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
 import { listSchemaDatacenters } from './gather-keyspaces.ts'
 import { detectClusterEnvironment } from './possible-replication.ts'
@@ -148,10 +149,17 @@ const collectFolders = memoize(
 /** Finds the clusters that share the most leading folders with the schema, or all clusters if none shares any. */
 export function findNearest(schema: ParsedCql, clusters: readonly SchemaMatchCluster[]): readonly SchemaMatchCluster[] {
   const folders = listScriptFolders(schema)
-  const depths = clusters.map(({ nodes }) => folders.findLastIndex(folder => collectFolders(nodes).has(folder)))
+  const declared = clusters.filter(cluster => !isOnlyLogged(cluster))
+  const skipsLogs = declared.length < clusters.length && filterClustersByDatacenters(schema, declared).length > 0
+  const candidates = skipsLogs ? declared : clusters
+  const depths = candidates.map(({ nodes }) => folders.findLastIndex(folder => collectFolders(nodes).has(folder)))
   const maxDepth = Math.max(...depths)
-  return clusters.filter((_, i) => depths[i] === maxDepth)
+  return candidates.filter((_, i) => depths[i] === maxDepth)
 }
+
+/** A debug.log that someone committed beside a script says less about it than nodes that fit its datacenters. */
+const isOnlyLogged = ({ nodes }: SchemaMatchCluster): boolean =>
+  nodes.every(node => isSnapshotNode(node) && !node.observed!.isMember)
 
 /**
  * Keeps the clusters that match the schema's datacenters. A cluster that has none of them, but may have other nodes, is

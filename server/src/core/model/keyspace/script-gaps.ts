@@ -2,6 +2,7 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
+import { unique } from '../../collections/lists.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import type { Aspect, NotAnalyzed } from '../../source/not-analyzed.ts'
 import { notAnalyzedAt } from '../../source/not-analyzed.ts'
@@ -12,22 +13,60 @@ import { findDriverUse } from '../../syntax/source-code/driver-use.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { isApplicationFile, type PurposeLookup } from '../joins/file-purpose.ts'
 import { getKeyspaceSchema } from './keyspace-schema.ts'
+import { isNumberedScript } from './schema-scripts.ts'
 import type { ScriptedOperation } from './scripted-operations.ts'
 import { getOperationKeyspace } from './scripted-operations.ts'
 
 /** The text decides, because a keyword may be misspelled, and a statement without `;` includes the next one. */
-export function listStatementAspects(span: Span): readonly Aspect[] {
+function listStatementAspects(span: Span): readonly Aspect[] {
   const text = getSpanText(span)
-  if (/\b(?:keyspace|schema|replication)\b/i.test(text)) return ['replication', 'settings']
+  if (mayChangeKeyspace(text)) return ['replication', 'settings']
   if (/\b(?:create|alter)\s{1,99}(?:role|user)\b/i.test(text)) return ['authentication']
   // A view adds to what the writes of clients need.
   return /\bmaterialized\b/i.test(text) ? ['clients', 'settings'] : ['settings']
 }
 
+const keyspaceChangePattern = /\b(?:create|alter|drop)\s{1,99}(?:keyspace|schema)\b/gi
+const replicationPattern = /\breplication\s{0,99}[=:{]/gi
+const keyspaceNamePattern =
+  /\b(?:create|alter|drop)\s{1,99}(?:keyspace|schema)\s{1,99}(?:if\s{1,9}(?:not\s{1,9})?exists\s{1,99})?(\w{1,48}|"\w{1,48}")(?:\s{1,99}with\b|\s{0,9};)/gi
+
+/** In `DESCRIBE KEYSPACE` or in a column named `schema`, the word changes no keyspace. */
+const mayChangeKeyspace = (text: string): boolean =>
+  /^(?:desc|describe|select|insert|create\s{1,9}table)\s/i.test(text)
+    ? [keyspaceChangePattern, replicationPattern].some(pattern => text.search(pattern) >= 0)
+    : /\b(?:keyspace|schema|replication)\b/i.test(text)
+
+export function describeUnreadStatement(span: Span, reason: string): NotAnalyzed {
+  const entry = notAnalyzedAt(span, reason, listStatementAspects(span))
+  const keyspaces = entry.affects.includes('replication') ? listKeyspacesFrom(span) : undefined
+  return keyspaces ? { ...entry, keyspaces } : entry
+}
+
+const scanKeyspaceChanges = memoize(({ text }: SourceFile) =>
+  [keyspaceNamePattern, keyspaceChangePattern, replicationPattern, /\bmaterialized\b|\bsystem_auth\b/gi].map(
+    pattern => [...text.matchAll(pattern)],
+  ),
+)
+
+/**
+ * Lists the keyspaces that a broken statement may swallow or keep from running: those in it and after it. Returns
+ * undefined if a name is illegible, or if more may depend on it, such as a view or the later files of a history.
+ */
+function listKeyspacesFrom({ file, start, end }: Span): readonly string[] | undefined {
+  if (isNumberedScript(file.path)) return undefined
+  const [names = [], changes = [], maps = [], others = []] = scanKeyspaceChanges(file).map(matches =>
+    matches.filter(({ index }) => index >= start),
+  )
+  const isLegible = names.some(({ index }) => index < end) && names.length >= Math.max(changes.length, maps.length)
+  if (!isLegible || others.length > 0) return undefined
+  return unique(names.map(([, name = '']) => (name.startsWith('"') ? name.slice(1, -1) : name.toLowerCase())))
+}
+
 export function describeHiddenStatement(span: Span): NotAnalyzed {
   const reason =
     'The statement was not read, because no semicolon ends the text before it. Remove that text, or add the semicolon.'
-  return notAnalyzedAt(span, reason, listStatementAspects(span))
+  return describeUnreadStatement(span, reason)
 }
 
 /**

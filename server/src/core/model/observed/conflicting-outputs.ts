@@ -2,7 +2,7 @@
  * Finds outputs of one cluster that contradict each other, usually because one of them is old. Output has no time of
  * capture, so the first one is used, and the others are listed as not analyzed.
  */
-import { type NotAnalyzed, notAnalyzedAt } from '../../source/not-analyzed.ts'
+import { allAspects, type NotAnalyzed, notAnalyzedAt } from '../../source/not-analyzed.ts'
 import type { Span } from '../../source/span.ts'
 import { isInternalKeyspace } from '../../syntax/cql/schema-dump.ts'
 import type { ClusterOutput, KeyspaceRecord, NodeRecord } from '../../syntax/saved-output/saved-output.ts'
@@ -19,7 +19,13 @@ export function listConflictingOutputs(
     ['tokens', findNodeConflict(members, sumTokens)],
   ] as const
   return conflicts.flatMap(([subject, span]) =>
-    span ? notAnalyzedAt(span, `Two outputs of this cluster disagree about the ${subject}. Delete the older one.`) : [],
+    span
+      ? notAnalyzedAt(
+          span,
+          `Two outputs of this cluster disagree about the ${subject}. Delete the older one.`,
+          allAspects,
+        )
+      : [],
   )
 }
 

@@ -5,7 +5,7 @@
 
 import type { GenerationalCache } from '../../cache/generational-cache.ts'
 import { groupBy } from '../../collections/group-by.ts'
-import { type NotAnalyzed, notAnalyzedAt } from '../../source/not-analyzed.ts'
+import { allAspects, type NotAnalyzed, notAnalyzedAt } from '../../source/not-analyzed.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import type { KeyspaceRecord } from '../../syntax/saved-output/saved-output.ts'
 import { countCommonFolders, getDeclaringPath } from '../cluster/node-layout.ts'
@@ -63,7 +63,7 @@ export function joinOutputs(
     if (draft) draft.outputs = [...draft.outputs, ...group]
     else if (drafts.length === 0 && group.every(({ output }) => output.kind === 'keyspaces'))
       standaloneKeyspaces.push(...merged.cluster.keyspaces)
-    else notAnalyzed.push(notAnalyzedAt(group[0]!.output.span, unassignedReason))
+    else notAnalyzed.push(notAnalyzedAt(group[0]!.output.span, unassignedReason, allAspects))
   }
   const clusters = drafts.flatMap(({ declared, outputs: own }): readonly JoinedCluster[] => {
     if (own.length === 0)

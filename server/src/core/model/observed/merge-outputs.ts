@@ -1,7 +1,7 @@
 /** Merges the outputs of one cluster into one set of facts, and decides which nodes are its members. */
 
 import { sumBy } from '../../collections/lists.ts'
-import { type NotAnalyzed, notAnalyzedAt } from '../../source/not-analyzed.ts'
+import { allAspects, type NotAnalyzed, notAnalyzedAt } from '../../source/not-analyzed.ts'
 import { located } from '../../source/span.ts'
 import type {
   ClusterOutput,
@@ -87,8 +87,8 @@ export function mergeOutputs(keyed: readonly KeyedOutput[]): MergedOutputs {
   const assigned = new Set(allRecords.flatMap(({ settings }) => settings))
   const anonymous = outputs.filter(output => output.kind === 'nodetool-get' && !assigned.has(output))
   const notAnalyzed = [
-    ...[...firstUnmatched].map(({ span }) => notAnalyzedAt(span, reason)),
-    ...anonymous.map(({ span }) => notAnalyzedAt(span, anonymousSettingReason)),
+    ...[...firstUnmatched].map(({ span }) => notAnalyzedAt(span, reason, allAspects)),
+    ...anonymous.map(({ span }) => notAnalyzedAt(span, anonymousSettingReason, allAspects)),
     ...listConflictingOutputs(clusterOutputs, members),
   ]
   const unmatchedAddresses = new Set([...unmatched, ...unmatchedDown].flatMap(({ keys }) => listHosts(keys, 'ip')))

@@ -1,5 +1,5 @@
 /** Lists what was left out of a foretell.yaml, so that a result without it is not mistaken for a complete one. */
-import { type Aspect, type NotAnalyzed, notAnalyzedAt } from '../../source/not-analyzed.ts'
+import { type Aspect, allAspects, type NotAnalyzed, notAnalyzedAt } from '../../source/not-analyzed.ts'
 import type { ProjectConfig } from './project-config.ts'
 
 /** What the top-level keys can change. The others, and misspelled ones, can change anything. */
@@ -30,7 +30,7 @@ export function listOmittedConfigParts({ problems }: ProjectConfig): readonly No
     return notAnalyzedAt(
       problem.span,
       `${subject} was ignored.`,
-      aspectsByKey.get(problem.setting?.split('.')[0] ?? ''),
+      aspectsByKey.get(problem.setting?.split('.')[0] ?? '') ?? allAspects,
     )
   })
 }

@@ -12,7 +12,7 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { AssessedCluster } from '../../simulation/verdict/assess-failure.ts'
 import type { SavedErrorDoubt } from '../../simulation/verdict/doubts.ts'
 import { describeDoubts, formatDoubt } from '../../simulation/wording/doubt-messages.ts'
-import { type Coverage, createCoverage } from '../../source/not-analyzed.ts'
+import { allAspects, type Coverage, createCoverage } from '../../source/not-analyzed.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { listMemberListPaths } from '../../workspace/named-captures.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -84,7 +84,7 @@ export function addUnexplainedErrors(snapshot: Snapshot, coverage: Coverage): Co
     .filter(({ isExplained }) => !isExplained)
   const entries = Array.from(
     groupBy(doubts, ({ file }) => file),
-    ([file, own]) => ({ file, reason: formatDoubt(describeDoubts(own)[0]!) }),
+    ([file, own]) => ({ file, reason: formatDoubt(describeDoubts(own)[0]!), affects: allAspects }),
   )
   return entries.length > 0 ? createCoverage([...coverage.notAnalyzed, ...entries]) : coverage
 }

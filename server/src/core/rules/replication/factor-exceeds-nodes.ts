@@ -5,10 +5,10 @@
  */
 
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
-import { sum } from '../../collections/lists.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { hasAllNodes } from '../../model/cluster/exact-counts.ts'
 import { keyspaceDatacenterEntities } from '../../model/entity.ts'
 import { countNodesByDatacenter, isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
@@ -61,11 +61,11 @@ CREATE KEYSPACE shop WITH replication =
   *check(keyspace) {
     const nodeCounts = countNodesByDatacenter(keyspace.cluster)
     // Cassandra does not give this warning for its system keyspaces.
-    if (!nodeCounts || keyspace.isSystem || !isReplicationStatementAccepted(keyspace)) return
+    if (keyspace.isSystem || !isReplicationStatementAccepted(keyspace)) return
     const { name } = keyspace
     for (const shortage of [
-      ...findClusterShortage(keyspace, nodeCounts),
-      ...findDatacenterShortages(keyspace, nodeCounts),
+      ...findClusterShortage(keyspace),
+      ...(nodeCounts ? findDatacenterShortages(keyspace, nodeCounts) : []),
     ]) {
       const { rf, nodeCount, datacenter, span, isLiteral } = shortage
       const [scope, level] = datacenter ? [`datacenter ${datacenter}`, 'LOCAL_QUORUM'] : ['the cluster', 'QUORUM']
@@ -113,12 +113,9 @@ interface NodeShortage {
 }
 
 /** Finds a shortage for SimpleStrategy, which counts the nodes of all datacenters. */
-function findClusterShortage(
-  { replication }: Keyspace,
-  nodeCounts: ReadonlyMap<string, number>,
-): readonly NodeShortage[] {
-  if (replication.kind !== 'simple') return []
-  const nodeCount = sum([...nodeCounts.values()])
+function findClusterShortage({ replication, cluster }: Keyspace): readonly NodeShortage[] {
+  if (replication.kind !== 'simple' || !cluster || !hasAllNodes(cluster)) return []
+  const nodeCount = cluster.nodes.length
   const rf = knownValue(replication.rf)?.total ?? 0
   if (rf <= nodeCount || nodeCount === 0) return []
   const rfSpan = replication.rf.kind === 'known' ? replication.rf.span : undefined

@@ -7,8 +7,9 @@ import { noFailure } from '../../analysis/network/reachability.ts'
 import type { ClusterTopology, RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
-import { type Cluster, hasKnownNodes, isClusterComplete, unnamedDatacenter } from '../../model/cluster/cluster.ts'
+import { type Cluster, hasKnownNodes, unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import { hasNodesFor } from '../../model/cluster/complete-cluster.ts'
+import { hasAllNodes } from '../../model/cluster/exact-counts.ts'
 import { listUnmatchedDatacenters, type UnmatchedDatacenter } from '../../model/cluster/map-datacenters.ts'
 import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
 import { listMistakenSeeds, listSeedsWithoutFiles } from '../../model/cluster/unknown-seeds.ts'
@@ -19,7 +20,7 @@ import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { findKeyspaceListProblem, type KeyspaceListProblem } from '../../model/observed/keyspace-evidence.ts'
 import { findUnansweredView, isUnreachableJoiner } from '../../model/observed/state-doubts.ts'
 import { knownValue } from '../../source/fact.ts'
-import { type Aspect, listGapsAffecting, type NotAnalyzed } from '../../source/not-analyzed.ts'
+import type { NotAnalyzed } from '../../source/not-analyzed.ts'
 import { addDownNodes } from '../assessment/down-node-impact.ts'
 import type { SimulatedFailure } from '../assessment/simulated-failure.ts'
 import { listRequestChanges } from '../assessment/simulated-failure.ts'
@@ -29,6 +30,7 @@ import type { ExpectedRequest } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { listClusterGaps, type WorkspaceContext } from './cluster-gaps.ts'
+import { canAddReplicas, canChangeReplication } from './gap-scope.ts'
 import { listSplitDoubts, type NetworkDoubt } from './network-doubts.ts'
 
 /** An error in the same file as the saved output. It is explained if the saved state gives that error. */
@@ -69,7 +71,9 @@ export function listDoubts(
   workspace: WorkspaceContext,
 ): readonly Doubt[] {
   const { cluster, snapshot } = scenario
-  const entries = listClusterGaps(cluster, workspace).filter(({ kind }) => kind !== 'client' || !selection.levels)
+  const entries = listClusterGaps(cluster, workspace)
+    .filter(({ kind }) => kind !== 'client' || !selection.levels)
+    .filter(({ keyspaces }) => keyspaces?.some(expected.coversKeyspace) ?? true)
   const names = snapshot ? listMissingDatacenters(cluster) : []
   const silent = (snapshot?.down ?? []).filter(({ observed }) => findUnansweredView(observed))
   const doubts: readonly (Doubt | false)[] = [
@@ -79,9 +83,7 @@ export function listDoubts(
     findStalledJoin(scenario, expected),
     silent.length > 0 && { reason: 'unanswered', nodes: silent.map(({ name }) => name) },
     // The outcomes on a completed cluster already hold for any number of nodes.
-    !cluster.hasAssumedNodes &&
-      !isClusterComplete({ ...cluster, nodesWithoutDatacenter: [] }) &&
-      createMissingNodesDoubt(cluster),
+    !cluster.hasAssumedNodes && !hasAllNodes(cluster) && createMissingNodesDoubt(cluster),
     names.length > 0 && { reason: 'missing-datacenters', names },
     scenario.derived?.total === 0 && { reason: 'no-replicas' },
     entries.length > 0 && { reason: 'not-analyzed', entries },
@@ -192,13 +194,12 @@ export function canOverturn(
       return doubt.entries.some(({ kind }) => kind === 'alias')
     case 'keyspace-list':
       return doubt.problem === 'ownership-contradicts' && !isObserved
-    case 'not-analyzed': {
-      const coverage = { complete: false, notAnalyzed: doubt.entries }
-      const affects = (...aspects: readonly Aspect[]): boolean => listGapsAffecting(coverage, aspects).length > 0
-      return (
-        (affects('replication') && !isObserved) || (!snapshot && affects('membership', 'locations') && dependsOnNodes())
+    case 'not-analyzed':
+      return doubt.entries.some(
+        entry =>
+          (!isObserved && canChangeReplication(entry, request.workload?.keyspace.name)) ||
+          (!snapshot && canAddReplicas(entry, cluster, request.replication) && dependsOnNodes()),
       )
-    }
     default:
       return false
   }

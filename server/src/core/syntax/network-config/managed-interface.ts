@@ -78,7 +78,7 @@ export function createManagedDraft(tool: NetworkTool, name: string, header: Span
 
 export function addUnknownRoutes(draft: ManagedInterfaceDraft, span: Span, reason: string): void {
   draft.hasUnknownRoutes = true
-  draft.notAnalyzed.push(notAnalyzedAt(span, reason))
+  draft.notAnalyzed.push(notAnalyzedAt(span, reason, ['network']))
 }
 
 export const policyRoutingReason = 'Foretell does not follow policy routing, so it assumes that AllowedIPs are routed.'

@@ -89,7 +89,7 @@ function checkNames(draft: ManagedInterfaceDraft, { name, header, entries, inval
     const isMisplaced = wgQuickKeyPattern.test(key) || [...keysBySection.values()].some(other => other.includes(key))
     if (isMisplaced) draft.issues.push({ kind: 'key', span, ignores: 'line', word: key })
     else if (suggestion) draft.issues.push({ kind: 'key', span, ignores: 'line', word: key, suggestion })
-    else draft.notAnalyzed.push(notAnalyzedAt(span, `Foretell does not know this key of [${name}].`))
+    else draft.notAnalyzed.push(notAnalyzedAt(span, `Foretell does not know this key of [${name}].`, ['network']))
   }
 }
 

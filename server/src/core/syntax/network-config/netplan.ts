@@ -106,7 +106,7 @@ export function readNetplanTunnel(main: NetplanTunnel, definitions: readonly Net
   if (secondPeers) {
     draft.linesMayBeElsewhere = true
     const reason = 'Another file also lists peers for this tunnel. Foretell does not know which of them netplan keeps.'
-    draft.notAnalyzed.push(notAnalyzedAt(secondPeers.span, reason))
+    draft.notAnalyzed.push(notAnalyzedAt(secondPeers.span, reason, ['network']))
   }
   const routes = findYamlEntry(main.body, 'routes')
   const end = findBlockEnd(routes ? routes.value : main.body)
@@ -223,7 +223,7 @@ function checkUnknownKey(draft: ManagedInterfaceDraft, { text, span }: YamlScala
   const alias = keysByAlias.get(text.toLowerCase().replace(/[-_]/g, ''))
   const suggestion = alias && routeKeys.has(alias) === keys.includes('via') ? alias : findClosestName(text, keys)
   if (suggestion === undefined)
-    draft.notAnalyzed.push(notAnalyzedAt(span, 'Foretell does not know this key of netplan.'))
+    draft.notAnalyzed.push(notAnalyzedAt(span, 'Foretell does not know this key of netplan.', ['network']))
   else
     draft.issues.push({
       kind: 'key',
@@ -337,7 +337,9 @@ function applyPeerEntry(draft: ManagedInterfaceDraft, peer: PeerBuilder, entry: 
         const isAccepted = /^[\w.:[\]-]{1,300}:\d{1,4}$|^[\w.:[\]-]{1,300}:[0-5]\d{4}$/.test(assignment.value)
         const endpoint = readEndpoint(addSetting(peer, 'Endpoint', assignment))
         if (endpoint || !isAccepted) return endpoint
-        draft.notAnalyzed.push(notAnalyzedAt(assignment.valueSpan, 'Foretell cannot interpret this endpoint.'))
+        draft.notAnalyzed.push(
+          notAnalyzedAt(assignment.valueSpan, 'Foretell cannot interpret this endpoint.', ['network']),
+        )
         return unknown('the endpoint is ambiguous', assignment.valueSpan)
       })
       return

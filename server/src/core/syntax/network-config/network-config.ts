@@ -87,7 +87,7 @@ function mentionsWireGuard(file: SourceFile): boolean {
 }
 
 function describeUnusedFile({ file, template }: ParsedNetworkConfig, netplanFiles: readonly SourceFile[]): NotAnalyzed {
-  const describe = (reason: string) => notAnalyzedAt(createSpan(file, 0, 0), reason)
+  const describe = (reason: string) => notAnalyzedAt(createSpan(file, 0, 0), reason, ['network'])
   if (template) return describe('It is a template for a WireGuard interface, and the values for it were not found.')
   if (file.path.endsWith('.conf')) return describe('It is a drop-in, and its .netdev file was not found.')
   if (!netplanFiles.includes(file)) return describe('It has WireGuard sections, but no `Kind=wireguard` in [NetDev].')
@@ -129,7 +129,7 @@ function readNetworkdFolder(files: readonly SourceFile[], isolated: boolean): re
     draft.iface.addressesUnknown = draft.hasUnknownRoutes = true
     const reason =
       'No .network file in its folder is known to match this interface, so its addresses and routes are unknown.'
-    if (!isolated) draft.notAnalyzed.push(notAnalyzedAt(draft.iface.headers[0]!, reason))
+    if (!isolated) draft.notAnalyzed.push(notAnalyzedAt(draft.iface.headers[0]!, reason, ['network']))
   }
   return drafts
 }

@@ -1,5 +1,7 @@
 /** Adds what only a Helm release knows to the deployments that were read from its objects. */
+
 import { memoize } from '../../../cache/memoize.ts'
+import { allAspects } from '../../../source/not-analyzed.ts'
 import type { RenderedFile } from '../../../source/rendered-file.ts'
 import type { Span } from '../../../source/span.ts'
 import type { DeployedNode, Deployment } from '../../deployment.ts'
@@ -71,7 +73,7 @@ export function addHelmOutput(
     const nodeGroups = (deployment.nodeGroups ?? []).map(group => ({ ...group, isFromChart: true }))
     return { ...deployment, nodes, schemas, nodeGroups }
   })
-  const notAnalyzed = listNotAnalyzed(skipped)
+  const notAnalyzed = listNotAnalyzed(skipped, allAspects)
   return [
     ...completed,
     { kind: 'kubernetes', scope: 'helm', nodes: [], nonNodes: [], schemas: [], usedPaths, notAnalyzed },

@@ -1,0 +1,91 @@
+/** Input that was not analyzed makes unknown only the answers that it could change. */
+
+import { describe, expect, test } from 'vitest'
+import { createCluster, createKeyspace, type Files, runText, simulate } from './simulation-fixtures.ts'
+
+const createCompose = (count: number, keys: string, seeds = 'db1'): string =>
+  `services:\n${Array.from({ length: count }, (_, i) => `  db${i + 1}: { ${keys}, environment: { CASSANDRA_SEEDS: "${seeds}" } }\n`).join('')}`
+const loseNode = async (files: Files, options = '--lose db1'): Promise<string> =>
+  (await simulate(files, options)).result
+
+describe.each(['image: registry.example/team/cassandra-custom:4.1', 'image: cassandra:4.1, env_file: .env'])(
+  '%s',
+  keys => {
+    test.each([
+      [3, 2, 'fails'],
+      [2, 3, 'fails'],
+      [3, 3, 'unknown'],
+    ])('%i containers at RF %i: %s', async (count, rf, result) => {
+      expect(
+        await loseNode({ 'compose.yaml': createCompose(count, keys), 'schema.cql': createKeyspace('shop', rf) }),
+      ).toBe(result)
+    })
+
+    test('RF 3 exceeds two containers, unless their seeds lead to more nodes', async () => {
+      const check = (seeds: string) =>
+        runText({ 'compose.yaml': createCompose(2, keys, seeds), 'schema.cql': createKeyspace('shop', 3) }, 'check')
+      expect(await check('db1')).toContain('factor-exceeds-nodes')
+      expect(await check('db1,10.9.0.4')).not.toContain('factor-exceeds-nodes')
+    })
+  },
+)
+
+test('a missing file of variables may name the seeds of a larger cluster', async () => {
+  const files = {
+    'compose.yaml': 'services:\n  db1: { image: cassandra:4.1, env_file: .env, ports: ["7000:7000"] }\n',
+    'schema.cql': createKeyspace('shop', 3),
+  }
+  expect(await runText(files, 'check')).not.toContain('factor-exceeds-nodes')
+  expect(await loseNode(files)).toBe('unknown')
+})
+
+test.each([
+  ['docker run -d --name "$1" cassandra:5.0', 2, 'fails'],
+  ['docker run -d --name "$1" cassandra:5.0', 3, 'ok'],
+  ['docker run -d --name a cassandra:5.0\ndocker run -d --name b cassandra:5.0', 3, 'unknown'],
+  ['docker run -d --name "$1" cassandra:5.0\ncqlsh -f "$2"', 2, 'unknown'],
+])('the script %j beside RF %i: %s', async (script, rf, result) => {
+  expect(await loseNode({ 'up.sh': `${script}\n`, 'schema.cql': createKeyspace('shop', rf) })).toBe(result)
+})
+
+describe('a broken statement', () => {
+  const cluster = { ...createCluster({ east: 'abc' }), 'schema.cql': createKeyspace('shop', { east: 3 }) }
+  const broken = (name: string): string => `ALTER KEYSPACE ${name} WITH replication = {'class' 'SimpleStrategy'};\n`
+
+  test.each([
+    ['another keyspace', 'other.cql', broken('logs'), 'ok'],
+    ['a column named schema', 'other.cql', 'CREATE TABLE shop.t (id int PRIMARY KEY schema text);\n', 'ok'],
+    ['the same keyspace', 'other.cql', broken('SHOP'), 'unknown'],
+    ['the roles', 'other.cql', broken('system_auth'), 'unknown'],
+    ['an illegible name', 'other.cql', broken('IF EXIST shop'), 'unknown'],
+    ['a swallowed statement', 'other.cql', `${broken('logs').replace(';', '')}DROP KEYSPACE shop;\n`, 'unknown'],
+    ['a later statement', 'schema.cql', broken('logs') + cluster['schema.cql'], 'unknown'],
+    ['a history that stops', 'V2__logs.cql', broken('logs'), 'unknown'],
+  ])('with %s', async (_, path, text, result) => {
+    expect(await loseNode({ ...cluster, [path]: text }, '--lose rack:east/a --keyspace shop')).toBe(result)
+  })
+
+  test('blocks an OK for all keyspaces, but overturns no failure of another', async () => {
+    const files = { ...cluster, 'other.cql': broken('logs') }
+    expect(await loseNode(files, '--lose rack:east/a')).toBe('unknown')
+    expect(await loseNode(files, '--lose rack:east/a --level ALL')).toBe('fails')
+  })
+})
+
+test('a log beside a script does not take it from the declared nodes', async () => {
+  const files = {
+    'deploy/compose.yaml': createCompose(3, 'image: cassandra:4.1'),
+    'app/schema.cql': createKeyspace('shop', 2),
+    'app/debug.log':
+      'INFO  [main] 2024-03-01 10:00:00,000 Config.java:1163 - Node configuration:[authenticator=AllowAllAuthenticator; cluster_name=laptop; listen_address=192.168.7.7; num_tokens=16; write_request_timeout=2000ms]\n',
+  }
+  expect(await runText(files, 'nodes')).toContain('laptop')
+  expect((await simulate(files, '--lose db1')).headline).toContain('keyspace shop fail')
+})
+
+test.each(['a', 'z'])('an edited cluster name wins a tie with the shipped one in folder %s', async folder => {
+  const write = (name: string, host: number): string =>
+    `cluster_name: ${name}\nlisten_address: 10.0.0.${host}\nseed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n    parameters:\n      - seeds: 10.0.0.1,10.0.0.2\n`
+  const files = { [`${folder}/cassandra.yaml`]: write('Test Cluster', 1), 'm/cassandra.yaml': write('orders', 2) }
+  expect((await simulate(files, `--lose ${folder}`)).cluster).toBe('orders')
+})
