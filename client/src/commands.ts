@@ -126,7 +126,10 @@ function simulateFailure(whatIf: WhatIfPanel, argument: Partial<SimulateParams> 
   const { cluster, keyspace, lose = [] } = toSimulateParams(argument)
   // Code lenses and hovers name their cluster.
   const isFromEditor = cluster !== undefined && !('kind' in argument!)
-  const weakest = lose.length === 0 && (isFromEditor || keyspace !== undefined) ? { keyspace } : undefined
+  // The node or rack in a keyspace's lens stands for any, so an edit may move the map to a worse one.
+  const isExample = isFromEditor && keyspace !== undefined && !lose.some(target => target.startsWith('dc:'))
+  const weakest =
+    isExample || (lose.length === 0 && (isFromEditor || keyspace !== undefined)) ? { keyspace } : undefined
   whatIf.show({ cluster, keyspace, lose, weakest }, isFromEditor)
 }
 

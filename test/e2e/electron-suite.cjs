@@ -17,7 +17,7 @@ exports.run = async () => {
 
   // A lens gets its command when it is shown; here that many are.
   const lenses = await vscode.commands.executeCommand('vscode.executeCodeLensProvider', schema.uri, 100)
-  assert.ok(lenses.some(lens => lens.command?.title === 'Simulate failure…'))
+  assert.ok(lenses.some(lens => lens.command?.title.includes('LOCAL_QUORUM')))
 
   await vscode.commands.executeCommand('foretell.simulate', { lose: ['rack:frankfurt/rack2'], cluster: 'shop' })
   await until('the what-if page', () =>

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest'
 import { evaluateAssertion } from '../../server/src/core/assertions/evaluate-assertion.ts'
 import { parseAssertion } from '../../server/src/core/model/project-config/assertion.ts'
 import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
-import { summarizeKeyspaceTolerance } from '../../server/src/core/reports/keyspace-hover.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
+import { findKeyspaceLens } from '../support/keyspace-lens.ts'
 import { shareOfRuns } from '../support/test-size.ts'
 import { unwrap } from '../support/unwrap.ts'
 import type { ClusterSpec } from './cluster-spec.ts'
@@ -97,7 +97,7 @@ test.each(seeds)('all surfaces agree with the model for seed %i', seed => {
     expect(reports('node')).toBe(losesNode)
     if (reports('rack')) expect(breaks(singles.rack, name)).not.toEqual([])
     if (reports('datacenter')) expect(breaks(singles.datacenter, name)).not.toEqual([])
-    const lens = summarizeKeyspaceTolerance(snapshot.keyspaces.find(candidate => candidate.name === name)!)
+    const lens = findKeyspaceLens(snapshot, name)?.title
     expect(lens?.includes('fails with one node down')).toBe(losesNode)
     const workloads = requests.flatMap(({ keyspace, level, client, isAssumed }) =>
       isAssumed ? [] : { keyspace: keyspace.name, level, clients: [client], failover: [] },

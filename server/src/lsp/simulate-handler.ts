@@ -12,7 +12,7 @@ import { compareFailureWithBase, type NamedRevision } from '../core/reports/fail
 import { renderFailureMarkdown } from '../core/reports/failure-document.ts'
 import { buildFailureReportTask } from '../core/reports/failure-report.ts'
 import { listFailureTargets } from '../core/reports/failure-target-list.ts'
-import { renderKeyspaceDetails } from '../core/reports/keyspace-hover.ts'
+import { renderKeyspaceDetails } from '../core/reports/keyspace/level-tables.ts'
 import { listOutageAdvice } from '../core/reports/outage-advice.ts'
 import { buildResilienceTables } from '../core/reports/resilience-document.ts'
 import { buildResilienceReport } from '../core/reports/resilience-report.ts'

@@ -42,7 +42,7 @@ export async function applications({ editor, step, picture, status }: Stage): Pr
     await page.locator('.squiggly-error').waitFor({ state: 'detached' })
     await goTo('7:44')
     await runCommand('Show or Focus Hover')
-    await findWholeHover(page, 'Each row has 3 replicas')
+    await findWholeHover(page, 'replicas')
     await picture('hover')
   })
   await step('a repair that nodetool rejects is marked in its crontab', async () => {

@@ -46,11 +46,11 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
     await picture('wireguard')
   })
 
-  await step('the hover of a finding adds the help and the detail to its headline', async () => {
+  await step('the hover of a finding adds the help to its headline', async () => {
     await editor.goTo('5:8')
     await runCommand('Show or Focus Hover')
     await page
-      .locator('.monaco-hover', { hasText: /Help: Find the path MTU.*1560 bytes/s })
+      .locator('.monaco-hover', { hasText: /Help: Find the path MTU/ })
       .first()
       .waitFor()
     await picture('help')
@@ -66,7 +66,7 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
 
   await step('a keyspace says what it survives', async () => {
     await openFile('schema.cql')
-    await page.locator('.codelens-decoration', { hasText: 'Simulate failure…' }).first().waitFor()
+    await page.locator('.codelens-decoration', { hasText: 'QUORUM' }).first().waitFor()
     await page.keyboard.press('Control+Home')
     await page.keyboard.press('ArrowDown')
     for (let i = 0; i < 3; i++) await page.keyboard.press('Control+ArrowRight')
@@ -75,7 +75,7 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
     await page.locator('.monaco-hover', { hasText: 'LOCAL_QUORUM' }).first().waitFor()
     await picture('hover')
     await page.keyboard.press('Escape')
-    await page.locator('.codelens-decoration a', { hasText: 'Simulate failure…' }).first().click()
+    await page.locator('.codelens-decoration a', { hasText: 'QUORUM' }).first().click()
     await whatIf.locator('.sentence').waitFor()
     await runCommand('View: Close Editors in Other Groups')
   })

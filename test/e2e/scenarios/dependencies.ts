@@ -23,7 +23,7 @@ export async function run({ editor, step, picture, status, whatIf }: Stage): Pro
   await step('the lens names the view', async () => {
     await status('6 nodes')
     await openFile('schema.cql')
-    await page.locator('.codelens-decoration', { hasText: 'can fail with one node down (view updates)' }).waitFor()
+    await page.locator('.codelens-decoration', { hasText: 'with one node down (view updates)' }).waitFor()
     await picture('lens')
   })
   await step('the panel gives no all-clear without the roles', async () => {

@@ -165,7 +165,7 @@ export async function clientFiles({ editor, step, picture, whatIf, status }: Sta
     await findLens(page, 'Simulate failure').waitFor()
     await runAt(editor, '7:21', 'Show or Focus Hover')
     // VS Code lists the three findings of this line above the text, so this hover scrolls.
-    await page.locator('.monaco-hover', { hasText: 'Each row has 3 replicas' }).first().waitFor()
+    await page.locator('.monaco-hover', { hasText: 'replicas' }).first().waitFor()
     await picture('hover')
     await runAt(editor, '4:26', 'Trigger Suggest')
     await page.locator('.suggest-widget .monaco-list-row', { hasText: 'us-west' }).first().waitFor()

@@ -66,7 +66,9 @@ export async function run(stage: Stage): Promise<void> {
 async function checkLensesAndHover({ editor: { page, runCommand } }: Stage): Promise<void> {
   const lenses = page.locator('.codelens-decoration a')
   await lenses.filter({ hasText: 'tolerates 1 node → 0' }).waitFor()
-  assert.deepEqual(await lenses.allInnerTexts(), ['LOCAL_QUORUM tolerates 1 node → 0', 'Simulate failure…'])
+  assert.deepEqual(await lenses.filter({ hasText: /QUORUM|Simulate/ }).allInnerTexts(), [
+    'LOCAL_QUORUM tolerates 1 node → 0',
+  ])
   await runCommand('Show or Focus Hover')
   const hover = page.locator('.monaco-hover', { hasText: 'A quorum is a majority' }).first()
   const [box, sentence] = [await measure(hover), await measure(hover.getByText('A quorum is a majority'))]

@@ -57,7 +57,7 @@ export async function queries({ editor, step, picture, status, whatIf }: Stage):
     await goTo('1:3')
     await runCommand('Show or Focus Hover')
     const hover = page.locator('.monaco-hover', { hasText: 'Reads one partition' })
-    await hover.getByText('LOCAL_QUORUM needs a majority, 2').waitFor()
+    await hover.getByText('LOCAL_QUORUM needs a majority of the 3 replicas').waitFor()
     await picture('hover')
     await hover.getByText('Simulate failure…').click()
     await whatIf.locator('.sentence', { hasText: 'With node east1 down' }).waitFor()

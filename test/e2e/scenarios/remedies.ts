@@ -55,7 +55,7 @@ export async function remedies({ editor, folder, step, picture, status, whatIf: 
     await openFile('schema.cql')
     await goTo('1:19')
     await runCommand('Show or Focus Hover')
-    const hover = await findWholeHover(page, 'Each row has 2 replicas (copies). QUORUM needs a majority, 2')
+    const hover = await findWholeHover(page, 'QUORUM needs a majority of the 2 replicas')
     await picture('hover')
     await hover.getByText('Raise the RF of shop to 3').click()
     await view.getByRole('heading', { level: 1, name: /RF of keyspace shop.* to 3/ }).waitFor()

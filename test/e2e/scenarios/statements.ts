@@ -42,7 +42,7 @@ export async function statements({ editor, step, picture, status, whatIf }: Stag
     await page.locator('.squiggly-warning').first().waitFor()
     await goTo('7:65')
     await runCommand('Show or Focus Hover')
-    await findWholeHover(page, 'SERIAL needs a majority of all 6')
+    await findWholeHover(page, 'SERIAL needs a majority of the 6 replicas')
     await picture('hover')
     await page.keyboard.press('Escape')
   })

@@ -151,7 +151,9 @@ describe('a transaction', () => {
   test('has a hover', () => {
     const snapshot = load(cluster + inPython(`session.execute(${claim})`))
     const offset = snapshot.parsed.get('app/db.py')!.file.text.indexOf('IF NOT')
-    expect(getHover(snapshot, 'app/db.py', offset)?.markdown).toMatch(/SERIAL needs a majority of all 6, which is 4/)
+    expect(getHover(snapshot, 'app/db.py', offset)?.markdown).toMatch(
+      /SERIAL needs a majority of the 6 replicas: .* = 4/,
+    )
   })
 })
 

@@ -327,8 +327,7 @@ describe('findings', () => {
     const files = { 'a.cql': createSimple('fair', 1) + createSimple('other', 3), ...spring('oslo', 'QUORUM') }
     expect(listFindings(files).filter(finding => !finding.startsWith('info'))).toEqual([])
     expect(getCodeLenses(load(files), 'a.cql').map(({ title }) => title)).toEqual([
-      'LOCAL_QUORUM tolerates one node down (assumed nodes)',
-      'Simulate failure…',
+      'LOCAL_QUORUM tolerates 1 node down (assumed nodes)',
     ])
   })
 
@@ -346,7 +345,7 @@ describe('findings', () => {
   })
 
   test('the hover of a keyspace says that the nodes are assumed', () => {
-    expect(getHover(load(weak), 'schema.cql', 17)?.markdown).toContain('nodes are assumed')
+    expect(getHover(load(weak), 'schema.cql', 17)?.markdown).toContain('Nodes are assumed')
   })
 })
 

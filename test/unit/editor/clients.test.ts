@@ -38,14 +38,14 @@ describe('hover on a consistency level', () => {
   ])('has the quorum of the client, and says that it has no failover', client => {
     const markdown = hover(client)
     expect(markdown).toContain('Client `shop`: Keyspace **shop**, from datacenter **dc1**')
-    expect(markdown).toMatch(/\| LOCAL_QUORUM \| 2 of 3 in dc1 \| node, rack, remote DC \|/)
+    expect(markdown).toContain('| **LOCAL_QUORUM** (yours) | 2 of 3 | 1 | ○○○ **fails** in dc1')
     expect(markdown).not.toContain('in dc2')
-    expect(markdown).toContain('If datacenter **dc1** is down, requests will fail')
+    expect(markdown).toContain('allow no failover')
   })
 
   test('promises failover only for a level that allows it', () => {
     expect(hover(driverFile('basic.request.consistency = T$0WO', failover))).toContain('to another datacenter')
-    expect(hover(driverFile('basic.request.consistency = LOCAL_$0ONE', failover))).toContain('requests will fail')
+    expect(hover(driverFile('basic.request.consistency = LOCAL_$0ONE', failover))).toContain('allow no failover')
   })
 
   test('has no table for a client that leads to no cluster', () => {

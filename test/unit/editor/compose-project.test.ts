@@ -27,7 +27,7 @@ test('hover recognizes the names of datacenters, nodes and keyspaces', () => {
   expect(hover('ams3:')).toBe(
     'Node **ams3** (amsterdam/r3)\n\nCluster **shop** · Cassandra 5.0 · 16 tokens · GossipingPropertyFileSnitch',
   )
-  expect(hover('orders WITH')).toContain('3 replicas (copies) in each datacenter')
+  expect(hover('orders WITH')).toContain('3 replicas in its datacenter')
 })
 
 test('a seed resolves to its service and can be renamed', () => {
@@ -46,7 +46,6 @@ test('shows code lenses on each service, datacenter and keyspace', () => {
     'frankfurt: Simulate outage of datacenter frankfurt…',
     'fra2: Simulate outage of node fra2…',
     'fra3: Simulate outage of node fra3…',
-    'orders: LOCAL_QUORUM tolerates one node, rack or remote datacenter down',
-    'orders: Simulate failure…',
+    'orders: LOCAL_QUORUM tolerates 1 node down, or a lost datacenter if its traffic moves',
   ])
 })

@@ -61,7 +61,10 @@ test.each([
   [`${schema}CONSISTENCY EACH_Q$0UORUM`, ['2 of 3 in dc1 and 2 of 3 in dc2 (1 spare)']],
   [
     schema.replace("'dc1': 3", "'dc1': $03"),
-    ['**3 replicas** of each row in datacenter **dc1** (3 nodes, 3 racks)', 'is a majority, 2, so 1 can be down'],
+    [
+      '**3 replicas** of each row in datacenter **dc1** (3 nodes, 3 racks)',
+      'is a majority, ⌊3/2⌋ + 1 = 2, so 1 can be down',
+    ],
   ],
   [schema.replace('NetworkTop', 'Network$0Top'), ['for each datacenter. Replicas are placed in different racks']],
   [

@@ -1,9 +1,9 @@
-/** The hover, the lens and the inlay hint of a keyspace speak of one level, and the hover leads to the remedy. */
+/** The hover and the lens of a keyspace speak of one level, and the hover leads to the remedy. */
 import { expect, test } from 'vitest'
 import { getCodeLenses } from '../../../server/src/core/editor/code-lens.ts'
-import { getCqlInlayHints } from '../../../server/src/core/editor/cql/inlay-hints.ts'
 import type { EditorCommand } from '../../../server/src/core/editor/editor-types.ts'
 import { getHover } from '../../../server/src/core/editor/hover.ts'
+import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
 import { buildSnapshot } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
 
@@ -15,56 +15,136 @@ function open(shape: string, replication: string, level?: string) {
 }
 const nameOffset = 'CREATE KEYSPACE s'.length
 
+const show = (snapshot: Snapshot): string =>
+  [
+    ...getCodeLenses(snapshot, 'schema.cql').map(({ title }) => title),
+    getHover(snapshot, 'schema.cql', nameOffset, { known: 'model' })!.markdown,
+  ]
+    .join('\n')
+    .replace(/\*\*|\\/g, '')
+    .replace(/ *\n+/g, '\n')
+
+test('RF 2 spares no node', () => {
+  expect(show(open('2x3', "'dc1': 2, 'dc2': 2"))).toMatchInlineSnapshot(`
+    "LOCAL_QUORUM fails with one node down
+    LOCAL_QUORUM needs a majority of the 2 replicas in its datacenter: ⌊2/2⌋ + 1 = 2. Without node db1, only 1 is left.
+    | Level | Needs | Nodes may fail | Node db1 down |
+    | --- | --- | --- | --- |
+    | LOCAL_QUORUM (assumed) | 2 of 2 | 0 | ●○ fails |
+    | QUORUM | 3 of 4 | 1 | ●●●○ works |
+    At LOCAL_QUORUM, reads see the latest write only within one datacenter: R + W = 2 + 2 > RF 2."
+  `)
+})
+
+test('the datacenter with fewer replicas comes first', () => {
+  expect(show(open('2x3', "'dc1': 3, 'dc2': 2", 'LOCAL_QUORUM'))).toMatchInlineSnapshot(`
+    "LOCAL_QUORUM fails with one node down
+    LOCAL_QUORUM needs a majority of the 2 replicas in dc2: ⌊2/2⌋ + 1 = 2. In dc1, it needs 2 of 3. Without node db4, only 1 is left.
+    | Level | Needs | Nodes may fail | Node db4 down |
+    | --- | --- | --- | --- |
+    | LOCAL_QUORUM (yours) | 2 of 2 | 0 | ●○ fails |
+    | ONE (yours) | 1 of 5 | 4 | ●●●●○ works |
+    ONE reads may miss the latest LOCAL_QUORUM write: R + W = 1 + 2 ≤ RF 5."
+  `)
+})
+
+test('QUORUM needs both of two datacenters', () => {
+  expect(show(open('2x3', "'dc1': 3, 'dc2': 3", 'QUORUM'))).toMatchInlineSnapshot(`
+    "QUORUM tolerates 2 nodes down, but no lost datacenter
+    QUORUM needs a majority of the 6 replicas: ⌊6/2⌋ + 1 = 4. Without datacenter dc1, only 3 are left.
+    | Level | Needs | Nodes may fail | Datacenter dc1 down |
+    | --- | --- | --- | --- |
+    | QUORUM (yours) | 4 of 6 | 2 | ●●●○○○ fails |
+    | ONE (yours) | 1 of 6 | 5 | ●●●○○○ works if its traffic moves |
+    ONE reads may miss the latest QUORUM write: R + W = 1 + 4 ≤ RF 6."
+  `)
+})
+
+test('RF 5 spares two nodes', () => {
+  expect(show(open('1x5', "'dc1': 5"))).toMatchInlineSnapshot(`
+    "LOCAL_QUORUM tolerates 2 nodes down, or a lost rack
+    LOCAL_QUORUM needs a majority of the 5 replicas: ⌊5/2⌋ + 1 = 3.
+    | Level | Needs | Nodes may fail | Node db1 down |
+    | --- | --- | --- | --- |
+    | LOCAL_QUORUM (assumed) | 3 of 5 | 2 | ●●●●○ works |
+    | LOCAL_ONE | 1 of 5 | 4 | ●●●●○ works |
+    | ALL | 5 of 5 | 0 | ●●●●○ fails |
+    At LOCAL_QUORUM, reads see the latest write: R + W = 3 + 3 > RF 5."
+  `)
+})
+
+test('a write at ALL is seen by any read', () => {
+  expect(show(open('1x3', "'dc1': 3", 'ALL'))).toMatchInlineSnapshot(`
+    "ALL fails with one node down
+    ALL needs all 3 replicas. Without node db1, only 2 are left.
+    | Level | Needs | Nodes may fail | Node db1 down |
+    | --- | --- | --- | --- |
+    | ALL (yours) | 3 of 3 | 0 | ●●○ fails |
+    | ONE (yours) | 1 of 3 | 2 | ●●○ works |
+    ONE reads see the latest ALL write: R + W = 1 + 3 > RF 3."
+  `)
+})
+
+test('replicas without a node do not count', () => {
+  expect(show(open('1x2', "'dc1': 5", 'QUORUM'))).toMatchInlineSnapshot(`
+    "QUORUM fails even with all nodes up
+    QUORUM needs a majority of the 5 replicas: ⌊5/2⌋ + 1 = 3, but only 2 exist.
+    | Level | Needs | Nodes may fail | Now |
+    | --- | --- | --- | --- |
+    | QUORUM (yours) | 3 of 5 | 0 | ●●○○○ fails |
+    | ONE (yours) | 1 of 5 | 1 | ●●○○○ works |
+    ONE reads may miss the latest QUORUM write: R + W = 1 + 3 ≤ RF 5."
+  `)
+})
+
+test('SimpleStrategy ensures no local replicas', () => {
+  expect(show(open('2x3', "'replication_factor': 3", 'LOCAL_QUORUM'))).toMatchInlineSnapshot(`
+    "LOCAL_QUORUM fails in dc1 even with all nodes up
+    LOCAL_QUORUM needs a majority of the 3 replicas: ⌊3/2⌋ + 1 = 2, in its datacenter, which SimpleStrategy does not ensure.
+    | Level | Needs | Nodes may fail | Now |
+    | --- | --- | --- | --- |
+    | LOCAL_QUORUM (yours) | 2 of 3 | 0 | ○○○ fails |
+    | ONE (yours) | 1 of 3 | 2 | ●●● works |
+    ONE reads may miss the latest LOCAL_QUORUM write: R + W = 1 + 2 ≤ RF 3."
+  `)
+})
+
+function openWorkloads(...workloads: readonly string[]): Snapshot {
+  const schema = "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};"
+  const entries = workloads.map(fields => `  - { keyspace: shop, ${fields} }\n`).join('')
+  return buildSnapshot(
+    parseFixture(`#- cluster: 2x3\n#- schema.cql\n${schema}\n#- foretell.yaml\nworkloads:\n${entries}`),
+  )
+}
+
+test('every level that fails keeps its row, and a click loses the remote datacenter', () => {
+  const snapshot = openWorkloads(
+    'read: LOCAL_ONE, write: QUORUM, serial: SERIAL, clients: [dc1]',
+    'write: EACH_QUORUM, clients: [dc1]',
+  )
+  for (const level of ['QUORUM', 'SERIAL', 'EACH_QUORUM'])
+    expect(show(snapshot)).toMatch(new RegExp(`\\| ${level} .*○○○ fails`))
+  expect(getCodeLenses(snapshot, 'schema.cql')[0]!.command!.arguments).toMatchObject([{ lose: ['dc:dc2'] }])
+})
+
+test('only an application in both datacenters can move its traffic', () => {
+  const showFor = (clients: string): string =>
+    show(openWorkloads(`read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [${clients}]`))
+  expect(showFor('dc1, dc2')).toMatch(/or a lost datacenter if its traffic moves\n.*works if its traffic moves/)
+  expect(showFor('dc1')).toContain('but fails without datacenter dc1 (no failover)')
+})
+
 test.each([
-  [
-    '2x3',
-    "'dc1': 2, 'dc2': 2",
-    undefined,
-    'Each row has 2 replicas (copies) in each datacenter. LOCAL_QUORUM needs a majority, 2, so no node may be down. A majority is ⌊2/2⌋ + 1 = 2. The level is assumed.',
-    'LOCAL_QUORUM needs 2 of 2',
-  ],
-  [
-    '2x3',
-    "'dc1': 3, 'dc2': 2",
-    'LOCAL_QUORUM',
-    'Each row has 3 replicas (copies) in dc1, and 2 in dc2. LOCAL_QUORUM needs a majority in dc2, 2, so no node may be down. It needs a majority in dc1, 2, so 1 node may be down. A majority is ⌊2/2⌋ + 1 = 2, or ⌊3/2⌋ + 1 = 2.',
-    'LOCAL_QUORUM needs 2 of 2 in dc2, 2 of 3 in dc1',
-  ],
-  [
-    '2x3',
-    "'dc1': 3, 'dc2': 3",
-    'QUORUM',
-    'Each row has 3 replicas (copies) in each datacenter. QUORUM needs a majority of all 6, which is 4, so 2 nodes may be down. A majority is ⌊6/2⌋ + 1 = 4.',
-    'QUORUM needs 4 of 6',
-  ],
-  [
-    '1x3',
-    "'dc1': 3",
-    'ALL',
-    'Each row has 3 replicas (copies). ALL needs all 3, so no node may be down.',
-    'ALL needs 3 of 3',
-  ],
-  [
-    '1x2',
-    "'dc1': 5",
-    'QUORUM',
-    'Each row has 5 replicas (copies). QUORUM needs a majority, 3, but only 2 exist, so requests always fail. A majority is ⌊5/2⌋ + 1 = 3.',
-    'QUORUM needs 3 of 5',
-  ],
-  [
-    '2x3',
-    "'replication_factor': 3",
-    'LOCAL_QUORUM',
-    'Each row has 3 replicas (copies) in total, in any datacenter. LOCAL_QUORUM needs a majority, 2, in the local datacenter, which SimpleStrategy does not ensure. A majority is ⌊3/2⌋ + 1 = 2.',
-    'LOCAL_QUORUM needs 2 of 3',
-  ],
-])('%s with %s at %s', (shape, replication, level, math, hint) => {
-  const snapshot = open(shape, replication, level)
-  const paragraphs = getHover(snapshot, 'schema.cql', nameOffset)!.markdown.split('\n\n')
-  expect(paragraphs[0]!.replace(/\*\*|\\/g, '').replace('  \n', ' ')).toBe(math)
-  expect(paragraphs.at(-1)).toMatch(/^\| Level \|/)
-  expect(getCqlInlayHints(snapshot, 'schema.cql').map(({ text }) => text)).toEqual([hint])
-  expect(getCodeLenses(snapshot, 'schema.cql')[0]!.title.split(' ')[0]).toBe(hint.split(' ')[0])
+  ['QUORUM', 'QUORUM', 'see the latest write: R + W = 4 + 4 > RF 6.'],
+  ['LOCAL_QUORUM', 'EACH_QUORUM', 'see the latest EACH_QUORUM write: R + W = 2 + 2 > RF 3.'],
+  ['LOCAL_QUORUM', 'QUORUM', 'may miss the latest QUORUM write: R + W = 2 + 4 ≤ RF 6.'],
+  ['ALL', 'ANY', 'may miss the latest ANY write: R + W = 6 + 0 ≤ RF 6.'],
+])('reads at %s after a write at %s', (read, write, sentence) => {
+  const snapshot = openWorkloads(`read: ${read}, write: ${write}, clients: [dc1]`)
+  expect(show(snapshot)).toContain(sentence)
+  expect(snapshot.findings.some(({ rule }) => rule === 'consistency/read-may-miss-write')).toBe(
+    sentence.startsWith('may'),
+  )
 })
 
 test.each([undefined, 'QUORUM'])('a link to the plan follows the calculation, wherever the finding is: %s', level => {
@@ -73,7 +153,7 @@ test.each([undefined, 'QUORUM'])('a link to the plan follows the calculation, wh
   const commands: EditorCommand[] = []
   const toUri = (command: EditorCommand): string => `command:${commands.push(command)}`
   const linked = getHover(snapshot, 'schema.cql', nameOffset, { findings, toUri })!.markdown
-  expect(linked.split('\n\n')[1]).toMatch(/^\*\*Help:\*\* \[Raise the RF of shop to 3[^\]]*\]\(<command:\d>\)/)
+  expect(linked.split('\n\n').at(-2)).toMatch(/^\*\*Help:\*\* \[Raise the RF of shop to 3[^\]]*\]\(<command:\d>\)/)
   expect(commands).toContainEqual({
     name: 'foretell.openPlan',
     arguments: [expect.objectContaining({ link: expect.objectContaining({ procedure: 'change-factor' }) })],

@@ -115,7 +115,7 @@ test('hovers and symbols use the model before the rules have run', async () => {
     await hoverOn(lsp, 'weak.cql', 'weak')
   }
   const hover = await hoverOn(lsp, 'weak.cql', 'weak')
-  expect(hover).toContain('so no node may be down')
+  expect(hover).toContain('only 1 is left')
   expect(hover).not.toContain('**Help')
   const params = { textDocument: { uri: lsp.uri('weak.cql') } }
   expect(await lsp.request('textDocument/documentSymbol', params)).toHaveLength(1)

@@ -118,15 +118,15 @@ describe('an edited line has one problem', () => {
     expect(JSON.stringify(problems)).toContain(shown)
     expect(JSON.stringify([problems, hover])).not.toContain(hidden)
     expect(listRows(problems[0]!).length).toBeLessThanOrEqual(2)
-    expect(JSON.stringify(hover)).toMatch(/^[^!]{0,140}A quorum is a majority, 2, so none can be down/)
+    expect(JSON.stringify(hover)).toMatch(/^[^!]{0,140}A quorum is a majority, ⌊2\/2⌋ \+ 1 = 2, so none can be down/)
   })
 })
 
-test('the lenses of a keyspace stay, show the change, and leave no room for another', async () => {
+test('the lens of a keyspace stays, shows the change, and leaves room for one more', async () => {
   await start()
   await edit('schema.cql', "'dc1': 3", "'dc1': 2")
-  expect(await listLenses('schema.cql')).toEqual(['0 LOCAL_QUORUM tolerates 1 node → 0', '0 Simulate failure…'])
-  expect((await compare()).lenses.map(({ room }) => room)).toEqual([0])
+  expect(await listLenses('schema.cql')).toEqual(['0 LOCAL_QUORUM tolerates 1 node → 0'])
+  expect((await compare()).lenses.map(({ room }) => room)).toEqual([1])
   await lsp.request(compareRequest, {})
   expect((await listLenses('schema.cql'))[0]).toBe('0 LOCAL_QUORUM fails with one node down')
 })

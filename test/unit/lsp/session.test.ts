@@ -164,7 +164,7 @@ describe('requests', () => {
       textDocument: { uri: lsp.uri('schema.cql') },
       position: getPosition(text, 'shop', 1),
     })
-    expect(hover?.contents.value).toContain('LOCAL_QUORUM needs a majority, 2, so 1 node may be down')
+    expect(hover?.contents.value).toContain('LOCAL_QUORUM needs a majority of the 3 replicas')
     expect(hover?.contents.value).toContain('command:foretell.showKeyspace')
   })
 
@@ -204,8 +204,7 @@ describe('requests', () => {
         )
       ).map(({ command }) => `${command.title} ${JSON.stringify(command.arguments?.[0] ?? null)}`)
     expect(await listLenses('schema.cql')).toEqual([
-      'LOCAL_QUORUM tolerates one node, rack or remote datacenter down {"keyspace":"shop","cluster":"prod"}',
-      'Simulate failure… {"keyspace":"shop","cluster":"prod"}',
+      'LOCAL_QUORUM tolerates 1 node down, or a lost datacenter if its traffic moves {"keyspace":"shop","cluster":"prod","lose":["node:db11"]}',
     ])
     expect(await listLenses('dc1/db12/cassandra-rackdc.properties')).toContain(
       'Simulate outage of rack r2… {"lose":["rack:dc1/r2"],"cluster":"prod"}',

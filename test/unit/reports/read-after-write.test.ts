@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { renderKeyspaceDetails } from '../../../server/src/core/reports/keyspace-hover.ts'
+import { renderKeyspaceDetails } from '../../../server/src/core/reports/keyspace/level-tables.ts'
 import { buildSnapshot } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
 import { shareOfRuns } from '../../support/test-size.ts'

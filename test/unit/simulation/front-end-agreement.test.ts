@@ -8,13 +8,13 @@ import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
 import type { FailureReport } from '../../../server/src/core/reports/failure-report.ts'
 import { buildFailureReport } from '../../../server/src/core/reports/failure-report.ts'
 import { listFailureTargets } from '../../../server/src/core/reports/failure-target-list.ts'
-import { summarizeKeyspaceTolerance } from '../../../server/src/core/reports/keyspace-hover.ts'
 import { buildResilienceReport } from '../../../server/src/core/reports/resilience-report.ts'
 import { computeSingleFailureTolerance } from '../../../server/src/core/simulation/tolerance/keyspace-survival.ts'
 import { handleSimulate } from '../../../server/src/lsp/simulate-handler.ts'
 import { buildSnapshot, getFindings } from '../../support/check.ts'
 import { exampleMesh, exampleKeys as keys } from '../../support/example-mesh.ts'
 import { parseFixture } from '../../support/fixture.ts'
+import { findKeyspaceLens } from '../../support/keyspace-lens.ts'
 import { unwrap } from '../../support/unwrap.ts'
 
 const createSchema = (factors: string) =>
@@ -55,7 +55,9 @@ function queryFrontEnds(text: string, config: string, level: string, unit: Unit)
     const [failure] = (report as FailureReport).clusters
     return failure!.says.every(({ kind }) => kind === 'goes on')
   }
-  const lens = summarizeKeyspaceTolerance(snapshot.keyspaces.find(({ name }) => name === 'shop')!)
+  // Without a workload, clients are also assumed in a joining datacenter.
+  const workload = 'workloads: [{ keyspace: shop, read: LOCAL_QUORUM, clients: [dc1] }]\n'
+  const lens = findKeyspaceLens(buildSnapshot(parseFixture(fixture + (config && workload))), 'shop')?.title
   const targets = listFailureTargets(snapshot).filter(({ kind }) => kind === unit)
   const [row] = unwrap(buildResilienceReport(snapshot, request)).report.clusters[0]!.rows
   const { size, basis, atLeast } = row!.smallestFatal[`${unit}s`]
@@ -71,7 +73,7 @@ function queryFrontEnds(text: string, config: string, level: string, unit: Unit)
     hover: hoverRow.judge(unit)?.verdict === 'survives',
     promise: getFindings('assertions/failed', fixture).length === 0,
     ...(level === 'LOCAL_QUORUM'
-      ? { lens: unit === 'node' ? lens!.includes('tolerates one node') : !lens!.includes(`fails with one ${unit}`) }
+      ? { lens: unit === 'node' ? lens!.includes(' tolerates ') : !lens!.includes(`fails without ${unit}`) }
       : {}),
   }
 }
@@ -96,9 +98,8 @@ test.each<[string, string, string, string, Unit, boolean]>([
 })
 
 test('the code lens reports that a mesh with a missing tunnel tolerates no node failure', () => {
-  const getLens = (text: string) =>
-    summarizeKeyspaceTolerance(buildSnapshot(parseFixture(text + oneDatacenterSchema)).keyspaces[0]!)
-  expect(getLens(exampleMesh(3, {}, true))).toContain('tolerates one node')
+  const getLens = (text: string) => findKeyspaceLens(buildSnapshot(parseFixture(text + oneDatacenterSchema)))?.title
+  expect(getLens(exampleMesh(3, {}, true))).toContain('tolerates 1 node')
   expect(getLens(missingTunnel)).toBe('LOCAL_QUORUM fails with one node down')
 })
 

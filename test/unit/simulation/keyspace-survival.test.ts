@@ -6,7 +6,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { listFailureTargets } from '../../../server/src/core/reports/failure-target-list.ts'
-import { renderKeyspaceDetails, summarizeKeyspaceTolerance } from '../../../server/src/core/reports/keyspace-hover.ts'
+import { renderKeyspaceDetails } from '../../../server/src/core/reports/keyspace/level-tables.ts'
 import { getClusterAnalysisInput } from '../../../server/src/core/simulation/scenario/cluster-projection.ts'
 import { parseFailure } from '../../../server/src/core/simulation/scenario/failure-targets.ts'
 import { computeSingleFailureTolerance } from '../../../server/src/core/simulation/tolerance/keyspace-survival.ts'
@@ -14,6 +14,7 @@ import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 import { createGatewayMesh } from '../../model-check/random-mesh.ts'
 import { renderClusterFiles } from '../../model-check/render-files.ts'
+import { findKeyspaceLens } from '../../support/keyspace-lens.ts'
 import { shareOfRuns } from '../../support/test-size.ts'
 import { unwrap } from '../../support/unwrap.ts'
 import { simulateFailure } from '../analysis/constructors.ts'
@@ -135,7 +136,7 @@ function leavesCoordinator(snapshot: Snapshot, client: string, id: string): bool
 }
 
 test('the code lens summarizes the worst result of all datacenters in one line', () => {
-  const getLens = (layout: Layout) => summarizeKeyspaceTolerance(createSnapshot(layout).keyspaces[0]!)
+  const getLens = (layout: Layout) => findKeyspaceLens(createSnapshot(layout))?.title
   expect(
     getLens({
       datacenters: [
@@ -144,7 +145,7 @@ test('the code lens summarizes the worst result of all datacenters in one line',
       ],
       factors: [3, 3],
     }),
-  ).toBe('LOCAL_QUORUM tolerates one node, rack or remote datacenter down')
+  ).toBe('LOCAL_QUORUM tolerates 1 node down, or a lost datacenter if its traffic moves')
   expect(
     getLens({
       datacenters: [
@@ -153,7 +154,7 @@ test('the code lens summarizes the worst result of all datacenters in one line',
       ],
       factors: [3, 3],
     }),
-  ).toBe('LOCAL_QUORUM fails with one rack down, but tolerates one node or remote datacenter down')
+  ).toBe('LOCAL_QUORUM tolerates 1 node down, but fails without rack dc1/r0')
   expect(getLens({ datacenters: [[1, 1, 1]], factors: [2] })).toBe('LOCAL_QUORUM fails with one node down')
   expect(getLens({ datacenters: [[1], [1, 1]], factors: [3, 2] })).toBe(
     'LOCAL_QUORUM fails in dc0 even with all nodes up',

@@ -108,7 +108,11 @@ const surfaces: readonly (readonly [string, (files: Files) => unknown, RegExp])[
         .clusters[0]!.result,
     /^ok$/,
   ],
-  ['the hover of a keyspace', files => hover(files, 'schema.cql', 'fair'), /LOCAL_QUORUM.* bergen.*2 of 2.*node/],
+  [
+    'the hover of a keyspace',
+    files => hover(files, 'schema.cql', 'fair'),
+    /LOCAL_QUORUM.* 2 replicas in bergen.*node.*only 1 is left/,
+  ],
   ['the hover of a level', files => hover(files, 'app/sell.py', 'LOCAL_QUORUM'), /2 of 2/],
   ['the hover of a query', files => hover(files, 'app/sell.py', 'SELECT'), /(?:one|single).partition/i],
   ['the lens', files => getCodeLenses(load(files), 'schema.cql')[0]?.title, /fails with one node down/],

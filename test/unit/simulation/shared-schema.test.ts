@@ -20,8 +20,7 @@ test('the hover and the code lenses describe the real cluster', () => {
   workspace.apply({ set: Object.entries(files).map(([path, text]) => ({ path, text })) })
   const snapshot = workspace.snapshot()
   expect(getCodeLenses(snapshot, 'db/schema.cql').map(({ title }) => title)).toEqual([
-    'prod: LOCAL_QUORUM tolerates one node or rack down',
-    'Simulate failure…',
+    'prod: LOCAL_QUORUM tolerates 1 node down, or a lost rack',
   ])
   expect(getHover(snapshot, 'db/schema.cql', 'CREATE KEYSPACE s'.length)?.markdown).toContain('for cluster **prod**')
 })

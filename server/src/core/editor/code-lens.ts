@@ -1,30 +1,25 @@
 /**
- * Code lenses: the failures that a keyspace tolerates, and *Simulate failure…* on keyspaces, datacenters, racks and
+ * Code lenses: the failures that a keyspace tolerates, and *Simulate failure…* on clients, datacenters, racks and
  * nodes.
  */
 
 import { groupBy } from '../collections/group-by.ts'
 import { pluralize } from '../format/text-format.ts'
-import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
-import { formatClusterName } from '../model/cluster/cluster-name.ts'
-import { completeKeyspace, listSimulatedClusters } from '../model/cluster/complete-cluster.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import { listSimulatedClusters } from '../model/cluster/complete-cluster.ts'
 import { getResolvedSeedMap } from '../model/cluster/seed-map.ts'
-import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
 import type { Node } from '../model/node/node.ts'
-import { summarizeKeyspaceTolerance } from '../reports/keyspace-hover.ts'
-import { isKeyspaceWeak, listRequestsInUse } from '../reports/level-in-use.ts'
 import { type Fact, knownValue } from '../source/fact.ts'
 import { offsetToPosition } from '../source/line-index.ts'
-import { isDeploymentDefault, resolveOrigin } from '../source/rendered-file.ts'
+import { resolveOrigin } from '../source/rendered-file.ts'
 import { getSpanText, type Span } from '../source/span.ts'
 import { findDriverUse } from '../syntax/source-code/driver-use.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { getClientCodeLenses } from './clients/code-lens.ts'
 import { listNodeDeclarations, type NodeDeclaration } from './deployments/node-declarations.ts'
 import type { CodeLens, EditorCommand } from './editor-types.ts'
-import { createKeyspaceCommand } from './keyspace-command.ts'
+import { createKeyspaceLenses } from './keyspace-lenses.ts'
 import { getSavedOutputCodeLenses } from './saved-output/annotations.ts'
-import { describeToleranceEdit } from './tolerance-edit.ts'
 import { getWireGuardCodeLenses } from './wireguard/annotations.ts'
 
 export const maxLensesPerLine = 2
@@ -55,48 +50,6 @@ function listLenses(snapshot: Snapshot, path: string, base: Snapshot | undefined
   if (parsed.kind === 'rackdc') lenses.push(...createRackDcLenses(cluster, nodes[0]!, path))
   if (parsed.kind === 'cassandra-yaml') lenses.push(...createNodeLenses(cluster, nodes[0]!, path))
   return lenses
-}
-
-function createKeyspaceLenses(snapshot: Snapshot, path: string, base: Snapshot | undefined): readonly CodeLens[] {
-  const { keyspaces, reportingClusters } = snapshot
-  const shown = keyspaces
-    .filter(keyspace => {
-      const { cluster, nameSpan, isSystem } = keyspace
-      if (!cluster || resolveOrigin(nameSpan).file.path !== path || isDeploymentDefault(nameSpan)) return false
-      // A schema that several clusters share has lenses only for the clusters whose findings it shows.
-      if (isSingleNodeWithoutGoal(cluster) || reportingClusters.get(nameSpan.file)?.includes(cluster) === false)
-        return false
-      return !isSystem || (listRequestsInUse(keyspace).length > 0 && isKeyspaceWeak(keyspace))
-    })
-    .map(completeKeyspace)
-    .filter(({ cluster }) => cluster)
-  return [...groupBy(shown, ({ nameSpan }) => resolveOrigin(nameSpan).start).values()].flatMap(copies => {
-    const lenses = copies
-      .toSorted((a, b) => Number(isKeyspaceWeak(b)) - Number(isKeyspaceWeak(a)))
-      .map(keyspace => createToleranceLens(keyspace, reportingClusters.has(keyspace.nameSpan.file), base))
-    if (copies[0]!.isSystem) return lenses
-    return [
-      ...lenses,
-      { span: lenses[0]!.span, title: 'Simulate failure…', command: createKeyspaceCommand('simulate', copies[0]!) },
-    ]
-  })
-}
-
-/** The summary is slow to compute for a large cluster, so some editors resolve the lens once it is visible. */
-function createToleranceLens(keyspace: Keyspace, namesCluster: boolean, base: Snapshot | undefined): CodeLens {
-  const prefix = namesCluster ? `${formatClusterName(keyspace.cluster!.name)}: ` : ''
-  return {
-    span: resolveOrigin(keyspace.nameSpan),
-    isSlow: true,
-    get title() {
-      const change = base && describeToleranceEdit(base, keyspace)
-      return prefix + (change ?? summarizeKeyspaceTolerance(keyspace) ?? 'Show failure tolerance…')
-    },
-    // The simulation shows the failure together with its remedy.
-    get command() {
-      return createKeyspaceCommand(isKeyspaceWeak(keyspace) ? 'simulate' : 'showKeyspace', keyspace)
-    },
-  }
 }
 
 /**

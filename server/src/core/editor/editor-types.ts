@@ -18,6 +18,8 @@ export interface Hover {
 /** A hover before the findings at its position are added. They go between `markdown` and `background`. */
 export interface LayeredHover extends Hover {
   readonly background?: string
+  /** One line that stands for the background beside a finding. */
+  readonly summary?: string
   /** The last line, in editors that can run a command from a hover. */
   readonly links?: readonly { readonly title: string; readonly command: EditorCommand }[]
   /**

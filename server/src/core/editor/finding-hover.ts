@@ -3,6 +3,7 @@
  * help and the detail. The help comes first, because a hover that is too high is cut off at the bottom.
  */
 
+import { groupBy } from '../collections/group-by.ts'
 import type { Finding } from '../findings/finding.ts'
 import { renderMarkdownText } from '../format/escape.ts'
 import { msg } from '../format/message-template.ts'
@@ -15,6 +16,8 @@ import { getRemedyActions, type PlanAction } from './remedy-actions.ts'
 export type LinkRenderer = (title: string, command: EditorCommand) => string
 
 const maxListedFindings = 5
+/** About three lines, for the details of all findings in a hover that has more to show. */
+const maxDetailLength = 300
 
 /**
  * Renders one paragraph per finding. Several are told apart by their rules, which the editor also shows.
@@ -30,26 +33,33 @@ export function renderFindingHovers(
   const isMissedGoal = ({ goal, severity }: Finding): boolean =>
     goal !== undefined && goal.keyspace === keyspace && (severity === 'error' || severity === 'warning')
   const elsewhere = keyspace && !findings.some(isMissedGoal) ? snapshot.findings.find(isMissedGoal) : undefined
-  const own = findings.slice(0, maxListedFindings).map(finding => {
-    const { rule, goal, detail, obstacle = '', occurrences } = addRemedies(finding)
+  const distinct = [...groupBy(findings.slice(0, maxListedFindings), finding => addRemedies(finding).help).values()]
+  // Only VS Code has links, and only it cuts a hover off.
+  const isCrowded = renderLink !== undefined && (hover !== undefined || findings.length > 1)
+  const own = distinct.map(([finding]) => {
+    const { rule, goal, detail, obstacle = '' } = addRemedies(finding!)
     const isExplained = hover?.explainsQuorum && (goal !== undefined || rule === 'client/default-serial-level')
-    const others =
-      occurrences.length > 1 && msg`The same problem is in ${occurrences.length - 1} more [location|locations].`
-    const label = findings.length > 1 || elsewhere ? `**Help** (${rule}):` : '**Help:**'
+    const isLong = isCrowded && detail.length * findings.length > maxDetailLength
+    const count = finding!.occurrences.length - 1
+    const others = count > 0 && !isExplained && msg`The same problem is in ${count} more [location|locations].`
+    const label = distinct.length > 1 || elsewhere ? `**Help** (${rule}):` : '**Help:**'
     return [
-      ...renderAdvice(snapshot, finding, label, renderLink).slice(0, isExplained ? 1 : undefined),
-      [renderMarkdownText(isExplained ? obstacle : detail), others].filter(Boolean).join(' '),
+      ...renderAdvice(snapshot, finding!, { label, isBrief: isExplained === true }, renderLink),
+      [renderMarkdownText(isExplained || isLong ? obstacle : detail), others].filter(Boolean).join(' '),
     ]
   })
-  const added = elsewhere && renderAdvice(snapshot, elsewhere, '**Help:**', renderLink).slice(0, 1)
+  const added = elsewhere && renderAdvice(snapshot, elsewhere, { label: '**Help:**', isBrief: true }, renderLink)
   return [...(added ? [added] : []), ...own].map(lines => lines.filter(Boolean).join('  \n'))
 }
 
-/** Renders the help and its alternatives. Where a plan can be opened, a link replaces the command that prints it. */
+/**
+ * Renders the help and, unless it must be brief, its cost and alternatives. Where a plan can be opened, a link replaces
+ * the command that prints it.
+ */
 function renderAdvice(
   snapshot: Snapshot,
   finding: Finding,
-  label: string,
+  { label, isBrief }: { readonly label: string; readonly isBrief: boolean },
   renderLink: LinkRenderer | undefined,
 ): readonly string[] {
   const { help, plan, recommended, alternatives = [] } = addRemedies(finding)
@@ -59,10 +69,10 @@ function renderAdvice(
     return action && renderLink?.(title, { name: 'foretell.openPlan', arguments: [action.plan] })
   }
   const renderRemedy = (remedy: Remedy): string =>
-    `${linkTo(remedy.title, remedy.plan) ?? renderMarkdownText(remedy.help)}. ${renderMarkdownText(remedy.cost)}`
+    msg`${linkTo(remedy.title, remedy.plan) ?? renderMarkdownText(remedy.help)}.${!isBrief && ` ${renderMarkdownText(remedy.cost)}`}`
   const link = linkTo('Open the plan', plan)
   return [
     `${label} ${recommended ? renderRemedy(recommended) : msg`${renderMarkdownText(help)}${link && `. ${link}`}`}`,
-    ...alternatives.map(remedy => `**Or:** ${renderRemedy(remedy)}`),
+    ...(isBrief ? [] : alternatives).map(remedy => `**Or:** ${renderRemedy(remedy)}`),
   ]
 }

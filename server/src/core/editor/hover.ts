@@ -10,8 +10,8 @@ import type { Keyspace } from '../model/cluster/cluster.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import { completeKeyspace } from '../model/cluster/complete-cluster.ts'
 import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
-import { renderKeyspaceHover } from '../reports/keyspace-hover.ts'
-import { isKeyspaceWeak } from '../reports/level-in-use.ts'
+import { renderKeyspaceHover, renderUnsimulatedHover } from '../reports/keyspace/keyspace-hover.ts'
+import { answerForKeyspace } from '../reports/keyspace/level-in-use.ts'
 import { redactMessage } from '../source/redact-secrets.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import type { Span } from '../source/span.ts'
@@ -29,7 +29,7 @@ import { type LinkRenderer, renderFindingHovers } from './finding-hover.ts'
 import { getProjectConfigHover, getProjectConfigKeyHover } from './foretell-yaml/hover.ts'
 import { getHeapHover } from './jvm/heap-hover.ts'
 import { getJavaOptionHover } from './jvm/java-options.ts'
-import { createKeyspaceCommand } from './keyspace-command.ts'
+import { createKeyspaceCommand, createSimulation } from './keyspace-command.ts'
 import { renderEntityHover } from './occurrences/entity-hover.ts'
 import { findOccurrenceAtOffset, type NameOccurrence } from './occurrences/occurrences.ts'
 import { getSnitchPropertyHover } from './properties/snitch-properties.ts'
@@ -66,11 +66,12 @@ export function getHover(
   if (!span) return undefined
   const renderLink: LinkRenderer | undefined =
     toUri && ((title, command) => `[${escapeMarkdownText(title)}](<${toUri(command)}>)`)
+  // There is no room for a finding and a table, and a link leads to the table.
+  const isBrief = renderLink && hover?.explainsQuorum && findings.length > 0
+  const advice = renderFindingHovers(snapshot, findings, known === 'findings' ? hover : undefined, renderLink)
   const paragraphs = [
-    hover?.markdown,
-    ...renderFindingHovers(snapshot, findings, known === 'findings' ? hover : undefined, renderLink),
-    // There is no room for both, and a link leads to the background.
-    !(renderLink && hover?.explainsQuorum && findings.length > 0) && hover?.background,
+    [hover?.markdown, isBrief && hover.summary].filter(Boolean).join('  \n'),
+    ...(findings.length > 0 ? [...advice, !isBrief && hover?.background] : [hover?.background, ...advice]),
     renderLink && hover?.links?.map(({ title, command }) => renderLink(title, command)).join(' · '),
   ]
   return { span, markdown: redactMessage(paragraphs.filter(Boolean).join('\n\n')) }
@@ -157,12 +158,13 @@ function getOccurrenceHover(snapshot: Snapshot, occurrence: NameOccurrence): Lay
   const found = findKeyspace(snapshot, occurrence)
   if (found) {
     const keyspace = completeKeyspace(findVariant(snapshot, found, span))
-    const { markdown, ...rest } = renderKeyspaceHover(keyspace)
+    const answer = answerForKeyspace(snapshot, keyspace)
+    const { markdown, ...rest } = answer ? renderKeyspaceHover(answer) : renderUnsimulatedHover(keyspace)
     const isShared = keyspace.cluster !== undefined && snapshot.reportingClusters.has(keyspace.nameSpan.file)
     const hasNodes = keyspace.cluster !== undefined && !isSingleNodeWithoutGoal(keyspace.cluster)
     const links = [
-      ...(hasNodes ? [{ title: 'Simulate failure…', command: createKeyspaceCommand('simulate', keyspace) }] : []),
-      { title: 'All levels, and which reads see a write…', command: createKeyspaceCommand('showKeyspace', keyspace) },
+      ...(hasNodes ? [{ title: 'Simulate failure…', command: createSimulation(keyspace, answer) }] : []),
+      { title: 'All levels…', command: createKeyspaceCommand('showKeyspace', keyspace) },
     ]
     // Looking for a remedy runs the rules, which the hover of a healthy keyspace should not wait for.
     return {
@@ -174,7 +176,7 @@ function getOccurrenceHover(snapshot: Snapshot, occurrence: NameOccurrence): Lay
       ...rest,
       links,
       explainsQuorum: true,
-      ...(isKeyspaceWeak(keyspace) && { keyspace }),
+      ...(answer?.assessment.result !== 'ok' && { keyspace }),
     }
   }
   const markdown = renderEntityHover(occurrence)

@@ -8,7 +8,6 @@ import type { Span } from '../source/span.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { getCassandraYamlInlayHints } from './cassandra-yaml/inlay-hints.ts'
-import { getCqlInlayHints } from './cql/inlay-hints.ts'
 import type { InlayHint } from './editor-types.ts'
 import { getWireGuardInlayHints } from './wireguard/annotations.ts'
 
@@ -25,8 +24,6 @@ function collectHints(snapshot: Snapshot, parsed: ParsedFile, path: string): rea
   switch (parsed.kind) {
     case 'cassandra-yaml':
       return [...createSeedHints(snapshot, path), ...getCassandraYamlInlayHints(snapshot, parsed)]
-    case 'cql':
-      return getCqlInlayHints(snapshot, path)
     case 'wireguard':
       return getWireGuardInlayHints(snapshot, path)
     default:

@@ -150,7 +150,7 @@ const maxDrawnReplicas = 12
  * Draws the replicas of the worst range, such as `●●○`, with one group for each requirement. The counts are those of
  * the best coordinator. If requests time out, another coordinator misses the spare replicas and one more.
  */
-function drawReplicas(
+export function drawReplicas(
   counts: readonly RequirementCount[],
   replication: RingReplication,
   timesOut: boolean,

@@ -111,10 +111,10 @@ test('signature help highlights the map entry at the cursor', () => {
   expect(getCqlSignatureHelp(snapshot, path, createShop.length + 3)).toBeUndefined()
 })
 
-test('inlay hints summarize the final replication', () => {
+test('no inlay hint repeats the lens of a keyspace', () => {
   const { snapshot, path, file } = openSchema(createShop.trim())
   const hints = getInlayHints(snapshot, path, { file, start: 0, end: file.text.length })
-  expect(hints.map(({ text }) => text)).toEqual(['LOCAL_QUORUM needs 2 of 3'])
+  expect(hints.map(({ text }) => text)).toEqual([])
 })
 
 test('the definition of a datacenter is in the rackdc files', () => {

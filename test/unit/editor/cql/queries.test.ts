@@ -55,14 +55,14 @@ test.each([
   ['$0UPDATE shop.totals SET sold += ? WHERE sku = ?;', 'Counter update in one partition'],
   [`$0BEGIN BATCH ${insert}; ${insert}; APPLY BATCH;`, 'Plain write in one partition'],
   [`$0BEGIN BATCH ${insert}; ${insert.replace('eu', 'us')}; APPLY BATCH;`, 'Logged batch in several partitions'],
-  [`CONSISTENCY QUORUM\n$0${insert};`, 'QUORUM needs a majority of all 6, which is 4'],
+  [`CONSISTENCY QUORUM\n$0${insert};`, 'QUORUM needs a majority of the 6 replicas'],
   ['CONSISTENCY ANY\n$0SELECT * FROM shop.totals;', 'does not support ANY'],
 ])('explains %s', (queries, expected) => expect(getHover(...open(queries))?.markdown).toContain(expected))
 
 test('a transaction names its serial level, and the failures that stop it', () => {
   const hover = getHover(...open(`${insert} IF NOT EX$0ISTS;`, cluster))!
   expect(hover.markdown).toMatchInlineSnapshot(`
-    "**Lightweight transaction in one partition.** Each row has 3 replicas (copies) in each datacenter. SERIAL needs a majority of all 6, which is 4. A majority is ⌊6/2⌋ + 1 = 4.
+    "**Lightweight transaction in one partition.** SERIAL needs a majority of the 6 replicas: ⌊6/2⌋ + 1 = 4.
 
     **OK** One failed node or rack is tolerated.  
     **FAIL** One failed datacenter or link can stop it.
@@ -75,7 +75,7 @@ test('a transaction names its serial level, and the failures that stop it', () =
     getHover(...open(`SERIAL CONSISTENCY LOCAL_SERIAL\nCONSISTENCY ALL\n$0${insert} IF NOT EXISTS;`, cluster))!
       .markdown,
   ).toMatchInlineSnapshot(`
-    "**Lightweight transaction in one partition.** Each row has 3 replicas (copies) in each datacenter. LOCAL_SERIAL needs a majority, 2. A majority is ⌊3/2⌋ + 1 = 2. It commits at ALL.
+    "**Lightweight transaction in one partition.** LOCAL_SERIAL needs a majority of the 3 replicas in its datacenter: ⌊3/2⌋ + 1 = 2. It commits at ALL.
 
     **FAIL** One failed node, rack, datacenter or link can stop it."
   `)
@@ -84,13 +84,13 @@ test('a transaction names its serial level, and the failures that stop it', () =
 test('a statement uses the level of the workload, or says what it assumes', () => {
   const workload = '#- foretell.yaml\nworkloads: [{ keyspace: shop, read: ONE, write: EACH_QUORUM, clients: [dc1] }]\n'
   expect(getHover(...open(`$0${insert};`, cluster + workload))!.markdown).toMatchInlineSnapshot(`
-    "**Plain write in one partition.** Each row has 3 replicas (copies) in each datacenter. EACH_QUORUM needs a majority in each, 2. A majority is ⌊3/2⌋ + 1 = 2.
+    "**Plain write in one partition.** EACH_QUORUM needs a majority of the 3 replicas in each datacenter: ⌊3/2⌋ + 1 = 2.
 
     **OK** One failed node or rack is tolerated.  
     **FAIL** One failed datacenter or link can stop it."
   `)
   expect(getHover(...open('$0SELECT * FROM shop.totals;', cluster))!.markdown).toMatchInlineSnapshot(`
-    "**Scans the whole table.** It may need replicas in every token range. Each row has 3 replicas (copies) in each datacenter. LOCAL_QUORUM needs a majority, 2. A majority is ⌊3/2⌋ + 1 = 2.
+    "**Scans the whole table.** It may need replicas in every token range. LOCAL_QUORUM needs a majority of the 3 replicas in its datacenter: ⌊3/2⌋ + 1 = 2.
 
     **OK** One failed node, rack or link is tolerated.  
     **OK** One failed datacenter is tolerated once the clients switch to another datacenter.  

@@ -24,7 +24,7 @@ test.each([
     '**memory**: size (MiB, GiB, TiB, MB, GB, TB)\n\nThe memory (RAM) of the machine.',
   ],
   ['workloads: [{ keyspace: shop, clients: [d$0c1] }]', 'Datacenter **dc1** in cluster **prod**: 3 nodes'],
-  ['workloads: [{ keyspace: sh$0op }]', 'Each row has 3 replicas'],
+  ['workloads: [{ keyspace: sh$0op }]', 'a majority of the 3 replicas'],
   ['suppress: [{ rule: seeds/too-$0few, reason: x }]', '**'],
   ['unheard$0Of: 1', undefined],
 ])('%j: %j', (text, expected) => {

@@ -13,7 +13,11 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import { completeKeyspace } from '../../model/cluster/complete-cluster.ts'
 import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
-import { renderClientLevel } from '../../reports/keyspace-hover.ts'
+import type { QuorumHover } from '../../reports/keyspace/keyspace-hover.ts'
+import { renderKeyspaceHover, renderUnsimulatedHover } from '../../reports/keyspace/keyspace-hover.ts'
+import { answerForKeyspace } from '../../reports/keyspace/level-in-use.ts'
+import { listExpectedRequests } from '../../simulation/requests/expected-requests.ts'
+import { isSentBy } from '../../simulation/verdict/moved-traffic.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { renderConsistencyLevelHover } from '../cql/hover.ts'
 import type { LayeredHover } from '../editor-types.ts'
@@ -43,30 +47,38 @@ export function getClientLevelHover(snapshot: Snapshot, path: string, offset: nu
   for (const { client, profile, level } of uses) {
     const cluster = clusters.find(candidate => candidate.clients.includes(client))
     const { quorum, notes } = cluster
-      ? renderDetails(cluster, client, profile, level)
+      ? renderDetails(snapshot, cluster, { client, profile }, level)
       : { notes: 'Its contact points lead to no cluster in this workspace.' }
     const name = capitalize(renderMarkdownText(describeClient(client, profile)))
-    if (!distinct.has(quorum + notes)) distinct.set(quorum + notes, { quorum, notes: `${name}: ${notes}` })
+    const key = JSON.stringify([quorum, notes])
+    if (!distinct.has(key)) distinct.set(key, { quorum, notes: `${name}: ${notes}` })
   }
   const shown = [...distinct.values()].slice(0, maxListedClients)
-  const [markdown = '', ...rest] = shown.flatMap(({ quorum, notes }) => (quorum ? [quorum, notes] : notes))
+  const [markdown = '', ...rest] = shown.flatMap(({ quorum, notes }) =>
+    quorum ? [quorum.markdown, quorum.background ?? [], notes].flat() : notes,
+  )
   const omitted = distinct.size > maxListedClients ? [`Not shown: ${distinct.size - maxListedClients} more.`] : []
   // The numbers of the cluster replace the general description of the level.
   const description = shown[0]!.quorum ? [] : [renderConsistencyLevelHover({ keyspaces: [] }, first.level)]
   const background = [...rest, ...omitted, ...description].join('\n\n')
-  return { span: first.span, markdown, background, ...(shown[0]!.quorum && { explainsQuorum: true }) }
+  return {
+    span: first.span,
+    ...(shown[0]!.quorum && { ...shown[0]!.quorum, explainsQuorum: true }),
+    markdown,
+    background,
+  }
 }
 
 interface ClientDetails {
   /** What the level needs and tolerates, if the files show that. */
-  readonly quorum?: string | undefined
+  readonly quorum?: QuorumHover | undefined
   readonly notes: string
 }
 
 function renderDetails(
+  snapshot: Snapshot,
   cluster: Cluster,
-  client: Client,
-  profile: ExecutionProfile,
+  { client, profile }: { readonly client: Client; readonly profile: ExecutionProfile },
   level: ConsistencyLevel,
 ): ClientDetails {
   const [name] = showsKeyspace(cluster, client) ? listProfileKeyspaces(cluster, { client, profile }) : []
@@ -78,12 +90,21 @@ function renderDetails(
     return {
       notes: `Its local datacenter is unknown, or is not in cluster ${formatBold(formatClusterName(cluster.name))}.`,
     }
+  const answer = answerForKeyspace(snapshot, keyspace, ({ scenario, expected, selection }) => {
+    const own = expected.requests.filter(
+      request => request.level === level && isSentBy(scenario.cluster, request, client),
+    )
+    // A level that no statement uses shows what it would need.
+    return own.length > 0
+      ? own
+      : listExpectedRequests(scenario.cluster, { ...selection, levels: [level], clientDatacenters: datacenters })
+          .requests
+  })
   return {
-    quorum: renderClientLevel(keyspace, level, datacenters),
+    quorum: answer ? renderKeyspaceHover(answer, 1) : renderUnsimulatedHover(keyspace, level),
     notes: joinSentences(
       `Keyspace ${formatBold(name)}, from datacenter ${datacenters.map(formatBold).join(' or ')}.`,
       !isSerialLevel(level) && describeFailover(cluster, profile, datacenters),
-      cluster.observed && '*This ignores the nodes that saved output shows as down.*',
     ),
   }
 }
@@ -93,5 +114,5 @@ function describeFailover(cluster: Cluster, profile: ExecutionProfile, local: re
   const datacenter = `datacenter ${formatBold(local[0]!)}`
   return canFailOver(profile)
     ? `If ${datacenter} is down, the driver will send requests to another datacenter.`
-    : `If ${datacenter} is down, requests will fail, because these settings allow no failover.`
+    : 'These settings allow no failover.'
 }

@@ -4,10 +4,11 @@ import type { ConsistencyLevel } from '../../analysis/requests/consistency-level
 import { computeQuorum, isConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import { formatBold } from '../../format/escape.ts'
 import { pluralize } from '../../format/text-format.ts'
-import { describeLevelRequirements } from '../../reports/keyspace-hover.ts'
+import { formatMajority } from '../../reports/keyspace/explain-quorum.ts'
+import { describeLevelRequirements } from '../../reports/keyspace/level-tables.ts'
 import type { CqlMapEntry, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import type { Hover } from '../editor-types.ts'
+import type { LayeredHover } from '../editor-types.ts'
 import { findCqlStatementAtOffset, findKeyspaceAtOffset } from './cursor-context.ts'
 import { getColumnHover, getQueryHover } from './query-hover.ts'
 import { getCqlPropertyHover, getTableHover } from './schema-hover.ts'
@@ -43,7 +44,7 @@ export function renderConsistencyLevelHover(
   return [`**${level}**`, levelDescriptions[level], lines.join('\n')].filter(Boolean).join('\n\n')
 }
 
-export function getCqlHover(snapshot: Snapshot, parsed: ParsedCql, offset: number): Hover | undefined {
+export function getCqlHover(snapshot: Snapshot, parsed: ParsedCql, offset: number): LayeredHover | undefined {
   const statement = findCqlStatementAtOffset(parsed, offset) ?? findCqlStatementAtOffset(parsed, offset - 1)
   const touchesOffset = ({ start, end }: { readonly start: number; readonly end: number }) =>
     start <= offset && offset <= end
@@ -64,7 +65,7 @@ export function getCqlHover(snapshot: Snapshot, parsed: ParsedCql, offset: numbe
   )
   const entry = entries.find(({ value }) => value && touchesOffset(value.span))
   const markdown = entry && renderReplicationFactorHover(snapshot, parsed, entry)
-  return markdown === undefined ? undefined : { span: entry!.value!.span, markdown }
+  return markdown === undefined ? undefined : { span: entry!.value!.span, markdown, explainsQuorum: true }
 }
 
 function renderReplicationFactorHover(
@@ -82,6 +83,6 @@ function renderReplicationFactorHover(
   const racks = datacenter && pluralize(datacenter.racks.length, 'rack')
   return [
     datacenter ? `${replicas} in datacenter ${formatBold(datacenter.name)} (${nodes}, ${racks})` : replicas,
-    `A quorum is a majority, ${quorum}, so ${rf === quorum ? 'none' : rf - quorum} can be down.`,
+    `A quorum is a majority, ${formatMajority(rf)}, so ${rf === quorum ? 'none' : rf - quorum} can be down.`,
   ].join('  \n')
 }

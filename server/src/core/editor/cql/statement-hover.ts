@@ -6,15 +6,16 @@ import { getDatacenterRf, getTotalRf } from '../../analysis/ring/cluster-topolog
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { runToCompletion } from '../../control-flow/task.ts'
-import { formatBold, renderMarkdownText } from '../../format/escape.ts'
+import { escapeMarkdownText, formatBold, renderMarkdownText } from '../../format/escape.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { formatAlternatives, formatList } from '../../format/text-format.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import { isSingleNodeWithoutGoal } from '../../model/cluster/single-node.ts'
 import { toRequestOperation } from '../../model/keyspace/query-operation.ts'
-import { describeCalculation, describeNeeds, describeReplicas } from '../../reports/explain-quorum.ts'
-import { describeLevelRequirements, formatCause } from '../../reports/keyspace-hover.ts'
+import { describeNeeds } from '../../reports/keyspace/explain-quorum.ts'
+import { describeLevelRequirements, formatCause } from '../../reports/keyspace/level-tables.ts'
+import { replaceRequests } from '../../reports/keyspace/weakest-failure.ts'
 import { listExpectedRequests } from '../../simulation/requests/expected-requests.ts'
 import {
   type ExpectedRequest,
@@ -30,9 +31,9 @@ import {
 } from '../../simulation/verdict/assess-failure.ts'
 import type { ScorecardRow } from '../../simulation/verdict/scorecard.ts'
 import { computeScorecard } from '../../simulation/verdict/scorecard.ts'
-import { describeAssumedNodes } from '../../simulation/wording/assumed-node-messages.ts'
+import { countAssumedNodes } from '../../simulation/wording/assumed-node-messages.ts'
 import { describeScorecard, formatScorecardLine } from '../../simulation/wording/scorecard-messages.ts'
-import { statusByVerdict } from '../../simulation/wording/summary-lines.ts'
+import { getVerdictStatus, nameTrafficTargets } from '../../simulation/wording/summary-lines.ts'
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import type { QueryClass, QueryReach } from '../../validation/cql/query/classify-query.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -122,7 +123,7 @@ function prepareStatement(
   // A transaction commits at the ordinary level.
   const commit = operation === 'lwt' && level && listAllowedLevels('write').includes(level) && { commitLevel: level }
   const requests = statement.requests ?? subject.expected.requests.map(request => ({ ...request, ...commit }))
-  return { ...subject, expected: { ...subject.expected, requests } }
+  return replaceRequests(subject, requests)
 }
 
 /** Returns the paragraphs about the replicas, and about the failures with their assumptions. */
@@ -136,14 +137,14 @@ function renderAssessment(subject: AssessedCluster): readonly string[] {
     commits.length > 0 && `It commits at ${commits.join(' or ')}.`,
   )
   const lines = [
-    ...(now ? [`**${statusByVerdict[now.result]}** ${renderMarkdownText(formatScorecardLine(now))}.`] : []),
+    ...(now ? [`**${getVerdictStatus(now)}** ${renderMarkdownText(formatScorecardLine(now))}.`] : []),
     ...(now?.result === 'fails' ? [] : summarizeRows(scorecard.rows, Boolean(subject.scenario.snapshot?.down.length))),
   ]
   const caveats = joinSentences(
     warning,
     assumptions.length > 0 && `Assuming ${formatList(assumptions, assumptions.length)}.`,
     ...notes,
-    describeAssumedNodes(subject.scenario.cluster),
+    countAssumedNodes(subject.scenario.cluster),
   )
   const failures = [...lines, renderMarkdownText(caveats)].filter(Boolean).join('  \n')
   return [renderMarkdownText(needs || 'Its replicas are unknown.'), failures]
@@ -160,21 +161,22 @@ function explainRequests(subject: AssessedCluster, results: readonly RequestResu
     replication,
     datacenters: unique([...subject.scenario.cluster.datacenters.map(({ name }) => name), ...named]),
   }
-  const sentences = [...groupBy(healthy, ({ level }) => level)].flatMap(([level, group]) => {
+  return [...groupBy(healthy, ({ level }) => level)].flatMap(([level, group]) => {
     const required = group.flatMap(({ outcome }) =>
       outcome.required.flatMap(({ datacenter, needed, batchlog, full }) => {
         const rf = datacenter === null ? getTotalRf(replication) : getDatacenterRf(replication, datacenter)
         return batchlog || full ? [] : { datacenter, needed, rf }
       }),
     )
-    return [...describeNeeds(level, required, quorum), describeCalculation(level, required)]
+    return describeNeeds(level, required, quorum)
   })
-  return [describeReplicas(quorum), ...unique(sentences)]
 }
 
 /** Gives each result one line, which lists its kinds of failure. */
 function summarizeRows(rows: readonly ScorecardRow[], isDegraded: boolean): readonly string[] {
-  const describe = ({ result, needsSwitch, assessment }: ScorecardRow): string => {
+  const describe = ({ result, needsSwitch, assessment, trafficMovesTo }: ScorecardRow): string => {
+    if (trafficMovesTo)
+      return `is tolerated if the traffic moves to ${escapeMarkdownText(nameTrafficTargets(trafficMovesTo))}`
     if (result === 'ok')
       return needsSwitch ? 'is tolerated once the clients switch to another datacenter' : 'is tolerated'
     const cause = selectWorstResults(assessment)[0]?.unmet?.dependency.kind
@@ -182,6 +184,6 @@ function summarizeRows(rows: readonly ScorecardRow[], isDegraded: boolean): read
   }
   return [...groupBy(rows, describe)].map(([effect, group]) => {
     const kinds = formatAlternatives(group.map(({ kind }) => kind))
-    return `**${statusByVerdict[group[0]!.result]}** One ${isDegraded ? 'more ' : ''}failed ${kinds} ${effect}.`
+    return `**${getVerdictStatus(group[0]!)}** One ${isDegraded ? 'more ' : ''}failed ${kinds} ${effect}.`
   })
 }

@@ -3,9 +3,9 @@
  * write.
  */
 
-import { computeBlockFor, isLocalLevel } from '../../analysis/requests/consistency-level.ts'
+import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
-import { getDatacenterRf, getTotalRf } from '../../analysis/ring/cluster-topology.ts'
+import { getDatacenterRf } from '../../analysis/ring/cluster-topology.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts } from '../../format/text.ts'
 import { usesEveryDatacenter } from '../../model/client/client-routing.ts'
@@ -15,6 +15,7 @@ import { listEmptyReadClients } from '../../simulation/assessment/empty-reads.ts
 import { findJoiningNodes } from '../../simulation/scenario/joining-nodes.ts'
 import {
   type Access,
+  countOverlap,
   listReadWritePairs,
   listStaleReads,
   type StaleRead,
@@ -204,11 +205,8 @@ function describeReadBeforeRebuild(replication: RingReplication, { read, write }
 function describeSameDatacenterStaleRead(replication: RingReplication, stale: StaleRead): Omit<ViolationText, 'help'> {
   const { workload, datacenter: client, level: read } = stale.read
   const write = stale.write.level
-  const readCount = computeBlockFor(read, replication, client)
-  const writeCount = write === 'ANY' ? 0 : computeBlockFor(write, replication, client)
-  const areBothLocal = isLocalLevel(read) && isLocalLevel(write) && replication.kind !== 'simple'
-  const rf = areBothLocal ? getDatacenterRf(replication, client) : getTotalRf(replication)
-  const inDatacenter = areBothLocal && ` in datacenter ${client}`
+  const { readCount, writeCount, rf, isLocal } = countOverlap(replication, stale.read, write)
+  const inDatacenter = isLocal && ` in datacenter ${client}`
   return {
     headline: msg`Reads of keyspace ${workload.keyspace} at ${read} may miss the latest write at ${write}`,
     detail:

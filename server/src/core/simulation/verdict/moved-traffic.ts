@@ -92,3 +92,7 @@ const indexSenders = memoize((cluster: Cluster) =>
 /** The profiles of a classpath are one application, and so are the services `shop-east` and `shop-west`. */
 const identifyApplication = ({ datacenters }: Cluster, { codeFile, application, name }: Client): string =>
   datacenters.reduce((text, site) => text.replaceAll(site.name, '*'), codeFile?.path ?? application ?? name)
+
+/** Checks whether a request comes from the application of a client, in any of its datacenters. */
+export const isSentBy = (cluster: Cluster, request: ExpectedRequest, client: Client): boolean =>
+  listApplications(cluster, request).includes(identifyApplication(cluster, client))

@@ -86,6 +86,10 @@ export function* computeScorecard(subject: AssessedCluster): Task<Scorecard> {
   return { current, rows }
 }
 
+/** Finds the smallest failure that breaks a request, even if its traffic moves. There is none if one fails already. */
+export const findWeakestRow = ({ current, rows }: Scorecard): ScorecardRow | undefined =>
+  current.result === 'fails' ? undefined : rows.find(row => row.result === 'fails' && !row.trafficMovesTo)
+
 /** Checks that some requests work now, and that the others fail with all nodes up too, as to a leftover keyspace. */
 export const failsOnlyAsAlways = ({ snapshot }: Scenario, { result, results }: Assessment): boolean =>
   result === 'fails' &&

@@ -5,11 +5,12 @@
 
 import {
   type ConsistencyLevel,
+  computeBlockFor,
   type DatacenterConsistencyLevel,
   isLocalLevel,
   isStronglyConsistent,
 } from '../../analysis/requests/consistency-level.ts'
-import { getDatacenterRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
+import { getDatacenterRf, getTotalRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { unique } from '../../collections/lists.ts'
 import { type Client, isStated } from '../../model/client/client.ts'
 import { toWorkloadConfig } from '../../model/client/client-workloads.ts'
@@ -59,12 +60,37 @@ function isCertain({ workload: { levelsAssumed, config } }: Access): boolean {
 }
 
 function findStaleRead({ read, write }: ReadWritePair): StaleRead | undefined {
-  const { keyspace } = read.workload
+  const cause = findStaleCause(read.workload.keyspace, read, write)
+  return cause && { read, write, cause }
+}
+
+/** Returns undefined if the read is certain to see the write. */
+export function findStaleCause(
+  keyspace: Keyspace,
+  read: DatacenterConsistencyLevel,
+  write: DatacenterConsistencyLevel,
+): StaleRead['cause'] | undefined {
   const replication = getRingReplication(keyspace)!
   if (!isStronglyConsistent(replication, read, write))
-    return { read, write, cause: read.datacenter === write.datacenter ? 'same-datacenter' : 'other-datacenter' }
+    return read.datacenter === write.datacenter ? 'same-datacenter' : 'other-datacenter'
   const joining = findJoiningNodes(keyspace.cluster!).datacenters
-  return isStronglyConsistent(replication, read, write, joining) ? undefined : { read, write, cause: 'joining' }
+  return isStronglyConsistent(replication, read, write, joining) ? undefined : 'joining'
+}
+
+/** Counts R, W and RF for a read and a write from one datacenter. With `isLocal`, they are that datacenter's. */
+export function countOverlap(
+  replication: RingReplication,
+  { level: read, datacenter }: DatacenterConsistencyLevel,
+  write: ConsistencyLevel,
+): { readonly readCount: number; readonly writeCount: number; readonly rf: number; readonly isLocal: boolean } {
+  const isLocal =
+    replication.kind !== 'simple' && [read, write].every(level => isLocalLevel(level) || level === 'EACH_QUORUM')
+  const count = (level: ConsistencyLevel): number =>
+    level === 'ANY'
+      ? 0
+      : computeBlockFor(isLocal && level === 'EACH_QUORUM' ? 'LOCAL_QUORUM' : level, replication, datacenter)
+  const rf = isLocal ? getDatacenterRf(replication, datacenter) : getTotalRf(replication)
+  return { readCount: count(read), writeCount: count(write), rf, isLocal }
 }
 
 export function listReadWritePairs(workload: Workload): readonly ReadWritePair[] {

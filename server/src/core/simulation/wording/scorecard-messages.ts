@@ -14,7 +14,7 @@ import { isNewFailure } from '../verdict/assess-failure.ts'
 import { type FailureSpread, findFailureSpread } from '../verdict/failure-spread.ts'
 import { combineMovedTraffic, type MovedTraffic } from '../verdict/moved-traffic.ts'
 import type { Scorecard, ScorecardRow } from '../verdict/scorecard.ts'
-import { failsOnlyAsAlways, mayBeNewFailure } from '../verdict/scorecard.ts'
+import { failsOnlyAsAlways, findWeakestRow, mayBeNewFailure } from '../verdict/scorecard.ts'
 import { stateAuthReplication } from './dependency-messages.ts'
 import { describeDoubts, describeSplit, formatDoubt } from './doubt-messages.ts'
 import { describeOversizedTunnels } from './network-messages.ts'
@@ -65,8 +65,7 @@ export function describeScorecard(subject: AssessedCluster, { current, rows }: S
   const problems = [describeSplit(current.doubts), describeWorstProblem(subject, current)].filter(Boolean)
   if (current.trafficMovesTo) problems.push(`the application ${describeTrafficMove(current.trafficMovesTo)}`)
   const condition = down.length > 0 ? msg`Now, with ${down} down` : 'Now, with all nodes up'
-  const weakest =
-    current.result === 'fails' ? undefined : rows.find(row => row.result === 'fails' && !row.trafficMovesTo)
+  const weakest = findWeakestRow({ current, rows })
   const assessments = [current, ...rows.map(({ assessment }) => assessment)]
   const doubts = describeDoubts(unique(assessments.flatMap(({ doubts }) => doubts))).map(formatDoubt)
   const keyspaces = unique(leftOut.map(({ keyspace }) => keyspace))

@@ -1,0 +1,136 @@
+/**
+ * The hover of a keyspace, or of a client's level on it: the arithmetic of the level in use, its weakest point, and
+ * whether reads see the latest write. VS Code shows about 250 pixels of a hover, which is ten lines.
+ */
+
+import { isMeshKind } from '../../analysis/network/failure-kinds.ts'
+import type { FailureUnit } from '../../analysis/network/reachability.ts'
+import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
+import { escapeMarkdownText, formatBold, renderMarkdownText } from '../../format/escape.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { listExpectedRequests } from '../../simulation/requests/expected-requests.ts'
+import { listTruncations } from '../../simulation/requests/workload-requests.ts'
+import type { KeyspaceSurvival } from '../../simulation/tolerance/keyspace-survival.ts'
+import { computeSingleFailureTolerance } from '../../simulation/tolerance/keyspace-survival.ts'
+import type { RequestResult } from '../../simulation/verdict/assess-failure.ts'
+import { describeDoubts } from '../../simulation/wording/doubt-messages.ts'
+import { describeTrafficMove } from '../../simulation/wording/summary-lines.ts'
+import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
+import { describeWeakestPoint } from '../../simulation/wording/weakest-point.ts'
+import type { QuorumSubject } from './explain-quorum.ts'
+import { describeNeeds } from './explain-quorum.ts'
+import type { KeyspaceTolerance } from './level-in-use.ts'
+import {
+  describeUnknownNodes,
+  describeUnknownTolerance,
+  formatCause,
+  isOnSingleNode,
+  listKeyspaceCaveats,
+  renderReplication,
+  renderSingleNode,
+} from './level-tables.ts'
+import {
+  chooseShownUnit,
+  countsCommit,
+  drawOutcome,
+  listLevelOutcomes,
+  listReplicaCounts,
+  nameUnit,
+  renderOutageTable,
+} from './outage-table.ts'
+import { describeOverlap } from './read-after-write.ts'
+import { findOtherCause, isWeak } from './weakest-failure.ts'
+
+export interface QuorumHover {
+  readonly markdown: string
+  readonly background?: string
+  /** Stands for the background where a finding takes its room. */
+  readonly summary?: string
+}
+
+/** `maxRows` is exceeded only for levels in use that fail. */
+export function renderKeyspaceHover(answer: KeyspaceTolerance, maxRows = 3): QuorumHover {
+  const { levels, survival, keyspace, subject } = answer
+  const { level, required } = levels[0]!
+  const unit = chooseShownUnit(answer)
+  const notes = joinSentences(...listNotes(answer))
+  // A weak keyspace also gets a line of help.
+  const outcomes = listLevelOutcomes(answer, unit, notes || isWeak(answer) ? Math.min(2, maxRows) : maxRows)
+  const [needs, ...otherNeeds] = describeNeeds(level, required, toQuorumSubject(survival))
+  const lead = joinSentences(
+    formatBold(needs ?? `${level} is in use.`),
+    ...otherNeeds.map(escapeMarkdownText),
+    describeWeakness(answer),
+    subject.scenario.cluster.nodes.some(({ isAssumed }) => isAssumed) && 'Nodes are assumed.',
+  )
+  const all = listExpectedRequests(subject.scenario.cluster, subject.selection).requests
+  const overlap = !keyspace.isSystem && describeOverlap(keyspace, [...all, ...subject.expected.requests])
+  const used = outcomes.filter(({ isUsed }) => isUsed).map(outcome => `${outcome.level} ${drawOutcome(outcome)}`)
+  return {
+    markdown: [lead, notes].filter(Boolean).join('  \n'),
+    background: [renderOutageTable(answer, unit, outcomes), overlap].filter(Boolean).join('\n\n'),
+    summary: msg`${unit && !answer.unit && `With ${nameUnit(answer, unit)} down: `}${used.join(' · ')}`,
+  }
+}
+
+function describeWeakness(answer: KeyspaceTolerance): string | undefined {
+  const { row, unit, assessment, scorecard } = answer
+  if (!row || !unit) {
+    const moved = [scorecard.current, ...scorecard.rows].find(({ trafficMovesTo }) => trafficMovesTo)
+    const start = moved && 'kind' in moved ? `Without one ${moved.kind}, it` : 'It'
+    return moved && `${start} ${escapeMarkdownText(describeTrafficMove(moved.trafficMovesTo!))}.`
+  }
+  const [worst] = selectWorstResults(assessment)
+  if (!worst || assessment.result !== 'fails')
+    return `Without one ${row.kind}, it ${row.result === 'fails' ? 'fails for some data' : 'may fail'}${formatCause({ cause: findOtherCause(worst) })}.`
+  return `Without ${nameUnit(answer, unit)}, ${describeEffect(answer, unit, worst)}.`
+}
+
+function describeEffect(answer: KeyspaceTolerance, unit: FailureUnit, worst: RequestResult): string {
+  const { keyspace, levels, subject, assessment } = answer
+  if (worst.hasNoCoordinator) return `the clients in ${escapeMarkdownText(worst.client)} have no node to ask`
+  const short = listReplicaCounts(worst).find(({ alive, needed }) => alive < needed)
+  if (short && worst.keyspace === keyspace.name && !short.pending) {
+    if (countsCommit(worst, levels[0]!)) return `too few are left for its commit at ${worst.commitLevel}`
+    const left = short.alive === 0 ? 'none is' : msg`only ${short.alive} [is|are]`
+    return `${left} ${unit.kind === 'link' || isMeshKind(unit.kind) ? 'in reach' : 'left'}`
+  }
+  if (worst.outcome.failsWith === 'timeout') return 'some requests time out'
+  return `it fails because of ${renderMarkdownText(describeWeakestPoint(subject.scenario, unit, assessment))}`
+}
+
+function listNotes({ keyspace, survival, scorecard, subject }: KeyspaceTolerance): readonly (string | false)[] {
+  const [doubt] = describeDoubts((scorecard.rows[0]?.assessment ?? scorecard.current).doubts)
+  const down = subject.scenario.snapshot?.down ?? []
+  return [
+    down.length > 0 && renderMarkdownText(msg`Saved output shows ${down} as down.`),
+    doubt !== undefined && `Some results are unknown, because ${renderMarkdownText(doubt.cause)}.`,
+    listTruncations(keyspace).length > 0 && 'TRUNCATE needs every node.',
+    ...listKeyspaceCaveats(keyspace, survival),
+  ]
+}
+
+const toQuorumSubject = ({ replication, datacenters }: KeyspaceSurvival): QuorumSubject => ({
+  replication,
+  datacenters: datacenters.map(({ name }) => name),
+})
+
+/** Renders the arithmetic alone, where no failure can be simulated. Without a level, a quorum is assumed. */
+export function renderUnsimulatedHover(keyspace: Keyspace, stated?: ConsistencyLevel): QuorumHover {
+  const result = computeSingleFailureTolerance(keyspace)
+  if (!result.ok) return { markdown: describeUnknownTolerance(keyspace, result.error) }
+  const survival = result.value
+  if (isOnSingleNode(keyspace)) return { markdown: renderSingleNode(survival, stated) }
+  const level = stated ?? (survival.datacenters.length > 0 ? 'LOCAL_QUORUM' : 'QUORUM')
+  const required = survival.levels.flatMap(row => (row.level === level ? row.required : [])).filter(({ rf }) => rf > 0)
+  const needs = describeNeeds(level, required, toQuorumSubject(survival)).join(' ')
+  return {
+    markdown: joinSentences(
+      needs ? formatBold(needs) : renderReplication(survival),
+      needs !== '' && !stated && 'The level is assumed.',
+      describeUnknownNodes(survival),
+      ...listKeyspaceCaveats(keyspace, survival),
+    ),
+  }
+}

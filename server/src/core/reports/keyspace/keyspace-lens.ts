@@ -1,0 +1,100 @@
+/** The title of a keyspace's code lens, such as `QUORUM tolerates 2 nodes down, but no lost datacenter`. */
+
+import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
+import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
+import { msg } from '../../format/message-template.ts'
+import { pluralize } from '../../format/text-format.ts'
+import { hasUnknownRoles } from '../../simulation/requests/dependencies.ts'
+import { listTruncations } from '../../simulation/requests/workload-requests.ts'
+import { canWork } from '../../simulation/verdict/assess-failure.ts'
+import { losesOnlyOwnSite } from '../../simulation/verdict/lost-sites.ts'
+import type { ScorecardRow } from '../../simulation/verdict/scorecard.ts'
+import { markAssumedNodes } from '../../simulation/wording/assumed-node-messages.ts'
+import { getVerdictStatus } from '../../simulation/wording/summary-lines.ts'
+import { describeFailureUnit } from '../../simulation/wording/unit-names.ts'
+import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
+import type { KeyspaceTolerance, LevelInUse } from './level-in-use.ts'
+import { formatCause } from './level-tables.ts'
+import { assessUnit, findOtherCause } from './weakest-failure.ts'
+
+/** With `before`, the answer in the base revision, an edit of the replication shows as `tolerates 1 node → 0`. */
+export function summarizeKeyspace(answer: KeyspaceTolerance, before?: KeyspaceTolerance): string {
+  const { keyspace, subject } = answer
+  const truncation = listTruncations(keyspace).length > 0 && '; TRUNCATE needs every node'
+  return msg`${summarizeTolerance(answer, before)}${markAssumedNodes(subject.scenario.cluster)}${truncation}`
+}
+
+function summarizeTolerance(answer: KeyspaceTolerance, before: KeyspaceTolerance | undefined): string {
+  const { scorecard, levels, row, assessment, subject } = answer
+  const { level } = levels[0]!
+  const down = subject.scenario.snapshot?.down ?? []
+  const [worst] = selectWorstResults(assessment)
+  if (scorecard.current.result === 'fails') {
+    if (worst?.outcome.freshness === 'empty') return `${level} reads can be empty in ${worst.client} until the rebuild`
+    const state = down.length > 0 ? msg`now, with ${down} down` : 'even with all nodes up'
+    return msg`${level} fails${isLocalLevel(level) && worst && ` in ${worst.client}`} ${state}${nameCause(answer)}`
+  }
+  const tightest = levels.reduce((a, b) => (b.nodes < a.nodes ? b : a))
+  const edit = before && describeEdit(before, answer, tightest)
+  const noun = down.length > 0 ? 'more node' : 'node'
+  if (row?.kind === 'node')
+    return edit && tightest.nodes === 0
+      ? edit
+      : `${level} ${row.result === 'fails' ? 'fails' : 'can fail'} with one ${noun} down${nameCause(answer)}`
+  const start = edit ?? describeNodes(answer, tightest, noun)
+  return start + (row ? describeException(answer, row, tightest.level) : describeLargerFailures(answer))
+}
+
+function describeNodes(
+  { scorecard, keyspace }: KeyspaceTolerance,
+  { level, nodes, spare }: LevelInUse,
+  noun: string,
+): string {
+  const row = scorecard.rows.find(({ kind }) => kind === 'node')
+  const tolerates = `${level} tolerates ${pluralize(nodes, noun)} down`
+  if (row?.result === 'ok' && hasUnknownRoles(keyspace.cluster)) return `${tolerates} if system_auth does`
+  if (row?.result === 'ok') return msg`${tolerates}${nodes > spare && formatCause({ cause: 'failover' })}`
+  if (row?.trafficMovesTo) return `${level} tolerates 1 ${noun} down if its traffic moves`
+  return `${level} has ${spare > 0 ? pluralize(spare, 'spare replica') : 'no spare replica'} (tolerance unknown)`
+}
+
+function nameCause({ assessment, keyspace }: KeyspaceTolerance): string {
+  const [worst] = selectWorstResults(assessment)
+  if (worst && losesOnlyOwnSite(worst)) return ' (no failover)'
+  return keyspace.isSystem ? '' : formatCause({ cause: findOtherCause(worst) })
+}
+
+/** `named` is the level that the title starts with. */
+function describeException(answer: KeyspaceTolerance, row: ScorecardRow, named: ConsistencyLevel): string {
+  const { subject, unit, assessment } = answer
+  const { level } = answer.levels[0]!
+  const isAny =
+    level === named &&
+    row.kind === 'datacenter' &&
+    row.distinctUnits.every(other => getVerdictStatus(assessUnit(subject, other)) === 'FAIL')
+  if (isAny) return `, but no lost datacenter${nameCause(answer)}`
+  const lost = unit && assessment.result === 'fails' ? describeFailureUnit(unit) : `one ${row.kind}`
+  const verb = row.result === 'fails' ? 'fails' : 'can fail'
+  return msg`, but ${level !== named && `${level} `}${verb} without ${lost}${nameCause(answer)}`
+}
+
+/** Names the largest tolerated failure, where none is a weak point. */
+function describeLargerFailures({ scorecard: { rows }, keyspace }: KeyspaceTolerance): string {
+  const largest = rows.findLast(row => ['rack', 'zone', 'datacenter'].includes(row.kind) && canWork(row))
+  if (!largest || rows[0]!.result !== 'ok' || hasUnknownRoles(keyspace.cluster)) return ''
+  return msg`, or a lost ${largest.kind}${(largest.needsSwitch || largest.trafficMovesTo) && ' if its traffic moves'}`
+}
+
+/** Returns undefined if as many nodes may be down as in the base, or if one of the numbers is not certain. */
+function describeEdit(
+  before: KeyspaceTolerance,
+  after: KeyspaceTolerance,
+  { level, nodes }: LevelInUse,
+): string | undefined {
+  const old = before.levels.find(other => other.level === level)?.nodes ?? nodes
+  const isCertain = ({ scorecard }: KeyspaceTolerance): boolean =>
+    scorecard.current.result !== 'fails' && scorecard.rows[0]?.result !== 'unknown'
+  return old !== nodes && [before, after].every(isCertain)
+    ? `${level} tolerates ${pluralize(old, 'node')} → ${nodes}`
+    : undefined
+}

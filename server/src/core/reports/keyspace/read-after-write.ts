@@ -1,0 +1,118 @@
+/** Which reads of a keyspace see which writes: a list for its page, and one sentence for its hover. */
+
+import { type ConsistencyLevel, isStronglyConsistent } from '../../analysis/requests/consistency-level.ts'
+import { getDatacenterRf } from '../../analysis/ring/cluster-topology.ts'
+import { unique } from '../../collections/lists.ts'
+import { escapeMarkdownText } from '../../format/escape.ts'
+import { msg } from '../../format/message-template.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { getRingReplication } from '../../model/keyspace/workload.ts'
+import type { ExpectedRequest } from '../../simulation/requests/workload-requests.ts'
+import { useKindByOperation } from '../../simulation/requests/workload-requests.ts'
+import type { KeyspaceSurvival } from '../../simulation/tolerance/keyspace-survival.ts'
+import { countOverlap, findStaleCause } from '../../simulation/verdict/stale-reads.ts'
+
+interface Statement {
+  readonly write: ConsistencyLevel
+  readonly read: ConsistencyLevel
+  /** Where the reader is, seen from the writer. */
+  readonly place: 'the same' | 'another' | 'any'
+}
+
+const statements: readonly Statement[] = [
+  { write: 'LOCAL_QUORUM', read: 'LOCAL_QUORUM', place: 'the same' },
+  { write: 'LOCAL_QUORUM', read: 'LOCAL_ONE', place: 'the same' },
+  { write: 'LOCAL_QUORUM', read: 'LOCAL_QUORUM', place: 'another' },
+  { write: 'EACH_QUORUM', read: 'LOCAL_QUORUM', place: 'any' },
+  { write: 'QUORUM', read: 'QUORUM', place: 'any' },
+]
+
+/**
+ * Renders whether a read is guaranteed to see an acknowledged write, for the commonly used pairs of consistency levels.
+ * A statement that holds only in some datacenters names them.
+ */
+export function renderReadAfterWrite({ replication, datacenters, joining }: KeyspaceSurvival): string {
+  const clients = datacenters.filter(({ rf }) => replication.kind === 'simple' || rf > 0).map(({ name }) => name)
+  if (clients.length === 0) return ''
+  const renderStatement = ({ write, read, place }: Statement) => {
+    const seesEveryWrite = (reader: string) =>
+      clients
+        .filter(writer => place === 'any' || (writer === reader) === (place === 'the same'))
+        .every(writer =>
+          isStronglyConsistent(
+            replication,
+            { level: read, datacenter: reader },
+            { level: write, datacenter: writer },
+            joining,
+          ),
+        )
+    const seeing = clients.filter(seesEveryWrite).map(escapeMarkdownText)
+    const missing = clients.filter(reader => !seesEveryWrite(reader)).map(escapeMarkdownText)
+    const start = `After ${write === 'EACH_QUORUM' ? 'an' : 'a'} ${write} write, a ${read} read`
+    const where = ` in ${place} datacenter`
+    if (missing.length === 0) return `- ✓ ${start}${where} sees it`
+    if (seeing.length === 0) return `- ✗ ${start}${where} may miss it`
+    return msg`- ◐ ${start}${place !== 'any' && where} may miss it in ${missing}, but sees it in ${seeing}`
+  }
+  const empty = clients.filter(name => joining.has(name)).map(escapeMarkdownText)
+  return [
+    '**Read-after-write consistency** (R + W > RF)',
+    statements
+      .filter(({ place }) => place === 'the same' || clients.length > 1)
+      .map(renderStatement)
+      .join('\n'),
+    ...(empty.length > 0 ? [msg`${empty} [lacks|lack] earlier writes until \`nodetool rebuild\` has finished.`] : []),
+  ].join('\n\n')
+}
+
+/**
+ * Says whether the expected reads see the latest write, for the pair of levels with the least overlap. If the files
+ * show only reads or only writes, the others are taken to have the same level.
+ */
+export function describeOverlap(keyspace: Keyspace, requests: readonly ExpectedRequest[]): string | undefined {
+  const replication = getRingReplication(keyspace)
+  if (!replication) return undefined
+  const sent = requests.filter(({ operation }) => operation !== 'truncate')
+  const select = (isRead: boolean): readonly ExpectedRequest[] => {
+    const some = sent.filter(({ operation }) => (useKindByOperation[operation] === 'read') === isRead)
+    return some.length > 0 ? some : sent.filter(({ level }) => level !== 'ANY')
+  }
+  const writes = unique(select(false).map(({ level, commitLevel }) => commitLevel ?? level))
+  const sites = keyspace.cluster!.datacenters.filter(
+    ({ name }) => replication.kind === 'simple' || getDatacenterRf(replication, name) > 0,
+  )
+  const pairs = select(true).flatMap(({ level, commitLevel, client }) =>
+    writes.map(write => {
+      const read = { level: commitLevel ?? level, datacenter: client }
+      const findCause = (datacenter: string) => findStaleCause(keyspace, read, { level: write, datacenter })
+      const counts = countOverlap(replication, read, write)
+      const missesRemote = sites.some(({ name }) => findCause(name) !== undefined)
+      return {
+        ...counts,
+        read,
+        write,
+        cause: findCause(client),
+        missesRemote,
+        shared: counts.readCount + counts.writeCount - counts.rf,
+      }
+    }),
+  )
+  const [least] = pairs
+    .filter(({ readCount, writeCount, rf }) => Math.max(readCount, writeCount) <= rf)
+    .sort(
+      (a, b) =>
+        Number(!a.cause) - Number(!b.cause) ||
+        Number(b.missesRemote) - Number(a.missesRemote) ||
+        a.shared - b.shared ||
+        a.rf - b.rf,
+    )
+  if (!least) return undefined
+  const { read, write, cause, missesRemote, readCount, writeCount, rf, shared } = least
+  if (cause === 'joining') return `${read.level} reads **may miss** earlier writes until the rebuild has finished.`
+  const sum = shared > 0 === !cause && `: R + W = ${readCount} + ${writeCount} ${cause ? '≤' : '>'} RF ${rf}`
+  const [reads, latest] =
+    read.level === write
+      ? [`At ${write}, reads`, 'the latest write']
+      : [`${read.level} reads`, `the latest ${write} write`]
+  return msg`${reads} ${cause ? '**may miss**' : 'see'} ${latest}${!cause && missesRemote && ' only within one datacenter'}${sum}.`
+}
