@@ -79,7 +79,7 @@ export function createLanguageServerController(
 }
 
 /** The Command Palette offers only the commands that have something to work on. */
-function setPaletteContext({ files, nodes }: WorkspaceStatus): void {
-  for (const [name, count] of Object.entries({ hasFiles: files + nodes, hasNodes: nodes }))
+function setPaletteContext({ files, nodes, keyspaces }: WorkspaceStatus): void {
+  for (const [name, count] of Object.entries({ hasFiles: files + nodes + keyspaces, hasNodes: nodes }))
     void vscode.commands.executeCommand('setContext', `foretell.${name}`, count > 0)
 }

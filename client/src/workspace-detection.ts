@@ -9,6 +9,7 @@ import { groupBy } from '../../server/src/core/collections/group-by.ts'
 import { detectEncoding } from '../../server/src/core/source/file-encoding.ts'
 import {
   isEvidenceOfClusterOrMesh,
+  isEvidenceWhenOpened,
   selectEvidenceCandidates,
   shouldReadFile,
 } from '../../server/src/core/syntax/workspace-evidence.ts'
@@ -41,7 +42,7 @@ export function watchForRelevantFiles(onDetected: () => void): vscode.Disposable
   const checkDocument = (document: vscode.TextDocument) => {
     const path = toPath(document.uri)
     const isCandidate = /^(?:file|untitled|vscode-.*)$/.test(document.uri.scheme) && shouldReadFile(path)
-    if (isCandidate && isEvidenceOfClusterOrMesh({ path, text: document.getText() })) notify()
+    if (isCandidate && isEvidenceWhenOpened({ path, text: document.getText() })) notify()
   }
   const checkFile = async (uri: vscode.Uri) => {
     if (!isDone && !isExcluded(uri) && (await isRelevantFile(uri))) notify()

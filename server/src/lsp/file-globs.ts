@@ -9,8 +9,8 @@ export const allFilesGlob = '**/*'
 export const excludedFoldersGlob = '**/{.git,node_modules}/**'
 
 /**
- * The names that the extension sends to the server in any case, even if the file is new or outside the workspace. They
- * get all features. The server asks for the other files that it reads (see document-registration.ts).
+ * The names that the extension sends to the server in any case, even if the file is new or outside the workspace. The
+ * server asks for the other files that it reads, and says which get a formatter (see document-registration.ts).
  */
 export const documentNamePatterns: readonly string[] = [
   ...['*cassandra*', 'jvm*.options*', '*.conf', '*.conf.*', '*.cql', '*.cql.*', '*.cqlsh', '*.ddl'],

@@ -78,7 +78,7 @@ interface Server {
   readonly releaseRequests: () => void
   folders: readonly WorkspaceFolder[]
   /** Set if the client wants to be told which further documents to synchronize. */
-  registerDocuments: DocumentRegistrar | undefined
+  registrar: DocumentRegistrar | undefined
 }
 
 /** Creates the connection, registers all handlers and starts listening. */
@@ -101,7 +101,7 @@ export function serveLsp(
     session: undefined,
     releaseRequests: release,
     folders: [],
-    registerDocuments: undefined,
+    registrar: undefined,
   }
   const runner = createLspRequestRunner(connection, () => ({
     session: server.session,
@@ -146,8 +146,11 @@ function registerLifecycleHandlers(server: Server): void {
     })
     const hasCommands = server.client.clientCommands === true
     const serverCapabilities = buildServerCapabilities({ ...server, capabilities, hasCommands })
-    if (server.client.registerDocuments) server.registerDocuments = createDocumentRegistrar(serverCapabilities)
-    return { serverInfo: { name: 'foretell', ...(version ? { version } : {}) }, capabilities: serverCapabilities }
+    if (server.client.registerDocuments) server.registrar = createDocumentRegistrar(serverCapabilities)
+    return {
+      serverInfo: { name: 'foretell', ...(version ? { version } : {}) },
+      capabilities: server.registrar?.capabilities ?? serverCapabilities,
+    }
   })
   connection.onInitialized(() => runInBackground(server, 'starting', () => start(server)))
   connection.onShutdown(() => {
@@ -221,9 +224,15 @@ function createSessionOutput(server: Server): LspSessionOutput {
 
 /** Sends the status, and asks the client to refresh code lenses, inlay hints and pulled diagnostics. */
 function notifyRefreshed(server: Server, analysis: Analysis): void {
-  const { connection } = server
+  const { connection, registrar, session } = server
   const { snapshot } = analysis
-  const registrations = (server.session && server.registerDocuments?.(snapshot, server.session.main.toUri)) ?? []
+  const registrations =
+    registrar && session
+      ? [
+          ...registrar.register(snapshot, session.main.toUri),
+          ...registrar.register(session.standalone.workspace.snapshot(), session.standalone.toUri),
+        ]
+      : []
   if (registrations.length > 0)
     runInBackground(server, 'registering documents', () =>
       connection.sendRequest(RegistrationRequest.type, { registrations }),

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import {
   isEvidenceOfClusterOrMesh,
+  isEvidenceWhenOpened,
   selectEvidenceCandidates,
 } from '../../../server/src/core/syntax/workspace-evidence.ts'
 import { readFolder } from '../../support/read-corpus.ts'
@@ -46,7 +47,7 @@ test.each([
   ['application.properties', 'spring.data.cassandra.repositories.type=none\n'],
   ['application.conf', '// Moved away from Cassandra and datastax-java-driver.\nplay.http.port = 9000\n'],
 ])('%s does not start the server', (path, text) => {
-  expect(isEvidenceOfClusterOrMesh({ path, text })).toBe(false)
+  expect(isEvidenceWhenOpened({ path, text })).toBe(false)
 })
 
 test.each(readdirSync('samples'))('samples/%s starts the server without its foretell.yaml', name => {
@@ -60,4 +61,14 @@ test('a large repository is searched in part, likely files first', () => {
   const candidates = selectEvidenceCandidates([...paths, 'zone/cluster.yaml'])
   expect(candidates[0]).toBe('zone/cluster.yaml')
   expect(candidates).toHaveLength(1100)
+})
+
+test.each([
+  ['store.py', 'from cassandra.cluster import Cluster\n'],
+  ['Store.java', 'import com.datastax.oss.driver.api.core.CqlSession;\n'],
+  ['store.go', 'import "github.com/gocql/gocql"\n'],
+  ['store.ts', "import { Client } from 'cassandra-driver'\n"],
+])('the driver in %s starts the server once the file is open', (path, text) => {
+  expect(isEvidenceOfClusterOrMesh({ path, text })).toBe(false)
+  expect(isEvidenceWhenOpened({ path, text })).toBe(true)
 })

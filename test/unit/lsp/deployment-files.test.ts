@@ -208,3 +208,25 @@ test.each([
     clientCommands ? ['foretell.showKeyspace', 'foretell.simulate'] : [undefined, undefined],
   )
 })
+
+test('the tools of other languages are left alone, whatever their files are called', async () => {
+  const others = {
+    'cassandra.ts': "import { Client } from 'cassandra-driver'\n",
+    'cassandra-dashboard.json': '{}',
+    'karma.conf.js': 'run()\n',
+    'nginx.conf': 'events {}\n',
+    'compose.yaml': service,
+  }
+  const lsp = await connect({
+    ...Object.fromEntries(healthyCluster(1, 3)),
+    ...others,
+    'site.conf': '# Oslo\n[Interface]\nListenPort = 51820\n',
+  })
+  for (const path of Object.keys(others)) await lsp.open(path)
+  const listNames = async (method: string) => (await listRegistered(lsp, method)).map(text => text.slice(3)).sort()
+  const own = ['cassandra-rackdc.properties', 'cassandra.yaml', 'site.conf']
+  expect(await listNames('formatting')).toEqual(['cassandra-rackdc.properties', 'site.conf'])
+  for (const method of ['semanticTokens', 'foldingRange', 'documentSymbol'])
+    expect(await listNames(method)).toEqual(own)
+  expect(await listNames('rename')).toEqual([...own, 'compose.yaml'].sort())
+})

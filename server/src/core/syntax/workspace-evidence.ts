@@ -4,6 +4,7 @@
  */
 
 import { groupBy } from '../collections/group-by.ts'
+import { findFileKey } from '../source/key-file.ts'
 import { baseName, type SourceFile } from '../source/source-file.ts'
 import { isSpringConfigName } from './client-config.ts'
 import { hasCqlTableOption, isSqlOrText, mentionsKeyspaceStatement } from './cql/schema-candidates.ts'
@@ -14,8 +15,10 @@ import {
   isSchemaCandidate,
   shouldReadFile,
 } from './file-kind.ts'
+import { isCassandraJvmOptions } from './jvm/detection.ts'
 import { isSavedOutputCandidate, outputMarkers } from './saved-output/detection.ts'
-import { isDependencyList } from './source-code/driver-use.ts'
+import { isDependencyList, mentionsDriver } from './source-code/driver-use.ts'
+import { detectProgrammingLanguage } from './source-code/languages.ts'
 import { mayHaveStartCommand } from './start-commands.ts'
 
 export { shouldReadFile }
@@ -31,7 +34,8 @@ const cqlStatementPattern =
   /^[ \t]{0,99}(?:create|alter|drop)\s{1,99}(?:keyspace|table|type|materialized)\b|\bwith password\b/im
 
 /** An application may only mention Cassandra, as in its name or in a class that it excludes. */
-const springSettingPattern = /(?:^[ \t]{1,99}|[{,] ?|^spring\.|quarkus\.)(?:data\.)?cassandra(?::|\.(?!repositories))/im
+const springSettingPattern =
+  /(?:^[ \t]{1,99}|[{,] ?|^[ \t]{0,99}spring\.|quarkus\.)(?:data\.)?cassandra(?::|\.(?!repositories))/im
 const driverSettingPattern = /^[ \t{]{0,99}"?datastax-java-driver["\s.{:=]/m
 
 /** Saved output of nodetool and wg, and the header of a system table in cqlsh. */
@@ -48,6 +52,19 @@ export function isEvidenceOfClusterOrMesh({ path, text }: SourceFile): boolean {
   if (detectFileKindByName(path) === 'cql') return cqlStatementPattern.test(text)
   if (!isContentCandidate(path)) return productPattern.test(text.replace(/^[ \t]{0,99}#.*/gm, ''))
   return isSchemaCandidate(path) && (mentionsKeyspaceStatement(text) || (isSqlOrText(path) && hasCqlTableOption(text)))
+}
+
+/**
+ * A file that the user opens needs less, such as the import of a driver. In a search, one optional adapter would start the
+ * server for everybody who works on a large project.
+ */
+export function isEvidenceWhenOpened(file: SourceFile): boolean {
+  const { path, text } = file
+  if (isEvidenceOfClusterOrMesh(file) || findFileKey(file)) return true
+  if (detectFileKindByName(path) === 'jvm-options') return isCassandraJvmOptions(file)
+  if (isSavedOutputCandidate(path) && text.includes('nodetool ')) return true
+  const language = detectProgrammingLanguage(path)
+  return language !== undefined && mentionsDriver(text, language)
 }
 
 const likelyPathPattern =
