@@ -19,6 +19,8 @@ import { createNetworkPicture, renderTargetButton } from './network-picture.ts'
 import { abbreviateNodeNames } from './node-labels.ts'
 import { markTargets, type PictureState, renderLegend } from './picture-marks.ts'
 import { renderQuorum } from './quorum-picture.ts'
+import { enableFolding } from './site-folding.ts'
+import { updateChildren } from './update-children.ts'
 
 export interface ClusterPicture {
   readonly map: ClusterMap
@@ -45,8 +47,8 @@ export function createClusterPicture(map: ClusterMap, events: PictureEvents): Cl
   const size = nodeSizes.find(({ maxNodes }) => names.flat(2).length <= maxNodes)!
   const groups = size.name === 'card' ? names.map(racks => racks.flat()) : names.flat()
   const labels = abbreviateNodeNames(groups, size.maxLabelLength)
-  let lose: readonly string[] = []
-  const toggle = (ids: readonly string[]) => events.setFailure(toggleTargets(lose, ids))
+  let shown: PictureState
+  const toggle = (ids: readonly string[]) => events.setFailure(toggleTargets(shown.lose, ids))
   const stage = createElement('div', { class: `stage ${size.name}` })
   stage.style.setProperty('--label', `${Math.max(...[...labels.values()].map(({ length }) => length))}ch`)
   stage.style.setProperty('--sites', String(map.sites.length))
@@ -59,12 +61,22 @@ export function createClusterPicture(map: ClusterMap, events: PictureEvents): Cl
   )
   stage.addEventListener('click', ({ target }) => {
     const id = (target as Element).closest<HTMLElement>('[data-lose]')?.dataset.lose
-    if (id !== undefined) toggle([id])
+    if (id === undefined) refold()
+    else toggle([id])
   })
   enableArrowKeyNavigation(stage, '.thing')
   const legend = createElement('p', { class: 'legend' })
   const label = 'Map: click to take something down; use the arrow keys to move'
-  const search = size.name === 'card' ? undefined : renderSearch(stage, network.filterTunnels)
+  const folds = size.name === 'card' || map.isMesh || sites.length === 1 ? [] : sites.map(enableFolding)
+  const refold = (): void => {
+    for (const update of folds) update()
+    updateChildren(legend, renderLegend(stage, map, shown))
+  }
+  const onSearch = (query: string): void => {
+    network.filterTunnels(query)
+    refold()
+  }
+  const search = size.name === 'card' ? undefined : renderSearch(stage, onSearch)
   return {
     map,
     element: createElement(
@@ -75,12 +87,12 @@ export function createClusterPicture(map: ClusterMap, events: PictureEvents): Cl
       createElement('div', { class: 'key' }, legend, search),
     ),
     show(state) {
-      lose = state.lose
+      shown = state
       for (const [index, site] of map.sites.entries())
-        sites[index]!.querySelector('.quorum')!.replaceChildren(...renderQuorum(site, state))
+        updateChildren(sites[index]!.querySelector('.quorum')!, renderQuorum(site, state))
       markTargets(stage, map, state)
       network.show(state)
-      legend.replaceChildren(...renderLegend(stage, map, state))
+      refold()
     },
   }
 }
@@ -148,9 +160,9 @@ function renderDeadNode(
 
 function renderRack(rack: ClusterMapRack, site: ClusterMapDatacenter, context: SiteContext): HTMLElement {
   const nodes = createElement('div', { class: 'nodes' }, ...rack.nodes.map(node => renderNode(node, context)))
-  if (context.map.isMesh) return nodes
-  const name = rack.name || 'unknown rack'
+  const { name } = rack
   const zone = findRackZone(rack)
+  if (context.map.isMesh || (name === '' && zone === undefined)) return nodes
   const title =
     rack.name !== '' && site.name !== '' && site.racks.length > 1
       ? renderTargetButton(`rack:${site.name}/${name}`, 'rack-name', name, `rack ${name} of ${site.name}`)
@@ -197,7 +209,7 @@ function renderNode(
 }
 
 /** Renders the field that marks the nodes whose name or address contains its text. Enter moves to the first. */
-function renderSearch(stage: HTMLElement, filterTunnels: (query: string) => void): HTMLElement {
+function renderSearch(stage: HTMLElement, onSearch: (query: string) => void): HTMLElement {
   const status = createElement('output', { class: 'quiet' })
   const search = (): HTMLElement | undefined => {
     const query = input.value.trim().toLowerCase()
@@ -205,7 +217,7 @@ function renderSearch(stage: HTMLElement, filterTunnels: (query: string) => void
     const matches = nodes.filter(node => node.classList.toggle('found', node.dataset.search!.includes(query)))
     stage.classList.toggle('searched', query !== '')
     status.textContent = query === '' ? '' : `${matches.length || 'none'} found`
-    filterTunnels(query)
+    onSearch(query)
     return matches[0]
   }
   const input = createElement('input', {

@@ -1,12 +1,15 @@
-/** Small elements that the sections of the what-if page share. A `data-id` keeps the focus when the page is redrawn. */
+/** Small elements that the sections of the what-if page share. A `data-id` identifies an element across redraws. */
 import type { Verdict } from '../../server/src/core/simulation/assessment/assess-request.ts'
+import type { ReportStatus } from '../../server/src/core/simulation/wording/summary-lines.ts'
 import { createElement } from './create-element.ts'
 
-export const classByVerdict: { readonly [V in Verdict]: string } = { ok: 'ok', fails: 'fail', unknown: 'unknown' }
+const statusByVerdict = { ok: 'OK', fails: 'FAIL', unknown: 'UNKNOWN' } as const
+
+export const renderMark = (result: Verdict): HTMLElement => renderStatusMark(statusByVerdict[result])
 
 /** Renders the symbol of a result, which the style sheet draws. It has a name for screen readers. */
-export function renderMark(result: Verdict): HTMLElement {
-  return createElement('span', { class: `mark ${classByVerdict[result]}`, role: 'img', 'aria-label': `${result}:` })
+export function renderStatusMark(status: ReportStatus): HTMLElement {
+  return createElement('span', { class: `mark ${status.toLowerCase()}`, role: 'img', 'aria-label': `${status}:` })
 }
 
 export function renderButton(text: string, onclick: () => void, { id = text, disabled = false } = {}): HTMLElement {
@@ -21,11 +24,12 @@ export function renderCollapsed(
   summary: readonly (Node | string)[],
   ...children: readonly (Node | undefined)[]
 ): HTMLElement {
-  const details: HTMLDetailsElement = createElement(
+  const ontoggle = ({ target }: Event) =>
+    (target as HTMLDetailsElement).open ? openSections.add(id) : openSections.delete(id)
+  return createElement(
     'details',
-    { open: openSections.has(id), ontoggle: () => (details.open ? openSections.add(id) : openSections.delete(id)) },
+    { open: openSections.has(id), 'data-id': `section ${id}`, ontoggle },
     createElement('summary', { 'data-id': id }, ...summary),
     ...children,
   )
-  return details
 }

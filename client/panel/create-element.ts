@@ -1,6 +1,7 @@
 /** Builds DOM elements in one expression. Strings become text nodes, so file contents are never parsed as HTML. */
 
-type Attribute = string | number | boolean | ((event: Event) => void) | undefined
+type Handler = (event: Event) => void
+type Attribute = string | number | boolean | Handler | undefined
 type Attributes = Readonly<Record<string, Attribute>>
 type Child = Node | string | undefined
 
@@ -34,9 +35,24 @@ export function createSvgElement<K extends keyof SVGElementTagNameMap>(
 function populateElement<E extends Element>(element: E, attributes: Attributes, children: readonly Child[]): E {
   for (const [key, value] of Object.entries(attributes)) {
     if (value === undefined || value === false) continue
-    if (typeof value === 'function') element.addEventListener(key.slice(2), value)
+    if (typeof value === 'function') setHandler(element, key.slice(2), value)
     else element.setAttribute(key, value === true ? '' : String(value))
   }
   for (const child of children) if (child !== undefined) element.append(child)
   return element
+}
+
+const handlers = new WeakMap<EventTarget, Readonly<Record<string, Handler>>>()
+
+const dispatch: Handler = event => handlers.get(event.currentTarget!)?.[event.type]?.(event)
+
+function setHandler(element: Element, type: string, handler: Handler): void {
+  handlers.set(element, { ...handlers.get(element), [type]: handler })
+  element.addEventListener(type, dispatch)
+}
+
+/** Replaces the handlers of `to`. A handler that may be copied must take its element from the event. */
+export function copyHandlers(from: Element, to: Element): void {
+  handlers.delete(to)
+  for (const [type, handler] of Object.entries(handlers.get(from) ?? {})) setHandler(to, type, handler)
 }

@@ -6,7 +6,7 @@
 import type { KeyspaceAnswer, LevelRow, ResultCell } from '../../server/src/core/reports/what-if/keyspace-answers.ts'
 import type { WhatIfAnswer } from '../../server/src/core/reports/what-if/what-if-answer.ts'
 import { enableArrowKeyNavigation } from './arrow-keys.ts'
-import { classByVerdict, renderButton, renderMark } from './controls.ts'
+import { renderButton, renderMark, renderStatusMark } from './controls.ts'
 import { createElement } from './create-element.ts'
 import type { ResultChoice, SelectedResult } from './result-selection.ts'
 
@@ -17,7 +17,7 @@ export interface TableEvents {
 
 /** What the user has expanded. */
 const shows = { allKeyspaces: false, allLevels: false }
-const maxKeyspaces = 6
+const maxKeyspaces = 4
 
 function renderToggle(key: keyof typeof shows, labels: readonly [string, string], events: TableEvents): HTMLElement {
   const onclick = () => {
@@ -92,7 +92,7 @@ export function renderLevelTable(selected: SelectedResult, events: TableEvents):
   const renderRow = (row: LevelRow) =>
     createElement(
       'tr',
-      { class: row.use },
+      { class: row.use, 'data-id': row.label },
       createElement(
         'th',
         { scope: 'row' },
@@ -126,12 +126,12 @@ export function renderLevelTable(selected: SelectedResult, events: TableEvents):
 const baseLabels = { survives: 'ok', partial: 'partly unavailable', fails: 'unavailable', unknown: 'unknown' }
 
 function renderCell(cell: ResultCell, row: LevelRow, isSelected: boolean, choose: () => void): HTMLElement {
-  const { client, result, isExpected, text, onBase } = cell
+  const { client, status, isExpected, text, onBase } = cell
   return createElement(
     'td',
     {
       role: 'gridcell',
-      class: `${classByVerdict[result]}${isExpected ? '' : ' unused'}`,
+      class: `${status.toLowerCase()}${isExpected ? '' : ' unused'}`,
       tabindex: isSelected ? 0 : -1,
       'aria-selected': String(isSelected),
       'data-id': `${row.label} from ${client}`,
@@ -139,7 +139,7 @@ function renderCell(cell: ResultCell, row: LevelRow, isSelected: boolean, choose
       onfocus: choose,
     },
     onBase && createElement('span', { class: 'on-base' }, `${baseLabels[onBase]} → `),
-    renderMark(result),
+    renderStatusMark(status),
     text,
   )
 }

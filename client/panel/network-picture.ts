@@ -5,6 +5,7 @@ import { renderButton, renderCollapsed } from './controls.ts'
 import { createElement, createSvgElement } from './create-element.ts'
 import { isTargetDown } from './failure-targets.ts'
 import type { PictureState } from './picture-marks.ts'
+import { updateChildren } from './update-children.ts'
 
 /** More would be unreadable. The user finds further tunnels by searching. */
 const [maxListedTunnels, maxDrawnPaths, maxOpenLinks] = [60, 12, 10]
@@ -37,7 +38,7 @@ export function createNetworkPicture(map: ClusterMap, stage: HTMLElement, toggle
   const open = (link: ClusterMapLink | undefined) => {
     opened = link
     tray.hidden = !link
-    tray.replaceChildren(...(link ? renderTunnelList(link, { lose, query, toggle, close: () => open(undefined) }) : []))
+    updateChildren(tray, link ? renderTunnelList(link, { lose, query, toggle, close: () => open(undefined) }) : [])
   }
   const tunnelButtons = new Map(
     map.links
@@ -56,7 +57,7 @@ export function createNetworkPicture(map: ClusterMap, stage: HTMLElement, toggle
   const isPair = map.sites.length === 2 && links.length === 1
   const linkRow = createElement('div', { class: 'links' }, ...(isPair ? [] : links))
   const lines = createSvgElement('svg', { class: 'lines', 'aria-hidden': 'true' })
-  const drawLines = () => lines.replaceChildren(...drawFailedPaths(stage, lose))
+  const drawLines = () => updateChildren(lines, drawFailedPaths(stage, lose))
   new ResizeObserver(drawLines).observe(stage)
   const gateways = map.sites.flatMap(site => [
     ...site.gateways,
@@ -137,7 +138,7 @@ function markTunnels(
   const isCut = a !== b && isTargetDown(lose, `link:${a}/${b}`)
   const downCount = isCut ? count : tunnels.filter(isDown).length
   const text = downCount > 0 ? `${downCount} of ${pluralize(count, 'tunnel')} down` : pluralize(count, 'tunnel')
-  button.textContent = text
+  updateChildren(button, [document.createTextNode(text)])
   button.ariaLabel = `${text} ${a === b ? `inside ${a}` : `between ${a} and ${b}`}`
   button.classList.toggle('lost', downCount > 0)
 }

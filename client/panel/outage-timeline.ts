@@ -1,6 +1,6 @@
 /** Timeline of an outage: a slider for its duration, the events up to that time, and what to do afterward. */
 import { formatDuration } from '../../server/src/core/format/duration.ts'
-import type { OutageAdvice } from '../../server/src/core/reports/outage-advice.ts'
+import type { WhatIfAnswer } from '../../server/src/core/reports/what-if/what-if-answer.ts'
 import type { ClusterEstimate } from '../../server/src/core/simulation/estimates/cluster-estimate.ts'
 import type { ReportedTimelineEntry } from '../../server/src/core/simulation/recovery/failure-timeline.ts'
 import { createElement, renderInlineCode } from './create-element.ts'
@@ -15,34 +15,20 @@ const secondsToStep = (seconds: number) =>
 /** The position of the slider, which is kept when the page is redrawn. */
 let selectedStep = secondsToStep(3600)
 
-export function renderOutageTimeline(
-  timeline: readonly ReportedTimelineEntry[],
-  advice: readonly OutageAdvice[],
-  estimates: readonly ClusterEstimate[],
-): HTMLElement {
-  const estimateDelivery = createDeliveryEstimator(timeline, estimates)
-  const bars = createElement('div', { class: 'lanes', 'aria-live': 'polite' })
-  const durationOutput = createElement('output', { class: 'lasts' })
-  const adviceList = createElement('ul', { class: 'todo', 'aria-live': 'polite' })
+export function renderOutageTimeline({ timeline, advice, numbers }: WhatIfAnswer, redraw: () => void): HTMLElement {
+  const seconds = stepToSeconds(selectedStep)
+  const deliverySeconds = createDeliveryEstimator(timeline, numbers)?.(seconds)
+  const adviceItems = (advice.findLast(({ after }) => after <= seconds)?.says ?? []).map(text =>
+    createElement('li', {}, ...renderInlineCode(text)),
+  )
   const eventItems = timeline.map(({ after, event, text }) =>
     createElement(
       'li',
-      { class: event },
+      { class: `${event}${after <= seconds ? ' passed' : ''}` },
       createElement('time', {}, formatElapsed(after)),
       createElement('span', {}, ...renderInlineCode(text)),
     ),
   )
-  const update = () => {
-    const seconds = stepToSeconds(selectedStep)
-    durationOutput.textContent = formatElapsed(seconds)
-    slider.setAttribute('aria-valuetext', formatElapsed(seconds))
-    for (const [i, item] of eventItems.entries()) item.classList.toggle('passed', timeline[i]!.after <= seconds)
-    const deliverySeconds = estimateDelivery?.(seconds)
-    bars.replaceChildren(...(deliverySeconds ? renderDurationBars(seconds, deliverySeconds) : []))
-    const adviceLines = advice.filter(({ after }) => after <= seconds).at(-1)?.says ?? []
-    if (adviceList.textContent?.replaceAll('\u00a0%', ' %') !== adviceLines.join('').replaceAll('`', ''))
-      adviceList.replaceChildren(...adviceLines.map(text => createElement('li', {}, ...renderInlineCode(text))))
-  }
   const slider = createElement('input', {
     type: 'range',
     min: 0,
@@ -50,19 +36,26 @@ export function renderOutageTimeline(
     value: selectedStep,
     'data-id': 'duration',
     'aria-label': 'Duration of the outage',
-    oninput: () => {
-      selectedStep = Number(slider.value)
-      update()
+    'aria-valuetext': formatElapsed(seconds),
+    oninput: ({ target }) => {
+      selectedStep = Number((target as HTMLInputElement).value)
+      redraw()
     },
   })
-  update()
   return createElement(
     'div',
     { class: 'clock' },
-    createElement('h2', {}, 'If the outage lasts ', durationOutput),
+    createElement(
+      'h2',
+      {},
+      'If the outage lasts ',
+      createElement('output', { class: 'lasts' }, formatElapsed(seconds)),
+    ),
     slider,
-    ...(estimateDelivery ? [bars] : []),
-    adviceList,
+    deliverySeconds
+      ? createElement('div', { class: 'lanes', 'aria-live': 'polite' }, ...renderDurationBars(seconds, deliverySeconds))
+      : undefined,
+    createElement('ul', { class: 'todo', 'aria-live': 'polite' }, ...adviceItems),
     createElement('ol', {}, ...eventItems),
   )
 }

@@ -58,10 +58,10 @@ function renderSketchNotice(host: WhatIfHost): HTMLElement {
 }
 
 function renderExportMenu(host: WhatIfHost): HTMLElement {
-  const summary = createElement('summary', { class: 'plain', 'data-id': 'export' }, 'Export')
+  const findMenu = () => document.querySelector<HTMLDetailsElement>('details.menu')!
   const close = () => {
-    menu.open = false
-    summary.focus()
+    findMenu().open = false
+    findMenu().querySelector('summary')!.focus()
   }
   const items = Object.entries(exportCommands).map(([kind, label]) =>
     renderButton(label, () => {
@@ -69,19 +69,16 @@ function renderExportMenu(host: WhatIfHost): HTMLElement {
       host.send({ kind: kind as keyof typeof exportCommands })
     }),
   )
-  const menu: HTMLDetailsElement = createElement(
+  return createElement(
     'details',
     {
       class: 'menu',
-      // An edit or a save redraws the page at any time.
-      open: document.querySelector('details.menu[open]') !== null,
       onkeydown: event => (event as KeyboardEvent).key === 'Escape' && close(),
       onfocusout: event => {
-        if (!menu.contains((event as FocusEvent).relatedTarget as Node | null)) menu.open = false
+        if (!findMenu().contains((event as FocusEvent).relatedTarget as Node | null)) findMenu().open = false
       },
     },
-    summary,
+    createElement('summary', { class: 'plain', 'data-id': 'export' }, 'Export'),
     createElement('div', {}, ...items),
   )
-  return menu
 }

@@ -62,7 +62,7 @@ export function renderLegend(stage: HTMLElement, map: ClusterMap, { answer, rang
     unsafe: 'do not restart: it can break a quorum',
     unproven: `not known to be safe, because ${answer?.restart?.unprovenReason}`,
   }
-  const entries = Object.entries(texts).filter(([mark]) => stage.querySelector(`.node.${mark}`))
+  const entries = Object.entries(texts).filter(([mark]) => stage.querySelector(`.racks:not([hidden]) .node.${mark}`))
   const hint = `Click a ${map.isMesh ? 'host or tunnel' : 'node, rack or datacenter'} to take it down.`
   const samples = entries.map(([mark, text]) =>
     createElement('span', {}, createElement('span', { class: `sample ${mark}`, 'aria-hidden': 'true' }), text),

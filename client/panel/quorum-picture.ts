@@ -1,7 +1,7 @@
 /** The quorum of the selected result: its replicas and clients in one datacenter, and its ranges on the ring. */
 import type { ClusterMapDatacenter } from '../../server/src/core/reports/cluster-map.ts'
 import type { LevelRow, ReplicaCount } from '../../server/src/core/reports/what-if/keyspace-answers.ts'
-import { classByVerdict, renderMark } from './controls.ts'
+import { renderStatusMark } from './controls.ts'
 import { createElement, createSvgElement } from './create-element.ts'
 import type { PictureState } from './picture-marks.ts'
 
@@ -20,11 +20,11 @@ export function renderQuorum(site: ClusterMapDatacenter, { selected, answer }: P
   const clients = [
     ...selected.keyspace.clients
       .filter(({ datacenter }) => datacenter === site.name)
-      .map(({ label, result, text }) =>
+      .map(({ label, status, text }) =>
         createElement(
           'li',
-          { class: classByVerdict[result] },
-          renderMark(result),
+          { class: status.toLowerCase() },
+          renderStatusMark(status),
           createElement('span', {}, `${label}: `, createElement('b', {}, text)),
         ),
       ),
@@ -32,14 +32,20 @@ export function renderQuorum(site: ClusterMapDatacenter, { selected, answer }: P
       .filter(({ name }) => !named.has(name))
       .map(({ name }) => createElement('li', { class: 'quiet' }, `Client ${name}: not simulated`)),
   ]
-  return [
-    ...cell.counts.map(count => renderCount(count, row.level)),
-    createElement('ul', { class: 'clients', 'aria-label': `clients in ${site.name}` }, ...clients),
-  ]
+  // Clients in a datacenter without replicas may still use those of the others.
+  const counts = selected.keyspace.datacentersWithoutReplicas.includes(site.name)
+    ? [
+        createElement('p', { class: 'count quiet' }, 'No replicas'),
+        ...cell.counts
+          .filter(({ needed }) => cell.isExpected && needed > 0)
+          .map(count => renderCount(count, row.level, false)),
+      ]
+    : cell.counts.map(count => renderCount(count, row.level, count.total <= maxDots))
+  return [...counts, createElement('ul', { class: 'clients', 'aria-label': `clients in ${site.name}` }, ...clients)]
 }
 
-function renderCount({ alive, total, needed, text }: ReplicaCount, level: string): HTMLElement {
-  const dots = total > maxDots ? [] : ['●'.repeat(alive), createElement('span', {}, '○'.repeat(total - alive))]
+function renderCount({ alive, total, needed, text }: ReplicaCount, level: string, hasDots: boolean): HTMLElement {
+  const dots = hasDots ? ['●'.repeat(alive), createElement('span', {}, '○'.repeat(total - alive))] : []
   return createElement(
     'p',
     { class: 'count' },

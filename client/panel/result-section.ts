@@ -21,14 +21,19 @@ export function renderResultSection(
   selected: SelectedResult | undefined,
   events: ResultEvents,
 ): readonly HTMLElement[] {
-  const { timeline, advice, numbers, assumptions, compared } = answer
+  const { timeline, recovery, assumptions, compared } = answer
   const notes = assumptions.map(text => createElement('li', {}, ...renderInlineCode(text)))
   const details = createElement(
     'div',
     {},
     selected && renderExplanation(selected, state, events),
-    timeline.length > 0
-      ? renderCollapsed('timeline', ['Timeline and repair'], renderOutageTimeline(timeline, advice, numbers))
+    timeline.length > 0 || recovery
+      ? renderCollapsed(
+          'timeline',
+          ['Timeline and repair'],
+          createElement('p', {}, ...renderInlineCode(recovery)),
+          timeline.length > 0 ? renderOutageTimeline(answer, events.redraw) : undefined,
+        )
       : undefined,
     renderEstimates(answer),
     notes.length > 0 ? renderCollapsed('assumptions', ['Assumptions'], createElement('ul', {}, ...notes)) : undefined,

@@ -1,35 +1,29 @@
-/** The lines of the applications that fail. In the editor, each opens its file. */
+/** The lines of an application that fail. In the editor, each opens its file. */
 import type { WhatIfStatement } from '../../server/src/core/reports/what-if/what-if-answer.ts'
 import { renderCollapsed } from './controls.ts'
 import { createElement } from './create-element.ts'
 
-const maxStatements = 5
+const maxOpenStatements = 2
 
-export function renderStatementSection(
+/** Renders the statements at the given positions. A longer list is collapsed. */
+export function renderStatements(
+  service: string,
   statements: readonly WhatIfStatement[],
+  indexes: readonly number[],
   open: ((index: number) => void) | undefined,
-): readonly HTMLElement[] {
-  if (statements.length === 0) return []
-  const items = statements.map(({ file, line, says, uri }, index) =>
-    createElement(
-      'li',
-      {},
+): HTMLElement | undefined {
+  if (indexes.length === 0) return undefined
+  const items = indexes.map(index => {
+    const { file, line, says, uri } = statements[index]!
+    const place = `${file}:${line}`
+    const link =
       open && uri
-        ? createElement('button', { type: 'button', class: 'location', onclick: () => open(index) }, `${file}:${line}`)
-        : createElement('code', {}, `${file}:${line}`),
-      ` ${says}`,
-    ),
-  )
-  const more = items.slice(maxStatements)
-  return [
-    createElement(
-      'div',
-      { class: 'statements' },
-      createElement('h2', {}, statements[0]!.result === 'fails' ? 'Statements that fail' : 'Statements that may fail'),
-      createElement('ul', {}, ...items.slice(0, maxStatements)),
-      more.length > 0
-        ? renderCollapsed('more statements', [`${more.length} more`], createElement('ul', {}, ...more))
-        : undefined,
-    ),
-  ]
+        ? createElement('button', { type: 'button', class: 'location', onclick: () => open(index) }, place)
+        : createElement('code', {}, place)
+    return createElement('li', { 'data-id': place }, link, ` ${says}`)
+  })
+  const list = createElement('ul', { class: 'statements' }, ...items)
+  if (items.length <= maxOpenStatements) return list
+  const verb = indexes.every(index => statements[index]!.result === 'fails') ? 'fail' : 'may fail'
+  return renderCollapsed(`statements ${service}`, [`${items.length} statements ${verb}`], list)
 }

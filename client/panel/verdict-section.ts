@@ -1,15 +1,10 @@
-/** The top of the what-if page: the verdict on the selected failure or, without one, the scorecard. */
+/** The top of the what-if page: the verdict on the selected failure in two lines or, without one, the scorecard. */
 
-import { formatTruncatedList, pluralize } from '../../server/src/core/format/text-format.ts'
+import { formatTruncatedList } from '../../server/src/core/format/text-format.ts'
 import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
 import type { WhatIfAnswer, WhatIfScorecard } from '../../server/src/core/reports/what-if/what-if-answer.ts'
-import { classByVerdict, renderCollapsed, renderMark } from './controls.ts'
+import { renderMark } from './controls.ts'
 import { createElement, renderInlineCode } from './create-element.ts'
-
-/** A screen reader announces the section after every change, so further lines are collapsed. */
-const maxLines = 2
-
-const labelByVerdict = { ok: 'OK', fails: 'FAIL', unknown: 'UNKNOWN' }
 
 export function renderVerdictSection(
   answer: WhatIfAnswer,
@@ -23,45 +18,22 @@ export function renderVerdictSection(
 }
 
 function renderVerdict(answer: WhatIfAnswer, { isMesh }: ClusterMap): HTMLElement {
-  const { result, headline, lines, ownSite, closing, lose } = answer
-  const shownCount = lines.length <= maxLines + 1 ? lines.length : maxLines
-  const collapsed = lines.slice(shownCount)
-  const failureCount = collapsed.filter(({ status }) => status === 'FAIL').length
-  const moreLabel = `${collapsed.length} more${failureCount > 0 ? `, including ${pluralize(failureCount, 'failure')}` : ''}`
+  const { status, headline, closing, lose } = answer
   const hosts = formatTruncatedList(
     lose.map(id => id.replace(/^node:/, 'host:').replace(':', ' ')),
     6,
   )
   return createElement(
     'div',
-    { class: `sentence ${classByVerdict[result]}` },
+    { class: `sentence ${status.toLowerCase()}` },
     createElement(
       'p',
       { class: 'headline' },
-      createElement('b', { class: 'status' }, labelByVerdict[result]),
+      createElement('b', { class: 'status' }, status),
       ' ',
       createElement('span', {}, ...renderInlineCode(headline)),
     ),
-    renderLines(lines.slice(0, shownCount)),
-    collapsed.length > 0 ? renderCollapsed('more lines', [moreLabel], renderLines(collapsed)) : undefined,
-    ownSite === undefined ? undefined : createElement('p', { class: 'quiet' }, ownSite),
     createElement('p', {}, isMesh && lose.length > 0 ? `Down: ${hosts}. ` : '', ...renderInlineCode(closing)),
-  )
-}
-
-function renderLines(lines: WhatIfAnswer['lines']): HTMLElement {
-  return createElement(
-    'ul',
-    {},
-    ...lines.map(({ status, says }) =>
-      createElement(
-        'li',
-        { class: status.toLowerCase() },
-        createElement('b', { class: 'status' }, status),
-        ' ',
-        createElement('span', {}, ...renderInlineCode(says)),
-      ),
-    ),
   )
 }
 

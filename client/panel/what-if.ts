@@ -1,6 +1,6 @@
 /**
  * Entry point of the what-if page, which VS Code, the HTML report and the playground share. It shows the answer, then
- * the picture, then the details.
+ * the picture, then what fails, then the details.
  *
  * The page uses plain elements and the editor's colors, so that themes, high contrast, the keyboard and screen readers
  * work.
@@ -17,11 +17,11 @@ import { connectToHost } from './hosts.ts'
 import { renderKeyspaceTabs } from './level-table.ts'
 import type { WhatIfState } from './messages.ts'
 import { renderHeader } from './page-header.ts'
-import { renderRemedyBar } from './remedy-section.ts'
 import { createReplicationInputField } from './replication-field.ts'
 import { type ResultEvents, renderResultSection } from './result-section.ts'
 import { type ResultChoice, selectResult } from './result-selection.ts'
-import { renderStatementSection } from './statement-section.ts'
+import { renderServiceSection, type ServiceEvents } from './service-section.ts'
+import { updateChildren } from './update-children.ts'
 import { renderVerdictSection } from './verdict-section.ts'
 
 const page = document.querySelector('main')!
@@ -31,7 +31,7 @@ const tabs = createElement('div', { class: 'tabs' })
 const replicationInput = createReplicationInputField(replication => ask({ replication: replication || undefined }))
 const keyspaceBar = createElement('div', { class: 'keyspaces' }, tabs, replicationInput.form)
 const results = createElement('div', { class: 'answer' })
-const remedies = createElement('div', { class: 'remedies', 'aria-live': 'polite' })
+const services = createElement('div', { class: 'services', 'aria-live': 'polite' })
 
 let clusters: readonly ClusterMap[] = []
 let state: WhatIfState | undefined
@@ -40,10 +40,14 @@ let picture: ClusterPicture | undefined
 /** The failure stays when the cluster changes, also across a cluster that does not have it. */
 let carried: readonly string[] = []
 
+const isSameMap = (a: ClusterMap, b: ClusterMap): boolean =>
+  a === b || (a.cluster === b.cluster && JSON.stringify(a) === JSON.stringify(b))
+
 const host = connectToHost(({ clusters: maps = clusters, now }) => {
   if (now.keyspace !== undefined && (now.keyspace !== state?.keyspace || String(now.lose) !== String(state.lose)))
     choice = { keyspace: now.keyspace, lose: now.lose }
-  clusters = maps
+  // The maps arrive again after every edit. An equal one keeps its picture.
+  clusters = maps.map(map => (picture && isSameMap(map, picture.map) ? picture.map : map))
   state = now
   render()
 })
@@ -54,11 +58,17 @@ const events: ResultEvents = {
   redraw: render,
   choose(chosen) {
     const next = { ...chosen, lose: state!.answer!.lose }
-    // Restoring the focus after a redraw selects the same cell again.
+    // A click on a cell also focuses it, which selects it twice.
     if (JSON.stringify(next) === JSON.stringify(choice)) return
     choice = next
     render()
   },
+}
+
+const serviceEvents: ServiceEvents = {
+  setTrial: host.kind === 'saved' ? undefined : trial => ask({ trial }),
+  openPlan: host.kind === 'editor' ? () => host.send({ kind: 'plan' }) : undefined,
+  openStatement: host.kind === 'editor' ? index => host.send({ kind: 'open', index }) : undefined,
 }
 
 function ask(change: Partial<WhatIfQuestion>): void {
@@ -74,7 +84,7 @@ function render(): void {
   const map = clusters.find(({ cluster }) => cluster === state!.cluster)
   if (!map) {
     picture = undefined
-    page.replaceChildren(createElement('div', { class: 'state', role: 'status' }, ...renderEmptyState(state!)))
+    updateChildren(page, [createElement('div', { class: 'state', role: 'status' }, ...renderEmptyState(state!))])
     return
   }
   const { id: focusedId, lose: focusedTarget } = (document.activeElement as HTMLElement | null)?.dataset ?? {}
@@ -91,28 +101,23 @@ function renderAnswer(now: WhatIfState, map: ClusterMap): void {
   const selected = answer && selectResult(answer, choice)
   page.ariaBusy = String(phase === 'asking')
   markSelectedFailure(now.cluster, lose)
-  header.replaceChildren(...renderHeader(now, clusters, host, ask))
+  updateChildren(header, renderHeader(now, clusters, host, ask))
   // The section keeps the height of the scorecard, so that the first click does not move the picture.
   const scorecardHeight = verdict.querySelector('.scorecard') ? verdict.offsetHeight : undefined
   if (answer?.scorecard) verdict.style.removeProperty('--height')
   else if (scorecardHeight) verdict.style.setProperty('--height', `${scorecardHeight}px`)
-  verdict.replaceChildren(
+  updateChildren(verdict, [
     ...renderPhaseNotice(now),
     ...(answer ? renderVerdictSection(answer, map, target => ask({ lose: [target] })) : []),
-    ...renderStatementSection(
-      answer?.statements ?? [],
-      host.kind === 'editor' ? index => host.send({ kind: 'open', index }) : undefined,
-    ),
-  )
-  const openPlan = host.kind === 'editor' ? () => host.send({ kind: 'plan' }) : undefined
-  remedies.replaceChildren(...renderRemedyBar(now, { setTrial: trial => ask({ trial }), openPlan }))
-  tabs.replaceChildren(...(selected ? renderKeyspaceTabs(answer, selected, events) : []))
+  ])
+  updateChildren(services, renderServiceSection(now, serviceEvents))
+  updateChildren(tabs, selected ? renderKeyspaceTabs(answer, selected, events) : [])
   const datacenters = map.sites.filter(({ name, racks }) => name !== '' && racks.length > 0)
   replicationInput.form.hidden = map.isMesh === true || host.kind === 'saved'
   replicationInput.show(now.replication ?? '', datacenters.map(({ name }) => `${name}:3`).join(',') || '3')
   const showsRange = lose.length > 0 || selected?.isRowChosen
   shown.show({ lose, answer, selected, range: showsRange ? selected?.cell.range : undefined })
-  results.replaceChildren(...(answer ? renderResultSection(now, answer, selected, events) : []))
+  updateChildren(results, answer ? renderResultSection(now, answer, selected, events) : [])
 }
 
 function drawPicture(map: ClusterMap): ClusterPicture {
@@ -122,7 +127,7 @@ function drawPicture(map: ClusterMap): ClusterPicture {
     planReplacement: host.kind === 'editor' ? node => host.send({ kind: 'replace', node }) : undefined,
   })
   if (previous) previous.element.replaceWith(picture.element)
-  else page.replaceChildren(header, verdict, keyspaceBar, picture.element, results, remedies)
+  else page.replaceChildren(header, verdict, keyspaceBar, picture.element, services, results)
   return picture
 }
 

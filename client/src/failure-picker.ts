@@ -23,7 +23,7 @@ interface Row extends vscode.QuickPickItem {
 const typingPauseMillis = 200
 const maxSuggestions = 50
 
-const icons: Readonly<Record<string, string>> = { FAIL: 'error', OK: 'pass' }
+const icons: Readonly<Record<string, string>> = { FAIL: 'error', WARN: 'warning', OK: 'pass' }
 
 const toResultRow = ({ cluster, lose, status, text, clients }: ClusterSummary): Row => ({
   label: `$(${icons[status] ?? 'question'}) ${status}  ${formatClusterName(cluster)}`,

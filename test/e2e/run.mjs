@@ -76,6 +76,7 @@ const wireguard = await loadSources('test/e2e/scenarios/wireguard.ts')
 const { statements, writeStatements } = await loadSources('test/e2e/scenarios/statements.ts')
 const { askAboutProduction, nothingToSimulate, oneHost, schemaAlone, writeDevelopmentSchema, writeSchema, writeTable } =
   await loadSources('test/e2e/scenarios/schema-alone.ts')
+const code = await loadSources('test/e2e/scenarios/service-code.ts')
 const panel = await loadSources('test/e2e/scenarios/panel.ts')
 const deployments = await loadSources('test/e2e/scenarios/deployments.ts')
 const fixtures = await loadSources('test/e2e/scenarios/deployment-workspaces.ts')
@@ -132,6 +133,8 @@ const scenarios = {
     settings: inLight,
     run: panel.networkFailures,
   },
+  'code-alone': { write: code.writeCodeAlone, run: code.codeAlone },
+  'code-two-clients': { write: code.writeTwoClients, settings: inLight, run: code.twoClients },
   queries: { write: writeQueryWorkspace, run: queries },
   dependencies: { ...(await loadSources('test/e2e/scenarios/dependencies.ts')) },
   'lost-site': { ...(await loadSources('test/e2e/scenarios/lost-site.ts')) },

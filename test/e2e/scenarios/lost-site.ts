@@ -17,7 +17,6 @@ export async function run({ editor, step, picture, status, whatIf }: Stage): Pro
   const rows = quickInput.locator('.monaco-list-row')
   await step('the palette finds the command by the words of the question', async () => {
     await status('18 nodes')
-    await status('Comparing with HEAD')
     await page.keyboard.press('F1')
     for (const words of ['outage', 'lose', 'what if']) {
       await typeInPalette(`>${words}`)

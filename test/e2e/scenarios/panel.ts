@@ -27,8 +27,6 @@ export async function networkFailures({ editor, step, picture, status, whatIf }:
   }
   await step('the panel opens on the scorecard, and a row plays its failure', async () => {
     await status('6 nodes in 2 datacenters')
-    // The first comparison redraws the panel, which would swallow a click.
-    await status('Comparing with HEAD')
     await runCommand('View: Toggle Primary Side Bar Visibility')
     await editor.showMap()
     const row = whatIf.locator('.scorecard').getByRole('button', { name: /If link amsterdam\/frankfurt/ })
@@ -97,7 +95,7 @@ export async function lostQuorum({ editor, step, picture, status, whatIf }: Stag
       await whatIf.locator('.count', { hasText: '1 up, 2 needed' }).waitFor()
       await whatIf.locator('.clients li.fail').waitFor()
       await page.mouse.move(0, 0)
-      await picture('panel-with-remedy', [whatIf.locator('.sentence'), whatIf.locator('.remedies')])
+      await picture('panel-with-remedy', [whatIf.locator('.sentence'), whatIf.locator('.services')])
       await whatIf.locator('td[data-id="QUORUM from west"]').click()
       await whatIf.locator('.node.replica').nth(3).waitFor()
       await page.setViewportSize(viewport)

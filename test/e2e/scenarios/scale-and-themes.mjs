@@ -27,12 +27,13 @@ export async function whatIfPage(stage, asked) {
     const judged = Date.now()
     await editor.showMap()
     await runCommand('View: Toggle Primary Side Bar Visibility')
-    await whatIf.getByRole('button', { name: lose[0] }).first().waitFor()
+    await whatIf.locator('.map').waitFor()
     const shown = Date.now()
     await whatIf.locator('.scorecard').waitFor({ timeout: 90_000 })
     const answered = Date.now()
     await stage.picture('scorecard')
-    assert.ok((await whatIf.locator('.node').first().boundingBox()).width >= 12, 'a node is wide enough to click')
+    if (nodes > 24) await whatIf.locator('.site:has([data-node="db1"]) .more[aria-expanded="false"]').click()
+    assert.ok((await whatIf.locator('[data-node="db1"]').boundingBox()).width >= 12, 'a node is wide enough to click')
     for (const name of lose) await whatIf.getByRole('button', { name }).first().click()
     await whatIf.locator('.scorecard').waitFor({ state: 'detached', timeout: 90_000 })
     await whatIf.locator('main[aria-busy="false"]').waitFor({ timeout: 90_000 })
@@ -40,7 +41,8 @@ export async function whatIfPage(stage, asked) {
       `    ms: judged and compared ${judged - start}, map ${shown - judged}, first answer ${answered - shown}, press ${Date.now() - answered}`,
     )
     const frame = await (await whatIf.locator('main').elementHandle()).ownerFrame()
-    const isInView = () => document.querySelector('.levels').getBoundingClientRect().bottom <= innerHeight
+    const isInView = () =>
+      document.querySelector('.services:not(:empty), .levels').getBoundingClientRect().bottom <= innerHeight
     assert.ok(nodes > 60 || (await frame.evaluate(isInView)), 'the results are visible without scrolling')
   })
   await inThemes(stage, asked)

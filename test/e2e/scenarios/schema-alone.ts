@@ -20,7 +20,6 @@ export async function schemaAlone({ editor, step, picture, status, whatIf }: Sta
   const { page, openFile, goTo, runCommand } = editor
   await step('the warning is on the 2', async () => {
     await status('Foretell')
-    await status('Comparing with HEAD')
     await openFile('schema.cql')
     await page.locator('.squiggly-warning').first().waitFor()
     assert.equal(await page.locator('.squiggly-warning').count(), 1)
@@ -58,7 +57,6 @@ export const writeTable = (folder: string): void =>
 export async function nothingToSimulate({ editor, step, picture, status, whatIf }: Stage): Promise<void> {
   await step('without a cluster or a keyspace, the panel offers a sketch and a new cluster', async () => {
     await status('Foretell')
-    await status('Comparing with HEAD')
     await editor.openFile('tables.cql')
     await editor.runCommand('Foretell: Simulate Failure…')
     await whatIf.getByRole('button', { name: 'New cluster…' }).waitFor()
@@ -72,7 +70,6 @@ export async function oneHost({ editor, step, picture, status, whatIf }: Stage):
   const { page, openFile, goTo, runCommand } = editor
   await step('the warning is on the RF of the datacenter without files', async () => {
     await status('Foretell')
-    await status('Comparing with HEAD')
     await openFile('schema.cql')
     await page.locator('.squiggly-warning').first().waitFor()
     await goTo('3:26')
@@ -102,7 +99,6 @@ export const writeDevelopmentSchema = (folder: string): void =>
 export async function askAboutProduction({ editor, step, picture, status, whatIf }: Stage): Promise<void> {
   await step('with RF 1, the command offers layouts for production', async () => {
     await status('Foretell')
-    await status('Comparing with HEAD')
     await editor.openFile('schema.cql')
     await editor.runCommand('Foretell: Simulate Failure…')
     await editor.page.locator('.quick-input-list .monaco-list-row', { hasText: 'Two datacenters' }).click()

@@ -9,6 +9,7 @@ import { buildClusterMaps } from '../../../server/src/core/reports/cluster-map.t
 import { askWhatIf, type WhatIfQuestion } from '../../../server/src/core/reports/what-if/ask-what-if.ts'
 import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
+import { parseFixture } from '../../support/fixture.ts'
 import { createNetwork, writeNetwork } from '../../support/gateway-networks.ts'
 import { estateFiles } from '../../support/lost-site.ts'
 import { readFolder } from '../../support/read-corpus.ts'
@@ -44,7 +45,8 @@ function openPage(files: readonly SourceFile[], first: Partial<WhatIfQuestion> =
       .click()
   const selectCluster = (value: string) =>
     Object.assign(findAll('select')[0]!, { value }).dispatchEvent(new window.Event('change'))
-  return { read, click, sent, selectCluster }
+  const refresh = (lose: readonly string[]) => answer({ cluster: clusters[0]!.cluster, lose }, clusters)
+  return { read, click, sent, selectCluster, findAll, refresh }
 }
 
 const lostQuorum = readFolder('samples/lost-quorum')
@@ -71,7 +73,7 @@ test('with all nodes up, the page has the scorecard and no remedy', () => {
   expect(listConditions('.row:has(.ok)')).toEqual(['If any link fails'])
   expect(read('.dots')).toEqual(['●●', '●●'])
   expect(read('.node.lost')).toEqual([])
-  expect(read('.remedies')).toEqual([''])
+  expect(read('.services')).toEqual([''])
 })
 
 test('a click takes a node down and shows which replicas are up, and another restores it', () => {
@@ -92,13 +94,13 @@ test('a failed datacenter takes its nodes down, but not the link', () => {
   expect(read('.link.cut')).toEqual([])
 })
 
-test('the bar leads from the failure to a trial, and from there to the plan', () => {
+test('a row leads from the failure to a trial, and from there to the plan', () => {
   const { read, click, sent } = openPage(lostQuorum, { weakest: { keyspace: 'carts' } })
-  expect(read('.remedies > p')).toEqual([expect.stringMatching(/^Raise the RF of carts to 3.*Try it$/)])
+  expect(read('.service > .remedy')).toEqual([expect.stringMatching(/^Raise the RF of carts to 3.*Try it$/)])
   click('Try it')
   expect(read('.dots')).toEqual(['●●○', '●●●'])
   expect(read('.headline')).toEqual([expect.stringMatching(/^OK /)])
-  expect(read('.remedies button')).toEqual(['Open the plan', 'Stop trying'])
+  expect(read('.services button')).toEqual(['Open the plan', 'Stop trying'])
   click('Open the plan')
   expect(sent.at(-1)).toEqual({ kind: 'plan' })
 })
@@ -130,12 +132,12 @@ test('a node that is down now is to be started before it is replaced', () => {
 test('a lost site leads with what fails elsewhere, and its own clients are gray', () => {
   const { read } = openPage(estateFiles, { cluster: 'core', lose: ['dc:fra'] })
   expect(read('.headline')[0]).toMatch(/QUORUM reads and writes of keyspace shipments in ams fail/)
-  expect(read('.sentence p.quiet')).toEqual([expect.stringMatching(/^Clients in fra that do not fail over/)])
+  expect(read('.services > p.quiet')).toEqual([expect.stringMatching(/^Clients in fra that do not fail over/)])
   expect(read('.tab:has(.fail)')).toEqual([expect.stringMatching(/^shipments/)])
   expect(read('.tab')[0]).toMatch(/^shipments/)
   expect(read('.tab:has(.own-site)')).toEqual(['carts'])
   expect(read('.statements li')).toEqual([expect.stringContaining('shipping/store.py')])
-  expect(read('.remedies p')[0]).toMatch(/LOCAL_QUORUM.*shipments/)
+  expect(read('.service .remedy')[0]).toMatch(/LOCAL_QUORUM.*shipments/)
 })
 
 test('the failure stays when the cluster changes, also across a cluster that lacks it', () => {
@@ -147,4 +149,60 @@ test('the failure stays when the cluster changes, also across a cluster that lac
   click('Reset failures')
   selectCluster('core')
   expect(read('.node.lost')).toEqual([])
+})
+
+const createKeyspace = (name: string, factors: string): string =>
+  `CREATE KEYSPACE ${name} WITH replication = {'class': 'NetworkTopologyStrategy', ${factors}};\n`
+
+const createFiles = (size: string, rest: string) => parseFixture(`#- cluster: ${size}\n#- schema.cql\n${rest}`).files
+
+test('a redraw keeps every element, and a kept button acts on the new answer', () => {
+  const { findAll, refresh, click, sent } = openPage(lostQuorum, { lose: ['node:db1'] })
+  const before = findAll('main *')
+  const [button] = findAll('.remedy button')
+  button!.focus()
+  refresh(['node:db1'])
+  expect(findAll('main *').filter((element, index) => element !== before[index])).toHaveLength(0)
+  refresh(['node:db2'])
+  expect(button!.ownerDocument.activeElement === button).toBe(true)
+  click('Try it')
+  expect(sent.at(-1)).toMatchObject({ trial: { lose: ['node:db2'] } })
+})
+
+test('in a large cluster, a datacenter is collapsed unless a part of it is down', () => {
+  const { read, click, refresh } = openPage(createFiles('3x9', createKeyspace('shop', "'dc1': 3, 'dc2': 3")))
+  const countShown = () => read('.racks:not([hidden]) .node').length
+  expect(countShown()).toBe(0)
+  refresh(['dc:dc1', 'node:db10'])
+  expect(read('.site .more')).toEqual(['9 nodes down', '1 of 9 nodes down', '9 nodes up'])
+  expect(countShown()).toBe(9)
+  click('9 nodes up')
+  refresh(['node:db10'])
+  expect(countShown()).toBe(18)
+})
+
+test('a datacenter without replicas has no dots, even for a level that counts the whole cluster', () => {
+  const workload = '#- foretell.yaml\nworkloads:\n  - { keyspace: shop, read: QUORUM, write: QUORUM, clients: [dc1] }\n'
+  const { read } = openPage(createFiles('2x3', createKeyspace('shop', "'dc1': 3") + workload))
+  expect(read('.count')).toEqual([expect.stringMatching(/^●●● /), 'No replicas'])
+})
+
+test('each failure has a row with its remedy, and a trial says what it leaves failing', () => {
+  const files = createFiles('1x3', createKeyspace('carts', "'dc1': 2") + createKeyspace('logs', "'dc1': 1"))
+  const { read, click } = openPage(files, { lose: ['node:db1'] })
+  expect(read('.sentence > *')).toEqual([expect.stringMatching(/^FAIL/), expect.stringMatching(/carts.*logs/)])
+  expect(read('.service > .remedy')).toEqual([expect.stringContaining('carts'), expect.stringContaining('logs')])
+  expect(read('[data-id="section timeline"]')[0]).toContain('db1 needs a repair')
+  click('Try it')
+  expect(read('.trial')[0]).toContain('Still failing: keyspace logs.')
+})
+
+test('an application that also runs in the surviving site gets a warning, and nothing of it is red', () => {
+  const workload =
+    '#- foretell.yaml\nworkloads:\n  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1, dc2] }\n'
+  const files = createFiles('2x3', createKeyspace('shop', "'dc1': 3, 'dc2': 3") + workload)
+  const { read } = openPage(files, { lose: ['dc:dc1'] })
+  expect(read('.sentence.warn')).toEqual([expect.stringMatching(/^WARN .*works if its traffic moves to dc2/)])
+  expect(read('.clients li.warn')).toHaveLength(1)
+  expect(read('.service, .clients .fail, td.fail:not(.unused)')).toEqual([])
 })

@@ -55,8 +55,8 @@ export function isEvidenceOfClusterOrMesh({ path, text }: SourceFile): boolean {
 }
 
 /**
- * A file that the user opens needs less, such as the import of a driver. In a search, one optional adapter would start the
- * server for everybody who works on a large project.
+ * A file that the user opens needs less, such as the import of a driver. In a search, one optional adapter would start
+ * the server for everybody who works on a large project.
  */
 export function isEvidenceWhenOpened(file: SourceFile): boolean {
   const { path, text } = file

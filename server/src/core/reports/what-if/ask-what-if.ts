@@ -3,7 +3,7 @@
 import { unique } from '../../collections/lists.ts'
 import type { Task } from '../../control-flow/task.ts'
 import { escapeMarkdownText, renderMarkdownText } from '../../format/escape.ts'
-import { code, joinSentences } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { formatPlanCommand, toPlanAnswers } from '../../format/plan-link.ts'
 import { isSketch } from '../../model/cluster/cluster.ts'
 import type { Entity } from '../../model/entity.ts'
@@ -12,10 +12,13 @@ import type { Remedy } from '../../remedies/describe-remedy.ts'
 import { findFailureRemedies, type KeyspaceRemedies } from '../../remedies/failure-remedies.ts'
 import { applyChange } from '../../remedies/remedy-change.ts'
 import { verdictOrder } from '../../simulation/assessment/assess-request.ts'
-import { assessFailure, prepareAssessment } from '../../simulation/verdict/assess-failure.ts'
+import { assessFailure, countsForVerdict, prepareAssessment } from '../../simulation/verdict/assess-failure.ts'
+import { losesOnlyOwnSite } from '../../simulation/verdict/lost-sites.ts'
 import { computeScorecard } from '../../simulation/verdict/scorecard.ts'
 import { adviseOnDependency } from '../../simulation/wording/dependency-messages.ts'
+import { getVerdictStatus } from '../../simulation/wording/summary-lines.ts'
 import { formatFailureTarget } from '../../simulation/wording/unit-names.ts'
+import { nameKeyspaces } from '../../simulation/wording/verdict-messages.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { compareFailureWithBase, type NamedRevision } from '../failure-comparison.ts'
 import { renderFailureMarkdown } from '../failure-document.ts'
@@ -72,7 +75,7 @@ export function* askWhatIf(snapshot: Snapshot, asked: WhatIfQuestion, base?: Nam
     ...(scorecard && { scorecard: buildWhatIfScorecard(page.subject, scorecard) }),
     // Real nodes are restarted, so a remedy that is only being tried does not count.
     ...(scorecard && buildRestartField(snapshot.clusters.find(({ name }) => name === failure.cluster)!, replication)),
-    ...(comparison && { compared: comparison.note }),
+    ...(comparison && (changed!.length > 0 || hasEdits(base!.snapshot, snapshot)) && { compared: comparison.note }),
   }
   if (tried) {
     const { title, plan: link } = tried.remedy
@@ -86,14 +89,73 @@ export function* askWhatIf(snapshot: Snapshot, asked: WhatIfQuestion, base?: Nam
       `**Trying:** ${escapeMarkdownText(title)}. The files do not have this change.`,
       trialPlan && `Start with ${renderMarkdownText(code(trialPlan.command))}.`,
     )
-    return { answer: { ...answer, ...(trialPlan && { trialPlan }) }, markdown: `${note}\n\n${markdown}`, isTrial: true }
+    const trialLeaves = describeRemainingFailures(page)
+    return {
+      answer: { ...answer, ...(trialPlan && { trialPlan }), ...(trialLeaves && { trialLeaves }) },
+      markdown: `${note}\n\n${markdown}`,
+      isTrial: true,
+    }
   }
-  const focus = question.weakest?.keyspace
-  const searches = searchRemedies(snapshot, page, focus)
+  return { answer: addAdvice(snapshot, page, answer, question.weakest?.keyspace), markdown }
+}
+
+/** `focus` is the keyspace whose lens or hover opened the panel. */
+function addAdvice(
+  snapshot: Snapshot,
+  page: FailureTextReportData,
+  answer: WhatIfAnswer,
+  focus: string | undefined,
+): WhatIfAnswer {
+  const searches = focus === undefined ? searchForServices(page, answer) : searchRemedies(snapshot, page, focus)
   const hasAdvice = searches.some(({ remedies, firstStep, obstacle }) => remedies[0] ?? firstStep ?? obstacle)
+  const hasOthers = focus !== undefined && answer.services.some(({ keyspaces }) => !keyspaces.includes(focus))
+  const others =
+    hasAdvice && hasOthers ? searchForServices(page, answer).filter(({ keyspace }) => keyspace !== focus) : []
   const advice =
-    hasAdvice || answer.result === 'ok' ? describeRemedies(searches) : describeOtherAdvice(snapshot, page, focus)
-  return { answer: { ...answer, ...advice }, markdown }
+    hasAdvice || answer.result === 'ok'
+      ? describeRemedies([...searches, ...others])
+      : describeOtherAdvice(snapshot, page, focus)
+  const services = answer.services.map(service => {
+    const { remedies = [], remedyLimits = [] } = describeRemedies(
+      [...searches, ...others].filter(({ keyspace }) => service.keyspaces.includes(keyspace)),
+    )
+    return { ...service, advice: [...remedies.map(({ title }) => title), ...remedyLimits] }
+  })
+  return { ...answer, ...advice, services }
+}
+
+/** A file that is merely open, and has nothing to do with the cluster, is no edit. */
+function hasEdits(base: Snapshot, { parsed }: Snapshot): boolean {
+  return (
+    [...base.parsed].some(([path, { file }]) => parsed.get(path)?.file.text !== file.text) ||
+    [...parsed].some(([path, { kind }]) => kind !== 'unrecognised' && !base.parsed.has(path))
+  )
+}
+
+function describeRemainingFailures({ assessment }: FailureTextReportData): string | false {
+  const failing = assessment.results.filter(
+    request => countsForVerdict(request) && getVerdictStatus(request) === 'FAIL',
+  )
+  const elsewhere = failing.filter(request => !losesOnlyOwnSite(request))
+  const sites = unique(failing.filter(losesOnlyOwnSite).map(({ client }) => client))
+  const parts = [elsewhere.length > 0 && nameKeyspaces(elsewhere), sites.length > 0 && msg`clients in ${sites}`]
+  return failing.length > 0 && `Still failing: ${parts.filter(Boolean).join(', and ')}.`
+}
+
+/** A search simulates several changes, so only the first rows get one. */
+const maxSearchedServices = 6
+
+/** With several services, each gets the remedies for its first keyspace. */
+function searchForServices(page: FailureTextReportData, { services }: WhatIfAnswer): readonly KeyspaceRemedies[] {
+  const { subject, assessment, targets } = page
+  const failure = targets.length > 0 ? targets : 'node'
+  const first = unique(services.map(({ keyspaces }) => keyspaces[0]).filter(name => name !== authKeyspaceName)).slice(
+    0,
+    maxSearchedServices,
+  )
+  if (first.length < 2) return findFailureRemedies(subject, assessment, failure)
+  const results = assessment.results.filter(({ keyspace }) => first.includes(keyspace))
+  return findFailureRemedies(subject, { ...assessment, results }, failure, first.length)
 }
 
 /** Keyspaces that only lack their roles have the same remedy. */

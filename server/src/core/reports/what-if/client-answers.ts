@@ -7,8 +7,9 @@ import { formatList } from '../../format/text-format.ts'
 import { toWorkloadConfig } from '../../model/client/client-workloads.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { type Verdict, verdictOrder } from '../../simulation/assessment/assess-request.ts'
-import { isAssumedToSwitch, type RequestResult } from '../../simulation/verdict/assess-failure.ts'
+import { canWork, isAssumedToSwitch, type RequestResult } from '../../simulation/verdict/assess-failure.ts'
 import { summarizeUnmetDependency } from '../../simulation/wording/dependency-messages.ts'
+import { describeTrafficMove, getVerdictStatus, type ReportStatus } from '../../simulation/wording/summary-lines.ts'
 import { formatClientName } from '../cluster-map.ts'
 import { formatResult } from '../outcome-tables.ts'
 import { formatLevelLabel } from '../table-selection.ts'
@@ -20,13 +21,14 @@ export interface ClientAnswer {
   /** Such as `Client orders at QUORUM`. */
   readonly label: string
   readonly result: Verdict
+  readonly status: ReportStatus
   readonly text: string
 }
 
 export function listClientAnswers(cluster: Cluster, results: readonly RequestResult[]): readonly ClientAnswer[] {
   const entries = results.map(request => {
     const { client, level, result, source } = request
-    const applications = listApplications(cluster, request)
+    const applications = listApplications(cluster, request).map(formatClientName)
     const text = describeRequestResult({ ...request, outcome: omitShare(request.outcome) })
     return { request, applications, text, key: JSON.stringify([client, level, source, applications, result, text]) }
   })
@@ -35,7 +37,14 @@ export function listClientAnswers(cluster: Cluster, results: readonly RequestRes
     const operations = unique(group.map(entry => entry.request.operation))
     const level = formatLevelLabel(request.level, operations, operations.length === 1 && operations[0] !== 'lwt')
     const label = request.source === 'login' ? 'Logins' : `${nameClients(request, applications)} at ${level}`
-    return { datacenter: request.client, applications, label, result: request.result, text }
+    return {
+      datacenter: request.client,
+      applications,
+      label,
+      result: request.result,
+      status: getVerdictStatus(request),
+      text,
+    }
   })
 }
 
@@ -45,27 +54,28 @@ function nameClients({ source }: RequestResult, applications: readonly string[])
 }
 
 /** Applications with the same settings share one workload, which names only the first of them. */
-function listApplications(cluster: Cluster, request: RequestResult): readonly string[] {
+export function listApplications(cluster: Cluster, request: RequestResult): Cluster['clients'] {
   const config = request.workload?.config
   if (!config) return []
-  return cluster.clients
-    .filter(client =>
-      client.profiles.some(profile => {
-        if (profile === config.levelsFrom?.profile || profile === config.failoverFrom?.profile) return true
-        const own = toWorkloadConfig(cluster, { client, profile })
-        return (
-          own?.keyspace === request.keyspace &&
-          (own.read === request.level || own.serial === request.level) &&
-          own.clients.includes(request.client) &&
-          String(own.failover) === String(config.failover)
-        )
-      }),
-    )
-    .map(formatClientName)
+  return cluster.clients.filter(client =>
+    client.profiles.some(profile => {
+      if (profile === config.levelsFrom?.profile || profile === config.failoverFrom?.profile) return true
+      const own = toWorkloadConfig(cluster, { client, profile })
+      return (
+        own?.keyspace === request.keyspace &&
+        (own.read === request.level || own.serial === request.level) &&
+        own.clients.includes(request.client) &&
+        String(own.failover) === String(config.failover)
+      )
+    }),
+  )
 }
 
 export const pickWorstResult = (results: readonly RequestResult[]): RequestResult | undefined =>
-  results.toSorted((a, b) => verdictOrder.indexOf(a.result) - verdictOrder.indexOf(b.result))[0]
+  results.toSorted(
+    (a, b) =>
+      verdictOrder.indexOf(a.result) - verdictOrder.indexOf(b.result) || Number(canWork(a)) - Number(canWork(b)),
+  )[0]
 
 /** Turns `about 67 % unavailable` into `partly unavailable`, for the many places that would repeat the share. */
 export const omitShare = <T extends RequestResult['outcome']>(outcome: T): T =>
@@ -75,6 +85,7 @@ export const omitShare = <T extends RequestResult['outcome']>(outcome: T): T =>
 export function describeRequestResult(request: RequestResult): string {
   const { outcome, client, isDoubted, hasNoCoordinator } = request
   if (isDoubted) return 'may fail'
+  if (request.trafficMovesTo) return describeTrafficMove(request.trafficMovesTo)
   if (hasNoCoordinator) return 'no node to connect to'
   const moved =
     outcome.clientDatacenter !== client &&

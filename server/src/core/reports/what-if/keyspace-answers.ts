@@ -22,6 +22,7 @@ import { assumedKeyspaceName } from '../../simulation/scenario/scenario.ts'
 import { assessRequests, countsForVerdict, type RequestResult } from '../../simulation/verdict/assess-failure.ts'
 import { losesOnlyOwnSite, rankBySite, sortBySite } from '../../simulation/verdict/lost-sites.ts'
 import { describeUnmetDependency } from '../../simulation/wording/dependency-messages.ts'
+import { getVerdictStatus, type ReportStatus } from '../../simulation/wording/summary-lines.ts'
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import type { ComparedOutcome, FailureTextReportData } from '../failure-report.ts'
 import type { CellResult } from '../outcome-tables.ts'
@@ -41,6 +42,7 @@ export interface KeyspaceAnswer {
   readonly label: string
   readonly names: readonly string[]
   readonly replication: string
+  readonly datacentersWithoutReplicas: readonly string[]
   readonly isSystem: boolean
   /** The worst result of the expected requests. Not set if there are none. */
   readonly result?: Verdict
@@ -65,6 +67,7 @@ export interface ResultCell {
   /** The datacenter of the clients. */
   readonly client: string
   readonly result: Verdict
+  readonly status: ReportStatus
   /** The clients send this request. Any other failure is not for the user to fix. */
   readonly isExpected: boolean
   /** Without the share of the data, which the headline or `because` states. */
@@ -116,6 +119,9 @@ export function buildKeyspaceAnswers(
       label: name === assumedKeyspaceName ? 'Assumed keyspace' : label,
       names,
       replication: formatReplication(replication),
+      datacentersWithoutReplicas: cluster.datacenters.flatMap(site =>
+        replication.kind !== 'simple' && getDatacenterRf(replication, site.name) === 0 ? site.name : [],
+      ),
       isSystem: system.has(name),
       ...(own.length > 0 && { result: findWorstVerdict(own.map(({ result }) => result)) }),
       ...(failsFor && { failsFor }),
@@ -244,6 +250,7 @@ function createCellBuilder(context: RowContext): (summary: CellSummary) => Resul
     return {
       client,
       result: judged.result,
+      status: getVerdictStatus(expected ?? judged),
       isExpected: expected !== undefined,
       text,
       because: judged.unmet

@@ -18,7 +18,7 @@ import { type AssessedCluster, countsForVerdict } from '../../simulation/verdict
 import { getRestartPlan } from '../../simulation/verdict/restart-plan.ts'
 import type { Scorecard } from '../../simulation/verdict/scorecard.ts'
 import { describeScorecard, formatScorecardLine } from '../../simulation/wording/scorecard-messages.ts'
-import type { ReportStatus } from '../../simulation/wording/summary-lines.ts'
+import { getVerdictStatus, type ReportStatus } from '../../simulation/wording/summary-lines.ts'
 import { formatFailureTarget } from '../../simulation/wording/unit-names.ts'
 import {
   describeHowToSettle,
@@ -32,19 +32,25 @@ import type { MeshFailureReport } from '../mesh/mesh-failure-report.ts'
 import { listOutageAdvice, type OutageAdvice } from '../outage-advice.ts'
 import { describeUnknownFacts } from '../scenario-lines.ts'
 import { buildKeyspaceAnswers, type KeyspaceAnswer } from './keyspace-answers.ts'
+import { listServiceAnswers, type ServiceAnswer } from './service-answers.ts'
 
 export interface WhatIfAnswer extends Pick<ClusterFailureReport, 'cluster' | 'timeline' | 'numbers' | 'links'> {
   /** The failure targets that the user took down. */
   readonly lose: readonly string[]
   readonly result: Verdict
+  /** WARN if the requests that fail only need their traffic to move. */
+  readonly status: ReportStatus
   readonly headline: string
-  /** The problems that the headline does not state. */
+  readonly services: readonly ServiceAnswer[]
+  /** The problems that neither the headline nor a service states. */
   readonly lines: readonly { readonly status: ReportStatus; readonly says: string }[]
   /** The clients that only lose their own datacenter, unless the headline is about them. */
   readonly ownSite?: string
   readonly statements?: readonly WhatIfStatement[]
-  /** What is not affected, and when a repair is due. */
+  /** The second line of the verdict: what else fails, or what is not affected. */
   readonly closing: string
+  /** When a repair is due, and how to bring a datacenter back. */
+  readonly recovery: string
   /** The nodes that are down, whatever the cause. */
   readonly down: readonly string[]
   /** The pairs of running datacenters that have lost all contact, whatever the cause. */
@@ -63,6 +69,8 @@ export interface WhatIfAnswer extends Pick<ClusterFailureReport, 'cluster' | 'ti
   readonly remedies?: readonly { readonly keyspace: string; readonly title: string; readonly cost: string }[]
   /** Sentences on what must be fixed first, or on why a keyspace has no remedy. */
   readonly remedyLimits?: readonly string[]
+  /** What still fails with the remedy that is being tried. */
+  readonly trialLeaves?: string
   /** The plan of the remedy that is being tried, with the answers that it decides. */
   readonly trialPlan?: { readonly command: string; readonly link: PlanLink; readonly answers: object }
 }
@@ -104,17 +112,20 @@ export function buildClusterAnswer(
   const ownSite = describeOwnSiteClients(page.assessment)
   const statements = listShownStatements(page.assessment)
   const { cutLinks } = getPartitionState(getClusterAnalysisInput(scenario.cluster).simulated, page.failure)
+  const { failing, lines } = splitProblems(page)
+  const services = listServiceAnswers(page, failing, statements)
   return {
     cluster,
     lose: page.targets,
     result,
     headline: failure.headline,
-    lines: [...selectFurtherProblems(page), ...listChronicLine(page)].map(({ status, says }) => ({ status, says })),
+    status: getVerdictStatus(failure),
+    services,
+    lines,
     ...(ownSite && { ownSite }),
     ...(statements.length > 0 && { statements }),
-    closing: joinSentences(
-      help,
-      describeUnaffected(page),
+    closing: joinSentences(help, pointToRows(services, lines, ownSite !== false) || describeUnaffected(page)),
+    recovery: joinSentences(
       isAnythingDown(page.failure) && summarizeRecovery(scenario, page.failure, selection.keyspaces),
       ...page.wayBack,
     ),
@@ -134,6 +145,35 @@ export function buildClusterAnswer(
   }
 }
 
+/** Separates the failures that get a service's row, starting with that of the headline, from the other problems. */
+function splitProblems(
+  page: FailureTextReportData,
+): Pick<WhatIfAnswer, 'lines'> & { readonly failing: FailureTextReportData['lines'] } {
+  const further = selectFurtherProblems(page)
+  const worst = selectWorstResults(page.assessment)
+  const stated = page.lines.filter(({ results }) =>
+    results.some(({ outcome, keyspace }) =>
+      worst.some(other => other.outcome === outcome && other.keyspace === keyspace),
+    ),
+  )
+  const failing = unique([...stated, ...further]).filter(
+    ({ status, results }) => status === 'FAIL' && results.length > 0,
+  )
+  const others = [...further.filter(line => !failing.includes(line)), ...listChronicLine(page)]
+  return { failing, lines: others.map(({ status, says }) => ({ status, says })) }
+}
+
+/** The rows may be out of view, so the verdict says if they have more bad news than its headline. */
+function pointToRows(services: readonly ServiceAnswer[], lines: WhatIfAnswer['lines'], isSiteLost = false): string {
+  const names = services.map(({ name }) => name)
+  const count = lines.filter(({ status }) => status !== 'NOTE').length
+  return joinSentences(
+    (names.length > 1 || services[0]?.isClient === true) &&
+      `This affects ${formatList(names, 4)}${isSiteLost ? ", besides the lost site's own clients" : ''}.`,
+    count > 0 && msg`Below the map: ${count} more [result|results] to check.`,
+  )
+}
+
 export function buildRestartField(cluster: Cluster, replication?: string): Pick<WhatIfAnswer, 'restart'> {
   if (!cluster.observed || !buildScenario(cluster).snapshot?.down.length) return {}
   const { blockedNodes, criticalNodes: critical, unprovenReason } = getRestartPlan(cluster, { replication })
@@ -151,13 +191,19 @@ const verdictByStatus: { readonly [S in ReportStatus]: Verdict } = {
 export function buildMeshAnswer(failure: MeshFailureReport, lose: readonly string[]): WhatIfAnswer {
   const { mesh, lost, says, isolated, assuming } = failure
   const worst = says.find(({ status }) => status !== 'NOTE')
+  const result = verdictByStatus[worst?.status ?? 'UNKNOWN']
+  const lines = says.filter(line => line !== worst)
   return {
     cluster: mesh,
     lose,
-    result: verdictByStatus[worst?.status ?? 'UNKNOWN'],
+    result,
+    status: getVerdictStatus({ result }),
     headline: worst?.says ?? 'The files do not show which hosts have contact.',
-    lines: says.filter(line => line !== worst),
-    closing: isolated.length > 0 ? msg`Without a tunnel: ${formatList(isolated, isolated.length)}.` : '',
+    services: [],
+    lines,
+    recovery: '',
+    closing:
+      isolated.length > 0 ? msg`Without a tunnel: ${formatList(isolated, isolated.length)}.` : pointToRows([], lines),
     down: lost.hosts,
     keyspaces: [],
     timeline: [],
@@ -177,7 +223,7 @@ export function buildWhatIfScorecard(
   const { size, assumptions, warning, lines, weakestPoint, notes } = describeScorecard(subject, scorecard)
   const broken = scorecard.rows.flatMap(({ assessment }) =>
     [...selectWorstResults(assessment), ...assessment.results].filter(
-      request => request.result === 'fails' && countsForVerdict(request),
+      request => getVerdictStatus(request) === 'FAIL' && countsForVerdict(request),
     ),
   )
   return {

@@ -1,0 +1,95 @@
+/**
+ * The rows below the picture: each failing service with its remedy and its statements, and then the other problems.
+ * *Try it* applies a remedy to the simulation, and changes no file.
+ */
+import type { ServiceAnswer } from '../../server/src/core/reports/what-if/service-answers.ts'
+import type { WhatIfAnswer } from '../../server/src/core/reports/what-if/what-if-answer.ts'
+import { renderButton, renderCollapsed, renderMark } from './controls.ts'
+import { createElement, renderInlineCode } from './create-element.ts'
+import type { WhatIfState } from './messages.ts'
+import { renderStatements } from './statement-section.ts'
+
+export interface ServiceEvents {
+  /** Not set on a saved page. */
+  readonly setTrial: ((trial: WhatIfState['trial']) => void) | undefined
+  /** Without it, a trial gives the command of the plan. */
+  readonly openPlan: (() => void) | undefined
+  readonly openStatement: ((index: number) => void) | undefined
+}
+
+type Child = Node | string | undefined
+
+const renderRemedyRow = (text: readonly Child[], ...buttons: readonly Child[]): HTMLElement =>
+  createElement('p', { class: 'remedy' }, createElement('span', {}, ...text), ...buttons)
+
+export function renderServiceSection(
+  { answer, trial }: WhatIfState,
+  events: ServiceEvents,
+): readonly (HTMLElement | undefined)[] {
+  const trialRow = trial && renderTrial(trial.title, answer, events)
+  if (!answer) return [trialRow]
+  const { services, lines, ownSite, statements = [] } = answer
+  const remedies = renderRemedies(answer, events)
+  const takeRemedies = (id: string, keys: readonly string[]): readonly (HTMLElement | undefined)[] => {
+    const [first, ...others] = keys.flatMap(key => remedies.get(key) ?? [])
+    for (const key of keys) remedies.delete(key)
+    if (!first) return keys.length > 0 ? [renderRemedyRow(['The remedy is the same as above.'])] : []
+    return [first, others.length > 0 ? renderCollapsed(`remedies ${id}`, ['Other remedies'], ...others) : undefined]
+  }
+  const renderService = ({ name, isClient, says, advice = [], statements: own }: ServiceAnswer): HTMLElement => {
+    const text = [isClient ? createElement('b', {}, `${name} `) : undefined, ...renderInlineCode(says)]
+    return createElement(
+      'div',
+      { class: 'service', 'data-id': `service ${name}` },
+      createElement('p', { class: 'line' }, renderMark('fails'), createElement('span', {}, ...text)),
+      ...takeRemedies(name, advice),
+      renderStatements(name, statements, own, events.openStatement),
+    )
+  }
+  const otherStatements = [...statements.keys()].filter(index => !services.some(row => row.statements.includes(index)))
+  return [
+    trialRow,
+    ...services.map(renderService),
+    ...lines.map(renderLine),
+    ownSite === undefined ? undefined : createElement('p', { class: 'quiet' }, ownSite),
+    ...takeRemedies('', [...remedies.keys()]),
+    renderStatements('', statements, otherStatements, events.openStatement),
+  ]
+}
+
+function renderLine({ status, says }: WhatIfAnswer['lines'][number]): HTMLElement {
+  return createElement(
+    'p',
+    { class: `line ${status.toLowerCase()}` },
+    createElement('span', {}, createElement('b', { class: 'status' }, status), ' ', ...renderInlineCode(says)),
+  )
+}
+
+/** The keys are those of `ServiceAnswer.advice`. */
+function renderRemedies(
+  { remedies = [], remedyLimits = [], lose }: WhatIfAnswer,
+  { setTrial }: ServiceEvents,
+): Map<string, HTMLElement> {
+  return new Map([
+    ...remedies.map(({ title, cost, keyspace }) => {
+      const text = [`${title}. `, createElement('span', { class: 'quiet' }, cost)]
+      const id = `remedy ${title}`
+      const button = setTrial && renderButton('Try it', () => setTrial({ title, lose, keyspace }), { id })
+      return [title, renderRemedyRow(text, button)] as const
+    }),
+    ...remedyLimits.map(text => [text, renderRemedyRow(renderInlineCode(text))] as const),
+  ])
+}
+
+function renderTrial(title: string, answer: WhatIfState['answer'], { setTrial, openPlan }: ServiceEvents): HTMLElement {
+  const { trialPlan, trialLeaves } = answer ?? {}
+  const command = trialPlan && !openPlan ? renderInlineCode(` Start with \`${trialPlan.command}\`.`) : []
+  const heading = createElement('strong', {}, `Trying: ${title}. `)
+  const row = renderRemedyRow(
+    [heading, trialLeaves && `${trialLeaves} `, 'Your files are unchanged.', ...command],
+    trialPlan && openPlan && renderButton('Open the plan', openPlan),
+    setTrial && renderButton('Stop trying', () => setTrial(undefined), { id: `remedy ${title}` }),
+  )
+  row.className = 'trial remedy'
+  return row
+}

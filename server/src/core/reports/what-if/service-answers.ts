@@ -1,0 +1,60 @@
+/** The rows of the what-if panel: what fails, grouped by the application that sends it. */
+
+import { groupBy } from '../../collections/group-by.ts'
+import { unique } from '../../collections/lists.ts'
+import type { Client } from '../../model/client/client.ts'
+import { type SummarizedResult, summarizeWorkloads } from '../../simulation/wording/summary-lines.ts'
+import { nameKeyspaces } from '../../simulation/wording/verdict-messages.ts'
+import { formatClientName } from '../cluster-map.ts'
+import type { FailingStatement } from '../failing-statements.ts'
+import type { FailureTextReportData } from '../failure-report.ts'
+import { listApplications } from './client-answers.ts'
+
+export interface ServiceAnswer {
+  /** The application. Requests that no known application sends are named after their keyspaces. */
+  readonly name: string
+  readonly isClient: boolean
+  readonly says: string
+  readonly keyspaces: readonly string[]
+  /** Positions in the `statements` of the answer. */
+  readonly statements: readonly number[]
+  /** The titles of the answer's `remedies`, and its `remedyLimits`, that are about these keyspaces. */
+  readonly advice?: readonly string[]
+}
+
+/** Many services have a `store.py`, so code is named by its path. */
+const nameService = (client: Client): string => client.codeFile?.path ?? formatClientName(client)
+
+/** `lines` are the summary lines of the requests that fail, with the most important first. */
+export function listServiceAnswers(
+  { subject: { scenario }, isPartitioned }: FailureTextReportData,
+  lines: FailureTextReportData['lines'],
+  statements: readonly FailingStatement[],
+): readonly ServiceAnswer[] {
+  const listSenders = (result: SummarizedResult): readonly string[] => {
+    const writers = (result.statements ?? []).map(({ client }) => client)
+    return result.login ? [] : unique([...listApplications(scenario.cluster, result), ...writers].map(nameService))
+  }
+  const entries = lines.flatMap(({ results }) => {
+    const sent = results.map(result => ({ result, names: listSenders(result) }))
+    const unowned = sent.flatMap(({ result, names }) => (names.length > 0 ? [] : result))
+    const fallback = results[0]!.login ? 'logins' : nameKeyspaces(unowned)
+    return [
+      ...sent.flatMap(({ result, names }) => names.map(name => ({ name, isClient: true, result }))),
+      ...unowned.map(result => ({ name: fallback, isClient: false, result })),
+    ]
+  })
+  return [...groupBy(entries, ({ name }) => name)].map(([name, group]) => {
+    const results = group.map(({ result }) => result)
+    const uses = results.flatMap(result => result.statements ?? []).filter(({ client }) => nameService(client) === name)
+    const files = new Set(uses.map(({ statement, span }) => (statement?.code.span ?? span).file.path))
+    const sentences = summarizeWorkloads(results, { scenario, isPartitioned }).map(({ says }) => says)
+    return {
+      name,
+      isClient: group[0]!.isClient,
+      says: sentences.join(' '),
+      keyspaces: unique(results.map(({ keyspace }) => keyspace)),
+      statements: statements.flatMap(({ file, result }, index) => (result === 'fails' && files.has(file) ? index : [])),
+    }
+  })
+}
