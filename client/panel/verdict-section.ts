@@ -3,7 +3,7 @@
 import { formatTruncatedList } from '../../server/src/core/format/text-format.ts'
 import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
 import type { WhatIfAnswer, WhatIfScorecard } from '../../server/src/core/reports/what-if/what-if-answer.ts'
-import { renderMark } from './controls.ts'
+import { renderStatusMark } from './controls.ts'
 import { createElement, renderInlineCode } from './create-element.ts'
 
 export function renderVerdictSection(
@@ -47,11 +47,11 @@ function renderScorecard({ summary, rows, notes }: WhatIfScorecard, play: (targe
       'What this cluster survives: ',
       createElement('span', { class: 'quiet' }, ...renderInlineCode(summary)),
     ),
-    ...rows.map(({ result, says, target }) =>
+    ...rows.map(({ status, says, target }) =>
       createElement(
         'button',
         { type: 'button', class: 'row', 'data-id': target, onclick: () => play(target) },
-        renderMark(result),
+        renderStatusMark(status),
         createElement('span', {}, ...renderInlineCode(says)),
         createElement('span', { class: 'play' }, 'Show'),
       ),

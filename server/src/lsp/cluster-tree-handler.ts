@@ -73,7 +73,8 @@ function buildScorecardItem(
   const names = {
     ok: 'Tolerates any single failure',
     unknown: 'Failure tolerance unknown',
-    fails: 'Requests fail now',
+    // Without a weakest point, either something fails already or only the traffic of a lost datacenter must move.
+    fails: now?.result === 'fails' ? 'Requests fail now' : 'Traffic must move if a datacenter fails',
   }
   const detail = joinSentences(warning, assumptions.length > 0 && `Assuming ${formatList(assumptions)}.`, ...notes)
   return {

@@ -65,11 +65,8 @@ test('for a schema alone, the page says once that the nodes are assumed, and tri
 test('with all nodes up, the page has the scorecard and no remedy', () => {
   const { read } = openPage(lostQuorum)
   const listConditions = (selector: string) => read(selector).map(text => text.split(',')[0])
-  expect(listConditions('.row:has(.fail)')).toEqual([
-    'If any node fails',
-    'If any rack fails',
-    'If any datacenter fails',
-  ])
+  expect(listConditions('.row:has(.fail)')).toEqual(['If any node fails', 'If any rack fails'])
+  expect(listConditions('.row:has(.warn)')).toEqual(['If a datacenter fails'])
   expect(listConditions('.row:has(.ok)')).toEqual(['If any link fails'])
   expect(read('.dots')).toEqual(['●●', '●●'])
   expect(read('.node.lost')).toEqual([])

@@ -32,6 +32,13 @@ const flattenTree = (nodes: readonly ClusterTreeNode[]): readonly ClusterTreeNod
   nodes.flatMap(node => [node, ...flattenTree(node.children)])
 
 describe('tree of two datacenters', () => {
+  test('does not call it a failure if only the traffic of a lost site must move', async () => {
+    const workloads =
+      'workloads:\n  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1, dc2] }\n'
+    const lines = renderTree(await requestTree({ ...createTwoDcFiles(), 'foretell.yaml': workloads }))
+    expect(lines[1]).toContain('Traffic must move if a datacenter fails')
+  })
+
   test('has racks, nodes, files and keyspaces', async () => {
     const lines = renderTree(await requestTree(createTwoDcFiles()))
     expect(lines.slice(0, 12)).toEqual([

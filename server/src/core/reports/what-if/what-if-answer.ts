@@ -93,7 +93,12 @@ export interface WhatIfScorecard {
   /** The size of the cluster, and the assumptions. */
   readonly summary: string
   /** `target` is the failure that decides the row. */
-  readonly rows: readonly { readonly result: Verdict; readonly says: string; readonly target: string }[]
+  readonly rows: readonly {
+    readonly result: Verdict
+    readonly status: ReportStatus
+    readonly says: string
+    readonly target: string
+  }[]
   readonly notes: readonly string[]
   /** The keyspaces that a row breaks, starting with that of the weakest point. */
   readonly weakKeyspaces: readonly string[]
@@ -166,10 +171,10 @@ function splitProblems(
 /** The rows may be out of view, so the verdict says if they have more bad news than its headline. */
 function pointToRows(services: readonly ServiceAnswer[], lines: WhatIfAnswer['lines'], isSiteLost = false): string {
   const names = services.map(({ name }) => name)
-  const count = lines.filter(({ status }) => status !== 'NOTE').length
+  const count = lines.filter(({ status }) => status !== 'NOTE' && (status !== 'OK' || services.length === 0)).length
   return joinSentences(
     (names.length > 1 || services[0]?.isClient === true) &&
-      `This affects ${formatList(names, 4)}${isSiteLost ? ", besides the lost site's own clients" : ''}.`,
+      `Affected: ${formatList(names, 4)}${isSiteLost ? ", besides the lost site's own clients" : ''}.`,
     count > 0 && msg`Below the map: ${count} more [result|results] to check.`,
   )
 }
@@ -229,7 +234,14 @@ export function buildWhatIfScorecard(
   return {
     summary: `${size}${assumptions.length > 0 ? `, assuming ${formatList(assumptions, 6)}` : ''}`,
     rows: lines.flatMap(line =>
-      line.unit ? { result: line.result, says: formatScorecardLine(line), target: formatFailureTarget(line.unit) } : [],
+      line.unit
+        ? {
+            result: line.result,
+            status: getVerdictStatus(line),
+            says: formatScorecardLine(line),
+            target: formatFailureTarget(line.unit),
+          }
+        : [],
     ),
     notes: [
       ...(warning ? [warning] : []),
