@@ -6,15 +6,21 @@
  * `<!-- example in samples/failover, paragraphs 1-2 4 -->`. Both parts after "example" are optional. The command runs
  * on the sample, and on the earlier code blocks of its section that start with a file name in a comment. Unlike
  * the steps of a tutorial (course.test.ts), no example depends on an earlier one.
+ *
+ * A quotation below `<!-- hover -->` shows the lens and the hover of the keyspace in its section's schema.cql.
  */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
+import { getCodeLenses } from '../../../server/src/core/editor/code-lens.ts'
+import { getHover } from '../../../server/src/core/editor/hover.ts'
+import { buildSnapshot } from '../../support/check.ts'
+import { parseFixture } from '../../support/fixture.ts'
 import { listSourceFiles, readSource, repositoryRoot } from '../../support/source-files.ts'
 import { runCommand } from '../../unit/cli/run-command.ts'
 
-/** Matches a heading, or a code block with the comment above it. */
-const partPattern = /^#+ .*$|^(?:<!-- example(.*) -->\n)?```\w+\n([\s\S]*?)^```$/gm
+/** Matches a heading, a quoted hover, or a code block with the comment above it. */
+const partPattern = /^#+ .*$|^<!-- hover -->(?:\n>.*)+|^(?:<!-- example(.*) -->\n)?```\w+\n([\s\S]*?)^```$/gm
 
 function readSample(folder: string | undefined): [string, string][] {
   if (folder === undefined) return []
@@ -43,15 +49,27 @@ async function runExample(prompt: string, options: string, files: readonly [stri
   return `${prompt}\n${text}${status === 0 ? '' : `(exit status ${status})\n`}`
 }
 
+const hoverMark = '<!-- hover -->'
+
+function quoteHover(files: readonly [string, string][]): string {
+  const snapshot = buildSnapshot(parseFixture(files.map(([path, text]) => `#- ${path}\n${text}`).join('')))
+  const nameOffset = new Map(files).get('schema.cql')!.indexOf('KEYSPACE ') + 'KEYSPACE '.length
+  const [lens] = getCodeLenses(snapshot, 'schema.cql')
+  const { markdown } = getHover(snapshot, 'schema.cql', nameOffset, { known: 'model' })!
+  const lines = [`Lens: *${lens!.title}*`, '', ...markdown.split('\n')]
+  return [hoverMark, ...lines.map(line => `> ${line}`.trimEnd())].join('\n')
+}
+
 /** Returns the page with the current output in each example. */
 async function renderExamples(page: string): Promise<string> {
   const replacements: string[] = []
   let files: [string, string][] = []
   for (const [part, options, code] of page.matchAll(partPattern)) {
     const path = code && /^(?:#|--|\/\/) ([\w./-]+\.\w+)\n/.exec(code)?.[1]
-    if (code === undefined) files = []
-    else if (path) files.push([path, code])
-    if (options === undefined) replacements.push(part)
+    if (part.startsWith('#')) files = []
+    else if (path) files.push([path, code!])
+    if (part.startsWith(hoverMark)) replacements.push(quoteHover(files))
+    else if (options === undefined) replacements.push(part)
     else {
       const transcript = await runExample(code!.split('\n')[0]!, options, files)
       replacements.push(`<!-- example${options} -->\n\`\`\`console\n${transcript}\`\`\``)
@@ -60,7 +78,7 @@ async function renderExamples(page: string): Promise<string> {
   return page.replace(partPattern, () => replacements.shift()!)
 }
 
-const pages = listSourceFiles('docs', /\.md$/).filter(path => readSource(path).includes('<!-- example'))
+const pages = listSourceFiles('docs', /\.md$/).filter(path => /^<!-- (?:example|hover)/m.test(readSource(path)))
 
 test.each(pages)('the examples in %s show the real output (UPDATE=1 rewrites them)', async path => {
   const page = readSource(path)

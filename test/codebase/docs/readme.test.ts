@@ -13,6 +13,6 @@ test('sample output matches the current transcripts', () => {
 })
 
 test('Getting started installs with the commands that `npm run test:machine -- first-use` runs from the README', () => {
-  const [installation] = /^npm ci && .*/m.exec(readFileSync(join(root, 'docs/getting-started.md'), 'utf8'))!
-  for (const command of installation.split(' && ')) expect(readme).toContain(command)
+  const lines = readFileSync(join(root, 'docs/getting-started.md'), 'utf8').match(/^npm ci && .*/gm)!
+  for (const command of lines.flatMap(line => line.split(' && '))) expect(readme).toContain(command)
 })
