@@ -9,6 +9,7 @@ import { getCassandraYamlCompletions } from './cassandra-yaml/completion.ts'
 import { getClientCompletions } from './clients/completion.ts'
 import { getCqlCompletions } from './cql/completion.ts'
 import { findCqlFile } from './cql/cursor-context.ts'
+import { completeInString } from './cql/query-completion.ts'
 import { completeHalfTypedLine } from './deployments/half-typed-line.ts'
 import { getContainerVariableCompletions } from './deployments/variable-completion.ts'
 import type { CompletionItem } from './editor-types.ts'
@@ -30,6 +31,9 @@ export function getCompletions(
   offset: number,
   trigger = '',
 ): readonly CompletionItem[] {
+  const parsed = snapshot.parsed.get(path)
+  const inString = parsed && completeInString(snapshot, parsed, offset)
+  if (inString) return inString.filter(isOffered)
   if (cqlTriggerCharacters.includes(trigger) && !findCqlFile(snapshot, path)) return []
   const items = listCompletions(snapshot, path, offset)
   const typed = items.find(({ kind, label, replace }) => kind === 'name' && label === getSpanText(replace))
@@ -46,11 +50,12 @@ function listCompletions(snapshot: Snapshot, path: string, offset: number): read
   const complete = (source: Snapshot) => collectCompletions(source, path, offset)
   const finishedItems =
     parsed?.kind === 'unrecognised' ? completeHalfTypedLine(snapshot, parsed.file, offset, complete) : undefined
-  // An incomplete `dc=` declares a datacenter with an empty name.
-  return (finishedItems?.length ? finishedItems : complete(snapshot)).filter(
-    ({ label }) => label !== '' && !containsRedactedKey(redactWireGuardKeysInName(label)),
-  )
+  return (finishedItems?.length ? finishedItems : complete(snapshot)).filter(isOffered)
 }
+
+/** An incomplete `dc=` declares a datacenter with an empty name. */
+const isOffered = ({ label }: CompletionItem): boolean =>
+  label !== '' && !containsRedactedKey(redactWireGuardKeysInName(label))
 
 function collectCompletions(snapshot: Snapshot, path: string, offset: number): readonly CompletionItem[] {
   const parsed = snapshot.parsed.get(path)

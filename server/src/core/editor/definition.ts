@@ -75,9 +75,8 @@ function findTableOrColumnReferences(
   if (!name) return listInSchemas(path, offset)
   // The first character of a declaration may be a quote.
   const inSchemas = listDeclarations(name).flatMap(span => listInSchemas(span.file.path, span.start + 1) ?? span)
-  const scripts = files.filter(parsed => parsed.kind === 'cql')
   return [
     ...new Set([...inSchemas, ...(listInSchemas(path, offset) ?? [])]),
-    ...findQueryReferences(snapshot, name, scripts),
+    ...findQueryReferences(snapshot, name, files),
   ]
 }

@@ -1,6 +1,5 @@
 /** The hover of a statement in source code: that of a CQL script, for the requests of the statement's clients. */
 
-import { checkStatements } from '../../model/client/checked-statements.ts'
 import { parseStatement } from '../../model/client/statement-text.ts'
 import { completeKeyspace } from '../../model/cluster/complete-cluster.ts'
 import { createTableLookup } from '../../model/keyspace/table-lookup.ts'
@@ -10,26 +9,27 @@ import { type CodeStatement, findDriverUse } from '../../syntax/source-code/driv
 import { mayBeSql } from '../../syntax/source-code/query-recipient.ts'
 import { classifyQuery } from '../../validation/cql/query/classify-query.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
+import { listCheckedStatements } from '../cql/placed-queries.ts'
 import { getTableCatalog } from '../cql/query-context.ts'
+import { getColumnHover } from '../cql/query-hover.ts'
+import { getTableHover } from '../cql/schema-hover.ts'
 import { type DescribedStatement, describeStatement } from '../cql/statement-hover.ts'
 import type { Hover } from '../editor-types.ts'
 
 export function getCodeStatementHover(snapshot: Snapshot, parsed: ParsedFile, offset: number): Hover | undefined {
   const { file } = parsed
+  const name = getTableHover(snapshot, parsed, offset) ?? getColumnHover(snapshot, parsed, offset)
+  if (name) return name
   const code = findDriverUse(file)?.statements.find(({ span }) => span.start <= offset && offset < span.end)
   if (!code || code.form === 'truncate') return undefined
-  const subject = {
-    parsed,
-    version: snapshot.getFallbackVersion(file.path),
-    tables: getTableCatalog(snapshot),
-  }
   // A rejected query asks nothing of the cluster.
-  if (checkStatements(subject).some(({ statement, rejection }) => statement === code && rejection)) return undefined
+  if (listCheckedStatements(snapshot, parsed).some(({ statement, rejection }) => statement === code && rejection))
+    return undefined
   const simulated = findRequests(snapshot, code)
   if (simulated) return { span: code.span, ...describeStatement(snapshot, simulated) }
   const { query, error } = parseStatement(code) ?? {}
   if (!query || error || !code.isBesideDriver || mayBeSql(code.recipient)) return undefined
-  const queryClass = classifyQuery(query, createTableLookup(subject.tables))
+  const queryClass = classifyQuery(query, createTableLookup(getTableCatalog(snapshot)))
   const summary =
     queryClass.writeKind === 'transaction'
       ? '**Lightweight transaction.**'

@@ -3,6 +3,7 @@
 import { formatCqlIdentifier } from '../../catalog/cql-keywords.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import type { Span } from '../../source/span.ts'
+import { createSpan } from '../../source/span.ts'
 import { formatCqlType } from '../../syntax/cql/column-type.ts'
 import type { CqlToken } from '../../syntax/cql/lexer.ts'
 import { listQueryRanges } from '../../syntax/cql/query-ranges.ts'
@@ -10,14 +11,17 @@ import { tokenizeCqlQuery } from '../../syntax/cql/query-tokens.ts'
 import type { CqlRange } from '../../syntax/cql/query-tree.ts'
 import { type CqlClauseName, type CqlQuery, listSingleQueries } from '../../syntax/cql/query-tree.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
+import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { parseCqlQuery } from '../../validation/cql/grammar/parse-query.ts'
 import { cellMetadataSelectors } from '../../validation/cql/grammar/terms.ts'
 import type { QueryTable } from '../../validation/cql/query/query-table.ts'
 import { isKeyColumn } from '../../validation/cql/query/query-table.ts'
 import { isEqualityOrIn, listRestrictions } from '../../validation/cql/query/read-plan.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { CompletionItem } from '../editor-types.ts'
 import { suggestSelectorFunctions, suggestValueFunctions } from './function-completion.ts'
-import { findQueryRange, getQueryPosition, listQueryTables, parseQueryRange } from './query-context.ts'
+import { findPlacedQuery } from './placed-queries.ts'
+import { listQueryTables, parseQueryRange } from './query-context.ts'
 import { describeColumnRole } from './query-hover.ts'
 import { suggestTables } from './statement-completion.ts'
 import { listOpenParentheses, type Suggestion, suggestKeywords } from './suggestion.ts'
@@ -25,22 +29,24 @@ import { listOpenParentheses, type Suggestion, suggestKeywords } from './suggest
 /** `word` is the word at the cursor. Returns undefined if it is not in a query. */
 export function suggestInQuery(
   snapshot: Snapshot,
-  script: ParsedCql,
+  source: ParsedFile,
   word: Span,
   series: VersionSeries,
 ): readonly Suggestion[] | undefined {
-  const range = findQueryRange(script, word.start)
-  if (!range) return undefined
-  const [before, after] = [script.file.text.slice(range.start, word.start), script.file.text.slice(word.end, range.end)]
+  const placed = findPlacedQuery(snapshot, source, word.start)
+  if (!placed) return undefined
+  const { text, position } = placed
+  const start = placed.findOffset(word.start)!
+  const [before, after] = [text.slice(0, start), text.slice(start + word.end - word.start)]
   if (before.trim().toLowerCase() === 'begin') return suggestKeywords(['BATCH', 'UNLOGGED BATCH', 'COUNTER BATCH'])
   const parseWith = (probe: string) => parseCqlQuery(`${before}${probe} ${after}`, series)
   const parsed = parseWith('probe')
   if (!parsed) return undefined
   const probe = before.length
-  const findTable = (query: CqlQuery) => listQueryTables(snapshot, query, getQueryPosition(script, range))[0]
+  const findTable = (query: CqlQuery) => listQueryTables(snapshot, query, position)[0]
   for (const query of listSingleQueries(parsed.query)) {
     const { keyspace, name } = query.table ?? {}
-    if (name?.start === probe) return suggestTables(snapshot, keyspace?.text, range.session.keyspace)
+    if (name?.start === probe) return suggestTables(snapshot, keyspace?.text, position.keyspace)
     const owner = query.mentions.find(mention => mention.name.end === probe - 1 && before.endsWith('.'))
     if (owner) return suggestFields(findTable(query), owner.name.text)
     const clause = query.mentions.find(mention => mention.name.start === probe)?.clause
@@ -55,6 +61,27 @@ export function suggestInQuery(
     return (column && findTable(query)?.columns.get(column.text)?.type) ?? []
   })
   return suggestValueFunctions(series, type, word.end > word.start)
+}
+
+/** Completes a query in a string of source code. Returns undefined anywhere else. */
+export function completeInString(
+  snapshot: Snapshot,
+  parsed: ParsedFile,
+  offset: number,
+): readonly CompletionItem[] | undefined {
+  const query = parsed.kind === 'cql' ? undefined : findPlacedQuery(snapshot, parsed, offset)
+  if (!query) return undefined
+  const cursor = query.findOffset(offset)!
+  const token = tokenizeCqlQuery(query.text).findLast(({ kind, start, end }) =>
+    kind === 'word' ? start <= cursor && cursor <= end : start < cursor && cursor < end,
+  )
+  const replace = token ? token.kind === 'word' && query.locate(token) : createSpan(parsed.file, offset, offset)
+  if (!replace) return []
+  const { series } = snapshot.getFallbackVersion(parsed.file.path)
+  // The quotes of a name such as "userId" might end the string.
+  return (suggestInQuery(snapshot, parsed, replace, series) ?? []).flatMap(item =>
+    item.insertText.includes('"') ? [] : { ...item, replace },
+  )
 }
 
 /** Checks whether the last statement before an offset is a batch that has no APPLY BATCH yet. */

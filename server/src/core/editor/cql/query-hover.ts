@@ -9,6 +9,7 @@ import { createTableLookup, getQueryKeyspace } from '../../model/keyspace/table-
 import { formatCqlType } from '../../syntax/cql/column-type.ts'
 import { listSingleQueries } from '../../syntax/cql/query-tree.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
+import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { classifyQuery } from '../../validation/cql/query/classify-query.ts'
 import { formatPrimaryKey, type QueryTable } from '../../validation/cql/query/query-table.ts'
 import { findQueryRejection } from '../../validation/cql/query/validate-query.ts'
@@ -28,7 +29,7 @@ export function describeColumnRole(table: QueryTable, name: string): string {
   return `clustering column${place(clusteringKey)}, ${descendingColumns.includes(name) ? 'descending' : 'ascending'}${indexed}`
 }
 
-export function getColumnHover(snapshot: Snapshot, { file }: ParsedCql, offset: number): Hover | undefined {
+export function getColumnHover(snapshot: Snapshot, { file }: ParsedFile, offset: number): Hover | undefined {
   const name = findSchemaName(snapshot, file.path, offset)
   if (name?.column === undefined) return undefined
   const { column, tables, span } = name

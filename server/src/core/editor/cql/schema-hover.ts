@@ -2,6 +2,7 @@
  * Hovers for tables, and for the CQL properties and replication strategies whose description does not depend on
  * context.
  */
+
 import { findCqlOptionDescription } from '../../catalog/cql-options-prose.ts'
 import { stripLocatorPackage } from '../../catalog/cql-replication.ts'
 import { formatDuration } from '../../format/duration.ts'
@@ -10,7 +11,8 @@ import { pluralize } from '../../format/text-format.ts'
 import type { Table } from '../../model/cluster/cluster.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
-import type { CqlStatement, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
+import type { CqlStatement } from '../../syntax/cql/syntax-tree.ts'
+import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import type { QueryTable } from '../../validation/cql/query/query-table.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Hover } from '../editor-types.ts'
@@ -38,7 +40,7 @@ function createDescriptionHover(name: string, span: Span): Hover | undefined {
   return description === undefined ? undefined : { span, markdown: `**${name}**\n\n${description}` }
 }
 
-export function getTableHover(snapshot: Snapshot, parsed: ParsedCql, offset: number): Hover | undefined {
+export function getTableHover(snapshot: Snapshot, parsed: ParsedFile, offset: number): Hover | undefined {
   const name = findSchemaName(snapshot, parsed.file.path, offset)
   if (!name || name.column !== undefined) return undefined
   const definition = name.tables[0]!
