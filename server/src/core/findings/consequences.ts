@@ -7,6 +7,7 @@ import { severities } from '../rules/rule.ts'
 import type { Finding } from './finding.ts'
 import { isErrorOrWarning } from './finding.ts'
 import { dropQuietFindings } from './quiet-findings.ts'
+import { foldSharedRoots } from './shared-roots.ts'
 
 /** Returns a function that gives the id of a finding's cause, if that is among these findings. */
 export function createCauseLookup(findings: readonly Finding[]): (finding: Finding) => string | undefined {
@@ -25,11 +26,10 @@ export function dropIdleCauses(findings: readonly Finding[]): readonly Finding[]
  * the quiet infos.
  */
 export function foldConsequences(findings: readonly Finding[]): readonly Finding[] {
-  if (findings.every(({ causedBy }) => causedBy === undefined)) return dropQuietFindings(findings)
+  if (findings.every(({ causedBy }) => causedBy === undefined)) return foldSharedRoots(dropQuietFindings(findings))
   const byCause = groupBy(findings, createCauseLookup(findings))
-  return dropQuietFindings(
-    (byCause.get(undefined) ?? []).map(finding => addConsequences(finding, byCause.get(finding.id))),
-  )
+  const causes = (byCause.get(undefined) ?? []).map(finding => addConsequences(finding, byCause.get(finding.id)))
+  return foldSharedRoots(dropQuietFindings(causes))
 }
 
 const getRank = ({ severity }: Finding): number => severities.indexOf(severity)

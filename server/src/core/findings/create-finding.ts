@@ -38,6 +38,7 @@ export function createFinding(rule: RuleMetadata, violation: Violation, subject:
     ...omitUndefined({
       appliesTo,
       restsOn,
+      root: violation.root,
       formerSpan,
       formerFindings,
       quiet,

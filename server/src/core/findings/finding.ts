@@ -15,6 +15,7 @@ import type {
   RuleApplicability,
   RuleCertainty,
   Severity,
+  SharedRoot,
   Violation,
 } from '../rules/rule.ts'
 import type { Assumption, Joined } from '../source/basis.ts'
@@ -38,6 +39,7 @@ export interface RawFinding {
   /** Returns the message with placeholders for these names, and for the paths of files in folders. */
   readonly renderWithout: (names: readonly string[]) => string
   readonly span: Span
+  readonly root?: SharedRoot
   readonly formerSpan?: Span
   readonly formerFindings?: readonly FormerFinding[]
   readonly locatesCause?: true

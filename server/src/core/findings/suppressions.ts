@@ -184,9 +184,9 @@ function fromComment(parsed: ParsedFile, comment: SuppressionComment): Suppressi
     removal: comment.lineSpan,
     isInSource: true,
     reason: comment.reason,
-    covers: ({ span, formerSpan }) =>
+    covers: ({ span, formerSpan, root }) =>
       isSpanCovered(parsed, comment, span) ||
-      (!!formerSpan && isSpanCovered(parsed, comment, resolveOrigin(formerSpan))),
+      [formerSpan, root?.span].some(other => other && isSpanCovered(parsed, comment, resolveOrigin(other))),
   }
 }
 

@@ -15,7 +15,7 @@ import type { Mesh, MeshInterface } from '../model/mesh/mesh.ts'
 import type { Node } from '../model/node/node.ts'
 import type { ValidAssertion } from '../model/project-config/assertion.ts'
 import type { ProjectSubject } from '../model/project-subject.ts'
-import type { WorkspaceContext } from '../simulation/verdict/doubts.ts'
+import type { WorkspaceContext } from '../simulation/verdict/cluster-gaps.ts'
 import type { Joined } from '../source/basis.ts'
 import type { Span } from '../source/span.ts'
 import type { TextEdit } from '../source/text-edit.ts'
@@ -163,9 +163,18 @@ export interface FormerFinding {
   readonly entity: Entity
 }
 
+/** The one place to blame for several violations of a rule (`findings/shared-roots.ts`). */
+export interface SharedRoot {
+  readonly key: string
+  readonly span: Span
+  /** Speaks of all of them. Without it, the first stands for the others. */
+  readonly wording?: { readonly headline: string; readonly help: string }
+}
+
 /** A problem as a rule reports it. Combined with the rule's metadata, it becomes a finding. */
 export interface Violation extends ViolationText {
   readonly span: Span
+  readonly root?: SharedRoot
   /** Where an earlier release reported it. A suppression comment there, or a baseline by file, still hides it. */
   readonly formerSpan?: Span | undefined
   /** What an earlier release may have reported instead. A baseline entry for one of them still hides it. */

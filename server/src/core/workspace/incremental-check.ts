@@ -10,6 +10,7 @@ import { addToGroup } from '../collections/group-by.ts'
 import { addConsequences } from '../findings/consequences.ts'
 import { expandOccurrences, type FindingAtOccurrence, type RawFinding } from '../findings/finding.ts'
 import { dropQuietFindings } from '../findings/quiet-findings.ts'
+import { foldSharedRoots } from '../findings/shared-roots.ts'
 import { includeSupersedingRules } from '../findings/supersession.ts'
 import type { Model } from '../model/build-model.ts'
 import { type Entity, fileEntity, settingEntity } from '../model/entity.ts'
@@ -114,7 +115,7 @@ export function checkIncrementally(
   // What was folded stays so until the next full pass.
   const consequences = new Map(previous.map(({ id, consequences }) => [id, consequences]))
   const causes = findings.filter(({ id }) => indexFindings(lastPass.checked).get(id)?.causedBy === undefined)
-  const occurrences = dropQuietFindings(causes)
+  const occurrences = foldSharedRoots(dropQuietFindings(causes))
     .filter(({ occurrences }) => occurrences.some(({ span }) => paths.has(span.file.path)))
     .map(finding => stateHarms(finding))
     .flatMap(finding => expandOccurrences(addConsequences(finding, consequences.get(finding.id))))
@@ -278,6 +279,12 @@ function createFileSpanMapper({ text: oldText }: SourceFile, file: SourceFile): 
 
 function moveFinding<F extends RawFinding>(finding: F, mapSpan: (span: Span) => Span): F {
   const span = mapSpan(finding.span)
-  if (span === finding.span) return finding
-  return { ...finding, span, related: finding.related.map(({ span, message }) => ({ span: mapSpan(span), message })) }
+  const root = finding.root && { ...finding.root, span: mapSpan(finding.root.span) }
+  if (span === finding.span && root?.span === finding.root?.span) return finding
+  return {
+    ...finding,
+    span,
+    ...(root && { root }),
+    related: finding.related.map(({ span, message }) => ({ span: mapSpan(span), message })),
+  }
 }

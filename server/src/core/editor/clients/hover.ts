@@ -9,7 +9,7 @@ import { capitalize } from '../../format/text-format.ts'
 import { type Client, describeClient, type ExecutionProfile } from '../../model/client/client.ts'
 import { canFailOver, hasUnknownFailover, listLocalDatacenters } from '../../model/client/client-routing.ts'
 import { listProfileKeyspaces, showsKeyspace } from '../../model/client/client-workloads.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
+import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import { completeKeyspace } from '../../model/cluster/complete-cluster.ts'
 import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
@@ -46,12 +46,12 @@ export function getClientLevelHover(snapshot: Snapshot, path: string, offset: nu
   const distinct = new Map<string, ClientDetails>()
   for (const { client, profile, level } of uses) {
     const cluster = clusters.find(candidate => candidate.clients.includes(client))
-    const { quorum, notes } = cluster
+    const { quorum, notes, keyspace }: ClientDetails = cluster
       ? renderDetails(snapshot, cluster, { client, profile }, level)
       : { notes: 'Its contact points lead to no cluster in this workspace.' }
     const name = capitalize(renderMarkdownText(describeClient(client, profile)))
     const key = JSON.stringify([quorum, notes])
-    if (!distinct.has(key)) distinct.set(key, { quorum, notes: `${name}: ${notes}` })
+    if (!distinct.has(key)) distinct.set(key, { quorum, keyspace, notes: `${name}: ${notes}` })
   }
   const shown = [...distinct.values()].slice(0, maxListedClients)
   const [markdown = '', ...rest] = shown.flatMap(({ quorum, notes }) =>
@@ -63,6 +63,7 @@ export function getClientLevelHover(snapshot: Snapshot, path: string, offset: nu
   const background = [...rest, ...omitted, ...description].join('\n\n')
   return {
     span: first.span,
+    ...(shown[0]!.keyspace && { keyspace: shown[0]!.keyspace }),
     ...(shown[0]!.quorum && { ...shown[0]!.quorum, explainsQuorum: true }),
     markdown,
     background,
@@ -72,6 +73,8 @@ export function getClientLevelHover(snapshot: Snapshot, path: string, offset: nu
 interface ClientDetails {
   /** What the level needs and tolerates, if the files show that. */
   readonly quorum?: QuorumHover | undefined
+  /** Set if one node breaks the level. Its finding is on the replication factor, and its help belongs here too. */
+  readonly keyspace?: Keyspace | undefined
   readonly notes: string
 }
 
@@ -101,6 +104,7 @@ function renderDetails(
           .requests
   })
   return {
+    keyspace: answer?.row?.kind === 'node' ? keyspace : undefined,
     quorum: answer ? renderKeyspaceHover(answer, 1) : renderUnsimulatedHover(keyspace, level),
     notes: joinSentences(
       `Keyspace ${formatBold(name)}, from datacenter ${datacenters.map(formatBold).join(' or ')}.`,

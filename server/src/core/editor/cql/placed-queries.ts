@@ -3,7 +3,6 @@
 import { memoizeWithKey } from '../../cache/memoize.ts'
 import { checkStatements, findFileKeyspace } from '../../model/client/checked-statements.ts'
 import { getStatementText } from '../../model/client/statement-text.ts'
-import { isOnlyForSql } from '../../model/joins/query-recipients.ts'
 import type { QueryPosition } from '../../model/keyspace/table-lookup.ts'
 import type { MappedText } from '../../source/mapped-text.ts'
 import { findMappedSpan, sliceMappedText } from '../../source/mapped-text.ts'
@@ -30,7 +29,7 @@ export interface PlacedQuery {
 export function listPlacedQueries(snapshot: Snapshot, parsed: ParsedFile): readonly PlacedQuery[] {
   if (parsed.kind === 'cql') return listQueryRanges(parsed).map(range => placeInScript(parsed, range))
   const { file } = parsed
-  if (!detectProgrammingLanguage(file.path) || isOnlyForSql(file)) return []
+  if (!detectProgrammingLanguage(file.path)) return []
   const position = { keyspace: findFileKeyspace(file), codePath: file.path }
   return listCheckedStatements(snapshot, parsed).flatMap(({ statement, uncheckedBecause }) => {
     const cql = uncheckedBecause !== 'open-recipient' && getStatementText(statement)

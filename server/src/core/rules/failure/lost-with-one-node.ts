@@ -151,7 +151,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
   },
 })
 
-/** The level of a client stays underlined too, because its file may be the one to change. */
+/** People see one finding, on the factor. For programs, the level of each client remains a location. */
 function moveToWeakFactor(
   violation: Violation,
   { keyspace, config }: Workload,
@@ -160,8 +160,10 @@ function moveToWeakFactor(
   const weak = datacenters && locateWeakFactors(keyspace, datacenters)
   if (!weak) return [violation]
   const { span } = violation
+  const root = { key: `${keyspace.cluster!.name} ${keyspace.name} ${getSpanKey(weak.span)}`, span: weak.span }
   const moved: Violation = {
     ...violation,
+    root,
     ...weak,
     formerSpan: span,
     locatesCause: true,
@@ -170,7 +172,7 @@ function moveToWeakFactor(
   if (!config?.levelsFrom) return [moved]
   const cause = `${keyspace.name} ${getSpanKey(span)} ${violation.goal?.use?.level}`
   return [
-    { ...violation, cause },
+    { ...violation, root, cause },
     { ...moved, cause },
   ]
 }

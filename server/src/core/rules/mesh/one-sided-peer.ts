@@ -23,6 +23,7 @@ import { addReversePeer } from '../shared/peer-edits.ts'
 import { supersededByBrokenRoute } from '../shared/supersessions.ts'
 import { getWireGuardTerms } from '../wireguard-terms.ts'
 import { downgradeIfPeerUncertain } from './uncertain-peers.ts'
+import { describeUnlistedHost } from './unlisted-host.ts'
 
 export default defineRule({
   id: 'mesh/one-sided-peer',
@@ -34,6 +35,7 @@ export default defineRule({
   description: joinSentences(
     'Reports a peer that is listed in only one direction.',
     'For example, db1 has a [Peer] section for db2, but db2 has none for db1.',
+    'A new host that most of its peers do not list is shown as one problem, with one quick fix for all of their files.',
   ),
   rationale: joinSentences(
     'The tunnel never comes up, and neither side shows an error.',
@@ -114,15 +116,27 @@ PersistentKeepalive = 25
       intendedRemotes.set(peer.iface, (intendedRemotes.get(peer.iface) ?? new Set()).add(intended))
     for (const iface of mesh.interfaces) {
       if (hasDuplicateKey(mesh, iface)) continue
-      for (const peer of iface.peers) {
-        if (!peer.remote || intendedRemotes.get(peer.remote)?.has(iface) || isOneOfManyMissing(mesh, peer)) continue
-        const violation = isOneSided(mesh, peer) ? createViolation(mesh, peer, peer.remote) : checkAddresses(peer)
-        if (!violation) continue
-        yield downgradeIfPeerUncertain(violation, areBothKeysKnown(peer) ? undefined : { ...peer, matchedBy: 'likely' })
-      }
+      const peers = iface.peers.filter(
+        peer => peer.remote && !intendedRemotes.get(peer.remote)?.has(iface) && !isOneOfManyMissing(mesh, peer),
+      )
+      yield* checkPeers(mesh, peers)
     }
   },
 })
+
+function* checkPeers(mesh: Mesh, peers: readonly MeshPeer[]): Iterable<Violation> {
+  const oneSided = peers.filter(peer => isOneSided(mesh, peer))
+  // If most of its peers do list a host, the mistake is in the files of the others.
+  const isUnlisted = oneSided.length > 1 && 2 * oneSided.length > peers.length
+  const shared = isUnlisted && describeUnlistedHost(mesh, oneSided, oneSided.every(areBothKeysKnown))
+  for (const peer of peers) {
+    const violation = oneSided.includes(peer)
+      ? { ...createViolation(mesh, peer, peer.remote!), ...shared }
+      : checkAddresses(peer)
+    if (violation)
+      yield downgradeIfPeerUncertain(violation, areBothKeysKnown(peer) ? undefined : { ...peer, matchedBy: 'likely' })
+  }
+}
 
 /** A node without any peer gets one finding from reach/missing-path, instead of one for each node that lists it. */
 function isOneOfManyMissing(mesh: Mesh, { iface, remote }: MeshPeer): boolean {
