@@ -71,3 +71,17 @@ export const java = (code: string, name = 'com.datastax.oss.driver.api.core.CqlS
   `#- shop/src/main/java/${file}\nimport ${name};\n${code}\n`
 export const springData = 'org.springframework.data.cassandra.repository.Consistency'
 export const hosts = '"10.20.1.11", "10.20.1.12"'
+
+/** Returns the verdict that the gate acts on. */
+export const judgePromise = (text: string, ...lose: readonly string[]): string =>
+  unwrap(buildFailureReport(load(text), { lose, failOnOutage: true })).report.clusters[0]!.result
+
+/** Three containers, and keyspace `shop` with an RF unless that is 0. */
+export const containers = (rf: number, image = 'cassandra:5.0') => `#- compose.yaml
+services:
+${['db1', 'db2', 'db3'].map(name => `  ${name}: { image: '${image}', environment: { CASSANDRA_SEEDS: db1 } }`).join('\n')}
+${rf > 0 ? `#- schema.cql\n${createKeyspace('shop', rf)};\nCREATE TABLE shop.carts (id int PRIMARY KEY, items text);` : ''}
+`
+
+export const createKeyspace = (name: string, rf: number) =>
+  `CREATE KEYSPACE IF NOT EXISTS ${name} WITH replication = {'class': 'SimpleStrategy', 'replication_factor': ${rf}}`

@@ -159,9 +159,11 @@ describe('simulation', () => {
     ['a level that the session states replaces', 's.default_consistency_level = ConsistencyLevel.ONE', 'ok'],
     ["the driver's default does not replace", '', 'fails'],
     ['the level of one statement does not replace', 'SimpleStatement(q, consistency_level=CL.ONE)', 'fails'],
-  ])('%s the assumed LOCAL_QUORUM', (_name, line, expected) => {
+  ])('in a promise, %s the assumed LOCAL_QUORUM', (_name, line, expected) => {
     const text = python(`s = Cluster([${hosts}]).connect('shop')\n${line}`)
-    const { report } = unwrap(buildFailureReport(load(twoDatacenters + text), { lose: ['db1', 'db2'] }))
+    const { report } = unwrap(
+      buildFailureReport(load(twoDatacenters + text), { lose: ['db1', 'db2'], promise: 'gate' }),
+    )
     expect(report.clusters[0]!.result).toBe(expected)
   })
 

@@ -9,6 +9,7 @@ import {
   go,
   hosts,
   java,
+  judgePromise,
   listClientFindings,
   listGaps,
   load,
@@ -70,15 +71,15 @@ describe('an assumed cluster', () => {
     node(`new Client({ contactPoints: ${points}, localDataCenter: ${datacenter}, keyspace: 'shop' })`)
 
   test.each(['hosts', "[process.env.HOST || 'localhost']"])(
-    'settles the verdict for %s, and keeps the default requests',
+    'settles the verdict for %s, and a promise keeps the default requests',
     points => {
       expect(judge(twoDatacenters + client(points), 'db1')).toBe('ok')
-      expect(judge(twoDatacenters + client(points), 'db1', 'db2')).toBe('fails')
+      expect(judgePromise(twoDatacenters + client(points), 'db1', 'db2')).toBe('fails')
     },
   )
 
-  test.each(["['elsewhere']", "['elsewhere', other]"])('is not assumed for %s', points => {
-    expect(judge(twoDatacenters + client(points), 'db1')).toBe('unknown')
+  test.each(["['elsewhere']", "['elsewhere', other]"])('is not assumed by a promise for %s', points => {
+    expect(judgePromise(twoDatacenters + client(points), 'db1')).toBe('unknown')
   })
 
   test('gives a warning at most, which names the assumption', () => {
@@ -196,7 +197,7 @@ describe('frameworks', () => {
 test('a failover that is not simulated is unknown, unless it could not help', () => {
   const text =
     twoDatacenters +
-    python(`s = Cluster([${hosts}], load_balancing_policy=DCAwareRoundRobinPolicy('dc1', 3)).connect('shop')`)
+    python(`s = Cluster([${hosts}], load_balancing_policy=DCAwareRoundRobinPolicy('dc1', n)).connect('shop')`)
   expect(judge(text, 'dc:dc1')).toBe('unknown')
   expect(judge(`${text}s.default_consistency_level = CL.QUORUM`, 'dc:dc1')).toBe('fails')
 })

@@ -43,6 +43,7 @@ export const harmlessLimits: Readonly<Record<string, readonly string[]>> = {
     'entry/revision-links maxLinksInPath',
   ],
   'Beyond it, a value is unknown, or the input has an error or a coverage entry.': [
+    'model/client/prepare-clients maxTriedKeyspaces',
     'deployments/ansible/inventory/host-variables maxLookupDepth maxRangeLength',
     'deployments/ansible/jinja/evaluation maxDepth',
     'deployments/ansible/jinja/expression-parser maxDepth',
@@ -162,6 +163,7 @@ export const harmlessLimits: Readonly<Record<string, readonly string[]>> = {
     'syntax/source-code/receiving-calls maxSteps',
     'syntax/source-code/repositories 60',
     'syntax/source-code/source-lexer maxDepth maxRegexLength',
+    'syntax/source-code/spring-beans 20',
     'syntax/source-code/string-expressions 15 40 maxNameTokens',
   ],
 }

@@ -7,7 +7,6 @@ import { resolveFailureUnits } from '../analysis/network/reachability.ts'
 import { memoize } from '../cache/memoize.ts'
 import { formatDuration } from '../format/duration.ts'
 import { code } from '../format/message-template.ts'
-import { countSessionLevels } from '../model/client/client-statements.ts'
 import { type Cluster, hasKnownNodes, type Keyspace } from '../model/cluster/cluster.ts'
 import { completeCluster } from '../model/cluster/complete-cluster.ts'
 import { adviseOnRivals, describeRivals, listPossibleKeyspaces } from '../model/keyspace/competing-definitions.ts'
@@ -20,7 +19,7 @@ import { listExpectedRequests } from '../simulation/requests/expected-requests.t
 import { hasUnknownUser } from '../simulation/requests/role-levels.ts'
 import { type KeyspaceRequest, mayHaveNoClients } from '../simulation/requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
-import { buildScenario } from '../simulation/scenario/scenario.ts'
+import { buildScenario, prepareCluster } from '../simulation/scenario/scenario.ts'
 import type { AssessedCluster } from '../simulation/verdict/assess-failure.ts'
 import { addKindDoubts, assessFailure, prepareAssessment } from '../simulation/verdict/assess-failure.ts'
 import type { WorkspaceContext } from '../simulation/verdict/doubts.ts'
@@ -60,7 +59,11 @@ export function evaluateAssertion(
   const key = JSON.stringify([assertion, options], (name, value) => (name === 'span' ? undefined : value))
   const result =
     cache.get(key) ??
-    limitToAssumedNodes(cluster, assertion, evaluateUncached(countSessionLevels(cluster), assertion, options))
+    limitToAssumedNodes(
+      cluster,
+      assertion,
+      evaluateUncached(prepareCluster(cluster, { promise: 'other' }), assertion, options),
+    )
   cache.set(key, result)
   return result
 }

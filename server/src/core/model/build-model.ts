@@ -17,7 +17,7 @@ import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { KeyspaceRecord } from '../syntax/saved-output/saved-output.ts'
 import type { ParsedWireGuard } from '../syntax/wireguard/syntax-tree.ts'
 import { narrowVersions } from '../validation/cassandra-yaml/infer-version.ts'
-import { listAssumedClients, toAssumedClient } from './client/assumed-cluster.ts'
+import { findOtherClients, listAssumedClients, toAssumedClient } from './client/assumed-cluster.ts'
 import type { Client } from './client/client.ts'
 import { assignClients } from './client/contact-nodes.ts'
 import { type ClientSources, gatherClients } from './client/gather-clients.ts'
@@ -145,7 +145,7 @@ export function buildModel(
       partNames.length === names.length || configs.getConfig(span.file.path) === part.config
     const untiedClients = clients.filter(client => !tied.has(client) && isOwn(client))
     return buildPartModel(
-      { ...part, clientsByGroup, untiedClients, getAnyPurpose: getPurpose },
+      { ...part, clientsByGroup, untiedClients, getAnyPurpose: getPurpose, hasUnreadClients: allSkipped.length > 0 },
       partNames,
       getOverride,
       caches,
@@ -158,7 +158,7 @@ export function buildModel(
   const schemaClusters = buildSchemaClusters(models, { clients, skipped: allSkipped }, configs, caches.clusters)
   const clusters = [...models.flatMap(model => model.clusters), ...schemaClusters]
   // Without nodes, only a simulation depends on the clients in programs, and it gets them from its cluster.
-  const checked = clients.filter(({ format }) => names.length > 0 || (format !== 'code' && format !== 'packaged'))
+  const checked = clients.filter(({ driver, ignoredSettings }) => names.length > 0 || !driver || ignoredSettings)
   for (const cache of Object.values(caches)) cache.endGeneration()
   const schemas = mergeSchemaAssignments(models)
   const modelByConfig = new Map(models.map(model => [model.config, model]))
@@ -244,6 +244,7 @@ interface PartWithClients extends ProvisionalPart {
   readonly clientsByGroup: ReadonlyMap<readonly Node[], readonly Client[]>
   /** The clients whose contact points lead to no cluster. */
   readonly untiedClients: readonly Client[]
+  readonly hasUnreadClients: boolean
   /** A client may be under another foretell.yaml. */
   readonly getAnyPurpose: PurposeLookup
 }
@@ -355,24 +356,20 @@ function buildPartModel(
     groups: [...candidates, { schemas: standaloneSchemas, saved: { keyspaces: records } }],
   })
   const selected = addToolRuns(placed, part, [records, ...candidates.map(({ saved }) => saved?.keyspaces ?? [])].flat())
-  const isOnlyCluster = finalGroups.length === 1
-  const clusters = finalGroups.map((group, i) => {
-    const clients = [...(clientsByGroup.get(groups[i]!) ?? []), ...assumedClients[i]!.map(toAssumedClient)]
+  const shared = { ...findOtherClients(part, assumedClients.flat()), meshes, isOnlyCluster: finalGroups.length === 1 }
+  const sharedInputs = [...Object.values(shared).flat(), config, finalGroups.length]
+  const clusters = outlines.map(({ nodes: group, ...outline }, i) => {
+    const clients = [...outline.clients, ...assumedClients[i]!.map(toAssumedClient)]
     const schemas = addClientSchemas(schemasByCluster.get(i) ?? [], clients)
-    const ownTemplates = clusterTemplates.filter(template =>
-      findNearestClusterIndexes(template.yaml, finalGroups).includes(i),
-    )
-    const name = names[i]!
-    const inputs = [...group, 'templates', ...ownTemplates, 'schemas', ...schemas, config, finalGroups.length]
+    const ownTemplates = clusterTemplates.filter(({ yaml }) => findNearestClusterIndexes(yaml, finalGroups).includes(i))
+    const inputs = [...group, 'templates', ...ownTemplates, 'schemas', ...schemas, ...sharedInputs]
     const repairJobs = selectRepairJobs(part.repairFiles, deployments, finalGroups, i)
     const namesIgnoredDatacenter = isIgnoredDatacenterNamed(group, part.sources)
-    const parts = { namesIgnoredDatacenter, templates: ownTemplates, schemas, selected, clients, repairJobs, meshes }
-    const selection = serializeSelection(selected, schemas)
-    const cache = caches.clusters
-    return cache.getOrCompute(
-      name,
-      [...inputs, ...meshes, ...clients, ...repairJobs, namesIgnoredDatacenter, selection],
-      () => assembleCluster({ name, ...members[i]!, ...parts, config: outlines[i]!.config, isOnlyCluster, cache }),
+    const parts = { namesIgnoredDatacenter, templates: ownTemplates, schemas, selected, clients, repairJobs }
+    return caches.clusters.getOrCompute(
+      outline.name,
+      [...inputs, ...clients, ...repairJobs, namesIgnoredDatacenter, serializeSelection(selected, schemas)],
+      () => assembleCluster({ ...outline, ...members[i]!, ...parts, ...shared, cache: caches.clusters }),
     )
   })
   const standaloneVersion = getOverride(standaloneSchemas[0]?.file.path ?? '') ?? config.release ?? unspecifiedVersion

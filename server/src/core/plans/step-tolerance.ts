@@ -20,6 +20,7 @@ import { toRestartWorkload } from '../simulation/assessment/down-node-impact.ts'
 import { listExpectedRequests } from '../simulation/requests/expected-requests.ts'
 import type { ExpectedRequest } from '../simulation/requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
+import { prepareCluster } from '../simulation/scenario/scenario.ts'
 import { toCutSets } from '../simulation/tolerance/tolerance.ts'
 import {
   computeListedTolerance,
@@ -59,7 +60,8 @@ function restrictRequest(request: ExpectedRequest, restrictions: ReadRestriction
   return from?.includes(request.level) ? { ...request, level: to } : request
 }
 
-function computeClientRows(cluster: Cluster, restrictions: ReadRestrictions): readonly ClientResilienceRow[] {
+function computeClientRows(given: Cluster, restrictions: ReadRestrictions): readonly ClientResilienceRow[] {
+  const cluster = prepareCluster(given, { promise: 'other' })
   const basis = { cluster }
   const healthy = { basis, failure: noFailure, onlyCertain: true, dependencies: 'stated' } as const
   const mayBeEmpty = getClusterAnalysisInput(cluster).simulated.joiningDatacenters !== undefined

@@ -7,7 +7,7 @@ import { memoize } from '../cache/memoize.ts'
 import type { RawFinding } from '../findings/finding.ts'
 import { ruleById } from '../findings/rule-by-id.ts'
 import { resolveSeverity } from '../findings/suppressions.ts'
-import { type Cluster, hasKnownNodes, type Keyspace } from '../model/cluster/cluster.ts'
+import { type Cluster, copyCluster, hasKnownNodes, type Keyspace } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import type { DependencyScope } from '../simulation/requests/dependencies.ts'
 import { selectKeyspaceRequests } from '../simulation/requests/select-requests.ts'
@@ -102,12 +102,7 @@ function hasMissingRoutes(cluster: Cluster): boolean {
 const connect = ({ cluster, name }: Keyspace): Keyspace =>
   dropMesh(cluster!).keyspaces.find(other => other.name === name)!
 
-const dropMesh = memoize((original: Cluster): Cluster => {
-  const keyspaces: Keyspace[] = []
-  const cluster = { ...original, mesh: undefined, keyspaces }
-  keyspaces.push(...original.keyspaces.map(keyspace => ({ ...keyspace, cluster })))
-  return cluster
-})
+const dropMesh = memoize((cluster: Cluster) => copyCluster(cluster, { mesh: undefined }))
 
 /** A fault that keeps traffic from ever passing is an error, or a warning where it is not confirmed. */
 const findRouteFinding = memoize((cluster: Cluster): RawFinding | undefined => {

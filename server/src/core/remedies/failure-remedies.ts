@@ -41,7 +41,9 @@ export function findFailureRemedies(
       unmet?.dependency.kind !== 'views',
   )
   const isHypothetical = Boolean(selection.levels ?? selection.operations)
+  // A plan would not find a keyspace under a name that only this answer gives it.
   return scenario.cluster.keyspaces
+    .filter(({ writtenName }) => writtenName === undefined)
     .map(keyspace => ({ keyspace, own: failing.filter(result => result.keyspace === keyspace.name) }))
     .filter(({ own }) => own.length > 0)
     .map(entry => ({ ...entry, rank: entry.own.reduce((min, result) => Math.min(min, rankBySite(result)), 2) }))

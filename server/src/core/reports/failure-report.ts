@@ -29,6 +29,7 @@ import { buildFailureTimeline, type ReportedTimelineEntry } from '../simulation/
 import { adviseRecovery } from '../simulation/recovery/recovery-advice.ts'
 import { describeWayBack } from '../simulation/recovery/way-back.ts'
 import type { Dependency } from '../simulation/requests/dependencies.ts'
+import { type AnswerAssumptions, reportAnswerAssumptions } from '../simulation/scenario/answer-assumptions.ts'
 import { getClusterAnalysisInput, type MissingFact } from '../simulation/scenario/cluster-projection.ts'
 import {
   describeUnknownFailureTarget,
@@ -74,7 +75,7 @@ export interface FailureRequest extends ScenarioRequest {
   readonly onlyRepresentatives?: boolean
 }
 
-export interface ClusterFailureReport extends MovedTraffic {
+export interface ClusterFailureReport extends AnswerAssumptions, MovedTraffic {
   readonly cluster: string
   /** The verdict for the expected requests, under the listed assumptions. */
   readonly result: Verdict
@@ -316,6 +317,7 @@ function* simulateCluster(
       describeIndexQueries(assessment.results),
     ),
     ...reportNodeSource(scenario),
+    ...reportAnswerAssumptions(scenario),
     ...(selection.ignoredKeyspaces && { ignoredKeyspaces: selection.ignoredKeyspaces }),
     lost: { nodes, tunnels, gateways, ...(links.length > 0 && { links }) },
     get outcomes() {

@@ -12,8 +12,14 @@ import { failureTargetNouns } from '../simulation/scenario/failure-targets.ts'
 import type { LoginScenario } from '../simulation/scenario/login-scenario.ts'
 import { formatReplication } from '../simulation/scenario/replication-option.ts'
 import type { Scenario } from '../simulation/scenario/scenario.ts'
-import { assessRequests, countsForVerdict, type RequestResult } from '../simulation/verdict/assess-failure.ts'
+import {
+  assessRequests,
+  countsForVerdict,
+  listFailingDefaults,
+  type RequestResult,
+} from '../simulation/verdict/assess-failure.ts'
 import type { GateInput } from '../simulation/verdict/outage-gate.ts'
+import { describeFailingDefaults } from '../simulation/wording/default-level-messages.ts'
 import { describeDoubts, formatDoubt } from '../simulation/wording/doubt-messages.ts'
 import { describeBlockedMigrations } from '../simulation/wording/migration-messages.ts'
 import { describeOversizedTunnels } from '../simulation/wording/network-messages.ts'
@@ -58,6 +64,8 @@ export function listSummaryLines(
   const { network, isNetworkKnown } = getClusterAnalysisInput(scenario.cluster)
   const oversized = describeOversizedTunnels(network)
   const migrations = describeBlockedMigrations({ subject, assessment, failure })
+  const defaults =
+    assessment.result === 'ok' && describeFailingDefaults(scenario.cluster, listFailingDefaults(subject, failure))
   const createLine = (status: ReportStatus, says: string): SimulationSummaryLine => ({
     kind: status === 'OK' ? 'goes on' : 'unknown',
     status,
@@ -75,6 +83,7 @@ export function listSummaryLines(
       ? [createLine('OK', msg`No traffic between nodes uses [tunnel|tunnels] ${idleTunnels}.`)]
       : []),
     ...summarizeWorkloads(results, { scenario, isPartitioned }),
+    ...(defaults ? [createLine('WARN', defaults)] : []),
     ...(migrations ? [createLine('WARN', migrations)] : []),
     ...(assessment.mayBlockLogins && scenario.snapshot
       ? [createLine('WARN', describePossibleLogins(scenario.possibleLogins!))]

@@ -1,5 +1,6 @@
 /** The scorecard of one keyspace, short enough for a row of the cluster tree. */
 import { runToCompletion } from '../control-flow/task.ts'
+import { getSimulatedName } from '../model/client/name-keyspace.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { findWorstVerdict, type Verdict } from '../simulation/assessment/assess-request.ts'
 import { listExpectedRequests } from '../simulation/requests/expected-requests.ts'
@@ -25,7 +26,8 @@ export function createKeyspaceJudge(cluster: Cluster, snapshot: Snapshot): (keys
   const scenario = buildScenario(cluster)
   const { coversKeyspace } = listExpectedRequests(scenario.cluster)
   const isDegraded = (scenario.snapshot?.down.length ?? 0) > 0
-  return keyspace => {
+  return written => {
+    const keyspace = getSimulatedName(scenario.cluster, written)
     if (!coversKeyspace(keyspace))
       return { summary: 'no workload', details: ['It is not counted, because foretell.yaml has no workload for it.'] }
     const subject = prepareAssessment(scenario, { keyspaces: [keyspace] }, snapshot)
@@ -45,6 +47,7 @@ export function createKeyspaceJudge(cluster: Cluster, snapshot: Snapshot): (keys
     const details = [
       ...(text.warning ? [`WARN: ${text.warning}`] : []),
       ...listScorecardLines(text).map(line => `${statusByVerdict[line.result]}: ${formatScorecardLine(line)}`),
+      ...(text.caveat ? [`WARN: ${text.caveat}`] : []),
       ...text.assumptions.map(assumption => `Assuming ${assumption}.`),
       ...text.notes,
     ]

@@ -51,7 +51,10 @@ export function buildResilienceDocument(
       const text = `Cluster ${formatClusterName(cluster.name)} is one node for development, which tolerates no failure.`
       return [{ kind: 'paragraph', text: joinSentences(text, offer) }]
     }
-    const { size, assumptions, now, warning, lines, weakestPoint, notes } = describeScorecard(page, page.scorecard)
+    const { size, assumptions, now, warning, lines, caveat, weakestPoint, notes } = describeScorecard(
+      page,
+      page.scorecard,
+    )
     const assuming = assumptions.length > 0 && `, assuming ${formatList(assumptions, 6)}`
     const closing = joinSentences(weakestPoint && `Weakest point: ${weakestPoint}.`, ...notes)
     const footnote = joinSentences(
@@ -62,8 +65,9 @@ export function buildResilienceDocument(
     return [
       { kind: 'title', text: msg`${describeCluster(cluster)}: ${size}${assuming}` },
       ...(now ? [buildScorecardBlock([now])] : []),
-      ...(warning ? [{ kind: 'statuses', lines: [{ status: 'WARN', text: warning }] } as const] : []),
+      ...buildWarningBlocks(warning),
       buildScorecardBlock(lines),
+      ...buildWarningBlocks(caveat),
       ...(closing === '' ? [] : [{ kind: 'paragraph', text: closing } as const]),
       ...describeRemedies(page, page.scorecard, verbose).map(text => ({ kind: 'paragraph', text }) as const),
       ...buildResilienceTables(page, verbose),
@@ -79,6 +83,9 @@ export const buildScorecardBlock = (lines: readonly ScorecardLine[]): ReportBloc
   kind: 'statuses',
   lines: lines.map(line => ({ status: getVerdictStatus(line), text: formatScorecardLine(line) })),
 })
+
+const buildWarningBlocks = (text: string | undefined): readonly ReportBlock[] =>
+  text ? [{ kind: 'statuses', lines: [{ status: 'WARN', text }] }] : []
 
 /** Lists what makes the gate reject a restart in a running cluster, whichever node it is. */
 function listRestartConditions(subject: ResilienceTextReportData): readonly string[] {

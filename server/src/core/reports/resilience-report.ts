@@ -22,6 +22,7 @@ import type { Verdict } from '../simulation/assessment/assess-request.ts'
 import { toTimedRequest } from '../simulation/estimates/latency-estimates.ts'
 import { computeRequestMinLatency } from '../simulation/estimates/min-latency.ts'
 import { listLoginRequests } from '../simulation/requests/expected-requests.ts'
+import { type AnswerAssumptions, reportAnswerAssumptions } from '../simulation/scenario/answer-assumptions.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { expandToAllKeyspaces, type KeyspaceRepresentatives } from '../simulation/scenario/representative-keyspaces.ts'
 import type { ToleranceTable } from '../simulation/tolerance/tolerance-rows.ts'
@@ -58,7 +59,7 @@ export interface ScorecardEntry extends MovedTraffic {
   readonly example: readonly string[] | null
 }
 
-export interface ClusterResilience {
+export interface ClusterResilience extends AnswerAssumptions {
   readonly cluster: string
   /** One row for each kind of single failure that the cluster has. */
   readonly scorecard: readonly ScorecardEntry[]
@@ -139,6 +140,7 @@ export function* buildResilienceReportTask(
           example: assessment.result === 'fails' && unit ? [formatFailureTarget(unit)] : null,
         })),
         ...reportNodeSource(scenario),
+        ...reportAnswerAssumptions(scenario),
         ...(ignoredKeyspaces && { ignoredKeyspaces }),
         get rows() {
           return getAllRows()

@@ -39,5 +39,6 @@ export function describeReportScorecard(page: ResilienceTextReportData): ReportS
     status: getVerdictStatus(line),
     says: formatScorecardLine(line),
   }))
-  return { ...text, lines: text.warning ? [{ status: 'WARN', says: text.warning }, ...lines] : lines }
+  const warn = (says: string | undefined) => (says ? [{ status: 'WARN', says } as const] : [])
+  return { ...text, lines: [...warn(text.warning), ...lines, ...warn(text.caveat)] }
 }

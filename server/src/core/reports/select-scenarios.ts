@@ -100,7 +100,8 @@ function checkKeyspace(clusters: readonly Cluster[], request: ScenarioRequest): 
   const ignored = toList(request.ignoreKeyspace)
   if (toList(keyspace).length + ignored.length === 0) return undefined
   if (ignored.includes(authKeyspaceName)) return err('Keyspace system_auth cannot be left out, because logins read it.')
-  const scenarios = clusters.map(cluster => buildScenario(cluster))
+  const keyspaces = toList(keyspace).filter(name => name !== authKeyspaceName)
+  const scenarios = clusters.map(cluster => buildScenario(cluster, { promise: request.promise, keyspaces }))
   const names = new Set(scenarios.flatMap(listKeyspaceNames))
   // Without a schema there is nothing to misspell, and the name is only a label for the replication.
   const isLabel = replication !== undefined && scenarios.every(({ assumedKeyspaces }) => assumedKeyspaces.size > 0)

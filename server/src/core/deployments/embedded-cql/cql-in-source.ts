@@ -1,5 +1,6 @@
 /** Keyspace statements in the string literals of source code. Every character keeps its position in the file. */
 
+import { lazy } from '../../cache/memoize.ts'
 import {
   concatMappedText,
   createComputedMappedText,
@@ -9,11 +10,13 @@ import {
   sliceMappedText,
 } from '../../source/mapped-text.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { createSpan, getSpanText } from '../../source/span.ts'
+import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import { mentionsKeyspaceStatement } from '../../syntax/cql/schema-candidates.ts'
 import { splitCqlStatements } from '../../syntax/cql/statement-splitter.ts'
+import { type Code, createCode, findTokenAt, readString } from '../../syntax/source-code/call-arguments.ts'
+import { resolveConstant } from '../../syntax/source-code/constants.ts'
 import type { ProgrammingLanguage } from '../../syntax/source-code/languages.ts'
-import type { StringLiteralPart } from '../../syntax/source-code/source-lexer.ts'
+import { type StringLiteralPart, tokenizeSourceCode } from '../../syntax/source-code/source-lexer.ts'
 import {
   findSourceCodeStrings,
   mayBeExecuted,
@@ -32,6 +35,7 @@ import {
 export function findCqlInSourceCode(file: SourceFile, language: ProgrammingLanguage): readonly MappedText[] {
   const markers = findReplaceCallSearchStrings(file.text)
   const statements: MappedText[] = []
+  const getCode = lazy(() => createCode(file.text, tokenizeSourceCode(file.text, language)))
   for (const expression of findSourceCodeStrings(file.text, language)) {
     if (!mayBeExecuted(expression) || !hasKeyspaceText(file, expression)) continue
     const value = evaluateString(file, expression)
@@ -40,7 +44,7 @@ export function findCqlInSourceCode(file: SourceFile, language: ProgrammingLangu
       cql,
       findStatementStarts(cql.text).slice(0, maxStatementsPerFile),
     ))
-      statements.push(nameAfterArgument(replaceBindMarkers(statement), file, expression))
+      statements.push(nameKeyspace(replaceBindMarkers(statement), getCode(), expression))
     if (statements.length >= maxStatementsPerFile) break
   }
   return statements
@@ -76,23 +80,37 @@ function replaceBindMarkers(statement: MappedText): MappedText {
   return replaceInMappedText(statement, substitutedValuePattern, toCqlPlaceholder)
 }
 
-const positionalNamePattern = /^\w+\s+keyspace\s+(?:if\s+not\s+exists\s+)?"?(?=\$\{value\})/i
+const variableNamePattern = /^\w+\s+keyspace\s+(?:if\s+not\s+exists\s+)?"?(?=\$\{)/i
 const firstArgumentPattern =
   /^\s{0,99}(?:%\s{0,9}\(?|,|\(\s{0,99})\s{0,99}["']?([A-Za-z_][\w.]{0,60})["']?\s{0,99}[,)\n]/
 
-/** Names a `%s` or `{}` keyspace after its argument, so that the keyspaces of different programs can be told apart. */
-function nameAfterArgument(statement: MappedText, file: SourceFile, expression: SourceCodeString): MappedText {
-  const start = positionalNamePattern.exec(statement.text)?.[0].length
+/**
+ * Gives a keyspace the value of the constant that names it. Any other `%s` or `{}` is named after its argument, so that
+ * the keyspaces of different programs can be told apart.
+ */
+function nameKeyspace(statement: MappedText, code: Code, expression: SourceCodeString): MappedText {
+  const start = variableNamePattern.exec(statement.text)?.[0].length
   if (start === undefined) return statement
   const end = statement.text.indexOf('}', start) + 1
-  const span = findMappedSpan(sliceMappedText(statement, start, end))!
-  const literalEnd = expression.parts.at(-1)!.end
-  const following = file.text.slice(literalEnd, literalEnd + 300).replace(/^["'`]{1,3}(?:\.format(?:ted)?)?/, '')
-  const isFirstField = !/[%{]/.test(file.text.slice(expression.start, span.start)) && /^[%{]/.test(getSpanText(span))
-  const name = (isFirstField ? firstArgumentPattern.exec(following)?.[1] : undefined) ?? 'keyspace'
-  return concatMappedText([
-    sliceMappedText(statement, 0, start),
-    createCqlPlaceholder(name, span),
-    sliceMappedText(statement, end),
-  ])
+  const field = sliceMappedText(statement, start, end)
+  const span = findMappedSpan(field)
+  if (!span) return statement
+  const isPositional = field.text.slice(2, -1) === 'value'
+  const isInserted = expression.parts.some(part => part.kind === 'expression' && part.start === span.start)
+  const written = isInserted ? getSpanText(span).replace(/[${} ]/g, '') : findFirstArgument(span, expression)
+  const constant = written === undefined ? undefined : resolveConstant(code, written, findTokenAt(code, span.start))
+  const value = (constant && constant.end === constant.first + 1 && readString(code, constant.first)) || ''
+  const open = isPositional ? createCqlPlaceholder((!isInserted && written) || 'keyspace', span) : field
+  const name = /^[a-z]\w{0,47}$/i.test(value) ? createComputedMappedText(value, span) : open
+  return concatMappedText([sliceMappedText(statement, 0, start), name, sliceMappedText(statement, end)])
+}
+
+/** Returns the argument that fills a format field, if that is the first in its string. */
+function findFirstArgument(field: Span, { start, parts }: SourceCodeString): string | undefined {
+  const { text } = field.file
+  const { end } = parts.at(-1)!
+  const following = text.slice(end, end + 300).replace(/^["'`]{1,3}(?:\.format(?:ted)?)?/, '')
+  const isFirst =
+    !/[%{]/.test(text.slice(start, field.start)) && /^(?:%[a-z]|%1\$|%\[1|\{0?[}!:])/.test(getSpanText(field))
+  return isFirst ? firstArgumentPattern.exec(following)?.[1] : undefined
 }

@@ -5,6 +5,7 @@ import {
   concatMappedText,
   createComputedMappedText,
   findMappedSpan,
+  type MappedText,
   mapVerbatimText,
   toRenderedFile,
 } from '../../source/mapped-text.ts'
@@ -19,6 +20,7 @@ import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts
 import type { Deployment, DeploymentSources } from '../deployment.ts'
 import { findCqlInNotes } from './cql-in-notes.ts'
 import { findCqlInSourceCode } from './cql-in-source.ts'
+import { findBuiltKeyspaces } from './keyspace-builders.ts'
 
 /**
  * Extracts the statements of a file, whether or not it is application code. Returns none for a CQL script, which is
@@ -35,18 +37,30 @@ export const extractEmbeddedCql = memoize((file: SourceFile): readonly RenderedF
     const { start } = findMappedSpan(statement)!
     return !saved?.outputs.some(({ span }) => span.start <= start && start < span.end)
   })
-  const embeddedSegments = statements.flatMap(({ segments }) => segments)
-  return [
-    ...(saved ? renderDescribedSchema(saved) : []),
-    ...statements.map(
-      (statement, index): RenderedFile => ({
-        ...toRenderedFile(statement, `${path}/statement-${index + 1}.cql`, findMappedSpan(statement)!),
-        embedding: language ? 'program' : 'notes',
-        embeddedSegments,
-      }),
-    ),
-  ]
+  return [...(saved ? renderDescribedSchema(saved) : []), ...renderStatements(file, statements, 'statement')]
 })
+
+function renderStatements(
+  { path }: SourceFile,
+  statements: readonly MappedText[],
+  name: string,
+): readonly RenderedFile[] {
+  const embeddedSegments = statements.flatMap(({ segments }) => segments)
+  return statements.map((statement, index) => ({
+    ...toRenderedFile(statement, `${path}/${name}-${index + 1}.cql`, findMappedSpan(statement)!),
+    embedding: detectProgrammingLanguage(path) ? 'program' : 'notes',
+    embeddedSegments,
+  }))
+}
+
+/** These also depend on the application's properties, so they keep their identity while their text stays the same. */
+function renderBuiltKeyspaces(file: SourceFile, { byPath, cache }: DeploymentSources): readonly RenderedFile[] {
+  const statements = findBuiltKeyspaces(file, byPath)
+  if (statements.length === 0) return []
+  return cache.getOrCompute(`built keyspaces ${file.path}`, [file, ...statements.map(({ text }) => text)], () =>
+    renderStatements(file, statements, 'builder'),
+  )
+}
 
 /** Joins what DESCRIBE printed for the users' keyspaces into a script, so that their tables are checked. */
 function renderDescribedSchema({ file, schemaStatements, otherProduct }: ParsedSavedOutput): readonly RenderedFile[] {
@@ -56,9 +70,9 @@ function renderDescribedSchema({ file, schemaStatements, otherProduct }: ParsedS
   return [toRenderedFile(concatMappedText(parts), `${file.path}/schema.cql`, first)]
 }
 
-export function findEmbeddedSchemas({ byPath }: DeploymentSources): readonly Deployment[] {
-  return [...byPath.values()].flatMap(file => {
-    const schemas = extractEmbeddedCql(file)
+export function findEmbeddedSchemas(sources: DeploymentSources): readonly Deployment[] {
+  return [...sources.byPath.values()].flatMap(file => {
+    const schemas = [...extractEmbeddedCql(file), ...renderBuiltKeyspaces(file, sources)]
     if (schemas.length === 0) return []
     return [
       { kind: 'source', scope: dirName(file.path), nodes: [], nonNodes: [], schemas, usedPaths: new Set<string>() },

@@ -119,7 +119,7 @@ function prepareStatement(
   const { queryClass, keyspace, level } = statement
   const operation = toRequestOperation(queryClass)
   const selection = { keyspaces: [keyspace!.name], operations: [operation], ...(levels.length > 0 && { levels }) }
-  const subject = prepareAssessment(buildScenario(cluster), selection, snapshot)
+  const subject = prepareAssessment(buildScenario(cluster, { keyspaces: selection.keyspaces }), selection, snapshot)
   // A transaction commits at the ordinary level.
   const commit = operation === 'lwt' && level && listAllowedLevels('write').includes(level) && { commitLevel: level }
   const requests = statement.requests ?? subject.expected.requests.map(request => ({ ...request, ...commit }))

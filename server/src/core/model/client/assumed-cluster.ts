@@ -7,6 +7,7 @@ import { knownValue } from '../../source/fact.ts'
 import { findNearMiss } from '../../strings/closest-name.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { mayHaveExternalNodes } from '../cluster/assemble-cluster.ts'
+import type { Cluster } from '../cluster/cluster.ts'
 import type { PurposeLookup } from '../joins/file-purpose.ts'
 import { listSchemaDatacenters } from '../keyspace/gather-keyspaces.ts'
 import { listCreatedKeyspaces } from '../keyspace/schema-precedence.ts'
@@ -14,7 +15,8 @@ import type { Node } from '../node/node.ts'
 import type { ObservedCluster } from '../observed/observed.ts'
 import type { Client } from './client.ts'
 import { describeClient } from './client.ts'
-import { isLocalHost, mayUseNodes } from './contact-nodes.ts'
+import { mayBeDeployed, omitOtherEnvironments } from './client-gaps.ts'
+import { isExampleFile, isLocalHost, mayUseNodes } from './contact-nodes.ts'
 
 interface CandidateCluster {
   readonly nodes: readonly Node[]
@@ -86,4 +88,24 @@ export function listAssumedClients(
 ): readonly (readonly Client[])[] {
   const chosen = clients.map(client => findAssumedCluster(client, clusters, getPurpose))
   return clusters.map(cluster => clients.filter((_, index) => chosen[index] === cluster))
+}
+
+interface ProjectClients {
+  readonly clientsByGroup: ReadonlyMap<readonly Node[], readonly Client[]>
+  readonly untiedClients: readonly Client[]
+  readonly hasUnreadClients: boolean
+  readonly getAnyPurpose: PurposeLookup
+}
+
+/** Finds the clients that belong to no cluster, even by assumption. */
+export function findOtherClients(
+  { clientsByGroup, untiedClients, hasUnreadClients, getAnyPurpose }: ProjectClients,
+  assumed: readonly Client[],
+): Pick<Cluster, 'unplacedClients' | 'mayHaveOtherClients'> {
+  const others = omitOtherEnvironments(
+    untiedClients.filter(client => !assumed.includes(client)),
+    [...clientsByGroup.values()].flat(),
+  )
+  const unplacedClients = others.filter(client => mayBeDeployed(client) && !isExampleFile(client.span, getAnyPurpose))
+  return { unplacedClients, mayHaveOtherClients: hasUnreadClients || unplacedClients.length < others.length }
 }

@@ -9,7 +9,7 @@ import { listStatedAssumptions } from '../joins/describe-basis.ts'
 import type { Workload } from '../keyspace/workload.ts'
 import { type ClientSetting, describeClient, describeOverride } from './client.ts'
 import { hasOpenDatacenter } from './client-routing.ts'
-import { leavesDefaultUnused } from './client-statements.ts'
+import { leavesDefaultUnused, leavesSerialUnused } from './client-statements.ts'
 import { type ClientProfile, hasLevels, toWorkloadConfig } from './client-workloads.ts'
 
 export interface AssumedClientSetting extends Joined {
@@ -34,7 +34,7 @@ export const listAssumedClientSettings: (cluster: Cluster) => readonly AssumedCl
   cluster.clients.flatMap(client => client.profiles.flatMap(profile => listForProfile(cluster, { client, profile }))),
 )
 
-/** Describes the assumptions that only add requests: the cluster of a client, and its being in any datacenter. */
+/** Describes what is assumed about where a client connects, and about the requests that it does not send. */
 export function describeAssumedPlaces(cluster: Cluster): readonly string[] {
   return cluster.clients.flatMap(client => {
     const name = capitalize(describeClient(client))
@@ -46,6 +46,10 @@ export function describeAssumedPlaces(cluster: Cluster): readonly string[] {
       !isDeclared &&
         hasOpenDatacenter(cluster, client, client.profiles[0]) &&
         `${name} is tried in each datacenter, because the files do not show its own.`,
+      client.hasAssumedKeyspace &&
+        `${name} is ${client.triedIn === 'keyspace' ? 'tried on each keyspace' : `assumed to use keyspace ${knownValue(client.keyspace)}`}, because the files do not show its own.`,
+      leavesSerialUnused(cluster, client) &&
+        `${name} is assumed to send only the statements in its code, none of which uses its serial level.`,
       leavesDefaultUnused(cluster, client) &&
         `${name} is assumed to send only the statements in its code, each of which sets a consistency level.`,
     ].flatMap(sentence => sentence || [])

@@ -37,6 +37,18 @@ export const isDevelopmentClient = ({ contactPoints, hasUnknownContactPoints }: 
   contactPoints.length > 0 &&
   contactPoints.every(({ host, unlessVariable }) => isLocalHost(host) && unlessVariable === undefined)
 
+export const mayBeDeployed = (client: Client): boolean =>
+  client.deployment !== undefined || !isDevelopmentClient(client)
+
+/** Beside a configuration that is `tied` to a cluster, others with known hosts are for other environments. */
+export function omitOtherEnvironments(clients: readonly Client[], tied: readonly Client[]): readonly Client[] {
+  const getApplication = ({ application, id }: Client) => application ?? id
+  const checked = new Set(tied.map(getApplication))
+  return clients.filter(
+    client => client.hasUnknownContactPoints || client.deployment || !checked.has(getApplication(client)),
+  )
+}
+
 export function listClientsWithoutCluster({
   clusters,
   clients,
@@ -47,23 +59,14 @@ export function listClientsWithoutCluster({
 
 export function listClientGaps(whole: ModelClients, isFixture: (path: string) => boolean): readonly NotAnalyzed[] {
   const model = { ...whole, clusters: whole.clusters.filter(hasKnownNodes) }
-  const getApplication = ({ application, id }: Client) => application ?? id
-  const checked = new Set(
-    model.clusters.flatMap(({ clients }) => clients.filter(client => !isGuessed(client)).map(getApplication)),
-  )
-  // Beside a configuration that leads to a cluster, others with known hosts are for other environments.
-  const isForOtherCluster = (client: Client) =>
-    !client.hasUnknownContactPoints && !client.deployment && checked.has(getApplication(client))
+  const tied = model.clusters.flatMap(({ clients }) => clients.filter(client => !isGuessed(client)))
   // One node on a developer's machine has no failures to simulate, and the driver's default contact point leads to it.
   const simulated = model.clusters.filter(cluster => !isDevelopmentCluster(cluster)).map(completeCluster)
   const isDevelopmentProject = model.clusters.length > 0 && simulated.length === 0
   const isLocalByDefault = ({ contactPoints, hasUnknownContactPoints }: Client) =>
     isDevelopmentProject && !hasUnknownContactPoints && contactPoints.every(({ host }) => isLocalHost(host))
-  const unconnected = listClientsWithoutCluster(model).filter(
-    client =>
-      (client.deployment !== undefined || !isDevelopmentClient(client)) &&
-      !isForOtherCluster(client) &&
-      !isLocalByDefault(client),
+  const unconnected = omitOtherEnvironments(listClientsWithoutCluster(model), tied).filter(
+    client => mayBeDeployed(client) && !isLocalByDefault(client),
   )
   const isSettled = ({ kind }: SkippedInput) =>
     kind === 'client' && model.clusters.every(isDescribed) && model.clusters.length > 0
@@ -122,6 +125,15 @@ export const listUnconnectedGaps = (clients: readonly Client[], clusters: readon
     clients.flatMap(client =>
       hasIgnoredContactPoints(client) ? [] : describeUnconnected(client, { clusters: clusters.filter(hasKnownNodes) }),
     ),
+  )
+
+/** Says what is missing about clients whose requests fail in only some of the places where they were tried. */
+export const listTriedClientGaps = (clients: readonly Client[], cluster: Cluster): readonly NotAnalyzed[] =>
+  toClientGaps(
+    clients.map(client => {
+      const reason = `The files do not show which ${client.triedIn} ${describeClient(client)} uses.`
+      return skipRequests(client, { span: client.span, reason }, [cluster])
+    }),
   )
 
 function describeUnconnected(client: Client, { clusters }: Pick<ModelClients, 'clusters'>): SkippedInput {

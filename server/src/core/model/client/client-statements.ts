@@ -72,7 +72,7 @@ const mayChooseLocalSerial = memoize((client: Client): boolean => {
 const hasTable = ({ tables }: Keyspace, table: CqlTableName | undefined): boolean =>
   tables.some(({ name }) => name.value === table?.name.text)
 
-const isSystemName = (name = ''): boolean => /^system(?:_|$)/.test(name)
+export const isSystemName = (name = ''): boolean => /^system(?:_|$)/.test(name)
 
 const findUsedKeyspace = memoize(({ statements = [] }: Client): string | undefined => {
   const used = statements.flatMap(
@@ -157,11 +157,12 @@ export const listClientStatements = (cluster: Cluster, client: Client): readonly
 
 /**
  * Checks whether the code shows that no request is sent at the driver's default of LOCAL_ONE. Any other default level
- * was chosen for some requests, so it counts even if they are not found.
+ * was chosen for some requests, so it counts even if they are not found. A promise counts both, because code that was
+ * not read may use the session.
  */
 export function leavesDefaultUnused(cluster: Cluster, client: Client): boolean {
   const { setsEveryLevel, format, profiles, statements = [] } = client
-  if (!setsEveryLevel || (format !== 'hocon' && format !== 'code')) return false
+  if (cluster.purpose === 'promise' || !setsEveryLevel || (format !== 'hocon' && format !== 'code')) return false
   const found = listClientStatements(cluster, client)
   const hasOwnLevel = (statement: ClientStatement): boolean =>
     !statement.code.form &&
@@ -172,15 +173,20 @@ export function leavesDefaultUnused(cluster: Cluster, client: Client): boolean {
   return isDefault && found.length > 0 && found.length >= statements.length && found.every(hasOwnLevel)
 }
 
-/** Returns the cluster in which every session's level counts, because code that was not read may use the session. */
-export const countSessionLevels = memoize((original: Cluster): Cluster => {
-  if (!original.clients.some(client => leavesDefaultUnused(original, client))) return original
-  const { sameClientsAs: _, ...rest } = original
-  const keyspaces: Keyspace[] = []
-  const cluster = { ...rest, keyspaces, clients: rest.clients.map(client => ({ ...client, setsEveryLevel: false })) }
-  for (const keyspace of original.keyspaces) keyspaces.push({ ...keyspace, cluster })
-  return cluster
-})
+/** Checks whether an answer leaves out the serial level of a session, because no statement has a condition. */
+export function leavesSerialUnused(cluster: Cluster, client: Client): boolean {
+  const { showsEveryRequest, format, profiles, statements = [] } = client
+  if (cluster.purpose !== 'answer' || !showsEveryRequest || (format !== 'hocon' && format !== 'code')) return false
+  const { serialConsistency } = profiles[0]
+  if (serialConsistency.kind !== 'known' || !serialConsistency.span) return false
+  const found = listClientStatements(cluster, client)
+  // In `f"UPDATE … {condition}"`, a condition may be what is filled in.
+  const isPlain = (statement: ClientStatement): boolean => {
+    const { error, query } = parseStatement(statement.code) ?? {}
+    return query !== undefined && !error && !isTransaction(statement) && !statement.code.extension?.isExtended
+  }
+  return found.length > 0 && found.length >= statements.length && found.every(isPlain)
+}
 
 const indexKeyspaces = memoize((statements: readonly ClientStatement[]) => {
   const byLevel = new Map<Span | 'all', Set<string | undefined>>()

@@ -17,7 +17,7 @@ import {
   listLocalDatacenters,
   usesEveryDatacenter,
 } from './client-routing.ts'
-import { leavesDefaultUnused, listStatementKeyspaces } from './client-statements.ts'
+import { leavesDefaultUnused, leavesSerialUnused, listStatementKeyspaces } from './client-statements.ts'
 
 /** A workload of foretell.yaml, of a client, or of both. */
 export interface EffectiveWorkloadConfig extends WorkloadConfig {
@@ -153,7 +153,7 @@ export function toWorkloadConfig(
   keyspace = listProfileKeyspaces(cluster, source)[0],
 ): EffectiveWorkloadConfig | undefined {
   const { client, profile } = source
-  const { consistency, serialConsistency, loadBalancing, origin, requests } = profile
+  const { consistency, loadBalancing, origin, requests } = profile
   const clients = listLocalDatacenters(cluster, client, profile)
   const isPlaced = clients.length > 0 || hasOpenDatacenter(cluster, client, profile)
   if (keyspace === undefined || consistency.kind !== 'known' || !isPlaced || client.isSetupJob) return undefined
@@ -164,8 +164,7 @@ export function toWorkloadConfig(
   const writes = onlyFor !== 'reads' && (requests !== 'statements' || !isSerialLevel(level))
   if (!reads && !writes) return undefined
   const span = (client.keyspace.kind === 'known' && client.keyspace.span) || client.span
-  // Many applications run no lightweight transactions, so the default serial level is no evidence of any.
-  const serial = serialConsistency.kind === 'known' && serialConsistency.span ? serialConsistency : undefined
+  const serial = findUsedSerialLevel(cluster, source)
   const spans = new Map<string, Span>([['keyspace', span]])
   if (consistency.span) spans.set('read', consistency.span).set('write', consistency.span)
   if (serial?.span) spans.set('serial', serial.span)
@@ -183,6 +182,12 @@ export function toWorkloadConfig(
     levelsFrom: source,
     failoverFrom: source,
   }
+}
+
+/** Many applications run no lightweight transactions, so the default serial level is no evidence of any. */
+function findUsedSerialLevel(cluster: Cluster, { client, profile }: ClientProfile) {
+  const { serialConsistency: level, origin } = profile
+  return level.kind === 'known' && level.span && (origin || !leavesSerialUnused(cluster, client)) ? level : undefined
 }
 
 /** Finds a client of a keyspace that sends its requests to the nodes of every datacenter. */
@@ -262,6 +267,7 @@ function getWorkloadKey({
   clients,
   failover,
   failoverFrom,
+  levelsFrom,
 }: EffectiveWorkloadConfig): string {
   const routing = failoverFrom?.profile.loadBalancing
   // Remote nodes matter without a failover too, because a transaction can have a level that allows one.
@@ -271,5 +277,6 @@ function getWorkloadKey({
     routing.retries,
     failover.length > 0 && [routing.preferredRemoteDcs.map(knownValue), routing.choosesLiveNodes],
   ]
-  return JSON.stringify([keyspace, read, write, serial, clients, failover, plan ?? [0, false, null, false]])
+  const tried = levelsFrom?.client.triedIn && levelsFrom.client.id
+  return JSON.stringify([keyspace, read, write, serial, clients, failover, tried, plan ?? [0, false, null, false]])
 }

@@ -11,15 +11,22 @@ import type { SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
+import type { CodeValue } from '../../syntax/source-code/code-values.ts'
 import { type DriverPolicy, type DriverTraits, java4 } from '../../syntax/source-code/driver-table.ts'
-import type { CodeStatement, CodeValue } from '../../syntax/source-code/driver-use.ts'
+import type { CodeStatement } from '../../syntax/source-code/driver-use.ts'
 
 /** A known value without a span is a default of the driver or of Spring Boot. */
 export interface KnownSetting<T> extends Known<T> {
   /** The value holds unless this variable, or an include or import that was not read, replaces it. */
   readonly unlessVariable?: string
 }
-export type ClientSetting<T> = KnownSetting<T> | Absent | Unknown
+
+interface UnknownSetting extends Unknown {
+  /** Code computes it from a variable that has this value. Only an answer uses that. */
+  readonly byDefault?: KnownSetting<string>
+}
+
+export type ClientSetting<T> = KnownSetting<T> | Absent | UnknownSetting
 
 export interface ContactPoint {
   /** In lower case, without brackets. */
@@ -103,11 +110,17 @@ export interface Client extends Joined {
   readonly statements?: readonly CodeStatement[]
   /** Its code sends no request that was not seen to get a level of its own. */
   readonly setsEveryLevel?: boolean
+  /** Its code sends no statement but those that were read whole. */
+  readonly showsEveryRequest?: boolean
+  /** Set in an answer if it may use another cluster or keyspace instead, and then sends none of these requests. */
+  readonly triedIn?: 'cluster' | 'keyspace' | undefined
   /** Unknown entries are left out. */
   readonly contactPoints: readonly ContactPoint[]
   readonly hasUnknownContactPoints: boolean
   /** The name as Cassandra stores it: in lower case, unless it is quoted. */
   readonly keyspace: ClientSetting<string>
+  /** Set in an answer that has chosen the keyspace. */
+  readonly hasAssumedKeyspace?: true
   readonly usesTls: ClientSetting<boolean>
   readonly hasCredentials: ClientSetting<boolean>
   /** It logs in as the default superuser `cassandra`, unless a variable replaces that name. */
@@ -157,6 +170,8 @@ export interface IgnoredSetting {
   readonly wrongPrefix?:
     | { readonly written: string; readonly expected: string; readonly version: KnownSetting<string> }
     | undefined
+  /** Set if the key has no effect because the application builds its session here, and not through Spring Boot. */
+  readonly ownSession?: Span
   /** It was meant to set what Foretell simulates, and an application is unlikely to read it itself. */
   readonly isHarmful: boolean
 }

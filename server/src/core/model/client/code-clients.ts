@@ -3,33 +3,29 @@
  * statements in a file without a session belong to the nearest client.
  */
 
-import { isSerialLevel } from '../../analysis/requests/consistency-level.ts'
 import { addToGroup, groupBy } from '../../collections/group-by.ts'
-import { unique } from '../../collections/lists.ts'
 import type { ApplicationContainer } from '../../deployments/applications/application-container.ts'
 import type { SkippedInput } from '../../deployments/skipped-input.ts'
-import { absent, known, knownValue, unknown } from '../../source/fact.ts'
-import { describeLimit, inputLimits } from '../../source/limits.ts'
-import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
-import { getSpanText, type Span, toAnchorSpan } from '../../source/span.ts'
-import { type Driver, type DriverSetting, java4 } from '../../syntax/source-code/driver-table.ts'
-import { type CodeValue, type DriverUse, findDriverUse, isLevelSetting } from '../../syntax/source-code/driver-use.ts'
+import { knownValue } from '../../source/fact.ts'
+import { dirName, type SourceFile } from '../../source/source-file.ts'
+import { type CodeValue, isLevelSetting } from '../../syntax/source-code/code-values.ts'
+import { type DriverSetting, java4 } from '../../syntax/source-code/driver-table.ts'
+import { type DriverUse, findDriverUse } from '../../syntax/source-code/driver-use.ts'
 import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
-import { toLevelName } from '../../syntax/source-code/level-names.ts'
 import { countCommonFolders } from '../cluster/node-layout.ts'
 import { isApplicationFile, type PurposeLookup } from '../joins/file-purpose.ts'
 import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
-import type { Client, ClientSetting, ContactPoint, ExecutionProfile } from './client.ts'
+import type { Client } from './client.ts'
 import { skipClient } from './client-gaps.ts'
-import { type CodeEnvironment, listEnvironments, toSetting } from './code-environment.ts'
+import { listEnvironments } from './code-environment.ts'
 import { addRouting, applyBuilders, readPolicyClass } from './code-routing.ts'
 import { isExampleFile } from './contact-nodes.ts'
-import { toStoredName } from './driver-settings.ts'
 import { createConditionMarker } from './imported-conditions.ts'
+import { resolveLevelSources } from './level-defaults.ts'
 import type { QueryFiles } from './loaded-statements.ts'
 import { listLoadedStatements } from './loaded-statements.ts'
-import { locateOnHost } from './local-contact-points.ts'
-import { createProfile, parseHostList, readSuperuser, toLevel, toPort, unreadSettings } from './stated-client.ts'
+import { addRequests, createClient, splitSessions } from './session-client.ts'
+import { isReplacedBy, type OwnSession, type SessionConfiguration } from './spring-sessions.ts'
 
 interface CodeSources {
   readonly files: readonly SourceFile[]
@@ -37,6 +33,7 @@ interface CodeSources {
   readonly configs: ProjectConfigIndex
   readonly getPurpose: PurposeLookup
   readonly queryFiles: QueryFiles
+  readonly ownSessions: readonly OwnSession[]
 }
 
 /** Returns the clients of configuration files, with the levels that code adds to them, and the clients in code. */
@@ -52,10 +49,13 @@ export function addCodeClients(
   const markCondition = createConditionMarker(files)
   const uses = found.map((use, index) => ({
     ...use,
+    values: resolveLevelSources(use.values, sources),
     statements: [...use.statements.map(markCondition), ...loaded[index]!.statements],
   }))
   const created = new Map(uses.map(use => [use, createClients(use, configured, sources)]))
-  const clients = [...configured, ...[...created.values()].flatMap(list => list ?? [])]
+  const inCode = [...created.values()].flatMap(list => list ?? [])
+  const replaced = sources.ownSessions.filter(({ file }) => inCode.some(({ codeFile }) => codeFile === file))
+  const clients = [...configured.filter(client => !replaced.some(session => isReplacedBy(client, session))), ...inCode]
   const added = new Map<Client, DriverUse[]>()
   const declaresSerial = ({ span }: SkippedInput) =>
     configs.getConfig(span.file.path).workloads.some(({ serial }) => serial)
@@ -135,13 +135,11 @@ function findNearestClients({ driver, span: { file } }: DriverUse, clients: read
   return candidates.filter((_, index) => depths[index] === maxDepth)
 }
 
-const isInside = ({ start, end }: Span, outer: Span): boolean => outer.start <= start && end <= outer.end
-
 /** Returns undefined if the file sets up no session of its own, and no clients if it uses a managed service. */
 function createClients(
   use: DriverUse,
   configured: readonly Client[],
-  { containers, files }: CodeSources,
+  { containers, files, ownSessions }: CodeSources,
 ): readonly Client[] | undefined {
   const { driver, values } = use
   const has = (...settings: readonly DriverSetting[]) => values.some(({ setting }) => settings.includes(setting))
@@ -150,222 +148,21 @@ function createClients(
   // The Java driver loads application.conf, and its builder takes precedence.
   const folder = getResourceFolder(use)
   const base = configured.find(({ format, application }) => format === 'hocon' && folder && application === folder)
-  if (base && !has('hosts', 'datacenter', 'keyspace')) return undefined
-  const environments = listEnvironments(use, containers, files)
+  const own = ownSessions.find(({ file }) => file === use.span.file)?.configurations
+  if (base && !own && !has('hosts', 'datacenter', 'keyspace')) return undefined
+  const configurations: readonly SessionConfiguration[] =
+    own ??
+    listEnvironments(use, containers, files).map((environment, _, { length }) => ({
+      environment,
+      base,
+      variant: length > 1 ? `in ${environment.container!.name}` : undefined,
+    }))
   const sessions = splitSessions({ ...use, driver })
-  return environments.flatMap(environment =>
+  return configurations.flatMap(({ environment, variant, base, complete }) =>
     sessions.map((session, index) => {
-      const qualifiers = [
-        environments.length > 1 && `in ${environment.container!.name}`,
-        sessions.length > 1 && `session ${index + 1}`,
-      ]
-      return createClient(session, environment, qualifiers.filter(Boolean).join(', ') || undefined, base)
+      const qualifiers = [variant, sessions.length > 1 && `session ${index + 1}`]
+      const client = createClient(session, environment, qualifiers.filter(Boolean).join(', ') || undefined, base)
+      return complete?.(client) ?? client
     }),
   )
-}
-
-interface SessionUse extends DriverUse {
-  readonly driver: Driver
-  /** The call that creates the session. */
-  readonly session?: Span | undefined
-  /** It stands for more sessions than the limit allows. */
-  readonly isMerged?: boolean
-}
-
-function splitSessions(use: SessionUse): readonly SessionUse[] {
-  const { values } = use
-  const hasDatacenter = values.some(({ setting }) => setting === 'datacenter')
-  const all = values.filter(({ setting }) => setting === 'session')
-  const settings = values.filter(({ setting }) => setting !== 'session')
-  const hosts = settings.filter(({ setting }) => setting === 'hosts')
-  // A call without contact points beside one with them is usually another library's.
-  const withHosts = all.filter(session => hosts.some(({ span }) => isInside(span, session.span)))
-  const sessions = [...new Map(withHosts.map(session => [getSpanText(session.span), session])).values()]
-  const isMerged = sessions.length > inputLimits.codeSessions.max
-  if (sessions.length < 2 || isMerged)
-    return [{ ...use, values: settings, session: (withHosts[0] ?? all[0])?.span, isMerged }]
-  // Only variables show which session the settings outside the calls are for.
-  const shared = settings
-    .filter(value => !withHosts.some(session => isInside(value.span, session.span)))
-    .map(value => (isLevelSetting(value) ? value : { ...value, literal: undefined, variable: undefined }))
-  return sessions.map(session => {
-    const own = settings.filter(value => isInside(value.span, session.span))
-    const policy = own.some(({ setting }) => setting === 'policy') && hasDatacenter ? use.policy : undefined
-    return { ...use, values: [...own, ...shared], policy: policy ?? (use.policy && 'custom'), session: session.span }
-  })
-}
-
-const inherit = <T>(setting: ClientSetting<T>, fallback: ClientSetting<T> | undefined): ClientSetting<T> =>
-  setting.kind === 'absent' ? (fallback ?? setting) : setting
-
-/** A session opens `system` only to create or choose its keyspace. */
-const listValues = ({ values }: SessionUse, setting: DriverSetting): readonly CodeValue[] =>
-  values.filter(value => value.setting === setting && (setting !== 'keyspace' || value.literal?.value !== 'system'))
-
-const hasOtherSettings = (use: SessionUse): boolean =>
-  !use.session || listValues(use, 'options').length > 0 || /\.\.\.\w|\*\*\w/.test(getSpanText(use.session))
-
-function readSetting(use: SessionUse, environment: CodeEnvironment, setting: DriverSetting): ClientSetting<string> {
-  const values = listValues(use, setting)
-  const [first, ...others] = values.map(value => toSetting(value, environment))
-  if (!first) return hasOtherSettings(use) ? unknown('it may be set elsewhere') : absent
-  const isUniform = others.every(other => knownValue(other) === knownValue(first))
-  return isUniform ? first : unknown('the file has several values for it', values[0]!.span)
-}
-
-/** Returns undefined for an unknown host. A default stays open, because it is usually for development. */
-function readHost(
-  use: SessionUse,
-  environment: CodeEnvironment,
-  value: CodeValue,
-): readonly ContactPoint[] | undefined {
-  const host = toSetting(value, { ...environment, mayBeSet: () => true })
-  if (host.kind !== 'known') return undefined
-  const { unlessVariable } = host
-  const port = toPort(value.port ? toSetting(value.port, environment) : readSetting(use, environment, 'port'))
-  return parseHostList({ value: host.value, span: host.span! }, port).map(point => ({
-    ...point,
-    ...(unlessVariable && { unlessVariable }),
-  }))
-}
-
-function readLevel(value: CodeValue, environment: CodeEnvironment): ExecutionProfile['consistency'] {
-  const level = toSetting(value, environment)
-  return toLevel(level.kind === 'known' ? { ...level, value: toLevelName(level.value) ?? '' } : level)
-}
-
-function readDatacenter(use: SessionUse, environment: CodeEnvironment): ClientSetting<string> {
-  const { policy, baseClass, span } = use
-  // Round robin ignores a datacenter.
-  const datacenter = policy === 'basic' ? absent : readSetting(use, environment, 'datacenter')
-  if (datacenter.kind !== 'absent' || !baseClass) return datacenter
-  if (span.file.text.includes('getLocalDataCenter')) return unknown('it is computed')
-  return { ...known('datacenter1', toAnchorSpan(baseClass)), unlessVariable: 'framework-version' }
-}
-
-function createProfiles(
-  use: SessionUse,
-  environment: CodeEnvironment,
-  inherited: ExecutionProfile | undefined,
-): Client['profiles'] {
-  const { driver } = use
-  const policy = driver.name === java4.name ? readPolicyClass(use.values) : use.policy
-  const [level] = listValues(use, 'level')
-  const [serial] = listValues(use, 'serialLevel')
-  const consistency = level ? readLevel(level, environment) : toLevel(readSetting(use, environment, 'level'))
-  const datacenter = readDatacenter(use, environment)
-  const localDatacenter = inherit(datacenter, inherited?.loadBalancing.localDatacenter)
-  const profile = {
-    ...createProfile(
-      inherit(inherit(consistency, inherited?.consistency), known(driver.defaultLevel)),
-      {
-        ...inherited?.loadBalancing,
-        policy: policy ?? inherited?.loadBalancing.policy ?? driver.defaultPolicy,
-        localDatacenter,
-      },
-      driver,
-    ),
-    serialConsistency: serial
-      ? readLevel(serial, environment)
-      : inherit(toLevel(readSetting(use, environment, 'serialLevel')), inherited?.serialConsistency),
-  }
-  // Fixes and renames edit each place that names the datacenter.
-  const places = listValues(use, 'datacenter').map(value => toSetting(value, environment))
-  const distinct = new Map(places.map(place => [place.kind === 'known' && place.span?.start, place]))
-  const repeats = (datacenter.kind === 'known' ? [...distinct.values()].slice(1) : []).map(place => ({
-    ...profile,
-    loadBalancing: { ...profile.loadBalancing, localDatacenter: place },
-  }))
-  return [profile, ...repeats]
-}
-
-function createClient(
-  use: SessionUse,
-  environment: CodeEnvironment,
-  variant: string | undefined,
-  base: Client | undefined,
-): Client {
-  const {
-    driver,
-    values,
-    session,
-    span: { file },
-  } = use
-  const { container } = environment
-  const hosts = listValues(use, 'hosts').map(value => readHost(use, environment, value))
-  const ownPoints = [
-    ...new Map(
-      hosts.flatMap(points => points ?? []).map(point => [`${point.host} ${point.span.start}`, point]),
-    ).values(),
-  ]
-  const keyspace = readSetting(use, environment, 'keyspace')
-  const client: Client = {
-    ...unreadSettings,
-    ...(base?.isSuperuser && { isSuperuser: base.isSuperuser }),
-    ...readSuperuser(readSetting(use, environment, 'user')),
-    name: baseName(file.path),
-    variant,
-    application: base?.application ?? file.path,
-    id: [file.path, container?.scope, container?.namespace, variant].join('\n'),
-    format: 'code',
-    driver,
-    codeFile: file,
-    span: ownPoints.find(({ span }) => span.file === file)?.span ?? toFirstWord(session ?? values[0]!.span),
-    deployment: container ? { scope: container.scope, namespace: container.namespace } : base?.deployment,
-    contactPoints: [...ownPoints, ...(base?.contactPoints ?? [])],
-    hasUnknownContactPoints:
-      hosts.includes(undefined) ||
-      (hosts.length === 0 && hasOtherSettings(use)) ||
-      base?.hasUnknownContactPoints === true,
-    keyspace:
-      keyspace.kind === 'known'
-        ? { ...keyspace, value: toStoredName(keyspace.value) }
-        : inherit(keyspace, base?.keyspace),
-    profiles: createProfiles(use, environment, base?.profiles[0]),
-    options: indexOptions(values),
-    skipped: use.isMerged
-      ? [
-          skipClient(
-            session!,
-            `Its sessions were analyzed as one client, because there are ${describeLimit(inputLimits.codeSessions)}.`,
-          ),
-        ]
-      : [],
-  }
-  const defaults = [listValues(use, 'level')[0], listValues(use, 'serialLevel')[0]]
-  const others = values.filter(value => !defaults.includes(value))
-  return addRequests(addRouting(locateOnHost([client], true)[0]!, values), { ...use, values: others }, [environment])
-}
-
-const indexOptions = (values: readonly CodeValue[]): Client['options'] =>
-  new Map(
-    [...groupBy(values, ({ setting }) => setting)].flatMap(([setting, group]) =>
-      group.map(({ span }, index) => [index === 0 ? setting : `${setting}.${index}`, span] as const),
-    ),
-  )
-
-/** A call may span many lines. */
-const toFirstWord = (span: Span): Span => ({ ...span, end: span.start + getSpanText(span).search(/\W|$/) })
-
-/** Adds the statements of a file, and a profile for each place that sets a level for some statements. */
-function addRequests(client: Client, use: DriverUse, environments: readonly CodeEnvironment[]): Client {
-  const [main] = client.profiles
-  const added = use.values.filter(isLevelSetting).flatMap(value =>
-    environments.map((environment): ExecutionProfile => {
-      const level = readLevel(value, environment)
-      const isSerial = /serial/i.test(value.setting) && (level.kind !== 'known' || isSerialLevel(level.value))
-      const setting = isSerial ? 'serialConsistency' : 'consistency'
-      const origin = { span: value.span, setting, onlyFor: value.onlyFor } as const
-      const profile = { ...main, name: undefined, requests: 'statements', origin, serialConsistency: absent } as const
-      // The level of a statement also decides whether it fails over.
-      const loadBalancing = isSerial ? main.loadBalancing : { ...main.loadBalancing, consistency: level }
-      return { ...profile, loadBalancing, [setting]: level }
-    }),
-  )
-  return {
-    ...client,
-    profiles: [...client.profiles, ...added],
-    statements: unique([...(client.statements ?? []), ...use.statements]),
-    setsEveryLevel: client.setsEveryLevel !== false && use.setsEveryLevel === true,
-  }
 }

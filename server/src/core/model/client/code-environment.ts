@@ -8,12 +8,17 @@ import {
 import { known, unknown } from '../../source/fact.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import { baseName, dirName, isInFolder, type SourceFile } from '../../source/source-file.ts'
-import type { CodeValue, DriverUse } from '../../syntax/source-code/driver-use.ts'
+import type { CodeValue } from '../../syntax/source-code/code-values.ts'
+import type { DriverUse } from '../../syntax/source-code/driver-use.ts'
 import type { ClientSetting } from './client.ts'
 import { isEnvironmentComplete } from './config-value.ts'
+import { toKnownSetting } from './driver-settings.ts'
+import { resolveInjected, type SpringEnvironment } from './spring-environment.ts'
 
 export interface CodeEnvironment {
-  readonly container?: ApplicationContainer
+  readonly container?: ApplicationContainer | undefined
+  /** Set for a Spring application that builds its own session. */
+  readonly spring?: SpringEnvironment
   /** Checks whether something that was not read may set a variable. */
   readonly mayBeSet: (variable: string) => boolean
 }
@@ -78,9 +83,11 @@ export function listEnvironments(
 }
 
 export function toSetting(
-  { literal, span, variable }: CodeValue,
-  { container, mayBeSet } = unknownEnvironment,
+  { literal, span, variable, property }: CodeValue,
+  { container, mayBeSet, spring } = unknownEnvironment,
 ): ClientSetting<string> {
+  const injected = spring && property !== undefined && resolveInjected(spring, property, span)
+  if (injected) return injected.kind === 'string' ? toKnownSetting(injected.text.trim(), injected) : injected
   const written = literal && known(literal.value, literal.span)
   if (variable === undefined) return written ?? unknown('it is computed', span)
   const passed = findVariable(container, variable)

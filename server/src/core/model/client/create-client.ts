@@ -170,7 +170,7 @@ function findDriverFile(
 }
 
 /** Returns the name of a variable or property that may override any property with a value that was not read. */
-function findUnreadOverride(spring: ActiveSpringConfig, { skipped }: SettingProblems): string | undefined {
+export function findUnreadOverride(spring: ActiveSpringConfig, { skipped }: SettingProblems): string | undefined {
   const { container, unknownProfiles } = spring
   const json = container?.variables.find(value => value.name === jsonVariable && !readJsonProperties(value))
   const candidates = [

@@ -45,12 +45,13 @@ import { selectQueryFiles } from './loaded-statements.ts'
 import { locateInContainer, locateOnHost } from './local-contact-points.ts'
 import { findPackagedApplication, mentionsPackagedApplication, readPackagedClients } from './packaged-clients.ts'
 import {
+  activateProfiles,
   activateSpringConfig,
   listSpringDocuments,
   type SpringDocument,
   type SpringOrigin,
 } from './spring-config-data.ts'
-import { listSatisfyingProfiles } from './spring-profiles.ts'
+import { listOwnSessions } from './spring-sessions.ts'
 import { listUnreadClients } from './unread-clients.ts'
 
 export interface GatheredClients {
@@ -142,11 +143,12 @@ function readClients(
     [...application.springFiles, ...application.hoconFiles].some(file => clientFiles.has(file)) ||
     listSpringDocuments({ ...sources, application, container: undefined }).some(hasCassandraProperties)
   const matches = matchContainers(applications, containers, isClient)
+  const listRunning = (application: Application) => containers.filter(other => matches.get(other) === application)
   const real = [...byPath.values()].filter(({ path }) => !isForTests(getPurpose(path)))
   const values = joinValuesToApplications(real, deployments, applications, isClient)
   const results = applications.flatMap(application => {
     const key = `application ${application.folder}`
-    const running = containers.filter(container => matches.get(container) === application)
+    const running = listRunning(application)
     const released = reuseEqual(cache, `values of ${key}`, values.byApplication.get(application)!)
     if (!isClient(application) && ![...running, ...released].some(configuresClient)) return []
     return cacheWithFileReads(sources, { key, inputs: [application, ...running, 'values', ...released] }, tracked =>
@@ -157,27 +159,23 @@ function readClients(
   const { clients } = readContainers({ ...sources, application: undefined, container: undefined }, imageOnly, false)
   const configured = [...results.flatMap(result => result.clients), ...splitDrafts(clients)]
   const skipped = results.flatMap(result => result.skipped)
-  const usedFiles = new Set(results.flatMap(result => result.usedFiles))
   const usedContainers = [...results.flatMap(result => result.usedContainers), ...imageOnly]
   const released = [...[...values.byApplication.values()].flat(), ...values.forCode]
   if (!hasClusters) return { clients: markClientsOfValues(configured, released), skipped }
   const packaged = readPackagedClients(containers, [...byPath.values()])
-  const withCode = addCodeClients(configured, {
-    files: [...byPath.values()],
-    containers: [...containers, ...values.forCode],
-    configs,
-    getPurpose,
-    queryFiles,
+  const code = { files: [...byPath.values()], containers: [...containers, ...values.forCode] }
+  const ownSessions = applications.flatMap(application => {
+    const running = [...listRunning(application), ...values.byApplication.get(application)!]
+    return listOwnSessions({ ...code, origin: { ...sources, application, container: undefined }, running, configured })
   })
+  const withCode = addCodeClients(configured, { ...code, configs, getPurpose, queryFiles, ownSessions })
   const all = [...markClientsOfValues(withCode.clients, released), ...packaged.clients]
   const usedValues = released.filter(({ scope }) => all.some(({ deployment }) => deployment?.scope === scope))
+  const usedFiles = new Set([...results, ...ownSessions].flatMap(result => result.usedFiles))
+  const used = [...usedContainers, ...usedValues, ...containers.filter(findPackagedApplication)]
   const unread = listUnreadClients(
     { files, containers: [...allContainers, ...usedValues], deployments, getPurpose },
-    {
-      clients: all,
-      usedFiles,
-      usedContainers: new Set([...usedContainers, ...usedValues, ...containers.filter(findPackagedApplication)]),
-    },
+    { clients: all, usedFiles, usedContainers: new Set(used) },
   )
   return { clients: all, skipped, skippedPrograms: [...withCode.skipped, ...packaged.skipped, ...unread] }
 }
@@ -355,17 +353,11 @@ function readSpringProfiles(
 ): readonly (Client | undefined)[] {
   const main = activateSpringConfig(documents, undefined)
   const used = running.length === 0 ? [main] : running.map(container => activateSpringConfig(documents, container))
-  const profileSets = documents
-    .filter(document => hasCassandraProperties(document) && !used.some(spring => spring.documents.includes(document)))
-    .flatMap(({ fileProfile, conditions }) =>
-      fileProfile === undefined ? conditions.flat().flatMap(listSatisfyingProfiles) : [[fileProfile]],
-    )
-  const variants = [...new Map(profileSets.map(profiles => [profiles.join(' and '), profiles]))].map(
-    ([name, profiles]) =>
-      createFrameworkClient(
-        { ...origin, variant: `profile ${name}` },
-        activateSpringConfig(documents, undefined, profiles),
-      ),
+  const others = documents.filter(
+    document => hasCassandraProperties(document) && !used.some(spring => spring.documents.includes(document)),
+  )
+  const variants = activateProfiles(documents, others).map(({ variant, spring }) =>
+    createFrameworkClient({ ...origin, variant }, spring),
   )
   return [createFrameworkClient({ ...origin, variant: undefined }, main), ...variants]
 }

@@ -26,7 +26,7 @@ import {
   type SpringValue,
   toFileSource,
 } from './spring-environment.ts'
-import { matchesProfiles } from './spring-profiles.ts'
+import { listSatisfyingProfiles, matchesProfiles } from './spring-profiles.ts'
 
 export interface SpringDocument {
   readonly source: PropertySource
@@ -251,4 +251,18 @@ function expandGroups(environment: SpringEnvironment, profiles: readonly string[
       stack.push(...listTexts(getSpringList(environment, `spring.profiles.group.${profile}`)).toReversed())
     }
   return [...expanded]
+}
+
+/** Activates each set of profiles that selects one of the `wanted` documents. */
+export function activateProfiles(
+  all: readonly SpringDocument[],
+  wanted: readonly SpringDocument[],
+): readonly { readonly variant: string; readonly spring: ActiveSpringConfig }[] {
+  const sets = wanted.flatMap(({ fileProfile, conditions }) =>
+    fileProfile === undefined ? conditions.flat().flatMap(listSatisfyingProfiles) : [[fileProfile]],
+  )
+  return [...new Map(sets.map(profiles => [profiles.join(' and '), profiles]))].map(([name, profiles]) => ({
+    variant: `profile ${name}`,
+    spring: activateSpringConfig(all, undefined, profiles),
+  }))
 }

@@ -5,6 +5,7 @@ import type { ApplicationContainer, LaunchValue } from '../../deployments/applic
 import { type Unknown, unknown } from '../../source/fact.ts'
 import { inputLimits, throwIfOverLimit } from '../../source/limits.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
+import type { Span } from '../../source/span.ts'
 import { toUniformVariableName } from '../../syntax/client-config.ts'
 import { buildPlaceholderPattern, type SpringProperty, toUniformName } from '../../syntax/spring/spring-documents.ts'
 import {
@@ -108,6 +109,10 @@ export function getSpringValue(environment: SpringEnvironment, name: string): Sp
   }
   return undefined
 }
+
+/** Resolves the placeholder of a `@Value` in code. */
+export const resolveInjected = (environment: SpringEnvironment, text: string, span: Span): SpringValue =>
+  resolvePlaceholders(createResolution(environment), { kind: 'string', text, span })
 
 /** Binds a list, which is either comma-separated or indexed. The first source that has it replaces all others. */
 export function getSpringList(environment: SpringEnvironment, name: string): readonly SpringValue[] | undefined {

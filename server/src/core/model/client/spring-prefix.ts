@@ -65,6 +65,12 @@ export function listRejectedKeys(
 const removedNames = `cluster-name connect-timeout consistency-level fetch-size jmx-enabled pool.max-queue-size
   pool.pool-timeout read-timeout serial-consistency-level`.split(/\s+/)
 
+/** Lists Spring's own keys that the placeholders of other properties name. */
+export const listReferencedKeys = ({ sources }: SpringEnvironment): readonly string[] =>
+  sources
+    .flatMap(source => [...source.properties.values()])
+    .flatMap(({ text }) => [...text.matchAll(/\$\{(spring[\w.-]{1,99})/gi)].map(match => match[1]!))
+
 export function listIgnoredProperties(
   environment: SpringEnvironment,
   properties: readonly ListedProperty[],
@@ -75,9 +81,7 @@ export function listIgnoredProperties(
     version && !isBootSince(version, 3, 1) ? ['ssl'] : ['ssl.enabled', 'ssl.bundle', 'ssl.verify-hostname', 'ssl']
   const names = [...springPropertyNames, ...tlsNames]
   const boundNames = mayBeOld ? [...names, ...removedNames] : names
-  const placeholders = environment.sources
-    .flatMap(source => [...source.properties.values()])
-    .flatMap(({ text }) => [...text.matchAll(/\$\{(spring[\w.-]{1,99})/gi)].map(match => match[1]!))
+  const placeholders = listReferencedKeys(environment)
   const show = (name: string) =>
     getSpringList(environment, name)
       ?.map(value => (value.kind === 'string' ? value.text : value.span && getSpanText(value.span)))

@@ -17,9 +17,10 @@ export const unreadSettings: Pick<Client, 'usesTls' | 'hasCredentials' | 'invali
 export function createProfile(
   consistency: ClientSetting<ConsistencyLevel>,
   routing: Pick<LoadBalancing, 'policy' | 'localDatacenter'> & Partial<LoadBalancing>,
-  { neverRetries, choosesLiveNodes }: DriverTraits,
+  { neverRetries, choosesLiveNodes, failsOverAtLocalLevels }: DriverTraits,
 ): ExecutionProfile {
-  const failover = { maxNodesPerRemoteDc: absent, allowsLocalLevels: absent, preferredRemoteDcs: [] }
+  const allowsLocalLevels = failsOverAtLocalLevels ? known(true) : absent
+  const failover = { maxNodesPerRemoteDc: absent, allowsLocalLevels, preferredRemoteDcs: [] }
   return {
     name: undefined,
     consistency,

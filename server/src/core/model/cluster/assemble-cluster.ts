@@ -29,7 +29,7 @@ import { defaultClusterName, unknownClusterName } from './cluster-name.ts'
 import { countCommonFolders, getNodeCassandraYamlPath } from './node-layout.ts'
 import { createHostNameResolver, indexNodesByAddress } from './seed-targets.ts'
 
-export interface ClusterAssemblyInput {
+export interface ClusterAssemblyInput extends Pick<Cluster, 'unplacedClients' | 'mayHaveOtherClients'> {
   readonly name: string
   readonly nodes: readonly Node[]
   readonly unpairedNodes?: readonly Node[] | undefined
@@ -53,13 +53,11 @@ export function assembleCluster({
   templates,
   schemas,
   selected = new Map(),
-  clients,
-  repairJobs,
-  namesIgnoredDatacenter,
   meshes,
   config,
   isOnlyCluster,
   cache = new GenerationalCache(),
+  ...fields
 }: ClusterAssemblyInput): Cluster {
   const members = new Set(nodes)
   const datacenters: Datacenter[] = []
@@ -80,9 +78,7 @@ export function assembleCluster({
     unplacedContents,
     schemas,
     tables: cache.getOrCompute(`\0tables ${name}`, listCatalogInputs(tables), () => tables),
-    clients,
-    repairJobs,
-    namesIgnoredDatacenter,
+    ...fields,
     mesh:
       meshes.find(mesh => mesh.interfaces.some(iface => iface.node !== undefined && members.has(iface.node))) ??
       findGatewayMesh(meshes, nodes),

@@ -53,6 +53,12 @@ export interface Cluster {
   readonly clients: readonly Client[]
   /** Set if the files have no nodes: the clients that could not be read, and that may use it. */
   readonly skippedClients?: readonly SkippedInput[]
+  /** The clients whose contact points lead to no cluster. An answer tries those that fit this one. */
+  readonly unplacedClients?: readonly Client[] | undefined
+  /** The workspace has a client that could not be read, or one that is simulated nowhere. */
+  readonly mayHaveOtherClients?: boolean | undefined
+  /** Set only by `prepareClients`. The rules of `check` see the cluster without it. */
+  readonly purpose?: 'answer' | 'promise'
   /** The scheduled repairs in the files that are closest to the cluster. */
   readonly repairJobs?: readonly RepairJob[] | undefined
   /** A snitch ignores the configured datacenter of some node, and the files use that name elsewhere too. */
@@ -73,6 +79,14 @@ export interface Cluster {
    * are the members from saved output or, in the result of `getRunningCluster`, the nodes from files.
    */
   readonly unpairedNodes?: readonly Node[] | undefined
+}
+
+/** Copies a cluster with some changes. The keyspaces of the copy refer to the copy. */
+export function copyCluster(original: Cluster, changes: Partial<Cluster> = {}): Cluster {
+  const keyspaces: Keyspace[] = []
+  const cluster: Cluster = { ...original, ...changes, keyspaces }
+  for (const keyspace of changes.keyspaces ?? original.keyspaces) keyspaces.push({ ...keyspace, cluster })
+  return cluster
 }
 
 /** Checks whether every node of the cluster is known, so that node and rack counts are exact. */
@@ -142,6 +156,8 @@ export interface KeyspaceContents {
 export interface Keyspace extends KeyspaceContents {
   readonly kind: 'keyspace'
   readonly name: KeyspaceName
+  /** Set in an answer that has given it a name: the placeholder that its CREATE has instead. */
+  readonly writtenName?: KeyspaceName
   readonly nameSpan: Span
   /** The statement that set the final replication. */
   readonly statement: Span

@@ -29,7 +29,7 @@ import type { Node } from '../node/node.ts'
 import { listStandaloneKeyspaces } from '../observed/observed-keyspaces.ts'
 import { getClusterConfig } from '../project-config/cluster-config.ts'
 import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
-import { hasKnownNodes } from './cluster.ts'
+import { copyCluster, hasKnownNodes } from './cluster.ts'
 import { completeCluster } from './complete-cluster.ts'
 
 /** The files under one foretell.yaml. */
@@ -86,8 +86,8 @@ export function buildSchemaClusters(
       return { client: isDevelopmentClient(client) ? toAssumedClient(client) : client, chosen }
     })
   return clusters.map(cluster =>
-    adoptKeyspaces({
-      ...cluster,
+    copyCluster(cluster, {
+      mayHaveOtherClients: skipped.length > 0 || joins.some(({ chosen }) => chosen.length === 0),
       clients: joins.flatMap(({ client, chosen }) => (chosen.includes(cluster) ? client : [])),
     }),
   )
@@ -211,7 +211,7 @@ function assemble(
 ): Cluster {
   const schemas = unique(outline.keyspaces.flatMap(({ scripts }) => scripts))
   const tables = createTableCatalog(schemas)
-  return adoptKeyspaces({
+  return copyCluster({
     kind: 'cluster',
     ...outline,
     ...fields,
@@ -231,10 +231,3 @@ export const withoutNodes = {
   mayHaveExternalNodes: true,
   mesh: undefined,
 } as const
-
-function adoptKeyspaces(original: Cluster): Cluster {
-  const keyspaces: Keyspace[] = []
-  const cluster: Cluster = { ...original, keyspaces }
-  for (const keyspace of original.keyspaces) keyspaces.push({ ...keyspace, cluster })
-  return cluster
-}

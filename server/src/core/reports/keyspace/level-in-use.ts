@@ -3,6 +3,7 @@
 import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import { memoizeWithKey } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
+import { getSimulatedName } from '../../model/client/name-keyspace.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { isSingleNodeWithoutGoal } from '../../model/cluster/single-node.ts'
 import { authKeyspaceName, findLoginWorkload, findPossibleLoginWorkload } from '../../model/keyspace/logins.ts'
@@ -68,16 +69,14 @@ export const answerForKeyspace = memoizeWithKey(computeAnswer, (snapshot, keyspa
 
 function computeAnswer(
   snapshot: Snapshot,
-  { name, cluster }: Keyspace,
+  { name: written, cluster }: Keyspace,
   choose?: RequestChooser,
 ): KeyspaceTolerance | undefined {
   if (!cluster || isSingleNodeWithoutGoal(cluster)) return undefined
   // Unknown roles would leave every result open, so the lens and the hover state them as a condition.
-  const all = prepareAssessment(
-    buildScenario(cluster, { noAuth: hasUnknownRoles(cluster) }),
-    { keyspaces: [name] },
-    snapshot,
-  )
+  const scenario = buildScenario(cluster, { noAuth: hasUnknownRoles(cluster) })
+  const name = getSimulatedName(scenario.cluster, written)
+  const all = prepareAssessment(scenario, { keyspaces: [name] }, snapshot)
   const keyspace = all.scenario.cluster.keyspaces.find(other => other.name === name)
   const survival = keyspace && computeSingleFailureTolerance(keyspace)
   if (!keyspace || !survival?.ok) return undefined

@@ -56,7 +56,7 @@ ALTER KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1
     const { after: cluster, schemaChanges } = edit
     const changes = cluster.observed ? schemaChanges.filter(needsEveryNode) : []
     if (changes.length === 0) return
-    const scenario = buildScenario(cluster)
+    const scenario = buildScenario(cluster, { promise: 'other' })
     const down = scenario.snapshot?.down.filter(({ observed }) => observed!.mode !== 'joining') ?? []
     if (down.length === 0) return
     const start = adviseOnSavedState(scenario, { omitsNames: true })?.start

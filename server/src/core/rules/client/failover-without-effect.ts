@@ -149,7 +149,8 @@ function* checkFailover(subject: ProfileSubject): Generator<ClientViolation> {
   } = profile.loadBalancing
   const [local, second] = listLocalDatacenters(cluster, client, profile)
   // The messages name the options of driver 4.
-  if (policy === 'custom' || client.driver?.choosesLiveNodes || local === undefined || second !== undefined) return
+  const isOtherDriver = client.driver?.choosesLiveNodes ?? client.driver?.failsOverAtLocalLevels
+  if (policy === 'custom' || isOtherDriver || local === undefined || second !== undefined) return
   if (maxNodes.kind !== 'known' || allowsLocalLevels.kind !== 'known' || consistency.kind !== 'known') return
   const outage = `Requests will fail while datacenter ${local} is down.`
   const basis = [maxNodes, allowsLocalLevels, consistency]

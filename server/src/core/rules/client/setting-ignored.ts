@@ -6,6 +6,7 @@ import { bulletList, code, joinParagraphs, joinSentences } from '../../format/me
 import { hasIgnoredContactPoints, type IgnoredSetting } from '../../model/client/client.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
+import { baseName } from '../../source/source-file.ts'
 import { defineRule, type ViolationText } from '../rule.ts'
 
 const pom = `#- app/pom.xml
@@ -29,6 +30,7 @@ export default defineRule({
     bulletList(
       '`spring.data.cassandra.*` with Spring Boot 3 or later, or `spring.cassandra.*` with Spring Boot 2.',
       'A property that Spring Boot does not have, such as `spring.cassandra.keyspace`.',
+      'A property of an application that builds its own session, for example in a subclass of `AbstractCassandraConfiguration`.',
       'An option of the driver that is misspelled or in the wrong section.',
     ),
     'A key that a placeholder or the source code names is not reported.',
@@ -97,7 +99,14 @@ spring.cassandra.local-datacenter=dc1
   },
 })
 
-function describeSetting({ name, reader, replacement, wrongPrefix }: IgnoredSetting): ViolationText {
+function describeSetting({ name, reader, replacement, wrongPrefix, ownSession }: IgnoredSetting): ViolationText {
+  if (ownSession) {
+    const file = baseName(ownSession.file.path)
+    return {
+      headline: `Setting ${name} has no effect, because ${file} builds its own session`,
+      help: `Pass the value to the session in ${file}, or remove the setting`,
+    }
+  }
   if (!wrongPrefix) {
     const withoutReplacement = findNamedProtection(name)
       ? 'Use the setting that this version reads, or the client will connect without this protection'

@@ -100,7 +100,7 @@ UN  10.1.0.13  1.22 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-00000
 `,
   *check(cluster) {
     if (!cluster.observed) return
-    const scenario = buildScenario(cluster)
+    const scenario = buildScenario(cluster, { promise: 'other' })
     const { down } = scenario.snapshot!
     const [first] = down
     if (!first) return

@@ -12,7 +12,7 @@ import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { listWorkloadAssumptions } from '../../model/client/assumed-settings.ts'
-import { isStated, type LoadBalancing } from '../../model/client/client.ts'
+import { type Client, isStated, type LoadBalancing } from '../../model/client/client.ts'
 import {
   canFailOverAt,
   hasUnknownFailover,
@@ -21,6 +21,7 @@ import {
 } from '../../model/client/client-routing.ts'
 import { leavesDefaultUnused } from '../../model/client/client-statements.ts'
 import { hasAssumedDatacenter } from '../../model/client/client-workloads.ts'
+import { hasOnlyKnownClients } from '../../model/client/known-clients.ts'
 import { listStatementUses, type StatementUse } from '../../model/client/statement-uses.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { lacksDatacenter } from '../../model/cluster/exact-counts.ts'
@@ -136,12 +137,19 @@ export function omitAssumedInJoining<R extends ExpectedRequest>(
 }
 
 /** Lists the reads and writes of a keyspace. Empty if the replication is unknown. */
-export const listKeyspaceRequests: (keyspace: Keyspace) => readonly KeyspaceRequest[] = memoize(keyspace => {
+export const listKeyspaceRequests = (keyspace: Keyspace): readonly KeyspaceRequest[] => getRequests(keyspace).counted
+
+/** Lists the requests at LOCAL_QUORUM that a promise counts, and an answer leaves out because nobody sends them. */
+export const listOmittedDefaults = (keyspace: Keyspace): readonly KeyspaceRequest[] => getRequests(keyspace).omitted
+
+const getRequests = memoize((keyspace: Keyspace): Record<'counted' | 'omitted', readonly KeyspaceRequest[]> => {
   const workloads = getWorkloads(keyspace)
   const requests = workloads.flatMap(workload => listRequestsWithStatements(workload, false))
-  if (keyspace.isSystem || workloads.some(workload => getSource(workload) === 'workload')) return requests
+  if (keyspace.isSystem || workloads.some(workload => getSource(workload) === 'workload'))
+    return { counted: requests, omitted: [] }
+  const certain = requests.filter(request => !findTriedClient(request))
   const isCovered = (client: string): boolean => {
-    const local = requests.filter(request => request.client === client)
+    const local = certain.filter(request => request.client === client)
     const hasDefault = (operation: RequestOperation): boolean =>
       local.some(
         request => request.operation === operation && request.level === 'LOCAL_QUORUM' && !mayBeElsewhere(request),
@@ -150,8 +158,17 @@ export const listKeyspaceRequests: (keyspace: Keyspace) => readonly KeyspaceRequ
   }
   const defaults = createDefaultWorkload(keyspace)
   const clients = defaults.clients.filter(client => !isCovered(client))
-  return [...requests, ...listWorkloadRequests({ ...defaults, clients })]
+  const assumed = listWorkloadRequests({ ...defaults, clients })
+  return certain.length > 0 && hasOnlyKnownClients(keyspace) && !requests.some(mayBeElsewhere)
+    ? { counted: requests, omitted: assumed }
+    : { counted: [...requests, ...assumed], omitted: [] }
 })
+
+/** Returns the client of a request if it is only tried here, and may use another cluster or keyspace. */
+export function findTriedClient({ workload }: ClientRequest): Client | undefined {
+  const client = workload?.config?.levelsFrom?.client
+  return client?.triedIn && client
+}
 
 /** Lists the TRUNCATE statements of the clients. They need every node, whatever the replication and the level are. */
 export const listTruncations: (keyspace: Keyspace) => readonly KeyspaceRequest[] = memoize(keyspace =>

@@ -11,10 +11,12 @@ import { memoizeByKey } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { describeAssumedPlaces, listAssumedClientSettings } from '../../model/client/assumed-settings.ts'
-import { countSessionLevels } from '../../model/client/client-statements.ts'
+import { findUnnamedKeyspace } from '../../model/client/name-keyspace.ts'
+import { prepareClients } from '../../model/client/prepare-clients.ts'
 import { type Cluster, type Datacenter, hasKnownNodes, type Keyspace } from '../../model/cluster/cluster.ts'
 import { completeCluster, growCluster } from '../../model/cluster/complete-cluster.ts'
 import { describeRivals, listPossibleKeyspaces } from '../../model/keyspace/competing-definitions.ts'
+import { suggestsLogins } from '../../model/keyspace/login-signs.ts'
 import {
   authKeyspaceName,
   findLoginWorkload,
@@ -63,8 +65,9 @@ export interface ScenarioOptions {
   /** States that authentication is disabled, unless the input shows that it is enabled. */
   readonly noAuth?: boolean | undefined
   /**
-   * Set if a program acts on the result, as on an assertion or a restart batch. Every session's level then counts, and
-   * no node is assumed. The `gate` still shows the assumed nodes, and does not pass because of them.
+   * Set if a program acts on the result, as on an assertion or a restart batch. It then gains none of the assumptions
+   * that an answer makes about clients, logins and nodes. The `gate` still shows the assumed nodes, and does not pass
+   * because of them.
    */
   readonly promise?: 'gate' | 'other' | undefined
 }
@@ -93,6 +96,8 @@ export interface Scenario {
   readonly logins: LoginScenario | undefined
   /** The logins that the cluster would have. Set only if it is unknown whether authentication is enabled. */
   readonly possibleLogins: LoginScenario | undefined
+  /** Nothing suggests the `possibleLogins`, so an answer assumes that there are none. */
+  readonly assumesNoLogins: boolean
   /** Undefined without saved output. */
   readonly snapshot: SnapshotState | undefined
   /** What is assumed because saved output, a deployment or a client does not show it, in addition to `notices`. */
@@ -101,7 +106,8 @@ export interface Scenario {
 
 export function buildScenario(cluster: Cluster, options: ScenarioOptions = {}): Scenario {
   const { replication, keyspaces, allUp = false, noAuth = false, promise } = options
-  const isKeyspaceRelevant = replication !== undefined || keyspaces?.includes(authKeyspaceName)
+  const isKeyspaceRelevant =
+    replication !== undefined || keyspaces?.includes(authKeyspaceName) || findUnnamedKeyspace(cluster)
   return getCachedScenario(
     getRunningCluster(cluster),
     JSON.stringify({
@@ -118,7 +124,7 @@ const getCachedScenario = memoizeByKey((given: Cluster, key: string): Scenario =
   const options: ScenarioOptions = JSON.parse(key)
   const parsed = options.replication === undefined ? undefined : parseReplicationOption(options.replication)
   const requested = parsed?.ok ? parsed.value : undefined
-  const original = completeFor(given, requested, options)
+  const original = prepareCluster(given, options, requested)
   const placement = assumeDatacenters(original, listNamedDatacenters(original, requested))
   const keyspaces: Keyspace[] = []
   const cluster: Cluster = { ...original, datacenters: placement?.datacenters ?? original.datacenters, keyspaces }
@@ -144,17 +150,12 @@ const getCachedScenario = memoizeByKey((given: Cluster, key: string): Scenario =
       ? buildLoginScenario(original, workload, keyspaces, !isAssumed && replications.has(authKeyspaceName))
       : undefined
   const possibleLogins = options.noAuth ? undefined : buildLogins(findPossibleLoginWorkload(original))
+  const assumesNoLogins = !!possibleLogins && !options.promise && !snapshot && !suggestsLogins(original)
   return {
     cluster: isUnchanged ? original : cluster,
     snapshot,
-    assuming: [
-      ...(snapshot ? listSnapshotAssumptions(original) : []),
-      ...(snapshot && possibleLogins ? [noAuthenticationAssumption] : []),
-      ...new Set(original.nodes.flatMap(({ deployment }) => deployment?.assumptions ?? [])),
-      ...listAssumedLocations(original),
-      ...new Set(describeAssumedPlaces(original)),
-      ...new Set(listAssumedClientSettings(original).map(({ text }) => text)),
-    ],
+    assumesNoLogins,
+    assuming: listAssumptions(original, possibleLogins !== undefined && (assumesNoLogins || snapshot !== undefined)),
     notices: [
       ...[describeAssumedNodes(original) ?? []].flat(),
       ...(snapshot ? listSnapshotNotices(snapshot) : []),
@@ -173,18 +174,34 @@ const getCachedScenario = memoizeByKey((given: Cluster, key: string): Scenario =
   }
 })
 
-const noAuthenticationAssumption =
-  'Authentication is assumed to be disabled, because the saved nodetool output does not show whether it is enabled.'
+function listAssumptions(cluster: Cluster, assumesNoLogins: boolean): readonly string[] {
+  const { observed, nodes, keyspaces } = cluster
+  const cause = observed
+    ? 'the saved nodetool output does not show whether it is enabled'
+    : 'nothing in the files suggests logins'
+  return unique([
+    ...(observed ? listSnapshotAssumptions(cluster) : []),
+    ...(assumesNoLogins ? [`Authentication is assumed to be disabled, because ${cause}.`] : []),
+    ...nodes.flatMap(({ deployment }) => deployment?.assumptions ?? []),
+    ...listAssumedLocations(cluster),
+    ...keyspaces.flatMap(({ name, writtenName }) =>
+      writtenName ? `The keyspace that is created as \`${writtenName}\` is assumed to be ${name}.` : [],
+    ),
+    ...describeAssumedPlaces(cluster),
+    ...listAssumedClientSettings(cluster).map(({ text }) => text),
+  ])
+}
 
-function completeFor(
+/** Returns the cluster with the nodes and clients that an answer or a promise is about. */
+export function prepareCluster(
   given: Cluster,
-  requested: RequestedReplication | undefined,
-  { promise }: ScenarioOptions,
+  { promise, keyspaces }: ScenarioOptions = {},
+  requested?: RequestedReplication,
 ): Cluster {
-  const declared = promise ? countSessionLevels(given) : given
-  if (promise === 'other' && declared.nodes.length > 0) return declared
-  const cluster = completeCluster(declared)
-  return requested ? growCluster(cluster, countRequestedNodes(cluster, requested)) : cluster
+  if (promise === 'other' && given.nodes.length > 0) return prepareClients(given, 'promise')
+  const completed = completeCluster(given)
+  const cluster = requested ? growCluster(completed, countRequestedNodes(completed, requested)) : completed
+  return prepareClients(cluster, promise ? 'promise' : 'answer', keyspaces)
 }
 
 function listNamedDatacenters({ keyspaces }: Cluster, requested: RequestedReplication | undefined): readonly string[] {

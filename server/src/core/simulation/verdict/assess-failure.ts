@@ -7,6 +7,7 @@ import type { FailureKind } from '../../analysis/network/failure-kinds.ts'
 import type { Failure } from '../../analysis/network/reachability.ts'
 import { isAnythingDown, noFailure } from '../../analysis/network/reachability.ts'
 import { unique } from '../../collections/lists.ts'
+import { listTriedClientGaps } from '../../model/client/client-gaps.ts'
 import type { Cluster, Datacenter, Keyspace } from '../../model/cluster/cluster.ts'
 import { listClusterAssumptions } from '../../model/joins/describe-basis.ts'
 import { getNodeKeyspaceSettings } from '../../model/keyspace/keyspace-settings.ts'
@@ -24,7 +25,7 @@ import { findOutcome } from '../assessment/simulated-failure.ts'
 import { type ExpectedRequests, listExpectedRequests, listLoginRequests } from '../requests/expected-requests.ts'
 import { hasUnknownUser } from '../requests/role-levels.ts'
 import { type RequestSelection, selectKeyspaceRequests } from '../requests/select-requests.ts'
-import type { ExpectedRequest } from '../requests/workload-requests.ts'
+import { type ExpectedRequest, findTriedClient, listOmittedDefaults } from '../requests/workload-requests.ts'
 import { createNodeFailure, getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import type { LoginScenario } from '../scenario/login-scenario.ts'
 import type { Scenario } from '../scenario/scenario.ts'
@@ -39,6 +40,7 @@ import {
 import { combineMovedTraffic, type MovedTraffic, markMovedTraffic } from './moved-traffic.ts'
 import { findAssumedNetworkDoubt } from './network-doubts.ts'
 import { dependsOnRackAwareness } from './rack-awareness.ts'
+import { listUndecidedClients } from './tried-clients.ts'
 
 /** Everything that a verdict depends on, apart from the failure. */
 export interface AssessedCluster {
@@ -113,7 +115,8 @@ export interface Assessment extends MovedTraffic {
 export function assessFailure(subject: AssessedCluster, failure: Failure, onlyCertain = false): Assessment {
   const { scenario, expected } = subject
   const simulated = { basis: scenario, failure, onlyCertain }
-  const { requests, settled } = assessEachReplication(subject, simulated)
+  const { requests: tried, settled } = assessEachReplication(subject, simulated)
+  const { requests, clientDoubts } = doubtTriedClients(scenario.cluster, tried)
   const { topology } = getClusterAnalysisInput(scenario.cluster)
   // If the lost node was really the last one in east, its clients fail over, and nobody logs in there.
   const mayHaveLeft = ({ client }: RequestResult): boolean =>
@@ -142,10 +145,9 @@ export function assessFailure(subject: AssessedCluster, failure: Failure, onlyCe
           ? !doubt.isExplained || judgeResults(results) !== 'fails'
           : doubt.reason !== 'stalled-join' || !failsForPendingReplicas,
       ),
+    ...clientDoubts,
     // Saved output never shows the authenticator, so a scenario states it as an assumption instead.
-    ...(mayBlockLogins && hasUnknownAuthenticator(scenario.cluster)
-      ? [{ reason: 'unknown-authentication' } as const]
-      : []),
+    ...(mayBlockLogins && hasUnknownAuthenticator(scenario) ? [{ reason: 'unknown-authentication' } as const] : []),
     ...(withoutZone.length > 0 ? [{ reason: 'unknown-zones', nodes: withoutZone } as const] : []),
     ...(dependsOnRackAwareness(scenario, simulated, requests) ? [{ reason: 'unknown-strategy' } as const] : []),
   ]
@@ -185,6 +187,27 @@ function assessEachReplication(
     requests: shown.map(result => (open.has(result.keyspace) ? castDoubt(result) : result)),
     settled: new Set(scenario.rivalKeyspaces.flatMap(({ name }) => (open.has(name) ? [] : name))),
   }
+}
+
+function doubtTriedClients(
+  cluster: Cluster,
+  results: readonly RequestResult[],
+): { readonly requests: readonly RequestResult[]; readonly clientDoubts: readonly Doubt[] } {
+  const undecided = listUndecidedClients(results)
+  if (undecided.length === 0) return { requests: results, clientDoubts: [] }
+  const requests = results.map(result => (undecided.includes(findTriedClient(result)!) ? castDoubt(result) : result))
+  return { requests, clientDoubts: [{ reason: 'not-analyzed', entries: listTriedClientGaps(undecided, cluster) }] }
+}
+
+/** Lists what would not succeed at LOCAL_QUORUM, in the keyspaces whose clients all use other levels. */
+export function listFailingDefaults(subject: AssessedCluster, failure: Failure): readonly RequestResult[] {
+  const { scenario, selection, expected } = subject
+  if (selection.levels || scenario.cluster.purpose !== 'answer') return []
+  const omitted = scenario.cluster.keyspaces
+    .filter(({ name }) => expected.coversKeyspace(name))
+    .flatMap(listOmittedDefaults)
+    .filter(({ client }) => selection.clientDatacenters?.includes(client) ?? true)
+  return assessRequests(subject, { basis: scenario, failure }, omitted).filter(({ result }) => result !== 'ok')
 }
 
 function markChronic(subject: AssessedCluster, simulated: SimulatedFailure, result: RequestResult): RequestResult {
@@ -255,6 +278,9 @@ export function isAssumedToSwitch({ isLocationAssumed, workload, client, outcome
   return isLocationAssumed && workload?.failover.length === 0 && outcome.clientDatacenter !== client
 }
 
-function hasUnknownAuthenticator({ nodes }: Cluster): boolean {
-  return nodes.some(node => node.yaml?.root && getNodeKeyspaceSettings(node).authEnabled.kind === 'unknown')
+function hasUnknownAuthenticator({ cluster: { nodes }, assumesNoLogins }: Scenario): boolean {
+  return (
+    !assumesNoLogins &&
+    nodes.some(node => node.yaml?.root && getNodeKeyspaceSettings(node).authEnabled.kind === 'unknown')
+  )
 }

@@ -6,7 +6,7 @@ import { unique } from '../../collections/lists.ts'
 import type { Client } from '../../model/client/client.ts'
 import { listOwnClientGaps, listUnconnectedGaps } from '../../model/client/client-gaps.ts'
 import { type Cluster, hasKnownNodes } from '../../model/cluster/cluster.ts'
-import { isOpen } from '../../model/cluster/complete-cluster.ts'
+import { completeCluster, isOpen } from '../../model/cluster/complete-cluster.ts'
 import type { FileJoins } from '../../model/joins/file-joins.ts'
 import { couldChange, type UnreadContext } from '../../model/joins/unread-scope.ts'
 import type { UnassignedKeyspace } from '../../model/keyspace/schema-assignment.ts'
@@ -33,13 +33,13 @@ export interface WorkspaceContext extends UnreadContext {
 
 /** An entry in a file of other clusters does not count. One in a file of none counts for all that it could change. */
 export function listClusterGaps(cluster: Cluster, workspace: WorkspaceContext): readonly NotAnalyzed[] {
-  if (!isOpen(cluster)) return listGapsAroundNodes(cluster, workspace)
+  const listed = hasKnownNodes(cluster)
+    ? listGapsAroundNodes(cluster, workspace)
+    : listGapsAroundSchema(cluster, workspace)
+  const around = cluster.purpose === 'answer' ? reviseClientGaps(listed, cluster, workspace) : listed
+  if (!isOpen(cluster)) return around
   // Coverage leaves out what no check depends on, and judges clients by the datacenters of the maps.
-  const all = createCoverage([
-    ...(hasKnownNodes(cluster) ? listGapsAroundNodes(cluster, workspace) : listGapsAroundSchema(cluster, workspace)),
-    ...listOwnClientGaps(cluster),
-    ...listUnplacedStatements([cluster]),
-  ])
+  const all = createCoverage([...around, ...listOwnClientGaps(cluster), ...listUnplacedStatements([cluster])])
   if (!cluster.hasAssumedNodes) return listGapsAffecting(all, outageAspects)
   // The outcomes hold for any further nodes, and the assumed ones stand for the hosts of the templates.
   const templates = new Set(
@@ -51,6 +51,24 @@ export function listClusterGaps(cluster: Cluster, workspace: WorkspaceContext): 
     hasKnownNodes(cluster) ? aspect !== 'membership' : aspect === 'replication' || aspect === 'clients',
   )
   return listGapsAffecting(all, aspects).filter(({ file, line }) => line !== undefined || !templates.has(file))
+}
+
+/** Replaces what coverage says about the clients of an answer with what is still open after they were tried. */
+function reviseClientGaps(
+  entries: readonly NotAnalyzed[],
+  cluster: Cluster,
+  { clusters }: WorkspaceContext,
+): readonly NotAnalyzed[] {
+  const original = clusters.find(({ name }) => name === cluster.name)
+  if (!original || entries.length === 0) return entries
+  const placed = (original.unplacedClients ?? []).filter(client => !cluster.unplacedClients?.includes(client))
+  const { notAnalyzed: before } = createCoverage([
+    ...listUnconnectedGaps(placed, clusters),
+    ...listOwnClientGaps(completeCluster(original)),
+  ])
+  const others = entries.filter(entry => !before.some(other => isDeepEqual(other, entry)))
+  if (others.length === entries.length) return entries
+  return listGapsAffecting(createCoverage([...others, ...listOwnClientGaps(cluster)]), outageAspects)
 }
 
 function listGapsAroundNodes(cluster: Cluster, workspace: WorkspaceContext): readonly NotAnalyzed[] {

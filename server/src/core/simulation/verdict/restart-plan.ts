@@ -30,8 +30,7 @@ import { listDependencies } from '../requests/dependencies.ts'
 import { listExpectedRequests, listLoginRequests } from '../requests/expected-requests.ts'
 import type { ExpectedRequest } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
-import type { Scenario, ScenarioOptions } from '../scenario/scenario.ts'
-import { buildScenario } from '../scenario/scenario.ts'
+import { buildScenario, prepareCluster, type Scenario, type ScenarioOptions } from '../scenario/scenario.ts'
 import { computeTolerance } from '../tolerance/compute-tolerance.ts'
 import { judgeTolerance } from '../tolerance/tolerance.ts'
 import { explainDependency } from '../wording/dependency-messages.ts'
@@ -73,7 +72,7 @@ export function getRestartPlan(
   ignoredKeyspaces: readonly string[] = [],
 ): ClusterRestartPlan {
   if (!hasKnownNodes(original)) return noRestartPlan
-  const running = getRunningCluster(original)
+  const running = prepareCluster(getRunningCluster(original), { promise: 'other' })
   const entered = enterMissingReplication(running, options)
   const isContradicted = entered !== undefined && contradictsOwnership(running, entered.substitute!)
   const cluster = entered && !isContradicted ? entered.cluster : running

@@ -20,6 +20,7 @@ import {
   countsForVerdict,
   isAssumedToSwitch,
   isNewFailure,
+  listFailingDefaults,
   type RequestResult,
 } from './assess-failure.ts'
 import { combineMovedTraffic, type MovedTraffic } from './moved-traffic.ts'
@@ -35,6 +36,8 @@ export interface ScorecardRow extends MovedTraffic {
   readonly assessment: Assessment
   /** Some failure is tolerated only if clients that no file declares switch to another datacenter. */
   readonly needsSwitch: boolean
+  /** In a row that is OK, what one of the failures would break at the LOCAL_QUORUM that no client uses. */
+  readonly failingDefaults?: readonly RequestResult[]
   /** Only some of the failures were simulated. */
   readonly isTruncated: boolean
 }
@@ -81,9 +84,18 @@ export function* computeScorecard(subject: AssessedCluster): Task<Scorecard> {
       ofSingles === 'unknown' && !isTruncated && mustSomeFail(subject, worst.assessment, kind) ? 'fails' : ofSingles
     const needsSwitch = assessed.some(({ assessment }) => assessment.results.some(isAssumedToSwitch))
     const moved = combineMovedTraffic(isTruncated ? [] : assessed.map(({ assessment }) => assessment))
-    rows.push({ ...common, result, ...worst, ...moved, needsSwitch })
+    const failingDefaults = result === 'ok' ? findFailingDefaults(subject, failures) : []
+    rows.push({ ...common, result, ...worst, ...moved, needsSwitch, failingDefaults })
   }
   return { current, rows }
+}
+
+function findFailingDefaults(subject: AssessedCluster, failures: readonly UnitFailure[]): readonly RequestResult[] {
+  for (const { failure } of failures) {
+    const failing = listFailingDefaults(subject, failure)
+    if (failing.length > 0) return failing
+  }
+  return []
 }
 
 /** Finds the smallest failure that breaks a request, even if its traffic moves. There is none if one fails already. */

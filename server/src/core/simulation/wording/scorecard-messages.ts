@@ -15,6 +15,7 @@ import { type FailureSpread, findFailureSpread } from '../verdict/failure-spread
 import { combineMovedTraffic, type MovedTraffic } from '../verdict/moved-traffic.ts'
 import type { Scorecard, ScorecardRow } from '../verdict/scorecard.ts'
 import { failsOnlyAsAlways, findWeakestRow, mayBeNewFailure } from '../verdict/scorecard.ts'
+import { describeFailingDefaults } from './default-level-messages.ts'
 import { stateAuthReplication } from './dependency-messages.ts'
 import { describeDoubts, describeSplit, formatDoubt } from './doubt-messages.ts'
 import { describeOversizedTunnels } from './network-messages.ts'
@@ -52,6 +53,8 @@ export interface ScorecardText {
   readonly warning: string | undefined
   /** What would happen. Rows that would say the same share a line. */
   readonly lines: readonly ScorecardLine[]
+  /** A warning that a line is OK only because no client uses LOCAL_QUORUM. */
+  readonly caveat: string | undefined
   /** Why the smallest failure that breaks a request does so, such as `RF 2 of keyspace sessions`. */
   readonly weakestPoint: string | undefined
   /** Full sentences about what the lines leave open or leave out. */
@@ -69,6 +72,7 @@ export function describeScorecard(subject: AssessedCluster, { current, rows }: S
   const assessments = [current, ...rows.map(({ assessment }) => assessment)]
   const doubts = describeDoubts(unique(assessments.flatMap(({ doubts }) => doubts))).map(formatDoubt)
   const keyspaces = unique(leftOut.map(({ keyspace }) => keyspace))
+  const { kind, failingDefaults = [] } = rows.find(row => row.failingDefaults?.length) ?? {}
   const showsCurrent = problems.length > 0 || down.length > 0
   return {
     size: msg`${cluster.nodes.length} [node|nodes]${cluster.datacenters.length > 1 && ` in ${cluster.datacenters.length} datacenters`}`,
@@ -83,6 +87,7 @@ export function describeScorecard(subject: AssessedCluster, { current, rows }: S
       : undefined,
     warning: describeOversizedTunnels(getClusterAnalysisInput(cluster).network),
     lines: describeRows(subject, rows, current),
+    caveat: describeFailingDefaults(cluster, failingDefaults, `with one ${kind} down`),
     weakestPoint:
       weakest?.unit &&
       (weakest.assessment.result === 'fails'

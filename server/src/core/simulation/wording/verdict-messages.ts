@@ -319,6 +319,10 @@ export function listVerdictAssumptions(
     ...listAssumedClientSettings(cluster)
       .filter(({ keyspace }) => isOk && expected.coversKeyspace(keyspace))
       .map(({ noun }) => `the default ${noun} of a client`),
+    ...cluster.keyspaces.map(
+      ({ name, writtenName }) =>
+        writtenName !== undefined && expected.coversKeyspace(name) && `that ${writtenName} is ${name}`,
+    ),
     ...listAssumedPlaces(requests),
     logins?.isAssumed === true &&
       requests.some(({ source }) => source === 'login') &&

@@ -31,9 +31,20 @@ export function isProgrammaticLoader(code: Code, range: TokenRange): boolean {
   return [value, builder].some(part => joinTokens(code, part).includes('programmaticBuilder()'))
 }
 
-/** Checks that a file sends no request but the statements that it was seen to give a level. */
+/** Checks that a Python file has one policy, and gives it to every request. Each execution profile has its own. */
+export function hasSinglePolicy({ source }: Code): boolean {
+  const count = (call: string): number => source.split(call).length - 1
+  const profiles = count('ExecutionProfile(')
+  const isUsed = profiles === 0 ? source.includes('load_balancing_policy') : source.includes('EXEC_PROFILE_DEFAULT:')
+  return count('RoundRobinPolicy(') === 1 && profiles <= 1 && isUsed
+}
+
+const sendingCallPattern = /^(?:execute|(?:eachRow|Query)$)/
+const mapperPattern = /\.(?:mapper|mapping|springframework)\.|cqlengine|gocqlx|\bMapper\(/
+
+/** Checks that a file has no more calls that send a request than a number of statements that were seen in it. */
 export function sendsOnly(code: Code, statementCount: number): boolean {
   const isCall = (index: number): boolean => getText(code, index + 1) === '(' || getText(code, index - 1) === ':'
-  const calls = code.tokens.filter(({ text }, index) => text.startsWith('execute') && isCall(index))
-  return calls.length <= statementCount && !/\.(?:mapper|mapping|springframework)\./.test(code.source)
+  const calls = code.tokens.filter(({ text }, index) => sendingCallPattern.test(text) && isCall(index))
+  return calls.length <= statementCount && !mapperPattern.test(code.source)
 }

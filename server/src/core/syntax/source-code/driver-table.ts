@@ -46,6 +46,8 @@ export interface DriverTraits {
   readonly neverRetries?: true
   /** It fails over to nodes that are up at that time, and not to those that it chose when it connected. */
   readonly choosesLiveNodes?: true
+  /** If it has remote nodes, it uses them at any level. */
+  readonly failsOverAtLocalLevels?: true
 }
 
 /** A function that takes a query. The name includes its receiver, so that a function of the application differs. */
@@ -93,6 +95,7 @@ const python: Driver = {
   ],
   bindValues: 'collection',
   formatsSimpleStatements: true,
+  failsOverAtLocalLevels: true,
   imports: /from cassandra(?:\.\w{1,30}){0,3} import|import (?:[\w.]{1,30}, ){0,9}cassandra\b/g,
   defaultLevel: 'LOCAL_ONE',
   defaultPolicy: 'inferring',
@@ -114,13 +117,14 @@ const python: Driver = {
     serialLevel: 'ExecutionProfile(serial_consistency_level) default_serial_consistency_level=',
     statementSerialLevel: 'serial_consistency_level=',
     policy: 'load_balancing_policy= ExecutionProfile(0)',
+    remoteNodes: 'DCAwareRoundRobinPolicy(1) used_hosts_per_remote_dc=',
     retryPolicy: 'retry_policy= default_retry_policy=',
     options: 'Cluster(execution_profiles) register_connection(cluster_options)',
     user: 'PlainTextAuthProvider(0) PlainTextAuthProvider(username)',
     cloud: 'Cluster(cloud)',
   },
   policies: [
-    ['custom', 'WhiteListRoundRobinPolicy() HostFilterPolicy() DCAwareRoundRobinPolicy(1) used_hosts_per_remote_dc='],
+    ['custom', 'WhiteListRoundRobinPolicy() HostFilterPolicy()'],
     ['inferring', 'DCAwareRoundRobinPolicy()'],
     ['basic', 'RoundRobinPolicy()'],
   ],

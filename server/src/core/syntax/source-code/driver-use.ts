@@ -4,24 +4,15 @@ import { memoize } from '../../cache/memoize.ts'
 import { addToGroup } from '../../collections/group-by.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'
 import { createSpan, getSpanText, type Located, located, type Span } from '../../source/span.ts'
-import {
-  type Code,
-  type CodeArgument,
-  createCode,
-  findLastGroup,
-  findPlainString,
-  joinTokens,
-  listCodeArguments,
-  listItems,
-  type TokenRange,
-} from './call-arguments.ts'
+import { type CodeArgument, createCode, joinTokens, listCodeArguments, type TokenRange } from './call-arguments.ts'
 import { bindLevel, findStatements, listSchemaScripts, type StatementPlace } from './code-statements.ts'
+import { type CodeFile, type CodeValue, isLevelSetting, readValues, toSpan } from './code-values.ts'
 import { isConditional } from './conditions.ts'
-import { type ResolvedValue, readLineBefore, resolveValue } from './constants.ts'
+import { readLineBefore, resolveValue } from './constants.ts'
 import { describeStatement } from './describe-statement.ts'
 import { type DiscardedSetter, listDiscardedSetters } from './discarded-setters.ts'
 import type { DriverCall } from './driver-calls.ts'
-import { findRetryPolicyName, isProgrammaticLoader, sendsOnly, wrapsPolicy } from './driver-policies.ts'
+import { hasSinglePolicy, sendsOnly, wrapsPolicy } from './driver-policies.ts'
 import {
   type Driver,
   type DriverPolicy,
@@ -33,26 +24,12 @@ import {
 import { listExtendingNames, type StringExtension } from './extended-strings.ts'
 import { listFilledStrings } from './filled-strings.ts'
 import { detectProgrammingLanguage, type ProgrammingLanguage } from './languages.ts'
-import { listLooseLevels, readLevelName } from './level-names.ts'
+import { listLooseLevels } from './level-names.ts'
 import type { NamedFile } from './query-files.ts'
 import { listNamedFiles } from './query-files.ts'
 import { importsSqlLibrary, type QueryRecipient } from './query-recipient.ts'
 import { hasSourceKeyword, mentionsRequests } from './request-mentions.ts'
 import { tokenizeSourceCode } from './source-lexer.ts'
-
-export interface CodeValue {
-  readonly setting: DriverSetting
-  /** The whole expression. A list of hosts has one value for each item. */
-  readonly span: Span
-  /** The contents of a string, a number, or a consistency level as CQL spells it. Undefined if it is computed. */
-  readonly literal?: Located<string> | undefined
-  /** The environment variable that supplies the value. `literal` is then its default. */
-  readonly variable?: string | undefined
-  /** The port that is written beside a host. */
-  readonly port?: CodeValue | undefined
-  /** Set for a level that only such statements can get. */
-  readonly onlyFor?: 'reads' | 'writes' | undefined
-}
 
 export interface CodeStatement extends Pick<StatementPlace, 'string' | 'form'> {
   readonly span: Span
@@ -96,6 +73,8 @@ export interface DriverUse {
   readonly baseClass?: Span | undefined
   /** Each request that the file sends has a level of its own. */
   readonly setsEveryLevel?: boolean
+  /** The file sends no statement but those that it spells out. */
+  readonly showsEveryRequest?: boolean
   /** The setters that have no effect, each with the variable of its statement. */
   readonly discardedSetters?: readonly Located<string>[]
   /** Undefined if the file chooses none. */
@@ -139,21 +118,9 @@ export const findDriverUse: (file: SourceFile) => DriverUse | undefined = memoiz
   )
 })
 
-type CodeContents = Pick<
-  DriverUse,
-  | 'values'
-  | 'statements'
-  | 'schemaStatements'
-  | 'namedFiles'
-  | 'policy'
-  | 'baseClass'
-  | 'discardedSetters'
-  | 'setsEveryLevel'
->
+type CodeContents = Omit<DriverUse, 'name' | 'span' | 'driver'>
 
 const nothingRead: CodeContents = { values: [], statements: [], policy: undefined }
-
-export const isLevelSetting = ({ setting }: Pick<CodeValue, 'setting'>): boolean => /level$/i.test(setting)
 
 export const isDependencyList = (path: string): boolean => driverDependencies.has(baseName(path))
 
@@ -164,15 +131,7 @@ export function findDriverDependency(file: SourceFile): DriverUse | undefined {
   return { name, span: createSpan(file, start, start), driver: undefined, ...nothingRead }
 }
 
-interface CodeFile extends Code {
-  readonly file: SourceFile
-  readonly language: ProgrammingLanguage
-}
-
 const splitPlaces = (places: string): readonly string[] => places.split(/\s+/)
-
-const toSpan = ({ file, tokens }: CodeFile, { first, end }: TokenRange): Span =>
-  createSpan(file, tokens[first]!.start, tokens[end - 1]!.end)
 
 /** The key of the Python driver's default execution profile. */
 const defaultProfilePlace = 'EXEC_PROFILE_DEFAULT='
@@ -255,6 +214,7 @@ function isSessionDefault(
   if (session && isConditional(source, tokens[level.first]!.start, tokens[session.first]!.start)) return false
   const findLast = (call: string): number => source.lastIndexOf(call, tokens[level.first]!.start)
   if (level.place.startsWith('with')) return findLast('startProfile(') <= findLast('endProfile(')
+  if (code.language === 'python' && /^(?:DCAware|used_hosts)/.test(level.place)) return hasSinglePolicy(code)
   if (!level.place.startsWith('ExecutionProfile(')) return true
   if (!profile) return source.includes(defaultProfilePlace.slice(0, -1))
   const call = resolveValue(code, profile)
@@ -274,10 +234,11 @@ function readLooseLevels(
   const explained = placed
     .filter(({ value }) => isLevelSetting(value) && value.literal)
     .flatMap(({ range }) => [range, resolveValue(code, range)])
-  return listLooseLevels(code, explained, importsDriver).map(({ level, ...range }) => {
+  return listLooseLevels(code, explained, importsDriver).map(({ level, isTable, ...range }) => {
     const span = toSpan(code, range)
     const setting = level?.endsWith('SERIAL') ? 'statementSerialLevel' : 'statementLevel'
-    return { range, value: { setting, span, literal: level === undefined ? undefined : located(level, span) } }
+    const literal = level === undefined ? undefined : located(level, span)
+    return { range, value: { setting, span, literal, source: isTable && 'table' } }
   })
 }
 
@@ -287,7 +248,7 @@ function readRequests(
   placed: readonly PlacedValue[],
   importsDriver: boolean,
   setters: readonly DiscardedSetter[] = [],
-): Pick<DriverUse, 'values' | 'statements' | 'schemaStatements' | 'namedFiles' | 'extendingNames' | 'schemaScripts'> {
+): Omit<CodeContents, 'policy'> {
   const strings = listFilledStrings(code)
   const places = findStatements(code, strings, importsDriver)
   const levels = new Map<StatementPlace, Span[]>()
@@ -309,6 +270,7 @@ function readRequests(
     values,
     statements: all.filter(({ form }) => form !== 'schema'),
     schemaStatements: all.filter(({ form, string }) => form === 'schema' && string),
+    showsEveryRequest: all.every(({ isWhole, form }) => isWhole || form === 'schema') && sendsOnly(code, all.length),
     namedFiles: listNamedFiles(code.file, strings),
     extendingNames: listExtendingNames(code),
     schemaScripts: listSchemaScripts(code, strings),
@@ -328,64 +290,3 @@ export const findCodeStatements = memoize(
     )
   },
 )
-
-function readValues(code: CodeFile, setting: DriverSetting, range: TokenRange): readonly CodeValue[] {
-  const span = toSpan(code, range)
-  if (setting === 'hosts') return readHosts(code, range, 0).map(host => ({ ...host, span }))
-  const value = resolveValue(code, range)
-  if (setting === 'options') {
-    const text = joinTokens(code, value)
-    const isWritten = /^[[{]/.test(text) && (value.first === range.first || !/\.\.\.|\*\*/.test(text))
-    return isWritten || isProgrammaticLoader(code, range) ? [] : [{ setting, span }]
-  }
-  if (setting === 'retryPolicy' || setting === 'localLevels') {
-    const text = setting === 'retryPolicy' ? findRetryPolicyName(code, range) : readFlag(code, value)
-    return [{ setting, span, literal: text === undefined ? undefined : located(text, span) }]
-  }
-  if (!isLevelSetting({ setting })) return [{ setting, span, ...readLiteral(code, value) }]
-  const level = readLevelName(code, value)
-  const literal = level === undefined ? undefined : located(level, toSpan(code, value))
-  return [{ setting, span, literal, variable: value.variable }]
-}
-
-/** Driver 3 has a call without an argument in place of `true`. */
-function readFlag(code: CodeFile, value: ResolvedValue): string | undefined {
-  const text = joinTokens(code, value)
-  if (text.startsWith('allowRemoteDCs')) return 'true'
-  return value.variable === undefined && (text === 'true' || text === 'false') ? text : undefined
-}
-
-function readLiteral(
-  { tokens, file }: CodeFile,
-  { first, end, variable }: ResolvedValue,
-): Pick<CodeValue, 'literal' | 'variable'> {
-  const token = end - first === 1 ? tokens[first] : undefined
-  const contents = /^\d{1,5}$/.test(token?.text ?? '') ? token : findPlainString(token)
-  const span = contents && contents.end > contents.start ? createSpan(file, contents.start, contents.end) : undefined
-  return { literal: span && located(getSpanText(span), span), variable }
-}
-
-/** What may precede the brackets of a literal list or address. */
-const hostListPattern =
-  /^(?:|\[\]string|(?:List|Set)\.of|Arrays\.asList|Collections\.singleton(?:List)?|listOf|(?:new )?InetSocketAddress(?:\.createUnresolved)?)$/
-const maxListDepth = 3
-
-function readHosts(code: CodeFile, written: TokenRange, depth: number): readonly Omit<CodeValue, 'span'>[] {
-  const range = resolveValue(code, written)
-  const value = { setting: 'hosts', ...readLiteral(code, range) } as const
-  const open = findLastGroup(code, range)
-  if (open === undefined || depth > maxListDepth) return [value]
-  const prefix = code.source.slice(code.tokens[range.first]!.start, code.tokens[open]!.start)
-  const items = listItems(code, open).filter(({ first, end }) => end > first)
-  const [host, port] = items
-  if (!host || !hostListPattern.test(prefix)) return [value]
-  if (prefix.includes('InetSocketAddress') || (depth > 0 && prefix === ''))
-    return [
-      port
-        ? { ...value, ...readLiteral(code, resolveValue(code, host)), port: readValues(code, 'port', port)[0] }
-        : value,
-    ]
-  return items
-    .flatMap(item => readHosts(code, item, depth + 1))
-    .map(item => ({ ...item, variable: range.variable ?? item.variable }))
-}

@@ -8,6 +8,7 @@ import { findAssignment, listUses, readLineBefore } from './constants.ts'
 export interface LevelName extends TokenRange {
   /** Undefined if the code may not use it, as in a table of all levels. */
   readonly level: string | undefined
+  readonly isTable?: true
 }
 
 const levelPattern = /^(?:any|one|two|three|all|(?:local_?|each_?)?quorum|(?:local_?)?serial|local_?one)$/i
@@ -89,5 +90,5 @@ export function listLooseLevels(
     return [{ first, end: index + 1, level: judgment === 'level' && !isCompared ? level : undefined }]
   })
   const isTable = new Set(names.flatMap(({ level }) => level ?? [])).size > maxLooseLevels
-  return isTable ? [{ ...names[0]!, level: undefined }] : names
+  return isTable ? [{ ...names[0]!, level: undefined, isTable }] : names
 }

@@ -1,0 +1,131 @@
+/**
+ * Fills in what the files leave open about the clients of a cluster, for an answer or for a promise.
+ *
+ * People read an answer, so it tries each client wherever it may be. Programs act on a promise, so it gains none of
+ * these assumptions. docs/requests.md has the table of the differences.
+ */
+
+import { memoize } from '../../cache/memoize.ts'
+import { unique } from '../../collections/lists.ts'
+import { known, knownValue } from '../../source/fact.ts'
+import { type Cluster, copyCluster } from '../cluster/cluster.ts'
+import { isDevelopmentCluster } from '../cluster/single-node.ts'
+import { listMapDatacenters } from '../keyspace/map-replicas.ts'
+import { toAssumedClient } from './assumed-cluster.ts'
+import { type Client, type ExecutionProfile, hasIgnoredContactPoints, isStated } from './client.ts'
+import { listContactDatacenters, usesEveryDatacenter } from './client-routing.ts'
+import { leavesDefaultUnused, listClientStatements } from './client-statements.ts'
+import { showsKeyspace } from './client-workloads.ts'
+import { isLocalHost } from './contact-nodes.ts'
+import { nameKeyspace } from './name-keyspace.ts'
+import { forgetLocalDatacenter, hasReplaceableDatacenter } from './open-datacenter.ts'
+import { toLevel } from './stated-client.ts'
+
+/** `selected` are the keyspaces that the user asks about. Returns the same cluster if the purpose changes nothing. */
+export function prepareClients(
+  cluster: Cluster,
+  purpose: NonNullable<Cluster['purpose']>,
+  selected?: readonly string[],
+): Cluster {
+  if (cluster.purpose === purpose) return cluster
+  return purpose === 'promise' ? prepareForPromise(cluster) : prepareForAnswer(nameKeyspace(cluster, selected))
+}
+
+const prepareForPromise = memoize((cluster: Cluster) =>
+  cluster.purpose || cluster.clients.some(client => leavesDefaultUnused(cluster, client))
+    ? copyCluster(cluster, { purpose: 'promise', sameClientsAs: undefined })
+    : cluster,
+)
+
+const prepareForAnswer = memoize((cluster: Cluster): Cluster => {
+  const { clients, unplacedClients = [], config } = cluster
+  if (cluster.purpose || clients.length + unplacedClients.length === 0 || isDevelopmentCluster(cluster)) return cluster
+  const answer = { purpose: 'answer', sameClientsAs: undefined } as const
+  // The workloads of foretell.yaml already stand for the clients that the files do not place.
+  if (config.workloads.length > 0 || listUserKeyspaces(cluster).length === 0) return copyCluster(cluster, answer)
+  const fitting = unplacedClients.filter(client => fitsCluster(cluster, client))
+  return copyCluster(cluster, {
+    ...answer,
+    unplacedClients: unplacedClients.filter(client => !fitting.includes(client)),
+    clients: [...clients, ...fitting.map(client => tryInCluster(cluster, client))]
+      .map(client => useDefaultLevels(tryInDatacenters(cluster, client)))
+      .flatMap(client => tryInKeyspaces(cluster, client)),
+  })
+})
+
+const listUserKeyspaces = ({ keyspaces }: Cluster): readonly string[] =>
+  keyspaces.flatMap(({ name, isSystem }) => (isSystem ? [] : name))
+
+/** A packaged application that creates its keyspace would also supply replication, which no assumption may do. */
+function fitsCluster(cluster: Cluster, client: Client): boolean {
+  if (client.dialsItself || client.schemas?.length || hasIgnoredContactPoints(client)) return false
+  const keyspace = knownValue(client.keyspace)
+  const datacenters = listDatacenterNames(cluster)
+  return (
+    (keyspace === undefined || listUserKeyspaces(cluster).includes(keyspace)) &&
+    (datacenters.length === 0 || listStatedDatacenters(client).every(name => datacenters.includes(name)))
+  )
+}
+
+/** Hosts that match no node, such as public addresses, may be those of another cluster. */
+function tryInCluster({ isOnlyCluster }: Cluster, client: Client): Client {
+  const isOnlyPlace = isOnlyCluster && client.contactPoints.every(({ host }) => isLocalHost(host))
+  return { ...toAssumedClient(client), triedIn: isOnlyPlace ? undefined : 'cluster' }
+}
+
+const listDatacenterNames = ({ datacenters, keyspaces }: Cluster): readonly string[] =>
+  datacenters.length > 0 ? datacenters.map(({ name }) => name) : keyspaces.flatMap(listMapDatacenters)
+
+const listStatedDatacenters = ({ profiles }: Client): readonly string[] =>
+  profiles.flatMap(({ loadBalancing: { localDatacenter } }) => (isStated(localDatacenter) ? localDatacenter.value : []))
+
+function tryInDatacenters(cluster: Cluster, client: Client): Client {
+  const names = listDatacenterNames(cluster)
+  // Nodes without a known datacenter are taken to share one, unless their clients name several.
+  if (names.length === 0) {
+    const stated = unique([client, ...cluster.clients].flatMap(listStatedDatacenters))
+    return forgetLocalDatacenter(
+      client,
+      ({ loadBalancing }) => stated.length < 2 && !usesEveryDatacenter(loadBalancing),
+    )
+  }
+  return forgetLocalDatacenter(client, profile => {
+    const { policy, localDatacenter } = profile.loadBalancing
+    // Spring's own default of `datacenter1` is nothing that a deployment replaces.
+    if (localDatacenter.kind === 'known')
+      return localDatacenter.unlessVariable !== 'framework-version' && hasReplaceableDatacenter(profile, names)
+    return policy === 'inferring' && listContactDatacenters(cluster, client).length === 0
+  })
+}
+
+function useDefaultLevels(client: Client): Client {
+  const settle = (level: ExecutionProfile['consistency']) =>
+    level.kind === 'unknown' && level.byDefault ? toLevel(level.byDefault) : level
+  const levels = client.profiles.flatMap(({ consistency, serialConsistency }) => [consistency, serialConsistency])
+  if (levels.every(level => settle(level) === level)) return client
+  const [main, ...others] = client.profiles.map(profile => ({
+    ...profile,
+    consistency: settle(profile.consistency),
+    serialConsistency: settle(profile.serialConsistency),
+    loadBalancing: { ...profile.loadBalancing, consistency: settle(profile.loadBalancing.consistency) },
+  }))
+  return { ...client, profiles: [main!, ...others] }
+}
+
+/** Beyond this, a client without a known keyspace stays listed as not analyzed. */
+const maxTriedKeyspaces = 20
+
+/** Returns one copy of the client for each keyspace that it may use. */
+function tryInKeyspaces(cluster: Cluster, client: Client): readonly Client[] {
+  const names = listUserKeyspaces(cluster)
+  if (showsKeyspace(cluster, client) || names.length > maxTriedKeyspaces) return [client]
+  // Its statements may name a keyspace that no script creates.
+  if (listClientStatements(cluster, client).some(({ keyspace }) => keyspace !== undefined)) return [client]
+  return names.map(name => ({
+    ...client,
+    keyspace: known(name),
+    hasAssumedKeyspace: true,
+    triedIn: client.triedIn ?? (names.length > 1 ? 'keyspace' : undefined),
+    skipped: client.skipped.filter(({ option }) => option !== 'session-keyspace'),
+  }))
+}

@@ -1,0 +1,158 @@
+/** What an answer assumes about clients, logins and keyspace names, and that a promise does not. */
+import { describe, expect, test } from 'vitest'
+import { buildFailureReport, type FailureRequest } from '../../../server/src/core/reports/failure-report.ts'
+import { buildClusterScorecard } from '../../../server/src/core/reports/scorecard-report.ts'
+import { unwrap } from '../../support/unwrap.ts'
+import { containers, createKeyspace, judgePromise, load, python } from './client-fixtures.ts'
+
+const simulate = (text: string, request: Partial<FailureRequest> = {}) =>
+  unwrap(buildFailureReport(load(text), { lose: ['db1'], ...request })).report.clusters[0]!
+
+/** Returns the answer and the promise for one lost node. */
+const judge = (text: string) => `${simulate(text).result} ${judgePromise(text, 'db1')}`
+
+const read = 'session.execute("SELECT items FROM carts WHERE id = 1")'
+const client = (rest = read, hosts = "['db1']", keyspace = "'shop'") =>
+  python(`session = Cluster(${hosts}).connect(${keyspace})\n${rest}`)
+const at = (level: string) => `session.default_consistency_level = ${level}`
+
+describe('LOCAL_QUORUM beside a client at LOCAL_ONE', () => {
+  test('is a warning in an answer, and fails a promise', () => {
+    const text = containers(2) + client()
+    expect(judge(text)).toBe('ok fails')
+    const { says, assumes } = simulate(text)
+    expect(says.filter(({ status }) => status === 'WARN').map(line => line.says)).toEqual([
+      'LOCAL_QUORUM on keyspace shop would fail, but no client in the files uses it.',
+    ])
+    expect(assumes).toEqual(['no-other-clients'])
+    const snapshot = load(text)
+    expect(buildClusterScorecard(snapshot.clusters[0]!, snapshot).caveat).toContain('would fail with one node down')
+  })
+
+  test('gets no warning if it would succeed', () => {
+    expect(simulate(containers(3) + client()).says.map(({ status }) => status)).not.toContain('WARN')
+  })
+
+  test.each([
+    ['a Spark job', `${client()}#- job.py\nframe.write.format("org.apache.spark.sql.cassandra").save()`],
+    ['a computed level', client(`${read}\nSimpleStatement(text, consistency_level=choose())`)],
+    ['a level in a file without the import', `${client()}#- app/view.py\n${read}\nquery.consistency_level = wanted`],
+    ['a client that may use another cluster', client(read, "['203.0.113.9']")],
+    ['a script that only creates tables', client('session.execute("CREATE TABLE t (id int PRIMARY KEY)")')],
+    [
+      'a client without its code',
+      `${client()}#- web/application.properties\nspring.cassandra.contact-points=db1\nspring.cassandra.keyspace-name=shop`,
+    ],
+  ])('still counts with %s', (_, files) => {
+    expect(judge(containers(2) + files)).toBe('fails fails')
+  })
+})
+
+describe('a client is tried wherever it may be', () => {
+  const twoKeyspaces = (rf: number) => `${containers(3)}${createKeyspace('audit', rf)};\n`
+  const bare = [1, 2, 3]
+    .map(
+      n => `#- db${n}/cassandra.yaml\ncluster_name: c\nlisten_address: 10.0.0.${n}\nendpoint_snitch: GossipingPropertyFileSnitch
+seed_provider: [{class_name: org.apache.cassandra.locator.SimpleSeedProvider, parameters: [{seeds: 10.0.0.1}]}]\n`,
+    )
+    .join('')
+
+  test.each([
+    ['without hosts', containers(3) + client(read, ''), 'ok'],
+    ['without hosts, at ALL', containers(3) + client(at('CL.ALL'), ''), 'fails'],
+    ['with foreign hosts', containers(3) + client(read, "['203.0.113.9']"), 'ok'],
+    ['with foreign hosts, at ALL', containers(3) + client(at('CL.ALL'), "['203.0.113.9']"), 'unknown'],
+    ['on the only keyspace', containers(3) + client('', undefined, 'name'), 'ok'],
+    ['on two keyspaces that work', twoKeyspaces(3) + client('', undefined, 'name'), 'ok'],
+    ['on two keyspaces that fail', twoKeyspaces(3) + client(at('CL.ALL'), undefined, 'name'), 'fails'],
+    ['but not with a keyspace that does not exist', containers(3) + client('', '', "'other'"), 'unknown'],
+    [
+      'on nodes without a datacenter',
+      `${bare}#- schema.cql\n${createKeyspace('shop', 3)};\n${client('', "['10.0.0.1'], load_balancing_policy=DCAwareRoundRobinPolicy('east')")}`,
+      'ok',
+    ],
+  ])('%s', (_, text, answer) => {
+    expect(judge(text)).toBe(`${answer} unknown`)
+  })
+
+  test('and the answer is unknown if the keyspaces disagree', () => {
+    const text = `#- cluster: 1x4\n#- schema.cql\n${createKeyspace('shop', 3)};\n${createKeyspace('audit', 4)};\n`
+    expect(simulate(text + client(at('CL.THREE'), "['10.20.1.11']", 'name')).result).toBe('unknown')
+  })
+})
+
+describe('a level from a variable', () => {
+  const convert = (level: string) => client(at(`getattr(ConsistencyLevel, os.getenv("CL", "${level}").upper())`))
+  const fromSettings = `${client(at('parse_level(settings.consistency)'))}#- app/settings.py\nconsistency = os.getenv("CL", "QUORUM")\n`
+
+  test.each([
+    ['uses the default', convert('one'), 'ok'],
+    ['also if that fails', convert('all'), 'fails'],
+    ['prefers the value of an .env file', `${convert('one')}#- .env\nCL=ALL`, 'fails'],
+    ['is unknown if two values compete', `${convert('one')}#- .env\nCL=ALL\n#- app/.env\nCL=ONE`, 'unknown'],
+    ['ignores a comment there', `${convert('all')}#- .env\n#CL=ONE`, 'fails'],
+    ['is unknown without a default', client(at('getattr(ConsistencyLevel, os.getenv("CL"))')), 'unknown'],
+    ['is unknown under a condition', client(at('wanted if wanted else to_level(os.getenv("CL", "one"))')), 'unknown'],
+  ])('%s', (_, files, answer) => {
+    expect(simulate(containers(3) + files).result).toBe(answer)
+    expect(judgePromise(containers(3) + files, 'db1')).not.toBe('ok')
+  })
+
+  test('may come from a module of settings, and the answer says that it is a default', () => {
+    const text = containers(3) + fromSettings
+    expect(judge(text)).toBe('ok unknown')
+    expect(simulate(text).headline).toContain('assuming the default consistency level of a client')
+  })
+})
+
+test.each([
+  ['is left out without a condition', read, 'ok'],
+  ['counts with a condition', 'session.execute("DELETE FROM carts WHERE id = 1 IF EXISTS")', 'fails'],
+  ['counts beside a statement that is passed in', `${read}\nsession.execute(text)`, 'fails'],
+  ['counts if a clause is filled in', 'session.execute(f"DELETE FROM carts WHERE id = 1 {condition}")', 'fails'],
+  ['counts without any statement', '', 'fails'],
+])('a serial level %s', (_, statements, answer) => {
+  const levels = `${at('CL.ONE')}\nsession.default_serial_consistency_level = CL.SERIAL\n`
+  expect(judge(containers(2) + client(levels + statements))).toBe(`${answer} fails`)
+})
+
+test.each([
+  ['nothing suggests logins', '', 'ok'],
+  ['a script creates a role', 'CREATE ROLE web WITH LOGIN = true;', 'unknown'],
+  ['a client logs in', client(read, "['db1'], auth_provider=provider"), 'unknown'],
+])('an unknown authenticator where %s', (_, rest, answer) => {
+  expect(judge(containers(3, 'gcr.io/google-samples/cassandra:v13') + rest)).toBe(`${answer} unknown`)
+})
+
+describe('a keyspace whose name is a variable', () => {
+  const create = (name: string, rest = '') =>
+    containers(0) +
+    client(`session.execute(f"${createKeyspace(name, 1).replace("{'", "{{'")}}")\n${rest}`, undefined, '')
+  const accepts = (text: string, keyspace: string, failOnOutage = false) =>
+    buildFailureReport(load(text), { lose: ['db1'], keyspace, failOnOutage }).ok
+
+  test.each([
+    [create('{NAME}', 'NAME = "shop"'), true],
+    [containers(0) + client(`NAME = "shop"\nsession.execute("${createKeyspace('%s', 1)}" % NAME)`), true],
+    [create('{NAME}', 'NAME = "shop"\nNAME = sys.argv[1]'), false],
+  ])('takes the value of a constant (%#)', (text, isNamed) => {
+    expect(load(text).keyspaces.some(({ name }) => name === 'shop')).toBe(isNamed)
+  })
+
+  test('takes the name that the user asks about, but not for a gate', () => {
+    expect(simulate(create('{name}'), { keyspace: 'shop' })).toMatchObject({
+      result: 'fails',
+      headline: expect.stringContaining('{name} is shop'),
+    })
+    expect(accepts(create('{name}'), 'shop', true)).toBe(false)
+  })
+
+  test("takes the client's name, and then no other", () => {
+    const text = create('{name}', 'session.set_keyspace("shop")')
+    expect([accepts(text, 'shop'), accepts(text, 'audit')]).toEqual([true, false])
+  })
+
+  test('keeps the fixed part of its name', () => {
+    expect(['shop_eu', 'audit'].map(name => accepts(create('shop_{region}'), name))).toEqual([true, false])
+  })
+})
