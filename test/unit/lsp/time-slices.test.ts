@@ -1,3 +1,4 @@
+/** Tests when long work pauses to let messages in. */
 import { expect, test } from 'vitest'
 import { inTimeSlices } from '../../../server/src/lsp/time-slices.ts'
 
