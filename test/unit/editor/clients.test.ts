@@ -98,6 +98,11 @@ test('lenses simulate a failure for the keyspace of the client', () => {
   ])
 })
 
+test('the lens of a client at QUORUM offers to lose the remote datacenter that it needs', () => {
+  const [snapshot, path] = open(driverFile('basic.request.consistency = QUORUM$0'))
+  expect(getCodeLenses(snapshot, path).at(-1)!.title).toBe('Simulate outage of datacenter dc2…')
+})
+
 test('the map has each client in its local datacenter', () => {
   const [map] = buildClusterMaps(load(twoDatacenters + driverFile('basic.request.consistency = TWO', failover)))
   expect(map!.sites.map(({ clients }) => clients)).toEqual([

@@ -5,7 +5,7 @@
 
 import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import { isConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
-import { memoize } from '../../cache/memoize.ts'
+import { memoize, memoizeWithKey } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import { isStated } from '../../model/client/client.ts'
 import { listWorkloadConfigs } from '../../model/client/client-workloads.ts'
@@ -101,13 +101,10 @@ export function listLoginRequests(
   { clientDatacenters }: RequestSelection = {},
   failoverTargets?: readonly string[],
 ): readonly ExpectedRequest[] {
-  const { clients, failover, located } = getLoginDatacenters(cluster)
+  const { clients, failover } = getLoginDatacenters(cluster)
   const targets = failoverTargets ?? (clientDatacenters ? [] : failover)
-  const listLevels = (datacenter: string): readonly ConsistencyLevel[] => {
-    const mayArrive = targets.includes(datacenter) && !clients.includes(datacenter)
-    const local = located.filter(request => (mayArrive ? request.failover : [request.client]).includes(datacenter))
-    return local.length > 0 ? unique(local.flatMap(request => listRoleLevels(request, level))) : [level]
-  }
+  const listLevels = (datacenter: string): readonly ConsistencyLevel[] =>
+    listLoginLevels(cluster, datacenter, level, targets.includes(datacenter) && !clients.includes(datacenter))
   const logins = unique([...(clientDatacenters ?? clients), ...targets]).flatMap(client =>
     listLevels(client).map(level => ({ client, level })),
   )
@@ -122,6 +119,16 @@ export function listLoginRequests(
     isLocationAssumed: false,
   }))
 }
+
+/** This reads the requests of all keyspaces, and the lens of each keyspace asks for it in every failure. */
+const listLoginLevels = memoizeWithKey(
+  (cluster: Cluster, datacenter: string, level: ConsistencyLevel, mayArrive: boolean): readonly ConsistencyLevel[] => {
+    const { located } = getLoginDatacenters(cluster)
+    const local = located.filter(request => (mayArrive ? request.failover : [request.client]).includes(datacenter))
+    return local.length > 0 ? unique(local.flatMap(request => listRoleLevels(request, level))) : [level]
+  },
+  (...key) => key,
+)
 
 const getLoginDatacenters = memoize((cluster: Cluster) => {
   const possible = listClientDatacenters(cluster)
