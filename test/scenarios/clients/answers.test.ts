@@ -35,6 +35,19 @@ describe('LOCAL_QUORUM beside a client at LOCAL_ONE', () => {
 
   test.each([
     ['a Spark job', `${client()}#- job.py\nframe.write.format("org.apache.spark.sql.cassandra").save()`],
+    ["Spark in the client's own file", client(`${read}\nframe.write.format("org.apache.spark.sql.cassandra").save()`)],
+    ["Spark's short format name", `${client()}#- job.py\nframe.write.format("cassandra").save()`],
+    ["Spark's Scala package", `${client()}#- Job.scala\nimport org.apache.spark.sql.cassandra._`],
+    [
+      "Spark's catalog",
+      `${client()}#- job.py\nconf.set(key, "com.datastax.spark.connector.datasource.CassandraCatalog")`,
+    ],
+    ['PyFlink', `${client()}#- job.py\nfrom pyflink.datastream.connectors.cassandra import CassandraSink`],
+    ['phantom', `${client()}#- Db.scala\nimport com.outworkers.phantom.dsl._`],
+    [
+      'a container for notebooks',
+      `${client()}#- compose.override.yaml\nservices:\n  lab: { image: jupyter/pyspark-notebook }`,
+    ],
     ['a computed level', client(`${read}\nSimpleStatement(text, consistency_level=choose())`)],
     ['a level in a file without the import', `${client()}#- app/view.py\n${read}\nquery.consistency_level = wanted`],
     ['a client that may use another cluster', client(read, "['203.0.113.9']")],

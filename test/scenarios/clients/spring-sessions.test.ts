@@ -51,6 +51,12 @@ describe('an application with its own session', () => {
     ])
   })
 
+  test('is not told to set the datacenter in its properties', () => {
+    expect(
+      getFindings('client/unknown-datacenter', twoDatacenters + settings + subclass('CassandraProperties all;')),
+    ).toEqual([])
+  })
+
   test('still loads application.conf', () => {
     const file = properties(
       'datastax-java-driver { basic.request.consistency = QUORUM, profiles.audit.basic.request.consistency = ALL }',

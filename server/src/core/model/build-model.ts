@@ -137,25 +137,22 @@ export function buildModel(
   const deployments = parts.flatMap(part => part.deployments)
   const getPurpose = mergePurposes(parts, configs)
   const sources = { files, deployments, configs, getPurpose, cache: caches.deployments }
-  const { clients, foreignClients, skipped, allSkipped, clientsByGroup, tied } = placeClients(sources, provisional)
+  const placed = placeClients(sources, provisional)
+  const { clients, foreignClients, skipped, allSkipped, clientsByGroup, tied, hasUnreadClients } = placed
   const models = provisional.map(part => {
     const offset = sumBy(provisional.slice(0, provisional.indexOf(part)), ({ groups }) => groups.length)
     const partNames = names.slice(offset, offset + part.groups.length)
     const isOwn = ({ span }: Client) =>
       partNames.length === names.length || configs.getConfig(span.file.path) === part.config
     const untiedClients = clients.filter(client => !tied.has(client) && isOwn(client))
-    return buildPartModel(
-      { ...part, clientsByGroup, untiedClients, getAnyPurpose: getPurpose, hasUnreadClients: allSkipped.length > 0 },
-      partNames,
-      getOverride,
-      caches,
-    )
+    const withClients = { ...part, clientsByGroup, untiedClients, getAnyPurpose: getPurpose, hasUnreadClients }
+    return buildPartModel(withClients, partNames, getOverride, caches)
   })
   const assumed = new Set(models.flatMap(model => model.assumedClients))
   const projects = models.flatMap(model => findProjectSubject(model, caches) ?? [])
   const nodes = internNodeList('nodes', models, caches)
   const templates = internNodeList('templates', models, caches)
-  const schemaClusters = buildSchemaClusters(models, { clients, skipped: allSkipped }, configs, caches.clusters)
+  const schemaClusters = buildSchemaClusters(models, { ...placed, skipped: allSkipped }, configs, caches.clusters)
   const clusters = [...models.flatMap(model => model.clusters), ...schemaClusters]
   // Without nodes, only a simulation depends on the clients in programs, and it gets them from its cluster.
   const checked = clients.filter(({ driver, ignoredSettings }) => names.length > 0 || !driver || ignoredSettings)
@@ -199,7 +196,7 @@ function placeClients(sources: ClientSources, parts: readonly ReturnType<typeof 
     ({ groups, records, files }) =>
       groups.length + records.length > 0 || files.some(file => file.kind === 'cql' && definesKeyspace(file)),
   )
-  const { clients: gathered, skipped, skippedPrograms = [] } = gatherClients(sources, mayHaveClusters)
+  const { clients: gathered, skipped, skippedPrograms = [], hasUnreadClients } = gatherClients(sources, mayHaveClusters)
   // Any text file can affect a client. Without this, most edits would build and check every cluster again.
   const clients = reuseEqual(sources.cache, 'reused clients', gathered)
   const clientsByGroup = assignClients(clients, parts, sources)
@@ -209,6 +206,7 @@ function placeClients(sources: ClientSources, parts: readonly ReturnType<typeof 
     ...separateForeignClients(clients, tied, databases),
     skipped,
     allSkipped: [...skipped, ...skippedPrograms],
+    hasUnreadClients: hasUnreadClients || skipped.length + skippedPrograms.length > 0,
     clientsByGroup,
     tied,
   }

@@ -52,7 +52,7 @@ import {
   type SpringOrigin,
 } from './spring-config-data.ts'
 import { listOwnSessions } from './spring-sessions.ts'
-import { listUnreadClients } from './unread-clients.ts'
+import { listUnreadClients, mayHaveUnlistedClients } from './unread-clients.ts'
 
 export interface GatheredClients {
   readonly clients: readonly Client[]
@@ -60,6 +60,8 @@ export interface GatheredClients {
   readonly skipped: readonly SkippedInput[]
   /** The same for source code, packaged applications and whatever only looks like a client. */
   readonly skippedPrograms?: readonly SkippedInput[]
+  /** Set if there may be further clients, even if none is listed as skipped. */
+  readonly hasUnreadClients?: boolean
 }
 
 export interface ClientSources {
@@ -177,7 +179,8 @@ function readClients(
     { files, containers: [...allContainers, ...usedValues], deployments, getPurpose },
     { clients: all, usedFiles, usedContainers: new Set(used) },
   )
-  return { clients: all, skipped, skippedPrograms: [...withCode.skipped, ...packaged.skipped, ...unread] }
+  const skippedPrograms = [...withCode.skipped, ...packaged.skipped, ...unread]
+  return { clients: all, skipped, skippedPrograms, hasUnreadClients: mayHaveUnlistedClients(real, containers) }
 }
 
 interface ApplicationClients extends GatheredClients {

@@ -1,5 +1,6 @@
 /** Lists the containers and files that look like a client, but from which none was read. */
 
+import { memoize } from '../../cache/memoize.ts'
 import { addToGroup } from '../../collections/group-by.ts'
 import type { ApplicationContainer } from '../../deployments/applications/application-container.ts'
 import type { Deployment } from '../../deployments/deployment.ts'
@@ -16,6 +17,8 @@ import {
   operatorToolPattern,
 } from '../../syntax/client-mentions.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
+import { unreadDrivers } from '../../syntax/source-code/driver-table.ts'
+import { findDriverUse } from '../../syntax/source-code/driver-use.ts'
 import { detectUnreadForm } from '../../syntax/unread-forms.ts'
 import { isApplicationFile, type PurposeLookup } from '../joins/file-purpose.ts'
 import type { Client } from './client.ts'
@@ -128,3 +131,19 @@ function listUnreadFiles({ files, containers, deployments }: WorkspaceParts, rea
     return span && !isLocal ? skipClient(span, 'It looks like the settings of a client, and they were not read.') : []
   })
 }
+
+/**
+ * Checks for weaker signs of a client than those that are listed: a file that creates its tables with a driver and
+ * writes through Spark, or a container for jobs and notebooks, which are not opened.
+ */
+export const mayHaveUnlistedClients = (
+  files: readonly SourceFile[],
+  containers: readonly ApplicationContainer[],
+): boolean =>
+  files.some(usesUnreadLibraryToo) ||
+  containers.some(({ aliases }) => aliases.some(alias => /spark|flink|jupyter|zeppelin|kafka-connect/.test(alias)))
+
+const usesUnreadLibraryToo = memoize(
+  (file: SourceFile): boolean =>
+    findDriverUse(file)?.driver !== undefined && unreadDrivers.some(({ imports }) => file.text.search(imports) >= 0),
+)

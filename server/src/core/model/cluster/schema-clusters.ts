@@ -48,7 +48,7 @@ type Outline = Pick<Cluster, 'keyspaces' | 'unplacedContents' | 'templates' | 'c
 
 export function buildSchemaClusters(
   sources: readonly SchemaSource[],
-  { clients, skipped }: GatheredClients,
+  { clients, skipped, hasUnreadClients }: GatheredClients,
   configs: ProjectConfigIndex,
   cache: GenerationalCache,
 ): readonly Cluster[] {
@@ -87,7 +87,7 @@ export function buildSchemaClusters(
     })
   return clusters.map(cluster =>
     copyCluster(cluster, {
-      mayHaveOtherClients: skipped.length > 0 || joins.some(({ chosen }) => chosen.length === 0),
+      mayHaveOtherClients: hasUnreadClients || joins.some(({ chosen }) => chosen.length === 0),
       clients: joins.flatMap(({ client, chosen }) => (chosen.includes(cluster) ? client : [])),
     }),
   )

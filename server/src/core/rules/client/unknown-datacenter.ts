@@ -10,6 +10,7 @@ import { isOpen } from '../../model/cluster/complete-cluster.ts'
 import { listUnmatchedDatacenters } from '../../model/cluster/map-datacenters.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import { listMapDatacenters } from '../../model/keyspace/map-replicas.ts'
+import { dirName, isInFolder } from '../../source/source-file.ts'
 import { findIntendedName, findNearMiss } from '../../strings/closest-name.ts'
 import { defineRule, type Fix } from '../rule.ts'
 import {
@@ -106,6 +107,14 @@ function* checkMissingDatacenter({ cluster, client, profile, name }: ProfileSubj
   // The driver takes the datacenter of its own default contact point. Spring Boot passes one explicitly.
   const isInferred = client.contactPoints.length === 0 && client.format !== 'spring'
   if (localDatacenter.kind !== 'absent' || policy !== 'default' || isInferred || !hasKnownNodes(cluster)) return
+  // A session in the code of the same module may be the only one, and is checked as a client of its own.
+  const isBeside = ({ codeFile }: Client) => codeFile && isInFolder(codeFile.path, dirName(client.application!))
+  if (
+    client.format === 'spring' &&
+    client.application &&
+    cluster.clients.some(other => other.driver?.family === 'java' && isBeside(other))
+  )
+    return
   const contacted = listContactDatacenters(cluster, client)
   yield {
     span: client.span,

@@ -320,13 +320,16 @@ export const unreadDrivers: readonly Pick<Driver, 'name' | 'languages' | 'import
   {
     name: "Spark's Cassandra connector",
     languages: ['python', ...java4.languages],
-    imports: /["']org\.apache\.spark\.sql\.cassandra["']|import (?:static )?com\.datastax\.spark\./g,
+    imports:
+      /["']org\.apache\.spark\.sql\.cassandra["']|import (?:static )?(?:com\.datastax\.spark|org\.apache\.spark\.sql\.cassandra)\.|["']com\.datastax\.spark\.connector\.|format\(["']cassandra["']|(?:import|from) pyspark_cassandra/g,
   },
   {
     name: 'a connector for Cassandra',
-    languages: java4.languages,
-    imports: /import org\.apache\.(?:flink\.[\w.]{1,30}|beam\.sdk\.io)\.cassandra\./g,
+    languages: ['python', ...java4.languages],
+    imports:
+      /import org\.apache\.(?:flink\.[\w.]{1,30}|beam\.sdk\.io)\.cassandra\.|from pyflink\.[\w.]{1,30}\.cassandra /g,
   },
+  { name: 'phantom', languages: ['scala'], imports: /import com\.outworkers\.phantom\./g },
 ]
 
 /** Source files of other languages are not opened. Their drivers are found in these lists of dependencies. */

@@ -22,7 +22,7 @@ const keywords: { readonly [L in ProgrammingLanguage]: Keywords } = {
   go: { pattern, words: [...words, 'ql/gocql', 'ql-driver', 'CAS'] },
   java: jvm,
   kotlin: jvm,
-  scala: jvm,
+  scala: { ...jvm, words: [...words, 'outworkers'] },
   csharp: { pattern, words },
 }
 
