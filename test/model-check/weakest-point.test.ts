@@ -55,7 +55,7 @@ test.each(seeds)('brute force confirms the number of nodes in the lens, for seed
   const roles = drawn.roles === 'unknown' ? 'none' : drawn.roles
   const application = { ...drawn, roles, cluster: { ...drawn.cluster, interfaces: [] } }
   const { title } = findKeyspaceLens(createSnapshot(renderApplication(application)), 'shop')!
-  const count = Number(/tolerates (\d+)/.exec(title)?.[1] ?? -1)
+  const count = Number(/tolerates (?:at least )?(\d+)/.exec(title)?.[1] ?? -1)
   const model = buildReferenceModel(application.cluster)
   const subsets: FailedUnit[][] = [[]]
   for (const name of model.units.node) subsets.push(...subsets.map(set => set.concat({ unit: 'node', name })))

@@ -19,7 +19,7 @@ import { describeTrafficMove } from '../../simulation/wording/summary-lines.ts'
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import { describeWeakestPoint } from '../../simulation/wording/weakest-point.ts'
 import type { QuorumSubject } from './explain-quorum.ts'
-import { describeNeeds } from './explain-quorum.ts'
+import { describeNeeds, groupRequirements } from './explain-quorum.ts'
 import type { KeyspaceTolerance } from './level-in-use.ts'
 import {
   describeUnknownNodes,
@@ -60,9 +60,10 @@ export function renderKeyspaceHover(answer: KeyspaceTolerance, maxRows = 3): Quo
   const [needs, ...otherNeeds] = describeNeeds(level, required, toQuorumSubject(survival))
   const lead = joinSentences(
     formatBold(needs ?? `${level} is in use.`),
-    ...otherNeeds.map(escapeMarkdownText),
     describeWeakness(answer),
-    subject.scenario.cluster.nodes.some(({ isAssumed }) => isAssumed) && 'Nodes are assumed.',
+    ...otherNeeds.map(escapeMarkdownText),
+    subject.scenario.cluster.nodes.some(({ isAssumed }) => isAssumed) &&
+      '*Nodes are assumed from the replication map.*',
   )
   const all = listExpectedRequests(subject.scenario.cluster, subject.selection).requests
   const overlap = !keyspace.isSystem && describeOverlap(keyspace, [...all, ...subject.expected.requests])
@@ -94,7 +95,10 @@ function describeEffect(answer: KeyspaceTolerance, unit: FailureUnit, worst: Req
   if (short && worst.keyspace === keyspace.name && !short.pending) {
     if (countsCommit(worst, levels[0]!)) return `too few are left for its commit at ${worst.commitLevel}`
     const left = short.alive === 0 ? 'none is' : msg`only ${short.alive} [is|are]`
-    return `${left} ${unit.kind === 'link' || isMeshKind(unit.kind) ? 'in reach' : 'left'}`
+    const named = groupRequirements(levels[0]!.required)[0]?.datacenters ?? []
+    const place =
+      short.datacenter !== null && !named.includes(short.datacenter) && ` in ${escapeMarkdownText(short.datacenter)}`
+    return msg`${left} ${unit.kind === 'link' || isMeshKind(unit.kind) ? 'in reach' : 'left'}${place}`
   }
   if (worst.outcome.failsWith === 'timeout') return 'some requests time out'
   return `it fails because of ${renderMarkdownText(describeWeakestPoint(subject.scenario, unit, assessment))}`

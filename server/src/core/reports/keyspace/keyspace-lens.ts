@@ -47,11 +47,11 @@ function summarizeTolerance(answer: KeyspaceTolerance, before: KeyspaceTolerance
 
 function describeNodes(
   { scorecard, keyspace }: KeyspaceTolerance,
-  { level, nodes, spare }: LevelInUse,
+  { level, nodes, spare, isLowerBound }: LevelInUse,
   noun: string,
 ): string {
   const row = scorecard.rows.find(({ kind }) => kind === 'node')
-  const tolerates = `${level} tolerates ${pluralize(nodes, noun)} down`
+  const tolerates = msg`${level} tolerates ${isLowerBound && 'at least '}${pluralize(nodes, noun)} down`
   if (row?.result === 'ok' && hasUnknownRoles(keyspace.cluster)) return `${tolerates} if system_auth does`
   if (row?.result === 'ok') return msg`${tolerates}${nodes > spare && formatCause({ cause: 'failover' })}`
   if (row?.trafficMovesTo) return `${level} tolerates 1 ${noun} down if its traffic moves`

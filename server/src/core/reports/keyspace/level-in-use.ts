@@ -18,7 +18,7 @@ import type { Scenario } from '../../simulation/scenario/scenario.ts'
 import { buildScenario } from '../../simulation/scenario/scenario.ts'
 import type { KeyspaceSurvival } from '../../simulation/tolerance/keyspace-survival.ts'
 import { computeSingleFailureTolerance } from '../../simulation/tolerance/keyspace-survival.ts'
-import type { FailureSize, ToleranceOptions } from '../../simulation/tolerance/tolerance.ts'
+import type { Tolerance, ToleranceOptions } from '../../simulation/tolerance/tolerance.ts'
 import { computeListedTolerance } from '../../simulation/tolerance/tolerance-rows.ts'
 import type { AssessedCluster } from '../../simulation/verdict/assess-failure.ts'
 import { prepareAssessment } from '../../simulation/verdict/assess-failure.ts'
@@ -44,6 +44,8 @@ export interface LevelInUse {
   readonly spare: number
   /** The nodes that may be down, whichever they are. Roles, views and routes can make them fewer than `spare`. */
   readonly nodes: number
+  /** Replicas are left to spare, and the files do not show whether one more node may be down. */
+  readonly isLowerBound: boolean
   /** What fails with one more node, if not the replicas. */
   readonly limit: Dependency['kind'] | undefined
 }
@@ -107,12 +109,13 @@ export function measureLevel(
   const mayUseRemoteReplicas = requests.some(request => !request.isLocationAssumed && canLeaveLiveDatacenter(request))
   const most =
     mayUseRemoteReplicas && !scenario.cluster.hasAssumedNodes ? scenario.cluster.nodes.length - 1 : Math.max(1, spare)
-  const find = (options: ToleranceOptions): FailureSize =>
-    computeListedTolerance(scenario, requests, 'node', options).mayFail
+  const find = (options: ToleranceOptions): Tolerance => computeListedTolerance(scenario, requests, 'node', options)
   // Single failures are much cheaper than the cut sets of a mesh, and settle the common RF 3.
   const single = find({ upTo: 1 })
-  const { size, role, assessment } = single.size <= 1 || most === 1 ? single : find({})
-  const nodes = single.size <= 1 ? 0 : Math.min(most, Math.max(1, size - 1))
+  const { mayFail, fails } = single.mayFail.size <= 1 || most === 1 ? single : find({})
+  const { size, role, assessment } = mayFail
+  const nodes = single.mayFail.size <= 1 ? 0 : Math.min(most, Math.max(1, size - 1))
   const limit = nodes < spare ? (assessment?.unmet?.dependency ?? role)?.kind : undefined
-  return { level, requests, required: rows.flatMap(({ required }) => required), spare, nodes, limit }
+  const isLowerBound = nodes > 0 && nodes < spare && fails.size > nodes + 1
+  return { level, requests, required: rows.flatMap(({ required }) => required), spare, nodes, limit, isLowerBound }
 }

@@ -52,7 +52,7 @@ export function nameUnit({ subject }: KeyspaceTolerance, unit: FailureUnit): str
     nodes.some(({ name, isAssumed }) => isAssumed && unit.kind === 'node' && name === unit.name),
   )
   return escapeMarkdownText(
-    home ? msg`a node${datacenters.length > 1 && ` in ${home.name}`}` : describeFailureUnit(unit),
+    home ? msg`one node${datacenters.length > 1 && ` in ${home.name}`}` : describeFailureUnit(unit),
   )
 }
 
@@ -150,14 +150,14 @@ export function renderOutageTable(
   const isDegraded = Boolean(answer.subject.scenario.snapshot?.down.length)
   const count = isProven ? `${isDegraded ? 'More nodes' : 'Nodes'} may fail` : 'Spare replicas'
   const rows = outcomes.map(outcome => {
-    const { level, isUsed, requests, required, nodes, spare, limit } = outcome
+    const { level, isUsed, requests, required, nodes, spare, limit, isLowerBound } = outcome
     const origin = requests.every(({ source }) => source === 'default') ? 'assumed' : 'yours'
     const [tightest] = groupRequirements(required)
     const needs = tightest && `${tightest.needed} of ${tightest.rf}`
     return [
       isUsed ? `**${level}** (${origin})` : level,
       msg`${needs ?? '–'}${level === 'EACH_QUORUM' && required.length > 1 && ' in each'}`,
-      isProven ? `${nodes}${formatCause({ cause: limit })}` : `${Math.max(0, spare)}`,
+      isProven ? msg`${isLowerBound && 'at least '}${nodes}${formatCause({ cause: limit })}` : `${Math.max(0, spare)}`,
       drawOutcome(outcome),
     ]
   })

@@ -66,7 +66,7 @@ export function renderReadAfterWrite({ replication, datacenters, joining }: Keys
 }
 
 /**
- * Says whether the expected reads see the latest write, for the pair of levels with the least overlap. If the files
+ * Says whether the expected reads see the latest write, for a pair of levels with the worst answer. If the files
  * show only reads or only writes, the others are taken to have the same level.
  */
 export function describeOverlap(keyspace: Keyspace, requests: readonly ExpectedRequest[]): string | undefined {
@@ -103,8 +103,8 @@ export function describeOverlap(keyspace: Keyspace, requests: readonly ExpectedR
       (a, b) =>
         Number(!a.cause) - Number(!b.cause) ||
         Number(b.missesRemote) - Number(a.missesRemote) ||
-        a.shared - b.shared ||
-        a.rf - b.rf,
+        a.rf - b.rf ||
+        a.shared - b.shared,
     )
   if (!least) return undefined
   const { read, write, cause, missesRemote, readCount, writeCount, rf, shared } = least
