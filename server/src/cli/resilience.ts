@@ -3,7 +3,7 @@
 import { buildCoverageBlocks } from '../core/reports/coverage-text.ts'
 import { renderMarkdown } from '../core/reports/document.ts'
 import { buildMeshResilienceBlocks } from '../core/reports/mesh/mesh-resilience-report.ts'
-import { buildResilienceDocument } from '../core/reports/resilience-document.ts'
+import { buildResilienceDocument, getCoverageBelowScorecards } from '../core/reports/resilience-document.ts'
 import { buildResilienceReportTask } from '../core/reports/resilience-report.ts'
 import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { parseCliArguments, toScenarioRequest } from './arguments.ts'
@@ -20,11 +20,16 @@ export async function runResilienceCommand(argv: readonly string[], host: CliHos
   const { values, positionals } = parseCliArguments('resilience', argv)
   const { format } = values
   const { snapshot, incomplete, root } = loadSketchOrClusters(positionals, values, host)
-  const task = buildResilienceReportTask(snapshot, toScenarioRequest(values))
+  const task = buildResilienceReportTask(snapshot, {
+    ...toScenarioRequest(values),
+    requireComplete: values['require-complete'],
+  })
   const { report, pages } = requireOk(runWithProgress(task, 'Finding the smallest failing sets', host))
   if (format === 'json') host.write(`${printReportJson(report, path => host.formatPath(root, path))}\n`)
   else {
-    const coverage = mapCoveragePaths(snapshot.coverage, path => host.formatPath(root, path))
+    const coverage = mapCoveragePaths(getCoverageBelowScorecards({ report, pages }, values.verbose), path =>
+      host.formatPath(root, path),
+    )
     const meshBlocks = report.meshes.flatMap(mesh => buildMeshResilienceBlocks(mesh, values.verbose))
     const clusterBlocks =
       pages.length === 0 && meshBlocks.length > 0

@@ -2,7 +2,7 @@
 
 import { buildCoverageBlocks } from '../core/reports/coverage-text.ts'
 import { renderMarkdown } from '../core/reports/document.ts'
-import { buildFailureDocument } from '../core/reports/failure-document.ts'
+import { buildFailureDocument, getUnquotedCoverage } from '../core/reports/failure-document.ts'
 import { buildFailureReport } from '../core/reports/failure-report.ts'
 import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import {
@@ -50,7 +50,7 @@ export async function runSimulateCommand(argv: readonly string[], host: CliHost)
   const formatPath = (path: string) => host.formatPath(root, path)
   if (format === 'json') host.write(`${printReportJson(result.report, formatPath)}\n`)
   else {
-    const coverage = mapCoveragePaths(snapshot.coverage, formatPath)
+    const coverage = mapCoveragePaths(getUnquotedCoverage(result, values.verbose), formatPath)
     const document = [
       ...buildFailureDocument(result, { verbose: values.verbose, showsTimeline: forSeconds !== undefined, formatPath }),
       ...buildCoverageBlocks(coverage),

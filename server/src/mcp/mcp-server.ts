@@ -14,6 +14,7 @@ const instructions = [
   'Call nodes first to see which clusters were found. Call check after every edit.',
   'Call simulate or resilience before taking a node, rack, datacenter or tunnel down.',
   'If a result is "unknown", report it as unknown. It means neither success nor failure.',
+  'A result of "fails" with trafficMovesTo is a warning: the application works if its traffic moves to a surviving datacenter.',
 ].join(' ')
 
 /** The result of a CLI command: its exit status, standard output and standard error. */

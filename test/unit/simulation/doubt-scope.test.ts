@@ -89,3 +89,43 @@ test.each(['a', 'z'])('an edited cluster name wins a tie with the shipped one in
   const files = { [`${folder}/cassandra.yaml`]: write('Test Cluster', 1), 'm/cassandra.yaml': write('orders', 2) }
   expect((await simulate(files, `--lose ${folder}`)).cluster).toBe('orders')
 })
+
+test('the scorecard of an open cluster keeps the failure that a simulation proves', async () => {
+  const files = {
+    'compose.yaml': createCompose(3, 'image: cassandra:4.1', 'db1,10.9.0.4'),
+    'schema.cql': createKeyspace('shop', 2),
+    'app/Db.cs': 'using Cassandra;\n',
+  }
+  expect(await loseNode(files)).toBe('fails')
+  expect(await runText(files, 'resilience')).toMatch(/FAIL +If .*node.*keyspace shop fail/)
+})
+
+test("a Python driver's default level vetoes a higher RF only if a statement uses it", async () => {
+  const code = `from cassandra import ConsistencyLevel
+from cassandra.cluster import Cluster
+from cassandra.query import SimpleStatement
+session = Cluster(["10.0.0.1"]).connect("shop")
+session.execute(SimpleStatement("SELECT id FROM items WHERE id = 2", consistency_level=ConsistencyLevel.QUORUM))
+`
+  const schema = `${createKeyspace('shop', { east: 2 })}CREATE TABLE shop.items (id int PRIMARY KEY);\n`
+  const writer = [
+    'contact-points=10.0.0.1',
+    'local-datacenter=east',
+    'keyspace-name=shop',
+    'request.consistency=quorum',
+  ]
+    .map(line => `spring.cassandra.${line}\n`)
+    .join('')
+  const run = (text: string) =>
+    runText(
+      {
+        ...createCluster({ east: 'abc' }),
+        'schema.cql': schema,
+        'reader/app.py': text,
+        'writer/src/main/resources/application.properties': writer,
+      },
+      'resilience',
+    )
+  expect(await run(code)).toContain('Raise the RF of shop to 3')
+  expect(await run(`${code}session.execute("SELECT id FROM items WHERE id = 1")\n`)).toMatch(/could\s+then\s+miss/)
+})

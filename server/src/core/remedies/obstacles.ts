@@ -46,6 +46,6 @@ function explainDatacenterLimit(
   const cannotLeave = isOutage && requests.every(({ failover }) => failover.length === 0)
   return (
     cannotLeave &&
-    'No RF helps clients whose own datacenter is down. They must fail over, or also run in another datacenter.'
+    'No RF helps clients whose own datacenter is down. Their traffic must move to an instance of the application in a surviving one.'
   )
 }

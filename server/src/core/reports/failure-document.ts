@@ -14,9 +14,11 @@ import { adviseOnSavedState, hasOnlySingleReplicas } from '../simulation/recover
 import { summarizeRecovery } from '../simulation/recovery/recovery-advice.ts'
 import { canLeaveLiveDatacenter } from '../simulation/requests/workload-requests.ts'
 import { listSnapshotNotices } from '../simulation/scenario/snapshot-state.ts'
-import { countsForVerdict, type RequestResult } from '../simulation/verdict/assess-failure.ts'
+import { canWork, countsForVerdict, type RequestResult } from '../simulation/verdict/assess-failure.ts'
 import { losesOnlyOwnSite, rankBySite } from '../simulation/verdict/lost-sites.ts'
 import { isSplitDoubt } from '../simulation/verdict/network-doubts.ts'
+import { listStatedDoubts } from '../simulation/wording/doubt-messages.ts'
+import { describeDriverFailover } from '../simulation/wording/gate-messages.ts'
 import {
   describeHealthyResult,
   getVerdictStatus,
@@ -29,8 +31,10 @@ import {
   describeHowToSettle,
   describeIgnoredKeyspaces,
   describeOwnSiteClients,
+  describeVerdict,
   selectWorstResults,
 } from '../simulation/wording/verdict-messages.ts'
+import type { Coverage } from '../source/not-analyzed.ts'
 import { buildSummaryBlock, summarizeCluster, summarizeMesh } from './cluster-summaries.ts'
 import { renderCoverageMarkdown } from './coverage-text.ts'
 import {
@@ -43,8 +47,8 @@ import {
 } from './document.ts'
 import { buildFailingStatementBlocks, listShownStatements } from './failing-statements.ts'
 import type { ClusterFailureReport, FailureReportResult, FailureTextReportData } from './failure-report.ts'
-import { selectShownLines } from './failure-summary.ts'
-import { buildOutageGateBlock } from './gate-report.ts'
+import { describeSituation, selectShownLines } from './failure-summary.ts'
+import { buildOutageGateBlocks } from './gate-report.ts'
 import { buildMeshFailureBlocks } from './mesh/mesh-failure-report.ts'
 import { buildOutcomeTables } from './outcome-tables.ts'
 import {
@@ -53,6 +57,7 @@ import {
   describeCluster,
   sortLargestClusterFirst,
 } from './scenario-lines.ts'
+import { omitQuotedEntries } from './simulated-coverage.ts'
 
 export interface FailureDocumentOptions {
   readonly verbose: boolean
@@ -68,7 +73,7 @@ export function buildFailureDocument(
   { report, pages }: FailureReportResult,
   options: FailureDocumentOptions,
 ): readonly ReportBlock[] {
-  const gate = report.gate ? [buildOutageGateBlock(report.gate)] : []
+  const gate = report.gate ? buildOutageGateBlocks(report.gate) : []
   const count = pages.length + report.meshes.length
   if (count === 0) return [...gate, { kind: 'footnote', text: noClusterText }]
   const rank = ({ assessment }: FailureTextReportData): number =>
@@ -91,7 +96,14 @@ export function buildFailureDocument(
 /** Renders the report for an editor, with the timeline and what was not analyzed. */
 export function renderFailureMarkdown(result: FailureReportResult): string {
   const blocks = buildFailureDocument(result, { verbose: false, showsTimeline: true })
-  return renderMarkdown(blocks) + renderCoverageMarkdown(result.report.coverage)
+  return renderMarkdown(blocks) + renderCoverageMarkdown(getUnquotedCoverage(result))
+}
+
+/** Returns what is left to list below the document. Only its first doubts are certain to be shown. */
+export function getUnquotedCoverage({ report, pages }: FailureReportResult, verbose = false): Coverage {
+  const all = pages.flatMap(({ assessment }) => assessment.doubts)
+  const first = pages.flatMap(({ assessment }) => listStatedDoubts(assessment).slice(0, maxLinesPerStatus - 1))
+  return omitQuotedEntries(report.coverage, all, verbose || report.gate ? all : first)
 }
 
 function buildClusterBlocks(
@@ -101,8 +113,7 @@ function buildClusterBlocks(
   hasGate: boolean,
 ): readonly ReportBlock[] {
   const { scenario } = page.subject
-  const help = !verbose && !hasGate && describeHowToSettle(page.assessment)
-  const verdict = { status: getVerdictStatus(failure), text: joinSentences(failure.headline, help) }
+  const verdict = { status: getVerdictStatus(failure), text: describeFirstLine(failure, page, hasGate, verbose) }
   const shown = buildOutcomeTables(page, verbose)
   const isLong = verbose || showsTimeline
   const repair = !isLong && summarizeRecovery(scenario, page.failure, page.subject.selection.keyspaces)
@@ -129,6 +140,22 @@ function buildClusterBlocks(
   ]
 }
 
+/** The reasons of a gate and the lines of `--verbose` name every doubt, so the verdict then names none. */
+function describeFirstLine(
+  { headline, result }: ClusterFailureReport,
+  page: FailureTextReportData,
+  hasGate: boolean,
+  verbose: boolean,
+): string {
+  if (result === 'unknown' && (hasGate || verbose))
+    return describeVerdict(describeSituation(page.targets, page.subject.scenario, page.forSeconds), page, false)
+  return joinSentences(
+    headline,
+    describeHowToSettle(page.assessment),
+    !hasGate && canWork(page.assessment) && describeDriverFailover(page),
+  )
+}
+
 function listFurtherLines(
   page: FailureTextReportData,
   verbose: boolean,
@@ -141,12 +168,14 @@ function listFurtherLines(
   if (verbose) return toLines(sortLinesBySite(selectShownLines(all)))
   // The gate has already listed the problems of requests.
   const warnings = all.filter(({ status, results }) => status === 'WARN' && results.length === 0)
-  const further = limitStatusLines(toLines(hasGate ? warnings : selectFurtherProblems(page)), maxLinesPerStatus)
+  const stated = listStatedDoubts(page.assessment)
+  const problems = selectFurtherProblems(page).filter(({ doubt }) => !doubt || stated.includes(doubt))
+  const further = limitStatusLines(toLines(hasGate ? warnings : problems), maxLinesPerStatus)
   if (hasGate) return further
   const ownSite = describeOwnSiteClients(page.assessment)
   const afterFailures = further.findLastIndex(({ status }) => status === 'FAIL') + 1
   return [
-    ...(ownSite ? further.toSpliced(afterFailures, 0, { status: 'FAIL', text: ownSite }) : further),
+    ...(ownSite ? further.toSpliced(afterFailures, 0, ...toLines([ownSite])) : further),
     ...toLines(listChronicLine(page)),
   ]
 }

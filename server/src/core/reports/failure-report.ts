@@ -61,6 +61,7 @@ import { describeUnknownMeshTarget, selectMeshes } from './mesh/select-meshes.ts
 import { productionOffer, unknownReplicationText } from './production-layouts.ts'
 import { type ReportedSnapshot, reportNodeSource } from './scenario-lines.ts'
 import { type ScenarioRequest, selectScenarios, toScenarioOptions, toTableFilter } from './select-scenarios.ts'
+import { omitSimulatedClients } from './simulated-coverage.ts'
 
 /** If `cluster` is not set, every cluster that contains one of the targets in `lose` is simulated. */
 export interface FailureRequest extends ScenarioRequest {
@@ -235,7 +236,16 @@ export function* buildFailureReportTask(
   })
   const isIncomplete = request.requireComplete === true && !coverage.complete
   const gate = request.failOnOutage ? { gate: buildOutageGate(pages, toScenarioOptions(request), isIncomplete) } : {}
-  return ok({ report: { version: 1, clusters, meshes, coverage, ...gate }, pages })
+  return ok({
+    report: {
+      version: 1,
+      clusters,
+      meshes,
+      coverage: omitSimulatedClients(snapshot, selected, request.requireComplete),
+      ...gate,
+    },
+    pages,
+  })
 }
 
 const describeNoSimulation = ({ clusters, coverage }: Snapshot): string =>
@@ -313,7 +323,7 @@ function* simulateCluster(
     result: assessment.result,
     ...combineMovedTraffic([assessment]),
     headline: joinSentences(
-      describeVerdict(describeSituation(request.targets, scenario, forSeconds), subject, assessment),
+      describeVerdict(describeSituation(request.targets, scenario, forSeconds), { subject, assessment, failure }),
       describeIndexQueries(assessment.results),
     ),
     ...reportNodeSource(scenario),
@@ -323,7 +333,7 @@ function* simulateCluster(
     get outcomes() {
       return getAllOutcomes()
     },
-    says: selectShownLines(lines).map(({ results: _, ...line }) => line),
+    says: selectShownLines(lines).map(({ results: _, doubt: __, ...line }) => line),
     timeline,
     unknown: [...simulation.unknown, ...projection.unknown, ...cost.unknown],
     assuming: unique([

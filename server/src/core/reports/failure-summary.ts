@@ -77,7 +77,10 @@ export function listSummaryLines(
       ...createLine('NOTE', notice),
       ...(index === 0 && scenario.snapshot && { isSnapshotSource: true as const }),
     })),
-    ...describeDoubts(assessment.doubts).map(doubt => createLine('UNKNOWN', formatDoubt(doubt))),
+    ...describeDoubts(assessment.doubts).map(text => ({
+      ...createLine('UNKNOWN', formatDoubt(text)),
+      doubt: text.doubt,
+    })),
     ...(oversized ? [createLine('WARN', oversized)] : []),
     ...(idleTunnels.length > 0 && isNetworkKnown
       ? [createLine('OK', msg`No traffic between nodes uses [tunnel|tunnels] ${idleTunnels}.`)]

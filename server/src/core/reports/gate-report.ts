@@ -11,7 +11,8 @@ import {
   listFailureHints,
   listPassNotes,
 } from '../simulation/wording/gate-messages.ts'
-import type { ReportBlock, ReportStatusLine } from './document.ts'
+import { declareMovedTraffic, type TrafficDeclaration } from '../simulation/wording/traffic-workloads.ts'
+import { buildReportListBlock, type ReportBlock, type ReportStatusLine } from './document.ts'
 
 export interface OutageGate {
   readonly passed: boolean
@@ -21,6 +22,8 @@ export interface OutageGate {
   readonly keyspaces: readonly string[]
   /** What a pass takes from the command line or leaves out, or how to narrow a check that failed. */
   readonly notes: readonly string[]
+  /** For each cluster whose applications work once their traffic moves: how to declare that it does. */
+  readonly declarations?: readonly TrafficDeclaration[]
 }
 
 /** With `isIncomplete`, the command fails whatever the verdict is, so the gate must not pass either. */
@@ -40,7 +43,10 @@ export function buildOutageGate(
     ...(inputs.length === 0 ? ['No cluster was found.'] : []),
     ...checked.flatMap(({ input, obstacles }) => {
       const prefix = inputs.length > 1 ? `Cluster ${formatClusterName(input.subject.scenario.cluster.name)}: ` : ''
-      const own = obstacles.filter(({ kind }) => kind !== 'assumed-nodes' || completed.length < 2)
+      const own = obstacles
+        .filter(({ kind }) => kind !== 'assumed-nodes' || completed.length < 2)
+        // The declaration covers the assumed clients too.
+        .filter(({ kind }) => kind !== 'assumed-switch' || !input.assessment.trafficMovesTo)
       return describeGateProblems(input, own).map(reason => prefix + reason)
     }),
     ...(completed.length > 1
@@ -50,18 +56,31 @@ export function buildOutageGate(
   ]
   const keyspaces = inputs.flatMap(({ subject }) => subject.expected.requests.map(({ keyspace }) => keyspace))
   const notes = inputs.flatMap(input => (passed ? listPassNotes(input, options) : listFailureHints(input)))
+  const declarations = inputs.flatMap(input => declareMovedTraffic(input) ?? [])
   return {
     passed,
     reasons,
     keyspaces: unique(keyspaces),
     notes: unique(notes.filter(note => note !== false)),
+    ...(declarations.length > 0 && { declarations }),
   }
 }
 
 /** The first line agrees with the exit status. */
-export function buildOutageGateBlock({ passed, reasons, notes }: OutageGate): ReportBlock {
+export function buildOutageGateBlocks({
+  passed,
+  reasons,
+  notes,
+  declarations = [],
+}: OutageGate): readonly ReportBlock[] {
   const line: ReportStatusLine = passed
     ? { status: 'OK', text: 'Outage check passed.' }
     : { status: 'FAIL', text: 'Outage check failed.' }
-  return { kind: 'statuses', lines: [line], items: [...reasons, ...notes] }
+  return [
+    { kind: 'statuses', lines: [line], items: [...reasons, ...notes] },
+    ...declarations.flatMap(({ help, workloads }) => [
+      { kind: 'paragraph', text: help } as const,
+      ...buildReportListBlock('workloads:', workloads),
+    ]),
+  ]
 }

@@ -1,4 +1,5 @@
 /** The scorecard of one keyspace, short enough for a row of the cluster tree. */
+
 import { runToCompletion } from '../control-flow/task.ts'
 import { getSimulatedName } from '../model/client/name-keyspace.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
@@ -6,9 +7,10 @@ import { findWorstVerdict, type Verdict } from '../simulation/assessment/assess-
 import { listExpectedRequests } from '../simulation/requests/expected-requests.ts'
 import { buildScenario } from '../simulation/scenario/scenario.ts'
 import { prepareAssessment } from '../simulation/verdict/assess-failure.ts'
-import { computeScorecard } from '../simulation/verdict/scorecard.ts'
+import { combineMovedTraffic } from '../simulation/verdict/moved-traffic.ts'
+import { computeScorecard, findWeakestRow } from '../simulation/verdict/scorecard.ts'
 import { describeScorecard, formatScorecardLine, listScorecardLines } from '../simulation/wording/scorecard-messages.ts'
-import { statusByVerdict } from '../simulation/wording/summary-lines.ts'
+import { getVerdictStatus } from '../simulation/wording/summary-lines.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
 export interface KeyspaceVerdict {
@@ -34,7 +36,7 @@ export function createKeyspaceJudge(cluster: Cluster, snapshot: Snapshot): (keys
     const scorecard = runToCompletion(computeScorecard(subject))
     const { current, rows } = scorecard
     const result = findWorstVerdict([current, ...rows].map(({ result }) => result))
-    const weakest = rows.find(row => row.result === 'fails')
+    const weakest = findWeakestRow(scorecard) ?? rows.find(row => row.result === 'fails')
     const summaries = {
       ok: `tolerates 1 ${isDegraded ? 'more ' : ''}failure`,
       unknown: 'tolerance unknown',
@@ -46,11 +48,13 @@ export function createKeyspaceJudge(cluster: Cluster, snapshot: Snapshot): (keys
     const text = describeScorecard(subject, scorecard)
     const details = [
       ...(text.warning ? [`WARN: ${text.warning}`] : []),
-      ...listScorecardLines(text).map(line => `${statusByVerdict[line.result]}: ${formatScorecardLine(line)}`),
+      ...listScorecardLines(text).map(line => `${getVerdictStatus(line)}: ${formatScorecardLine(line)}`),
       ...(text.caveat ? [`WARN: ${text.caveat}`] : []),
       ...text.assumptions.map(assumption => `Assuming ${assumption}.`),
       ...text.notes,
     ]
-    return { result, failsNow: current.result === 'fails', summary: summaries[result], details }
+    const { trafficMovesTo } = combineMovedTraffic([current, ...rows])
+    const summary = trafficMovesTo ? `${summaries.ok} if its traffic moves` : summaries[result]
+    return { result, failsNow: current.result === 'fails', summary, details }
   }
 }

@@ -13,11 +13,17 @@ import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projecti
 import { formatReplication } from '../simulation/scenario/replication-option.ts'
 import { listGateObstacles } from '../simulation/verdict/outage-gate.ts'
 import { describeObstacle } from '../simulation/wording/gate-messages.ts'
-import { describeScorecard, formatScorecardLine, type ScorecardLine } from '../simulation/wording/scorecard-messages.ts'
+import {
+  describeScorecard,
+  formatScorecardLine,
+  listScorecardDoubts,
+  type ScorecardLine,
+} from '../simulation/wording/scorecard-messages.ts'
 import { getVerdictStatus } from '../simulation/wording/summary-lines.ts'
+import type { Coverage } from '../source/not-analyzed.ts'
 import { noClusterText, type ReportBlock } from './document.ts'
 import { productionOffer, unknownReplicationText } from './production-layouts.ts'
-import type { ResilienceTextReportData } from './resilience-report.ts'
+import type { ResilienceReportResult, ResilienceTextReportData } from './resilience-report.ts'
 import { buildRestartBlocks } from './restart-document.ts'
 import {
   buildAssumedNodesBlocks,
@@ -26,6 +32,7 @@ import {
   sortLargestClusterFirst,
 } from './scenario-lines.ts'
 import { describeRemedies } from './scorecard-remedies.ts'
+import { omitQuotedEntries } from './simulated-coverage.ts'
 import { selectTableRows } from './table-selection.ts'
 import { buildToleranceTables } from './tolerance-tables.ts'
 
@@ -42,12 +49,7 @@ export function buildResilienceDocument(
   const blocks = sortLargestClusterFirst(pages, ({ scenario }) => scenario).flatMap((page): readonly ReportBlock[] => {
     const { scenario, restartPlan } = page
     const { cluster } = scenario
-    if (
-      !verbose &&
-      isForDevelopment(cluster) &&
-      isSingleNodeWithoutGoal(cluster) &&
-      page.scorecard.current.result !== 'fails'
-    ) {
+    if (!hasScorecard(page, verbose)) {
       const text = `Cluster ${formatClusterName(cluster.name)} is one node for development, which tolerates no failure.`
       return [{ kind: 'paragraph', text: joinSentences(text, offer) }]
     }
@@ -56,7 +58,7 @@ export function buildResilienceDocument(
       page.scorecard,
     )
     const assuming = assumptions.length > 0 && `, assuming ${formatList(assumptions, 6)}`
-    const closing = joinSentences(weakestPoint && `Weakest point: ${weakestPoint}.`, ...notes)
+    const closing = [...(weakestPoint ? [`Weakest point: ${weakestPoint}.`] : []), ...notes]
     const footnote = joinSentences(
       ...scenario.notices.slice(cluster.hasAssumedNodes ? 1 : 0),
       offer || (scenario.assumedKeyspaces.size > 0 && 'Use `--replication` to try another replication.'),
@@ -68,8 +70,9 @@ export function buildResilienceDocument(
       ...buildWarningBlocks(warning),
       buildScorecardBlock(lines),
       ...buildWarningBlocks(caveat),
-      ...(closing === '' ? [] : [{ kind: 'paragraph', text: closing } as const]),
-      ...describeRemedies(page, page.scorecard, verbose).map(text => ({ kind: 'paragraph', text }) as const),
+      ...[...closing, ...describeRemedies(page, page.scorecard, verbose)].map(
+        text => ({ kind: 'paragraph', text }) as const,
+      ),
       ...buildResilienceTables(page, verbose),
       ...buildRestartBlocks(cluster, restartPlan, listRestartConditions(page), verbose),
       ...(verbose ? buildAssumptionBlocks(page.assuming, getClusterAnalysisInput(cluster).unknown, scenario) : []),
@@ -78,6 +81,19 @@ export function buildResilienceDocument(
   })
   return [...blocks, ...buildAssumedNodesBlocks(pages.map(({ scenario }) => scenario))]
 }
+
+export function getCoverageBelowScorecards({ report, pages }: ResilienceReportResult, verbose: boolean): Coverage {
+  const scorecards = pages.filter(page => hasScorecard(page, verbose)).map(({ scorecard }) => scorecard)
+  return omitQuotedEntries(
+    report.coverage,
+    scorecards.flatMap(({ current }) => current.doubts),
+    scorecards.flatMap(listScorecardDoubts),
+  )
+}
+
+/** One node for development gets a sentence instead. */
+const hasScorecard = ({ scenario: { cluster }, scorecard }: ResilienceTextReportData, verbose: boolean): boolean =>
+  verbose || !isForDevelopment(cluster) || !isSingleNodeWithoutGoal(cluster) || scorecard.current.result === 'fails'
 
 export const buildScorecardBlock = (lines: readonly ScorecardLine[]): ReportBlock => ({
   kind: 'statuses',

@@ -45,6 +45,7 @@ import {
   toScenarioOptions,
   toTableFilter,
 } from './select-scenarios.ts'
+import { omitSimulatedClients } from './simulated-coverage.ts'
 
 export interface ResilienceRowWithLatency extends ResilienceRow {
   /** The minimum latency from cross-datacenter round trips, if foretell.yaml declares them. */
@@ -98,7 +99,7 @@ export interface ResilienceReport {
   readonly coverage: Coverage
 }
 
-export type ResilienceRequest = ScenarioRequest
+export type ResilienceRequest = ScenarioRequest & { readonly requireComplete?: boolean | undefined }
 
 export interface ResilienceReportResult {
   readonly report: ResilienceReport
@@ -153,7 +154,10 @@ export function* buildResilienceReportTask(
     },
   )
   const meshes = selectMeshes(snapshot, request).map(mesh => buildMeshResilience(mesh, snapshot.coverage))
-  return ok({ report: { version: 1, clusters, meshes, coverage: snapshot.coverage }, pages })
+  return ok({
+    report: { version: 1, clusters, meshes, coverage: omitSimulatedClients(snapshot, pages, request.requireComplete) },
+    pages,
+  })
 }
 
 /** Returns the report. A cluster with more than `maxRows` rows keeps those of one keyspace of each replication. */

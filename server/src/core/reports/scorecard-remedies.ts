@@ -6,11 +6,12 @@ import { formatAlternatives } from '../format/text-format.ts'
 import { findFailureRemedies } from '../remedies/failure-remedies.ts'
 import type { AssessedCluster } from '../simulation/verdict/assess-failure.ts'
 import type { Scorecard } from '../simulation/verdict/scorecard.ts'
+import { formatFailureTarget } from '../simulation/wording/unit-names.ts'
 
 /** Builds one paragraph for each failing row. Without `verbose`, only the first has its cost and alternatives. */
 export function describeRemedies(subject: AssessedCluster, { rows }: Scorecard, verbose: boolean): readonly string[] {
   const entries = rows
-    .filter(({ result }) => result === 'fails')
+    .filter(({ result, trafficMovesTo }) => result === 'fails' && !trafficMovesTo)
     .flatMap(({ kind, assessment }) =>
       findFailureRemedies(subject, assessment, kind, verbose ? 10 : 1).map(search => ({ ...search, kind })),
     )
@@ -20,7 +21,7 @@ export function describeRemedies(subject: AssessedCluster, { rows }: Scorecard, 
     ({ keyspace, remedies, obstacle, firstStep }) =>
       firstStep ?? JSON.stringify([keyspace, remedies[0]?.change ?? obstacle]),
   )
-  return [...groups.values()].map((group, index) => {
+  const paragraphs = [...groups.values()].map((group, index) => {
     const { keyspace, remedies, obstacle, firstStep } = group.at(-1)!
     if (firstStep) return `${firstStep}.`
     const kinds = formatAlternatives(group.map(({ kind }) => kind))
@@ -37,4 +38,11 @@ export function describeRemedies(subject: AssessedCluster, { rows }: Scorecard, 
       ...alternatives.map(({ help, cost }) => joinSentences(`Or: ${help}.`, verbose && cost)),
     )
   })
+  const unit = rows.findLast(({ trafficMovesTo }) => trafficMovesTo)?.unit
+  if (!unit) return paragraphs
+  const command = `foretell simulate --lose ${formatFailureTarget(unit)} --fail-on-outage`
+  return [
+    ...paragraphs,
+    `To survive a lost datacenter, move its traffic with a load balancer or DNS. If you do, \`${command}\` shows how to declare that.`,
+  ]
 }

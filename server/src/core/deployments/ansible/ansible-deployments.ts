@@ -6,7 +6,7 @@
 import { unique } from '../../collections/lists.ts'
 import { formatList } from '../../format/text-format.ts'
 import { describeLimit, inputLimits, LimitExceededError } from '../../source/limits.ts'
-import { allAspects } from '../../source/not-analyzed.ts'
+import { nodeAspects } from '../../source/not-analyzed.ts'
 import { isRendered, resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName, dirName, isInFolder, type SourceFile } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
@@ -286,7 +286,7 @@ function createDeployment(
     uninstalledPaths: result.runs.flatMap(run => run.uninstalledPaths ?? []),
     ...(cronTasks.length > 0 ? { cronTasks } : {}),
     ...(meshHosts.length > 0 ? { meshHosts } : {}),
-    ...(gaps.length > 0 ? { notAnalyzed: listNotAnalyzed(unique(gaps), allAspects) } : {}),
+    ...(gaps.length > 0 ? { notAnalyzed: listNotAnalyzed(unique(gaps), nodeAspects) } : {}),
     ...(assumptions.length > 0 ? { assumptions } : {}),
     ...(mayHaveOtherNodes ? { mayHaveOtherNodes } : {}),
   }

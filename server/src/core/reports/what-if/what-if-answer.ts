@@ -114,7 +114,7 @@ export function buildClusterAnswer(
   const { scenario, selection } = page.subject
   const help = describeHowToSettle(page.assessment)
   const notices = page.lines.filter(({ status, isSnapshotSource }) => status === 'NOTE' && !isSnapshotSource)
-  const ownSite = describeOwnSiteClients(page.assessment)
+  const ownSite = describeOwnSiteClients(page.assessment)?.says
   const statements = listShownStatements(page.assessment)
   const { cutLinks } = getPartitionState(getClusterAnalysisInput(scenario.cluster).simulated, page.failure)
   const { failing, lines } = splitProblems(page)
@@ -129,7 +129,7 @@ export function buildClusterAnswer(
     lines,
     ...(ownSite && { ownSite }),
     ...(statements.length > 0 && { statements }),
-    closing: joinSentences(help, pointToRows(services, lines, ownSite !== false) || describeUnaffected(page)),
+    closing: joinSentences(help, pointToRows(services, lines, ownSite !== undefined) || describeUnaffected(page)),
     recovery: joinSentences(
       isAnythingDown(page.failure) && summarizeRecovery(scenario, page.failure, selection.keyspaces),
       ...page.wayBack,

@@ -55,7 +55,12 @@ export type Doubt =
       readonly areMistaken: boolean
     }
   | { readonly reason: 'missing-datacenters'; readonly names: readonly string[] }
-  | { readonly reason: 'not-analyzed'; readonly entries: readonly NotAnalyzed[] }
+  | {
+      readonly reason: 'not-analyzed'
+      readonly entries: readonly NotAnalyzed[]
+      /** Those that an unread client may use. */
+      readonly keyspaces?: readonly string[]
+    }
   | { readonly reason: 'unknown-authentication' }
   | { readonly reason: 'unmatched-datacenters'; readonly entries: readonly UnmatchedDatacenter[] }
   | { readonly reason: 'unknown-place'; readonly nodes: readonly string[] }
@@ -75,6 +80,10 @@ export function listDoubts(
     .filter(({ kind }) => kind !== 'client' || !selection.levels)
     .filter(({ keyspaces }) => keyspaces?.some(expected.coversKeyspace) ?? true)
   const names = snapshot ? listMissingDatacenters(cluster) : []
+  const keyspaces = unique([
+    ...expected.requests.map(({ keyspace }) => keyspace),
+    ...cluster.keyspaces.flatMap(({ name, isSystem }) => (isSystem ? [] : name)),
+  ]).filter(name => !scenario.assumedKeyspaces.has(name))
   const silent = (snapshot?.down ?? []).filter(({ observed }) => findUnansweredView(observed))
   const doubts: readonly (Doubt | false)[] = [
     ...listSplitDoubts(cluster, expected.requests),
@@ -86,7 +95,7 @@ export function listDoubts(
     !cluster.hasAssumedNodes && !hasAllNodes(cluster) && createMissingNodesDoubt(cluster),
     names.length > 0 && { reason: 'missing-datacenters', names },
     scenario.derived?.total === 0 && { reason: 'no-replicas' },
-    entries.length > 0 && { reason: 'not-analyzed', entries },
+    entries.length > 0 && { reason: 'not-analyzed', entries, keyspaces },
   ]
   const found = doubts.filter(doubt => doubt !== false)
   return found.length === 0 && expected.requests.length === 0 ? [{ reason: 'no-request' }] : found

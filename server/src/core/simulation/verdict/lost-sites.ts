@@ -1,5 +1,6 @@
 /** Tells the failures that a lost datacenter causes elsewhere from those of its own clients, which are no news. */
 
+import { unique } from '../../collections/lists.ts'
 import type { RequestResult } from './assess-failure.ts'
 
 type Placed = Pick<
@@ -19,3 +20,12 @@ export function rankBySite(request: Placed): number {
 
 export const sortBySite = <R extends Placed>(results: readonly R[]): readonly R[] =>
   results.toSorted((a, b) => rankBySite(a) - rankBySite(b))
+
+/** Lists the datacenters whose clients succeed only because their driver uses remote nodes. */
+export function listSitesLeftByDrivers(results: readonly RequestResult[]): readonly string[] {
+  return unique(
+    results.flatMap(({ result, loadBalancing, client, outcome }) =>
+      result === 'ok' && loadBalancing && outcome.clientDatacenter !== client ? client : [],
+    ),
+  )
+}

@@ -62,7 +62,7 @@ const intersect = (lists: readonly (readonly string[])[]): readonly string[] =>
   lists.reduce((common, list) => common.filter(name => list.includes(name)))
 
 /** Equal requests of two applications are simulated once, so a request can have several senders. */
-function listApplications(cluster: Cluster, request: ExpectedRequest): readonly string[] {
+export function listApplications(cluster: Cluster, request: ExpectedRequest): readonly string[] {
   const { workload, keyspace, statements = [] } = request
   const config = workload?.config
   const senders = [...((config && indexSenders(cluster).get(config)) ?? []), ...statements]

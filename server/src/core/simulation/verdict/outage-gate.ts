@@ -10,7 +10,7 @@ import { unique } from '../../collections/lists.ts'
 import { type AssumedClientSetting, listAssumedClientSettings } from '../../model/client/assumed-settings.ts'
 import type { Node } from '../../model/node/node.ts'
 import type { ScenarioOptions } from '../scenario/scenario.ts'
-import { type AssessedCluster, type Assessment, isAssumedToSwitch } from './assess-failure.ts'
+import { type AssessedCluster, type Assessment, isAssumedToSwitch, type RequestResult } from './assess-failure.ts'
 
 export type GateObstacle =
   | {
@@ -55,9 +55,17 @@ function listClientObstacles({ subject, assessment }: GateInput): readonly GateO
   const settings = (selection.clientDatacenters ? [] : listAssumedClientSettings(scenario.cluster)).filter(
     ({ noun, keyspace }) => noun === 'local datacenter' && expected.coversKeyspace(keyspace),
   )
+  // A declared failover also holds for the clients that are only assumed beside those of its workload.
+  const isSwitchDeclared = ({ keyspace, client, outcome }: RequestResult): boolean =>
+    scenario.cluster.config.workloads.some(
+      workload =>
+        workload.keyspace === keyspace &&
+        workload.clients.includes(client) &&
+        workload.failover.includes(outcome.clientDatacenter),
+    )
   // A workload that names neither a datacenter nor a local level has clients that can use any node.
   const switching = assessment.results.filter(
-    result => isAssumedToSwitch(result) && (!result.isDeclared || isLocalLevel(result.level)),
+    result => isAssumedToSwitch(result) && (result.isDeclared ? isLocalLevel(result.level) : !isSwitchDeclared(result)),
   )
   const datacenters = unique(switching.map(({ client }) => client))
   return [

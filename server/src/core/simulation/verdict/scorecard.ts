@@ -23,6 +23,7 @@ import {
   listFailingDefaults,
   type RequestResult,
 } from './assess-failure.ts'
+import { listSitesLeftByDrivers } from './lost-sites.ts'
 import { combineMovedTraffic, type MovedTraffic } from './moved-traffic.ts'
 import { isSplitDoubt } from './network-doubts.ts'
 
@@ -38,6 +39,8 @@ export interface ScorecardRow extends MovedTraffic {
   readonly needsSwitch: boolean
   /** In a row that is OK, what one of the failures would break at the LOCAL_QUORUM that no client uses. */
   readonly failingDefaults?: readonly RequestResult[]
+  /** The loss of some datacenter is tolerated only because a driver there fails over. */
+  readonly needsDriver?: boolean
   /** Only some of the failures were simulated. */
   readonly isTruncated: boolean
 }
@@ -85,7 +88,8 @@ export function* computeScorecard(subject: AssessedCluster): Task<Scorecard> {
     const needsSwitch = assessed.some(({ assessment }) => assessment.results.some(isAssumedToSwitch))
     const moved = combineMovedTraffic(isTruncated ? [] : assessed.map(({ assessment }) => assessment))
     const failingDefaults = result === 'ok' ? findFailingDefaults(subject, failures) : []
-    rows.push({ ...common, result, ...worst, ...moved, needsSwitch, failingDefaults })
+    const needsDriver = assessed.some(restsOnDriver)
+    rows.push({ ...common, result, ...worst, ...moved, needsSwitch, needsDriver, failingDefaults })
   }
   return { current, rows }
 }
@@ -131,6 +135,9 @@ export const mayBeNewFailure = (result: RequestResult): boolean =>
 
 type AssessedUnit = Pick<ScorecardRow, 'unit' | 'assessment'>
 
+const restsOnDriver = ({ unit, assessment }: AssessedUnit): boolean =>
+  unit?.kind === 'datacenter' && listSitesLeftByDrivers(assessment.results).length > 0
+
 /** Of the failures with an unknown result, one that may break a request tells the most. */
 function rankAssessment({
   assessment: { result, results, assumesOrdinaryRole, trafficMovesTo },
@@ -149,9 +156,12 @@ function* assessUntilFailure(
   isDecisive: (assessment: Assessment) => boolean,
 ): Task<readonly AssessedUnit[]> {
   const assessed: AssessedUnit[] = []
+  // In an open cluster, an outcome that the first pass left to the tokens has the basis `bounds`.
+  const isFinal = ({ outcome }: RequestResult): boolean =>
+    outcome.ring.basis !== 'unknown' && !(subject.scenario.cluster.hasAssumedNodes && outcome.verdict === 'unknown')
   for (const onlyCertain of passes)
     for (const [index, { unit, failure }] of failures.entries()) {
-      if (assessed[index]?.assessment.results.every(({ outcome }) => outcome.ring.basis !== 'unknown')) continue
+      if (assessed[index]?.assessment.results.every(isFinal)) continue
       yield `${unit.kind} failures`
       const assessment = assessFailure(subject, failure, onlyCertain)
       assessed[index] = { unit, assessment }

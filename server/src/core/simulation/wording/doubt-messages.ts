@@ -4,13 +4,16 @@ import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { renderText } from '../../format/text.ts'
-import { capitalize } from '../../format/text-format.ts'
+import { capitalize, formatList } from '../../format/text-format.ts'
 import type { UnmatchedDatacenter } from '../../model/cluster/map-datacenters.ts'
+import { isAboutClients } from '../../source/not-analyzed.ts'
 import { baseName } from '../../source/source-file.ts'
 import type { UnresolvedName } from '../requests/expected-requests.ts'
 import { nameSavedFile } from '../scenario/snapshot-state.ts'
+import type { Assessment } from '../verdict/assess-failure.ts'
 import type { Doubt, SavedErrorDoubt } from '../verdict/doubts.ts'
 import { isSplitDoubt } from '../verdict/network-doubts.ts'
+import type { WorkingLevels } from '../verdict/working-levels.ts'
 import { describeRouteFault } from './route-messages.ts'
 
 interface DoubtText {
@@ -22,14 +25,24 @@ interface DoubtText {
 }
 
 /** Returns one text for each cause. Keyspaces that are skipped for the same reason share one. */
-export function describeDoubts(doubts: readonly Doubt[]): readonly DoubtText[] {
+export function describeDoubts(doubts: readonly Doubt[]): readonly (DoubtText & { readonly doubt: Doubt })[] {
   const groups = groupBy(doubts, doubt => (doubt.reason === 'skipped-keyspace' ? doubt.cause : doubt))
-  return [...groups.values()].map(group =>
-    describeDoubt(
+  return [...groups.values()].map(group => ({
+    doubt: group[0]!,
+    ...describeDoubt(
       group[0]!,
       group.flatMap(doubt => ('keyspace' in doubt ? doubt.keyspace : [])),
     ),
-  )
+  }))
+}
+
+/** Beside a certain failure, unread input decides nothing, so it is left to the list of what was not analyzed. */
+export function listStatedDoubts({ result, results, doubts }: Assessment): readonly Doubt[] {
+  const isCertain =
+    result === 'fails' &&
+    !results.some(({ isDoubted }) => isDoubted) &&
+    results.some(request => request.result === 'fails' && !request.hasNoCoordinator)
+  return isCertain ? doubts.filter(({ reason }) => reason !== 'not-analyzed') : doubts
 }
 
 export const formatDoubt = ({ cause, help, startsWithName }: DoubtText): string =>
@@ -83,12 +96,7 @@ function describeDoubt(doubt: Doubt, keyspaces: readonly string[]): DoubtText {
         help: 'Add `nodetool describecluster`.',
       }
     case 'not-analyzed':
-      return {
-        cause: msg`[file|files] ${unique(doubt.entries.map(({ file }) => baseName(file)))} [was|were] not fully analyzed`,
-        help: doubt.entries.every(({ kind }) => kind === 'client')
-          ? 'Give the consistency level of those clients with `--level`, or as a workload in foretell.yaml.'
-          : 'Correct what is listed as not analyzed, or `exclude` it in foretell.yaml if it does not matter.',
-      }
+      return describeNotAnalyzed(doubt)
     case 'unknown-authentication':
       return {
         cause: 'the authenticator is unknown, so logins may fail',
@@ -105,6 +113,37 @@ function describeDoubt(doubt: Doubt, keyspaces: readonly string[]): DoubtText {
     case 'no-request':
       return { cause: 'no request matches these options' }
   }
+}
+
+/** Quotes the first entry, which names the missing fact, and gives the line that supplies it. */
+function describeNotAnalyzed({ entries, keyspaces = [] }: Extract<Doubt, { reason: 'not-analyzed' }>): DoubtText {
+  const first = entries[0]!
+  const { file, line, reason, kind } = first
+  const files = unique(entries.map(entry => entry.file))
+  const place =
+    files.length > 1 ? msg`In ${file}${line !== undefined && `:${line}`}:` : line !== undefined && `Line ${line}:`
+  const example = `\`workloads: [{ keyspace: ${keyspaces[0] ?? 'NAME'}, read: LEVEL, write: LEVEL }]\``
+  return {
+    cause: msg`[file|files] ${files.length > 1 ? unique(files.map(baseName)) : files} [was|were] not fully analyzed`,
+    help: joinSentences(
+      place,
+      reason,
+      kind === 'client' &&
+        `The line for foretell.yaml is ${example}${keyspaces.length > 1 ? ', with an entry for each keyspace in use' : ''}.`,
+      !kind && !isAboutClients(first) && 'If the file does not matter, `exclude` it in foretell.yaml.',
+    ),
+  }
+}
+
+/** Returns a clause such as `the known replicas of keyspace shop are enough for every level but ALL`. */
+export function describeWorkingLevels(levels: WorkingLevels | undefined, keyspaces: string): string | undefined {
+  if (!levels) return undefined
+  const { working, others, losesSite } = levels
+  const names =
+    working.includes('QUORUM') && working.includes('LOCAL_QUORUM')
+      ? msg`every level${others.length > 0 && ` but ${formatList(others, 8)}`}`
+      : formatList(working, 8)
+  return msg`the known replicas of ${keyspaces} are enough for ${names}${losesSite && ' in the surviving datacenters'}`
 }
 
 const describeNodeDoubt = {

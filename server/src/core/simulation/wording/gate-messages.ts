@@ -1,5 +1,6 @@
 /** The reasons why the outage gate fails, and the notes on a result. */
 
+import { isDatacenterDown } from '../../analysis/failure/failure-summary.ts'
 import { hasHiddenTimeouts } from '../../analysis/failure/outcome.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
@@ -12,9 +13,10 @@ import { isKeyspaceListWhole } from '../../model/observed/keyspace-evidence.ts'
 import { lacksOwnInfo } from '../../model/observed/state-doubts.ts'
 import { needsAssumedRole } from '../assessment/assess-request.ts'
 import { refusesClients } from '../assessment/simulated-failure.ts'
+import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import type { Scenario, ScenarioOptions } from '../scenario/scenario.ts'
 import { countsForVerdict, type RequestResult } from '../verdict/assess-failure.ts'
-import { sortBySite } from '../verdict/lost-sites.ts'
+import { listSitesLeftByDrivers, sortBySite } from '../verdict/lost-sites.ts'
 import type { GateInput, GateObstacle } from '../verdict/outage-gate.ts'
 import {
   describeUnmetDependency,
@@ -121,7 +123,7 @@ function describeAssumedReplication({ observed }: Cluster): string {
 }
 
 /** Lists what a pass takes from the command line, and what it does not cover. */
-export function listPassNotes({ subject, assessment }: GateInput, { allUp }: ScenarioOptions): Sentences {
+export function listPassNotes({ subject, assessment, failure }: GateInput, { allUp }: ScenarioOptions): Sentences {
   const { scenario, expected, selection } = subject
   const ignored = scenario.snapshot?.ignored ?? []
   const leftOut = unique(expected.leftOut.map(({ keyspace }) => keyspace))
@@ -133,6 +135,7 @@ export function listPassNotes({ subject, assessment }: GateInput, { allUp }: Sce
     ignored.length > 0
       ? msg`This does not hold now, because \`--all-up\` ignores that [node|nodes] ${ignored} [is|are] down.`
       : allUp === true && 'This holds only if all other nodes are up (`--all-up`).',
+    describeDriverFailover({ subject, assessment, failure }),
     assessment.assumesOrdinaryRole && `This assumes ${ordinaryRoleAssumption}, whose requests would fail.`,
     !allUp &&
       lacksOwnInfo(scenario.cluster) &&
@@ -148,6 +151,13 @@ export function listPassNotes({ subject, assessment }: GateInput, { allUp }: Sce
         `The files of ${client} leave its requests open. If it uses a level above LOCAL_QUORUM, use \`--level\`.`,
     ),
   ]
+}
+
+/** A driver can only fail over while its process runs, and a lost site often takes the application with it. */
+export function describeDriverFailover({ subject, assessment, failure }: GateInput): string | false {
+  const { topology } = getClusterAnalysisInput(subject.scenario.cluster)
+  const sites = listSitesLeftByDrivers(assessment.results).filter(name => isDatacenterDown(topology, failure, name))
+  return sites.length > 0 && msg`The driver fails over, so the application in ${sites} must outlive its site.`
 }
 
 /** Lists the ways to get a more exact or a narrower check. */

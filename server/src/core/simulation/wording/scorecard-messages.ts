@@ -1,7 +1,7 @@
 /** The lines of a scorecard, each of the form "if this fails, then that". Every front end shows these. */
 
 import { isMeshKind } from '../../analysis/network/failure-kinds.ts'
-import type { FailureUnit } from '../../analysis/network/reachability.ts'
+import { type FailureUnit, resolveFailureUnits } from '../../analysis/network/reachability.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { msg } from '../../format/message-template.ts'
@@ -10,14 +10,22 @@ import type { Verdict } from '../assessment/assess-request.ts'
 import { needsAssumedRole } from '../assessment/assess-request.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import type { AssessedCluster, Assessment } from '../verdict/assess-failure.ts'
-import { isNewFailure } from '../verdict/assess-failure.ts'
+import { canWork, isNewFailure } from '../verdict/assess-failure.ts'
+import type { Doubt } from '../verdict/doubts.ts'
 import { type FailureSpread, findFailureSpread } from '../verdict/failure-spread.ts'
 import { combineMovedTraffic, type MovedTraffic } from '../verdict/moved-traffic.ts'
 import type { Scorecard, ScorecardRow } from '../verdict/scorecard.ts'
 import { failsOnlyAsAlways, findWeakestRow, mayBeNewFailure } from '../verdict/scorecard.ts'
+import { findWorkingLevels } from '../verdict/working-levels.ts'
 import { describeFailingDefaults } from './default-level-messages.ts'
 import { stateAuthReplication } from './dependency-messages.ts'
-import { describeDoubts, describeSplit, formatDoubt } from './doubt-messages.ts'
+import {
+  describeDoubts,
+  describeSplit,
+  describeWorkingLevels,
+  formatDoubt,
+  listStatedDoubts,
+} from './doubt-messages.ts'
 import { describeOversizedTunnels } from './network-messages.ts'
 import { describeTrafficMove } from './summary-lines.ts'
 import { describeFailureUnit, formatFailureTarget, formatUnitName } from './unit-names.ts'
@@ -27,6 +35,7 @@ import {
   describeWorstProblem,
   identifyWorstProblem,
   listVerdictAssumptions,
+  nameKeyspaces,
   selectWorstResults,
 } from './verdict-messages.ts'
 import { describeWeakestPoint } from './weakest-point.ts'
@@ -70,7 +79,7 @@ export function describeScorecard(subject: AssessedCluster, { current, rows }: S
   const condition = down.length > 0 ? msg`Now, with ${down} down` : 'Now, with all nodes up'
   const weakest = findWeakestRow({ current, rows })
   const assessments = [current, ...rows.map(({ assessment }) => assessment)]
-  const doubts = describeDoubts(unique(assessments.flatMap(({ doubts }) => doubts))).map(formatDoubt)
+  const doubts = describeDoubts(listScorecardDoubts({ current, rows })).map(formatDoubt)
   const keyspaces = unique(leftOut.map(({ keyspace }) => keyspace))
   const { kind, failingDefaults = [] } = rows.find(row => row.failingDefaults?.length) ?? {}
   const showsCurrent = problems.length > 0 || down.length > 0
@@ -96,12 +105,24 @@ export function describeScorecard(subject: AssessedCluster, { current, rows }: S
     notes: [
       ...[describeChronicFailures(current), describeIgnoredKeyspaces(subject)].filter(text => text !== false),
       ...new Set(doubts),
+      ...(rows.some(row => row.needsDriver && canWork(row))
+        ? ['A driver fails over when its datacenter is lost, so its application must outlive its site.']
+        : []),
       ...(assessments.some(({ results }) => results.some(needsAssumedRole)) ? [`${stateAuthReplication}.`] : []),
       ...(keyspaces.length > 0
         ? [msg`[Keyspace|Keyspaces] ${keyspaces} [has|have] no workload and [is|are] not counted.`]
         : []),
     ],
   }
+}
+
+/** Lists the doubts that the notes of a scorecard state. The present counts only if it gets a line, or no row does. */
+export function listScorecardDoubts({ current, rows }: Scorecard): readonly Doubt[] {
+  const present = rows.length === 0 || selectWorstResults(current).length > 0 ? [current] : []
+  return unique([
+    ...current.doubts.filter(({ reason }) => reason !== 'not-analyzed'),
+    ...[...present, ...rows.map(({ assessment }) => assessment)].flatMap(listStatedDoubts),
+  ])
 }
 
 const effectByVerdict: { readonly [V in Verdict]: string } = {
@@ -144,7 +165,7 @@ interface RowParts extends Pick<ScorecardLine, 'effect' | 'target'> {
 function describeRowParts(subject: AssessedCluster, row: ScorecardRow, current: Assessment): RowParts {
   const { kind, result, unit, assessment } = row
   const affected = selectWorstResults(assessment)
-  if (affected.length === 0 || !unit) return describeRowWithoutProblem(row)
+  if (affected.length === 0 || !unit) return describeRowWithoutProblem(subject, row)
   if (row.trafficMovesTo) {
     const effect = `the application ${describeTrafficMove(row.trafficMovesTo)}`
     return { article: 'a', units: kind, effect, target: formatFailureTarget(unit) }
@@ -177,8 +198,20 @@ function describeRowParts(subject: AssessedCluster, row: ScorecardRow, current: 
   }
 }
 
-function describeRowWithoutProblem({ kind, result, isTruncated, needsSwitch }: ScorecardRow): RowParts {
+function describeKnownPart(subject: AssessedCluster, { distinctUnits, assessment }: ScorecardRow): string | undefined {
+  const { scenario, expected } = subject
+  const { topology, network } = getClusterAnalysisInput(scenario.cluster)
+  // Beside a node that is down, the nodes of a rack differ, and the row may have tried only one of them.
+  const units = scenario.snapshot?.down.length ? [] : distinctUnits
+  const failures = units.map(unit => resolveFailureUnits(topology, network, [unit]).failure)
+  return describeWorkingLevels(findWorkingLevels(subject, assessment, failures), nameKeyspaces(expected.requests))
+}
+
+function describeRowWithoutProblem(subject: AssessedCluster, row: ScorecardRow): RowParts {
+  const { kind, result, isTruncated, needsSwitch } = row
   const effect = effectByVerdict[result]
+  const known = result === 'unknown' && !isTruncated && describeKnownPart(subject, row)
+  if (known) return { article: 'a', units: kind, effect: known, effectKey: known }
   if (result !== 'ok')
     return {
       article: 'a',

@@ -18,6 +18,7 @@ import { canLeaveLiveDatacenter } from '../requests/workload-requests.ts'
 import { formatReplication } from '../scenario/replication-option.ts'
 import { assumedKeyspaceName, type Scenario } from '../scenario/scenario.ts'
 import { countsForVerdict, isAssumedToSwitch, type RequestResult } from '../verdict/assess-failure.ts'
+import type { Doubt } from '../verdict/doubts.ts'
 import { describeUnmetDependency } from './dependency-messages.ts'
 import { requestOperationNouns } from './operation-nouns.ts'
 import { briefTimeoutText, describeTimeouts } from './timeout-messages.ts'
@@ -36,6 +37,8 @@ export interface SimulationSummaryLine {
   readonly says: string
   /** Set on the note that names the saved output. */
   readonly isSnapshotSource?: true
+  /** Set on the line that states it. */
+  readonly doubt?: Doubt
   readonly results: readonly SummarizedResult[]
 }
 

@@ -27,6 +27,9 @@ import {
   type RequestResult,
 } from '../verdict/assess-failure.ts'
 import { losesOnlyOwnSite, rankBySite } from '../verdict/lost-sites.ts'
+import { combineMovedTraffic } from '../verdict/moved-traffic.ts'
+import type { GateInput } from '../verdict/outage-gate.ts'
+import { findWorkingLevels } from '../verdict/working-levels.ts'
 import {
   describeUnmetDependency,
   isReadRepair,
@@ -34,14 +37,18 @@ import {
   ordinaryRoleAssumption,
   stateAuthReplication,
 } from './dependency-messages.ts'
-import { describeDoubts, describeSplit } from './doubt-messages.ts'
+import { describeDoubts, describeSplit, describeWorkingLevels } from './doubt-messages.ts'
 import { requestOperationNouns } from './operation-nouns.ts'
-import { describeOperations, describeTrafficMove } from './summary-lines.ts'
+import { describeOperations, describeTrafficMove, type SimulationSummaryLine } from './summary-lines.ts'
 import { describeTimeouts } from './timeout-messages.ts'
 import { explainPendingReplicas } from './topology-changes.ts'
 
 /** `situation` is a phrase such as `With node db1 down`. */
-export function describeVerdict(situation: string, subject: AssessedCluster, assessment: Assessment): string {
+export function describeVerdict(
+  situation: string,
+  { subject, assessment, failure }: GateInput,
+  namesDoubt = true,
+): string {
   const assumptions = listVerdictAssumptions(subject, assessment)
   const assuming = assumptions.length > 0 ? `, assuming ${formatList(assumptions, 6)}` : ''
   const { result, doubts } = assessment
@@ -58,7 +65,12 @@ export function describeVerdict(situation: string, subject: AssessedCluster, ass
   if (result === 'fails' || doubts.length === 0)
     return `${situation}, ${problem ?? 'some requests cannot be simulated'}${assuming}.`
   const { cause } = describeDoubts(doubts)[0]!
-  return `${situation}, ${problem ?? 'the result is unknown'}${assuming}${problem ? '; but' : ', because'} ${cause}.`
+  const because = namesDoubt ? `${problem ? '; but' : ', because'} ${cause}` : ''
+  const known =
+    !problem &&
+    describeWorkingLevels(findWorkingLevels(subject, assessment, [failure]), nameKeyspaces(subject.expected.requests))
+  if (known) return `${situation}, ${known}${assuming}. But the result is unknown${because}.`
+  return `${situation}, ${problem ?? 'the result is unknown'}${assuming}${because}.`
 }
 
 /** Checks that nothing is open about the requests that do not fail. */
@@ -76,14 +88,17 @@ function describeOnlyOwnSite(assessment: Assessment): string {
 }
 
 /** Says in one sentence which clients only lose their own datacenter, unless the verdict is about them. */
-export function describeOwnSiteClients(assessment: Assessment): string | false {
+export function describeOwnSiteClients(
+  assessment: Assessment,
+): Pick<SimulationSummaryLine, 'status' | 'says'> | undefined {
   const stranded = assessment.results.filter(request => losesOnlyOwnSite(request) && countsForVerdict(request))
   const sites = distinct(stranded.map(({ client }) => client))
-  return (
-    sites.length > 0 &&
-    !selectWorstResults(assessment).some(losesOnlyOwnSite) &&
-    msg`Clients in ${sites} that do not fail over have no node left for ${nameKeyspaces(stranded)}.`
-  )
+  if (sites.length === 0 || selectWorstResults(assessment).some(losesOnlyOwnSite)) return undefined
+  const { trafficMovesTo } = combineMovedTraffic(stranded)
+  const lost = msg`Clients in ${sites} that do not fail over have no node left for ${nameKeyspaces(stranded)}`
+  return trafficMovesTo
+    ? { status: 'WARN', says: `${lost}, but their application ${describeTrafficMove(trafficMovesTo)}.` }
+    : { status: 'FAIL', says: `${lost}.` }
 }
 
 const distinct = <T>(items: readonly T[]): readonly T[] => unique(items)
@@ -319,6 +334,8 @@ export function listVerdictAssumptions(
     ...listAssumedClientSettings(cluster)
       .filter(({ keyspace }) => isOk && expected.coversKeyspace(keyspace))
       .map(({ noun }) => `the default ${noun} of a client`),
+    hasAssumedDatacenter(scenario) && 'a single datacenter',
+    unknown.some(({ kind }) => kind === 'rack') && 'one rack for the nodes without a known one',
     ...cluster.keyspaces.map(
       ({ name, writtenName }) =>
         writtenName !== undefined && expected.coversKeyspace(name) && `that ${writtenName} is ${name}`,
@@ -333,8 +350,6 @@ export function listVerdictAssumptions(
     isOk &&
       errorFiles !== undefined &&
       msg`that the error in ${errorFiles.map(nameSavedFile)} does not affect these requests`,
-    hasAssumedDatacenter(scenario) && 'a single datacenter',
-    unknown.some(({ kind }) => kind === 'rack') && 'one rack for the nodes without a known one',
     isOk && network !== undefined && !isNetworkKnown && 'that the unknown parts of the network work',
   ].filter((phrase, index, all): phrase is string => phrase !== false && all.indexOf(phrase) === index)
 }

@@ -48,7 +48,7 @@ function describeReplicaCause({ cluster }: Scenario, unit: FailureUnit, results:
   const rf = datacenter === null || isSimple ? getTotalRf(replication) : getDatacenterRf(replication, datacenter)
   const nodes = cluster.datacenters.find(({ name }) => name === datacenter)?.nodes ?? cluster.nodes
   if (outcome.freshness === 'empty') return `the empty replicas of ${keyspaces} in ${outcome.clientDatacenter}`
-  if (batchlog) return `the batch log of ${keyspaces}`
+  if (batchlog) return `the logged batches of ${keyspaces}, which are first stored on other nodes`
   if (level === 'ALL') return `consistency level ALL on ${keyspaces}`
   if (rf === 0) return `${keyspaces} without replicas in ${datacenter}`
   if (needed >= rf) return `RF ${rf} of ${keyspaces}`

@@ -187,7 +187,7 @@ function readCode(code: CodeFile, driver: Driver | undefined, importsDriver: boo
     levels.some(({ start }) => !isConditional(code.source, start, span.start))
   return {
     ...requests,
-    setsEveryLevel: driver.family === 'java' && sendsOnly(code, requests.statements.filter(hasLevel).length),
+    setsEveryLevel: sendsOnly(code, requests.statements.filter(hasLevel).length),
     discardedSetters: setters.flatMap(({ first, statement }) =>
       statement === undefined ? [] : located(statement, toSpan(code, { first, end: first + 1 })),
     ),
