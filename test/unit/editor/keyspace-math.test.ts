@@ -171,3 +171,16 @@ test('the hover does not repeat the headlines that the editor shows', () => {
     expect(markdown).toContain(`(${rule})`)
   }
 })
+
+test('says that the level is only the default of a variable', () => {
+  const fixture = `#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- api/src/main/resources/application.properties
+spring.cassandra.contact-points=10.20.1.11
+spring.cassandra.local-datacenter=dc1
+spring.cassandra.keyspace-name=shop
+spring.cassandra.request.consistency=\${LEVEL:quorum}
+`
+  expect(show(buildSnapshot(parseFixture(fixture)))).toMatch(/assumed to use consistency level QUORUM, but .*LEVEL/)
+})

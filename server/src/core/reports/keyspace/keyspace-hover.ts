@@ -8,6 +8,7 @@ import type { FailureUnit } from '../../analysis/network/reachability.ts'
 import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import { escapeMarkdownText, formatBold, renderMarkdownText } from '../../format/escape.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
+import { listAssumedClientSettings } from '../../model/client/assumed-settings.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { listExpectedRequests } from '../../simulation/requests/expected-requests.ts'
 import { listTruncations } from '../../simulation/requests/workload-requests.ts'
@@ -107,7 +108,11 @@ function describeEffect(answer: KeyspaceTolerance, unit: FailureUnit, worst: Req
 function listNotes({ keyspace, survival, scorecard, subject }: KeyspaceTolerance): readonly (string | false)[] {
   const [doubt] = describeDoubts((scorecard.rows[0]?.assessment ?? scorecard.current).doubts)
   const down = subject.scenario.snapshot?.down ?? []
+  const assumed = listAssumedClientSettings(subject.scenario.cluster).find(
+    setting => setting.keyspace === keyspace.name && setting.noun === 'consistency level',
+  )
   return [
+    assumed !== undefined && renderMarkdownText(assumed.text),
     down.length > 0 && renderMarkdownText(msg`Saved output shows ${down} as down.`),
     doubt !== undefined && `Some results are unknown, because ${renderMarkdownText(doubt.cause)}.`,
     listTruncations(keyspace).length > 0 && 'TRUNCATE needs every node.',
