@@ -2,8 +2,17 @@
 import { describe, expect, test } from 'vitest'
 import { buildFailureReport, type FailureRequest } from '../../../server/src/core/reports/failure-report.ts'
 import { buildClusterScorecard } from '../../../server/src/core/reports/scorecard-report.ts'
+import { isIrrelevantFile } from '../../../server/src/core/syntax/file-kind.ts'
 import { unwrap } from '../../support/unwrap.ts'
-import { containers, createKeyspace, judgePromise, load, python } from './client-fixtures.ts'
+import {
+  containers,
+  createKeyspace,
+  judgePromise,
+  load,
+  python,
+  simulateWrites,
+  twoDatacenters,
+} from './client-fixtures.ts'
 
 const simulate = (text: string, request: Partial<FailureRequest> = {}) =>
   unwrap(buildFailureReport(load(text), { lose: ['db1'], ...request })).report.clusters[0]!
@@ -88,6 +97,16 @@ seed_provider: [{class_name: org.apache.cassandra.locator.SimpleSeedProvider, pa
     expect(judge(text)).toBe(`${answer} unknown`)
   })
 
+  test.each([
+    ['dc1', true],
+    ['dc2', false],
+  ])('and --level does not pass over its datacenter %s', (site, passed) => {
+    const text =
+      twoDatacenters.replace(", 'dc2': 3", '') + client('', `load_balancing_policy=DCAwareRoundRobinPolicy('${site}')`)
+    const request = { lose: ['dc:dc2'], level: 'ONE', allUp: true, failOnOutage: true }
+    expect(unwrap(buildFailureReport(load(text), request)).report.gate!.passed).toBe(passed)
+  })
+
   test('and the answer is unknown if the keyspaces disagree', () => {
     const text = `#- cluster: 1x4\n#- schema.cql\n${createKeyspace('shop', 3)};\n${createKeyspace('audit', 4)};\n`
     expect(simulate(text + client(at('CL.THREE'), "['10.20.1.11']", 'name')).result).toBe('unknown')
@@ -101,8 +120,14 @@ describe('a level from a variable', () => {
   test.each([
     ['uses the default', convert('one'), 'ok'],
     ['also if that fails', convert('all'), 'fails'],
-    ['prefers the value of an .env file', `${convert('one')}#- .env\nCL=ALL`, 'fails'],
-    ['is unknown if two values compete', `${convert('one')}#- .env\nCL=ALL\n#- app/.env\nCL=ONE`, 'unknown'],
+    ['is unknown if a Dockerfile sets another value', `${convert('one')}#- app/Dockerfile\nENV CL=ALL`, 'unknown'],
+    ['is unknown if a script does', `${convert('one')}#- run.sh\nexport CL=ALL`, 'unknown'],
+    [
+      'also if the driver converts it',
+      `${client(at('ConsistencyLevel.valueOf(os.getenv("CL", "ONE"))'))}#- .env\nCL=ALL`,
+      'unknown',
+    ],
+    ['uses a default that an .env file repeats', `${convert('one')}#- .env\nCL=ONE`, 'ok'],
     ['ignores a comment there', `${convert('all')}#- .env\n#CL=ONE`, 'fails'],
     ['is unknown without a default', client(at('getattr(ConsistencyLevel, os.getenv("CL"))')), 'unknown'],
     ['is unknown under a condition', client(at('wanted if wanted else to_level(os.getenv("CL", "one"))')), 'unknown'],
@@ -111,10 +136,26 @@ describe('a level from a variable', () => {
     expect(judgePromise(containers(3) + files, 'db1')).not.toBe('ok')
   })
 
+  test('has the value of each container', () => {
+    const services = `#- compose.yaml
+services:
+  east: { build: app, environment: { HOST: 10.20.1.11, CL: ALL } }
+  west: { build: app, environment: { HOST: 10.20.2.11 } }\n`
+    const writes = simulateWrites(
+      twoDatacenters + services + convert('one').replace("'db1'", "os.environ['HOST']"),
+      'db1',
+    )
+    expect(writes.filter(text => text.endsWith('fails'))).toEqual(['ALL from dc1 fails'])
+  })
+
+  test.each(['app/Dockerfile', 'run.sh', 'web.service'])('%s is kept if it sets one', path => {
+    expect(['CL=ALL', 'CL=7'].map(text => isIrrelevantFile({ path, text }))).toEqual([false, true])
+  })
+
   test('may come from a module of settings, and the answer says that it is a default', () => {
     const text = containers(3) + fromSettings
     expect(judge(text)).toBe('ok unknown')
-    expect(simulate(text).headline).toContain('assuming the default consistency level of a client')
+    expect(simulate(text).headline).toContain('assuming that CL is QUORUM')
   })
 })
 

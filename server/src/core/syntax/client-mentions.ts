@@ -37,6 +37,10 @@ const variablePattern =
 /** Tools that operate a cluster. Their own requests are not what an outage check is about. */
 export const operatorToolPattern = /reaper|medusa|exporter|cqlsh|cassandra-web|migrat/i
 
+/** Checks for a line such as `ENV CL=ALL`. It may replace a level in code, although its file never names Cassandra. */
+export const setsLevelVariable = (text: string): boolean =>
+  /(?:[A-Z]{2}|value)["']?[=: ] ?["']?(?:ALL|all|TWO|two|THREE|three|\w{0,6}(?:QUORUM|[qQ]uorum))\b/.test(text)
+
 export const hasClientVariable = (text: string): boolean => text.search(variablePattern) >= 0
 
 /** Lists the names in a file that look like the settings of a client. */

@@ -14,6 +14,7 @@ import {
   listClientMentions,
   listKeysInCode,
   mayBeImportVariant,
+  setsLevelVariable,
 } from './client-mentions.ts'
 import { isCqlFile } from './cql/detection.ts'
 import { listToolKeyspaceOptions, mayRunMigrations } from './cql/keyspace-options.ts'
@@ -166,6 +167,9 @@ export function isRelevantSource(path: string, text: string): boolean {
 const isAlwaysKept = (path: string): boolean =>
   isSpringConfigName(path) || isBuildFile(path) || mayBeImportVariant(path) || isJanusGraphConfigName(path)
 
+const mayConfigureClient = (file: SourceFile): boolean =>
+  listClientMentions(file).length > 0 || setsLevelVariable(file.text)
+
 /** Returns whether a file that was read only because it might declare something turns out to be irrelevant. */
 export function isIrrelevantFile(file: SourceFile): boolean {
   const { path } = file
@@ -174,7 +178,7 @@ export function isIrrelevantFile(file: SourceFile): boolean {
   if (isPrivateKeyName(path)) return !findFileKey(file)
   if (isSavedOutputCandidate(path) && mentionsSavedOutput(file.text.slice(0, getOutputSearchLength(path)))) return false
   if (mayConcernRepairs(file)) return false
-  if (isServicePath(path)) return listClientMentions(file).length === 0
+  if (isServicePath(path)) return !mayConfigureClient(file)
   if (isContentCandidate(path)) return !isSchemaCandidate(path) || !isRelevantSource(path, file.text)
   const kind = detectFileKindByName(path)
   const isUndecided = kind === 'image-script' || (kind === undefined && mayDeclareNodes(path))
@@ -182,7 +186,7 @@ export function isIrrelevantFile(file: SourceFile): boolean {
   // The path decides first, so that a thousand cassandra.yaml files are not searched for other tools.
   if (!isUndecided && !isOnlySearched) return false
   if (detectUnreadForm(file) || detectNetworkTool(file) || hasRelevantCommand(file)) return false
-  if (listClientMentions(file).length > 0 || findDemandingStatements(file).length > 0) return false
+  if (mayConfigureClient(file) || findDemandingStatements(file).length > 0) return false
   return isOnlySearched || !mayConcernClusterOrMesh(path, file.text)
 }
 

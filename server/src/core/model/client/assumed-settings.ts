@@ -7,7 +7,7 @@ import { knownValue } from '../../source/fact.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { listStatedAssumptions } from '../joins/describe-basis.ts'
 import type { Workload } from '../keyspace/workload.ts'
-import { type ClientSetting, describeClient, describeOverride } from './client.ts'
+import { type ClientSetting, describeClient, describeOverride, isVariable } from './client.ts'
 import { hasOpenDatacenter } from './client-routing.ts'
 import { leavesDefaultUnused, leavesSerialUnused } from './client-statements.ts'
 import { type ClientProfile, hasLevels, toWorkloadConfig } from './client-workloads.ts'
@@ -26,6 +26,8 @@ export interface AssumedClientSetting extends Joined {
   readonly clients: readonly string[]
   /** The consistency level of the workload's reads and writes. */
   readonly level: string | undefined
+  /** Set if a variable supplies the value. */
+  readonly variable: { readonly name: string; readonly value: string } | undefined
   /** A full sentence. */
   readonly text: string
 }
@@ -79,7 +81,10 @@ function listForProfile(cluster: Cluster, source: ClientProfile): readonly Assum
     const override = describeOverride(setting.unlessVariable)
     const name = capitalize(describeClient(client))
     const text = `${name} is assumed to use ${noun} ${setting.value}, but ${override} may set another value.`
-    return [{ noun, keyspace, clients, level, text, ...onBasis(likely({ kind: 'default-requests' })) }]
+    const variable = isVariable(setting.unlessVariable)
+      ? { name: setting.unlessVariable, value: String(setting.value) }
+      : undefined
+    return [{ noun, keyspace, clients, level, text, variable, ...onBasis(likely({ kind: 'default-requests' })) }]
   }
   const failsOver = failover.length > 0 && isOpen(({ spans }) => spans.has('failover'))
   return [

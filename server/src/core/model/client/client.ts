@@ -224,3 +224,5 @@ const unreadSources: ReadonlyMap<string, string> = new Map([
 
 /** Names the `unlessVariable` of a setting. */
 export const describeOverride = (variable: string): string => unreadSources.get(variable) ?? `\`${variable}\``
+
+export const isVariable = (override: string): boolean => !unreadSources.has(override)

@@ -49,7 +49,7 @@ export function addCodeClients(
   const markCondition = createConditionMarker(files)
   const uses = found.map((use, index) => ({
     ...use,
-    values: resolveLevelSources(use.values, sources),
+    values: resolveLevelSources(use.values, { ...sources, file: use.span.file }),
     statements: [...use.statements.map(markCondition), ...loaded[index]!.statements],
   }))
   const created = new Map(uses.map(use => [use, createClients(use, configured, sources)]))

@@ -54,7 +54,9 @@ export function listEnvironments(
   containers: readonly ApplicationContainer[],
   files: readonly SourceFile[],
 ): readonly CodeEnvironment[] {
-  const names = values.flatMap(({ variable, port }) => [variable ?? [], port?.variable ?? []].flat())
+  const names = values.flatMap(({ variable, port, source }) =>
+    [variable, port?.variable, source !== 'table' && source?.variable].flatMap(name => name || []),
+  )
   // Other programs have variables such as PORT too.
   const isAboutConnection = (name: string) =>
     connectionSettingPattern.test(name) ||

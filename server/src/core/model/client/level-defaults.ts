@@ -1,56 +1,75 @@
 /** Gives a level that code computes from a variable the value that the files show for that variable. */
 
 import { memoizeByKey } from '../../cache/memoize.ts'
-import { unique } from '../../collections/lists.ts'
 import type { ApplicationContainer } from '../../deployments/applications/application-container.ts'
-import { known } from '../../source/fact.ts'
-import { baseName, type SourceFile } from '../../source/source-file.ts'
-import type { CodeValue } from '../../syntax/source-code/code-values.ts'
+import { known, knownValue } from '../../source/fact.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import { located } from '../../source/span.ts'
+import { type CodeValue, isLevelSetting } from '../../syntax/source-code/code-values.ts'
+import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
 import { toLevelName } from '../../syntax/source-code/level-names.ts'
 import { type LevelSource, listAssignedSources } from '../../syntax/source-code/level-sources.ts'
 import type { ExecutionProfile } from './client.ts'
-import { type CodeEnvironment, toSetting } from './code-environment.ts'
+import { type CodeEnvironment, findRunningContainers, toSetting } from './code-environment.ts'
 import { toLevel } from './stated-client.ts'
 
 interface Surroundings {
+  /** The source file that has the values. */
+  readonly file: SourceFile
   readonly files: readonly SourceFile[]
   readonly containers: readonly ApplicationContainer[]
 }
 
 const getAssignedSources = memoizeByKey(listAssignedSources)
 
-/** Afterwards, the `source` of a value has the variable and its level, or is undefined. */
+/** Afterwards, a variable has a default only if no file contradicts it, apart from the variables of containers. */
 export function resolveLevelSources(values: readonly CodeValue[], around: Surroundings): readonly CodeValue[] {
   const resolved = values.map(({ source }) => (source && source !== 'table' ? resolve(source, around) : undefined))
-  return values.map((value, index) =>
-    value.source ? { ...value, source: value.source === 'table' ? resolved.find(Boolean) : resolved[index] } : value,
-  )
+  return values.map((value, index) => {
+    const { source, variable, literal } = value
+    if (source) return { ...value, source: source === 'table' ? resolved.find(Boolean) : resolved[index] }
+    if (!isLevelSetting(value) || !variable || !literal) return value
+    return mayBeReplaced(variable, literal.value, around) ? { ...value, literal: undefined } : value
+  })
 }
 
-function resolve(written: LevelSource, { files, containers }: Surroundings): LevelSource | undefined {
+function resolve(written: LevelSource, around: Surroundings): LevelSource | undefined {
   const { name } = written
-  const sources = name === undefined ? [written] : files.flatMap(file => getAssignedSources(file, name))
+  const sources = name === undefined ? [written] : around.files.flatMap(file => getAssignedSources(file, name))
   const { variable, level } = (sources.length === 1 && sources[0]) || {}
   if (variable === undefined) return undefined
-  const passed = containers.flatMap(({ variables }) =>
-    variables.flatMap(set => (set.name === variable ? set.text : [])),
+  return { variable, level: mayBeReplaced(variable, level, around) ? undefined : level }
+}
+
+/** Checks for a line such as `ENV CL=ALL` or `export CL=$1`, whether or not it reaches the program. */
+function mayBeReplaced(
+  variable: string,
+  level: string | undefined,
+  { file, files, containers }: Surroundings,
+): boolean {
+  const findValues = ({ variables }: ApplicationContainer) => variables.filter(({ name }) => name === variable)
+  const running = findRunningContainers(
+    file,
+    containers.filter(({ isFromValues }) => !isFromValues),
   )
-  const inEnvFiles = files.flatMap(({ path, text }) => {
-    const lines = baseName(path).startsWith('.env') ? text.split('\n') : []
-    const values = lines
-      .map(line => line.replace('export ', '').split('='))
-      .flatMap(([key, value = '']) => (key!.trim() === variable ? value.replace(/\W/g, '') : []))
-    // A file such as `.env.example` may not be in use, so the default competes with it.
-    return values.length > 0 && baseName(path) !== '.env' && passed.length === 0 ? [...values, level ?? ''] : values
-  })
-  const levels = unique([...passed, ...inEnvFiles].map(toLevelName))
-  return levels.length > 1 ? undefined : { variable, level: levels.length === 0 ? level : levels[0] }
+  const others = containers.filter(container => !running.includes(container)).flatMap(findValues)
+  const declaring = new Set(containers.flatMap(findValues).map(({ span }) => resolveOrigin(span).file.path))
+  const inFiles = files
+    .filter(({ path, text }) => !detectProgrammingLanguage(path) && !declaring.has(path) && text.includes(variable))
+    .flatMap(({ text }) => text.split('\n').filter(line => !line.trimStart().startsWith('#')))
+    .map(line => line.split(/\W+/).filter(Boolean))
+    .flatMap(words => (words.includes(variable) ? (words[words.lastIndexOf(variable) + 1] ?? '') : []))
+  return [...others.map(({ text }) => text), ...inFiles].some(text => toLevelName(text) !== level)
 }
 
 export function readLevel(value: CodeValue, environment: CodeEnvironment): ExecutionProfile['consistency'] {
   const { source, span } = value
   const level = toSetting(value, environment)
-  if (level.kind === 'unknown' && source !== 'table' && source?.level && source.variable)
-    return { ...level, byDefault: { ...known(source.level, span), unlessVariable: source.variable } }
-  return toLevel(level.kind === 'known' ? { ...level, value: toLevelName(level.value) ?? '' } : level)
+  if (level.kind === 'known') return toLevel({ ...level, value: toLevelName(level.value) ?? '' })
+  if (level.kind === 'absent' || source === 'table' || !source?.variable) return level
+  const { variable } = source
+  const literal = source.level === undefined ? undefined : located(source.level, span)
+  const name = toLevelName(knownValue(toSetting({ ...value, variable, literal }, environment)) ?? '')
+  return name === undefined ? level : { ...level, byDefault: { ...known(name, span), unlessVariable: variable } }
 }

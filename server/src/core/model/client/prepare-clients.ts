@@ -39,7 +39,7 @@ const prepareForPromise = memoize((cluster: Cluster) =>
 
 const prepareForAnswer = memoize((cluster: Cluster): Cluster => {
   const { clients, unplacedClients = [], config } = cluster
-  if (cluster.purpose || clients.length + unplacedClients.length === 0 || isDevelopmentCluster(cluster)) return cluster
+  if (clients.length + unplacedClients.length === 0 || isDevelopmentCluster(cluster)) return cluster
   const answer = { purpose: 'answer', sameClientsAs: undefined } as const
   // The workloads of foretell.yaml already stand for the clients that the files do not place.
   if (config.workloads.length > 0 || listUserKeyspaces(cluster).length === 0) return copyCluster(cluster, answer)

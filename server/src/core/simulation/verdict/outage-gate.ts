@@ -9,8 +9,15 @@ import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { unique } from '../../collections/lists.ts'
 import { type AssumedClientSetting, listAssumedClientSettings } from '../../model/client/assumed-settings.ts'
 import type { Node } from '../../model/node/node.ts'
-import type { ScenarioOptions } from '../scenario/scenario.ts'
-import { type AssessedCluster, type Assessment, isAssumedToSwitch, type RequestResult } from './assess-failure.ts'
+import { listExpectedRequests } from '../requests/expected-requests.ts'
+import { buildScenario, type ScenarioOptions } from '../scenario/scenario.ts'
+import {
+  type AssessedCluster,
+  type Assessment,
+  assessRequests,
+  isAssumedToSwitch,
+  type RequestResult,
+} from './assess-failure.ts'
 
 export type GateObstacle =
   | {
@@ -20,6 +27,7 @@ export type GateObstacle =
         | 'assumed-replication'
         | 'assumed-logins'
         | 'possible-logins'
+        | 'unplaced-client'
     }
   | {
       readonly kind: 'unknown-state' | 'unlocated' | 'misplaced' | 'changing'
@@ -44,9 +52,20 @@ export function listGateObstacles(input: GateInput, options: ScenarioOptions): r
     scenario.logins?.isAssumed === true && isAnythingDown(input.failure) && { kind: 'assumed-logins' },
     input.assessment.mayBlockLogins && { kind: 'possible-logins' },
     ...listClientObstacles(input),
+    failsForUnplacedClient(input, options) && { kind: 'unplaced-client' },
     ...listNodeObstacles(input, options),
   ]
   return obstacles.filter(obstacle => obstacle !== false)
+}
+
+/** `--level` stands in for the level of a client that the files do not place, but not for its datacenter. */
+function failsForUnplacedClient({ subject, assessment, failure }: GateInput, { allUp }: ScenarioOptions): boolean {
+  const { scenario, selection } = subject
+  if (!selection.levels || assessment.result !== 'ok') return false
+  const answer = buildScenario(scenario.cluster, { allUp })
+  const { requests } = listExpectedRequests(answer.cluster, selection)
+  const ofClients = requests.filter(({ isDeclared }) => isDeclared)
+  return assessRequests(subject, { basis: answer, failure }, ofClients).some(({ result }) => result !== 'ok')
 }
 
 function listClientObstacles({ subject, assessment }: GateInput): readonly GateObstacle[] {

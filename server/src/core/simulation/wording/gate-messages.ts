@@ -90,6 +90,8 @@ export function describeObstacle(obstacle: GateObstacle, scenario: Scenario): st
       return `Logins and requests may fail, because the replication of system_auth is unknown. ${stateAuthReplication}.`
     case 'possible-logins':
       return 'Logins may fail if authentication is enabled. If it is not, add `--no-auth`.'
+    case 'unplaced-client':
+      return 'Requests may fail for a client whose cluster or keyspace is unknown. Describe it as a workload in foretell.yaml.'
     case 'assumed-datacenter':
       return `${obstacle.setting.text} List the \`clients\` of its workload in foretell.yaml, or use \`--client-dc\`.`
     case 'assumed-switch':

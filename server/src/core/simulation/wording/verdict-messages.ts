@@ -333,7 +333,11 @@ export function listVerdictAssumptions(
     replication && `${replication}${derived ? ' (derived from `Owns`)' : ''}`,
     ...listAssumedClientSettings(cluster)
       .filter(({ keyspace }) => isOk && expected.coversKeyspace(keyspace))
-      .map(({ noun }) => `the default ${noun} of a client`),
+      .map(({ noun, variable }) =>
+        noun === 'consistency level' && variable
+          ? `that ${variable.name} is ${variable.value}`
+          : `the default ${noun} of a client`,
+      ),
     hasAssumedDatacenter(scenario) && 'a single datacenter',
     unknown.some(({ kind }) => kind === 'rack') && 'one rack for the nodes without a known one',
     ...cluster.keyspaces.map(
