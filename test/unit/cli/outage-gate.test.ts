@@ -96,7 +96,7 @@ describe('--fail-on-outage', () => {
           `two snapshots with different ${subject}`,
           { ...save(healthy), 'newer.txt': newer['cluster.txt'] },
           '10.1.0.1',
-          'not analyzed',
+          'not fully analyzed',
         ] as const,
     ),
     ['two equal snapshots', { ...save(healthy), 'b.txt': save(healthy)['cluster.txt'] }, '10.1.0.1', undefined],
@@ -111,7 +111,7 @@ describe('--fail-on-outage', () => {
       'incomplete coverage',
       { ...save(healthy), 'broken.cql': 'CREATE KEYSPACE x WITH WITH;' },
       '10.1.0.1',
-      'not analyzed',
+      'not fully analyzed',
     ],
   ]
 

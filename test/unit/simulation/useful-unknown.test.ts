@@ -66,3 +66,17 @@ test.each(['simulate --lose east1', 'resilience'])(
     expect(text).toContain('Not analyzed - app/Db.cs')
   },
 )
+
+test('a line that two containers run is named once', async () => {
+  const writeService = (name: string): string =>
+    `  ${name}: { build: ./app, environment: { HOST: 10.0.0.${name.length} } }\n`
+  const input = {
+    ...createCluster({ east: 'abc' }),
+    'schema.cql': createKeyspace('shop', { east: 3 }),
+    'compose.yaml': `services:\n${writeService('ui')}${writeService('api')}`,
+    'app/main.py':
+      'import os\nfrom cassandra.cluster import Cluster\nsession = Cluster([os.environ["HOST"]]).connect("shop")\nsession.default_consistency_level = pick()\n',
+  }
+  expect((await run(input, 'nodes')).match(/is computed/g)).toHaveLength(2)
+  expect((await run(input, 'resilience')).match(/is computed/g)).toHaveLength(1)
+})

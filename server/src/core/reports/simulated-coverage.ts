@@ -5,7 +5,13 @@ import { listOwnClientGaps, listUnconnectedGaps } from '../model/client/client-g
 import { completeCluster } from '../model/cluster/complete-cluster.ts'
 import { listClusterGaps } from '../simulation/verdict/cluster-gaps.ts'
 import type { Doubt } from '../simulation/verdict/doubts.ts'
-import { type Coverage, createCoverage, isAboutClients, type NotAnalyzed } from '../source/not-analyzed.ts'
+import {
+  type Coverage,
+  createCoverage,
+  isAboutClients,
+  mergeNotAnalyzed,
+  type NotAnalyzed,
+} from '../source/not-analyzed.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import type { SelectedScenario } from './select-scenarios.ts'
 
@@ -35,10 +41,9 @@ export function omitSimulatedClients(
 /** Lists what is left to say below a report. The text of each doubt that is `shown` quotes its first entry. */
 export function omitQuotedEntries({ notAnalyzed }: Coverage, all: readonly Doubt[], shown: readonly Doubt[]): Coverage {
   const listEntries = (doubt: Doubt): readonly NotAnalyzed[] => (doubt.reason === 'not-analyzed' ? doubt.entries : [])
-  return createCoverage(
-    subtract(
-      [...notAnalyzed, ...all.flatMap(listEntries)],
-      shown.flatMap(doubt => listEntries(doubt).slice(0, 1)),
-    ),
-  )
+  const quoted = shown.flatMap(doubt => listEntries(doubt).slice(0, 1))
+  // One line of code has an entry for each container that runs it, and one workload settles them all.
+  const getKey = ({ file, line, kind, reason }: NotAnalyzed): string => [file, line, kind === 'client' || reason].join()
+  const entries = mergeNotAnalyzed([...notAnalyzed, ...all.flatMap(listEntries)], getKey)
+  return createCoverage(entries.filter(entry => !quoted.some(other => getKey(other) === getKey(entry))))
 }
