@@ -31,6 +31,8 @@ const words = process.argv.slice(2).filter(word => !word.startsWith('-'))
 /** Pictures of the documentation, and the step that they show. */
 const documentationPictures = {
   hover: 'keyspace-hover',
+  warning: 'rf-warning',
+  'lost-site': 'without-dublin',
   simulate: 'panel-with-remedy',
   comparison: 'comparison',
   sketch: 'first-sketch',
@@ -74,8 +76,9 @@ const { remedies, writeRfTwo } = await loadSources('test/e2e/scenarios/remedies.
 const { applications, writeApplications } = await loadSources('test/e2e/scenarios/applications.ts')
 const wireguard = await loadSources('test/e2e/scenarios/wireguard.ts')
 const { statements, writeStatements } = await loadSources('test/e2e/scenarios/statements.ts')
-const { askAboutProduction, nothingToSimulate, oneHost, schemaAlone, writeDevelopmentSchema, writeSchema, writeTable } =
+const { askAboutProduction, nothingToSimulate, schemaAlone, writeDevelopmentSchema, writeSchema, writeTable } =
   await loadSources('test/e2e/scenarios/schema-alone.ts')
+const { gettingStarted } = await loadSources('test/e2e/scenarios/getting-started.ts')
 const code = await loadSources('test/e2e/scenarios/service-code.ts')
 const panel = await loadSources('test/e2e/scenarios/panel.ts')
 const deployments = await loadSources('test/e2e/scenarios/deployments.ts')
@@ -86,6 +89,11 @@ const firstLookIn = theme => ({
   run: stage => firstLook.run(stage, () => inThemes(stage, { modules: tools.modules, nodes: 6, in: [theme] })),
 })
 const inLight = { 'workbench.colorTheme': 'Default Light Modern' }
+const forPictures = {
+  'editor.padding.top': 12,
+  'editor.occurrencesHighlight': 'off',
+  'editor.renderLineHighlight': 'none',
+}
 const restricted = { 'security.workspace.trust.enabled': true }
 
 /**
@@ -142,7 +150,7 @@ const scenarios = {
   'first-look-dark': firstLookIn('dark'),
   'first-look-light': { ...firstLookIn('light'), settings: inLight },
   'schema-alone': { write: writeSchema, run: schemaAlone },
-  'schema-one-host': { write: copyOf('samples/one-host'), run: oneHost },
+  'schema-one-host': { write: copyOf('samples/one-host'), settings: forPictures, run: gettingStarted },
   'schema-production': { write: writeDevelopmentSchema, run: askAboutProduction },
   'schema-missing': { write: writeTable, run: nothingToSimulate },
   typo: { write: writeTypoWorkspace, run: typo },

@@ -4,7 +4,6 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createRunningNodes, formatStatus } from '../../support/saved-outputs.ts'
 import { findIcon } from './cluster-view.ts'
-import { findWholeHover } from './remedies.ts'
 import type { Stage } from './stage-types.ts'
 
 /** Gives a copy of samples/two-datacenters clients that need both datacenters. */
@@ -67,25 +66,12 @@ export async function networkFailures({ editor, step, picture, status, whatIf }:
   })
 }
 
-/** Runs in samples/lost-quorum, and takes the pictures of the documentation. */
+/** Runs in samples/lost-quorum, and takes a picture of the documentation. */
 export async function lostQuorum({ editor, step, picture, status, whatIf }: Stage): Promise<void> {
-  const { page, runCommand, openFile, goTo } = editor
+  const { page, runCommand } = editor
   const viewport = page.viewportSize()!
-  await step('the hover of a keyspace has its quorum table', async () => {
-    await status('6 nodes in 2 datacenters')
-    await runCommand('View: Toggle Primary Side Bar Visibility')
-    await openFile('schema.cql')
-    await page.locator('.codelens-decoration', { hasText: 'Simulate failure…' }).first().waitFor()
-    await goTo('5:19')
-    await runCommand('Show or Focus Hover')
-    const hover = await findWholeHover(page, 'Raise the RF of carts')
-    await picture('keyspace-hover', [
-      hover,
-      page.locator('.codelens-decoration', { hasText: 'one node down' }),
-      page.locator('.view-line', { hasText: /CREATE.KEYSPACE/ }).locator('> span'),
-    ])
-    await page.keyboard.press('Escape')
-  })
+  await status('6 nodes in 2 datacenters')
+  await runCommand('View: Toggle Primary Side Bar Visibility')
   await step(
     'the panel shows the quorum that a node failure breaks, and the replicas of a selected result',
     async () => {
@@ -123,8 +109,7 @@ export async function editBesidePanel({ editor, step, picture, status, whatIf }:
   await step('the lens opens the weakest failure beside the file', async () => {
     await runCommand('View: Toggle Primary Side Bar Visibility')
     await openFile('schema.cql')
-    const lenses = page.locator('.codelens-decoration', { hasText: 'one node down' })
-    await lenses.locator('a', { hasText: 'Simulate failure' }).click()
+    await page.locator('.codelens-decoration a', { hasText: 'one node down' }).click()
     await whatIf.locator('.sentence.fail', { hasText: 'With node db1 down' }).waitFor()
     assert.equal(await page.locator('.editor-group-container').count(), 2)
     await page.locator('.editor-group-container.active .tab.active', { hasText: 'schema.cql' }).waitFor()

@@ -1,7 +1,4 @@
-/**
- * Folders that lack nodes: a schema alone, one host beside it, a schema for developers, and a script without a
- * keyspace.
- */
+/** Folders that lack nodes: a schema alone, a schema for developers, and a script without a keyspace. */
 import assert from 'node:assert/strict'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -32,7 +29,7 @@ export async function schemaAlone({ editor, step, picture, status, whatIf }: Sta
   await step('the hover of the keyspace says that the nodes are assumed, and fits', async () => {
     await goTo('1:19')
     await runCommand('Show or Focus Hover')
-    await findWholeHover(page, '4 nodes are assumed')
+    await findWholeHover(page, 'Nodes are assumed')
     await picture('hover')
     await page.keyboard.press('Escape')
   })
@@ -63,33 +60,6 @@ export async function nothingToSimulate({ editor, step, picture, status, whatIf 
     await picture('empty')
     await whatIf.getByRole('button', { name: 'Try a sketch' }).click()
     await whatIf.getByRole('button', { name: /^node db6/ }).waitFor()
-  })
-}
-
-export async function oneHost({ editor, step, picture, status, whatIf }: Stage): Promise<void> {
-  const { page, openFile, goTo, runCommand } = editor
-  await step('the warning is on the RF of the datacenter without files', async () => {
-    await status('Foretell')
-    await openFile('schema.cql')
-    await page.locator('.squiggly-warning').first().waitFor()
-    await goTo('3:26')
-    await runCommand('Show or Focus Hover')
-    await page.locator('.monaco-hover', { hasText: 'one node in dublin is down' }).first().waitFor()
-    await page.keyboard.press('Escape')
-  })
-  await step('the hover of the keyspace counts the assumed nodes', async () => {
-    await goTo('1:19')
-    await runCommand('Show or Focus Hover')
-    await findWholeHover(page, '1 node is known, and 4 are assumed')
-    await picture('hover')
-    await page.keyboard.press('Escape')
-  })
-  await step('the other datacenter can be lost', async () => {
-    await runCommand('Foretell: Simulate Failure…')
-    await whatIf.getByRole('button', { name: /^datacenter dublin/ }).click()
-    await whatIf.locator('.sentence.ok', { hasText: 'datacenter dublin down' }).waitFor()
-    assert.equal(await whatIf.locator('.node.assumed').count(), 4)
-    await picture('map')
   })
 }
 

@@ -25,7 +25,7 @@ session.execute("SELECT du FROM loans WHERE member = 1")
   'cassandra.ts': 'export const port=9042\n',
 })
 
-export async function codeAlone({ editor, step, picture }: Stage): Promise<void> {
+export async function codeAlone({ editor, folder, step, picture, status }: Stage): Promise<void> {
   const { page, openFile, goTo, runCommand } = editor
   const underline = page.locator('.squiggly-warning, .squiggly-error').first()
   await step('opening a file that imports a driver brings its warning', async () => {
@@ -42,10 +42,19 @@ export async function codeAlone({ editor, step, picture }: Stage): Promise<void>
     await underline.waitFor({ state: 'detached' })
     await runCommand('File: Revert File')
   })
-  await step('TypeScript is the only formatter of cassandra.ts', async () => {
+  await step('Foretell does not offer to format cassandra.ts', async () => {
     await openFile('cassandra.ts')
     await runCommand('Format Document')
-    await page.locator('.view-line', { hasText: /port\s=\s9042/ }).waitFor()
+    // This VS Code has no TypeScript server, so any formatter would be ours.
+    await page.getByText("There is no formatter for 'typescript' files").waitFor()
+    await page.getByRole('button', { name: 'Cancel' }).click()
+  })
+  await step("it formats a node's file that appears later", async () => {
+    writeFileSync(join(folder, 'cassandra-rackdc.properties'), 'dc = porto\nrack=r1\n')
+    await status('Comparing with HEAD')
+    await openFile('cassandra-rackdc.properties')
+    await runCommand('Format Document')
+    await page.locator('.view-line', { hasText: 'dc=porto' }).waitFor()
     await runCommand('File: Revert File')
   })
 }

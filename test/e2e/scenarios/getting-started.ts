@@ -1,0 +1,59 @@
+/** Follows docs/getting-started.md in samples/one-host, and takes its pictures. */
+import assert from 'node:assert/strict'
+import { measure } from '../measure.ts'
+import { findWholeHover } from './remedies.ts'
+import type { Stage } from './stage-types.ts'
+
+export async function gettingStarted({ editor, step, picture, whatIf }: Stage): Promise<void> {
+  const { page, openFile, goTo, runCommand } = editor
+  const lens = (hasText: string) => page.locator('.codelens-decoration a', { hasText })
+  const failingLens = lens('fails with one node')
+  const statement = page.locator('.view-line', { hasText: /CREATE.KEYSPACE/ }).locator('> span')
+  const pointAt = async (word: string): Promise<void> => {
+    await page.mouse.move(0, 0)
+    const { x, y, width, height } = await measure(page.locator('.view-line').getByText(word, { exact: true }).first())
+    await page.mouse.move(x + width - 4, y + height / 2, { steps: 3 })
+  }
+  await step('the 2 has the warning', async () => {
+    await openFile('schema.cql')
+    await runCommand('View: Toggle Primary Side Bar Visibility')
+    await page.locator('.squiggly-warning').waitFor()
+    await failingLens.waitFor()
+    await pointAt('2')
+    const hover = await findWholeHover(page, 'LOCAL_QUORUM on keyspace shop fails when one node in dublin is down')
+    await picture('rf-warning', [failingLens, statement, hover])
+    await page.keyboard.press('Escape')
+  })
+  await step('the name of the keyspace has the quorum math', async () => {
+    await pointAt('shop')
+    const hover = await findWholeHover(page, 'needs a majority of the 2 replicas in dublin')
+    await picture('keyspace-hover', [failingLens, statement, hover])
+    await page.keyboard.press('Escape')
+  })
+  await step('dublin can be lost, but not one of its nodes', async () => {
+    const dublin = whatIf.getByRole('button', { name: /^datacenter dublin/ })
+    await page.setViewportSize({ width: 1000, height: 900 })
+    await runCommand('Foretell: Simulate Failure…')
+    await dublin.click()
+    await whatIf.locator('.sentence.ok', { hasText: 'datacenter dublin down' }).waitFor()
+    assert.equal(await whatIf.locator('.node.assumed').count(), 4)
+    await picture('without-dublin', [whatIf.locator('.sentence'), whatIf.locator('.map')])
+    await dublin.click()
+    await whatIf.locator('.scorecard').waitFor()
+    await whatIf.getByRole('group', { name: 'datacenter dublin' }).locator('.node').first().click()
+    await whatIf.locator('.sentence.fail').waitFor()
+    await runCommand('View: Close Editor')
+    await failingLens.click()
+    await whatIf.locator('.sentence.fail').waitFor()
+  })
+  await step('RF 3 tolerates a node, and the comparison says what a running cluster needs', async () => {
+    await goTo('3:26')
+    await page.keyboard.press('Delete')
+    await page.keyboard.type('3')
+    await lens('LOCAL_QUORUM tolerates').waitFor()
+    await runCommand('View: Toggle Problems')
+    await page.locator('.markers-panel .monaco-list-row', { hasText: 'Since HEAD' }).first().waitFor()
+    await picture('fixed')
+    await runCommand('File: Revert File')
+  })
+}
