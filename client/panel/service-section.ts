@@ -8,6 +8,7 @@ import { renderButton, renderCollapsed, renderMark } from './controls.ts'
 import { createElement, renderInlineCode } from './create-element.ts'
 import type { WhatIfState } from './messages.ts'
 import { renderStatements } from './statement-section.ts'
+import { renderLine, showsVerdict } from './verdict-section.ts'
 
 export interface ServiceEvents {
   /** Not set on a saved page. */
@@ -50,19 +51,11 @@ export function renderServiceSection(
   return [
     trialRow,
     ...services.map(renderService),
-    ...lines.map(renderLine),
+    ...(showsVerdict(answer) ? lines : []).map(renderLine),
     ownSite === undefined ? undefined : createElement('p', { class: 'quiet' }, ownSite),
     ...takeRemedies('', [...remedies.keys()]),
     renderStatements('', statements, otherStatements, events.openStatement),
   ]
-}
-
-function renderLine({ status, says }: WhatIfAnswer['lines'][number]): HTMLElement {
-  return createElement(
-    'p',
-    { class: `line ${status.toLowerCase()}` },
-    createElement('span', {}, createElement('b', { class: 'status' }, status), ' ', ...renderInlineCode(says)),
-  )
 }
 
 /** The keys are those of `ServiceAnswer.advice`. */

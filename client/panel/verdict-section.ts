@@ -11,14 +11,23 @@ export function renderVerdictSection(
   map: ClusterMap,
   play: (target: string) => void,
 ): readonly HTMLElement[] {
-  const { scorecard, result, down } = answer
-  if (!scorecard) return [renderVerdict(answer, map)]
-  const hasProblem = result !== 'ok' || down.length > 0
-  return [...(hasProblem ? [renderVerdict(answer, map)] : []), renderScorecard(scorecard, play)]
+  return [
+    ...(showsVerdict(answer) ? [renderVerdict(answer, map)] : []),
+    ...(answer.scorecard ? [renderScorecard(answer.scorecard, play)] : []),
+  ]
+}
+
+/** With all nodes up and nothing failing, the scorecard takes the place of the verdict and its lines. */
+export const showsVerdict = ({ scorecard, result, down }: WhatIfAnswer): boolean =>
+  !scorecard || result !== 'ok' || down.length > 0
+
+export function renderLine({ status, says }: WhatIfAnswer['lines'][number]): HTMLElement {
+  const label = createElement('b', { class: 'status' }, status)
+  return createElement('p', { class: `line ${status.toLowerCase()}` }, label, ' ', ...renderInlineCode(says))
 }
 
 function renderVerdict(answer: WhatIfAnswer, { isMesh }: ClusterMap): HTMLElement {
-  const { status, headline, closing, lose } = answer
+  const { status, headline, caveat, closing, lose } = answer
   const hosts = formatTruncatedList(
     lose.map(id => id.replace(/^node:/, 'host:').replace(':', ' ')),
     6,
@@ -33,6 +42,7 @@ function renderVerdict(answer: WhatIfAnswer, { isMesh }: ClusterMap): HTMLElemen
       ' ',
       createElement('span', {}, ...renderInlineCode(headline)),
     ),
+    caveat && renderLine(caveat),
     createElement('p', {}, isMesh && lose.length > 0 ? `Down: ${hosts}. ` : '', ...renderInlineCode(closing)),
   )
 }

@@ -57,7 +57,7 @@ export function buildClusterTree(
 }
 
 function buildScorecardItem(
-  { result, now, warning, lines, weakestPoint, assumptions, notes }: ClusterScorecard,
+  { result, now, warning, caveat, lines, weakestPoint, assumptions, notes }: ClusterScorecard,
   cluster: string,
 ): ClusterTreeNode {
   const buildRow = ({ result, condition, effect, target }: (typeof lines)[number]): ClusterTreeNode => ({
@@ -76,7 +76,12 @@ function buildScorecardItem(
     // Without a weakest point, either something fails already or only the traffic of a lost datacenter must move.
     fails: now?.result === 'fails' ? 'Requests fail now' : 'Traffic must move if a datacenter fails',
   }
-  const detail = joinSentences(warning, assumptions.length > 0 && `Assuming ${formatList(assumptions)}.`, ...notes)
+  const detail = joinSentences(
+    warning,
+    caveat,
+    assumptions.length > 0 && `Assuming ${formatList(assumptions)}.`,
+    ...notes,
+  )
   return {
     kind: 'scorecard',
     name: weakestPoint ? `Weakest point: ${weakestPoint}` : names[result],

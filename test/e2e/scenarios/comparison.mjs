@@ -31,7 +31,7 @@ export async function comparison({ editor, step, picture, whatIf, status }) {
     await lens('Node db3 will not start').waitFor()
     const { width, height } = page.viewportSize()
     await runCommand('View: Toggle Primary Side Bar Visibility')
-    await page.setViewportSize({ width: 900, height: 490 })
+    await page.setViewportSize({ width: 980, height: 530 })
     await page.waitForFunction(() => document.querySelector('.statusbar').getBoundingClientRect().bottom <= innerHeight)
     await editor.goTo('2:7')
     await editor.openQuickFix('Change the rack back to r3')

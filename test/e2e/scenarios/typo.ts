@@ -16,7 +16,7 @@ export async function typo({ editor, step, picture, status }: Stage): Promise<vo
     await runCommand('Problems: Focus on Problems View')
     await openFile('db6/cassandra-rackdc.properties')
     await runCommand('View: Toggle Primary Side Bar Visibility')
-    await page.setViewportSize({ width: 1000, height: 560 })
+    await page.setViewportSize({ width: 1280, height: 560 })
     assert.equal(await problems.count(), 0)
     await page.locator('.view-line', { hasText: /^dc=helsinki/ }).click()
     await page.keyboard.press('End')

@@ -203,3 +203,11 @@ test('an application that also runs in the surviving site gets a warning, and no
   expect(read('.clients li.warn')).toHaveLength(1)
   expect(read('.service, .clients .fail, td.fail:not(.unused)')).toEqual([])
 })
+
+test('an OK has its warning right below it', () => {
+  const workload = '#- foretell.yaml\nworkloads:\n  - { keyspace: shop, read: QUORUM, write: QUORUM }\n'
+  const files = createFiles('1x3', createKeyspace('shop', "'dc1': 3") + createKeyspace('logs', "'dc1': 1") + workload)
+  const { read } = openPage(files, { lose: ['node:db1'] })
+  expect(read('.sentence.ok .warn')).toEqual([expect.stringMatching(/^WARN Keyspace logs/)])
+  expect(read('.services .warn')).toEqual([])
+})

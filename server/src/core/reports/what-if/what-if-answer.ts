@@ -41,8 +41,10 @@ export interface WhatIfAnswer extends Pick<ClusterFailureReport, 'cluster' | 'ti
   /** WARN if the requests that fail only need their traffic to move. */
   readonly status: ReportStatus
   readonly headline: string
+  /** If no service fails, the worst other problem stands right below the headline, where an OK cannot hide it. */
+  readonly caveat?: WhatIfAnswer['lines'][number]
   readonly services: readonly ServiceAnswer[]
-  /** The problems that neither the headline nor a service states. */
+  /** The problems that neither the verdict nor a service states. */
   readonly lines: readonly { readonly status: ReportStatus; readonly says: string }[]
   /** The clients that only lose their own datacenter, unless the headline is about them. */
   readonly ownSite?: string
@@ -117,7 +119,9 @@ export function buildClusterAnswer(
   const ownSite = describeOwnSiteClients(page.assessment)?.says
   const statements = listShownStatements(page.assessment)
   const { cutLinks } = getPartitionState(getClusterAnalysisInput(scenario.cluster).simulated, page.failure)
-  const { failing, lines } = splitProblems(page)
+  const { failing, lines: others } = splitProblems(page)
+  const caveat = failing.length > 0 || help ? undefined : others.find(({ status }) => status !== 'NOTE')
+  const lines = others.filter(line => line !== caveat)
   const services = listServiceAnswers(page, failing, statements)
   return {
     cluster,
@@ -125,11 +129,15 @@ export function buildClusterAnswer(
     result,
     headline: failure.headline,
     status: getVerdictStatus(failure),
+    ...(caveat && { caveat }),
     services,
     lines,
     ...(ownSite && { ownSite }),
     ...(statements.length > 0 && { statements }),
-    closing: joinSentences(help, pointToRows(services, lines, ownSite !== undefined) || describeUnaffected(page)),
+    closing: joinSentences(
+      help,
+      pointToRows(services, lines, ownSite !== undefined) || (!caveat && describeUnaffected(page)),
+    ),
     recovery: joinSentences(
       isAnythingDown(page.failure) && summarizeRecovery(scenario, page.failure, selection.keyspaces),
       ...page.wayBack,
@@ -225,7 +233,7 @@ export function buildWhatIfScorecard(
   scorecard: Scorecard,
   remedies: readonly string[] = [],
 ): WhatIfScorecard {
-  const { size, assumptions, warning, lines, weakestPoint, notes } = describeScorecard(subject, scorecard)
+  const { size, assumptions, warning, lines, caveat, weakestPoint, notes } = describeScorecard(subject, scorecard)
   const broken = scorecard.rows.flatMap(({ assessment }) =>
     [...selectWorstResults(assessment), ...assessment.results].filter(
       request => getVerdictStatus(request) === 'FAIL' && countsForVerdict(request),
@@ -244,7 +252,7 @@ export function buildWhatIfScorecard(
         : [],
     ),
     notes: [
-      ...(warning ? [warning] : []),
+      ...[warning, caveat].flatMap(text => text || []),
       ...(weakestPoint ? [`Weakest point: ${weakestPoint}.`] : []),
       ...remedies,
       ...notes,
