@@ -83,13 +83,6 @@ test('a log beside a script does not take it from the declared nodes', async () 
   expect((await simulate(files, '--lose db1')).headline).toContain('keyspace shop fail')
 })
 
-test.each(['a', 'z'])('an edited cluster name wins a tie with the shipped one in folder %s', async folder => {
-  const write = (name: string, host: number): string =>
-    `cluster_name: ${name}\nlisten_address: 10.0.0.${host}\nseed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n    parameters:\n      - seeds: 10.0.0.1,10.0.0.2\n`
-  const files = { [`${folder}/cassandra.yaml`]: write('Test Cluster', 1), 'm/cassandra.yaml': write('orders', 2) }
-  expect((await simulate(files, `--lose ${folder}`)).cluster).toBe('orders')
-})
-
 test('the scorecard of an open cluster keeps the failure that a simulation proves', async () => {
   const files = {
     'compose.yaml': createCompose(3, 'image: cassandra:4.1', 'db1,10.9.0.4'),

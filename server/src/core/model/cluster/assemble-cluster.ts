@@ -5,7 +5,7 @@
 
 import { GenerationalCache } from '../../cache/generational-cache.ts'
 import { memoizeByKey } from '../../cache/memoize.ts'
-import { addToGroup, groupBy } from '../../collections/group-by.ts'
+import { addToGroup } from '../../collections/group-by.ts'
 import { formatIpAddress, isLoopback } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { redactWireGuardKeysInName } from '../../source/redact-secrets.ts'
@@ -102,13 +102,16 @@ export function assembleCluster({
 }
 
 /**
- * Names each cluster after the `cluster_name` of its nodes, unless foretell.yaml names it. Duplicates get their
- * folder, or the name of their first node, in parentheses.
+ * Names each cluster after the `cluster_name` of its first node, unless foretell.yaml names it. Duplicates get their
+ * folder, or the name of their first node, in parentheses. Baselines store these names, so they must not change.
  */
 export function nameClusters(groups: readonly (readonly Node[])[]): readonly string[] {
   const plainNames = groups
     .map(
-      group => group.find(node => node.config.cluster)?.config.cluster ?? findCommonName(group) ?? defaultClusterName,
+      group =>
+        group.find(node => node.config.cluster)?.config.cluster ??
+        knownValue(group[0]!.clusterName) ??
+        defaultClusterName,
     )
     .map(redactWireGuardKeysInName)
   const withFirstNode = (i: number) => `${plainNames[i]} (${groups[i]![0]!.name})`
@@ -121,17 +124,6 @@ export function nameClusters(groups: readonly (readonly Node[])[]): readonly str
   return replaceDuplicates(withFolder, withFirstNode).map((name, i) =>
     isUnknown(groups[i]!) ? name.replace(defaultClusterName, unknownClusterName) : name,
   )
-}
-
-/** Finds the name of most nodes. On a tie, an edited name wins over the shipped one. */
-function findCommonName(nodes: readonly Node[]): string | undefined {
-  if (nodes[0]!.clusterName.kind === 'unknown') return undefined
-  const groups = groupBy(
-    nodes.flatMap(({ clusterName }) => knownValue(clusterName) ?? []),
-    name => name,
-  )
-  const rank = (name: string): number => 2 * groups.get(name)!.length + Number(name !== defaultClusterName)
-  return [...groups.keys()].sort((a, b) => rank(b) - rank(a))[0]
 }
 
 function replaceDuplicates(names: readonly string[], rename: (index: number) => string): readonly string[] {
