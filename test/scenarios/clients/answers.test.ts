@@ -52,6 +52,7 @@ describe('LOCAL_QUORUM beside a client at LOCAL_ONE', () => {
       `${client()}#- job.py\nconf.set(key, "com.datastax.spark.connector.datasource.CassandraCatalog")`,
     ],
     ['PyFlink', `${client()}#- job.py\nfrom pyflink.datastream.connectors.cassandra import CassandraSink`],
+    ['a notebook', `${client()}#- report.ipynb\n{"cells": [{"source": ["from cassandra.cluster import Cluster"]}]}`],
     ['phantom', `${client()}#- Db.scala\nimport com.outworkers.phantom.dsl._`],
     [
       'a container for notebooks',
@@ -134,6 +135,15 @@ describe('a level from a variable', () => {
   ])('%s', (_, files, answer) => {
     expect(simulate(containers(3) + files).result).toBe(answer)
     expect(judgePromise(containers(3) + files, 'db1')).not.toBe('ok')
+  })
+
+  test.each([
+    ['ALL', 'unknown unknown'],
+    ['ONE', 'ok ok'],
+  ])("in Spring's settings, beside a script that sets %s, is %s", (level, results) => {
+    const settings = ['contact-points=db1', 'keyspace-name=shop', `request.consistency=\${CL:ONE}`]
+    const files = `#- web/application.properties\n${settings.map(line => `spring.cassandra.${line}\n`).join('')}`
+    expect(judge(`${containers(3)}${files}#- web/run.sh\nexport CL=${level}\n`)).toBe(results)
   })
 
   test('has the value of each container', () => {

@@ -21,6 +21,20 @@ export const isClientFileCandidate = (path: string): boolean =>
   /\.(?:properties|service)$|^application\.json$/.test(baseName(path)) &&
   !/_[a-z]{2}(?:_[A-Z]{2})?\.properties$/.test(path)
 
+export const isNotebook = (path: string): boolean => path.endsWith('.ipynb')
+
+const notebookSigns: readonly string[] = [
+  'cassandra.cluster',
+  'cassandra.cqlengine',
+  'spark.sql.cassandra',
+  'spark.cassandra',
+  'com.datastax',
+]
+
+/** The code of a notebook is not read. It only shows that the cluster has a further client. */
+export const isClientNotebook = ({ path, text }: SourceFile): boolean =>
+  isNotebook(path) && notebookSigns.some(sign => text.includes(sign))
+
 const configPathPattern = /\.(?:ya?ml|properties|conf|json|service|ini|env|tf|j2|tpl)$|(?:^|\/)\.env\b/
 const frameworkPattern =
   /(?:spring[._](?:data[._])?|quarkus[._])cassandra[._](?!repositories)|datastax-java-driver|(?:akka|pekko)\.persistence\.cassandra|spark\.cassandra\.connection\.host/gi

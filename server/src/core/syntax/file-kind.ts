@@ -10,7 +10,9 @@ import { isJanusGraphConfigName, isSpringConfigName, parseClientConfig } from '.
 import {
   isBuildFile,
   isClientFileCandidate,
+  isClientNotebook,
   isKafkaSink,
+  isNotebook,
   listClientMentions,
   listKeysInCode,
   mayBeImportVariant,
@@ -105,7 +107,7 @@ function isConfigCandidate(path: string): boolean {
 
 /** Returns whether a file matters only beside a client, or if it turns out to configure one. */
 export function isReadOnlyForClients(path: string): boolean {
-  if (isBuildFile(path)) return true
+  if (isBuildFile(path) || isNotebook(path)) return true
   if (!isClientFileCandidate(path)) return false
   return !detectFileKindByName(path) && !isSpringConfigName(path) && !isArchivingConfig(path)
 }
@@ -174,12 +176,18 @@ const mayConfigureClient = (file: SourceFile): boolean =>
 export function isIrrelevantFile(file: SourceFile): boolean {
   const { path } = file
   if (file.readError !== undefined || isAlwaysKept(path) || isKafkaSink(path, file.text)) return false
+  if (isNotebook(path)) return !isClientNotebook(file)
   if (isDependencyList(path)) return !findDriverDependency(file)
   if (isPrivateKeyName(path)) return !findFileKey(file)
   if (isSavedOutputCandidate(path) && mentionsSavedOutput(file.text.slice(0, getOutputSearchLength(path)))) return false
   if (mayConcernRepairs(file)) return false
   if (isServicePath(path)) return !mayConfigureClient(file)
   if (isContentCandidate(path)) return !isSchemaCandidate(path) || !isRelevantSource(path, file.text)
+  return isIrrelevantConfig(file)
+}
+
+function isIrrelevantConfig(file: SourceFile): boolean {
+  const { path } = file
   const kind = detectFileKindByName(path)
   const isUndecided = kind === 'image-script' || (kind === undefined && mayDeclareNodes(path))
   const isOnlySearched = isUnreadFormCandidate(path) || mayHaveStartCommand(path) || isReadOnlyForClients(path)

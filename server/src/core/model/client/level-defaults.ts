@@ -48,19 +48,34 @@ function mayBeReplaced(
   level: string | undefined,
   { file, files, containers }: Surroundings,
 ): boolean {
-  const findValues = ({ variables }: ApplicationContainer) => variables.filter(({ name }) => name === variable)
   const running = findRunningContainers(
     file,
     containers.filter(({ isFromValues }) => !isFromValues),
   )
-  const others = containers.filter(container => !running.includes(container)).flatMap(findValues)
-  const declaring = new Set(containers.flatMap(findValues).map(({ span }) => resolveOrigin(span).file.path))
-  const inFiles = files
+  const others = containers.filter(container => !running.includes(container))
+  return (
+    listValues(variable, others).some(({ text }) => toLevelName(text) !== level) ||
+    listReplacingFiles(variable, level, { files, containers }).length > 0
+  )
+}
+
+const listValues = (variable: string, containers: readonly ApplicationContainer[]): ApplicationContainer['variables'] =>
+  containers.flatMap(({ variables }) => variables.filter(({ name }) => name === variable))
+
+/** Lists the files that give the variable another value than `level`, apart from those that declare containers. */
+export function listReplacingFiles(
+  variable: string,
+  level: string | undefined,
+  { files, containers }: Omit<Surroundings, 'file'>,
+): readonly SourceFile[] {
+  const declaring = new Set(listValues(variable, containers).map(({ span }) => resolveOrigin(span).file.path))
+  const replaces = (line: string): boolean => {
+    const words = line.trimStart().startsWith('#') ? [] : line.split(/\W+/).filter(Boolean)
+    return words.includes(variable) && toLevelName(words[words.lastIndexOf(variable) + 1] ?? '') !== level
+  }
+  return files
     .filter(({ path, text }) => !detectProgrammingLanguage(path) && !declaring.has(path) && text.includes(variable))
-    .flatMap(({ text }) => text.split('\n').filter(line => !line.trimStart().startsWith('#')))
-    .map(line => line.split(/\W+/).filter(Boolean))
-    .flatMap(words => (words.includes(variable) ? (words[words.lastIndexOf(variable) + 1] ?? '') : []))
-  return [...others.map(({ text }) => text), ...inFiles].some(text => toLevelName(text) !== level)
+    .filter(({ text }) => text.split('\n').some(replaces))
 }
 
 export function readLevel(value: CodeValue, environment: CodeEnvironment): ExecutionProfile['consistency'] {

@@ -1,7 +1,7 @@
 /** Lists the containers and files that look like a client, but from which none was read. */
 
 import { memoize } from '../../cache/memoize.ts'
-import { addToGroup } from '../../collections/group-by.ts'
+import { addToGroup, groupBy } from '../../collections/group-by.ts'
 import type { ApplicationContainer } from '../../deployments/applications/application-container.ts'
 import type { Deployment } from '../../deployments/deployment.ts'
 import { hasHosts, listDeploymentPaths } from '../../deployments/deployment-paths.ts'
@@ -9,9 +9,10 @@ import type { SkippedInput } from '../../deployments/skipped-input.ts'
 import { isForDevelopers } from '../../source/environments.ts'
 import { listOriginFiles, resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName, isInFolder, type SourceFile } from '../../source/source-file.ts'
-import { getSpanText, type Span } from '../../source/span.ts'
+import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import {
   hasClientVariable,
+  isClientNotebook,
   isKafkaSink,
   listClientMentions,
   operatorToolPattern,
@@ -24,6 +25,7 @@ import { isApplicationFile, type PurposeLookup } from '../joins/file-purpose.ts'
 import type { Client } from './client.ts'
 import { skipClient } from './client-gaps.ts'
 import { findRunningContainers } from './code-environment.ts'
+import { listReplacingFiles } from './level-defaults.ts'
 
 interface WorkspaceParts {
   readonly files: readonly ParsedFile[]
@@ -52,7 +54,29 @@ export function listUnreadClients(workspace: WorkspaceParts, read: ReadParts): r
     const { path } = resolveOrigin(span).file
     return !isIncidental(path) && isApplicationFile({ path, text: '' }, workspace.getPurpose)
   }
-  return [...listUnreadContainers(workspace, read), ...listUnreadFiles(workspace, read)].filter(isReal)
+  return [
+    ...listUnreadContainers(workspace, read),
+    ...listUnreadFiles(workspace, read),
+    ...listReplacedLevels(workspace, read),
+  ].filter(isReal)
+}
+
+/** `consistency: ${CL:ONE}` in a client's settings is not its level if a start script has `export CL=ALL`. */
+function listReplacedLevels({ files, containers }: WorkspaceParts, read: ReadParts): readonly SkippedInput[] {
+  const defaults = read.clients.flatMap(({ codeFile, profiles: [{ consistency }] }) =>
+    !codeFile && consistency.kind === 'known' && consistency.unlessVariable
+      ? { variable: consistency.unlessVariable, level: consistency.value }
+      : [],
+  )
+  return [...groupBy(defaults, ({ variable, level }) => `${variable} ${level}`).values()].flatMap(([first]) => {
+    const { variable, level } = first!
+    const unused = files.flatMap(({ file }) => (read.usedFiles.has(file) ? [] : file))
+    return listReplacingFiles(variable, level, { files: unused, containers }).map(file => {
+      const start = file.text.indexOf(variable)
+      const problem = `It may set \`${variable}\`, which replaces the level ${level} of a client.`
+      return skipClient(createSpan(file, start, start + variable.length), problem)
+    })
+  })
 }
 
 const getKey = (span: Span): string => {
@@ -134,13 +158,13 @@ function listUnreadFiles({ files, containers, deployments }: WorkspaceParts, rea
 
 /**
  * Checks for weaker signs of a client than those that are listed: a file that creates its tables with a driver and
- * writes through Spark, or a container for jobs and notebooks, which are not opened.
+ * writes through Spark, a notebook, or a container for jobs and notebooks.
  */
 export const mayHaveUnlistedClients = (
   files: readonly SourceFile[],
   containers: readonly ApplicationContainer[],
 ): boolean =>
-  files.some(usesUnreadLibraryToo) ||
+  files.some(file => isClientNotebook(file) || usesUnreadLibraryToo(file)) ||
   containers.some(({ aliases }) => aliases.some(alias => /spark|flink|jupyter|zeppelin|kafka-connect/.test(alias)))
 
 const usesUnreadLibraryToo = memoize(
