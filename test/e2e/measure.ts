@@ -3,7 +3,12 @@ import type { Locator } from 'playwright-core'
 
 type Box = NonNullable<Awaited<ReturnType<Locator['boundingBox']>>>
 
+/** The text editor may replace a line or hover between finding and measuring it. Then its successor is measured. */
 export async function measure(element: Locator): Promise<Box> {
-  await element.waitFor()
-  return (await element.boundingBox())!
+  for (let attempt = 0; attempt < 20; attempt++) {
+    await element.waitFor()
+    const box = await element.boundingBox()
+    if (box) return box
+  }
+  throw new Error(`${element} is redrawn too often to be measured`)
 }
