@@ -34,6 +34,7 @@ export const suitesByScript: Readonly<Record<string, Suites>> = {
   fuzz: {
     edits: ['test/fuzz/run.mjs', 'stress'],
     files: ['test/fuzz/run.mjs', 'fuzz'],
+    mutants: [loader, 'test/fuzz/mutants/run.ts'],
     simulation: ['test/model-check/run.mjs'],
   },
   corpus: { diff: ['tasks/corpus-diff.mjs'], download: [loader, 'tasks/download-corpus.ts'] },
