@@ -146,7 +146,7 @@ describe('a keyspace that Flyway creates', () => {
 
   test('does not pass the gate', async () => {
     const { output, status } = await run(gate)
-    expect(output).toContain('Flyway creates')
+    expect(output).toMatch(/Flyway\s+creates/)
     expect(status).not.toBe(0)
   })
 

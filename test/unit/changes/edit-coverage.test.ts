@@ -2,6 +2,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { buildChangeReport } from '../../../server/src/core/change-review/change-report.ts'
+import { allAspects } from '../../../server/src/core/source/not-analyzed.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 import { healthyCluster } from '../../support/fixture.ts'
 import { readFolder } from '../../support/read-corpus.ts'
@@ -90,6 +91,7 @@ test.each([
   ],
 ] as const)('lists %s as not analyzed', (_, files, path, from, to, line, reason) => {
   expect(review(files, path, from, to).notAnalyzed).toContainEqual({
+    affects: allAspects,
     file: path,
     line,
     reason: expect.stringContaining(reason),

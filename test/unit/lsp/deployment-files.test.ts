@@ -204,9 +204,7 @@ test.each([
     return lenses.map(({ command }) => command?.command)
   }
   expect(await listCommands('cluster.yaml')).toEqual(['foretell.simulate'])
-  expect(await listCommands('schema.cql')).toEqual(
-    clientCommands ? ['foretell.showKeyspace', 'foretell.simulate'] : [undefined, undefined],
-  )
+  expect(await listCommands('schema.cql')).toEqual(clientCommands ? ['foretell.simulate'] : [undefined])
 })
 
 test('the tools of other languages are left alone, whatever their files are called', async () => {
