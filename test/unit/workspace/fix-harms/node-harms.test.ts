@@ -90,9 +90,9 @@ test.each<Case>([
   ['in the saved ring', three + saveRing([1, 2, 3]), addThird, ''],
   ['outside the saved ring', three + saveRing([1, 2]), addThird, 'certainly makes-seed db3'],
   [
-    'that an unreadable file had all along',
-    withThird({ seeds: [1, 3], settings: { cluster_name: '[prod' } }),
-    ['db3', '[prod', 'prod'],
+    'that was listed all along under a misspelled key',
+    ownSeed.replaceAll('- seeds:', '- seds:'),
+    ['db', 'seds', 'seeds'],
     '',
   ],
   ['that is deployed', three, addThird, '', three],
