@@ -7,6 +7,7 @@ import { buildScenario } from '../../../server/src/core/simulation/scenario/scen
 import { listClusterGaps } from '../../../server/src/core/simulation/verdict/cluster-gaps.ts'
 import { type Aspect, createCoverage, type NotAnalyzed } from '../../../server/src/core/source/not-analyzed.ts'
 import { load } from '../workspace/fix-harms/assess-edit.ts'
+import { formatHosts, saveRing } from '../workspace/fix-harms/harm-fixtures.ts'
 import { createKeyspace } from './simulation-fixtures.ts'
 import { client, container, oneHost, oneSite, otherCluster, shop } from './verdict-fixtures.ts'
 
@@ -74,6 +75,7 @@ test.each([
   ['unknown hosts', oneSite + client(unknownHosts), false, true],
   ['unknown hosts beside two clusters', twoClusters + client(unknownHosts), false, true],
   ['unknown hosts and another keyspace', oneSite + client(unknownHosts, 'session-keyspace = carts'), true, true],
+  ['an unknown keyspace beside two clusters', twoClusters + client('session-keyspace = ${NAME}'), false, true],
   ['an unknown level', oneSite + client(unknownLevel), true, true],
   ['unknown hosts and an unknown level', oneSite + client(unknownHosts, unknownLevel), true, true],
   ['unknown hosts beside a schema alone', schemaAlone + client(unknownHosts), false, false],
@@ -100,4 +102,42 @@ test('a schema alone has no doubt about the hosts of its own client', () => {
   const coverage = createCoverage(listUnconnectedGaps(clients, clusters))
   expect(coverage.complete).toBe(false)
   expect(listClusterGaps(completeCluster(clusters[0]!), { clusters, coverage, unassignedKeyspaces: [] })).toEqual([])
+})
+
+test.each([
+  ['a whole cluster', oneSite, false],
+  ['a completed cluster', completed, true],
+])('whether %s has doubts about its clients beyond those of coverage', (_, fixture, expected) => {
+  const { clusters } = load(fixture + client(unknownLevel))
+  const workspace = { clusters, coverage: createCoverage([]), unassignedKeyspaces: [] }
+  expect(
+    listClusterGaps(completeCluster(clusters[0]!), workspace).some(({ file }) => file === 'app/application.conf'),
+  ).toBe(expected)
+})
+
+test('a replication to try settles a missing keyspace for an answer, but not for the gate', () => {
+  const snapshot = load(oneSite + client('session-keyspace = carts'))
+  const gaps = [{}, { promise: 'gate' } as const].map(options => {
+    const { cluster } = buildScenario(snapshot.clusters[0]!, { ...options, replication: '3', keyspaces: ['carts'] })
+    return listClusterGaps(cluster, snapshot).map(({ file }) => file)
+  })
+  expect(gaps).toEqual([[], ['app/application.conf']])
+})
+
+test('an answer for a cluster that the workspace lacks keeps its doubts', () => {
+  const { clusters, coverage } = load(oneSite + client(unknownHosts))
+  const gaps = listClusterGaps(buildScenario(clusters[0]!).cluster, { clusters: [], coverage, unassignedKeyspaces: [] })
+  expect(gaps.map(({ file }) => file)).toEqual(['app/application.conf'])
+})
+
+test('the file of a node outside the saved ring counts, although its path names another cluster', () => {
+  const hosts = formatHosts([{ seeds: [1] }, { seeds: [1] }, { seeds: [1] }], ['db1', 'db2', 'search/db3'])
+  const { clusters } = load(hosts + otherCluster + saveRing([1, 2]))
+  const { cluster } = buildScenario(clusters[0]!)
+  const file = 'hosts/search/db3/cassandra.yaml'
+  const coverage = createCoverage([{ file, reason: 'It was not read.', affects: ['network'] }])
+  const { notAnalyzed } = coverage
+  const deployments = load(container).deployments.map(deployment => ({ ...deployment, notAnalyzed }))
+  expect(cluster.nodes).toHaveLength(2)
+  expect(listClusterGaps(cluster, { clusters, coverage, deployments, unassignedKeyspaces: [] })).toEqual(notAnalyzed)
 })

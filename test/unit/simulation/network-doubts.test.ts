@@ -110,6 +110,11 @@ test.each([
     network(noRoute, { siteCount: 3 }).replace('192.0.2.4', '10.99.0.4'),
     'broken-route, maybe split east north',
   ],
+  [
+    'a doubtful Endpoint on the second host',
+    directMesh(['a', 'b']).replace('192.0.2.1', '10.20.1.11'),
+    'maybe split a b',
+  ],
   ['a tunnel that only drops large packets', directMesh(['a', 'b']).replaceAll('1420', '1500'), ''],
   ['no tunnel between two datacenters', directMesh(['a', 'b', 'c'], 2), 'split a b'],
   ['no tunnel to two of three others', directMesh(['a', 'b', 'c', 'd'], 2, 3), 'split a b, split a c'],
@@ -140,4 +145,11 @@ test.each<[string, string, FailureKind[], boolean]>([
 test('saved output that lacks an island does not settle it', () => {
   const [cluster] = load(withThird({ seeds: [3] }) + saveRing([1, 2])).clusters
   expect(listSplitDoubts(cluster!, []).map(formatDoubt)).toEqual(['outside-ring db3'])
+})
+
+test('assumed nodes do not show that a test cluster on loopback addresses spans hosts', () => {
+  const hosts = formatHosts([{ seeds: [1, 8, 9] }, { seeds: [1, 8, 9] }]).replaceAll('10.20.1.1', '127.0.0.')
+  const { cluster } = prepare(hosts.replaceAll('127.0.0.8,127.0.0.9', 'seed-a,seed-b') + shop(3)).scenario
+  expect(cluster.nodes.filter(node => node.isAssumed)).toHaveLength(1)
+  expect(listSplitDoubts(cluster, [])).toEqual([])
 })

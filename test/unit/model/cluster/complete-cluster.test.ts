@@ -10,6 +10,7 @@ import {
   listSimulatedClusters,
 } from '../../../../server/src/core/model/cluster/complete-cluster.ts'
 import { knownValue } from '../../../../server/src/core/source/fact.ts'
+import { inputLimits } from '../../../../server/src/core/source/limits.ts'
 import { buildSnapshot } from '../../../support/check.ts'
 import { parseFixture } from '../../../support/fixture.ts'
 import { createKeyspace } from '../../simulation/simulation-fixtures.ts'
@@ -112,6 +113,12 @@ test.each<[string, string, Record<string, number>, string | undefined]>([
   const cluster = completeCluster(load(fixture))
   const grown = growCluster(cluster, new Map(Object.entries(sizes)))
   expect(grown === cluster ? undefined : formatLayout(grown)).toBe(layout)
+})
+
+test('a datacenter that has enough nodes does not count toward the limit', () => {
+  const added = Array.from({ length: inputLimits.designDatacenters.max }, (_, i) => [`site${i}`, 1] as const)
+  const grown = growCluster(completeCluster(load(schema({ oslo: 2 }))), new Map([['oslo', 2], ...added]))
+  expect(grown.datacenters).toHaveLength(added.length + 1)
 })
 
 test('an assumed node avoids the names in other clusters', () => {

@@ -153,3 +153,20 @@ test.each([
   const fixture = hosts.replaceAll(value, `${value} # ${'x'.repeat(10_000)}`)
   expect(copiesError(copy, 'commitlog_sync', {}, [[error]], fixture)).toBe(expected)
 })
+
+test('an error spreads to the longest line that counts as one setting', () => {
+  const value = 'x'.repeat(10_000 - 'commitlog_sync: \n'.length)
+  expect(copiesError(['db2', value, 'group'], 'commitlog_sync', {}, [[error]], hosts.replace('batch', value))).toBe(
+    true,
+  )
+})
+
+test('each fix in a script is assessed, however many mention seeds', () => {
+  const tables = Array.from({ length: 51 }, (_, i) => `TABLE shop.seed_${i};`)
+  const snapshot = load(`#- schema.cql\nCREATE TABLE shop.a (id int PRIMARY KEY);\nDORP ${tables.join('\nDORP ')}\n`)
+  const findings = tables.map(table =>
+    createFinding(snapshot, toTextEdits(snapshot, ['schema', `DORP ${table}`, `DROP ${table}`])),
+  )
+  const harms = assessFixes(findings[0]!, createContext(snapshot, findings)).listAdviceHarms!()
+  expect(formatHarms(harms)).toBe('deletes-data table seed_0')
+})

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest'
 import { createSpan } from '../../../../server/src/core/source/span.ts'
 import { isPossibleAfter } from '../../../../server/src/core/workspace/fix-harms/assess-fixes.ts'
 import { mayChangeIdentity } from '../../../../server/src/core/workspace/fix-harms/edited-nodes.ts'
+import { client } from '../../simulation/verdict-fixtures.ts'
 import { assessEdit, createContext, type Edit, formatHarms, listHarms, load, toTextEdits } from './assess-edit.ts'
 import { formatHosts, type Host, saveRing } from './harm-fixtures.ts'
 
@@ -130,6 +131,12 @@ test.each<Case>([
     reseed('db', [7], [1]),
     'certainly joins-rings db7 db8 to db1 undecided',
   ],
+  [
+    'an island whose saved ring may have one of the others',
+    withSeeds(...Array(6).fill([1]), [7]).replace('10.20.1.16', 'db6.example.com') + saveRing([7, 9]),
+    reseed('db7', [7], [1]),
+    'joins-rings db7 to db1',
+  ],
   ['an island that listed a further seed', withThird({ seeds: [3, 9] }), reseed('db3', [3, 9], [1]), joins],
   ['two saved rings', island + twoRings, join, `certainly ${joins}`],
   [
@@ -193,6 +200,19 @@ test('an edit of a Compose file changes the node that it declares', () => {
   expect(formatHarms(listHarms(compose, ['compose', 'r1', 'r3']))).toBe('changes-stored-value a from r1 to r3')
 })
 
+test('an edit of a Compose file is assessed beside a member that has no files', () => {
+  const fixture = compose + two + saveRing([1, 2, 3])
+  expect(formatHarms(listHarms(fixture, ['compose', 'r1', 'r3']))).toBe('changes-stored-value a from r1 to r3')
+})
+
+test('an edit of a template keeps its harm beside an edit of a file of no node', () => {
+  const template =
+    '#- templates/cassandra.yaml.j2\ncluster_name: prod\nauto_bootstrap: true\nlisten_address: {{ ip }}\n'
+  const snapshot = load(template + client())
+  const edits = [...toTextEdits(snapshot, ['j2', 'true', 'false']), ...toTextEdits(snapshot, ['app', 'dc1', 'dc2'])]
+  expect(formatHarms(assessEdit(snapshot, edits))).toBe('skips-bootstrap')
+})
+
 test('an edit of a rendered file changes all nodes that share the variable', () => {
   const snapshot = load(compose)
   const { file } = snapshot.nodes[1]!.rackdc!
@@ -221,6 +241,15 @@ test.each([
   expect(mayChangeIdentity({ span: createSpan(file, marked.indexOf('«'), marked.indexOf('»') - 1), newText })).toBe(
     expected,
   )
+})
+
+test.each([
+  [200, false],
+  [201, true],
+])('whether an edit %i lines into another setting needs a closer look', (count, expected) => {
+  const file = { path: 'cassandra.yaml', text: `a:${'\n  - b'.repeat(count)}` }
+  const span = createSpan(file, file.text.length - 1, file.text.length)
+  expect(mayChangeIdentity({ span, newText: 'c' })).toBe(expected)
 })
 
 test('a node that an edit renames is not compared with another', () => {

@@ -155,6 +155,12 @@ test.each<[string, string, Edit, RegExp, Partial<Finding>?]>([
     ['db4', 'DC1', 'dc1'],
     /keyspace logs may have no other copy/,
   ],
+  [
+    'a wrong rack that has the name of its datacenter',
+    withHosts({ rack: 'R1' }).replaceAll('dc1', 'R1'),
+    ['db4', 'rack=R1', 'rack=r1'],
+    /empty its data/,
+  ],
   ['a new seed', withHosts({}), addSeed, /db4 has joined the ring, or the cluster is new\)$/],
   ['a seed outside the ring', withHosts({}) + saveRing([1, 2, 3]), addSeed, /^Let db4 join the ring first/],
   ['an island', withHosts({ seeds: [4] }), join, /its data directory is empty\)\. If db4 has formed .* empty its data/],

@@ -41,10 +41,9 @@ export function listSplitDoubts(cluster: Cluster, requests: readonly ExpectedReq
 /** A node whose files keep it out of the others' ring may be up, and still hold no replica. */
 const listRingDoubts = memoize((cluster: Cluster): readonly NetworkDoubt[] => {
   if (cluster.nodes.every(({ observed }) => observed?.isMember)) return []
-  const known = cluster.nodes.filter(node => !node.isAssumed)
   const rankings = [
-    rankValues(cluster, 'cluster_name', ({ clusterName }) => clusterName, known),
-    rankValues(cluster, 'partitioner', ({ partitioner }) => partitioner, known),
+    rankValues(cluster, 'cluster_name', ({ clusterName }) => clusterName),
+    rankValues(cluster, 'partitioner', ({ partitioner }) => partitioner),
     findIslands(cluster),
   ]
   const apart = rankings.flatMap(ranking => ranking?.sides.slice(1).flatMap(({ members }) => members) ?? [])
