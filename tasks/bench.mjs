@@ -53,7 +53,8 @@ for (const [name, run] of Object.entries(parts)) {
   const start = performance.now()
   const printed = await run()
   const machine = `Node ${process.version} on ${cpus().length} × ${cpus()[0].model.trim()}`
-  if (isOnPage) printed.push(`| \`${name}\` | ${Math.ceil((performance.now() - start) / 60_000)} min |`, `| Machine | ${machine} |`)
+  if (isOnPage)
+    printed.push(`| \`${name}\` | ${Math.ceil((performance.now() - start) / 60_000)} min |`, `| Machine | ${machine} |`)
   console.log(printed.join('\n'))
   if (!process.env.UPDATE || !isOnPage) continue
   const lines = readPage()
