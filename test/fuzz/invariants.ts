@@ -167,7 +167,10 @@ function checkTime(files: FuzzInput, firstRunMs: number, faults: Faults): void {
   if (time <= limitMs) return
   // The other files stay whole, so that the largest is still read in the same way.
   const largest = files.reduce((a, b) => (b.text.length > a.text.length ? b : a))
-  const quarter = { ...largest, text: largest.text.slice(0, largest.text.length / 4) }
+  const start = largest.text.slice(0, largest.text.length / 4)
+  // Half a line would be a syntax error, which spares the quarter all further checks. A long line is still cut.
+  const lineEnd = start.lastIndexOf('\n')
+  const quarter = { ...largest, text: lineEnd > start.length * 0.99 ? start.slice(0, lineEnd) : start }
   // Tracing causes repeats the analysis for each finding, up to a limit, and a quarter may have no finding.
   const smaller = files.map(file => (file === largest ? quarter : file))
   const growth = measure(files, true) / measure(smaller, true)
