@@ -57,8 +57,11 @@ test.each([
   ],
   ['#- dc1/db1/cassandra-rackdc.properties\ndc=d$0c1\nrack=r1', ['Datacenter **dc1** in cluster **prod**: 3 nodes']],
   ['#- dc1/db1/cassandra-topology.properties\ndef$0ault=dc1:r1', ['not listed in this file']],
-  [`${schema}CONSISTENCY LOCAL_Q$0UORUM`, ['**shop**: needs 2 of 3 for clients in dc1, dc2 (1 spare)']],
-  [`${schema}CONSISTENCY EACH_Q$0UORUM`, ['2 of 3 in dc1 and 2 of 3 in dc2 (1 spare)']],
+  [
+    `${schema}CONSISTENCY LOCAL_Q$0UORUM`,
+    ['**shop**: LOCAL_QUORUM needs a majority of the 3 replicas in its datacenter: ⌊3/2⌋ + 1 = 2.'],
+  ],
+  [`${schema}CONSISTENCY EACH_Q$0UORUM`, ['a majority of the 3 replicas in each datacenter: ⌊3/2⌋ + 1 = 2.']],
   [
     schema.replace("'dc1': 3", "'dc1': $03"),
     [

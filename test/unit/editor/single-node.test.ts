@@ -37,6 +37,12 @@ ${config}
 }
 
 describe('a single node', () => {
+  test('has the quorum math of a statement, with the replicas that are missing', () => {
+    expect(openProject({ rf: 3 }).statement.markdown).toContain(
+      'LOCAL_QUORUM needs a majority of the 3 replicas: ⌊3/2⌋ + 1 = 2, but only 1 exists. The level is assumed.',
+    )
+  })
+
   test('has no outage lens, table or link', () => {
     const { lenses, keyspace, statement, level } = openProject()
     expect(lenses).toEqual([])

@@ -5,7 +5,7 @@ import { computeQuorum, isConsistencyLevel } from '../../analysis/requests/consi
 import { formatBold } from '../../format/escape.ts'
 import { pluralize } from '../../format/text-format.ts'
 import { formatMajority } from '../../reports/keyspace/explain-quorum.ts'
-import { describeLevelRequirements } from '../../reports/keyspace/level-tables.ts'
+import { renderLevelNeeds } from '../../reports/keyspace/level-tables.ts'
 import type { CqlMapEntry, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { LayeredHover } from '../editor-types.ts'
@@ -38,8 +38,8 @@ export function renderConsistencyLevelHover(
 ): string {
   const userKeyspaces = keyspaces.filter(({ isSystem }) => !isSystem)
   const lines = userKeyspaces.slice(0, maxListedKeyspaces).flatMap(keyspace => {
-    const details = describeLevelRequirements(keyspace, level)
-    return details.length > 0 ? [`- Keyspace ${formatBold(keyspace.name)}: ${details.join('; ')}`] : []
+    const needs = renderLevelNeeds(keyspace, level)
+    return needs ? [`- Keyspace ${formatBold(keyspace.name)}: ${needs}`] : []
   })
   return [`**${level}**`, levelDescriptions[level], lines.join('\n')].filter(Boolean).join('\n\n')
 }

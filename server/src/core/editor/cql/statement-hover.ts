@@ -14,7 +14,7 @@ import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import { isSingleNodeWithoutGoal } from '../../model/cluster/single-node.ts'
 import { toRequestOperation } from '../../model/keyspace/query-operation.ts'
 import { describeNeeds } from '../../reports/keyspace/explain-quorum.ts'
-import { describeLevelRequirements, formatCause } from '../../reports/keyspace/level-tables.ts'
+import { formatCause, renderLevelNeeds } from '../../reports/keyspace/level-tables.ts'
 import { replaceRequests } from '../../reports/keyspace/weakest-failure.ts'
 import { listExpectedRequests } from '../../simulation/requests/expected-requests.ts'
 import {
@@ -88,9 +88,9 @@ export function describeStatement(snapshot: Snapshot, statement: DescribedStatem
   const { cluster } = keyspace
   if (!cluster || isSingleNodeWithoutGoal(cluster)) {
     const [level = 'LOCAL_QUORUM'] = levels
-    const label = levels.length > 0 ? level : `${level} (assumed)`
-    const needs = describeLevelRequirements(keyspace, level).map(text => `${label} ${text}.`)
-    return { markdown: [summary, ...needs].join('\n\n'), ...origin }
+    const needs = renderLevelNeeds(keyspace, level)
+    const assumption = needs !== '' && levels.length === 0 && 'The level is assumed.'
+    return { markdown: joinSentences(summary, needs, assumption), ...origin }
   }
   const place = snapshot.clusters.length > 1 && `This is for cluster ${formatBold(formatClusterName(cluster.name))}.`
   const [needs, ...rest] = renderAssessment(prepareStatement(snapshot, cluster, statement, levels))

@@ -12,14 +12,12 @@ import { listAssumedClientSettings } from '../../model/client/assumed-settings.t
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { listExpectedRequests } from '../../simulation/requests/expected-requests.ts'
 import { listTruncations } from '../../simulation/requests/workload-requests.ts'
-import type { KeyspaceSurvival } from '../../simulation/tolerance/keyspace-survival.ts'
 import { computeSingleFailureTolerance } from '../../simulation/tolerance/keyspace-survival.ts'
 import type { RequestResult } from '../../simulation/verdict/assess-failure.ts'
 import { describeDoubts } from '../../simulation/wording/doubt-messages.ts'
 import { describeTrafficMove } from '../../simulation/wording/summary-lines.ts'
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import { describeWeakestPoint } from '../../simulation/wording/weakest-point.ts'
-import type { QuorumSubject } from './explain-quorum.ts'
 import { describeNeeds, groupRequirements } from './explain-quorum.ts'
 import type { KeyspaceTolerance } from './level-in-use.ts'
 import {
@@ -30,6 +28,7 @@ import {
   listKeyspaceCaveats,
   renderReplication,
   renderSingleNode,
+  toQuorumSubject,
 } from './level-tables.ts'
 import {
   chooseShownUnit,
@@ -119,11 +118,6 @@ function listNotes({ keyspace, survival, scorecard, subject }: KeyspaceTolerance
     ...listKeyspaceCaveats(keyspace, survival),
   ]
 }
-
-const toQuorumSubject = ({ replication, datacenters }: KeyspaceSurvival): QuorumSubject => ({
-  replication,
-  datacenters: datacenters.map(({ name }) => name),
-})
 
 /** Renders the arithmetic alone, where no failure can be simulated. Without a level, a quorum is assumed. */
 export function renderUnsimulatedHover(keyspace: Keyspace, stated?: ConsistencyLevel): QuorumHover {

@@ -24,6 +24,7 @@ import {
 import { countAssumedNodes } from '../../simulation/wording/assumed-node-messages.ts'
 import { knownValue } from '../../source/fact.ts'
 import { renderMarkdownTable } from '../document.ts'
+import { describeNeeds, type QuorumSubject } from './explain-quorum.ts'
 import { listRequestsInUse } from './level-in-use.ts'
 import { renderReadAfterWrite } from './read-after-write.ts'
 
@@ -134,7 +135,7 @@ function describeFailures(row: LevelSurvival): readonly [tolerated: string, brea
 /** A column that would be empty is left out. */
 function renderLevelRows(levels: readonly LevelSurvival[], used: ReadonlySet<ConsistencyLevel>): string {
   const clientCount = unique(levels.flatMap(row => row.clientDatacenter ?? [])).length
-  const merged = mergeLevelRows(levels, row => describeFailures(row).join('|'))
+  const merged = mergeLevelRows(levels)
   const rows = merged.map(row => {
     const isForSome = row.clients.length > 0 && row.clients.length < clientCount
     return [
@@ -182,12 +183,11 @@ function renderLatencyTable(keyspace: Keyspace): string {
 /** Merges the rows of a local consistency level that have the same numbers in several datacenters. */
 function mergeLevelRows(
   levels: readonly LevelSurvival[],
-  describe: (row: LevelSurvival) => string = () => '',
 ): readonly (LevelSurvival & { readonly clients: readonly string[] })[] {
   const rows: (LevelSurvival & { clients: string[] })[] = []
   const isSameResult = (a: LevelSurvival, b: LevelSurvival) =>
     a.level === b.level &&
-    describe(a) === describe(b) &&
+    describeFailures(a).join('|') === describeFailures(b).join('|') &&
     a.tolerated === b.tolerated &&
     a.required[0]?.needed === b.required[0]?.needed &&
     a.required[0]?.rf === b.required[0]?.rf
@@ -204,24 +204,17 @@ function mergeLevelRows(
   )
 }
 
-/**
- * Describes the replicas that a consistency level needs and how many may be down, with one line per client datacenter
- * where these differ.
- */
-export function describeLevelRequirements(keyspace: Keyspace, level: ConsistencyLevel): readonly string[] {
+export const toQuorumSubject = ({ replication, datacenters }: KeyspaceSurvival): QuorumSubject => ({
+  replication,
+  datacenters: datacenters.map(({ name }) => name),
+})
+
+/** Renders what a level needs from the clients of every datacenter. It is empty if the replicas are unknown. */
+export function renderLevelNeeds(keyspace: Keyspace, level: ConsistencyLevel): string {
   const result = computeSingleFailureTolerance(keyspace)
-  if (!result.ok) return []
-  const survival = result.value
-  return mergeLevelRows(listRelevantLevels(survival).filter(row => row.level === level)).map(
-    ({ required, tolerated, clients }) => {
-      const clauses = required.map(
-        ({ needed, rf, datacenter }) =>
-          `${needed} of ${rf}${datacenter === null ? '' : ` in ${escapeMarkdownText(datacenter)}`}`,
-      )
-      const from = clients.length > 0 ? ` for clients in ${clients.map(escapeMarkdownText).join(', ')}` : ''
-      return `needs ${clauses.join(' and ')}${from} (${tolerated < 0 ? '**too few replicas**' : `${tolerated} spare`})`
-    },
-  )
+  if (!result.ok) return ''
+  const required = listRelevantLevels(result.value).flatMap(row => (row.level === level ? row.required : []))
+  return escapeMarkdownText(describeNeeds(level, required, toQuorumSubject(result.value)).join(' '))
 }
 
 const causeLabels = {
