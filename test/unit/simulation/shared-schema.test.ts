@@ -25,6 +25,23 @@ test('the hover and the code lenses describe the real cluster', () => {
   expect(getHover(snapshot, 'db/schema.cql', 'CREATE KEYSPACE s'.length)?.markdown).toContain('for cluster **prod**')
 })
 
+test('the lens of the weaker cluster comes first, and opens that cluster', () => {
+  const createNodes = (name: string, count: number) =>
+    Object.entries(createCluster({ east: 'abc'.slice(0, count) }))
+      .filter(([path]) => path !== 'foretell.yaml')
+      .map(([path, text]) => ({
+        path: `${name}/${path}`,
+        text: text.replace('prod', name).replaceAll('10.', `1${count}.`),
+      }))
+  const workspace = createWorkspace({ today: '2026-06-01' })
+  const schema = { path: 'schema.cql', text: createKeyspace('shop', { east: 3 }) }
+  workspace.apply({ set: [...createNodes('alpha', 3), ...createNodes('omega', 2), schema] })
+  expect(getCodeLenses(workspace.snapshot(), schema.path)).toMatchObject([
+    { title: expect.stringMatching(/^omega: .*fails/), command: { arguments: [{ cluster: 'omega' }] } },
+    { title: expect.stringMatching(/^alpha: .*tolerates/), command: { arguments: [{ cluster: 'alpha' }] } },
+  ])
+})
+
 test.each(['simulate --lose east1', 'resilience'])('%s names a keyspace that fits no cluster', async command => {
   const output = await runText({ ...files, 'db/reports.cql': createKeyspace('reports', { asia: 3 }) }, command)
   expect(output).toMatch(/^UNKNOWN .*[Kk]eyspace reports cannot be simulated: db\/reports\.cql fits no cluster/ms)

@@ -1,6 +1,7 @@
 /** The code lens of a keyspace. It names the weakest point, and a click opens the map on that failure. */
 
 import { getReplicationKey } from '../analysis/ring/cluster-topology.ts'
+import { lazy } from '../cache/memoize.ts'
 import { groupBy } from '../collections/group-by.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
 import { hasKnownNodes } from '../model/cluster/cluster.ts'
@@ -37,28 +38,30 @@ export function createKeyspaceLenses(
     .map(completeKeyspace)
     .filter(({ cluster }) => cluster)
     .filter(keyspace => !keyspace.isSystem || (listRequestsInUse(keyspace).length > 0 && hasWeakPoint(keyspace)))
-  return [...groupBy(shown, ({ nameSpan }) => resolveOrigin(nameSpan).start).values()]
-    .flatMap(copies => copies.toSorted((a, b) => Number(hasWeakPoint(b)) - Number(hasWeakPoint(a))))
-    .map(keyspace => createLens(snapshot, keyspace, base))
+  return [...groupBy(shown, ({ nameSpan }) => resolveOrigin(nameSpan).start).values()].flatMap(copies => {
+    const listWeakFirst = lazy(() => copies.toSorted((a, b) => Number(hasWeakPoint(b)) - Number(hasWeakPoint(a))))
+    // Answers are slow in a large cluster, and so is their order. Some editors resolve a lens only once it is visible.
+    return copies.map(
+      ({ nameSpan }, index): CodeLens => ({
+        span: resolveOrigin(nameSpan),
+        isSlow: true,
+        get title() {
+          return formatTitle(snapshot, listWeakFirst()[index]!, base)
+        },
+        get command() {
+          const keyspace = listWeakFirst()[index]!
+          return createSimulation(keyspace, answerForKeyspace(snapshot, keyspace))
+        },
+      }),
+    )
+  })
 }
 
-/** The answer is slow to compute for a large cluster, so some editors resolve the lens once it is visible. */
-function createLens(snapshot: Snapshot, keyspace: Keyspace, base: Snapshot | undefined): CodeLens {
+function formatTitle(snapshot: Snapshot, keyspace: Keyspace, base: Snapshot | undefined): string {
   const { cluster, nameSpan } = keyspace
   const prefix = snapshot.reportingClusters.has(nameSpan.file) ? `${formatClusterName(cluster!.name)}: ` : ''
-  return {
-    span: resolveOrigin(nameSpan),
-    isSlow: true,
-    get title() {
-      const answer = answerForKeyspace(snapshot, keyspace)
-      return (
-        prefix + (answer ? summarizeKeyspace(answer, base && answerBeforeEdit(base, keyspace)) : 'Simulate failure…')
-      )
-    },
-    get command() {
-      return createSimulation(keyspace, answerForKeyspace(snapshot, keyspace))
-    },
-  }
+  const answer = answerForKeyspace(snapshot, keyspace)
+  return prefix + (answer ? summarizeKeyspace(answer, base && answerBeforeEdit(base, keyspace)) : 'Simulate failure…')
 }
 
 function answerBeforeEdit(base: Snapshot, after: Keyspace): KeyspaceTolerance | undefined {
