@@ -7,7 +7,7 @@
  */
 
 import { type RingReplication, unknownDatacenter } from '../../analysis/ring/cluster-topology.ts'
-import { memoizeByKey } from '../../cache/memoize.ts'
+import { lazy, memoizeByKey } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { describeAssumedPlaces, listAssumedClientSettings } from '../../model/client/assumed-settings.ts'
@@ -15,7 +15,6 @@ import { findUnnamedKeyspace } from '../../model/client/name-keyspace.ts'
 import { prepareClients } from '../../model/client/prepare-clients.ts'
 import { type Cluster, type Datacenter, hasKnownNodes, type Keyspace } from '../../model/cluster/cluster.ts'
 import { completeCluster, growCluster } from '../../model/cluster/complete-cluster.ts'
-import { describeRivals, listPossibleKeyspaces } from '../../model/keyspace/competing-definitions.ts'
 import { suggestsLogins } from '../../model/keyspace/login-signs.ts'
 import {
   authKeyspaceName,
@@ -23,17 +22,11 @@ import {
   findPossibleLoginWorkload,
   type LoginWorkload,
 } from '../../model/keyspace/logins.ts'
-import { getRingReplication } from '../../model/keyspace/workload.ts'
-import { toKeyspaceName } from '../../model/names.ts'
 import { type DerivedReplication, deriveReplication } from '../../model/observed/derived-replication.ts'
 import { getRunningCluster } from '../../model/observed/running-cluster.ts'
-import { absent, known, knownValue } from '../../source/fact.ts'
-import { resolveOrigin } from '../../source/rendered-file.ts'
-import { located, type Span } from '../../source/span.ts'
-import type { CqlReplication } from '../../validation/cql/replication.ts'
+import { knownValue } from '../../source/fact.ts'
 import { describeAssumedNodes, listAssumedLocations } from '../wording/assumed-node-messages.ts'
 import { assumeDatacenters } from './assumed-datacenter.ts'
-import { toAnalysisReplication } from './cluster-projection.ts'
 import {
   buildLoginScenario,
   createSimpleStrategy,
@@ -46,6 +39,13 @@ import {
   parseReplicationOption,
   type RequestedReplication,
 } from './replication-option.ts'
+import {
+  buildKeyspace,
+  describeReading,
+  findSkipReason,
+  listReadings,
+  needsUnplacedNodes,
+} from './scenario-keyspaces.ts'
 import { getSnapshotState, listSnapshotAssumptions, listSnapshotNotices, type SnapshotState } from './snapshot-state.ts'
 
 /** Not a valid CQL name, so it cannot collide with a real keyspace. */
@@ -151,11 +151,17 @@ const getCachedScenario = memoizeByKey((given: Cluster, key: string): Scenario =
       : undefined
   const possibleLogins = options.noAuth ? undefined : buildLogins(findPossibleLoginWorkload(original))
   const assumesNoLogins = !!possibleLogins && !options.promise && !snapshot && !suggestsLogins(original)
+  // This classifies every query of the clients. The search for remedies builds many scenarios, and shows none.
+  const getAssumptions = lazy(() =>
+    listAssumptions(original, possibleLogins !== undefined && (assumesNoLogins || snapshot !== undefined)),
+  )
   return {
     cluster: isUnchanged ? original : cluster,
     snapshot,
     assumesNoLogins,
-    assuming: listAssumptions(original, possibleLogins !== undefined && (assumesNoLogins || snapshot !== undefined)),
+    get assuming() {
+      return getAssumptions()
+    },
     notices: [
       ...[describeAssumedNodes(original) ?? []].flat(),
       ...(snapshot ? listSnapshotNotices(snapshot) : []),
@@ -272,83 +278,6 @@ function replicateInEachDatacenter(
   const real = datacenters.filter(({ name }) => name !== unknownDatacenter || datacenters.length === 1)
   const factors = real.map(datacenter => [datacenter.name, { total: getRf(datacenter), transient: 0 }] as const)
   return { kind: 'networkTopology', rfByDatacenter: new Map(factors) }
-}
-
-function buildKeyspace(
-  original: Cluster,
-  owner: Cluster,
-  name: string,
-  replication: RingReplication | undefined,
-): Keyspace {
-  const { span } = original.nodes[0]!
-  const keyspace: Keyspace = original.keyspaces.find(candidate => candidate.name === name) ?? {
-    kind: 'keyspace',
-    name: toKeyspaceName(name),
-    nameSpan: span,
-    statement: span,
-    replication: { kind: 'local', span },
-    durableWrites: known(true),
-    tables: [],
-    isSystem: name === authKeyspaceName,
-    features: [],
-    operations: [],
-    statements: [],
-    scripts: [],
-    refusedDrops: [],
-    cluster: owner,
-    version: original.version,
-  }
-  return {
-    ...keyspace,
-    cluster: owner,
-    ...(replication && { replication: toCqlReplication(replication, span), rivals: undefined }),
-  }
-}
-
-function toCqlReplication(replication: RingReplication, span: Span): CqlReplication {
-  const toFactor = (total: number) => known({ total, transient: 0 })
-  if (replication.kind === 'simple') return { kind: 'simple', rf: toFactor(replication.rf.total), span }
-  const factors = [...replication.rfByDatacenter]
-    .filter(([, { total }]) => total > 0)
-    .map(([name, { total }]) => ({ datacenter: located(name, span), rf: toFactor(total) }))
-  return { kind: 'network-topology', factors, otherDatacenters: absent, span }
-}
-
-/** Lists a user keyspace with each map that may be in effect, if all of them can be simulated. */
-function listReadings(keyspace: Keyspace, cluster: Cluster): readonly Keyspace[] {
-  const readings = keyspace.isSystem ? [] : listPossibleKeyspaces(keyspace)
-  return readings.every(reading => findSkipReason(reading, cluster) === undefined) ? readings : []
-}
-
-const describeReading = ({ name, statement }: Keyspace): string =>
-  `Each replication that keyspace ${name} may have is tried. The numbers are for the one in ${resolveOrigin(statement).file.path}.`
-
-function findSkipReason(keyspace: Keyspace, cluster: Cluster): string | undefined {
-  if (keyspace.rivals) return describeRivals(keyspace.rivals, cluster)
-  const result = toAnalysisReplication(keyspace)
-  if (!result.ok) return `its replication is unknown (${result.error})`
-  const replication = result.value
-  if (replication.kind === 'local') return 'it uses LocalStrategy'
-  if (replication.kind === 'unrecognised')
-    return replication.name === ''
-      ? 'no file states its replication'
-      : `its strategy (${replication.name}) is unknown or not supported`
-  if (!getRingReplication(keyspace)) return 'its replication depends on the Cassandra version, which is unknown'
-  return needsUnplacedNodes(keyspace, cluster) ? 'its replicas are on nodes whose datacenter is unknown' : undefined
-}
-
-/**
- * Returns true if, without the nodes of the placeholder datacenter, the keyspace would seem to lack replicas that it
- * really has.
- */
-function needsUnplacedNodes(keyspace: Keyspace, { datacenters }: Cluster): boolean {
-  const replication = toAnalysisReplication(keyspace)
-  if (!replication.ok || replication.value.kind !== 'networkTopology') return false
-  if (!datacenters.some(({ name }) => name === unknownDatacenter)) return false
-  const countNodes = (name: string) => datacenters.find(datacenter => datacenter.name === name)?.nodes.length ?? 0
-  return [...replication.value.rfByDatacenter].some(
-    ([name, { total }]) => name !== unknownDatacenter && countNodes(name) < total,
-  )
 }
 
 function describeReplications(
