@@ -56,6 +56,8 @@ export function isIgnored(path: string, isFolder: boolean, ignoreFiles: readonly
 }
 
 function matchesSegments(pattern: readonly string[], path: readonly string[]): boolean {
+  // Most patterns are a bare name, which only the last segment can match.
+  if (pattern.length === 2 && pattern[0] === '**') return matchesSegment(pattern[1]!, path.at(-1)!)
   let patternIndex = 0
   let pathIndex = 0
   let starIndex = -1

@@ -47,7 +47,7 @@ function letMessagesIn(): Promise<void> | undefined {
 const walkErrors = new Map<string, string>()
 
 const diskFileAccess: Pick<LanguageServerHost, 'listFiles' | 'readFile' | 'readReferencedFile'> = {
-  async listFiles(folder, scope = folder, tables = undefined) {
+  async listFiles(folder, scope = folder, tables = undefined, onListed = undefined) {
     try {
       const uris: string[] = []
       const onError = ({ path, reason }: FileAccessError) => {
@@ -57,6 +57,7 @@ const diskFileAccess: Pick<LanguageServerHost, 'listFiles' | 'readFile' | 'readR
       }
       for (const path of walkFiles(fileURLToPath(folder), fileURLToPath(scope), tables ? undefined : onError, tables)) {
         uris.push(pathToFileURL(path).href)
+        onListed?.(uris.length)
         await letMessagesIn()
       }
       return uris
@@ -163,7 +164,7 @@ serveLsp(connect, (connection, client) => {
     uri.startsWith('file:') || !clientFileAccess ? diskFileAccess : clientFileAccess
   return {
     isRelevantPath: shouldReadFile,
-    listFiles: (folder, scope, tables) => getFileAccess(folder).listFiles(folder, scope, tables),
+    listFiles: (folder, ...rest) => getFileAccess(folder).listFiles(folder, ...rest),
     readFile: (uri, folder) => getFileAccess(uri).readFile(uri, folder),
     readReferencedFile: (uri, folder) => getFileAccess(uri).readReferencedFile(uri, folder),
     schedule: (milliseconds, run) => {

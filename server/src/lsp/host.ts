@@ -18,8 +18,14 @@ export interface LanguageServerHost {
    * Lists the URIs of the files below a folder whose names may be relevant, in any order. `scope` limits the list to
    * one file or subfolder. Never rejects. A folder whose files are not all listed is itself listed, with a trailing
    * slash, and `readFile` then gives the reason. With `tables`, it need only list the files that concern one of them.
+   * A host that finds the files one by one tells `onListed` how many it has.
    */
-  listFiles(folder: string, scope?: string, tables?: ReadonlySet<string>): Promise<readonly string[]>
+  listFiles(
+    folder: string,
+    scope?: string,
+    tables?: ReadonlySet<string>,
+    onListed?: (count: number) => void,
+  ): Promise<readonly string[]>
   /**
    * Reads a listed file of the workspace `folder`. Resolves to undefined if the file is missing. The result has a
    * `readError` if the file cannot be read, or is a symbolic link that leaves the folder. Never rejects.

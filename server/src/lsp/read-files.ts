@@ -18,8 +18,11 @@ export async function readFolders(session: LanguageServerSession, generation: nu
     if (generation === session.folderGeneration) updateFirstPass(session, change)
   }
   update({ stage: 'reading' })
-  const uris = (await Promise.all(roots.map(root => host.listFiles(root.uri)))).flat()
-  if (uris.length >= longPass.files) update({ isLong: true })
+  const onListed = (count: number): void => {
+    if (count >= longPass.files && !session.firstPass?.isLong) update({ isLong: true })
+  }
+  const uris = (await Promise.all(roots.map(root => host.listFiles(root.uri, undefined, undefined, onListed)))).flat()
+  onListed(uris.length)
   let readCount = 0
   const onRead = () => update({ progress: `reading files (${5 * Math.floor((20 * readCount++) / uris.length)} %)` })
   const first = new Set(uris.filter(uri => isDeploymentCandidate(uriToPath(roots, uri) ?? '')))

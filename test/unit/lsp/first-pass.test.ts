@@ -63,6 +63,17 @@ test('the open file gets its errors and hovers first, and in the end the same re
   expect(lsp.errors).toEqual([])
 })
 
+test('a long list of files holds back no hover, but the errors that a deployment could excuse', async () => {
+  const listFiles: LanguageServerHost['listFiles'] = (_folder, _scope, _tables, onListed) => {
+    onListed?.(longPass.files)
+    return new Promise(() => undefined)
+  }
+  const { lsp } = await openEarly(largeFiles, path, { host: { listFiles } })
+  expect(await hoverOn(lsp, path, 'cluster_name')).toMatch(/\*\*cluster_name\*\*.*still reading/)
+  expect(lsp.log).toEqual([])
+  await lsp.end()
+})
+
 test('an edit revises the early diagnostics', async () => {
   const { lsp } = await openEarly(largeFiles)
   await waitFor(() => expect(lsp.published.get(path)).toHaveLength(1))
