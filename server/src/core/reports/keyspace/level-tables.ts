@@ -199,9 +199,7 @@ function mergeLevelRows(
     if (row) row.clients.push(level.clientDatacenter!)
     else rows.push({ ...level, clients: level.clientDatacenter === null ? [] : [level.clientDatacenter] })
   }
-  return rows.map(row =>
-    row.clients.length > 1 ? { ...row, required: row.required.map(clause => ({ ...clause, datacenter: null })) } : row,
-  )
+  return rows
 }
 
 export const toQuorumSubject = ({ replication, datacenters }: KeyspaceSurvival): QuorumSubject => ({
