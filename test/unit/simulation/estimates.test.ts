@@ -31,6 +31,15 @@ test.each(['', allocationSetting])('identical nodes get identical estimates (%s)
   expect(rings[0]!.fraction).toBeCloseTo(1 / 3, 10)
 })
 
+test.each([1, 2, 3, 4, 8])('RF 2 on three nodes fails without one, whatever their %i tokens are', async count => {
+  const nodes = Object.entries(createCluster({ east: 'aaa' }))
+  const files = {
+    ...Object.fromEntries(nodes.map(([path, text]) => [path, text.replace('num_tokens: 16', `num_tokens: ${count}`)])),
+    'schema.cql': createKeyspace('shop', { east: 2 }),
+  }
+  expect(await runText(files, 'simulate --lose east1')).toMatch(/^FAIL .* fail for about 67 % of the data/)
+})
+
 /** Gives the same nodes tokens from a linear congruential generator, so that the simulation is exact. */
 function withRandomTokens(files: Record<string, string>) {
   let state = 1n

@@ -289,8 +289,10 @@ function summarizeSamples(
     .map(getWorstReplicaCounts)
     .reduce((a, b) => (getSlack(b) < getSlack(a) ? b : a))
   const ring = hasWidth ? share : unknownAvailability
+  // With few tokens, some rings serve no data at all. The tokens then decide only how much is unavailable.
+  const verdicts = new Set(evaluations.map(({ evaluation }) => evaluation.verdict).filter(kind => kind !== 'fails'))
   return {
-    verdict: evaluations.every(({ evaluation }) => evaluation.verdict === 'partial') ? 'partial' : 'unknown',
+    verdict: verdicts.size === 1 && verdicts.has('partial') ? 'partial' : 'unknown',
     ring,
     required,
     dependsOnCoordinator: evaluations.some(({ evaluation }) => evaluation.dependsOnCoordinator),
