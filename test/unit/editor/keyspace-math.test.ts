@@ -85,6 +85,11 @@ test('a write at ALL is seen by any read', () => {
   `)
 })
 
+test('every datacenter says which of its replicas have no node', () => {
+  const text = show(open('2x2', "'dc1': 5, 'dc2': 3", 'LOCAL_QUORUM'))
+  expect(text).toContain('In dc2, it needs 2 of 3, but only 2 exist.')
+})
+
 test('replicas without a node do not count', () => {
   expect(show(open('1x2', "'dc1': 5", 'QUORUM'))).toMatchInlineSnapshot(`
     "QUORUM fails even with all nodes up

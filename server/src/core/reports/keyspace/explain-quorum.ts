@@ -55,11 +55,11 @@ export function describeNeeds(
   const everywhere = level === 'EACH_QUORUM' ? 'each datacenter' : 'its datacenter'
   return groupRequirements(required).map((group, index) => {
     const { datacenters, needed, rf, placed } = group
-    if (index > 0) return msg`In ${datacenters}, it needs ${needed} of ${rf}.`
+    const shortage = placed < rf && (placed === 0 ? ', but none exists' : msg`, but only ${placed} [exists|exist]`)
+    if (index > 0) return msg`In ${datacenters}, it needs ${needed} of ${rf}${shortage}.`
     const isLocal = all.length > 1 && datacenters.length > 0 && !isScattered
     const names = msg`${datacenters.length > 1 && 'each of '}${datacenters}`
     const place = isLocal ? ` in ${datacenters.length === all.length ? everywhere : names}` : ''
-    const shortage = placed < rf && (placed === 0 ? ', but none exists' : msg`, but only ${placed} [exists|exist]`)
     const scattering = isScattered && ', in its datacenter, which SimpleStrategy does not ensure'
     return msg`${level} needs ${describeAmount(level, group, place)}${shortage || scattering}.`
   })
