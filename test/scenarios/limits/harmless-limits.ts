@@ -15,7 +15,7 @@ export const harmlessLimits: Readonly<Record<string, readonly string[]>> = {
     'syntax/yaml/tool-yaml-blocks minSplitLength maxSplitDepth maxCachedCharacters',
     'syntax/yaml/yaml-tree maxCachedYamlEntries',
     'workspace/fix-harms/assess-fixes maxAssessedHelps',
-    'workspace/fix-harms/edited-nodes maxCachedNodes maxLinesOfSetting',
+    'workspace/fix-harms/edited-nodes maxCachedNodes',
     'workspace/incremental-check maxOwners',
     'entry/content-scan overlapLength',
     'entry/node maxBusyTime',

@@ -235,6 +235,9 @@ test.each([
   ['a: 1\ndata_file_directories:\n\n# Disks\n- «/a»', '/b', true],
   ['«a: 1\nnum_tokens: 1»', '', true],
   ['«a: 1\nb: 1»', '', false],
+  ['initial_location_provider: «A»', 'B', true],
+  ['seed_provider:\n  - class_name: «A»', 'B', true],
+  ['crypto_provider:\n  - class_name: «A»', 'B', false],
   ['  - «/a»', '/b', true],
 ])('whether replacing the marked part of %j with %j needs a closer look', (marked, newText, expected) => {
   const file = { path: 'cassandra.yaml', text: marked.replace(/[«»]/g, '') }
@@ -244,12 +247,12 @@ test.each([
 })
 
 test.each([
-  [200, false],
-  [201, true],
-])('whether an edit %i lines into another setting needs a closer look', (count, expected) => {
-  const file = { path: 'cassandra.yaml', text: `a:${'\n  - b'.repeat(count)}` }
-  const span = createSpan(file, file.text.length - 1, file.text.length)
-  expect(mayChangeIdentity({ span, newText: 'c' })).toBe(expected)
+  ['a', false],
+  ['data_file_directories', true],
+])('whether the edits in a long list under %s need a closer look', (key, expected) => {
+  const file = { path: 'cassandra.yaml', text: `num_tokens: 1\n${key}:${'\n  - x'.repeat(300)}` }
+  const spans = [...file.text.matchAll(/x/g)].map(({ index }) => createSpan(file, index, index + 1))
+  expect(spans.map(span => mayChangeIdentity({ span, newText: 'y' }))).toEqual(Array(300).fill(expected))
 })
 
 test('a node that an edit renames is not compared with another', () => {

@@ -75,7 +75,12 @@ const parseAs = (parsed: NodeFile, file: SourceFile): ParsedFile =>
     ? { ...parsed, ...parseCassandraYaml(file, getDerivedFileBlocks()) }
     : parseSnitchProperties(file, parsed.kind)
 
-const identityWords: readonly string[] = [...Object.keys(storedValueReaders), 'seed', '_provider', 'auto_bootstrap']
+const identityWords: readonly string[] = [
+  ...Object.keys(storedValueReaders),
+  'seed',
+  'location_provider',
+  'auto_bootstrap',
+]
 
 /** Parsing cassandra.yaml for every fix would be slow, and most edit a setting that cannot matter. */
 export function mayChangeIdentity({ span, newText }: TextEdit): boolean {
@@ -88,19 +93,28 @@ export function mayChangeIdentity({ span, newText }: TextEdit): boolean {
 
 const hasIdentityWord = (text: string): boolean => identityWords.some(word => text.includes(word))
 
-/** A fix below this many indented lines and comments is parsed, wherever the setting starts. */
-const maxLinesOfSetting = 200
-
 /** One long line can have thousands of fixes. */
-const mayHoldIdentity = memoizeByKey((file: SourceFile, line: number): boolean => {
-  // An indented line belongs to the setting above it.
-  for (let above = line; above >= Math.max(0, line - maxLinesOfSetting); above--) {
+const mayHoldIdentity = memoizeByKey(
+  (file: SourceFile, line: number): boolean => hasIdentityWord(getLineText(file, line)) || isBelowIdentity(file, line),
+)
+
+/** One long setting can have thousands of fixes too, and each would go through the same lines. */
+const getKnownLines = memoize((_file: SourceFile) => new Map<number, boolean>())
+
+/** An indented line belongs to the setting above it. Without such a setting, it may belong to any. */
+function isBelowIdentity(file: SourceFile, line: number): boolean {
+  const known = getKnownLines(file)
+  let above = line
+  for (; above >= 0; above--) {
     const text = getLineText(file, above)
-    if (hasIdentityWord(text) && (above === line || !text.trimStart().startsWith('#'))) return true
-    if (text !== '' && !/^[\s-]/.test(text) && !text.startsWith('#')) return false
+    if (hasIdentityWord(text) && !text.trimStart().startsWith('#')) known.set(above, true)
+    else if (text !== '' && !/^[\s-]/.test(text) && !text.startsWith('#')) known.set(above, false)
+    if (known.has(above)) break
   }
-  return true
-})
+  const result = known.get(above) ?? true
+  known.set(line, result)
+  return result
+}
 
 /** An edit of a declaration, such as a variable in a Compose file, shows its effect only in the rendered files. */
 function renderAgain(edits: readonly TextEdit[], { nodes, withTexts }: NodeSources): readonly BeforeAfter<Node>[] {
