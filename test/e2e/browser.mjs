@@ -16,15 +16,20 @@ const chromiumFlags = [
   '--font-render-hinting=none',
 ]
 
+/**
+ * Uses a temporary profile on disk. A private window has no cache for large scripts or compiled code, and would fetch
+ * and compile VS Code again for each scenario.
+ */
 export async function openBrowser(executablePath) {
-  const browser = await chromium.launch({ executablePath, args: chromiumFlags, timeout: 60_000 })
-  const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, deviceScaleFactor: 1 })
-  return { browser, page: await context.newPage() }
+  const screen = { viewport: { width: 1440, height: 900 }, deviceScaleFactor: 1 }
+  const options = { executablePath, args: chromiumFlags, timeout: 60_000, ...screen }
+  const browser = await chromium.launchPersistentContext('', options)
+  return { browser, page: browser.pages()[0] }
 }
 
-/** The environment of a VS Code that knows nothing of the machine's own one. */
+/** The environment of a VS Code that knows nothing of the machine's own one, and asks no marketplace. */
 export function ownEnvironment(home) {
-  const env = { ...process.env, HOME: home, XDG_DATA_HOME: home, XDG_CONFIG_HOME: home }
+  const env = { ...process.env, HOME: home, XDG_DATA_HOME: home, XDG_CONFIG_HOME: home, EXTENSIONS_GALLERY: '{}' }
   for (const name of Object.keys(env)) if (name.startsWith('VSCODE_') || name === 'NODE_OPTIONS') delete env[name]
   return env
 }

@@ -122,12 +122,12 @@ await step('the home page shows the product without scrolling', async () => {
 const samples = JSON.parse(readFileSync(join(folder, 'samples.json'), 'utf8'))
 const sizeOf = ({ files }) => files.reduce((sum, { text }) => sum + text.length, 0)
 const largest = samples.reduce((a, b) => (sizeOf(b) > sizeOf(a) ? b : a)).name
+await open('/playground')
 for (const { name } of samples)
   await step(`the playground and the command line agree on ${name}`, async () => {
     const words = [join(root, 'dist/cli.cjs'), 'check', '--format', 'json', '--fail-on', 'never']
     const { stdout } = spawnSync(process.execPath, words, { cwd: join(root, 'samples', name), encoding: 'utf8' })
     const expected = JSON.parse(stdout).findings.map(({ rule, range }) => `${range.start.line} ${rule}`)
-    await open('/playground')
     await page.locator('.playground section[data-sample]').waitFor()
     const start = Date.now()
     await page.getByLabel('Sample').selectOption(name)
