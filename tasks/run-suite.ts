@@ -25,7 +25,6 @@ export const suitesByScript: Readonly<Record<string, Suites>> = {
   },
   'test:machine': {
     electron: ['test/e2e/electron.mjs'],
-    'first-use': ['test/e2e/first-use.mjs'],
     installation: [...machineTests, 'installation'],
     'ordinary-user': [...machineTests, 'ordinary-user'],
     site: ['test/e2e/site.mjs'],

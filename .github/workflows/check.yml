@@ -12,7 +12,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
-        with: { node-version: 20, cache: npm }
+        with: { node-version: 24, cache: npm }
       - uses: actions/setup-java@v4
         with: { distribution: temurin, java-version: 17 }
       - uses: mamba-org/setup-micromamba@v2
@@ -27,6 +27,7 @@ jobs:
         include:
           - { os: windows-latest, node: 24 }
           - { os: macos-latest, node: 24 }
+          - { os: ubuntu-latest, node: 20 }
           - { os: ubuntu-latest, node: 22 }
           - { os: ubuntu-latest, node: 26 }
     runs-on: ${{ matrix.os }}

@@ -1,10 +1,10 @@
 /** Installs Foretell outside the checkout: with npm, with the real pre-commit, and as the GitHub Action does. */
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { copyRepository, root, run, runSuccessfully } from './shell.ts'
+import { copyRepository, installNode, root, run, runSuccessfully } from './shell.ts'
 
 const home = mkdtempSync(join(tmpdir(), 'foretell-install-'))
 const repository = join(home, 'foretell')
@@ -35,9 +35,34 @@ test('npx runs the CLI', () => {
   expect(runSuccessfully(createFolder('npx'), script)).toContain('seeds/too-few')
 })
 
-test('npm pack gives a tarball for a global installation', () => {
+/** Returns the output of the command, the library and the language server that are installed in `folder`. */
+function askPackage(folder: string, nodeFolder: string): readonly string[] {
+  const library = `import { analyse } from 'foretell'
+    console.log(JSON.stringify(analyse([{ path: 'wg0.conf', text: '[Interface]\\nMTO = 1' }]).check.findings))`
+  writeFileSync(join(folder, 'global/lib/library.mjs'), library)
+  const params = { processId: null, capabilities: {} }
+  const request = JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'initialize', params })
+  writeFileSync(join(folder, 'initialize'), `Content-Length: ${request.length}\r\n\r\n${request}`)
+  const env = { npm_config_loglevel: 'error', PATH: `${nodeFolder}:${folder}/global/bin:${process.env.PATH}` }
+  return [
+    'node --version',
+    `npx --yes --package ./foretell-*.tgz foretell check ${repository}/samples/single-seed`,
+    'node global/lib/library.mjs',
+    'coproc foretell lsp --stdio; cat initialize >&${COPROC[1]}; head -c 70 <&${COPROC[0]}; kill $COPROC_PID',
+  ].map(script => runSuccessfully(folder, script, { env }))
+}
+
+test('npm pack gives a tarball for a global installation, with the same output on Node.js 20 and 22', () => {
+  const folder = createFolder('pack')
   const script = `npm pack --allow-git=all ${url} && npm install --global --prefix global ./foretell-*.tgz && global/bin/foretell -V`
-  expect(runSuccessfully(createFolder('pack'), script)).toMatch(/^foretell \d/m)
+  expect(runSuccessfully(folder, script)).toMatch(/^foretell \d/m)
+  const [, ...expected] = askPackage(folder, dirname(process.execPath))
+  expect(expected).toEqual(['seeds/too-few', 'wireguard/', 'result'].map(word => expect.stringContaining(word)))
+  for (const major of [20, 22]) {
+    const prefix = join(home, `node${major}`)
+    installNode(prefix, major)
+    expect(askPackage(folder, join(prefix, 'bin'))).toEqual([expect.stringContaining(`v${major}.`), ...expected])
+  }
 })
 
 test('the pre-commit hooks reject an edit of an inventory, and pass without it', () => {

@@ -34,3 +34,8 @@ export function copyRepository(target: string): void {
     if (path && existsSync(join(root, path))) cpSync(join(root, path), join(target, path))
   runSuccessfully(target, 'git init -qb main && git add . && git commit -qm All && git tag v1')
 }
+
+export function installNode(prefix: string, major: number | string): void {
+  const options = `--quiet --yes --always-copy --prefix "${prefix}" --channel conda-forge`
+  runSuccessfully(root, `micromamba create ${options} nodejs=${major}`)
+}

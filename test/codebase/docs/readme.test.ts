@@ -12,7 +12,7 @@ test('sample output matches the current transcripts', () => {
   for (const [, path, block] of excerpts) expect(readFileSync(join(root, path!), 'utf8')).toContain(block)
 })
 
-test('Getting started installs with the commands that `npm run test:machine -- first-use` runs from the README', () => {
+test('Getting started installs with the commands that `npm run test:machine -- ordinary-user` runs from the README', () => {
   const lines = readFileSync(join(root, 'docs/getting-started.md'), 'utf8').match(/^npm ci && .*/gm)!
   for (const command of lines.flatMap(line => line.split(' && '))) expect(readme).toContain(command)
 })
