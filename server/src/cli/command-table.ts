@@ -185,7 +185,8 @@ export const commandTable = {
         ...value(
           'TARGET',
           'Simulate a failure of node:NAME, rack:DC/RACK, zone:NAME, dc:NAME, link:DC/DC, link:DC (all its links), ' +
-            'gateway:NAME, host:NAME or tunnel:A/B (between hosts A and B). If a name is unique, the name alone is enough',
+            'gateway:NAME, host:NAME or tunnel:A/B (between hosts A and B). If a name is unique, the name alone is enough. ' +
+            'Separate several with commas',
         ),
         multiple: true,
       },

@@ -1,9 +1,9 @@
 /** Tests each assumption that keeps the gate from passing, and how the results of several clusters combine. */
 
 import { expect, test } from 'vitest'
-import { buildOutageGate } from '../../../server/src/core/reports/gate-report.ts'
+import { buildOutageGate, type GatedFailure } from '../../../server/src/core/reports/gate-report.ts'
 import { assessFailure } from '../../../server/src/core/simulation/verdict/assess-failure.ts'
-import { type GateInput, listGateObstacles } from '../../../server/src/core/simulation/verdict/outage-gate.ts'
+import { listGateObstacles } from '../../../server/src/core/simulation/verdict/outage-gate.ts'
 import { createKeyspace } from './simulation-fixtures.ts'
 import {
   client,
@@ -20,9 +20,9 @@ import {
 
 const defaults: Options = { allUp: true, promise: 'gate' }
 
-function simulate(fixture: string, down: readonly number[], options = defaults): GateInput {
+function simulate(fixture: string, down: readonly number[], options = defaults): GatedFailure {
   const [subject, failure] = [prepare(fixture, options), lose(...down)]
-  return { subject, failure, assessment: assessFailure(subject, failure, true) }
+  return { subject, failure, assessment: assessFailure(subject, failure, true), restartErrors: [] }
 }
 
 const authenticator = (name: string): string => `#- */*/cassandra.yaml (patch)\nauthenticator: ${name}\n`

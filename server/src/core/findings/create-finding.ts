@@ -45,6 +45,7 @@ export function createFinding(rule: RuleMetadata, violation: Violation, subject:
       locatesCause,
       missingFact,
       isNeverApplied,
+      preventsStart: violation.preventsStart,
     }),
     ...renderViolation(violation),
     span: violation.span,

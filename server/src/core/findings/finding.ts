@@ -44,6 +44,7 @@ export interface RawFinding {
   readonly formerFindings?: readonly FormerFinding[]
   readonly locatesCause?: true
   readonly isNeverApplied?: true
+  readonly preventsStart?: boolean
   readonly quiet?: Violation['quiet']
   readonly missingFact?: string
   /** Set if only failed assertions supersede it. */

@@ -105,7 +105,7 @@ function mapRelatedLocations(related: readonly RelatedLocation[], findingSpan: S
 }
 
 /** Maps a span to its origin. Default text maps to the declaration of the node. */
-function toSourceSpan(span: Span): Span {
+export function toSourceSpan(span: Span): Span {
   if (isRendered(span.file) && span.file.embeddedSegments)
     return { ...resolveOrigin(span), file: redactAroundEmbeddedCql(span.file.embeddedSegments) }
   return resolveOrigin(isRendered(span.file) && isDeploymentDefault(span) ? span.file.declaration : span)

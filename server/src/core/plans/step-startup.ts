@@ -1,7 +1,9 @@
 /** Checks that the nodes that a step starts or restarts will come up, whatever the plan itself changes. */
 
+import { groupBy } from '../collections/group-by.ts'
 import type { Finding } from '../findings/finding.ts'
-import { getNodeFilePaths } from '../model/node/node.ts'
+import type { StartupFinding } from '../findings/startup-findings.ts'
+import { listRestartErrors } from '../reports/restart-errors.ts'
 import { createPlanFileDrafts, writeProjectConfig } from './file-drafts.ts'
 import type { PlanClusterState, PlanPrecondition, PlanStepAction } from './procedure.ts'
 import { listJoiningNodes, listRestartedNodes } from './step-actions.ts'
@@ -17,17 +19,12 @@ export function checkNodesCanStart(
   start: PlanClusterState,
   { snapshot, cluster }: PlanClusterState,
 ): readonly PlanPrecondition[] {
-  const names = new Set([...listRestartedNodes(actions), ...listJoiningNodes(actions)])
-  if (names.size === 0) return []
-  const paths = new Set(cluster.nodes.flatMap(node => (names.has(node.name) ? [...getNodeFilePaths(node)] : [])))
-  const oldIds = new Set(start.snapshot.findings.map(({ id }) => id))
-  const preventsStart = ({ id, severity, effect, occurrences }: Finding) =>
-    severity === 'error' &&
-    effect === 'refuses' &&
-    oldIds.has(id) &&
-    occurrences.some(({ span }) => paths.has(span.file.path))
-  return snapshot.findings
-    .filter(preventsStart)
+  const names = [...listRestartedNodes(actions), ...listJoiningNodes(actions)]
+  if (names.length === 0) return []
+  const getKey = ({ finding: { rule, headline } }: StartupFinding): string => `${rule} ${headline}`
+  const old = new Set(start.snapshot.startupFindings.map(getKey))
+  return [...groupBy(listRestartErrors(snapshot, cluster, names), getKey)]
+    .flatMap(([key, [first]]) => (old.has(key) ? first!.finding : []))
     .slice(0, maxListedErrors)
     .map(({ message, span }) => ({
       description: `Fix ${span.file.path} before the ${listJoiningNodes(actions).length > 0 ? 'start' : 'restart'}. ${message}`,

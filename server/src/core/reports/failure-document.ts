@@ -167,7 +167,9 @@ function listFurtherLines(
   const all = page.lines.slice(page.subject.scenario.cluster.hasAssumedNodes ? 1 : 0)
   if (verbose) return toLines(sortLinesBySite(selectShownLines(all)))
   // The gate has already listed the problems of requests.
-  const warnings = all.filter(({ status, results }) => status === 'WARN' && results.length === 0)
+  const warnings = all.filter(
+    ({ status, results, isInGate }) => status === 'WARN' && !isInGate && results.every(({ isLeftOut }) => isLeftOut),
+  )
   const stated = listStatedDoubts(page.assessment)
   const problems = selectFurtherProblems(page).filter(({ doubt }) => !doubt || stated.includes(doubt))
   const further = limitStatusLines(toLines(hasGate ? warnings : problems), maxLinesPerStatus)

@@ -7,7 +7,6 @@ import { hasPartition } from '../analysis/failure/gossip-views.ts'
 import type { AvailabilityVerdict } from '../analysis/failure/outcome.ts'
 import { failureKinds } from '../analysis/network/failure-kinds.ts'
 import { isAnythingDown, noFailure } from '../analysis/network/reachability.ts'
-import type { ConsistencyLevel, RequestOperation } from '../analysis/requests/consistency-level.ts'
 import { lazy, memoize } from '../cache/memoize.ts'
 import { unique } from '../collections/lists.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
@@ -28,7 +27,6 @@ import { findMeshTarget, resolveMeshFailure } from '../simulation/mesh/mesh-fail
 import { buildFailureTimeline, type ReportedTimelineEntry } from '../simulation/recovery/failure-timeline.ts'
 import { adviseRecovery } from '../simulation/recovery/recovery-advice.ts'
 import { describeWayBack } from '../simulation/recovery/way-back.ts'
-import type { Dependency } from '../simulation/requests/dependencies.ts'
 import { type AnswerAssumptions, reportAnswerAssumptions } from '../simulation/scenario/answer-assumptions.ts'
 import { getClusterAnalysisInput, type MissingFact } from '../simulation/scenario/cluster-projection.ts'
 import {
@@ -39,13 +37,12 @@ import {
   parseFailure,
   resolveFailureTarget,
   resolveNodeAlias,
+  splitFailureTargets,
 } from '../simulation/scenario/failure-targets.ts'
 import { expandToAllKeyspaces, type KeyspaceRepresentatives } from '../simulation/scenario/representative-keyspaces.ts'
-import type { Scenario } from '../simulation/scenario/scenario.ts'
 import { describeUnpairedNodes, listOutageAssumptions } from '../simulation/scenario/snapshot-state.ts'
 import { addKindDoubts, addPlaceDoubt, assessFailure } from '../simulation/verdict/assess-failure.ts'
 import { combineMovedTraffic, type MovedTraffic } from '../simulation/verdict/moved-traffic.ts'
-import type { GateInput } from '../simulation/verdict/outage-gate.ts'
 import { describeAssumedNodes } from '../simulation/wording/assumed-node-messages.ts'
 import { describeIndexQueries } from '../simulation/wording/dependency-messages.ts'
 import type { SimulationSummaryLine } from '../simulation/wording/summary-lines.ts'
@@ -55,13 +52,15 @@ import type { Snapshot } from '../workspace/snapshot.ts'
 import { describeMissingCluster } from './coverage-text.ts'
 import { type FailingStatement, listFailingStatements } from './failing-statements.ts'
 import { describeSituation, listSummaryLines, selectShownLines } from './failure-summary.ts'
-import { buildOutageGate, type OutageGate } from './gate-report.ts'
+import { buildOutageGate, type GatedFailure, type OutageGate } from './gate-report.ts'
 import { buildMeshFailureReport, type MeshFailureReport } from './mesh/mesh-failure-report.ts'
 import { describeUnknownMeshTarget, selectMeshes } from './mesh/select-meshes.ts'
 import { productionOffer, unknownReplicationText } from './production-layouts.ts'
+import { checkLostNodes } from './restart-errors.ts'
 import { type ReportedSnapshot, reportNodeSource } from './scenario-lines.ts'
 import { type ScenarioRequest, selectScenarios, toScenarioOptions, toTableFilter } from './select-scenarios.ts'
 import { omitSimulatedClients } from './simulated-coverage.ts'
+import { listWorkloads, type WorkloadReport } from './workload-report.ts'
 
 /** If `cluster` is not set, every cluster that contains one of the targets in `lose` is simulated. */
 export interface FailureRequest extends ScenarioRequest {
@@ -119,27 +118,8 @@ export interface ComparedOutcome extends ExplainedOutcome {
   readonly onBase?: AvailabilityVerdict
 }
 
-/** A workload with all nodes up (`before`), and during the failure after any declared failover (`after`). */
-export interface WorkloadReport {
-  readonly keyspace: string
-  readonly operation: RequestOperation
-  readonly level: ConsistencyLevel
-  readonly clients: readonly string[]
-  readonly failover: readonly string[]
-  readonly before: AvailabilityVerdict
-  readonly after: AvailabilityVerdict
-  /** Set if this decides `after`, and not the replicas. */
-  readonly dependency?: Dependency['kind']
-  readonly failsWith: ExplainedOutcome['failsWith']
-  /** The summary line, which workloads with the same result share. */
-  readonly says: string
-  /** Set for logins, which no file declares. */
-  readonly login?: true
-  readonly assuming: readonly string[]
-}
-
 /** The data that the text report of one cluster needs in addition to the JSON. */
-export interface FailureTextReportData extends GateInput {
+export interface FailureTextReportData extends GatedFailure {
   /** The failure targets that exist in this cluster, in their full form: `node:db1`. */
   readonly targets: readonly string[]
   readonly forSeconds: number | undefined
@@ -185,17 +165,17 @@ export function* buildFailureReportTask(
   const selection = selectScenarios(snapshot, request.failOnOutage ? { ...request, promise: 'gate' } : request)
   if (!selection.ok) return selection
   const selected = selection.value
-  const { lose } = request
   const selectedMeshes = selectMeshes(snapshot, request)
   const isMeshTarget = (text: string) => selectedMeshes.some(mesh => findMeshTarget(mesh, text) !== undefined)
+  const getKnownTargets = lazy(() =>
+    selected.flatMap(({ scenario }) => listFailureTargetNames(getClusterAnalysisInput(scenario.cluster))),
+  )
+  const lose = request.lose.flatMap(text => (isMeshTarget(text) ? text : splitFailureTargets(text, getKnownTargets)))
   const unmatched = lose.find(text => !isMeshTarget(text))
   if (selected.length === 0 && unmatched !== undefined)
     return err(
       selectedMeshes.length > 0 ? describeUnknownMeshTarget(unmatched, selectedMeshes) : describeNoSimulation(snapshot),
     )
-  const getKnownTargets = lazy(() =>
-    selected.flatMap(({ scenario }) => listFailureTargetNames(getClusterAnalysisInput(scenario.cluster))),
-  )
   const targets: string[] = []
   const nonMemberError = describeNonMemberTarget(snapshot, lose)
   if (nonMemberError) return err(nonMemberError)
@@ -224,7 +204,8 @@ export function* buildFailureReportTask(
   const pages: FailureTextReportData[] = []
   const clusters: ClusterFailureReport[] = []
   for (const candidate of candidates.filter(entry => lose.length === 0 || entry.targets.length > 0)) {
-    const { failure, page } = yield* simulateCluster(candidate, request.onlyRepresentatives)
+    const restartErrors = yield* checkLostNodes(snapshot, candidate)
+    const { failure, page } = yield* simulateCluster({ ...candidate, restartErrors }, request.onlyRepresentatives)
     clusters.push(failure)
     pages.push(page)
   }
@@ -287,7 +268,7 @@ interface ClusterRequest extends Pick<FailureTextReportData, 'subject' | 'target
 }
 
 function* simulateCluster(
-  request: ClusterRequest,
+  request: ClusterRequest & Pick<GatedFailure, 'restartErrors'>,
   onlyRepresentatives = false,
 ): Task<{ readonly failure: ClusterFailureReport; readonly page: FailureTextReportData }> {
   const { subject, namedFailure, forSeconds } = request
@@ -301,7 +282,7 @@ function* simulateCluster(
   const kinds = failureKinds.filter(kind => request.targets.some(target => getTargetKind(target) === kind))
   const assessment = assessFailure(addPlaceDoubt(addKindDoubts(subject, kinds), request.targets), failure)
   const isPartitioned = hasPartition(projection.simulated, failure)
-  const lines = listSummaryLines({ subject, assessment, failure }, isPartitioned, namedFailure.idleTunnels)
+  const lines = listSummaryLines({ ...request, assessment, failure }, isPartitioned, namedFailure.idleTunnels)
   const assuming = [...scenario.notices, ...projection.assuming, ...subject.listAssumptions()]
   const outageAssumptions = scenario.snapshot && isAnythingDown(failure) ? listOutageAssumptions(cluster) : []
   const addAssumptions = memoize((own: readonly string[]) => [...own, ...assuming])
@@ -333,7 +314,7 @@ function* simulateCluster(
     get outcomes() {
       return getAllOutcomes()
     },
-    says: selectShownLines(lines).map(({ results: _, doubt: __, ...line }) => line),
+    says: selectShownLines(lines).map(({ results: _, doubt: __, isInGate: ___, ...line }) => line),
     timeline,
     unknown: [...simulation.unknown, ...projection.unknown, ...cost.unknown],
     assuming: unique([
@@ -352,44 +333,6 @@ function* simulateCluster(
   const wayBack = describeWayBack(scenario, failure, assessment.results)
   const fullTimeline = [...timeline, ...later].sort((a, b) => a.after - b.after)
   return { failure: clusterFailure, page: { ...page, wayBack, costNotes: cost.messages, timeline: fullTimeline } }
-}
-
-/**
- * Lists the results of the declared workloads and of logins. Clients in several datacenters with the same result share
- * an entry.
- */
-function listWorkloads(lines: readonly SimulationSummaryLine[], scenario: Scenario): readonly WorkloadReport[] {
-  const entries = new Map<string, WorkloadReport>()
-  for (const { says, results } of lines)
-    for (const {
-      isDeclared,
-      login,
-      client,
-      keyspace,
-      operation,
-      level,
-      failover,
-      healthyVerdict,
-      outcome,
-      unmet,
-    } of results) {
-      if (!isDeclared && !login) continue
-      const assuming = [...scenario.notices, ...((login && scenario.logins?.assuming) || [])]
-      const request = { keyspace, operation, level, clients: [], failover }
-      const entry = {
-        ...request,
-        before: healthyVerdict,
-        after: (unmet ?? outcome).verdict,
-        ...(unmet && { dependency: unmet.dependency.kind }),
-        failsWith: unmet && unmet.verdict !== 'unknown' ? (unmet.outcome?.failsWith ?? 'timeout') : outcome.failsWith,
-        says,
-        ...(login && { login: true as const }),
-        assuming,
-      }
-      const key = JSON.stringify(entry)
-      entries.set(key, { ...entry, clients: unique([...(entries.get(key)?.clients ?? []), client]) })
-    }
-  return [...entries.values()]
 }
 
 /** The tokens are no less known for a route in doubt, so programs still get a number: the share that is certain. */

@@ -18,7 +18,6 @@ import {
   listFailingDefaults,
   type RequestResult,
 } from '../simulation/verdict/assess-failure.ts'
-import type { GateInput } from '../simulation/verdict/outage-gate.ts'
 import { describeFailingDefaults } from '../simulation/wording/default-level-messages.ts'
 import { describeDoubts, formatDoubt } from '../simulation/wording/doubt-messages.ts'
 import { describeBlockedMigrations } from '../simulation/wording/migration-messages.ts'
@@ -30,10 +29,12 @@ import {
   summarizeWorkloads,
   summaryLineStatuses,
 } from '../simulation/wording/summary-lines.ts'
+import type { GatedFailure } from './gate-report.ts'
+import { describeRestartErrors } from './restart-errors.ts'
 
 /** Lists the lines, sorted by status. */
 export function listSummaryLines(
-  { subject, assessment, failure }: GateInput,
+  { subject, assessment, failure, restartErrors }: GatedFailure,
   isPartitioned: boolean,
   idleTunnels: readonly string[],
 ): readonly SimulationSummaryLine[] {
@@ -80,6 +81,10 @@ export function listSummaryLines(
     ...describeDoubts(assessment.doubts).map(text => ({
       ...createLine('UNKNOWN', formatDoubt(text)),
       doubt: text.doubt,
+    })),
+    ...describeRestartErrors(restartErrors.filter(({ isBaselined }) => !isBaselined)).map(text => ({
+      ...createLine('WARN', text),
+      isInGate: true,
     })),
     ...(oversized ? [createLine('WARN', oversized)] : []),
     ...(idleTunnels.length > 0 && isNetworkKnown

@@ -1,6 +1,7 @@
 /** The result of `simulate --fail-on-outage` for all clusters that a failure concerns. */
 
 import { unique } from '../collections/lists.ts'
+import type { StartupFinding } from '../findings/startup-findings.ts'
 import { msg } from '../format/message-template.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import type { ScenarioOptions } from '../simulation/scenario/scenario.ts'
@@ -13,6 +14,7 @@ import {
 } from '../simulation/wording/gate-messages.ts'
 import { declareMovedTraffic, type TrafficDeclaration } from '../simulation/wording/traffic-workloads.ts'
 import { buildReportListBlock, type ReportBlock, type ReportStatusLine } from './document.ts'
+import { describeRestartErrors } from './restart-errors.ts'
 
 export interface OutageGate {
   readonly passed: boolean
@@ -26,16 +28,23 @@ export interface OutageGate {
   readonly declarations?: readonly TrafficDeclaration[]
 }
 
+export interface GatedFailure extends GateInput {
+  /** The startup errors of the nodes that the question takes down. */
+  readonly restartErrors: readonly StartupFinding[]
+}
+
 /** With `isIncomplete`, the command fails whatever the verdict is, so the gate must not pass either. */
 export function buildOutageGate(
-  inputs: readonly GateInput[],
+  inputs: readonly GatedFailure[],
   options: ScenarioOptions,
   isIncomplete: boolean,
 ): OutageGate {
   const checked = inputs.map(input => ({ input, obstacles: listGateObstacles(input, options) }))
   const isSafe =
     checked.length > 0 &&
-    checked.every(({ input, obstacles }) => input.assessment.result === 'ok' && obstacles.length === 0)
+    checked.every(
+      ({ input, obstacles }) => input.assessment.result === 'ok' && obstacles.length + input.restartErrors.length === 0,
+    )
   const passed = isSafe && !isIncomplete
   const completed = inputs.map(({ subject }) => subject.scenario).filter(({ cluster }) => cluster.hasAssumedNodes)
   const names = completed.map(({ cluster }) => formatClusterName(cluster.name))
@@ -47,7 +56,9 @@ export function buildOutageGate(
         .filter(({ kind }) => kind !== 'assumed-nodes' || completed.length < 2)
         // The declaration covers the assumed clients too.
         .filter(({ kind }) => kind !== 'assumed-switch' || !input.assessment.trafficMovesTo)
-      return describeGateProblems(input, own).map(reason => prefix + reason)
+      return [...describeRestartErrors(input.restartErrors), ...describeGateProblems(input, own)].map(
+        reason => prefix + reason,
+      )
     }),
     ...(completed.length > 1
       ? [msg`Clusters ${names}: ${describeObstacle({ kind: 'assumed-nodes' }, completed[0]!)}`]

@@ -189,6 +189,8 @@ export interface Violation extends ViolationText {
   readonly missingFact?: string
   /** No running cluster will apply the edit, so what other rules say about it holds only if the user does. */
   readonly isNeverApplied?: true
+  /** The node will not start, although no program refuses its files, as when a port is taken. */
+  readonly preventsStart?: boolean
   /** Required if the rule has several effects. Defaults to the rule's only effect. */
   readonly effect?: FindingEffect
   /** Overrides the rule's certainty. */

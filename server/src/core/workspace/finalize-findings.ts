@@ -18,6 +18,7 @@ import { groupFindingsByCause } from '../findings/group-by-cause.ts'
 import { mapFindingToSource } from '../findings/map-to-source.ts'
 import { filterUnexecutedSchemas } from '../findings/schema-findings.ts'
 import { mergeFindingsOfSharedLines } from '../findings/shared-lines.ts'
+import { listStartupFindings, type StartupFinding } from '../findings/startup-findings.ts'
 import { removeSupersededFindings } from '../findings/supersession.ts'
 import { applyConfiguredBaseline, applySuppressions, type SuppressedFinding } from '../findings/suppressions.ts'
 import type { WeighingContext } from '../findings/weigh-findings.ts'
@@ -39,6 +40,7 @@ export interface CheckResult {
   readonly findings: readonly Finding[]
   readonly suppressed: readonly SuppressedFinding[]
   readonly failedRules: readonly string[]
+  readonly startupFindings: readonly StartupFinding[]
 }
 
 /** The inputs other than the findings. */
@@ -108,6 +110,10 @@ export function finalizeFindings(
   )
   return {
     failedRules,
+    startupFindings: listStartupFindings(
+      { unmapped: readable, unsuppressed: shown, reported: findings },
+      harms.snapshot.nodes,
+    ),
     findings: markSharedReasons(findings.sort((a, b) => compareByLocation(a, b))),
     suppressed: applied.flatMap(({ suppressed }) =>
       suppressed.map(entry => ({

@@ -7,6 +7,7 @@ import type { Task } from '../control-flow/task.ts'
 import type { Deployment } from '../deployments/deployment.ts'
 import { listDeploymentPaths } from '../deployments/deployment-paths.ts'
 import type { Finding, FindingAtOccurrence } from '../findings/finding.ts'
+import type { StartupFinding } from '../findings/startup-findings.ts'
 import type { SuppressedFinding } from '../findings/suppressions.ts'
 import type { Model } from '../model/build-model.ts'
 import type { QueryCount } from '../model/client/checked-statements.ts'
@@ -102,6 +103,7 @@ export interface Snapshot {
   readonly suppressed: readonly SuppressedFinding[]
   /** Counts the queries in the source files at some paths. */
   countQueries(isCounted: (path: string) => boolean): QueryCount
+  readonly startupFindings: readonly StartupFinding[]
   /** Rules that threw. Their findings are missing. */
   readonly failedRules: readonly string[]
   /** Rules whose fixes have thrown so far. Fixes are computed on demand. */

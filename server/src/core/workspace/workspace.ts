@@ -268,8 +268,7 @@ function takeSnapshot(
     onChecked?.({ model, checked, parsed: filesByPath, options, getFileFindings })
     return checked
   }
-  // Findings are computed lazily: rules take most of the time, and a caller that only simulates a failure never reads
-  // them.
+  // Findings are computed lazily: rules take most of the time, and many callers never read them.
   const getChecked = () => checked ?? runToCompletion(check())
   const getOmitted = lazy(() => listOmittedFiles(model, workspaceFiles, { excluded, duplicates }, joins))
   const getCoverage = lazy(() => computeCoverage(model, checkedFiles, options, joins))
@@ -294,6 +293,9 @@ function takeSnapshot(
     },
     countQueries: isCounted =>
       countQueries([...getChecked().subjects.values()].filter(({ parsed }) => isCounted(parsed.file.path))),
+    get startupFindings() {
+      return getChecked().startupFindings
+    },
     get failedRules() {
       return getChecked().failedRules
     },

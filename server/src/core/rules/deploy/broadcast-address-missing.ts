@@ -97,6 +97,7 @@ function* checkHostAddress(node: Node, { publishedPorts }: ComposeServiceFacts, 
   if (knownValue(listen) === effectiveBroadcast.value) {
     yield {
       span,
+      preventsStart: true,
       headline: text`Node ${node} will not start, because it cannot listen on ${effectiveBroadcast.value} inside a bridge network`,
       help: 'Remove the listen address, and set `CASSANDRA_BROADCAST_ADDRESS` to the address of its host',
       restsOn: node.deployed,

@@ -59,6 +59,7 @@ services:
           }
         : {
             span,
+            preventsStart: true,
             headline: text`The container will exit immediately, because this image has no ${missingPath}`,
             detail: text`Node ${node} will not start.`,
             help: 'Use `docker-entrypoint.sh` without a path',

@@ -70,6 +70,7 @@ seed_provider:
     for (const { span, target, isAlwaysReadOnly } of listDeploymentFaults(node, 'read-only-mount'))
       yield {
         span,
+        preventsStart: true,
         headline: text`The container will exit at startup, because ${{ path: target }} is mounted read-only`,
         detail: joinTexts(
           text`The entrypoint script of node ${node} must write to that file.`,

@@ -49,6 +49,7 @@ native_transport_port: 7000
         if (!span) continue
         yield {
           span,
+          preventsStart: true,
           headline: `${a.name} and ${b.name} both use port ${a.port}`,
           detail: text`On ${nameNode(node)}, one of the two services will not start.`,
           help: 'Give each service its own port',

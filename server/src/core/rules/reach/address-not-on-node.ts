@@ -58,6 +58,7 @@ rpc_address: 10.20.1.12
         const ownAddress = iface!.addresses.find(assigned => assigned.address.family === address.family)
         yield {
           span: span ?? node.span,
+          preventsStart: true,
           headline: text`Node ${node} will not start, because ${formatIpAddress(address)} is not one of its addresses`,
           detail: joinTexts(
             'Cassandra cannot listen on that address.',

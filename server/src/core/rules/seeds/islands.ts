@@ -178,6 +178,7 @@ function reportDefaultSeed(cluster: Cluster, nodes: readonly Node[]): Violation 
   const seed = knownValue(nodes[0]!.seeds)!.find(({ value }) => value.text !== '')!.value.text
   return {
     span: first!,
+    preventsStart: true,
     headline: text`[Node|Nodes] ${nodes} will not start, because seed ${seed} is a loopback address`,
     detail: 'No node listens there, so the start fails with "Unable to gossip with any peers".',
     help: `Set the seeds to the network addresses of real nodes${isAlone ? ', or to its own if it is the only node' : ''}`,

@@ -102,6 +102,7 @@ function checkUnsupportedPort(node: Node, { entry }: ResolvedSeed): Violation | 
       hasNoSeed && 'No other seed is left, so the node will not start.',
     ),
     help: 'Remove the port',
+    preventsStart: hasNoSeed,
     entities: [nodeSettingEntity(node, 'seed_provider')],
     relatedEntities: [node, nodeSettingEntity(node, 'seed_provider.parameters.seeds')],
     cause: `unsupported port ${hasNoSeed}`,

@@ -140,6 +140,7 @@ rack=r1
     yield {
       span: createSpan(file, 0, getLineText(file, 0).length),
       effect,
+      preventsStart: parsed.kind === 'rackdc' || parsed.kind === 'topology',
       headline: `This file ${encodingDescriptions[file.encoding]}, so ${clause}`,
       detail,
       help: 'Save the file as UTF-8 without a byte order mark',

@@ -20,6 +20,7 @@ import { normalizeIpAddress } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { findNodeByAlias } from '../../model/observed/node-aliases.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
+import { splitList } from '../../strings/split-list.ts'
 import { listLinks, listZones } from '../assessment/single-failures.ts'
 import { formatFailureTarget } from '../wording/unit-names.ts'
 import type { ClusterAnalysisInput } from './cluster-projection.ts'
@@ -48,6 +49,13 @@ export interface FailureWithNames {
 }
 
 const hasKind = (text: string): boolean => Object.keys(failureTargetNouns).some(kind => text.startsWith(`${kind}:`))
+
+/** Splits `db1,db2` into its targets, unless something has that very name. */
+export function splitFailureTargets(text: string, getKnownTargets: () => readonly string[]): readonly string[] {
+  const isTarget = (item: string): boolean =>
+    hasKind(item) ? getKnownTargets().includes(item) : resolveFailureTarget(item, getKnownTargets).ok
+  return !/,|\S \S/.test(text) || isTarget(text) ? [text] : splitList(text, isTarget)
+}
 
 /**
  * Expands a bare name such as `db1` or `east` to a full target, and checks that a target with that name exists.

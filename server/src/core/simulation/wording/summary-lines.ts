@@ -37,6 +37,8 @@ export interface SimulationSummaryLine {
   readonly says: string
   /** Set on the note that names the saved output. */
   readonly isSnapshotSource?: true
+  /** The gate says the same among its reasons or notes. */
+  readonly isInGate?: boolean
   /** Set on the line that states it. */
   readonly doubt?: Doubt
   readonly results: readonly SummarizedResult[]

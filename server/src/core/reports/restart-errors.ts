@@ -1,0 +1,56 @@
+/** Which nodes will not come back once they are stopped. The gate, the answers and the plans all ask here. */
+
+import { unique } from '../collections/lists.ts'
+import type { Task } from '../control-flow/task.ts'
+import type { StartupFinding } from '../findings/startup-findings.ts'
+import { joinSentences, msg } from '../format/message-template.ts'
+import { type Cluster, hasKnownNodes } from '../model/cluster/cluster.ts'
+import { isSnapshotNode } from '../model/observed/cluster-membership.ts'
+import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
+import { parseFailure } from '../simulation/scenario/failure-targets.ts'
+import type { AssessedCluster } from '../simulation/verdict/assess-failure.ts'
+import { toOneBasedRange } from '../source/one-based-range.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
+
+/** Lists the startup errors of some nodes of a cluster, each with only those nodes. */
+export function listRestartErrors(
+  snapshot: Snapshot,
+  cluster: Cluster,
+  names: readonly string[],
+): readonly StartupFinding[] {
+  const named = new Set(names)
+  // A member of a saved ring that is paired with no files, such as a pod's address, may be any of the unpaired nodes.
+  const stopped = new Set(
+    cluster.nodes
+      .filter(({ name }) => named.has(name))
+      .flatMap(node => (isSnapshotNode(node) ? (cluster.unpairedNodes ?? []) : (node.declared ?? node))),
+  )
+  return snapshot.startupFindings
+    .map(error => ({ ...error, nodes: error.nodes.filter(node => stopped.has(node)) }))
+    .filter(({ nodes }) => nodes.length > 0)
+}
+
+/** The same for the nodes that some failure targets take down. The rules run only if there are such nodes. */
+export function* checkLostNodes(
+  snapshot: Snapshot,
+  { subject, targets }: { readonly subject: AssessedCluster; readonly targets: readonly string[] },
+): Task<readonly StartupFinding[]> {
+  const { cluster } = subject.scenario
+  const { nodes } = parseFailure(targets, getClusterAnalysisInput(cluster)).named
+  if (nodes.length === 0 || !hasKnownNodes(cluster)) return []
+  yield* snapshot.check()
+  return listRestartErrors(snapshot, cluster, nodes)
+}
+
+/** Returns one text for all the errors, or none if there are no errors. */
+export function describeRestartErrors(errors: readonly StartupFinding[]): readonly string[] {
+  return errors
+    .slice(0, 1)
+    .map(({ finding: { span, headline } }) =>
+      joinSentences(
+        msg`[Node|Nodes] ${unique(errors.flatMap(({ nodes }) => nodes))} will not start again.`,
+        `${span.file.path}:${toOneBasedRange(span).start.line}: ${headline}.`,
+        errors.every(({ isBaselined }) => isBaselined) ? 'Your baseline hides this error.' : 'See `foretell check`.',
+      ),
+    )
+}
