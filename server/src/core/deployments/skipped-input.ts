@@ -16,6 +16,9 @@ export interface SkippedInput {
   readonly affects?: readonly Aspect[] | undefined
   readonly kind?: NotAnalyzed['kind']
   readonly otherDatabase?: string
+  readonly keyspaces?: NotAnalyzed['keyspaces']
+  /** The client may send transactions, so only a workload with a serial level stands for it. */
+  readonly hasTransactions?: true
   /** The number of nodes is unknown. A partial cluster would get findings for the nodes that it lacks. */
   readonly hidesNodes?: boolean
   /** Set if Ansible is certain to read this variable, and no file defines it for the host. */
@@ -46,9 +49,10 @@ export function listNotAnalyzed(
   readerAspects: readonly Aspect[],
 ): NonNullable<Deployment['notAnalyzed']> {
   return mergeNotAnalyzed(
-    skipped.map(({ span, reason, affects = readerAspects, kind, otherDatabase }) => ({
+    skipped.map(({ span, reason, affects = readerAspects, kind, otherDatabase, keyspaces }) => ({
       ...notAnalyzedAt(span, reason, affects),
       ...(kind && { kind }),
+      ...(keyspaces && { keyspaces }),
       ...(otherDatabase && { otherDatabase }),
     })),
     ({ file, reason }) => `${file} ${reason}`,

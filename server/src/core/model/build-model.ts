@@ -17,7 +17,7 @@ import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { KeyspaceRecord } from '../syntax/saved-output/saved-output.ts'
 import type { ParsedWireGuard } from '../syntax/wireguard/syntax-tree.ts'
 import { narrowVersions } from '../validation/cassandra-yaml/infer-version.ts'
-import { findOtherClients, listAssumedClients, toAssumedClient } from './client/assumed-cluster.ts'
+import { findOtherClients, listAssumedClients, markClientsOnNodes, toAssumedClient } from './client/assumed-cluster.ts'
 import type { Client } from './client/client.ts'
 import { assignClients } from './client/contact-nodes.ts'
 import { type ClientSources, gatherClients } from './client/gather-clients.ts'
@@ -202,8 +202,10 @@ function placeClients(sources: ClientSources, parts: readonly ReturnType<typeof 
   const clientsByGroup = assignClients(clients, parts, sources)
   const tied = new Set([...clientsByGroup.values()].flat())
   const databases = parts.flatMap(part => part.databases)
+  const { clients: own, foreignClients } = separateForeignClients(clients, tied, databases)
   return {
-    ...separateForeignClients(clients, tied, databases),
+    clients: markClientsOnNodes(own, tied, parts),
+    foreignClients,
     skipped,
     allSkipped: [...skipped, ...skippedPrograms],
     hasUnreadClients: hasUnreadClients || skipped.length + skippedPrograms.length > 0,

@@ -14,11 +14,12 @@ import { formatReplication } from '../simulation/scenario/replication-option.ts'
 import type { Scenario } from '../simulation/scenario/scenario.ts'
 import {
   assessRequests,
+  canWork,
   countsForVerdict,
   listFailingDefaults,
   type RequestResult,
 } from '../simulation/verdict/assess-failure.ts'
-import { describeFailingDefaults } from '../simulation/wording/default-level-messages.ts'
+import { describeFailingDefaults, describeReplacedRequests } from '../simulation/wording/default-level-messages.ts'
 import { describeDoubts, formatDoubt } from '../simulation/wording/doubt-messages.ts'
 import { describeBlockedMigrations } from '../simulation/wording/migration-messages.ts'
 import { describeOversizedTunnels } from '../simulation/wording/network-messages.ts'
@@ -67,6 +68,7 @@ export function listSummaryLines(
   const migrations = describeBlockedMigrations({ subject, assessment, failure })
   const defaults =
     assessment.result === 'ok' && describeFailingDefaults(scenario.cluster, listFailingDefaults(subject, failure))
+  const replaced = canWork(assessment) && describeReplacedRequests(subject)
   const createLine = (status: ReportStatus, says: string): SimulationSummaryLine => ({
     kind: status === 'OK' ? 'goes on' : 'unknown',
     status,
@@ -91,6 +93,7 @@ export function listSummaryLines(
       ? [createLine('OK', msg`No traffic between nodes uses [tunnel|tunnels] ${idleTunnels}.`)]
       : []),
     ...summarizeWorkloads(results, { scenario, isPartitioned }),
+    ...(replaced ? [{ ...createLine('WARN', replaced), isInGate: true }] : []),
     ...(defaults ? [createLine('WARN', defaults)] : []),
     ...(migrations ? [createLine('WARN', migrations)] : []),
     ...(assessment.mayBlockLogins && scenario.snapshot

@@ -74,3 +74,7 @@ export function detectEnvironment(text: string, ignoredName?: string): Environme
     kind === 'test' || kind === 'trial' || words[0] === ignoredName ? [] : kind,
   )[0]
 }
+
+/** Lists the environments other than production that a text names, such as `staging` for "profile stage". */
+export const listOtherEnvironments = (text = ''): readonly string[] =>
+  detectEnvironment(text) === 'production' ? [] : listEnvironmentNames(text).filter(name => name !== 'prod')

@@ -21,7 +21,7 @@ export function listClientEditGaps({ before, after, clusters }: ModelComparison)
   )
   const { pairs, added } = matchClients(before.clients, after.clients)
   const describeUnchecked = (client: Client) =>
-    connected.has(client) || isDevelopmentClient(client)
+    connected.has(client) || (isDevelopmentClient(client) && !(client.mayRunOnNode && after.nodes.length > 0))
       ? []
       : [
           notAnalyzedAt(

@@ -1,11 +1,13 @@
 /** Ties a client whose hosts the files leave open to the cluster that a reader would choose. */
 
-import { memoize } from '../../cache/memoize.ts'
+import { memoize, memoizeByKey } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import { likely, onBasis } from '../../source/basis.ts'
+import { detectEnvironment, isForDevelopers } from '../../source/environments.ts'
 import { knownValue } from '../../source/fact.ts'
 import { findNearMiss } from '../../strings/closest-name.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
+import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { mayHaveExternalNodes } from '../cluster/assemble-cluster.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { PurposeLookup } from '../joins/file-purpose.ts'
@@ -13,10 +15,11 @@ import { listSchemaDatacenters } from '../keyspace/gather-keyspaces.ts'
 import { listCreatedKeyspaces } from '../keyspace/schema-precedence.ts'
 import type { Node } from '../node/node.ts'
 import type { ObservedCluster } from '../observed/observed.ts'
-import type { Client } from './client.ts'
-import { describeClient } from './client.ts'
-import { mayBeDeployed, omitOtherEnvironments } from './client-gaps.ts'
+import { type Client, describeClient, getApplicationKey } from './client.ts'
+import { isDevelopmentClient, mayBeDeployed, omitOtherEnvironments } from './client-gaps.ts'
 import { isExampleFile, isLocalHost, mayUseNodes } from './contact-nodes.ts'
+import { forgetLocalDatacenter } from './open-datacenter.ts'
+import { isProbe } from './table-clients.ts'
 
 interface CandidateCluster {
   readonly nodes: readonly Node[]
@@ -28,6 +31,49 @@ const listKeyspaces = ({ schemas = [], saved }: CandidateCluster): readonly stri
   ...schemas.flatMap(listCreatedKeyspaces).map(({ text }) => text),
   ...(saved?.keyspaces ?? []).map(({ name }) => name.value),
 ]
+
+const listDatacenters = ({ schemas = [], nodes }: CandidateCluster): readonly string[] => [
+  ...schemas.flatMap(listSchemaDatacenters),
+  ...nodes.flatMap(({ location }) => knownValue(location.datacenter) ?? []),
+]
+
+/**
+ * Marks the clients on localhost that may run on a node, or behind a proxy. A container for developers explains that
+ * address, and so does another profile of the application.
+ */
+export function markClientsOnNodes(
+  clients: readonly Client[],
+  tied: ReadonlySet<Client>,
+  parts: readonly { readonly groups: readonly (readonly Node[])[]; readonly files: readonly ParsedFile[] }[],
+): readonly Client[] {
+  const groups = parts.flatMap(part => part.groups)
+  const hasContainer = groups.some(([node, second]) => !second && node!.deployment?.kind === 'compose')
+  if (hasContainer || !clients.some(isDevelopmentClient)) return clients
+  const schemas = parts.flatMap(({ files }) => files.filter(file => file.kind === 'cql'))
+  const candidates = [
+    { nodes: [], schemas, saved: undefined },
+    ...groups.map(nodes => ({ nodes, schemas: [], saved: nodes[0]!.draft.observedCluster })),
+  ]
+  const [keyspaces, datacenters] = [candidates.flatMap(listKeyspaces), unique(candidates.flatMap(listDatacenters))]
+  const elsewhere = new Set(clients.filter(client => !isDevelopmentClient(client)).map(getApplicationKey))
+  const isExplained = (client: Client): boolean =>
+    detectEnvironment(client.variant ?? '') !== 'production' &&
+    (isForDevelopers(client.variant ?? '') || elsewhere.has(getApplicationKey(client)))
+  return clients.map(client => {
+    if (tied.has(client) || mayBeDeployed(client) || isExplained(client) || isProbe(client)) return client
+    if (client.schemas?.length || !keyspaces.some(name => name === (knownValue(client.keyspace) ?? name))) return client
+    const local = knownValue(client.profiles[0].loadBalancing.localDatacenter)
+    return markOnNode(client, local === undefined || findNearMiss(local, datacenters) ? undefined : local)
+  })
+}
+
+/** A datacenter that no cluster has, such as `datacenter1`, is left open, so that each is tried. */
+const markOnNode = memoizeByKey(
+  (client: Client, foreignDatacenter: string | undefined): Client => ({
+    ...forgetLocalDatacenter(client, () => foreignDatacenter !== undefined),
+    mayRunOnNode: true,
+  }),
+)
 
 /**
  * A default of `localhost` is for a developer's machine. Any other host names another cluster. A packaged application
@@ -44,10 +90,7 @@ function mayNameMissingHosts(client: Client, cluster: CandidateCluster): boolean
   if (dialsItself || schemas.length > 0 || cluster.saved) return false
   const keyspaces = listKeyspaces(cluster)
   const local = knownValue(profiles[0].loadBalancing.localDatacenter)
-  const datacenters = [
-    ...(cluster.schemas ?? []).flatMap(listSchemaDatacenters),
-    ...cluster.nodes.flatMap(({ location }) => knownValue(location.datacenter) ?? []),
-  ]
+  const datacenters = listDatacenters(cluster)
   // A client on `localhost` is for a developer's machine, unless it names a datacenter of the cluster.
   const isLocal = contactPoints.every(({ host }) => isLocalHost(host))
   return (
@@ -77,7 +120,7 @@ function findAssumedCluster(
   const [only, second] =
     clusters.length > 1 ? clusters.filter(cluster => listKeyspaces(cluster).includes(keyspace)) : clusters
   if (!only || second || !mayUseNodes(client, only.nodes, getPurpose)) return undefined
-  return hasOpenHosts(client) || mayNameMissingHosts(client, only) ? only : undefined
+  return client.mayRunOnNode || hasOpenHosts(client) || mayNameMissingHosts(client, only) ? only : undefined
 }
 
 /** Lists the clients that are assumed for each of the clusters. */

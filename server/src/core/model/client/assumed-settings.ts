@@ -10,7 +10,8 @@ import type { Workload } from '../keyspace/workload.ts'
 import { type ClientSetting, describeClient, describeOverride, isVariable } from './client.ts'
 import { hasOpenDatacenter } from './client-routing.ts'
 import { leavesDefaultUnused, leavesSerialUnused } from './client-statements.ts'
-import { type ClientProfile, hasLevels, toWorkloadConfig } from './client-workloads.ts'
+import { type ClientProfile, toWorkloadConfig } from './client-workloads.ts'
+import { hasLevels } from './described-clients.ts'
 
 export interface AssumedClientSetting extends Joined {
   readonly noun:

@@ -1,21 +1,21 @@
 /** Lists the clients that were not analyzed, or only in part. */
 
-import { unique } from '../../collections/lists.ts'
+import { groupBy } from '../../collections/group-by.ts'
 import { listNotAnalyzed, type SkippedInput } from '../../deployments/skipped-input.ts'
-import { capitalize, formatList } from '../../format/text-format.ts'
+import { capitalize } from '../../format/text-format.ts'
 import { isGuessed } from '../../source/basis.ts'
+import { detectEnvironment, listOtherEnvironments } from '../../source/environments.ts'
 import type { NotAnalyzed } from '../../source/not-analyzed.ts'
-import type { Span } from '../../source/span.ts'
-import { mayBeSql } from '../../syntax/source-code/query-recipient.ts'
 import { type Cluster, hasKnownNodes } from '../cluster/cluster.ts'
 import { completeCluster, listSimulatedClusters } from '../cluster/complete-cluster.ts'
 import { isDevelopmentCluster } from '../cluster/single-node.ts'
 import type { PurposeLookup } from '../joins/file-purpose.ts'
-import { type Client, describeClient, hasIgnoredContactPoints, isStated } from './client.ts'
+import { type Client, describeClient, getApplicationKey, hasIgnoredContactPoints } from './client.ts'
 import { hasOpenDatacenter, listLocalDatacenters } from './client-routing.ts'
 import { isTransaction, listClientStatements } from './client-statements.ts'
-import { hasLevels, inferKeyspace, showsKeyspace } from './client-workloads.ts'
+import { inferKeyspace, showsKeyspace } from './client-workloads.ts'
 import { isExampleFile, isLocalHost } from './contact-nodes.ts'
+import { settleOwn, settleUnread, skipClient, skipRequests, skipTransactions, skipTruncation } from './skip-client.ts'
 import { listStatementUses } from './statement-uses.ts'
 
 interface ModelClients {
@@ -25,12 +25,6 @@ interface ModelClients {
   readonly getPurpose: PurposeLookup
 }
 
-/** Lists a client whose requests are unknown, with the ways to settle that. `problem` is a sentence. */
-export function skipClient(span: Span, problem: string, canExclude = true): SkippedInput {
-  const help = `Describe it as a workload in foretell.yaml, or use \`--level\`${canExclude ? ' or `exclude`' : ''}.`
-  return { span, reason: `${problem} ${help}`, kind: 'client' }
-}
-
 /** Checks whether a client connects only to its own machine, as a profile for development does. */
 export const isDevelopmentClient = ({ contactPoints, hasUnknownContactPoints }: Client): boolean =>
   !hasUnknownContactPoints &&
@@ -38,15 +32,24 @@ export const isDevelopmentClient = ({ contactPoints, hasUnknownContactPoints }: 
   contactPoints.every(({ host, unlessVariable }) => isLocalHost(host) && unlessVariable === undefined)
 
 export const mayBeDeployed = (client: Client): boolean =>
-  client.deployment !== undefined || !isDevelopmentClient(client)
+  client.deployment !== undefined || client.mayRunOnNode || !isDevelopmentClient(client)
 
-/** Beside a configuration that is `tied` to a cluster, others with known hosts are for other environments. */
+/**
+ * Beside a configuration that is `tied` to a cluster, leaves out those that are known to be for another environment.
+ * A host name that matches no node is no such sign, because it may be a DNS name for the same nodes.
+ */
 export function omitOtherEnvironments(clients: readonly Client[], tied: readonly Client[]): readonly Client[] {
-  const getApplication = ({ application, id }: Client) => application ?? id
-  const checked = new Set(tied.map(getApplication))
-  return clients.filter(
-    client => client.hasUnknownContactPoints || client.deployment || !checked.has(getApplication(client)),
-  )
+  const siblings = groupBy(tied, getApplicationKey)
+  const isProduction = ({ variant = '' }: Client): boolean => detectEnvironment(variant) === 'production'
+  return clients.filter(client => {
+    const beside = siblings.get(getApplicationKey(client))
+    if (!beside || client.hasUnknownContactPoints || client.deployment || isProduction(client)) return true
+    return (
+      !client.contactPoints.every(({ host }) => isLocalHost(host)) &&
+      listOtherEnvironments(client.variant).length === 0 &&
+      (client.variant !== undefined || !beside.some(isProduction))
+    )
+  })
 }
 
 export function listClientsWithoutCluster({
@@ -63,43 +66,40 @@ export function listClientGaps(whole: ModelClients, isFixture: (path: string) =>
   // One node on a developer's machine has no failures to simulate, and the driver's default contact point leads to it.
   const simulated = model.clusters.filter(cluster => !isDevelopmentCluster(cluster)).map(completeCluster)
   const isDevelopmentProject = model.clusters.length > 0 && simulated.length === 0
-  const isLocalByDefault = ({ contactPoints, hasUnknownContactPoints }: Client) =>
-    isDevelopmentProject && !hasUnknownContactPoints && contactPoints.every(({ host }) => isLocalHost(host))
+  const checked = new Set(tied.map(({ application, id }) => application ?? id))
+  const needsNoEntry = ({ contactPoints, hasUnknownContactPoints, deployment, application, id }: Client) =>
+    isDevelopmentProject &&
+    !hasUnknownContactPoints &&
+    (contactPoints.every(({ host }) => isLocalHost(host)) || (!deployment && checked.has(application ?? id)))
   const unconnected = omitOtherEnvironments(listClientsWithoutCluster(model), tied).filter(
-    client => mayBeDeployed(client) && !isLocalByDefault(client),
+    client => mayBeDeployed(client) && !needsNoEntry(client),
   )
-  const isSettled = ({ kind }: SkippedInput) =>
-    kind === 'client' && model.clusters.every(isDescribed) && model.clusters.length > 0
   const isReal = ({ span }: SkippedInput) => !isFixture(span.file.path) && !isExampleFile(span, model.getPurpose)
   // Beside a real cluster, a client of a schema without nodes may use that cluster too.
   const assumed = simulated.length === 0 ? listSimulatedClusters(whole).filter(cluster => !hasKnownNodes(cluster)) : []
   const describe = (client: Client): readonly SkippedInput[] => {
-    const entry = describeUnconnected(client, model)
+    const entries = describeUnconnected(client, model)
     const isSame = ({ id }: Client) => id === client.id
-    const joined = isSettled(entry) ? [] : assumed.filter(({ clients }) => clients.some(isSame))
+    const joined = entries.length === 0 ? [] : assumed.filter(({ clients }) => clients.some(isSame))
     return joined.length > 0
       ? joined.flatMap(cluster => listGapsInCluster(cluster, cluster.clients.filter(isSame)))
-      : [entry]
+      : entries
   }
-  return toClientGaps(
-    [
-      ...[...model.skippedClients, ...unconnected.flatMap(describe)].filter(
-        entry => entry.kind === 'limit' || isReal(entry),
-      ),
-      ...model.clusters.flatMap(cluster => cluster.clients.flatMap(client => listSkippedSettings(cluster, client))),
-      ...simulated.flatMap(cluster => cluster.clients.flatMap(client => listSimulationGaps(cluster, client))),
-      ...simulated.flatMap(cluster => listUnplacedStatements(cluster, cluster.clients)),
-    ].filter(entry => !isSettled(entry)),
-  )
+  return toClientGaps([
+    ...[...settleUnread(model.skippedClients, model.clusters), ...unconnected.flatMap(describe)].filter(
+      entry => entry.kind === 'limit' || isReal(entry),
+    ),
+    ...model.clusters.flatMap(cluster => cluster.clients.flatMap(client => listSkippedSettings(cluster, client))),
+    ...simulated.flatMap(cluster => cluster.clients.flatMap(client => listSimulationGaps(cluster, client))),
+    ...simulated.flatMap(cluster => listUnplacedStatements(cluster, cluster.clients)),
+  ])
 }
 
 const toClientGaps = (entries: readonly SkippedInput[]): readonly NotAnalyzed[] => listNotAnalyzed(entries, ['clients'])
 
-const isDescribed = ({ config }: Cluster): boolean => config.workloads.some(hasLevels)
-
 export const listOwnClientGaps = (cluster: Cluster): readonly NotAnalyzed[] =>
   toClientGaps([
-    ...(cluster.skippedClients ?? []).filter(({ kind }) => kind !== 'client' || !isDescribed(cluster)),
+    ...settleUnread(cluster.skippedClients ?? [], [cluster]),
     ...listGapsInCluster(cluster, cluster.clients),
   ])
 
@@ -107,16 +107,16 @@ function listGapsInCluster(cluster: Cluster, clients: readonly Client[]): readon
   return [
     ...clients.flatMap(client => [...listSkippedSettings(cluster, client), ...listSimulationGaps(cluster, client)]),
     ...listUnplacedStatements(cluster, clients),
-  ].filter(({ kind }) => kind !== 'client' || !isDescribed(cluster))
+  ]
 }
 
 /** An assumed cluster stands in for unknown contact points, and an unknown datacenter is tried in each. */
 function listSkippedSettings(cluster: Cluster, client: Client): readonly SkippedInput[] {
   const skipped = client.skipped.filter(({ option }) => option !== 'local-datacenter')
-  if (!isGuessed(client) && hasKnownNodes(cluster)) return skipped
+  if (!isGuessed(client) && hasKnownNodes(cluster)) return skipped.flatMap(entry => settleOwn(entry, client, [cluster]))
   return skipped
     .filter(({ option }) => option !== 'contact-points' && option !== 'port')
-    .map(entry => (entry.affects ? entry : skipRequests(client, entry, [cluster])))
+    .flatMap(entry => (entry.affects ? entry : skipRequests(client, entry, [cluster])))
 }
 
 /** Lists what coverage says about these clients if their contact points lead to none of the nodes in the files. */
@@ -130,18 +130,20 @@ export const listUnconnectedGaps = (clients: readonly Client[], clusters: readon
 /** Says what is missing about clients whose requests fail in only some of the places where they were tried. */
 export const listTriedClientGaps = (clients: readonly Client[], cluster: Cluster): readonly NotAnalyzed[] =>
   toClientGaps(
-    clients.map(client => {
+    clients.flatMap(client => {
       const reason = `The files do not show which ${client.triedIn} ${describeClient(client)} uses.`
       return skipRequests(client, { span: client.span, reason }, [cluster])
     }),
   )
 
-function describeUnconnected(client: Client, { clusters }: Pick<ModelClients, 'clusters'>): SkippedInput {
+function describeUnconnected(client: Client, { clusters }: Pick<ModelClients, 'clusters'>): readonly SkippedInput[] {
   if (hasIgnoredContactPoints(client))
-    return {
-      span: client.span,
-      reason: `${capitalize(describeClient(client))} was not checked, because its contact points are ignored.`,
-    }
+    return [
+      {
+        span: client.span,
+        reason: `${capitalize(describeClient(client))} was not checked, because its contact points are ignored.`,
+      },
+    ]
   const cause =
     client.contactPoints.length > 0 && !client.hasUnknownContactPoints
       ? 'its contact points do not identify a cluster in these files'
@@ -151,29 +153,10 @@ function describeUnconnected(client: Client, { clusters }: Pick<ModelClients, 'c
   return skipRequests(client, { span, reason }, clusters)
 }
 
-/** A workload settles the entry, but cannot correct a level that the client's files state. */
-function skipRequests(client: Client, { span, reason }: SkippedInput, clusters: readonly Cluster[]): SkippedInput {
-  const stated = client.profiles.flatMap(({ consistency }) => (isStated(consistency) ? consistency.value : []))
-  const isDeclared = (level: string) =>
-    clusters.length > 0 &&
-    clusters.every(({ config }) => config.workloads.some(({ read, write }) => read === level || write === level))
-  const missing = unique(stated).filter(level => !isDeclared(level))
-  if (missing.length === 0) {
-    const truncation = client.statements?.find(({ form, recipient }) => form === 'truncate' && !mayBeSql(recipient))
-    if (truncation) return skipTruncation(span, reason)
-    const hasTransactions = client.statements?.some(({ form }) => form === 'transaction')
-    return hasTransactions && !clusters.every(declaresSerialLevel)
-      ? skipTransactions(span, reason)
-      : skipClient(span, reason)
-  }
-  const help = `Describe its requests at ${formatList(missing)} as workloads in foretell.yaml, or \`exclude\` the file.`
-  return { span, reason: `${reason} ${help}` }
-}
-
 function listSimulationGaps(cluster: Cluster, client: Client): readonly SkippedInput[] {
   const { keyspace, span } = client
   const skip = (entry: SkippedInput, canSettle = !hasKnownNodes(cluster) || isGuessed(client)) =>
-    canSettle ? skipRequests(client, entry, [cluster]) : entry
+    canSettle ? skipRequests(client, entry, [cluster]) : [entry]
   const notSimulated = (cause: string, at = span, canSettle?: true) =>
     skip(
       { span: at, reason: `The requests of ${describeClient(client)} are not simulated, because ${cause}.` },
@@ -189,39 +172,28 @@ function listSimulationGaps(cluster: Cluster, client: Client): readonly SkippedI
     const { consistency, serialConsistency: serial } = profile
     const level = serial.kind === 'unknown' && serial.span ? serial : consistency
     if (level.kind === 'unknown' && (client.driver || profile.origin))
-      return skipClient(
-        level.span ?? span,
-        `A consistency level of ${describeClient(client)} is unknown, because ${level.reason}.`,
+      return settleOwn(
+        skipClient(
+          level.span ?? span,
+          `A consistency level of ${describeClient(client)} is unknown, because ${level.reason}.`,
+        ),
+        client,
+        [cluster],
       )
     if (profile.consistency.kind !== 'known') return notSimulated('its consistency level is unknown')
     const reason = `${capitalize(describeClient(client))} has its own load balancing, so its failover is not simulated.`
     return policy === 'custom' ? skip({ span, reason }) : []
   })
   if (keyspace.kind === 'known' && !cluster.keyspaces.some(({ name }) => name === keyspace.value))
-    gaps.push(notSimulated('no schema in these files creates its keyspace', keyspace.span))
+    gaps.push(...notSimulated('no schema in these files creates its keyspace', keyspace.span))
   if (showsKeyspace(cluster, client)) return gaps
   // Without a keyspace, the workloads of foretell.yaml may describe the client.
   const inferred = inferKeyspace(cluster, client)
-  if (inferred !== undefined)
-    gaps.push(
-      skip({
-        span,
-        reason: `Keyspace \`${inferred}\` is assumed for ${describeClient(client)}, whose files ${keyspace.kind === 'absent' ? 'name none' : 'do not show its name'}.`,
-      }),
-    )
-  else if (cluster.config.workloads.length === 0) gaps.push(notSimulated('the files do not show its keyspace'))
-  else if (client.codeFile || isGuessed(client))
-    gaps.push(notSimulated('the files do not show its keyspace', span, true))
-  return gaps
+  const canSettle = cluster.config.workloads.length > 0 || undefined
+  if (inferred === undefined) return [...gaps, ...notSimulated('the files do not show its keyspace', span, canSettle)]
+  const reason = `Keyspace \`${inferred}\` is assumed for ${describeClient(client)}, whose files ${keyspace.kind === 'absent' ? 'name none' : 'do not show its name'}.`
+  return [...gaps, ...skip({ span, reason }, canSettle)]
 }
-
-const declaresSerialLevel = ({ config }: Cluster): boolean =>
-  config.workloads.some(({ serial }) => serial !== undefined)
-
-export const skipTransactions = (span: Span, problem: string): SkippedInput => ({
-  span,
-  reason: `${problem} Describe it as a workload with \`serial\` in foretell.yaml.`,
-})
 
 /** Any other statement needs about as much as the reads and writes of its client, which are simulated or listed. */
 function listUnplacedStatements(cluster: Cluster, clients: readonly Client[]): readonly SkippedInput[] {
@@ -232,14 +204,9 @@ function listUnplacedStatements(cluster: Cluster, clients: readonly Client[]): r
     .flatMap(statement => {
       const { span, serialProfiles, code } = statement
       if (code.form === 'truncate') return skipTruncation(span, 'Its keyspace, datacenter or level is unknown.')
-      if (!isTransaction(statement) || declaresSerialLevel(cluster)) return []
+      if (!isTransaction(statement)) return []
       const missing = serialProfiles.length === 0 ? 'serial level' : 'keyspace, datacenter or level'
-      return skipTransactions(span, `A transaction is not simulated, because its ${missing} is unknown.`)
+      const entry = skipTransactions(span, `A transaction is not simulated, because its ${missing} is unknown.`)
+      return settleOwn(entry, statement.client, [cluster])
     })
 }
-
-/** No workload can describe it. */
-const skipTruncation = (span: Span, problem: string): SkippedInput => ({
-  span,
-  reason: `A TRUNCATE, which fails while any node is down, is not simulated. ${problem}`,
-})

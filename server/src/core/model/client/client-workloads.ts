@@ -18,6 +18,8 @@ import {
   usesEveryDatacenter,
 } from './client-routing.ts'
 import { leavesDefaultUnused, leavesSerialUnused, listStatementKeyspaces } from './client-statements.ts'
+import { canReplaceDefault, hasLevels, isDescribedOn } from './described-clients.ts'
+import { usesTables } from './table-clients.ts'
 
 /** A workload of foretell.yaml, of a client, or of both. */
 export interface EffectiveWorkloadConfig extends WorkloadConfig {
@@ -40,13 +42,14 @@ export const listWorkloadConfigs = (cluster: Cluster): readonly EffectiveWorkloa
   getWorkloadConfigs(cluster.sameClientsAs ?? cluster).all
 
 const getWorkloadConfigs = memoize((cluster: Cluster) => {
-  // Of two equal workloads the first is kept, and that should be the certain one.
-  const clients = cluster.clients.toSorted((a, b) => Number(isGuessed(a)) - Number(isGuessed(b)))
-  const fromClients = clients.flatMap(client =>
-    client.profiles.flatMap(profile => listProfileWorkloads(cluster, { client, profile })),
-  )
+  // Of two equal workloads the first is kept, and that should be the one that can replace the default.
+  const rank = ({ levelsFrom, keyspace }: EffectiveWorkloadConfig): number =>
+    2 * Number(isGuessed(levelsFrom!.client)) + Number(!usesTables(cluster, levelsFrom!.client, keyspace))
+  const fromClients = cluster.clients
+    .flatMap(client => client.profiles.flatMap(profile => listProfileWorkloads(cluster, { client, profile })))
+    .sort((a, b) => rank(a) - rank(b))
   const declared = cluster.config.workloads.flatMap(config => completeWorkload(cluster, config, fromClients))
-  const added = removeDuplicates(fromClients.flatMap(workload => selectUndescribed(workload, declared)))
+  const added = removeDuplicates(fromClients.flatMap(workload => selectUndescribed(cluster, workload, declared)))
   return {
     declared,
     addedByKey: new Map(added.map(config => [getWorkloadKey(config), config])),
@@ -67,7 +70,7 @@ export function listDescribingWorkloads(
       ? listProfileWorkloads(cluster, source)
       : [toWorkloadConfig(cluster, source, keyspace) ?? []].flat()
   return own.flatMap(fromClient => {
-    const [undescribed] = selectUndescribed(fromClient, declared)
+    const [undescribed] = selectUndescribed(cluster, fromClient, declared)
     const { located, beside } = findDeclaredBeside(fromClient, declared)
     const withKind = beside.filter(config => config[kind] !== undefined)
     const withLevel = withKind.filter(config => config[kind] === located[kind])
@@ -92,15 +95,20 @@ function findDeclaredBeside(fromClient: EffectiveWorkloadConfig, declared: reado
  * that is only a default, but not one that the client's files state. Its failover applies to the clients beside it.
  */
 function selectUndescribed(
+  cluster: Cluster,
   fromClient: EffectiveWorkloadConfig,
   declared: readonly EffectiveWorkloadConfig[],
 ): readonly EffectiveWorkloadConfig[] {
   const { located, beside } = findDeclaredBeside(fromClient, declared)
-  const isLevelStated = isStated(located.levelsFrom!.profile.consistency)
+  const { client, profile } = located.levelsFrom!
+  const isReplaced =
+    !isStated(profile.consistency) &&
+    beside.some(config => hasLevels(config) && !config.levelsFrom) &&
+    canReplaceDefault(cluster, client, located.keyspace)
   const hasLevel = (kind: 'read' | 'write' | 'serial'): boolean =>
     located[kind] === undefined || beside.some(config => config[kind] === located[kind])
   const hasAllLevels = hasLevel('read') && hasLevel('write') && hasLevel('serial')
-  if (hasAllLevels || (!isLevelStated && beside.some(config => hasLevels(config) && !config.levelsFrom))) return []
+  if (hasAllLevels || isReplaced) return []
   const switching = beside.find(({ spans }) => spans.has('failover'))
   if (!switching) return [located]
   const { failoverFrom: _, ...rest } = located
@@ -124,13 +132,13 @@ export function hasAssumedDatacenter({ profile }: ClientProfile): boolean {
 export const showsKeyspace = (cluster: Cluster, client: Client): boolean =>
   client.keyspace.kind === 'known' || listStatementKeyspaces(cluster, client).length > 0
 
-/** A client without a known keyspace is taken to use the only one, unless foretell.yaml has workloads. */
+/** A client without a known keyspace is taken to use the only one, unless a workload stands for it there. */
 export function inferKeyspace(cluster: Cluster, client: Client): string | undefined {
-  const { keyspaces, config } = cluster
+  const { keyspaces } = cluster
   if (showsKeyspace(cluster, client)) return undefined
   const [only, second] = keyspaces.filter(({ isSystem }) => !isSystem)
   const isOpen = client.keyspace.kind === 'absent' || (client.keyspace.kind === 'unknown' && client.format === 'code')
-  return isOpen && !second && config.workloads.length === 0 ? only?.name : undefined
+  return isOpen && only && !second && !isDescribedOn(cluster, client, only.name) ? only.name : undefined
 }
 
 /** Lists the keyspace of the session, and those of the statements. A level on known statements is only for theirs. */
@@ -211,7 +219,13 @@ function completeWorkload(
   // assumption.
   const matching = fromClients
     .filter(({ levelsFrom, clients }) => !isGuessed(levelsFrom!.client) && clients.length > 0)
-    .filter(({ levelsFrom }) => !hasLevels(config) || !levelsFrom!.client.driver)
+    .filter(({ levelsFrom }) => {
+      const { driver, hasAssumedKeyspace, triedIn } = levelsFrom!.client
+      return (
+        !triedIn &&
+        (!hasLevels(config) || (!driver && showsKeyspace(cluster, levelsFrom!.client) && !hasAssumedKeyspace))
+      )
+    })
     .map(fromClient => relocate(fromClient, config))
     .filter(
       ({ keyspace, clients }) =>
@@ -232,8 +246,6 @@ function completeWorkload(
   })
   return merged.map(workload => ({ ...workload, ...Object.fromEntries(rates) }))
 }
-
-export const hasLevels = ({ read, write, serial }: WorkloadConfig): boolean => (read ?? write ?? serial) !== undefined
 
 function mergeWorkloads(
   cluster: Cluster,

@@ -105,6 +105,8 @@ export interface Client extends Joined {
   readonly deployment: { readonly scope: string; readonly namespace: string | undefined } | undefined
   /** The application connects only to its own machine, so its contact points may be ports that Compose publishes. */
   readonly usesPublishedPorts?: boolean
+  /** It connects to its own machine, and nothing shows that to be a developer's. */
+  readonly mayRunOnNode?: true
   /** Its contact points lead to its own container. It is `possible` if something that was not read may set others. */
   readonly dialsItself?: 'certain' | 'possible'
   readonly statements?: readonly CodeStatement[]
@@ -185,6 +187,10 @@ export const hasIgnoredContactPoints = ({
   contactPoints.length === 0 &&
   !hasUnknownContactPoints &&
   ignoredSettings.some(({ replacement = '' }) => /contact.?points/i.test(replacement))
+
+/** The configurations of one application have the same key. */
+export const getApplicationKey = ({ codeFile, application, name }: Client): string =>
+  codeFile?.path ?? application ?? name
 
 export const getDriver = ({ driver }: Client): DriverTraits => driver ?? java4
 

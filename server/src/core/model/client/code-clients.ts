@@ -14,9 +14,7 @@ import { type DriverUse, findDriverUse } from '../../syntax/source-code/driver-u
 import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
 import { countCommonFolders } from '../cluster/node-layout.ts'
 import { isApplicationFile, type PurposeLookup } from '../joins/file-purpose.ts'
-import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
 import type { Client } from './client.ts'
-import { skipClient } from './client-gaps.ts'
 import { listEnvironments } from './code-environment.ts'
 import { addRouting, applyBuilders, readPolicyClass } from './code-routing.ts'
 import { isExampleFile } from './contact-nodes.ts'
@@ -25,12 +23,12 @@ import { resolveLevelSources } from './level-defaults.ts'
 import type { QueryFiles } from './loaded-statements.ts'
 import { listLoadedStatements } from './loaded-statements.ts'
 import { addRequests, createClient, splitSessions } from './session-client.ts'
+import { skipClient } from './skip-client.ts'
 import { isReplacedBy, type OwnSession, type SessionConfiguration } from './spring-sessions.ts'
 
 interface CodeSources {
   readonly files: readonly SourceFile[]
   readonly containers: readonly ApplicationContainer[]
-  readonly configs: ProjectConfigIndex
   readonly getPurpose: PurposeLookup
   readonly queryFiles: QueryFiles
   readonly ownSessions: readonly OwnSession[]
@@ -41,7 +39,7 @@ export function addCodeClients(
   configured: readonly Client[],
   sources: CodeSources,
 ): { readonly clients: readonly Client[]; readonly skipped: readonly SkippedInput[] } {
-  const { files, containers, configs, getPurpose } = sources
+  const { files, containers, getPurpose } = sources
   const found = files
     .flatMap(file => findDriverUse(file) ?? [])
     .filter(({ span }) => isApplicationFile(span.file, getPurpose))
@@ -57,9 +55,7 @@ export function addCodeClients(
   const replaced = sources.ownSessions.filter(({ file }) => inCode.some(({ codeFile }) => codeFile === file))
   const clients = [...configured.filter(client => !replaced.some(session => isReplacedBy(client, session))), ...inCode]
   const added = new Map<Client, DriverUse[]>()
-  const declaresSerial = ({ span }: SkippedInput) =>
-    configs.getConfig(span.file.path).workloads.some(({ serial }) => serial)
-  const skipped = loaded.flatMap(({ skipped }) => skipped).filter(entry => !declaresSerial(entry))
+  const skipped = loaded.flatMap(({ skipped }) => skipped)
   const withoutClient: DriverUse[] = []
   const managed = new Set(uses.filter(use => created.get(use)?.length === 0).map(({ name }) => name))
   for (const use of uses.filter(use => !created.get(use) && !isExampleFile(use.span, getPurpose))) {

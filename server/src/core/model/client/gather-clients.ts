@@ -122,7 +122,7 @@ export function gatherClients(sources: ClientSources, hasClusters: boolean): Gat
 }
 
 function readClients(
-  { files, deployments, configs, getPurpose, cache }: ClientSources,
+  { files, deployments, getPurpose, cache }: ClientSources,
   hasClusters: boolean,
   queryFiles: QueryFiles,
 ): GatheredClients {
@@ -170,7 +170,7 @@ function readClients(
     const running = [...listRunning(application), ...values.byApplication.get(application)!]
     return listOwnSessions({ ...code, origin: { ...sources, application, container: undefined }, running, configured })
   })
-  const withCode = addCodeClients(configured, { ...code, configs, getPurpose, queryFiles, ownSessions })
+  const withCode = addCodeClients(configured, { ...code, getPurpose, queryFiles, ownSessions })
   const all = [...markClientsOfValues(withCode.clients, released), ...packaged.clients]
   const usedValues = released.filter(({ scope }) => all.some(({ deployment }) => deployment?.scope === scope))
   const usedFiles = new Set([...results, ...ownSessions].flatMap(result => result.usedFiles))

@@ -3,12 +3,12 @@
 import { memoize } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import { isGuessed } from '../../source/basis.ts'
-import { findDriverUse } from '../../syntax/source-code/driver-use.ts'
-import type { Cluster, Keyspace } from '../cluster/cluster.ts'
+import { type Cluster, hasKnownNodes, type Keyspace } from '../cluster/cluster.ts'
 import type { Client } from './client.ts'
 import { isDevelopmentClient, listOwnClientGaps } from './client-gaps.ts'
 import { listClientStatements } from './client-statements.ts'
 import { listProfileKeyspaces } from './client-workloads.ts'
+import { usesTables } from './table-clients.ts'
 
 export const hasOnlyKnownClients = ({ cluster, name }: Keyspace): boolean =>
   cluster?.purpose === 'answer' && listKeyspacesWithKnownClients(cluster.sameClientsAs ?? cluster).has(name)
@@ -26,8 +26,8 @@ const listKeyspacesWithKnownClients = memoize((cluster: Cluster): ReadonlySet<st
   const withoutCode = new Set(clients.filter(client => !client.statements && !client.isSetupJob).flatMap(listKeyspaces))
   return new Set(
     clients
-      .filter(isApplication)
-      .flatMap(listKeyspaces)
+      .filter(client => isCertainlyDeployed(cluster, client))
+      .flatMap(client => listKeyspaces(client).filter(name => usesTables(cluster, client, name)))
       .filter(name => !withoutCode.has(name)),
   )
 })
@@ -41,11 +41,8 @@ function mayHideLevel({ statements = [], profiles }: Client): boolean {
   )
 }
 
-/** A script that only creates the schema, or a profile for developers, says nothing about the real requests. */
-function isApplication(client: Client): boolean {
-  const { codeFile, statements = [], triedIn, isSetupJob } = client
-  if (triedIn || isSetupJob) return false
-  if (!codeFile) return !isGuessed(client) || !isDevelopmentClient(client)
-  const { schemaStatements = [], namedFiles = [], baseClass } = findDriverUse(codeFile)!
-  return statements.length > 0 || baseClass !== undefined || schemaStatements.length + namedFiles.length === 0
+/** Beside real hosts, a client on localhost may be for a developer's machine, and so may its settings anywhere. */
+function isCertainlyDeployed(cluster: Cluster, client: Client): boolean {
+  const mayBeLocal = isGuessed(client) && isDevelopmentClient(client) && (!client.codeFile || hasKnownNodes(cluster))
+  return !client.triedIn && !mayBeLocal
 }

@@ -15,7 +15,7 @@ import { findDriverUse } from '../../syntax/source-code/driver-use.ts'
 import type { NamedFile } from '../../syntax/source-code/query-files.ts'
 import { findDemandingStatements } from '../../syntax/source-code/query-files.ts'
 import { countCommonFolders } from '../cluster/node-layout.ts'
-import { skipTransactions } from './client-gaps.ts'
+import { skipTransactions } from './skip-client.ts'
 
 interface LoadedStatements {
   readonly statements: readonly CodeStatement[]

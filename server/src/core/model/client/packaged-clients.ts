@@ -22,10 +22,10 @@ import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { parseSnitchProperties } from '../../syntax/properties/properties.ts'
 import { listCreatedKeyspaces } from '../keyspace/schema-precedence.ts'
 import type { Client, ClientSetting } from './client.ts'
-import { skipClient } from './client-gaps.ts'
 import { toStoredName } from './driver-settings.ts'
 import { locateInContainer } from './local-contact-points.ts'
 import { type Condition, janusGraphFile, type PackagedApplication, packagedApplications } from './packaged-table.ts'
+import { skipClient } from './skip-client.ts'
 import { createProfile, parseHostList, readSuperuser, toLevel, toPort, unreadSettings } from './stated-client.ts'
 
 export const mentionsPackagedApplication = memoize(

@@ -17,6 +17,7 @@ import { listContactDatacenters, usesEveryDatacenter } from './client-routing.ts
 import { leavesDefaultUnused, listClientStatements } from './client-statements.ts'
 import { showsKeyspace } from './client-workloads.ts'
 import { isLocalHost } from './contact-nodes.ts'
+import { isDescribedOn, listShownKeyspaces } from './described-clients.ts'
 import { nameKeyspace } from './name-keyspace.ts'
 import { forgetLocalDatacenter, hasReplaceableDatacenter } from './open-datacenter.ts'
 import { toLevel } from './stated-client.ts'
@@ -38,23 +39,29 @@ const prepareForPromise = memoize((cluster: Cluster) =>
 )
 
 const prepareForAnswer = memoize((cluster: Cluster): Cluster => {
-  const { clients, unplacedClients = [], config } = cluster
+  const { clients, unplacedClients = [] } = cluster
   if (clients.length + unplacedClients.length === 0 || isDevelopmentCluster(cluster)) return cluster
   const answer = { purpose: 'answer', sameClientsAs: undefined } as const
-  // The workloads of foretell.yaml already stand for the clients that the files do not place.
-  if (config.workloads.length > 0 || listUserKeyspaces(cluster).length === 0) return copyCluster(cluster, answer)
-  const fitting = unplacedClients.filter(client => fitsCluster(cluster, client))
+  if (listUserKeyspaces(cluster).length === 0) return copyCluster(cluster, answer)
+  const needsTrying = (client: Client): boolean => listUndescribedKeyspaces(cluster, client).length > 0
+  const fitting = unplacedClients.filter(client => needsTrying(client) && fitsCluster(cluster, client))
   return copyCluster(cluster, {
     ...answer,
     unplacedClients: unplacedClients.filter(client => !fitting.includes(client)),
-    clients: [...clients, ...fitting.map(client => tryInCluster(cluster, client))]
-      .map(client => useDefaultLevels(tryInDatacenters(cluster, client)))
-      .flatMap(client => tryInKeyspaces(cluster, client)),
+    clients: [...clients, ...fitting.map(client => tryInCluster(cluster, client))].flatMap(client =>
+      needsTrying(client) ? tryInKeyspaces(cluster, useDefaultLevels(tryInDatacenters(cluster, client))) : client,
+    ),
   })
 })
 
 const listUserKeyspaces = ({ keyspaces }: Cluster): readonly string[] =>
   keyspaces.flatMap(({ name, isSystem }) => (isSystem ? [] : name))
+
+/** Lists the keyspaces that a client may use, and on which no workload stands for it. */
+function listUndescribedKeyspaces(cluster: Cluster, client: Client): readonly string[] {
+  const shown = listShownKeyspaces(cluster, client)
+  return (shown.length > 0 ? shown : listUserKeyspaces(cluster)).filter(name => !isDescribedOn(cluster, client, name))
+}
 
 /** A packaged application that creates its keyspace would also supply replication, which no assumption may do. */
 function fitsCluster(cluster: Cluster, client: Client): boolean {
@@ -121,7 +128,7 @@ function tryInKeyspaces(cluster: Cluster, client: Client): readonly Client[] {
   if (showsKeyspace(cluster, client) || names.length > maxTriedKeyspaces) return [client]
   // Its statements may name a keyspace that no script creates.
   if (listClientStatements(cluster, client).some(({ keyspace }) => keyspace !== undefined)) return [client]
-  return names.map(name => ({
+  return listUndescribedKeyspaces(cluster, client).map(name => ({
     ...client,
     keyspace: known(name),
     hasAssumedKeyspace: true,

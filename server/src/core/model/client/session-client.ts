@@ -11,12 +11,12 @@ import { type CodeValue, isLevelSetting } from '../../syntax/source-code/code-va
 import { type Driver, type DriverSetting, java4 } from '../../syntax/source-code/driver-table.ts'
 import type { DriverUse } from '../../syntax/source-code/driver-use.ts'
 import type { Client, ClientSetting, ContactPoint, ExecutionProfile } from './client.ts'
-import { skipClient } from './client-gaps.ts'
 import { type CodeEnvironment, toSetting } from './code-environment.ts'
 import { addRouting, readPolicyClass } from './code-routing.ts'
 import { toStoredName } from './driver-settings.ts'
 import { readLevel } from './level-defaults.ts'
 import { locateOnHost } from './local-contact-points.ts'
+import { skipClient } from './skip-client.ts'
 import { createProfile, parseHostList, readSuperuser, toLevel, toPort, unreadSettings } from './stated-client.ts'
 
 const isInside = ({ start, end }: Span, outer: Span): boolean => outer.start <= start && end <= outer.end

@@ -23,9 +23,9 @@ import { findDriverUse } from '../../syntax/source-code/driver-use.ts'
 import { detectUnreadForm } from '../../syntax/unread-forms.ts'
 import { isApplicationFile, type PurposeLookup } from '../joins/file-purpose.ts'
 import type { Client } from './client.ts'
-import { skipClient } from './client-gaps.ts'
 import { findRunningContainers } from './code-environment.ts'
 import { listReplacingFiles } from './level-defaults.ts'
+import { skipClient } from './skip-client.ts'
 
 interface WorkspaceParts {
   readonly files: readonly ParsedFile[]

@@ -9,6 +9,7 @@ import { memoize, memoizeWithKey } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import { isStated } from '../../model/client/client.ts'
 import { listWorkloadConfigs } from '../../model/client/client-workloads.ts'
+import { listShownKeyspaces } from '../../model/client/described-clients.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import { isConsistencyLevelRejected } from '../../model/keyspace/workload.ts'
@@ -47,7 +48,16 @@ export function listExpectedRequests(cluster: Cluster, selection: RequestSelecti
     !keyspaces &&
     !levels &&
     cluster.keyspaces.some(keyspace => listKeyspaceRequests(keyspace).some(({ source }) => source === 'workload'))
-  const coversKeyspace = (name: string): boolean => isSelected(name) && (!isLimited || declared.has(name))
+  // A client that is tried on every keyspace would undo the limit. One that cannot be simulated still names its own.
+  const used = new Set<string>([
+    ...listWorkloadConfigs(cluster).flatMap(({ keyspace, levelsFrom }) =>
+      levelsFrom?.client.hasAssumedKeyspace ? [] : keyspace,
+    ),
+    ...(isLimited ? [...cluster.clients, ...(cluster.unplacedClients ?? [])] : []).flatMap(client =>
+      client.hasAssumedKeyspace || client.isSetupJob ? [] : listShownKeyspaces(cluster, client),
+    ),
+  ])
+  const coversKeyspace = (name: string): boolean => isSelected(name) && (!isLimited || used.has(name))
   const all = cluster.keyspaces
     .filter(({ name }) => isSelected(name))
     .flatMap(keyspace => selectKeyspaceRequests(keyspace, selection))
@@ -140,3 +150,14 @@ const getLoginDatacenters = memoize((cluster: Cluster) => {
   const failover = located.flatMap(request => (request.isLocationAssumed ? [] : request.failover))
   return { clients: unique(clients), failover: unique(failover), located }
 })
+
+/** Lists the requests of clients and workloads that do not count, because `selection` asks about other levels. */
+export function listReplacedRequests(
+  cluster: Cluster,
+  { levels, ...selection }: RequestSelection,
+): readonly ExpectedRequest[] {
+  if (!levels) return []
+  return listExpectedRequests(cluster, selection).requests.filter(
+    ({ source, level, operation }) => source !== 'default' && (operation === 'truncate' || !levels.includes(level)),
+  )
+}

@@ -23,6 +23,7 @@ import { leavesDefaultUnused } from '../../model/client/client-statements.ts'
 import { hasAssumedDatacenter } from '../../model/client/client-workloads.ts'
 import { hasOnlyKnownClients } from '../../model/client/known-clients.ts'
 import { listStatementUses, type StatementUse } from '../../model/client/statement-uses.ts'
+import { usesTables } from '../../model/client/table-clients.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { lacksDatacenter } from '../../model/cluster/exact-counts.ts'
 import {
@@ -148,13 +149,19 @@ const getRequests = memoize((keyspace: Keyspace): Record<'counted' | 'omitted', 
   if (keyspace.isSystem || workloads.some(workload => getSource(workload) === 'workload'))
     return { counted: requests, omitted: [] }
   const certain = requests.filter(request => !findTriedClient(request))
+  const isOfApplication = ({ workload: { config } }: KeyspaceRequest): boolean =>
+    !config?.levelsFrom || usesTables(keyspace.cluster!, config.levelsFrom.client, keyspace.name)
   const isCovered = (client: string): boolean => {
     const local = certain.filter(request => request.client === client)
     const hasDefault = (operation: RequestOperation): boolean =>
       local.some(
-        request => request.operation === operation && request.level === 'LOCAL_QUORUM' && !mayBeElsewhere(request),
+        request =>
+          request.operation === operation &&
+          request.level === 'LOCAL_QUORUM' &&
+          !mayBeElsewhere(request) &&
+          (request.failover.length === 0 || isOfApplication(request)),
       )
-    return (hasDefault('read') && hasDefault('write')) || (local.length > 0 && local.every(replacesDefault))
+    return (hasDefault('read') && hasDefault('write')) || (local.every(replacesDefault) && local.some(isOfApplication))
   }
   const defaults = createDefaultWorkload(keyspace)
   const clients = defaults.clients.filter(client => !isCovered(client))

@@ -7,6 +7,7 @@ import { noFailure } from '../../analysis/network/reachability.ts'
 import type { ClusterTopology, RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
+import { listLevelWorkloads } from '../../model/client/described-clients.ts'
 import { type Cluster, hasKnownNodes, unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import { hasNodesFor } from '../../model/cluster/complete-cluster.ts'
 import { hasAllNodes } from '../../model/cluster/exact-counts.ts'
@@ -58,7 +59,7 @@ export type Doubt =
   | {
       readonly reason: 'not-analyzed'
       readonly entries: readonly NotAnalyzed[]
-      /** Those that an unread client may use. */
+      /** Those that lack a workload. Once one has it, the others would no longer count. */
       readonly keyspaces?: readonly string[]
     }
   | { readonly reason: 'unknown-authentication' }
@@ -83,7 +84,7 @@ export function listDoubts(
   const keyspaces = unique([
     ...expected.requests.map(({ keyspace }) => keyspace),
     ...cluster.keyspaces.flatMap(({ name, isSystem }) => (isSystem ? [] : name)),
-  ]).filter(name => !scenario.assumedKeyspaces.has(name))
+  ]).filter(name => !scenario.assumedKeyspaces.has(name) && listLevelWorkloads(cluster, name).length === 0)
   const silent = (snapshot?.down ?? []).filter(({ observed }) => findUnansweredView(observed))
   const doubts: readonly (Doubt | false)[] = [
     ...listSplitDoubts(cluster, expected.requests),

@@ -7,9 +7,10 @@ import { isDatacenterDown } from '../../analysis/failure/failure-summary.ts'
 import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
-import type { Client } from '../../model/client/client.ts'
+import { type Client, getApplicationKey } from '../../model/client/client.ts'
 import { listDescribingWorkloads } from '../../model/client/client-workloads.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { listOtherEnvironments } from '../../source/environments.ts'
 import { assessRequest, type RequestAssessment } from '../assessment/assess-request.ts'
 import type { SimulatedFailure } from '../assessment/simulated-failure.ts'
 import type { ExpectedRequest } from '../requests/workload-requests.ts'
@@ -89,9 +90,14 @@ const indexSenders = memoize((cluster: Cluster) =>
   ),
 )
 
-/** The profiles of a classpath are one application, and so are the services `shop-east` and `shop-west`. */
-const identifyApplication = ({ datacenters }: Cluster, { codeFile, application, name }: Client): string =>
-  datacenters.reduce((text, site) => text.replaceAll(site.name, '*'), codeFile?.path ?? application ?? name)
+/**
+ * The profiles of a classpath are one application, and so are the services `shop-east` and `shop-west`. A profile for
+ * staging is another, because it takes no traffic from production.
+ */
+function identifyApplication({ datacenters }: Cluster, client: Client): string {
+  const hideSites = (text: string): string => datacenters.reduce((rest, site) => rest.replaceAll(site.name, '*'), text)
+  return [hideSites(getApplicationKey(client)), ...listOtherEnvironments(`${client.name} ${client.variant}`)].join()
+}
 
 /** Checks whether a request comes from the application of a client, in any of its datacenters. */
 export const isSentBy = (cluster: Cluster, request: ExpectedRequest, client: Client): boolean =>

@@ -14,6 +14,7 @@ import { getDatacenterRf, getTotalRf, type RingReplication } from '../../analysi
 import { unique } from '../../collections/lists.ts'
 import { type Client, isStated } from '../../model/client/client.ts'
 import { toWorkloadConfig } from '../../model/client/client-workloads.ts'
+import { listLevelWorkloads } from '../../model/client/described-clients.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { lacksDatacenter } from '../../model/cluster/exact-counts.ts'
 import {
@@ -173,7 +174,9 @@ function findUnplacedWriter({ cluster, name }: Keyspace, pairs: readonly ReadWri
       const { consistency, requests } = profile
       if (!isStated(consistency) || requests === 'reads' || toWorkloadConfig(cluster!, { client, profile })) continue
       const level = consistency.value
-      const isDescribed = cluster!.config.workloads.some(({ read, write }) => read === level || write === level)
+      const isDescribed = listLevelWorkloads(cluster!, name).some(
+        ({ read, write }) => read === level || write === level,
+      )
       if (!isDescribed && pairs.some(({ read, write }) => findStaleRead({ read, write: { ...write, level } })))
         return { kind: 'client', client, level }
     }

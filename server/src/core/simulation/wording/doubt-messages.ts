@@ -122,14 +122,15 @@ function describeNotAnalyzed({ entries, keyspaces = [] }: Extract<Doubt, { reaso
   const files = unique(entries.map(entry => entry.file))
   const place =
     files.length > 1 ? msg`In ${file}${line !== undefined && `:${line}`}:` : line !== undefined && `Line ${line}:`
-  const example = `\`workloads: [{ keyspace: ${keyspaces[0] ?? 'NAME'}, read: LEVEL, write: LEVEL }]\``
+  const workloads = (keyspaces.length > 0 ? keyspaces : ['NAME']).map(
+    name => `{ keyspace: ${name}, read: LEVEL, write: LEVEL }`,
+  )
   return {
     cause: msg`[file|files] ${files.length > 1 ? unique(files.map(baseName)) : files} [was|were] not fully analyzed`,
     help: joinSentences(
       place,
       reason,
-      kind === 'client' &&
-        `The line for foretell.yaml is ${example}${keyspaces.length > 1 ? ', with an entry for each keyspace in use' : ''}.`,
+      kind === 'client' && `The line for foretell.yaml is \`workloads: [${workloads.join(', ')}]\`.`,
       !kind && !isAboutClients(first) && 'If the file does not matter, `exclude` it in foretell.yaml.',
     ),
   }

@@ -18,6 +18,7 @@ import type { Scenario, ScenarioOptions } from '../scenario/scenario.ts'
 import { countsForVerdict, type RequestResult } from '../verdict/assess-failure.ts'
 import { listSitesLeftByDrivers, sortBySite } from '../verdict/lost-sites.ts'
 import type { GateInput, GateObstacle } from '../verdict/outage-gate.ts'
+import { describeReplacedRequests } from './default-level-messages.ts'
 import {
   describeUnmetDependency,
   nameDependentRequests,
@@ -137,6 +138,7 @@ export function listPassNotes({ subject, assessment, failure }: GateInput, { all
     ignored.length > 0
       ? msg`This does not hold now, because \`--all-up\` ignores that [node|nodes] ${ignored} [is|are] down.`
       : allUp === true && 'This holds only if all other nodes are up (`--all-up`).',
+    describeReplacedRequests(subject),
     describeDriverFailover({ subject, assessment, failure }),
     assessment.assumesOrdinaryRole && `This assumes ${ordinaryRoleAssumption}, whose requests would fail.`,
     !allUp &&
@@ -150,7 +152,7 @@ export function listPassNotes({ subject, assessment, failure }: GateInput, { all
       'The cluster may have keyspaces that the input does not list.',
     ...openClients.map(
       client =>
-        `The files of ${client} leave its requests open. If it uses a level above LOCAL_QUORUM, use \`--level\`.`,
+        `The files of ${client} leave its requests open. If it uses a level above LOCAL_QUORUM, declare that under \`workloads\` in foretell.yaml.`,
     ),
   ]
 }
@@ -180,7 +182,7 @@ export function listFailureHints({ subject, assessment }: GateInput): Sentences 
       failing.some(({ isDeclared }) => !isDeclared) &&
       joinSentences(
         'If no client makes these requests, declare the real `workloads` in foretell.yaml,',
-        'or use `--ignore-keyspace`, `--keyspace`, `--level` or `--client-dc`.',
+        'or use `--ignore-keyspace`, `--keyspace` or `--client-dc`.',
       ),
     describeIgnoredKeyspaces(subject),
   ]

@@ -17,7 +17,7 @@ import { combineMovedTraffic, type MovedTraffic } from '../verdict/moved-traffic
 import type { Scorecard, ScorecardRow } from '../verdict/scorecard.ts'
 import { failsOnlyAsAlways, findWeakestRow, mayBeNewFailure } from '../verdict/scorecard.ts'
 import { findWorkingLevels } from '../verdict/working-levels.ts'
-import { describeFailingDefaults } from './default-level-messages.ts'
+import { describeFailingDefaults, describeReplacedRequests } from './default-level-messages.ts'
 import { stateAuthReplication } from './dependency-messages.ts'
 import {
   describeDoubts,
@@ -103,7 +103,11 @@ export function describeScorecard(subject: AssessedCluster, { current, rows }: S
         ? describeWeakestPoint(subject.scenario, weakest.unit, weakest.assessment)
         : `a ${weakest.kind} that the tokens decide`),
     notes: [
-      ...[describeChronicFailures(current), describeIgnoredKeyspaces(subject)].filter(text => text !== false),
+      ...[
+        describeChronicFailures(current),
+        describeIgnoredKeyspaces(subject),
+        describeReplacedRequests(subject),
+      ].filter(text => text !== false),
       ...new Set(doubts),
       ...(rows.some(row => row.needsDriver && canWork(row))
         ? ['A driver fails over when its datacenter is lost, so its application must outlive its site.']
