@@ -187,7 +187,7 @@ UN  10.9.0.2  1.20 GiB  16      100.0%            22222222-2222-4222-8222-222222
     [status, '10.9.0.1, 10.9.0.2', 1],
     [twoDatacenters, 'db1, db2', 1],
     [twoDatacenters, 'db1.staging.example.org', 0],
-    [twoDatacenters, 'localhost', 0],
+    [twoDatacenters, 'localhost', 1],
   ])('contact points %#', (cluster, hosts, count) => {
     expect(load(cluster + client(hosts)).clusters[0]!.clients).toHaveLength(count)
   })

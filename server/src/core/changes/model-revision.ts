@@ -1,5 +1,7 @@
 /** The part of a snapshot that a comparison uses. */
+
 import type { Model } from '../model/build-model.ts'
+import type { Coverage } from '../source/not-analyzed.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 
 export interface ModelRevision
@@ -17,6 +19,8 @@ export interface ModelRevision
     | 'deployments'
     | 'renderedFiles'
     | 'selectedKeyspaces'
+    | 'unassignedKeyspaces'
   > {
+  readonly coverage: Coverage
   readonly parsed: ReadonlyMap<string, ParsedFile>
 }

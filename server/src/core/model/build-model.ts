@@ -30,6 +30,7 @@ import { buildSchemaClusters, dropSimulatedScripts, listKeyspacesOutside } from 
 import { applyMachineConfig, getOrCreateNode, nameDrafts, unspecifiedVersion } from './draft-nodes.ts'
 import { separateForeignClients } from './joins/databases.ts'
 import { mergePurposes, type PurposeLookup } from './joins/file-purpose.ts'
+import { addSampleFolders } from './joins/sample-scripts.ts'
 import { joinScriptsToKeyspaces } from './joins/script-keyspaces.ts'
 import { addToolRuns } from './joins/script-tools.ts'
 import { listPossibleUsers } from './joins/script-use.ts'
@@ -355,7 +356,8 @@ function buildPartModel(
     clients: [...groups.flatMap(group => clientsByGroup.get(group) ?? []), ...part.untiedClients],
     groups: [...candidates, { schemas: standaloneSchemas, saved: { keyspaces: records } }],
   })
-  const selected = addToolRuns(placed, part, [records, ...candidates.map(({ saved }) => saved?.keyspaces ?? [])].flat())
+  const existing = [records, ...candidates.map(({ saved }) => saved?.keyspaces ?? [])].flat()
+  const selected = addSampleFolders(addToolRuns(placed, part, existing), part, nodes)
   const shared = { ...findOtherClients(part, assumedClients.flat()), meshes, isOnlyCluster: finalGroups.length === 1 }
   const sharedInputs = [...Object.values(shared).flat(), config, finalGroups.length]
   const clusters = outlines.map(({ nodes: group, ...outline }, i) => {

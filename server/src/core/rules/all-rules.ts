@@ -9,6 +9,7 @@ import assertionsNamesNothing from './assertions/names-nothing.ts'
 import assertionsUndecidable from './assertions/undecidable.ts'
 import changeAddressMoved from './change/address-moved.ts'
 import changeAggressiveLivenessProbe from './change/aggressive-liveness-probe.ts'
+import changeAssertionUndecided from './change/assertion-undecided.ts'
 import changeAuthenticationDisabled from './change/authentication-disabled.ts'
 import changeBlockedByDownNode from './change/blocked-by-down-node.ts'
 import changeBootstrapSkipped from './change/bootstrap-skipped.ts'
@@ -400,6 +401,7 @@ export const allRules: readonly AnyRule[] = [
   assertionsUndecidable,
   changeAddressMoved,
   changeAggressiveLivenessProbe,
+  changeAssertionUndecided,
   changeAuthenticationDisabled,
   changeBlockedByDownNode,
   changeBootstrapSkipped,

@@ -25,7 +25,13 @@ export interface ScriptedOperation extends SchemaOperation {
  */
 export type SelectedKeyspaces = ReadonlyMap<
   string,
-  { readonly basis?: Basis; readonly name?: string; readonly run?: ToolRun }
+  {
+    readonly basis?: Basis
+    readonly name?: string
+    readonly run?: ToolRun
+    /** Set if nothing runs the scripts, and they are in a folder such as `tests` or `docs`. */
+    readonly sampleFolder?: string
+  }
 >
 
 /** Also a script without a number has the run of its folder. */

@@ -51,6 +51,7 @@ export default defineRule({
     ),
   ),
   sources: ['Foretell: unknown facts are never guessed'],
+  supersededBy: [{ rule: 'change/assertion-undecided', sharing: 'cluster' }],
   invalid: `
 #- cluster: 1x3
 #- dc1/*/cassandra.yaml (patch)

@@ -7,13 +7,13 @@ import { listReplicationFactorChanges } from '../../changes/changed-factors.ts'
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
 import { joinParagraphs, numberedList } from '../../format/message-template.ts'
-import type { Keyspace } from '../../model/cluster/cluster.ts'
+import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
+import { lacksDatacenter } from '../../model/cluster/exact-counts.ts'
+import { listUnmatchedDatacenters } from '../../model/cluster/map-datacenters.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import { getWorkloads } from '../../model/keyspace/workload.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { createRevertFixes } from './change-advice.ts'
-
-const moveClientsFirst = 'Before this change, move the clients to another datacenter and run a full repair'
 
 export default defineRule({
   id: 'change/datacenter-dropped',
@@ -24,7 +24,7 @@ export default defineRule({
   title: 'replication change that leaves a datacenter with no replicas',
   description: joinParagraphs(
     'Reports an edit that removes a datacenter from the replication of a keyspace, although that datacenter still ' +
-      'has nodes.',
+      'has nodes, or may have some whose files are elsewhere.',
     'The finding is an error if clients there use a local consistency level, such as LOCAL_QUORUM. Foretell reads ' +
       'their level from foretell.yaml or from the client configuration files.',
   ),
@@ -82,43 +82,44 @@ CREATE KEYSPACE shop WITH replication =
 CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 `,
-  checkOutsideClusters: checkWithoutNodes,
-  *check({ after: cluster, keyspaces }) {
-    for (const pair of keyspaces.pairs)
-      for (const { datacenter, after: newRf } of listReplicationFactorChanges(pair) ?? []) {
-        const remainingDatacenter = cluster.datacenters.find(({ name }) => name === datacenter)
-        if (newRf > 0 || !remainingDatacenter) continue
-        const level = findLocalClientLevel(pair.after, datacenter) ?? findLocalClientLevel(pair.before, datacenter)
-        yield {
-          span: pair.after.replication.span,
-          effect: level === undefined ? 'breaks-later' : 'never-works',
-          headline:
-            level === undefined
-              ? `Keyspace ${pair.after.name} will have no replicas in datacenter ${datacenter}, which still has nodes`
-              : `All ${level} requests to keyspace ${pair.after.name} from datacenter ${datacenter} will fail, because it will have no replicas there`,
-          detail:
-            level === undefined && !remainingDatacenter.nodes.every(isOperatorManaged)
-              ? `If you are removing all of ${datacenter}, decommission its nodes after this change, one at a time.`
-              : undefined,
-          help: moveClientsFirst,
-          entities: [pair.after, datacenterEntity(cluster, datacenter)],
-          fixes: () => createRevertFixes('the replication', pair.after.replication.span, pair.before.replication.span),
-        }
-      }
-  },
+  checkOutsideClusters: checkEdit,
+  check: checkEdit,
 })
 
-function* checkWithoutNodes({ keyspaces }: ClusterEdit): Iterable<Violation> {
+function* checkEdit({ after: cluster, keyspaces }: ClusterEdit): Iterable<Violation> {
   for (const pair of keyspaces.pairs)
-    for (const { datacenter, after: newRf } of listReplicationFactorChanges(pair) ?? [])
-      if (newRf === 0)
-        yield {
-          span: pair.after.replication.span,
-          effect: 'breaks-later',
-          headline: `Keyspace ${pair.after.name} will have no replicas in datacenter ${datacenter}`,
-          help: moveClientsFirst,
-          entities: [pair.after],
-        }
+    for (const { datacenter, after: newRf } of listReplicationFactorChanges(pair) ?? []) {
+      const nodes = cluster?.datacenters.find(({ name }) => name === datacenter)?.nodes
+      if (newRf > 0 || (cluster && !nodes && !mayHaveHiddenNodes(cluster, pair.before, datacenter))) continue
+      const level =
+        nodes && (findLocalClientLevel(pair.after, datacenter) ?? findLocalClientLevel(pair.before, datacenter))
+      yield {
+        span: pair.after.replication.span,
+        effect: level === undefined ? 'breaks-later' : 'never-works',
+        headline:
+          level === undefined
+            ? `Keyspace ${pair.after.name} will have no replicas in datacenter ${datacenter}${nodes ? ', which still has nodes' : ''}`
+            : `All ${level} requests to keyspace ${pair.after.name} from datacenter ${datacenter} will fail, because it will have no replicas there`,
+        detail:
+          level === undefined && nodes && !nodes.every(isOperatorManaged)
+            ? `If you are removing all of ${datacenter}, decommission its nodes after this change, one at a time.`
+            : undefined,
+        help: 'Before this change, move the clients to another datacenter and run a full repair',
+        entities: [pair.after, ...(cluster ? [datacenterEntity(cluster, datacenter)] : [])],
+        fixes: () =>
+          cluster
+            ? createRevertFixes('the replication', pair.after.replication.span, pair.before.replication.span)
+            : [],
+      }
+    }
+}
+
+/** An edit that corrects a misspelled name takes replicas from no node. */
+function mayHaveHiddenNodes(cluster: Cluster, before: Keyspace, datacenter: string): boolean {
+  const isTypo = listUnmatchedDatacenters(before.cluster!).some(
+    ({ kind, name }) => kind !== 'alias' && name === datacenter,
+  )
+  return !isTypo && !lacksDatacenter(cluster, datacenter) && !lacksDatacenter(before.cluster, datacenter)
 }
 
 /** Finds a local consistency level that clients in the datacenter use. Default workloads do not count. */
