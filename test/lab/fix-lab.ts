@@ -1,6 +1,7 @@
 /**
  * Adds a third node with a mistake to two healthy ones, and follows the advice of `foretell check` as it is printed.
  * Every node must then return all rows. `--edit-only` ignores the conditions of the advice, and must fail.
+ * While there are three nodes, it also raises an RF from 2 to 3.
  */
 
 import { readdirSync, rmSync } from 'node:fs'
@@ -23,6 +24,7 @@ import {
   withConnection,
 } from './plan-cluster.ts'
 import { clientTable, getWorkspaceAddress, schemaPath } from './plan-workspaces.ts'
+import { editSeeds, raiseAsPrinted, readDuring } from './printed-help.ts'
 
 const version = process.argv.slice(2).find(word => !word.startsWith('--')) ?? '5.0.9'
 const isEditOnly = process.argv.includes('--edit-only')
@@ -55,6 +57,7 @@ const mistakesAtRfOne: readonly Mistake[] = [
   { number: 6, file: yaml, right: 'auto_bootstrap: true', wrong: 'auto_bootstrap: false', outcome: 'joins-empty' },
   { number: 7, file: yaml, right: `${seeds}`, wrong: getWorkspaceAddress(7), outcome: 'own-ring' },
   { number: 8, file: yaml, right: 'cluster_name: orders', wrong: 'cluster_name: odrers', outcome: 'refuses' },
+  { number: 9, file: yaml, right: `${seeds}`, wrong: `${seeds},${getWorkspaceAddress(9)}`, outcome: 'joins-empty' },
 ]
 
 const formatKeyspace = (name: string, rf: number): readonly string[] => [
@@ -84,6 +87,7 @@ function addNodeFiles(number: number): void {
 const readWorkspace = () => createClusterState([...files].map(([path, text]) => ({ path, text })))
 
 interface PrintedFinding {
+  readonly rule: string
   readonly file: string
   readonly help: string
   readonly severity: string
@@ -97,12 +101,17 @@ interface PrintedEdit {
   readonly newText: string
 }
 
-/** Runs `check`, and applies the first fix of the main finding in a file to the workspace. Returns the help. */
-async function applyFirstFix(path: string): Promise<string> {
+/** Runs `check`, and makes the edit of the main finding in a file. Returns the help. */
+async function applyAdvisedEdit(path: string, address: string): Promise<string> {
   const { output } = await runCommand(['check', '--format', 'json'], [...files])
   const findings: readonly PrintedFinding[] = JSON.parse(output).findings
   const finding = findings.find(({ file, severity, causedBy }) => file === path && severity !== 'info' && !causedBy)
   if (!finding?.fixes[0]) throw new Error(`${path} has no finding with a fix`)
+  // The quick fix would hide a help that does not say which seed list to use.
+  if (finding.rule === 'seeds/lists-differ') {
+    files.set(path, editSeeds(finding.help, files.get(path)!, address))
+    return finding.help
+  }
   for (const { file, range, newText } of finding.fixes[0].edits.toReversed()) {
     const text = files.get(file)!
     const [start, end] = [range.start, range.end].map(
@@ -161,7 +170,7 @@ const startStep = 'start it again with the corrected files'
 /** The steps that the help may name, in any order. */
 const steps: readonly (readonly [RegExp, Step])[] = [
   [
-    /^run `nodetool ([^`]+)` on it(?: before any cleanup)?/,
+    /^run `nodetool ([^`]+)` on it(?: before any cleanup\. Until then, reads below a quorum can miss rows)?/,
     (cluster, name, _, command) => runNodetoolOn(cluster, name, command.split(' ')),
   ],
   [
@@ -183,6 +192,8 @@ const steps: readonly (readonly [RegExp, Step])[] = [
     },
   ],
   [/^write those rows again/, (cluster, name, { backup }) => writeRows(cluster, name, 'shop', backup!)],
+  // `applyAdvisedEdit` has done this.
+  [/^take it out of its own seed list until it has joined \(list db[12] there\)/, () => undefined],
   [/^stop it/, (cluster, name) => stopNode(getNode(cluster, name).process)],
   [
     /^empty its data, commitlog and hints directories/,
@@ -267,12 +278,14 @@ async function deployAndCorrect(cluster: PlanCluster, mistake: Mistake, isNew: b
   const [name, path] = [`db${mistake.number}`, `db${mistake.number}/${mistake.file}`]
   const intended = files.get(path)!
   const history = await deployMistake(cluster, mistake, isNew)
-  const help = await applyFirstFix(path)
+  const help = await applyAdvisedEdit(path, getWorkspaceAddress(mistake.number))
   console.log(`  help: ${help}`)
   if (files.get(path) !== intended) throw new Error(`the fix does not restore ${path}: ${files.get(path)}`)
   const chosen = chooseSteps(help, getNode(cluster, name).folder, history)
   if (!isNew && chosen !== startStep) throw new Error(`the advice would empty the healthy node ${name}`)
-  await takeSteps(cluster, name, chosen, history)
+  const change = () => takeSteps(cluster, name, chosen, history)
+  const staysUp = !chosen.includes(startStep)
+  await (staysUp ? readDuring(cluster, { keyspace: 'shop', ids: rowIds }, help, change) : change())
   // After a cleanup, the old owners no longer have the rows that the node should have received.
   if (isNew) await Promise.all(['db1', 'db2'].map(other => runNodetoolOn(cluster, other, ['cleanup'])))
   for (const node of listLiveNodes(cluster))
@@ -285,9 +298,18 @@ async function tryThirdNode(cluster: PlanCluster, mistake: Mistake): Promise<voi
   addNodeFiles(mistake.number)
   await deployAndCorrect(cluster, mistake, true)
   if (mistake.outcome !== 'joins-empty') await deployAndCorrect(cluster, mistake, false)
+  if (mistake === mistakes[0]) await raiseFactor(cluster)
   await leaveRing(cluster, name, 'decommission --force')
   await stopNode(getNode(cluster, name).process)
   for (const file of [yaml, rackdc]) files.delete(`${name}/${file}`)
+}
+
+async function raiseFactor(cluster: PlanCluster): Promise<void> {
+  const statements = formatKeyspace('carts', 2)
+  for (const statement of statements) await executeAsOperator(cluster, statement)
+  await waitForRing(cluster)
+  await writeRows(cluster, 'db1', 'carts', rowIds)
+  await raiseAsPrinted(cluster, { keyspace: 'carts', ids: rowIds }, statements.join('\n'))
 }
 
 async function fillKeyspace(cluster: PlanCluster, keyspace: string): Promise<void> {

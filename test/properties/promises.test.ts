@@ -1,4 +1,4 @@
-/** No promise passes where the answer is not OK, on random clusters whose clients leave various things open. */
+/** Laws of answers and promises, on random clusters whose clients leave various things open. */
 import { expect, test } from 'vitest'
 import { buildAssertionReport } from '../../server/src/core/reports/assertion-report.ts'
 import { buildFailureReport, type FailureRequest } from '../../server/src/core/reports/failure-report.ts'
@@ -58,4 +58,52 @@ test('no gate or assertion passes where the answer is not OK', () => {
     seen.add(`${answer} ${passed}`).add(verdict)
   }
   expect([...seen]).toEqual(expect.arrayContaining(['ok true', 'ok false', 'fails false', 'kept']))
+}, 300_000)
+
+const probes = [
+  ['ops/check.py', 'session.execute("SELECT now() FROM system.local")'],
+  ['fill/rows.py', 'session.execute("INSERT INTO shop.carts (id) VALUES (1)")'],
+  ['setup/tables.py', 'session.execute("CREATE TABLE shop.notes (id int PRIMARY KEY)")'],
+  ['monitor/healthcheck.py', 'session.execute("SELECT id FROM shop.carts LIMIT 1")'],
+  ['start/await.py', 'time.sleep(5)'],
+] as const
+
+function drawProbe({ oneOf }: SeededRandom): string {
+  const [path, body] = oneOf(probes)
+  const policy = `DCAwareRoundRobinPolicy(${oneOf(["'dc1'", "'dc1', 2"])})`
+  const session = `Cluster([${oneOf(["'10.20.1.11'", "'localhost'"])}], load_balancing_policy=${policy}).connect(${oneOf(["'shop'", ''])})`
+  const level = oneOf(['', ...['ONE', 'LOCAL_QUORUM'].map(name => `session.default_consistency_level = CL.${name}`)])
+  return python(`session = ${session}\n${level}\n${body}`, path)
+}
+
+test('a probe, or a workload for another keyspace, improves no verdict', () => {
+  const seen = new Set<number>()
+  for (let run = 0; run < shareOfRuns(200); run++) {
+    const seed = Number(process.env.SEED ?? 1) * 1000 + run
+    const random = createSeededRandom(seed + 500)
+    const { text: drawn, lose } = drawCase(seed)
+    const text = `${random.isTrue(0.3) ? drawn.split('#- web/')[0] : drawn}#- logs.cql
+CREATE KEYSPACE logs WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+${random.isTrue(0.2) ? '#- billing/Db.cs\nusing Cassandra;\n' : ''}`
+    const rate = (files: string): readonly number[] => {
+      const snapshot = load(files)
+      const simulate = (failOnOutage: boolean) =>
+        unwrap(buildFailureReport(snapshot, { lose, keyspace: 'shop', allUp: true, failOnOutage })).report
+      return [
+        ['fails', 'unknown', 'ok'].indexOf(simulate(false).clusters[0]!.result),
+        Number(simulate(true).gate!.passed),
+        Number(buildAssertionReport(snapshot)[0]!.verdict === 'kept'),
+      ]
+    }
+    const workload = `{ keyspace: logs, ${random.oneOf(['read: QUORUM, write: ALL, serial: SERIAL', 'read: ONE, write: LOCAL_QUORUM', 'writesPerSecond: 9'])} }`
+    const withWorkload = text.includes('workloads: [')
+      ? text.replace('workloads: [', `$&${workload}, `)
+      : text.replace('assertions:', `workloads: [${workload}]\n$&`)
+    const before = rate(text)
+    seen.add(before[0]!)
+    for (const added of [text + drawProbe(random), withWorkload])
+      for (const [index, rating] of rate(added).entries())
+        expect(rating, `${lose} ${index}\n${added}`).toBeLessThanOrEqual(before[index]!)
+  }
+  expect(seen.size).toBe(3)
 }, 300_000)

@@ -31,3 +31,6 @@ export async function runOnFixture(command: string, text: string): Promise<{ sta
 
 export const checkFixture = async (text: string): Promise<PrintedCheck> =>
   JSON.parse((await runOnFixture('check --format json', text)).output)
+
+export const printOnFixture = async (command: string, text: string): Promise<string> =>
+  (await runOnFixture(command, text)).output

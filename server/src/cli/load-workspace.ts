@@ -4,7 +4,7 @@ import type { CassandraVersion } from '../core/catalog/cassandra-version.ts'
 import { unique } from '../core/collections/lists.ts'
 import { stringifyCiSafeJson } from '../core/format/escape.ts'
 import { pluralize } from '../core/format/text-format.ts'
-import { type Cluster, hasKnownNodes } from '../core/model/cluster/cluster.ts'
+import type { Cluster } from '../core/model/cluster/cluster.ts'
 import type { ProjectConfig } from '../core/model/project-config/project-config.ts'
 import type { NotAnalyzed } from '../core/source/not-analyzed.ts'
 import {
@@ -312,8 +312,7 @@ export function printReportJson(report: unknown, formatPath: (path: string) => s
 }
 
 /** Returns the clusters that `--cluster` selects, or all clusters if the option is omitted. */
-export function selectClusters(snapshot: Snapshot, name: string | undefined): readonly Cluster[] {
-  const clusters = snapshot.clusters.filter(hasKnownNodes)
+export function selectClusters(clusters: readonly Cluster[], name: string | undefined): readonly Cluster[] {
   if (name === undefined) return clusters
   const matches = clusters.filter(cluster => cluster.name === name)
   if (matches.length === 0)

@@ -28,7 +28,10 @@ export async function runNodesCommand(argv: readonly string[], host: CliHost): P
     host,
   )
   const meshes = selectMeshes(snapshot, { cluster: values.cluster })
-  const clusters = values.cluster !== undefined && meshes.length > 0 ? [] : selectClusters(snapshot, values.cluster)
+  const clusters =
+    values.cluster !== undefined && meshes.length > 0
+      ? []
+      : selectClusters(snapshot.clusters.filter(hasKnownNodes), values.cluster)
   const baseReport = buildNodesReport(snapshot, clusters, settings, meshes)
   const unreadFiles = skipped.map(({ path, reason }) => ({ file: path, why: reason }))
   const report = prepareNodesReportForOutput(

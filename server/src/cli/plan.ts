@@ -1,6 +1,7 @@
 /** `foretell plan`: generates the steps of a procedure for the user's cluster, and simulates each step. */
 
 import { allProcedures } from '../core/plans/all-procedures.ts'
+import { selectPlanClusters } from '../core/plans/assumed-nodes.ts'
 import { generatePlan } from '../core/plans/generate-plan.ts'
 import { describePlanError } from '../core/plans/plan-error.ts'
 import { renderPlanMarkdown } from '../core/plans/plan-markdown.ts'
@@ -29,10 +30,12 @@ export async function runPlanCommand(argv: readonly string[], host: CliHost): Pr
     { paths, cassandra: values.cassandra, config: values.config },
     host,
   )
-  const [cluster, ...otherClusters] = selectClusters(snapshot, values.cluster)
+  const request = requireOk(toPlanRequest(values))
+  const named = selectClusters(snapshot.clusters, values.cluster)
+  const [cluster, ...otherClusters] = selectPlanClusters(procedure, request, named)
   if (!cluster && snapshot.clusters.length > 0)
     throw new UsageError(
-      'No Cassandra cluster was found. A plan needs the real nodes, so add their files or the output of `nodetool status`.',
+      'No Cassandra cluster was found. This plan needs the real nodes, so add their files or the output of `nodetool status`.',
     )
   if (!cluster)
     throw new UsageError(
@@ -42,7 +45,6 @@ export async function runPlanCommand(argv: readonly string[], host: CliHost): Pr
     const clusterNames = [cluster, ...otherClusters].map(match => match.name).join(', ')
     throw new UsageError(`The files describe several clusters. Choose one with --cluster: ${clusterNames}`)
   }
-  const request = requireOk(toPlanRequest(values))
   const result = generatePlan(procedure, request, { snapshot, cluster })
   if (!result.ok) throw new UsageError(describePlanError(result.error, 'flags'))
   const plan = result.value

@@ -2,9 +2,12 @@
 
 import type { CreateFile, DeleteFile, TextDocumentEdit, WorkspaceEdit } from 'vscode-languageserver'
 import { LruCache } from '../core/cache/lru-cache.ts'
+import { keepBest } from '../core/collections/lists.ts'
 import { escapeControlCharacters, renderMarkdownText } from '../core/format/escape.ts'
 import { type Cluster, hasKnownNodes } from '../core/model/cluster/cluster.ts'
+import { canSimulate } from '../core/model/cluster/complete-cluster.ts'
 import { allProcedures, describeProcedure } from '../core/plans/all-procedures.ts'
+import { selectPlanClusters } from '../core/plans/assumed-nodes.ts'
 import { generatePlan } from '../core/plans/generate-plan.ts'
 import type { Plan, PlannedFileChange, PlannedStep } from '../core/plans/plan.ts'
 import { describePlanError } from '../core/plans/plan-error.ts'
@@ -61,8 +64,10 @@ export function handlePlanRequest(
   recentPlans: RecentPlans,
 ): PlanResponse {
   const { snapshot } = analysis
-  const clusters = snapshot.clusters.filter(hasKnownNodes)
-  const cluster = clusters.find(candidate => clusterName === undefined || candidate.name === clusterName)
+  const procedure = allProcedures.find(candidate => candidate.name === name)
+  const clusters = keepBest(snapshot.clusters.filter(canSimulate), hasKnownNodes)
+  const named = snapshot.clusters.filter(other => other.name === (clusterName ?? clusters[0]?.name))
+  const [cluster] = procedure ? selectPlanClusters(procedure, {}, named) : named
   const listing = {
     procedures: allProcedures.map(procedure => toProcedureItem(procedure, cluster)),
     clusters: clusters.map(cluster => cluster.name),
@@ -74,9 +79,8 @@ export function handlePlanRequest(
   const key = JSON.stringify([name, clusterName, answers])
   const next = step === undefined ? undefined : findStepEdit(recentPlans.get(key) ?? [], step, snapshot, toUri)
   if (next) return { ...listing, next }
-  const procedure = allProcedures.find(candidate => candidate.name === name)
-  if (!procedure || !cluster)
-    return { ...listing, problem: procedure ? 'No Cassandra cluster was found.' : `Unknown procedure "${name}".` }
+  if (!procedure) return { ...listing, problem: `Unknown procedure "${name}".` }
+  if (!cluster) return { ...listing, problem: 'No Cassandra cluster was found.' }
   if (!answers) {
     const request = parsePlanRequest(options)
     const result = request.ok ? generatePlan(procedure, request.value, { snapshot, cluster }) : request
@@ -113,7 +117,7 @@ export function renderRestartPlans(analysis: Analysis): string {
 }
 
 function toProcedureItem(procedure: Procedure, cluster: Cluster | undefined): ProcedureItem {
-  const { name, summary, usage, keywords, options, needsMesh } = procedure
+  const { name, summary, usage, keywords, options, needsMesh, acceptsAssumedNodes } = procedure
   return {
     name,
     summary: describeProcedure(procedure),
@@ -123,7 +127,8 @@ function toProcedureItem(procedure: Procedure, cluster: Cluster | undefined): Pr
     selects: options.flatMap(option =>
       option.key !== 'new' && option.listChoices && !option.isMultiple ? option.key : [],
     ),
-    isApplicable: !needsMesh || cluster?.mesh !== undefined,
+    isApplicable:
+      cluster && !hasKnownNodes(cluster) ? acceptsAssumedNodes === true : !needsMesh || cluster?.mesh !== undefined,
   }
 }
 

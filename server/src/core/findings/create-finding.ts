@@ -4,7 +4,7 @@ import { lazy, memoize } from '../cache/memoize.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import { omitUndefined } from '../collections/omit-undefined.ts'
-import { findPlanLink, renderText, type Wording } from '../format/text.ts'
+import { findPlanLink, renderText, text, type Wording } from '../format/text.ts'
 import { pluralize } from '../format/text-format.ts'
 import type { Entity } from '../model/entity.ts'
 import { composeMessage } from '../rules/compose-message.ts'
@@ -45,6 +45,7 @@ export function createFinding(rule: RuleMetadata, violation: Violation, subject:
       locatesCause,
       missingFact,
       isNeverApplied,
+      helpVersusFix: violation.helpVersusFix,
       preventsStart: violation.preventsStart,
     }),
     ...renderViolation(violation),
@@ -61,16 +62,19 @@ export function createFinding(rule: RuleMetadata, violation: Violation, subject:
   }
 }
 
-type FindingText = Pick<RawFinding, 'headline' | 'detail' | 'help' | 'message' | 'renderWithout'>
+type FindingText = Pick<RawFinding, 'headline' | 'detail' | 'help' | 'helpParts' | 'message' | 'renderWithout'>
 
 function renderViolation(violation: Violation): FindingText {
   const render = (wording: Wording, names?: readonly string[]): string =>
     sanitizeMessage(renderText(wording, names, violation.span.file.isSketch))
-  const message = composeMessage(violation)
+  const { helpNote } = violation
+  const help = helpNote ? text`${violation.help}. ${helpNote}` : violation.help
+  const message = composeMessage({ ...violation, help })
   return {
     headline: render(violation.headline),
     detail: render(violation.detail ?? ''),
-    help: render(violation.help),
+    help: render(help),
+    ...(helpNote && { helpParts: [render(violation.help), helpNote] }),
     message: render(message),
     renderWithout: names => render(message, names),
   }

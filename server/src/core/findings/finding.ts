@@ -34,6 +34,9 @@ export interface RawFinding {
   readonly detail: string
   /** The next action, without a final period. */
   readonly help: string
+  /** Set if the help ends with notes, which no condition limits. */
+  readonly helpParts?: readonly [action: string, ...notes: string[]] | undefined
+  readonly helpVersusFix?: Violation['helpVersusFix']
   /** The headline, the detail and the help as one paragraph. */
   readonly message: string
   /** Returns the message with placeholders for these names, and for the paths of files in folders. */

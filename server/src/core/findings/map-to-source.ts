@@ -66,7 +66,12 @@ function addSettingLocationHint(finding: RawFinding): RawFinding {
     isUnwritten && describeSettingLocation(deployed!.settingsLocation!, setting, toSourceSpan(span).file.path)
   if (!hint) return finding
   const sentence = escapeControlCharacters(hint)
-  return { ...finding, help: `${help}. ${sentence}`, message: joinSentences(message, `${sentence}.`) }
+  return {
+    ...finding,
+    help: `${help}. ${sentence}`,
+    helpParts: [...(finding.helpParts ?? [help]), sentence],
+    message: joinSentences(message, `${sentence}.`),
+  }
 }
 
 type SettingsHome = NonNullable<NonNullable<Node['deployed']>['settingsLocation']>

@@ -25,8 +25,10 @@ export const mapFixes = (
 export const withHelp = (
   occurrence: FindingOccurrence,
   help: string,
-): Pick<FindingOccurrence, 'help' | 'message' | 'plan'> => ({
+): Pick<FindingOccurrence, 'help' | 'helpParts' | 'helpVersusFix' | 'message' | 'plan'> => ({
   help,
+  helpParts: undefined,
+  helpVersusFix: undefined,
   message: renderText(composeMessage({ ...occurrence, help })),
   plan: undefined,
 })

@@ -39,6 +39,7 @@ function showAtRoot(group: readonly Finding[]): Finding {
     span: located?.span ?? resolveOrigin(span),
     headline: wording ? sanitizeMessage(wording.headline) : lead.headline,
     help: wording ? sanitizeMessage(wording.help) : lead.help,
+    helpParts: wording ? undefined : lead.helpParts,
     detail: joinSentences(lead.detail, further.length > 0 && `Also: ${further.join('; ')}.`),
     related: [...new Map(links.map(link => [`${getSpanKey(link.span)} ${link.message}`, link])).values()].slice(
       0,

@@ -8,6 +8,8 @@ export interface PlanLink {
   readonly options: { readonly [K in 'keyspace' | 'dc' | 'node' | 'to']?: string }
   /** The rack of each node to add. */
   readonly racks?: readonly string[]
+  /** The keyspace uses SimpleStrategy, so the plan takes no datacenter. */
+  readonly isForWholeRing?: true
   /** Set if the workspace has several clusters. */
   readonly cluster?: string
 }
@@ -44,23 +46,17 @@ const placeholdersByProcedure: Readonly<Record<string, Placeholders>> = {
 export const formatPlanCommand = (link: PlanLink): string => `foretell plan ${formatPlanArguments(link)}`
 
 /** Formats the arguments with a placeholder for each option that the plan needs, and that the link leaves open. */
-export function formatPlanArguments({ procedure, options, racks, cluster }: PlanLink): string {
+export function formatPlanArguments({ procedure, options, racks, cluster, isForWholeRing }: PlanLink): string {
   const { new: addsNodes, ...placeholders } = placeholdersByProcedure[procedure] ?? {}
   const hosts = (racks ?? (addsNodes ? ['RACK'] : [])).map((rack, index, { length }) => {
     const number = length > 1 ? index + 1 : ''
     return ` --new NAME${number}=ADDRESS${number},${quoteShellWord(rack)}`
   })
+  if (isForWholeRing) delete placeholders.dc
   const flags = Object.entries({ ...placeholders, ...options, ...(cluster !== undefined && { cluster }) }).map(
     ([key, value]) => ` --${key} ${quoteShellWord(value)}`,
   )
   return `${procedure}${flags.join('')}${hosts.join('')}`
-}
-
-/** Links to the plan that gives a keyspace these RFs, in one datacenter after the other. */
-export function linkFactorPlan(keyspace: string, factors: readonly (readonly [string, number])[]): PlanLink {
-  const rfs = factors.map(([, rf]) => rf)
-  const to = rfs.every(rf => rf === rfs[0]) ? String(rfs[0]) : rfs.join()
-  return { procedure: 'change-factor', options: { keyspace, dc: factors.map(([name]) => name).join(), to } }
 }
 
 /** Answers the questions of the editor that a link decides. */

@@ -55,8 +55,10 @@ export function capitalizeText(wording: Wording): Text {
 
 /** The command that prints a plan. The editor offers to open the plan that a help names in this way. */
 export function namePlan(procedure: string, options: PlanLink['options'] = {}): Text {
-  return { [parts]: [{ kind: 'plan', link: { procedure, options } }] }
+  return namePlanLink({ procedure, options })
 }
+
+export const namePlanLink = (link: PlanLink): Text => ({ [parts]: [{ kind: 'plan', link }] })
 
 export function findPlanLink(wording: Wording): PlanLink | undefined {
   if (typeof wording === 'string') return undefined

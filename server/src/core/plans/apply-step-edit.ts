@@ -3,8 +3,9 @@
  * possible. Otherwise it is applied in memory, and becomes an edit that the operator has to make.
  */
 
+import { keepBest } from '../collections/lists.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
-import type { Cluster } from '../model/cluster/cluster.ts'
+import { type Cluster, hasKnownNodes } from '../model/cluster/cluster.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import { computeLineEdits } from '../source/line-diff.ts'
 import { isRendered } from '../source/rendered-file.ts'
@@ -118,5 +119,10 @@ function listFileChanges(snapshot: Snapshot, contents: FileTextByPath): readonly
 }
 
 function findSameCluster({ cluster }: PlanClusterState, { clusters }: Snapshot): Cluster | undefined {
-  return clusters.find(({ name }) => name === cluster.name) ?? (clusters.length === 1 ? clusters[0] : undefined)
+  // A cluster without nodes may be named after the script that sets its replication, which a step changes.
+  const sharesScripts = (other: Cluster): boolean =>
+    !hasKnownNodes(other) &&
+    cluster.schemas.every(script => other.schemas.some(({ file }) => file.path === script.file.path))
+  const candidates = hasKnownNodes(cluster) ? clusters : keepBest(clusters, sharesScripts)
+  return clusters.find(({ name }) => name === cluster.name) ?? (candidates.length === 1 ? candidates[0] : undefined)
 }

@@ -7,8 +7,10 @@
 import { collectNodeLoads, type NodeLoads } from '../changes/disk-facts.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import type { Finding } from '../findings/finding.ts'
+import { hasNodesFor } from '../model/cluster/complete-cluster.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { applyStepEdit } from './apply-step-edit.ts'
+import { addAssumedNodes, assumePlanNodes } from './assumed-nodes.ts'
 import { formatCqlshCommand } from './cqlsh-command.ts'
 import { checkDataSafety } from './data-safety.ts'
 import { adaptPlanToDeployment, adaptRequestToDeployment, enableOverrides } from './deployed/adapt-plan.ts'
@@ -44,7 +46,10 @@ function generateFromFiles(
   initial: PlanClusterState,
   loads: NodeLoads,
 ): Result<Plan, PlanError> {
-  const start = enableOverrides(initial)
+  const editable = enableOverrides(initial)
+  const start = procedure.acceptsAssumedNodes ? assumePlanNodes(editable, request) : editable
+  if (start.assumedSizes && !hasNodesFor(start.cluster, start.assumedSizes))
+    return err('This RF needs more nodes than Foretell can assume. Add the output of `nodetool status`.')
   const adapted = adaptRequestToDeployment(procedure.name, request, start)
   if (!adapted.ok) return adapted
   const result = procedure.plan(adapted.value, start)
@@ -96,7 +101,8 @@ function applyStep(
   const before = earlier.at(-1)?.after ?? start
   const applied = applyStepEdit(before, step.edit?.(before) ?? new Map(), hosts)
   if (!applied.ok) return err(`After step "${step.title}", ${applied.error}`)
-  const { files, pendingEdits, after } = applied.value
+  const { files, pendingEdits } = applied.value
+  const after = addAssumedNodes(applied.value.after, start.assumedSizes)
   const { snapshot, cluster } = after
   const actions = step.actions?.(after) ?? []
   const breach = describeResidencyBreach(start.cluster, actions)

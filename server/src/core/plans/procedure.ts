@@ -12,6 +12,7 @@ import type { RingReplication } from '../analysis/ring/cluster-topology.ts'
 import type { DataOperation } from '../changes/data-operation.ts'
 import type { Result } from '../control-flow/result.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
+import type { MapReplicas } from '../model/keyspace/map-replicas.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import type { DeploymentOverrides } from './deployed/deployment-overrides.ts'
 import type { PlanError } from './plan-error.ts'
@@ -22,6 +23,8 @@ export interface PlanClusterState {
   readonly cluster: Cluster
   /** Set while a plan is generated for deployed nodes. Their rendered files can then be edited like any others. */
   readonly overrides?: DeploymentOverrides
+  /** Set if the files lack nodes: the size of each datacenter, which the operator has to check. */
+  readonly assumedSizes?: MapReplicas | undefined
 }
 
 /** The new text of each file, by path. An undefined text deletes the file. */
@@ -171,7 +174,8 @@ export interface ValueOption {
   /** The flag of `foretell plan`. The value `yes` sets `dead`. */
   readonly key: 'to' | 'dc' | 'node' | 'keyspace' | 'dead'
   readonly prompt: string
-  readonly listChoices?: (cluster: Cluster, answers: PlanAnswers) => readonly OptionChoice[]
+  /** Returns undefined if the user has to type the value. */
+  readonly listChoices?: (cluster: Cluster, answers: PlanAnswers) => readonly OptionChoice[] | undefined
   /** The error if there are no choices. Without it, the option is then omitted. */
   readonly withoutChoices?: string
   readonly isMultiple?: boolean
@@ -203,5 +207,7 @@ export interface Procedure {
   readonly options: readonly (ValueOption | HostsOption)[]
   /** The editor offers the procedure only for a cluster with a WireGuard mesh. */
   readonly needsMesh?: boolean
+  /** Its steps name no single node, so it also runs if the files show only some nodes, or none. */
+  readonly acceptsAssumedNodes?: true
   readonly plan: (request: PlanRequest, state: PlanClusterState) => Result<PlanOutline, PlanError>
 }

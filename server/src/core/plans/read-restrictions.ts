@@ -27,7 +27,7 @@ export interface ReadSafeguard {
 export function findReadSafeguard(
   layout: ReplicaLayout,
   name: string,
-  stages: readonly RfByDatacenter[],
+  stages: readonly (RfByDatacenter | number)[],
 ): ReadSafeguard {
   const keyspace = layout.keyspaces.get(name)
   if (!keyspace) return { keyspace: name, needsRepairFirst: false, restriction: 'normal', unsafeLevels: [] }

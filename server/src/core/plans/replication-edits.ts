@@ -46,12 +46,12 @@ function hasFactors(keyspace: Keyspace | undefined, factors: RfByDatacenter): bo
 export function writeReplicationMigration(
   drafts: PlanFileDrafts,
   state: PlanClusterState,
-  factorsByName: ReadonlyMap<string, RfByDatacenter>,
+  factorsByName: ReadonlyMap<string, RfByDatacenter | number>,
 ): void {
   const paths = [...state.snapshot.parsed.keys()]
   for (const [name, factors] of factorsByName) {
     const keyspace = findKeyspace(state.cluster, name)
-    if (hasFactors(keyspace, factors)) continue
+    if (typeof factors !== 'number' && hasFactors(keyspace, factors)) continue
     const anchor = findAnchorPath(state, keyspace ?? state.cluster.keyspaces.at(-1))
     const path = findNextMigrationPath(anchor, paths)
     const text = drafts.read(path) || findMigrationHeader(drafts.read(anchor))
@@ -76,15 +76,15 @@ export const formatReplicationMap = (factors: RfByDatacenter | number): string =
 export const formatAlterKeyspace = (name: string, map: string): string =>
   `ALTER KEYSPACE ${quoteCqlName(name)} WITH replication = ${map};`
 
-export function toRingReplication(factors: RfByDatacenter): RingReplication {
+export function toRingReplication(factors: RfByDatacenter | number): RingReplication {
+  if (typeof factors === 'number') return { kind: 'simple', rf: { total: factors, transient: 0 } }
   const entries = [...factors].map(([name, total]) => [name, { total, transient: 0 }] as const)
   return { kind: 'networkTopology', rfByDatacenter: new Map(entries) }
 }
 
 /** Builds the statement that sets a keyspace's replication. A number is the RF of SimpleStrategy. */
 export function buildAlterStatement(keyspace: string, factors: RfByDatacenter | number): PlanStepAction {
-  const replication: RingReplication =
-    typeof factors === 'number' ? { kind: 'simple', rf: { total: factors, transient: 0 } } : toRingReplication(factors)
+  const replication = toRingReplication(factors)
   const statement = formatAlterKeyspace(keyspace, formatReplicationMap(factors))
   return { kind: 'cql', statement, alters: { keyspace, replication } }
 }

@@ -37,7 +37,7 @@ export function listRepairSteps(keyspaces: readonly string[], title: string, out
 
 export function draftReplication(
   state: PlanClusterState,
-  factors: FactorsByKeyspace,
+  factors: ReadonlyMap<string, RfByDatacenter | number>,
 ): ReadonlyMap<string, string | undefined> {
   const drafts = createPlanFileDrafts(state)
   writeReplicationMigration(drafts, state, factors)
@@ -51,7 +51,7 @@ export function draftReplication(
 export function buildAlterAction(
   cluster: Cluster,
   name: string,
-  factors: RfByDatacenter,
+  factors: RfByDatacenter | number,
   before: RfByDatacenter | number | undefined,
 ): PlanStepAction {
   return {
@@ -86,10 +86,11 @@ const restoredReplicasWarning: PlanStepAction = {
 function listAlterUndo(
   cluster: Cluster,
   name: string,
-  factors: RfByDatacenter,
+  factors: RfByDatacenter | number,
   before: RfByDatacenter | number,
 ): readonly PlanStepAction[] {
   const statement = buildAlterStatement(name, before)
+  if (typeof factors === 'number') return [finishRepair, statement]
   if (typeof before === 'number')
     return [finishRepair, restoredReplicasWarning, statement, buildReplicaRepairAction(cluster, name, undefined)]
   if ([...before].some(([datacenter, rf]) => rf > (factors.get(datacenter) ?? 0)))
@@ -133,7 +134,12 @@ export function chooseUndefinedSystemFactors(
 export function listAssumedReadPreconditions(cluster: Cluster, names: Iterable<string>): readonly PlanPrecondition[] {
   const undeclared = [...names].filter(name => {
     const keyspace = findKeyspace(cluster, name)
-    return keyspace && getWorkloads(keyspace).some(({ config }) => config?.read === undefined)
+    return (
+      keyspace &&
+      getWorkloads(keyspace).some(
+        ({ config }) => config?.read === undefined || (config.levelsFrom && cluster.mayHaveOtherClients),
+      )
+    )
   })
   if (undeclared.length === 0) return []
   const description = joinSentences(

@@ -6,10 +6,10 @@ import { describeDiskUse } from '../changes/disk-forecast.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import { code, joinSentences, msg } from '../format/message-template.ts'
-import { formatPlanCommand, linkFactorPlan, type PlanLink } from '../format/plan-link.ts'
+import { formatPlanCommand, type PlanLink } from '../format/plan-link.ts'
 import { capitalize, formatBytes, formatList } from '../format/text-format.ts'
-import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
-import { isClusterComplete, isSketch } from '../model/cluster/cluster.ts'
+import { type Cluster, isClusterComplete, isInMemory, type Keyspace } from '../model/cluster/cluster.ts'
+import { describeRaiseNeeds, linkFactorPlan } from '../rules/shared/factor-plan.ts'
 import { compareLevels, usesLocalLevel } from './client-candidates.ts'
 import type { Goal } from './goals.ts'
 import {
@@ -65,19 +65,20 @@ export function describeRemedy(
   const title =
     capitalize(describeAction(goal, change, effects.needsLevelsFirst)) +
     (losses.length > 0 ? ` (${losses.join(', ')})` : '')
-  const { isOnlyCluster, hasAssumedNodes, name: cluster } = keyspace.cluster!
+  const { isOnlyCluster, name: cluster } = keyspace.cluster!
   const awaited = [
     disks && '`disk` in foretell.yaml has the new size',
     effects.needsLevelsFirst && 'your files have the new levels',
   ].filter(Boolean)
-  const [plan, next] = (awaited.length > 0 || hasAssumedNodes ? [] : listPlans(goal, change)).map(link =>
+  const [plan, next] = (awaited.length > 0 ? [] : listPlans(goal, change)).map(link =>
     isOnlyCluster ? link : { ...link, cluster },
   )
-  const isWhole = !next && Object.keys(settings).length === 0
+  const { read, write, replaces, ...afterLevels } = settings
+  const isWhole = !next && Object.keys(startsWithLevels(goal, change) ? afterLevels : settings).length === 0
   const start =
-    plan && !isSketch(keyspace.cluster!)
-      ? `${isWhole ? ' with' : ', starting with'} ${describePlan(plan)}`
-      : describeStepsWithoutPlan(goal, change)
+    plan && !isInMemory(keyspace.cluster!)
+      ? `${isWhole ? ' with' : ', starting with'} ${describePlan(plan)}${describeNeeds(goal, change)}`
+      : ''
   return {
     title,
     help: title + (awaited.length > 0 ? `. Foretell names the plan once ${awaited.join(' and ')}` : start),
@@ -93,12 +94,20 @@ export function describeRemedy(
   }
 }
 
-/** A plan needs the real nodes. Without them, the help itself must be safe to follow. */
-function describeStepsWithoutPlan({ keyspace }: ChangeTarget, { replication }: RemedyChange): string {
-  return keyspace.cluster!.hasAssumedNodes && replication
-    ? '. Change the RF in steps of 1, with a full repair after each'
+/** The first replicas of a datacenter are all empty, so no quorum helps there, and the plan protects the reads. */
+function describeNeeds({ keyspace }: ChangeTarget, { replication, addNodes }: RemedyChange): string {
+  const raised = listFactorChanges(keyspace, replication).filter(change => !isLowering(change))
+  const factors = raised.map(({ datacenter, to }) => [datacenter, to] as const)
+  const needsMore = raised.some(({ from }) => from === 0)
+  return raised.length > 0 && !(addNodes && needsMore)
+    ? `. ${describeRaiseNeeds(keyspace.name, factors, needsMore)}`
     : ''
 }
+
+/** At the old level, a new and empty replica could answer a read. */
+const startsWithLevels = ({ keyspace }: ChangeTarget, change: RemedyChange): boolean =>
+  change.replication !== undefined &&
+  listLevelChanges(keyspace, change).some(level => level.kind === 'read' && compareLevels(level) > 0)
 
 /** The new nodes of a remedy have no names yet. */
 function describeForecast({ keyspace }: ChangeTarget, forecast: DiskForecast): string {
@@ -120,7 +129,8 @@ function describePlan(plan: PlanLink): string {
 }
 
 /** Lists the steps of a change in the order in which the user takes them, as an imperative phrase in lower case. */
-export function describeAction(goal: Goal, change: RemedyChange, needsLevelsFirst = false): string {
+export function describeAction(goal: Goal, change: RemedyChange, protectsStrong = false): string {
+  const needsLevelsFirst = protectsStrong || startsWithLevels(goal, change)
   const { disks, addNodes, authRead, serial, failover } = change
   const phrases = listReplications(goal, change).flatMap(entry => describeFactors(entry) ?? [])
   const sizes = [...groupBy(Object.entries(disks ?? {}), ([, bytes]) => bytes)].map(

@@ -26,7 +26,8 @@ export function explainWhyNoRfWorks(goal: Goal, hasRemedy: boolean): string | un
   const cramped = datacenters.find(({ name, racks }) => racks.length < 3 && requests.some(r => r.client === name))
   if (!otherKind && kind === 'rack' && cramped && levels.every(isLocalLevel))
     return msg`With ${cramped.racks.length} [rack|racks] in ${cramped}, no RF lets ${levels} survive the loss of a rack.`
-  if (canReachWith(goal, 'nodes')) return 'The present nodes are too few for an RF that works.'
+  if (canReachWith(goal, 'nodes'))
+    return msg`For ${levels} to survive this, the keyspace needs more replicas than the present nodes can hold.`
   return `No RF of ${commonRfs.join(' or ')} is enough on the present nodes.`
 }
 

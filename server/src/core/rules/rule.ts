@@ -148,6 +148,13 @@ export interface ViolationText {
   readonly detail?: Wording | undefined
   /** The next action, in one line without a final period. It must be safe to follow without reading the detail. */
   readonly help: Wording
+  /**
+   * The help gets the conditions of the first fix, unless it advises something else. If it is `vaguer`, as in "Choose
+   * another name", the title of a fix with a condition replaces it. A `harmless` one needs no condition.
+   */
+  readonly helpVersusFix?: 'vaguer' | 'harmless' | undefined
+  /** A sentence without a final period that ends the help, after any conditions, which do not limit it. */
+  readonly helpNote?: string | undefined
 }
 
 /** What falls short in a violation about requests. `remedies` searches for changes that resolve it. */

@@ -182,8 +182,10 @@ export interface Keyspace extends KeyspaceContents {
 }
 
 /** Checks whether the nodes of a cluster are on no disk, so that no plan can be made for them. */
-export const isSketch = (cluster: Cluster): boolean =>
-  !hasKnownNodes(cluster) || cluster.nodes[0]!.span.file.isSketch === true
+export const isSketch = (cluster: Cluster): boolean => !hasKnownNodes(cluster) || isInMemory(cluster)
+
+/** Checks for the files of `--sketch`, which no further command can read. */
+export const isInMemory = ({ nodes }: Cluster): boolean => nodes[0]?.span.file.isSketch === true
 
 export const hasKnownNodes = ({ nodes }: Cluster): boolean => nodes.some(({ isAssumed }) => !isAssumed)
 

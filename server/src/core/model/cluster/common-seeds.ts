@@ -32,12 +32,12 @@ export function isSeedForItselfOnly(cluster: Cluster, node: Node): boolean {
  * Chooses fewer if all nodes of a datacenter would be seeds. Returns an empty list if the datacenter of some node is
  * unknown.
  */
-export function chooseCommonSeeds(cluster: Cluster): readonly string[] {
+export const chooseCommonSeeds = memoize((cluster: Cluster): readonly string[] => {
   if (cluster.nodesWithoutDatacenter.length > 0) return []
   const votes = countSeedVotes(cluster)
   const seeds = cluster.datacenters.map(datacenter => chooseDatacenterSeeds(datacenter, votes))
   return seeds.some(localSeeds => localSeeds.length === 0) ? [] : seeds.flat()
-}
+})
 
 function chooseDatacenterSeeds(datacenter: Datacenter, votes: ReadonlyMap<Node, number>): readonly string[] {
   // A node that only its own list names may be new, and would join without its data if it stayed a seed.

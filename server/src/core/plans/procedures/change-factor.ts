@@ -11,23 +11,20 @@ import { err, ok, type Result } from '../../control-flow/result.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { formatList, pluralize } from '../../format/text-format.ts'
 import { createUnknownNameError, formatUnknownName } from '../../help/unknown-name.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
+import { type Cluster, unnamedDatacenter } from '../../model/cluster/cluster.ts'
+import { completeCluster } from '../../model/cluster/complete-cluster.ts'
 import { mayStoreIn } from '../../model/keyspace/residency.ts'
 import { findJoiningNodes } from '../../simulation/scenario/joining-nodes.ts'
 import { splitList } from '../../strings/split-list.ts'
+import { checkPresentFactors } from '../assumed-nodes.ts'
 import { stableRingPrecondition } from '../cluster-checks.ts'
-import { buildCleanupAction, buildRebuildAction, buildRepairAction, listDatacenterNodes } from '../data-commands.ts'
-import { noRepairPrecondition } from '../data-preconditions.ts'
+import { buildCleanupAction, buildRebuildAction, listDatacenterNodes } from '../data-commands.ts'
 import { createValueError, type PlanError } from '../plan-error.ts'
 import type { OptionChoice, PlanClusterState, PlanRequest, PlanStep, Procedure } from '../procedure.ts'
+import { createRaiseStep, missedWritesWarning, planSimpleRaise, raisingRationale } from '../raise-steps.ts'
 import { findReadSafeguard, withRestrictedReads } from '../read-restrictions.ts'
 import { findKeyspace, findRfByDatacenter, getRfIn, type RfByDatacenter } from '../replication-edits.ts'
-import {
-  buildAlterAction,
-  draftReplication,
-  listAssumedReadPreconditions,
-  listRepairSteps,
-} from '../replication-steps.ts'
+import { buildAlterAction, draftReplication, listRepairSteps } from '../replication-steps.ts'
 import { listForgetRangesActions } from '../streamed-ranges.ts'
 
 /** One ALTER KEYSPACE statement. */
@@ -60,11 +57,14 @@ export const changeRfProcedure: Procedure = {
     {
       key: 'dc',
       prompt: 'Select the datacenter',
-      listChoices: (cluster, { keyspace = '' }) => listDatacenterChoices(cluster, keyspace),
+      listChoices: (cluster, { keyspace = '' }) => listDatacenterChoices(completeCluster(cluster), keyspace),
     },
     { key: 'to', prompt: 'Enter the new replication factor', example: '3' },
   ],
+  acceptsAssumedNodes: true,
   plan(request, { cluster }) {
+    const simple = planSimpleRaise(cluster, request)
+    if (simple) return ok(simple)
     const result = resolveChanges(request, cluster)
     if (!result.ok) return result
     const changes = result.value
@@ -97,15 +97,11 @@ export const changeRfProcedure: Procedure = {
 const listDatacenters = (changes: readonly FactorChange[]): readonly string[] =>
   unique(changes.map(({ datacenter }) => datacenter))
 
-const raisingRationale = joinSentences(
-  'New replicas are empty until you run a repair.',
-  'Raise the replication factor (RF) by 1 at a time, so that every quorum includes a replica with data.',
-)
-
-function listDatacenterChoices(cluster: Cluster, keyspace: string): readonly OptionChoice[] {
+function listDatacenterChoices(cluster: Cluster, keyspace: string): readonly OptionChoice[] | undefined {
   const factors = [...listFactorsOfAllDatacenters(cluster, keyspace)].filter(
     ([name, rf]) => rf > 0 || mayStoreIn({ name: keyspace, cluster }, name),
   )
+  if (factors.some(([name]) => name === unnamedDatacenter)) return undefined
   const withReplicas = factors.flatMap(([name, rf]) => (rf > 0 ? name : []))
   return [
     ...factors.map(([value, rf]) => ({ value, description: rf === 0 ? 'no replicas' : `RF ${rf}` })),
@@ -175,6 +171,8 @@ function resolveKeyspaceChanges(
     return err(keyspace.replication.kind === 'simple' ? { kind: 'other-plan', reason, plan, when: 'first' } : reason)
   }
   const chosen = datacenter ?? (factors.size === 1 ? [...factors.keys()][0] : undefined)
+  if (chosen === unnamedDatacenter)
+    return err('No file names the datacenter, so change-factor needs --dc NAME. `nodetool status` shows it.')
   if (chosen === undefined)
     return err(`change-factor needs --dc NAME[,NAME]. Choose from: ${[...factors.keys()].join(', ')}`)
   const targets = parseTargets(chosen, to, listFactorsOfAllDatacenters(cluster, name))
@@ -243,10 +241,7 @@ function listRaisingSteps(
       `Repair keyspace ${keyspace}`,
       rebuilds > 0
         ? 'A rebuild copies each token range from only one replica, which may have missed writes.'
-        : joinSentences(
-            'Some writes may have reached only some of the old replicas.',
-            'Without this repair, a read that uses a new replica may miss those writes.',
-          ),
+        : missedWritesWarning,
     ),
     ...withRestrictedReads(
       [safeguard],
@@ -258,35 +253,14 @@ function listRaisingSteps(
 
 function createStageStep(stage: FactorChange, cluster: Cluster): PlanStep {
   const isFirst = stage.from === 0
-  const step = isFirst ? createRebuildStep(stage, findRebuildSource(stage, cluster)!) : createRaiseStep(stage)
+  const step = isFirst ? createRebuildStep(stage, findRebuildSource(stage, cluster)!) : createAlterStep(stage)
   if (!holdsRoles(stage.keyspace, cluster)) return step
   return { ...step, outOfOrder: describeEmptyRoleReplicas(isFirst ? 'rebuild' : 'repair'), hasCaution: true }
 }
 
-const createRaiseStep = (change: FactorChange): PlanStep => ({
-  title: `Raise the RF of keyspace ${change.keyspace} in datacenter ${change.datacenter} to ${change.rf}`,
-  guarantee: 'any one node',
-  preconditions({ cluster }) {
-    const nodeCount = listDatacenterNodes(cluster, change.datacenter).length
-    return [
-      {
-        description: `Datacenter ${change.datacenter} must have at least ${change.rf} nodes. It has ${nodeCount}.`,
-        isMet: nodeCount >= change.rf,
-      },
-      stableRingPrecondition,
-      noRepairPrecondition,
-      ...listAssumedReadPreconditions(cluster, [change.keyspace]),
-    ]
-  },
+const createAlterStep = (change: FactorChange): PlanStep => ({
+  ...createRaiseStep({ ...change, after: getNewFactors(change) }),
   edit: state => editReplication(change, state),
-  actions: ({ cluster }) => [
-    buildAlterAction(cluster, change.keyspace, getNewFactors(change), change.before),
-    buildRepairAction(cluster, change.keyspace),
-  ],
-  outOfOrder: joinSentences(
-    'Until the repair is done, reads may miss data that only the old replicas have.',
-    'If you add two replicas at once, a quorum may consist only of empty replicas.',
-  ),
 })
 
 function findRebuildSource({ keyspace }: FactorChange, cluster: Cluster): string | undefined {
@@ -299,7 +273,7 @@ function findRebuildSource({ keyspace }: FactorChange, cluster: Cluster): string
 function createRebuildStep(change: FactorChange, source: string): PlanStep {
   const { keyspace, datacenter, before } = change
   return {
-    ...createRaiseStep(change),
+    ...createAlterStep(change),
     title: `Replicate keyspace ${keyspace} to datacenter ${datacenter}, and rebuild it there`,
     actions: ({ cluster }) => [
       buildAlterAction(cluster, keyspace, getNewFactors(change), before),
@@ -321,7 +295,8 @@ function listLoweringSteps(change: FactorChange, isOneOfSeveral: boolean): reado
     {
       title: `Lower the RF of keyspace ${name} in datacenter ${datacenter} to ${rf}`,
       guarantee: 'any one node',
-      preconditions: () => [
+      preconditions: ({ cluster }) => [
+        ...checkPresentFactors(cluster, name, before),
         stableRingPrecondition,
         { description: 'The repair has just finished, and no node has been down since the repair started.' },
       ],

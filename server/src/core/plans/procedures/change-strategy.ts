@@ -6,13 +6,16 @@
 import { getReplicaLayout } from '../../changes/replica-layout.ts'
 import { err, ok } from '../../control-flow/result.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
-import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
+import { type Cluster, type Datacenter, unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
+import { checkNodeCount } from '../assumed-nodes.ts'
 import { stableRingPrecondition } from '../cluster-checks.ts'
-import { buildCleanupAction, buildRepairAction } from '../data-commands.ts'
+import { buildCleanupAction, buildRepairAction, listNames } from '../data-commands.ts'
 import { listKeyspacesQuery } from '../data-preconditions.ts'
+import { nodetoolCommands } from '../operator-commands.ts'
 import { createValueError } from '../plan-error.ts'
 import type { PlanPrecondition, PlanStep, Procedure } from '../procedure.ts'
 import { findReadSafeguard, withRestrictedReads } from '../read-restrictions.ts'
@@ -47,6 +50,7 @@ export const changeStrategyProcedure: Procedure = {
       example: '3',
     },
   ],
+  acceptsAssumedNodes: true,
   plan({ keyspace, to }, { cluster }) {
     const simple = listSimpleKeyspaces(cluster)
     if (keyspace !== undefined && !simple.has(keyspace))
@@ -93,6 +97,8 @@ export function validateDatacentersKnown({
   nodesWithoutDatacenter: unknown,
   datacenters,
 }: Cluster): string | undefined {
+  if (datacenters[0]?.name === unnamedDatacenter)
+    return 'No file names the datacenters. Add the output of `nodetool status`.'
   if (unknown.length === 0 && datacenters.length > 0) return undefined
   return joinSentences(
     `Cannot choose the replication for NetworkTopologyStrategy,`,
@@ -132,6 +138,7 @@ export function listStrategySteps(start: Cluster, factors: FactorsByKeyspace): r
     title: msg`Switch [keyspace|keyspaces] ${[...factors.keys()]} to NetworkTopologyStrategy`,
     guarantee: 'any one node',
     preconditions: () => [
+      ...(start.hasAssumedNodes ? checkDatacenters(start, factors) : []),
       stableRingPrecondition,
       ...(factors.has(authKeyspaceName) && isAuthAssumed(start) ? [assumedAuthPrecondition] : []),
       ...listAssumedReadPreconditions(start, moved),
@@ -163,6 +170,17 @@ export function listStrategySteps(start: Cluster, factors: FactorsByKeyspace): r
       ),
     ),
     ...withRestrictedReads(safeguards, 'the strategy change', [alterStep]),
+  ]
+}
+
+function checkDatacenters(cluster: Cluster, factors: FactorsByKeyspace): readonly PlanPrecondition[] {
+  const names = listNames(cluster.datacenters)
+  const description = `The cluster has no datacenter but ${formatList(names, names.length)}. Any other would lose its data.`
+  return [
+    { description, verifyWith: nodetoolCommands.status },
+    ...names.map(name =>
+      checkNodeCount(cluster, Math.max(...[...factors.values()].map(rfs => rfs.get(name) ?? 0)), name),
+    ),
   ]
 }
 

@@ -5,7 +5,7 @@ import type { Task } from '../../control-flow/task.ts'
 import { escapeMarkdownText, renderMarkdownText } from '../../format/escape.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { formatPlanCommand, toPlanAnswers } from '../../format/plan-link.ts'
-import { isSketch } from '../../model/cluster/cluster.ts'
+import { isInMemory } from '../../model/cluster/cluster.ts'
 import type { Entity } from '../../model/entity.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import type { Remedy } from '../../remedies/describe-remedy.ts'
@@ -80,7 +80,7 @@ export function* askWhatIf(snapshot: Snapshot, asked: WhatIfQuestion, base?: Nam
   if (tried) {
     const { title, plan: link } = tried.remedy
     const trialPlan = link &&
-      !isSketch(tried.remedy.target.keyspace.cluster!) && {
+      !isInMemory(tried.remedy.target.keyspace.cluster!) && {
         command: formatPlanCommand(link),
         link,
         answers: toPlanAnswers(link),

@@ -1,12 +1,15 @@
 /** Reports an assertion that held, and that can no longer be checked because an edit removes nodes. */
 
 import { settleAssertion } from '../../assertions/evaluate-assertion.ts'
+import type { ModelComparison } from '../../changes/comparison.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
 import { listSimulatedClusters } from '../../model/cluster/complete-cluster.ts'
 import { fileEntity } from '../../model/entity.ts'
+import type { Node } from '../../model/node/node.ts'
 import { parseAssertion } from '../../model/project-config/assertion.ts'
 import { getClusterConfig } from '../../model/project-config/cluster-config.ts'
-import { defineRule } from '../rule.ts'
+import { defineRule, type Violation } from '../rule.ts'
 
 const assertedCluster = `
 #- cluster: 1x3
@@ -42,30 +45,37 @@ export default defineRule({
 concurrent_reads: 64
 `,
   check: () => [],
-  *checkRevisions(comparison) {
-    const gone = comparison.removedClusters.map(before => ({ before, after: undefined, removed: before.nodes }))
-    for (const { before, after, removed } of [...comparison.clusters, ...gone]) {
-      if (removed.length === 0 || !before.config.file) continue
-      const config =
-        after?.config ?? getClusterConfig(comparison.after.configs.getConfig(before.config.file.path), before.name)
-      for (const source of config.assertions) {
-        const assertion = parseAssertion(source)
-        if (assertion.kind === 'unreadable' || !before.config.assertions.some(({ value }) => value === source.value))
-          continue
-        if (settleAssertion(before, assertion, comparison.before).kind !== 'holds') continue
-        const results = (after ? [after] : listSimulatedClusters(comparison.after)).map(cluster =>
-          settleAssertion(cluster, assertion, comparison.after),
-        )
-        const undecided = results.find(result => result.kind === 'undecidable')
-        if (!undecided || results.some(({ kind }) => kind === 'holds' || kind === 'failed')) continue
-        yield {
-          span: source.span,
-          headline: msg`Assertion "${source.value}" may fail without [node|nodes] ${removed}`,
-          detail: `It held before this change, and is now undecided because ${undecided.missing}.`,
-          help: msg`Keep ${removed}, or take [it|them] out of every seed list and check again`,
-          entities: [after ?? fileEntity(source.span.file)],
-        }
-      }
-    }
-  },
+  checkRevisions: comparison =>
+    [...comparison.clusters, ...comparison.removedClusters.map(before => ({ before, removed: before.nodes }))].flatMap(
+      removal => [...checkRemoval(removal, comparison)],
+    ),
 })
+
+interface Removal {
+  readonly before: Cluster
+  /** Absent if no node is left. */
+  readonly after?: Cluster
+  readonly removed: readonly Node[]
+}
+
+function* checkRemoval({ before, after, removed }: Removal, revisions: ModelComparison): Iterable<Violation> {
+  const { file, assertions } = before.config
+  if (removed.length === 0 || !file) return
+  const config = after?.config ?? getClusterConfig(revisions.after.configs.getConfig(file.path), before.name)
+  const remaining = after ? [after] : listSimulatedClusters(revisions.after)
+  for (const source of config.assertions.filter(({ value }) => assertions.some(old => old.value === value))) {
+    const assertion = parseAssertion(source)
+    if (assertion.kind === 'unreadable' || settleAssertion(before, assertion, revisions.before).kind !== 'holds')
+      continue
+    const results = remaining.map(cluster => settleAssertion(cluster, assertion, revisions.after))
+    const undecided = results.find(result => result.kind === 'undecidable')
+    if (!undecided || results.some(({ kind }) => kind === 'holds' || kind === 'failed')) continue
+    yield {
+      span: source.span,
+      headline: msg`Assertion "${source.value}" may fail without [node|nodes] ${removed}`,
+      detail: `It held before this change, and is now undecided because ${undecided.missing}.`,
+      help: msg`Keep ${removed}, or take [it|them] out of every seed list and check again`,
+      entities: [after ?? fileEntity(source.span.file)],
+    }
+  }
+}

@@ -6,12 +6,14 @@ import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { listReplicationFactorChanges } from '../../changes/changed-factors.ts'
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
+import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { joinParagraphs, numberedList } from '../../format/message-template.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { lacksDatacenter } from '../../model/cluster/exact-counts.ts'
 import { listUnmatchedDatacenters } from '../../model/cluster/map-datacenters.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import { getWorkloads } from '../../model/keyspace/workload.ts'
+import type { Node } from '../../model/node/node.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { createRevertFixes } from './change-advice.ts'
 
@@ -91,27 +93,33 @@ function* checkEdit({ after: cluster, keyspaces }: ClusterEdit): Iterable<Violat
     for (const { datacenter, after: newRf } of listReplicationFactorChanges(pair) ?? []) {
       const nodes = cluster?.datacenters.find(({ name }) => name === datacenter)?.nodes
       if (newRf > 0 || (cluster && !nodes && !mayHaveHiddenNodes(cluster, pair.before, datacenter))) continue
-      const level =
-        nodes && (findLocalClientLevel(pair.after, datacenter) ?? findLocalClientLevel(pair.before, datacenter))
-      yield {
-        span: pair.after.replication.span,
-        effect: level === undefined ? 'breaks-later' : 'never-works',
-        headline:
-          level === undefined
-            ? `Keyspace ${pair.after.name} will have no replicas in datacenter ${datacenter}${nodes ? ', which still has nodes' : ''}`
-            : `All ${level} requests to keyspace ${pair.after.name} from datacenter ${datacenter} will fail, because it will have no replicas there`,
-        detail:
-          level === undefined && nodes && !nodes.every(isOperatorManaged)
-            ? `If you are removing all of ${datacenter}, decommission its nodes after this change, one at a time.`
-            : undefined,
-        help: 'Before this change, move the clients to another datacenter and run a full repair',
-        entities: [pair.after, ...(cluster ? [datacenterEntity(cluster, datacenter)] : [])],
-        fixes: () =>
-          cluster
-            ? createRevertFixes('the replication', pair.after.replication.span, pair.before.replication.span)
-            : [],
-      }
+      yield reportDrop(pair, datacenter, cluster, nodes)
     }
+}
+
+function reportDrop(
+  pair: BeforeAfter<Keyspace>,
+  datacenter: string,
+  cluster: Cluster | undefined,
+  nodes: readonly Node[] | undefined,
+): Violation {
+  const level = nodes && (findLocalClientLevel(pair.after, datacenter) ?? findLocalClientLevel(pair.before, datacenter))
+  return {
+    span: pair.after.replication.span,
+    effect: level === undefined ? 'breaks-later' : 'never-works',
+    headline:
+      level === undefined
+        ? `Keyspace ${pair.after.name} will have no replicas in datacenter ${datacenter}${nodes ? ', which still has nodes' : ''}`
+        : `All ${level} requests to keyspace ${pair.after.name} from datacenter ${datacenter} will fail, because it will have no replicas there`,
+    detail:
+      level === undefined && nodes && !nodes.every(isOperatorManaged)
+        ? `If you are removing all of ${datacenter}, decommission its nodes after this change, one at a time.`
+        : undefined,
+    help: 'Before this change, move the clients to another datacenter and run a full repair',
+    entities: [pair.after, ...(cluster ? [datacenterEntity(cluster, datacenter)] : [])],
+    fixes: () =>
+      cluster ? createRevertFixes('the replication', pair.after.replication.span, pair.before.replication.span) : [],
+  }
 }
 
 /** An edit that corrects a misspelled name takes replicas from no node. */

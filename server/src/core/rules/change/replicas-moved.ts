@@ -13,13 +13,15 @@ import { listReplicationRisks } from '../../changes/replication-risks.ts'
 import { findSavedStateConflicts } from '../../changes/saved-state.ts'
 import { sumBy } from '../../collections/lists.ts'
 import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { formatPlanArguments } from '../../format/plan-link.ts'
 import { text } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
-import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { type Keyspace, unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import { authKeyspaceName, findLoginWorkload } from '../../model/keyspace/logins.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { defineRule, type Violation, type ViolationText } from '../rule.ts'
+import { linkFactorPlan, linkSimplePlan } from '../shared/factor-plan.ts'
 import { createRevertFixes, referToPlan } from './change-advice.ts'
 
 export default defineRule({
@@ -133,7 +135,7 @@ function describeReplicationChange(pair: BeforeAfter<Keyspace>): ViolationText |
     const losesData = listReplicationRisks(pair).some(({ kind }) => kind === 'data-lost')
     const withoutPlan = losesData
       ? 'Restore the old replication'
-      : 'Run a full repair on every node right after this change'
+      : 'Run a full repair on every node before and right after this change, and read at ALL in between'
     return {
       headline: `Keyspace ${name} changes its replication strategy, so token ranges may move without their data`,
       detail: joinSentences(
@@ -150,6 +152,13 @@ function describeReplicationChange(pair: BeforeAfter<Keyspace>): ViolationText |
   )
   const datacenters = raised.flatMap(({ datacenter }) => datacenter ?? [])
   const canQuorumBeEmpty = raised.some(({ before: oldRf, after: newRf }) => newRf - oldRf >= computeQuorum(newRf))
+  const plan =
+    newKind === 'simple'
+      ? linkSimplePlan(name, raised[0]!.after, pair.after.cluster)
+      : linkFactorPlan(
+          name,
+          raised.map(({ datacenter, after }) => [datacenter ?? unnamedDatacenter, after]),
+        )
   const [risk] = describeDataRisks(listReplicationRisks(pair))
   const repair = `${repairCommand} on each node${datacenters.length > 0 ? msg` of [datacenter|datacenters] ${datacenters}` : ''}`
   return {
@@ -161,8 +170,8 @@ function describeReplicationChange(pair: BeforeAfter<Keyspace>): ViolationText |
         : (risk ?? 'Until then, reads at ONE may miss data.'),
     ),
     help: canQuorumBeEmpty
-      ? `Raise RF by 1 at a time, and after each step run ${repair}`
-      : `Right after this change, run ${repair}`,
+      ? referToPlan(formatPlanArguments(plan))
+      : `Deploy this only with a node for each replica, and with reads at a quorum. Then run ${repair}`,
   }
 }
 

@@ -189,7 +189,7 @@ function describeUnwrittenVariables(
     }
   return {
     headline: msg`${variables} [has|have] no effect, because the mounted file ${path} has no line to replace`,
-    help: `Add a line that starts with ${code(missingLine)}, or remove the variable`,
+    help: `Remove the variable, or add a line that starts with ${code(missingLine)}`,
   }
 }
 

@@ -58,7 +58,7 @@ export default defineRule({
   remedy: joinParagraphs(
     'Raise the replication factor (RF). If there are too few nodes, add nodes first:',
     bulletList('For a quorum or TWO: use RF 3 and at least 3 nodes.', 'For THREE: use RF 4 and at least 4 nodes.'),
-    'Then run a full repair. Reads may miss data until the repair has finished.',
+    'Follow the plan that the finding names. Until its repair has finished on every node, reads below a quorum miss rows.',
     'Alternatively, use a weaker consistency level. For ALL, this is the only fix.',
   ),
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],

@@ -1,14 +1,14 @@
 /** Reports a keyspace with replication factor 1. */
 
 import { sumBy } from '../../collections/lists.ts'
-import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { countNodesByDatacenter, isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { knownValue } from '../../source/fact.ts'
 import { getEffectiveReplicationFactors } from '../../validation/cql/replication-map.ts'
 import { defineRule } from '../rule.ts'
-import { adviseOnRf, adviseOnRfWithoutPlan, type ReplicaAdvice, recommendedRf } from '../shared/replica-advice.ts'
+import { adviseOnRf, adviseOnRfWithoutNodes, type ReplicaAdvice, recommendedRf } from '../shared/replica-advice.ts'
 import { locateWeakFactors } from '../shared/weak-factors.ts'
 
 export default defineRule({
@@ -23,12 +23,8 @@ export default defineRule({
   rationale:
     'With RF 1, a disk failure loses data permanently. Part of the data is also unavailable whenever a node is down.',
   remedy: joinParagraphs(
-    'Raise the replication factor. Reads can miss existing data until step 3 has finished.',
-    numberedList(
-      'Make sure that each datacenter has at least three nodes, in different racks.',
-      'Set RF 3 in each datacenter.',
-      'Run a full repair of the keyspace.',
-    ),
+    'Raise the replication factor to 3 with the plan that the finding names. That takes three nodes in each datacenter, best in different racks.',
+    'Do not just edit the number. New replicas start empty, so reads can miss existing data until they are repaired.',
   ),
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: ConsistencyLevel.blockFor', 'Apache Cassandra documentation: Dynamo, replication factor'],
@@ -75,7 +71,7 @@ CREATE KEYSPACE shop WITH replication =
 function adviseOnKeyspace(keyspace: Keyspace): ReplicaAdvice {
   const { cluster } = keyspace
   const replication = getRingReplication(keyspace)
-  if (!cluster || !replication) return adviseOnRfWithoutPlan(recommendedRf)
+  if (!cluster || !replication) return adviseOnRfWithoutNodes(keyspace, recommendedRf)
   const datacenter =
     replication.kind === 'simple' ? undefined : [...replication.rfByDatacenter].find(([, { total }]) => total > 0)
   return adviseOnRf({ cluster, keyspace: keyspace.name, replication }, [datacenter?.[0] ?? null], recommendedRf)

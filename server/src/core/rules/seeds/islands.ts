@@ -2,6 +2,7 @@
 
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
+import { formatList } from '../../format/text-format.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { chooseCommonSeeds } from '../../model/cluster/common-seeds.ts'
@@ -109,7 +110,8 @@ seed_provider:
         span: findFactSpan(group[0]!.seeds) ?? group[0]!.span,
         headline: text`[Node|Nodes] ${group} [has|have] no seed in common with the other nodes`,
         detail: 'On first start, the nodes will split into separate clusters with the same name.',
-        help: 'Use the same seed list on all nodes',
+        help: text`Use the seed list of node ${reference} on all nodes`,
+        helpVersusFix: 'vaguer',
         related: [
           { span: findFactSpan(reference.seeds) ?? reference.span, message: msg`seed list of node ${reference}` },
         ],
@@ -200,14 +202,22 @@ function sharesDatacenters(group: readonly Node[], main: readonly Node[]): boole
 
 function buildAdoptionFix(group: readonly Node[], main: readonly Node[]): readonly Fix[] {
   const seeds = knownValue(main[0]!.seeds)!.map(({ value }) => value.text)
-  return [{ title: msg`Use ${seeds} as seeds on ${group}`, safe: false, edits: rewriteSeedLists(group, () => seeds) }]
+  return [
+    {
+      title: msg`Use ${formatList(seeds, seeds.length)} as seeds on ${group}`,
+      safe: false,
+      edits: rewriteSeedLists(group, () => seeds),
+    },
+  ]
 }
 
 function buildCommonSeedsFix(cluster: Cluster, nodes: readonly Node[]): readonly Fix[] {
   const seeds = chooseCommonSeeds(cluster)
   const edits = seeds.length === 0 ? [] : rewriteSeedLists(nodes, () => seeds)
   const target = nodes.length === cluster.nodes.length ? 'all nodes' : nodes
-  return edits.length > 0 ? [{ title: msg`Use ${seeds} as seeds on ${target}`, safe: false, edits }] : []
+  return edits.length > 0
+    ? [{ title: msg`Use ${formatList(seeds, seeds.length)} as seeds on ${target}`, safe: false, edits }]
+    : []
 }
 
 /** Returns a scalar's text without whitespace and without the quotes that a placeholder retains. */

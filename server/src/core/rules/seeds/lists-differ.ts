@@ -3,9 +3,16 @@
 import { unique } from '../../collections/lists.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
+import { formatList } from '../../format/text-format.ts'
+import { type Cluster, isClusterComplete } from '../../model/cluster/cluster.ts'
 import { chooseCommonSeeds, isSeedForItselfOnly } from '../../model/cluster/common-seeds.ts'
-import { getResolvedSeedMap, getSeedNodes, normalizeSeed, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
+import {
+  getResolvedSeedMap,
+  getSeedNodes,
+  normalizeSeed,
+  type ResolvedSeed,
+  rewriteSeedLists,
+} from '../../model/cluster/seed-map.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findFactSpan, groupNodesByValue, type NodeValueGroup } from '../../model/node/value-groups.ts'
@@ -31,7 +38,8 @@ export default defineRule({
     ),
     'A new node that lists itself as a seed does not bootstrap, so it joins without data.',
   ),
-  remedy: 'Use the same seed list on all nodes. List two nodes from each datacenter, in different racks.',
+  remedy:
+    'Use the same seed list on all nodes. List two nodes from each datacenter, in different racks, and only nodes that have joined with their data.',
   errorMessages: ['This node will not auto bootstrap because it is configured to be a seed node.'],
   sources: [
     'Apache Cassandra documentation, FAQ, What are seeds?: "sync the seed list to all your nodes"',
@@ -101,6 +109,17 @@ function normalizeSeedList(cluster: Cluster, node: Node): Fact<string> {
 
 function reportSelfSeeded(cluster: Cluster, nodes: readonly Node[]): Violation {
   const [first, ...rest] = nodes
+  const seeds = chooseCommonSeeds(cluster)
+  const { editableLists } = getResolvedSeedMap(cluster)
+  const isRemoval =
+    seeds.length === 0 ||
+    !isClusterComplete(cluster) ||
+    nodes.every(node =>
+      isSoundList(
+        cluster,
+        editableLists.get(node)!.filter(({ target }) => target !== node),
+      ),
+    )
   return {
     span: findFactSpan(first!.seeds) ?? first!.span,
     effect: 'breaks-later',
@@ -110,7 +129,7 @@ function reportSelfSeeded(cluster: Cluster, nodes: readonly Node[]): Violation {
       text`If ${nodes} [is|are] new, [it|they] will join without bootstrapping`,
       'and return empty results until repaired.',
     ),
-    help: 'Use the same seed list on all nodes',
+    help: isRemoval ? text`Take ${nodes} out of [its own seed list|their own seed lists]` : describeCommonSeeds(seeds),
     related: rest.slice(0, 20).map(node => ({
       span: findFactSpan(node.seeds) ?? node.span,
       message: msg`node ${node} also lists itself as a seed`,
@@ -118,12 +137,24 @@ function reportSelfSeeded(cluster: Cluster, nodes: readonly Node[]): Violation {
     entities: [cluster],
     relatedEntities: nodes.flatMap(node => [node, nodeSettingEntity(node, 'seed_provider')]),
     fixes: () => {
-      const seeds = chooseCommonSeeds(cluster)
-      if (seeds.length === 0) return [buildRemovalFix(cluster, nodes)]
+      if (isRemoval) return [buildRemovalFix(cluster, nodes)]
       const edits = rewriteSeedLists(cluster.nodes, () => seeds)
-      return edits.length > 0 ? [{ title: msg`Use ${seeds} as seeds on all nodes`, safe: false, edits }] : []
+      return edits.length > 0 ? [{ title: describeCommonSeeds(seeds), safe: false, edits }] : []
     },
   }
+}
+
+const describeCommonSeeds = (seeds: readonly string[]): string =>
+  `Use only ${formatList(seeds, seeds.length)} as seeds on all nodes`
+
+/** Checks for several seeds, all of which exist, and one in each datacenter. */
+function isSoundList({ datacenters }: Cluster, seeds: readonly ResolvedSeed[]): boolean {
+  const listed = getSeedNodes(seeds)
+  return (
+    listed.size > 1 &&
+    seeds.every(({ target }) => target !== 'stranger') &&
+    datacenters.every(({ nodes }) => nodes.some(node => listed.has(node)))
+  )
 }
 
 function buildRemovalFix(cluster: Cluster, nodes: readonly Node[]): Fix {
@@ -147,6 +178,8 @@ function reportDifferentList(
   const added = actual.filter(seed => !expected.includes(seed))
   const missing = expected.filter(seed => !actual.includes(seed))
   const nodes = minority.nodes.map(({ node }) => node)
+  const isSound = isSoundList(cluster, getResolvedSeedMap(cluster).editableLists.get(reference.node) ?? [])
+  const better = isSound || !isClusterComplete(cluster) ? [] : chooseCommonSeeds(cluster)
   return {
     span: outlier.span ?? outlier.node.span,
     headline: text`The seed list of [node|nodes] ${nodes} differs from that of node ${reference.node}`,
@@ -154,11 +187,11 @@ function reportDifferentList(
       missing.length > 0 && text`[Seed|Seeds] ${missing} [is|are] missing.`,
       added.length > 0 && text`[Seed|Seeds] ${added} [is|are] extra.`,
     ),
-    help: 'Use the same seed list on all nodes',
+    help: better.length > 0 ? describeCommonSeeds(better) : text`Use the seed list of node ${reference.node}`,
     related: reference.span ? [{ span: reference.span, message: msg`seed list of node ${reference.node}` }] : [],
     entities: [nodeSettingEntity(outlier.node, 'seed_provider')],
     relatedEntities: [cluster, ...nodes],
-    fixes: () => buildAlignmentFix(cluster, nodes, reference.node),
+    fixes: () => buildAlignmentFix(cluster, nodes, reference.node, isSound),
   }
 }
 
@@ -166,20 +199,19 @@ function reportDifferentList(
  * Builds a fix that gives the outliers the majority's seed list if that list is sound, or else gives every node a
  * better list.
  */
-function buildAlignmentFix(cluster: Cluster, outliers: readonly Node[], reference: Node): readonly Fix[] {
-  const seeds = getResolvedSeedMap(cluster).editableLists.get(reference) ?? []
-  const referenceSeeds = getSeedNodes(seeds)
+function buildAlignmentFix(
+  cluster: Cluster,
+  outliers: readonly Node[],
+  reference: Node,
+  isSound: boolean,
+): readonly Fix[] {
   const texts = knownValue(reference.seeds)?.map(({ value }) => value.text) ?? []
-  const isSound =
-    referenceSeeds.size > 1 &&
-    seeds.every(({ target }) => target !== 'stranger') &&
-    cluster.datacenters.every(({ nodes }) => nodes.some(node => referenceSeeds.has(node)))
   const newSeeds = isSound ? texts.filter(text => text !== '') : chooseCommonSeeds(cluster)
   const edits = newSeeds.length === 0 ? [] : rewriteSeedLists(isSound ? outliers : cluster.nodes, () => newSeeds)
   if (edits.length === 0) return []
   return [
     {
-      title: isSound ? msg`Use the seed list of node ${reference}` : 'Use the same seed list on all nodes',
+      title: isSound ? msg`Use the seed list of node ${reference}` : describeCommonSeeds(newSeeds),
       safe: false,
       edits,
     },

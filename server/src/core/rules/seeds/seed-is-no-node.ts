@@ -78,7 +78,9 @@ seed_provider:
       yield {
         ...describeSeeds(cluster, mistaken),
         detail: 'New nodes will get no answer from a seed that does not exist.',
-        help: 'Use the address of an existing node. If the seed does exist, add its files or the output of `nodetool status`',
+        help: 'Use the address of an existing node',
+        helpVersusFix: 'vaguer',
+        helpNote: 'If the seed does exist, add its files or the output of `nodetool status`',
         fixes: () => buildFixes(cluster, mistaken),
       }
     else if (unexplained.size > 0)

@@ -66,6 +66,7 @@ rack=r1
       headline: text`All seeds of datacenter ${name} are in rack ${rack}`,
       detail: 'A failure of that rack will take them all down.',
       help: 'Replace one seed with a running node from another rack',
+      helpVersusFix: 'vaguer',
       entities: [datacenter],
       relatedEntities: [first],
       fixes: () => {

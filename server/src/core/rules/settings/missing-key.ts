@@ -33,7 +33,7 @@ function reportEmptyFile(node: Node, file: SourceFile): Violation {
     effect: 'refuses',
     span: { file, start, end: start + (firstLine?.[0].trimEnd().length ?? 0) },
     headline: 'Cassandra will not start because this file has no settings',
-    help: 'Add at least partitioner, commitlog_sync, a snitch and seeds, or remove the file',
+    help: 'Remove the file, or add at least partitioner, commitlog_sync, a snitch and seeds',
     entities: [fileEntity(file)],
     fixes: context => [buildInsertFix(node, requiredSettings, context)],
   }
@@ -148,6 +148,7 @@ function reportMissingSettings(node: Node, missing: readonly WithVersionNote<Sta
     headline: `Cassandra will not start without the ${names.length === 1 ? 'setting' : 'settings'} ${formatList(names, 5)}`,
     detail: versionNote,
     help: `Add ${names.length === 1 ? 'it, with the value' : 'them, with the values'} that the cluster already uses, if any`,
+    helpVersusFix: 'harmless',
     entities: names.map(name => nodeSettingEntity(node, name)),
     fixes: context => [buildInsertFix(node, names, context)],
   }

@@ -74,6 +74,7 @@ sstable:
       const outcome = error.isLateCheck ? 'The node will fail during startup' : 'Cassandra will not start'
       const [reason, help, detail] = explainStartupConflict(error)
       yield {
+        preventsStart: true,
         span: error.span,
         effect: error.isLateCheck ? 'never-works' : 'refuses',
         headline: text`${outcome} because ${reason}`,

@@ -93,6 +93,7 @@ sstable:
       yield {
         span: error.span,
         ...describeStartupError(error),
+        helpVersusFix: 'vaguer',
         detail: error.versionNote,
         entities: [nodeSettingEntity(node, error.settings[0]!)],
         fixes: () => {

@@ -10,14 +10,16 @@ import {
 import { getDatacenterRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { sumBy, unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
-import { linkFactorPlan } from '../../format/plan-link.ts'
-import { namePlan, text, type Wording } from '../../format/text.ts'
+import type { PlanLink } from '../../format/plan-link.ts'
+import { namePlan, namePlanLink, text, type Wording } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
-import { type Cluster, isClusterComplete, type Keyspace } from '../../model/cluster/cluster.ts'
+import { type Cluster, type Keyspace, unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import { countAllNodes, lacksDatacenter } from '../../model/cluster/exact-counts.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
+import { listMapFactors } from '../../model/keyspace/map-replicas.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { describeResidency, findBreachIn, hasResidency, mayStoreIn } from '../../model/keyspace/residency.ts'
+import { describeRaiseNeeds, linkFactorPlan, linkSimplePlan } from './factor-plan.ts'
 
 /** The smallest replication factor whose quorum tolerates one replica down. */
 export const recommendedRf = 3
@@ -63,7 +65,10 @@ export function adviseOnNodeFailure(request: ReplicaAdviceQuery, shortages: read
       return { detail: reason, help: 'Set auth_read_consistency_level to LOCAL_QUORUM' }
     if (getCurrentRf(replication, null) >= recommendedRf) return { detail: reason, help: 'Use QUORUM instead of ALL' }
     const { detail, help } = adviseOnRf(request, [null], recommendedRf)
-    return { detail: joinSentences(reason, 'QUORUM needs RF 3.', detail), help: text`${help}, and use QUORUM` }
+    return {
+      detail: joinSentences(reason, 'QUORUM needs RF 3.', detail),
+      help: text`Use QUORUM instead of ALL. ${help}`,
+    }
   }
   if (replication.kind === 'simple' && isLocalLevel(level) && cluster.datacenters.length > 1)
     return {
@@ -98,7 +103,7 @@ export function adviseOnUnmetLevel(
   if (barred) return barred
   if (remaining === 0)
     return {
-      help: msg`Add replicas${datacenter !== null && ` in datacenter ${datacenter}`}, and rebuild or repair them before clients read from them`,
+      help: text`Add replicas${datacenter !== null && ` in datacenter ${datacenter}`} with ${request.replication.kind === 'simple' ? formatStrategyPlan(request.keyspace) : namePlan('change-factor', { keyspace: request.keyspace, ...(datacenter !== null && { dc: datacenter }) })}`,
     }
   if (fixedReplicaCounts[request.level] !== undefined) return adviseOnRf(request, [datacenter], toCommonRf(needed))
   return { help: 'Lower the replication factor to the number of nodes, or add nodes' }
@@ -150,13 +155,18 @@ export function adviseOnFurtherDatacenter(keyspace: Keyspace, how: Wording): Wor
     : `Accept this, or first let foretell.yaml allow another datacenter for keyspace ${keyspace.name}`
 }
 
-/** Returns advice on how to reach `targetRf` replicas for a keyspace that no plan covers. */
-export function adviseOnRfWithoutPlan(targetRf: number): ReplicaAdvice {
-  return { detail: repairNote, help: `Raise ${describeManualRaise(targetRf)}` }
+/** Returns advice on how to reach `targetRf` replicas for a keyspace that is checked without nodes. */
+export function adviseOnRfWithoutNodes(keyspace: Keyspace, targetRf: number): ReplicaAdvice {
+  const factors = listMapFactors(keyspace).flatMap(([name, rf]) => (rf === 0 ? [] : [[name, targetRf] as const]))
+  const { name, replication } = keyspace
+  const link = replication.kind === 'simple' ? linkSimplePlan(name, targetRf, undefined) : linkFactorPlan(name, factors)
+  return { detail: repairNote, help: text`Raise ${describePlannedRaise(link, factors)}` }
 }
 
-const describeManualRaise = (targetRf: number): string =>
-  `RF to ${targetRf} in steps of 1, with a full repair after each step`
+function describePlannedRaise(link: PlanLink, factors: readonly (readonly [string, number])[]): Wording {
+  const needs = describeRaiseNeeds(link.options.keyspace!, factors, link.procedure === 'change-strategy')
+  return text`RF to ${formatList(unique(factors.map(([, rf]) => String(rf))))} with ${namePlanLink(link)}. ${needs}`
+}
 
 /** Tells what to raise and how, as the object of "raise". */
 function describeRaise(
@@ -164,23 +174,22 @@ function describeRaise(
   datacenters: readonly (string | null)[],
   targetRf: number,
 ): Wording {
-  // A plan needs the nodes.
-  if (cluster.hasAssumedNodes) return describeManualRaise(targetRf)
-  if (replication.kind === 'simple')
-    return cluster.datacenters.length === 1 && cluster.nodesWithoutDatacenter.length === 0
-      ? text`RF to ${targetRf} with ${formatStrategyPlan(keyspace, targetRf)}`
-      : describeManualRaise(targetRf)
+  const toTarget = (name: string) => [name, targetRf] as const
+  if (replication.kind === 'simple') {
+    const link = linkSimplePlan(keyspace, targetRf, cluster)
+    const names = link.isForWholeRing ? [unnamedDatacenter] : cluster.datacenters.map(({ name }) => name)
+    return describePlannedRaise(link, names.map(toTarget))
+  }
   const named = datacenters.filter(name => name !== null)
   const withReplicas = [...replication.rfByDatacenter.keys()].filter(name => getCurrentRf(replication, name) > 0)
+  const isHigher = ([name, rf]: readonly [string, number]): boolean => rf > getCurrentRf(replication, name)
+  const wanted = (named.length > 0 ? named : withReplicas).map(toTarget).filter(isHigher)
   // Where the total counts, each datacenter takes as many replicas as it has nodes for.
-  const isLimited = named.length === 0 && withReplicas.length > 1 && isClusterComplete(cluster)
-  const factors = (named.length > 0 ? named : withReplicas)
-    .map(name => [name, isLimited ? Math.min(targetRf, countNodes(cluster, name)) : targetRf] as const)
-    .filter(([name, rf]) => rf > getCurrentRf(replication, name))
-  if (factors.length === 0) return describeManualRaise(targetRf)
-  const { procedure, options } = linkFactorPlan(keyspace, factors)
-  const where = factors.length > 1 ? msg` in ${factors.map(([name]) => name)}` : ''
-  return text`RF${where} to ${formatList(unique(factors.map(([, rf]) => String(rf))))} with ${namePlan(procedure, options)}`
+  const fitting = (named.length === 0 && withReplicas.length > 1 ? wanted : [])
+    .map(([name, rf]) => [name, Math.min(rf, countAllNodes(cluster, name) ?? rf)] as const)
+    .filter(isHigher)
+  const factors = [fitting, wanted].find(({ length }) => length > 0) ?? [toTarget(unnamedDatacenter)]
+  return describePlannedRaise(linkFactorPlan(keyspace, factors), factors)
 }
 
 /** Lists the datacenters that have replicas but certainly no nodes. Other advice must wait until they are corrected. */
@@ -203,8 +212,4 @@ export function getCurrentRf(replication: RingReplication, datacenter: string | 
   if (replication.kind === 'simple') return replication.rf.total
   if (datacenter !== null) return getDatacenterRf(replication, datacenter)
   return sumBy([...replication.rfByDatacenter.values()], ({ total }) => total)
-}
-
-function countNodes({ nodes, datacenters }: Cluster, datacenter: string | null): number {
-  return datacenter === null ? nodes.length : (datacenters.find(({ name }) => name === datacenter)?.nodes.length ?? 0)
 }

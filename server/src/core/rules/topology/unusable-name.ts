@@ -57,6 +57,7 @@ rack="r3"
         headline: text`The ${kind} name of node ${node} is ${quoteName(fact.value)}, which ${problem.fault}`,
         detail: problem.effect,
         help: 'Choose a name with ASCII letters and digits',
+        helpVersusFix: 'vaguer',
         changesStored: [{ nodes: [node], property: kind }],
         entities: [node],
         relatedEntities: [kind === 'datacenter' ? claimedDatacenterEntity(node) : claimedRackEntity(node)],

@@ -7,6 +7,7 @@ import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
 import { code, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { chooseRunningNode, getMainRing } from '../../model/cluster/rank-sides.ts'
+import { isOwnSeed } from '../../model/cluster/seed-map.ts'
 import type { Node } from '../../model/node/node.ts'
 import { buildScenario, type Scenario } from '../scenario/scenario.ts'
 import { adviseOnDownNodes, adviseOnNodes, type DownNodeAdvice, describeData } from './down-node-advice.ts'
@@ -67,12 +68,12 @@ export function adviseOnFreshStart(cluster: Cluster, nodes: readonly Node[], sta
  */
 export function adviseOnMissingData(cluster: Cluster, nodes: readonly Node[]): string {
   const { copies, keyspacesAtRisk } = assessCopies(cluster, nodes)
-  const repair = `run ${repairCommand} on it before any cleanup`
+  const repair = `run ${repairCommand} on it before any cleanup. Until then, reads ${nodes.length > 1 ? '' : 'below a quorum '}can miss rows`
   // The only node of a datacenter has nobody to hand its ranges to, and an operator decommissions its pods itself.
   const canLeave = ({ nodes: all }: Pick<Cluster, 'nodes'>) => all.length > 1 || !nodes.includes(all[0]!)
   if (copies === 'elsewhere' || !cluster.datacenters.every(canLeave)) return repair
   if (nodes.some(({ deployed }) => deployed?.operator))
-    return `${repair}. That cannot restore rows at RF 1, which stay on their old nodes`
+    return `${repair}. A repair cannot restore rows at RF 1, which stay on their old nodes`
   const single = assessCopies(cluster, []).keyspacesAtRisk.filter(name => keyspacesAtRisk.includes(name))
   if (single.length === 0) {
     const command = formatDecommission(mayNeedForce(buildScenario(cluster), nodes))
@@ -83,7 +84,7 @@ export function adviseOnMissingData(cluster: Cluster, nodes: readonly Node[]): s
   const start: FreshStart = {
     place: 'member',
     witness: chooseRunningNode(cluster, others),
-    isSeed: others.length === 0,
+    isSeed: others.length === 0 || nodes.some(node => isOwnSeed(cluster, node)),
   }
   const steps = joinSteps([
     ...listLeavingSteps(cluster, nodes, 'member'),

@@ -68,6 +68,7 @@ function listFixHarms(edits: readonly TextEdit[], finding: RawFinding, context: 
         series: (cluster?.version ?? snapshot.getFallbackVersion(path)).series,
         cluster,
         config: snapshot.configs.getConfig(path),
+        rejectedAt: finding.effect === 'refuses' && finding.span.file.path === path ? finding.span.start : undefined,
       })
         // The fix of a change rule goes back to the script that is deployed.
         .filter(({ kind }) => !context.findDeployed || kind === 'deletes-data' || kind === 'breaks-residency'),

@@ -91,7 +91,9 @@ function describeMove({ keyspace, changesStrategy, hasPlan, datacenter, rf }: Ha
     effect: 'moves replicas',
     condition: 'not deployed yet',
     otherwise: () =>
-      hasPlan ? text`${caution} use ${plan}` : text`${caution} expect reads to miss rows until a full repair has run`,
+      hasPlan
+        ? text`${caution} use ${plan}`
+        : text`${caution} expect reads to miss rows until a full repair has run on every node`,
     standsAlone: true,
   }
 }

@@ -32,6 +32,8 @@ export interface ScriptTarget {
   readonly series: VersionSeries
   readonly cluster: Cluster | undefined
   readonly config: ProjectConfig
+  /** Where the finding says that Cassandra rejects the script. */
+  readonly rejectedAt?: number | undefined
 }
 
 /** All edits must be in one script. */
@@ -136,7 +138,11 @@ function listMovedKeyspaces(before: ParsedCql, after: ParsedCql, target: ScriptT
     const placement = !unchanged.has(getSpanText(statement.span)) && readPlacement(statement, target)
     if (!placement || keyspace === undefined) return []
     const original = earlier.findLast(({ kind, name }) => kind === statement.kind && name?.text === keyspace)
-    const written = original && isKeyspaceStatementValid(original, target.series) && readPlacement(original, target)
+    const { rejectedAt = -1 } = target
+    const isRejected =
+      original?.kind === 'create-keyspace' && original.span.start <= rejectedAt && rejectedAt < original.span.end
+    const written =
+      original && !isRejected && isKeyspaceStatementValid(original, target.series) && readPlacement(original, target)
     // A CREATE that was rejected has placed no replicas, but an ALTER that starts to work moves those that exist.
     if (!written && statement.kind === 'create-keyspace') return []
     const running = target.cluster && listObservedKeyspaces(target.cluster).find(({ name }) => name === keyspace)

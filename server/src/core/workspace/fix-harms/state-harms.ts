@@ -46,19 +46,23 @@ function reviseHelp(finding: FindingOccurrence, harms: readonly FixHarm[]): Part
   const certain = harms.filter(({ isCertain }) => isCertain)
   // A plan or a remedy is made for a running cluster, so the conditions of the edit do not apply to it.
   if (harms.length === 0 || finding.plan || (finding.goal && certain.length === 0)) return undefined
+  if (finding.helpVersusFix === 'harmless' && certain.length === 0) return undefined
   const wordings = listWordings(certain.length > 0 ? certain : harms)
   // The advice for the first harm covers the others.
   const advice = wordings.map(wording => wording.otherwise?.(finding))
   const first = advice.findIndex(Boolean)
   const otherwise = advice[first]
+  const [help, ...notes] = finding.helpParts ?? [finding.help]
+  const action = (finding.helpVersusFix === 'vaguer' && finding.fixes()[0]?.title) || help
   const sentences = [
     ...(certain.length > 0 && otherwise
       ? []
       : [
           addCaveat(
-            finding.help,
+            action,
             wordings.filter((wording, index) => index !== first || !wording.standsAlone),
           ),
+          ...notes,
         ]),
     ...(otherwise ? [renderText(otherwise, undefined, finding.span.file.isSketch)] : []),
   ]

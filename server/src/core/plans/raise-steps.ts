@@ -1,0 +1,84 @@
+/** The steps that give a keyspace one more replica at a time. */
+
+import { getReplicaLayout } from '../changes/replica-layout.ts'
+import { joinSentences, msg } from '../format/message-template.ts'
+import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
+import { checkNodeCount, checkPresentFactors } from './assumed-nodes.ts'
+import { stableRingPrecondition } from './cluster-checks.ts'
+import { buildRepairAction } from './data-commands.ts'
+import { noRepairPrecondition } from './data-preconditions.ts'
+import type { PlanOutline, PlanRequest, PlanStep } from './procedure.ts'
+import { findReadSafeguard, withRestrictedReads } from './read-restrictions.ts'
+import type { RfByDatacenter } from './replication-edits.ts'
+import {
+  buildAlterAction,
+  draftReplication,
+  findFactors,
+  listAssumedReadPreconditions,
+  listRepairSteps,
+} from './replication-steps.ts'
+
+export const raisingRationale = joinSentences(
+  'New replicas are empty until you run a repair.',
+  'Raise the replication factor (RF) by 1 at a time, so that every quorum includes a replica with data.',
+)
+
+export const missedWritesWarning = joinSentences(
+  'Some writes may have reached only some of the old replicas.',
+  'Without this repair, a read that uses a new replica may miss those writes.',
+)
+
+/** With SimpleStrategy, there is no datacenter, and a replication is a number. */
+interface Raise {
+  readonly keyspace: string
+  readonly datacenter?: string
+  readonly rf: number
+  readonly before: RfByDatacenter | number
+  readonly after: RfByDatacenter | number
+}
+
+export const createRaiseStep = ({ keyspace, datacenter, rf, before, after }: Raise): PlanStep => ({
+  title: msg`Raise the RF of keyspace ${keyspace}${datacenter && ` in datacenter ${datacenter}`} to ${rf}`,
+  guarantee: 'any one node',
+  preconditions: ({ cluster }) => [
+    checkNodeCount(cluster, rf, datacenter),
+    ...(typeof before === 'number' ? [] : checkPresentFactors(cluster, keyspace, before)),
+    stableRingPrecondition,
+    noRepairPrecondition,
+    ...listAssumedReadPreconditions(cluster, [keyspace]),
+  ],
+  edit: state => draftReplication(state, new Map([[keyspace, after]])),
+  actions: ({ cluster }) => [buildAlterAction(cluster, keyspace, after, before), buildRepairAction(cluster, keyspace)],
+  outOfOrder: joinSentences(
+    'Until the repair is done, reads may miss data that only the old replicas have.',
+    'If you add two replicas at once, a quorum may consist only of empty replicas.',
+  ),
+})
+
+/** A keyspace can leave SimpleStrategy only once every datacenter is known. Until then, its one RF can be raised. */
+export function planSimpleRaise(
+  cluster: Cluster,
+  { keyspace = '', to = '', datacenter }: PlanRequest,
+): PlanOutline | undefined {
+  const from = findFactors(cluster, keyspace)
+  if (typeof from !== 'number' || datacenter !== undefined || isClusterComplete(cluster)) return undefined
+  if (!/^\d{1,3}$/.test(to) || Number(to) <= from) return undefined
+  const rfs = Array.from({ length: Number(to) - from }, (_, index) => from + index + 1)
+  const safeguard = findReadSafeguard(getReplicaLayout(cluster), keyspace, rfs)
+  return {
+    title: `Change the RF of keyspace ${keyspace} from ${from} to ${to}`,
+    rationale: raisingRationale,
+    steps: [
+      ...listRepairSteps(
+        safeguard.needsRepairFirst ? [keyspace] : [],
+        `Repair keyspace ${keyspace}`,
+        missedWritesWarning,
+      ),
+      ...withRestrictedReads(
+        [safeguard],
+        'the RF change',
+        rfs.map(rf => createRaiseStep({ keyspace, rf, before: rf - 1, after: rf })),
+      ),
+    ],
+  }
+}
