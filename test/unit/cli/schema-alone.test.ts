@@ -307,14 +307,14 @@ describe('clients', () => {
 })
 
 describe('findings', () => {
-  test('RF 2 has its warning on the number, with the fix and without a plan', async () => {
+  test('RF 2 has its warning on the number, with the fix and a plan', async () => {
     const [finding, ...others] = load(weak).findings
     expect(others).toEqual([])
     expect(finding!.span.file.text.slice(finding!.span.start, finding!.span.end)).toBe('2')
     expect(finding!.fixes().flatMap(({ edits }) => edits.map(({ newText }) => newText))).toEqual(['3', '3'])
     const { text } = await run('check', weak)
-    expect(text).toContain('full repair')
-    expect(text).not.toContain('foretell plan')
+    expect(text).toContain('This takes 3 nodes in each of oslo and bergen, and quorum reads')
+    expect(text).toContain('foretell plan change-factor')
   })
 
   test.each<[string, Files]>([

@@ -51,7 +51,7 @@ function openPage(files: readonly SourceFile[], first: Partial<WhatIfQuestion> =
 
 const lostQuorum = readFolder('samples/lost-quorum')
 
-test('for a schema alone, the page says once that the nodes are assumed, and tries a higher RF without a plan', () => {
+test('for a schema alone, the page says once that the nodes are assumed, and tries a higher RF with its plan', () => {
   const { read, click } = openPage(readFolder('samples/booking-service'), { lose: ['node:db4'] })
   expect(read('main')[0]!.match(/5 nodes are assumed/g)).toHaveLength(1)
   expect(read('.node.assumed')).toHaveLength(5)
@@ -59,7 +59,7 @@ test('for a schema alone, the page says once that the nodes are assumed, and tri
   expect(read('.sentence.fail')).toHaveLength(1)
   click('Try it')
   expect(read('.sentence.ok')).toHaveLength(1)
-  expect(read('button')).not.toContain('Open the plan')
+  expect(read('button')).toContain('Open the plan')
 })
 
 test('with all nodes up, the page has the scorecard and no remedy', () => {

@@ -49,7 +49,9 @@ describe('hover on a consistency level', () => {
   })
 
   test('has no table for a client that leads to no cluster', () => {
-    const markdown = hover(driverFile('basic.contact-points = ["localhost:9042"]', 'basic.request.consistency = O$0NE'))
+    const markdown = hover(
+      driverFile('basic.contact-points = ["db.example.org:9042"]', 'basic.request.consistency = O$0NE'),
+    )
     expect(markdown).toContain('lead to no cluster')
     expect(markdown).not.toContain('✓')
   })

@@ -158,7 +158,9 @@ test.each([undefined, 'QUORUM'])('a link to the plan follows the calculation, wh
   const commands: EditorCommand[] = []
   const toUri = (command: EditorCommand): string => `command:${commands.push(command)}`
   const linked = getHover(snapshot, 'schema.cql', nameOffset, { findings, toUri })!.markdown
-  expect(linked.split('\n\n').at(-2)).toMatch(/^\*\*Help:\*\* \[Raise the RF of shop to 3[^\]]*\]\(<command:\d>\)/)
+  expect(linked.split('\n\n').at(-2)).toMatch(
+    /^\*\*Help:\*\* \[(?:R|Use QUORUM for reads from shop, then r)aise the RF of shop to 3\]\(<command:\d>\)\. This takes 3 nodes/,
+  )
   expect(commands).toContainEqual({
     name: 'foretell.openPlan',
     arguments: [expect.objectContaining({ link: expect.objectContaining({ procedure: 'change-factor' }) })],

@@ -120,10 +120,10 @@ test.each([
     "'dc1': 5, 'DC2': 3",
     [
       'Set the replication factor to 3 (moves replicas; only if not deployed yet)',
-      "Change the datacenter name to 'dc2' (moves replicas; only if not deployed yet)",
+      "Change the datacenter name to 'dc2'",
     ],
   ],
-  ["'dc1': 3, 'DC2': 5", ["Change the datacenter name to 'dc2' (moves replicas; only if not deployed yet)"]],
+  ["'dc1': 3, 'DC2': 5", ["Change the datacenter name to 'dc2'"]],
 ])('with two mistakes in %s, the light bulb has a fix for each that is reported', (factors, titles) => {
   const schema = `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${factors}};\n`
   const fixes = listFailures(exampleCluster('2x3', {}, schema)).flatMap(({ requireFixes }) => requireFixes('all'))

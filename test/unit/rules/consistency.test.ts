@@ -21,7 +21,7 @@ describe('level-never-met', () => {
     )
     expect(messages).toHaveLength(2)
     expect(messages[0]).toBe(
-      'error LOCAL_QUORUM for reads from keyspace shop always fails: it has no replicas in dc2. Requests from datacenter dc2 will fail even with every node up. Another consistency level may work. Add replicas in datacenter dc2, and rebuild or repair them before clients read from them.',
+      'error LOCAL_QUORUM for reads from keyspace shop always fails: it has no replicas in dc2. Requests from datacenter dc2 will fail even with every node up. Another consistency level may work. Add replicas in datacenter dc2 with `foretell plan change-factor --keyspace shop --dc dc2 --to RF`.',
     )
   })
 

@@ -22,7 +22,7 @@ const raiseTo = (rf: number, datacenter = 'dc1') =>
 
 test.each([
   ['ALL', '1x3', "'dc1': 3", 'ALL needs every replica, so no replication factor helps. Use QUORUM instead of ALL.'],
-  ['ALL', '1x3', "'dc1': 2", `${warning} Raise ${raiseTo(3)}, and use QUORUM.`],
+  ['ALL', '1x3', "'dc1': 2", `${warning} Use QUORUM instead of ALL. Raise ${raiseTo(3)}.`],
   ['THREE', '1x4', "'dc1': 3", `QUORUM would still work. ${repair} Add nodes until the cluster has at least 5`],
   ['THREE', '1x3', "'dc1': 3", `Add nodes until the cluster has at least 5, then raise ${raiseTo(5)}`],
   ['TWO', '1x3', "'dc1': 2", ` ONE ${ifStale} ${repair} Raise ${raiseTo(3)}.`],
@@ -30,7 +30,7 @@ test.each([
     'QUORUM',
     '2x3',
     "'dc1': 1, 'dc2': 1",
-    'Raise RF in dc1 and dc2 to 3 with `foretell plan change-factor --keyspace shop --dc dc1,dc2 --to 3`',
+    'Raise RF to 3 with `foretell plan change-factor --keyspace shop --dc dc1,dc2 --to 3`',
   ],
   ['LOCAL_QUORUM', '1x3', "'dc1': 2", `LOCAL_ONE ${ifStale} ${repair} Raise ${raiseTo(3)}.`],
   ['LOCAL_QUORUM', '1x2', "'dc1': 2", `Add nodes until dc1 has at least 3, then raise ${raiseTo(3)}`],
@@ -48,7 +48,9 @@ test.each([
   ['LOCAL_QUORUM', "'dc1': 1, 'dc2': 1"],
 ])('no weaker level is suggested for %s with %s', (level, factors) => {
   expect(listMessages('failure/lost-with-one-node', workspace('2x3', factors, level))).toEqual([
-    expect.stringMatching(/existing data\. Raise RF to 3 with `foretell plan [^`]* --dc dc1 --to 3`\.$/),
+    expect.stringMatching(
+      /existing data\. Raise RF to 3 with `foretell plan [^`]* --dc dc1 --to 3`\. This takes 3 nodes in dc1, [^.]+\.$/,
+    ),
   ])
 })
 

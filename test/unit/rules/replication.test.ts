@@ -65,9 +65,7 @@ test('suggests the closest datacenter that the replication map does not list yet
   const text = `#- cluster: 2x3\n#- schema.cql\n${create(nts(", 'dc1': 3, 'dc9': 3"))}`
   const [finding] = getFindings('replication/unknown-datacenter', text)
   expect(finding!.message).toContain('If you meant "dc2", correct the name')
-  expect(finding!.fixes?.().map(({ title }) => title)).toEqual([
-    "Change the datacenter name to 'dc2' (moves replicas; only if not deployed yet)",
-  ])
+  expect(finding!.fixes?.().map(({ title }) => title)).toEqual(["Change the datacenter name to 'dc2'"])
 })
 
 test('accepts a statement that any version accepts if the version is unknown', () => {

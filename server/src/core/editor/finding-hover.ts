@@ -69,7 +69,7 @@ function renderAdvice(
     return action && renderLink?.(title, { name: 'foretell.openPlan', arguments: [action.plan] })
   }
   const renderRemedy = (remedy: Remedy): string =>
-    msg`${linkTo(remedy.title, remedy.plan) ?? renderMarkdownText(remedy.help)}.${!isBrief && ` ${renderMarkdownText(remedy.cost)}`}`
+    msg`${linkTo(remedy.title, remedy.plan)?.concat(remedy.needs ? `. ${renderMarkdownText(remedy.needs)}` : '') ?? renderMarkdownText(remedy.help)}.${!isBrief && ` ${renderMarkdownText(remedy.cost)}`}`
   const link = linkTo('Open the plan', plan)
   return [
     `${label} ${recommended ? renderRemedy(recommended) : msg`${renderMarkdownText(help)}${link && `. ${link}`}`}`,

@@ -30,6 +30,8 @@ export interface Remedy {
   readonly title: string
   /** The title with the command of the plan, which makes it safe to follow alone. */
   readonly help: string
+  /** What must hold before a higher RF, as a sentence without its period. The help has it too. */
+  readonly needs: string | undefined
   /** Full sentences. */
   readonly cost: string
   readonly target: ChangeTarget
@@ -75,13 +77,16 @@ export function describeRemedy(
   )
   const { read, write, replaces, ...afterLevels } = settings
   const isWhole = !next && Object.keys(startsWithLevels(goal, change) ? afterLevels : settings).length === 0
+  const needs = describeNeeds(goal, change)
   const start =
-    plan && !isInMemory(keyspace.cluster!)
-      ? `${isWhole ? ' with' : ', starting with'} ${describePlan(plan)}${describeNeeds(goal, change)}`
-      : ''
+    plan && !isInMemory(keyspace.cluster!) ? `${isWhole ? ' with' : ', starting with'} ${describePlan(plan)}` : ''
   return {
     title,
-    help: title + (awaited.length > 0 ? `. Foretell names the plan once ${awaited.join(' and ')}` : start),
+    help:
+      title +
+      (awaited.length > 0 ? `. Foretell names the plan once ${awaited.join(' and ')}` : start) +
+      (needs ? `. ${needs}` : ''),
+    needs,
     cost: joinSentences(
       describeCost(goal, change, effects),
       ...forecasts.map(forecast => describeForecast(goal, forecast)),
@@ -95,13 +100,13 @@ export function describeRemedy(
 }
 
 /** The first replicas of a datacenter are all empty, so no quorum helps there, and the plan protects the reads. */
-function describeNeeds({ keyspace }: ChangeTarget, { replication, addNodes }: RemedyChange): string {
+function describeNeeds({ keyspace }: ChangeTarget, { replication, addNodes }: RemedyChange): string | undefined {
   const raised = listFactorChanges(keyspace, replication).filter(change => !isLowering(change))
   const factors = raised.map(({ datacenter, to }) => [datacenter, to] as const)
   const needsMore = raised.some(({ from }) => from === 0)
   return raised.length > 0 && !(addNodes && needsMore)
-    ? `. ${describeRaiseNeeds(keyspace.name, factors, needsMore)}`
-    : ''
+    ? describeRaiseNeeds(keyspace.name, factors, needsMore)
+    : undefined
 }
 
 /** At the old level, a new and empty replica could answer a read. */
@@ -331,9 +336,6 @@ function describeCost(goal: Goal, change: RemedyChange, { findings, losesRemoteW
       msg`Needs ${addNodes.length} new [machine|machines]${needsZones(goal, addNodes) && ', and a new zone for each new rack'}.`,
     listNewRacks(keyspace.cluster!, addNodes).length > 0 &&
       'The first node of a new rack can receive a full copy of the data.',
-    raised.length > 0 &&
-      keyspace.cluster!.hasAssumedNodes &&
-      'Each datacenter needs at least as many nodes as replicas.',
     growth.length > 0 && `The keyspace has ${formatList(growth, 5)}, and needs a full repair.`,
     filled.length > 0 &&
       msg`[Datacenter|Datacenters] ${filled} [gets|get] a copy of the keyspace, which needs a rebuild.`,

@@ -50,6 +50,7 @@ function search(finding: Advised): FindingRemedies {
     ...remedy,
     title: sanitizeMessage(remedy.title),
     help: sanitizeMessage(remedy.help),
+    needs: remedy.needs && sanitizeMessage(remedy.needs),
     cost: sanitizeMessage(joinSentences(remedy.cost, others)),
     leavesProblem: remedy.leavesProblem || others !== false,
   }))
@@ -66,3 +67,7 @@ function search(finding: Advised): FindingRemedies {
   const alternatives = remedies.filter(remedy => remedy !== recommended)
   return { remedies, recommended, alternatives, obstacle: found.obstacle && sanitizeMessage(found.obstacle) }
 }
+
+/** For a surface that shows the title of a remedy instead of its help. */
+export const describeNeedsAndCost = ({ needs, cost }: Pick<Remedy, 'needs' | 'cost'>): string =>
+  joinSentences(needs && `${needs}.`, cost)

@@ -110,7 +110,7 @@ describe('a node that is its own only seed', () => {
 
   test('needs only the fix if saved output shows it in the ring', () => {
     expect(findAdvice(rule, island + saveStatus('status.txt', runningNodes))).toMatchObject({
-      help: 'Use the same seed list on all nodes',
+      help: 'Use the seed list of node db1 on all nodes',
       titles: ['Use 10.20.1.11 and 10.20.1.12 as seeds on db4'],
     })
   })
@@ -118,7 +118,7 @@ describe('a node that is its own only seed', () => {
 
 test.each([
   ['topology/names-nearly-equal', locate('db4', 'DC1'), 'Replace with dc1'],
-  ['seeds/islands', formatSeeds('db4', '10.20.1.14'), 'Use the same seed list on all nodes'],
+  ['seeds/islands', formatSeeds('db4', '10.20.1.14'), 'Use the seed list of node db1 on all nodes'],
 ])('in a diff, the base shows that the node is right, and %s needs only its fix', (rule, edit, help) => {
   expect(getFindings(rule, `${cluster}#- edit\n${edit}`).map(finding => finding.help)).toEqual([help])
 })

@@ -16,7 +16,7 @@ describe.each([
 
   test('is repaired before any cleanup', () => {
     expect(getHelp(formatSchema(3))).toMatch(
-      /If db4 has already joined .* `nodetool repair --full` on it before any cleanup$/,
+      /If db4 has already joined .* `nodetool repair --full` on it before any cleanup\. Until then, reads below a quorum can miss rows$/,
     )
   })
 
@@ -45,7 +45,7 @@ describe.each([
 
 test('a node that lists itself is not chosen as the second seed', () => {
   const hosts = formatHosts([{ seeds: [1] }, { seeds: [1, 2], rack: 'r2' }, { seeds: [1], rack: 'r3' }])
-  expect(findAdvice('seeds/lists-differ', hosts).titles[0]).toMatch(/^Use 10.20.1.11 and 10.20.1.13 as seeds/)
+  expect(findAdvice('seeds/lists-differ', hosts).titles[0]).toMatch(/^Use only 10.20.1.11 and 10.20.1.13 as seeds/)
 })
 
 test.each([

@@ -72,7 +72,7 @@ test.each<[string, FixHarm[], RegExp, Partial<Finding>?]>([
   ],
   ['an RF of SimpleStrategy', [{ ...move, datacenter: undefined }], /change-strategy --keyspace shop --to 3`$/],
   ['a new strategy', [{ ...move, changesStrategy: true }], /change-strategy --keyspace shop`$/],
-  ['a move without a plan', [{ ...move, hasPlan: false }], /until a full repair has run$/],
+  ['a move without a plan', [{ ...move, hasPlan: false }], /until a full repair has run on every node$/],
 ])('the help for %s', (_, harms, expected, fields = {}) => expect(state(harms, fields).help).toMatch(expected))
 
 test('a help that names a plan needs no condition', () => {

@@ -10,6 +10,7 @@ import type { Entity } from '../../model/entity.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import type { Remedy } from '../../remedies/describe-remedy.ts'
 import { findFailureRemedies, type KeyspaceRemedies } from '../../remedies/failure-remedies.ts'
+import { describeNeedsAndCost } from '../../remedies/finding-remedies.ts'
 import { applyChange } from '../../remedies/remedy-change.ts'
 import { verdictOrder } from '../../simulation/assessment/assess-request.ts'
 import { assessFailure, countsForVerdict, prepareAssessment } from '../../simulation/verdict/assess-failure.ts'
@@ -161,7 +162,7 @@ function searchForServices(page: FailureTextReportData, { services }: WhatIfAnsw
 /** Keyspaces that only lack their roles have the same remedy. */
 function describeRemedies(searches: readonly KeyspaceRemedies[]): Pick<WhatIfAnswer, 'remedies' | 'remedyLimits'> {
   const all = searches.flatMap(({ keyspace, remedies }) =>
-    remedies.map(({ title, cost }) => ({ keyspace, title, cost })),
+    remedies.map(remedy => ({ keyspace, title: remedy.title, cost: describeNeedsAndCost(remedy) })),
   )
   const limits = searches.flatMap(({ remedies, firstStep, obstacle = [] }) => {
     if (firstStep) return `${firstStep}.`

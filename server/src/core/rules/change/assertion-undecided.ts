@@ -11,14 +11,6 @@ import { parseAssertion } from '../../model/project-config/assertion.ts'
 import { getClusterConfig } from '../../model/project-config/cluster-config.ts'
 import { defineRule, type Violation } from '../rule.ts'
 
-const assertedCluster = `
-#- cluster: 1x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-#- foretell.yaml
-assertions:
-  - shop LOCAL_QUORUM survives any 1 node`
-
 export default defineRule({
   id: 'change/assertion-undecided',
   scope: 'change',
@@ -34,12 +26,24 @@ export default defineRule({
   ),
   remedy: 'Keep the nodes, or take them out of every seed list so that Foretell can check the assertion again.',
   sources: ['Foretell: unknown facts are never guessed'],
-  invalid: `${assertedCluster}
+  invalid: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- foretell.yaml
+assertions:
+  - shop LOCAL_QUORUM survives any 1 node
 #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error[change/assertion-undecided]: db2
 #- edit
 #- removed: dc1/db2
 `,
-  valid: `${assertedCluster}
+  valid: `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- foretell.yaml
+assertions:
+  - shop LOCAL_QUORUM survives any 1 node
 #- edit
 #- dc1/db2/cassandra.yaml (patch)
 concurrent_reads: 64

@@ -17,7 +17,7 @@ export function linkFactorPlan(keyspace: string, factors: Factors): PlanLink {
   return { procedure: 'change-factor', options: { keyspace, ...(dc !== unnamedDatacenter && { dc }), to } }
 }
 
-/** Links to the plan that gives a keyspace with SimpleStrategy an RF. It leaves that strategy if all nodes are known. */
+/** Links to the plan for an RF with SimpleStrategy. The keyspace leaves that strategy if all nodes are known. */
 export function linkSimplePlan(keyspace: string, rf: number, cluster: Cluster | undefined): PlanLink {
   const options = { keyspace, to: String(rf) }
   return cluster && isClusterComplete(cluster)
@@ -26,9 +26,9 @@ export function linkSimplePlan(keyspace: string, rf: number, cluster: Cluster | 
 }
 
 /**
- * Returns a sentence without its period. With too few nodes, the larger quorum spares none, and below a quorum, an empty
- * replica can answer alone. Clients cannot choose the level of logins, and where a whole quorum may be empty,
- * the plan says how to read.
+ * Returns a sentence without its period. With too few nodes, the larger quorum spares none. Below a quorum, an empty
+ * replica can answer alone. Clients cannot choose the level of logins, and where a whole quorum may be empty, the plan
+ * says how to read.
  */
 export function describeRaiseNeeds(keyspace: string, factors: Factors, mayEmptyQuorum = false): string {
   const nodes = [...groupBy(factors, ([, rf]) => rf)].map(([rf, group]) => {

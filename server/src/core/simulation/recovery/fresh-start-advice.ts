@@ -92,7 +92,7 @@ export function adviseOnMissingData(cluster: Cluster, nodes: readonly Node[]): s
     checkAbsence(start, 'it'),
     ...listRestartSteps(start, 1),
   ])
-  return msg`no repair can restore [keyspace|keyspaces] ${single} at RF 1, so do this before any cleanup: ${steps}`
+  return msg`reads can miss rows, and no repair can restore [keyspace|keyspaces] ${single} at RF 1, so do this before any cleanup: ${steps}`
 }
 
 type Step = string | false

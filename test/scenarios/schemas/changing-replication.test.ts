@@ -1,8 +1,8 @@
 /** The advice on a change of replication, and its review, with few node files or none. */
 import { describe, expect, test } from 'vitest'
-import { parseFixture } from '../support/fixture.ts'
-import { printOnFixture as print } from '../support/run-fixture.ts'
-import { containers } from './clients/client-fixtures.ts'
+import { parseFixture } from '../../support/fixture.ts'
+import { printOnFixture as print } from '../../support/run-fixture.ts'
+import { containers } from '../clients/client-fixtures.ts'
 
 const map = (factors: string, strategy = 'NetworkTopologyStrategy') =>
   `KEYSPACE shop WITH replication = {'class': '${strategy}', ${factors}};\n`

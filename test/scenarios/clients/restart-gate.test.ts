@@ -1,7 +1,7 @@
 /** The gate counts every client, and does not pass for a node that will not come back. */
 import { describe, expect, test } from 'vitest'
-import { printOnFixture as print, runOnFixture } from '../support/run-fixture.ts'
-import { containers, go, python, twoDatacenters } from './clients/client-fixtures.ts'
+import { printOnFixture as print, runOnFixture } from '../../support/run-fixture.ts'
+import { containers, go, python, twoDatacenters } from './client-fixtures.ts'
 
 const gate = (options: string, text: string) => print(`simulate --all-up --fail-on-outage --lose ${options}`, text)
 const [passed, failed] = ['Outage check passed', 'Outage check failed']
