@@ -12,7 +12,7 @@ import type { Finding } from '../core/findings/finding.ts'
 import { reportUnusedBaselineEntries } from '../core/findings/suppressions.ts'
 import { escapeCiCommands } from '../core/format/escape.ts'
 import { joinSentences } from '../core/format/message-template.ts'
-import { hasKnownNodes } from '../core/model/cluster/cluster.ts'
+import { listClustersWithNodes } from '../core/model/cluster/cluster.ts'
 import { addUnexplainedErrors } from '../core/reports/diagnosis/saved-errors.ts'
 import { emptyWorkspaceHelp } from '../core/reports/document.ts'
 import { resolveOrigin } from '../core/source/rendered-file.ts'
@@ -122,7 +122,7 @@ function createFindingFilter(
 
 function collectClusterPaths(snapshot: Snapshot, name: string): ReadonlySet<string> {
   return new Set(
-    selectClusters(snapshot.clusters.filter(hasKnownNodes), name).flatMap(cluster => [
+    selectClusters(listClustersWithNodes(snapshot), name).flatMap(cluster => [
       ...cluster.nodes.flatMap(node => node.files.map(file => file.path)),
       ...cluster.keyspaces.map(keyspace => resolveOrigin(keyspace.statement).file.path),
       ...(cluster.mesh?.interfaces.map(iface => iface.file.file.path) ?? []),

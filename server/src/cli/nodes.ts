@@ -3,7 +3,7 @@
 import { listSeriesWithSetting, listTopLevelSettings } from '../core/catalog/settings-catalog.ts'
 import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
 import { stringifyCiSafeJson } from '../core/format/escape.ts'
-import { hasKnownNodes } from '../core/model/cluster/cluster.ts'
+import { hasKnownNodes, listClustersWithNodes } from '../core/model/cluster/cluster.ts'
 import { listSimulatedClusters } from '../core/model/cluster/complete-cluster.ts'
 import { renderMarkdown } from '../core/reports/document.ts'
 import { selectMeshes } from '../core/reports/mesh/select-meshes.ts'
@@ -31,7 +31,7 @@ export async function runNodesCommand(argv: readonly string[], host: CliHost): P
   const clusters =
     values.cluster !== undefined && meshes.length > 0
       ? []
-      : selectClusters(snapshot.clusters.filter(hasKnownNodes), values.cluster)
+      : selectClusters(listClustersWithNodes(snapshot), values.cluster)
   const baseReport = buildNodesReport(snapshot, clusters, settings, meshes)
   const unreadFiles = skipped.map(({ path, reason }) => ({ file: path, why: reason }))
   const report = prepareNodesReportForOutput(

@@ -4,7 +4,7 @@ import { sumBy } from '../core/collections/lists.ts'
 import type { Finding } from '../core/findings/finding.ts'
 import { revealFindings } from '../core/findings/quiet-findings.ts'
 import { escapeCiCommands, escapeControlCharacters } from '../core/format/escape.ts'
-import { hasKnownNodes } from '../core/model/cluster/cluster.ts'
+import { listClustersWithNodes } from '../core/model/cluster/cluster.ts'
 import { addRemedies } from '../core/remedies/finding-remedies.ts'
 import { formatSnapshotNotes } from '../core/reports/coverage-text.ts'
 import { addUnexplainedErrors } from '../core/reports/diagnosis/saved-errors.ts'
@@ -88,7 +88,7 @@ function selectCoverage({ snapshot, request: { format, verbose, requireComplete 
 
 function buildSummary(run: CheckRun): CheckSummary {
   const { snapshot, request, workspace } = run
-  const clusters = selectClusters(snapshot.clusters.filter(hasKnownNodes), request.cluster)
+  const clusters = selectClusters(listClustersWithNodes(snapshot), request.cluster)
   const checkedPaths = listCheckedPaths(snapshot, workspace.isRequested)
   return {
     files: checkedPaths.length,

@@ -4,7 +4,7 @@ import { sumBy } from '../core/collections/lists.ts'
 import type { Task } from '../core/control-flow/task.ts'
 import { foldConsequences } from '../core/findings/consequences.ts'
 import { escapeMarkdownText, renderMarkdownText } from '../core/format/escape.ts'
-import { hasKnownNodes, type Keyspace } from '../core/model/cluster/cluster.ts'
+import { type Keyspace, listClustersWithNodes } from '../core/model/cluster/cluster.ts'
 import { completeKeyspace } from '../core/model/cluster/complete-cluster.ts'
 import { summarizeCluster, summarizeMesh } from '../core/reports/cluster-summaries.ts'
 import { renderMarkdown } from '../core/reports/document.ts'
@@ -73,7 +73,7 @@ function renderKeyspacePage(snapshot: Snapshot, keyspace: Keyspace): string {
 export function computeWorkspaceStatus(snapshot: Snapshot): WorkspaceStatus {
   const counts = { error: 0, warning: 0, info: 0, hint: 0 }
   for (const finding of foldConsequences(snapshot.findings)) counts[finding.severity]++
-  const clusters = snapshot.clusters.filter(hasKnownNodes)
+  const clusters = listClustersWithNodes(snapshot)
   const versions = new Set(clusters.map(({ version }) => `${version.series}${version.stated ? '' : '?'}`))
   return {
     clusters: clusters.length,

@@ -7,7 +7,7 @@ import { memoize, memoizeWithKey } from '../cache/memoize.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import type { Client } from '../model/client/client.ts'
-import { type Cluster, detachFromEmptyCluster, hasKnownNodes, type Keyspace } from '../model/cluster/cluster.ts'
+import { type Cluster, detachFromEmptyCluster, type Keyspace, listClustersWithNodes } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
 import { isSnapshotNode } from '../model/observed/cluster-membership.ts'
 import { getEmbedding } from '../source/rendered-file.ts'
@@ -140,8 +140,8 @@ export function compareModels(
       schemaChanges: compareSchemas(otherScripts, statements, tasks.after.length > 0 ? clusterScripts : []),
       operators: filterOperators(operators, isOutside),
     },
-    addedClusters: after.clusters.filter(hasKnownNodes).filter(cluster => !matchedAfter.has(cluster)),
-    removedClusters: before.clusters.filter(hasKnownNodes).filter(cluster => !matchedBefore.has(cluster)),
+    addedClusters: listClustersWithNodes(after).filter(cluster => !matchedAfter.has(cluster)),
+    removedClusters: listClustersWithNodes(before).filter(cluster => !matchedBefore.has(cluster)),
     templates: matchNodesAcrossRevisions(before.templates, after.templates).pairs,
   }
 }
@@ -195,7 +195,7 @@ const listScripts = memoize(({ parsed, renderedFiles, clusters, getPurpose }: Mo
   const files = [...parsed.values(), ...commands].flatMap(file =>
     file.kind === 'cql' && getPurpose(file.file.path) !== 'fixture' ? [file] : [],
   )
-  return unique([...files, ...clusters.filter(hasKnownNodes).flatMap(({ schemas }) => schemas)])
+  return unique([...files, ...listClustersWithNodes({ clusters }).flatMap(({ schemas }) => schemas)])
 })
 
 const getOrigin = ({ name, statements }: Keyspace): string => `${name} ${statements[0]?.statement.span.file.path}`

@@ -5,7 +5,7 @@
 
 import { unique } from '../collections/lists.ts'
 import { escapeControlCharacters } from '../format/escape.ts'
-import { type Cluster, hasKnownNodes } from '../model/cluster/cluster.ts'
+import { type Cluster, listClustersWithNodes } from '../model/cluster/cluster.ts'
 import { isDevelopmentCluster } from '../model/cluster/single-node.ts'
 import { getWorkloads } from '../model/keyspace/workload.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
@@ -14,7 +14,7 @@ import type { Snapshot } from '../workspace/snapshot.ts'
 type Section = readonly [explanation: string, lines: readonly string[]]
 
 export function generateInitialForetellYaml(snapshot: Snapshot): string {
-  const clusters = snapshot.clusters.filter(hasKnownNodes)
+  const clusters = listClustersWithNodes(snapshot)
   const own = clusters.filter(cluster => clusters.length === 1 || !isDevelopmentCluster(cluster))
   const [first, second] = unique(own.flatMap(({ datacenters }) => datacenters.map(({ name }) => toYamlScalar(name))))
   const sections: readonly Section[] = [

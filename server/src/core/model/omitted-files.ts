@@ -17,7 +17,7 @@ import { findLookalikeYamlProduct } from '../syntax/yaml/cassandra-yaml-detectio
 import type { Model } from './build-model.ts'
 import { describeClient } from './client/client.ts'
 import { listClientsWithoutCluster } from './client/client-gaps.ts'
-import { hasKnownNodes } from './cluster/cluster.ts'
+import { listClustersWithNodes } from './cluster/cluster.ts'
 import { listClusterAssumptions, listForeignFile } from './joins/describe-basis.ts'
 import type { FileJoins } from './joins/file-joins.ts'
 import { listOmittedSchemas } from './keyspace/omitted-schemas.ts'
@@ -116,7 +116,7 @@ export function listOmittedFiles(
   ]
   const assumptions = unique([
     ...deployments.flatMap(deployment => deployment.assumptions ?? []),
-    ...model.clusters.filter(hasKnownNodes).flatMap(cluster => listClusterAssumptions(cluster, joins)),
+    ...listClustersWithNodes(model).flatMap(cluster => listClusterAssumptions(cluster, joins)),
   ])
   return {
     templates: sortByPath([...templates, ...imageFiles, ...uncounted.flatMap(describeProvisioned)]),

@@ -4,7 +4,13 @@ import { getReplicaLayout } from '../changes/replica-layout.ts'
 import { keepBest } from '../collections/lists.ts'
 import { code, msg } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
-import { type Cluster, hasKnownNodes, isClusterComplete, unnamedDatacenter } from '../model/cluster/cluster.ts'
+import {
+  type Cluster,
+  hasKnownNodes,
+  isClusterComplete,
+  listClustersWithNodes,
+  unnamedDatacenter,
+} from '../model/cluster/cluster.ts'
 import { canSimulate, completeCluster, growCluster } from '../model/cluster/complete-cluster.ts'
 import { countAllNodes } from '../model/cluster/exact-counts.ts'
 import type { MapReplicas } from '../model/keyspace/map-replicas.ts'
@@ -20,7 +26,7 @@ export function selectPlanClusters(
   { keyspace, datacenter }: Pick<PlanRequest, 'keyspace' | 'datacenter'>,
   clusters: readonly Cluster[],
 ): readonly Cluster[] {
-  const withNodes = clusters.filter(hasKnownNodes)
+  const withNodes = listClustersWithNodes({ clusters })
   if (!acceptsAssumedNodes) return withNodes
   const has = (items: readonly { readonly name: string }[], names = ''): boolean =>
     items.some(({ name }) => name === names || splitList(names).includes(name))

@@ -1,7 +1,7 @@
 /** The files that belong to a cluster. Within these files, a name, address or key always refers to the same entity. */
 
 import { memoize } from '../cache/memoize.ts'
-import { type Cluster, hasKnownNodes } from '../model/cluster/cluster.ts'
+import { type Cluster, listClustersWithNodes } from '../model/cluster/cluster.ts'
 import { getNodeFilePaths } from '../model/node/node.ts'
 import { listOriginFiles } from '../source/rendered-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
@@ -13,7 +13,7 @@ import type { Snapshot } from '../workspace/snapshot.ts'
  */
 export function listFilesInSameClusters(snapshot: Snapshot, path: string): readonly ParsedFile[] {
   const allFiles = [...snapshot.parsed.values()]
-  const clusters = snapshot.clusters.filter(hasKnownNodes)
+  const clusters = listClustersWithNodes(snapshot)
   const owners = clusters.filter(cluster => getClusterPaths(cluster).has(path))
   if (clusters.length < 2 || owners.length === 0) return allFiles
   return allFiles.filter(({ file }) => owners.some(cluster => getClusterPaths(cluster).has(file.path)))

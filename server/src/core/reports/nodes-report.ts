@@ -4,7 +4,7 @@
  */
 
 import type { Client } from '../model/client/client.ts'
-import { type Cluster, hasKnownNodes, type Keyspace } from '../model/cluster/cluster.ts'
+import { type Cluster, type Keyspace, listClustersWithNodes } from '../model/cluster/cluster.ts'
 import { getResolvedSeedMap, getSeedNodes } from '../model/cluster/seed-map.ts'
 import type { StandaloneMesh } from '../model/mesh/standalone-meshes.ts'
 import type { Node } from '../model/node/node.ts'
@@ -125,7 +125,7 @@ export function buildNodesReport(
 ): NodesReport {
   return {
     version: 1,
-    clusters: clusters.filter(hasKnownNodes).map(cluster => toReportedCluster(cluster, settings)),
+    clusters: listClustersWithNodes({ clusters }).map(cluster => toReportedCluster(cluster, settings)),
     meshes: meshes.map(toReportedMesh),
     ...snapshot.omitted,
     coverage: snapshot.coverage,

@@ -15,7 +15,7 @@ import { computeRandomPartitionerToken } from '../analysis/ring/random-partition
 import { err, ok, type Result } from '../control-flow/result.ts'
 import { formatTruncatedList } from '../format/text-format.ts'
 import { formatUnknownName } from '../help/unknown-name.ts'
-import { type Cluster, hasKnownNodes, isClusterComplete } from '../model/cluster/cluster.ts'
+import { type Cluster, isClusterComplete, listClustersWithNodes } from '../model/cluster/cluster.ts'
 import { isSnapshotNode } from '../model/observed/cluster-membership.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import {
@@ -64,7 +64,7 @@ export interface ReplicaReportRequest {
 export function buildReplicaReport(snapshot: Snapshot, request: ReplicaReportRequest): Result<ReplicaReport> {
   const key = request.key ? parseKeyToken(request.key) : undefined
   if (key && !key.ok) return key
-  const withNodes = snapshot.clusters.filter(hasKnownNodes)
+  const withNodes = listClustersWithNodes(snapshot)
   const selected = withNodes
     .map(getRunningCluster)
     .filter(cluster => request.cluster === undefined || cluster.name === request.cluster)

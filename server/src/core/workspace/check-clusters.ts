@@ -5,7 +5,7 @@ import type { Task } from '../control-flow/task.ts'
 import type { RawFinding } from '../findings/finding.ts'
 import { mergeClusterFindings } from '../findings/schema-findings.ts'
 import type { Model } from '../model/build-model.ts'
-import { type Cluster, detachFromEmptyCluster, hasKnownNodes } from '../model/cluster/cluster.ts'
+import { type Cluster, detachFromEmptyCluster, hasKnownNodes, listClustersWithNodes } from '../model/cluster/cluster.ts'
 import { completeCluster } from '../model/cluster/complete-cluster.ts'
 import { isDevelopmentKeyspace } from '../model/keyspace/map-replicas.ts'
 import { parseAssertion } from '../model/project-config/assertion.ts'
@@ -36,7 +36,7 @@ const restsOn = onBasis(likely({ kind: 'assumed-nodes' }))
 
 export function* checkClusters({ clusters, keyspaces, reportingClusters }: Model): Task<readonly RawFinding[]> {
   const ofKnownNodes: [Cluster, readonly RawFinding[]][] = []
-  for (const cluster of clusters.filter(hasKnownNodes)) {
+  for (const cluster of listClustersWithNodes({ clusters })) {
     const findings = yield* runClusterRules(cluster)
     ofKnownNodes.push([cluster, dropRepeats([findings, runMapRules(cluster)], getPlace)])
   }

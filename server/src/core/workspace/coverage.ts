@@ -6,7 +6,7 @@ import type { Deployment } from '../deployments/deployment.ts'
 import { hasHosts, listDeploymentPaths, listHostPaths } from '../deployments/deployment-paths.ts'
 import type { Model } from '../model/build-model.ts'
 import { listClientGaps } from '../model/client/client-gaps.ts'
-import { hasKnownNodes } from '../model/cluster/cluster.ts'
+import { listClustersWithNodes } from '../model/cluster/cluster.ts'
 import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
 import { listScriptGaps } from '../model/joins/describe-basis.ts'
 import type { FileJoins } from '../model/joins/file-joins.ts'
@@ -74,7 +74,7 @@ export function computeCoverage(
     ...model.unassignedOutputs,
     ...model.keyspaces.flatMap(listCompetingScripts),
     ...listUnreadScripts(model, files),
-    ...listUnplacedStatements(model.clusters.filter(hasKnownNodes)),
+    ...listUnplacedStatements(listClustersWithNodes(model)),
     ...model.clusters.flatMap(listUnreadRepairJobs),
     ...(model.nodes.length > 0 ? deployable.flatMap(({ file }) => listViewsInCode(file, model.getPurpose)) : []),
     ...(options.unreadCaptures ?? []),
@@ -104,7 +104,7 @@ export function omitClientNotices({
   readonly coverage: Coverage
   readonly parsed: ReadonlyMap<string, ParsedFile>
 }): Coverage {
-  const withNodes = clusters.filter(hasKnownNodes)
+  const withNodes = listClustersWithNodes({ clusters })
   if (withNodes.length === 0 || !withNodes.every(isSingleNodeWithoutGoal)) return coverage
   const isUnread = (file: ParsedFile | undefined) => !file || listWholeFileGaps(file).length > 0
   return createCoverage(

@@ -11,7 +11,7 @@ import { validateBaseline } from '../findings/baseline.ts'
 import type { Model } from '../model/build-model.ts'
 import { mayUseTables } from '../model/client/checked-statements.ts'
 import type { Client } from '../model/client/client.ts'
-import { type Cluster, hasKnownNodes, type Keyspace } from '../model/cluster/cluster.ts'
+import { type Cluster, type Keyspace, listClustersWithNodes } from '../model/cluster/cluster.ts'
 import { serializeVersion, unspecifiedVersion } from '../model/draft-nodes.ts'
 import type { FileSubject, UnreadableFile } from '../model/file-subject.ts'
 import { getSequence } from '../model/keyspace/migration-name.ts'
@@ -97,7 +97,7 @@ export function createFileSubjects(
  */
 function indexSchemaVersions({ clusters, reportingClusters }: Model): ReadonlyMap<string, CassandraVersion> {
   const versions = new Map<string, CassandraVersion>()
-  for (const cluster of clusters.filter(hasKnownNodes)) {
+  for (const cluster of listClustersWithNodes({ clusters })) {
     const oldest = getOldestVersion(cluster)
     const placed = listPlacedSequences(cluster.keyspaces)
     for (const { file } of cluster.schemas) {

@@ -3,7 +3,7 @@
  * the files around it add settings, workloads and clients.
  */
 
-import { type Cluster, hasKnownNodes } from '../model/cluster/cluster.ts'
+import { type Cluster, listClustersWithNodes } from '../model/cluster/cluster.ts'
 import { isSnapshotNode, listObservedNodes } from '../model/observed/cluster-membership.ts'
 import { isKeyspaceListWhole } from '../model/observed/keyspace-evidence.ts'
 import { createCoverage, isAboutClients, type NotAnalyzed } from '../source/not-analyzed.ts'
@@ -49,7 +49,7 @@ export function listSupersededOutputs(snapshot: Snapshot, paths: ReadonlySet<str
 /** Returns a view of the snapshot without the other clusters, and without the doubts that the named output settles. */
 export function focusOnCaptures(snapshot: Snapshot, paths: ReadonlySet<string>): Snapshot {
   const clusters = listCapturedClusters(snapshot, paths)
-  const foreignPaths = new Set(snapshot.clusters.filter(hasKnownNodes).flatMap(listClusterPaths))
+  const foreignPaths = new Set(listClustersWithNodes(snapshot).flatMap(listClusterPaths))
   for (const path of [...paths, ...clusters.flatMap(listClusterPaths)]) foreignPaths.delete(path)
   const hasAllMembers = clusters.every(({ observed }) => observed?.hasAllMembers)
   const isSettled = (entry: NotAnalyzed) =>

@@ -11,7 +11,7 @@ import type { StartupFinding } from '../findings/startup-findings.ts'
 import type { SuppressedFinding } from '../findings/suppressions.ts'
 import type { Model } from '../model/build-model.ts'
 import type { QueryCount } from '../model/client/checked-statements.ts'
-import { type Cluster, hasKnownNodes, type Keyspace } from '../model/cluster/cluster.ts'
+import { type Cluster, type Keyspace, listClustersWithNodes } from '../model/cluster/cluster.ts'
 import type { FileJoins } from '../model/joins/file-joins.ts'
 import type { Mesh, MeshInterface } from '../model/mesh/mesh.ts'
 import type { Node } from '../model/node/node.ts'
@@ -49,7 +49,7 @@ export function summarizeCheckScope(snapshot: Snapshot) {
   return {
     files: listCheckedPaths(snapshot, () => true).length,
     nodes: sumBy(clusters, cluster => cluster.nodes.length),
-    clusters: clusters.filter(hasKnownNodes).length,
+    clusters: listClustersWithNodes(snapshot).length,
     coverage,
     snapshots: listSnapshotPaths(clusters),
     queries: snapshot.countQueries(() => true),

@@ -9,16 +9,14 @@ import type { ModelComparison } from '../../changes/comparison.ts'
 import { unique } from '../../collections/lists.ts'
 import { type Client, describeClient } from '../../model/client/client.ts'
 import { isDevelopmentClient } from '../../model/client/client-gaps.ts'
-import { hasKnownNodes } from '../../model/cluster/cluster.ts'
+import { listClustersWithNodes } from '../../model/cluster/cluster.ts'
 import { type NotAnalyzed, notAnalyzedAt } from '../../source/not-analyzed.ts'
 import { getSpanText, type Span } from '../../source/span.ts'
 
 /** Lists the edited options that are not compared as settings. Values are never quoted, because they may be secret. */
 export function listClientEditGaps({ before, after, clusters }: ModelComparison): readonly NotAnalyzed[] {
   const compared = new Set(clusters.flatMap(({ clients }) => clients.map(pair => pair.after)))
-  const connected = new Set(
-    [...before.clusters, ...after.clusters].filter(hasKnownNodes).flatMap(({ clients }) => clients),
-  )
+  const connected = new Set([before, after].flatMap(listClustersWithNodes).flatMap(({ clients }) => clients))
   const { pairs, added } = matchClients(before.clients, after.clients)
   const describeUnchecked = (client: Client) =>
     connected.has(client) || (isDevelopmentClient(client) && !(client.mayRunOnNode && after.nodes.length > 0))

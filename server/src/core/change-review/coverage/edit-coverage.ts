@@ -12,7 +12,7 @@ import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import type { Finding } from '../../findings/finding.ts'
 import { code } from '../../format/message-template.ts'
-import { hasKnownNodes } from '../../model/cluster/cluster.ts'
+import { listClustersWithNodes } from '../../model/cluster/cluster.ts'
 import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import type { Node } from '../../model/node/node.ts'
 import {
@@ -132,8 +132,7 @@ function listRemovedClusters({ aligned, comparison, added }: RevisionReview): re
       rule.startsWith('change/') ? occurrences.map(({ span }) => resolveOrigin(span).file.path) : [],
     ),
   )
-  return aligned.before.clusters
-    .filter(hasKnownNodes)
+  return listClustersWithNodes(aligned.before)
     .filter(cluster => !comparison.clusters.some(({ before }) => before === cluster))
     .map(({ name, nodes }) => ({
       file: resolveOrigin(nodes[0]!.span).file.path,

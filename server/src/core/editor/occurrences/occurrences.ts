@@ -6,7 +6,7 @@
 import { memoize, memoizeByKey } from '../../cache/memoize.ts'
 import { keepBest } from '../../collections/lists.ts'
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
-import { type Cluster, hasKnownNodes } from '../../model/cluster/cluster.ts'
+import { type Cluster, hasKnownNodes, listClustersWithNodes } from '../../model/cluster/cluster.ts'
 import { createHostNameResolver } from '../../model/cluster/seed-targets.ts'
 import { addressEntity, datacenterEntity, keyspaceEntity, type MissingEntity } from '../../model/entity.ts'
 import { parseTopologyLocation } from '../../model/node/location.ts'
@@ -47,7 +47,7 @@ export const getNameOccurrences = memoize((snapshot: Snapshot): readonly NameOcc
     seen.set(key, [...entities, entity])
     occurrences.push({ entity, name, span, isDefinition })
   }
-  const withNodes = snapshot.clusters.filter(hasKnownNodes)
+  const withNodes = listClustersWithNodes(snapshot)
   for (const cluster of withNodes) addClusterOccurrences(cluster, add)
   for (const cluster of snapshot.clusters)
     addClientOccurrences(
@@ -85,11 +85,11 @@ export function createSchemaNameResolver(snapshot: Snapshot, parsed: ParsedCql):
   const definedKeyspace = snapshot.keyspaces.find(
     keyspace => keyspace.cluster && keyspace.statements.some(({ statement }) => statement.span.file === parsed.file),
   )
-  const [nearest, tied] = keepBest(snapshot.clusters.filter(hasKnownNodes), ({ schemas }) =>
+  const [nearest, tied] = keepBest(listClustersWithNodes(snapshot), ({ schemas }) =>
     schemas.some(({ file }) => dirName(file.path) === dirName(parsed.file.path)),
   )
   const isUnassigned =
-    snapshot.clusters.filter(hasKnownNodes).length > 1 &&
+    listClustersWithNodes(snapshot).length > 1 &&
     snapshot.unassignedKeyspaces.some(({ file }) => file === parsed.file.path)
   const cluster = definedKeyspace?.cluster ?? (tied || isUnassigned ? undefined : nearest)
   return cluster && hasKnownNodes(cluster) ? createClusterNameResolver(cluster) : createScriptNameResolver(snapshot)

@@ -6,7 +6,7 @@ import { capitalize } from '../../format/text-format.ts'
 import { isGuessed } from '../../source/basis.ts'
 import { detectEnvironment, listOtherEnvironments } from '../../source/environments.ts'
 import type { NotAnalyzed } from '../../source/not-analyzed.ts'
-import { type Cluster, hasKnownNodes } from '../cluster/cluster.ts'
+import { type Cluster, hasKnownNodes, listClustersWithNodes } from '../cluster/cluster.ts'
 import { completeCluster, listSimulatedClusters } from '../cluster/complete-cluster.ts'
 import { isDevelopmentCluster } from '../cluster/single-node.ts'
 import type { PurposeLookup } from '../joins/file-purpose.ts'
@@ -56,12 +56,12 @@ export function listClientsWithoutCluster({
   clusters,
   clients,
 }: Pick<ModelClients, 'clusters' | 'clients'>): readonly Client[] {
-  const connected = new Set(clusters.filter(hasKnownNodes).flatMap(cluster => cluster.clients))
+  const connected = new Set(listClustersWithNodes({ clusters }).flatMap(cluster => cluster.clients))
   return clients.filter(client => !connected.has(client))
 }
 
 export function listClientGaps(whole: ModelClients, isFixture: (path: string) => boolean): readonly NotAnalyzed[] {
-  const model = { ...whole, clusters: whole.clusters.filter(hasKnownNodes) }
+  const model = { ...whole, clusters: listClustersWithNodes(whole) }
   const tied = model.clusters.flatMap(({ clients }) => clients.filter(client => !isGuessed(client)))
   // One node on a developer's machine has no failures to simulate, and the driver's default contact point leads to it.
   const simulated = model.clusters.filter(cluster => !isDevelopmentCluster(cluster)).map(completeCluster)
@@ -123,7 +123,9 @@ function listSkippedSettings(cluster: Cluster, client: Client): readonly Skipped
 export const listUnconnectedGaps = (clients: readonly Client[], clusters: readonly Cluster[]): readonly NotAnalyzed[] =>
   toClientGaps(
     clients.flatMap(client =>
-      hasIgnoredContactPoints(client) ? [] : describeUnconnected(client, { clusters: clusters.filter(hasKnownNodes) }),
+      hasIgnoredContactPoints(client)
+        ? []
+        : describeUnconnected(client, { clusters: listClustersWithNodes({ clusters }) }),
     ),
   )
 

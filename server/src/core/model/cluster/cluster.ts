@@ -189,6 +189,10 @@ export const isInMemory = ({ nodes }: Cluster): boolean => nodes[0]?.span.file.i
 
 export const hasKnownNodes = ({ nodes }: Cluster): boolean => nodes.some(({ isAssumed }) => !isAssumed)
 
+/** Leaves out the clusters of which the files have only a schema. */
+export const listClustersWithNodes = ({ clusters }: { readonly clusters: readonly Cluster[] }): readonly Cluster[] =>
+  clusters.filter(hasKnownNodes)
+
 /** Returns a keyspace for code that compares it with nodes. To such code, a cluster without nodes is no cluster. */
 export const detachFromEmptyCluster = memoize(
   (keyspace: Keyspace): Keyspace =>

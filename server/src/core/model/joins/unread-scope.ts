@@ -6,7 +6,7 @@ import { knownValue } from '../../source/fact.ts'
 import { isAboutClients, type NotAnalyzed } from '../../source/not-analyzed.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { detectUnreadForm, type Platform } from '../../syntax/unread-forms.ts'
-import { type Cluster, hasKnownNodes } from '../cluster/cluster.ts'
+import { type Cluster, listClustersWithNodes } from '../cluster/cluster.ts'
 import { countCommonFolders, getNodeCassandraYamlPath } from '../cluster/gather-clusters.ts'
 import { getNameStem, selectNamed } from './cluster-names.ts'
 
@@ -37,7 +37,7 @@ export function couldChange(entry: NotAnalyzed, cluster: Cluster, context: Unrea
   const platforms = form ? [form.platform] : readers.map(({ kind }) => platformsByKind[kind])
   return (
     platforms.some(platform => couldReach(platform, cluster)) &&
-    !namesOnlyOthers(file, cluster, context.clusters.filter(hasKnownNodes))
+    !namesOnlyOthers(file, cluster, listClustersWithNodes(context))
   )
 }
 

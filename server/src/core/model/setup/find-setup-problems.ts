@@ -21,7 +21,7 @@ import {
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import type { Model } from '../build-model.ts'
 import { type Client, isStated } from '../client/client.ts'
-import { type Cluster, hasKnownNodes } from '../cluster/cluster.ts'
+import { type Cluster, listClustersWithNodes } from '../cluster/cluster.ts'
 import { isDevelopmentCluster, isLabCluster } from '../cluster/single-node.ts'
 import { isForTests } from '../joins/file-purpose.ts'
 import type { Node } from '../node/node.ts'
@@ -56,7 +56,7 @@ export function findSetupProblems(model: Model, allFiles: readonly ParsedFile[])
     }),
   }
   // An excluded file may do anything.
-  const clusters = model.clusters.filter(hasKnownNodes).filter(({ config }) => config.exclude.length === 0)
+  const clusters = listClustersWithNodes(model).filter(({ config }) => config.exclude.length === 0)
   return [
     ...model.deployments.flatMap(listReplacedServers),
     ...clusters.flatMap(({ nodes, clients }) => nodes.flatMap(node => listIgnoredInitScripts(node, clients, evidence))),

@@ -4,7 +4,7 @@ import { getTotalRf } from '../../analysis/ring/cluster-topology.ts'
 import type { ErrorFacts } from '../../help/errors/error-facts.ts'
 import type { MembershipTag } from '../../help/errors/known-error.ts'
 import { formatIpAddress } from '../../ip/ip-network.ts'
-import { type Cluster, hasKnownNodes, isClusterComplete } from '../../model/cluster/cluster.ts'
+import { type Cluster, isClusterComplete, listClustersWithNodes } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import { getRingReplication, listReplicaDatacenters } from '../../model/keyspace/workload.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -34,7 +34,7 @@ export function selectErrorClusters({ snapshot: { clusters }, facts }: Membershi
   const named = clusters.filter(cluster =>
     [...cluster.nodes, ...listObservedNodes(cluster)].some(node => isNamedNode(node, facts)),
   )
-  return named.length > 0 ? named : clusters.filter(hasKnownNodes)
+  return named.length > 0 ? named : listClustersWithNodes({ clusters })
 }
 
 /** Selects those whose members are all in saved output. */

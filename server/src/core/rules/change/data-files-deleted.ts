@@ -2,7 +2,7 @@
 
 import { listNewDeletions } from '../../changes/job-changes.ts'
 import { joinSentences } from '../../format/message-template.ts'
-import { hasKnownNodes } from '../../model/cluster/cluster.ts'
+import { listClustersWithNodes } from '../../model/cluster/cluster.ts'
 import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
 import { fileEntity } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
@@ -54,7 +54,7 @@ export default defineRule({
 `,
   check: () => [],
   *checkRevisions(comparison) {
-    if (comparison.before.clusters.filter(hasKnownNodes).every(isDevelopmentCluster)) return
+    if (listClustersWithNodes(comparison.before).every(isDevelopmentCluster)) return
     for (const span of listNewDeletions(comparison))
       yield {
         span,

@@ -5,7 +5,7 @@ import type { ModelRevision } from '../../changes/model-revision.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { type Client, describeOverride } from '../../model/client/client.ts'
 import { isDevelopmentClient } from '../../model/client/client-gaps.ts'
-import { hasKnownNodes } from '../../model/cluster/cluster.ts'
+import { listClustersWithNodes } from '../../model/cluster/cluster.ts'
 import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
 import { fileEntity } from '../../model/entity.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -74,7 +74,7 @@ spring.cassandra.schema-action=recreate
       if (action?.kind !== 'known' || rateLoss(client, after) <= rateLoss(oldClients.get(client), before)) continue
       const span = action.span ?? client.span
       const isCertain =
-        after.clusters.filter(hasKnownNodes).some(({ clients }) => clients.includes(client)) && !action.unlessVariable
+        listClustersWithNodes(after).some(({ clients }) => clients.includes(client)) && !action.unlessVariable
       const tables = action.value === 'RECREATE' ? 'its tables in' : 'every table of'
       yield {
         span,

@@ -5,7 +5,7 @@ import { isDeepEqual } from '../../collections/deep-equal.ts'
 import { unique } from '../../collections/lists.ts'
 import type { Client } from '../../model/client/client.ts'
 import { listOwnClientGaps, listUnconnectedGaps } from '../../model/client/client-gaps.ts'
-import { type Cluster, hasKnownNodes } from '../../model/cluster/cluster.ts'
+import { type Cluster, hasKnownNodes, listClustersWithNodes } from '../../model/cluster/cluster.ts'
 import { completeCluster, isOpen } from '../../model/cluster/complete-cluster.ts'
 import type { FileJoins } from '../../model/joins/file-joins.ts'
 import { couldChange, type UnreadContext } from '../../model/joins/unread-scope.ts'
@@ -73,7 +73,7 @@ function reviseClientGaps(
 
 function listGapsAroundNodes(cluster: Cluster, workspace: WorkspaceContext): readonly NotAnalyzed[] {
   const { coverage, clients = [] } = workspace
-  const clusters = workspace.clusters.filter(hasKnownNodes)
+  const clusters = listClustersWithNodes(workspace)
   if (coverage.complete) return []
   const others = clusters.filter(({ name }) => name !== cluster.name)
   const original = clusters.find(({ name }) => name === cluster.name) ?? cluster
