@@ -1,4 +1,5 @@
 /** Every single failure that a search leaves out is one that the plain assessment tolerates. */
+
 import { expect, test } from 'vitest'
 import { failureKinds } from '../../server/src/core/analysis/network/failure-kinds.ts'
 import type { RequestOperation } from '../../server/src/core/analysis/requests/consistency-level.ts'
@@ -6,6 +7,7 @@ import { listAllowedLevels } from '../../server/src/core/analysis/requests/consi
 import { getSimulatedCluster } from '../../server/src/core/simulation/assessment/simulated-failure.ts'
 import { distinguishesNodes, listSingleFailures } from '../../server/src/core/simulation/assessment/single-failures.ts'
 import { selectKeyspaceRequests } from '../../server/src/core/simulation/requests/select-requests.ts'
+import { asGiven } from '../../server/src/core/simulation/scenario/prepare-cluster.ts'
 import { trySingleFailures, tryUnits } from '../../server/src/core/simulation/tolerance/failure-search.ts'
 import type { ToleranceQuery } from '../../server/src/core/simulation/tolerance/tolerance.ts'
 import { healthyCluster } from '../support/fixture.ts'
@@ -54,7 +56,7 @@ function addDatacenters(cluster: ClusterSpec, seed: number): ClusterSpec {
 function compareWithPlainSearch(files: readonly SpecFile[], seed: number): void {
   const random = createSeededRandom(seed)
   const cluster = createSnapshot(files).clusters[0]!
-  const basis = { cluster }
+  const basis = asGiven(cluster)
   for (const keyspace of cluster.keyspaces.filter(({ isSystem }) => !isSystem)) {
     const others = [random.oneOf(operations), random.oneOf(operations)].flatMap(operation =>
       selectKeyspaceRequests(keyspace, {
@@ -105,7 +107,7 @@ test('one remote datacenter stands for all that are like it', () => {
   const keyspace = cluster.keyspaces.find(({ name }) => name === 'shop')!
   const request = selectKeyspaceRequests(keyspace, { operations: ['write'], levels: ['QUORUM'] })[0]!
   const counts = (['node', 'rack', 'datacenter', 'link'] as const).map(
-    kind => [...trySingleFailures({ basis: { cluster }, request }, kind)].length,
+    kind => [...trySingleFailures({ basis: asGiven(cluster), request }, kind)].length,
   )
   expect(counts).toEqual([2, 2, 2, 1])
 })

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest'
 import type { FailureKind } from '../../../server/src/core/analysis/network/failure-kinds.ts'
+import { prepareCluster } from '../../../server/src/core/simulation/scenario/prepare-cluster.ts'
 import {
   findAssumedNetworkDoubt,
   listSplitDoubts,
@@ -144,7 +145,7 @@ test.each<[string, string, FailureKind[], boolean]>([
 
 test('saved output that lacks an island does not settle it', () => {
   const [cluster] = load(withThird({ seeds: [3] }) + saveRing([1, 2])).clusters
-  expect(listSplitDoubts(cluster!, []).map(formatDoubt)).toEqual(['outside-ring db3'])
+  expect(listSplitDoubts(prepareCluster(cluster!, 'as-given'), []).map(formatDoubt)).toEqual(['outside-ring db3'])
 })
 
 test('assumed nodes do not show that a test cluster on loopback addresses spans hosts', () => {

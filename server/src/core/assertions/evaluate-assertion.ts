@@ -9,6 +9,7 @@ import { formatDuration } from '../format/duration.ts'
 import { code } from '../format/message-template.ts'
 import { type Cluster, hasKnownNodes, type Keyspace } from '../model/cluster/cluster.ts'
 import { completeCluster } from '../model/cluster/complete-cluster.ts'
+import { getPreparation, type PreparedCluster } from '../model/cluster/prepared-cluster.ts'
 import { adviseOnRivals, describeRivals, listPossibleKeyspaces } from '../model/keyspace/competing-definitions.ts'
 import { superuserReadLevel } from '../model/keyspace/logins.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
@@ -19,7 +20,8 @@ import { listExpectedRequests } from '../simulation/requests/expected-requests.t
 import { hasUnknownUser } from '../simulation/requests/role-levels.ts'
 import { type KeyspaceRequest, mayHaveNoClients } from '../simulation/requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
-import { buildScenario, prepareCluster } from '../simulation/scenario/scenario.ts'
+import { prepareCluster } from '../simulation/scenario/prepare-cluster.ts'
+import { buildScenario } from '../simulation/scenario/scenario.ts'
 import type { AssessedCluster } from '../simulation/verdict/assess-failure.ts'
 import { addKindDoubts, assessFailure, prepareAssessment } from '../simulation/verdict/assess-failure.ts'
 import type { WorkspaceContext } from '../simulation/verdict/doubts.ts'
@@ -59,11 +61,7 @@ export function evaluateAssertion(
   const key = JSON.stringify([assertion, options], (name, value) => (name === 'span' ? undefined : value))
   const result =
     cache.get(key) ??
-    limitToAssumedNodes(
-      cluster,
-      assertion,
-      evaluateUncached(prepareCluster(cluster, { promise: 'other' }), assertion, options),
-    )
+    limitToAssumedNodes(cluster, assertion, evaluateUncached(prepareCluster(cluster, 'promise'), assertion, options))
   cache.set(key, result)
   return result
 }
@@ -131,7 +129,7 @@ function needsOrdinaryRole(
   if (!logins) return false
   return expected.requests.filter(hasUnknownUser).some(({ workload: _, ...request }) => {
     const read = { ...request, operation: 'read', level: superuserReadLevel, replication: logins.replication } as const
-    return evaluateSurvivalAssertion(cluster, read, assertion.failure, {}).kind !== 'holds'
+    return evaluateSurvivalAssertion(prepareCluster(cluster, 'as-given'), read, assertion.failure, {}).kind !== 'holds'
   })
 }
 
@@ -157,12 +155,16 @@ export const assumedNodesResult: AssertionResult = {
 /** A replication map can refute that an outage is survived. Only real nodes can confirm it, or show settings. */
 function limitToAssumedNodes(cluster: Cluster, assertion: ValidAssertion, result: AssertionResult): AssertionResult {
   const needsNoNodes = assertion.kind === 'stays local' || assertion.kind === 'stored only in'
-  if (!cluster.hasAssumedNodes || result.kind === 'elsewhere' || needsNoNodes) return result
+  if (!getPreparation(cluster).hasAssumedNodes || result.kind === 'elsewhere' || needsNoNodes) return result
   const isRefuted = result.kind === 'failed' && assertion.kind === 'survives' && assertion.outageSeconds === undefined
   return isRefuted ? result : assumedNodesResult
 }
 
-function evaluateUncached(cluster: Cluster, assertion: ValidAssertion, options: AssertionOptions): AssertionResult {
+function evaluateUncached(
+  cluster: PreparedCluster,
+  assertion: ValidAssertion,
+  options: AssertionOptions,
+): AssertionResult {
   // A cluster that lacks an allowed datacenter can still have the keyspace in another.
   if (assertion.kind === 'stored only in') return evaluateResidencyAssertion(cluster, assertion)
   const hasForeignEntity = listAssertedEntities(assertion).some(
@@ -191,7 +193,7 @@ function evaluateUncached(cluster: Cluster, assertion: ValidAssertion, options: 
 }
 
 function evaluateKeyspace(
-  cluster: Cluster,
+  cluster: PreparedCluster,
   keyspace: Keyspace,
   assertion: SurvivalAssertion,
   options: AssertionOptions,

@@ -12,7 +12,7 @@ import type { FailureUnit } from '../analysis/network/reachability.ts'
 import { sumBy } from '../collections/lists.ts'
 import { code, joinSentences, msg } from '../format/message-template.ts'
 import { formatList, pluralize } from '../format/text-format.ts'
-import type { Cluster } from '../model/cluster/cluster.ts'
+import type { PreparedCluster } from '../model/cluster/prepared-cluster.ts'
 import type { AssertedFailure } from '../model/project-config/assertion.ts'
 import type { RequestAssessment } from '../simulation/assessment/assess-request.ts'
 import { describeDriverDoubt } from '../simulation/assessment/driver-failover.ts'
@@ -48,7 +48,7 @@ import {
 export type AssertionOptions = Pick<ToleranceOptions, 'dependencies' | 'samplesRings'>
 
 export function evaluateSurvivalAssertion(
-  cluster: Cluster,
+  cluster: PreparedCluster,
   request: ExpectedRequest,
   { any, named }: AssertedFailure,
   options: AssertionOptions,

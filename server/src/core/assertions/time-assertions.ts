@@ -14,6 +14,7 @@ import { formatList } from '../format/text-format.ts'
 import { describeClient } from '../model/client/client.ts'
 import { findRoamingClient } from '../model/client/client-workloads.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
+import type { PreparedCluster } from '../model/cluster/prepared-cluster.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
 import type { HintDeliveryAssertion, LocalityAssertion, RebuildAssertion } from '../model/project-config/assertion.ts'
 import { forecastHints } from '../simulation/estimates/hint-forecast.ts'
@@ -99,7 +100,7 @@ export function evaluateRebuildAssertion(
  * At other levels a coordinator may contact any replica.
  */
 export function evaluateLocalityAssertion(
-  cluster: Cluster,
+  cluster: PreparedCluster,
   keyspace: Keyspace,
   assertion: LocalityAssertion,
 ): AssertionResult {
@@ -116,7 +117,7 @@ export function evaluateLocalityAssertion(
 }
 
 /** Returns a result for the request and for each read of its role, unless that stays local. */
-function evaluateLocality(cluster: Cluster, request: ExpectedRequest): readonly AssertionResult[] {
+function evaluateLocality(cluster: PreparedCluster, request: ExpectedRequest): readonly AssertionResult[] {
   const { operation, level, client, keyspace } = request
   const judge = (sent: ClientRequest, description: string, role?: RoleRead): readonly AssertionResult[] => {
     if (isLocalRequest(sent)) return []

@@ -1,6 +1,7 @@
 /** Carries the gateways of a cluster across an edit, which may remove every route that shows what they are. */
 
 import type { Cluster } from '../model/cluster/cluster.ts'
+import { copyCluster } from '../model/cluster/copy-cluster.ts'
 import type { Mesh, MeshHost } from '../model/mesh/mesh.ts'
 import { locateSiteGateways } from '../model/mesh/site-gateways.ts'
 import { knownValue } from '../source/fact.ts'
@@ -21,7 +22,7 @@ export function keepFormerGateways(before: Cluster, after: Cluster, meshes: read
   if (parts.length === 0 || (after.mesh && !parts.includes(after.mesh))) return after
   const mesh = parts.reduce(combineMeshes)
   const formerGateways = new Map(mesh.hosts.filter(findSite).map(host => [host, findSite(host)!]))
-  return { ...after, mesh, formerGateways }
+  return copyCluster(after, { mesh, formerGateways }, { buildKeyspaces: () => after.keyspaces })
 }
 
 /** Gateways that no longer list each other are separate meshes. */

@@ -18,6 +18,7 @@ import { listExpectedRequests } from '../simulation/requests/expected-requests.t
 import type { ExpectedRequest } from '../simulation/requests/workload-requests.ts'
 import { canLeaveLiveDatacenter, hasDefaultCommitLevel } from '../simulation/requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
+import { asGiven } from '../simulation/scenario/prepare-cluster.ts'
 import { expandToAllKeyspaces } from '../simulation/scenario/representative-keyspaces.ts'
 import { toCutSets } from '../simulation/tolerance/tolerance.ts'
 import {
@@ -55,7 +56,7 @@ export const listResilienceChanges: (change: ChangedCluster) => readonly Resilie
   const keyspaces = getClusterAnalysisInput(change.after).keyspaces
   const isSameNetwork = change.before.mesh === change.after.mesh
   const isSameLayout = isSameNetwork && hasSameRingAndNetwork(previous.simulated, simulated)
-  const [before, after] = [{ cluster: change.before }, { cluster: change.after, simulated }]
+  const [before, after] = [asGiven(change.before), { ...asGiven(change.after), simulated }]
   const [oldRequests, newRequests] = [change.before, change.after].map(cluster =>
     groupRequestsByRow(listExpectedRequests(cluster)),
   )

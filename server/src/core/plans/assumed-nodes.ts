@@ -43,8 +43,9 @@ export function assumePlanNodes(
   state: PlanClusterState,
   { datacenter, keyspace = '', to = '' }: PlanRequest,
 ): PlanClusterState {
-  const { hasAssumedNodes, datacenters, nodes } = completeCluster(state.cluster)
-  if (!hasAssumedNodes) return state
+  const completed = completeCluster(state.cluster)
+  if (completed === state.cluster) return state
+  const { datacenters, nodes } = completed
   const present = new Map(datacenters.map(({ name, nodes }) => [name as string, nodes.length]))
   const isSimple = findKeyspace(state.cluster, keyspace)?.replication.kind === 'simple'
   const named =

@@ -20,7 +20,7 @@ import { toRestartWorkload } from '../simulation/assessment/down-node-impact.ts'
 import { listExpectedRequests } from '../simulation/requests/expected-requests.ts'
 import type { ExpectedRequest } from '../simulation/requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
-import { prepareCluster } from '../simulation/scenario/scenario.ts'
+import { prepareCluster } from '../simulation/scenario/prepare-cluster.ts'
 import { toCutSets } from '../simulation/tolerance/tolerance.ts'
 import {
   computeListedTolerance,
@@ -61,7 +61,7 @@ function restrictRequest(request: ExpectedRequest, restrictions: ReadRestriction
 }
 
 function computeClientRows(given: Cluster, restrictions: ReadRestrictions): readonly ClientResilienceRow[] {
-  const cluster = prepareCluster(given, { promise: 'other' })
+  const cluster = prepareCluster(given, 'promise')
   const basis = { cluster }
   const healthy = { basis, failure: noFailure, onlyCertain: true, dependencies: 'stated' } as const
   const mayBeEmpty = getClusterAnalysisInput(cluster).simulated.joiningDatacenters !== undefined

@@ -7,12 +7,14 @@ import { memoize } from '../cache/memoize.ts'
 import type { RawFinding } from '../findings/finding.ts'
 import { ruleById } from '../findings/rule-by-id.ts'
 import { resolveSeverity } from '../findings/suppressions.ts'
-import { type Cluster, copyCluster, hasKnownNodes, type Keyspace } from '../model/cluster/cluster.ts'
+import { type Cluster, hasKnownNodes, type Keyspace } from '../model/cluster/cluster.ts'
+import { copyCluster } from '../model/cluster/copy-cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import type { DependencyScope } from '../simulation/requests/dependencies.ts'
 import { selectKeyspaceRequests } from '../simulation/requests/select-requests.ts'
 import { isStrayRequest, type KeyspaceRequest } from '../simulation/requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
+import { asGiven } from '../simulation/scenario/prepare-cluster.ts'
 import { computeTolerance } from '../simulation/tolerance/compute-tolerance.ts'
 import { runClusterRule, runClusterRulesOfGroups, runKeyspaceRule, runMeshRules } from '../workspace/check-subjects.ts'
 import type { Goal } from './goals.ts'
@@ -77,7 +79,7 @@ const failsWithAllUp = (keyspace: Keyspace, dependencies: DependencyScope): bool
 function listFailingWithAllUp(keyspace: Keyspace, dependencies: DependencyScope): readonly KeyspaceRequest[] {
   return selectKeyspaceRequests(keyspace, {}).filter(
     request =>
-      computeTolerance({ cluster: keyspace.cluster! }, request, 'node', { upTo: 1, dependencies }).fails.size === 0,
+      computeTolerance(asGiven(keyspace.cluster!), request, 'node', { upTo: 1, dependencies }).fails.size === 0,
   )
 }
 

@@ -2,6 +2,7 @@
  * Chooses the remedies for a goal. A keyspace gets one remedy for all its findings, so that no advice undoes another,
  * and every front end shows the same.
  */
+
 import { isMeshKind } from '../analysis/network/failure-kinds.ts'
 import { evaluateAssertion } from '../assertions/evaluate-assertion.ts'
 import { memoize } from '../cache/memoize.ts'
@@ -10,6 +11,7 @@ import { resolveSeverity } from '../findings/suppressions.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
 import { type Dependency, listDependencies } from '../simulation/requests/dependencies.ts'
+import { asGiven } from '../simulation/scenario/prepare-cluster.ts'
 import { adviseOnDependency } from '../simulation/wording/dependency-messages.ts'
 import { runKeyspaceRules } from '../workspace/check-subjects.ts'
 import { findBlocker } from './blockers.ts'
@@ -51,7 +53,7 @@ export function findRemedies(goal: Goal, isHypothetical = false): RemedySearch {
 /** Another role costs nothing, so it comes before machines. */
 function findSuperuserRead({ keyspace, requests, lacksRoles }: Goal): Dependency | undefined {
   const read = requests
-    .flatMap(request => listDependencies({ cluster: keyspace.cluster! }, request, 'stated'))
+    .flatMap(request => listDependencies(asGiven(keyspace.cluster!), request, 'stated'))
     .find(dependency => dependency.kind === 'role' && dependency.isSuperuser)
   return read && lacksRoles?.() ? read : undefined
 }

@@ -21,6 +21,7 @@ import type { SurvivalAssertion } from '../model/project-config/assertion.ts'
 import type { MissedGoal } from '../rules/rule.ts'
 import { changeRequest, type RequestSelection, selectKeyspaceRequests } from '../simulation/requests/select-requests.ts'
 import { type KeyspaceRequest, listKeyspaceRequests } from '../simulation/requests/workload-requests.ts'
+import { asGiven, prepareCluster } from '../simulation/scenario/prepare-cluster.ts'
 import { computeTolerance } from '../simulation/tolerance/compute-tolerance.ts'
 import type { ToleranceOptions } from '../simulation/tolerance/tolerance.ts'
 import { runKeyspaceRule } from '../workspace/check-subjects.ts'
@@ -101,10 +102,11 @@ export function createAssertionGoal(keyspace: Keyspace, source: SurvivalAssertio
   const failsWithOne = (request: KeyspaceRequest, options: AssertionOptions): boolean =>
     failure.any.some(
       ({ unit }) =>
-        computeTolerance({ cluster: getCluster(request) }, request, unit, { ...options, upTo: 1 }).fails.size <= 1,
+        computeTolerance(asGiven(getCluster(request)), request, unit, { ...options, upTo: 1 }).fails.size <= 1,
     )
   const misses = (request: KeyspaceRequest, options: AssertionOptions = stated): boolean =>
-    evaluateSurvivalAssertion(getCluster(request), request, failure, options).kind !== 'holds'
+    evaluateSurvivalAssertion(prepareCluster(getCluster(request), 'as-given'), request, failure, options).kind !==
+    'holds'
   const createTest = (options: AssertionOptions) =>
     createCandidateTest(
       request => (!isLocalLevel(request.level) && failsWithOne(request, options)) || misses(request, options),

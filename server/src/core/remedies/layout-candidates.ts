@@ -6,6 +6,7 @@
 import { listWorkloadConfigs } from '../model/client/client-workloads.ts'
 import { type Datacenter, isClusterComplete } from '../model/cluster/cluster.ts'
 import { countAllRacks } from '../model/cluster/exact-counts.ts'
+import { getPreparation } from '../model/cluster/prepared-cluster.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
 import { listKeyspacesKeptOut } from '../rules/shared/replication-maps.ts'
 import { findJoiningNodes } from '../simulation/scenario/joining-nodes.ts'
@@ -80,7 +81,7 @@ function listOnPresentNodes(datacenter: Datacenter, current: number, highest: nu
   const lowest = current > 0 ? current : chooseFirstRf(highest, length)
   const higher = current === 0 && isSetAside(datacenter) ? [] : listRfsFrom(lowest).filter(rf => rf > current)
   // The number of real nodes is unknown, so the remedy states what it needs.
-  const limit = datacenter.cluster.hasAssumedNodes ? Math.max(length, commonRfs[0]!) : length
+  const limit = getPreparation(datacenter.cluster).hasAssumedNodes ? Math.max(length, commonRfs[0]!) : length
   return [current, ...higher.filter(rf => rf <= limit)].map(keepNodes)
 }
 

@@ -5,9 +5,10 @@ import { memoize } from '../cache/memoize.ts'
 import { sumBy } from '../collections/lists.ts'
 import { type Client, type ClientSetting, isStated } from '../model/client/client.ts'
 import type { StatementUse } from '../model/client/statement-uses.ts'
-import { buildDatacenters } from '../model/cluster/assemble-cluster.ts'
-import type { Cluster, Datacenter, Keyspace } from '../model/cluster/cluster.ts'
+import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { growCluster } from '../model/cluster/complete-cluster.ts'
+import { copyCluster } from '../model/cluster/copy-cluster.ts'
+import { getClientSource, getPreparation } from '../model/cluster/prepared-cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import { getRingReplication, getWorkloads, type Workload, type WorkloadOperation } from '../model/keyspace/workload.ts'
 import { toDatacenterName, toNodeName, toRackName } from '../model/names.ts'
@@ -72,30 +73,27 @@ export function dropsReplicas({ keyspace }: Pick<ChangeTarget, 'keyspace'>, { re
 export function applyChange(target: ChangeTarget, change: RemedyChange): Keyspace {
   const { replication, authReplication, authRead, addNodes = [] } = change
   const given = target.keyspace.cluster!
-  const original = given.hasAssumedNodes ? growCluster(given, new Map(Object.entries(replication ?? {}))) : given
-  const datacenters: Datacenter[] = []
-  const keyspaces: Keyspace[] = []
+  const original = getPreparation(given).hasAssumedNodes
+    ? growCluster(given, new Map(Object.entries(replication ?? {})))
+    : given
   const workloads = changeWorkloads(target, change)
   const hasSameClients = Object.keys(workloads).length + addNodes.length === 0
-  const cluster: Cluster = {
-    ...original,
+  const changes = {
     ...workloads,
-    sameClientsAs: hasSameClients ? (original.sameClientsAs ?? original) : undefined,
+    sameClientsAs: hasSameClients ? getClientSource(original) : undefined,
     ...(authRead && { authReadLevel: authRead }),
     ...(addNodes.length > 0 && {
       nodes: [...original.nodes, ...addNodes.map((added, index) => createAddedNode(original, added, index))],
-      datacenters,
     }),
-    keyspaces,
   }
-  if (addNodes.length > 0) datacenters.push(...buildDatacenters(cluster))
-  for (const keyspace of original.keyspaces) {
-    const ofRoles = keyspace.name === authKeyspaceName ? authReplication : undefined
-    const factors = ofRoles ?? (keyspace.name === target.keyspace.name ? replication : undefined)
-    const entries = factors ? Object.entries(factors) : listFactorsAfterGrowth(keyspace, cluster)
-    keyspaces.push({ ...keyspace, cluster, ...(entries && { replication: toReplication(keyspace, entries) }) })
-  }
-  return keyspaces.find(({ name }) => name === target.keyspace.name)!
+  const buildKeyspaces = (cluster: Cluster) =>
+    original.keyspaces.map(keyspace => {
+      const ofRoles = keyspace.name === authKeyspaceName ? authReplication : undefined
+      const factors = ofRoles ?? (keyspace.name === target.keyspace.name ? replication : undefined)
+      const entries = factors ? Object.entries(factors) : listFactorsAfterGrowth(keyspace, cluster)
+      return { ...keyspace, cluster, ...(entries && { replication: toReplication(keyspace, entries) }) }
+    })
+  return copyCluster(original, changes, { buildKeyspaces }).keyspaces.find(({ name }) => name === target.keyspace.name)!
 }
 
 type FactorEntries = readonly (readonly [string, number])[]

@@ -7,6 +7,7 @@ import { getDatacenterRf } from '../analysis/ring/cluster-topology.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { listDependencies } from '../simulation/requests/dependencies.ts'
 import type { KeyspaceRequest } from '../simulation/requests/workload-requests.ts'
+import { asGiven } from '../simulation/scenario/prepare-cluster.ts'
 import { computeTolerance } from '../simulation/tolerance/compute-tolerance.ts'
 import type { ToleranceOptions } from '../simulation/tolerance/tolerance.ts'
 
@@ -19,7 +20,7 @@ export function mayFail(
   options: ToleranceOptions,
 ): boolean {
   const [asked, upTo] = typeof failure === 'string' ? [failure, 1] : [{ any: [], fixed: failure }, failure.length]
-  return computeTolerance({ cluster: getCluster(request) }, request, asked, { ...options, upTo }).mayFail.size <= upTo
+  return computeTolerance(asGiven(getCluster(request)), request, asked, { ...options, upTo }).mayFail.size <= upTo
 }
 
 type Search<T> = (items: readonly T[], isMatch: (item: T) => boolean) => boolean
@@ -62,7 +63,10 @@ export function createCandidateTest(
 function getLocalKey(request: KeyspaceRequest): string | undefined {
   const { operation, client, failover } = request
   const cluster = getCluster(request)
-  const reads = [request, ...listDependencies({ cluster }, request, 'stated').filter(other => other.kind === 'role')]
+  const reads = [
+    request,
+    ...listDependencies(asGiven(cluster), request, 'stated').filter(other => other.kind === 'role'),
+  ]
   if (reads.some(read => !isLocalLevel(read.level) || read.replication.kind === 'simple')) return undefined
   const layouts = cluster.datacenters
     .filter(({ name }) => name === client || failover.includes(name))

@@ -14,6 +14,7 @@ import { describeResidency, findResidencyBreach } from '../model/keyspace/reside
 import { getWorkloads } from '../model/keyspace/workload.ts'
 import { parseAssertion, type ValidAssertion } from '../model/project-config/assertion.ts'
 import { type KeyspaceRequest, listKeyspaceRequests } from '../simulation/requests/workload-requests.ts'
+import { asGiven } from '../simulation/scenario/prepare-cluster.ts'
 import { computeTolerance } from '../simulation/tolerance/compute-tolerance.ts'
 import { findStrongReadGap, listStaleReads } from '../simulation/verdict/stale-reads.ts'
 import { runClusterRulesOfGroups, runKeyspaceRules } from '../workspace/check-subjects.ts'
@@ -159,7 +160,7 @@ function findNewMajority({ keyspace, requests }: Goal, changed: Keyspace): strin
 function failsWithOne(keyspace: Keyspace, kind: (typeof failureKinds)[number]): boolean {
   const options = { upTo: 1, dependencies: 'stated', samplesRings: true } as const
   return listKeyspaceRequests(keyspace).some(
-    request => computeTolerance({ cluster: keyspace.cluster! }, request, kind, options).fails.size <= 1,
+    request => computeTolerance(asGiven(keyspace.cluster!), request, kind, options).fails.size <= 1,
   )
 }
 

@@ -3,6 +3,7 @@
 import { groupBy } from '../collections/group-by.ts'
 import { joinSentences } from '../format/message-template.ts'
 import { capitalize } from '../format/text-format.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import type { MissingFact } from '../simulation/scenario/cluster-projection.ts'
 import type { Scenario } from '../simulation/scenario/scenario.ts'
@@ -18,7 +19,7 @@ export function sortLargestClusterFirst<T>(pages: readonly T[], getScenario: (pa
 }
 
 /** Formats a title such as `Cluster orders (Cassandra 5.0)`. */
-export function describeCluster({ name, version }: Scenario['cluster']): string {
+export function describeCluster({ name, version }: Cluster): string {
   return `Cluster ${formatClusterName(name)} (Cassandra ${version.series}${version.stated ? '' : ' assumed'})`
 }
 

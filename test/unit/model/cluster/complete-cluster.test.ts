@@ -9,6 +9,8 @@ import {
   isOpen,
   listSimulatedClusters,
 } from '../../../../server/src/core/model/cluster/complete-cluster.ts'
+import { copyCluster } from '../../../../server/src/core/model/cluster/copy-cluster.ts'
+import { getPreparation } from '../../../../server/src/core/model/cluster/prepared-cluster.ts'
 import { knownValue } from '../../../../server/src/core/source/fact.ts'
 import { inputLimits } from '../../../../server/src/core/source/limits.ts'
 import { buildSnapshot } from '../../../support/check.ts'
@@ -75,7 +77,7 @@ test.each([
 ])('assumes nodes for %s', (_, fixture, layout) => {
   const completed = completeCluster(load(fixture))
   expect(formatLayout(completed).split(', ').sort().join(', ')).toBe(layout)
-  expect([completed.hasAssumedNodes, completed.mayHaveExternalNodes]).toEqual([true, true])
+  expect([getPreparation(completed).hasAssumedNodes, completed.mayHaveExternalNodes]).toEqual([true, true])
   expect(completeCluster(completed) === completed).toBe(true)
 })
 
@@ -84,7 +86,9 @@ test.each([
   ['a host without a schema', oslo],
   ['a system keyspace alone', oslo + schema() + createKeyspace('system_auth', { oslo: 3 })],
   ['an RF above the limit', oslo + schema({ oslo: 201 })],
-])('assumes no nodes for %s', (_, fixture) => expect(completeCluster(load(fixture)).hasAssumedNodes).toBeUndefined())
+])('assumes no nodes for %s', (_, fixture) =>
+  expect(getPreparation(completeCluster(load(fixture))).hasAssumedNodes).toBeUndefined(),
+)
 
 test('a cluster without nodes or a known RF is not simulated', () => {
   const clusters = [load(schema({ oslo: 201 })), load(schema({ rome: 2 }))]
@@ -179,7 +183,7 @@ test('a mistaken seed does not close a cluster that has a template or assumed no
   const variants: Cluster[] = [
     cluster,
     { ...cluster, templates: load(oslo).nodes },
-    { ...cluster, hasAssumedNodes: true },
+    copyCluster(cluster, { hasAssumedNodes: true }),
   ]
   expect(variants.map(isOpen)).toEqual([false, true, true])
 })

@@ -8,6 +8,7 @@ import { detectEnvironment, listOtherEnvironments } from '../../source/environme
 import type { NotAnalyzed } from '../../source/not-analyzed.ts'
 import { type Cluster, hasKnownNodes, listClustersWithNodes } from '../cluster/cluster.ts'
 import { completeCluster, listSimulatedClusters } from '../cluster/complete-cluster.ts'
+import { getPreparation } from '../cluster/prepared-cluster.ts'
 import { isDevelopmentCluster } from '../cluster/single-node.ts'
 import type { PurposeLookup } from '../joins/file-purpose.ts'
 import { type Client, describeClient, getApplicationKey, hasIgnoredContactPoints } from './client.ts'
@@ -164,7 +165,7 @@ function listSimulationGaps(cluster: Cluster, client: Client): readonly SkippedI
       { span: at, reason: `The requests of ${describeClient(client)} are not simulated, because ${cause}.` },
       canSettle,
     )
-  const unknownDatacenter = `no ${cluster.hasAssumedNodes ? 'replica' : 'node'} is known to be in its local datacenter`
+  const unknownDatacenter = `no ${getPreparation(cluster).hasAssumedNodes ? 'replica' : 'node'} is known to be in its local datacenter`
   const gaps = client.profiles.flatMap(profile => {
     const { policy, localDatacenter } = profile.loadBalancing
     if (listLocalDatacenters(cluster, client, profile).length === 0 && !hasOpenDatacenter(cluster, client, profile))

@@ -12,6 +12,7 @@ import type { CodeStatement } from '../../syntax/source-code/driver-use.ts'
 import { mayBeSql } from '../../syntax/source-code/query-recipient.ts'
 import { classifyQuery, type QueryClass } from '../../validation/cql/query/classify-query.ts'
 import type { Cluster, Keyspace } from '../cluster/cluster.ts'
+import { getClientSource, getPreparation } from '../cluster/prepared-cluster.ts'
 import { createTableLookup } from '../keyspace/table-lookup.ts'
 import { type Client, type ExecutionProfile, isStated } from './client.ts'
 import {
@@ -153,7 +154,7 @@ const indexStatements = memoize((cluster: Cluster) =>
 )
 
 export const listClientStatements = (cluster: Cluster, client: Client): readonly ClientStatement[] =>
-  indexStatements(cluster.sameClientsAs ?? cluster)(client)
+  indexStatements(getClientSource(cluster))(client)
 
 /**
  * Checks whether the code shows that no request is sent at the driver's default of LOCAL_ONE. Any other default level
@@ -162,7 +163,8 @@ export const listClientStatements = (cluster: Cluster, client: Client): readonly
  */
 export function leavesDefaultUnused(cluster: Cluster, client: Client): boolean {
   const { setsEveryLevel, format, profiles, statements = [] } = client
-  if (cluster.purpose === 'promise' || !setsEveryLevel || (format !== 'hocon' && format !== 'code')) return false
+  if (getPreparation(cluster).purpose === 'promise' || !setsEveryLevel || (format !== 'hocon' && format !== 'code'))
+    return false
   const found = listClientStatements(cluster, client)
   const hasOwnLevel = (statement: ClientStatement): boolean =>
     !statement.code.form &&
@@ -176,7 +178,8 @@ export function leavesDefaultUnused(cluster: Cluster, client: Client): boolean {
 /** Checks whether an answer leaves out the serial level of a session, because no statement has a condition. */
 export function leavesSerialUnused(cluster: Cluster, client: Client): boolean {
   const { showsEveryRequest, format, profiles, statements = [] } = client
-  if (cluster.purpose !== 'answer' || !showsEveryRequest || (format !== 'hocon' && format !== 'code')) return false
+  if (getPreparation(cluster).purpose !== 'answer' || !showsEveryRequest || (format !== 'hocon' && format !== 'code'))
+    return false
   const { serialConsistency } = profiles[0]
   if (serialConsistency.kind !== 'known' || !serialConsistency.span) return false
   const found = listClientStatements(cluster, client)

@@ -7,6 +7,7 @@ import { isGuessed } from '../../source/basis.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import type { Cluster } from '../cluster/cluster.ts'
+import { getClientSource } from '../cluster/prepared-cluster.ts'
 import type { WorkloadConfig } from '../project-config/project-config.ts'
 import { type Client, type ExecutionProfile, isStated } from './client.ts'
 import {
@@ -39,7 +40,7 @@ export interface ClientProfile {
  * that no such workload describes.
  */
 export const listWorkloadConfigs = (cluster: Cluster): readonly EffectiveWorkloadConfig[] =>
-  getWorkloadConfigs(cluster.sameClientsAs ?? cluster).all
+  getWorkloadConfigs(getClientSource(cluster)).all
 
 const getWorkloadConfigs = memoize((cluster: Cluster) => {
   // Of two equal workloads the first is kept, and that should be the one that can replace the default.
@@ -64,7 +65,7 @@ export function listDescribingWorkloads(
   kind: 'read' | 'write' | 'serial',
   keyspace: string | undefined,
 ): readonly { readonly config: EffectiveWorkloadConfig; readonly clients: readonly string[] }[] {
-  const { declared, addedByKey } = getWorkloadConfigs(cluster.sameClientsAs ?? cluster)
+  const { declared, addedByKey } = getWorkloadConfigs(getClientSource(cluster))
   const own =
     keyspace === undefined
       ? listProfileWorkloads(cluster, source)

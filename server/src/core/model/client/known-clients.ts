@@ -4,6 +4,7 @@ import { memoize } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import { isGuessed } from '../../source/basis.ts'
 import { type Cluster, hasKnownNodes, type Keyspace } from '../cluster/cluster.ts'
+import { getClientSource, getPreparation } from '../cluster/prepared-cluster.ts'
 import type { Client } from './client.ts'
 import { isDevelopmentClient, listOwnClientGaps } from './client-gaps.ts'
 import { listClientStatements } from './client-statements.ts'
@@ -11,7 +12,7 @@ import { listProfileKeyspaces } from './client-workloads.ts'
 import { usesTables } from './table-clients.ts'
 
 export const hasOnlyKnownClients = ({ cluster, name }: Keyspace): boolean =>
-  cluster?.purpose === 'answer' && listKeyspacesWithKnownClients(cluster.sameClientsAs ?? cluster).has(name)
+  getPreparation(cluster).purpose === 'answer' && listKeyspacesWithKnownClients(getClientSource(cluster!)).has(name)
 
 /** A running cluster usually has more clients than one repository shows, and an unread one may use any keyspace. */
 const listKeyspacesWithKnownClients = memoize((cluster: Cluster): ReadonlySet<string> => {

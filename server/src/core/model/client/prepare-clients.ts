@@ -8,7 +8,9 @@
 import { memoize } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import { known, knownValue } from '../../source/fact.ts'
-import { type Cluster, copyCluster } from '../cluster/cluster.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import { copyCluster } from '../cluster/copy-cluster.ts'
+import { getPreparation, type Preparation } from '../cluster/prepared-cluster.ts'
 import { isDevelopmentCluster } from '../cluster/single-node.ts'
 import { listMapDatacenters } from '../keyspace/map-replicas.ts'
 import { toAssumedClient } from './assumed-cluster.ts'
@@ -25,15 +27,15 @@ import { toLevel } from './stated-client.ts'
 /** `selected` are the keyspaces that the user asks about. Returns the same cluster if the purpose changes nothing. */
 export function prepareClients(
   cluster: Cluster,
-  purpose: NonNullable<Cluster['purpose']>,
+  purpose: NonNullable<Preparation['purpose']>,
   selected?: readonly string[],
 ): Cluster {
-  if (cluster.purpose === purpose) return cluster
+  if (getPreparation(cluster).purpose === purpose) return cluster
   return purpose === 'promise' ? prepareForPromise(cluster) : prepareForAnswer(nameKeyspace(cluster, selected))
 }
 
 const prepareForPromise = memoize((cluster: Cluster) =>
-  cluster.purpose || cluster.clients.some(client => leavesDefaultUnused(cluster, client))
+  getPreparation(cluster).purpose || cluster.clients.some(client => leavesDefaultUnused(cluster, client))
     ? copyCluster(cluster, { purpose: 'promise', sameClientsAs: undefined })
     : cluster,
 )

@@ -10,6 +10,7 @@ import { memoize } from '../../cache/memoize.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import type { Cluster } from '../cluster/cluster.ts'
+import { getClientSource } from '../cluster/prepared-cluster.ts'
 import { toRequestOperation } from '../keyspace/query-operation.ts'
 import { type ExecutionProfile, isStated } from './client.ts'
 import { type ClientStatement, isTransaction, listClientStatements, listLooseProfiles } from './client-statements.ts'
@@ -91,7 +92,7 @@ function placeLooseLevel(cluster: Cluster, source: ClientProfile): readonly Plac
 }
 
 export const listStatementUses = (cluster: Cluster): readonly StatementUse[] =>
-  placeStatements(cluster.sameClientsAs ?? cluster)
+  placeStatements(getClientSource(cluster))
 
 const placeStatements = memoize((cluster: Cluster): readonly StatementUse[] =>
   cluster.clients.flatMap(client => [

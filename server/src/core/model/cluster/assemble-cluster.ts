@@ -5,7 +5,6 @@
 
 import { GenerationalCache } from '../../cache/generational-cache.ts'
 import { memoizeByKey } from '../../cache/memoize.ts'
-import { addToGroup } from '../../collections/group-by.ts'
 import { formatIpAddress, isLoopback } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { redactWireGuardKeysInName } from '../../source/redact-secrets.ts'
@@ -19,12 +18,12 @@ import { type SelectedKeyspaces, serializeSelection } from '../keyspace/scripted
 import { createTableCatalog, listCatalogInputs } from '../keyspace/table-catalog.ts'
 import { findGatewayMesh } from '../mesh/gateway-mesh.ts'
 import type { Mesh } from '../mesh/mesh.ts'
-import type { DatacenterName, RackName } from '../names.ts'
 import type { Node } from '../node/node.ts'
 import { listObservedKeyspaces } from '../observed/observed-keyspaces.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
 import type { RepairJob } from '../repair/repair-job.ts'
-import type { Cluster, Datacenter, Keyspace, KeyspaceContents, Rack } from './cluster.ts'
+import { buildDatacenters } from './build-datacenters.ts'
+import type { Cluster, Datacenter, Keyspace, KeyspaceContents } from './cluster.ts'
 import { defaultClusterName, unknownClusterName } from './cluster-name.ts'
 import { countCommonFolders, getNodeCassandraYamlPath } from './node-layout.ts'
 import { createHostNameResolver, indexNodesByAddress } from './seed-targets.ts'
@@ -153,44 +152,6 @@ export function findNearestClusterIndexes(
 export const getProximity = memoizeByKey((nodes: readonly Node[], path: string): number =>
   nodes.reduce((max, node) => Math.max(max, countCommonFolders(path, getNodeCassandraYamlPath(node))), 0),
 )
-
-export function buildDatacenters(
-  cluster: Cluster,
-  locate = (node: Node): DatacenterName | undefined => knownValue(node.location.datacenter),
-): Datacenter[] {
-  const byName = new Map<DatacenterName, Node[]>()
-  for (const node of cluster.nodes) {
-    const name = locate(node)
-    if (name === undefined) continue
-    addToGroup(byName, name, node)
-  }
-  return [...byName].map(([name, nodes]) => {
-    const firstFact = nodes[0]!.location.datacenter
-    const racks: Rack[] = []
-    const datacenter: Datacenter = {
-      kind: 'datacenter',
-      name,
-      cluster,
-      nodes,
-      racks,
-      racksUnknown: nodes.some(node => node.location.rack.kind !== 'known'),
-      config: cluster.config.datacenters.get(name),
-      span: (firstFact.kind === 'known' && firstFact.span) || nodes[0]!.span,
-    }
-    for (const rack of buildRacks(datacenter)) racks.push(rack)
-    return datacenter
-  })
-}
-
-function buildRacks(datacenter: Datacenter): Rack[] {
-  const racks = new Map<RackName, Node[]>()
-  for (const node of datacenter.nodes) {
-    const rack = knownValue(node.location.rack)
-    if (rack === undefined) continue
-    addToGroup(racks, rack, node)
-  }
-  return [...racks].map(([name, members]) => ({ kind: 'rack', datacenter, name, nodes: members }))
-}
 
 /**
  * Checks whether a loopback address, such as 127.0.0.2, suggests another node on the same machine. 127.0.0.1 does not,

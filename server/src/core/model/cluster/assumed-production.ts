@@ -7,6 +7,7 @@ import { forgetLocalDatacenter } from '../client/open-datacenter.ts'
 import { countMapReplicas, isDevelopmentKeyspace, type MapReplicas } from '../keyspace/map-replicas.ts'
 import { type Cluster, hasKnownNodes } from './cluster.ts'
 import { growCluster } from './complete-cluster.ts'
+import { copyCluster } from './copy-cluster.ts'
 import { withoutNodes } from './schema-clusters.ts'
 import { isDevelopmentCluster } from './single-node.ts'
 
@@ -33,5 +34,5 @@ export function assumeProduction(
     forgetLocalDatacenter(client, profile => isElsewhere(profile) && !usesEveryDatacenter(profile.loadBalancing)),
   )
   const keyspaces = cluster.keyspaces.filter(({ isSystem }) => !isSystem)
-  return growCluster({ ...cluster, ...withoutNodes, takenNodeNames: [], clients, keyspaces }, sizes)
+  return growCluster(copyCluster(cluster, { ...withoutNodes, takenNodeNames: [], clients, keyspaces }), sizes)
 }

@@ -1,6 +1,5 @@
 /** The cluster and its datacenters, racks and keyspaces. They refer to each other, so they are declared together. */
 
-import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import { memoize } from '../../cache/memoize.ts'
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import type { SkippedInput } from '../../deployments/skipped-input.ts'
@@ -20,6 +19,7 @@ import type { ObservedCluster } from '../observed/observed.ts'
 import type { DatacenterProjectConfig, ProjectConfig } from '../project-config/project-config.ts'
 import type { RepairJob } from '../repair/repair-job.ts'
 
+/** What the files and the user state. `PreparedCluster` has what a simulation adds. */
 export interface Cluster {
   readonly kind: 'cluster'
   /** The `cluster_name`, followed by the cluster's folder if several clusters have that name. */
@@ -36,8 +36,6 @@ export interface Cluster {
    * such as "no node has X" cannot be proven.
    */
   readonly mayHaveExternalNodes: boolean
-  /** Set only by `completeCluster`: every replica has a node, known or assumed, and the real nodes may be more. */
-  readonly hasAssumedNodes?: true
   /** The names that the nodes of other clusters have. Assumed nodes avoid them. */
   readonly takenNodeNames?: readonly string[]
   /** The workspace has no other cluster, so every name in foretell.yaml is expected to be in this one. */
@@ -57,8 +55,6 @@ export interface Cluster {
   readonly unplacedClients?: readonly Client[] | undefined
   /** The workspace has a client that could not be read, or one that is simulated nowhere. */
   readonly mayHaveOtherClients?: boolean | undefined
-  /** Set only by `prepareClients`. The rules of `check` see the cluster without it. */
-  readonly purpose?: 'answer' | 'promise'
   /** The scheduled repairs in the files that are closest to the cluster. */
   readonly repairJobs?: readonly RepairJob[] | undefined
   /** A snitch ignores the configured datacenter of some node, and the files use that name elsewhere too. */
@@ -68,10 +64,6 @@ export interface Cluster {
   readonly formerGateways?: FormerGateways
   readonly version: CassandraVersion
   readonly config: ProjectConfig
-  /** Replaces `auth_read_consistency_level` on every node, in the copy that a remedy is tried on. */
-  readonly authReadLevel?: ConsistencyLevel
-  /** Set on such a copy if only its replication or roles differ from this cluster, so that its clients are the same. */
-  readonly sameClientsAs?: Cluster | undefined
   /** What saved output says about the running cluster. Undefined if no output belongs to it. */
   readonly observed?: ObservedCluster | undefined
   /**
@@ -81,17 +73,13 @@ export interface Cluster {
   readonly unpairedNodes?: readonly Node[] | undefined
 }
 
-/** Copies a cluster with some changes. The keyspaces of the copy refer to the copy. */
-export function copyCluster(original: Cluster, changes: Partial<Cluster> = {}): Cluster {
-  const keyspaces: Keyspace[] = []
-  const cluster: Cluster = { ...original, ...changes, keyspaces }
-  for (const keyspace of changes.keyspaces ?? original.keyspaces) keyspaces.push({ ...keyspace, cluster })
-  return cluster
-}
+/** Checks that the files show every node, even if they leave its datacenter open. */
+export const hasAllNodes = ({ mayHaveExternalNodes, templates }: Cluster): boolean =>
+  !mayHaveExternalNodes && templates.length === 0
 
 /** Checks whether every node of the cluster is known, so that node and rack counts are exact. */
 export function isClusterComplete(cluster: Cluster): boolean {
-  return !cluster.mayHaveExternalNodes && cluster.templates.length === 0 && cluster.nodesWithoutDatacenter.length === 0
+  return hasAllNodes(cluster) && cluster.nodesWithoutDatacenter.length === 0
 }
 
 export interface Rack {

@@ -26,17 +26,19 @@ import { toDatacenterName } from '../names.ts'
 import { createNode } from '../node/create-node.ts'
 import { createDraft } from '../node/gather-nodes.ts'
 import type { Node } from '../node/node.ts'
-import { buildDatacenters, mayHaveExternalNodes } from './assemble-cluster.ts'
+import { mayHaveExternalNodes } from './assemble-cluster.ts'
 import {
   type Cluster,
-  type Datacenter,
   detachFromEmptyCluster,
+  hasAllNodes,
   hasKnownNodes,
   isClusterComplete,
   type Keyspace,
   unnamedDatacenter,
 } from './cluster.ts'
+import { copyCluster } from './copy-cluster.ts'
 import { listUnmatchedDatacenters } from './map-datacenters.ts'
+import { getPreparation } from './prepared-cluster.ts'
 import { isSingleNodeCluster } from './single-node.ts'
 import { listMistakenSeeds } from './unknown-seeds.ts'
 
@@ -45,7 +47,7 @@ import { listMistakenSeeds } from './unknown-seeds.ts'
  */
 export function isOpen(cluster: Cluster): boolean {
   if (cluster.observed || isClusterComplete(cluster) || isSingleNodeCluster(cluster)) return false
-  if (!isClusterComplete({ ...cluster, nodesWithoutDatacenter: [] })) return !lacksOnlyMistakenSeeds(cluster)
+  if (!hasAllNodes(cluster)) return !lacksOnlyMistakenSeeds(cluster)
   // Some nodes lack only their datacenter. That matters if there is a choice, and the others do not suffice.
   const counts = listCountedKeyspaces(cluster).flatMap(keyspace => [...countMapReplicas(keyspace)!])
   return (
@@ -65,7 +67,7 @@ export const hasNodesFor = (
 
 /** A seed that is reported as a mistake adds no assumed nodes. It still leaves the verdicts unknown. */
 const lacksOnlyMistakenSeeds = memoize((cluster: Cluster): boolean => {
-  if (cluster.hasAssumedNodes || cluster.templates.length > 0) return false
+  if (getPreparation(cluster).hasAssumedNodes || cluster.templates.length > 0) return false
   const mistaken = listMistakenSeeds(cluster)
   return mistaken.size > 0 && !mayHaveExternalNodes(cluster.nodes, mistaken)
 })
@@ -82,7 +84,7 @@ const listCountedKeyspaces = ({ keyspaces }: Cluster): readonly Keyspace[] =>
 
 /** Returns the same cluster if it is closed, or if no map says how many nodes it needs. */
 export const completeCluster: (cluster: Cluster) => Cluster = memoize(cluster => {
-  if (cluster.hasAssumedNodes || !isOpen(cluster)) return cluster
+  if (getPreparation(cluster).hasAssumedNodes || !isOpen(cluster)) return cluster
   const keyspaces = listCountedKeyspaces(cluster)
   if (keyspaces.every(({ isSystem }) => isSystem)) return cluster
   const names = listDatacenterNames(cluster)
@@ -118,19 +120,16 @@ export function completeKeyspace(keyspace: Keyspace): Keyspace {
 
 /** Gives an open cluster enough nodes for a replication that is being tried. The present nodes keep their names. */
 export function growCluster(cluster: Cluster, sizes: MapReplicas): Cluster {
-  return !isOpen(cluster) || (cluster.hasAssumedNodes && hasNodesFor(cluster, sizes))
+  return !isOpen(cluster) || (getPreparation(cluster).hasAssumedNodes && hasNodesFor(cluster, sizes))
     ? cluster
     : assumeNodes(cluster, sizes)
 }
 
 function assumeNodes(original: Cluster, sizes: MapReplicas): Cluster {
   const version = narrowVersion(original)
-  const places = placeNodes({ ...original, version }, sizes)
-  const datacenters: Datacenter[] = []
-  const keyspaces: Keyspace[] = []
+  const places = placeNodes(copyCluster(original, { version }), sizes)
   const names = unique([...places.values()])
-  const cluster: Cluster = {
-    ...original,
+  const changes = {
     hasAssumedNodes: true,
     mayHaveExternalNodes: true,
     nodes: unique([...original.nodes, ...places.keys()]),
@@ -139,15 +138,13 @@ function assumeNodes(original: Cluster, sizes: MapReplicas): Cluster {
       original.datacenters.length > 0 && !isGuessed(client) ? client : fitClientToMaps(client, names),
     ),
     version,
-    datacenters,
-    keyspaces,
-  }
-  datacenters.push(...buildDatacenters(cluster, node => toDatacenterName(places.get(node)!)))
-  for (const keyspace of original.keyspaces) {
-    const replication = acceptPlaceholderNames(keyspace, names.length === 1 ? names[0] : undefined)
-    keyspaces.push({ ...keyspace, replication, cluster, version })
-  }
-  return cluster
+    keyspaces: original.keyspaces.map(keyspace => ({
+      ...keyspace,
+      replication: acceptPlaceholderNames(keyspace, names.length === 1 ? names[0] : undefined),
+      version,
+    })),
+  } as const
+  return copyCluster(original, changes, { locate: node => toDatacenterName(places.get(node)!) })
 }
 
 /** Returns the datacenter of each node. A known node without one stands for a node that would otherwise be assumed. */

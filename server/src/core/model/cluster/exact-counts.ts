@@ -2,9 +2,6 @@
 
 import { type Cluster, type Datacenter, isClusterComplete } from './cluster.ts'
 
-/** Checks that the files show every node, even if they leave its datacenter open. */
-export const hasAllNodes = (cluster: Cluster): boolean => isClusterComplete({ ...cluster, nodesWithoutDatacenter: [] })
-
 /** Counts the nodes of a datacenter, or of the whole cluster. Returns undefined if there may be more. */
 export function countAllNodes(cluster: Cluster | undefined, datacenter?: string | null): number | undefined {
   if (!cluster || !isClusterComplete(cluster)) return undefined

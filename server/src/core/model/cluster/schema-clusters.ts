@@ -29,8 +29,9 @@ import type { Node } from '../node/node.ts'
 import { listStandaloneKeyspaces } from '../observed/observed-keyspaces.ts'
 import { getClusterConfig } from '../project-config/cluster-config.ts'
 import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
-import { copyCluster, hasKnownNodes } from './cluster.ts'
+import { hasKnownNodes } from './cluster.ts'
 import { completeCluster } from './complete-cluster.ts'
+import { copyCluster } from './copy-cluster.ts'
 
 /** The files under one foretell.yaml. */
 interface SchemaSource extends Project {

@@ -9,6 +9,7 @@ import { isCertainlyBefore, isSeriesBefore, isVersionCertainlySince } from '../.
 import { systemKeyspaces } from '../../catalog/cql-replication.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Cluster, Keyspace } from '../cluster/cluster.ts'
+import { getPreparation } from '../cluster/prepared-cluster.ts'
 import { getJvmFacts } from '../node/jvm-facts.ts'
 import type { Node } from '../node/node.ts'
 import { getClassSetting, getNumberSetting, getStringSetting } from '../node/setting.ts'
@@ -81,7 +82,8 @@ function createLoginWorkload(cluster: Cluster, nodes: readonly Node[]): LoginWor
   return {
     cacheMillis: validities.every(millis => millis !== undefined) ? Math.min(...validities) : undefined,
     level:
-      cluster.authReadLevel ?? levelsByStrictness.find(level => levels.some(nodeLevel => nodeLevel.level === level))!,
+      getPreparation(cluster).authReadLevel ??
+      levelsByStrictness.find(level => levels.some(nodeLevel => nodeLevel.level === level))!,
     isLevelAssumed: levels.some(({ isAssumed }) => isAssumed),
     keyspace: cluster.keyspaces.find(
       ({ name, statements, isObserved }) =>

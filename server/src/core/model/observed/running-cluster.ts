@@ -1,8 +1,8 @@
 /** The cluster as it runs, which is what simulations use. Rules see the cluster as the files declare it. */
 
 import { memoize } from '../../cache/memoize.ts'
-import { buildDatacenters } from '../cluster/assemble-cluster.ts'
-import type { Cluster, Datacenter, Keyspace } from '../cluster/cluster.ts'
+import type { Cluster, Keyspace } from '../cluster/cluster.ts'
+import { copyCluster } from '../cluster/copy-cluster.ts'
 import { listUnpairedDeclarations } from './cluster-membership.ts'
 import { listObservedKeyspaces } from './observed-keyspaces.ts'
 import { toRunningNode } from './observed-nodes.ts'
@@ -18,24 +18,19 @@ export const getRunningCluster: (cluster: Cluster) => Cluster = memoize(cluster 
   const nodes = [...cluster.nodes, ...(cluster.unpairedNodes ?? [])]
     .filter(node => (observed.hasAllMembers ? node.observed?.isMember : !unpaired.has(node)))
     .map(toRunningNode)
-  const datacenters: Datacenter[] = []
-  const keyspaces: Keyspace[] = []
-  const running: Cluster = {
-    ...cluster,
+  const changes = {
     nodes,
     unpairedNodes: [...unpaired],
-    datacenters,
     nodesWithoutDatacenter: nodes.filter(node => node.location.datacenter.kind !== 'known'),
     templates: observed.hasAllMembers ? [] : cluster.templates,
-    keyspaces,
   }
-  for (const datacenter of buildDatacenters(running)) datacenters.push(datacenter)
-  const observedByName = new Map(listObservedKeyspaces(running).map(keyspace => [keyspace.name, keyspace]))
-  for (const keyspace of cluster.keyspaces) {
-    const observedKeyspace = observedByName.get(keyspace.name)
-    if (observedKeyspace)
-      keyspaces.push({ ...observedKeyspace, tables: keyspace.tables, operations: keyspace.operations })
-    else if (!observed.hasAllKeyspaces) keyspaces.push({ ...keyspace, cluster: running })
+  const buildKeyspaces = (running: Cluster): readonly Keyspace[] => {
+    const observedByName = new Map(listObservedKeyspaces(running).map(keyspace => [keyspace.name, keyspace]))
+    return cluster.keyspaces.flatMap(keyspace => {
+      const shown = observedByName.get(keyspace.name)
+      if (shown) return { ...shown, tables: keyspace.tables, operations: keyspace.operations }
+      return observed.hasAllKeyspaces ? [] : { ...keyspace, cluster: running }
+    })
   }
-  return running
+  return copyCluster(cluster, changes, { buildKeyspaces })
 })

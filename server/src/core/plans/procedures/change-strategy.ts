@@ -9,6 +9,7 @@ import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
 import { type Cluster, type Datacenter, unnamedDatacenter } from '../../model/cluster/cluster.ts'
+import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { checkNodeCount } from '../assumed-nodes.ts'
@@ -138,7 +139,7 @@ export function listStrategySteps(start: Cluster, factors: FactorsByKeyspace): r
     title: msg`Switch [keyspace|keyspaces] ${[...factors.keys()]} to NetworkTopologyStrategy`,
     guarantee: 'any one node',
     preconditions: () => [
-      ...(start.hasAssumedNodes ? checkDatacenters(start, factors) : []),
+      ...(getPreparation(start).hasAssumedNodes ? checkDatacenters(start, factors) : []),
       stableRingPrecondition,
       ...(factors.has(authKeyspaceName) && isAuthAssumed(start) ? [assumedAuthPrecondition] : []),
       ...listAssumedReadPreconditions(start, moved),

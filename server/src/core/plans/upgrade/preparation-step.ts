@@ -8,6 +8,7 @@ import { quoteShellWord } from '../../format/escape.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { renderText } from '../../format/text.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { copyCluster } from '../../model/cluster/copy-cluster.ts'
 import type { VersionMigration } from '../../refactorings/version-migration.ts'
 import { composeMessage } from '../../rules/compose-message.ts'
 import changedDefaultRule from '../../rules/migration/changed-default.ts'
@@ -118,7 +119,7 @@ function listCompatibilityPreconditions(
   migration: VersionMigration,
 ): readonly PlanPrecondition[] {
   const { java, target, legacySslPortKey } = upgrade
-  const upgrading: Cluster = { ...cluster, config: { ...cluster.config, upgradeTo: target } }
+  const upgrading = copyCluster(cluster, { config: { ...cluster.config, upgradeTo: target } })
   const defaults = unique(
     [...changedDefaultRule.check(upgrading)].map(composeMessage).map(message => renderText(message)),
   )

@@ -8,6 +8,7 @@ import { canFailOver, listContactDatacenters } from '../../model/client/client-r
 import { type Cluster, hasKnownNodes, isClusterComplete } from '../../model/cluster/cluster.ts'
 import { isOpen } from '../../model/cluster/complete-cluster.ts'
 import { listUnmatchedDatacenters } from '../../model/cluster/map-datacenters.ts'
+import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import { listMapDatacenters } from '../../model/keyspace/map-replicas.ts'
 import { dirName, isInFolder } from '../../source/source-file.ts'
@@ -133,7 +134,7 @@ function describeEffect({ client, profile }: ProfileSubject): string {
 /** Beside a schema alone, `datacenter1` is as likely to be meant for a developer's machine. */
 function isTypicalMistake(cluster: Cluster, name: string, nearMiss: string | undefined): boolean {
   if (cluster.nodesWithoutDatacenter.length > 0) return false
-  return nearMiss !== undefined || (name === 'datacenter1' && !cluster.hasAssumedNodes)
+  return nearMiss !== undefined || (name === 'datacenter1' && !getPreparation(cluster).hasAssumedNodes)
 }
 
 function* checkLocalDatacenter(subject: ProfileSubject): Generator<ClientViolation> {
@@ -154,7 +155,7 @@ function* checkLocalDatacenter(subject: ProfileSubject): Generator<ClientViolati
   const sameLetters = names.find(other => other.toLowerCase() === value.trim().toLowerCase())
   // The name may be that of nodes outside the workspace, unless it is a typical mistake.
   const isComplete = isClusterComplete(cluster)
-  const nearMiss = cluster.hasAssumedNodes ? findNearMiss(value, names) : sameLetters
+  const nearMiss = getPreparation(cluster).hasAssumedNodes ? findNearMiss(value, names) : sameLetters
   if (!isComplete && !isTypicalMistake(cluster, value, nearMiss)) return
   const suggestion =
     nearMiss ??

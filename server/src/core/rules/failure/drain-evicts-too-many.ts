@@ -9,6 +9,7 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { assessRequest } from '../../simulation/assessment/assess-request.ts'
 import { createNodeFailure } from '../../simulation/scenario/cluster-projection.ts'
+import { asGiven } from '../../simulation/scenario/prepare-cluster.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 import { describeOtherRequests, listTolerantRequests, type TolerantRequest } from './node-group-failures.ts'
@@ -137,7 +138,7 @@ function canDrainBreak(cluster: Cluster, nodes: readonly Node[], request: Tolera
     if (evicted.length <= toleratedNodes) return false
     const failure = createNodeFailure(cluster, evicted)
     const result = assessRequest(
-      { basis: { cluster }, failure, onlyCertain: true, dependencies: 'none' },
+      { basis: asGiven(cluster), failure, onlyCertain: true, dependencies: 'none' },
       request,
     )?.result
     return result !== undefined && result !== 'ok'

@@ -9,6 +9,7 @@ import { countNodesByDatacenter, isReplicationStatementAccepted } from '../../mo
 import { assessRequest } from '../../simulation/assessment/assess-request.ts'
 import { getSimulatedCluster } from '../../simulation/assessment/simulated-failure.ts'
 import { listExpectedRequests } from '../../simulation/requests/expected-requests.ts'
+import { asGiven } from '../../simulation/scenario/prepare-cluster.ts'
 import { findLargestShortfall } from '../../simulation/wording/shortage-messages.ts'
 import { defineRule } from '../rule.ts'
 import { formatStrategyPlan } from '../shared/replica-advice.ts'
@@ -60,7 +61,10 @@ CREATE KEYSPACE shop WITH replication =
   *check(cluster) {
     if (!countNodesByDatacenter(cluster)?.size) return
     // Broken routes, roles and replicas that are still empty have their own rules.
-    const basis = { cluster, simulated: omitTopologyChanges(omitNetwork(getSimulatedCluster({ cluster }))) }
+    const basis = {
+      ...asGiven(cluster),
+      simulated: omitTopologyChanges(omitNetwork(getSimulatedCluster(asGiven(cluster)))),
+    }
     const pending = new Map(cluster.keyspaces.map(keyspace => [keyspace.name as string, keyspace]))
     for (const request of listExpectedRequests(cluster).requests) {
       const keyspace = pending.get(request.keyspace)

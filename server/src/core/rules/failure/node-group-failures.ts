@@ -10,6 +10,7 @@ import { assessRequest } from '../../simulation/assessment/assess-request.ts'
 import { listExpectedRequests } from '../../simulation/requests/expected-requests.ts'
 import type { ExpectedRequest } from '../../simulation/requests/workload-requests.ts'
 import { createNodeFailure } from '../../simulation/scenario/cluster-projection.ts'
+import { asGiven } from '../../simulation/scenario/prepare-cluster.ts'
 import { computeTolerance } from '../../simulation/tolerance/compute-tolerance.ts'
 import { describeAssumedLevel } from '../shared/workload-findings.ts'
 
@@ -25,7 +26,7 @@ export interface TolerantRequest extends ExpectedRequest {
 export const listTolerantRequests: (cluster: Cluster) => readonly TolerantRequest[] = memoize(cluster => {
   const requests = listExpectedRequests(cluster).requests.filter(request => areReplicasKnown(cluster, request))
   const tolerant = requests.flatMap(request => {
-    const { size } = computeTolerance({ cluster }, request, 'node', {
+    const { size } = computeTolerance(asGiven(cluster), request, 'node', {
       dependencies: 'none',
       knownNodesOnly: true,
     }).mayFail
@@ -52,7 +53,7 @@ export function listFailingRequests<R extends ExpectedRequest>(
   const failure = createNodeFailure(cluster, down)
   return requests.filter(request => {
     const assess = (onlyCertain: boolean) =>
-      assessRequest({ basis: { cluster }, failure, onlyCertain, dependencies: 'none' }, request)?.result
+      assessRequest({ basis: asGiven(cluster), failure, onlyCertain, dependencies: 'none' }, request)?.result
     const certain = assess(true)
     return (certain === 'unknown' ? assess(false) : certain) === 'fails'
   })

@@ -5,6 +5,7 @@ import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { findKeyspaceViews } from '../../model/keyspace/views.ts'
 import { listKeyspaceRequests } from '../../simulation/requests/workload-requests.ts'
+import { asGiven } from '../../simulation/scenario/prepare-cluster.ts'
 import { computeTolerance } from '../../simulation/tolerance/compute-tolerance.ts'
 import { adviseOnDependency, isReadRepair, nameViews } from '../../simulation/wording/dependency-messages.ts'
 import { defineRule } from '../rule.ts'
@@ -61,7 +62,7 @@ CREATE TABLE shop.by_customer (customer text, id uuid, PRIMARY KEY (customer, id
     const [first] = (['node', 'rack', 'zone'] as const).flatMap(kind =>
       listKeyspaceRequests(keyspace).flatMap(request => {
         const options = { upTo: 1, units: 'avoidable', dependencies: 'views' } as const
-        const { size, assessment } = computeTolerance({ cluster }, request, kind, options).mayFail
+        const { size, assessment } = computeTolerance(asGiven(cluster), request, kind, options).mayFail
         return size === 1 && assessment?.unmet && !isReadRepair(assessment.unmet.dependency)
           ? { kind, request, dependency: assessment.unmet.dependency }
           : []

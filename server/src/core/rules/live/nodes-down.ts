@@ -4,6 +4,7 @@ import { unique } from '../../collections/lists.ts'
 import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import type { Node } from '../../model/node/node.ts'
 import { compareMemberCounts } from '../../model/observed/cluster-membership.ts'
@@ -167,11 +168,7 @@ const findCertainDerivation = ({ derived, snapshot }: Scenario): Scenario['deriv
 
 const isUnanswered = ({ observed }: Node): boolean => findUnansweredView(observed) !== undefined
 
-function describeNextStep(
-  cluster: Scenario['cluster'],
-  down: readonly Node[],
-  advice: DownNodeAdvice | undefined,
-): string {
+function describeNextStep(cluster: Cluster, down: readonly Node[], advice: DownNodeAdvice | undefined): string {
   if (down.every(({ observed }) => isUnreachableJoiner(observed!)))
     return 'Restart no other node; start the joining node again, or abort its join'
   if (down[0]!.observed!.isReplacement) return 'Restart no other node until the replacement has finished'

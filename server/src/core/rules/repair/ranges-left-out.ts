@@ -13,6 +13,7 @@ import { selectJobs } from '../../model/repair/repair-schedule.ts'
 import { findOutcome } from '../../simulation/assessment/simulated-failure.ts'
 import { selectKeyspaceRequests } from '../../simulation/requests/select-requests.ts'
 import { createNodeFailure } from '../../simulation/scenario/cluster-projection.ts'
+import { asGiven } from '../../simulation/scenario/prepare-cluster.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule, type Violation } from '../rule.ts'
 
@@ -160,7 +161,7 @@ function describeMissingRanges({ span }: RepairJob, keyspace: Keyspace, covered:
     cluster,
     cluster.nodes.filter(node => !covered.has(node)),
   )
-  const outcome = request && findOutcome({ basis: { cluster }, failure }, request, client)
+  const outcome = request && findOutcome({ basis: asGiven(cluster), failure }, request, client)
   return (
     (outcome?.verdict === 'partial' || outcome?.verdict === 'fails') && {
       span,

@@ -4,6 +4,7 @@ import { joinParagraphs, joinSentences, numberedList } from '../../format/messag
 import { text } from '../../format/text.ts'
 import { type Cluster, type Datacenter, hasKnownNodes } from '../../model/cluster/cluster.ts'
 import { listDistinctDatacenters } from '../../model/cluster/cluster-extent.ts'
+import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
 import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { adviseOnSimpleResidency, findBreachIn } from '../../model/keyspace/residency.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -79,7 +80,7 @@ CREATE KEYSPACE shop WITH replication =
     const names = listDistinctDatacenters(cluster)
     const isMultiDatacenter = names.length >= 2
     // The advice for one datacenter is about racks, which assumed nodes do not have.
-    if (cluster.hasAssumedNodes && !isMultiDatacenter) return
+    if (getPreparation(cluster).hasAssumedNodes && !isMultiDatacenter) return
     const rf = knownValue(replication.rf)?.total
     const breach = findBreachIn(keyspace, names)
     yield {

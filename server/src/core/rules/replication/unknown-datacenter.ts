@@ -5,6 +5,7 @@ import { bulletList, joinParagraphs, joinSentences } from '../../format/message-
 import { formatList } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { listUnmatchedDatacenters } from '../../model/cluster/map-datacenters.ts'
+import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
 import { keyspaceDatacenterEntities } from '../../model/entity.ts'
 import { countNodesByDatacenter } from '../../model/keyspace/keyspace-validation.ts'
 import type { Span } from '../../source/span.ts'
@@ -111,7 +112,7 @@ const createNameFix = (span: Span, name: string): Fix => ({
 
 function* checkSpelling(keyspace: Keyspace): Generator<Violation> {
   const { cluster, replication } = keyspace
-  if (!cluster?.hasAssumedNodes || replication.kind !== 'network-topology') return
+  if (!cluster || !getPreparation(cluster).hasAssumedNodes || replication.kind !== 'network-topology') return
   for (const { kind, name, other } of listUnmatchedDatacenters(cluster)) {
     const span = replication.factors.find(({ datacenter }) => datacenter.value === name)?.datacenter.span
     if (kind !== 'map-typo' || !span) continue

@@ -3,6 +3,7 @@
 import { unique } from '../../collections/lists.ts'
 import { msg } from '../../format/message-template.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
 import { getSpanText } from '../../source/span.ts'
 import type { Violation } from '../rule.ts'
 import { recommendedRf } from './replica-advice.ts'
@@ -22,7 +23,8 @@ export function locateWeakFactors(keyspace: Keyspace, datacenters: readonly stri
     newText: getSpanText(span).replace(/\d+/, String(recommendedRf)),
   }))
   const title = msg`Change ${unique(factors.map(({ total }) => String(total)))} to ${recommendedRf}`
-  const hasNodes = keyspace.cluster?.hasAssumedNodes ?? factors.every(({ nodes }) => nodes >= recommendedRf)
+  const hasNodes =
+    getPreparation(keyspace.cluster).hasAssumedNodes ?? factors.every(({ nodes }) => nodes >= recommendedRf)
   return { span: factors[0].span, fixes: () => (hasNodes ? [{ title, safe: false, edits }] : []) }
 }
 

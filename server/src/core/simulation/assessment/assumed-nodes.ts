@@ -16,13 +16,14 @@ import { memoizeWithKey } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { sumBy } from '../../collections/lists.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
 import type { ExplainedOutcome } from './simulate-failure.ts'
 
 /**
  * Any number of the missing nodes may be in a rack or a zone, or behind a gateway, so no such loss is known to be safe.
  */
-export const dependsOnRealNodes = ({ hasAssumedNodes }: Cluster, kind: FailureKind): boolean =>
-  hasAssumedNodes === true && kind !== 'node' && kind !== 'datacenter' && kind !== 'link'
+export const dependsOnRealNodes = (cluster: Cluster, kind: FailureKind): boolean =>
+  getPreparation(cluster).hasAssumedNodes === true && kind !== 'node' && kind !== 'datacenter' && kind !== 'link'
 
 /** Lists the nodes that are down by themselves, and not with their whole datacenter. */
 export const listSingleLostNodes = (

@@ -5,6 +5,7 @@ import { unique } from '../../collections/lists.ts'
 import { getRingReplication, type Workload, type WorkloadUse } from '../../model/keyspace/workload.ts'
 import { listKeyspaceRequests, requestOperationByUseKind } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
+import { asGiven } from '../scenario/prepare-cluster.ts'
 import { findOutcome } from './simulated-failure.ts'
 
 /** Lists the client datacenters from which a declared use can read only empty replicas with all nodes up. */
@@ -20,7 +21,7 @@ export function listEmptyReadClients({ keyspace, config, clients }: Workload, us
       // Clients of unknown location are not assumed to be in a joining datacenter.
       (clients.length > 0 ? clients.includes(client) : !simulated.joiningDatacenters?.has(client)),
   )
-  const healthy = { basis: { cluster: keyspace.cluster }, failure: noFailure, onlyCertain: true }
+  const healthy = { basis: asGiven(keyspace.cluster), failure: noFailure, onlyCertain: true }
   const empty = requests.filter(request => findOutcome(healthy, request, request.client)?.freshness === 'empty')
   return unique(empty.map(({ client }) => client))
 }

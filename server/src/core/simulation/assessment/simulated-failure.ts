@@ -15,7 +15,7 @@ import { getReplicationKey, type Replication, unknownDatacenter } from '../../an
 import { memoizeWithKey } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import { runToCompletion, type Task } from '../../control-flow/task.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
+import type { PreparedCluster } from '../../model/cluster/prepared-cluster.ts'
 import type { DependencyScope } from '../requests/dependencies.ts'
 import type { ClientRequest } from '../requests/workload-requests.ts'
 import { downgradeForUnplacedNodes } from '../scenario/assumed-datacenter.ts'
@@ -32,7 +32,7 @@ export interface ScenarioSimulation extends Simulation {
 
 /** What an outcome depends on. Rules and assertions pass only the cluster, so no assumption affects them. */
 export interface OutcomeBasis extends Partial<Pick<Scenario, 'hasUnplacedNodes' | 'snapshot' | 'logins'>> {
-  readonly cluster: Cluster
+  readonly cluster: PreparedCluster
   /** Replaces the cluster's own ring or network. It must have the same nodes. */
   readonly simulated?: SimulatedCluster
 }

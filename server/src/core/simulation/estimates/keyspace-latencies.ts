@@ -2,10 +2,12 @@
  * Builds the table of minimum latencies of a keyspace, by consistency level and client datacenter, from the links that
  * foretell.yaml declares. The table is empty if no round-trip time is declared.
  */
+
 import type { TimedRequest } from '../../analysis/estimates/minimum-latency.ts'
 import { memoize } from '../../cache/memoize.ts'
 import { formatEstimate } from '../../format/estimate.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
+import { copyCluster } from '../../model/cluster/copy-cluster.ts'
 import { getRingReplication, listReplicaDatacenters } from '../../model/keyspace/workload.ts'
 import type { LinkConfig } from '../../model/project-config/project-config.ts'
 import { listKeyspaceRequests } from '../requests/workload-requests.ts'
@@ -64,15 +66,14 @@ export function formatMinLatency(latency: MinLatencyResult): string {
  */
 export function listRequestsDelayedByLink(cluster: Cluster, link: LinkConfig): readonly string[] {
   const { paxos = 'v1' } = getClusterAnalysisInput(cluster).simulated
-  const withInstantLink: Cluster = {
-    ...cluster,
+  const withInstantLink = copyCluster(cluster, {
     config: {
       ...cluster.config,
       links: cluster.config.links.map(candidate =>
         candidate === link ? { ...candidate, roundTripMillis: 0 } : candidate,
       ),
     },
-  }
+  })
   return cluster.keyspaces.flatMap(keyspace => {
     const replication = getRingReplication(keyspace)
     if (!replication) return []

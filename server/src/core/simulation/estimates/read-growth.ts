@@ -17,6 +17,7 @@ import { listReplicaDatacenters, type Workload } from '../../model/keyspace/work
 import { assessRequest } from '../assessment/assess-request.ts'
 import { resolveClientDatacenters } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
+import { asGiven } from '../scenario/prepare-cluster.ts'
 import { computeRequestRatesByDatacenter, listConfiguredWorkloads, type WorkloadInCluster } from './write-rates.ts'
 
 export interface ReadLoadGrowth {
@@ -95,7 +96,9 @@ function computeWorkloadGrowth(context: WorkloadReads, failure: Failure): readon
       client,
       failover: failover.filter(name => name !== client),
     } as const
-    return assessRequest({ basis: { cluster }, failure, onlyCertain: true }, request)?.outcome.verdict === 'survives'
+    return (
+      assessRequest({ basis: asGiven(cluster), failure, onlyCertain: true }, request)?.outcome.verdict === 'survives'
+    )
   }
   if (!clients.every(isAvailable)) return []
   const before = computeReadShares(context, noFailure)

@@ -23,6 +23,8 @@ import { omitUndefined } from '../../collections/omit-undefined.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { msg } from '../../format/message-template.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
+import { copyCluster } from '../../model/cluster/copy-cluster.ts'
+import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { buildMeshNetwork, type MeshNetwork } from '../../model/mesh/mesh-network.ts'
 import { isNetworkFullyKnown } from '../../model/mesh/network-notes.ts'
@@ -97,7 +99,9 @@ const getAnalysisInput = memoizeWithKey(internAnalysisInput, getNetworkKey)
 const getMeshNetwork = memoizeWithKey((cluster: Cluster): MeshNetwork | undefined => {
   // The mesh refers to the nodes as the files declare them.
   const toDeclared = (node: Node) => node.declared ?? node
-  const meshCluster = cluster.observed ? { ...cluster, nodes: cluster.nodes.map(toDeclared) } : cluster
+  const meshCluster = cluster.observed
+    ? copyCluster(cluster, { nodes: cluster.nodes.map(toDeclared), datacenters: cluster.datacenters })
+    : cluster
   return buildMeshNetwork(meshCluster, [...mapNodesToDatacenters(cluster).keys()].map(toDeclared))
 }, getNetworkKey)
 
@@ -134,7 +138,7 @@ export const getClusterAnalysisInput: (cluster: Cluster) => ClusterAnalysisInput
   const nodes = [...mapNodesToDatacenters(cluster).keys()]
   const { keyspaces, missing } = projectKeyspaces(cluster)
   // A scenario says once that nodes are assumed, and no result depends on what else is unknown about them.
-  const described = cluster.hasAssumedNodes ? [] : nodes
+  const described = getPreparation(cluster).hasAssumedNodes ? [] : nodes
   // Only reports read these, and a search for remedies projects hundreds of clusters.
   const getAssuming = lazy(() => listAssumptions(described, findJoiningNodes(cluster), keyspaces))
   const getUnknown = lazy(() => [...listMissingFacts(cluster, described), ...missing])
@@ -184,7 +188,7 @@ function listMissingFacts(cluster: Cluster, nodes: readonly Node[]): readonly Mi
     ...cluster.nodes
       .filter(({ location }) => isUnknown(location.datacenter))
       .map(node => createMissingFact('datacenter', node.location.datacenter, node)),
-    ...(cluster.mayHaveExternalNodes && !cluster.hasAssumedNodes ? [otherNodes] : []),
+    ...(cluster.mayHaveExternalNodes && !getPreparation(cluster).hasAssumedNodes ? [otherNodes] : []),
     ...nodes
       .filter(({ location }) => isUnknown(location.rack) && !isUnknown(location.datacenter))
       .map(node => createMissingFact('rack', node.location.rack, node)),

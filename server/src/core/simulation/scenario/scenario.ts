@@ -12,9 +12,9 @@ import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { describeAssumedPlaces, listAssumedClientSettings } from '../../model/client/assumed-settings.ts'
 import { findUnnamedKeyspace } from '../../model/client/name-keyspace.ts'
-import { prepareClients } from '../../model/client/prepare-clients.ts'
 import { type Cluster, type Datacenter, hasKnownNodes, type Keyspace } from '../../model/cluster/cluster.ts'
-import { completeCluster, growCluster } from '../../model/cluster/complete-cluster.ts'
+import { copyCluster } from '../../model/cluster/copy-cluster.ts'
+import type { PreparedCluster } from '../../model/cluster/prepared-cluster.ts'
 import { suggestsLogins } from '../../model/keyspace/login-signs.ts'
 import {
   authKeyspaceName,
@@ -33,12 +33,8 @@ import {
   describeDefaultAuthReplication,
   type LoginScenario,
 } from './login-scenario.ts'
-import {
-  countRequestedNodes,
-  formatReplication,
-  parseReplicationOption,
-  type RequestedReplication,
-} from './replication-option.ts'
+import { prepareCluster } from './prepare-cluster.ts'
+import { formatReplication, parseReplicationOption, type RequestedReplication } from './replication-option.ts'
 import {
   buildKeyspace,
   describeReading,
@@ -74,7 +70,7 @@ export interface ScenarioOptions {
 
 export interface Scenario {
   /** The original object if nothing is assumed or replaced. */
-  readonly cluster: Cluster
+  readonly cluster: PreparedCluster
   /** Sentences to show above the results. They also appear in `assuming`. */
   readonly notices: readonly string[]
   /** Keyspaces whose replication is a guess, because no file states one. */
@@ -124,24 +120,23 @@ const getCachedScenario = memoizeByKey((given: Cluster, key: string): Scenario =
   const options: ScenarioOptions = JSON.parse(key)
   const parsed = options.replication === undefined ? undefined : parseReplicationOption(options.replication)
   const requested = parsed?.ok ? parsed.value : undefined
-  const original = prepareCluster(given, options, requested)
+  const original = prepareCluster(
+    given,
+    options.promise === 'other' ? 'promise' : (options.promise ?? 'answer'),
+    options.keyspaces,
+    requested,
+  )
   const placement = assumeDatacenters(original, listNamedDatacenters(original, requested))
-  const keyspaces: Keyspace[] = []
-  const cluster: Cluster = { ...original, datacenters: placement?.datacenters ?? original.datacenters, keyspaces }
-  // Replication and clients are resolved against the real datacenters, where there are any.
-  const owner = original.datacenters.length > 0 ? original : cluster
-  const chosen = chooseReplications(original, cluster, requested, options.keyspaces)
+  const datacenters = placement?.datacenters ?? original.datacenters
+  const chosen = chooseReplications(
+    original,
+    copyCluster(original, { datacenters, keyspaces: [] }),
+    requested,
+    options.keyspaces,
+  )
   const { replications, isAssumed, derived } = chosen
-  const skippedKeyspaces = new Map<string, string>()
-  const rivalKeyspaces: Keyspace[] = []
-  for (const name of new Set([...original.keyspaces.map(({ name }) => name), ...replications.keys()])) {
-    const keyspace = buildKeyspace(original, owner, name, replications.get(name))
-    const reason = findSkipReason(keyspace, cluster)
-    if (reason !== undefined) skippedKeyspaces.set(name, reason)
-    const [shown = keyspace, ...others] = listReadings(keyspace, cluster)
-    if (!needsUnplacedNodes(shown, cluster)) keyspaces.push(shown)
-    rivalKeyspaces.push(...others)
-  }
+  const { cluster, skippedKeyspaces, rivalKeyspaces } = applyReplications(original, datacenters, replications)
+  const { keyspaces } = cluster
   const [changed] = replications.values()
   const isUnchanged = !placement && replications.size + rivalKeyspaces.length === 0
   const snapshot = getSnapshotState(original, options.allUp === true)
@@ -180,6 +175,27 @@ const getCachedScenario = memoizeByKey((given: Cluster, key: string): Scenario =
   }
 })
 
+function applyReplications(
+  original: PreparedCluster,
+  datacenters: readonly Datacenter[],
+  replications: ChosenReplications['replications'],
+): Pick<Scenario, 'cluster' | 'skippedKeyspaces' | 'rivalKeyspaces'> {
+  const skippedKeyspaces = new Map<string, string>()
+  const rivalKeyspaces: Keyspace[] = []
+  const buildKeyspaces = (cluster: Cluster): readonly Keyspace[] =>
+    unique([...original.keyspaces.map(({ name }) => name), ...replications.keys()]).flatMap(name => {
+      // Replication and clients are resolved against the real datacenters, where there are any.
+      const owner = original.datacenters.length > 0 ? original : cluster
+      const keyspace = buildKeyspace(original, owner, name, replications.get(name))
+      const reason = findSkipReason(keyspace, cluster)
+      if (reason !== undefined) skippedKeyspaces.set(name, reason)
+      const [shown = keyspace, ...others] = listReadings(keyspace, cluster)
+      rivalKeyspaces.push(...others)
+      return needsUnplacedNodes(shown, cluster) ? [] : shown
+    })
+  return { cluster: copyCluster(original, { datacenters }, { buildKeyspaces }), skippedKeyspaces, rivalKeyspaces }
+}
+
 function listAssumptions(cluster: Cluster, assumesNoLogins: boolean): readonly string[] {
   const { observed, nodes, keyspaces } = cluster
   const cause = observed
@@ -196,18 +212,6 @@ function listAssumptions(cluster: Cluster, assumesNoLogins: boolean): readonly s
     ...describeAssumedPlaces(cluster),
     ...listAssumedClientSettings(cluster).map(({ text }) => text),
   ])
-}
-
-/** Returns the cluster with the nodes and clients that an answer or a promise is about. */
-export function prepareCluster(
-  given: Cluster,
-  { promise, keyspaces }: ScenarioOptions = {},
-  requested?: RequestedReplication,
-): Cluster {
-  if (promise === 'other' && given.nodes.length > 0) return prepareClients(given, 'promise')
-  const completed = completeCluster(given)
-  const cluster = requested ? growCluster(completed, countRequestedNodes(completed, requested)) : completed
-  return prepareClients(cluster, promise ? 'promise' : 'answer', keyspaces)
 }
 
 function listNamedDatacenters({ keyspaces }: Cluster, requested: RequestedReplication | undefined): readonly string[] {

@@ -19,6 +19,7 @@ import { err, ok, type Result } from '../../control-flow/result.ts'
 import { msg } from '../../format/message-template.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
 import type { WorkloadUse } from '../../model/keyspace/workload.ts'
 import { createDefaultWorkload, listConfiguredLevels } from '../../model/keyspace/workload.ts'
 import { dependsOnRealNodes } from '../assessment/assumed-nodes.ts'
@@ -28,6 +29,7 @@ import type { ExpectedRequest } from '../requests/workload-requests.ts'
 import { listKeyspaceRequests, listWorkloadRequests } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput, toAnalysisReplication } from '../scenario/cluster-projection.ts'
 import { findJoiningNodes } from '../scenario/joining-nodes.ts'
+import { asGiven } from '../scenario/prepare-cluster.ts'
 import { countShortage } from './replica-counts.ts'
 import { computeListedTolerance } from './tolerance-rows.ts'
 
@@ -115,7 +117,7 @@ export function computeSingleFailureTolerance(keyspace: Keyspace): Result<Keyspa
     datacenters: datacenters.map(({ name, rf, nodes, racks }) => ({
       name,
       rf,
-      nodes: cluster?.hasAssumedNodes ? undefined : nodes,
+      nodes: getPreparation(cluster).hasAssumedNodes ? undefined : nodes,
       racks,
     })),
     levels: requirements.map(row => ({
@@ -133,7 +135,7 @@ export function computeSingleFailureTolerance(keyspace: Keyspace): Result<Keyspa
 /** Lists the reasons why the known nodes may not be all nodes, as text for the user. */
 function explainMissingNodes(cluster: Cluster | undefined): readonly string[] {
   if (!cluster || cluster.datacenters.length === 0) return ['no nodes of its cluster were found']
-  if (cluster.hasAssumedNodes) return []
+  if (getPreparation(cluster).hasAssumedNodes) return []
   return [
     ...(cluster.mayHaveExternalNodes ? ['the cluster may have nodes that are not in these files'] : []),
     ...(cluster.templates.length > 0 ? ['the number of nodes created from templates is unknown'] : []),
@@ -260,10 +262,12 @@ function judgeRequests(
 }
 
 function judgeWeakest(cluster: Cluster, some: readonly ExpectedRequest[], kind: FailureKind): LevelVerdict {
-  const isComplete = cluster.hasAssumedNodes ? !dependsOnRealNodes(cluster, kind) : isClusterComplete(cluster)
+  const isComplete = getPreparation(cluster).hasAssumedNodes
+    ? !dependsOnRealNodes(cluster, kind)
+    : isClusterComplete(cluster)
   if (some.length === 0) return { verdict: 'survives' }
   const { mayFail, fails } = computeListedTolerance(
-    { cluster },
+    asGiven(cluster),
     some,
     kind,
     isComplete ? {} : { knownNodesOnly: false },

@@ -22,6 +22,7 @@ import {
   mayHaveNoClients,
 } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
+import { asGiven } from '../scenario/prepare-cluster.ts'
 import { formatUnitName } from '../wording/unit-names.ts'
 import { computeTolerance } from './compute-tolerance.ts'
 import { trySingleFailures } from './failure-search.ts'
@@ -127,7 +128,10 @@ export function listFailurePoints(
     const gateways = network && isNetworkKnown && isClusterComplete(cluster) ? listGateways(network).length : 0
     if (gateways < (kind === 'tunnel' ? 2 : 1) || gateways > maxGateways) return []
   }
-  const basis = { cluster, simulated: omitTopologyChanges(isMeshKind(kind) ? simulated : omitNetwork(simulated)) }
+  const basis = {
+    ...asGiven(cluster),
+    simulated: omitTopologyChanges(isMeshKind(kind) ? simulated : omitNetwork(simulated)),
+  }
   const options = { upTo: 1, units: 'avoidable', dependencies: 'none' } as const
   const weak = requests
     .map(request => ({ request, ...computeTolerance(basis, request, kind, options) }))

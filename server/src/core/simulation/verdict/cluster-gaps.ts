@@ -7,6 +7,7 @@ import type { Client } from '../../model/client/client.ts'
 import { listOwnClientGaps, listUnconnectedGaps } from '../../model/client/client-gaps.ts'
 import { type Cluster, hasKnownNodes, listClustersWithNodes } from '../../model/cluster/cluster.ts'
 import { completeCluster, isOpen } from '../../model/cluster/complete-cluster.ts'
+import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
 import type { FileJoins } from '../../model/joins/file-joins.ts'
 import { couldChange, type UnreadContext } from '../../model/joins/unread-scope.ts'
 import type { UnassignedKeyspace } from '../../model/keyspace/schema-assignment.ts'
@@ -36,11 +37,11 @@ export function listClusterGaps(cluster: Cluster, workspace: WorkspaceContext): 
   const listed = hasKnownNodes(cluster)
     ? listGapsAroundNodes(cluster, workspace)
     : listGapsAroundSchema(cluster, workspace)
-  const around = cluster.purpose === 'answer' ? reviseClientGaps(listed, cluster, workspace) : listed
+  const around = getPreparation(cluster).purpose === 'answer' ? reviseClientGaps(listed, cluster, workspace) : listed
   if (!isOpen(cluster)) return around
   // Coverage leaves out what no check depends on, and judges clients by the datacenters of the maps.
   const all = createCoverage([...around, ...listOwnClientGaps(cluster), ...listUnplacedStatements([cluster])])
-  if (!cluster.hasAssumedNodes) return listGapsAffecting(all, outageAspects)
+  if (!getPreparation(cluster).hasAssumedNodes) return listGapsAffecting(all, outageAspects)
   // The outcomes hold for any further nodes, and the assumed ones stand for the hosts of the templates.
   const templates = new Set(
     cluster.templates.flatMap(({ yaml, rackdc }) =>

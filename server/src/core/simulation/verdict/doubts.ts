@@ -8,10 +8,10 @@ import type { ClusterTopology, RingReplication } from '../../analysis/ring/clust
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { listLevelWorkloads } from '../../model/client/described-clients.ts'
-import { type Cluster, hasKnownNodes, unnamedDatacenter } from '../../model/cluster/cluster.ts'
+import { type Cluster, hasAllNodes, hasKnownNodes, unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import { hasNodesFor } from '../../model/cluster/complete-cluster.ts'
-import { hasAllNodes } from '../../model/cluster/exact-counts.ts'
 import { listUnmatchedDatacenters, type UnmatchedDatacenter } from '../../model/cluster/map-datacenters.ts'
+import type { PreparedCluster } from '../../model/cluster/prepared-cluster.ts'
 import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
 import { listMistakenSeeds, listSeedsWithoutFiles } from '../../model/cluster/unknown-seeds.ts'
 import { listPossibleKeyspaces } from '../../model/keyspace/competing-definitions.ts'
@@ -136,7 +136,7 @@ function listKeyspaceDoubts(
 }
 
 /** The datacenters of a completed cluster come from names, which may be misspelled, or too many to assume. */
-function listDatacenterDoubts(cluster: Cluster, { coversKeyspace }: ExpectedRequests): readonly Doubt[] {
+function listDatacenterDoubts(cluster: PreparedCluster, { coversKeyspace }: ExpectedRequests): readonly Doubt[] {
   if (!cluster.hasAssumedNodes) return []
   const counts = cluster.keyspaces
     .filter(({ name }) => coversKeyspace(name))
@@ -220,7 +220,7 @@ export function canOverturn(
  * failure takes at most one replica of a range, or all those of some datacenters.
  * A completed cluster has no other outcomes.
  */
-export function holdsWithMoreNodes(cluster: Cluster, replication: RingReplication, failure: Failure): boolean {
+export function holdsWithMoreNodes(cluster: PreparedCluster, replication: RingReplication, failure: Failure): boolean {
   const { topology, network } = getClusterAnalysisInput(cluster)
   const count = (isComplete: boolean): number => countReplicasPerRange(topology, replication, isComplete).total
   if (count(true) < count(false)) return false

@@ -1,8 +1,7 @@
 /** Decides which results an entry of coverage can change, within a cluster that it concerns. */
 
 import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
-import { hasAllNodes } from '../../model/cluster/exact-counts.ts'
+import { type Cluster, hasAllNodes } from '../../model/cluster/cluster.ts'
 import type { NotAnalyzed } from '../../source/not-analyzed.ts'
 
 export const canChangeReplication = ({ affects, keyspaces }: NotAnalyzed, keyspace: string | undefined): boolean =>

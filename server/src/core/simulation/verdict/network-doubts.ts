@@ -10,6 +10,7 @@ import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { listensOnlyOnLoopback, spansHosts } from '../../model/cluster/loopback-nodes.ts'
+import type { PreparedCluster } from '../../model/cluster/prepared-cluster.ts'
 import { rankValues } from '../../model/cluster/rank-values.ts'
 import { findIslands } from '../../model/cluster/seed-groups.ts'
 import { listUncoveredSeeds } from '../../model/cluster/uncovered-seeds.ts'
@@ -29,7 +30,10 @@ export type NetworkDoubt =
 export const isSplitDoubt = ({ reason }: { readonly reason: string }): boolean =>
   ['broken-route', 'split-datacenters', 'loopback-nodes', 'uncovered-seeds', 'outside-ring'].includes(reason)
 
-export function listSplitDoubts(cluster: Cluster, requests: readonly ExpectedRequest[]): readonly NetworkDoubt[] {
+export function listSplitDoubts(
+  cluster: PreparedCluster,
+  requests: readonly ExpectedRequest[],
+): readonly NetworkDoubt[] {
   return [
     ...listLoopbackDoubts(cluster),
     ...listSeedDoubts(cluster),
@@ -59,7 +63,7 @@ function listLoopbackDoubts(cluster: Cluster): readonly NetworkDoubt[] {
 }
 
 /** Assumed nodes are taken to be reachable, but a seed that no peer allows is one that is not. */
-function listSeedDoubts(cluster: Cluster): readonly NetworkDoubt[] {
+function listSeedDoubts(cluster: PreparedCluster): readonly NetworkDoubt[] {
   const nodes = cluster.hasAssumedNodes ? unique(listUncoveredSeeds(cluster).map(({ node }) => node.name)) : []
   return nodes.length > 0 ? [{ reason: 'uncovered-seeds', nodes }] : []
 }

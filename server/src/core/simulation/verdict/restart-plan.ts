@@ -15,6 +15,7 @@ import { getDatacenterRf, getTotalRf, type RingReplication } from '../../analysi
 import { memoizeWithKey } from '../../cache/memoize.ts'
 import { msg } from '../../format/message-template.ts'
 import { type Cluster, hasKnownNodes } from '../../model/cluster/cluster.ts'
+import type { PreparedCluster } from '../../model/cluster/prepared-cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import type { KeyspaceViews } from '../../model/keyspace/views.ts'
 import { findKeyspaceViews } from '../../model/keyspace/views.ts'
@@ -30,7 +31,8 @@ import { listDependencies } from '../requests/dependencies.ts'
 import { listExpectedRequests, listLoginRequests } from '../requests/expected-requests.ts'
 import type { ExpectedRequest } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
-import { buildScenario, prepareCluster, type Scenario, type ScenarioOptions } from '../scenario/scenario.ts'
+import { prepareCluster } from '../scenario/prepare-cluster.ts'
+import { buildScenario, type Scenario, type ScenarioOptions } from '../scenario/scenario.ts'
 import { computeTolerance } from '../tolerance/compute-tolerance.ts'
 import { judgeTolerance } from '../tolerance/tolerance.ts'
 import { explainDependency } from '../wording/dependency-messages.ts'
@@ -72,7 +74,7 @@ export function getRestartPlan(
   ignoredKeyspaces: readonly string[] = [],
 ): ClusterRestartPlan {
   if (!hasKnownNodes(original)) return noRestartPlan
-  const running = prepareCluster(getRunningCluster(original), { promise: 'other' })
+  const running = prepareCluster(getRunningCluster(original), 'promise')
   const entered = enterMissingReplication(running, options)
   const isContradicted = entered !== undefined && contradictsOwnership(running, entered.substitute!)
   const cluster = entered && !isContradicted ? entered.cluster : running
@@ -155,7 +157,7 @@ interface HealthyRestartPlan extends Pick<ClusterRestartPlan, 'batches' | 'inter
 
 const getHealthyRestartPlan = memoizeWithKey(planHealthyRestart, (cluster, ignored) => [cluster, ignored.join()])
 
-function planHealthyRestart(cluster: Cluster, ignoredKeyspaces: readonly string[]): HealthyRestartPlan {
+function planHealthyRestart(cluster: PreparedCluster, ignoredKeyspaces: readonly string[]): HealthyRestartPlan {
   const { simulated, keyspaces } = getClusterAnalysisInput(cluster)
   const { requests, leftOut } = listExpectedRequests(cluster, { ignoredKeyspaces })
   const clientRequests = [...requests, ...leftOut]
@@ -209,7 +211,7 @@ function planHealthyRestart(cluster: Cluster, ignoredKeyspaces: readonly string[
 
 /** Returns undefined if the request tolerates the restart of any node. Logins stand for the roles of all requests. */
 function findInterruption(
-  cluster: Cluster,
+  cluster: PreparedCluster,
   request: ExpectedRequest,
 ): Pick<InterruptedWorkload, 'views' | 'needsFailover'> | undefined {
   const tolerates = (dependencies: DependencyScope, withoutFailover: boolean): boolean =>
@@ -223,7 +225,7 @@ function findInterruption(
 
 /** Batches are proposed for the replicas of the best coordinator, so paths and views can still break them. */
 function explainUnsafeBatch(
-  cluster: Cluster,
+  cluster: PreparedCluster,
   requests: readonly ExpectedRequest[],
   batches: ClusterRestartPlan['batches'],
 ): string | undefined {

@@ -3,10 +3,12 @@
 import { msg } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
 
 /** Returns one short sentence, or undefined if the cluster was not completed. */
-export function countAssumedNodes({ nodes, hasAssumedNodes }: Cluster): string | undefined {
-  if (!hasAssumedNodes) return undefined
+export function countAssumedNodes(cluster: Cluster): string | undefined {
+  if (!getPreparation(cluster).hasAssumedNodes) return undefined
+  const { nodes } = cluster
   const assumed = nodes.filter(({ isAssumed }) => isAssumed).length
   const known = nodes.length - assumed
   const verb = (count: number): string => (count === 1 ? 'is' : 'are')

@@ -4,6 +4,7 @@ import { memoize } from '../../cache/memoize.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { copyCluster } from '../../model/cluster/copy-cluster.ts'
 import { chooseRunningNode, findWitness, rankSides } from '../../model/cluster/rank-sides.ts'
 import { listSeedGroups } from '../../model/cluster/seed-groups.ts'
 import { getResolvedSeedMap, getSeedNodes, isOwnSeed } from '../../model/cluster/seed-map.ts'
@@ -123,7 +124,7 @@ function listSeedHarms(
   const { findDeployed } = context
   const edited = new Map(pairs.map(({ before, after }) => [before, after]))
   const toEdited = (node: Node) => edited.get(node) ?? node
-  const editedCluster = { ...cluster, nodes: cluster.nodes.map(toEdited) }
+  const editedCluster = copyCluster(cluster, { nodes: cluster.nodes.map(toEdited) })
   const originals = new Map(pairs.map(({ before, after }) => [after, before]))
   const newSeeds = pairs.flatMap(({ before, after }) =>
     [...getSeeds(editedCluster, after)]

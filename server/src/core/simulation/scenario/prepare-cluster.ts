@@ -1,0 +1,37 @@
+/** Makes the cluster that a simulation runs on, with the nodes and clients that its purpose may assume. */
+
+import { prepareClients } from '../../model/client/prepare-clients.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import { completeCluster, growCluster } from '../../model/cluster/complete-cluster.ts'
+import type { PreparedCluster } from '../../model/cluster/prepared-cluster.ts'
+import { countRequestedNodes, type RequestedReplication } from './replication-option.ts'
+
+/**
+ * - `answer`: people read the result, so missing nodes are assumed, and each client is tried wherever it may be.
+ * - `gate`: it shows assumed nodes, in order to refuse them, and assumes nothing about clients.
+ * - `promise`: an assertion, a restart batch or a plan. Nodes are assumed only if there are none.
+ * - `as-given`: nothing is added. Rules and remedies judge the cluster that they are handed.
+ */
+type Purpose = 'answer' | 'gate' | 'promise' | 'as-given'
+
+/** `keyspaces` are those that the user asks about, and `requested` is a replication to try. */
+export function prepareCluster(
+  given: Cluster,
+  purpose: Purpose,
+  keyspaces?: readonly string[],
+  requested?: RequestedReplication,
+): PreparedCluster {
+  if (purpose === 'as-given') return given as PreparedCluster
+  const completed = purpose === 'promise' && given.nodes.length > 0 ? undefined : completeCluster(given)
+  const grown = completed && requested && growCluster(completed, countRequestedNodes(completed, requested))
+  return prepareClients(
+    grown ?? completed ?? given,
+    purpose === 'answer' ? purpose : 'promise',
+    keyspaces,
+  ) as PreparedCluster
+}
+
+/** Returns the basis for simulating a cluster as it is. */
+export const asGiven = (cluster: Cluster): { readonly cluster: PreparedCluster } => ({
+  cluster: prepareCluster(cluster, 'as-given'),
+})
