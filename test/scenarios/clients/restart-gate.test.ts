@@ -29,6 +29,14 @@ describe('a node that will not start', () => {
     expect(await gate('db2', text)).not.toContain('will not start again')
   })
 
+  test('closes the gate although a baseline hides it from check and from the answer', async () => {
+    const { findings } = JSON.parse(await print('check --format json', broken))
+    const baseline = JSON.stringify({ version: 2, findings: findings.map(({ id }: { id: string }) => id) })
+    const text = `${broken}#- foretell.yaml\nbaseline: known.json\n#- known.json\n${baseline}\n`
+    expect(await gate('db3', text)).toMatch(/Outage check failed.* Your baseline hides this error/)
+    expect(await print('simulate --lose db3', text)).not.toContain('WARN')
+  })
+
   test('does not count if its rule is off', async () => {
     expect(await gate('db3', `${broken}#- foretell.yaml\nrules: { settings/unknown-key: off }\n`)).toContain(passed)
   })
