@@ -150,6 +150,7 @@ test.each([
 ])('with a seed outside the workspace and %s, the assigned keyspaces are %j', (snitch, expected) => {
   const partial = createComposeCluster('beta', 3, 'west')
     .replaceAll('beta1,beta2', 'beta1,10.9.0.1')
+    .replaceAll('    image:', '    ports: [7000]\n    image:')
     .replaceAll('GossipingPropertyFileSnitch', snitch)
   const files = {
     ...eastAndWest,

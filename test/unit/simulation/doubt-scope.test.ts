@@ -22,10 +22,14 @@ describe.each(['image: registry.example/team/cassandra-custom:4.1', 'image: cass
     })
 
     test('RF 3 exceeds two containers, unless their seeds lead to more nodes', async () => {
-      const check = (seeds: string) =>
-        runText({ 'compose.yaml': createCompose(2, keys, seeds), 'schema.cql': createKeyspace('shop', 3) }, 'check')
+      const check = (seeds: string, ports = '') =>
+        runText(
+          { 'compose.yaml': createCompose(2, keys + ports, seeds), 'schema.cql': createKeyspace('shop', 3) },
+          'check',
+        )
       expect(await check('db1')).toContain('factor-exceeds-nodes')
-      expect(await check('db1,10.9.0.4')).not.toContain('factor-exceeds-nodes')
+      expect(await check('db1,10.9.0.4')).toContain('factor-exceeds-nodes')
+      expect(await check('db1,10.9.0.4', ', ports: [7000]')).not.toContain('factor-exceeds-nodes')
     })
   },
 )

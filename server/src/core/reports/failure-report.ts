@@ -41,7 +41,7 @@ import {
 } from '../simulation/scenario/failure-targets.ts'
 import { expandToAllKeyspaces, type KeyspaceRepresentatives } from '../simulation/scenario/representative-keyspaces.ts'
 import { describeUnpairedNodes, listOutageAssumptions } from '../simulation/scenario/snapshot-state.ts'
-import { addKindDoubts, addPlaceDoubt, assessFailure } from '../simulation/verdict/assess-failure.ts'
+import { addKindDoubts, addPlaceDoubt, assessFailure, doubtPlacement } from '../simulation/verdict/assess-failure.ts'
 import { combineMovedTraffic, type MovedTraffic } from '../simulation/verdict/moved-traffic.ts'
 import { describeAssumedNodes } from '../simulation/wording/assumed-node-messages.ts'
 import { describeIndexQueries } from '../simulation/wording/dependency-messages.ts'
@@ -278,9 +278,10 @@ function* simulateCluster(
   const projection = getClusterAnalysisInput(cluster)
   const simulation = yield* simulateScenario(scenario, failure, toTableFilter(subject))
   const { representatives } = simulation
-  const outcomes = yield* addHealthyVerdicts(scenario, simulation.outcomes)
   const kinds = failureKinds.filter(kind => request.targets.some(target => getTargetKind(target) === kind))
   const assessment = assessFailure(addPlaceDoubt(addKindDoubts(subject, kinds), request.targets), failure)
+  const placed = simulation.outcomes.map(outcome => doubtPlacement(assessment.doubts, outcome))
+  const outcomes = yield* addHealthyVerdicts(scenario, placed)
   const isPartitioned = hasPartition(projection.simulated, failure)
   const lines = listSummaryLines({ ...request, assessment, failure }, isPartitioned, namedFailure.idleTunnels)
   const assuming = [...scenario.notices, ...projection.assuming, ...subject.listAssumptions()]
@@ -298,7 +299,6 @@ function* simulateCluster(
     ({ event, after }) => event !== 'hints-full' && after > (forSeconds ?? after),
   )
   const statements = listFailingStatements(assessment)
-  const { nodes, tunnels, gateways, links } = namedFailure
   const clusterFailure: ClusterFailureReport = {
     cluster: cluster.name,
     result: assessment.result,
@@ -310,7 +310,7 @@ function* simulateCluster(
     ...reportNodeSource(scenario),
     ...reportAnswerAssumptions(scenario),
     ...(selection.ignoredKeyspaces && { ignoredKeyspaces: selection.ignoredKeyspaces }),
-    lost: { nodes, tunnels, gateways, ...(links.length > 0 && { links }) },
+    lost: reportLost(namedFailure),
     get outcomes() {
       return getAllOutcomes()
     },
@@ -334,6 +334,13 @@ function* simulateCluster(
   const fullTimeline = [...timeline, ...later].sort((a, b) => a.after - b.after)
   return { failure: clusterFailure, page: { ...page, wayBack, costNotes: cost.messages, timeline: fullTimeline } }
 }
+
+const reportLost = ({ nodes, tunnels, gateways, links }: FailureWithNames): ClusterFailureReport['lost'] => ({
+  nodes,
+  tunnels,
+  gateways,
+  ...(links.length > 0 && { links }),
+})
 
 /** The tokens are no less known for a route in doubt, so programs still get a number: the share that is certain. */
 function reportShare(outcome: ComparedOutcome): ComparedOutcome {

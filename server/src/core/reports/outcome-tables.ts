@@ -36,6 +36,8 @@ import {
  * it gets no table. Unless `verbose` is set, only that one is kept, with those for the other sides of a failed link.
  */
 export function buildOutcomeTables(page: FailureTextReportData, verbose: boolean): readonly ReportBlock[] {
+  // The dots would only show where the lost nodes happened to be put.
+  if (page.assessment.doubts.some(({ reason }) => reason === 'unknown-place')) return []
   const { topology } = getClusterAnalysisInput(page.subject.scenario.cluster)
   const outcomes = page.outcomes.filter(
     ({ clientDatacenter }) => !lacksCoordinators(topology, page.failure, clientDatacenter),

@@ -178,7 +178,7 @@ datastax-java-driver.basic {
 
 test('a mistaken seed does not close a cluster that has a template or assumed nodes', () => {
   const service = (name: string): string =>
-    `  ${name}: { image: "cassandra:5.0", environment: { CASSANDRA_SEEDS: "cassandra-a,casandra-b" } }\n`
+    `  ${name}: { image: "cassandra:5.0", ports: [7000], environment: { CASSANDRA_SEEDS: "cassandra-a,casandra-b" } }\n`
   const cluster = load(`#- compose.yaml\nservices:\n${service('cassandra-a')}${service('cassandra-b')}`)
   const variants: Cluster[] = [
     cluster,

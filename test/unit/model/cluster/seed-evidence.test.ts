@@ -29,11 +29,13 @@ const run = (command: string, ...texts: readonly string[]) =>
   )
 
 describe('a seed without files', () => {
-  test('is no mistake in any part of a healthy cluster', () => {
-    for (let subset = 1; subset < 64; subset += 2)
-      expect(
-        listSeedFindings(schema, ...six.flatMap(index => (subset & (1 << index) ? createHost(index) : []))),
-      ).toEqual([])
+  test('is no mistake in a part of a healthy cluster, unless it is the only sign of further hosts', () => {
+    for (let subset = 1; subset < 64; subset += 2) {
+      const present = six.filter(index => subset & (1 << index))
+      const hosts = present.map(index => createHost(index))
+      const missing = seeds.split(',').filter((_, index) => !present.includes([0, 1, 3, 4][index]!))
+      expect(listSeedFindings(schema, ...hosts)).toEqual(missing.length === 1 ? [`warning ${missing}`] : [])
+    }
   })
 
   test('is an info if nothing else suggests more hosts', () => {

@@ -3,6 +3,7 @@
  * of the workspace.
  */
 
+import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
 import { isSeriesBefore } from '../../catalog/cassandra-version.ts'
 import { formatCqlIdentifier } from '../../catalog/cql-keywords.ts'
 import { listKeyspaceProperties, usableStrategies } from '../../catalog/cql-replication.ts'
@@ -16,6 +17,7 @@ import { findTableOption, listCompactionStrategies, listTableOptionNames } from 
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { unique } from '../../collections/lists.ts'
 import { pluralize } from '../../format/text-format.ts'
+import { getDatacenterSize } from '../../model/cluster/cluster-extent.ts'
 import type { Span } from '../../source/span.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -322,13 +324,13 @@ function completeReplicationFactors(
   name: string | undefined,
 ): readonly CompletionItem[] {
   if (prefix.inString || name === undefined) return []
-  const datacenters = snapshot.clusters.flatMap(cluster => cluster.datacenters)
-  const nodeCount = datacenters.find(datacenter => datacenter.name === name)?.nodes.length
+  const size = snapshot.clusters.map(cluster => getDatacenterSize(cluster, name)).find(({ nodes }) => nodes > 0)
+  const nodeCount = size?.isExact ? size.nodes : undefined
   const preferredRf = nodeCount === undefined ? 3 : Math.min(3, nodeCount)
   return unique([preferredRf, 3, 2, 1])
     .filter(rf => nodeCount === undefined || rf <= nodeCount)
     .map((rf, rank) => {
-      const quorum = `quorum ${Math.floor(rf / 2) + 1}`
+      const quorum = `quorum ${computeQuorum(rf)}`
       const detail = nodeCount === undefined ? quorum : `${quorum}, datacenter has ${pluralize(nodeCount, 'node')}`
       return { label: String(rf), kind: 'value', detail, insertText: String(rf), replace: prefix.word, rank }
     })

@@ -4,6 +4,7 @@ import type { ConsistencyLevel } from '../../analysis/requests/consistency-level
 import { computeQuorum, isConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import { formatBold } from '../../format/escape.ts'
 import { pluralize } from '../../format/text-format.ts'
+import { formatDatacenterSize, getDatacenterSize } from '../../model/cluster/cluster-extent.ts'
 import { formatMajority } from '../../reports/keyspace/explain-quorum.ts'
 import { renderLevelNeeds } from '../../reports/keyspace/level-tables.ts'
 import type { CqlMapEntry, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
@@ -79,10 +80,12 @@ function renderReplicationFactorHover(
   const datacenter = cluster?.datacenters.find(({ name }) => name === key.text)
   const quorum = computeQuorum(rf)
   const replicas = `**${pluralize(rf, 'replica')}** of each row`
-  const nodes = datacenter && pluralize(datacenter.nodes.length, 'node')
-  const racks = datacenter && pluralize(datacenter.racks.length, 'rack')
+  const size = datacenter && getDatacenterSize(cluster!, datacenter.name)
+  const extent = size?.isExact
+    ? `${formatDatacenterSize(size)}, ${pluralize(datacenter!.racks.length, 'rack')}`
+    : `which takes ${pluralize(rf, 'node')} or more`
   return [
-    datacenter ? `${replicas} in datacenter ${formatBold(datacenter.name)} (${nodes}, ${racks})` : replicas,
+    datacenter ? `${replicas} in datacenter ${formatBold(datacenter.name)} (${extent})` : replicas,
     `A quorum is a majority, ${formatMajority(rf)}, so ${rf === quorum ? 'none' : rf - quorum} can be down.`,
   ].join('  \n')
 }

@@ -5,8 +5,10 @@
 
 import { escapeMarkdownText, formatBold } from '../../format/escape.ts'
 import { pluralize } from '../../format/text-format.ts'
-import type { Datacenter, Rack } from '../../model/cluster/cluster.ts'
+import { type Cluster, type Datacenter, isClusterComplete, type Rack } from '../../model/cluster/cluster.ts'
+import { formatDatacenterSize, getDatacenterSize } from '../../model/cluster/cluster-extent.ts'
 import { formatClusterName } from '../../model/cluster/cluster-name.ts'
+import { isOpen } from '../../model/cluster/complete-cluster.ts'
 import { getResolvedSeedMap, getSeedNodes } from '../../model/cluster/seed-map.ts'
 import type { AddressEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -25,6 +27,8 @@ export function renderEntityHover({ entity }: NameOccurrence): string | undefine
       return renderDatacenterHover(entity)
     case 'missing':
       if (entity.expectedKind !== 'datacenter' || !entity.cluster) return undefined
+      if (getDatacenterSize(entity.cluster, entity.name).nodes > 0)
+        return `${formatDatacenterHeading(entity.cluster, entity.name)}. The files show none of them.`
       return `The files of cluster ${formatBold(formatClusterName(entity.cluster.name))} define no datacenter ${formatBold(entity.name)}.`
     case 'node':
       return renderNodeHover(entity)
@@ -57,13 +61,18 @@ function renderRackHover({ name, datacenter, nodes }: Rack): string {
   return `Rack ${formatBold(name)} in datacenter ${formatBold(datacenter.name)}: ${members}`
 }
 
+function formatDatacenterHeading(cluster: Cluster, name: string): string {
+  const size = getDatacenterSize(cluster, name)
+  return `Datacenter ${formatBold(name)} in cluster ${formatBold(formatClusterName(cluster.name))}: ${formatDatacenterSize(size)}${isOpen(cluster) ? ' (assumed)' : ''}`
+}
+
 export function renderDatacenterHover({ name, cluster, nodes, racks }: Datacenter): string {
   const { editableLists } = getResolvedSeedMap(cluster)
   const seeds = new Set([...editableLists.values()].flatMap(list => [...getSeedNodes(list)]))
   const localSeeds = nodes.filter(node => seeds.has(node))
-  const areSeedsKnown = cluster.nodes.every(node => editableLists.has(node))
+  const areSeedsKnown = isClusterComplete(cluster) && cluster.nodes.every(node => editableLists.has(node))
   return [
-    `Datacenter ${formatBold(name)} in cluster ${formatBold(formatClusterName(cluster.name))}: ${pluralize(nodes.length, 'node')}`,
+    formatDatacenterHeading(cluster, name),
     racks.map(rack => `- Rack ${formatBold(rack.name)}: ${formatNodeNames(rack.nodes)}`).join('\n'),
     localSeeds.length > 0 ? `Seeds: ${formatNodeNames(localSeeds)}` : areSeedsKnown && 'This datacenter has no seed.',
   ]

@@ -5,7 +5,6 @@
 
 import { GenerationalCache } from '../../cache/generational-cache.ts'
 import { memoizeByKey } from '../../cache/memoize.ts'
-import { formatIpAddress, isLoopback } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { redactWireGuardKeysInName } from '../../source/redact-secrets.ts'
 import { getCommonFolder } from '../../source/source-file.ts'
@@ -25,8 +24,8 @@ import type { RepairJob } from '../repair/repair-job.ts'
 import { buildDatacenters } from './build-datacenters.ts'
 import type { Cluster, Datacenter, Keyspace, KeyspaceContents } from './cluster.ts'
 import { defaultClusterName, unknownClusterName } from './cluster-name.ts'
+import { mayHaveExternalNodes, weighMissingReplicas } from './further-nodes.ts'
 import { countCommonFolders, getNodeCassandraYamlPath } from './node-layout.ts'
-import { createHostNameResolver, indexNodesByAddress } from './seed-targets.ts'
 
 export interface ClusterAssemblyInput extends Pick<Cluster, 'unplacedClients' | 'mayHaveOtherClients'> {
   readonly name: string
@@ -97,7 +96,7 @@ export function assembleCluster({
     if (!declared.has(keyspace.name)) keyspaces.push({ ...keyspace, ...contents.get(keyspace.name) })
   for (const [name, content] of contents)
     if (!keyspaces.some(keyspace => keyspace.name === name)) unplacedContents.push(content)
-  return cluster
+  return weighMissingReplicas(cluster)
 }
 
 /**
@@ -152,40 +151,3 @@ export function findNearestClusterIndexes(
 export const getProximity = memoizeByKey((nodes: readonly Node[], path: string): number =>
   nodes.reduce((max, node) => Math.max(max, countCommonFolders(path, getNodeCassandraYamlPath(node))), 0),
 )
-
-/**
- * Checks whether a loopback address, such as 127.0.0.2, suggests another node on the same machine. 127.0.0.1 does not,
- * because it is in every default file.
- */
-function isOtherLocalNode(address: string, nodes: readonly Node[]): boolean {
-  if (address === '127.0.0.1' || address === '::1') return false
-  return !nodes.some(node => knownValue(node.addresses.effectiveBroadcast) === address)
-}
-
-/**
- * Checks whether the deployment is scaled up, or some seed is not a node of the cluster. Seed lists that a container's
- * entry point writes are no evidence when the cluster has several nodes.
- */
-export function mayHaveExternalNodes(nodes: readonly Node[], ignoredSeeds?: ReadonlySet<string>): boolean {
-  if (nodes[0]?.draft.observedCluster?.hasAllMembers) return false
-  if (nodes.length === 1 && listensToPeers(nodes[0]!)) return true
-  const byAddress = indexNodesByAddress(nodes)
-  const resolveHostName = createHostNameResolver(nodes)
-  return nodes.some(node => {
-    if (node.deployment?.isScaled || node.seeds.kind === 'unknown') return true
-    return (knownValue(node.seeds) ?? []).some(({ value }) => {
-      if (value.text === '' || value.host === 'localhost' || ignoredSeeds?.has(value.address ?? value.host))
-        return false
-      if (value.address === undefined) return resolveHostName(node, value.host).length === 0
-      return isLoopback(value.address) ? isOtherLocalNode(value.address, nodes) : !byAddress.has(value.address)
-    })
-  })
-}
-
-/** A node that has no other nodes to talk to would not listen for them on a tunnel. */
-const listensToPeers = ({ addresses, wireguard }: Node): boolean =>
-  wireguard.some(
-    file =>
-      file.peers.length > 0 &&
-      file.interface.addresses.some(address => formatIpAddress(address) === knownValue(addresses.effectiveBroadcast)),
-  )

@@ -1,7 +1,9 @@
 /** How large a cluster is at least, for advice that concerns only several nodes or several datacenters. */
 
+import { pluralize } from '../../format/text-format.ts'
 import type { Cluster } from './cluster.ts'
 import { completeCluster, isOpen } from './complete-cluster.ts'
+import { countAllNodes } from './exact-counts.ts'
 import { spansHosts } from './loopback-nodes.ts'
 import { listUnmatchedDatacenters } from './map-datacenters.ts'
 
@@ -22,3 +24,18 @@ export function listDistinctDatacenters(cluster: Cluster): readonly string[] {
 
 export const hasSeveralDatacenters = (cluster: Cluster): boolean =>
   cluster.datacenters.length > 1 || listDistinctDatacenters(cluster).length > 1
+
+export interface DatacenterSize {
+  readonly nodes: number
+  /** Otherwise it has at least that many. */
+  readonly isExact: boolean
+}
+
+/** If the files lack nodes, a datacenter is taken to have one for each replica. */
+export function getDatacenterSize(cluster: Cluster, name: string): DatacenterSize {
+  const nodes = completeCluster(cluster).datacenters.find(other => other.name === name)?.nodes.length ?? 0
+  return { nodes, isExact: countAllNodes(cluster, name) !== undefined }
+}
+
+export const formatDatacenterSize = ({ nodes, isExact }: DatacenterSize): string =>
+  `${isExact ? '' : 'at least '}${pluralize(nodes, 'node')}`

@@ -26,7 +26,6 @@ import { toDatacenterName } from '../names.ts'
 import { createNode } from '../node/create-node.ts'
 import { createDraft } from '../node/gather-nodes.ts'
 import type { Node } from '../node/node.ts'
-import { mayHaveExternalNodes } from './assemble-cluster.ts'
 import {
   type Cluster,
   detachFromEmptyCluster,
@@ -37,6 +36,7 @@ import {
   unnamedDatacenter,
 } from './cluster.ts'
 import { copyCluster } from './copy-cluster.ts'
+import { mayHaveExternalNodes } from './further-nodes.ts'
 import { listUnmatchedDatacenters } from './map-datacenters.ts'
 import { getPreparation } from './prepared-cluster.ts'
 import { isSingleNodeCluster } from './single-node.ts'

@@ -1,15 +1,16 @@
 /** Decides whether a seed that matches no node is a mistake, or shows a host whose files are elsewhere. */
 
 import { memoize } from '../../cache/memoize.ts'
-import { sumBy, unique } from '../../collections/lists.ts'
+import { unique } from '../../collections/lists.ts'
 import { formatIpAddress, getAddressWidth, isLoopback } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { redactMessage } from '../../source/redact-secrets.ts'
 import type { Span } from '../../source/span.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
-import { listMapFactors } from '../keyspace/map-replicas.ts'
+import { listMapDatacenters } from '../keyspace/map-replicas.ts'
 import type { Node } from '../node/node.ts'
-import { type Cluster, type Keyspace, unnamedDatacenter } from './cluster.ts'
+import type { Cluster } from './cluster.ts'
+import { fitsNodes, hasFurtherPeers } from './further-nodes.ts'
 import { findIntendedSeedName, getResolvedSeedMap, getSeedNodes } from './seed-map.ts'
 
 interface SeedLocation {
@@ -66,10 +67,21 @@ export const classifyUnknownSeeds = memoize((cluster: Cluster): UnknownSeeds => 
   const peers = listPeersWithoutFiles(cluster)
   const candidates = [...all].filter(([address]) => !peers.has(address))
   const typos = new Map(candidates.filter(([address, [first]]) => isTypo(cluster, address, first!.node)))
-  const isWhole = candidates.length === all.size && cluster.keyspaces.every(keyspace => fitsNodes(keyspace, cluster))
+  const isWhole =
+    candidates.length === all.size &&
+    (cluster.keyspaces.every(keyspace => fitsNodes(keyspace, cluster)) || (all.size === 1 && lacksOtherSigns(cluster)))
   const others = new Map(isWhole ? candidates.filter(([address]) => !typos.has(address)) : [])
   return others.size === 1 ? { mistaken: all, unexplained: new Map() } : { mistaken: typos, unexplained: others }
 })
+
+/** A removed node leaves both a stale seed and too high an RF, so the RF alone does not show that the seed exists. */
+function lacksOtherSigns(cluster: Cluster): boolean {
+  const { nodes, datacenters, keyspaces } = cluster
+  const hasEverySite = keyspaces
+    .flatMap(listMapDatacenters)
+    .every(site => datacenters.some(({ name }) => name === site))
+  return nodes.length >= 3 && hasEverySite && !hasFurtherPeers(cluster)
+}
 
 /** Lists the addresses and names that are reported as mistakes, and so stand for no further node. */
 export const listMistakenSeeds = memoize((cluster: Cluster): ReadonlySet<string> => {
@@ -105,15 +117,4 @@ function isTypo(cluster: Cluster, address: string, node: Node): boolean {
       ) !== undefined
     )
   })
-}
-
-/** Checks that a map needs no further node. A datacenter that it misspells may be any that it does not name. */
-function fitsNodes(keyspace: Keyspace, { nodes, datacenters, nodesWithoutDatacenter }: Cluster): boolean {
-  const factors = listMapFactors(keyspace)
-  // Nine nodes without rack files do not show that each of two datacenters has three.
-  if (factors.length > 1 && nodesWithoutDatacenter.length > 0) return false
-  const countNodes = (name: string): number => datacenters.find(other => other.name === name)?.nodes.length ?? 0
-  const spare = nodes.length - sumBy(factors, ([name]) => countNodes(name))
-  const unplaced = sumBy(factors, ([name, rf = 0]) => (name !== unnamedDatacenter && countNodes(name) === 0 ? rf : 0))
-  return unplaced <= spare && factors.every(([name, rf = 0]) => rf <= (countNodes(name) || nodes.length))
 }

@@ -1,7 +1,9 @@
 /** Reports a datacenter that has only one seed, which is a single point of failure for joining nodes. */
 
+import { sumBy } from '../../collections/lists.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
+import { getDatacenterSize, listDistinctDatacenters } from '../../model/cluster/cluster-extent.ts'
 import {
   collectSeedNodes,
   formatSeedAddress,
@@ -79,11 +81,14 @@ rack=r2
     const localSeeds = [...seeds].filter(seed => nodes.includes(seed))
     const seed = localSeeds[0]
     if (!seed || localSeeds.length > 1) return
-    const isOnlyClusterSeed = cluster.nodes.length >= 3 && collectSeedNodes(cluster, cluster.nodes)?.size === 1
-    if (!isOnlyClusterSeed && nodes.length < 3) return
+    const count = (site: string): number => getDatacenterSize(cluster, site).nodes
+    const isOnlyClusterSeed =
+      Math.max(cluster.nodes.length, sumBy(listDistinctDatacenters(cluster), count)) >= 3 &&
+      collectSeedNodes(cluster, cluster.nodes)?.size === 1
+    if (!isOnlyClusterSeed && count(name) < 3) return
     const first = nodes[0]!
     const [newSeed] = listSeedCandidates(datacenter, seeds)
-    const addition = newSeed ? text`node ${newSeed}` : text`a second node of ${name}`
+    const addition = newSeed ? text`node ${newSeed}` : text`a second running node of ${name}`
     yield {
       span: findFactSpan(first.seeds) ?? first.span,
       // Kubernetes brings a lost pod back under the same name, and restarts the pods that could not join meanwhile.

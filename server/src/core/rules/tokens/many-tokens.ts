@@ -3,6 +3,7 @@
 import { listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import type { Datacenter } from '../../model/cluster/cluster.ts'
+import { getDatacenterSize, hasSeveralNodes } from '../../model/cluster/cluster-extent.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -48,7 +49,7 @@ cassandra: "4.1"
 `,
   valid: '#- cluster: 1x3',
   *check(cluster) {
-    if (cluster.nodes.length < 2) return
+    if (!hasSeveralNodes(cluster)) return
     const affectedNodes = cluster.nodes.filter(node => (knownValue(node.tokenCount) ?? 0) > 32)
     const [first, ...rest] = listSpansByFile(affectedNodes, node => findFactSpan(node.tokenCount))
     if (!first) return
@@ -73,8 +74,9 @@ cassandra: "4.1"
  * Bounds the number of nodes that hold replicas of one node's data. With three or more racks, those replicas are in
  * other racks.
  */
-function countMaxNeighbors({ nodes, racks }: Datacenter, tokens: number): number {
+function countMaxNeighbors({ cluster, name, racks }: Datacenter, tokens: number): number {
+  const { nodes } = getDatacenterSize(cluster, name)
   const minRackSize = Math.min(...racks.map(rack => rack.nodes.length))
-  const candidateCount = racks.length >= 3 ? nodes.length - minRackSize : nodes.length - 1
+  const candidateCount = racks.length >= 3 ? nodes - minRackSize : nodes - 1
   return Math.min(candidateCount, 4 * tokens)
 }

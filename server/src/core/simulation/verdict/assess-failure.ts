@@ -20,6 +20,7 @@ import {
   type Verdict,
 } from '../assessment/assess-request.ts'
 import { dependsOnRealNodes, mayHaveCoordinators, toUnknownOutcome } from '../assessment/assumed-nodes.ts'
+import type { ExplainedOutcome } from '../assessment/simulate-failure.ts'
 import type { SimulatedFailure } from '../assessment/simulated-failure.ts'
 import { findOutcome } from '../assessment/simulated-failure.ts'
 import { type ExpectedRequests, listExpectedRequests, listLoginRequests } from '../requests/expected-requests.ts'
@@ -248,18 +249,20 @@ export function assessRequests(
     const assessment = assessRequest(simulated, request)
     if (!assessment) return []
     const result = { ...request, ...assessment, isDoubted: false }
-    if (doubts.some(({ reason }) => reason === 'unknown-place'))
-      return {
-        ...result,
-        result: 'unknown',
-        outcome: toUnknownOutcome(result.outcome, 'the datacenter of a lost node is unknown'),
-      }
+    const outcome = doubtPlacement(doubts, result.outcome)
+    if (outcome !== result.outcome) return { ...result, result: 'unknown', outcome }
     const deciding = result.unmet?.dependency.kind === 'role' ? result.unmet.dependency : request
     const isOpen = result.result === 'fails' && doubts.some(doubt => canOverturn(doubt, deciding, simulated))
     const mayNotExist = scenario.derived?.mayBeSystem && request.source === 'default' && !result.hasNoCoordinator
     return isOpen || mayNotExist ? castDoubt(result) : result
   })
 }
+
+/** An outcome says nothing if it depends on the datacenter that a lost node happened to be put in. */
+export const doubtPlacement = (doubts: readonly Doubt[], outcome: ExplainedOutcome): ExplainedOutcome =>
+  doubts.some(({ reason }) => reason === 'unknown-place')
+    ? toUnknownOutcome(outcome, 'the datacenter of a lost node is unknown')
+    : outcome
 
 const castDoubt = (result: RequestResult): RequestResult =>
   result.result === 'fails' ? { ...result, result: 'unknown', isDoubted: true } : result
