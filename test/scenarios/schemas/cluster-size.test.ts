@@ -80,3 +80,28 @@ test('nor do completion and hovers', () => {
   expect(hover('3,')).toContain('3 nodes or more')
   for (const name of ['dc1', 'dc2']) expect(hover(name)).toContain('at least 3 nodes (assumed)')
 })
+
+const tunnelsOnly = keep('#- mesh: 4', /\.conf$/).replace(/db(\d)/g, 'host$1') + twoSites
+
+test.each([
+  ['host2', /^OK .* With node host2 down, requests to keyspace shop succeed/],
+  ['host1,host2', /^UNKNOWN .* no file states the datacenter of nodes host1 and host2/],
+  ['host1,host2,host3,host4,db1,db2,db3', /^UNKNOWN /],
+  ['host1,tunnel:host2/host3', /^UNKNOWN .* Other nodes may need/],
+])('a schema beside a mesh answers for the keyspace with %s down', async (targets, result) => {
+  expect(await print(`simulate --lose ${targets}`, tunnelsOnly)).toMatch(result)
+})
+
+test('a peer of the only known host can be lost by name or address, and opens no gate', async () => {
+  const text = oneHost.replace('[Peer]', '[Peer]\n# db2').replace(/seeds: .*/, 'seeds: 10.20.1.11,10.20.1.12')
+  expect(await print('simulate --lose db2,10.20.1.12', text)).toMatch(/^OK With node db2 down/)
+  expect(await print('simulate --lose db2 --all-up --fail-on-outage', text)).toContain('Outage check failed')
+  const routed = text.replace('10.20.1.12/32', '10.20.1.12/32, 10.20.3.0/24')
+  expect(await print('simulate --lose db2', routed)).toMatch(/^UNKNOWN .* Other nodes may need db2/)
+})
+
+test('one host without a schema gets no FAIL for the RF 1 that is assumed from it', async () => {
+  const output = await print('resilience', keep('#- cluster: 2x3', /db1/))
+  expect(output).toContain('UNKNOWN If')
+  expect(output).not.toContain('FAIL')
+})

@@ -41,7 +41,13 @@ import {
 } from '../simulation/scenario/failure-targets.ts'
 import { expandToAllKeyspaces, type KeyspaceRepresentatives } from '../simulation/scenario/representative-keyspaces.ts'
 import { describeUnpairedNodes, listOutageAssumptions } from '../simulation/scenario/snapshot-state.ts'
-import { addKindDoubts, addPlaceDoubt, assessFailure, doubtPlacement } from '../simulation/verdict/assess-failure.ts'
+import {
+  type AssessedCluster,
+  addKindDoubts,
+  addPlaceDoubt,
+  assessFailure,
+  doubtPlacement,
+} from '../simulation/verdict/assess-failure.ts'
 import { combineMovedTraffic, type MovedTraffic } from '../simulation/verdict/moved-traffic.ts'
 import { describeAssumedNodes } from '../simulation/wording/assumed-node-messages.ts'
 import { describeIndexQueries } from '../simulation/wording/dependency-messages.ts'
@@ -53,6 +59,7 @@ import { describeMissingCluster } from './coverage-text.ts'
 import { type FailingStatement, listFailingStatements } from './failing-statements.ts'
 import { describeSituation, listSummaryLines, selectShownLines } from './failure-summary.ts'
 import { buildOutageGate, type GatedFailure, type OutageGate } from './gate-report.ts'
+import { addLostMembers } from './lost-members.ts'
 import { buildMeshFailureReport, type MeshFailureReport } from './mesh/mesh-failure-report.ts'
 import { describeUnknownMeshTarget, selectMeshes } from './mesh/select-meshes.ts'
 import { productionOffer, unknownReplicationText } from './production-layouts.ts'
@@ -162,15 +169,19 @@ export function* buildFailureReportTask(
   snapshot: Snapshot,
   request: FailureRequest,
 ): Task<Result<FailureReportResult>> {
-  const selection = selectScenarios(snapshot, request.failOnOutage ? { ...request, promise: 'gate' } : request)
+  const question: ScenarioRequest = request.failOnOutage ? { ...request, promise: 'gate' } : request
+  const selection = selectScenarios(snapshot, question)
   if (!selection.ok) return selection
-  const selected = selection.value
   const selectedMeshes = selectMeshes(snapshot, request)
   const isMeshTarget = (text: string) => selectedMeshes.some(mesh => findMeshTarget(mesh, text) !== undefined)
-  const getKnownTargets = lazy(() =>
-    selected.flatMap(({ scenario }) => listFailureTargetNames(getClusterAnalysisInput(scenario.cluster))),
-  )
-  const lose = request.lose.flatMap(text => (isMeshTarget(text) ? text : splitFailureTargets(text, getKnownTargets)))
+  const split = (text: string) =>
+    splitFailureTargets(
+      text,
+      lazy(() => listKnownTargets(selection.value)),
+    )
+  const listed = request.lose.flatMap(text => (isMeshTarget(text) ? text : split(text)))
+  const { selected, lose } = addLostMembers(snapshot, question, { selected: selection.value, lose: listed })
+  const getKnownTargets = lazy(() => listKnownTargets(selected))
   const unmatched = lose.find(text => !isMeshTarget(text))
   if (selected.length === 0 && unmatched !== undefined)
     return err(
@@ -217,17 +228,12 @@ export function* buildFailureReportTask(
   })
   const isIncomplete = request.requireComplete === true && !coverage.complete
   const gate = request.failOnOutage ? { gate: buildOutageGate(pages, toScenarioOptions(request), isIncomplete) } : {}
-  return ok({
-    report: {
-      version: 1,
-      clusters,
-      meshes,
-      coverage: omitSimulatedClients(snapshot, selected, request.requireComplete),
-      ...gate,
-    },
-    pages,
-  })
+  const unsimulated = omitSimulatedClients(snapshot, selected, request.requireComplete)
+  return ok({ report: { version: 1, clusters, meshes, coverage: unsimulated, ...gate }, pages })
 }
+
+const listKnownTargets = (selected: readonly AssessedCluster[]): readonly string[] =>
+  selected.flatMap(({ scenario }) => listFailureTargetNames(getClusterAnalysisInput(scenario.cluster)))
 
 const describeNoSimulation = ({ clusters, coverage }: Snapshot): string =>
   clusters.length > 0 && coverage.complete ? unknownReplicationText : describeMissingCluster(coverage)

@@ -125,6 +125,21 @@ export function growCluster(cluster: Cluster, sizes: MapReplicas): Cluster {
     : assumeNodes(cluster, sizes)
 }
 
+/** Gives assumed nodes the names of real hosts, whose datacenters are unknown. The nodes in `kept` keep their names. */
+export function nameAssumedNodes(cluster: Cluster, names: readonly string[], kept: readonly string[]): Cluster {
+  const places = new Map(cluster.datacenters.flatMap(({ name, nodes }) => nodes.map(node => [node, name] as const)))
+  const assumed = cluster.nodes.filter(({ isAssumed }) => isAssumed)
+  const free = assumed.filter(({ name }) => !names.includes(name) && !kept.includes(name))
+  for (const name of names) {
+    const replaced = assumed.find(node => node.name === name) ?? free.pop()
+    const place = replaced ? places.get(replaced)! : cluster.datacenters[0]!.name
+    const node = createAssumedNode(cluster, name, place)
+    if (replaced) places.delete(replaced)
+    places.set({ ...node, location: { ...node.location, datacenter: unknown('no file states it') } }, place)
+  }
+  return copyCluster(cluster, { nodes: [...places.keys()] }, { locate: node => places.get(node) })
+}
+
 function assumeNodes(original: Cluster, sizes: MapReplicas): Cluster {
   const version = narrowVersion(original)
   const places = placeNodes(copyCluster(original, { version }), sizes)

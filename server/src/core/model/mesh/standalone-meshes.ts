@@ -157,7 +157,7 @@ function makeUnique(
   })
 }
 
-function buildStandaloneMesh(name: string, group: readonly Mesh[]): StandaloneMesh {
+export function buildStandaloneMesh(name: string, group: readonly Mesh[]): StandaloneMesh {
   const intended = new Map(group.flatMap(mesh => mesh.misdirectedPeers.map(entry => [entry.peer, entry.intended])))
   const peers = listInterfaces(group).flatMap(iface => iface.peers)
   const peersByHost = groupBy(peers, peer => (peer.remote ?? intended.get(peer))?.host ?? identifyPeer(peer))

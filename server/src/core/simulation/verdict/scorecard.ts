@@ -116,6 +116,8 @@ export const failsOnlyAsAlways = ({ snapshot }: Scenario, { result, results }: A
 function mustSomeFail({ scenario }: AssessedCluster, { results, doubts }: Assessment, kind: FailureKind): boolean {
   if (
     scenario.derived ||
+    // An assumed RF is limited by the known nodes, so it says nothing about a larger cluster.
+    (scenario.assumedKeyspaces.size > 0 && doubts.some(({ reason }) => reason === 'missing-nodes')) ||
     !doubts.every(
       doubt => isSplitDoubt(doubt) || ['assumed-network', 'stalled-join', 'missing-nodes'].includes(doubt.reason),
     )
