@@ -40,11 +40,14 @@ export async function schemaAlone({ editor, step, picture, status, whatIf }: Sta
     assert.equal(await whatIf.getByText('4 nodes are assumed').count(), 1)
     await picture('map')
   })
-  await step('RF 3 can be tried, and has no plan', async () => {
+  await step('RF 3 can be tried, and its plan asks for three nodes', async () => {
     await whatIf.getByRole('button', { name: 'Try it' }).first().click()
     await whatIf.locator('.sentence.ok').waitFor()
-    assert.equal(await whatIf.getByRole('button', { name: 'Open the plan' }).count(), 0)
     await picture('trying')
+    await whatIf.getByRole('button', { name: 'Open the plan' }).click()
+    const plan = page.frameLocator('iframe.webview.ready').last().frameLocator('iframe#active-frame')
+    await plan.getByText('Datacenter paris must have at least 3 nodes').first().waitFor({ state: 'attached' })
+    await picture('plan')
   })
 }
 
