@@ -24,10 +24,9 @@ import { type ClientSources, gatherClients } from './client/gather-clients.ts'
 import { addClientSchemas } from './client/packaged-clients.ts'
 import { assembleCluster, findNearestClusterIndexes, nameClusters } from './cluster/assemble-cluster.ts'
 import type { Cluster, Keyspace } from './cluster/cluster.ts'
-import { groupNodesIntoClusters } from './cluster/gather-clusters.ts'
 import { isIgnoredDatacenterNamed } from './cluster/ignored-locations.ts'
 import { buildSchemaClusters, dropSimulatedScripts, listKeyspacesOutside } from './cluster/schema-clusters.ts'
-import { applyMachineConfig, getOrCreateNode, nameDrafts, unspecifiedVersion } from './draft-nodes.ts'
+import { applyMachineConfig, getOrCreateNode, nameDrafts } from './draft-nodes.ts'
 import { separateForeignClients } from './joins/databases.ts'
 import { mergePurposes, type PurposeLookup } from './joins/file-purpose.ts'
 import { addSampleFolders } from './joins/sample-scripts.ts'
@@ -45,19 +44,18 @@ import {
 import type { SelectedKeyspaces } from './keyspace/scripted-operations.ts'
 import { serializeSelection } from './keyspace/scripted-operations.ts'
 import { dropWithheldSchemas } from './keyspace/withheld-schemas.ts'
+import { listMembers } from './members/list-members.ts'
 import { buildMeshes } from './mesh/build-mesh.ts'
 import type { Mesh } from './mesh/mesh.ts'
 import { listWireGuardOutputs } from './mesh/observed-interfaces.ts'
 import type { ModelCaches } from './model-caches.ts'
-import { getPrimaryPath, resolveDraftVersion, type VersionOverride } from './node/draft-version.ts'
+import { getPrimaryPath, resolveDraftVersion, unspecifiedVersion, type VersionOverride } from './node/draft-version.ts'
 import type { Node } from './node/node.ts'
 import type { NodeDraft } from './node/node-draft.ts'
 import { findNonNodeConfigRoles } from './node/non-node-files.ts'
 import type { UnusedFile } from './node/unused-files.ts'
 import { splitUnpairedMembers } from './observed/cluster-membership.ts'
-import { joinOutputs } from './observed/join-outputs.ts'
 import { listStandaloneKeyspaces } from './observed/observed-keyspaces.ts'
-import { createSnapshotDrafts } from './observed/observed-nodes.ts'
 import { getClusterConfig } from './project-config/cluster-config.ts'
 import type { ProjectConfigIndex } from './project-config/project-config-index.ts'
 import type { ProjectPart } from './project-parts.ts'
@@ -235,7 +233,6 @@ interface ProvisionalPart extends ProjectPart {
   readonly nodes: readonly Node[]
   /** The nodes, grouped by cluster. */
   readonly groups: readonly (readonly Node[])[]
-  readonly draftByNode: ReadonlyMap<Node, NodeDraft>
   readonly unassignedOutputs: readonly NotAnalyzed[]
   /** The keyspaces that saved output lists without any cluster. */
   readonly records: readonly KeyspaceRecord[]
@@ -251,58 +248,35 @@ interface PartWithClients extends ProvisionalPart {
 }
 
 function buildProvisionalPart(part: ProjectPart, getOverride: VersionOverride, caches: ModelCaches): ProvisionalPart {
-  const draftByNode = new Map<Node, NodeDraft>()
   const toNode = (draft: NodeDraft) =>
     getOrCreateNode(draft, resolveDraftVersion(draft, part.config, getOverride), caches)
   const initialNodes = part.drafts.map(toNode)
   const nonNodeRoles = findNonNodeConfigRoles(initialNodes, part.files)
-  const nodes = initialNodes.map((node, i) => {
-    const draft = part.drafts[i]!
-    const role = nonNodeRoles.get(node)
-    if (role) draft.role = role
-    const finalNode = role ? toNode(draft) : node
-    draftByNode.set(finalNode, draft)
-    return finalNode
-  })
-  const declaredGroups = groupNodesIntoClusters(nodes.filter(node => node.counted))
-  const { clusters, standaloneKeyspaces, notAnalyzed } = joinOutputs(
-    part.files,
-    declaredGroups,
-    part.config,
+  const nodes = initialNodes.map(node =>
+    nonNodeRoles.has(node) ? toNode({ ...node.draft, role: nonNodeRoles.get(node)! }) : node,
+  )
+  const { groups, bases, standaloneKeyspaces, notAnalyzed } = listMembers(
+    nodes.filter(node => node.counted),
+    part,
+    toNode,
     caches.observations,
   )
-  const groups = clusters.map(cluster => {
-    const { declared, observed: observedCluster, matches } = cluster
-    if (!observedCluster) return declared
-    const drafts = declared.map(node => ({ ...draftByNode.get(node)!, observed: matches.get(node), observedCluster }))
-    return [...drafts, ...createSnapshotDrafts(cluster, part.config)].map(draft => {
-      const node = toNode(draft)
-      draftByNode.set(node, draft)
-      return node
-    })
-  })
-  return { ...part, nodes, groups, draftByNode, unassignedOutputs: notAnalyzed, records: standaloneKeyspaces }
+  return { ...part, nodes: [...nodes, ...bases], groups, unassignedOutputs: notAnalyzed, records: standaloneKeyspaces }
 }
 
 /** Gives each node that states no version the one of its cluster. */
 function applyClusterVersions(
-  { config, groups, draftByNode }: ProvisionalPart,
+  { config, groups }: ProvisionalPart,
   names: readonly string[],
   getOverride: VersionOverride,
   caches: ModelCaches,
 ): readonly (readonly Node[])[] {
   return groups.map((group, i) => {
     const configuredVersion =
-      getOverride(getPrimaryPath(draftByNode.get(group[0]!)!)) ??
-      config.clusters.get(names[i]!)?.release ??
-      config.release
+      getOverride(getPrimaryPath(group[0]!.draft)) ?? config.clusters.get(names[i]!)?.release ?? config.release
     const version = configuredVersion ?? narrowVersions(group.map(node => node.version)) ?? unspecifiedVersion
     return group.map(node =>
-      getOrCreateNode(
-        draftByNode.get(node)!,
-        node.config.release ?? (node.version.stated ? node.version : version),
-        caches,
-      ),
+      getOrCreateNode(node.draft, node.config.release ?? (node.version.stated ? node.version : version), caches),
     )
   })
 }
@@ -330,7 +304,7 @@ function buildPartModel(
   getOverride: VersionOverride,
   caches: ModelCaches,
 ) {
-  const { config, files, deployments, groups, nodes: provisional, draftByNode, clientsByGroup, records } = part
+  const { config, files, deployments, groups, nodes: provisional, clientsByGroup, records } = part
   const finalGroups = applyClusterVersions(part, names, getOverride, caches).map((group, i) =>
     group.map(node => applyMachineConfig(node, getClusterConfig(config, names[i]!), caches)),
   )
@@ -348,7 +322,7 @@ function buildPartModel(
   }))
   const assignment = assignSchemas(dropWithheldSchemas(files, deployments, nodes), outlines, part, users)
   const { schemasByCluster, standaloneSchemas } = assignment
-  const getObserved = ([first]: readonly Node[]) => draftByNode.get(first!)?.observedCluster
+  const getObserved = ([first]: readonly Node[]) => first!.draft.observedCluster
   const candidates = groups.map((nodes, i) => ({ nodes, schemas: schemasByCluster.get(i), saved: getObserved(nodes) }))
   const assumedClients = listAssumedClients(part.untiedClients, candidates, part.getAnyPurpose)
   const placed = joinScriptsToKeyspaces({

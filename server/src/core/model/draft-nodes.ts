@@ -2,7 +2,6 @@
 
 import { memoize } from '../cache/memoize.ts'
 import type { CassandraVersion } from '../catalog/cassandra-version.ts'
-import { allVersionSeries, latestStableSeries } from '../catalog/versions/version-series.ts'
 import { omitUndefined } from '../collections/omit-undefined.ts'
 import { knownValue } from '../source/fact.ts'
 import type { ModelCaches } from './model-caches.ts'
@@ -11,28 +10,24 @@ import { resolveDraftVersion, type VersionOverride } from './node/draft-version.
 import { disambiguateNodeNames } from './node/gather-nodes.ts'
 import type { Node } from './node/node.ts'
 import { listNodeInputs, type NodeDraft } from './node/node-draft.ts'
-import { nameUnnamedDrafts } from './node/unnamed-drafts.ts'
+import { nameAfterContent } from './node/unnamed-drafts.ts'
 import { findUnusedNodeFiles, type UnusedFile } from './node/unused-files.ts'
 import type { MachineConfig, NodeConfig, ProjectConfig } from './project-config/project-config.ts'
 import type { ProjectPart } from './project-parts.ts'
-
-/** The version to assume without any evidence: every series is a candidate, and the newest stable one is displayed. */
-export const unspecifiedVersion: CassandraVersion = {
-  stated: false,
-  series: latestStableSeries,
-  candidates: allVersionSeries,
-}
 
 export const serializeVersion = memoize((version: CassandraVersion) => JSON.stringify(version))
 
 export function getOrCreateNode(draft: NodeDraft, version: CassandraVersion, caches: ModelCaches): Node {
   return caches.nodes.getOrCompute(getNodeCacheKey(draft, version), listNodeInputs(draft), () =>
-    createNode(draft, version),
+    // Drafts are renamed in place.
+    createNode({ ...draft }, version),
   )
 }
 
 function getNodeCacheKey(draft: NodeDraft, version: CassandraVersion): string {
-  const paths = [draft.yaml, draft.rackdc, draft.observedCluster?.outputs[0]?.span].map(part => part?.file.path)
+  const paths = [draft.yaml, draft.rackdc, draft.observedCluster?.outputs[0]?.span, draft.listed?.span].map(
+    part => part?.file.path,
+  )
   const { memoryBytes, cores } = draft.config
   return `${draft.name} ${draft.formerName} ${paths.join(' ')} ${memoryBytes} ${cores} ${serializeVersion(version)}`
 }
@@ -54,10 +49,7 @@ export function applyMachineConfig(node: Node, project: ProjectConfig, caches: M
 /** Gives the drafts distinct names and removes unused files, which must not change what a real node is called. */
 export function nameDrafts(allParts: readonly ProjectPart[], getOverride: VersionOverride, caches: ModelCaches) {
   const listCounted = ({ drafts }: ProjectPart) => drafts.filter(draft => draft.role === 'node')
-  nameUnnamedDrafts(
-    allParts.flatMap(part => part.drafts),
-    unspecifiedVersion,
-  )
+  for (const draft of allParts.flatMap(part => part.drafts)) draft.name ||= nameAfterContent(draft)
   const shortNames = new Map(allParts.flatMap(listCounted).map(draft => [draft, draft.name]))
   disambiguateNodeNames([...shortNames.keys()])
   const unusedFiles: UnusedFile[] = []

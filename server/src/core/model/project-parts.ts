@@ -21,7 +21,7 @@ import type { ModelCaches } from './model-caches.ts'
 import { createDeployedNodeDrafts, listRenderedFiles } from './node/deployed-nodes.ts'
 import { gatherNodes } from './node/gather-nodes.ts'
 import type { Node } from './node/node.ts'
-import type { NodeDraft } from './node/node-draft.ts'
+import type { CompanionFile, NodeDraft } from './node/node-draft.ts'
 import { listCopiedNodeFiles } from './node/non-node-files.ts'
 import { createJvmOnlyNodeDrafts } from './node/standalone-jvm-options.ts'
 import { isSchemaOfAnyCluster } from './project-config/cluster-config.ts'
@@ -38,6 +38,8 @@ export interface ProjectPart extends Project {
   readonly sources: readonly ParsedFile[]
   readonly deployments: readonly Deployment[]
   readonly drafts: readonly NodeDraft[]
+  /** The files that none of the drafts has. A member without a draft may still get them. */
+  readonly unowned: readonly CompanionFile[]
   /** The files that schedule repairs, including those that deployments use. */
   readonly repairFiles: RepairFiles
 }
@@ -85,6 +87,7 @@ export function splitIntoParts(
       .flatMap(withManagedInterfaces)
     const { drafts, unowned } = gatherNodes(standaloneFiles, { config, getPurpose }, deployed)
     assignWireGuardByAddress(drafts, unowned)
+    const tunnels = new Set<ParsedFile>(drafts.flatMap(({ wireguard }) => wireguard))
     const renderedFiles = listRenderedFiles(deployments, deployed)
     return {
       config,
@@ -96,6 +99,7 @@ export function splitIntoParts(
       renderedFiles,
       sources: partFiles,
       deployments,
+      unowned: unowned.filter(file => isUsed(file) && !tunnels.has(file)),
       repairFiles: gatherRepairFiles(usedFiles),
       drafts: [...drafts, ...createJvmOnlyNodeDrafts(unowned.filter(isUsed), config)],
     }

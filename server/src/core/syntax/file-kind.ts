@@ -39,6 +39,7 @@ import { parseEnvironmentScript } from './jvm/environment-script.ts'
 import { parseJvmOptions } from './jvm/jvm-options.ts'
 import { detectNetworkTool, parseNetworkdPath } from './network-config/detection.ts'
 import { parseNetworkConfig } from './network-config/network-config.ts'
+import { detectNodeFileByContent, stripHostSuffix } from './node-file-detection.ts'
 import type { ParsedFile } from './parsed-file.ts'
 import { parseSnitchProperties } from './properties/properties.ts'
 import { isSchedulerPath, mayConcernRepairs } from './repair-files.ts'
@@ -69,10 +70,10 @@ export type FileKind = ParsedFile['kind']
  * are needed.
  */
 export function detectFileKindByName(path: string): FileKind | undefined {
-  const name = baseName(stripTemplateSuffix(path)).toLowerCase()
+  const name = baseName(stripHostSuffix(stripTemplateSuffix(path))).toLowerCase()
   if (parseNetworkdPath(path)) return 'network-config'
   if (name === 'foretell.yaml' || name === 'foretell.yml') return 'foretell-yaml'
-  if (/cassandra-rackdc\.properties(?:\.\d{1,3})?$/.test(name)) return 'rackdc'
+  if (/(?:^|cassandra-)rackdc\.properties$/.test(name)) return 'rackdc'
   if (/cassandra-topology\.properties$/.test(name)) return 'topology'
   if (/cassandra-env\.sh$/.test(name)) return 'cassandra-env'
   if (/jvm\d*(?:-server|-clients)?\.options$/.test(name)) return 'jvm-options'
@@ -83,6 +84,9 @@ export function detectFileKindByName(path: string): FileKind | undefined {
   if (mayBeImageScript(baseName(path))) return 'image-script'
   return undefined
 }
+
+const detectFileKind = (file: SourceFile): FileKind | undefined =>
+  detectFileKindByName(file.path) ?? detectNodeFileByContent(file)
 
 /** Returns whether a host must read a file, based on its path. */
 export function shouldReadFile(path: string): boolean {
@@ -192,7 +196,7 @@ function isIrrelevantConfig(file: SourceFile): boolean {
   const isUndecided = kind === 'image-script' || (kind === undefined && mayDeclareNodes(path))
   const isOnlySearched = isUnreadFormCandidate(path) || mayHaveStartCommand(path) || isReadOnlyForClients(path)
   // The path decides first, so that a thousand cassandra.yaml files are not searched for other tools.
-  if (!isUndecided && !isOnlySearched) return false
+  if ((!isUndecided && !isOnlySearched) || detectNodeFileByContent(file)) return false
   if (detectUnreadForm(file) || detectNetworkTool(file) || hasRelevantCommand(file)) return false
   if (mayConfigureClient(file) || findDemandingStatements(file).length > 0) return false
   return isOnlySearched || !mayConcernClusterOrMesh(path, file.text)
@@ -307,7 +311,7 @@ function parsePlainText(file: SourceFile, blockCache: YamlBlockCache | undefined
 }
 
 function parseByName(file: SourceFile, blockCache: YamlBlockCache | undefined): ParsedFile {
-  switch (detectFileKindByName(file.path)) {
+  switch (detectFileKind(file)) {
     case 'foretell-yaml':
       return parseForetellYaml(file)
     case 'rackdc':

@@ -21,7 +21,7 @@ import {
 } from '../../catalog/settings-catalog.ts'
 import { findSettingDoc } from '../../catalog/settings-prose.ts'
 import { allVersionSeries, type VersionSeries } from '../../catalog/versions/version-series.ts'
-import { unspecifiedVersion } from '../../model/draft-nodes.ts'
+import { unspecifiedVersion } from '../../model/node/draft-version.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import { detectOtherProduct } from '../../validation/cassandra-yaml/other-products.ts'
 import { settingRanges } from '../../validation/cassandra-yaml/startup/ranges.ts'

@@ -24,8 +24,8 @@ import {
 } from '../keyspace/map-replicas.ts'
 import { toDatacenterName } from '../names.ts'
 import { createNode } from '../node/create-node.ts'
-import { createDraft } from '../node/gather-nodes.ts'
 import type { Node } from '../node/node.ts'
+import { createDraft } from '../node/node-draft.ts'
 import {
   type Cluster,
   detachFromEmptyCluster,
@@ -193,8 +193,7 @@ function* generateNodeNames(cluster: Cluster): Generator<string, never> {
 /** It has the settings of a known node or a template, but not their addresses, tokens or rack. */
 function createAssumedNode(cluster: Cluster, name: string, datacenter: string): Node {
   const { datacenters, nodes, templates, keyspaces, version } = cluster
-  const init = { name, hostFolder: '', yaml: undefined, yamlIsShared: false, role: 'node', config: {} } as const
-  const blank = createNode(createDraft(init), version)
+  const blank = createNode(createDraft({ name }), version)
   const neighbors = datacenters.find(other => other.name === datacenter)?.nodes ?? []
   const configured = [...neighbors, ...templates, ...nodes].filter(node => node.yaml?.root)
   // Logins are a demand, so a file that may enable them is not passed over.

@@ -5,7 +5,8 @@ import { sumBy, unique } from '../../collections/lists.ts'
 import { formatIpAddress, isLoopback } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { listMapFactors } from '../keyspace/map-replicas.ts'
-import type { Node } from '../node/node.ts'
+import { standsForSeveral } from '../members/shared-settings.ts'
+import type { Node, SeedEntry } from '../node/node.ts'
 import { type Cluster, type Keyspace, unnamedDatacenter } from './cluster.ts'
 import { copyCluster } from './copy-cluster.ts'
 import { createHostNameResolver, indexNodesByAddress } from './seed-targets.ts'
@@ -26,21 +27,47 @@ const indexNodes = memoize(
 /** Checks for a deployment that is scaled elsewhere, or for a seed that may be a node without files. */
 export function mayHaveExternalNodes(nodes: readonly Node[], ignoredSeeds?: ReadonlySet<string>): boolean {
   if (nodes[0]?.draft.observedCluster?.hasAllMembers) return false
+  if (isListedInTopology(nodes)) return false
   if (nodes.length === 1 && listensToPeers(nodes[0]!)) return true
-  const [byAddress, resolveHostName] = indexNodes(nodes)
-  return nodes.some(node => {
-    if (node.deployment?.isScaled || node.seeds.kind === 'unknown') return true
-    if (isIsolated(node, nodes)) return false
-    return (knownValue(node.seeds) ?? []).some(({ value }) => {
-      if (value.text === '' || value.host === 'localhost' || ignoredSeeds?.has(value.address ?? value.host))
-        return false
-      if (value.address === undefined)
-        return resolveHostName(node, value.host).length === 0 && !isOwnOrdinal(node, value.host, resolveHostName)
-      return isLoopback(value.address) ? isOtherLocalNode(value.address, nodes) : !byAddress.has(value.address)
-    })
-  })
+  const mayHideSeeds = ({ seeds, yaml, draft }: Node): boolean => seeds.kind === 'unknown' && (!!yaml || !draft.ownPath)
+  if (nodes.some(node => node.deployment?.isScaled || mayHideSeeds(node) || standsForSeveral(node, nodes))) return true
+  const unmatched = listUnmatchedSeeds(nodes).filter(seed => !ignoredSeeds?.has(seed))
+  const unaddressed = nodes.filter(
+    ({ deployed, addresses, broadcastHostName }) =>
+      !deployed && addresses.effectiveBroadcast.kind !== 'known' && !broadcastHostName,
+  )
+  return unmatched.length > (nodes.length > 1 ? unaddressed.length : 0)
 }
 
+const isListedInTopology = (nodes: readonly Node[]): boolean =>
+  nodes.some(({ draft }) => draft.listed?.source === 'topology')
+
+const listUnmatchedSeeds = memoize((nodes: readonly Node[]): readonly string[] => {
+  const [byAddress, resolveHostName] = indexNodes(nodes)
+  const isUnmatched = (node: Node, { text, host, address }: SeedEntry): boolean => {
+    if (text === '' || host === 'localhost') return false
+    if (address === undefined)
+      return resolveHostName(node, host).length === 0 && !isOwnOrdinal(node, host, resolveHostName)
+    return isLoopback(address) ? isOtherLocalNode(address, nodes) : !byAddress.has(address)
+  }
+  const seeds = nodes.flatMap(node =>
+    isIsolated(node, nodes) ? [] : (knownValue(node.seeds) ?? []).filter(({ value }) => isUnmatched(node, value)),
+  )
+  return unique(seeds.map(({ value }) => value.address ?? value.host))
+})
+
+/**
+ * Checks whether the members are complete enough for an answer, but not for the gate or an assertion. A topology file
+ * may list a node that is gone, and a seed may be none of the hosts whose addresses are unknown.
+ */
+export function hasUnconfirmedMembers({ nodes, observed, mayHaveExternalNodes }: Cluster): boolean {
+  if (mayHaveExternalNodes || observed?.hasAllMembers) return false
+  return (
+    isListedInTopology(nodes) ||
+    nodes.some(({ yaml, draft }) => draft.ownPath && !yaml) ||
+    listUnmatchedSeeds(nodes).length > 0
+  )
+}
 /** A node that has no other nodes to talk to would not listen for them on a tunnel. */
 const listensToPeers = ({ addresses, wireguard }: Node): boolean =>
   wireguard.some(
@@ -109,7 +136,9 @@ export function weighMissingReplicas(cluster: Cluster): Cluster {
   if (observed || keyspaces.every(keyspace => fitsNodes(keyspace, cluster))) return cluster
   const mayHaveMore = cluster.mayHaveExternalNodes
     ? !nodes.every(node => isIsolated(node, nodes) && !node.deployment!.isScaled)
-    : nodes.every(({ deployed }) => !deployed) && hasFurtherPeers(cluster)
+    : nodes.every(({ deployed }) => !deployed) &&
+      !isListedInTopology(nodes) &&
+      (nodes.every(({ yaml }) => !yaml) || hasFurtherPeers(cluster))
   return mayHaveMore === cluster.mayHaveExternalNodes
     ? cluster
     : copyCluster(cluster, { mayHaveExternalNodes: mayHaveMore, nodes })

@@ -4,7 +4,9 @@
  */
 
 import { addToGroup } from '../../collections/group-by.ts'
+import { detectEnvironment } from '../../source/environments.ts'
 import { knownValue } from '../../source/fact.ts'
+import { dirName } from '../../source/source-file.ts'
 import type { Node } from '../node/node.ts'
 import { mergeNodesByClusterName } from './merge-by-name.ts'
 import { mergeBySeeds, type NodeClusteringState } from './merge-by-seeds.ts'
@@ -18,7 +20,11 @@ export function groupNodesIntoClusters(nodes: readonly Node[]): readonly (readon
   const groups = createNodeUnionFind(nodes)
   const grouping: NodeClusteringState = { nodes, groups, getPosition: createPositionLookup(nodes) }
   mergeByKey(grouping, node => node.config.cluster)
-  mergeByKey(grouping, node => (node.yamlIsShared ? node.yaml : undefined))
+  mergeByKey(
+    grouping,
+    ({ yaml, draft: { ownPath, hostFolder } }) =>
+      ownPath && `${yaml?.file.path} ${detectEnvironment(dirName(hostFolder))}`,
+  )
   const unresolvedSeeds = mergeBySeeds(grouping)
   mergeByDeployment(grouping, unresolvedSeeds)
   if (groups.list().length > 1) {

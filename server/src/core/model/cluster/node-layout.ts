@@ -4,6 +4,7 @@
  * Paths are compared with each other and never with the workspace root, so moving a workspace into a subfolder changes
  * no result.
  */
+
 import { memoize } from '../../cache/memoize.ts'
 import { listEnvironmentNames } from '../../source/environments.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -11,14 +12,16 @@ import { resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName, dirName } from '../../source/source-file.ts'
 import type { Node } from '../node/node.ts'
 import { findHostInFileName, isGenericFolder } from '../node/node-draft.ts'
+import { numberedLocationPattern } from '../node/path-labels.ts'
 
 /** Returns the path that represents a node: its own cassandra.yaml, which may be a rendered file. */
 export function getNodeCassandraYamlPath(node: Node): string {
   return (
-    (node.yamlIsShared ? node.rackdc?.file.path : undefined) ??
+    node.draft.ownPath ??
     node.yaml?.file.path ??
     node.files[0]?.path ??
     node.observed?.span.file.path ??
+    node.draft.listed?.span.file.path ??
     node.name
   )
 }
@@ -53,7 +56,6 @@ const variantWords: ReadonlySet<string> = new Set(
 )
 const versionSuffixPattern = /(?:^|[-_.])(v[2-6]|v?[2-6]\.\d{1,2}(?:\.\d{1,2})?)(?:\.ya?ml)?$/
 const ipv4Pattern = /\d\.\d{1,3}\.\d{1,3}\.\d/
-const numberedLocationPattern = /^(?:dc|datacenter|rack?|az|zone|region)[-_]?(?:\d+|[a-z])$/i
 const defaultComposeFilePattern = /^(?:docker-)?compose\.ya?ml$/i
 
 export interface NodeFolderPosition {

@@ -34,7 +34,10 @@ export function resolveInterfaceAddress(
   name: string,
   prefersIpv6: boolean,
 ): Fact<string> {
-  const file = files.find(candidate => !candidate.template && getInterfaceName(candidate) === name)
+  const file = findInterfaceFile(
+    files.filter(({ template }) => !template),
+    name,
+  )
   if (!file || file.interface.addressesUnknown || file.linesMayBeElsewhere)
     return unknown(`no file in the workspace gives the address of interface ${name}`)
   const addresses = getInterfaceAddresses(file).map(({ address }) => address)
@@ -42,6 +45,14 @@ export function resolveInterfaceAddress(
   const [first, second] = preferred.length > 0 ? preferred : addresses
   if (!first) return unknown(`interface ${name} has no address in its configuration file`)
   return second ? unknown(`interface ${name} has several addresses`) : known(formatIpAddress(first))
+}
+
+/** A repository may keep wg0.conf as `db1.wg0.conf`, or a host's only tunnel as `db1.conf`. */
+function findInterfaceFile(files: readonly ParsedWireGuard[], name: string): ParsedWireGuard | undefined {
+  const exact = files.find(file => getInterfaceName(file) === name)
+  if (exact || !/^wg\d+$/.test(name)) return exact
+  const renamed = files.filter(file => !file.managed && (/wg\d+/.exec(getInterfaceName(file))?.[0] ?? name) === name)
+  return renamed.length === 1 ? renamed[0] : undefined
 }
 
 /** Lists the normalized listen, broadcast and RPC addresses that a cassandra.yaml sets. */
@@ -56,8 +67,12 @@ export function assignWireGuardByAddress(drafts: readonly NodeDraft[], unowned: 
   const wireguardFiles = unowned.filter((file): file is ParsedWireGuard => file.kind === 'wireguard' && !file.template)
   if (wireguardFiles.length === 0) return
   const draftsByAddress = new Map<string, NodeDraft[]>()
-  for (const draft of drafts)
-    for (const address of draft.yaml ? listCassandraYamlAddresses(draft.yaml) : []) {
+  const listAddresses = ({ yaml, fragment = yaml, listed }: NodeDraft): readonly string[] => [
+    ...(fragment ? listCassandraYamlAddresses(fragment) : []),
+    ...(listed?.address ? [listed.address] : []),
+  ]
+  for (const draft of drafts.filter(({ role }) => role !== 'fragment'))
+    for (const address of listAddresses(draft)) {
       const existing = draftsByAddress.get(address) ?? []
       if (!existing.includes(draft)) draftsByAddress.set(address, [...existing, draft])
     }

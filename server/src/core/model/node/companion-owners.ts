@@ -1,105 +1,139 @@
-/** Decides which nodes own a companion file, such as cassandra-rackdc.properties, jvm.options or wg0.conf. */
-import { addToGroup } from '../../collections/group-by.ts'
-import { baseName, dirName, isInFolder } from '../../source/source-file.ts'
+/** Decides which nodes get a companion file, such as cassandra-rackdc.properties, jvm.options or wg0.conf. */
+
+import { addToGroup, groupBy } from '../../collections/group-by.ts'
+import { unique } from '../../collections/lists.ts'
+import { baseName, dirName, isInFolder, listAncestorFolders } from '../../source/source-file.ts'
+import type { ParsedSnitchProperties } from '../../syntax/properties/properties.ts'
+import type { CompanionFile, NodeDraft } from './node-draft.ts'
+import { addCompanionFile, getHostFolder, getNodeDraftPath } from './node-draft.ts'
 import {
-  addCompanionFile,
-  type CompanionFile,
-  findHostInFileName,
-  getHostFolder,
-  type NodeDraft,
-} from './node-draft.ts'
+  chooseSharedFile,
+  findFileLabel,
+  getLabel,
+  getScopeFolder,
+  isCommon,
+  listPathNames,
+  namesEnvironment,
+  namesPlace,
+  readPlace,
+} from './path-labels.ts'
 
 /**
- * Assigns each companion file to the nearest node next to it or above it, or else to the node that it is named after.
- * Returns the files that belong to no node. `root` is the folder that contains all files, which identifies no
- * particular host.
+ * Gives each node its own files, and then the shared ones of the kinds that it lacks. Returns the files that reach no
+ * node. `root` is the folder that contains all files, which identifies no particular host.
  */
 export function assignCompanionFiles(
-  drafts: readonly NodeDraft[],
+  all: readonly NodeDraft[],
   companions: readonly CompanionFile[],
   root: string,
 ): CompanionFile[] {
+  const fragments = new Set(all.flatMap(({ fragment }) => fragment ?? []))
+  const drafts = all.filter(({ yaml }) => !yaml || !fragments.has(yaml))
   const byFolder = new Map<string, NodeDraft[]>()
-  const register = (folder: string, draft: NodeDraft) => {
-    const group = byFolder.get(folder)
-    if (!group) byFolder.set(folder, [draft])
-    else if (!group.includes(draft)) group.push(draft)
-  }
-  for (const draft of drafts) {
-    if (!draft.yaml) continue
-    register(dirName(draft.yaml.file.path), draft)
-    if (!isInFolder(root, draft.hostFolder)) register(draft.hostFolder, draft)
+  for (const draft of drafts.filter(({ yaml, ownPath }) => yaml ?? ownPath)) {
+    const folders = [
+      dirName(getNodeDraftPath(draft)),
+      ...(isInFolder(root, draft.hostFolder) ? [] : [draft.hostFolder]),
+    ]
+    for (const folder of unique(folders)) addToGroup(byFolder, folder, draft)
   }
   // A file such as conf/cassandra.yaml gets the files that no other node claims, except the WireGuard files of several
   // hosts.
   const rootDrafts = drafts.filter(draft => draft.yaml && isInFolder(root, draft.hostFolder))
   const isMesh = companions.filter(({ kind }) => kind === 'wireguard').length > 1
-  const findRootOwners = (companion: CompanionFile) => {
-    const isAmbiguous =
-      companion.kind === 'wireguard' ? isMesh : companion.kind === 'jvm-options' && !companion.belongsToCassandra
-    return isAmbiguous ? undefined : pickOwners(rootDrafts, companion, root)
-  }
-  const byName = new Map<string, NodeDraft[]>()
-  for (const draft of drafts) if (draft.name !== '') addToGroup(byName, draft.name, draft)
-
-  const unowned: CompanionFile[] = []
-  for (const companion of companions) {
-    const owners =
-      findNearestOwners(companion, byFolder) ?? findOwnersByName(companion, byName) ?? findRootOwners(companion)
-    if (owners) for (const owner of owners) addCompanionFile(owner, companion)
-    else unowned.push(companion)
-  }
-  return unowned
+  const findByName = createNameLookup(drafts)
+  const loose = companions.filter(companion => {
+    const folders = listAncestorFolders(companion.file.path).slice(0, mayBeForeign(companion) ? 1 : undefined)
+    const nearest = byFolder.get(folders.find(folder => byFolder.has(folder))!) ?? []
+    const isAmbiguous = companion.kind === 'wireguard' ? isMesh : mayBeForeign(companion)
+    const owner = findOnly(nearest) ?? findByName(companion) ?? (isAmbiguous ? undefined : findOnly(rootDrafts))
+    if (owner) addCompanionFile(owner, companion)
+    return !owner
+  })
+  const shared = shareFiles(
+    drafts.filter(({ role }) => role === 'node'),
+    loose,
+  )
+  return loose.filter(companion => !shared.has(companion))
 }
 
-/** Finds the owners of a file in the nearest folder that has nodes. Returns undefined if they are ambiguous. */
-function findNearestOwners(
-  companion: CompanionFile,
-  byFolder: ReadonlyMap<string, NodeDraft[]>,
-): readonly NodeDraft[] | undefined {
-  for (let folder = dirName(companion.file.path); ; folder = dirName(folder)) {
-    const candidates = byFolder.get(folder)
-    if (candidates) return pickOwners(candidates, companion, folder)
-    if (folder === '' || (companion.kind === 'jvm-options' && !companion.belongsToCassandra)) return undefined
+/** Elasticsearch and Logstash have a jvm.options too. */
+const mayBeForeign = (companion: CompanionFile): boolean =>
+  companion.kind === 'jvm-options' && !companion.belongsToCassandra
+
+function findOnly(candidates: readonly NodeDraft[]): NodeDraft | undefined {
+  const counted = candidates.length === 1 ? candidates : candidates.filter(({ role }) => role === 'node')
+  return counted.length === 1 ? counted[0] : undefined
+}
+
+/** Creates a lookup for the node whose name is in a file's name or folder. Of namesakes, it finds the nearest. */
+export function createNameLookup(drafts: readonly NodeDraft[]): (companion: CompanionFile) => NodeDraft | undefined {
+  const byName = groupBy(
+    drafts.filter(({ name }) => !isCommon(name)),
+    ({ name }) => name,
+  )
+  return ({ file: { path } }) => {
+    const names = [baseName(getHostFolder(path)), ...listPathNames(baseName(path))]
+    const namesakes = names.map(name => byName.get(name)).find(Boolean) ?? []
+    return chooseSharedFile(namesakes, getNodeDraftPath, { path })
   }
 }
 
-function pickOwners(
-  candidates: readonly NodeDraft[],
-  companion: CompanionFile,
-  folder: string,
-): readonly NodeDraft[] | undefined {
-  if (candidates.length === 1) return candidates
-  const hosts = candidates.filter(draft => draft.yamlIsShared)
-  if (hosts.length > 0) return pickSharingHosts(companion, hosts, folder)
-  const host = findHostInFileName(companion.file.path)
-  const named = candidates.filter(draft => host !== undefined && draft.name === host)
-  if (named.length === 1) return named
-  const counted = candidates.filter(draft => draft.role === 'node')
-  return counted.length === 1 ? counted : undefined
+/** Gives each node one shared file of every kind that it lacks, and returns the files that some node got. */
+export function shareFiles(
+  drafts: readonly NodeDraft[],
+  companions: readonly CompanionFile[],
+): ReadonlySet<CompanionFile> {
+  const getSlot = ({ kind, file }: CompanionFile): string =>
+    kind === 'jvm-options' ? file.path.slice(file.path.toLowerCase().lastIndexOf('jvm')) : kind
+  const bySlot = groupBy(
+    companions.filter(({ kind }) => kind !== 'wireguard'),
+    getSlot,
+  )
+  const used = new Set<CompanionFile>()
+  // The rack file comes first, because it tells which other files are those of the node's datacenter.
+  for (const slot of [...bySlot.keys()].sort((a, b) => Number(b === 'rackdc') - Number(a === 'rackdc')))
+    for (const draft of drafts) {
+      if (listCompanions(draft).some(own => getSlot(own) === slot)) continue
+      const datacenter = draft.listed?.datacenter?.value ?? readPlace(draft.rackdc, 'dc')
+      const candidates = bySlot.get(slot)!.filter(companion => isSharedWith(draft, companion, datacenter))
+      const chosen = chooseSharedFile(candidates, ({ file }) => file.path, {
+        path: getNodeDraftPath(draft),
+        datacenter,
+      })
+      if (!chosen) continue
+      addCompanionFile(draft, chosen)
+      used.add(chosen)
+    }
+  return used
 }
 
-/** Finds the owners of a file among hosts that share a cassandra.yaml. */
-function pickSharingHosts(
-  companion: CompanionFile,
-  hosts: readonly NodeDraft[],
-  folder: string,
-): readonly NodeDraft[] | undefined {
-  const fileFolder = dirName(companion.file.path)
-  const exact = hosts.filter(draft => isInFolder(fileFolder, draft.hostFolder))
-  if (exact.length > 0) return exact
-  // A file next to the shared cassandra.yaml belongs to every host, unless it is in the folder of some other host.
-  return folder === fileFolder || folder === getHostFolder(companion.file.path) ? hosts : undefined
+export const listCompanions = ({
+  rackdc,
+  topology,
+  environmentScript,
+  jvmOptions,
+  wireguard,
+}: NodeDraft): readonly CompanionFile[] =>
+  [rackdc, topology, environmentScript, ...jvmOptions, ...wireguard].filter(file => file !== undefined)
+
+/** A file under any other name may be that of a host or tool of which nothing else is known. */
+function isSharedWith(draft: NodeDraft, companion: CompanionFile, datacenter: string | undefined): boolean {
+  const { path } = companion.file
+  if (companion.kind === 'rackdc' && !agreesWithPlace(companion, draft)) return false
+  const isUnlabeled = findFileLabel(path) === undefined
+  if (isUnlabeled && draft.yaml && dirName(path) === dirName(draft.yaml.file.path)) return true
+  if (mayBeForeign(companion) || companion.template) return false
+  const paths = [getNodeDraftPath(draft), draft.yaml?.file.path ?? '']
+  if (isUnlabeled && paths.some(own => isInFolder(own, getScopeFolder(path)))) return true
+  const label = getLabel(path)
+  return namesPlace(label, datacenter) || (namesEnvironment(label) && listPathNames(paths[0]!).includes(label))
 }
 
-function findOwnersByName(
-  companion: CompanionFile,
-  byName: ReadonlyMap<string, NodeDraft[]>,
-): readonly NodeDraft[] | undefined {
-  const stem = baseName(companion.file.path).replace(/\.(?:conf|properties|options|sh|netdev|yaml)(?:\.\w+)?$/, '')
-  for (const name of [baseName(getHostFolder(companion.file.path)), findHostInFileName(companion.file.path), stem]) {
-    const group = name ? byName.get(name) : undefined
-    if (group?.length === 1) return group
-  }
-  return undefined
+/** A shared rack file never overrides a stated or saved place. */
+export function agreesWithPlace(rackdc: ParsedSnitchProperties, { listed, config }: NodeDraft): boolean {
+  const { datacenter, rack } = listed ?? config
+  return (
+    (!datacenter || datacenter.value === readPlace(rackdc, 'dc')) && (!rack || rack.value === readPlace(rackdc, 'rack'))
+  )
 }

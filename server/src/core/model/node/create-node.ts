@@ -17,9 +17,11 @@ import { listWireGuardAddresses } from '../mesh/wireguard-addresses.ts'
 import { toNodeName } from '../names.ts'
 import { addObservedFacts } from '../observed/observed-nodes.ts'
 import { readNodeAddresses, readSeeds } from './identity-settings.ts'
+import type { SnitchLocationInputs } from './location.ts'
 import { resolveNodeLocation } from './location.ts'
-import type { Node, NodeAddresses } from './node.ts'
-import type { NodeDraft } from './node-draft.ts'
+import type { Node, NodeAddresses, NodeLocation } from './node.ts'
+import type { ListedMember, NodeDraft } from './node-draft.ts'
+import { isOnlyListed } from './node-draft.ts'
 import { readNodeTokens } from './node-tokens.ts'
 import { getNumberSetting, getRawNodeSetting, getRawSettingClassName, type NodeSettings } from './setting.ts'
 
@@ -35,12 +37,14 @@ export function replaceNodeFile(node: Node, oldFile: ParsedFile, newFile: Parsed
 
 /** Creates a node from its files, interpreted as the given Cassandra version reads them. */
 export function createNode(draft: NodeDraft, version: CassandraVersion): Node {
-  const { yaml, config } = draft
+  const { yaml, config, fragment, listed } = draft
   const settings: NodeSettings = { yaml, version }
-  const addresses = readNodeAddresses(settings, draft.wireguard)
+  const getAddress = (key: string): Fact<string> =>
+    getRawNodeSetting(findYamlEntry(fragment?.root, key) ? { yaml: fragment, version } : settings, key)
+  const addresses = addListedAddress(readNodeAddresses(getAddress, draft.wireguard), listed)
   const snitch = getRawSettingClassName(settings, 'endpoint_snitch')
   const provider = getRawSettingClassName(settings, 'initial_location_provider')
-  const parsed = [yaml, draft.rackdc, draft.topology, draft.environmentScript, ...draft.jvmOptions]
+  const parsed = [yaml, fragment, draft.rackdc, draft.topology, draft.environmentScript, ...draft.jvmOptions]
   const wireguardFiles = new Set(draft.wireguard.flatMap(listInterfaceSources))
   const ownFiles = [...parsed.map(file => file?.file), ...wireguardFiles, draft.tokenFile].filter(
     file => file !== undefined,
@@ -65,17 +69,10 @@ export function createNode(draft: NodeDraft, version: CassandraVersion): Node {
     environmentScript: draft.environmentScript,
     wireguard: draft.wireguard,
     files,
-    location: resolveNodeLocation({
-      snitch,
-      locationProvider: provider,
-      rackdc: draft.rackdc,
-      topology: draft.topology,
-      broadcast: addresses.effectiveBroadcast,
-      config,
-    }),
+    location: locate(draft, { snitch, locationProvider: provider, broadcast: addresses.effectiveBroadcast }),
     zone: resolveZone(draft),
     addresses,
-    broadcastHostName: findBroadcastHostName(settings, addresses),
+    broadcastHostName: findBroadcastHostName(getAddress, addresses),
     knownAddresses,
     seeds: readSeeds(settings),
     clusterName: getRawNodeSetting(settings, 'cluster_name'),
@@ -89,23 +86,48 @@ export function createNode(draft: NodeDraft, version: CassandraVersion): Node {
   })
 }
 
+/** A host that has only a rack file is taken to read it. */
+const locate = (
+  { ownPath, yaml, rackdc, topology, config, listed }: NodeDraft,
+  settings: Pick<SnitchLocationInputs, 'snitch' | 'locationProvider' | 'broadcast'>,
+): NodeLocation =>
+  resolveNodeLocation({
+    ...settings,
+    ...(ownPath && !yaml && { snitch: absent, locationProvider: absent }),
+    rackdc,
+    topology,
+    config,
+    listed,
+  })
+
 function resolveZone({ deployed, config }: NodeDraft): Fact<string> {
   const zone = deployed?.zone ?? absent
   return zone.kind !== 'known' && config.zone ? known(config.zone.value, config.zone.span) : zone
 }
 
-function findBroadcastHostName(settings: NodeSettings, addresses: NodeAddresses): string | undefined {
+const addListedAddress = (addresses: NodeAddresses, listed: ListedMember | undefined): NodeAddresses =>
+  listed?.address && addresses.effectiveBroadcast.kind !== 'known'
+    ? { ...addresses, effectiveBroadcast: known(listed.address, listed.span) }
+    : addresses
+
+function findBroadcastHostName(
+  getAddress: (key: string) => Fact<string>,
+  addresses: NodeAddresses,
+): string | undefined {
   if (addresses.effectiveBroadcast.kind !== 'unknown') return undefined
   const key = addresses.broadcast.kind === 'absent' ? 'listen_address' : 'broadcast_address'
-  return knownValue(getRawNodeSetting(settings, key))?.trim().toLowerCase() || undefined
+  return knownValue(getAddress(key))?.trim().toLowerCase() || undefined
 }
 
 /**
  * Lists the addresses by which other files may refer to the node. Loopback and wildcard addresses are excluded, because
  * every host has them.
  */
-function listKnownAddresses({ config, deployed, wireguard }: NodeDraft, addresses: NodeAddresses): readonly string[] {
-  const configured = [config.address?.value, ...(deployed?.addresses ?? [])]
+function listKnownAddresses(
+  { config, deployed, wireguard, listed }: NodeDraft,
+  addresses: NodeAddresses,
+): readonly string[] {
+  const configured = [config.address?.value, listed?.address, ...(deployed?.addresses ?? [])]
   const candidates = [
     ...[addresses.listen, addresses.broadcast, addresses.rpc, addresses.broadcastRpc].map(knownValue),
     ...configured.map(address => address && normalizeIpAddress(address)),
@@ -129,8 +151,9 @@ function readNumber(settings: NodeSettings, name: string): Fact<number> {
 
 function getNodeSpan(draft: NodeDraft, files: readonly SourceFile[]): Span {
   if (draft.deployed) return draft.deployed.span
-  const rackdc = draft.yamlIsShared ? draft.rackdc?.entries[0] : undefined
-  if (rackdc) return toAnchorSpan(rackdc.span)
+  if (isOnlyListed(draft)) return draft.listed!.span
+  const own = draft.ownPath && (draft.fragment?.root ?? draft.rackdc)?.entries[0]
+  if (own) return toAnchorSpan(own.span)
   const root = draft.yaml?.root
   const entry = findYamlEntry(root, 'cluster_name') ?? root?.entries[0]
   if (entry) return toAnchorSpan(entry.span)

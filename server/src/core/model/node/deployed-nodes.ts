@@ -13,11 +13,8 @@ import { assembleNetworkConfigs, withManagedInterfaces } from '../../syntax/netw
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { getDerivedFileBlocks } from '../../syntax/yaml/block-cache.ts'
 import type { Project } from '../joins/file-purpose.ts'
-import type { NodeConfig } from '../project-config/project-config.ts'
 import { type DeploymentSummary, getDeploymentSummary } from './deployment-summary.ts'
-import { addCompanionFile, isCompanionFile, type NodeDraft } from './node-draft.ts'
-
-const emptyNodeConfig: NodeConfig = {}
+import { addCompanionFile, emptyNodeConfig, isCompanionFile, type NodeDraft } from './node-draft.ts'
 
 /** Parses a rendered file. Memoized by object identity. */
 const parseRenderedFile = memoize((file: SourceFile) => parseFile(file, getDerivedFileBlocks()))

@@ -2,6 +2,7 @@
 
 import { memoizeWithKey } from '../../cache/memoize.ts'
 import { type CassandraVersion, parseImageVersion } from '../../catalog/cassandra-version.ts'
+import { allVersionSeries, latestStableSeries } from '../../catalog/versions/version-series.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import { inferVersion } from '../../validation/cassandra-yaml/infer-version.ts'
 import { findObservedVersion } from '../observed/observed-nodes.ts'
@@ -48,4 +49,11 @@ const inferYamlVersion = memoizeWithKey(
 function inferDraftVersion({ yaml, jvmOptions }: NodeDraft): CassandraVersion {
   const paths = jvmOptions.map(file => file.file.path)
   return yaml ? inferYamlVersion(yaml, paths) : inferVersion(undefined, paths)
+}
+
+/** The version to assume without any evidence: every series is a candidate, and the newest stable one is displayed. */
+export const unspecifiedVersion: CassandraVersion = {
+  stated: false,
+  series: latestStableSeries,
+  candidates: allVersionSeries,
 }

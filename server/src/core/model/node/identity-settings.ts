@@ -17,7 +17,7 @@ import { findYamlEntry, type YamlMapping, type YamlNode, type YamlScalar } from 
 import { splitMalformedSeedEntry } from '../../validation/cassandra-yaml/startup/addresses.ts'
 import { resolveInterfaceAddress } from '../mesh/wireguard-addresses.ts'
 import type { NodeAddresses, SeedEntry } from './node.ts'
-import { getRawNodeSetting, getRawSettingClassName, type NodeSettings } from './setting.ts'
+import { getRawSettingClassName, type NodeSettings } from './setting.ts'
 
 /** Finds the scalar that holds the seed list, in any of the forms of `seed_provider`. */
 export function findSeedsScalar(yaml: ParsedCassandraYaml | undefined): YamlScalar | undefined {
@@ -123,12 +123,15 @@ export function parseSeedEntry(text: string): SeedEntry {
 }
 
 /** Reads the addresses that the node will use. `localhost` is 127.0.0.1, as on any host. */
-export function readNodeAddresses(settings: NodeSettings, wireguard: readonly ParsedWireGuard[]): NodeAddresses {
-  const readAddressSetting = (key: string): Fact<string> => toLiteralAddress(getRawNodeSetting(settings, key))
+export function readNodeAddresses(
+  getRaw: (key: string) => Fact<string>,
+  wireguard: readonly ParsedWireGuard[],
+): NodeAddresses {
+  const readAddressSetting = (key: string): Fact<string> => toLiteralAddress(getRaw(key))
   const orInterfaceAddress = (key: string, fact: Fact<string>): Fact<string> => {
-    const name = getRawNodeSetting(settings, key)
+    const name = getRaw(key)
     if (fact.kind !== 'absent' || name.kind === 'absent') return fact
-    const prefersIpv6 = getRawNodeSetting(settings, `${key}_prefer_ipv6`)
+    const prefersIpv6 = getRaw(`${key}_prefer_ipv6`)
     if (name.kind === 'unknown' || prefersIpv6.kind === 'unknown') return unknown(`the address is taken from ${key}`)
     const resolved = resolveInterfaceAddress(wireguard, name.value.trim(), knownValue(prefersIpv6) === 'true')
     return resolved.kind === 'known' ? known(resolved.value, name.span) : resolved

@@ -13,6 +13,7 @@ import {
 import { type DatacenterName, type RackName, toDatacenterName, toRackName } from '../names.ts'
 import type { NodeConfig } from '../project-config/project-config.ts'
 import type { NodeLocation } from './node.ts'
+import type { ListedMember } from './node-draft.ts'
 import { parseTopologyKey } from './topology-hosts.ts'
 
 /** The source from which a snitch or location provider reads the location of its own node. */
@@ -53,6 +54,7 @@ export interface SnitchLocationInputs {
   /** The normalized address under which a topology file may list the node. */
   readonly broadcast: Fact<string>
   readonly config: NodeConfig
+  readonly listed?: ListedMember | undefined
 }
 
 const simpleDatacenter = toDatacenterName('datacenter1')
@@ -64,7 +66,8 @@ const simpleRack = toRackName('rack1')
  */
 export function resolveNodeLocation(inputs: SnitchLocationInputs): NodeLocation {
   const location = locateBySnitch(inputs)
-  const { datacenter, rack } = inputs.config
+  const { listed } = inputs
+  const { datacenter = listed?.datacenter, rack = listed?.rack } = inputs.config
   if (location.datacenter.kind === 'known' && location.rack.kind === 'known') return location
   if (!datacenter && !rack) return location
   return {
@@ -73,7 +76,7 @@ export function resolveNodeLocation(inputs: SnitchLocationInputs): NodeLocation 
         ? location.datacenter
         : known(toDatacenterName(datacenter.value), datacenter.span),
     rack: location.rack.kind === 'known' || !rack ? location.rack : known(toRackName(rack.value), rack.span),
-    source: location.datacenter.kind === 'known' ? location.source : 'foretell',
+    source: location.datacenter.kind === 'known' ? location.source : (listed?.source ?? 'foretell'),
   }
 }
 

@@ -2,8 +2,10 @@
 
 import type { DeployedNode } from '../../deployments/deployment.ts'
 import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
+import type { Located, Span } from '../../source/span.ts'
 import { trimChars } from '../../strings/trim.ts'
 import type { ParsedEnvironmentScript, ParsedJvmOptions } from '../../syntax/jvm/jvm-options.ts'
+import { findHostSuffix } from '../../syntax/node-file-detection.ts'
 import type { ParsedCassandraYaml, ParsedFile } from '../../syntax/parsed-file.ts'
 import type { ParsedSnitchProperties } from '../../syntax/properties/properties.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
@@ -14,13 +16,21 @@ import type { NodeConfigRole } from './node-role.ts'
 
 export interface NodeDraft {
   name: string
-  /** For a node that is named after its Kustomize overlay: its name in baselines up to version 0.4.0. */
+  /** Its name in older baselines: that of its shared cassandra.yaml, or one without its Kustomize overlay. */
   formerName?: string | undefined
   /** The nearest ancestor folder with a non-generic name. Empty at the root. */
   readonly hostFolder: string
   role: NodeConfigRole
   readonly yaml: ParsedCassandraYaml | undefined
   readonly yamlIsShared: boolean
+  /** The file that shows this host, if that is not its cassandra.yaml. */
+  readonly ownPath?: string | undefined
+  /** The host's own lines, which go on top of a shared cassandra.yaml. */
+  readonly fragment?: ParsedCassandraYaml | undefined
+  /** The files are named after a datacenter or rack, or after nothing. See `standsForSeveral`. */
+  hasNoHostName?: boolean
+  /** Its entry in a list of members. */
+  readonly listed?: ListedMember | undefined
   rackdc: ParsedSnitchProperties | undefined
   topology: ParsedSnitchProperties | undefined
   readonly jvmOptions: ParsedJvmOptions[]
@@ -37,6 +47,18 @@ export interface NodeDraft {
   readonly observed?: ObservedNode | undefined
   readonly observedCluster?: ObservedCluster | undefined
 }
+
+/** A node as saved output, a topology file or foretell.yaml lists it. */
+export interface ListedMember {
+  readonly source: 'snapshot' | 'topology' | 'foretell'
+  readonly name: string
+  readonly address: string | undefined
+  readonly datacenter: Located<string> | undefined
+  readonly rack: Located<string> | undefined
+  readonly span: Span
+}
+
+export const emptyNodeConfig: NodeConfig = {}
 
 /** A configuration file of a node other than its cassandra.yaml. */
 export type CompanionFile = ParsedSnitchProperties | ParsedJvmOptions | ParsedEnvironmentScript | ParsedWireGuard
@@ -67,6 +89,8 @@ export function getHostFolder(path: string): string {
  * Extracts the host from a file name: `db1` for `cassandra-db1.yaml`, `db1.cassandra.yaml` and `db1-rackdc.properties`.
  */
 export function findHostInFileName(path: string): string | undefined {
+  const suffix = findHostSuffix(path)
+  if (suffix !== undefined) return suffix
   const stem = baseName(path)
     .replace(/\.(?:j2|erb|epp|tmpl|tpl|template)$/i, '')
     .replace(/\.[^.]*$/, '')
@@ -112,6 +136,10 @@ export function listNodeInputs(draft: NodeDraft): readonly unknown[] {
     draft.deployment,
     draft.role,
     draft.yamlIsShared,
+    draft.ownPath,
+    draft.fragment,
+    draft.hasNoHostName,
+    draft.listed,
     draft.tokenFile,
     draft.observed,
     draft.observedCluster,
@@ -120,3 +148,29 @@ export function listNodeInputs(draft: NodeDraft): readonly unknown[] {
     ...draft.wireguard,
   ]
 }
+
+/** Creates a draft that has no files but the given ones. */
+export const createDraft = (fields: Pick<NodeDraft, 'name'> & Partial<NodeDraft>): NodeDraft => ({
+  hostFolder: '',
+  role: 'node',
+  yaml: undefined,
+  yamlIsShared: false,
+  rackdc: undefined,
+  topology: undefined,
+  jvmOptions: [],
+  environmentScript: undefined,
+  wireguard: [],
+  deployed: undefined,
+  deployment: undefined,
+  tokenFile: undefined,
+  config: emptyNodeConfig,
+  ...fields,
+})
+
+/** Returns the path that a draft is sorted by, and that its distance to other files is measured from. */
+export const getNodeDraftPath = ({ ownPath, yaml, wireguard, hostFolder }: NodeDraft): string =>
+  ownPath ?? yaml?.file.path ?? wireguard[0]?.file.path ?? hostFolder
+
+/** Checks that a list names the node, and that it has no Cassandra file of its own. */
+export const isOnlyListed = ({ listed, ownPath, yaml, yamlIsShared, deployed }: NodeDraft): boolean =>
+  listed !== undefined && !ownPath && !deployed && (!yaml || yamlIsShared)

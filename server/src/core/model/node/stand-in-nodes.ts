@@ -19,9 +19,8 @@ import type { Model } from '../build-model.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
 import { createNode } from './create-node.ts'
 import { resolveDraftVersion, type VersionOverride } from './draft-version.ts'
-import { createDraft } from './gather-nodes.ts'
 import type { Node } from './node.ts'
-import { addCompanionFile, isCompanionFile } from './node-draft.ts'
+import { addCompanionFile, createDraft, isCompanionFile } from './node-draft.ts'
 
 /** Its basis is certain only if an image installs its files. */
 export interface StandIn extends Joined {

@@ -8,6 +8,7 @@ import { dirName } from '../../source/source-file.ts'
 import type { ParsedJvmOptions } from '../../syntax/jvm/jvm-options.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
 import type { CompanionFile, NodeDraft } from './node-draft.ts'
+import { createDraft } from './node-draft.ts'
 
 /** Creates one fragment for each folder. Fragments are not counted as nodes. */
 export function createJvmOnlyNodeDrafts(
@@ -20,21 +21,15 @@ export function createJvmOnlyNodeDrafts(
     const folder = dirName(companion.file.path)
     addToGroup(byFolder, folder, companion)
   }
-  return [...byFolder].map(([folder, jvmOptions]) => ({
-    name: folder,
-    hostFolder: folder,
-    role: 'fragment',
-    yaml: undefined,
-    // The draft represents any node that reads these files.
-    yamlIsShared: true,
-    rackdc: undefined,
-    topology: undefined,
-    jvmOptions,
-    environmentScript: undefined,
-    wireguard: [],
-    deployed: undefined,
-    deployment: undefined,
-    tokenFile: undefined,
-    config: java === undefined ? {} : { java },
-  }))
+  return [...byFolder].map(([folder, jvmOptions]) =>
+    createDraft({
+      name: folder,
+      hostFolder: folder,
+      role: 'fragment',
+      // The draft represents any node that reads these files.
+      yamlIsShared: true,
+      jvmOptions,
+      config: java === undefined ? {} : { java },
+    }),
+  )
 }

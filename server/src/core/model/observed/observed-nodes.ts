@@ -7,9 +7,9 @@ import { type Fact, known, unknown } from '../../source/fact.ts'
 import { baseName } from '../../source/source-file.ts'
 import type { Located } from '../../source/span.ts'
 import { toDatacenterName, toRackName } from '../names.ts'
-import { createDraft } from '../node/gather-nodes.ts'
 import type { Node, NodeLocation } from '../node/node.ts'
 import type { NodeDraft } from '../node/node-draft.ts'
+import { createDraft, emptyNodeConfig } from '../node/node-draft.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
 import type { JoinedCluster } from './joined-cluster.ts'
 
@@ -25,20 +25,9 @@ export function createSnapshotDrafts(
     const number = (counts.get(label) ?? 0) + 1
     counts.set(label, number)
     const name = number === 1 ? label : `${label}#${number}`
-    const nodeConfig = config.nodes.get(name) ?? emptyNodeConfig
-    const draft = createDraft({
-      name,
-      hostFolder: '',
-      yaml: undefined,
-      yamlIsShared: false,
-      role: 'node',
-      config: nodeConfig,
-    })
-    return { ...draft, observed, observedCluster }
+    return createDraft({ name, config: config.nodes.get(name) ?? emptyNodeConfig, observed, observedCluster })
   })
 }
-
-const emptyNodeConfig: NodeDraft['config'] = {}
 
 /** Returns the version that the node reports or, failing that, another node of its cluster. */
 export function findObservedVersion({ observed, observedCluster }: NodeDraft): CassandraVersion | undefined {

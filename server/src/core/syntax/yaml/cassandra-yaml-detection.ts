@@ -45,11 +45,22 @@ const isDistinctiveKey = (key: string) =>
 export function looksLikeCassandraYaml(file: SourceFile): boolean {
   const text = dedent(file.text)
   if (countMarkers(text) > 1) return findOtherOwner(file) === undefined
-  if (!/^cassandra\.ya?ml$/.test(baseName(file.path))) return false
+  if (!/^cassandra\.ya?ml$/.test(baseName(file.path))) return isAddressFragment(file)
   // Remove diff markers that were left in front of a setting.
   const cleaned = `\n${text}`.replaceAll('\n- ', '\n').slice(1)
   return isCassandraByElimination(cleaned, countMarkers(cleaned))
 }
+
+/** Under another name, a file needs a seed provider, or an address and nothing but settings. */
+export const isRenamedCassandraYaml = (file: SourceFile): boolean =>
+  !/scylla/i.test(file.path) &&
+  (/^seed_provider:/m.test(file.text) ? looksLikeCassandraYaml(file) : isAddressFragment(file))
+
+const isAddressFragment = (file: SourceFile): boolean =>
+  /^listen_address:/m.test(file.text) &&
+  !/^cluster_name:/m.test(file.text) &&
+  !findOtherOwner(file) &&
+  isCassandraByElimination(file.text, 1)
 
 const exporterKeyPattern =
   /^(?:lowercaseOutput(?:Name|LabelNames)|(?:whitelist|blacklist|include|exclude)ObjectNames|hostPort|jmxUrl):|^[ \t]*- pattern:/m
