@@ -37,13 +37,15 @@ interface StatusItemContent {
 
 function describeServerState(state: LanguageServerState): StatusItemContent {
   if (state.kind === 'ready') {
-    const { nodes, datacenters, errors, warnings, coverage, staleFiles } = state.status
+    const { atLeast, errors, warnings, coverage, staleFiles } = state.status
+    const { nodes, datacenters } = atLeast ?? state.status
+    const size = countNodes(state.status)
     const skippedFiles = new Set(coverage.notAnalyzed.map(({ file }) => file)).size
     const gaps = coverage.complete ? '' : `, ${pluralize(skippedFiles, 'file')} not fully analyzed`
     const notes = `${staleFiles ? ', from before the edit' : ''}${gaps}`
     const location = datacenters > 0 ? ` in ${pluralize(datacenters, 'datacenter')}` : ''
-    const text = nodes > 0 ? `${pluralize(nodes, 'node')}${location}` : 'Foretell'
-    const label = `Foretell: ${pluralize(nodes, 'node')}, ${pluralize(errors, 'error')}, ${pluralize(warnings, 'warning')}${notes}`
+    const text = nodes > 0 ? size + location : 'Foretell'
+    const label = `Foretell: ${size}, ${pluralize(errors, 'error')}, ${pluralize(warnings, 'warning')}${notes}`
     return {
       text: `$(${staleFiles ? 'history' : 'telescope'}) ${text}${notes}`,
       tooltip: buildTooltip(state.status),
@@ -58,6 +60,9 @@ function describeServerState(state: LanguageServerState): StatusItemContent {
   return { text: '$(loading~spin) Foretell', tooltip, label: tooltip }
 }
 
+const countNodes = ({ atLeast, nodes }: WorkspaceStatus): string =>
+  atLeast ? `at least ${pluralize(atLeast.nodes, 'node')}` : pluralize(nodes, 'node')
+
 const maxListedGaps = 8
 
 function buildTooltip(status: WorkspaceStatus): vscode.MarkdownString {
@@ -66,8 +71,8 @@ function buildTooltip(status: WorkspaceStatus): vscode.MarkdownString {
   )
   const counts = [
     pluralize(status.clusters, 'cluster'),
-    pluralize(status.datacenters, 'datacenter'),
-    pluralize(status.nodes, 'node'),
+    pluralize((status.atLeast ?? status).datacenters, 'datacenter'),
+    countNodes(status),
     pluralize(status.keyspaces, 'keyspace'),
   ]
   const tooltip = new vscode.MarkdownString(

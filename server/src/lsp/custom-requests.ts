@@ -328,6 +328,8 @@ export interface WorkspaceStatus {
   readonly clusters: number
   readonly datacenters: number
   readonly nodes: number
+  /** Set if the files show only some nodes: the least that the clusters have, given their replication. */
+  readonly atLeast?: { readonly nodes: number; readonly datacenters: number }
   readonly keyspaces: number
   readonly files: number
   readonly errors: number

@@ -1,6 +1,7 @@
 /** Handlers for the requests about failures (failure targets and simulations), and the workspace status. */
 
 import { sumBy } from '../core/collections/lists.ts'
+import { omitUndefined } from '../core/collections/omit-undefined.ts'
 import type { Task } from '../core/control-flow/task.ts'
 import { foldConsequences } from '../core/findings/consequences.ts'
 import { escapeMarkdownText, renderMarkdownText } from '../core/format/escape.ts'
@@ -13,6 +14,7 @@ import { renderFailureMarkdown } from '../core/reports/failure-document.ts'
 import { buildFailureReportTask } from '../core/reports/failure-report.ts'
 import { listFailureTargets } from '../core/reports/failure-target-list.ts'
 import { renderKeyspaceDetails } from '../core/reports/keyspace/level-tables.ts'
+import { findLeastSize } from '../core/reports/nodes-report.ts'
 import { listOutageAdvice } from '../core/reports/outage-advice.ts'
 import { buildResilienceTables } from '../core/reports/resilience-document.ts'
 import { buildResilienceReport } from '../core/reports/resilience-report.ts'
@@ -76,6 +78,7 @@ export function computeWorkspaceStatus(snapshot: Snapshot): WorkspaceStatus {
   const clusters = listClustersWithNodes(snapshot)
   const versions = new Set(clusters.map(({ version }) => `${version.series}${version.stated ? '' : '?'}`))
   return {
+    ...omitUndefined({ atLeast: findLeastSize(clusters) }),
     clusters: clusters.length,
     datacenters: sumBy(clusters, cluster => cluster.datacenters.length),
     nodes: snapshot.nodes.length,

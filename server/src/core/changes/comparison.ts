@@ -9,7 +9,9 @@ import { unique } from '../collections/lists.ts'
 import type { Client } from '../model/client/client.ts'
 import { type Cluster, detachFromEmptyCluster, type Keyspace, listClustersWithNodes } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
-import { isSnapshotNode } from '../model/observed/cluster-membership.ts'
+import { indexNodesByFile } from '../model/node/node.ts'
+import { isOnlyListed } from '../model/node/node-draft.ts'
+import { findListSource } from '../model/observed/cluster-membership.ts'
 import { getEmbedding } from '../source/rendered-file.ts'
 import type { Span } from '../source/span.ts'
 import type { ParsedCql } from '../syntax/cql/syntax-tree.ts'
@@ -62,6 +64,8 @@ export interface ChangedCluster extends ClusterEdit {
   readonly misorderedProcedures?: readonly MisorderedProcedure[]
 }
 
+export const isChangedCluster = (edit: ClusterEdit): edit is ChangedCluster => edit.after !== undefined
+
 export interface ModelComparison {
   readonly before: ModelRevision
   readonly after: ModelRevision
@@ -81,11 +85,7 @@ export function compareModels(
   after: ModelRevision,
   findRejection: RejectionLookup = () => undefined,
 ): ModelComparison {
-  const { pairs, added, removed } = ignoreObserved(
-    matchNodesAcrossRevisions(before.nodes, after.nodes),
-    isSnapshotNode,
-    false,
-  )
+  const { pairs, added, removed } = matchMachines(before.nodes, after.nodes)
   const oldClusterByNode = indexClustersByNode(before.clusters)
   const newClusterByNode = indexClustersByNode(after.clusters)
   const byCluster = groupBy(pairs, ({ after: node }) => newClusterByNode.get(node))
@@ -144,6 +144,23 @@ export function compareModels(
     removedClusters: listClustersWithNodes(before).filter(cluster => !matchedBefore.has(cluster)),
     templates: matchNodesAcrossRevisions(before.templates, after.templates).pairs,
   }
+}
+
+/** Saved output and foretell.yaml describe machines that exist, so a new entry there starts no node. */
+function matchMachines(before: readonly Node[], after: readonly Node[]): MatchResult<Node> {
+  const isDescribed = (node: Node): boolean => (findListSource(node) ?? 'topology') !== 'topology'
+  // A file that stood for one node may now hold the settings of the members, or the other way round.
+  const findHeir = (node: Node, others: readonly Node[]): Node | undefined =>
+    node.draft.listed || (node.draft.ownPath && !node.draft.hasNoHostName) || !node.yaml
+      ? undefined
+      : indexNodesByFile(others)(node.yaml.file.path).find(({ draft }) => isOnlyListed(draft))
+  const { pairs, added, removed } = ignoreObserved(matchNodesAcrossRevisions(before, after), isDescribed, false)
+  const inherited = [
+    ...removed.flatMap(node => [findHeir(node, after) ?? []].flat().map(heir => ({ before: node, after: heir }))),
+    ...added.flatMap(node => [findHeir(node, before) ?? []].flat().map(heir => ({ before: heir, after: node }))),
+  ]
+  const isUnpaired = (node: Node): boolean => !inherited.some(pair => pair.before === node || pair.after === node)
+  return { pairs: [...pairs, ...inherited], added: added.filter(isUnpaired), removed: removed.filter(isUnpaired) }
 }
 
 /**

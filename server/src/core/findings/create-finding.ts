@@ -124,7 +124,11 @@ export function createFindingsWithIds(groups: readonly FindingGroup[], resolver:
       fixes: occurrences.length === 1 ? first.fixes : lazy(() => mergeFixes(occurrences.map(({ fixes }) => fixes()))),
       requireFixes: required => mergeFixes(occurrences.map(({ requireFixes }) => requireFixes(required))),
       id: addOrdinal(baseId),
-      formerIds: () => listFormerIds({ occurrences, sharedEntity }, resolver.withFormerNames()).map(addOrdinal),
+      formerIds: () =>
+        resolver
+          .withFormerNames()
+          .flatMap(former => listFormerIds({ occurrences, sharedEntity }, former))
+          .map(addOrdinal),
       occurrenceIds: () =>
         occurrences.map(({ rule, entities }) => `${rule} ${joinNames(resolver.listNames(entities))}`.trimEnd()),
       names: () => unique(occurrences.flatMap(occurrence => listFindingEntityNames(occurrence, resolver))),

@@ -7,12 +7,14 @@
 import { lazy, memoize } from '../cache/memoize.ts'
 import { unique } from '../collections/lists.ts'
 import type { Model } from '../model/build-model.ts'
-import { type Cluster, hasKnownNodes } from '../model/cluster/cluster.ts'
+import { nameClusters } from '../model/cluster/assemble-cluster.ts'
+import { type Cluster, hasKnownNodes, listClustersWithNodes } from '../model/cluster/cluster.ts'
 import { toStoredClusterName } from '../model/cluster/cluster-name.ts'
 import type { ClaimedLocationEntity, Entity, FileEntity, HostEntity } from '../model/entity.ts'
 import type { MeshHost } from '../model/mesh/mesh.ts'
 import { indexNodesByFile, type Node } from '../model/node/node.ts'
 import type { FixContext } from '../rules/rule.ts'
+import { knownValue } from '../source/fact.ts'
 import { redactMessage } from '../source/redact-secrets.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 
@@ -28,8 +30,8 @@ export interface EntityResolver extends FixContext {
   readonly resolveLocation: (location: ClaimedLocationEntity) => readonly Entity[]
   /** Lists the nodes that use the settings of a file. For a node, returns the node itself. */
   readonly listOwners: (owner: Node | ParsedFile) => readonly Node[]
-  /** Returns a resolver with the names that nodes have in older baselines. */
-  readonly withFormerNames: () => EntityResolver
+  /** Returns resolvers for the names that older baselines and suppressions have. */
+  readonly withFormerNames: () => readonly EntityResolver[]
   /** The ids of the rules that threw an exception when their fixes were requested. */
   readonly failedFixes: ReadonlySet<string>
 }
@@ -40,7 +42,11 @@ export interface EntityNameProvider {
   readonly node: (node: Node) => string
   readonly host: (host: MeshHost) => string
   readonly path: (path: string) => string
+  /** Replaces the segments of the node or file that owns a setting. */
+  readonly owner?: (owner: Node | ParsedFile) => readonly string[] | undefined
 }
+
+type NamedModel = Pick<Model, 'clusters' | 'nodes' | 'templates'> & Partial<Pick<Model, 'meshes' | 'unusedFiles'>>
 
 const getOwnName = ({ name }: { readonly name: string }) => name
 const defaultNameProvider: EntityNameProvider = {
@@ -55,7 +61,7 @@ const defaultNameProvider: EntityNameProvider = {
  * in.
  */
 export function createEntityResolver(
-  model: Pick<Model, 'clusters' | 'nodes' | 'templates'> & Partial<Pick<Model, 'meshes'>>,
+  model: NamedModel,
   provider: EntityNameProvider = defaultNameProvider,
 ): EntityResolver {
   const clusterByNode = new Map<Node, Cluster>()
@@ -73,6 +79,8 @@ export function createEntityResolver(
    * returns the path of the file.
    */
   const getOwnerPath = (owner: Node | ParsedFile): string => {
+    const replaced = provider.owner?.(owner)
+    if (replaced) return joinSegments(...replaced)
     if (owner.kind === 'node') return getNodePath(owner)
     const owners = listOwners(owner)
     return owners.length === 1 ? getNodePath(owners[0]!) : escapeEntityNameSegment(provider.path(owner.file.path))
@@ -90,10 +98,38 @@ export function createEntityResolver(
   const findCluster = (entity: Entity) => findEntityCluster(entity, findOwnerCluster)
   const listNames = memoize((entities: readonly Entity[]) => entities.flatMap(entity => getName(entity) ?? []))
   const fixContext = { getClusterNodes, findRemoteInterface: createRemoteFinder(model.meshes), ...trackFailedFixes() }
-  const withFormerNames = lazy(() =>
-    createEntityResolver(model, { ...provider, node: node => node.draft.formerName ?? provider.node(node) }),
-  )
+  const withFormerNames = lazy(() => listFormerResolvers(model, provider, clusterByNode))
   return { getName, listNames, resolveLocation, listOwners, findCluster, withFormerNames, ...fixContext }
+}
+
+/** Up to 0.6.0, a shared or unmounted cassandra.yaml was a node, and the files of its hosts belonged to none. */
+function listFormerResolvers(
+  model: NamedModel,
+  provider: EntityNameProvider,
+  clusterByNode: ReadonlyMap<Node, Cluster>,
+): readonly EntityResolver[] {
+  const unmounted = (model.unusedFiles ?? []).flatMap(({ formerNode }) => formerNode ?? [])
+  const clusters = listClustersWithNodes(model)
+  const names =
+    unmounted.length === 0
+      ? []
+      : nameClusters([...clusters.map(({ nodes }) => nodes), ...unmounted.map(node => [node])]).map(toStoredClusterName)
+  const cluster = (own: Cluster): string =>
+    names[clusters.findIndex(({ name }) => name === own.name)] ?? provider.cluster(own)
+  const node = (own: Node): string => own.draft.formerName ?? provider.node(own)
+  const owner: EntityNameProvider['owner'] = own => {
+    const path = (own.kind === 'node' ? own.yaml : own)?.file.path ?? ''
+    const [lone] = indexNodesByFile(unmounted)(path)
+    if (lone) return [names[clusters.length + unmounted.indexOf(lone)]!, lone.name]
+    const [user] = [...indexNodesByFile(model.nodes)(path), ...indexNodesByFile(model.templates)(path)]
+    if (!user || !(user.yamlIsShared || user.role === 'base')) return undefined
+    const home = clusterByNode.get(user)
+    return [home ? cluster(home) : (knownValue(user.clusterName) ?? ''), node(user)]
+  }
+  return [
+    createEntityResolver(model, { ...provider, cluster, node, owner }),
+    createEntityResolver({ clusters: [], nodes: [], templates: [] }, provider),
+  ]
 }
 
 /** The model-specific lookups that supply the parent segments of a name. */

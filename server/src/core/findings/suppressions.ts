@@ -3,6 +3,7 @@
  * Suppressions are checked too: those that are unused, have expired or name an unknown rule become findings.
  */
 
+import { lazy } from '../cache/memoize.ts'
 import { fileEntity } from '../model/entity.ts'
 import type { ProjectConfig, SuppressionConfig } from '../model/project-config/project-config.ts'
 import {
@@ -37,6 +38,8 @@ export interface SuppressionContext {
   readonly isolated: boolean
   /** Lists the `kind:path` names of the entities and related entities of a finding. */
   readonly listEntityNames: (finding: RawFinding) => readonly string[]
+  /** The names that earlier releases gave the same entities. */
+  readonly listFormerNames?: (finding: RawFinding) => readonly string[]
 }
 
 /** A suppressed finding, with the reason that the suppression gives. */
@@ -161,7 +164,7 @@ const noFindings: ReadonlySet<RawFinding> = new Set()
 
 function collectSuppressions(
   findings: readonly RawFinding[],
-  { files, config, isolated, listEntityNames }: SuppressionContext,
+  { files, config, isolated, listEntityNames, listFormerNames = listEntityNames }: SuppressionContext,
 ): readonly Suppression[] {
   const suppressions: Suppression[] = []
   // Deployments are not read in isolation, so their suppressions would only seem unused.
@@ -171,7 +174,15 @@ function collectSuppressions(
   const nameIndex = config.suppress.some(({ entity }) => entity !== undefined)
     ? indexByLastSegment(findings, listEntityNames)
     : new Map<string, ReadonlySet<string>>()
-  for (const entry of config.suppress) suppressions.push(fromConfigEntry(entry, nameIndex, listEntityNames))
+  const getFormerIndex = lazy(() => indexByLastSegment(findings, listFormerNames))
+  for (const entry of config.suppress) {
+    const current = fromConfigEntry(entry, nameIndex, listEntityNames)
+    const isInUse =
+      entry.entity === undefined ||
+      current.ambiguity ||
+      findings.some(finding => matchesRule(entry.rule, finding.rule) && current.covers(finding))
+    suppressions.push(isInUse ? current : fromConfigEntry(entry, getFormerIndex(), listFormerNames))
+  }
   return suppressions
 }
 

@@ -58,7 +58,7 @@ export function nameDrafts(allParts: readonly ProjectPart[], getOverride: Versio
     const nodes = counted.map(draft =>
       getOrCreateNode(draft, resolveDraftVersion(draft, part.config, getOverride), caches),
     )
-    const unused = findUnusedNodeFiles(nodes)
+    const unused = findUnusedNodeFiles(nodes, part.files)
     for (const file of unused.values()) unusedFiles.push(file)
     const removed = new Set(counted.filter((_, i) => unused.has(nodes[i]!)))
     return { ...part, drafts: part.drafts.filter(draft => !removed.has(draft)) }

@@ -24,6 +24,7 @@ import { listOmittedSchemas } from './keyspace/omitted-schemas.ts'
 import type { Node } from './node/node.ts'
 import { describeNonNodeRole } from './node/node-role.ts'
 import { listCopiedNodeFiles } from './node/non-node-files.ts'
+import { listStrayFiles } from './node/stand-in-nodes.ts'
 
 /** A workspace path, with a short reason (`why`) for omitting the file. */
 export interface OmittedFile {
@@ -85,17 +86,9 @@ export function listOmittedFiles(
       ? { file: yaml.file.path, why: 'it goes into a container image, which can start any number of nodes' }
       : [],
   )
-  const snippets = files.flatMap(file =>
-    file.kind === 'wireguard' && file.isPeersOnly
-      ? {
-          name: baseName(file.file.path).split(/\.conf/i, 1)[0]!,
-          file: file.file.path,
-          why: 'has no [Interface] section, so it is treated as part of another host’s file',
-        }
-      : [],
-  )
   const skipped = [
     ...listForeignFiles(model),
+    ...listStrayFiles(model, files).map(({ file }) => ({ file: file.path, why: 'it reaches no node' })),
     ...listOmittedSchemas(model, files),
     ...listClientsWithoutCluster(model).map(client => ({
       file: resolveOrigin(client.span).file.path,
@@ -120,11 +113,27 @@ export function listOmittedFiles(
   ])
   return {
     templates: sortByPath([...templates, ...imageFiles, ...uncounted.flatMap(describeProvisioned)]),
-    notNodes: sortByPath([...notNodes, ...unusedFiles, ...helpers, ...snippets]),
+    notNodes: sortByPath([
+      ...notNodes,
+      ...unusedFiles.map(({ formerNode: _, ...file }) => file),
+      ...helpers,
+      ...listSnippets(files),
+    ]),
     skipped: sortByPath(skipped),
     ...(assumptions.length > 0 && { assumptions }),
   }
 }
+
+const listSnippets = (files: readonly ParsedFile[]): readonly OmittedNode[] =>
+  files.flatMap(file =>
+    file.kind === 'wireguard' && file.isPeersOnly
+      ? {
+          name: baseName(file.file.path).split(/\.conf/i, 1)[0]!,
+          file: file.file.path,
+          why: 'has no [Interface] section, so it is treated as part of another host’s file',
+        }
+      : [],
+  )
 
 function listForeignFiles({ scriptReaders, foreignClients }: Model): readonly OmittedFile[] {
   const bases = new Map([

@@ -24,6 +24,7 @@ export function addLostMembers(
   request: ScenarioRequest,
   { selected, lose }: LostMembers,
 ): LostMembers {
+  if (lose.length === 0) return { selected, lose }
   const meshes = listStandaloneMeshes(snapshot)
   const toName = (text: string): string => text.replace(/^(?:host|node|gateway):/, '')
   const isTaken = (name: string): boolean =>

@@ -80,6 +80,7 @@ function buildClusterBlocks(cluster: ReportedCluster, verbose: boolean): readonl
   const seeds = new Set(nodes.flatMap(({ seedNodes }) => (Array.isArray(seedNodes) ? seedNodes : [])))
   const unpaired = cluster.snapshot?.unpaired ?? []
   const size =
+    (nodes.some(({ shared }) => shared) ? 'at least ' : '') +
     pluralize(nodes.length - unpaired.length, 'node') +
     (datacenters.length > 0 ? ` in ${pluralize(datacenters.length, 'datacenter')}` : '')
   const hasZones = nodes.some(({ zone }) => typeof zone === 'string')
@@ -94,7 +95,7 @@ function buildClusterBlocks(cluster: ReportedCluster, verbose: boolean): readonl
     const [source = '', ...moreFiles] = verbose && node.files.length > 0 ? node.files : [describeSource(node)]
     return [
       [
-        `${node.name}${roles && ` (${roles})`}`,
+        `${node.shared ? '(any)' : node.name}${roles && ` (${roles})`}`,
         formatValue(node.datacenter),
         formatValue(node.rack),
         ...(hasZones ? [formatValue(node.zone ?? null)] : []),

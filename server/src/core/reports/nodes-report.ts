@@ -3,13 +3,17 @@
  * settings with the locations they come from, and what was left out.
  */
 
+import { sumBy } from '../collections/lists.ts'
 import type { Client } from '../model/client/client.ts'
 import { type Cluster, type Keyspace, listClustersWithNodes } from '../model/cluster/cluster.ts'
+import { getDatacenterSize, listDistinctDatacenters } from '../model/cluster/cluster-extent.ts'
+import { isOpen } from '../model/cluster/complete-cluster.ts'
 import { getResolvedSeedMap, getSeedNodes } from '../model/cluster/seed-map.ts'
+import { standsForSeveral } from '../model/members/shared-settings.ts'
 import type { StandaloneMesh } from '../model/mesh/standalone-meshes.ts'
 import type { Node } from '../model/node/node.ts'
 import { getRawNodeSetting, getSetting } from '../model/node/setting.ts'
-import { isSnapshotNode, listUnpairedDeclarations } from '../model/observed/cluster-membership.ts'
+import { findListSource, listUnpairedDeclarations } from '../model/observed/cluster-membership.ts'
 import type { ObservedNode } from '../model/observed/observed.ts'
 import { findPrintedSetting } from '../model/observed/observed-settings.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
@@ -52,6 +56,8 @@ export interface ReportedNode {
   readonly zone?: ReportedFact<string>
   readonly state?: string
   readonly form: string
+  /** The files are those of a whole datacenter or rack, whose hosts are unknown. */
+  readonly shared?: true
   /** What saved output says about the node. `tokens` is their number. */
   readonly observed?: {
     readonly address: string | null
@@ -191,7 +197,8 @@ function toReportedNode(node: Node, cluster: Cluster, settings: readonly string[
     rack: toReportedFact(location.rack),
     ...(node.zone.kind !== 'absent' && { zone: toReportedFact(node.zone) }),
     ...getStateField(node),
-    form: node.deployment?.kind ?? (isSnapshotNode(node) ? 'snapshot' : 'files'),
+    form: node.deployment?.kind ?? findListSource(node) ?? 'files',
+    ...(standsForSeveral(node, cluster.nodes) && { shared: true }),
     ...(observed && {
       observed: {
         address: observed.address ?? null,
@@ -203,7 +210,7 @@ function toReportedNode(node: Node, cluster: Cluster, settings: readonly string[
     declaredAt: toFileLocation(node.span),
     addresses: {
       listen: toReportedFact(addresses.listen),
-      broadcast: toReportedFact(addresses.broadcast),
+      broadcast: toReportedFact(node.draft.listed?.address ? addresses.effectiveBroadcast : addresses.broadcast),
       rpc: toReportedFact(addresses.rpc),
       broadcastRpc: toReportedFact(addresses.broadcastRpc),
     },
@@ -301,4 +308,21 @@ function toReportedRf(factor: Fact<CqlReplicationFactor>): ReportedFact<number |
   if (factor.kind !== 'known') return toReportedFact(factor)
   const { total, transient } = factor.value
   return transient === 0 ? total : `${total}/${transient}`
+}
+
+/** Returns how large the clusters are at least, if the files show only some of their nodes. */
+export function findLeastSize(
+  clusters: readonly Cluster[],
+): { readonly nodes: number; readonly datacenters: number } | undefined {
+  if (!clusters.some(isOpen)) return undefined
+  const sizes = clusters.flatMap(cluster =>
+    listDistinctDatacenters(cluster).map(name => getDatacenterSize(cluster, name).nodes),
+  )
+  return {
+    nodes: Math.max(
+      sumBy(clusters, ({ nodes }) => nodes.length),
+      sumBy(sizes, Number),
+    ),
+    datacenters: sizes.length,
+  }
 }

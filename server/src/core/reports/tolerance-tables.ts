@@ -7,6 +7,7 @@ import type { FailureUnitKind, ResilienceRow } from '../analysis/cut-sets/resili
 import { unknownDatacenter } from '../analysis/ring/cluster-topology.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { formatEstimate } from '../format/estimate.ts'
+import { msg } from '../format/message-template.ts'
 import { formatAlternatives, pluralize } from '../format/text-format.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { ReportBlock, ReportTableCell } from './document.ts'
@@ -63,6 +64,7 @@ export function buildToleranceTables(
             group.flatMap(({ lines }) => lines[index]!.rows),
             units,
             hasDownNodes,
+            cluster,
           ),
           lineRows.some(isExpected),
         ),
@@ -164,6 +166,7 @@ function describeSmallestFailure(
   rows: readonly ResilienceRow[],
   units: readonly FailureUnitKind[],
   hasDownNodes: boolean,
+  cluster: Cluster,
 ): ReportTableCell {
   const first = rows[0]!
   const unit = findSmallestUnit(first, units)
@@ -172,9 +175,21 @@ function describeSmallestFailure(
   if (size === 0 || atLeast === 0) return { status: basis === 'exact' ? 'FAIL' : 'UNKNOWN', text }
   if (size === null) return text
   const [set] = sets
-  if (!set) return unit === 'nodes' && size > 1 ? `${text} that share a range` : text
-  const example = `${unit === 'nodes' ? '' : `${size === 1 ? unit.slice(0, -1) : unit} `}${set.join(', ')}`
+  const anyNode = unit === 'nodes' && describeAnyNode(rows, cluster)
+  if (anyNode && size === 1) return anyNode
+  if (!set || anyNode) return unit === 'nodes' && size > 1 ? `${text} that share a range` : text
+  const example = msg`${unit !== 'nodes' && `${size === 1 ? unit.slice(0, -1) : unit} `}${set.join(', ')}`
   if (example.length > maxExampleLength) return text
   const isOnlySet = rows.every(row => String(row.smallestFatal[unit].sets) === String(set)) && (setCount ?? 1) === 1
   return isOnlySet ? example : `e.g. ${example}`
+}
+
+/** Assumed nodes have no names that the user knows, and are alike within a datacenter. */
+function describeAnyNode(rows: readonly ResilienceRow[], { datacenters }: Cluster): string | false {
+  const names = rows.flatMap(row => row.smallestFatal.nodes.sets.flat())
+  const homes = datacenters.filter(({ nodes }) =>
+    nodes.some(({ name, isAssumed }) => isAssumed && names.includes(name)),
+  )
+  if (homes.length === datacenters.length) return 'any node'
+  return homes.length > 0 && `any node in ${formatAlternatives(homes.map(({ name }) => name))}`
 }

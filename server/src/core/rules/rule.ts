@@ -296,11 +296,8 @@ export interface Rule<S extends RuleScope> {
    * template.
    */
   checkTemplateEdit?(edit: BeforeAfter<Node>): Iterable<Violation>
-  /**
-   * For rules that check changes. Reports on schemas and operator resources that belong to no cluster that exists in
-   * both revisions.
-   */
-  checkOutsideClusters?(edit: ClusterEdit): Iterable<Violation>
+  /** Set by `defineEditRule`. */
+  readonly needsNoNodes?: true
   /** For rules that check changes. Reports on what may act on any cluster, such as jobs, tasks and applications. */
   checkRevisions?(comparison: ModelComparison): Iterable<Violation>
   /** For rules that check meshes or nodes. Reports what depends on a cluster, such as which hosts are its gateways. */
@@ -319,3 +316,8 @@ export function defineRule<S extends RuleScope>(definition: Rule<S>): Rule<S> {
 }
 
 export type RequiredFixes = 'safe' | 'all'
+
+/** Defines a rule about edits of schemas or operator resources. It runs whether or not their nodes are known. */
+export const defineEditRule = (
+  definition: Omit<Rule<'change'>, 'check'> & { readonly check: (edit: ClusterEdit) => Iterable<Violation> },
+): Rule<'change'> => ({ ...definition, needsNoNodes: true })

@@ -6,6 +6,7 @@
 import { lazy, memoize, memoizeByKey, memoizeGenerator } from '../cache/memoize.ts'
 import type { CassandraVersion } from '../catalog/cassandra-version.ts'
 import type { ChangedCluster, ClusterEdit, ModelComparison } from '../changes/comparison.ts'
+import { isChangedCluster } from '../changes/comparison.ts'
 import type { BeforeAfter } from '../changes/match-by-keys.ts'
 import { groupBy } from '../collections/group-by.ts'
 import type { Task } from '../control-flow/task.ts'
@@ -87,14 +88,15 @@ export const runTemplateEditRules = memoize((edit: BeforeAfter<Node>) =>
     ? noFindings
     : runHook(edit.after.span, [edit.after], rule => rule.checkTemplateEdit?.(edit)),
 )
-export function runRulesOutsideClusters(edit: ClusterEdit): readonly RawFinding[] {
+export const runChangeRules = memoize((edit: ClusterEdit): readonly RawFinding[] => {
+  if (isChangedCluster(edit)) return checkSubject('change', edit, edit.after.version)
   const { schemaChanges, keyspaces, operators } = edit
   const errorSpan =
     schemaChanges[0]?.span ??
     (keyspaces.pairs[0]?.after ?? keyspaces.removed[0])?.nameSpan ??
     (operators.pairs[0]?.after ?? operators.removed[0])?.name.span
-  return errorSpan ? runHook(errorSpan, [], rule => rule.checkOutsideClusters?.(edit)) : noFindings
-}
+  return errorSpan ? runHook(errorSpan, [], rule => rule.needsNoNodes && rule.check(edit as never)) : noFindings
+})
 export function runRevisionRules(comparison: ModelComparison): readonly RawFinding[] {
   const [first] = [comparison.after, comparison.before].flatMap(({ parsed }) => parsed.values().next().value ?? [])
   return first ? runHook(createSpan(first.file, 0, 0), [], rule => rule.checkRevisions?.(comparison)) : noFindings
@@ -137,7 +139,6 @@ export const runKeyspaceRule = memoizeByKey((keyspace: Keyspace, id: string): re
   const context = { scope: 'keyspace', subject: keyspace, version: keyspace.version, entities: [keyspace] } as const
   return getChecks('keyspace').flatMap(ruleCheck => (ruleCheck.rule.id === id ? runCheck(ruleCheck, context) : []))
 })
-export const runChangeRules = memoize((change: ChangedCluster) => checkSubject('change', change, change.after.version))
 const checkDatacenter = memoize((datacenter: Datacenter) =>
   checkSubject('datacenter', datacenter, datacenter.cluster.version),
 )

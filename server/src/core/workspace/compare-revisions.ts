@@ -15,7 +15,7 @@ import { mergeClusterFindings } from '../findings/schema-findings.ts'
 import { toStoredClusterName } from '../model/cluster/cluster-name.ts'
 import type { MeshHost } from '../model/mesh/mesh.ts'
 import { getNodeFilePaths, type Node } from '../model/node/node.ts'
-import { runChangeRules, runRevisionRules, runRulesOutsideClusters, runTemplateEditRules } from './check-subjects.ts'
+import { runChangeRules, runRevisionRules, runTemplateEditRules } from './check-subjects.ts'
 import { finalizeChangeFindings } from './finalize-findings.ts'
 import { createHarmContext, isPossibleAfter } from './fix-harms/assess-fixes.ts'
 import { stateHarms } from './fix-harms/state-harms.ts'
@@ -59,7 +59,7 @@ export function compareRevisions(
   const changeFindings = [
     ...mergeClusterFindings(findingsByCluster, after.reportingClusters),
     ...comparison.templates.flatMap(runTemplateEditRules),
-    ...runRulesOutsideClusters(comparison.outsideClusters),
+    ...runChangeRules(comparison.outsideClusters),
     ...runRevisionRules(comparison),
   ]
   const files = [...after.parsed.values()]

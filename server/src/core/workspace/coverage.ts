@@ -19,8 +19,13 @@ import {
 } from '../model/keyspace/script-gaps.ts'
 import { listUnmatchedWireGuardOutputs } from '../model/mesh/observed-interfaces.ts'
 import { listHeapGaps } from '../model/node/heap.ts'
+import type { SnitchLocationSource } from '../model/node/location.ts'
+import { locationSourceBySnitch } from '../model/node/location.ts'
+import type { Node } from '../model/node/node.ts'
+import { listStrayFiles } from '../model/node/stand-in-nodes.ts'
 import { listOmittedConfigParts } from '../model/project-config/omitted-config-parts.ts'
 import { listUnreadRepairJobs } from '../model/repair/repair-schedule.ts'
+import { knownValue } from '../source/fact.ts'
 import { describeLimit, LimitExceededError } from '../source/limits.ts'
 import {
   type Aspect,
@@ -78,7 +83,7 @@ export function computeCoverage(
     ...model.clusters.flatMap(listUnreadRepairJobs),
     ...(model.nodes.length > 0 ? deployable.flatMap(({ file }) => listViewsInCode(file, model.getPurpose)) : []),
     ...(options.unreadCaptures ?? []),
-    ...(options.isolated ? [] : listUnrenderedTemplates(model, deployable)),
+    ...(options.isolated ? [] : [...listUnrenderedTemplates(model, deployable), ...listMissedFiles(model, deployable)]),
   ]
   const gaps = [
     ...entries.filter(({ file }) => !isFixture(file)),
@@ -127,6 +132,26 @@ function listUnreadScripts(
       ? listScriptGaps(listOriginFiles(file)[0]!.path, basis)
       : [],
   )
+}
+
+const lacksPlace = ({ location, snitch }: Node, source: SnitchLocationSource): boolean =>
+  location.datacenter.kind !== 'known' && locationSourceBySnitch[knownValue(snitch) ?? ''] === source
+
+const lacksFile: Partial<Record<ParsedFile['kind'], (node: Node) => boolean>> = {
+  'cassandra-yaml': ({ yaml, draft }) => !yaml && !!draft.ownPath,
+  rackdc: node => !node.rackdc && lacksPlace(node, 'rackdc'),
+  topology: node => !node.topology && lacksPlace(node, 'topology'),
+  'jvm-options': ({ yaml, jvmOptions }) => !!yaml && jvmOptions.length === 0,
+}
+
+/** Lists the files that reach no node, although some node lacks one of that kind. */
+function listMissedFiles(model: Model, files: readonly ParsedFile[]): readonly NotAnalyzed[] {
+  const reason = 'It is unknown which nodes use it. Put it in or above their folders, or name it after its host.'
+  return listStrayFiles(model, files)
+    .filter(({ kind }) => model.nodes.some(node => !node.deployed && lacksFile[kind]?.(node)))
+    .map(({ kind, file }) =>
+      withAspects({ file: file.path, reason }, kind === 'rackdc' ? ['locations'] : aspectsByFileKind[kind]!),
+    )
 }
 
 function describeUnreadFile(file: string, cause: string): NotAnalyzed {

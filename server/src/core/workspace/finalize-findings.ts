@@ -93,6 +93,7 @@ export function finalizeFindings(
     today,
     isolated,
     listEntityNames: memoize((finding: RawFinding) => listFindingEntityNames(finding, names)),
+    listFormerNames: (finding: RawFinding) => listFindingEntityNames(finding, names.withFormerNames()[0]!),
   }
   const applied = scopes.map(scope => applySuppressions(scope.filterFindings(unsuperseded), { ...context, ...scope }))
   const shown = applied

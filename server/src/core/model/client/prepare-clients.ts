@@ -9,6 +9,7 @@ import { memoize } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import { known, knownValue } from '../../source/fact.ts'
 import type { Cluster } from '../cluster/cluster.ts'
+import { listUserKeyspaceNames } from '../cluster/cluster.ts'
 import { copyCluster } from '../cluster/copy-cluster.ts'
 import { getPreparation, type Preparation } from '../cluster/prepared-cluster.ts'
 import { isDevelopmentCluster } from '../cluster/single-node.ts'
@@ -44,7 +45,7 @@ const prepareForAnswer = memoize((cluster: Cluster): Cluster => {
   const { clients, unplacedClients = [] } = cluster
   if (clients.length + unplacedClients.length === 0 || isDevelopmentCluster(cluster)) return cluster
   const answer = { purpose: 'answer', sameClientsAs: undefined } as const
-  if (listUserKeyspaces(cluster).length === 0) return copyCluster(cluster, answer)
+  if (listUserKeyspaceNames(cluster).length === 0) return copyCluster(cluster, answer)
   const needsTrying = (client: Client): boolean => listUndescribedKeyspaces(cluster, client).length > 0
   const fitting = unplacedClients.filter(client => needsTrying(client) && fitsCluster(cluster, client))
   return copyCluster(cluster, {
@@ -56,13 +57,12 @@ const prepareForAnswer = memoize((cluster: Cluster): Cluster => {
   })
 })
 
-const listUserKeyspaces = ({ keyspaces }: Cluster): readonly string[] =>
-  keyspaces.flatMap(({ name, isSystem }) => (isSystem ? [] : name))
-
 /** Lists the keyspaces that a client may use, and on which no workload stands for it. */
 function listUndescribedKeyspaces(cluster: Cluster, client: Client): readonly string[] {
   const shown = listShownKeyspaces(cluster, client)
-  return (shown.length > 0 ? shown : listUserKeyspaces(cluster)).filter(name => !isDescribedOn(cluster, client, name))
+  return (shown.length > 0 ? shown : listUserKeyspaceNames(cluster)).filter(
+    name => !isDescribedOn(cluster, client, name),
+  )
 }
 
 /** A packaged application that creates its keyspace would also supply replication, which no assumption may do. */
@@ -71,7 +71,7 @@ function fitsCluster(cluster: Cluster, client: Client): boolean {
   const keyspace = knownValue(client.keyspace)
   const datacenters = listDatacenterNames(cluster)
   return (
-    (keyspace === undefined || listUserKeyspaces(cluster).includes(keyspace)) &&
+    (keyspace === undefined || listUserKeyspaceNames(cluster).includes(keyspace)) &&
     (datacenters.length === 0 || listStatedDatacenters(client).every(name => datacenters.includes(name)))
   )
 }
@@ -126,7 +126,7 @@ const maxTriedKeyspaces = 20
 
 /** Returns one copy of the client for each keyspace that it may use. */
 function tryInKeyspaces(cluster: Cluster, client: Client): readonly Client[] {
-  const names = listUserKeyspaces(cluster)
+  const names = listUserKeyspaceNames(cluster)
   if (showsKeyspace(cluster, client) || names.length > maxTriedKeyspaces) return [client]
   // Its statements may name a keyspace that no script creates.
   if (listClientStatements(cluster, client).some(({ keyspace }) => keyspace !== undefined)) return [client]

@@ -189,3 +189,6 @@ export const detachFromEmptyCluster = memoize(
 
 /** The datacenter of assumed nodes if no replication map names one. */
 export const unnamedDatacenter = '(unnamed)'
+
+export const listUserKeyspaceNames = ({ keyspaces }: Cluster): readonly string[] =>
+  keyspaces.flatMap(({ name, isSystem }) => (isSystem ? [] : name))

@@ -1,4 +1,4 @@
-/** Finds the seeds without files that no WireGuard peer of a node allows. */
+/** Finds the seeds and the saved members without files that no WireGuard peer of a node allows. */
 
 import { memoize } from '../../cache/memoize.ts'
 import { isLoopback, parseIpAddress } from '../../ip/ip-network.ts'
@@ -13,12 +13,14 @@ import {
 } from '../mesh/mesh-queries.ts'
 import { isTunnelAddress } from '../mesh/wireguard-addresses.ts'
 import type { Node } from '../node/node.ts'
+import { findListSource } from '../observed/cluster-membership.ts'
 import type { Cluster } from './cluster.ts'
 
 export interface UncoveredSeed {
   readonly node: Node
   readonly address: string
   readonly span: Span
+  readonly noun: 'seed' | 'ring member'
   /** The seed is in the network of the tunnel. Otherwise a route that the files do not show may lead to it. */
   readonly isCertain: boolean
 }
@@ -26,16 +28,24 @@ export interface UncoveredSeed {
 export const listUncoveredSeeds = memoize(({ mesh, nodes }: Cluster): readonly UncoveredSeed[] => {
   if (!mesh) return []
   // The routes between known nodes are traced hop by hop, which gives more detail.
-  const ofNodes = new Set(nodes.map(node => knownValue(node.addresses.effectiveBroadcast)))
+  const saved = nodes.filter(node => node.observed?.isMember && node.wireguard.length === 0 && findListSource(node))
+  const hosts = nodes.filter(node => !saved.includes(node))
+  const ofNodes = new Set(hosts.map(node => knownValue(node.addresses.effectiveBroadcast)))
   return nodes.flatMap(node => {
     const interfaces = getNodeInterfaces(mesh, node)
     if (interfaces.length === 0 || hasUnknownAllowedIps(interfaces) || !interfaces.every(areAllPeerKeysKnown)) return []
-    return (knownValue(node.seeds) ?? []).flatMap(({ value: { address }, span }) => {
+    const seeds = (knownValue(node.seeds) ?? []).map(
+      ({ value: { address }, span }) => ({ address, span, noun: 'seed' }) as const,
+    )
+    const members = saved
+      .map(({ observed }) => ({ address: observed!.address, span: interfaces[0]!.span, noun: 'ring member' }) as const)
+      .filter(member => !seeds.some(({ address }) => address === member.address))
+    return [...seeds, ...members].flatMap(({ address, span, noun }) => {
       if (address === undefined || ofNodes.has(address)) return []
       const parsed = parseIpAddress(address)
       if (!parsed || ownsOrRoutesAddress(interfaces, parsed)) return []
       const isCertain = isInTunnelNetwork(mesh, parsed)
-      return isCertain || dependsOnTunnel(node, address, nodes) ? { node, address, span, isCertain } : []
+      return isCertain || dependsOnTunnel(node, address, hosts) ? { node, address, span, noun, isCertain } : []
     })
   })
 })

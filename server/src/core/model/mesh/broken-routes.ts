@@ -2,6 +2,7 @@
 
 import { routeCodes } from '../../analysis/network/reachability.ts'
 import { createRouteTableFromNodeGroups, type NodeRouteTable } from '../../analysis/network/route-table.ts'
+import { omitUndefined } from '../../collections/omit-undefined.ts'
 import { isGuessed } from '../../source/basis.ts'
 import { compareAscending } from '../../strings/compare-strings.ts'
 import type { Cluster } from '../cluster/cluster.ts'
@@ -83,7 +84,7 @@ export function explainBrokenRoutes(
           yield { a, b, isProven: hasRoute(assumed, a.index, b.index, routeCodes.none) }
   }
   return [
-    ...findRouteFaults({ ...cluster, mesh }, ends, listPairs()),
+    ...findRouteFaults({ mesh, ...omitUndefined({ formerGateways: cluster.formerGateways }) }, ends, listPairs()),
     ...groups.flatMap(group => findLoop(mesh, group, groups) ?? []),
   ]
 }

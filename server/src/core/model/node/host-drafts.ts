@@ -58,7 +58,8 @@ export function listHostDrafts(
   const members = [...families]
     .map(([name, family]) => family.filter(host => name !== undefined || (isAlone && !host.hasNoHostName)))
     .flatMap(family => (family.length > 1 ? family : []))
-  const used = new Set(members.map(host => baseByHost.get(host)))
+  // Two equal candidates are no nodes either.
+  const used = new Set(members.flatMap(host => baseByHost.get(host) ?? listCandidates(host, bases)))
   return [
     ...ofYamls.filter(draft => !used.has(draft)),
     ...members.map(host => addSettings(host, baseByHost.get(host), project)),
@@ -182,18 +183,23 @@ export function markPlaces(drafts: readonly NodeDraft[]): void {
     if (2 * siblings.filter(isPlace).length >= siblings.length) for (const draft of siblings) draft.hasNoHostName = true
 }
 
+const findBase = (host: NodeDraft, bases: readonly NodeDraft[]): NodeDraft | undefined =>
+  chooseSharedFile(listCandidates(host, bases), getNodeDraftPath, {
+    path: host.ownPath!,
+    datacenter: readPlace(host.rackdc, 'dc'),
+  })
+
 /** A file with an address is shared only with the hosts below it. The rules then report that address. */
-function findBase(
-  { ownPath, rackdc, hasNoHostName, name }: NodeDraft,
+function listCandidates(
+  { ownPath, hasNoHostName, name }: NodeDraft,
   bases: readonly NodeDraft[],
-): NodeDraft | undefined {
+): readonly NodeDraft[] {
   const maskNumbers = (text: string): string => text.replace(/\d+/g, '#')
-  const shared = bases.filter(base => {
+  return bases.filter(base => {
     const { path } = base.yaml!.file
     if (findOwnAddress(base.yaml!)) return !hasNoHostName && !findFileLabel(path) && isInFolder(ownPath!, dirName(path))
-    return maskNumbers(base.name) !== maskNumbers(name)
+    return maskNumbers(base.name) !== maskNumbers(name) && !areInOtherEnvironments(path, ownPath!)
   })
-  return chooseSharedFile(shared, getNodeDraftPath, { path: ownPath!, datacenter: readPlace(rackdc, 'dc') })
 }
 
 /** It is unknown how a fragment is merged, so only its addresses count. */

@@ -5,6 +5,7 @@
  */
 
 import type { GenerationalCache } from '../../cache/generational-cache.ts'
+import { memoize } from '../../cache/memoize.ts'
 import { type CassandraVersion, parseImageVersion } from '../../catalog/cassandra-version.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import type { Deployment } from '../../deployments/deployment.ts'
@@ -20,6 +21,7 @@ import type { ProjectConfig } from '../project-config/project-config.ts'
 import { createNode } from './create-node.ts'
 import { resolveDraftVersion, type VersionOverride } from './draft-version.ts'
 import type { Node } from './node.ts'
+import { indexNodesByFile } from './node.ts'
 import { addCompanionFile, createDraft, isCompanionFile } from './node-draft.ts'
 
 /** Its basis is certain only if an image installs its files. */
@@ -49,8 +51,7 @@ export function listStandIns(
   getOverride: VersionOverride,
   cache: GenerationalCache,
 ): readonly StandIn[] {
-  const read = new Set([...model.nodes, ...model.templates].flatMap(listReadPaths))
-  const unread = files.filter(({ kind, file }) => nodeFileKinds.has(kind) && !read.has(file.path))
+  const unread = listUnreadFiles(model, files)
   const uses = new Map(unread.map(parsed => [parsed, findUse(parsed.file.path, model.deployments)]))
   const groups = groupBy(unread, parsed => `${dirName(parsed.file.path)} ${JSON.stringify(uses.get(parsed))}`)
   return [...groups.values()].flatMap(splitIntoNodes).map(group => {
@@ -59,6 +60,29 @@ export function listStandIns(
     const inputs = [...group, config, JSON.stringify([use, override])]
     return cache.getOrCompute(`\0stand-in ${path}`, inputs, () => createStandIn(group, use, config, override))
   })
+}
+
+const getReadPaths = memoize(({ nodes, templates }: Model) => new Set([...nodes, ...templates].flatMap(listReadPaths)))
+
+const listUnreadFiles = (model: Model, files: readonly ParsedFile[]): readonly ParsedFile[] =>
+  files.filter(({ kind, file }) => nodeFileKinds.has(kind) && !getReadPaths(model).has(file.path))
+
+/** Lists the files that reach no member, although no deployment has them and nothing marks them as unused. */
+export function listStrayFiles(model: Model, files: readonly ParsedFile[]): readonly ParsedFile[] {
+  const { nodes, templates, deployments, unusedFiles, getPurpose } = model
+  if (nodes.length === 0) return []
+  const jvmFiles = templates.flatMap(({ yaml, jvmOptions }) => (yaml ? [] : jvmOptions))
+  return [
+    ...listUnreadFiles(model, files),
+    ...jvmFiles.filter(({ file }) => indexNodesByFile(nodes)(file.path).length === 0),
+  ].filter(
+    parsed =>
+      !('template' in parsed && parsed.template) &&
+      (parsed.kind !== 'jvm-options' || parsed.belongsToCassandra) &&
+      getPurpose(parsed.file.path) !== 'fixture' &&
+      !deployments.some(({ usedPaths }) => usedPaths.has(parsed.file.path)) &&
+      !unusedFiles.some(({ file }) => dirName(file) === dirName(parsed.file.path)),
+  )
 }
 
 /** If it is open what a container does with its cassandra.yaml and rackdc file, nothing is reported for its copies. */

@@ -5,6 +5,7 @@ import { isMalformedHost } from '../../ip/host-text.ts'
 import { parseIpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { baseName, dirName, getCommonFolder } from '../../source/source-file.ts'
+import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import { findCustomClusterName } from '../cluster/cluster-name.ts'
 import {
@@ -13,6 +14,9 @@ import {
   getNodeCassandraYamlPath,
   splitNameIntoWords,
 } from '../cluster/node-layout.ts'
+import { listNodeHostNames } from '../cluster/seed-targets.ts'
+import { gatherKeyspaces } from '../keyspace/gather-keyspaces.ts'
+import { listMapDatacenters } from '../keyspace/map-replicas.ts'
 import { getSeedHost, hasReachableAddress, isLoopbackOnlyNode } from './loopback-seeds.ts'
 import type { Node } from './node.ts'
 import { findHostInFileName, getHostFolder, isGenericFolder } from './node-draft.ts'
@@ -22,21 +26,31 @@ export interface UnusedFile {
   readonly name: string
   readonly file: string
   readonly why: string
+  /** Set if older baselines have it as a cluster of its own. */
+  readonly formerNode?: Node | undefined
 }
 
 type Detector = (candidate: Node) => Omit<UnusedFile, 'file'> | undefined
 
 /** Finds the counted nodes that are really unused files. */
-export function findUnusedNodeFiles(nodes: readonly Node[]): ReadonlyMap<Node, UnusedFile> {
+export function findUnusedNodeFiles(
+  nodes: readonly Node[],
+  files: readonly ParsedFile[],
+): ReadonlyMap<Node, UnusedFile> {
   const unused = new Map<Node, UnusedFile>()
   const candidates = nodes.filter(isCandidate)
   if (candidates.length === 0 || nodes.length === 1) return unused
   for (const createDetector of detectorFactories) {
-    const detect = createDetector(nodes)
+    const detect = createDetector(nodes, files)
     for (const node of candidates) {
       const detection = unused.has(node) ? undefined : detect(node)
       if (detection)
-        unused.set(node, { name: detection.name, file: getNodeCassandraYamlPath(node), why: detection.why })
+        unused.set(node, {
+          name: detection.name,
+          file: getNodeCassandraYamlPath(node),
+          why: detection.why,
+          formerNode: detection.formerNode,
+        })
     }
   }
   return unused
@@ -59,6 +73,7 @@ const detectorFactories = [
   detectContainerCopies,
   detectLeftovers,
   detectRetiredCopies,
+  detectLoneFile,
 ]
 
 const detectNothing: Detector = () => undefined
@@ -139,6 +154,34 @@ function detectUnmountedCopies(nodes: readonly Node[]): Detector {
     const unit = container.deployment?.kind === 'compose' ? 'service' : 'pod'
     return { name: baseName(path), why: `is not used by any ${unit} in ${baseName(getDeclaringPath(container))}` }
   }
+}
+
+/** Detects the only cassandra.yaml beside containers, unless something shows that it runs on other machines. */
+function detectLoneFile(nodes: readonly Node[], files: readonly ParsedFile[]): Detector {
+  const [lone, second] = nodes.filter(node => !runsInContainer(node))
+  if (!lone || second || lone.wireguard.length > 0 || lone.seeds.kind === 'unknown') return detectNothing
+  const containers = nodes.filter(runsInContainer)
+  const own = listEndpoints(lone)
+  const local = new Set([
+    '',
+    'localhost',
+    '127.0.0.1',
+    ...own,
+    ...containers.flatMap(node => [...listNodeHostNames(node)]),
+  ])
+  const datacenter = knownValue(lone.location.datacenter)
+  const isMapped =
+    !containers.some(({ location }) => knownValue(location.datacenter) === datacenter) &&
+    files.some(
+      parsed =>
+        parsed.kind === 'cql' &&
+        gatherKeyspaces([parsed], undefined, lone.version).flatMap(listMapDatacenters).includes(datacenter!),
+    )
+  const isSeed = containers
+    .flatMap(listSeeds)
+    .some(seed => own.includes(seed) && !containers.some(node => listNodeHostNames(node).has(seed)))
+  if (isMapped || isSeed || listSeeds(lone).some(seed => !local.has(seed))) return detectNothing
+  return node => ({ name: baseName(getNodeCassandraYamlPath(node)), why: 'no container mounts it', formerNode: node })
 }
 
 /** Docker's first networks. It leaves out 172.31.0.0/16, which is also the default network on AWS. */

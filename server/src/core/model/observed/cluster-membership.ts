@@ -1,10 +1,13 @@
 /** Compares the nodes that files declare with the members of the running cluster. */
+
 import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Node } from '../node/node.ts'
+import type { ListedMember } from '../node/node-draft.ts'
+import { isOnlyListed } from '../node/node-draft.ts'
 import type { ObservedNode } from './observed.ts'
 
 /** Checks whether only saved output knows the node. */
@@ -138,4 +141,10 @@ export function compareMemberCounts(cluster: Cluster): readonly MemberCount[] {
     const leftovers = upCount === declared.length && upCount + down.length === members.length ? down : []
     return declared.length > 0 ? { datacenter, declared, members, leftovers } : []
   })
+}
+
+/** Returns the list that names a node, unless it has Cassandra files of its own. */
+export function findListSource(node: Node): ListedMember['source'] | undefined {
+  if (isOnlyListed(node.draft)) return node.draft.listed!.source
+  return isSnapshotNode(node) ? 'snapshot' : undefined
 }

@@ -1,12 +1,13 @@
 /** Reports a new compaction strategy for an existing table, which all nodes start to apply at the same time. */
+
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import { describeSchemaObject } from '../../changes/schema/list-schema-changes.ts'
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { getSetting } from '../../model/node/setting.ts'
-import { defineRule, type Violation } from '../rule.ts'
+import { defineEditRule, type Violation } from '../rule.ts'
 import { listOptionChanges, locateSchemaChange } from './schema-change-locations.ts'
 
-export default defineRule({
+export default defineEditRule({
   id: 'change/compaction-changed',
   scope: 'change',
   effects: ['breaks-later'],
@@ -47,7 +48,6 @@ CREATE TABLE shop.orders (id uuid PRIMARY KEY, total decimal);
 ALTER TABLE shop.orders WITH compaction = {'class': 'SizeTieredCompactionStrategy', 'min_threshold': 6};
 `,
   check: checkEdit,
-  checkOutsideClusters: checkEdit,
 })
 
 function* checkEdit(edit: ClusterEdit): Iterable<Violation> {

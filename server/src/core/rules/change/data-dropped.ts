@@ -9,10 +9,10 @@ import { formatList } from '../../format/text-format.ts'
 import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
-import { defineRule, type Violation } from '../rule.ts'
+import { defineEditRule, type Violation } from '../rule.ts'
 import { locateSchemaChange } from './schema-change-locations.ts'
 
-export default defineRule({
+export default defineEditRule({
   id: 'change/data-dropped',
   scope: 'change',
   effects: ['loses-data', 'breaks-later'],
@@ -67,7 +67,6 @@ DROP TABLE IF EXISTS shop.carts;
 CREATE TABLE shop.carts (id uuid PRIMARY KEY, total decimal);
 `,
   check: checkEdit,
-  checkOutsideClusters: checkEdit,
 })
 
 function* checkEdit(edit: ClusterEdit): Iterable<Violation> {

@@ -14,10 +14,10 @@ import { listUnmatchedDatacenters } from '../../model/cluster/map-datacenters.ts
 import { datacenterEntity } from '../../model/entity.ts'
 import { getWorkloads } from '../../model/keyspace/workload.ts'
 import type { Node } from '../../model/node/node.ts'
-import { defineRule, type Violation } from '../rule.ts'
+import { defineEditRule, type Violation } from '../rule.ts'
 import { createRevertFixes } from './change-advice.ts'
 
-export default defineRule({
+export default defineEditRule({
   id: 'change/datacenter-dropped',
   scope: 'change',
   effects: ['breaks-later', 'never-works'],
@@ -84,7 +84,6 @@ CREATE KEYSPACE shop WITH replication =
 CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 `,
-  checkOutsideClusters: checkEdit,
   check: checkEdit,
 })
 

@@ -1,13 +1,14 @@
 /** Reports a lowered `gc_grace_seconds`, after which existing tombstones can be purged before they are repaired. */
+
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import { describeSchemaObject } from '../../changes/schema/list-schema-changes.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { code, joinParagraphs, numberedList } from '../../format/message-template.ts'
-import { defineRule, type Violation } from '../rule.ts'
+import { defineEditRule, type Violation } from '../rule.ts'
 import { listOptionChanges, locateSchemaChange } from './schema-change-locations.ts'
 
-export default defineRule({
+export default defineEditRule({
   id: 'change/gc-grace-lowered',
   scope: 'change',
   effects: ['breaks-later'],
@@ -47,7 +48,6 @@ CREATE TABLE shop.orders (id uuid PRIMARY KEY, total decimal);
 ALTER TABLE shop.orders WITH gc_grace_seconds = 1728000;
 `,
   check: checkEdit,
-  checkOutsideClusters: checkEdit,
 })
 
 function* checkEdit(edit: ClusterEdit): Iterable<Violation> {

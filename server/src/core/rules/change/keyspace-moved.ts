@@ -1,12 +1,13 @@
 /** Reports a replication change that keeps none of the replicas that have the keyspace's data. */
+
 import { listReplicationFactorChanges } from '../../changes/changed-factors.ts'
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import { listReplicationRisks } from '../../changes/replication-risks.ts'
 import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
-import { defineRule, type Violation } from '../rule.ts'
+import { defineEditRule, type Violation } from '../rule.ts'
 import { createRevertFixes, describeRebuild } from './change-advice.ts'
 
-export default defineRule({
+export default defineEditRule({
   id: 'change/keyspace-moved',
   scope: 'change',
   effects: ['loses-data'],
@@ -53,7 +54,6 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 ALTER KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 `,
   check: checkEdit,
-  checkOutsideClusters: checkEdit,
 })
 
 function* checkEdit({ keyspaces }: ClusterEdit): Iterable<Violation> {

@@ -1,9 +1,10 @@
 /** Reports a keyspace that is removed from the files, which does not drop it from the cluster. */
+
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import { listUndefinedKeyspaces } from '../../changes/schema/list-schema-changes.ts'
-import { defineRule, type Violation } from '../rule.ts'
+import { defineEditRule, type Violation } from '../rule.ts'
 
-export default defineRule({
+export default defineEditRule({
   id: 'change/keyspace-removed',
   scope: 'change',
   effects: ['informs'],
@@ -38,7 +39,6 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 `,
   check: checkEdit,
-  checkOutsideClusters: checkEdit,
 })
 
 function* checkEdit(edit: ClusterEdit): Iterable<Violation> {

@@ -4,12 +4,12 @@ import type { ClusterEdit } from '../../changes/comparison.ts'
 import { deleteClaimsAnnotation } from '../../changes/deployment/lifecycle-changes.ts'
 import { listOperatorChanges, type OperatorChange } from '../../changes/deployment/operator-changes.ts'
 import { code, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
-import { defineRule, type Violation, type ViolationText } from '../rule.ts'
+import { defineEditRule, type Violation, type ViolationText } from '../rule.ts'
 import { locateOperatorChange } from './locate-operator-change.ts'
 
 const decommissionAnnotation = 'cassandra.datastax.com/decommission-on-delete'
 
-export default defineRule({
+export default defineEditRule({
   id: 'change/operator-deletes-data',
   scope: 'change',
   effects: ['loses-data', 'breaks-later'],
@@ -86,7 +86,6 @@ spec:
   size: 3
 `,
   check: checkEdit,
-  checkOutsideClusters: checkEdit,
 })
 
 function* checkEdit(edit: ClusterEdit): Iterable<Violation> {

@@ -1,4 +1,5 @@
 /** Reports an edit of a CassandraDatacenter or K8ssandraCluster that the operator's webhook rejects. */
+
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import {
   computeMinSize,
@@ -10,13 +11,13 @@ import {
   storageAnnotation,
 } from '../../changes/deployment/operator-changes.ts'
 import { bulletList, code, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
-import { defineRule, type Violation } from '../rule.ts'
+import { defineEditRule, type Violation } from '../rule.ts'
 import { locateOperatorChange } from './locate-operator-change.ts'
 
 const bypassAnnotation = 'cassandra.datastax.com/bypass-webhook-validations'
 const expansionAnnotation = `${storageAnnotation}: "true"`
 
-export default defineRule({
+export default defineEditRule({
   id: 'change/operator-rejects',
   scope: 'change',
   effects: ['refuses', 'breaks-later'],
@@ -126,7 +127,6 @@ spec:
   racks: [{ name: r1 }, { name: r2 }, { name: r3 }]
 `,
   check: checkEdit,
-  checkOutsideClusters: checkEdit,
 })
 
 function* checkEdit(edit: ClusterEdit): Iterable<Violation> {

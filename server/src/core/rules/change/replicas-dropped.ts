@@ -14,10 +14,10 @@ import { pluralize } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { countAllNodes } from '../../model/cluster/exact-counts.ts'
 import { isDeploymentDefault } from '../../source/rendered-file.ts'
-import { defineRule, type Violation, type ViolationText } from '../rule.ts'
+import { defineEditRule, type Violation, type ViolationText } from '../rule.ts'
 import { createRevertFixes } from './change-advice.ts'
 
-export default defineRule({
+export default defineEditRule({
   id: 'change/replicas-dropped',
   scope: 'change',
   effects: ['breaks-later', 'informs'],
@@ -75,7 +75,6 @@ CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 `,
   check: checkEdit,
-  checkOutsideClusters: checkEdit,
 })
 
 function* checkEdit({ keyspaces }: ClusterEdit): Iterable<Violation> {

@@ -6,6 +6,7 @@
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
 import { listAnyFactorChanges } from '../../changes/changed-factors.ts'
 import type { ChangedCluster } from '../../changes/comparison.ts'
+import { isChangedCluster } from '../../changes/comparison.ts'
 import { describeDataRisks, describeEmptyRoleReplicas, holdsRoles } from '../../changes/data-risks.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { computeMovedData } from '../../changes/moved-data.ts'
@@ -20,11 +21,11 @@ import { type Keyspace, unnamedDatacenter } from '../../model/cluster/cluster.ts
 import { datacenterEntity } from '../../model/entity.ts'
 import { authKeyspaceName, findLoginWorkload } from '../../model/keyspace/logins.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
-import { defineRule, type Violation, type ViolationText } from '../rule.ts'
+import { defineEditRule, type Violation, type ViolationText } from '../rule.ts'
 import { linkFactorPlan, linkSimplePlan } from '../shared/factor-plan.ts'
 import { createRevertFixes, referToPlan } from './change-advice.ts'
 
-export default defineRule({
+export default defineEditRule({
   id: 'change/replicas-moved',
   scope: 'change',
   effects: ['breaks-later'],
@@ -79,12 +80,12 @@ CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': '3'};
 `,
   *check(change) {
+    if (!isChangedCluster(change)) return yield* checkKeyspaces(change.keyspaces.pairs)
     const moved = computeMovedData(change).flatMap(({ keyspace, copies }) => (copies === 0 ? [] : keyspace))
     yield* checkKeyspaces(change.keyspaces.pairs.filter(({ after }) => moved.includes(after.name)))
     yield* checkFirstAuthReplication(change)
     yield* checkRackChanges(change)
   },
-  checkOutsideClusters: ({ keyspaces }) => checkKeyspaces(keyspaces.pairs),
 })
 
 function* checkKeyspaces(pairs: readonly BeforeAfter<Keyspace>[]): Iterable<Violation> {

@@ -10,11 +10,11 @@ import { fileEntity } from '../../model/entity.ts'
 import { findMigrationName, hasChecksum } from '../../model/keyspace/migration-name.ts'
 import { isNumberedScript, isTrackedMigration } from '../../model/keyspace/schema-scripts.ts'
 import { getEmbedding } from '../../source/rendered-file.ts'
-import { defineRule, type Violation, type ViolationText } from '../rule.ts'
+import { defineEditRule, type Violation, type ViolationText } from '../rule.ts'
 import { describeChecksumUpdate } from '../shared/migration-tools.ts'
 import { locateSchemaChange } from './schema-change-locations.ts'
 
-export default defineRule({
+export default defineEditRule({
   id: 'change/schema-edit-ignored',
   scope: 'change',
   effects: ['breaks-later'],
@@ -63,7 +63,6 @@ CREATE TABLE IF NOT EXISTS shop.orders (id uuid PRIMARY KEY);
 ALTER TABLE shop.orders ADD total decimal;
 `,
   check: checkEdit,
-  checkOutsideClusters: checkEdit,
 })
 
 function* checkEdit(edit: ClusterEdit): Iterable<Violation> {

@@ -5,10 +5,10 @@ import type { SchemaRejection } from '../../changes/schema/find-rejection.ts'
 import { describeSchemaObject } from '../../changes/schema/list-schema-changes.ts'
 import type { SchemaChange } from '../../changes/schema/schema-change.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
-import { defineRule, type Violation } from '../rule.ts'
+import { defineEditRule, type Violation } from '../rule.ts'
 import { locateSchemaChange } from './schema-change-locations.ts'
 
-export default defineRule({
+export default defineEditRule({
   id: 'change/statement-rejected',
   scope: 'change',
   effects: ['refuses', 'breaks-later'],
@@ -59,7 +59,6 @@ CREATE TABLE shop.orders (id uuid PRIMARY KEY, total int);
 ALTER TABLE shop.orders ADD total_cents bigint;
 `,
   check: checkEdit,
-  checkOutsideClusters: checkEdit,
 })
 
 function* checkEdit(edit: ClusterEdit): Iterable<Violation> {

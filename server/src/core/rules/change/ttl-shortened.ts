@@ -1,12 +1,13 @@
 /** Reports a new or shorter default TTL on a table that already has clients and data. */
+
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import { describeSchemaObject } from '../../changes/schema/list-schema-changes.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { joinSentences } from '../../format/message-template.ts'
-import { defineRule, type Violation } from '../rule.ts'
+import { defineEditRule, type Violation } from '../rule.ts'
 import { listOptionChanges, locateSchemaChange } from './schema-change-locations.ts'
 
-export default defineRule({
+export default defineEditRule({
   id: 'change/ttl-shortened',
   scope: 'change',
   effects: ['breaks-later'],
@@ -42,7 +43,6 @@ CREATE TABLE shop.carts (id uuid PRIMARY KEY) WITH default_time_to_live = 3600;
 ALTER TABLE shop.carts WITH default_time_to_live = 86400;
 `,
   check: checkEdit,
-  checkOutsideClusters: checkEdit,
 })
 
 function* checkEdit(edit: ClusterEdit): Iterable<Violation> {

@@ -3,7 +3,7 @@
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import type { Node } from '../../model/node/node.ts'
-import { isSnapshotNode } from '../../model/observed/cluster-membership.ts'
+import { findListSource } from '../../model/observed/cluster-membership.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByDriftRootCause } from '../shared/supersessions.ts'
 
@@ -66,7 +66,7 @@ cluster_name: prod
 `,
   valid: '#- cluster: 1x3',
   *check(cluster) {
-    const nodes = cluster.nodes.filter(node => !isSnapshotNode(node))
+    const nodes = cluster.nodes.filter(node => !findListSource(node))
     if (nodes.length < 3 || cluster.templates.length > 0) return
     for (const { name, isPresent, isNeeded, alternative } of fileKinds) {
       const nodesWithoutFile = nodes.filter(node => !isPresent(node))

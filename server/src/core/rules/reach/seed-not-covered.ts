@@ -14,7 +14,7 @@ export default defineRule({
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'seed that is unreachable through the tunnel',
+  title: 'seed or ring member that is unreachable through the tunnel',
   description: joinParagraphs(
     joinSentences(
       'Reports a seed that a node cannot reach through WireGuard.',
@@ -22,7 +22,8 @@ export default defineRule({
       'AllowedIPs.',
     ),
     'A seed outside the network of the tunnel is a warning, if the node listens on its tunnel address and no hook adds a route.',
-    'This rule is only for seeds that match no node in your files. For other seeds, see reach/missing-path.',
+    'A member of the ring in saved `nodetool status` output gets a warning too.',
+    'This rule is only for hosts that have no files here. For the others, see reach/missing-path.',
   ),
   rationale: joinSentences(
     'A node may fail to start if it cannot reach any seed.',
@@ -63,20 +64,26 @@ seed_provider:
 #- mesh: 2
 `,
   *check(cluster) {
-    for (const { node, address, span, isCertain } of listUncoveredSeeds(cluster))
+    for (const { node, address, span, noun, isCertain } of listUncoveredSeeds(cluster))
       yield {
         span,
-        effect: isCertain ? 'never-works' : 'breaks-later',
-        headline: text`Node ${node} cannot reach seed ${address}, because no WireGuard peer allows that address`,
+        effect: isCertain && noun === 'seed' ? 'never-works' : 'breaks-later',
+        headline: text`Node ${node} cannot reach ${noun} ${address}, because no WireGuard peer allows that address`,
         detail: isCertain ? undefined : 'The node listens on its tunnel address, and its files show no other route.',
-        help: 'Add the address to the allowed IPs of the peer that leads to the seed, or remove the seed',
-        related: [
-          {
-            span: getNodeInterfaces(cluster.mesh, node)[0]!.span,
-            message: `the WireGuard interface of node ${node.name}`,
-          },
-        ],
-        entities: [nodeSettingEntity(node, 'seeds')],
+        help:
+          noun === 'seed'
+            ? 'Add the address to the allowed IPs of the peer that leads to the seed, or remove the seed'
+            : 'Add its peer before you load this file. `wg show` lists the peers that the host has now',
+        related:
+          noun !== 'seed'
+            ? []
+            : [
+                {
+                  span: getNodeInterfaces(cluster.mesh, node)[0]!.span,
+                  message: `the WireGuard interface of node ${node.name}`,
+                },
+              ],
+        entities: [nodeSettingEntity(node, noun === 'seed' ? 'seeds' : address)],
         relatedEntities: [node],
       }
   },

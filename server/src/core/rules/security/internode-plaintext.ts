@@ -10,6 +10,7 @@ import { nodeSettingEntity } from '../../model/entity.ts'
 import { getInternodeEncryption } from '../../model/node/encryption.ts'
 import { areOnOneMachine, hasOverlayAddress } from '../../model/node/exposure.ts'
 import type { Node } from '../../model/node/node.ts'
+import { getRawNodeSetting } from '../../model/node/setting.ts'
 import { groupByTopologyFile } from '../../model/node/topology-agreement.ts'
 import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
 import { getClusterAnalysisInput } from '../../simulation/scenario/cluster-projection.ts'
@@ -127,7 +128,8 @@ server_encryption_options:
 /** Finds the plaintext nodes whose traffic to a plaintext node in another datacenter bypasses every tunnel. */
 function findExposedSenders(cluster: Cluster, plaintextNodes: readonly Node[]): readonly Node[] {
   const { network, nodes, topology } = getClusterAnalysisInput(cluster)
-  if (!network) return plaintextNodes
+  if (!network)
+    return plaintextNodes.filter(node => !knownValue(getRawNodeSetting(node, 'listen_interface'))?.startsWith('wg'))
   const plaintextSet = new Set(plaintextNodes)
   const { groupByNode, groups, matrix } = network.routes
   const exposureCache = new Map<string, boolean>()

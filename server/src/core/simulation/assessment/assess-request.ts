@@ -7,7 +7,7 @@ import type { SimulatedCluster } from '../../analysis/failure/simulated-cluster.
 import type { ViewFanOut } from '../../analysis/failure/view-writes.ts'
 import { judgeViewWrites } from '../../analysis/failure/view-writes.ts'
 import type { Failure } from '../../analysis/network/reachability.ts'
-import { getSerialReadLevel, isSerialLevel } from '../../analysis/requests/consistency-level.ts'
+import { getSerialReadLevel, isLocalLevel, isSerialLevel } from '../../analysis/requests/consistency-level.ts'
 import { getReplicationKey } from '../../analysis/ring/cluster-topology.ts'
 import { memoizeWithKey } from '../../cache/memoize.ts'
 import { hasRemoteNodes } from '../../model/client/client-routing.ts'
@@ -58,12 +58,20 @@ export function assessRequest(simulated: SimulatedFailure, request: ClientReques
     isOpen(client) ||
     (hasLeft && request.loadBalancing !== undefined) ||
     (assessment.result === 'fails' && failover.some(isOpen))
-  if (!dependsOnNodes) return assessment
+  if (!dependsOnNodes || (assessment.result === 'ok' && worksFromAnywhere(simulated, request))) return assessment
   // Only the real nodes show whether the clients still have a coordinator, or fail over.
   const local = combine(findOutcome(simulated, request, client)!, undefined)
   const failsAnyway = local.result === 'fails' && assessment.result === 'fails' && !failover.some(isOpen)
   return { ...local, result: failsAnyway ? 'fails' : 'unknown' }
 }
+
+/** QUORUM counts the same replicas, whether its clients find another local coordinator or move. */
+const worksFromAnywhere = ({ basis, failure, dependencies }: SimulatedFailure, request: ClientRequest): boolean =>
+  (request.operation === 'read' || request.operation === 'write') &&
+  !isLocalLevel(request.level) &&
+  !failure.links?.length &&
+  failure.tunnels.size === 0 &&
+  listDependencies(basis, request, dependencies).length === 0
 
 function followClients(simulated: SimulatedFailure, request: ClientRequest): RequestAssessment | undefined {
   const local = findOutcome(simulated, request, request.client)

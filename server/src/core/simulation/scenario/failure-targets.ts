@@ -18,6 +18,7 @@ import { err, ok, type Result } from '../../control-flow/result.ts'
 import { formatTruncatedList } from '../../format/text-format.ts'
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { standsForSeveral } from '../../model/members/shared-settings.ts'
 import { findNodeByAlias } from '../../model/observed/node-aliases.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
 import { splitList } from '../../strings/split-list.ts'
@@ -92,6 +93,10 @@ export function resolveFailureTarget(text: string, getKnownTargets: () => readon
 export function resolveNodeAlias(text: string, clusters: readonly Cluster[]): string {
   if (hasKind(text) && !text.startsWith('node:')) return text
   const name = hasKind(text) ? getTargetName(text) : text
+  const isSharedFolder = ({ nodes, datacenters }: Cluster): boolean =>
+    datacenters.some(other => other.name === text) &&
+    nodes.some(node => node.name === text && standsForSeveral(node, nodes))
+  if (clusters.some(isSharedFolder)) return `dc:${text}`
   const isTaken = clusters.some(({ nodes, datacenters }) =>
     [...nodes, ...datacenters].some(other => other.name === name),
   )

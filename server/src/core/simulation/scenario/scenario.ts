@@ -71,6 +71,8 @@ export interface ScenarioOptions {
 export interface Scenario {
   /** The original object if nothing is assumed or replaced. */
   readonly cluster: PreparedCluster
+  /** A program acts on the result: the gate, an assertion or a plan. */
+  readonly isPromise: boolean
   /** Sentences to show above the results. They also appear in `assuming`. */
   readonly notices: readonly string[]
   /** Keyspaces whose replication is a guess, because no file states one. */
@@ -152,6 +154,7 @@ const getCachedScenario = memoizeByKey((given: Cluster, key: string): Scenario =
   )
   return {
     cluster: isUnchanged ? original : cluster,
+    isPromise: options.promise !== undefined,
     snapshot,
     assumesNoLogins,
     get assuming() {

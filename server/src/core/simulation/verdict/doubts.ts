@@ -8,8 +8,15 @@ import type { ClusterTopology, RingReplication } from '../../analysis/ring/clust
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { listLevelWorkloads } from '../../model/client/described-clients.ts'
-import { type Cluster, hasAllNodes, hasKnownNodes, unnamedDatacenter } from '../../model/cluster/cluster.ts'
+import {
+  type Cluster,
+  hasAllNodes,
+  hasKnownNodes,
+  listUserKeyspaceNames,
+  unnamedDatacenter,
+} from '../../model/cluster/cluster.ts'
 import { hasNodesFor } from '../../model/cluster/complete-cluster.ts'
+import { hasUnconfirmedMembers } from '../../model/cluster/further-nodes.ts'
 import { listUnmatchedDatacenters, type UnmatchedDatacenter } from '../../model/cluster/map-datacenters.ts'
 import type { PreparedCluster } from '../../model/cluster/prepared-cluster.ts'
 import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
@@ -67,7 +74,7 @@ export type Doubt =
   | { readonly reason: 'unknown-place'; readonly nodes: readonly string[] }
   | { readonly reason: 'stalled-join' | 'unanswered'; readonly nodes: readonly string[] }
   | { readonly reason: 'unknown-zones'; readonly nodes: readonly string[] }
-  | { readonly reason: 'no-request' | 'no-replicas' | 'unknown-strategy' }
+  | { readonly reason: 'unconfirmed-members' | 'no-request' | 'no-replicas' | 'unknown-strategy' }
 
 export type { WorkspaceContext }
 
@@ -83,7 +90,7 @@ export function listDoubts(
   const names = snapshot ? listMissingDatacenters(cluster) : []
   const keyspaces = unique([
     ...expected.requests.map(({ keyspace }) => keyspace),
-    ...cluster.keyspaces.flatMap(({ name, isSystem }) => (isSystem ? [] : name)),
+    ...listUserKeyspaceNames(cluster),
   ]).filter(name => !scenario.assumedKeyspaces.has(name) && listLevelWorkloads(cluster, name).length === 0)
   const silent = (snapshot?.down ?? []).filter(({ observed }) => findUnansweredView(observed))
   const doubts: readonly (Doubt | false)[] = [
@@ -94,6 +101,7 @@ export function listDoubts(
     silent.length > 0 && { reason: 'unanswered', nodes: silent.map(({ name }) => name) },
     // The outcomes on a completed cluster already hold for any number of nodes.
     !cluster.hasAssumedNodes && !hasAllNodes(cluster) && createMissingNodesDoubt(cluster),
+    scenario.isPromise && hasUnconfirmedMembers(cluster) && { reason: 'unconfirmed-members' },
     names.length > 0 && { reason: 'missing-datacenters', names },
     scenario.derived?.total === 0 && { reason: 'no-replicas' },
     entries.length > 0 && { reason: 'not-analyzed', entries, keyspaces },

@@ -15,6 +15,7 @@ import { getDatacenterRf, getTotalRf, type RingReplication } from '../../analysi
 import { memoizeWithKey } from '../../cache/memoize.ts'
 import { msg } from '../../format/message-template.ts'
 import { type Cluster, hasKnownNodes } from '../../model/cluster/cluster.ts'
+import { hasUnconfirmedMembers } from '../../model/cluster/further-nodes.ts'
 import type { PreparedCluster } from '../../model/cluster/prepared-cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import type { KeyspaceViews } from '../../model/keyspace/views.ts'
@@ -257,6 +258,7 @@ const listUserKeyspaces = ({ keyspaces }: Cluster): Cluster['keyspaces'] =>
 
 function describeMissingInput(cluster: Cluster): string | undefined {
   if (isPartialSnapshot(cluster)) return 'the saved nodetool output does not list every node'
+  if (hasUnconfirmedMembers(cluster)) return 'the files do not prove who is in the cluster'
   const { nodesWithoutDatacenter } = cluster
   const userKeyspaces = listUserKeyspaces(cluster)
   if (userKeyspaces.length === 0) return 'the real replication of your keyspaces is unknown'

@@ -37,3 +37,14 @@ export const listAssumedLocations = ({ datacenters }: Cluster): readonly string[
       ? msg`The datacenter of ${unplaced} is unknown, so [it stands|they stand] for [a node|nodes] in ${name}.`
       : []
   })
+
+/** Returns a phrase such as `at least 3 nodes in each datacenter`. An OK does not hold for fewer. */
+export function describeNeededNodes({ datacenters }: Cluster): string | false {
+  const open = datacenters.filter(({ nodes }) => nodes.length > 1 && nodes.some(({ isAssumed }) => isAssumed))
+  const [first, ...others] = open
+  if (!first) return false
+  const least = `at least ${first.nodes.length} nodes`
+  if (datacenters.length === 1) return least
+  if (datacenters.every(({ nodes }) => nodes.length === first.nodes.length)) return `${least} per datacenter`
+  return `${least} in ${first.name}${others.map(({ name, nodes }) => `, ${nodes.length} in ${name}`).join('')}`
+}

@@ -55,6 +55,16 @@ export const describeSplit = (doubts: readonly Doubt[]): string | undefined =>
 const seeFinding = 'Replicas diverge while they are apart. `foretell check` shows what to change.'
 const addKeyspaces = 'Add the output of `nodetool describecluster` or `SELECT * FROM system_schema.keyspaces`.'
 
+const fixedTexts = {
+  'unconfirmed-members': {
+    cause: 'the files do not prove who is in the cluster',
+    help: 'Add the output of `nodetool status`.',
+  },
+  'unknown-strategy': { cause: 'the `Owns` column also fits SimpleStrategy, which ignores racks', help: addKeyspaces },
+  'no-replicas': { cause: 'every node owns 0 %, so the keyspace has no replicas', help: 'Run `foretell check`.' },
+  'no-request': { cause: 'no request matches these options' },
+}
+
 function describeDoubt(doubt: Doubt, keyspaces: readonly string[]): DoubtText {
   if ('nodes' in doubt) return describeNodeDoubt[doubt.reason](doubt.nodes)
   switch (doubt.reason) {
@@ -106,12 +116,8 @@ function describeDoubt(doubt: Doubt, keyspaces: readonly string[]): DoubtText {
       return describeUnmatchedDatacenters(doubt.entries)
     case 'saved-error':
       return describeSavedError(doubt)
-    case 'unknown-strategy':
-      return { cause: 'the `Owns` column also fits SimpleStrategy, which ignores racks', help: addKeyspaces }
-    case 'no-replicas':
-      return { cause: 'every node owns 0 %, so the keyspace has no replicas', help: 'Run `foretell check`.' }
-    case 'no-request':
-      return { cause: 'no request matches these options' }
+    default:
+      return fixedTexts[doubt.reason]
   }
 }
 

@@ -30,6 +30,7 @@ import { losesOnlyOwnSite, rankBySite } from '../verdict/lost-sites.ts'
 import { combineMovedTraffic } from '../verdict/moved-traffic.ts'
 import type { GateInput } from '../verdict/outage-gate.ts'
 import { findWorkingLevels } from '../verdict/working-levels.ts'
+import { describeNeededNodes } from './assumed-node-messages.ts'
 import {
   describeUnmetDependency,
   isReadRepair,
@@ -338,6 +339,7 @@ export function listVerdictAssumptions(
           ? `that ${variable.name} is ${variable.value}`
           : `the default ${noun} of a client`,
       ),
+    isOk && describeNeededNodes(cluster),
     hasAssumedDatacenter(scenario) && 'a single datacenter',
     unknown.some(({ kind }) => kind === 'rack') && 'one rack for the nodes without a known one',
     ...cluster.keyspaces.map(
