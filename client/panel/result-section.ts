@@ -9,6 +9,7 @@ import type { WhatIfHost, WhatIfState } from './messages.ts'
 import { renderOutageTimeline } from './outage-timeline.ts'
 import { renderRing } from './quorum-picture.ts'
 import type { SelectedResult } from './result-selection.ts'
+import { renderMissingFacts } from './verdict-section.ts'
 
 export interface ResultEvents extends TableEvents {
   readonly host: WhatIfHost
@@ -21,7 +22,7 @@ export function renderResultSection(
   selected: SelectedResult | undefined,
   events: ResultEvents,
 ): readonly HTMLElement[] {
-  const { timeline, recovery, assumptions, compared } = answer
+  const { timeline, recovery, assumptions, compared, missing, result } = answer
   const notes = assumptions.map(text => createElement('li', {}, ...renderInlineCode(text)))
   const details = createElement(
     'div',
@@ -36,6 +37,7 @@ export function renderResultSection(
         )
       : undefined,
     renderEstimates(answer),
+    missing && result !== 'unknown' ? renderMissingFacts(missing, 'Missing facts') : undefined,
     notes.length > 0 ? renderCollapsed('assumptions', ['Assumptions'], createElement('ul', {}, ...notes)) : undefined,
   )
   if (!selected) return [details]

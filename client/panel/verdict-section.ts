@@ -3,7 +3,7 @@
 import { formatTruncatedList } from '../../server/src/core/format/text-format.ts'
 import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
 import type { WhatIfAnswer, WhatIfScorecard } from '../../server/src/core/reports/what-if/what-if-answer.ts'
-import { renderStatusMark } from './controls.ts'
+import { renderCollapsed, renderStatusMark } from './controls.ts'
 import { createElement, renderInlineCode } from './create-element.ts'
 
 export function renderVerdictSection(
@@ -27,7 +27,7 @@ export function renderLine({ status, says }: WhatIfAnswer['lines'][number]): HTM
 }
 
 function renderVerdict(answer: WhatIfAnswer, { isMesh }: ClusterMap): HTMLElement {
-  const { status, headline, caveat, closing, lose } = answer
+  const { status, headline, caveat, closing, lose, missing, result } = answer
   const hosts = formatTruncatedList(
     lose.map(id => id.replace(/^node:/, 'host:').replace(':', ' ')),
     6,
@@ -44,8 +44,16 @@ function renderVerdict(answer: WhatIfAnswer, { isMesh }: ClusterMap): HTMLElemen
     ),
     caveat && renderLine(caveat),
     createElement('p', {}, isMesh && lose.length > 0 ? `Down: ${hosts}. ` : '', ...renderInlineCode(closing)),
+    missing && result === 'unknown' ? renderMissingFacts(missing, 'What would decide this') : undefined,
   )
 }
+
+export const renderMissingFacts = ({ lines }: NonNullable<WhatIfAnswer['missing']>, title: string): HTMLElement =>
+  renderCollapsed(
+    'missing-facts',
+    [`${title}: lines to complete in foretell.yaml`],
+    createElement('pre', {}, lines.join('\n')),
+  )
 
 function renderScorecard({ summary, rows, notes }: WhatIfScorecard, play: (target: string) => void): HTMLElement {
   return createElement(

@@ -45,11 +45,30 @@ interface OptionToken {
   readonly inlineValue: boolean | undefined
 }
 
+/** What other tools call an option. These are suggestions, and no aliases. */
+const optionsByGuess: readonly (readonly [guesses: string, option: string])[] = [
+  ['json', 'format json'],
+  ['cl consistency consistency-level', 'level'],
+  ['rf replication-factor', 'replication'],
+  ['duration', 'for'],
+  ['from local-dc', 'client-dc'],
+  ['partition', 'lose link:DC/DC'],
+  ['down fail kill', 'lose'],
+  ['ks', 'keyspace'],
+  ['cassandra-version', 'cassandra'],
+  ['dry-run', 'diff'],
+  ['strict', 'fail-on warning'],
+  ['only', 'select'],
+]
+
 function validateOptionToken(command: CliCommandName, { name, rawName, value, inlineValue }: OptionToken): void {
   const { options }: CommandSpec = commandTable[command]
   const spec = Object.hasOwn(options, name) ? options[name] : undefined
   if (!spec) {
-    const closestName = findClosestName(name, Object.keys(options))
+    const meant = optionsByGuess.find(
+      ([guesses, option]) => guesses.split(' ').includes(name) && Object.hasOwn(options, option.split(' ')[0]!),
+    )
+    const closestName = meant?.[1] ?? findClosestName(name, Object.keys(options))
     const hint = closestName
       ? `Did you mean "--${closestName}"?`
       : `Run "foretell ${command} --help" to list the options.`

@@ -1,5 +1,6 @@
 /** `foretell explain`: prints the documentation of a rule, or diagnoses an error message or a log. */
 
+import { parseLevelName, renderConsistencyLevelHover } from '../core/editor/cql/hover.ts'
 import { readError, recognizeError } from '../core/help/errors/recognize-error.ts'
 import { buildRulePage, findRuleById, listRuleTitles, renderRulePage } from '../core/help/rule-page.ts'
 import { explainText } from '../core/reports/diagnosis/diagnosis-document.ts'
@@ -28,6 +29,16 @@ export async function runExplainCommand(argv: readonly string[], host: CliHost):
     host.write(
       isMarkdown ? `${renderRulePage(rule)}\n` : printRulePage(buildRulePage(rule, { shortExample: true }), layout),
     )
+    return 0
+  }
+  const level = parseLevelName(query)
+  if (level) {
+    const markdown = renderConsistencyLevelHover(loadWorkingDirectory(host)?.snapshot ?? { keyspaces: [] }, level)
+    const blocks = markdown
+      .replace(/\*\*|\\(?=\W|_)/g, '')
+      .split(/\n+/)
+      .map(text => ({ kind: 'paragraph', text }) as const)
+    host.write(isMarkdown ? `${markdown}\n` : renderTerminalDocument(blocks, layout))
     return 0
   }
   const document = await explainArgument(query, values.replication, host)

@@ -1,6 +1,7 @@
 /** `foretell init [PATH]`: generates a foretell.yaml from the clusters that were found, for the user to complete. */
+
 import { pluralize } from '../core/format/text-format.ts'
-import { generateInitialForetellYaml } from '../core/help/initial-foretell-yaml.ts'
+import { generateInitialForetellYaml } from '../core/reports/initial-foretell-yaml.ts'
 import { parseCliArguments } from './arguments.ts'
 import type { CliHost } from './host.ts'
 import { loadWorkspace } from './load-workspace.ts'
@@ -16,7 +17,7 @@ export async function runInitCommand(argv: readonly string[], host: CliHost): Pr
   }
   const directory = positionals[0] ?? ''
   if (host.getFileId(directory, 'foretell.yaml') !== undefined)
-    throw new UsageError('foretell.yaml already exists. Run without --write to print a new one.')
+    throw new UsageError('foretell.yaml already exists. Run without --write to print the entries that it lacks.')
   const writeError = host.writeFile(directory, 'foretell.yaml', text)
   if (writeError) throw new UsageError(`Cannot write ${writeError.path}: ${writeError.reason}`)
   const counts = `${pluralize(snapshot.nodes.length, 'node')} and ${pluralize(snapshot.keyspaces.length, 'keyspace')}`

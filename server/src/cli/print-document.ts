@@ -63,6 +63,8 @@ function printBlock(block: ReportBlock, layout: TerminalLayout): readonly string
       const items = block.items.map(({ location, text }) => `${location}: ${text}`)
       return [...printHeading(block.heading), ...printItems(items, width)]
     }
+    case 'yaml':
+      return [...wrapText(block.text, width), '', ...block.lines.map(line => `  ${line}`)]
     case 'footnote':
       return wrapText(block.text, width).map(paint.faint)
     case 'table':

@@ -32,9 +32,7 @@ export async function runResilienceCommand(argv: readonly string[], host: CliHos
     )
     const meshBlocks = report.meshes.flatMap(mesh => buildMeshResilienceBlocks(mesh, values.verbose))
     const clusterBlocks =
-      pages.length === 0 && meshBlocks.length > 0
-        ? []
-        : buildResilienceDocument(pages, values.verbose, snapshot.clusters.length > 0)
+      pages.length === 0 && meshBlocks.length > 0 ? [] : buildResilienceDocument(pages, values.verbose, snapshot)
     const document = [...clusterBlocks, ...meshBlocks, ...buildCoverageBlocks(coverage)]
     host.write(
       format === 'markdown'

@@ -14,7 +14,7 @@ export class UsageError extends Error {
 
 /** Returns the value of a result, or throws its error as a usage error. */
 export function requireOk<T>(result: Result<T>): T {
-  if (!result.ok) throw new UsageError(result.error)
+  if (!result.ok) throw new UsageError(result.error, ...(result.details ?? []))
   return result.value
 }
 

@@ -125,6 +125,6 @@ export function analyse(files: Iterable<File>, options: Options = {}): Analysis 
 }
 
 function unwrap<T>(result: Result<T>): T {
-  if (!result.ok) throw new RangeError(result.error)
+  if (!result.ok) throw new RangeError([result.error, ...(result.details ?? [])].join('\n'))
   return result.value
 }

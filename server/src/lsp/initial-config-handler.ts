@@ -1,5 +1,5 @@
 /** Handler for `foretell/initialConfig`, which returns what `foretell init` prints for one workspace folder. */
-import { generateInitialForetellYaml } from '../core/help/initial-foretell-yaml.ts'
+import { generateInitialForetellYaml } from '../core/reports/initial-foretell-yaml.ts'
 import { dirName, isInFolder } from '../core/source/source-file.ts'
 import type { InitialConfigResponse } from './custom-requests.ts'
 import { getCurrentSnapshot } from './session.ts'

@@ -74,7 +74,9 @@ describe('a workload', () => {
   test('is advised for every keyspace, and --level is not', async () => {
     const output = await gate('db4', twoDatacenters + logs + unread)
     expect(output).not.toContain('--level')
-    const line = /`(workloads: [^`]+)`/.exec(output)![1]!.replaceAll('LEVEL', 'LOCAL_QUORUM')
+    const line = `workloads: [${output.match(/\{ keyspace: .*?\}/g)}]`
+      .replaceAll('<LEVEL>', 'LOCAL_QUORUM')
+      .replaceAll('<DATACENTER>', 'dc1')
     const text = `${twoDatacenters + logs + unread}#- foretell.yaml\n${line}\n`
     expect(await gate('db4', text)).toContain(passed)
     expect(await gate('db1', text)).toContain(failed)

@@ -16,16 +16,22 @@ const commands = [['check'], ['nodes'], ['simulate', '--lose', 'db1'], ['resilie
 test.each(commands)('%s lists what was not analyzed', async (...argv) => {
   const text = await runCommand(argv, files)
   expect(text.status).toBe(0)
-  const hasVerdict = ['simulate', 'resilience'].includes(argv[0]!)
-  const place = hasVerdict ? 'infra/main.tf was not fully analyzed. Line 1' : 'Not analyzed - infra/main.tf:1'
-  expect(text.output.replace(/\s+/g, ' ')).toContain(`${place}: It sets up Cassandra with Terraform`)
+  expect(text.output.replace(/\s+/g, ' ')).toContain(
+    'Not analyzed - infra/main.tf:1: It sets up Cassandra with Terraform',
+  )
   expect(text.output).not.toContain('No problems found')
   const json = await runCommand([...argv, '--format', 'json', '--require-complete'], files)
   expect(json.status).toBe(1)
   expect(JSON.parse(json.output).coverage).toEqual({
     complete: false,
     notAnalyzed: [
-      { file: 'infra/main.tf', line: 1, affects: nodeAspects, reason: expect.stringContaining('Terraform') },
+      {
+        file: 'infra/main.tf',
+        line: 1,
+        kind: 'start',
+        affects: nodeAspects,
+        reason: expect.stringContaining('Terraform'),
+      },
     ],
   })
   const complete = await runCommand([...argv, '--format', 'json', '--require-complete'], cluster)
@@ -41,10 +47,10 @@ test.each(['concise', 'sarif', 'github', 'gitlab', 'junit', 'markdown'])(
   },
 )
 
-test('a simulation has an unknown verdict, and the HTML report has the list', async () => {
-  const { output } = await runCommand(['simulate', '--lose', 'db1'], files)
-  expect(output).toMatch(/^UNKNOWN +With node db1 down, the result is unknown/)
-  expect(output).toContain('file infra/main.tf was not fully analyzed')
+test('an outcome that depends on further nodes is unknown, and the HTML report has the list', async () => {
+  const { output } = await runCommand(['simulate', '--lose', 'db1,db2'], files)
+  expect(output).toMatch(/^UNKNOWN +With nodes db1 and db2 down/)
+  expect(output.replace(/\s+/g, ' ')).toContain('infra/main.tf was not fully analyzed')
   const report = await runCommand(['report', '-o', 'page.html'], files)
   expect(report.files.get('page.html')).toMatch(/<h3>Not analyzed<\/h3>.*infra\/main\.tf:1/)
 })

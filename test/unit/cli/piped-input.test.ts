@@ -52,7 +52,7 @@ describe('rendered manifests', () => {
     ['simulate - schema.cql --lose node:db-1', /Keyspace shop/],
     ['resilience schema.cql -', /LOCAL_QUORUM/],
     ['plan rolling-restart - schema.cql', /db-2/],
-    ['init -', /east: \{ role/],
+    ['init -', /east: <RF>/],
   ])('%s', async (command, expected) => {
     const { output, errorOutput, status } = await pipe(manifests, command, { 'schema.cql': keyspace('east') })
     expect({ errorOutput, status }).toEqual({ errorOutput: '', status: 0 })

@@ -27,7 +27,15 @@ describe('resilience command', () => {
     const report = await runJson(unknownTokens, 'resilience', '--level', 'LOCAL_QUORUM', '--operation', 'read')
     expect(report.version).toBe(1)
     const [cluster] = report.clusters
-    expect(Object.keys(cluster)).toEqual(['cluster', 'scorecard', 'rows', 'workloads', 'restartBatches', 'assuming'])
+    expect(Object.keys(cluster)).toEqual([
+      'cluster',
+      'scorecard',
+      'missingFacts',
+      'rows',
+      'workloads',
+      'restartBatches',
+      'assuming',
+    ])
     expect(cluster.rows).toHaveLength(2)
     const [row] = cluster.rows
     expect(Object.keys(row)).toEqual([

@@ -44,6 +44,7 @@ describe('JSON output', () => {
       'cluster',
       'result',
       'headline',
+      'missingFacts',
       'lost',
       'outcomes',
       'says',

@@ -16,7 +16,7 @@ const requestText = async (folder: string) =>
 test('describes the datacenters and keyspaces of the folder', async () => {
   lsp = await startLspSession(createTwoDcFiles())
   const text = await requestText(lsp.uri(''))
-  expect(text).toContain('dc2: { role')
+  expect(text).toContain('between: [dc1, dc2]')
   expect(text).toContain('keyspace: shop')
   expect(await requestText('file:///elsewhere')).toBe('')
 })
@@ -24,6 +24,6 @@ test('describes the datacenters and keyspaces of the folder', async () => {
 test('leaves out the datacenters of other workspace folders', async () => {
   lsp = await startLspSession(createTwoDcFiles(), { folders: ['dc1', 'dc2'] })
   const text = await requestText(lsp.uri('dc2'))
-  expect(text).toContain('dc2: { role')
-  expect(text).not.toContain('dc1: { role')
+  expect(text).toContain('dc2: { racks')
+  expect(text).not.toContain('dc1')
 })

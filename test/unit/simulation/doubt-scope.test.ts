@@ -14,7 +14,7 @@ describe.each(['image: registry.example/team/cassandra-custom:4.1', 'image: cass
     test.each([
       [3, 2, 'fails'],
       [2, 3, 'fails'],
-      [3, 3, 'unknown'],
+      [3, 3, 'ok'],
     ])('%i containers at RF %i: %s', async (count, rf, result) => {
       expect(
         await loseNode({ 'compose.yaml': createCompose(count, keys), 'schema.cql': createKeyspace('shop', rf) }),
@@ -40,13 +40,14 @@ test('a missing file of variables may name the seeds of a larger cluster', async
     'schema.cql': createKeyspace('shop', 3),
   }
   expect(await runText(files, 'check')).not.toContain('factor-exceeds-nodes')
-  expect(await loseNode(files)).toBe('unknown')
+  expect(await runText(files, 'simulate --lose db1')).toMatch(/^OK .*at least 3 nodes/)
 })
 
 test.each([
   ['docker run -d --name "$1" cassandra:5.0', 2, 'fails'],
   ['docker run -d --name "$1" cassandra:5.0', 3, 'ok'],
-  ['docker run -d --name a cassandra:5.0\ndocker run -d --name b cassandra:5.0', 3, 'unknown'],
+  ['docker run -d --name a cassandra:5.0\ndocker run -d --name b cassandra:5.0', 3, 'ok'],
+  ['docker run -d cassandra:5.0\ncqlsh -f schema.cql', 2, 'fails'],
   ['docker run -d --name "$1" cassandra:5.0\ncqlsh -f "$2"', 2, 'unknown'],
 ])('the script %j beside RF %i: %s', async (script, rf, result) => {
   expect(await loseNode({ 'up.sh': `${script}\n`, 'schema.cql': createKeyspace('shop', rf) })).toBe(result)

@@ -12,6 +12,7 @@ import {
   listNodesWithoutZone,
 } from '../../../server/src/core/simulation/verdict/doubts.ts'
 import { canAddReplicas } from '../../../server/src/core/simulation/verdict/gap-scope.ts'
+import { listMissingFacts } from '../../../server/src/core/simulation/verdict/missing-facts.ts'
 import type { Aspect, NotAnalyzed } from '../../../server/src/core/source/not-analyzed.ts'
 import { load } from '../workspace/fix-harms/assess-edit.ts'
 import { formatHosts, runningNodes, saveStatus } from '../workspace/fix-harms/harm-fixtures.ts'
@@ -237,10 +238,11 @@ test('a keyspace without a cluster explains no other unknown name', () => {
 })
 
 test('an unread client may use the keyspaces in the files, but not an assumed one', () => {
-  const doubts = [oneSite, '#- cluster: 1x3\n'].map(nodes =>
-    prepare(nodes + client('request.consistency = ${LEVEL}')).doubts.at(-1),
-  )
-  expect(doubts).toMatchObject([{ keyspaces: ['shop'] }, { keyspaces: [] }])
+  const asked = [oneSite, '#- cluster: 1x3\n'].map(nodes => {
+    const subject = prepare(nodes + client('request.consistency = ${LEVEL}'))
+    return listMissingFacts(subject.scenario.cluster, [], subject).filter(({ fact }) => fact === 'levels')
+  })
+  expect(asked).toMatchObject([[{ keyspace: 'shop' }], [{ keyspace: null }]])
 })
 
 test('the unread variables of containers add no replica, even if another node is no container', () => {

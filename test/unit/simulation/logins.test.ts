@@ -65,7 +65,7 @@ test('without authentication, system_auth is not a workload', async () => {
 test('an authenticator that a template fills in leaves logins unknown', async () => {
   const files = { ...createCluster({ east: 'abc' }, 'authenticator: ${AUTHENTICATOR}'), 'schema.cql': shop }
   expect(await runText(files, 'simulate --lose east1')).toMatch(
-    /^UNKNOWN .* because the authenticator is unknown.* add `--no-auth`/,
+    /^UNKNOWN .* because the authenticator is unknown.*authentication: <true\|false>/s,
   )
 })
 

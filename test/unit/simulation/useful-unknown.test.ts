@@ -33,14 +33,14 @@ test.each([
   ['QUORUM', 'ok'],
   ['ALL', 'fails'],
 ])('the printed line settles the doubt at %s', async (level, result) => {
-  const [line] = /workloads: \[.*?\]/.exec(await run(files, 'simulate --lose east1'))!
-  const declared = { ...files, 'foretell.yaml': line.replaceAll('LEVEL', level) }
+  const [line] = /workloads:\n.*/.exec(await runText(files, 'simulate --lose east1'))!
+  const declared = { ...files, 'foretell.yaml': line.replaceAll('<LEVEL>', level) }
   expect((await simulate(declared, '--lose east1')).result).toBe(result)
 })
 
 test('further entries stay in the list', async () => {
   const text = await run({ ...files, 'main.tf': 'resource "aws_instance" "cassandra" {\n}\n' }, 'resilience')
-  expect(text).toMatch(/In app\/Db\.cs:1: .* Not analyzed - main\.tf:1: It sets up/)
+  expect(text).toMatch(/app\/Db\.cs was not .* Not analyzed - main\.tf:1: It sets up/)
 })
 
 test('a client that `--replication` lets the simulation place is not listed as unchecked', async () => {

@@ -25,6 +25,7 @@ import { buildScenario } from '../simulation/scenario/scenario.ts'
 import type { AssessedCluster } from '../simulation/verdict/assess-failure.ts'
 import { addKindDoubts, assessFailure, prepareAssessment } from '../simulation/verdict/assess-failure.ts'
 import type { WorkspaceContext } from '../simulation/verdict/doubts.ts'
+import { findUnconfirmed } from '../simulation/verdict/doubts.ts'
 import { ordinaryRoleAssumption } from '../simulation/wording/dependency-messages.ts'
 import { describeDoubts } from '../simulation/wording/doubt-messages.ts'
 import { toFailureUnit } from '../simulation/wording/unit-names.ts'
@@ -81,6 +82,9 @@ export function settleAssertion(
 
 function settle(cluster: Cluster, assertion: ValidAssertion, workspace: WorkspaceContext): AssertionResult {
   const result = evaluateAssertion(cluster, assertion)
+  const unconfirmed = result.kind === 'holds' && assertion.kind !== 'survives' && findUnconfirmed(cluster)
+  if (unconfirmed && unconfirmed.reason === 'contradicted')
+    return createUndecidedResult(describeDoubts([unconfirmed])[0]!.cause)
   if (result.kind === 'holds' && assertion.kind === 'stored only in')
     return findResidencyDoubt(cluster, assertion, workspace) ?? result
   if (result.kind !== 'holds' || (assertion.kind !== 'survives' && assertion.kind !== 'stays local')) return result
@@ -115,7 +119,7 @@ function settle(cluster: Cluster, assertion: ValidAssertion, workspace: Workspac
   return needsOrdinaryRole(cluster, subject, assertion) ? assumedRoleResult : result
 }
 
-const makeReadable = 'Correct what Foretell could not analyze, or `exclude` that file in foretell.yaml'
+const makeReadable = 'Correct what Foretell could not analyze. `foretell init` lists the facts that you can state'
 
 const assumedRoleResult: AssertionResult = { kind: 'holds', assuming: ordinaryRoleAssumption }
 
@@ -149,7 +153,7 @@ function settleLocality({ scenario: { cluster, logins }, doubts, expected }: Ass
 export const assumedNodesResult: AssertionResult = {
   kind: 'undecidable',
   missing: 'no file has the nodes, so they are only assumed',
-  help: 'Add the files of the nodes, or the output of `nodetool status`',
+  help: 'State them with the lines that `foretell init` prints, or add the output of `nodetool status`',
 }
 
 /** A replication map can refute that an outage is survived. Only real nodes can confirm it, or show settings. */

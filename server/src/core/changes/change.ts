@@ -64,7 +64,8 @@ export type RevisionChangeKind =
   | 'wireguard'
   /** A client, or one of its settings. Examples of `key`: `shop`, `shop consistency`. */
   | 'client'
-
+  /** What foretell.yaml says about the cluster. `key` is its path, such as `datacenters.east.nodes`. */
+  | 'stated'
 export interface RevisionChange {
   readonly kind: RevisionChangeKind
   /** The nodes in the new revision, or in the old revision if they were removed. */

@@ -7,7 +7,13 @@ import { memoize, memoizeWithKey } from '../cache/memoize.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import type { Client } from '../model/client/client.ts'
-import { type Cluster, detachFromEmptyCluster, type Keyspace, listClustersWithNodes } from '../model/cluster/cluster.ts'
+import {
+  type Cluster,
+  detachFromEmptyCluster,
+  hasShownNodes,
+  type Keyspace,
+  listClustersWithNodes,
+} from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
 import { indexNodesByFile } from '../model/node/node.ts'
 import { isOnlyListed } from '../model/node/node-draft.ts'
@@ -113,7 +119,7 @@ export function compareModels(
       removed: removed.filter(node => oldClusterByNode.get(node) === origin),
       clients: clients.filter(pair => origin.clients.includes(pair.before)),
       keyspaces: ignoreObserved(
-        matchByKeys(origin.keyspaces, cluster.keyspaces, [({ name }) => name]),
+        ignoreStated(matchByKeys(origin.keyspaces, cluster.keyspaces, [({ name }) => name])),
         ({ isObserved }) => isObserved === true,
         true,
       ),
@@ -136,12 +142,14 @@ export function compareModels(
     after,
     clusters,
     outsideClusters: {
-      keyspaces: matchStandaloneKeyspaces(before.keyspaces, after.keyspaces),
+      keyspaces: ignoreStated(matchStandaloneKeyspaces(before.keyspaces, after.keyspaces)),
       schemaChanges: compareSchemas(otherScripts, statements, tasks.after.length > 0 ? clusterScripts : []),
       operators: filterOperators(operators, isOutside),
     },
-    addedClusters: listClustersWithNodes(after).filter(cluster => !matchedAfter.has(cluster)),
-    removedClusters: listClustersWithNodes(before).filter(cluster => !matchedBefore.has(cluster)),
+    addedClusters: listClustersWithNodes(after).filter(cluster => hasShownNodes(cluster) && !matchedAfter.has(cluster)),
+    removedClusters: listClustersWithNodes(before).filter(
+      cluster => hasShownNodes(cluster) && !matchedBefore.has(cluster),
+    ),
     templates: matchNodesAcrossRevisions(before.templates, after.templates).pairs,
   }
 }
@@ -149,19 +157,37 @@ export function compareModels(
 /** Saved output and foretell.yaml describe machines that exist, so a new entry there starts no node. */
 function matchMachines(before: readonly Node[], after: readonly Node[]): MatchResult<Node> {
   const isDescribed = (node: Node): boolean => (findListSource(node) ?? 'topology') !== 'topology'
+  const hasFiles = (node: Node): boolean => hasShownNodes({ nodes: [node] })
+  const wasStated = ({ name, knownAddresses }: Node): boolean =>
+    before.some(old => !hasFiles(old) && [name, ...knownAddresses].includes(old.name))
   // A file that stood for one node may now hold the settings of the members, or the other way round.
   const findHeir = (node: Node, others: readonly Node[]): Node | undefined =>
     node.draft.listed || (node.draft.ownPath && !node.draft.hasNoHostName) || !node.yaml
       ? undefined
       : indexNodesByFile(others)(node.yaml.file.path).find(({ draft }) => isOnlyListed(draft))
-  const { pairs, added, removed } = ignoreObserved(matchNodesAcrossRevisions(before, after), isDescribed, false)
+  const { pairs, added, removed } = ignoreObserved(
+    matchNodesAcrossRevisions(before.filter(hasFiles), after.filter(hasFiles)),
+    isDescribed,
+    false,
+  )
   const inherited = [
     ...removed.flatMap(node => [findHeir(node, after) ?? []].flat().map(heir => ({ before: node, after: heir }))),
     ...added.flatMap(node => [findHeir(node, before) ?? []].flat().map(heir => ({ before: heir, after: node }))),
   ]
   const isUnpaired = (node: Node): boolean => !inherited.some(pair => pair.before === node || pair.after === node)
-  return { pairs: [...pairs, ...inherited], added: added.filter(isUnpaired), removed: removed.filter(isUnpaired) }
+  return {
+    pairs: [...pairs, ...inherited],
+    added: added.filter(node => isUnpaired(node) && !wasStated(node)),
+    removed: removed.filter(isUnpaired),
+  }
 }
+
+/** Nothing runs a replication that foretell.yaml states. A new script that changes it is an edit. */
+const ignoreStated = ({ pairs, added, removed }: MatchResult<Keyspace>): MatchResult<Keyspace> => ({
+  pairs: pairs.filter(({ after }) => !after.stated),
+  added: added.filter(({ stated }) => !stated),
+  removed: removed.filter(({ stated }) => !stated),
+})
 
 /**
  * Keeps what only saved output knows from counting as an edit. A node or keyspace whose files are deleted is removed,
@@ -219,7 +245,13 @@ const getOrigin = ({ name, statements }: Keyspace): string => `${name} ${stateme
 
 /** Lists the keyspaces without nodes. One that several clusters share is listed once. */
 function listStandalone(keyspaces: readonly Keyspace[]): readonly Keyspace[] {
-  const standalone = keyspaces.map(detachFromEmptyCluster).filter(({ cluster }) => !cluster)
+  const standalone = keyspaces
+    .map(keyspace =>
+      keyspace.cluster?.stated && !hasShownNodes(keyspace.cluster)
+        ? { ...keyspace, cluster: undefined }
+        : detachFromEmptyCluster(keyspace),
+    )
+    .filter(({ cluster }) => !cluster)
   return [...groupBy(standalone, getOrigin).values()].map(copies => copies.at(-1)!)
 }
 

@@ -9,6 +9,7 @@ import { getSettingActivation, type SettingActivation } from '../catalog/setting
 import { groupBy } from '../collections/group-by.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
+import { listStatedValues } from '../model/project-config/read-statements.ts'
 import type { Span } from '../source/span.ts'
 import type { ChangeEffect, RevisionChange } from './change.ts'
 import { changeEffects } from './change.ts'
@@ -26,6 +27,8 @@ import { isOperatorManaged } from './deployment/match-operators.ts'
 import { listOverriddenNodes } from './deployment/operator-changes.ts'
 import { keepsStorage } from './deployment/storage-changes.ts'
 import type { BeforeAfter } from './match-by-keys.ts'
+import { matchByKeys } from './match-by-keys.ts'
+import type { ModelRevision } from './model-revision.ts'
 import { listJvmOptionChanges, listWireGuardChanges } from './option-changes.ts'
 import { findSavedStateConflicts, type SavedStateConflict } from './saved-state.ts'
 import { listSchemaChanges } from './schema/list-schema-changes.ts'
@@ -41,10 +44,38 @@ export const listRevisionChanges: (comparison: ModelComparison) => readonly Revi
     ...mergeIdenticalChanges(templates.flatMap(pair => listNodeChanges(pair, undefined))),
     ...mergeIdenticalChanges(listResourceChanges(outsideClusters)),
     ...listSchemaChanges(outsideClusters),
+    ...listStatedChanges(comparison),
     ...listChangedStandaloneInterfaces(comparison).flatMap(listWireGuardChanges),
   ])
   return changeEffects.flatMap(effect => changes.filter(change => change.takesEffect === effect))
 })
+
+function listStatedChanges({ before, after }: ModelComparison): readonly RevisionChange[] {
+  const list = ({ configs }: ModelRevision) =>
+    configs.all.flatMap(config => [...listStatedValues(config)].map(([key, value]) => ({ key, ...value })))
+  const { pairs, added, removed } = matchByKeys(list(before), list(after), [
+    ({ key, span }) => `${span.file.path} ${key}`,
+  ])
+  return [
+    ...pairs.map(pair => [pair.before, pair.after]),
+    ...added.map(entry => [undefined, entry]),
+    ...removed.map(entry => [entry]),
+  ].flatMap(([old, current]) => {
+    const { key, span } = (current ?? old)!
+    return old?.value === current?.value
+      ? []
+      : {
+          kind: 'stated',
+          nodes: [],
+          key,
+          before: old?.value,
+          after: current?.value,
+          takesEffect: 'ignored',
+          side: current ? 'after' : 'before',
+          span,
+        }
+  })
+}
 
 /** Lists the changes of one cluster. A change that several nodes share is listed once. */
 export const listClusterChanges: (cluster: ChangedCluster) => readonly RevisionChange[] = memoize(cluster => {

@@ -13,6 +13,8 @@ export interface Ok<T> {
 export interface Err<E = string> {
   readonly ok: false
   readonly error: E
+  /** Further lines, to be shown as they are. */
+  readonly details?: readonly string[]
 }
 
 export function ok<T>(value: T): Ok<T> {

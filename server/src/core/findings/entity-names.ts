@@ -8,7 +8,7 @@ import { lazy, memoize } from '../cache/memoize.ts'
 import { unique } from '../collections/lists.ts'
 import type { Model } from '../model/build-model.ts'
 import { nameClusters } from '../model/cluster/assemble-cluster.ts'
-import { type Cluster, hasKnownNodes, listClustersWithNodes } from '../model/cluster/cluster.ts'
+import { type Cluster, hasKnownNodes, hasShownNodes, listClustersWithNodes } from '../model/cluster/cluster.ts'
 import { toStoredClusterName } from '../model/cluster/cluster-name.ts'
 import type { ClaimedLocationEntity, Entity, FileEntity, HostEntity } from '../model/entity.ts'
 import type { MeshHost } from '../model/mesh/mesh.ts'
@@ -146,7 +146,9 @@ function formatEntityName(
 ): string | undefined {
   // A keyspace has the same name in a cluster without nodes as outside any.
   const getClusterName = (cluster: Cluster | undefined) =>
-    cluster && hasKnownNodes(cluster) ? provider.cluster(cluster) : undefined
+    cluster && (hasShownNodes(cluster) || cluster.config.own?.datacenters.size) && hasKnownNodes(cluster)
+      ? provider.cluster(cluster)
+      : undefined
   switch (entity.kind) {
     case 'cluster':
       return !hasKnownNodes(entity) ? undefined : `cluster:${joinSegments(provider.cluster(entity))}`

@@ -14,54 +14,34 @@ import type { Basis } from '../source/basis.ts'
 import type { NotAnalyzed } from '../source/not-analyzed.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
-import type { KeyspaceRecord } from '../syntax/saved-output/saved-output.ts'
-import type { ParsedWireGuard } from '../syntax/wireguard/syntax-tree.ts'
-import { narrowVersions } from '../validation/cassandra-yaml/infer-version.ts'
-import { findOtherClients, listAssumedClients, markClientsOnNodes, toAssumedClient } from './client/assumed-cluster.ts'
+import type { ProvisionalPart } from './build-part.ts'
+import { buildPartModel, buildProvisionalPart } from './build-part.ts'
+import { markClientsOnNodes, toAssumedClient } from './client/assumed-cluster.ts'
 import type { Client } from './client/client.ts'
 import { assignClients } from './client/contact-nodes.ts'
 import { type ClientSources, gatherClients } from './client/gather-clients.ts'
-import { addClientSchemas } from './client/packaged-clients.ts'
-import { assembleCluster, findNearestClusterIndexes, nameClusters } from './cluster/assemble-cluster.ts'
+import { nameClusters } from './cluster/assemble-cluster.ts'
 import type { Cluster, Keyspace } from './cluster/cluster.ts'
-import { isIgnoredDatacenterNamed } from './cluster/ignored-locations.ts'
 import { buildSchemaClusters, dropSimulatedScripts, listKeyspacesOutside } from './cluster/schema-clusters.ts'
-import { applyMachineConfig, getOrCreateNode, nameDrafts } from './draft-nodes.ts'
+import { nameDrafts } from './draft-nodes.ts'
 import { separateForeignClients } from './joins/databases.ts'
 import { mergePurposes, type PurposeLookup } from './joins/file-purpose.ts'
-import { addSampleFolders } from './joins/sample-scripts.ts'
-import { joinScriptsToKeyspaces } from './joins/script-keyspaces.ts'
-import { addToolRuns } from './joins/script-tools.ts'
-import { listPossibleUsers } from './joins/script-use.ts'
 import type { BaseScripts } from './joins/stated-histories.ts'
 import {
-  assignSchemas,
   definesKeyspace,
   mergeSchemaAssignments,
   type SchemaClusterAssignment,
   type UnassignedKeyspace,
 } from './keyspace/schema-assignment.ts'
 import type { SelectedKeyspaces } from './keyspace/scripted-operations.ts'
-import { serializeSelection } from './keyspace/scripted-operations.ts'
-import { dropWithheldSchemas } from './keyspace/withheld-schemas.ts'
-import { listMembers } from './members/list-members.ts'
-import { buildMeshes } from './mesh/build-mesh.ts'
 import type { Mesh } from './mesh/mesh.ts'
-import { listWireGuardOutputs } from './mesh/observed-interfaces.ts'
 import type { ModelCaches } from './model-caches.ts'
-import { getPrimaryPath, resolveDraftVersion, unspecifiedVersion, type VersionOverride } from './node/draft-version.ts'
+import { unspecifiedVersion, type VersionOverride } from './node/draft-version.ts'
 import type { Node } from './node/node.ts'
-import type { NodeDraft } from './node/node-draft.ts'
-import { findNonNodeConfigRoles } from './node/non-node-files.ts'
 import type { UnusedFile } from './node/unused-files.ts'
-import { splitUnpairedMembers } from './observed/cluster-membership.ts'
-import { listStandaloneKeyspaces } from './observed/observed-keyspaces.ts'
-import { getClusterConfig } from './project-config/cluster-config.ts'
 import type { ProjectConfigIndex } from './project-config/project-config-index.ts'
-import type { ProjectPart } from './project-parts.ts'
 import { joinScripts, splitIntoParts } from './project-parts.ts'
 import type { ProjectSubject } from './project-subject.ts'
-import { selectRepairJobs } from './repair/gather-jobs.ts'
 
 export interface Model {
   /** Those with nodes come first, and then those of which the files have only a schema. */
@@ -192,8 +172,9 @@ export function buildModel(
 /** Reads the clients, and ties them to the nodes that their contact points name. */
 function placeClients(sources: ClientSources, parts: readonly ReturnType<typeof joinScripts<ProvisionalPart>>[]) {
   const mayHaveClusters = parts.some(
-    ({ groups, records, files }) =>
-      groups.length + records.length > 0 || files.some(file => file.kind === 'cql' && definesKeyspace(file)),
+    ({ groups, records, files, config }) =>
+      groups.length + records.length + config.keyspaces.size > 0 ||
+      files.some(file => file.kind === 'cql' && definesKeyspace(file)),
   )
   const { clients: gathered, skipped, skippedPrograms = [], hasUnreadClients } = gatherClients(sources, mayHaveClusters)
   // Any text file can affect a client. Without this, most edits would build and check every cluster again.
@@ -226,142 +207,4 @@ function internNodeList(
 function findProjectSubject({ config, clusters }: ProjectSubject, caches: ModelCaches): ProjectSubject | undefined {
   if (!config.file) return undefined
   return caches.projects.getOrCompute(config.file.path, [config, ...clusters], () => ({ config, clusters }))
-}
-
-/** A part whose nodes are provisional: their version may still change once their cluster is known. */
-interface ProvisionalPart extends ProjectPart {
-  readonly nodes: readonly Node[]
-  /** The nodes, grouped by cluster. */
-  readonly groups: readonly (readonly Node[])[]
-  readonly unassignedOutputs: readonly NotAnalyzed[]
-  /** The keyspaces that saved output lists without any cluster. */
-  readonly records: readonly KeyspaceRecord[]
-}
-
-interface PartWithClients extends ProvisionalPart {
-  readonly clientsByGroup: ReadonlyMap<readonly Node[], readonly Client[]>
-  /** The clients whose contact points lead to no cluster. */
-  readonly untiedClients: readonly Client[]
-  readonly hasUnreadClients: boolean
-  /** A client may be under another foretell.yaml. */
-  readonly getAnyPurpose: PurposeLookup
-}
-
-function buildProvisionalPart(part: ProjectPart, getOverride: VersionOverride, caches: ModelCaches): ProvisionalPart {
-  const toNode = (draft: NodeDraft) =>
-    getOrCreateNode(draft, resolveDraftVersion(draft, part.config, getOverride), caches)
-  const initialNodes = part.drafts.map(toNode)
-  const nonNodeRoles = findNonNodeConfigRoles(initialNodes, part.files)
-  const nodes = initialNodes.map(node =>
-    nonNodeRoles.has(node) ? toNode({ ...node.draft, role: nonNodeRoles.get(node)! }) : node,
-  )
-  const { groups, bases, standaloneKeyspaces, notAnalyzed } = listMembers(
-    nodes.filter(node => node.counted),
-    part,
-    toNode,
-    caches.observations,
-  )
-  return { ...part, nodes: [...nodes, ...bases], groups, unassignedOutputs: notAnalyzed, records: standaloneKeyspaces }
-}
-
-/** Gives each node that states no version the one of its cluster. */
-function applyClusterVersions(
-  { config, groups }: ProvisionalPart,
-  names: readonly string[],
-  getOverride: VersionOverride,
-  caches: ModelCaches,
-): readonly (readonly Node[])[] {
-  return groups.map((group, i) => {
-    const configuredVersion =
-      getOverride(getPrimaryPath(group[0]!.draft)) ?? config.clusters.get(names[i]!)?.release ?? config.release
-    const version = configuredVersion ?? narrowVersions(group.map(node => node.version)) ?? unspecifiedVersion
-    return group.map(node =>
-      getOrCreateNode(node.draft, node.config.release ?? (node.version.stated ? node.version : version), caches),
-    )
-  })
-}
-
-function buildPartMeshes(
-  { config, files, getPurpose }: ProjectPart,
-  nodes: readonly Node[],
-  caches: ModelCaches,
-): readonly Mesh[] {
-  const wireguardFiles = files.filter(
-    (file): file is ParsedWireGuard =>
-      file.kind === 'wireguard' && !file.isPeersOnly && getPurpose(file.file.path) !== 'fixture',
-  )
-  const wireguardOutputs = listWireGuardOutputs(files)
-  return caches.meshes.getOrCompute(
-    `meshes ${config.file?.path ?? ''}`,
-    [config, ...wireguardFiles, ...nodes, ...wireguardOutputs],
-    () => buildMeshes(wireguardFiles, nodes, config, wireguardOutputs),
-  )
-}
-
-function buildPartModel(
-  part: PartWithClients,
-  names: readonly string[],
-  getOverride: VersionOverride,
-  caches: ModelCaches,
-) {
-  const { config, files, deployments, groups, nodes: provisional, clientsByGroup, records } = part
-  const finalGroups = applyClusterVersions(part, names, getOverride, caches).map((group, i) =>
-    group.map(node => applyMachineConfig(node, getClusterConfig(config, names[i]!), caches)),
-  )
-  const members = finalGroups.map(splitUnpairedMembers)
-  const nodes = members.flatMap(group => group.nodes)
-  const templates = provisional.filter(node => !node.counted).map(node => applyMachineConfig(node, config, caches))
-  const clusterTemplates = templates.filter(({ role }) => role === 'template' || role === 'alternative')
-  const meshes = buildPartMeshes(part, nodes, caches)
-  const users = listPossibleUsers(part.sources)
-  const outlines = finalGroups.map((group, i) => ({
-    name: names[i]!,
-    nodes: group,
-    clients: clientsByGroup.get(groups[i]!) ?? [],
-    config: getClusterConfig(config, names[i]!),
-  }))
-  const assignment = assignSchemas(dropWithheldSchemas(files, deployments, nodes), outlines, part, users)
-  const { schemasByCluster, standaloneSchemas } = assignment
-  const getObserved = ([first]: readonly Node[]) => first!.draft.observedCluster
-  const candidates = groups.map((nodes, i) => ({ nodes, schemas: schemasByCluster.get(i), saved: getObserved(nodes) }))
-  const assumedClients = listAssumedClients(part.untiedClients, candidates, part.getAnyPurpose)
-  const placed = joinScriptsToKeyspaces({
-    users,
-    clients: [...groups.flatMap(group => clientsByGroup.get(group) ?? []), ...part.untiedClients],
-    groups: [...candidates, { schemas: standaloneSchemas, saved: { keyspaces: records } }],
-  })
-  const existing = [records, ...candidates.map(({ saved }) => saved?.keyspaces ?? [])].flat()
-  const selected = addSampleFolders(addToolRuns(placed, part, existing), part, nodes)
-  const shared = { ...findOtherClients(part, assumedClients.flat()), meshes, isOnlyCluster: finalGroups.length === 1 }
-  const sharedInputs = [...Object.values(shared).flat(), config, finalGroups.length]
-  const clusters = outlines.map(({ nodes: group, ...outline }, i) => {
-    const clients = [...outline.clients, ...assumedClients[i]!.map(toAssumedClient)]
-    const schemas = addClientSchemas(schemasByCluster.get(i) ?? [], clients)
-    const ownTemplates = clusterTemplates.filter(({ yaml }) => findNearestClusterIndexes(yaml, finalGroups).includes(i))
-    const inputs = [...group, 'templates', ...ownTemplates, 'schemas', ...schemas, ...sharedInputs]
-    const repairJobs = selectRepairJobs(part.repairFiles, deployments, finalGroups, i)
-    const namesIgnoredDatacenter = isIgnoredDatacenterNamed(group, part.sources)
-    const parts = { namesIgnoredDatacenter, templates: ownTemplates, schemas, selected, clients, repairJobs }
-    return caches.clusters.getOrCompute(
-      outline.name,
-      [...inputs, ...clients, ...repairJobs, namesIgnoredDatacenter, serializeSelection(selected, schemas)],
-      () => assembleCluster({ ...outline, ...members[i]!, ...parts, ...shared, cache: caches.clusters }),
-    )
-  })
-  const standaloneVersion = getOverride(standaloneSchemas[0]?.file.path ?? '') ?? config.release ?? unspecifiedVersion
-  return {
-    config,
-    getPurpose: part.getPurpose,
-    clusters,
-    nodes,
-    templates,
-    meshes,
-    assignment,
-    selected,
-    assumedClients: assumedClients.flat(),
-    standaloneSchemas,
-    records,
-    standaloneKeyspaces: listStandaloneKeyspaces(standaloneSchemas, records, standaloneVersion, selected),
-    fallbackVersion: clusters.length === 1 ? clusters[0]!.version : standaloneVersion,
-  }
 }

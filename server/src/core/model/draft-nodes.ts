@@ -29,7 +29,7 @@ function getNodeCacheKey(draft: NodeDraft, version: CassandraVersion): string {
     part => part?.file.path,
   )
   const { memoryBytes, cores } = draft.config
-  return `${draft.name} ${draft.formerName} ${paths.join(' ')} ${memoryBytes} ${cores} ${serializeVersion(version)}`
+  return `${draft.name} ${draft.formerName} ${draft.config.cluster} ${paths.join(' ')} ${memoryBytes} ${cores} ${serializeVersion(version)}`
 }
 
 /** Memoized, because a new config object would cause the node to be checked again after every edit. */

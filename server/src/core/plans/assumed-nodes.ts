@@ -83,5 +83,7 @@ export function checkPresentFactors(
 ): readonly PlanPrecondition[] {
   const present = [...factors].map(([name, rf]) => `RF ${rf} in ${name}`)
   const description = `Keyspace ${code(keyspace)} has ${formatList(present, present.length)}, and no other replicas.`
-  return isClusterComplete(cluster) ? [] : [{ description, query: listKeyspacesQuery }]
+  return isClusterComplete(cluster) && !cluster.stated && !findKeyspace(cluster, keyspace)?.stated
+    ? []
+    : [{ description, query: listKeyspacesQuery }]
 }

@@ -7,6 +7,7 @@
 import { collectNodeLoads, type NodeLoads } from '../changes/disk-facts.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import type { Finding } from '../findings/finding.ts'
+import { restsOnStatedNodes } from '../model/cluster/cluster.ts'
 import { hasNodesFor } from '../model/cluster/complete-cluster.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { applyStepEdit } from './apply-step-edit.ts'
@@ -32,6 +33,14 @@ export function generatePlan(
   request: PlanRequest,
   initial: PlanClusterState,
 ): Result<Plan, PlanError> {
+  if (!procedure.acceptsAssumedNodes && restsOnStatedNodes(initial.cluster))
+    return err(
+      'This plan acts on real hosts, and only foretell.yaml shows some of them. Add the output of `nodetool status`.',
+    )
+  if (!procedure.acceptsAssumedNodes && initial.cluster.keyspaces.some(({ stated }) => stated))
+    return err(
+      'This plan needs the real replication, and only foretell.yaml shows it. Add the output of `DESCRIBE SCHEMA`.',
+    )
   // The files that stand in for saved output do not have its loads.
   const loads = collectNodeLoads(initial.cluster)
   const generate = (...input: [PlanRequest, PlanClusterState]) => generateFromFiles(procedure, ...input, loads)

@@ -61,7 +61,7 @@ export function writeReplicationMigration(
 
 /** Returns the script that the migration follows. A statement in a program or a manifest gets scripts next to it. */
 function findAnchorPath({ snapshot, cluster }: PlanClusterState, keyspace: Keyspace | undefined): string {
-  if (!keyspace) return joinPath(dirName(cluster.config.file?.path ?? ''), 'schema.cql')
+  if (!keyspace || keyspace.stated) return joinPath(dirName(cluster.config.file?.path ?? ''), 'schema.cql')
   const { file } = keyspace.statement
   if (!getEmbedding(file) && snapshot.parsed.has(file.path)) return file.path
   return joinPath(dirName(resolveOrigin(keyspace.statement).file.path), 'schema.cql')

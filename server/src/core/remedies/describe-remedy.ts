@@ -8,7 +8,13 @@ import { unique } from '../collections/lists.ts'
 import { code, joinSentences, msg } from '../format/message-template.ts'
 import { formatPlanCommand, type PlanLink } from '../format/plan-link.ts'
 import { capitalize, formatBytes, formatList } from '../format/text-format.ts'
-import { type Cluster, isClusterComplete, isInMemory, type Keyspace } from '../model/cluster/cluster.ts'
+import {
+  type Cluster,
+  isClusterComplete,
+  isInMemory,
+  type Keyspace,
+  restsOnStatedNodes,
+} from '../model/cluster/cluster.ts'
 import { describeRaiseNeeds, linkFactorPlan } from '../rules/shared/factor-plan.ts'
 import { compareLevels, usesLocalLevel } from './client-candidates.ts'
 import type { Goal } from './goals.ts'
@@ -71,6 +77,9 @@ export function describeRemedy(
   const awaited = [
     disks && '`disk` in foretell.yaml has the new size',
     effects.needsLevelsFirst && 'your files have the new levels',
+    restsOnStatedNodes(keyspace.cluster!) &&
+      listPlans(goal, change).some(({ procedure }) => procedure.startsWith('add-')) &&
+      'you add the output of `nodetool status`',
   ].filter(Boolean)
   const [plan, next] = (awaited.length > 0 ? [] : listPlans(goal, change)).map(link =>
     isOnlyCluster ? link : { ...link, cluster },

@@ -25,7 +25,7 @@ import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projecti
 import { buildScenario } from '../simulation/scenario/scenario.ts'
 import { describeSnapshotSource, getSnapshotState } from '../simulation/scenario/snapshot-state.ts'
 import { getRestartPlan } from '../simulation/verdict/restart-plan.ts'
-import { describeAssumedNodes } from '../simulation/wording/assumed-node-messages.ts'
+import { countAssumedNodes } from '../simulation/wording/assumed-node-messages.ts'
 import { knownValue } from '../source/fact.ts'
 import { baseName, pastedFileName } from '../source/source-file.ts'
 import { compareNaturally } from '../strings/compare-strings.ts'
@@ -157,7 +157,7 @@ export function buildClusterMap(cluster: Cluster): ClusterMap {
     keyspaces: cluster.keyspaces
       .filter(({ name, isSystem }) => !isSystem && keyspaces.some(keyspace => keyspace.name === name))
       .map(({ name }) => name),
-    ...omitUndefined({ assumedNodes: describeAssumedNodes(cluster) }),
+    ...omitUndefined({ assumedNodes: countAssumedNodes(cluster) }),
     ...toSnapshotField(cluster),
   }
 }

@@ -45,6 +45,7 @@ export type ReportBlock =
     }
   | { readonly kind: 'list'; readonly heading: string; readonly items: readonly string[] }
   | { readonly kind: 'places'; readonly heading: string; readonly items: readonly ReportPlace[] }
+  | { readonly kind: 'yaml'; readonly text: string; readonly lines: readonly string[] }
   | { readonly kind: 'footnote'; readonly text: string }
 
 export const getCellText = (cell: ReportTableCell): string => (typeof cell === 'string' ? cell : cell.text)
@@ -101,6 +102,8 @@ function renderBlock(block: ReportBlock): string {
       return `### ${renderMarkdownText(block.heading)}\n\n${renderBullets(block.items)}`
     case 'places':
       return `### ${renderMarkdownText(block.heading)}\n\n${block.items.map(renderPlace).join('\n')}`
+    case 'yaml':
+      return [renderMarkdownText(block.text), '', '```yaml', ...block.lines, '```'].join('\n')
     case 'paragraph':
     case 'footnote':
       return renderMarkdownText(block.text)
@@ -129,4 +132,11 @@ function renderCell(cell: ReportTableCell): string {
 /** Renders a Markdown table. The cells must already be escaped. */
 export function renderMarkdownTable(columns: readonly string[], rows: readonly (readonly string[])[]): string {
   return [columns, columns.map(() => '---'), ...rows].map(cells => `| ${cells.join(' | ')} |`).join('\n')
+}
+
+/** Makes one paragraph of two closing footnotes. */
+export function joinLastFootnotes(blocks: readonly ReportBlock[]): readonly ReportBlock[] {
+  const [first, second] = blocks.slice(-2)
+  if (first?.kind !== 'footnote' || second?.kind !== 'footnote') return blocks
+  return [...blocks.slice(0, -2), { kind: 'footnote', text: `${first.text} ${second.text}` }]
 }

@@ -39,6 +39,7 @@ import { buildSummaryBlock, summarizeCluster, summarizeMesh } from './cluster-su
 import { renderCoverageMarkdown } from './coverage-text.ts'
 import {
   buildReportListBlock,
+  joinLastFootnotes,
   limitStatusLines,
   noClusterText,
   type ReportBlock,
@@ -52,8 +53,8 @@ import { buildOutageGateBlocks } from './gate-report.ts'
 import { buildMeshFailureBlocks } from './mesh/mesh-failure-report.ts'
 import { buildOutcomeTables } from './outcome-tables.ts'
 import {
-  buildAssumedNodesBlocks,
   buildAssumptionBlocks,
+  buildMissingFactBlocks,
   describeCluster,
   sortLargestClusterFirst,
 } from './scenario-lines.ts'
@@ -80,17 +81,23 @@ export function buildFailureDocument(
     summaryLineStatuses.indexOf(getVerdictStatus(assessment))
   const sorted = sortLargestClusterFirst(pages, ({ subject }) => subject.scenario).toSorted((a, b) => rank(a) - rank(b))
   const summaries = [...sorted.map(summarizeCluster), ...report.meshes.map(summarizeMesh)]
-  return [
+  return joinLastFootnotes([
     ...gate,
     ...(count > 1 ? [buildSummaryBlock(summaries)] : []),
     ...sorted.flatMap(page => [
       ...(count > 1 ? [{ kind: 'title', text: describeCluster(page.subject.scenario.cluster) } as const] : []),
       ...buildClusterBlocks(report.clusters[pages.indexOf(page)]!, page, options, report.gate !== undefined),
     ]),
-    // The reasons of a gate already say so.
-    ...(report.gate ? [] : buildAssumedNodesBlocks(pages.map(({ subject }) => subject.scenario))),
+    ...buildMissingFactBlocks(
+      pages.map(({ subject, missing, assessment }) => ({
+        ...subject,
+        missing,
+        isUnknown: assessment.result === 'unknown',
+      })),
+      report.gate !== undefined,
+    ),
     ...report.meshes.flatMap(mesh => buildMeshFailureBlocks(mesh, options.verbose)),
-  ]
+  ])
 }
 
 /** Renders the report for an editor, with the timeline and what was not analyzed. */

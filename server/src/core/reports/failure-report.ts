@@ -12,10 +12,6 @@ import { unique } from '../collections/lists.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import { runToCompletion, type Task } from '../control-flow/task.ts'
 import { joinSentences } from '../format/message-template.ts'
-import { formatAlternatives } from '../format/text-format.ts'
-import { isForDevelopment } from '../model/cluster/assumed-production.ts'
-import type { Cluster } from '../model/cluster/cluster.ts'
-import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import type { Verdict } from '../simulation/assessment/assess-request.ts'
 import { addDownNodes } from '../simulation/assessment/down-node-impact.ts'
 import type { ExplainedOutcome } from '../simulation/assessment/simulate-failure.ts'
@@ -40,7 +36,7 @@ import {
   splitFailureTargets,
 } from '../simulation/scenario/failure-targets.ts'
 import { expandToAllKeyspaces, type KeyspaceRepresentatives } from '../simulation/scenario/representative-keyspaces.ts'
-import { describeUnpairedNodes, listOutageAssumptions } from '../simulation/scenario/snapshot-state.ts'
+import { listOutageAssumptions } from '../simulation/scenario/snapshot-state.ts'
 import {
   type AssessedCluster,
   addKindDoubts,
@@ -48,21 +44,22 @@ import {
   assessFailure,
   doubtPlacement,
 } from '../simulation/verdict/assess-failure.ts'
+import type { UnstatedFact } from '../simulation/verdict/missing-facts.ts'
 import { combineMovedTraffic, type MovedTraffic } from '../simulation/verdict/moved-traffic.ts'
-import { describeAssumedNodes } from '../simulation/wording/assumed-node-messages.ts'
 import { describeIndexQueries } from '../simulation/wording/dependency-messages.ts'
 import type { SimulationSummaryLine } from '../simulation/wording/summary-lines.ts'
 import { describeVerdict } from '../simulation/wording/verdict-messages.ts'
 import type { Coverage } from '../source/not-analyzed.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import { describeMissingCluster } from './coverage-text.ts'
+import type { FactRequest } from './fact-request.ts'
+import { requestFacts } from './fact-request.ts'
 import { type FailingStatement, listFailingStatements } from './failing-statements.ts'
 import { describeSituation, listSummaryLines, selectShownLines } from './failure-summary.ts'
 import { buildOutageGate, type GatedFailure, type OutageGate } from './gate-report.ts'
 import { addLostMembers } from './lost-members.ts'
 import { buildMeshFailureReport, type MeshFailureReport } from './mesh/mesh-failure-report.ts'
 import { describeUnknownMeshTarget, selectMeshes } from './mesh/select-meshes.ts'
-import { productionOffer, unknownReplicationText } from './production-layouts.ts'
+import { describeNonMemberTarget, refuseSimulation, refuseTarget } from './refused-targets.ts'
 import { checkLostNodes } from './restart-errors.ts'
 import { type ReportedSnapshot, reportNodeSource } from './scenario-lines.ts'
 import { type ScenarioRequest, selectScenarios, toScenarioOptions, toTableFilter } from './select-scenarios.ts'
@@ -90,6 +87,8 @@ export interface ClusterFailureReport extends AnswerAssumptions, MovedTraffic {
   readonly headline: string
   /** Set if the files lack some or all nodes, so that the rest is assumed from the replication of the keyspaces. */
   readonly assumedNodes?: true
+  /** What foretell.yaml could state to change or decide the answer. */
+  readonly missingFacts: readonly UnstatedFact[]
   /** Set if the results rest on saved output. */
   readonly snapshot?: ReportedSnapshot
   /** The keyspaces that the request left out, if there are any. */
@@ -127,6 +126,7 @@ export interface ComparedOutcome extends ExplainedOutcome {
 
 /** The data that the text report of one cluster needs in addition to the JSON. */
 export interface FailureTextReportData extends GatedFailure {
+  readonly missing: FactRequest
   /** The failure targets that exist in this cluster, in their full form: `node:db1`. */
   readonly targets: readonly string[]
   readonly forSeconds: number | undefined
@@ -184,9 +184,9 @@ export function* buildFailureReportTask(
   const getKnownTargets = lazy(() => listKnownTargets(selected))
   const unmatched = lose.find(text => !isMeshTarget(text))
   if (selected.length === 0 && unmatched !== undefined)
-    return err(
-      selectedMeshes.length > 0 ? describeUnknownMeshTarget(unmatched, selectedMeshes) : describeNoSimulation(snapshot),
-    )
+    return selectedMeshes.length > 0
+      ? err(describeUnknownMeshTarget(unmatched, selectedMeshes))
+      : refuseSimulation(snapshot)
   const targets: string[] = []
   const nonMemberError = describeNonMemberTarget(snapshot, lose)
   if (nonMemberError) return err(nonMemberError)
@@ -194,7 +194,7 @@ export function* buildFailureReportTask(
   for (const text of lose) {
     const name = resolveNodeAlias(text.replace(/^host:/, 'gateway:').replace(/^site:/, 'dc:'), selectedClusters)
     const target = resolveFailureTarget(name, getKnownTargets)
-    if (!target.ok && !isMeshTarget(text)) return err(addAssumedTargets(target.error, selectedClusters))
+    if (!target.ok && !isMeshTarget(text)) return refuseTarget(target.error, selected, snapshot)
     if (target.ok && !targets.includes(target.value)) targets.push(target.value)
   }
   const candidates = selected.map((subject): ClusterRequest => {
@@ -203,15 +203,15 @@ export function* buildFailureReportTask(
     const projection = getClusterAnalysisInput(scenario.cluster)
     const { named: namedFailure, unknownTargets } = parseFailure([...targets, ...down], projection)
     const clusterTargets = targets.filter(target => !unknownTargets.includes(target))
-    const { forSeconds } = request
+    const asked = { forSeconds: request.forSeconds, missing: requestFacts(snapshot, subject.original, subject) }
     const failure = addDownNodes(scenario, parseFailure(targets, projection).named.failure)
-    return { subject, namedFailure: { ...namedFailure, failure }, targets: clusterTargets, forSeconds }
+    return { subject, namedFailure: { ...namedFailure, failure }, targets: clusterTargets, ...asked }
   })
   const missing = targets.find(
     target => !isMeshTarget(target) && candidates.every(candidate => !candidate.targets.includes(target)),
   )
   if (missing !== undefined)
-    return err(addAssumedTargets(describeUnknownFailureTarget(missing, getKnownTargets()), selectedClusters))
+    return refuseTarget(describeUnknownFailureTarget(missing, getKnownTargets()), selected, snapshot)
   const pages: FailureTextReportData[] = []
   const clusters: ClusterFailureReport[] = []
   for (const candidate of candidates.filter(entry => lose.length === 0 || entry.targets.length > 0)) {
@@ -235,41 +235,7 @@ export function* buildFailureReportTask(
 const listKnownTargets = (selected: readonly AssessedCluster[]): readonly string[] =>
   selected.flatMap(({ scenario }) => listFailureTargetNames(getClusterAnalysisInput(scenario.cluster)))
 
-const describeNoSimulation = ({ clusters, coverage }: Snapshot): string =>
-  clusters.length > 0 && coverage.complete ? unknownReplicationText : describeMissingCluster(coverage)
-
-/** The user knows the names of the real nodes and racks, and not those of assumed ones. */
-function addAssumedTargets(problem: string, clusters: readonly Cluster[]): string {
-  const [advice] = clusters.flatMap(cluster => {
-    const examples = cluster.datacenters.flatMap(({ name, nodes }) => {
-      const node = nodes.find(({ isAssumed }) => isAssumed)
-      return node ? `\`--lose ${node.name}\`${cluster.datacenters.length > 1 ? ` for ${name}` : ''}` : []
-    })
-    return examples.length > 0
-      ? `${describeAssumedNodes(cluster)} To lose any one node, use ${formatAlternatives(examples)}.`
-      : []
-  })
-  return joinSentences(problem, clusters.length > 0 && clusters.every(isForDevelopment) ? productionOffer : advice)
-}
-
-/** Explains a target that names a node which is declared, but is not part of any running cluster. */
-function describeNonMemberTarget({ clusters }: Snapshot, lose: readonly string[]): string | undefined {
-  const running = clusters.map(getRunningCluster)
-  const isNamed = (name: string) => (node: { readonly name: string }) => node.name === name
-  const name = lose
-    .map(text => text.replace(/^node:/, ''))
-    .find(
-      target =>
-        clusters.some(({ nodes }) => nodes.some(isNamed(target))) &&
-        !running.some(({ nodes }) => nodes.some(isNamed(target))),
-    )
-  if (name === undefined) return undefined
-  return running.some(({ unpairedNodes }) => unpairedNodes?.some(isNamed(name)))
-    ? `${describeUnpairedNodes([name])} Or give \`--lose\` the address that the node has now.`
-    : `Node ${name} has files, but the saved nodetool output does not list it as a member of the cluster.`
-}
-
-interface ClusterRequest extends Pick<FailureTextReportData, 'subject' | 'targets' | 'forSeconds'> {
+interface ClusterRequest extends Pick<FailureTextReportData, 'subject' | 'targets' | 'forSeconds' | 'missing'> {
   readonly namedFailure: FailureWithNames
 }
 
@@ -313,6 +279,7 @@ function* simulateCluster(
       describeVerdict(describeSituation(request.targets, scenario, forSeconds), { subject, assessment, failure }),
       describeIndexQueries(assessment.results),
     ),
+    missingFacts: request.missing.facts,
     ...reportNodeSource(scenario),
     ...reportAnswerAssumptions(scenario),
     ...(selection.ignoredKeyspaces && { ignoredKeyspaces: selection.ignoredKeyspaces }),

@@ -21,13 +21,15 @@ import {
 } from '../simulation/wording/scorecard-messages.ts'
 import { getVerdictStatus } from '../simulation/wording/summary-lines.ts'
 import type { Coverage } from '../source/not-analyzed.ts'
-import { noClusterText, type ReportBlock } from './document.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
+import { joinLastFootnotes, noClusterText, type ReportBlock } from './document.ts'
+import { askAboutWorkspace } from './fact-request.ts'
 import { productionOffer, unknownReplicationText } from './production-layouts.ts'
 import type { ResilienceReportResult, ResilienceTextReportData } from './resilience-report.ts'
 import { buildRestartBlocks } from './restart-document.ts'
 import {
-  buildAssumedNodesBlocks,
   buildAssumptionBlocks,
+  buildMissingFactBlocks,
   describeCluster,
   sortLargestClusterFirst,
 } from './scenario-lines.ts'
@@ -42,9 +44,15 @@ const maxTables = 4
 export function buildResilienceDocument(
   pages: readonly ResilienceTextReportData[],
   verbose: boolean,
-  hasKeyspaces = false,
+  snapshot?: Snapshot,
 ): readonly ReportBlock[] {
-  if (pages.length === 0) return [{ kind: 'footnote', text: hasKeyspaces ? unknownReplicationText : noClusterText }]
+  if (pages.length === 0) {
+    const block = snapshot && askAboutWorkspace(snapshot)
+    return [
+      { kind: 'footnote', text: snapshot?.clusters.length ? unknownReplicationText : noClusterText },
+      ...(block ? [{ kind: 'yaml', ...block } as const] : []),
+    ]
+  }
   const offer = pages.every(({ scenario }) => isForDevelopment(scenario.cluster)) && productionOffer
   const blocks = sortLargestClusterFirst(pages, ({ scenario }) => scenario).flatMap((page): readonly ReportBlock[] => {
     const { scenario, restartPlan } = page
@@ -79,7 +87,17 @@ export function buildResilienceDocument(
       ...(footnote === '' ? [] : [{ kind: 'footnote', text: footnote } as const]),
     ]
   })
-  return [...blocks, ...buildAssumedNodesBlocks(pages.map(({ scenario }) => scenario))]
+  return joinLastFootnotes([
+    ...blocks,
+    ...buildMissingFactBlocks(
+      pages.map(page => ({
+        ...page,
+        isUnknown:
+          hasScorecard(page, verbose) &&
+          [page.scorecard.current, ...page.scorecard.rows].some(({ result }) => result === 'unknown'),
+      })),
+    ),
+  ])
 }
 
 export function getCoverageBelowScorecards({ report, pages }: ResilienceReportResult, verbose: boolean): Coverage {

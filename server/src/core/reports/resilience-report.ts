@@ -29,12 +29,15 @@ import type { ToleranceTable } from '../simulation/tolerance/tolerance-rows.ts'
 import { computeToleranceTable } from '../simulation/tolerance/tolerance-rows.ts'
 import type { AssessedCluster } from '../simulation/verdict/assess-failure.ts'
 import { canOverturn } from '../simulation/verdict/doubts.ts'
+import type { UnstatedFact } from '../simulation/verdict/missing-facts.ts'
 import type { MovedTraffic } from '../simulation/verdict/moved-traffic.ts'
 import { type ClusterRestartPlan, getRestartPlan } from '../simulation/verdict/restart-plan.ts'
 import { computeScorecard, type Scorecard } from '../simulation/verdict/scorecard.ts'
 import { formatFailureTarget } from '../simulation/wording/unit-names.ts'
 import type { Coverage } from '../source/not-analyzed.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
+import type { FactRequest } from './fact-request.ts'
+import { requestAllFacts, requestFacts } from './fact-request.ts'
 import { buildMeshResilience, type MeshResilience } from './mesh/mesh-resilience-report.ts'
 import { selectMeshes } from './mesh/select-meshes.ts'
 import { type ReportedSnapshot, reportNodeSource } from './scenario-lines.ts'
@@ -66,6 +69,8 @@ export interface ClusterResilience extends AnswerAssumptions {
   readonly scorecard: readonly ScorecardEntry[]
   /** Set if no file has the nodes, so that they are assumed from the replication of the keyspaces. */
   readonly assumedNodes?: true
+  /** What foretell.yaml could state to change or decide the answer. */
+  readonly missingFacts: readonly UnstatedFact[]
   /** Set if the results rest on saved output. The tolerated failures are in addition to its down nodes. */
   readonly snapshot?: ReportedSnapshot
   /** The keyspaces that the request left out, if there are any. */
@@ -84,6 +89,7 @@ export interface ClusterResilience extends AnswerAssumptions {
 
 /** The data that the text report of one cluster needs in addition to the JSON. */
 export interface ResilienceTextReportData extends Pick<ClusterResilience, 'workloads' | 'assuming'>, SelectedScenario {
+  readonly missing: FactRequest
   readonly scorecard: Scorecard
   /** Only for one representative keyspace of each replication. */
   readonly rows: readonly ResilienceRowWithLatency[]
@@ -97,6 +103,8 @@ export interface ResilienceReport {
   /** The WireGuard meshes that no cluster uses. */
   readonly meshes: readonly MeshResilience[]
   readonly coverage: Coverage
+  /** Set if too little is known to simulate anything. */
+  readonly missingFacts?: readonly UnstatedFact[]
 }
 
 export type ResilienceRequest = ScenarioRequest & { readonly requireComplete?: boolean | undefined }
@@ -118,7 +126,11 @@ export function* buildResilienceReportTask(
   const selection = selectScenarios(snapshot, request)
   if (!selection.ok) return selection
   const pages: ResilienceTextReportData[] = []
-  for (const selected of selection.value) pages.push(yield* analyzeCluster(selected, request))
+  for (const selected of selection.value)
+    pages.push({
+      ...(yield* analyzeCluster(selected, request)),
+      missing: requestFacts(snapshot, selected.original, selected),
+    })
   const clusters = pages.map(
     ({
       scenario,
@@ -129,6 +141,7 @@ export function* buildResilienceReportTask(
       workloads,
       restartPlan,
       assuming,
+      missing,
     }): ClusterResilience => {
       // The rows of every keyspace are expanded lazily, because only programs read them.
       const getAllRows = lazy(() => expandToAllKeyspaces(rows.map(reportSizes), representatives))
@@ -140,6 +153,7 @@ export function* buildResilienceReportTask(
           ...(trafficMovesTo && { trafficMovesTo }),
           example: assessment.result === 'fails' && unit ? [formatFailureTarget(unit)] : null,
         })),
+        missingFacts: missing.facts,
         ...reportNodeSource(scenario),
         ...reportAnswerAssumptions(scenario),
         ...(ignoredKeyspaces && { ignoredKeyspaces }),
@@ -155,7 +169,15 @@ export function* buildResilienceReportTask(
   )
   const meshes = selectMeshes(snapshot, request).map(mesh => buildMeshResilience(mesh, snapshot.coverage))
   return ok({
-    report: { version: 1, clusters, meshes, coverage: omitSimulatedClients(snapshot, pages, request.requireComplete) },
+    report: {
+      version: 1,
+      clusters,
+      meshes,
+      coverage: omitSimulatedClients(snapshot, pages, request.requireComplete),
+      ...(pages.length + meshes.length === 0 && {
+        missingFacts: requestAllFacts(snapshot).flatMap(({ facts }) => facts),
+      }),
+    },
     pages,
   })
 }
@@ -172,7 +194,10 @@ export function limitResilienceRows({ report, pages }: ResilienceReportResult, m
   return { ...report, clusters }
 }
 
-function* analyzeCluster(selected: SelectedScenario, request: ResilienceRequest): Task<ResilienceTextReportData> {
+function* analyzeCluster(
+  selected: SelectedScenario,
+  request: ResilienceRequest,
+): Task<Omit<ResilienceTextReportData, 'missing'>> {
   const { original, scenario, selection: filter } = selected
   const { cluster, logins, notices, hasUnplacedNodes } = scenario
   const projection = getClusterAnalysisInput(cluster)

@@ -27,7 +27,7 @@ export function buildRestartBlocks(
   const { nodes } = cluster
   const { batches, sequentialReason, blockedNodes, interruptedWorkloads } = plan
   // The batches count only the known nodes, and would contradict a scorecard that has assumed ones.
-  if (nodes.length < 2 || nodes.some(({ isAssumed }) => isAssumed)) return []
+  if (nodes.length < 2 || nodes.some(({ isAssumed, draft }) => isAssumed || draft.listed?.isCounted)) return []
   const heading = `Rolling restart${plan.isReplicationEntered ? ', with the replication that you entered' : ''}`
   const notes = [...describeInterruptions(interruptedWorkloads, cluster), ...conditions]
   if (blockedNodes.length > 0) {

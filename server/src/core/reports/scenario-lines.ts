@@ -7,8 +7,10 @@ import type { Cluster } from '../model/cluster/cluster.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import type { MissingFact } from '../simulation/scenario/cluster-projection.ts'
 import type { Scenario } from '../simulation/scenario/scenario.ts'
-import { addRealNodes, countAssumedNodes } from '../simulation/wording/assumed-node-messages.ts'
+import { countAssumedNodes } from '../simulation/wording/assumed-node-messages.ts'
 import { buildReportListBlock, type ReportBlock } from './document.ts'
+import type { FactRequest } from './fact-request.ts'
+import { askForFacts, pointToFacts } from './fact-request.ts'
 
 /**
  * Sorts pages by cluster size, largest first, so that a one-node development cluster does not push the production
@@ -43,15 +45,27 @@ export function reportNodeSource({ snapshot, cluster }: Scenario): {
   return { snapshot: { files, down: down.map(({ name }) => name), assumedUp: assumedUp.map(({ name }) => name) } }
 }
 
-/** Says once for all clusters of a report that some have assumed nodes. */
-export function buildAssumedNodesBlocks(scenarios: readonly Scenario[]): readonly ReportBlock[] {
+interface AnsweredCluster {
+  readonly scenario: Scenario
+  readonly missing: FactRequest
+  readonly isUnknown: boolean
+}
+
+/** Says once for all clusters of a report what is assumed, and asks for what is missing. */
+export function buildMissingFactBlocks(answers: readonly AnsweredCluster[], hasGate = false): readonly ReportBlock[] {
+  const block = askForFacts(answers.flatMap(({ missing, isUnknown }) => (isUnknown ? missing : [])))
+  const asking = block ? [{ kind: 'yaml', ...block } as const] : []
+  // The reasons of a gate already say what is assumed.
+  if (hasGate) return asking
+  const scenarios = answers.map(({ scenario }) => scenario)
   const counts = scenarios.flatMap(({ cluster }) => {
     const count = countAssumedNodes(cluster)
     return count && scenarios.length > 1 ? `In cluster ${formatClusterName(cluster.name)}, ${count}` : (count ?? [])
   })
-  return counts.length === 0
-    ? []
-    : [{ kind: 'statuses', lines: [{ status: 'NOTE', text: joinSentences(...counts, addRealNodes) }] }]
+  const text = joinSentences(...counts, !block && pointToFacts(answers.map(({ missing }) => missing)))
+  const note: ReportBlock =
+    counts.length > 0 ? { kind: 'statuses', lines: [{ status: 'NOTE', text }] } : { kind: 'footnote', text }
+  return [...(text === '' ? [] : [note]), ...asking]
 }
 
 /** Builds the lists of what is assumed and what is not known, apart from what the status lines say. */

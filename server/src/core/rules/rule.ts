@@ -300,6 +300,8 @@ export interface Rule<S extends RuleScope> {
   readonly needsNoNodes?: true
   /** For rules that check changes. Reports on what may act on any cluster, such as jobs, tasks and applications. */
   checkRevisions?(comparison: ModelComparison): Iterable<Violation>
+  /** For rules that check clusters. Reports on foretell.yaml, also for the clusters without nodes. */
+  checkProject?(project: RuleSubjects['foretell']): Iterable<Violation>
   /** For rules that check meshes or nodes. Reports what depends on a cluster, such as which hosts are its gateways. */
   checkCluster?(cluster: Cluster): Iterable<Violation>
   /**

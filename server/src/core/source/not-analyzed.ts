@@ -47,9 +47,11 @@ export interface NotAnalyzed {
   /**
    * `limit` means that the input exceeds a size limit, which is an error on the command line. `client` means that it
    * only leaves the requests of a client unknown, so a workload or `--level` can stand in for it. `setup` means that
-   * it only configures containers that the files declare.
+   * it only configures containers that the files declare, and `start` that it starts nodes in a way that is not read.
    */
-  readonly kind?: 'limit' | 'client' | 'setup'
+  readonly kind?: 'limit' | 'client' | 'setup' | 'start'
+  /** What else such a script may do: set a replication that was not read, or the level of clients. */
+  readonly maySet?: readonly Aspect[]
   /** Set if the input is for this database. It then changes nothing in a Cassandra cluster. */
   readonly otherDatabase?: string
 }

@@ -22,6 +22,7 @@ export interface UnreadForm {
   /** Undefined if the nodes can be anywhere. */
   readonly platform: Platform | undefined
   readonly offset: number
+  readonly startsNodes: boolean
 }
 
 interface FormDetector {
@@ -167,6 +168,7 @@ export const detectUnreadForm: (file: SourceFile) => UnreadForm | undefined = me
       affects: affects ?? (addsOnlyNodes ? addedNodeAspects : listScriptAspects(code.text)),
       platform,
       offset,
+      startsNodes: affects?.includes('membership') ?? true,
     }
   }
   return undefined

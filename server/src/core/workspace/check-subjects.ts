@@ -23,7 +23,7 @@ import type { StandIn } from '../model/node/stand-in-nodes.ts'
 import type { ProjectSubject } from '../model/project-subject.ts'
 import { listProjectScopes } from '../model/project-subject.ts'
 import { allRules } from '../rules/all-rules.ts'
-import type { AnyRule, Rule, RuleScope, RuleSubjects, Violation } from '../rules/rule.ts'
+import type { AnyRule, RuleScope, RuleSubjects, Violation } from '../rules/rule.ts'
 import type { WorkspaceContext } from '../simulation/verdict/doubts.ts'
 import { likely, onBasis } from '../source/basis.ts'
 import { inputLimits } from '../source/limits.ts'
@@ -41,12 +41,14 @@ interface RuleCheck<S extends RuleScope> {
 }
 
 function listRuleChecks(rule: AnyRule, scope: RuleScope): readonly RuleCheck<RuleScope>[] {
-  const { checkFile, checkCluster } = rule
-  return [
-    ...(rule.scope === scope ? [{ rule, run: (rule as unknown as Rule<RuleScope>).check }] : []),
-    ...(checkFile && scope === 'file' ? [{ rule, run: checkFile as RuleCheck<RuleScope>['run'] }] : []),
-    ...(checkCluster && scope === 'cluster' ? [{ rule, run: checkCluster as RuleCheck<RuleScope>['run'] }] : []),
-  ]
+  const further: Partial<Record<RuleScope, unknown>> = {
+    file: rule.checkFile,
+    cluster: rule.checkCluster,
+    foretell: rule.checkProject,
+  }
+  return [rule.scope === scope && rule.check, further[scope]].flatMap(run =>
+    run ? { rule, run: run as RuleCheck<RuleScope>['run'] } : [],
+  )
 }
 
 const getChecksByScope = lazy(() => new Map<RuleScope, readonly RuleCheck<RuleScope>[]>())

@@ -38,6 +38,7 @@ import {
   withAspects,
 } from '../source/not-analyzed.ts'
 import { getEmbedding, listOriginFiles } from '../source/rendered-file.ts'
+import { baseName } from '../source/source-file.ts'
 import { createSpan } from '../source/span.ts'
 import { listHiddenStatements } from '../syntax/cql/hidden-statements.ts'
 import type { CqlStatement, ParsedCql } from '../syntax/cql/syntax-tree.ts'
@@ -72,7 +73,7 @@ export function computeCoverage(
     ...files.filter(parsed => !baselines.has(parsed.file.path) && !isTokenFile(parsed)).flatMap(getFileGaps),
     // A statement in source code is often only a fragment, which the program completes.
     ...model.renderedFiles.filter(({ file }) => !getEmbedding(file)).flatMap(getFileGaps),
-    ...deployable.flatMap(listUnreadForms),
+    ...deployable.flatMap(parsed => listUnreadForms(parsed, files)),
     ...deployable.flatMap(getLimitGaps),
     ...listUnmatchedWireGuardOutputs(model.meshes, files),
     ...listNetworkConfigGaps(model, deployable),
@@ -221,10 +222,29 @@ function listInvalidStatements({ statements }: ParsedCql): readonly CqlStatement
   return statements.filter(isInvalid)
 }
 
-function listUnreadForms({ file, kind }: ParsedFile): readonly NotAnalyzed[] {
+function listUnreadForms({ file, kind }: ParsedFile, files: readonly ParsedFile[]): readonly NotAnalyzed[] {
   const form =
     kind === 'unrecognised' || kind === 'image-script' || kind === 'saved-output' ? detectUnreadForm(file) : undefined
-  return form ? [notAnalyzedAt(createSpan(file, form.offset, form.offset), form.reason, form.affects)] : []
+  if (!form) return []
+  const entry = notAnalyzedAt(createSpan(file, form.offset, form.offset), form.reason, form.affects)
+  const maySet = form.affects.filter(aspect =>
+    aspect === 'replication'
+      ? !runsOnlyReadScripts(file.text, files)
+      : aspect === 'clients' && /consistency|quorum/i.test(file.text),
+  )
+  return [form.startsNodes ? { ...entry, kind: 'start', ...(maySet.length > 0 && { maySet }) } : entry]
+}
+
+/** Checks that each call of cqlsh gets a script of the workspace, as it is. */
+function runsOnlyReadScripts(text: string, files: readonly ParsedFile[]): boolean {
+  const isRead = (word: string): boolean =>
+    files.some(({ kind, file }) => kind === 'cql' && baseName(file.path) === word)
+  const calls = text.split('\n').filter(line => /cqlsh|\.cql/.test(line))
+  const runsRead = (line: string): boolean => {
+    const scripts = line.split(/[\s"'/<:;]/).filter(word => word.endsWith('.cql'))
+    return scripts.length > 0 && scripts.every(isRead)
+  }
+  return calls.length > 0 && calls.every(runsRead) && !/replication|migrat|envsubst|\b(?:sed|awk|perl)\b/i.test(text)
 }
 
 /** A file that a deployment delivers is analyzed on each of its hosts instead. */

@@ -26,8 +26,10 @@ import { attachAssumptions, findAssumedSeverity, stateAssumptions } from '../fin
 import type { FileJoins } from '../model/joins/file-joins.ts'
 import type { ProjectConfig } from '../model/project-config/project-config.ts'
 import type { ProjectConfigIndex } from '../model/project-config/project-config-index.ts'
+import { listStatedValues } from '../model/project-config/read-statements.ts'
 import { allRules } from '../rules/all-rules.ts'
 import { type Fix, type Severity, severityByEffect } from '../rules/rule.ts'
+import type { Span } from '../source/span.ts'
 import { findMergeConflict } from '../syntax/merge-conflict.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { compareByLocation } from './finding-order.ts'
@@ -83,7 +85,7 @@ export function finalizeFindings(
         mapFindingToSource(finding, !singleSubjectRules.has(finding.rule)),
       )
     : readable
-  const distinct = deduplicateFindings(dropFixesOfSavedOutput(mapped, files))
+  const distinct = deduplicateFindings(dropFixesOfRecords(mapped, files, configs))
   const unsuperseded = [
     ...keepAssertionCauses(distinct, some => lowerAndSupersede(some, finalizeContext)).map(stateAssumptions),
     ...oddFindings,
@@ -258,11 +260,21 @@ function dropFindingsInUnreadableFiles(findings: readonly RawFinding[]): readonl
     : findings.filter(finding => (blockingRules.get(finding.span.file.path) ?? finding.rule) === finding.rule)
 }
 
-/** Saved output is a record of the cluster, so editing it fixes nothing. Only a secret can be removed from it. */
-function dropFixesOfSavedOutput(findings: readonly RawFinding[], files: readonly ParsedFile[]): readonly RawFinding[] {
+/**
+ * Saved output and the statements of foretell.yaml describe the cluster, so editing them fixes nothing. Only a secret
+ * can be removed.
+ */
+function dropFixesOfRecords(
+  findings: readonly RawFinding[],
+  files: readonly ParsedFile[],
+  { all }: ProjectConfigIndex,
+): readonly RawFinding[] {
   const paths = new Set(files.flatMap(({ kind, file }) => (kind === 'saved-output' ? file.path : [])))
-  if (paths.size === 0) return findings
-  const editsOutput = ({ edits }: Fix) => edits.some(({ span }) => paths.has(span.file.path))
+  const stated = all.flatMap(config => [...listStatedValues(config).values()])
+  if (paths.size + stated.length === 0) return findings
+  const isStated = ({ file, start, end }: Span): boolean =>
+    stated.some(({ span }) => span.file === file && start <= span.end && span.start <= end)
+  const editsOutput = ({ edits }: Fix) => edits.some(({ span }) => paths.has(span.file.path) || isStated(span))
   return findings.map(finding =>
     finding.rule === 'live/secret-in-output'
       ? finding

@@ -12,7 +12,7 @@ import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import type { Finding } from '../../findings/finding.ts'
 import { code } from '../../format/message-template.ts'
-import { listClustersWithNodes } from '../../model/cluster/cluster.ts'
+import { hasShownNodes } from '../../model/cluster/cluster.ts'
 import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import type { Node } from '../../model/node/node.ts'
 import {
@@ -132,8 +132,8 @@ function listRemovedClusters({ aligned, comparison, added }: RevisionReview): re
       rule.startsWith('change/') ? occurrences.map(({ span }) => resolveOrigin(span).file.path) : [],
     ),
   )
-  return listClustersWithNodes(aligned.before)
-    .filter(cluster => !comparison.clusters.some(({ before }) => before === cluster))
+  return aligned.before.clusters
+    .filter(cluster => hasShownNodes(cluster) && !comparison.clusters.some(({ before }) => before === cluster))
     .map(({ name, nodes }) => ({
       file: resolveOrigin(nodes[0]!.span).file.path,
       reason: `Cluster ${formatClusterName(name)} has no nodes after this edit. If the cluster is running, make sure that you mean to remove it.`,

@@ -89,3 +89,9 @@ function renderReplicationFactorHover(
     `A quorum is a majority, ${formatMajority(rf)}, so ${rf === quorum ? 'none' : rf - quorum} can be down.`,
   ].join('  \n')
 }
+
+/** A plain word such as `quorum` may be a search, so it names a level only in capitals. */
+export function parseLevelName(text: string): ConsistencyLevel | undefined {
+  const level = text.includes('_') ? text.toUpperCase() : text
+  return isConsistencyLevel(level) ? level : undefined
+}

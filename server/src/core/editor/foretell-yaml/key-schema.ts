@@ -15,6 +15,7 @@ export interface ProjectConfigKeySchema {
   readonly pattern?: string
   readonly properties?: Readonly<Record<string, ProjectConfigKeySchema>>
   readonly additionalProperties?: ProjectConfigKeySchema | false
+  readonly anyOf?: readonly ProjectConfigKeySchema[]
   readonly items?: ProjectConfigKeySchema
   readonly prefixItems?: readonly ProjectConfigKeySchema[]
 }
@@ -60,6 +61,10 @@ export function listKeySchemaUnits(schema: ProjectConfigKeySchema): readonly str
 
 /** Briefly describes the type of a key, such as `duration (ms, s, m, h, d, w)`. */
 export function describeProjectConfigKeyType(keys: readonly string[], schema: ProjectConfigKeySchema): string {
+  if (schema.anyOf?.some(({ items, additionalProperties }) => items ?? additionalProperties))
+    return schema.anyOf
+      .map(form => (form.additionalProperties ? 'map' : describeProjectConfigKeyType(keys, form)))
+      .join(' or ')
   const item = getListItemSchema(schema)
   const quantity = quantities.find(({ pattern }) => pattern === item.pattern)
   const itemType = quantity ? `${quantity.name} (${quantity.units.join(', ')})` : describePlainType(keys, item)

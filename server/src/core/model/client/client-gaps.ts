@@ -6,7 +6,7 @@ import { capitalize } from '../../format/text-format.ts'
 import { isGuessed } from '../../source/basis.ts'
 import { detectEnvironment, listOtherEnvironments } from '../../source/environments.ts'
 import type { NotAnalyzed } from '../../source/not-analyzed.ts'
-import { type Cluster, hasKnownNodes, listClustersWithNodes } from '../cluster/cluster.ts'
+import { type Cluster, hasKnownNodes, hasShownNodes, listClustersWithNodes } from '../cluster/cluster.ts'
 import { completeCluster, listSimulatedClusters } from '../cluster/complete-cluster.ts'
 import { getPreparation } from '../cluster/prepared-cluster.ts'
 import { isDevelopmentCluster } from '../cluster/single-node.ts'
@@ -58,7 +58,13 @@ export function listClientsWithoutCluster({
   clients,
 }: Pick<ModelClients, 'clusters' | 'clients'>): readonly Client[] {
   const connected = new Set(listClustersWithNodes({ clusters }).flatMap(cluster => cluster.clients))
-  return clients.filter(client => !connected.has(client))
+  // A cluster that only foretell.yaml describes has copies.
+  const copied = new Set(
+    listClustersWithNodes({ clusters }).flatMap(cluster =>
+      hasShownNodes(cluster) ? [] : cluster.clients.map(({ id }) => id),
+    ),
+  )
+  return clients.filter(client => !connected.has(client) && !copied.has(client.id))
 }
 
 export function listClientGaps(whole: ModelClients, isFixture: (path: string) => boolean): readonly NotAnalyzed[] {
@@ -114,7 +120,7 @@ function listGapsInCluster(cluster: Cluster, clients: readonly Client[]): readon
 /** An assumed cluster stands in for unknown contact points, and an unknown datacenter is tried in each. */
 function listSkippedSettings(cluster: Cluster, client: Client): readonly SkippedInput[] {
   const skipped = client.skipped.filter(({ option }) => option !== 'local-datacenter')
-  if (!isGuessed(client) && hasKnownNodes(cluster)) return skipped.flatMap(entry => settleOwn(entry, client, [cluster]))
+  if (!isGuessed(client) && hasShownNodes(cluster)) return skipped.flatMap(entry => settleOwn(entry, client, [cluster]))
   return skipped
     .filter(({ option }) => option !== 'contact-points' && option !== 'port')
     .flatMap(entry => (entry.affects ? entry : skipRequests(client, entry, [cluster])))
@@ -158,7 +164,7 @@ function describeUnconnected(client: Client, { clusters }: Pick<ModelClients, 'c
 
 function listSimulationGaps(cluster: Cluster, client: Client): readonly SkippedInput[] {
   const { keyspace, span } = client
-  const skip = (entry: SkippedInput, canSettle = !hasKnownNodes(cluster) || isGuessed(client)) =>
+  const skip = (entry: SkippedInput, canSettle = !hasShownNodes(cluster) || isGuessed(client)) =>
     canSettle ? skipRequests(client, entry, [cluster]) : [entry]
   const notSimulated = (cause: string, at = span, canSettle?: true) =>
     skip(

@@ -116,6 +116,8 @@ export interface Client extends Joined {
   readonly showsEveryRequest?: boolean
   /** Set in an answer if it may use another cluster or keyspace instead, and then sends none of these requests. */
   readonly triedIn?: 'cluster' | 'keyspace' | undefined
+  /** The other clients that it is tried for, because they send the same requests. */
+  readonly alike?: readonly Client[]
   /** Unknown entries are left out. */
   readonly contactPoints: readonly ContactPoint[]
   readonly hasUnknownContactPoints: boolean
@@ -215,7 +217,8 @@ export function describeProfile(profile: ExecutionProfile): string | undefined {
 /** Returns text such as "client `shop` (profile prod)". */
 export function describeClient(client: Client, profile?: ExecutionProfile): string {
   const suffix = listClientQualifiers(client, profile).join(', ')
-  return `client \`${client.name}\`${suffix === '' ? '' : ` (${suffix})`}`
+  const details = [suffix, client.alike && `and ${client.alike.length} like it`].filter(Boolean).join(', ')
+  return `client \`${client.name}\`${details === '' ? '' : ` (${details})`}`
 }
 
 const unreadSources: ReadonlyMap<string, string> = new Map([

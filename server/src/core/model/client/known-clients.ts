@@ -3,7 +3,7 @@
 import { memoize } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import { isGuessed } from '../../source/basis.ts'
-import { type Cluster, hasKnownNodes, type Keyspace } from '../cluster/cluster.ts'
+import { type Cluster, hasShownNodes, type Keyspace } from '../cluster/cluster.ts'
 import { getClientSource, getPreparation } from '../cluster/prepared-cluster.ts'
 import type { Client } from './client.ts'
 import { isDevelopmentClient, listOwnClientGaps } from './client-gaps.ts'
@@ -44,6 +44,6 @@ function mayHideLevel({ statements = [], profiles }: Client): boolean {
 
 /** Beside real hosts, a client on localhost may be for a developer's machine, and so may its settings anywhere. */
 function isCertainlyDeployed(cluster: Cluster, client: Client): boolean {
-  const mayBeLocal = isGuessed(client) && isDevelopmentClient(client) && (!client.codeFile || hasKnownNodes(cluster))
+  const mayBeLocal = isGuessed(client) && isDevelopmentClient(client) && (!client.codeFile || hasShownNodes(cluster))
   return !client.triedIn && !mayBeLocal
 }

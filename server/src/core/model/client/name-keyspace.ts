@@ -10,7 +10,7 @@ import { copyCluster } from '../cluster/copy-cluster.ts'
 import { toKeyspaceName } from '../names.ts'
 import { isSystemName } from './client-statements.ts'
 
-export function findUnnamedKeyspace({ keyspaces }: Cluster): Keyspace | undefined {
+export function findUnnamedKeyspace({ keyspaces }: Pick<Cluster, 'keyspaces'>): Keyspace | undefined {
   const [only, second] = keyspaces.filter(({ name }) => containsPlaceholder(name))
   return second ? undefined : only
 }

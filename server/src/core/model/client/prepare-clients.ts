@@ -6,8 +6,10 @@
  */
 
 import { memoize } from '../../cache/memoize.ts'
+import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { known, knownValue } from '../../source/fact.ts'
+import { getSpanText } from '../../source/span.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { listUserKeyspaceNames } from '../cluster/cluster.ts'
 import { copyCluster } from '../cluster/copy-cluster.ts'
@@ -48,20 +50,59 @@ const prepareForAnswer = memoize((cluster: Cluster): Cluster => {
   if (listUserKeyspaceNames(cluster).length === 0) return copyCluster(cluster, answer)
   const needsTrying = (client: Client): boolean => listUndescribedKeyspaces(cluster, client).length > 0
   const fitting = unplacedClients.filter(client => needsTrying(client) && fitsCluster(cluster, client))
+  const tried = [...clients, ...fitting.map(client => tryInCluster(cluster, client))].map(client =>
+    needsTrying(client) ? tryInKeyspaces(cluster, useDefaultLevels(tryInDatacenters(cluster, client))) : [client],
+  )
+  const groups = groupBy(tried, copies => (copies.length > 1 ? identifyRequests(cluster, copies) : copies))
   return copyCluster(cluster, {
     ...answer,
     unplacedClients: unplacedClients.filter(client => !fitting.includes(client)),
-    clients: [...clients, ...fitting.map(client => tryInCluster(cluster, client))].flatMap(client =>
-      needsTrying(client) ? tryInKeyspaces(cluster, useDefaultLevels(tryInDatacenters(cluster, client))) : client,
-    ),
+    clients: [...groups.values()].flatMap(([first, ...others]) => {
+      const alike = others.map(([client]) => client!)
+      return alike.length === 0 ? first! : first!.map(client => ({ ...client, alike }))
+    }),
   })
 })
+
+/** Clients that differ only in their names and files send the same requests, so one is tried for all. */
+function identifyRequests(cluster: Cluster, copies: readonly Client[]): unknown {
+  const client = copies[0]!
+  const {
+    statements = [],
+    skipped,
+    profiles,
+    driver,
+    triedIn,
+    isSuperuser,
+    hasCredentials,
+    setsEveryLevel,
+    showsEveryRequest,
+  } = client
+  if (skipped.some(({ option }) => !['contact-points', 'port', 'local-datacenter'].includes(option ?? '')))
+    return copies
+  // Of a statement about an unknown table, only its kind matters.
+  const tables = new Set(
+    cluster.keyspaces.flatMap(keyspace => keyspace.tables.map(({ name }) => name.value.toLowerCase())),
+  )
+  const abridge = (words: readonly string[]): readonly string[] =>
+    words.some(word => tables.has(word)) ? words : [...words.slice(0, 2), `${words.includes('where')}`]
+  const sent = unique(
+    statements.map(({ span, form, levels }) =>
+      [form, abridge(getSpanText(span).toLowerCase().split(/\W+/)), levels.map(getSpanText)].join(),
+    ),
+  )
+  const places = [copies.map(({ keyspace }) => keyspace), listContactDatacenters(cluster, client), triedIn]
+  const traits = [profiles, driver, isSuperuser, hasCredentials, setsEveryLevel, showsEveryRequest]
+  return JSON.stringify([sent, places, traits], (_, value) => (value?.file ? true : value))
+}
 
 /** Lists the keyspaces that a client may use, and on which no workload stands for it. */
 function listUndescribedKeyspaces(cluster: Cluster, client: Client): readonly string[] {
   const shown = listShownKeyspaces(cluster, client)
+  // A workload's read and write levels say nothing about these.
+  const hasMore = client.statements?.some(({ form }) => form === 'transaction' || form === 'truncate')
   return (shown.length > 0 ? shown : listUserKeyspaceNames(cluster)).filter(
-    name => !isDescribedOn(cluster, client, name),
+    name => hasMore || !isDescribedOn(cluster, client, name),
   )
 }
 

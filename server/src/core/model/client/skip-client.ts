@@ -17,9 +17,8 @@ import {
 } from './described-clients.ts'
 
 /** Lists a client whose requests are unknown, with the ways to settle that. `problem` is a sentence. */
-export function skipClient(span: Span, problem: string, canExclude = true): SkippedInput {
-  const help = `Describe it as a workload in foretell.yaml${canExclude ? ', or `exclude` the file' : ''}.`
-  return { span, reason: `${problem} ${help}`, kind: 'client' }
+export function skipClient(span: Span, problem: string): SkippedInput {
+  return { span, reason: `${problem} Describe it as a workload in foretell.yaml.`, kind: 'client' }
 }
 
 export const skipTransactions = (span: Span, problem: string): SkippedInput => ({
@@ -71,7 +70,7 @@ export function skipRequests(
   const scoped = limitToClient({ span, reason }, client, clusters)
   const [entry] = limitToUnsettled(scoped, clusters, (cluster, name) => isDescribedOn(cluster, client, name))
   const missing = entry ? listLevelsToDeclare(client, clusters, entry.keyspaces) : []
-  const help = `Describe its requests at ${formatList(missing)} as workloads in foretell.yaml, or \`exclude\` the file.`
+  const help = `Describe its requests at ${formatList(missing)} as workloads in foretell.yaml.`
   const levels = missing.length > 0 ? [{ ...entry!, reason: `${reason} ${help}` }] : []
   // Where a workload has the levels, a TRUNCATE or a transaction may still be missing.
   if (levels.length > 0 && entry === scoped) return levels

@@ -100,8 +100,7 @@ function listUnreadContainers({ containers, deployments }: WorkspaceParts, read:
     if (read.usedContainers.has(container) || members.has(getKey(span)) || isOther || read.clients.some(runs)) return []
     const variable = variables.find(candidate => hasClientVariable(candidate.name))
     const problem = `\`${name}\` sets \`${variable?.name}\`, so it looks like a client, but its requests are unknown.`
-    // The file may declare the nodes too, so it cannot be excluded.
-    return variable ? skipClient(span, problem, false) : []
+    return variable ? skipClient(span, problem) : []
   })
 }
 

@@ -14,6 +14,7 @@ import type { Client } from '../client/client.ts'
 import { gatherKeyspaces, sortSchemasByExecutionOrder } from '../keyspace/gather-keyspaces.ts'
 import { gatherKeyspaceContents } from '../keyspace/keyspace-contents.ts'
 import { type SelectedKeyspaces, serializeSelection } from '../keyspace/scripted-operations.ts'
+import { applyStatedKeyspaces } from '../keyspace/stated-keyspaces.ts'
 import { createTableCatalog, listCatalogInputs } from '../keyspace/table-catalog.ts'
 import { findGatewayMesh } from '../mesh/gateway-mesh.ts'
 import type { Mesh } from '../mesh/mesh.ts'
@@ -23,11 +24,17 @@ import type { ProjectConfig } from '../project-config/project-config.ts'
 import type { RepairJob } from '../repair/repair-job.ts'
 import { buildDatacenters } from './build-datacenters.ts'
 import type { Cluster, Datacenter, Keyspace, KeyspaceContents } from './cluster.ts'
+import { hasShownNodes } from './cluster.ts'
 import { defaultClusterName, unknownClusterName } from './cluster-name.ts'
 import { mayHaveExternalNodes, weighMissingReplicas } from './further-nodes.ts'
 import { countCommonFolders, getNodeCassandraYamlPath } from './node-layout.ts'
+import { takesStatements } from './single-node.ts'
 
-export interface ClusterAssemblyInput extends Pick<Cluster, 'unplacedClients' | 'mayHaveOtherClients'> {
+export interface ClusterAssemblyInput extends Pick<Cluster, 'unplacedClients' | 'mayHaveOtherClients' | 'stated'> {
+  /** The only other nodes are for developers. */
+  readonly isBesideContainer?: boolean
+  /** The keyspaces that scripts create in other clusters. */
+  readonly elsewhere?: readonly string[]
   readonly name: string
   readonly nodes: readonly Node[]
   readonly unpairedNodes?: readonly Node[] | undefined
@@ -55,6 +62,8 @@ export function assembleCluster({
   config,
   isOnlyCluster,
   cache = new GenerationalCache(),
+  isBesideContainer,
+  elsewhere,
   ...fields
 }: ClusterAssemblyInput): Cluster {
   const members = new Set(nodes)
@@ -89,14 +98,43 @@ export function assembleCluster({
   const contents = cache.getOrCompute(`\0contents ${name}`, [...scripts, serializeSelection(selected, scripts)], () =>
     gatherKeyspaceContents(scripts, selected),
   )
-  for (const keyspace of gatherKeyspaces(schemas, cluster, cluster.version, { selected, contents }))
-    keyspaces.push(keyspace)
-  const declared = new Set(keyspaces.map(keyspace => keyspace.name))
-  for (const keyspace of listObservedKeyspaces(cluster))
-    if (!declared.has(keyspace.name)) keyspaces.push({ ...keyspace, ...contents.get(keyspace.name) })
+  const sources = { selected, contents, isBesideContainer, elsewhere }
+  for (const keyspace of listKeyspaces(cluster, sources)) keyspaces.push(keyspace)
   for (const [name, content] of contents)
     if (!keyspaces.some(keyspace => keyspace.name === name)) unplacedContents.push(content)
   return weighMissingReplicas(cluster)
+}
+
+interface KeyspaceSources {
+  readonly selected: SelectedKeyspaces
+  readonly contents: ReturnType<typeof gatherKeyspaceContents>
+  readonly isBesideContainer: boolean | undefined
+  readonly elsewhere: readonly string[] | undefined
+}
+
+/** Scripts come before saved output, and that before foretell.yaml, which says nothing about a developer's node. */
+function listKeyspaces(
+  cluster: Cluster,
+  { selected, contents, isBesideContainer, elsewhere }: KeyspaceSources,
+): readonly Keyspace[] {
+  const { schemas, version, config } = cluster
+  const declared = gatherKeyspaces(schemas, cluster, version, { selected, contents })
+  const names = new Set(declared.map(({ name }) => name))
+  const saved = listObservedKeyspaces(cluster).flatMap(keyspace =>
+    names.has(keyspace.name) ? [] : { ...keyspace, ...contents.get(keyspace.name) },
+  )
+  const shown = [...declared, ...saved]
+  if (!takesStatements(cluster)) return shown
+  const withoutFiles = isBesideContainer ? 'for-container' : 'unclear'
+  const singleReplica = hasShownNodes(cluster) ? 'real' : withoutFiles
+  return applyStatedKeyspaces(shown, {
+    config,
+    cluster,
+    version,
+    elsewhere,
+    singleReplica,
+    getContents: name => contents.get(name),
+  })
 }
 
 /**

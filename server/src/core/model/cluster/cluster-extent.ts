@@ -34,7 +34,8 @@ export interface DatacenterSize {
 /** If the files lack nodes, a datacenter is taken to have one for each replica. */
 export function getDatacenterSize(cluster: Cluster, name: string): DatacenterSize {
   const nodes = completeCluster(cluster).datacenters.find(other => other.name === name)?.nodes.length ?? 0
-  return { nodes, isExact: countAllNodes(cluster, name) !== undefined }
+  const exact = countAllNodes(cluster, name)
+  return { nodes: exact ?? nodes, isExact: exact !== undefined }
 }
 
 export const formatDatacenterSize = ({ nodes, isExact }: DatacenterSize): string =>

@@ -12,9 +12,11 @@ import type { Client } from '../client/client.ts'
 import type { ScriptedOperation } from '../keyspace/scripted-operations.ts'
 import type { TableCatalog } from '../keyspace/table-catalog.ts'
 import type { ToolRun } from '../keyspace/tool-runs.ts'
+import type { StatedOutcome } from '../members/stated-outcome.ts'
 import type { FormerGateways, Mesh } from '../mesh/mesh.ts'
 import type { DatacenterName, KeyspaceName, RackName } from '../names.ts'
 import type { Node } from '../node/node.ts'
+import { isOnlyListed } from '../node/node-draft.ts'
 import type { ObservedCluster } from '../observed/observed.ts'
 import type { DatacenterProjectConfig, ProjectConfig } from '../project-config/project-config.ts'
 import type { RepairJob } from '../repair/repair-job.ts'
@@ -64,6 +66,8 @@ export interface Cluster {
   readonly formerGateways?: FormerGateways
   readonly version: CassandraVersion
   readonly config: ProjectConfig
+  /** Set if foretell.yaml states some of the members. */
+  readonly stated?: StatedOutcome | undefined
   /** What saved output says about the running cluster. Undefined if no output belongs to it. */
   readonly observed?: ObservedCluster | undefined
   /**
@@ -74,8 +78,14 @@ export interface Cluster {
 }
 
 /** Checks that the files show every node, even if they leave its datacenter open. */
-export const hasAllNodes = ({ mayHaveExternalNodes, templates }: Cluster): boolean =>
-  !mayHaveExternalNodes && templates.length === 0
+export const hasAllNodes = ({ mayHaveExternalNodes, templates, nodes }: Cluster): boolean =>
+  !mayHaveExternalNodes && (templates.length === 0 || nodes.every(isStatedNode))
+
+export const isStatedNode = ({ draft }: Node): boolean => draft.listed?.source === 'foretell'
+
+/** Checks that something other than foretell.yaml shows nodes, so that contact points can be compared with them. */
+export const hasShownNodes = ({ nodes }: Pick<Cluster, 'nodes'>): boolean =>
+  nodes.some(node => !node.isAssumed && (!isStatedNode(node) || !!(node.yaml ?? node.rackdc ?? node.deployed)))
 
 /** Checks whether every node of the cluster is known, so that node and rack counts are exact. */
 export function isClusterComplete(cluster: Cluster): boolean {
@@ -160,6 +170,8 @@ export interface Keyspace extends KeyspaceContents {
   readonly isSystem: boolean
   /** The replication comes from saved output, so there is no statement to edit. */
   readonly isObserved?: true
+  /** The replication comes from foretell.yaml. `over-script` means that it replaces a map of one replica. */
+  readonly stated?: 'alone' | 'over-script' | undefined
   /** Every CREATE and ALTER KEYSPACE statement for this keyspace in execution order, including rejected ones. */
   readonly statements: readonly KeyspaceStatementExecution[]
   /** DROP KEYSPACE statements for a system keyspace, which Cassandra rejects. */
@@ -170,7 +182,8 @@ export interface Keyspace extends KeyspaceContents {
 }
 
 /** Checks whether the nodes of a cluster are on no disk, so that no plan can be made for them. */
-export const isSketch = (cluster: Cluster): boolean => !hasKnownNodes(cluster) || isInMemory(cluster)
+export const isSketch = (cluster: Cluster): boolean =>
+  !hasKnownNodes(cluster) || restsOnStatedNodes(cluster) || isInMemory(cluster)
 
 /** Checks for the files of `--sketch`, which no further command can read. */
 export const isInMemory = ({ nodes }: Cluster): boolean => nodes[0]?.span.file.isSketch === true
@@ -192,3 +205,9 @@ export const unnamedDatacenter = '(unnamed)'
 
 export const listUserKeyspaceNames = ({ keyspaces }: Cluster): readonly string[] =>
   keyspaces.flatMap(({ name, isSystem }) => (isSystem ? [] : name))
+
+export const hasCountedNodes = ({ nodes }: Cluster): boolean => nodes.some(({ draft }) => draft.listed?.isCounted)
+
+/** Such a node has no settings to edit, and only foretell.yaml says that it exists. */
+export const restsOnStatedNodes = (cluster: Cluster): boolean =>
+  hasCountedNodes(cluster) || cluster.nodes.some(node => isStatedNode(node) && isOnlyListed(node.draft))

@@ -3,7 +3,6 @@
 import { memoize } from '../../cache/memoize.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Node } from '../node/node.ts'
-import { isSnapshotNode } from '../observed/cluster-membership.ts'
 import type { Cluster, Datacenter } from './cluster.ts'
 import { formatSeedAddress, getResolvedSeedMap, getSeedNodes, listSeedCandidates } from './seed-map.ts'
 
@@ -20,7 +19,7 @@ export function isSeedForItselfOnly(cluster: Cluster, node: Node): boolean {
   const seedList = getResolvedSeedMap(cluster).editableLists.get(node)
   if (!seedList || countSeedVotes(cluster).get(node) !== 1 || getSeedNodes(seedList).size < 2) return false
   // The seed lists of nodes without files are unknown.
-  if (cluster.observed && cluster.nodes.some(isSnapshotNode)) return false
+  if (cluster.nodes.some(({ yaml }) => !yaml)) return false
   const address = knownValue(node.addresses.effectiveBroadcast)
   return address !== undefined && seedList.some(({ entry }) => entry.value.address === address)
 }

@@ -165,7 +165,7 @@ function assumeNodes(original: Cluster, sizes: MapReplicas): Cluster {
 /** Returns the datacenter of each node. A known node without one stands for a node that would otherwise be assumed. */
 function placeNodes(cluster: Cluster, sizes: MapReplicas): ReadonlyMap<Node, string> {
   const places = new Map<Node, string>()
-  const missing = new Map([...sizes].filter(([, size]) => size > 0))
+  const missing = new Map([...sizes, ...(cluster.stated?.sizes ?? [])].filter(([, size]) => size > 0))
   const place = (node: Node, name: string): void => {
     places.set(node, name)
     missing.set(name, (missing.get(name) ?? 0) - 1)
@@ -218,7 +218,7 @@ function createAssumedNode(cluster: Cluster, name: string, datacenter: string): 
 }
 
 /** Only some versions accept `replication_factor` with NetworkTopologyStrategy, so the cluster runs one of those. */
-function narrowVersion({ keyspaces, version }: Cluster): CassandraVersion {
+export function narrowVersion({ keyspaces, version }: Pick<Cluster, 'keyspaces' | 'version'>): CassandraVersion {
   const isExpanded = keyspaces.some(
     ({ replication }) => replication.kind === 'network-topology' && replication.otherDatacenters.kind === 'known',
   )

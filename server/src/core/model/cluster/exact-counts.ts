@@ -4,7 +4,7 @@ import { type Cluster, type Datacenter, isClusterComplete } from './cluster.ts'
 
 /** Counts the nodes of a datacenter, or of the whole cluster. Returns undefined if there may be more. */
 export function countAllNodes(cluster: Cluster | undefined, datacenter?: string | null): number | undefined {
-  if (!cluster || !isClusterComplete(cluster)) return undefined
+  if (!cluster || !isClusterComplete(cluster)) return cluster?.stated?.sizes.get(datacenter ?? '')
   const scope = typeof datacenter === 'string' ? cluster.datacenters.find(({ name }) => name === datacenter) : cluster
   return scope?.nodes.length ?? 0
 }
@@ -14,5 +14,5 @@ export const lacksDatacenter = (cluster: Cluster | undefined, name: string): boo
   countAllNodes(cluster, name) === 0
 
 /** Returns undefined if the rack of some node is unknown, or if there may be more nodes. */
-export const countAllRacks = ({ cluster, racks, racksUnknown }: Datacenter): number | undefined =>
-  racksUnknown || !isClusterComplete(cluster) ? undefined : racks.length
+export const countAllRacks = ({ cluster, name, nodes, racks, racksUnknown }: Datacenter): number | undefined =>
+  racksUnknown || countAllNodes(cluster, name) !== nodes.length ? undefined : racks.length

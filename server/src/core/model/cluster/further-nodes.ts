@@ -7,7 +7,8 @@ import { knownValue } from '../../source/fact.ts'
 import { listMapFactors } from '../keyspace/map-replicas.ts'
 import { standsForSeveral } from '../members/shared-settings.ts'
 import type { Node, SeedEntry } from '../node/node.ts'
-import { type Cluster, type Keyspace, unnamedDatacenter } from './cluster.ts'
+import { isOnlyListed } from '../node/node-draft.ts'
+import { type Cluster, isStatedNode, type Keyspace, unnamedDatacenter } from './cluster.ts'
 import { copyCluster } from './copy-cluster.ts'
 import { createHostNameResolver, indexNodesByAddress } from './seed-targets.ts'
 
@@ -27,9 +28,10 @@ const indexNodes = memoize(
 /** Checks for a deployment that is scaled elsewhere, or for a seed that may be a node without files. */
 export function mayHaveExternalNodes(nodes: readonly Node[], ignoredSeeds?: ReadonlySet<string>): boolean {
   if (nodes[0]?.draft.observedCluster?.hasAllMembers) return false
-  if (isListedInTopology(nodes)) return false
+  if (isListedInTopology(nodes) || areAllStated(nodes)) return false
   if (nodes.length === 1 && listensToPeers(nodes[0]!)) return true
-  const mayHideSeeds = ({ seeds, yaml, draft }: Node): boolean => seeds.kind === 'unknown' && (!!yaml || !draft.ownPath)
+  const mayHideSeeds = ({ seeds, yaml, draft }: Node): boolean =>
+    seeds.kind === 'unknown' && (!!yaml || !(draft.ownPath ?? draft.listed))
   if (nodes.some(node => node.deployment?.isScaled || mayHideSeeds(node) || standsForSeveral(node, nodes))) return true
   const unmatched = listUnmatchedSeeds(nodes).filter(seed => !ignoredSeeds?.has(seed))
   const unaddressed = nodes.filter(
@@ -38,6 +40,12 @@ export function mayHaveExternalNodes(nodes: readonly Node[], ignoredSeeds?: Read
   )
   return unmatched.length > (nodes.length > 1 ? unaddressed.length : 0)
 }
+
+/** An entry under `nodes` describes one host, and does not say that there are no others. */
+const areAllStated = (nodes: readonly Node[]): boolean => nodes.every(({ draft }) => draft.listed?.isOfWholeDatacenter)
+
+export const areIsolated = (nodes: readonly Node[]): boolean =>
+  nodes.every(node => isIsolated(node, nodes) && !node.deployment!.isScaled)
 
 const isListedInTopology = (nodes: readonly Node[]): boolean =>
   nodes.some(({ draft }) => draft.listed?.source === 'topology')
@@ -58,10 +66,13 @@ const listUnmatchedSeeds = memoize((nodes: readonly Node[]): readonly string[] =
 
 /**
  * Checks whether the members are complete enough for an answer, but not for the gate or an assertion. A topology file
- * may list a node that is gone, and a seed may be none of the hosts whose addresses are unknown.
+ * or a count beyond the hosts' files may have a node that is gone, and a seed may be none of the hosts whose addresses
+ * are unknown.
  */
-export function hasUnconfirmedMembers({ nodes, observed, mayHaveExternalNodes }: Cluster): boolean {
+export function hasUnconfirmedMembers({ nodes, observed, stated, mayHaveExternalNodes }: Cluster): boolean {
   if (mayHaveExternalNodes || observed?.hasAllMembers) return false
+  if (stated?.filesShowAll && nodes.some(({ draft }) => isOnlyListed(draft))) return true
+  if (areAllStated(nodes)) return false
   return (
     isListedInTopology(nodes) ||
     nodes.some(({ yaml, draft }) => draft.ownPath && !yaml) ||
@@ -133,13 +144,28 @@ export function fitsNodes(keyspace: Keyspace, { nodes, datacenters, nodesWithout
  */
 export function weighMissingReplicas(cluster: Cluster): Cluster {
   const { observed, keyspaces, nodes } = cluster
-  if (observed || keyspaces.every(keyspace => fitsNodes(keyspace, cluster))) return cluster
-  const mayHaveMore = cluster.mayHaveExternalNodes
-    ? !nodes.every(node => isIsolated(node, nodes) && !node.deployment!.isScaled)
-    : nodes.every(({ deployed }) => !deployed) &&
-      !isListedInTopology(nodes) &&
-      (nodes.every(({ yaml }) => !yaml) || hasFurtherPeers(cluster))
+  if (observed || keyspaces.every(keyspace => fitsNodes(keyspace, cluster) && !needsUnstatedNodes(keyspace, cluster)))
+    return cluster
+  const mayHaveMore = cluster.mayHaveExternalNodes ? !areIsolated(nodes) : mayLackHosts(cluster)
   return mayHaveMore === cluster.mayHaveExternalNodes
     ? cluster
     : copyCluster(cluster, { mayHaveExternalNodes: mayHaveMore, nodes })
+}
+
+function mayLackHosts(cluster: Cluster): boolean {
+  const { nodes, stated, keyspaces } = cluster
+  if (stated && !stated.filesShowAll && nodes.some(isStatedNode))
+    return keyspaces.some(keyspace => needsUnstatedNodes(keyspace, cluster))
+  if (nodes.some(({ deployed }) => deployed) || isListedInTopology(nodes) || areAllStated(nodes)) return false
+  return nodes.every(({ yaml }) => !yaml) || hasFurtherPeers(cluster)
+}
+
+/** The size of one datacenter says nothing about another. */
+function needsUnstatedNodes(keyspace: Keyspace, { stated, datacenters, nodes }: Cluster): boolean {
+  if (!stated) return false
+  return listMapFactors(keyspace).some(([name, rf = 1]) =>
+    name === unnamedDatacenter
+      ? rf > nodes.length && !areAllStated(nodes)
+      : !stated.sizes.has(name) && rf > (datacenters.find(other => other.name === name)?.nodes.length ?? 0),
+  )
 }

@@ -1,6 +1,7 @@
 /** Builds the clusters of which the files have only a schema. They are open, and have no nodes. */
 
 import type { GenerationalCache } from '../../cache/generational-cache.ts'
+import { lazy } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import { type Basis, isGuessed } from '../../source/basis.ts'
 import { getEmbedding } from '../../source/rendered-file.ts'
@@ -24,7 +25,10 @@ import { authKeyspaceName } from '../keyspace/logins.ts'
 import { countMapReplicas, listMapDatacenters } from '../keyspace/map-replicas.ts'
 import { listAlteredKeyspaces, listCreatedKeyspaces } from '../keyspace/schema-precedence.ts'
 import type { SelectedKeyspaces } from '../keyspace/scripted-operations.ts'
+import { applyStatedKeyspaces } from '../keyspace/stated-keyspaces.ts'
 import { createTableCatalog, listCatalogInputs } from '../keyspace/table-catalog.ts'
+import { borrowSchemas } from '../members/stated-production.ts'
+import { unspecifiedVersion } from '../node/draft-version.ts'
 import type { Node } from '../node/node.ts'
 import { listStandaloneKeyspaces } from '../observed/observed-keyspaces.ts'
 import { getClusterConfig } from '../project-config/cluster-config.ts'
@@ -32,6 +36,7 @@ import type { ProjectConfigIndex } from '../project-config/project-config-index.
 import { hasKnownNodes } from './cluster.ts'
 import { completeCluster } from './complete-cluster.ts'
 import { copyCluster } from './copy-cluster.ts'
+import { takesStatements } from './single-node.ts'
 
 /** The files under one foretell.yaml. */
 interface SchemaSource extends Project {
@@ -126,37 +131,65 @@ export function dropSimulatedScripts(
 
 function listOutlines(source: SchemaSource): readonly Outline[] {
   const { getPurpose, clusters, standaloneSchemas, standaloneKeyspaces, records, selected, config } = source
-  if (standaloneKeyspaces.length === 0) return []
+  const isProduction = !clusters.some(takesStatements)
+  const statedConfig =
+    config.clusters.size === 1 && clusters.length === 0
+      ? getClusterConfig(config, [...config.clusters.keys()][0]!)
+      : config
+  const isStated = isProduction && statedConfig.keyspaces.size > 0
+  if (standaloneKeyspaces.length === 0 && !isStated) return []
   const own = standaloneSchemas.filter(
     ({ file }) => getEmbedding(file) !== 'notes' && getPurpose(file.path) !== 'fixture',
   )
-  const borrowed = listBorrowedSchemas(own, clusters)
+  const borrowed = isStated
+    ? borrowSchemas(
+        own,
+        clusters.flatMap(cluster => cluster.schemas),
+      )
+    : listBorrowedSchemas(own, clusters)
   const schemas = [...borrowed, ...own]
-  const gather = (some: readonly ParsedCql[]): readonly Keyspace[] =>
-    borrowed.length === 0 && some.length === standaloneSchemas.length
-      ? standaloneKeyspaces
-      : listStandaloneKeyspaces(some, records, standaloneKeyspaces[0]!.version, selected)
+  const version = standaloneKeyspaces[0]?.version ?? config.release ?? unspecifiedVersion
+  const getContents = lazy(() => gatherKeyspaceContents(sortSchemasByExecutionOrder(schemas), selected))
+  const gather = (some: readonly ParsedCql[]): readonly Keyspace[] => {
+    const isAll = borrowed.length === 0 && some.length === standaloneSchemas.length
+    const shown = isAll ? standaloneKeyspaces : listStandaloneKeyspaces(some, records, version, selected)
+    const singleReplica = clusters.length > 0 ? 'for-container' : 'unclear'
+    const owner = { config: statedConfig, cluster: undefined, version }
+    return isStated
+      ? applyStatedKeyspaces(shown, { ...owner, singleReplica, getContents: name => getContents().get(name) })
+      : shown
+  }
   // A script that repeats a keyspace of a real cluster is a leftover or an alternative, and not a cluster of its own.
   const real = clusters.filter(cluster => !isDevelopmentCluster(cluster))
   const deployed = new Set(real.flatMap(({ keyspaces }) => keyspaces.map(({ name }) => name)))
   const groups = groupKeyspaces(schemas, some => gather(some).filter(({ name }) => !deployed.has(name)), config)
-    .filter(group => group.some(({ statement }) => !borrowed.some(({ file }) => file === statement.file)))
+    .filter(group => isStated || group.some(({ statement }) => !borrowed.some(({ file }) => file === statement.file)))
     .filter(group => clusters.length === 0 || group.some(countMapReplicas))
   if (groups.length === 0) return []
   const defined = new Set<string | undefined>(
     gather(borrowed.length > 0 ? schemas : standaloneSchemas).map(({ name }) => name),
   )
-  const unplacedContents = [...gatherKeyspaceContents(sortSchemasByExecutionOrder(schemas), selected)].flatMap(
-    ([name, contents]) => (defined.has(name) ? [] : contents),
-  )
-  const templates = clusters.some(({ keyspaces, nodes }) => keyspaces.length > 0 || nodes.length > 1)
+  const unplacedContents = [...getContents()].flatMap(([name, contents]) => (defined.has(name) ? [] : contents))
+  return addTemplates(groups, source, isStated ? gather(schemas) : standaloneKeyspaces).map(outline => ({
+    ...outline,
+    unplacedContents,
+    config,
+  }))
+}
+
+function addTemplates(
+  groups: readonly (readonly Keyspace[])[],
+  source: SchemaSource,
+  all: readonly Keyspace[],
+): readonly Pick<Outline, 'keyspaces' | 'templates'>[] {
+  const templates = source.clusters.some(({ keyspaces, nodes }) => keyspaces.length > 0 || nodes.length > 1)
     ? []
     : source.templates.filter(({ role }) => role === 'template')
-  // Only a template can show that there are logins, which read system_auth.
-  const auth = standaloneKeyspaces.filter(
-    ({ name }) => name === authKeyspaceName && templates.length > 0 && groups.length === 1,
-  )
-  return groups.map(group => ({ keyspaces: [...group, ...auth], unplacedContents, templates, config }))
+  // Only a template or foretell.yaml can show that there are logins, which read system_auth.
+  const mayLogIn =
+    templates.length > 0 || [source.config, ...source.config.clusters.values()].some(own => own.authentication?.value)
+  const auth = all.filter(({ name }) => name === authKeyspaceName && mayLogIn && groups.length === 1)
+  return groups.map(group => ({ keyspaces: [...group, ...auth], templates }))
 }
 
 /**
@@ -178,7 +211,11 @@ function nameOutlines(outlines: readonly Outline[], others: readonly Cluster[]):
     const isOwn = (keyspace: Keyspace): boolean =>
       outlines.filter(other => other.keyspaces.includes(keyspace)).length === 1
     const path = getDefiningPath(keyspaces.find(isOwn) ?? keyspaces[0]!)
-    const [name = 'sketch'] = keyspaces.flatMap(keyspace => findStatedCluster(keyspace, config) ?? [])
+    const findEntry = ({ name }: Keyspace): string | undefined =>
+      [...config.clusters].find(([, own]) => others.length === 0 && own.keyspaces.has(name))?.[0]
+    const [name = 'sketch'] = keyspaces.flatMap(
+      keyspace => findStatedCluster(keyspace, config) ?? findEntry(keyspace) ?? [],
+    )
     return [
       name,
       ...[formatDatacenterDetail(keyspaces), path, `${path}, ${index + 1}`].map(detail => `${name} (${detail})`),

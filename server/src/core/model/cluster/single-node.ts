@@ -9,6 +9,7 @@ import { getSpanText, type Span } from '../../source/span.ts'
 import type { Node, SeedEntry } from '../node/node.ts'
 import { getRawNodeSetting } from '../node/setting.ts'
 import type { Cluster } from './cluster.ts'
+import { mayHaveExternalNodes } from './further-nodes.ts'
 
 /** Checks whether the cluster has one node and nothing suggests that the workspace shows only a part of it. */
 export function isSingleNodeCluster(cluster: Cluster): boolean {
@@ -39,8 +40,10 @@ export function isSingleNodeWithoutGoal(cluster: Cluster): boolean {
  * address may be a small production server, so it is not included.
  */
 export function isDevelopmentCluster(cluster: Cluster): boolean {
-  if (!isSingleNodeCluster(cluster)) return false
-  const { deployment, addresses } = cluster.nodes[0]!
+  return isSingleNodeCluster(cluster) && runsForDevelopers(cluster.nodes[0]!)
+}
+
+function runsForDevelopers({ deployment, addresses }: Node): boolean {
   const isContainer = deployment !== undefined && deployment.kind !== 'ansible'
   return isContainer || isLoopback(knownValue(addresses.effectiveBroadcast) ?? '')
 }
@@ -73,3 +76,14 @@ function isOwnHostName(node: Node, { host }: SeedEntry): boolean {
   const ownNames = ['listen_address', 'broadcast_address'].map(name => knownValue(getRawNodeSetting(node, name)))
   return ownNames.includes(host)
 }
+
+export const isSetupForDevelopers = (nodes: readonly Node[]): boolean =>
+  nodes.length === 1 &&
+  !nodes[0]!.observed &&
+  runsForDevelopers(nodes[0]!) &&
+  !nodes[0]!.deployment?.isScaled &&
+  (nodes[0]!.seeds.kind === 'unknown' || !mayHaveExternalNodes(nodes))
+
+/** foretell.yaml describes production, unless it states the one node itself. */
+export const takesStatements = ({ nodes, stated }: Pick<Cluster, 'nodes' | 'stated'>): boolean =>
+  stated !== undefined || !isSetupForDevelopers(nodes)

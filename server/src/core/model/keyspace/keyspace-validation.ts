@@ -104,7 +104,7 @@ export function findReplicationStatement(keyspace: Keyspace): CqlKeyspaceStateme
 
 /** Checks whether the server accepted the statement that set the final replication. Saved output proves it. */
 export function isReplicationStatementAccepted(keyspace: Keyspace): boolean {
-  if (keyspace.isObserved) return true
+  if (keyspace.isObserved || keyspace.stated) return true
   return keyspace.statements.some(({ statement, applied }) => applied && statement.span === keyspace.statement)
 }
 

@@ -10,6 +10,7 @@ import { systemKeyspaces } from '../../catalog/cql-replication.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Cluster, Keyspace } from '../cluster/cluster.ts'
 import { getPreparation } from '../cluster/prepared-cluster.ts'
+import { takesStatements } from '../cluster/single-node.ts'
 import { getJvmFacts } from '../node/jvm-facts.ts'
 import type { Node } from '../node/node.ts'
 import { getClassSetting, getNumberSetting, getStringSetting } from '../node/setting.ts'
@@ -42,7 +43,9 @@ export interface LoginWorkload {
 export const findLoginWorkload: (cluster: Cluster) => LoginWorkload | undefined = memoize(cluster => {
   const nodes = listConfiguredNodes(cluster).filter(node => knownValue(getNodeKeyspaceSettings(node).authEnabled))
   if (nodes.length > 0) return createLoginWorkload(cluster, nodes)
-  return listObservedAuthentication(cluster).includes(true) ? createLoginWorkload(cluster, cluster.nodes) : undefined
+  return (findShownAuthentication(cluster) ?? findStatedAuthentication(cluster))
+    ? createLoginWorkload(cluster, cluster.nodes)
+    : undefined
 })
 
 /**
@@ -50,21 +53,30 @@ export const findLoginWorkload: (cluster: Cluster) => LoginWorkload | undefined 
  * schema alone has none, because any failure of its logins would be invented.
  */
 export function findPossibleLoginWorkload(cluster: Cluster): LoginWorkload | undefined {
-  if (
-    cluster.nodes.every(({ isAssumed, yaml }) => isAssumed && !yaml) ||
-    findLoginWorkload(cluster) ||
-    listObservedAuthentication(cluster).length > 0
-  )
-    return undefined
-  const facts = listConfiguredNodes(cluster)
-    .filter(({ yaml }) => yaml?.root)
-    .map(node => getNodeKeyspaceSettings(node).authEnabled)
-  const isDisabled = facts.length > 0 && facts.every(({ kind }) => kind === 'known')
-  return isDisabled ? undefined : createLoginWorkload(cluster, cluster.nodes)
+  const isOpen = (findShownAuthentication(cluster) ?? findStatedAuthentication(cluster)) === undefined
+  return isOpen && !cluster.nodes.every(({ isAssumed, yaml }) => isAssumed && !yaml)
+    ? createLoginWorkload(cluster, cluster.nodes)
+    : undefined
 }
 
-const listConfiguredNodes = ({ nodes, unpairedNodes = [] }: Cluster): readonly Node[] =>
-  [...nodes, ...unpairedNodes].filter(({ yaml, runningSettings }) => yaml?.root ?? runningSettings?.length)
+/** Returns whether the files or saved output show logins, or undefined if they leave it open. */
+export function findShownAuthentication(cluster: Cluster): boolean | undefined {
+  const nodes = listConfiguredNodes(cluster)
+  const isEnabled = (node: Node): boolean | undefined => knownValue(getNodeKeyspaceSettings(node).authEnabled)
+  const saved = listObservedAuthentication(cluster)
+  if (nodes.some(isEnabled) || saved.includes(true)) return true
+  const facts = nodes.filter(({ yaml }) => yaml?.root).map(isEnabled)
+  return saved.length > 0 || (facts.length > 0 && !facts.includes(undefined)) ? false : undefined
+}
+
+const findStatedAuthentication = (cluster: Cluster): boolean | undefined =>
+  cluster.config.authentication && cluster.nodes.length > 0 && takesStatements(cluster)
+    ? cluster.config.authentication.value
+    : undefined
+const listConfiguredNodes = ({ nodes, unpairedNodes = [], stated, templates }: Cluster): readonly Node[] =>
+  [...nodes, ...unpairedNodes, ...(stated ? templates : [])].filter(
+    ({ yaml, runningSettings }) => yaml?.root ?? runningSettings?.length,
+  )
 
 /** Lists whether authentication is enabled, for each saved output that shows it, even if its node is not identified. */
 function listObservedAuthentication({ observed }: Cluster): readonly boolean[] {
@@ -86,8 +98,8 @@ function createLoginWorkload(cluster: Cluster, nodes: readonly Node[]): LoginWor
       levelsByStrictness.find(level => levels.some(nodeLevel => nodeLevel.level === level))!,
     isLevelAssumed: levels.some(({ isAssumed }) => isAssumed),
     keyspace: cluster.keyspaces.find(
-      ({ name, statements, isObserved }) =>
-        name === authKeyspaceName && (isObserved || statements.some(({ applied }) => applied)),
+      ({ name, statements, isObserved, stated }) =>
+        name === authKeyspaceName && (isObserved || stated || statements.some(({ applied }) => applied)),
     ),
     defaultRf: nodes.reduce((min, node) => Math.min(min, readDefaultRf(node)), Number.POSITIVE_INFINITY),
   }

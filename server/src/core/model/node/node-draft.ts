@@ -52,6 +52,10 @@ export interface NodeDraft {
 export interface ListedMember {
   readonly source: 'snapshot' | 'topology' | 'foretell'
   readonly name: string
+  /** foretell.yaml only counts the node or its rack, so nothing may be done to a real host by that name or rack. */
+  readonly isCounted?: boolean
+  /** The statement has all nodes of the datacenter. */
+  readonly isOfWholeDatacenter?: true
   readonly address: string | undefined
   readonly datacenter: Located<string> | undefined
   readonly rack: Located<string> | undefined
@@ -139,7 +143,9 @@ export function listNodeInputs(draft: NodeDraft): readonly unknown[] {
     draft.ownPath,
     draft.fragment,
     draft.hasNoHostName,
-    draft.listed,
+    draft.listed?.span,
+    draft.listed?.rack?.value,
+    draft.listed?.isCounted,
     draft.tokenFile,
     draft.observed,
     draft.observedCluster,

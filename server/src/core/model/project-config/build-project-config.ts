@@ -1,7 +1,7 @@
 /** Converts the validated values of foretell.yaml into a project config, with normalized units and source spans. */
 
 import { type CassandraVersion, parseCassandraVersion } from '../../catalog/cassandra-version.ts'
-import { dirName, joinPath, type SourceFile } from '../../source/source-file.ts'
+import { dirName, joinPath } from '../../source/source-file.ts'
 import { type Located, located, type Span } from '../../source/span.ts'
 import type { ForetellYaml } from './foretell-yaml-schema.ts'
 import { parseConfigDuration, parseConfigRate, parseConfigSize } from './foretell-yaml-values.ts'
@@ -13,15 +13,11 @@ import type {
   NodeConfig,
   ProjectConfig,
   ProjectConfigFileReference,
+  StatedMembers,
   WorkloadConfig,
 } from './project-config.ts'
-
-/** Looks up the spans of values and keys by their path. */
-interface SpanLookup {
-  readonly file: SourceFile
-  readonly getValueSpan: (...path: readonly PropertyKey[]) => Span
-  readonly getKeySpan: (...path: readonly PropertyKey[]) => Span
-}
+import type { SpanLookup } from './read-statements.ts'
+import { readStatedKeyspaces, readStatedMembers } from './read-statements.ts'
 
 export function buildProjectConfig(yaml: ForetellYaml, spans: SpanLookup): Omit<ProjectConfig, 'problems'> {
   const { getValueSpan, getKeySpan } = spans
@@ -69,9 +65,13 @@ export function buildProjectConfig(yaml: ForetellYaml, spans: SpanLookup): Omit<
 function readScopedEntries(
   yaml: ForetellYaml,
   spans: SpanLookup,
-): Pick<ClusterConfig, 'datacenters' | 'workloads' | 'assertions'> {
+): Pick<ClusterConfig, 'datacenters' | 'keyspaces' | 'authentication' | 'workloads' | 'assertions'> {
   return {
-    datacenters: readDatacenters(yaml, spans),
+    datacenters: readDatacenters(yaml, spans, readStatedMembers(yaml, spans)),
+    keyspaces: readStatedKeyspaces(yaml, spans),
+    ...(yaml.authentication !== undefined && {
+      authentication: located(yaml.authentication, spans.getValueSpan('authentication')),
+    }),
     workloads: readWorkloads(yaml, spans),
     assertions: (yaml.assertions ?? []).map((text, i) => located(text, spans.getValueSpan('assertions', i))),
   }
@@ -79,7 +79,7 @@ function readScopedEntries(
 
 function readClusters(
   { clusters = {} }: ForetellYaml,
-  { file, getKeySpan, getValueSpan }: SpanLookup,
+  { getKeySpan, getValueSpan, ...shared }: SpanLookup,
 ): ProjectConfig['clusters'] {
   return new Map(
     Object.entries(clusters).map(([name, { schemas = [], ...cluster }]): [string, ClusterConfig] => [
@@ -88,7 +88,7 @@ function readClusters(
         ...optionalField('release', parseOptionalVersion(cluster.cassandra)),
         schemas: schemas.map((pattern, i) => located(pattern, getValueSpan('clusters', name, 'schemas', i))),
         ...readScopedEntries(cluster, {
-          file,
+          ...shared,
           getKeySpan: (...path) => getKeySpan('clusters', name, ...path),
           getValueSpan: (...path) => getValueSpan('clusters', name, ...path),
         }),
@@ -135,11 +135,13 @@ function listKeysWithoutEffect(
 function readDatacenters(
   { datacenters = {} }: ForetellYaml,
   { getKeySpan, getValueSpan }: SpanLookup,
+  members: ReadonlyMap<string, StatedMembers>,
 ): ProjectConfig['datacenters'] {
   return new Map(
     Object.entries(datacenters).map(([name, datacenter]): [string, DatacenterProjectConfig] => [
       name,
       {
+        ...optionalField('members', members.get(name)),
         ...optionalField('role', datacenter.role),
         ...optionalField('state', datacenter.state),
         ...readMachine(datacenter, getValueSpan('datacenters', name, 'memory')),

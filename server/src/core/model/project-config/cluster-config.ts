@@ -1,6 +1,7 @@
 /** Applies the entries under `clusters.NAME` of foretell.yaml to the cluster of that name. */
 
 import { memoizeByKey } from '../../cache/memoize.ts'
+import { omitUndefined } from '../../collections/omit-undefined.ts'
 import { dirName } from '../../source/source-file.ts'
 import { matchesAnyPathPattern } from './path-pattern.ts'
 import type { ClusterConfig, ProjectConfig } from './project-config.ts'
@@ -24,14 +25,24 @@ export const getClusterConfig = memoizeByKey((config: ProjectConfig, name: strin
   return {
     ...config,
     datacenters: new Map([...config.datacenters, ...datacenters]),
+    keyspaces: new Map([...config.keyspaces, ...own.keyspaces]),
+    ...omitUndefined({ authentication: own.authentication }),
     workloads: [...inherited, ...own.workloads],
     assertions: [...config.assertions, ...own.assertions],
     own,
   }
 })
 
-export const hasScopedEntries = ({ schemas, datacenters, workloads, assertions }: ClusterConfig): boolean =>
-  schemas.length + datacenters.size + workloads.length + assertions.length > 0
+export const hasScopedEntries = ({
+  schemas,
+  datacenters,
+  keyspaces,
+  authentication,
+  workloads,
+  assertions,
+}: ClusterConfig): boolean =>
+  schemas.length + datacenters.size + workloads.length + assertions.length + keyspaces.size > 0 ||
+  authentication !== undefined
 
 /** Checks whether the `schemas` of a cluster name a workspace file. */
 export function isStatedSchema(

@@ -10,6 +10,7 @@ import { allVersionSeries } from '../../catalog/versions/version-series.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { dataRatePattern, dataSizePattern, datePattern, durationPattern } from './foretell-yaml-values.ts'
 import { validatePathPattern } from './path-pattern.ts'
+import { statedNodes, statedRacks, statedReplication } from './stated-schema.ts'
 
 const describe = (text: string) => z.describe(text)
 
@@ -71,8 +72,8 @@ const state = z
 const levels = [...consistencyLevels, 'NODE_LOCAL'] as const
 const levelEnum = (allowed: readonly string[]) =>
   z.enum(allowed as [string, ...string[]], `a consistency level (${allowed.join(', ')})`)
-const recordByName = <T extends z.ZodMiniType>(value: T) =>
-  z.record(z.string(), value, 'a mapping from names to their settings')
+const recordByName = <T extends z.ZodMiniType>(value: T, example: string) =>
+  z.record(z.string(), value, `a mapping by name, such as { ${example} }`)
 
 const node = z.strictObject(
   {
@@ -100,11 +101,16 @@ const node = z.strictObject(
     cassandra: z.optional(cassandraVersion),
     wireguardTools: z.optional(toolsVersion),
   },
-  'a mapping of node settings',
+  'a mapping such as { address: 10.0.0.1, datacenter: east, rack: a }',
 )
 
 const datacenter = z.strictObject(
   {
+    nodes: optional(statedNodes, 'All nodes of this datacenter: their number, or a list of names or addresses.'),
+    racks: optional(
+      statedRacks,
+      'The number of racks that `nodes` are spread over evenly, or the nodes of each rack: `{ a: [db1, db2], b: 2 }`.',
+    ),
     role: optional(
       z.enum(['operational', 'analytics', 'search'], 'operational, analytics or search'),
       'The kind of workload that this datacenter serves.',
@@ -145,7 +151,7 @@ const datacenter = z.strictObject(
       'Time limits for maintenance in this datacenter.',
     ),
   },
-  'a mapping of datacenter settings',
+  'a mapping such as { nodes: 6, racks: 3 }',
 )
 
 const link = z.strictObject(
@@ -196,8 +202,26 @@ const workload = z.strictObject(
       'Since Cassandra 4.0, use the mean of the ClientRequest metric MutationSizeHistogram, scope Write.',
     ),
   },
-  'a mapping of workload settings',
+  'a mapping such as { keyspace: shop, read: ONE, write: QUORUM }',
 )
+
+const keyspace = z.strictObject(
+  {
+    replication: statedReplication.check(
+      describe('The RF of each datacenter, such as `{ east: 3, west: 3 }`, or `SimpleStrategy:3`.'),
+    ),
+  },
+  'a mapping such as { replication: { east: 3 } }',
+)
+
+/** These can stand at the top level and under a cluster. */
+const statedFacts = {
+  keyspaces: optional(
+    recordByName(keyspace, 'shop: { replication: { east: 3 } }'),
+    'The replication of each keyspace that no script shows, by name.',
+  ),
+  authentication: optional(booleanValue, 'Whether clients must log in, if no cassandra.yaml shows it.'),
+}
 
 const cluster = z.strictObject(
   {
@@ -207,11 +231,12 @@ const cluster = z.strictObject(
       'The CQL scripts that run on this cluster: files, folders or glob patterns, relative to this file.',
     ),
     datacenters: optional(
-      recordByName(datacenter),
+      recordByName(datacenter, 'east: { nodes: 6, racks: 3 }'),
       'Facts about the datacenters of this cluster alone. Each replaces the same top-level fact.',
     ),
+    ...statedFacts,
     workloads: optional(
-      z.array(workload, 'a list of workloads'),
+      z.array(workload, 'a list such as [{ keyspace: shop, read: ONE, write: QUORUM }]'),
       'The workloads of this cluster alone. They replace the top-level workloads of the same keyspace.',
     ),
     assertions: optional(stringList, 'Assertions about this cluster alone, in addition to the top-level ones.'),
@@ -251,14 +276,18 @@ export const foretellYamlSchema = z.strictObject(
     ),
     wireguardTools: z.optional(toolsVersion),
     clusters: optional(
-      recordByName(cluster),
+      recordByName(cluster, 'prod: { cassandra: "5.0" }'),
       'Facts about each cluster that its configuration files do not contain, by cluster_name.',
     ),
     datacenters: optional(
-      recordByName(datacenter),
+      recordByName(datacenter, 'east: { nodes: 6, racks: 3 }'),
       'Facts about each datacenter that the configuration files do not contain, by name.',
     ),
-    nodes: optional(recordByName(node), 'Facts about each node that its configuration files do not contain, by name.'),
+    nodes: optional(
+      recordByName(node, 'db1: { address: 10.0.0.1, datacenter: east, rack: a }'),
+      'Facts about each node that its configuration files do not contain, by name.',
+    ),
+    ...statedFacts,
     layout: optional(
       patterns('datacenter', 'node'),
       'Path patterns that give the datacenter and node of a file, such as `{datacenter}/{node}/**`.',
@@ -279,7 +308,7 @@ export const foretellYamlSchema = z.strictObject(
       'The underlying network that connects the nodes and carries any tunnels.',
     ),
     workloads: optional(
-      z.array(workload, 'a list of workloads'),
+      z.array(workload, 'a list such as [{ keyspace: shop, read: ONE, write: QUORUM }]'),
       'How clients use each keyspace: their datacenters, consistency levels and request rates.',
     ),
     longestOutage: optional(duration, 'The longest outage that the cluster must survive without needing a repair.'),

@@ -30,6 +30,7 @@ export function createEmptyProjectConfig(): ProjectConfig {
     clusters: new Map(),
     datacenters: new Map(),
     nodes: new Map(),
+    keyspaces: new Map(),
     layout: [],
     exclude: [],
     links: [],
@@ -52,7 +53,13 @@ export function readForetellYaml(parsed: ParsedForetellYaml): ProjectConfig {
   const { accepted, toSourcePath } = extractValidPart(plain, spans, fileSpan, problems)
   const getValueSpan = (...path: YamlPath): Span => spans.values.get(toPathKey(toSourcePath(path))) ?? fileSpan
   const getKeySpan = (...path: YamlPath): Span => spans.keys.get(toPathKey(toSourcePath(path))) ?? getValueSpan(...path)
-  const config = buildProjectConfig(accepted, { file: parsed.file, getValueSpan, getKeySpan })
+  const config = buildProjectConfig(accepted, {
+    file: parsed.file,
+    getValueSpan,
+    getKeySpan,
+    problems,
+    stated: { count: 0 },
+  })
   for (const assertion of [config, ...config.clusters.values()].flatMap(({ assertions }) => assertions)) {
     const result = parseAssertion(assertion)
     if (result.kind === 'unreadable')
@@ -128,6 +135,25 @@ function toPlainScalar(node: YamlScalar, path: YamlPath): PlainValue {
   return /^-?\d/.test(node.text) && String(Number(node.text)) === node.text ? Number(node.text) : node.text
 }
 
+/** The blanks of the lines that Foretell prints for the user to complete. */
+const placeholderPattern =
+  /^["']?(?:SimpleStrategy:)?<(?:DATACENTER|RACK|NAME|COUNT|KEYSPACE|RF|LEVEL|SIZE|true\|false)>["']?$/
+
+function* listPlaceholders({ keys, values }: SpanIndex): Iterable<readonly [YamlPath, ProjectConfigProblem]> {
+  for (const [key, span] of [...keys, ...values]) {
+    if (!placeholderPattern.test(getSpanText(span))) continue
+    const path = key.split('\u0000')
+    const wording = {
+      headline: `The placeholder ${getSpanText(span)} is not filled in`,
+      help: 'Replace it with the real value, or remove the entry',
+    }
+    yield [
+      path,
+      { kind: 'value', wording, span, setting: toDottedKey(path.filter(step => Number.isNaN(Number(step)))) },
+    ]
+  }
+}
+
 interface ValidatedValue extends Pick<PrunedValue, 'toSourcePath'> {
   readonly accepted: ForetellYaml
 }
@@ -144,6 +170,7 @@ function extractValidPart(
     rejected.add(toPathKey(path))
     problems.push(problem)
   }
+  for (const [path, problem] of listPlaceholders(spans)) reject(path, problem)
   for (let round = 0; round < 50; round++) {
     const removed = new Set(rejected)
     const { value, toSourcePath } = prunePaths(plain, removed)
@@ -155,6 +182,7 @@ function extractValidPart(
         for (const key of issue.keys) reject([...path, key], createUnknownKeyProblem(path, key, spans, fileSpan))
       // Already reported, and the enclosing block is invalid without it.
       else if (removed.has(toPathKey(path))) rejected.add(toPathKey(path.slice(0, -1)))
+      else if ([...removed].some(key => key.startsWith(toPathKey([...path, ''])))) rejected.add(toPathKey(path))
       else reject(path, createInvalidValueProblem(path, issue, spans, fileSpan))
     }
   }
@@ -166,14 +194,23 @@ interface SchemaIssue {
   readonly values?: unknown
 }
 
+/** Facts that people expect under another key. */
+const examplesByGuess: readonly (readonly [RegExp, string])[] = [
+  [/^(?:cluster|topology|inventory|hosts|racks|sites|dcs)$/, 'datacenters: { east: { nodes: 6, racks: 3 } }'],
+  [
+    /^(?:applications|clients|consistency|keyspaces\.\w+\.(?:read|write))$/,
+    'workloads: [{ keyspace: shop, read: ONE, write: QUORUM }]',
+  ],
+  [/^(?:replication|rf)$/, 'keyspaces: { shop: { replication: { east: 3 } } }'],
+]
+
 function createUnknownKeyProblem(path: YamlPath, key: string, spans: SpanIndex, fileSpan: Span): ProjectConfigProblem {
   const keyPath = [...path, key]
   const allowedKeys = listAllowedKeys(path)
-  const suggestion = findClosestName(key, allowedKeys)
-  const validKeys = allowedKeys.length > 0 ? `The valid keys are ${allowedKeys.join(', ')}.` : ''
-  const advice = suggestion
-    ? { help: `Correct the key, which should probably be \`${suggestion}\`` }
-    : { detail: validKeys, help: 'Remove the key, or use one that `foretell schema foretell.yaml` lists' }
+  const example = examplesByGuess.find(([pattern]) => pattern.test(toDottedKey(keyPath)))?.[1]
+  const suggestion = example ? undefined : findClosestName(key, allowedKeys)
+  const help = example ? `Write it as \`${example}\`` : `Use one of ${allowedKeys.join(', ')}`
+  const advice = { help: suggestion ? `Correct the key, which should probably be \`${suggestion}\`` : help }
   return {
     kind: suggestion ? `unknown-key:${suggestion}` : 'unknown-key',
     wording: { headline: `Unknown key "${key}" in ${formatPath(path)}`, ...advice },

@@ -2,11 +2,13 @@
  * Types of the project config (foretell.yaml), which supplies facts that no other file contains. Everything is
  * optional. Durations are in milliseconds and sizes in bytes.
  */
+
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Located, Span } from '../../source/span.ts'
 import type { MergeConflict } from '../../syntax/merge-conflict.ts'
 import type { YamlProblem } from '../../syntax/yaml/yaml-problem.ts'
+import type { RequestedReplication } from './replication-text.ts'
 
 /** Facts about a machine, which can be stated for one node, for a datacenter or for all nodes. */
 export interface MachineConfig {
@@ -35,7 +37,28 @@ export interface NodeConfig extends MachineConfig {
   readonly span?: Span
 }
 
+/** One node of `datacenters.NAME.nodes` or `racks`. */
+export interface StatedPlace {
+  /** Its name or address. Undefined if it is only counted. */
+  readonly host: string | undefined
+  readonly rack: Located<string> | undefined
+  readonly span: Span
+}
+
+export interface StatedMembers {
+  readonly places: readonly StatedPlace[]
+  /** Set if the racks are only counted. */
+  readonly rackCount: Located<number> | undefined
+  readonly span: Span
+}
+
+export interface StatedKeyspace {
+  readonly replication: Located<RequestedReplication>
+  readonly span: Span
+}
+
 export interface DatacenterProjectConfig extends MachineConfig {
+  readonly members?: StatedMembers
   readonly role?: 'operational' | 'analytics' | 'search'
   readonly state?: 'new' | 'joining'
   /** The size of the data on the disks of one node. */
@@ -114,7 +137,8 @@ export interface ProjectConfigSchemaProblem {
 export type ProjectConfigProblem = ProjectConfigSchemaProblem | YamlProblem | MergeConflict
 
 /** The entry of one cluster. */
-export interface ClusterConfig extends Pick<ProjectConfig, 'release' | 'datacenters' | 'workloads' | 'assertions'> {
+export interface ClusterConfig
+  extends Pick<ProjectConfig, 'release' | 'datacenters' | 'keyspaces' | 'authentication' | 'workloads' | 'assertions'> {
   /** Path patterns of the CQL scripts that run on the cluster, relative to the folder of foretell.yaml. */
   readonly schemas: readonly Located<string>[]
   readonly span: Span
@@ -132,6 +156,8 @@ export interface ProjectConfig extends MachineConfig {
   readonly own?: ClusterConfig
   readonly datacenters: ReadonlyMap<string, DatacenterProjectConfig>
   readonly nodes: ReadonlyMap<string, NodeConfig>
+  readonly keyspaces: ReadonlyMap<string, StatedKeyspace>
+  readonly authentication?: Located<boolean>
   readonly layout: readonly string[]
   readonly exclude: readonly string[]
   readonly underlayMtu?: Located<number>

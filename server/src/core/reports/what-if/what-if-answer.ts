@@ -5,6 +5,7 @@
 
 import { isAnythingDown } from '../../analysis/network/reachability.ts'
 import { unique } from '../../collections/lists.ts'
+import { omitUndefined } from '../../collections/omit-undefined.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import type { PlanLink } from '../../format/plan-link.ts'
 import { formatList } from '../../format/text-format.ts'
@@ -25,6 +26,8 @@ import {
   describeOwnSiteClients,
   selectWorstResults,
 } from '../../simulation/wording/verdict-messages.ts'
+import type { FactBlock } from '../fact-request.ts'
+import { askForFacts } from '../fact-request.ts'
 import { type FailingStatement, listShownStatements } from '../failing-statements.ts'
 import { describeUnaffected, listChronicLine, selectFurtherProblems } from '../failure-document.ts'
 import type { ClusterFailureReport, ComparedOutcome, FailureTextReportData } from '../failure-report.ts'
@@ -61,6 +64,8 @@ export interface WhatIfAnswer extends Pick<ClusterFailureReport, 'cluster' | 'ti
   readonly keyspaces: readonly KeyspaceAnswer[]
   readonly advice: readonly OutageAdvice[]
   readonly assumptions: readonly string[]
+  /** The lines for foretell.yaml that would decide an unknown result, or replace the assumptions of another. */
+  readonly missing?: FactBlock
   /** Set if `lose` is empty. */
   readonly scorecard?: WhatIfScorecard
   /** Set if `lose` is empty, and saved output shows that nodes are down. */
@@ -149,6 +154,7 @@ export function buildClusterAnswer(
     numbers,
     links,
     advice: listOutageAdvice(page),
+    ...omitUndefined({ missing: askForFacts([page.missing]) }),
     assumptions: [
       // The header of the page says where the nodes come from.
       ...notices.slice(scenario.cluster.hasAssumedNodes ? 1 : 0).map(({ says }) => says),

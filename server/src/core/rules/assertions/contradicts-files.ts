@@ -1,9 +1,13 @@
-/** Reports a datacenter, rack, zone or address in foretell.yaml that contradicts the node's own files. */
+/** Reports a statement in foretell.yaml that the other files contradict. */
 
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
+import { pluralize } from '../../format/text-format.ts'
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
-import { settingEntity } from '../../model/entity.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import { missingEntity, settingEntity } from '../../model/entity.ts'
+import { listStatedConflicts } from '../../model/members/stated-conflicts.ts'
+import type { StatedConflict } from '../../model/members/stated-outcome.ts'
 import type { Node } from '../../model/node/node.ts'
 import type { Fact } from '../../source/fact.ts'
 import type { Located } from '../../source/span.ts'
@@ -15,11 +19,11 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: "value in foretell.yaml that differs from a node's configuration files",
+  title: 'value in foretell.yaml that differs from the other files',
   description:
-    "Reports a datacenter, rack or address in foretell.yaml that differs from the node's configuration files.",
+    'Reports nodes, racks, addresses, replication or authentication in foretell.yaml that the other files contradict.',
   rationale: joinSentences(
-    "Foretell ignores the value in foretell.yaml, because the node's configuration files take precedence.",
+    'Foretell ignores the value in foretell.yaml, because hosts, deployments, scripts and saved output take precedence.',
     'The line in foretell.yaml is probably out of date, or describes another node.',
   ),
   remedy: "Correct the value that is wrong. If the node's file is right, you can remove the line from foretell.yaml.",
@@ -37,6 +41,11 @@ nodes:
 nodes:
   db3: { rack: r3, memory: 64GiB }
 `,
+  *checkProject({ config, workspace }) {
+    for (const cluster of workspace.clusters.filter(other => other.config.file === config.file))
+      for (const conflict of listStatedConflicts(cluster))
+        yield { span: conflict.span, ...describeConflict(conflict, cluster) }
+  },
   *check(cluster) {
     for (const node of cluster.nodes) {
       const { config, location } = node
@@ -60,6 +69,60 @@ nodes:
     }
   },
 })
+
+function describeConflict(conflict: StatedConflict, cluster: Cluster): Omit<Violation, 'span'> {
+  const help = 'Correct what is wrong. Until then, the other files count'
+  const about = (kind: 'node' | 'datacenter' | 'keyspace', name: string) => ({
+    entities: [missingEntity(cluster, kind, name)],
+    help,
+  })
+  switch (conflict.kind) {
+    case 'nodes':
+    case 'racks': {
+      const { kind, datacenter, stated, found } = conflict
+      return {
+        ...about('datacenter', datacenter),
+        headline: `Datacenter ${datacenter} has ${pluralize(stated, kind.slice(0, -1))} here, but ${found} in the other files`,
+      }
+    }
+    case 'place':
+      return {
+        ...about('node', conflict.node),
+        headline: `Node ${conflict.node} is in ${conflict.stated} here, but in ${conflict.found} by its files`,
+      }
+    case 'unlisted':
+      return {
+        ...about('node', conflict.node),
+        headline: `Node ${conflict.node} matches no entry of datacenter ${conflict.datacenter}`,
+        help: 'List it in its rack, by the name or address that `foretell nodes` shows',
+      }
+    case 'leftover':
+      return {
+        ...about('node', conflict.node),
+        headline: `The cluster has no node ${conflict.node}, so this entry is ignored`,
+        help: 'Remove the entry, or use a name that `foretell nodes` lists',
+      }
+    case 'replication':
+      return {
+        ...about('keyspace', conflict.keyspace),
+        headline: text`Keyspace ${conflict.keyspace} has another replication in ${conflict.source.file}`,
+        related: [{ span: conflict.source, message: 'the replication that counts' }],
+      }
+    case 'keyspace':
+      return {
+        ...about('keyspace', conflict.keyspace),
+        headline: `No other file has keyspace ${conflict.keyspace}`,
+        help: conflict.similar
+          ? `If you mean "${conflict.similar}", correct the name`
+          : 'Remove the entry, or correct the name',
+      }
+    case 'authentication':
+      return {
+        help,
+        headline: `Authentication is ${conflict.isEnabled ? 'enabled' : 'disabled'} in the settings of the nodes`,
+      }
+  }
+}
 
 function* checkProperty(
   node: Node,

@@ -183,7 +183,7 @@ function listOtherReferences(config: ProjectConfig): readonly AssertedEntity[] {
   const addDatacenter = (name: string, span: AssertedEntity['span'] | undefined) => {
     if (span && !pendingDatacenters.has(name)) entities.push({ unit: 'datacenter', name, span })
   }
-  for (const [name, { span }] of config.datacenters) addDatacenter(name, span)
+  for (const [name, { span, members }] of config.datacenters) if (!members) addDatacenter(name, span)
   for (const workload of config.workloads) {
     entities.push({ unit: 'keyspace', name: workload.keyspace, span: workload.spans.get('keyspace') ?? workload.span })
     for (const key of ['clients', 'failover'] as const)

@@ -5,7 +5,7 @@ import { code, joinParagraphs, joinSentences, msg } from '../../format/message-t
 import { text } from '../../format/text.ts'
 import { type Client, getDriver, isStated } from '../../model/client/client.ts'
 import { canFailOver, listContactDatacenters } from '../../model/client/client-routing.ts'
-import { type Cluster, hasKnownNodes, isClusterComplete } from '../../model/cluster/cluster.ts'
+import { type Cluster, hasShownNodes, isClusterComplete } from '../../model/cluster/cluster.ts'
 import { isOpen } from '../../model/cluster/complete-cluster.ts'
 import { listUnmatchedDatacenters } from '../../model/cluster/map-datacenters.ts'
 import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
@@ -107,7 +107,7 @@ function* checkMissingDatacenter({ cluster, client, profile, name }: ProfileSubj
   const { localDatacenter, policy } = profile.loadBalancing
   // The driver takes the datacenter of its own default contact point. Spring Boot passes one explicitly.
   const isInferred = client.contactPoints.length === 0 && client.format !== 'spring'
-  if (localDatacenter.kind !== 'absent' || policy !== 'default' || isInferred || !hasKnownNodes(cluster)) return
+  if (localDatacenter.kind !== 'absent' || policy !== 'default' || isInferred || !hasShownNodes(cluster)) return
   // A session in the code of the same module may be the only one, and is checked as a client of its own.
   const isBeside = ({ codeFile }: Client) => codeFile && isInFolder(codeFile.path, dirName(client.application!))
   if (

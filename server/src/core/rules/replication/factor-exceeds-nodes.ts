@@ -58,7 +58,7 @@ CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 `,
   *check(keyspace) {
-    const nodeCounts = countNodesByDatacenter(keyspace.cluster)
+    const nodeCounts = countNodesByDatacenter(keyspace.cluster) ?? keyspace.cluster?.stated?.sizes
     // Cassandra does not give this warning for its system keyspaces.
     if (keyspace.isSystem || !isReplicationStatementAccepted(keyspace)) return
     const { name } = keyspace

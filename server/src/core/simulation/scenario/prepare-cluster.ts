@@ -4,7 +4,8 @@ import { prepareClients } from '../../model/client/prepare-clients.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { completeCluster, growCluster } from '../../model/cluster/complete-cluster.ts'
 import type { PreparedCluster } from '../../model/cluster/prepared-cluster.ts'
-import { countRequestedNodes, type RequestedReplication } from './replication-option.ts'
+import type { RequestedReplication } from '../../model/project-config/replication-text.ts'
+import { countRequestedNodes } from './replication-option.ts'
 
 /**
  * - `answer`: people read the result, so missing nodes are assumed, and each client is tried wherever it may be.

@@ -3,13 +3,9 @@
 import { type RingReplication, unknownDatacenter } from '../../analysis/ring/cluster-topology.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { describeRivals, listPossibleKeyspaces } from '../../model/keyspace/competing-definitions.ts'
-import { authKeyspaceName } from '../../model/keyspace/logins.ts'
+import { createBlankKeyspace, toCqlReplication } from '../../model/keyspace/stated-keyspaces.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
-import { toKeyspaceName } from '../../model/names.ts'
-import { absent, known } from '../../source/fact.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
-import { located, type Span } from '../../source/span.ts'
-import type { CqlReplication } from '../../validation/cql/replication.ts'
 import { toAnalysisReplication } from './cluster-projection.ts'
 
 export function buildKeyspace(
@@ -19,37 +15,14 @@ export function buildKeyspace(
   replication: RingReplication | undefined,
 ): Keyspace {
   const { span } = original.nodes[0]!
-  const keyspace: Keyspace = original.keyspaces.find(candidate => candidate.name === name) ?? {
-    kind: 'keyspace',
-    name: toKeyspaceName(name),
-    nameSpan: span,
-    statement: span,
-    replication: { kind: 'local', span },
-    durableWrites: known(true),
-    tables: [],
-    isSystem: name === authKeyspaceName,
-    features: [],
-    operations: [],
-    statements: [],
-    scripts: [],
-    refusedDrops: [],
-    cluster: owner,
-    version: original.version,
-  }
+  const keyspace: Keyspace =
+    original.keyspaces.find(candidate => candidate.name === name) ??
+    createBlankKeyspace(name, span, { cluster: owner, version: original.version })
   return {
     ...keyspace,
     cluster: owner,
     ...(replication && { replication: toCqlReplication(replication, span), rivals: undefined }),
   }
-}
-
-function toCqlReplication(replication: RingReplication, span: Span): CqlReplication {
-  const toFactor = (total: number) => known({ total, transient: 0 })
-  if (replication.kind === 'simple') return { kind: 'simple', rf: toFactor(replication.rf.total), span }
-  const factors = [...replication.rfByDatacenter]
-    .filter(([, { total }]) => total > 0)
-    .map(([name, { total }]) => ({ datacenter: located(name, span), rf: toFactor(total) }))
-  return { kind: 'network-topology', factors, otherDatacenters: absent, span }
 }
 
 /** Lists a user keyspace with each map that may be in effect, if all of them can be simulated. */

@@ -24,8 +24,10 @@ import {
 } from '../../model/keyspace/logins.ts'
 import { type DerivedReplication, deriveReplication } from '../../model/observed/derived-replication.ts'
 import { getRunningCluster } from '../../model/observed/running-cluster.ts'
+import type { RequestedReplication } from '../../model/project-config/replication-text.ts'
+import { parseReplicationOption } from '../../model/project-config/replication-text.ts'
 import { knownValue } from '../../source/fact.ts'
-import { describeAssumedNodes, listAssumedLocations } from '../wording/assumed-node-messages.ts'
+import { countAssumedNodes, listAssumedLocations } from '../wording/assumed-node-messages.ts'
 import { assumeDatacenters } from './assumed-datacenter.ts'
 import {
   buildLoginScenario,
@@ -34,7 +36,7 @@ import {
   type LoginScenario,
 } from './login-scenario.ts'
 import { prepareCluster } from './prepare-cluster.ts'
-import { formatReplication, parseReplicationOption, type RequestedReplication } from './replication-option.ts'
+import { formatReplication } from './replication-option.ts'
 import {
   buildKeyspace,
   describeReading,
@@ -161,7 +163,7 @@ const getCachedScenario = memoizeByKey((given: Cluster, key: string): Scenario =
       return getAssumptions()
     },
     notices: [
-      ...[describeAssumedNodes(original) ?? []].flat(),
+      ...[countAssumedNodes(original) ?? []].flat(),
       ...(snapshot ? listSnapshotNotices(snapshot) : []),
       ...describeReplications(original, chosen),
       ...keyspaces.filter(({ name }) => rivalKeyspaces.some(rival => rival.name === name)).map(describeReading),

@@ -34,6 +34,7 @@ import {
   canOverturn,
   createMissingNodesDoubt,
   type Doubt,
+  holdsWithMoreNodes,
   listDoubts,
   listNodesWithoutZone,
   type WorkspaceContext,
@@ -140,6 +141,7 @@ export function assessFailure(subject: AssessedCluster, failure: Failure, onlyCe
   const failsForPendingReplicas = requests.some(({ result, outcome }) => result === 'fails' && outcome.changingNodes)
   const doubts: readonly Doubt[] = [
     ...subject.doubts
+      .filter(doubt => !isAssumedAway(doubt, requests, simulated))
       .filter(doubt => doubt.reason !== 'skipped-keyspace' || !settled.has(doubt.keyspace))
       .filter(doubt =>
         doubt.reason === 'saved-error'
@@ -159,6 +161,14 @@ export function assessFailure(subject: AssessedCluster, failure: Failure, onlyCe
   const assumesOrdinaryRole = canWork(verdict) && !mayBlockLogins && failsForSuperuser(scenario, simulated, requests)
   return { ...verdict, results: marked, doubts, mayBlockLogins, assumesOrdinaryRole }
 }
+
+const isAssumedAway = (
+  doubt: Doubt,
+  requests: readonly RequestResult[],
+  { basis, failure }: SimulatedFailure,
+): boolean =>
+  'isAssumption' in doubt &&
+  requests.every(({ replication }) => holdsWithMoreNodes(basis.cluster, replication, failure))
 
 /** Checks for an OK, or for a failure that ends once the traffic moves. Both rest on the same assumptions. */
 export const canWork = ({ result, trafficMovesTo }: Pick<Assessment, 'result' | 'trafficMovesTo'>): boolean =>
@@ -195,9 +205,9 @@ function doubtTriedClients(
   results: readonly RequestResult[],
 ): { readonly requests: readonly RequestResult[]; readonly clientDoubts: readonly Doubt[] } {
   const undecided = listUndecidedClients(results)
-  if (undecided.length === 0) return { requests: results, clientDoubts: [] }
-  const requests = results.map(result => (undecided.includes(findTriedClient(result)!) ? castDoubt(result) : result))
-  return { requests, clientDoubts: [{ reason: 'not-analyzed', entries: listTriedClientGaps(undecided, cluster) }] }
+  if (undecided.size === 0) return { requests: results, clientDoubts: [] }
+  const requests = results.map(result => (undecided.has(findTriedClient(result)!) ? castDoubt(result) : result))
+  return { requests, clientDoubts: [{ reason: 'not-analyzed', entries: listTriedClientGaps([...undecided], cluster) }] }
 }
 
 /** Lists what would not succeed at LOCAL_QUORUM, in the keyspaces whose clients all use other levels. */

@@ -7,14 +7,7 @@ import { noFailure } from '../../analysis/network/reachability.ts'
 import type { ClusterTopology, RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
-import { listLevelWorkloads } from '../../model/client/described-clients.ts'
-import {
-  type Cluster,
-  hasAllNodes,
-  hasKnownNodes,
-  listUserKeyspaceNames,
-  unnamedDatacenter,
-} from '../../model/cluster/cluster.ts'
+import { type Cluster, hasAllNodes, hasKnownNodes, unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import { hasNodesFor } from '../../model/cluster/complete-cluster.ts'
 import { hasUnconfirmedMembers } from '../../model/cluster/further-nodes.ts'
 import { listUnmatchedDatacenters, type UnmatchedDatacenter } from '../../model/cluster/map-datacenters.ts'
@@ -25,6 +18,8 @@ import { listPossibleKeyspaces } from '../../model/keyspace/competing-definition
 import { authKeyspaceName, findLoginWorkload } from '../../model/keyspace/logins.ts'
 import { listMapFactors } from '../../model/keyspace/map-replicas.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
+import { listStatedConflicts } from '../../model/members/stated-conflicts.ts'
+import type { StatedConflict } from '../../model/members/stated-outcome.ts'
 import { findKeyspaceListProblem, type KeyspaceListProblem } from '../../model/observed/keyspace-evidence.ts'
 import { findUnansweredView, isUnreachableJoiner } from '../../model/observed/state-doubts.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -40,6 +35,7 @@ import type { Scenario } from '../scenario/scenario.ts'
 import { listClusterGaps, type WorkspaceContext } from './cluster-gaps.ts'
 import { canAddReplicas, canChangeReplication } from './gap-scope.ts'
 import { listSplitDoubts, type NetworkDoubt } from './network-doubts.ts'
+import { settleGaps } from './settle-gaps.ts'
 
 /** An error in the same file as the saved output. It is explained if the saved state gives that error. */
 export interface SavedErrorDoubt {
@@ -66,15 +62,15 @@ export type Doubt =
   | {
       readonly reason: 'not-analyzed'
       readonly entries: readonly NotAnalyzed[]
-      /** Those that lack a workload. Once one has it, the others would no longer count. */
-      readonly keyspaces?: readonly string[]
+      /** They only start nodes, so they leave the outcomes that hold for any larger cluster. */
+      readonly isAssumption?: true
     }
   | { readonly reason: 'unknown-authentication' }
   | { readonly reason: 'unmatched-datacenters'; readonly entries: readonly UnmatchedDatacenter[] }
   | { readonly reason: 'unknown-place'; readonly nodes: readonly string[] }
   | { readonly reason: 'stalled-join' | 'unanswered'; readonly nodes: readonly string[] }
   | { readonly reason: 'unknown-zones'; readonly nodes: readonly string[] }
-  | { readonly reason: 'unconfirmed-members' | 'no-request' | 'no-replicas' | 'unknown-strategy' }
+  | { readonly reason: 'unconfirmed-members' | 'contradicted' | 'no-request' | 'no-replicas' | 'unknown-strategy' }
 
 export type { WorkspaceContext }
 
@@ -84,14 +80,11 @@ export function listDoubts(
   workspace: WorkspaceContext,
 ): readonly Doubt[] {
   const { cluster, snapshot } = scenario
-  const entries = listClusterGaps(cluster, workspace)
+  const gaps = listClusterGaps(cluster, workspace)
     .filter(({ kind }) => kind !== 'client' || !selection.levels)
     .filter(({ keyspaces }) => keyspaces?.some(expected.coversKeyspace) ?? true)
   const names = snapshot ? listMissingDatacenters(cluster) : []
-  const keyspaces = unique([
-    ...expected.requests.map(({ keyspace }) => keyspace),
-    ...listUserKeyspaceNames(cluster),
-  ]).filter(name => !scenario.assumedKeyspaces.has(name) && listLevelWorkloads(cluster, name).length === 0)
+  const { entries, setups } = settleGaps(gaps, scenario, expected, selection)
   const silent = (snapshot?.down ?? []).filter(({ observed }) => findUnansweredView(observed))
   const doubts: readonly (Doubt | false)[] = [
     ...listSplitDoubts(cluster, expected.requests),
@@ -101,13 +94,28 @@ export function listDoubts(
     silent.length > 0 && { reason: 'unanswered', nodes: silent.map(({ name }) => name) },
     // The outcomes on a completed cluster already hold for any number of nodes.
     !cluster.hasAssumedNodes && !hasAllNodes(cluster) && createMissingNodesDoubt(cluster),
-    scenario.isPromise && hasUnconfirmedMembers(cluster) && { reason: 'unconfirmed-members' },
+    scenario.isPromise && findUnconfirmed(cluster, expected.coversKeyspace),
+    setups.length > 0 && { reason: 'not-analyzed', entries: setups, isAssumption: true },
     names.length > 0 && { reason: 'missing-datacenters', names },
     scenario.derived?.total === 0 && { reason: 'no-replicas' },
-    entries.length > 0 && { reason: 'not-analyzed', entries, keyspaces },
+    entries.length > 0 && { reason: 'not-analyzed', entries },
   ]
   const found = doubts.filter(doubt => doubt !== false)
   return found.length === 0 && expected.requests.length === 0 ? [{ reason: 'no-request' }] : found
+}
+
+/** Finds what is enough for an answer, but not for a program to act on. */
+export function findUnconfirmed(cluster: Cluster, covers: (keyspace: string) => boolean = () => true): Doubt | false {
+  // The verdict never rests on an entry that is ignored.
+  const matters = (conflict: StatedConflict): boolean =>
+    conflict.kind !== 'leftover' &&
+    (!('keyspace' in conflict) || conflict.keyspace === authKeyspaceName || covers(conflict.keyspace))
+  if (
+    listStatedConflicts(cluster).some(matters) ||
+    cluster.keyspaces.some(({ name, stated }) => stated === 'over-script' && covers(name))
+  )
+    return { reason: 'contradicted' }
+  return hasUnconfirmedMembers(cluster) && { reason: 'unconfirmed-members' }
 }
 
 function listKeyspaceDoubts(
@@ -156,7 +164,12 @@ function listDatacenterDoubts(cluster: PreparedCluster, { coversKeyspace }: Expe
       reason: 'unmatched-datacenters',
       entries,
     }))
-  return hasNodesFor(cluster, counts) ? [] : [createMissingNodesDoubt(cluster)]
+  return hasNodesFor(
+    cluster,
+    counts.filter(([name]) => !cluster.stated?.sizes.has(name)),
+  )
+    ? []
+    : [createMissingNodesDoubt(cluster)]
 }
 
 export function createMissingNodesDoubt(cluster: Cluster): Doubt {

@@ -45,9 +45,12 @@ export interface GateInput {
 export function listGateObstacles(input: GateInput, options: ScenarioOptions): readonly GateObstacle[] {
   const { scenario } = input.subject
   if (scenario.cluster.hasAssumedNodes) return [{ kind: 'assumed-nodes' }]
+  const isStated = scenario.cluster.keyspaces.some(
+    ({ name, stated, isSystem }) => stated && (isSystem || input.subject.expected.coversKeyspace(name)),
+  )
   const obstacles: readonly (GateObstacle | false)[] = [
     options.replication === undefined
-      ? scenario.assumedKeyspaces.size > 0 && { kind: 'assumed-replication' }
+      ? (scenario.assumedKeyspaces.size > 0 || isStated) && { kind: 'assumed-replication' }
       : { kind: 'replication-option' },
     scenario.logins?.isAssumed === true && isAnythingDown(input.failure) && { kind: 'assumed-logins' },
     input.assessment.mayBlockLogins && { kind: 'possible-logins' },

@@ -14,7 +14,7 @@ import { resolveFailureUnits } from '../../analysis/network/reachability.ts'
 import { getDatacenterRf, getTotalRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { memoizeWithKey } from '../../cache/memoize.ts'
 import { msg } from '../../format/message-template.ts'
-import { type Cluster, hasKnownNodes } from '../../model/cluster/cluster.ts'
+import { type Cluster, hasCountedNodes, hasKnownNodes } from '../../model/cluster/cluster.ts'
 import { hasUnconfirmedMembers } from '../../model/cluster/further-nodes.ts'
 import type { PreparedCluster } from '../../model/cluster/prepared-cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
@@ -38,6 +38,7 @@ import { computeTolerance } from '../tolerance/compute-tolerance.ts'
 import { judgeTolerance } from '../tolerance/tolerance.ts'
 import { explainDependency } from '../wording/dependency-messages.ts'
 import { describeTopologyChanges, nameTopologyChanges } from '../wording/topology-changes.ts'
+import { findUnconfirmed } from './doubts.ts'
 
 export interface InterruptedWorkload extends RestartWorkload {
   /** Set for logins. `assumed` means that no file states the replication of `system_auth`. */
@@ -74,7 +75,7 @@ export function getRestartPlan(
   options: ScenarioOptions = {},
   ignoredKeyspaces: readonly string[] = [],
 ): ClusterRestartPlan {
-  if (!hasKnownNodes(original)) return noRestartPlan
+  if (!hasKnownNodes(original) || hasCountedNodes(original)) return noRestartPlan
   const running = prepareCluster(getRunningCluster(original), 'promise')
   const entered = enterMissingReplication(running, options)
   const isContradicted = entered !== undefined && contradictsOwnership(running, entered.substitute!)
@@ -107,7 +108,7 @@ export function getRestartPlan(
   }
 }
 
-/** Nobody can restart an assumed node. */
+/** Nobody can restart an assumed or counted node. */
 const noRestartPlan: ClusterRestartPlan = {
   batches: [],
   interruptedWorkloads: [],
@@ -259,6 +260,8 @@ const listUserKeyspaces = ({ keyspaces }: Cluster): Cluster['keyspaces'] =>
 function describeMissingInput(cluster: Cluster): string | undefined {
   if (isPartialSnapshot(cluster)) return 'the saved nodetool output does not list every node'
   if (hasUnconfirmedMembers(cluster)) return 'the files do not prove who is in the cluster'
+  if (findUnconfirmed(cluster)) return 'foretell.yaml differs from the other files'
+  if (cluster.keyspaces.some(({ stated }) => stated)) return 'no script or saved output shows the stated replication'
   const { nodesWithoutDatacenter } = cluster
   const userKeyspaces = listUserKeyspaces(cluster)
   if (userKeyspaces.length === 0) return 'the real replication of your keyspaces is unknown'

@@ -17,14 +17,6 @@ export function countAssumedNodes(cluster: Cluster): string | undefined {
   return `${pluralize(known, 'node')} ${verb(known)} known, and ${rest}.`
 }
 
-export const addRealNodes =
-  'For racks and shares of the data, add the files of all nodes or the output of `nodetool status`.'
-
-export function describeAssumedNodes(cluster: Cluster): string | undefined {
-  const count = countAssumedNodes(cluster)
-  return count && `${count} ${addRealNodes}`
-}
-
 /** For the end of a code lens. */
 export const markAssumedNodes = (cluster: Cluster | undefined): string =>
   cluster?.nodes.some(({ isAssumed }) => isAssumed) ? ' (assumed nodes)' : ''

@@ -6,7 +6,6 @@ import { joinSentences, msg } from '../../format/message-template.ts'
 import { renderText } from '../../format/text.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
 import type { UnmatchedDatacenter } from '../../model/cluster/map-datacenters.ts'
-import { isAboutClients } from '../../source/not-analyzed.ts'
 import { baseName } from '../../source/source-file.ts'
 import type { UnresolvedName } from '../requests/expected-requests.ts'
 import { nameSavedFile } from '../scenario/snapshot-state.ts'
@@ -56,6 +55,10 @@ const seeFinding = 'Replicas diverge while they are apart. `foretell check` show
 const addKeyspaces = 'Add the output of `nodetool describecluster` or `SELECT * FROM system_schema.keyspaces`.'
 
 const fixedTexts = {
+  contradicted: {
+    cause: 'foretell.yaml differs from the other files',
+    help: 'Compare it with them, and see `foretell check`.',
+  },
   'unconfirmed-members': {
     cause: 'the files do not prove who is in the cluster',
     help: 'Add the output of `nodetool status`.',
@@ -110,7 +113,6 @@ function describeDoubt(doubt: Doubt, keyspaces: readonly string[]): DoubtText {
     case 'unknown-authentication':
       return {
         cause: 'the authenticator is unknown, so logins may fail',
-        help: 'Without authentication, add `--no-auth`.',
       }
     case 'unmatched-datacenters':
       return describeUnmatchedDatacenters(doubt.entries)
@@ -121,24 +123,15 @@ function describeDoubt(doubt: Doubt, keyspaces: readonly string[]): DoubtText {
   }
 }
 
-/** Quotes the first entry, which names the missing fact, and gives the line that supplies it. */
-function describeNotAnalyzed({ entries, keyspaces = [] }: Extract<Doubt, { reason: 'not-analyzed' }>): DoubtText {
-  const first = entries[0]!
-  const { file, line, reason, kind } = first
+/** Quotes the first entry, which names the missing fact. */
+function describeNotAnalyzed({ entries }: Extract<Doubt, { reason: 'not-analyzed' }>): DoubtText {
+  const { file, line, reason } = entries[0]!
   const files = unique(entries.map(entry => entry.file))
   const place =
     files.length > 1 ? msg`In ${file}${line !== undefined && `:${line}`}:` : line !== undefined && `Line ${line}:`
-  const workloads = (keyspaces.length > 0 ? keyspaces : ['NAME']).map(
-    name => `{ keyspace: ${name}, read: LEVEL, write: LEVEL }`,
-  )
   return {
     cause: msg`[file|files] ${files.length > 1 ? unique(files.map(baseName)) : files} [was|were] not fully analyzed`,
-    help: joinSentences(
-      place,
-      reason,
-      kind === 'client' && `The line for foretell.yaml is \`workloads: [${workloads.join(', ')}]\`.`,
-      !kind && !isAboutClients(first) && 'If the file does not matter, `exclude` it in foretell.yaml.',
-    ),
+    help: joinSentences(place, reason),
   }
 }
 
@@ -176,7 +169,6 @@ const describeNodeDoubt = {
   }),
   'unknown-place': (nodes: readonly string[]): DoubtText => ({
     cause: msg`no file states the datacenter of [node|nodes] ${nodes}`,
-    help: 'Add cassandra-rackdc.properties, or the output of `nodetool status`.',
   }),
   'unknown-zones': (nodes: readonly string[]): DoubtText => ({
     cause: msg`no file states the zone of [node|nodes] ${nodes}`,
@@ -230,4 +222,12 @@ function describeMissingNodes({
     cause: `${sign}the cluster may have more nodes than the ${knownCount} known`,
     help: `${areMistaken ? 'Correct the seed list, or add' : 'Add'} the whole output of \`nodetool status\`.`,
   }
+}
+
+/** Returns a phrase that can follow "assuming". */
+export function describeUnreadSetups(doubts: readonly Doubt[]): string | false {
+  const files = unique(
+    doubts.flatMap(doubt => ('isAssumption' in doubt ? doubt.entries.map(({ file }) => baseName(file)) : [])),
+  )
+  return files.length > 0 && msg`that ${files} [starts|start] ordinary nodes`
 }

@@ -38,7 +38,7 @@ import {
   ordinaryRoleAssumption,
   stateAuthReplication,
 } from './dependency-messages.ts'
-import { describeDoubts, describeSplit, describeWorkingLevels } from './doubt-messages.ts'
+import { describeDoubts, describeSplit, describeUnreadSetups, describeWorkingLevels } from './doubt-messages.ts'
 import { requestOperationNouns } from './operation-nouns.ts'
 import { describeOperations, describeTrafficMove, type SimulationSummaryLine } from './summary-lines.ts'
 import { describeTimeouts } from './timeout-messages.ts'
@@ -311,7 +311,7 @@ function describeBlockedRequests(result: RequestResult, target: string): string 
 
 /** Lists, as short phrases, the assumptions without which the verdict could be another. */
 export function listVerdictAssumptions(
-  { scenario, expected, errorFiles }: AssessedCluster,
+  { scenario, expected, errorFiles, doubts }: AssessedCluster,
   ...assessments: readonly Assessment[]
 ): readonly string[] {
   const { cluster, substitute, derived, snapshot, logins } = scenario
@@ -340,6 +340,7 @@ export function listVerdictAssumptions(
           : `the default ${noun} of a client`,
       ),
     isOk && describeNeededNodes(cluster),
+    isOk && describeUnreadSetups(doubts),
     hasAssumedDatacenter(scenario) && 'a single datacenter',
     unknown.some(({ kind }) => kind === 'rack') && 'one rack for the nodes without a known one',
     ...cluster.keyspaces.map(

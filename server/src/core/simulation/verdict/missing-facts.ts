@@ -1,0 +1,179 @@
+/** The facts that could change an answer, and that foretell.yaml can state. Every front end asks from this list. */
+
+import { unique } from '../../collections/lists.ts'
+import { listLevelWorkloads } from '../../model/client/described-clients.ts'
+import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
+import {
+  isClusterComplete,
+  isInMemory,
+  isStatedNode,
+  listUserKeyspaceNames,
+  unnamedDatacenter,
+} from '../../model/cluster/cluster.ts'
+import { countAllRacks } from '../../model/cluster/exact-counts.ts'
+import { listPossibleMembers } from '../../model/cluster/possible-members.ts'
+import { takesStatements } from '../../model/cluster/single-node.ts'
+import { authKeyspaceName } from '../../model/keyspace/logins.ts'
+import { isDevelopmentKeyspace, listMapDatacenters } from '../../model/keyspace/map-replicas.ts'
+import { findStatedKeyspace } from '../../model/keyspace/stated-keyspaces.ts'
+import { getRingReplication } from '../../model/keyspace/workload.ts'
+import { listSettingsNodes } from '../../model/members/shared-settings.ts'
+import type { StandaloneMesh } from '../../model/mesh/standalone-meshes.ts'
+import type { Node } from '../../model/node/node.ts'
+import type { NotAnalyzed } from '../../source/not-analyzed.ts'
+import { isAboutClients } from '../../source/not-analyzed.ts'
+import { containsPlaceholder } from '../../source/placeholder.ts'
+import { assumedKeyspaceName } from '../scenario/scenario.ts'
+import type { AssessedCluster } from './assess-failure.ts'
+import { canChangeReplication } from './gap-scope.ts'
+
+export type UnstatedFact = {
+  /** The answer has a default for it, so it makes nothing unknown. */
+  readonly assumed?: true
+} & (
+  | {
+      readonly fact: 'nodes'
+      /** Those whose nodes or racks are unknown. Empty if not even their names are known. */
+      readonly datacenters: readonly string[]
+      /** The hosts in the files that are, or may be, among them. */
+      readonly hosts: readonly string[]
+    }
+  | {
+      readonly fact: 'replication'
+      readonly keyspace: string | null
+      readonly datacenters: readonly string[]
+      readonly strategy?: 'SimpleStrategy'
+    }
+  | {
+      readonly fact: 'levels'
+      readonly keyspace: string | null
+      readonly keys: readonly ('read' | 'write' | 'serial' | 'clients')[]
+    }
+  | { readonly fact: 'authentication' | 'memory' }
+)
+
+/** `subject` is missing if too little is known to simulate the cluster. */
+export function listMissingFacts(
+  cluster: Cluster,
+  meshes: readonly StandaloneMesh[],
+  subject?: AssessedCluster,
+): readonly UnstatedFact[] {
+  if (isInMemory(cluster)) return []
+  const isProduction = takesStatements(cluster)
+  const mapped = cluster.keyspaces.filter(keyspace => !isDevelopmentKeyspace(keyspace)).flatMap(listMapDatacenters)
+  const sites = unique([
+    ...(isProduction ? cluster.datacenters.map(({ name }): string => name) : []),
+    ...(isClusterComplete(cluster) ? [] : mapped),
+  ]).filter(name => name !== unnamedDatacenter && !containsPlaceholder(name))
+  const gaps = (subject?.doubts ?? []).flatMap(doubt =>
+    doubt.reason === 'not-analyzed' && !doubt.isAssumption ? doubt.entries : [],
+  )
+  const context = { cluster, subject, sites, gaps, isProduction }
+  const { possibleLogins, assumesNoLogins, snapshot } = subject?.scenario ?? {}
+  return [
+    ...askForNodes(context, meshes),
+    ...askForReplication(context),
+    ...askForLevels(context),
+    ...(possibleLogins
+      ? [{ fact: 'authentication', ...markAssumed(assumesNoLogins === true || !!snapshot) } as const]
+      : []),
+    ...(cluster.nodes.some(lacksMemory) ? [{ fact: 'memory', assumed: true } as const] : []),
+  ]
+}
+
+interface Context {
+  readonly cluster: Cluster
+  readonly subject: AssessedCluster | undefined
+  readonly sites: readonly string[]
+  readonly gaps: readonly NotAnalyzed[]
+  /** Otherwise the files have only a node for developers, and everything about production is missing. */
+  readonly isProduction: boolean
+}
+
+const markAssumed = (isAssumed: boolean): Pick<UnstatedFact, 'assumed'> => (isAssumed ? { assumed: true } : {})
+
+const lacksMemory = ({ config, deployed, jvmOptions, environmentScript }: Node): boolean =>
+  config.memoryBytes === undefined && !deployed?.container && (jvmOptions.length > 0 || environmentScript !== undefined)
+
+function askForNodes(
+  { cluster, subject, sites, isProduction }: Context,
+  meshes: readonly StandaloneMesh[],
+): readonly UnstatedFact[] {
+  if (!isProduction) return [{ fact: 'nodes', datacenters: [], hosts: [], assumed: true }]
+  if (cluster.observed?.hasMemberList) return []
+  const { nodes } = cluster
+  const hasUnreadSetup = subject?.doubts.some(doubt => 'isAssumption' in doubt)
+  const datacenters = sites.filter(name => {
+    const datacenter = cluster.datacenters.find(other => other.name === name)
+    return !datacenter || countAllRacks(datacenter) === undefined || hasUnreadSetup
+  })
+  if (datacenters.length === 0 && isClusterComplete(cluster)) return []
+  const settings = listSettingsNodes(nodes)
+  const own = nodes.filter(node => !node.isAssumed && !settings.includes(node) && !isStatedNode(node))
+  return [
+    {
+      fact: 'nodes',
+      datacenters,
+      hosts: unique([...own, ...listPossibleMembers(cluster, meshes)].map(({ name }) => name)),
+    },
+  ]
+}
+
+const toAskedName = (name: string): string | null =>
+  name === assumedKeyspaceName || containsPlaceholder(name) ? null : name
+
+/** A scenario adds an assumed keyspace beside those that it cannot simulate. */
+const isRealName = (cluster: Cluster, name: string): boolean =>
+  name !== assumedKeyspaceName || listUserKeyspaceNames(cluster).length === 0
+
+function askForReplication({ cluster, subject, sites, gaps, isProduction }: Context): readonly UnstatedFact[] {
+  const { scenario, expected } = subject ?? {}
+  const { keyspaces } = scenario?.cluster ?? cluster
+  const isOpen = (keyspace: Keyspace): boolean =>
+    !isProduction ||
+    !getRingReplication(keyspace) ||
+    (!keyspace.isObserved && gaps.some(entry => canChangeReplication(entry, keyspace.name)))
+  const names = [
+    ...keyspaces.flatMap(keyspace => (!keyspace.isSystem && isOpen(keyspace) ? keyspace.name : [])),
+    ...(scenario?.rivalKeyspaces ?? []).map(({ name }) => name),
+    ...(scenario?.assumedKeyspaces ?? [assumedKeyspaceName]),
+    ...(expected?.unresolved ?? []).flatMap(({ kind, name }) =>
+      kind === 'keyspace' && cluster.isOnlyCluster && !cluster.observed?.hasAllKeyspaces ? name : [],
+    ),
+  ].filter(name => isRealName(cluster, name) && (expected?.coversKeyspace(name) ?? true))
+  const logins =
+    scenario?.logins ?? (scenario?.assumesNoLogins || scenario?.snapshot ? undefined : scenario?.possibleLogins)
+  const asked = [...names, ...(logins?.isAssumed ? [authKeyspaceName] : [])].filter(
+    name => !findStatedKeyspace(cluster.config, name),
+  )
+  const isSimple = (name: string | null): boolean =>
+    cluster.keyspaces.some(
+      other => toAskedName(other.name) === name && other.replication.kind === 'simple' && !isDevelopmentKeyspace(other),
+    )
+  return unique(asked.map(toAskedName)).map(keyspace => ({
+    fact: 'replication',
+    keyspace,
+    datacenters: sites,
+    ...(isSimple(keyspace) && { strategy: 'SimpleStrategy' }),
+  }))
+}
+
+/** Workloads narrow the gate to their keyspaces, so one missing level is asked for all of them. */
+function askForLevels({ cluster, subject, sites, gaps }: Context): readonly UnstatedFact[] {
+  const isUnread = !subject || gaps.some(entry => isAboutClients(entry) || entry.maySet?.includes('clients'))
+  if (!isUnread && !subject.expected.requests.some(({ source }) => source === 'default')) return []
+  const names = listUserKeyspaceNames(subject?.scenario.cluster ?? cluster).filter(name => isRealName(cluster, name))
+  const hasTransactions = [...cluster.clients, ...(cluster.unplacedClients ?? [])].some(({ statements }) =>
+    statements?.some(({ form }) => form === 'transaction'),
+  )
+  const keys = [
+    'read',
+    'write',
+    ...(hasTransactions ? (['serial'] as const) : []),
+    ...(sites.length > 1 ? (['clients'] as const) : []),
+  ] as const
+  const open = (names.length > 0 ? names : [assumedKeyspaceName]).filter(
+    name => listLevelWorkloads(cluster, name).length === 0,
+  )
+  return unique(open.map(toAskedName)).map(keyspace => ({ fact: 'levels', keyspace, keys, ...markAssumed(!isUnread) }))
+}
