@@ -150,14 +150,19 @@ ${patches[patch] && `patches:\n  - target: { kind: K8ssandraCluster }\n    patch
     ['a bucket', '#- cassandra/backup.tf\nresource "azurerm_storage_container" "backups" {\n}\n', 'ok ok'],
     ['an override of Compose', '#- compose.override.yaml\nservices:\n  cassandra:\n    image: [\n', 'ok ok'],
     ['a script that starts a container', '#- start.sh\ndocker run -d cassandra:4.1\n', 'ok ok'],
-    ['Terraform for staging', `#- terraform/staging/main.tf\n${machine}`, 'ok unknown'],
-    ['Terraform for any environment', `#- terraform/main.tf\n${machine}`, 'unknown unknown'],
-    ['Terraform that a pipeline runs', `#- ci/main.tf\n${machine}`, 'unknown unknown'],
-    ['Terraform in a folder with the letters ci', `#- terraform/prod-capacity/main.tf\n${machine}`, 'unknown ok'],
-    ['a Helm command', '#- up.sh\nhelm install db bitnami/cassandra\n', 'unknown unknown'],
-  ])('are in doubt beside %s only if it could change them', (_name, file, expected) => {
-    const verdicts = ['k8s/prod', 'k8s/staging'].map(folder => summarize(two('nothing') + file, folder).verdicts[0])
-    expect(verdicts.join(' ').replaceAll('node ', '')).toBe(expected)
+    ['Terraform for staging', `#- terraform/staging/main.tf\n${machine}`, 'ok assumed'],
+    ['Terraform for any environment', `#- terraform/main.tf\n${machine}`, 'assumed assumed'],
+    ['Terraform that a pipeline runs', `#- ci/main.tf\n${machine}`, 'assumed assumed'],
+    ['Terraform in a folder with the letters ci', `#- terraform/prod-capacity/main.tf\n${machine}`, 'assumed ok'],
+    ['a Helm command', '#- up.sh\nhelm install db bitnami/cassandra\n', 'assumed assumed'],
+  ])('assume something about %s only if it could change them', (_name, file, expected) => {
+    const { clusters } = run(two('nothing') + file).analysis.resilience()
+    const verdicts = clusters.map(({ cluster, scorecard }) => {
+      expect(scorecard[0]).toMatchObject({ failure: 'node', result: 'ok' })
+      const { headline } = run(two('nothing') + file).analysis.simulate({ cluster, lose: [] }).clusters[0]!
+      return headline.includes('ordinary nodes') ? 'assumed' : 'ok'
+    })
+    expect(verdicts.join(' ')).toBe(expected)
   })
 
   const status = (datacenter: string, prompt = '') =>

@@ -55,5 +55,7 @@ test.each(workspaces)('init adds no error or warning to %s', (_, read) => {
   const text = generateInitialForetellYaml(before)
   const withConfig = (text: string) => buildSnapshot({ ...fixture, files: [...files, { path: 'foretell.yaml', text }] })
   expect(listProblems(withConfig(text))).toEqual(listProblems(before))
-  expect(withConfig(text.replace(/^# /gm, '')).configs.getConfig('').problems).toEqual([])
+  const values = { COUNT: '3', RF: '3', LEVEL: 'QUORUM', SIZE: '16GiB', 'true|false': 'true' } as Record<string, string>
+  const filled = text.replace(/^# /gm, '').replace(/<([\w|]+)>/g, (_, blank, at) => values[blank] ?? `name${at}`)
+  expect(withConfig(filled).configs.getConfig('').problems).toEqual([])
 })

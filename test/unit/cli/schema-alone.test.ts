@@ -226,15 +226,18 @@ describe('simulate', () => {
     'simulate',
     'simulate --lose db1 --fail-on-outage',
     'simulate --lose db1 --verbose',
-    'simulate --lose rack:x/r1',
     'resilience',
     'resilience --verbose',
   ])('%s says once that the nodes are assumed', async command => {
     const { text } = await run(command, { 'a.cql': create('a', "'x': 3") + create('b', "'y': 3") })
     expect(text.match(/nodes are assumed/g)).toHaveLength(1)
-    expect(text).toContain('nodetool status')
+    expect(text).toContain(command.includes('--fail-on-outage') ? 'nodetool status' : 'foretell init')
   })
 
+  test('a rack that no file names is asked for', async () => {
+    const { text } = await run('simulate --lose rack:x/r1', { 'a.cql': create('a', "'x': 3") })
+    expect(text).toContain('x: { racks: { <RACK>: [<NAME>] } }')
+  })
   test.each(['', '--lose db1 ', '--lose dc:oslo --client-dc bergen '])('the gate never passes: %s', async options => {
     const { status } = await run(`simulate ${options}--all-up --no-auth --fail-on-outage`, healthy)
     expect(status).toBe(1)

@@ -107,11 +107,11 @@ describe('several clusters', () => {
   }
 
   test.each([[[]], [['--verbose']], [['--fail-on-outage']], [['--fail-on-outage', '--verbose']]])(
-    'include sketches, and say once that their nodes are assumed with %j',
+    'include sketches, and ask once for their nodes with %j',
     async options => {
       const output = await run(sketches, 'simulate', '--lose', 'fra', ...options)
       expect(output.match(/requests succeed if clients in fra switch/g)).toHaveLength(2)
-      expect(output.match(/The nodes are assumed|add the files of all nodes/g)).toHaveLength(1)
+      expect(output.match(/To state the real nodes|The nodes are assumed/g)).toHaveLength(1)
     },
   )
 })

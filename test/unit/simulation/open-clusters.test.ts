@@ -206,7 +206,7 @@ test.each<[string, Files, string, RegExp]>([
     'a container offers production',
     { ...container, ...schema("'datacenter1': 1") },
     'resilience',
-    /^Cluster Test Cluster is one node .* `--replication east:3,west:3`. $/,
+    /^Cluster Test Cluster is one node .* `--replication east:3,west:3`. .* run `foretell init`. $/,
   ],
   [
     'its clients are tried in each datacenter',

@@ -33,8 +33,8 @@ test.each([
   ['QUORUM', 'ok'],
   ['ALL', 'fails'],
 ])('the printed line settles the doubt at %s', async (level, result) => {
-  const [line] = /workloads:\n.*/.exec(await runText(files, 'simulate --lose east1'))!
-  const declared = { ...files, 'foretell.yaml': line.replaceAll('<LEVEL>', level) }
+  const [, line] = /workloads: (- .*)/.exec(await runText(files, 'simulate --lose east1'))!
+  const declared = { ...files, 'foretell.yaml': `workloads:\n  ${line!.replaceAll('<LEVEL>', level)}` }
   expect((await simulate(declared, '--lose east1')).result).toBe(result)
 })
 

@@ -110,9 +110,9 @@ describe('a file that no node reads', () => {
   test.each([
     ['cassandra.yaml', '172.18.0.2', 'Test Cluster', [2]],
     ['notes/old/cassandra.yaml', '172.17.0.3', 'Test Cluster', [2]],
-    ['hosts/cassandra.yaml', '172.31.0.5', 'Test Cluster', [2, 1]],
-    ['hosts/cassandra.yaml', '172.17.0.3', 'search', [2, 1]],
-  ])('%s with the address %s in %s may be a copy out of a container', (path, address, name, sizes) => {
+    ['hosts/cassandra.yaml', '172.31.0.5', 'Test Cluster', [2]],
+    ['hosts/cassandra.yaml', '172.17.0.3', 'search', [2]],
+  ])('%s with the address %s in %s is no second cluster if it is its own seed', (path, address, name, sizes) => {
     const found = analyzeGrouping(twoServices, createNodeFixture(path, address, address, name)).sizes
     expect(found.toSorted().toReversed()).toEqual(sizes)
   })

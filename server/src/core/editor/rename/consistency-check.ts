@@ -68,7 +68,7 @@ function fingerprintClient(cluster: Cluster, { name, keyspace, profiles }: Clien
 
 function fingerprintNode(
   cluster: Cluster,
-  { name, location, addresses, seeds, clusterName }: Node,
+  { name, draft, location, addresses, seeds, clusterName }: Node,
   mapName: NameMapper,
 ) {
   const datacenter = knownValue(location.datacenter)
@@ -79,7 +79,10 @@ function fingerprintNode(
   const mapAddressFact = (fact: Fact<string>) => (fact.kind === 'known' ? mapAddress(fact.value) : fact.kind)
   const { listen, broadcast, rpc, broadcastRpc } = addresses
   const facts = [
-    mapName('node', name, cluster),
+    // A node that foretell.yaml only counts is named after its datacenter.
+    draft.listed?.isCounted && name.startsWith(`${datacenter}-`)
+      ? name.split('-').at(-1)
+      : mapName('node', name, cluster),
     datacenter && mapName('datacenter', datacenter, cluster),
     rack && mapName('rack', rack, rackScope),
     mapName('cluster', knownValue(clusterName) ?? '', undefined),

@@ -13,7 +13,7 @@ import { isDevelopmentClient } from '../client/client-gaps.ts'
 import { isExampleFile } from '../client/contact-nodes.ts'
 import type { GatheredClients } from '../client/gather-clients.ts'
 import { findSchemaClusters } from '../client/schema-clients.ts'
-import type { Cluster, Keyspace } from '../cluster/cluster.ts'
+import { type Cluster, isStatedNode, type Keyspace } from '../cluster/cluster.ts'
 import { isDevelopmentCluster } from '../cluster/single-node.ts'
 import type { Project } from '../joins/file-purpose.ts'
 import { mergePurposes } from '../joins/file-purpose.ts'
@@ -239,7 +239,9 @@ export function selectNamedClusters(clusters: readonly Cluster[], name: string):
   }
   return exact.length > 0
     ? exact
-    : clusters.filter(cluster => !hasKnownNodes(cluster) && cluster.keyspaces.some(isNamed))
+    : clusters.filter(
+        cluster => (!hasKnownNodes(cluster) || cluster.nodes.every(isStatedNode)) && cluster.keyspaces.some(isNamed),
+      )
 }
 
 function assemble(

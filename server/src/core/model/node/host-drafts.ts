@@ -109,7 +109,7 @@ function createYamlDrafts(all: readonly ParsedCassandraYaml[], { config, getPurp
     // ds-collector names the folder of a host `HOST_artifacts_DATE`.
     const folderName = baseName(hostFolder).replace(/_artifacts_\d[\d_]{7,40}$/, '')
     const name =
-      (isAlone && /cassandra.*ml(?:\.\w+)?$/i.test(baseName(path)) && !findHostSuffix(path) && folderName) ||
+      (isAlone && /cassandra/i.test(baseName(path)) && !findHostSuffix(path) && folderName) ||
       findHostInFileName(path) ||
       ''
     const role = getPurpose(path) === 'fixture' ? 'test' : classifyYaml(yaml, isAlone)

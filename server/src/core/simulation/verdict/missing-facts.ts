@@ -173,7 +173,7 @@ function askForLevels({ cluster, subject, sites, gaps }: Context): readonly Unst
     ...(sites.length > 1 ? (['clients'] as const) : []),
   ] as const
   const open = (names.length > 0 ? names : [assumedKeyspaceName]).filter(
-    name => listLevelWorkloads(cluster, name).length === 0,
+    name => listLevelWorkloads(cluster, name).length === 0 && !subject?.selection.ignoredKeyspaces?.includes(name),
   )
   return unique(open.map(toAskedName)).map(keyspace => ({ fact: 'levels', keyspace, keys, ...markAssumed(!isUnread) }))
 }
