@@ -115,3 +115,18 @@ test.each([
 ])('%s gets the right form', async (text, help) => {
   expect(await run('check', state(text))).toContain(help)
 })
+
+test('a datacenter that only a map names can be denied', async () => {
+  const old = "CREATE KEYSPACE old WITH replication = {'class': 'NetworkTopologyStrategy', 'turku': 3, 'vaasa': 3};"
+  const files = { 'mail.cql': design.schema + old }
+  expect(await run('init', state(six, files))).toContain('{ nodes: 0 }')
+  const denied = state('datacenters: { turku: { nodes: 6, racks: 3 }, vaasa: { nodes: 0 } }', files)
+  expect(await run('simulate --lose rack1 --keyspace mail', denied)).toMatch(/^OK /)
+  const problems = open(denied).check.findings.filter(({ severity }) => severity === 'error' || severity === 'warning')
+  expect(problems).toMatchObject([{ rule: 'replication/unknown-datacenter' }])
+})
+
+test('a datacenter with hosts cannot be denied', () => {
+  const { findings } = open(state('datacenters: { turku: { nodes: 0 } }', hosts)).check
+  expect(findings.map(({ rule }) => rule)).toContain('assertions/contradicts-files')
+})

@@ -74,6 +74,7 @@ function formatFact(fact: UnstatedFact, needsNames: boolean): readonly string[] 
       const form =
         needsNames || hosts.length > 0 ? '{ racks: { <RACK>: [<NAME>] } }' : '{ nodes: <COUNT>, racks: <COUNT> }'
       const comment = hosts.length > 0 ? [`# hosts in your files: ${formatList(hosts, 6)}`] : []
+      if (fact.isRest) comment.push('# if a datacenter does not exist, write { nodes: 0 }')
       return [...comment, ...formatSites(datacenters).map(name => `${name}: ${form}`)]
     }
     case 'replication':

@@ -128,7 +128,8 @@ export function applyStatements(
   const find = createHostLookup(nodes, config)
   const listed = new Set(statements.flatMap(({ members }) => members.places.flatMap(({ host }) => host ?? [])))
   const entries = listEntries(config).filter(({ name, address }) => !listed.has(name) && !listed.has(address ?? ''))
-  if (statements.length + entries.length === 0) return undefined
+  const isEmpty = entries.length === 0 && statements.every(({ members }) => members.places.length === 0)
+  if (isEmpty && (statements.length === 0 || nodes.length === 0)) return undefined
   const isCounted = nodes.some(({ deployed, observed }) => deployed ?? observed?.isMember)
   const filesShowAll = (isCounted || nodes.length > 1) && !mayHaveExternalNodes(all)
   const isFixed = isCounted && (filesShowAll || areIsolated(nodes))

@@ -151,7 +151,8 @@ function readNumber(settings: NodeSettings, name: string): Fact<number> {
 
 function getNodeSpan(draft: NodeDraft, files: readonly SourceFile[]): Span {
   if (draft.deployed) return draft.deployed.span
-  if (isOnlyListed(draft)) return draft.listed!.span
+  // A missing setting is reported in the shared file, and not in the list of its members.
+  if (isOnlyListed(draft) && (!draft.yaml || draft.listed!.source === 'snapshot')) return draft.listed!.span
   const own = draft.ownPath && (draft.fragment?.root ?? draft.rackdc)?.entries[0]
   if (own) return toAnchorSpan(own.span)
   const root = draft.yaml?.root

@@ -44,8 +44,10 @@ export function readStatedMembers(
   const seen = new Set<string>()
   for (const [name, datacenter] of Object.entries(datacenters)) {
     const at = (...path: readonly PropertyKey[]): Span => spans.getValueSpan('datacenters', name, ...path)
-    if (!(datacenter.nodes ?? datacenter.racks) || ['nodes', 'racks'].some(key => hasProblem(spans, at(key)))) continue
-    const wrongCount = checkCounts(datacenter, at, spans.stated)
+    const isStated = (datacenter.nodes ?? datacenter.racks) !== undefined
+    if (!isStated || ['nodes', 'racks'].some(key => hasProblem(spans, at(key)))) continue
+    const isAbsent = datacenter.nodes === 0 && datacenter.racks === undefined
+    const wrongCount = isAbsent ? undefined : checkCounts(datacenter, at, spans.stated)
     const places = wrongCount ? [] : listPlaces(datacenter, at)
     const twice = places.find(({ host }) => host !== undefined && (seen.has(host) || !seen.add(host)))
     const mistake: Mistake | undefined = twice

@@ -13,10 +13,13 @@ const count = wholeNumber(1, maxStatedNodes)
 const host = z.string().check(z.regex(/^[\w:][\w.:/-]{0,252}$/, 'the name or address of a host'))
 const hosts = z.array(host).check(z.minLength(1, 'at least one name or address'))
 
-export const statedNodes = z.union([count, hosts], 'a count, or names or addresses such as [db1, 10.0.0.2]')
+const nodeForms = 'a count, or names or addresses such as [db1, 10.0.0.2]'
+
+/** 0 says that a datacenter does not exist, although a replication map names it. */
+export const statedNodes = z.union([wholeNumber(0, maxStatedNodes), hosts], nodeForms)
 
 export const statedRacks = z.union(
-  [count, z.record(z.string(), statedNodes)],
+  [count, z.record(z.string(), z.union([count, hosts], nodeForms))],
   'a count, or the nodes of each rack, such as { a: [db1, db2], b: 2 }',
 )
 

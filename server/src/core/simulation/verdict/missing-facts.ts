@@ -37,6 +37,8 @@ export type UnstatedFact = {
       readonly datacenters: readonly string[]
       /** The hosts in the files that are, or may be, among them. */
       readonly hosts: readonly string[]
+      /** Others are stated, and some of these have no known node, so a replication map may be wrong. */
+      readonly isRest?: true
     }
   | {
       readonly fact: 'replication'
@@ -108,12 +110,14 @@ function askForNodes(
     return !datacenter || countAllRacks(datacenter) === undefined || hasUnreadSetup
   })
   if (datacenters.length === 0 && isClusterComplete(cluster)) return []
+  const isEmpty = (name: string): boolean => !cluster.datacenters.some(other => other.name === name)
   const settings = listSettingsNodes(nodes)
   const own = nodes.filter(node => !node.isAssumed && !settings.includes(node) && !isStatedNode(node))
   return [
     {
       fact: 'nodes',
       datacenters,
+      ...(cluster.stated && datacenters.some(isEmpty) && { isRest: true }),
       hosts: unique([...own, ...listPossibleMembers(cluster, meshes)].map(({ name }) => name)),
     },
   ]
