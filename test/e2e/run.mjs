@@ -76,8 +76,15 @@ const { remedies, writeRfTwo } = await loadSources('test/e2e/scenarios/remedies.
 const { applications, writeApplications } = await loadSources('test/e2e/scenarios/applications.ts')
 const wireguard = await loadSources('test/e2e/scenarios/wireguard.ts')
 const { statements, writeStatements } = await loadSources('test/e2e/scenarios/statements.ts')
-const { askAboutProduction, nothingToSimulate, schemaAlone, writeDevelopmentSchema, writeSchema, writeTable } =
-  await loadSources('test/e2e/scenarios/schema-alone.ts')
+const {
+  askAboutProduction,
+  nothingToSimulate,
+  schemaAlone,
+  stateTheCluster,
+  writeDevelopmentSchema,
+  writeSchema,
+  writeTable,
+} = await loadSources('test/e2e/scenarios/schema-alone.ts')
 const { gettingStarted } = await loadSources('test/e2e/scenarios/getting-started.ts')
 const code = await loadSources('test/e2e/scenarios/service-code.ts')
 const panel = await loadSources('test/e2e/scenarios/panel.ts')
@@ -150,6 +157,7 @@ const scenarios = {
   'first-look-dark': firstLookIn('dark'),
   'first-look-light': { ...firstLookIn('light'), settings: inLight },
   'schema-alone': { write: writeSchema, run: schemaAlone },
+  'stated-cluster': { write: writeSchema, run: stateTheCluster },
   'schema-one-host': { write: copyOf('samples/one-host'), settings: forPictures, run: gettingStarted },
   'schema-production': { write: writeDevelopmentSchema, run: askAboutProduction },
   'schema-missing': { write: writeTable, run: nothingToSimulate },

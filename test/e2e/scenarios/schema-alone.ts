@@ -80,3 +80,26 @@ export async function askAboutProduction({ editor, step, picture, status, whatIf
     await picture('map')
   })
 }
+
+export async function stateTheCluster({ editor, step, picture, status, whatIf, folder }: Stage): Promise<void> {
+  const { page, openFile, goTo, runCommand } = editor
+  await step('stated nodes reach the status bar, and their key has a hover', async () => {
+    await status('Foretell')
+    const sites = ['paris', 'lyon'].map(name => `  ${name}: { nodes: 6, racks: 3 }\n`)
+    writeFileSync(join(folder, 'foretell.yaml'), `datacenters:\n${sites.join('')}`)
+    await status('12 nodes')
+    await openFile('foretell.yaml')
+    await goTo('2:24')
+    await runCommand('Show or Focus Hover')
+    await findWholeHover(page, 'racks')
+    await picture('hover')
+    await page.keyboard.press('Escape')
+  })
+  await step('the map has the stated nodes', async () => {
+    await openFile('schema.cql')
+    await page.locator('.codelens-decoration a', { hasText: 'fails' }).click()
+    await whatIf.getByRole('button', { name: /^node lyon-6/ }).waitFor()
+    await whatIf.locator('.sentence.fail').first().waitFor()
+    await picture('map')
+  })
+}
