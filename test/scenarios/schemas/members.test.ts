@@ -136,3 +136,13 @@ test('QUORUM at 2 + 2 + 1 survives a node, with and without node files', () => {
   }
   for (const more of [{}, layouts.folders(small)]) expect(summarize({ ...files, ...more }).verdicts.node).toBe('ok')
 })
+
+test('hosts do not take the cassandra.yaml of a whole node in another folder', () => {
+  const { clusters } = open({
+    'billing/conf/cassandra.yaml': 'cluster_name: billing\nendpoint_snitch: GossipingPropertyFileSnitch\n',
+    'billing/conf/cassandra-rackdc.properties': 'dc=oulu\nrack=a\n',
+    'search/db1/cassandra-rackdc.properties': 'dc=turku\nrack=a\n',
+    'search/db2/cassandra-rackdc.properties': 'dc=turku\nrack=b\n',
+  }).nodes()
+  expect(clusters.map(({ nodes }) => nodes.map(({ name }) => name).join()).sort()).toEqual(['billing', 'db1,db2'])
+})

@@ -48,7 +48,10 @@ export function listHostDrafts(
   const hosts = listHostsWithoutYaml(hostFiles, [...whole, ...others])
   if (hosts.length < 2) return ofYamls
   const bases = whole.filter(({ yaml, role }) => !yaml!.template && role !== 'alternative')
-  const baseByHost = new Map(hosts.map(host => [host, findBase(host, bases)]))
+  const rackFolders = new Set(
+    files.flatMap(({ kind, file: { path } }) => (kind === 'rackdc' && !findFileLabel(path) ? dirName(path) : [])),
+  )
+  const baseByHost = new Map(hosts.map(host => [host, findBase(host, listCandidates(host, bases, rackFolders))]))
   const families = groupBy(hosts, host => {
     const base = baseByHost.get(host)
     return base && (readSetting(base.yaml!, 'cluster_name') ?? '')
@@ -59,7 +62,7 @@ export function listHostDrafts(
     .map(([name, family]) => family.filter(host => name !== undefined || (isAlone && !host.hasNoHostName)))
     .flatMap(family => (family.length > 1 ? family : []))
   // Two equal candidates are no nodes either.
-  const used = new Set(members.flatMap(host => baseByHost.get(host) ?? listCandidates(host, bases)))
+  const used = new Set(members.flatMap(host => baseByHost.get(host) ?? listCandidates(host, bases, rackFolders)))
   return [
     ...ofYamls.filter(draft => !used.has(draft)),
     ...members.map(host => addSettings(host, baseByHost.get(host), project)),
@@ -184,20 +187,28 @@ export function markPlaces(drafts: readonly NodeDraft[]): void {
 }
 
 const findBase = (host: NodeDraft, bases: readonly NodeDraft[]): NodeDraft | undefined =>
-  chooseSharedFile(listCandidates(host, bases), getNodeDraftPath, {
+  chooseSharedFile(bases, getNodeDraftPath, {
     path: host.ownPath!,
     datacenter: readPlace(host.rackdc, 'dc'),
   })
 
 /** A file with an address is shared only with the hosts below it. The rules then report that address. */
 function listCandidates(
-  { ownPath, hasNoHostName, name }: NodeDraft,
+  { ownPath, hasNoHostName, name, rackdc }: NodeDraft,
   bases: readonly NodeDraft[],
+  rackFolders: ReadonlySet<string>,
 ): readonly NodeDraft[] {
   const maskNumbers = (text: string): string => text.replace(/\d+/g, '#')
   return bases.filter(base => {
     const { path } = base.yaml!.file
     if (findOwnAddress(base.yaml!)) return !hasNoHostName && !findFileLabel(path) && isInFolder(ownPath!, dirName(path))
+    const label = getLabel(path)
+    const isNear =
+      isInFolder(ownPath!, getScopeFolder(path)) ||
+      namesEnvironment(label) ||
+      namesPlace(label, readPlace(rackdc, 'dc'))
+    // Elsewhere, a file with a rack file of its own is a whole node.
+    if (rackdc && !isNear && rackFolders.has(dirName(path))) return false
     return maskNumbers(base.name) !== maskNumbers(name) && !areInOtherEnvironments(path, ownPath!)
   })
 }
