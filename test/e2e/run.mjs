@@ -157,7 +157,7 @@ const scenarios = {
   'first-look-dark': firstLookIn('dark'),
   'first-look-light': { ...firstLookIn('light'), settings: inLight },
   'schema-alone': { write: writeSchema, run: schemaAlone },
-  'stated-cluster': { write: writeSchema, run: stateTheCluster },
+  'stated-cluster': { write: writeSchema, settings: { 'git.enabled': true }, run: stateTheCluster },
   'schema-one-host': { write: copyOf('samples/one-host'), settings: forPictures, run: gettingStarted },
   'schema-production': { write: writeDevelopmentSchema, run: askAboutProduction },
   'schema-missing': { write: writeTable, run: nothingToSimulate },

@@ -56,6 +56,9 @@ test.each(workspaces)('init adds no error or warning to %s', (_, read) => {
   const withConfig = (text: string) => buildSnapshot({ ...fixture, files: [...files, { path: 'foretell.yaml', text }] })
   expect(listProblems(withConfig(text))).toEqual(listProblems(before))
   const values = { COUNT: '3', RF: '3', LEVEL: 'QUORUM', SIZE: '16GiB', 'true|false': 'true' } as Record<string, string>
-  const filled = text.replace(/^# /gm, '').replace(/<([\w|]+)>/g, (_, blank, at) => values[blank] ?? `name${at}`)
+  const filled = text
+    .replace(/^# /gm, '')
+    .replaceAll('serial: <LEVEL>', 'serial: SERIAL')
+    .replace(/<([\w|]+)>/g, (_, blank, at) => values[blank] ?? `name${at}`)
   expect(withConfig(filled).configs.getConfig('').problems).toEqual([])
 })
