@@ -58,6 +58,13 @@ function sharesOperatorCluster(first: NamedWorkspace, second: NamedWorkspace): b
   return listNames(first).some(name => secondNames.includes(name))
 }
 
+/** A lone cassandra.yaml beside containers is no second cluster, whichever folder it is in. */
+function isLoneBesideContainers(...pair: readonly NamedWorkspace[]): boolean {
+  const nodes = pair.flatMap(({ files }) => buildSnapshot(toFixture(files)).nodes)
+  const [lone, second] = nodes.filter(({ deployment }) => !deployment || deployment.kind === 'ansible')
+  return lone?.yaml !== undefined && !lone.deployment && !second
+}
+
 /**
  * Changes the cluster name, addresses and host IDs. Nodes with the same cluster name and a shared seed form one
  * cluster, wherever their files are, and so do saved outputs with the same host IDs.
@@ -104,6 +111,7 @@ describe('two workspaces side by side have the same findings as each alone', () 
     const workspaceArbitrary = fc.constantFrom(...workspacesWithCluster)
     const property = fc.property(workspaceArbitrary, workspaceArbitrary, (first, second) => {
       fc.pre(!sharesKeys(first, second) && !sharesOperatorCluster(first, second))
+      fc.pre(!isLoneBesideContainers(first, second))
       expectUnion(first, second)
     })
     fc.assert(property, { numRuns: pairCount, seed })
