@@ -55,6 +55,7 @@ function listStatedChanges({ before, after }: ModelComparison): readonly Revisio
     configs.all.flatMap(config => [...listStatedValues(config)].map(([key, value]) => ({ key, ...value })))
   const { pairs, added, removed } = matchByKeys(list(before), list(after), [
     ({ key, span }) => `${span.file.path} ${key}`,
+    ({ key, value }) => `${key} ${value}`,
   ])
   return [
     ...pairs.map(pair => [pair.before, pair.after]),
