@@ -149,6 +149,7 @@ const lacksFile: Partial<Record<ParsedFile['kind'], (node: Node) => boolean>> = 
 function listMissedFiles(model: Model, files: readonly ParsedFile[]): readonly NotAnalyzed[] {
   const reason = 'It is unknown which nodes use it. Put it in or above their folders, or name it after its host.'
   return listStrayFiles(model, files)
+    .filter(parsed => parsed.kind !== 'jvm-options' || parsed.belongsToCassandra)
     .filter(({ kind }) => model.nodes.some(node => !node.deployed && lacksFile[kind]?.(node)))
     .map(({ kind, file }) =>
       withAspects({ file: file.path, reason }, kind === 'rackdc' ? ['locations'] : aspectsByFileKind[kind]!),

@@ -78,7 +78,6 @@ export function listStrayFiles(model: Model, files: readonly ParsedFile[]): read
   ].filter(
     parsed =>
       !('template' in parsed && parsed.template) &&
-      (parsed.kind !== 'jvm-options' || parsed.belongsToCassandra) &&
       getPurpose(parsed.file.path) !== 'fixture' &&
       !deployments.some(({ usedPaths }) => usedPaths.has(parsed.file.path)) &&
       !unusedFiles.some(({ file }) => dirName(file) === dirName(parsed.file.path)),
