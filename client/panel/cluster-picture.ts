@@ -15,12 +15,14 @@ import type {
 import { enableArrowKeyNavigation } from './arrow-keys.ts'
 import { createElement } from './create-element.ts'
 import { toggleTargets } from './failure-targets.ts'
+import type { QuestionEvents } from './messages.ts'
 import { createNetworkPicture, renderTargetButton } from './network-picture.ts'
 import { abbreviateNodeNames } from './node-labels.ts'
 import { markTargets, type PictureState, renderLegend } from './picture-marks.ts'
 import { renderQuorum } from './quorum-picture.ts'
 import { enableFolding } from './site-folding.ts'
 import { updateChildren } from './update-children.ts'
+import { renderSiteControls } from './value-controls.ts'
 
 export interface ClusterPicture {
   readonly map: ClusterMap
@@ -28,8 +30,7 @@ export interface ClusterPicture {
   show(state: PictureState): void
 }
 
-export interface PictureEvents {
-  setFailure(lose: readonly string[]): void
+export interface PictureEvents extends QuestionEvents {
   /** Not set if the host cannot open a plan. */
   readonly planReplacement: ((node: string) => void) | undefined
 }
@@ -48,7 +49,7 @@ export function createClusterPicture(map: ClusterMap, events: PictureEvents): Cl
   const groups = size.name === 'card' ? names.map(racks => racks.flat()) : names.flat()
   const labels = abbreviateNodeNames(groups, size.maxLabelLength)
   let shown: PictureState
-  const toggle = (ids: readonly string[]) => events.setFailure(toggleTargets(shown.lose, ids))
+  const toggle = (ids: readonly string[]) => events.ask({ lose: toggleTargets(shown.lose, ids) })
   const stage = createElement('div', { class: `stage ${size.name}` })
   stage.style.setProperty('--label', `${Math.max(...[...labels.values()].map(({ length }) => length))}ch`)
   stage.style.setProperty('--sites', String(map.sites.length))
@@ -89,7 +90,10 @@ export function createClusterPicture(map: ClusterMap, events: PictureEvents): Cl
     show(state) {
       shown = state
       for (const [index, site] of map.sites.entries())
-        updateChildren(sites[index]!.querySelector('.quorum')!, renderQuorum(site, state))
+        updateChildren(sites[index]!.querySelector('.quorum')!, [
+          renderSiteControls(site, state.selected?.keyspace, events),
+          ...renderQuorum(site, state),
+        ])
       markTargets(stage, map, state)
       network.show(state)
       refold()

@@ -21,8 +21,10 @@ export function connectToHost(listener: Listener): WhatIfHost {
   return {
     kind: 'editor',
     send(message) {
-      if (message.kind === 'lose')
-        editor.setState({ cluster: message.cluster, lose: message.lose, replication: message.replication })
+      if (message.kind === 'lose') {
+        const { cluster, lose, replication, values } = message
+        editor.setState({ cluster, lose, replication, values })
+      }
       editor.postMessage(message)
     },
   }

@@ -2,10 +2,12 @@
  * JSON messages between the what-if page and its host: VS Code, the playground, or the data in a saved page. The page
  * shows the same content for each.
  */
+
 import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
 import type { SmallestFailure } from '../../server/src/core/reports/smallest-failure.ts'
-import type { WhatIfQuestion } from '../../server/src/core/reports/what-if/ask-what-if.ts'
+import type { StateRequest } from '../../server/src/core/reports/what-if/state-facts.ts'
 import type { WhatIfAnswer } from '../../server/src/core/reports/what-if/what-if-answer.ts'
+import type { WhatIfQuestion } from '../../server/src/core/reports/what-if/what-if-question.ts'
 import type { SmallestFailureParams } from '../../server/src/lsp/custom-requests.ts'
 
 /** A message from the host to the page. */
@@ -39,8 +41,9 @@ export interface SavedWhatIfPage extends Required<MessageToWhatIfPage> {
 /** A message from the page to the host. */
 export type MessageFromWhatIfPage =
   | { readonly kind: 'ready' | 'ask' | 'cancel' | 'text' | 'copy' | 'save' | 'keep' | 'discard' | 'plan' }
-  | { readonly kind: 'open-sketch' | 'edit-sketch' | 'write-sketch' }
+  | { readonly kind: 'paste' | 'open-sketch' | 'edit-sketch' | 'write-sketch' }
   | ({ readonly kind: 'lose' } & WhatIfQuestion)
+  | ({ readonly kind: 'state' } & Pick<StateRequest, 'subject' | 'keyspace'>)
   | { readonly kind: 'break'; readonly request: SmallestFailureParams }
   /** `index` is a position in the `statements` of the answer. */
   | { readonly kind: 'open'; readonly index: number }
@@ -50,4 +53,12 @@ export interface WhatIfHost {
   /** Only the editor has commands, such as saving the page or planning a replacement. */
   readonly kind: 'editor' | 'playground' | 'saved'
   send(message: MessageFromWhatIfPage): void
+}
+
+/** What a part of the page needs to change the question. */
+export interface QuestionEvents {
+  readonly host: WhatIfHost
+  /** The question may be newer than the answer that is shown. */
+  getQuestion(): WhatIfQuestion
+  ask(change: Partial<WhatIfQuestion>): void
 }

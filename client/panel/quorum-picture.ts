@@ -11,9 +11,10 @@ const maxDots = 12
 export function renderQuorum(site: ClusterMapDatacenter, { selected, answer }: PictureState): readonly HTMLElement[] {
   if (!selected) return []
   const findCell = ({ cells }: LevelRow) => cells.find(({ client }) => client === site.name)
-  // Until the user selects a level, each datacenter shows one that its own clients use.
-  const candidates = selected.isRowChosen ? [] : [selected.row, ...selected.keyspace.rows]
-  const row = candidates.find(candidate => findCell(candidate)?.isExpected) ?? selected.row
+  // The dots stay with the levels of the verdict, whichever result is selected in the table.
+  const rows = [selected.row, ...selected.keyspace.rows]
+  const used = rows.filter(({ cells }) => cells.some(({ isExpected }) => isExpected))
+  const row = used.find(candidate => findCell(candidate)?.isExpected) ?? used[0] ?? selected.row
   const cell = findCell(row)
   if (!cell) return []
   const named = new Set(answer!.keyspaces.flatMap(({ clients }) => clients.flatMap(client => client.applications)))

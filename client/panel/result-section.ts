@@ -1,20 +1,18 @@
 /** The part below the picture: why the selected result is what it is, the other results, and the collapsed details. */
 
 import type { WhatIfAnswer } from '../../server/src/core/reports/what-if/what-if-answer.ts'
+import { changeKeyspace } from './change-values.ts'
 import { renderButton, renderCollapsed } from './controls.ts'
 import { createElement, renderInlineCode } from './create-element.ts'
 import { renderEstimates } from './estimates-section.ts'
 import { renderLevelTable, type TableEvents } from './level-table.ts'
-import type { WhatIfHost, WhatIfState } from './messages.ts'
+import type { QuestionEvents, WhatIfState } from './messages.ts'
 import { renderOutageTimeline } from './outage-timeline.ts'
 import { renderRing } from './quorum-picture.ts'
 import type { SelectedResult } from './result-selection.ts'
 import { renderMissingFacts } from './verdict-section.ts'
 
-export interface ResultEvents extends TableEvents {
-  readonly host: WhatIfHost
-  ask(change: Partial<Pick<WhatIfState, 'lose'>>): void
-}
+export interface ResultEvents extends TableEvents, QuestionEvents {}
 
 export function renderResultSection(
   state: WhatIfState,
@@ -51,21 +49,39 @@ function renderExplanation(selected: SelectedResult, state: WhatIfState, events:
   return createElement(
     'div',
     { class: 'why' },
-    cell.ring === undefined ? undefined : renderRing(cell.ring, cell.isExpected),
+    cell.ring === undefined || state.ring ? undefined : renderRing(cell.ring, cell.isExpected),
     createElement(
       'div',
       {},
       createElement('h2', {}, title),
       createElement('p', {}, ...renderInlineCode(cell.because)),
-      ...(events.host.kind === 'saved' ? [] : renderSmallestFailure(selected, state, events)),
+      ...(events.host.kind === 'saved'
+        ? []
+        : [renderTryLevel(selected, events), ...renderSmallestFailure(selected, state, events)]),
     ),
+  )
+}
+
+function renderTryLevel(
+  { keyspace, row: { level, use } }: SelectedResult,
+  { ask, getQuestion }: ResultEvents,
+): HTMLElement | undefined {
+  const kinds = keyspace.settings?.levels.filter(({ choices }) => choices.includes(level)) ?? []
+  if (use === 'used' || use === 'assumed' || kinds.length === 0) return undefined
+  const onclick = () =>
+    ask(changeKeyspace(getQuestion(), keyspace, Object.fromEntries(kinds.map(({ kind }) => [kind, level]))))
+  return createElement(
+    'p',
+    { class: 'break', 'data-id': 'try level' },
+    'The verdict is about another level. ',
+    renderButton(`Try ${level}`, onclick, { id: 'read level' }),
   )
 }
 
 /** Renders the button that finds the smallest sets of nodes that break a request, and those that step through them. */
 function renderSmallestFailure(
   { keyspace, row: { operation, level }, cell }: SelectedResult,
-  { cluster, lose, replication, smallest }: WhatIfState,
+  { cluster, lose, replication, values, smallest }: WhatIfState,
   { host, ask }: ResultEvents,
 ): readonly HTMLElement[] {
   const request = {
@@ -75,6 +91,7 @@ function renderSmallestFailure(
     level,
     clientDatacenter: cell.client,
     replication,
+    values,
   }
   const sets = (smallest?.sets ?? []).map(set => set.map(name => `node:${name}`))
   const index = sets.findIndex(set => set.length === lose.length && set.every(id => lose.includes(id)))

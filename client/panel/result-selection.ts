@@ -9,6 +9,8 @@ export interface ResultChoice {
   readonly client?: string
   /** The failure during which it was selected. */
   readonly lose: readonly string[]
+  /** It is for the current failure, even if a trial has renamed its nodes. */
+  readonly isPinned?: boolean
 }
 
 export interface SelectedResult {
@@ -31,7 +33,7 @@ export function selectResult(
   const weakest = keyspaces.find(({ names }) => names.some(name => name === scorecard?.weakKeyspaces[0]))
   const first = (keyspaces[0]?.result !== 'fails' && weakest) || keyspaces[0]
   if (!first) return undefined
-  const isCurrent = String(choice?.lose) === String(lose)
+  const isCurrent = choice?.isPinned || String(choice?.lose) === String(lose)
   const getSeverity = ({ result = 'ok' }: KeyspaceAnswer) => severities[result]
   const chosen = keyspaces.find(({ names }) => choice && names.includes(choice.keyspace))
   const keyspace = chosen && (isCurrent || getSeverity(chosen) >= getSeverity(first)) ? chosen : first

@@ -13,8 +13,6 @@ import { renderLine, showsVerdict } from './verdict-section.ts'
 export interface ServiceEvents {
   /** Not set on a saved page. */
   readonly setTrial: ((trial: WhatIfState['trial']) => void) | undefined
-  /** Without it, a trial gives the command of the plan. */
-  readonly openPlan: (() => void) | undefined
   readonly openStatement: ((index: number) => void) | undefined
 }
 
@@ -24,32 +22,37 @@ const renderRemedyRow = (text: readonly Child[], ...buttons: readonly Child[]): 
   createElement('p', { class: 'remedy' }, createElement('span', {}, ...text), ...buttons)
 
 export function renderServiceSection(
-  { answer, trial }: WhatIfState,
+  { answer }: WhatIfState,
   events: ServiceEvents,
 ): readonly (HTMLElement | undefined)[] {
-  const trialRow = trial && renderTrial(trial.title, answer, events)
-  if (!answer) return [trialRow]
+  if (!answer) return []
   const { services, lines, ownSite, statements = [] } = answer
   const remedies = renderRemedies(answer, events)
-  const takeRemedies = (id: string, keys: readonly string[]): readonly (HTMLElement | undefined)[] => {
+  const takeRemedies = (id: string, keys: readonly (string | number)[]): readonly (HTMLElement | undefined)[] => {
     const [first, ...others] = keys.flatMap(key => remedies.get(key) ?? [])
     for (const key of keys) remedies.delete(key)
     if (!first) return keys.length > 0 ? [renderRemedyRow(['The remedy is the same as above.'])] : []
     return [first, others.length > 0 ? renderCollapsed(`remedies ${id}`, ['Other remedies'], ...others) : undefined]
   }
-  const renderService = ({ name, isClient, says, advice = [], statements: own }: ServiceAnswer): HTMLElement => {
+  const renderService = ({
+    name,
+    isClient,
+    says,
+    remedyIds = [],
+    limits = [],
+    statements: own,
+  }: ServiceAnswer): HTMLElement => {
     const text = [isClient ? createElement('b', {}, `${name} `) : undefined, ...renderInlineCode(says)]
     return createElement(
       'div',
       { class: 'service', 'data-id': `service ${name}` },
       createElement('p', { class: 'line' }, renderMark('fails'), createElement('span', {}, ...text)),
-      ...takeRemedies(name, advice),
+      ...takeRemedies(name, [...remedyIds, ...limits]),
       renderStatements(name, statements, own, events.openStatement),
     )
   }
   const otherStatements = [...statements.keys()].filter(index => !services.some(row => row.statements.includes(index)))
   return [
-    trialRow,
     ...services.map(renderService),
     ...(showsVerdict(answer) ? lines : []).map(renderLine),
     ownSite === undefined ? undefined : createElement('p', { class: 'quiet' }, ownSite),
@@ -58,31 +61,19 @@ export function renderServiceSection(
   ]
 }
 
-/** The keys are those of `ServiceAnswer.advice`. */
+/** The keys are the ids of the remedies, and the positions of the limits. */
 function renderRemedies(
   { remedies = [], remedyLimits = [], lose }: WhatIfAnswer,
   { setTrial }: ServiceEvents,
-): Map<string, HTMLElement> {
-  return new Map([
-    ...remedies.map(({ title, cost, keyspace }) => {
+): Map<string | number, HTMLElement> {
+  return new Map<string | number, HTMLElement>([
+    ...remedies.map(({ id, title, cost, keyspace, keyspaces }) => {
       const text = [`${title}. `, createElement('span', { class: 'quiet' }, cost)]
-      const id = `remedy ${title}`
-      const button = setTrial && renderButton('Try it', () => setTrial({ title, lose, keyspace }), { id })
-      return [title, renderRemedyRow(text, button)] as const
+      const button =
+        setTrial &&
+        renderButton('Try it', () => setTrial({ id, title, lose, keyspace, keyspaces }), { id: `remedy ${id}` })
+      return [id, renderRemedyRow(text, button)] as const
     }),
-    ...remedyLimits.map(text => [text, renderRemedyRow(renderInlineCode(text))] as const),
+    ...remedyLimits.map((text, index) => [index, renderRemedyRow(renderInlineCode(text))] as const),
   ])
-}
-
-function renderTrial(title: string, answer: WhatIfState['answer'], { setTrial, openPlan }: ServiceEvents): HTMLElement {
-  const { trialPlan, trialLeaves } = answer ?? {}
-  const command = trialPlan && !openPlan ? renderInlineCode(` Start with \`${trialPlan.command}\`.`) : []
-  const heading = createElement('strong', {}, `Trying: ${title}. `)
-  const row = renderRemedyRow(
-    [heading, trialLeaves && `${trialLeaves} `, 'Your files are unchanged.', ...command],
-    trialPlan && openPlan && renderButton('Open the plan', openPlan),
-    setTrial && renderButton('Stop trying', () => setTrial(undefined), { id: `remedy ${title}` }),
-  )
-  row.className = 'trial remedy'
-  return row
 }

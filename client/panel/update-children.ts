@@ -43,5 +43,6 @@ function updateAttributes(element: Element, draft: Element): void {
     if (name === 'open' || value === element.getAttribute(name)) continue
     if (value === null) element.removeAttribute(name)
     else element.setAttribute(name, value)
+    if (name === 'value' && element instanceof HTMLInputElement) element.value = value ?? ''
   }
 }

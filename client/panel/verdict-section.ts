@@ -3,16 +3,18 @@
 import { formatTruncatedList } from '../../server/src/core/format/text-format.ts'
 import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
 import type { WhatIfAnswer, WhatIfScorecard } from '../../server/src/core/reports/what-if/what-if-answer.ts'
-import { renderCollapsed, renderStatusMark } from './controls.ts'
+import { renderButton, renderCollapsed, renderStatusMark } from './controls.ts'
 import { createElement, renderInlineCode } from './create-element.ts'
+import type { QuestionEvents, WhatIfHost } from './messages.ts'
 
 export function renderVerdictSection(
   answer: WhatIfAnswer,
   map: ClusterMap,
-  play: (target: string) => void,
+  { host, ask }: QuestionEvents,
 ): readonly HTMLElement[] {
+  const play = (target: string): void => ask({ lose: [target] })
   return [
-    ...(showsVerdict(answer) ? [renderVerdict(answer, map)] : []),
+    ...(showsVerdict(answer) ? [renderVerdict(answer, map, host)] : []),
     ...(answer.scorecard ? [renderScorecard(answer.scorecard, play)] : []),
   ]
 }
@@ -26,8 +28,9 @@ export function renderLine({ status, says }: WhatIfAnswer['lines'][number]): HTM
   return createElement('p', { class: `line ${status.toLowerCase()}` }, label, ' ', ...renderInlineCode(says))
 }
 
-function renderVerdict(answer: WhatIfAnswer, { isMesh }: ClusterMap): HTMLElement {
-  const { status, headline, caveat, closing, lose, missing, result } = answer
+function renderVerdict(answer: WhatIfAnswer, map: ClusterMap, host: WhatIfHost): HTMLElement {
+  const { isMesh } = map
+  const { status, headline, caveat, closing, lose, result } = answer
   const hosts = formatTruncatedList(
     lose.map(id => id.replace(/^node:/, 'host:').replace(':', ' ')),
     6,
@@ -44,8 +47,41 @@ function renderVerdict(answer: WhatIfAnswer, { isMesh }: ClusterMap): HTMLElemen
     ),
     caveat && renderLine(caveat),
     createElement('p', {}, isMesh && lose.length > 0 ? `Down: ${hosts}. ` : '', ...renderInlineCode(closing)),
-    missing && result === 'unknown' ? renderMissingFacts(missing, 'What would decide this') : undefined,
+    ...(result === 'unknown' && !isMesh ? renderWaysToDecide(answer, map, host) : []),
   )
+}
+
+function renderWaysToDecide(
+  { missing, down, keyspaces }: WhatIfAnswer,
+  map: ClusterMap,
+  host: WhatIfHost,
+): readonly HTMLElement[] {
+  if (!missing) return []
+  const asked = missing.facts.flatMap(fact => (fact.fact === 'nodes' ? fact.datacenters : []))
+  const open = map.sites.filter(
+    ({ name, size }) => size?.source === 'assumed' || (size?.source === 'counted' && asked.includes(name)),
+  )
+  const site =
+    open.find(({ racks }) => racks.some(({ nodes }) => nodes.some(({ name }) => down.includes(name)))) ?? open[0]
+  const pointTo = (text: string, id: string): HTMLElement =>
+    renderButton(text, () =>
+      [...document.querySelectorAll('input')].find(({ dataset }) => dataset.id?.startsWith(id))?.focus(),
+    )
+  const subject = site?.size?.source === 'assumed' ? 'Nodes' : 'Racks'
+  const buttons = [
+    site && pointTo(`Set the ${subject.toLowerCase()} of ${site.name}`, `${subject} in ${site.name}`),
+    keyspaces[0]?.settings?.isAssumed ? pointTo('Set the RF', 'RF') : undefined,
+    ...(host.kind === 'editor'
+      ? [
+          renderButton('Complete foretell.yaml…', () => host.send({ kind: 'state', subject: 'missing' })),
+          map.snapshot ? undefined : renderButton('Paste nodetool status', () => host.send({ kind: 'paste' })),
+        ]
+      : []),
+  ]
+  return [
+    ...(host.kind === 'saved' ? [] : [createElement('p', { class: 'controls' }, ...buttons)]),
+    ...(host.kind === 'editor' ? [] : [renderMissingFacts(missing, 'What would decide this')]),
+  ]
 }
 
 export const renderMissingFacts = ({ lines }: NonNullable<WhatIfAnswer['missing']>, title: string): HTMLElement =>

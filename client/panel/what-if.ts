@@ -7,34 +7,40 @@
  */
 
 import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
-import type { WhatIfQuestion } from '../../server/src/core/reports/what-if/ask-what-if.ts'
+import { keepExistingTargets } from '../../server/src/core/reports/what-if/carry-failure.ts'
+import type { KeyspaceAnswer } from '../../server/src/core/reports/what-if/keyspace-answers.ts'
+import type { WhatIfQuestion } from '../../server/src/core/reports/what-if/what-if-question.ts'
 import { type ClusterPicture, createClusterPicture } from './cluster-picture.ts'
 import { renderButton } from './controls.ts'
 import { createElement, renderInlineCode } from './create-element.ts'
 import { enableFailureTable, markSelectedFailure } from './failure-table.ts'
-import { keepExistingTargets } from './failure-targets.ts'
 import { connectToHost } from './hosts.ts'
 import { renderKeyspaceTabs } from './level-table.ts'
 import type { WhatIfState } from './messages.ts'
 import { renderHeader } from './page-header.ts'
-import { createReplicationInputField } from './replication-field.ts'
 import { type ResultEvents, renderResultSection } from './result-section.ts'
 import { type ResultChoice, selectResult } from './result-selection.ts'
+import { renderRingView } from './ring-view.ts'
 import { renderServiceSection, type ServiceEvents } from './service-section.ts'
+import { renderTrial } from './trial-section.ts'
 import { updateChildren } from './update-children.ts'
+import { renderAddSite, renderKeyspaceControls } from './value-controls.ts'
 import { renderVerdictSection } from './verdict-section.ts'
 
 const page = document.querySelector('main')!
 const header = createElement('header', {})
 const verdict = createElement('div', { class: 'told', 'aria-live': 'polite' })
-const tabs = createElement('div', { class: 'tabs' })
-const replicationInput = createReplicationInputField(replication => ask({ replication: replication || undefined }))
-const keyspaceBar = createElement('div', { class: 'keyspaces' }, tabs, replicationInput.form)
+const trialRow = createElement('div', { class: 'trying', 'aria-live': 'polite' })
+const keyspaceBar = createElement('div', { class: 'keyspaces' })
+const levels = createElement('div', { class: 'controls' })
+const rings = createElement('section', { class: 'rings', 'aria-label': 'Token ring' })
+const views = createElement('div', { class: 'views' })
 const results = createElement('div', { class: 'answer' })
 const services = createElement('div', { class: 'services', 'aria-live': 'polite' })
 
 let clusters: readonly ClusterMap[] = []
 let state: WhatIfState | undefined
+let question: WhatIfQuestion
 let choice: ResultChoice | undefined
 let picture: ClusterPicture | undefined
 /** The failure stays when the cluster changes, also across a cluster that does not have it. */
@@ -49,12 +55,15 @@ const host = connectToHost(({ clusters: maps = clusters, now }) => {
   // The maps arrive again after every edit. An equal one keeps its picture.
   clusters = maps.map(map => (picture && isSameMap(map, picture.map) ? picture.map : map))
   state = now
+  const { cluster, lose, replication, values, trial, ring } = now
+  question = { cluster, lose, replication, values, trial, ring }
   render()
 })
 
 const events: ResultEvents = {
   host,
   ask,
+  getQuestion: () => question,
   redraw: render,
   choose(chosen) {
     const next = { ...chosen, lose: state!.answer!.lose }
@@ -67,19 +76,24 @@ const events: ResultEvents = {
 
 const serviceEvents: ServiceEvents = {
   setTrial: host.kind === 'saved' ? undefined : trial => ask({ trial }),
-  openPlan: host.kind === 'editor' ? () => host.send({ kind: 'plan' }) : undefined,
   openStatement: host.kind === 'editor' ? index => host.send({ kind: 'open', index }) : undefined,
 }
 
 function ask(change: Partial<WhatIfQuestion>): void {
-  const { cluster, lose, replication, trial } = state!
-  const map = clusters.find(other => other.cluster === change.cluster)
+  const { cluster, lose } = question
+  const map = clusters.find(other => other.cluster === change.cluster && other.cluster !== cluster)
   if (change.lose) carried = []
   else if (map && lose.length > 0) carried = lose
-  const kept = map ? { lose: keepExistingTargets(carried, map) } : { lose, replication, trial }
-  host.send({ kind: 'lose', cluster, ...kept, ...change })
+  const next = { ...(map ? { cluster, lose: keepExistingTargets(carried, map) } : question), ...change }
+  // One edit of a field fires several events.
+  if (JSON.stringify(next) === JSON.stringify(question) && host.kind !== 'saved') return
+  const shown = state!.answer && selectResult(state!.answer, choice)
+  // The keyspace whose controls are in use stays in view, even if another is now worse.
+  if (shown && next.values !== question.values) choice = { keyspace: shown.keyspace.names[0]!, lose, isPinned: true }
+  else if (choice && next.lose !== lose) choice = { ...choice, isPinned: false }
+  question = next
+  host.send({ kind: 'lose', ...next })
 }
-
 function render(): void {
   const map = clusters.find(({ cluster }) => cluster === state!.cluster)
   if (!map) {
@@ -87,12 +101,20 @@ function render(): void {
     updateChildren(page, [createElement('div', { class: 'state', role: 'status' }, ...renderEmptyState(state!))])
     return
   }
-  const { id: focusedId, lose: focusedTarget } = (document.activeElement as HTMLElement | null)?.dataset ?? {}
+  const focused = document.activeElement as HTMLElement | null
+  const { id: focusedId, lose: focusedTarget } = focused?.dataset ?? {}
   renderAnswer(state!, map)
   if (document.activeElement !== document.body || (focusedId ?? focusedTarget) === undefined) return
   // A row of the scorecard is gone once it is played, so the focus moves to its failure in the picture.
   const id = CSS.escape((focusedId ?? focusedTarget)!)
-  page.querySelector<HTMLElement>(`[data-id="${id}"], button[data-lose="${id}"]`)?.focus({ preventScroll: true })
+  const successor = page.querySelector<HTMLElement>(`[data-id="${id}"], button[data-lose="${id}"]`)
+  successor?.focus({ preventScroll: true })
+  if (
+    successor instanceof HTMLInputElement &&
+    focused instanceof HTMLInputElement &&
+    focused.value !== focused.defaultValue
+  )
+    successor.value = focused.value
 }
 
 function renderAnswer(now: WhatIfState, map: ClusterMap): void {
@@ -106,28 +128,42 @@ function renderAnswer(now: WhatIfState, map: ClusterMap): void {
   const scorecardHeight = verdict.querySelector('.scorecard') ? verdict.offsetHeight : undefined
   if (answer?.scorecard) verdict.style.removeProperty('--height')
   else if (scorecardHeight) verdict.style.setProperty('--height', `${scorecardHeight}px`)
-  updateChildren(verdict, [
-    ...renderPhaseNotice(now),
-    ...(answer ? renderVerdictSection(answer, map, target => ask({ lose: [target] })) : []),
-  ])
+  updateChildren(verdict, [...renderPhaseNotice(now), ...(answer ? renderVerdictSection(answer, map, events) : [])])
   updateChildren(services, renderServiceSection(now, serviceEvents))
-  updateChildren(tabs, selected ? renderKeyspaceTabs(answer, selected, events) : [])
-  const datacenters = map.sites.filter(({ name, racks }) => name !== '' && racks.length > 0)
-  replicationInput.form.hidden = map.isMesh === true || host.kind === 'saved'
-  replicationInput.show(now.replication ?? '', datacenters.map(({ name }) => `${name}:3`).join(',') || '3')
+  updateChildren(trialRow, [renderTrial(now, events)])
+  updateChildren(
+    keyspaceBar,
+    selected ? [...renderKeyspaceTabs(answer, selected, events), renderViewActions(selected.keyspace, map)] : [],
+  )
+  updateChildren(levels, selected ? renderKeyspaceControls(selected.keyspace, map, events) : [])
+  const hadRings = rings.hasChildNodes()
+  updateChildren(rings, phase === 'asking' && !answer?.ring ? [] : renderRingView(now, events))
+  if (!hadRings && rings.hasChildNodes()) rings.scrollIntoView({ block: 'nearest' })
   const showsRange = lose.length > 0 || selected?.isRowChosen
   shown.show({ lose, answer, selected, range: showsRange ? selected?.cell.range : undefined })
   updateChildren(results, answer ? renderResultSection(now, answer, selected, events) : [])
+  const names = phase === 'ready' && host.kind !== 'saved' && selected?.keyspace.names
+  if (names && question.ring && !names.includes(question.ring.keyspace)) ask({ ring: { keyspace: names[0]! } })
+}
+
+function renderViewActions(keyspace: KeyspaceAnswer, map: ClusterMap): HTMLElement | undefined {
+  if (host.kind === 'saved') return undefined
+  const toggle = () => ask({ ring: question.ring ? undefined : { keyspace: keyspace.names[0]! } })
+  const button = renderButton(question.ring ? 'Hide the ring' : 'Show the ring', toggle, { id: 'ring' })
+  return createElement('div', { class: 'actions' }, renderAddSite(keyspace, map, events), button)
 }
 
 function drawPicture(map: ClusterMap): ClusterPicture {
   const previous = picture
   picture = createClusterPicture(map, {
-    setFailure: lose => ask({ lose }),
+    ...events,
     planReplacement: host.kind === 'editor' ? node => host.send({ kind: 'replace', node }) : undefined,
   })
   if (previous) previous.element.replaceWith(picture.element)
-  else page.replaceChildren(header, verdict, keyspaceBar, picture.element, services, results)
+  else {
+    views.replaceChildren(picture.element, rings)
+    page.replaceChildren(header, verdict, trialRow, keyspaceBar, levels, views, services, results)
+  }
   return picture
 }
 

@@ -2,9 +2,11 @@
 
 import * as vscode from 'vscode'
 import type { BaseLanguageClient, Location, Position } from 'vscode-languageclient'
+import type { StateRequest } from '../../server/src/core/reports/what-if/state-facts.ts'
 import type { PlanToOpen } from '../../server/src/lsp/custom-requests.ts'
 import { openTreeItemFiles } from './cluster-tree.ts'
 import type { ComparisonController } from './comparison.ts'
+import { editFacts } from './edit-facts.ts'
 import { openExample } from './example-picker.ts'
 import { pickFailure } from './failure-picker.ts'
 import { runNewClusterCommand, type ShownSketch } from './new-cluster.ts'
@@ -79,6 +81,12 @@ export function registerCommands(
     command('foretell.decommissionNode', async (item?: ClusterTreeNode) => plan(item, 'decommission')),
     command('foretell.openFiles', openTreeItemFiles),
     command('foretell.createConfig', async () => createProjectConfig(server)),
+    // A link in a hover runs this, so it must not pass on values to save.
+    command(
+      'foretell.stateFacts',
+      async ({ cluster, subject, keyspace }: StateRequest) =>
+        void (await editFacts(client, { cluster, subject, keyspace })),
+    ),
     command('foretell.newCluster', async (shown?: ShownSketch) => runNewClusterCommand(client, whatIf, storage, shown)),
     command('foretell.openSample', async () => openExample(extensionUri, ['samples', 'lessons'])),
     command('foretell.getStarted', openWalkthrough),

@@ -47,9 +47,11 @@ export const languageClientOptions: LanguageClientOptions = {
     provideHover: async (document, position, token, next) => padHoverTables(await next(document, position, token)),
   },
   diagnosticCollectionName: 'foretell',
-  // Hovers link to these commands, which only open a page. No other command can run from a link.
+  // Hovers link to these commands, which open a page or unsaved lines. No other command can run from a link.
   markdown: {
-    isTrusted: { enabledCommands: ['foretell.simulate', 'foretell.showKeyspace', 'foretell.openPlan'] },
+    isTrusted: {
+      enabledCommands: ['foretell.simulate', 'foretell.showKeyspace', 'foretell.openPlan', 'foretell.stateFacts'],
+    },
     supportHtml: false,
   },
 }

@@ -1,7 +1,9 @@
 /** Typed wrappers for the server's custom LSP requests. Only types are imported from the server, not its code. */
+
 import type { CancellationToken } from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
 import type { WhatIfResponse } from '../../server/src/core/reports/what-if/ask-what-if.ts'
+import type { StateRequest } from '../../server/src/core/reports/what-if/state-facts.ts'
 import type * as requests from '../../server/src/lsp/custom-requests.ts'
 import type {
   NewClusterParams,
@@ -37,6 +39,7 @@ const migrateMethod: typeof requests.migrateToVersionRequest = 'foretell/migrate
 const planMethod: typeof requests.planRequest = 'foretell/plan'
 const compareMethod: typeof requests.compareRequest = 'foretell/compare'
 const initialConfigMethod: typeof requests.initialConfigRequest = 'foretell/initialConfig'
+const stateFactsMethod: typeof requests.stateFactsRequest = 'foretell/stateFacts'
 const newClusterMethod: typeof newClusterRequest = 'foretell/newCluster'
 const clusterTreeMethod: typeof requests.clusterTreeRequest = 'foretell/clusterTree'
 export const listFilesMethod: typeof requests.listFilesRequest = 'foretell/listFiles'
@@ -65,7 +68,7 @@ export function requestWhatIf(
 
 export function requestClusterMaps(
   client: BaseLanguageClient,
-  params: SketchParams & { readonly cluster?: string | undefined; readonly replication?: string | undefined } = {},
+  params: SketchParams & { readonly [K in keyof requests.WhatIfParams]?: requests.WhatIfParams[K] | undefined } = {},
 ): Promise<requests.ClusterMapsResponse> {
   return client.sendRequest(clusterMapsMethod, params)
 }
@@ -119,4 +122,11 @@ export function requestInitialConfig(
   folder: string,
 ): Promise<requests.InitialConfigResponse> {
   return client.sendRequest(initialConfigMethod, { folder } satisfies requests.InitialConfigParams)
+}
+
+export function requestStatedFacts(
+  client: BaseLanguageClient,
+  params: StateRequest,
+): Promise<requests.StateFactsResponse> {
+  return client.sendRequest(stateFactsMethod, params)
 }

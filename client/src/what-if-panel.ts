@@ -1,8 +1,12 @@
 /** Hosts the what-if page in a single webview panel. The simulation runs again on every click and file change. */
+
 import * as vscode from 'vscode'
 import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
-import { keepExistingTargets } from '../panel/failure-targets.ts'
+import { carryFailure, keepExistingTargets } from '../../server/src/core/reports/what-if/carry-failure.ts'
+import type { StateRequest } from '../../server/src/core/reports/what-if/state-facts.ts'
+import type { SmallestFailureParams } from '../../server/src/lsp/custom-requests.ts'
 import type { MessageFromWhatIfPage, MessageToWhatIfPage, WhatIfState } from '../panel/messages.ts'
+import { askForNames, editFacts } from './edit-facts.ts'
 import type { MarkdownReportViewer } from './report-documents.ts'
 import { saveWhatIfPage } from './saved-page.ts'
 import type { LanguageServerController } from './server-lifecycle.ts'
@@ -17,6 +21,8 @@ export interface WhatIfSelection {
   readonly lose: readonly string[]
   readonly keyspace?: string | undefined
   readonly replication?: string | undefined
+  readonly values?: WhatIfState['values']
+  readonly ring?: WhatIfState['ring']
   readonly trial?: WhatIfState['trial']
   readonly sketch?: WhatIfState['sketch']
   /** The page follows the weakest failure through the edits, until the user selects another. */
@@ -40,6 +46,9 @@ interface PanelState {
   panel: vscode.WebviewPanel | undefined
   selection: WhatIfSelection
   clusters: readonly ClusterMap[]
+  areMapsStale?: boolean
+  /** The map on which the failure was selected. */
+  shownMap?: ClusterMap | undefined
   answer: WhatIfState['answer']
   smallestFailure: WhatIfState['smallest']
   /** The result as Markdown. */
@@ -90,7 +99,7 @@ export function createWhatIfPanel(
         state.answer = undefined
         state.smallestFailure = undefined
       }
-      if (selection) state.selection = selection
+      if (selection) Object.assign(state, { selection, shownMap: undefined })
       if (state.panel) {
         const coversEditor = isBeside && state.panel.viewColumn === vscode.window.tabGroups.activeTabGroup.viewColumn
         state.panel.reveal(coversEditor ? vscode.ViewColumn.Beside : state.panel.viewColumn, isBeside)
@@ -126,6 +135,12 @@ interface PanelContext {
   readonly extensionUri: vscode.Uri
 }
 
+const pasteCommands = {
+  keep: 'foretell.savePastedOutput',
+  discard: 'foretell.discardPastedOutput',
+  paste: 'foretell.analyzeNodetoolOutput',
+}
+
 async function handlePageMessage(
   server: LanguageServerController,
   state: PanelState,
@@ -139,9 +154,11 @@ async function handlePageMessage(
     case 'lose':
       return select(server, state, message)
     case 'keep':
-      return vscode.commands.executeCommand('foretell.savePastedOutput')
     case 'discard':
-      return vscode.commands.executeCommand('foretell.discardPastedOutput')
+    case 'paste':
+      return vscode.commands.executeCommand(pasteCommands[message.kind])
+    case 'state':
+      return stateFromPanel(server, state, message)
     case 'open-sketch':
       state.selection = { lose: [], sketch: defaultSketch }
       return refreshPanel(server, state, true)
@@ -157,15 +174,7 @@ async function handlePageMessage(
       state.pendingRequest?.cancel()
       return
     case 'break':
-      // The search is for the cluster in the files.
-      state.selection = { ...state.selection, trial: undefined, weakest: undefined }
-      state.smallestFailure = await requestSmallestFailure(server.client, {
-        ...message.request,
-        sketch: state.selection.sketch,
-      })
-      if (state.smallestFailure.sets[0])
-        state.selection = { ...state.selection, lose: state.smallestFailure.sets[0].map(name => `node:${name}`) }
-      return refreshPanel(server, state, false)
+      return showSmallestFailure(server, state, message.request)
     case 'text':
       return reports.show('What if', state.markdown)
     case 'copy':
@@ -198,6 +207,36 @@ async function handlePageMessage(
   }
 }
 
+async function showSmallestFailure(
+  server: LanguageServerController,
+  state: PanelState,
+  request: SmallestFailureParams,
+): Promise<void> {
+  // The search is for the cluster without a remedy.
+  const { sketch, trial } = state.selection
+  state.selection = { ...state.selection, trial: undefined, weakest: undefined }
+  if (trial) await refreshPanel(server, state, true)
+  state.smallestFailure = await requestSmallestFailure(server.client, { ...request, sketch })
+  const [nodes] = state.smallestFailure.sets
+  if (nodes) state.selection = { ...state.selection, lose: nodes.map(name => `node:${name}`) }
+  return refreshPanel(server, state, false)
+}
+
+async function stateFromPanel(
+  server: LanguageServerController,
+  state: PanelState,
+  { subject, keyspace }: Pick<StateRequest, 'subject' | 'keyspace'>,
+): Promise<void> {
+  const { selection, answer, panel } = state
+  const asked = { ...selection, cluster: selection.cluster!, subject, keyspace }
+  const request = subject === 'values' ? await askForNames(asked, answer?.tried?.needsKeyspaceName === true) : asked
+  const column = panel?.viewColumn === vscode.ViewColumn.One ? vscode.ViewColumn.Two : vscode.ViewColumn.One
+  const rest = request && (await editFacts(server.client, request, column))
+  if (!rest) return
+  state.selection = { ...state.selection, cluster: rest.cluster, values: rest.values, replication: rest.replication }
+  return refreshPanel(server, state, true)
+}
+
 /**
  * Simulates the current selection and posts the result to the page. Cancels any earlier request that is still pending.
  */
@@ -210,14 +249,16 @@ async function refreshPanel(server: LanguageServerController, state: PanelState,
       void state.panel?.webview.postMessage(buildHostMessage(state, phase, includeMaps, problem))
   }
   try {
-    const needsMaps = mapsChanged || state.clusters.length === 0
+    // A request for the maps may be canceled by a click that would not need them.
+    state.areMapsStale ||= mapsChanged || state.clusters.length === 0
+    const needsMaps = state.areMapsStale
     if (needsMaps) {
       if (state.clusters.length === 0) postState('loading', true)
       await server.ensureStarted()
-      const { sketch, cluster, replication } = state.selection
-      const { clusters } = await requestClusterMaps(server.client, { sketch, cluster, replication })
+      const { clusters } = await requestClusterMaps(server.client, state.selection)
       if (state.pendingRequest !== request) return
       state.clusters = clusters
+      state.areMapsStale = false
     }
     const bySize = state.clusters.toSorted((a, b) => countNodes(b) - countNodes(a))
     const map =
@@ -229,10 +270,11 @@ async function refreshPanel(server: LanguageServerController, state: PanelState,
       return
     }
     const { cluster } = map
-    state.selection = { ...state.selection, cluster, lose: keepExistingTargets(state.selection.lose, map) }
+    state.selection = { ...state.selection, cluster, lose: carryFailure(state.selection.lose, state.shownMap, map) }
+    state.shownMap = map
     postState('asking', needsMaps)
-    const { lose, replication, trial, weakest, sketch } = state.selection
-    const question = { lose, cluster, replication, trial, weakest, sketch }
+    const { weakest } = state.selection
+    const question = { ...state.selection, cluster }
     const response = await requestWhatIf(server.client, question, request.token)
     if (state.pendingRequest !== request) return
     if (!response.isTrial) state.selection = { ...state.selection, trial: undefined }
@@ -286,14 +328,18 @@ function renderPanelHtml(webview: vscode.Webview, extensionUri: vscode.Uri): str
 </html>`
 }
 
-/** Another replication may need other assumed nodes, and so another map. */
+/** A trial may have other nodes, and so another map. */
 function select(
   server: LanguageServerController,
   state: PanelState,
   message: Extract<MessageFromWhatIfPage, { kind: 'lose' }>,
 ): Promise<void> {
   const { kind: _, ...selection } = message
-  const changesMap = selection.replication !== state.selection.replication
+  const changesMap = (['replication', 'values', 'trial'] as const).some(
+    key => JSON.stringify(selection[key]) !== JSON.stringify(state.selection[key]),
+  )
+  if (changesMap) state.smallestFailure = undefined
+  if (selection.cluster !== state.selection.cluster) state.shownMap = undefined
   state.selection = { ...selection, sketch: state.selection.sketch }
   return refreshPanel(server, state, changesMap)
 }

@@ -87,6 +87,14 @@ const {
 } = await loadSources('test/e2e/scenarios/schema-alone.ts')
 const { gettingStarted } = await loadSources('test/e2e/scenarios/getting-started.ts')
 const code = await loadSources('test/e2e/scenarios/service-code.ts')
+const controls = await loadSources('test/e2e/scenarios/panel-controls.ts')
+const atBothWidths = (run, nodes) => async stage => {
+  const themes = { modules: tools.modules, nodes, in: ['dark', 'light', 'contrast'] }
+  await run(stage)
+  await inThemes(stage, themes)
+  await stage.editor.runCommand('View: New Editor Group to the Left')
+  await inThemes({ ...stage, picture: name => stage.picture(`half-${name}`) }, themes)
+}
 const panel = await loadSources('test/e2e/scenarios/panel.ts')
 const deployments = await loadSources('test/e2e/scenarios/deployments.ts')
 const fixtures = await loadSources('test/e2e/scenarios/deployment-workspaces.ts')
@@ -148,6 +156,9 @@ const scenarios = {
     settings: inLight,
     run: panel.networkFailures,
   },
+  'panel-controls': { write: controls.writeSchema, settings: { 'git.enabled': true }, run: controls.stateAndTry },
+  'panel-ring': { write: controls.writeTokens, run: atBothWidths(controls.selectRange, 5) },
+  'panel-sixty': { write: controls.writeSchema, run: atBothWidths(controls.growToSixty, 60) },
   'code-alone': { write: code.writeCodeAlone, run: code.codeAlone },
   'code-two-clients': { write: code.writeTwoClients, settings: inLight, run: code.twoClients },
   queries: { write: writeQueryWorkspace, run: queries },

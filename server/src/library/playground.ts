@@ -6,12 +6,14 @@ import type { Result } from '../core/control-flow/result.ts'
 import { runToCompletion } from '../core/control-flow/task.ts'
 import { recognizeError } from '../core/help/errors/recognize-error.ts'
 import { sketchCluster } from '../core/new-cluster/sketch.ts'
-import { buildClusterMaps, type ClusterMap } from '../core/reports/cluster-map.ts'
+import type { ClusterMap } from '../core/reports/cluster-map.ts'
 import { explainText } from '../core/reports/diagnosis/diagnosis-document.ts'
 import { addUnexplainedErrors } from '../core/reports/diagnosis/saved-errors.ts'
 import { renderMarkdown } from '../core/reports/document.ts'
 import { findSmallestFailure, type SmallestFailure } from '../core/reports/smallest-failure.ts'
-import { askWhatIf, type WhatIfQuestion } from '../core/reports/what-if/ask-what-if.ts'
+import { askWhatIf, buildWhatIfMaps } from '../core/reports/what-if/ask-what-if.ts'
+import { carryFailure } from '../core/reports/what-if/carry-failure.ts'
+import type { WhatIfQuestion } from '../core/reports/what-if/what-if-question.ts'
 import { removeByteOrderMark } from '../core/source/file-encoding.ts'
 import { type Snapshot, summarizeCheckScope } from '../core/workspace/snapshot.ts'
 import { createWorkspace } from '../core/workspace/workspace.ts'
@@ -35,6 +37,7 @@ declare const self: { onmessage: (event: { data: Request }) => void; postMessage
 
 let snapshot: Snapshot | undefined
 let question: WhatIfQuestion = { cluster: '', lose: [] }
+let maps: readonly ClusterMap[] = []
 let smallest: SmallestFailure | undefined
 
 self.onmessage = ({ data: request }) => {
@@ -47,17 +50,17 @@ self.onmessage = ({ data: request }) => {
     const check = buildCheckReport(snapshot.findings, scope, toolVersion, path => path)
     self.postMessage({ sample: request.sample, check, explanation: explainPaste(request.files, snapshot) })
     if (request.lose) question = { cluster: '', lose: request.lose }
-    postAnswer(snapshot, buildClusterMaps(snapshot, question))
+    if (request.lose) maps = []
+    postAnswer(snapshot)
     return
   }
   if (!snapshot) return
-  const { replication } = question
   if (request.kind === 'lose') question = request
   else {
     smallest = findSmallestFailure(snapshot, request.request)
     question = { ...question, trial: undefined, lose: smallest.sets[0]?.map(name => `node:${name}`) ?? question.lose }
   }
-  postAnswer(snapshot, replication === question.replication ? undefined : buildClusterMaps(snapshot, question))
+  postAnswer(snapshot)
 }
 
 /** Returns the meaning and causes of a pasted error message, as Markdown. */
@@ -71,11 +74,19 @@ function explainPaste(files: readonly File[], current: Snapshot): string | undef
   return document && renderMarkdown(document.filter(({ kind }) => kind !== 'footnote'))
 }
 
-/** After an edit, `clusters` has the new maps. A target that the edit has removed gives an error, and can be reset. */
-function postAnswer(current: Snapshot, clusters?: readonly ClusterMap[]): void {
-  if (clusters?.[0] && !clusters.some(({ cluster }) => cluster === question.cluster))
-    question = { ...question, cluster: clusters[0].cluster }
-  const response = clusters?.length === 0 ? undefined : runToCompletion(askWhatIf(current, question))
+function postAnswer(current: Snapshot): void {
+  const clusters = buildWhatIfMaps(current, question)
+  const [before, map = clusters[0]] = [maps, clusters].map(some =>
+    some.find(({ cluster }) => cluster === question.cluster),
+  )
+  if (map)
+    question = {
+      ...question,
+      cluster: map.cluster,
+      lose: before ? carryFailure(question.lose, before, map) : question.lose,
+    }
+  maps = clusters
+  const response = clusters.length === 0 ? undefined : runToCompletion(askWhatIf(current, question))
   const { answer, problem, isTrial } = response ?? {}
   if (!isTrial) question = { ...question, trial: undefined }
   const now = { ...question, phase: problem === undefined ? 'ready' : 'failed', answer, problem, smallest }

@@ -6,17 +6,17 @@ import { LruCache } from '../core/cache/lru-cache.ts'
 import { ok, type Result } from '../core/control-flow/result.ts'
 import type { Task } from '../core/control-flow/task.ts'
 import { findRuleById, listRuleTitles, renderRulePage } from '../core/help/rule-page.ts'
-import { buildClusterMaps } from '../core/reports/cluster-map.ts'
 import type { NamedRevision } from '../core/reports/failure-comparison.ts'
 import { listProductionLayouts } from '../core/reports/production-layouts.ts'
 import { findSmallestFailure } from '../core/reports/smallest-failure.ts'
-import { askWhatIf, type WhatIfResponse } from '../core/reports/what-if/ask-what-if.ts'
+import { askWhatIf, buildWhatIfMaps, type WhatIfResponse } from '../core/reports/what-if/ask-what-if.ts'
 import { addPastedOutput } from '../core/workspace/pasted-output.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { getAnalysis, getFilesSnapshot, getLastGoodAnalysis } from './analysis.ts'
 import { applyEditCommand } from './client-fallbacks.ts'
 import { buildClusterTree } from './cluster-tree-handler.ts'
 import { compareWithBaseRevision, emptyCompareResponse, type LoadedBase, loadBaseRevision } from './compare-handler.ts'
+import type { StateFactsResponse } from './custom-requests.ts'
 import {
   type ClusterMapsResponse,
   type ClusterTreeResponse,
@@ -40,6 +40,7 @@ import {
   type SmallestFailureResponse,
   simulateRequest,
   smallestFailureRequest,
+  stateFactsRequest,
   whatIfRequest,
 } from './custom-requests.ts'
 import { runLspPageCommand } from './editor-commands.ts'
@@ -62,6 +63,7 @@ import { getCurrentSnapshot } from './session.ts'
 import type { LanguageServerSession } from './session-state.ts'
 import { handleSimulate, listFailureTargetItems } from './simulate-handler.ts'
 import { shiftLspPositions, withStaleNotice } from './stale-files.ts'
+import { handleStateFacts } from './state-facts-handler.ts'
 import { pathToUri } from './uri-paths.ts'
 
 const failedSimulateResponse: SimulateResponse = {
@@ -216,6 +218,13 @@ function registerCompareHandler(connection: Connection, { withSession, withProgr
 }
 
 function registerInitialConfigHandler(connection: Connection, { withSession }: LspRequestRunner): void {
+  connection.onRequest(stateFactsRequest, (params: unknown) =>
+    withSession<StateFactsResponse>(
+      'stating facts',
+      { problem: 'The edit failed. See the Foretell log for details.' },
+      session => handleStateFacts(session, params),
+    ),
+  )
   connection.onRequest(initialConfigRequest, (params: unknown) =>
     withSession('initial foretell.yaml', { text: '' }, session =>
       handleInitialConfig(session, findJsonStringProperty(params, 'folder') ?? ''),
@@ -255,7 +264,6 @@ async function applyMigration(
 }
 
 function handleClusterMaps(snapshot: Snapshot, params: unknown): ClusterMapsResponse {
-  const [cluster, replication] = ['cluster', 'replication'].map(key => findJsonStringProperty(params, key))
   const layouts = listProductionLayouts(snapshot)
-  return { clusters: buildClusterMaps(snapshot, { cluster, replication }), ...(layouts.length > 0 && { layouts }) }
+  return { clusters: buildWhatIfMaps(snapshot, parseWhatIfParams(params)), ...(layouts.length > 0 && { layouts }) }
 }

@@ -16,7 +16,8 @@ import type { ClusterSummary } from '../core/reports/cluster-summaries.ts'
 import type { OutageAdvice } from '../core/reports/outage-advice.ts'
 import type { ProductionLayout } from '../core/reports/production-layouts.ts'
 import type { SmallestFailure } from '../core/reports/smallest-failure.ts'
-import type { WhatIfQuestion } from '../core/reports/what-if/ask-what-if.ts'
+import type { StatedText } from '../core/reports/what-if/state-facts.ts'
+import type { WhatIfQuestion } from '../core/reports/what-if/what-if-question.ts'
 import type { Coverage } from '../core/source/not-analyzed.ts'
 
 /** Client → server. */
@@ -32,6 +33,7 @@ export const migrateToVersionRequest = 'foretell/migrateToRelease'
 export const planRequest = 'foretell/plan'
 export const compareRequest = 'foretell/compare'
 export const initialConfigRequest = 'foretell/initialConfig'
+export const stateFactsRequest = 'foretell/stateFacts'
 export const pasteRequest = 'foretell/paste'
 /** Server → client. */
 export const listFilesRequest = 'foretell/listFiles'
@@ -122,7 +124,7 @@ export interface ClusterMapsResponse {
 }
 
 /** Identifies one kind of client request, which is one result in the what-if panel. */
-export interface SmallestFailureParams extends Pick<SimulateParams, 'replication' | 'output'> {
+export interface SmallestFailureParams extends Pick<WhatIfParams, 'replication' | 'output' | 'values'> {
   readonly cluster: string
   readonly keyspace: string
   readonly operation: string
@@ -315,6 +317,12 @@ export interface InitialConfigResponse {
   readonly text: string
 }
 
+/** An edit of foretell.yaml, for a `StateRequest`. The request does not apply it. */
+export interface StateFactsResponse {
+  readonly problem?: string
+  /** `before` is null if the file does not exist. */
+  readonly edit?: StatedText & { readonly uri: string; readonly before: string | null }
+}
 /** An open document with a syntax error. */
 export interface StaleFileItem {
   readonly file: string

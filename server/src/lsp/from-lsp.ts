@@ -1,5 +1,8 @@
 /** All conversions from LSP types to core types. Everything that a client sends is treated as untrusted. */
+
 import type { Position, Range } from 'vscode-languageserver'
+import * as z from 'zod/mini'
+import { consistencyLevels } from '../core/analysis/requests/consistency-level.ts'
 import { positionToOffset } from '../core/source/line-index.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 import { createSpan, type Span } from '../core/source/span.ts'
@@ -48,17 +51,35 @@ export function parseSimulateParams(value: unknown): SimulateParams {
   }
 }
 
+const text = z.optional(z.string())
+const level = z.optional(z.enum(consistencyLevels))
+const valuesSchema = z.object({
+  sites: z.array(z.object({ name: z.string(), nodes: z.int(), racks: z.optional(z.int()) })),
+  keyspaces: z.array(z.object({ name: z.string(), replication: text, read: level, write: level })),
+})
+const texts = z.optional(z.array(z.string()))
+const ringSchema = z.object({ keyspace: z.string(), position: z.optional(z.uint32()), table: text, key: texts })
+
 export function parseWhatIfParams(value: unknown): WhatIfParams {
   const { cluster = '', lose, replication } = parseSimulateParams(value)
-  const trial = isRecord(value) ? value.trial : undefined
+  const { trial, weakest, values, ring } = isRecord(value) ? value : {}
   const title = findJsonStringProperty(trial, 'title')
   const keyspace = findJsonStringProperty(trial, 'keyspace')
-  const weakest = isRecord(value) ? value.weakest : undefined
   return {
     cluster,
     lose,
     replication,
-    ...(title && { trial: { title, lose: parseSimulateParams(trial).lose, ...(keyspace && { keyspace }) } }),
+    values: valuesSchema.safeParse(values).data,
+    ring: ringSchema.safeParse(ring).data,
+    ...(title && {
+      trial: {
+        id: findJsonStringProperty(trial, 'id'),
+        keyspaces: texts.safeParse(isRecord(trial) && trial.keyspaces).data,
+        title,
+        lose: parseSimulateParams(trial).lose,
+        ...(keyspace && { keyspace }),
+      },
+    }),
     ...(isRecord(weakest) && { weakest: { keyspace: findJsonStringProperty(weakest, 'keyspace') } }),
   }
 }
@@ -80,6 +101,7 @@ export function parseSmallestFailureParams(value: unknown): SmallestFailureParam
     level: getString('level'),
     clientDatacenter: getString('clientDatacenter'),
     replication: findJsonStringProperty(value, 'replication'),
+    values: parseWhatIfParams(value).values,
   }
 }
 

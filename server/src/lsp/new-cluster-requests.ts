@@ -1,7 +1,7 @@
 /** The additions to the protocol of custom-requests.ts for a cluster that has no files yet. */
 
 import type { DesignOutline, DesignRequest } from '../core/new-cluster/design.ts'
-import type { WhatIfQuestion } from '../core/reports/what-if/ask-what-if.ts'
+import type { WhatIfQuestion } from '../core/reports/what-if/what-if-question.ts'
 
 export const newClusterRequest = 'foretell/newCluster'
 

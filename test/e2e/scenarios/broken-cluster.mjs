@@ -124,17 +124,15 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
     await whatIf.locator('td[data-id="QUORUM from frankfurt"][aria-selected="true"]:focus').waitFor()
   })
 
-  await step('another replication can be tried, and a wrong one shows no results', async () => {
-    const field = whatIf.getByLabel('Try replication')
-    await field.fill('amsterdam:2,frankfurt:2')
-    await field.press('Enter')
+  await step('another replication can be tried, and one click ends the trial', async () => {
+    for (const site of ['amsterdam', 'frankfurt']) {
+      await whatIf.getByLabel(`RF in ${site}`).fill('2')
+      await page.keyboard.press('Enter')
+    }
     await whatIf.locator('.tab', { hasText: 'RF amsterdam: 2, frankfurt: 2' }).waitFor()
     await picture('replication')
-    await field.fill('amsterdm:3')
-    await field.press('Enter')
-    await whatIf.locator('.problem', { hasText: 'Did you mean "amsterdam"?' }).waitFor()
-    await whatIf.locator('.sentence').waitFor({ state: 'detached' })
-    await field.fill('')
+    await whatIf.getByRole('button', { name: 'Stop trying' }).click()
+    await whatIf.locator('.trial').waitFor({ state: 'detached' })
     await whatIf.locator('.sentence', { hasText: 'With nodes ams1 and ams2 down' }).waitFor()
   })
 

@@ -105,7 +105,7 @@ export async function pastedOutput({ editor, folder, step, picture, whatIf, stat
     const error = 'Not enough replicas available for query at consistency LOCAL_QUORUM (2 required but only 1 alive)'
     await runCommand('View: Close All Editors')
     await editor.showMap()
-    await whatIf.locator('[data-id="replication"]').fill('dc1:2')
+    await whatIf.getByRole('spinbutton', { name: 'RF in dc1' }).fill('2')
     await page.keyboard.press('Enter')
     await whatIf.getByText('replication you entered').first().waitFor({ state: 'attached' })
     await runCommand('View: Close All Editors')
@@ -136,7 +136,7 @@ export async function pastedOutput({ editor, folder, step, picture, whatIf, stat
     const error = 'Not enough replicas available for query at consistency LOCAL_QUORUM (2 required but only 1 alive)'
     await runCommand('View: Close All Editors')
     await editor.showMap()
-    await whatIf.locator('[data-id="replication"]').fill('dc1:3')
+    await whatIf.getByRole('spinbutton', { name: 'RF in dc1' }).fill('3')
     await page.keyboard.press('Enter')
     await whatIf.getByText('replication you entered').first().waitFor({ state: 'attached' })
     await runCommand('View: Close All Editors')

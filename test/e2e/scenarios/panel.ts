@@ -157,7 +157,7 @@ export async function pasteWithDownNode({ editor, step, whatIf }: Stage): Promis
 /** Continues `pasteWithDownNode`. */
 export async function enterReplication({ editor, folder, step, picture, whatIf }: Stage): Promise<void> {
   await step('an entered replication settles the restarts', async () => {
-    const field = whatIf.getByLabel('Try replication')
+    const field = whatIf.getByRole('spinbutton', { name: /^RF/ }).first()
     await field.fill('3')
     await field.press('Enter')
     await whatIf.locator('.node.unproven').waitFor({ state: 'detached' })

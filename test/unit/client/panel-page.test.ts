@@ -1,53 +1,12 @@
 /** Draws the what-if page in a DOM without a browser, and checks what it shows for the answers of the simulation. */
-import { runInContext } from 'node:vm'
-import { buildSync } from 'esbuild'
-import { type HTMLElement, Window } from 'happy-dom'
-import { expect, onTestFinished, test } from 'vitest'
-import type { MessageFromWhatIfPage, MessageToWhatIfPage } from '../../../client/panel/messages.ts'
-import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
-import { buildClusterMaps } from '../../../server/src/core/reports/cluster-map.ts'
-import { askWhatIf, type WhatIfQuestion } from '../../../server/src/core/reports/what-if/ask-what-if.ts'
-import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
-import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
+
+import { expect, test } from 'vitest'
 import { parseFixture } from '../../support/fixture.ts'
 import { createNetwork, writeNetwork } from '../../support/gateway-networks.ts'
 import { estateFiles } from '../../support/lost-site.ts'
 import { readFolder } from '../../support/read-corpus.ts'
 
-const script = buildSync({ entryPoints: ['client/panel/what-if.ts'], bundle: true, write: false }).outputFiles[0]!.text
-
-/** Opens the page in place of VS Code. Each answer goes through JSON, as it does on its way to a webview. */
-function openPage(files: readonly SourceFile[], first: Partial<WhatIfQuestion> = {}) {
-  const workspace = createWorkspace({ today: '2026-01-31' })
-  workspace.apply({ set: files })
-  const snapshot = workspace.snapshot()
-  const clusters = buildClusterMaps(snapshot)
-  const window = new Window()
-  onTestFinished(() => window.happyDOM.close())
-  const sent: MessageFromWhatIfPage[] = []
-  const answer = (question: WhatIfQuestion, maps?: MessageToWhatIfPage['clusters']) => {
-    const { answer } = runToCompletion(askWhatIf(snapshot, question))
-    const message = { clusters: maps, now: { ...question, lose: answer!.lose, phase: 'ready', answer } }
-    window.dispatchEvent(new window.MessageEvent('message', { data: JSON.parse(JSON.stringify(message)) }))
-  }
-  const postMessage = (message: MessageFromWhatIfPage) => {
-    sent.push(message)
-    if (message.kind === 'ready') answer({ cluster: clusters[0]!.cluster, lose: [], ...first }, clusters)
-    if (message.kind === 'lose') answer(message)
-  }
-  window.document.body.innerHTML = '<main></main>'
-  runInContext(script, Object.assign(window, { acquireVsCodeApi: () => ({ postMessage, setState: () => {} }) }))
-  const findAll = (selector: string) => [...window.document.querySelectorAll(selector)] as HTMLElement[]
-  const read = (selector: string) => findAll(selector).map(({ textContent }) => textContent.replace(/\s+/g, ' ').trim())
-  const click = (text: string) =>
-    findAll('button')
-      .find(({ textContent }) => textContent === text)!
-      .click()
-  const selectCluster = (value: string) =>
-    Object.assign(findAll('select')[0]!, { value }).dispatchEvent(new window.Event('change'))
-  const refresh = (lose: readonly string[]) => answer({ cluster: clusters[0]!.cluster, lose }, clusters)
-  return { read, click, sent, selectCluster, findAll, refresh }
-}
+import { openPage } from './open-page.ts'
 
 const lostQuorum = readFolder('samples/lost-quorum')
 
@@ -97,7 +56,7 @@ test('a row leads from the failure to a trial, and from there to the plan', () =
   click('Try it')
   expect(read('.dots')).toEqual(['●●○', '●●●'])
   expect(read('.headline')).toEqual([expect.stringMatching(/^OK /)])
-  expect(read('.services button')).toEqual(['Open the plan', 'Stop trying'])
+  expect(read('.trial button')).toEqual(['Open the plan', 'Stop trying'])
   click('Open the plan')
   expect(sent.at(-1)).toEqual({ kind: 'plan' })
 })

@@ -1,8 +1,10 @@
 /** Remedies as the command line and the editor show them. */
+
 import { describe, expect, test } from 'vitest'
 import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
 import { getRemedyActions } from '../../../server/src/core/editor/remedy-actions.ts'
-import { askWhatIf, type WhatIfQuestion } from '../../../server/src/core/reports/what-if/ask-what-if.ts'
+import { askWhatIf } from '../../../server/src/core/reports/what-if/ask-what-if.ts'
+import type { WhatIfQuestion } from '../../../server/src/core/reports/what-if/what-if-question.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
 import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'

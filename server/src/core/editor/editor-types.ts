@@ -57,7 +57,12 @@ export interface CompletionItem {
  * `foretell.simulate`), and the arguments are JSON.
  */
 export interface EditorCommand {
-  readonly name: 'foretell.simulate' | 'foretell.explainRule' | 'foretell.showKeyspace' | 'foretell.openPlan'
+  readonly name:
+    | 'foretell.simulate'
+    | 'foretell.explainRule'
+    | 'foretell.showKeyspace'
+    | 'foretell.openPlan'
+    | 'foretell.stateFacts'
   readonly arguments: readonly unknown[]
 }
 

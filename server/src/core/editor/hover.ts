@@ -8,7 +8,7 @@ import { escapeMarkdownText, formatBold } from '../format/escape.ts'
 import { joinSentences } from '../format/message-template.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
-import { completeKeyspace } from '../model/cluster/complete-cluster.ts'
+import { completeKeyspace, isOpen } from '../model/cluster/complete-cluster.ts'
 import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
 import { renderKeyspaceHover, renderUnsimulatedHover } from '../reports/keyspace/keyspace-hover.ts'
 import { answerForKeyspace } from '../reports/keyspace/level-in-use.ts'
@@ -35,6 +35,7 @@ import { findOccurrenceAtOffset, type NameOccurrence } from './occurrences/occur
 import { getSnitchPropertyHover } from './properties/snitch-properties.ts'
 import { queryRenderedFiles } from './rendered-file-query.ts'
 import { getSavedOutputHover } from './saved-output/hover.ts'
+import { linkToAssumption, linkToFacts } from './state-link.ts'
 import { getSuppressedRuleHover } from './suppression-comments.ts'
 import { getWireGuardHover, getWireGuardKeyHover } from './wireguard/hover.ts'
 import { getNetdevHover } from './wireguard/netdev-keys.ts'
@@ -165,6 +166,7 @@ function getOccurrenceHover(snapshot: Snapshot, occurrence: NameOccurrence): Lay
     const links = [
       ...(hasNodes ? [{ title: 'Simulate failure…', command: createSimulation(keyspace, answer) }] : []),
       { title: 'All levels…', command: createKeyspaceCommand('showKeyspace', keyspace) },
+      ...linkToAssumption(keyspace),
     ]
     // Looking for a remedy runs the rules, which the hover of a healthy keyspace should not wait for.
     return {
@@ -180,7 +182,10 @@ function getOccurrenceHover(snapshot: Snapshot, occurrence: NameOccurrence): Lay
     }
   }
   const markdown = renderEntityHover(occurrence)
-  return markdown === undefined ? undefined : { span, markdown }
+  const { entity } = occurrence
+  const cluster = entity.kind === 'datacenter' || entity.kind === 'missing' ? entity.cluster : undefined
+  const links = cluster && isOpen(cluster) ? [linkToFacts(cluster, 'missing')] : []
+  return markdown === undefined ? undefined : { span, markdown, links }
 }
 
 /** Finds the keyspace that a name refers to. If only another schema defines it, returns that schema's keyspace. */

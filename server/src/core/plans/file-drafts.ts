@@ -8,8 +8,8 @@ import { getNodeFilePaths, type Node } from '../model/node/node.ts'
 import { getNodeSettingName } from '../model/node/setting.ts'
 import { isRendered } from '../source/rendered-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
+import { removeYamlKey, setYamlValue } from '../syntax/yaml/yaml-edits.ts'
 import type { FileTextByPath, PlanClusterState } from './procedure.ts'
-import { removeYamlKey, setYamlValue } from './yaml-edits.ts'
 
 export interface PlanFileDrafts {
   /** Returns the text of a file with the step's edits so far. The text is empty if the file does not exist. */

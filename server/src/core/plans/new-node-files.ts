@@ -9,9 +9,9 @@ import { listInterfaceSources } from '../model/mesh/mesh-interfaces.ts'
 import { getNodeFilePaths, type Node } from '../model/node/node.ts'
 import { knownValue } from '../source/fact.ts'
 import { baseName, dirName } from '../source/source-file.ts'
+import { removeYamlKey, setYamlValue } from '../syntax/yaml/yaml-edits.ts'
 import { listEditableNodeFiles, type PlanFileDrafts, validateNodesEditable } from './file-drafts.ts'
 import type { NewHost, PlanClusterState } from './procedure.ts'
-import { removeYamlKey, setYamlValue } from './yaml-edits.ts'
 
 export interface NewNode extends NewHost {
   readonly datacenter: string

@@ -6,11 +6,11 @@ import { joinSentences } from '../format/message-template.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
 import { knownValue } from '../source/fact.ts'
+import { setYamlValue } from '../syntax/yaml/yaml-edits.ts'
 import { listDatacenterNodes } from './data-commands.ts'
 import type { PlanFileDrafts } from './file-drafts.ts'
 import { getNewNodeFilePath, type NewNode } from './new-node-files.ts'
 import type { PlanPrecondition } from './procedure.ts'
-import { setYamlValue } from './yaml-edits.ts'
 
 interface SingleTokenRing {
   readonly min: bigint

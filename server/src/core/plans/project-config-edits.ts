@@ -2,13 +2,14 @@
  * Edits to the datacenter references in foretell.yaml: the client datacenters of workloads, and the links between
  * datacenters.
  */
+
 import { formatYamlScalar } from '../format/escape.ts'
 import type { WorkloadConfig } from '../model/project-config/project-config.ts'
 import { deleteLines } from '../rules/shared/line-edits.ts'
 import { applyEdits } from '../source/text-edit.ts'
+import { removeYamlKey } from '../syntax/yaml/yaml-edits.ts'
 import type { PlanFileDrafts } from './file-drafts.ts'
 import type { PlanClusterState } from './procedure.ts'
-import { removeYamlKey } from './yaml-edits.ts'
 
 /**
  * Rewrites the client and failover datacenters of each workload. Only lists that the file already contains are changed.

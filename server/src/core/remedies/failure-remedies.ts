@@ -2,13 +2,17 @@
 
 import type { FailureKind } from '../analysis/network/failure-kinds.ts'
 import { unique } from '../collections/lists.ts'
+import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { refusesClients } from '../simulation/assessment/simulated-failure.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { parseUnit } from '../simulation/scenario/failure-targets.ts'
 import type { AssessedCluster, Assessment } from '../simulation/verdict/assess-failure.ts'
 import { losesOnlyOwnSite, rankBySite } from '../simulation/verdict/lost-sites.ts'
+import type { Remedy } from './describe-remedy.ts'
 import { findRemedies, type RemedySearch } from './find-remedies.ts'
+import type { Goal } from './goals.ts'
 import { createFailureGoal } from './goals.ts'
+import { applyChange } from './remedy-change.ts'
 
 export interface KeyspaceRemedies extends RemedySearch {
   readonly keyspace: string
@@ -19,11 +23,54 @@ export interface KeyspaceRemedies extends RemedySearch {
  * change of the configuration is not the answer.
  */
 export function findFailureRemedies(
-  { scenario, selection }: AssessedCluster,
-  { results }: Assessment,
+  subject: AssessedCluster,
+  assessment: Assessment,
   kindOrTargets: FailureKind | readonly string[],
   maxKeyspaces = 3,
 ): readonly KeyspaceRemedies[] {
+  const isHypothetical = Boolean(subject.selection.levels ?? subject.selection.operations)
+  return listFailingKeyspaces(subject, assessment, kindOrTargets)
+    .slice(0, maxKeyspaces)
+    .map(({ keyspace, createGoal }) => ({
+      keyspace: keyspace.name,
+      ...findRemedies(createGoal(keyspace), isHypothetical),
+    }))
+}
+
+/**
+ * Finds changes of levels and failovers that together repair all keyspaces that fail. Each is verified on the cluster
+ * that the one before has left. Returns none if a keyspace needs more than that.
+ */
+export function findClientRemedies(
+  subject: AssessedCluster,
+  assessment: Assessment,
+  kindOrTargets: FailureKind | readonly string[],
+): readonly Remedy[] {
+  const failing = listFailingKeyspaces(subject, assessment, kindOrTargets)
+  const remedies: Remedy[] = []
+  let cluster: Cluster = subject.scenario.cluster
+  const findCurrent = ({ name }: Keyspace): Keyspace => cluster.keyspaces.find(other => other.name === name)!
+  for (const { keyspace, createGoal } of failing) {
+    const goal = createGoal(findCurrent(keyspace))
+    if (goal.requests.length === 0) continue
+    const moves = goal.moves.filter(move => move === 'levels' || move === 'failover')
+    const remedy = findRemedies({ ...goal, moves, key: `${goal.key} clients` }, true).remedies.find(
+      ({ plan, change }) => !plan && !change.replication && !change.addNodes,
+    )
+    if (!remedy) return []
+    remedies.push(remedy)
+    cluster = applyChange(remedy.target, remedy.change).cluster!
+  }
+  return failing.every(({ keyspace, createGoal }) => createGoal(findCurrent(keyspace)).requests.length === 0)
+    ? remedies
+    : []
+}
+
+function listFailingKeyspaces(
+  { scenario, selection }: AssessedCluster,
+  { results }: Assessment,
+  kindOrTargets: FailureKind | readonly string[],
+): readonly { readonly keyspace: Keyspace; readonly createGoal: (keyspace: Keyspace) => Goal }[] {
   if (scenario.substitute || scenario.snapshot?.down.length || scenario.cluster.nodesWithoutDatacenter.length > 0)
     return []
   if (results.some(({ client }) => refusesClients(scenario, client))) return []
@@ -40,7 +87,6 @@ export function findFailureRemedies(
       source !== 'login' &&
       unmet?.dependency.kind !== 'views',
   )
-  const isHypothetical = Boolean(selection.levels ?? selection.operations)
   // A plan would not find a keyspace under a name that only this answer gives it.
   return scenario.cluster.keyspaces
     .filter(({ writtenName }) => writtenName === undefined)
@@ -48,11 +94,10 @@ export function findFailureRemedies(
     .filter(({ own }) => own.length > 0)
     .map(entry => ({ ...entry, rank: entry.own.reduce((min, result) => Math.min(min, rankBySite(result)), 2) }))
     .sort((a, b) => a.rank - b.rank)
-    .slice(0, maxKeyspaces)
     .map(({ keyspace, own, rank }) => {
       // Clients that only lose their own datacenter must not stand in the way of a remedy for the others.
       const stranded = rank === 0 && typeof failure !== 'string' ? own.filter(losesOnlyOwnSite) : []
-      const goal = createFailureGoal(keyspace, selection, failure, unique(stranded.map(({ client }) => client)))
-      return { keyspace: keyspace.name, ...findRemedies(goal, isHypothetical) }
+      const exempt = unique(stranded.map(({ client }) => client))
+      return { keyspace, createGoal: (current: Keyspace) => createFailureGoal(current, selection, failure, exempt) }
     })
 }

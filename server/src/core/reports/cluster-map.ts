@@ -14,11 +14,13 @@ import {
 import { omitUndefined } from '../collections/omit-undefined.ts'
 import { joinSentences } from '../format/message-template.ts'
 import { canFailOver, listLocalDatacenters } from '../model/client/client-routing.ts'
-import { type Cluster, hasKnownNodes } from '../model/cluster/cluster.ts'
-import { listSimulatedClusters } from '../model/cluster/complete-cluster.ts'
+import { type Cluster, hasAllNodes, hasKnownNodes, unnamedDatacenter } from '../model/cluster/cluster.ts'
+import { isOpen, listSimulatedClusters } from '../model/cluster/complete-cluster.ts'
+import { countAllRacks } from '../model/cluster/exact-counts.ts'
 import { isIdleContainer } from '../model/cluster/single-node.ts'
 import { listStandaloneMeshes } from '../model/mesh/standalone-meshes.ts'
 import type { Node } from '../model/node/node.ts'
+import { isOnlyListed } from '../model/node/node-draft.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import { adviseOnSavedState } from '../simulation/recovery/down-node-advice.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
@@ -72,10 +74,23 @@ export interface ClusterMapDatacenter {
   readonly name: string
   /** Sorted by name. The rack with an empty name holds the nodes whose rack is unknown. */
   readonly racks: readonly ClusterMapRack[]
+  /** Not set for a mesh, or for nodes whose datacenter is unknown. */
+  readonly size?: SiteSize | undefined
   /** Hosts that route between sites and do not run Cassandra. */
   readonly gateways: readonly string[]
   /** The clients whose local datacenter this is. Not set if there are none. */
   readonly clients?: readonly ClusterMapClient[]
+}
+
+export interface SiteSize {
+  readonly nodes: number
+  readonly racks: number | undefined
+  /** Only a size that no file shows can be changed in the panel. */
+  readonly source: 'files' | 'counted' | 'assumed'
+  /** The number of real hosts. */
+  readonly minNodes: number
+  /** Set if no file names the datacenter: the name under which its nodes are tried. */
+  readonly assumedName?: string
 }
 
 export interface ClusterMapRack {
@@ -91,6 +106,8 @@ export interface ClusterMapNode {
   readonly zone?: string
   /** No file has the node. */
   readonly isAssumed?: true
+  /** It is one of a count in foretell.yaml, and no real host has its name. */
+  readonly isCounted?: true
 }
 
 /** All tunnels between two sites, or within one site. A link that only foretell.yaml declares has no tunnels. */
@@ -150,6 +167,7 @@ export function buildClusterMap(cluster: Cluster): ClusterMap {
       racks: [...(racksByDatacenter.get(name) ?? [])]
         .sort(([a], [b]) => compareNaturally(a, b))
         .map(([rack, nodes]) => ({ name: rack, nodes: nodes.map(node => toMapNode(node, gateways)).sort(byName) })),
+      size: measureSite(cluster, name),
       gateways: listDedicatedGateways(name),
       ...toClientsField(cluster, name),
     })),
@@ -159,6 +177,27 @@ export function buildClusterMap(cluster: Cluster): ClusterMap {
       .map(({ name }) => name),
     ...omitUndefined({ assumedNodes: countAssumedNodes(cluster) }),
     ...toSnapshotField(cluster),
+  }
+}
+
+const isCountedOnly = ({ draft }: Node): boolean => draft.listed?.isCounted === true && isOnlyListed(draft)
+
+function measureSite(cluster: Cluster, name: string): SiteSize | undefined {
+  const datacenter = cluster.datacenters.find(other => other.name === name)
+  if (!datacenter) return undefined
+  const { nodes } = datacenter
+  const { stated, config, clients } = cluster
+  const members = config.datacenters.get(name)?.members
+  const isCount = stated?.sizes.has(name) && members?.places.every(({ host }) => host === undefined)
+  const isCounted = isCount && (!stated!.filesShowAll || nodes.some(isCountedOnly))
+  const unstated = !members && isOpen(cluster) && !hasAllNodes(cluster) ? 'assumed' : 'files'
+  const ofClients = clients.flatMap(({ profiles }) => knownValue(profiles[0].loadBalancing.localDatacenter) ?? [])
+  return {
+    nodes: nodes.length,
+    racks: countAllRacks(datacenter) ?? (isCount ? members!.rackCount?.value : undefined),
+    source: isCounted ? 'counted' : unstated,
+    minNodes: Math.max(1, nodes.filter(node => !node.isAssumed && !isCountedOnly(node)).length),
+    ...(name === unnamedDatacenter && { assumedName: ofClients.find(other => other !== name) ?? 'datacenter1' }),
   }
 }
 
@@ -193,12 +232,14 @@ function toClientsField(cluster: Cluster, datacenter: string): Pick<ClusterMapDa
 export const formatClientName = ({ name, variant }: Cluster['clients'][number]): string =>
   variant === undefined ? name : `${name} (${variant})`
 
-function toMapNode({ name, addresses, zone, isAssumed }: Node, gateways: ReadonlySet<string>): ClusterMapNode {
+function toMapNode(node: Node, gateways: ReadonlySet<string>): ClusterMapNode {
+  const { name, addresses, zone, isAssumed } = node
   return {
     name,
     address: knownValue(addresses.effectiveBroadcast) ?? '',
     isGateway: gateways.has(name),
     ...(isAssumed && { isAssumed }),
+    ...(isCountedOnly(node) && { isCounted: true }),
     ...(zone.kind === 'known' && { zone: zone.value }),
   }
 }

@@ -9,6 +9,7 @@ import { hasKnownNodes } from '../model/cluster/cluster.ts'
 import { canSimulate } from '../model/cluster/complete-cluster.ts'
 import { takesStatements } from '../model/cluster/single-node.ts'
 import { listStandaloneMeshes } from '../model/mesh/standalone-meshes.ts'
+import { findClusterKey } from '../model/project-config/cluster-config.ts'
 import { buildScenario } from '../simulation/scenario/scenario.ts'
 import type { AssessedCluster } from '../simulation/verdict/assess-failure.ts'
 import { prepareAssessment } from '../simulation/verdict/assess-failure.ts'
@@ -26,9 +27,25 @@ export interface FactRequest {
 }
 
 export function requestFacts(snapshot: Snapshot, cluster: Cluster, subject?: AssessedCluster): FactRequest {
-  const real = snapshot.clusters.filter(other => takesStatements(other) && other.config.file === cluster.config.file)
-  if (real.length > 0 && !takesStatements(cluster)) return { facts: [], scope: undefined }
-  const folder = dirName(cluster.config.file?.path ?? '')
+  if (!takesStatements(cluster) && listRealClusters(snapshot, cluster).length > 0)
+    return { facts: [], scope: undefined }
+  return {
+    facts: listMissingFacts(cluster, listStandaloneMeshes(snapshot), subject),
+    scope: findScope(snapshot, cluster),
+  }
+}
+
+const listRealClusters = ({ clusters }: Snapshot, { config }: Cluster): readonly Cluster[] =>
+  clusters.filter(other => takesStatements(other) && other.config.file === config.file)
+
+/** `path` is that of the foretell.yaml, which need not exist yet. */
+export function findScope(
+  snapshot: Snapshot,
+  cluster: Cluster,
+  path = cluster.config.file?.path ?? '',
+): FactRequest['scope'] {
+  if (listRealClusters(snapshot, cluster).length < 2 && !cluster.config.own) return undefined
+  const folder = dirName(path)
   const schemas = hasKnownNodes(cluster)
     ? []
     : unique(
@@ -36,10 +53,11 @@ export function requestFacts(snapshot: Snapshot, cluster: Cluster, subject?: Ass
           resolveOrigin(statement).file.path.slice(folder ? folder.length + 1 : 0),
         ),
       )
-  return {
-    facts: listMissingFacts(cluster, listStandaloneMeshes(snapshot), subject),
-    scope: real.length > 1 ? { name: cluster.name, schemas } : undefined,
-  }
+  const key = findClusterKey(cluster.config, cluster.name)
+  const isShared = snapshot.clusters.some(
+    other => other.name !== cluster.name && findClusterKey(other.config, other.name) === key,
+  )
+  return { name: key === undefined || isShared ? cluster.name : key, schemas }
 }
 
 /** Asks about every cluster, or about one of which nothing is known. */

@@ -96,7 +96,9 @@ function describeSnapshot(cluster: Cluster): Pick<KeyspaceReplicas, 'assuming'> 
 
 type KeyTokens = { readonly [P in 'murmur3' | 'random']: bigint }
 
-function parseKeyToken(columns: readonly { readonly value: string; readonly type: string }[]): Result<KeyTokens> {
+export function parseKeyToken(
+  columns: readonly { readonly value: string; readonly type: string }[],
+): Result<KeyTokens> {
   const typed: PartitionKeyColumn[] = []
   for (const { value, type } of columns) {
     if (!isPartitionKeyType(type)) return err(formatUnknownName('type', type, partitionKeyTypes))

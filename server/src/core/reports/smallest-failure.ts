@@ -7,6 +7,8 @@ import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projecti
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { computeScenarioTable } from './resilience-report.ts'
 import { type ScenarioRequest, selectScenarios } from './select-scenarios.ts'
+import { tryValues } from './what-if/tried-values.ts'
+import type { WhatIfQuestion } from './what-if/what-if-question.ts'
 
 export interface SmallestFailure {
   /** The first ten sets of node names. */
@@ -14,7 +16,16 @@ export interface SmallestFailure {
   readonly says: string
 }
 
-export function findSmallestFailure(snapshot: Snapshot, request: ScenarioRequest): SmallestFailure {
+export function findSmallestFailure(
+  snapshot: Snapshot,
+  request: ScenarioRequest & Pick<WhatIfQuestion, 'values'>,
+): SmallestFailure {
+  const tried = tryValues(snapshot, request.cluster ?? '', request.values)
+  if (!tried.ok) return { sets: [], says: tried.error }
+  return findFailingSets(tried.value.snapshot, { ...request, cluster: request.cluster && tried.value.cluster })
+}
+
+function findFailingSets(snapshot: Snapshot, request: ScenarioRequest): SmallestFailure {
   const result = selectScenarios(snapshot, request)
   if (!result.ok) return { sets: [], says: result.error }
   const [selected] = result.value

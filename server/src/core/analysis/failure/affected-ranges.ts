@@ -1,10 +1,12 @@
 /** Locates an outcome on the ring: the replicas of one range with its counts, and the unavailable ranges. */
 
-import { memoize, memoizeWithKey } from '../../cache/memoize.ts'
+import { lazy, memoize, memoizeWithKey } from '../../cache/memoize.ts'
 import type { Failure } from '../network/reachability.ts'
 import { computeRangeStates, mapPositionsToStates, type RangeState } from '../replicas/range-states.ts'
+import type { ReplicaPlacementPart } from '../replicas/replica-placement.ts'
 import { getPlacementParts } from '../replicas/replica-placement.ts'
 import { maxUncondensedCoordinatorClasses } from '../requests/condensed-ranges.ts'
+import type { RequestRequirements } from '../requests/range-evaluation.ts'
 import {
   type CoordinatorClass,
   evaluateRequestOnRanges,
@@ -72,18 +74,15 @@ function createLocator(
   const ring = cluster.ring ?? getUnluckyRing(topology, live)
   const parts = getPlacementParts(ring, replication)
   const countUnreachable = ({ replicas }: RangeState) => replicas.filter(node => !isReachedByAll(live, node)).length
-  const getStates = memoize((groups: readonly CoordinatorClass[]) => {
-    const states = computeRangeStates(ring, parts, groups)
-    return { states, worstFirst: states.toSorted((a, b) => countUnreachable(b) - countUnreachable(a)) }
-  })
-  const getStateByPosition = memoize((groups: readonly CoordinatorClass[]) => mapPositionsToStates(ring, parts, groups))
+  const getWorstFirst = memoize((groups: readonly CoordinatorClass[]) =>
+    getStates(ring, parts, groups).states.toSorted((a, b) => countUnreachable(b) - countUnreachable(a)),
+  )
   return outcome => {
     const { operation, level, commitLevel } = outcome
     const request = resolveClientRequest(cluster, replication, { operation, level, commitLevel, datacenter })
     if (!request) return undefined
     const groups = selectCoordinators(live, request)
-    const { states, worstFirst } = getStates(groups)
-    const state = worstFirst.find(candidate =>
+    const state = getWorstFirst(groups).find(candidate =>
       areCountsEqual(findWorstRange(topology, [candidate], groups, request).required, outcome.required),
     )
     if (!state) return undefined
@@ -93,12 +92,49 @@ function createLocator(
       ),
     )
     if (!ring.shares || !cluster.ring || outcome.verdict === 'survives') return { replicas }
-    const { isAvailable } = evaluateRequestOnRanges(topology, states, groups, request)
-    const stateByPosition = getStateByPosition(groups)
-    return { replicas, slices: sliceRing(ring.shares, position => !isAvailable[stateByPosition[position]!]) }
+    return { replicas, slices: sliceRing(ring.shares, testRanges(ring, parts, groups, request)) }
   }
 }
 
+const getStates = memoizeWithKey(
+  (ring: RingLayout, parts: readonly ReplicaPlacementPart[], groups: readonly CoordinatorClass[]) => ({
+    states: computeRangeStates(ring, parts, groups),
+    getStateByPosition: lazy(() => mapPositionsToStates(ring, parts, groups)),
+  }),
+  (_ring, parts, groups) => [groups, parts],
+)
+
+type RangeTest = (position: number) => boolean
+
+function testRanges(
+  ring: RingLayout,
+  parts: readonly ReplicaPlacementPart[],
+  groups: readonly CoordinatorClass[],
+  request: RequestRequirements,
+): RangeTest {
+  const { states, getStateByPosition } = getStates(ring, parts, groups)
+  const { isAvailable } = evaluateRequestOnRanges(ring.topology, states, groups, request)
+  return position => !isAvailable[getStateByPosition()[position]!]
+}
+
+/**
+ * Returns a test for the ranges of `ring` that no coordinator can serve. Undefined if the coordinators differ too much.
+ */
+export function findUnavailableRanges(
+  cluster: SimulatedCluster,
+  {
+    ring,
+    replication,
+    failure,
+  }: { readonly ring: RingLayout; readonly replication: RingReplication; readonly failure: Failure },
+  { operation, level, commitLevel, clientDatacenter: datacenter }: Outcome,
+): RangeTest | undefined {
+  const live = getLiveCoordinators(cluster, failure, datacenter)
+  if (live.length === 0) return () => true
+  const request = resolveClientRequest(cluster, replication, { operation, level, commitLevel, datacenter })
+  if (!request || live.length > maxUncondensedCoordinatorClasses) return undefined
+  return testRanges(ring, getPlacementParts(ring, replication), selectCoordinators(live, request), request)
+}
 const countFields = ['datacenter', 'needed', 'alive', 'full', 'joining', 'batchlog'] as const
 
 const areCountsEqual = (a: readonly RequirementCount[], b: readonly RequirementCount[]): boolean =>

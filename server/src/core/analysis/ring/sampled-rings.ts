@@ -3,7 +3,7 @@
  * seed gives the same rings.
  */
 
-import { memoizeWithKey } from '../../cache/memoize.ts'
+import { memoize, memoizeWithKey } from '../../cache/memoize.ts'
 import { sumBy } from '../../collections/lists.ts'
 import { type ClusterTopology, groupInterchangeableRacks, type RingNode } from './cluster-topology.ts'
 import { allocateTokens } from './token-allocation.ts'
@@ -91,6 +91,14 @@ function createAllocatorSampler(
     return { claimed: BigInt64Array.from(tokens.flat()), claimants: listClaimants(tokens.map(({ length }) => length)) }
   }
 }
+
+/** Returns a ring for a picture, with few tokens and equal ranges. No result may rest on it. */
+export const getExampleRing = memoize((topology: ClusterTopology): RingLayout => {
+  const perNode = Math.ceil(12 / topology.nodes.length)
+  const claimants = listClaimants(topology.nodes.map(({ tokenCount }) => Math.min(tokenCount, perNode)))
+  const { owners } = drawRanges(claimants, createMulberry32(1))
+  return { topology, owners, shares: new Float64Array(owners.length).fill(1 / owners.length) }
+})
 
 /** Returns the node of each token, for tokens that are listed node by node. */
 function listClaimants(counts: readonly number[]): Int32Array {

@@ -12,14 +12,15 @@ import { resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import type { Hover } from '../editor-types.ts'
+import type { LayeredHover } from '../editor-types.ts'
+import { linkToFacts } from '../state-link.ts'
 
 /** Matches `-Xmx8G`, `MAX_HEAP_SIZE="8G` or an operator's `heapSize: 8Gi`. */
 const heapSettingPattern = /-Xm[sxn]\w{0,20}|\b\w{0,30}heap_?(?:new)?size\b(?:[=: "']{1,4}\d\w{0,20})?/gi
 
 const maxDescriptions = 3
 
-export function getHeapHover(snapshot: Snapshot, path: string, offset: number): Hover | undefined {
+export function getHeapHover(snapshot: Snapshot, path: string, offset: number): LayeredHover | undefined {
   const parsed = snapshot.parsed.get(path)
   if (!parsed || (parsed.kind === 'jvm-options' && parsed.audience === 'clients')) return undefined
   const { file, kind } = parsed
@@ -40,7 +41,11 @@ export function getHeapHover(snapshot: Snapshot, path: string, offset: number): 
     return groups.length > 1 ? `On ${names}: ${description}` : description
   })
   if (groups.length > maxDescriptions) paragraphs.push('The other nodes differ from these.')
-  return nodes.length > 0 ? { span, markdown: paragraphs.join('\n\n') } : undefined
+  const unstated = nodes.find(node => !findAvailableMemory(node))
+  const links = snapshot.clusters
+    .filter(cluster => cluster.nodes.includes(unstated!))
+    .map(cluster => linkToFacts(cluster, 'memory'))
+  return nodes.length > 0 ? { span, markdown: paragraphs.join('\n\n'), links } : undefined
 }
 
 function listSettingOrigins(node: Node): readonly Span[] {

@@ -3,6 +3,8 @@
 import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import type { Cluster } from './cluster.ts'
 
+export type TriedLevels = { readonly [K in 'read' | 'write']?: ConsistencyLevel | undefined }
+
 export interface Preparation {
   /** Every replica has a node, known or assumed, and the real nodes may be more. */
   readonly hasAssumedNodes?: true
@@ -10,7 +12,9 @@ export interface Preparation {
   readonly purpose?: 'answer' | 'promise'
   /** Replaces `auth_read_consistency_level` on every node, in the copy that a remedy is tried on. */
   readonly authReadLevel?: ConsistencyLevel
-  /** Set on such a copy if only its replication or roles differ from this cluster, so that its clients are the same. */
+  /** The levels that the panel tries in place of those of the clients, by keyspace. */
+  readonly triedLevels?: ReadonlyMap<string, TriedLevels>
+  /** Set on a remedy's copy if only its replication or roles differ from this cluster, so that its clients are the same. */
   readonly sameClientsAs?: Cluster | undefined
 }
 

@@ -7,6 +7,7 @@ import { detectEnvironment } from '../../source/environments.ts'
 import { isRendered } from '../../source/rendered-file.ts'
 import { dirName, type SourceFile } from '../../source/source-file.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
+import { hasShownNodes } from '../cluster/cluster.ts'
 import { getNameStem } from '../joins/cluster-names.ts'
 import { bypassesContainer, mayRunLocally } from '../joins/development-container.ts'
 import { findKeyspaceCreators } from '../joins/keyspace-creators.ts'
@@ -52,8 +53,7 @@ export function createSchemaMatcher(
 
   const isRun = (schema: ParsedCql) =>
     listStatedClusters(schema, clusters).length > 0 || mayRunLocally(schema, schemas, users)
-  const getBypassing = lazy(() => schemas.filter(schema => bypassesContainer(schema, clusters, isRun)))
-
+  const getBypassing = lazy(() => schemas.filter(schema => bypassesClusters(schema, clusters, isRun)))
   const match = (schema: ParsedCql, candidates: Clusters = clusters): Match => {
     const stated = matchStated(schema, clusters, isOnlyCreator)
     if (stated.size > 0) return stated
@@ -106,6 +106,21 @@ export function createSchemaMatcher(
   const matchCreator: SchemaMatcher['match'] = schema => (getBypassing().includes(schema) ? new Map() : match(schema))
   return { match: matchCreator, follow }
 }
+
+const bypassesClusters = (schema: ParsedCql, clusters: Clusters, isRun: (schema: ParsedCql) => boolean): boolean =>
+  bypassesContainer(schema, clusters, isRun) || bypassesStated(schema, clusters)
+
+/** Stating one of several schemas as a cluster does not give it the others, whose datacenters it lacks. */
+const bypassesStated = (schema: ParsedCql, clusters: Clusters): boolean =>
+  clusters.length > 0 &&
+  clusters.every(
+    ({ nodes, config }) =>
+      config.own?.schemas.length &&
+      !hasShownNodes({ nodes }) &&
+      !listSchemaDatacenters(schema).some(name => config.datacenters.has(name)),
+  ) &&
+  listSchemaDatacenters(schema).length > 0 &&
+  listStatedClusters(schema, clusters).length === 0
 
 /** Checks for a migration whose own name, datacenters and overlay point to no cluster. */
 const isAnonymous = (schema: ParsedCql, clusters: Clusters): boolean =>

@@ -1,14 +1,15 @@
 /** Turns a step's drafts of rendered files into overrides of the nodes, and lists the edits that they stand for. */
+
 import { parseCassandraVersion } from '../../catalog/cassandra-version.ts'
 import type { DeployedNode } from '../../deployments/deployment.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import { getSpanText } from '../../source/span.ts'
+import { removeYamlKey, setYamlValue } from '../../syntax/yaml/yaml-edits.ts'
 import type { FileTextByPath, NewHost, PlanClusterState } from '../procedure.ts'
 import { listTransitionSettings } from '../upgrade/upgrade-edits.ts'
 import { listYamlChanges, listYamlValues } from '../yaml-changes.ts'
-import { removeYamlKey, setYamlValue } from '../yaml-edits.ts'
 import { getDeployedNodeKey, mapDeployedFiles, reviseRenderedFile } from './deployment-overrides.ts'
 import type { PendingEdit } from './pending-edit.ts'
 

@@ -10,11 +10,11 @@ import { resolveOrigin } from '../../source/rendered-file.ts'
 import { getSpanText } from '../../source/span.ts'
 import { applyEdits, type TextEdit } from '../../source/text-edit.ts'
 import { trimChars } from '../../strings/trim.ts'
+import { removeYamlKey } from '../../syntax/yaml/yaml-edits.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { changeValue, type EditChange } from '../edit-description.ts'
 import type { FileTextByPath, PlanClusterState } from '../procedure.ts'
 import { listYamlValues } from '../yaml-changes.ts'
-import { removeYamlKey } from '../yaml-edits.ts'
 import { applyOverrides, noOverrides } from './deployment-overrides.ts'
 
 /** Takes the versions of deployed nodes out of a step's draft of foretell.yaml. */

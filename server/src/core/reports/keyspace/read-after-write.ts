@@ -3,7 +3,7 @@
 import { type ConsistencyLevel, isStronglyConsistent } from '../../analysis/requests/consistency-level.ts'
 import { getDatacenterRf } from '../../analysis/ring/cluster-topology.ts'
 import { unique } from '../../collections/lists.ts'
-import { escapeMarkdownText } from '../../format/escape.ts'
+import { escapeMarkdownText, formatBold } from '../../format/escape.ts'
 import { msg } from '../../format/message-template.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
@@ -69,7 +69,11 @@ export function renderReadAfterWrite({ replication, datacenters, joining }: Keys
  * Says whether the expected reads see the latest write, for a pair of levels with the worst answer. If the files
  * show only reads or only writes, the others are taken to have the same level.
  */
-export function describeOverlap(keyspace: Keyspace, requests: readonly ExpectedRequest[]): string | undefined {
+export function describeOverlap(
+  keyspace: Keyspace,
+  requests: readonly ExpectedRequest[],
+  stress: (text: string) => string = formatBold,
+): string | undefined {
   const replication = getRingReplication(keyspace)
   if (!replication) return undefined
   const sent = requests.filter(({ operation }) => operation !== 'truncate')
@@ -108,11 +112,12 @@ export function describeOverlap(keyspace: Keyspace, requests: readonly ExpectedR
     )
   if (!least) return undefined
   const { read, write, cause, missesRemote, readCount, writeCount, rf, shared } = least
-  if (cause === 'joining') return `${read.level} reads **may miss** earlier writes until the rebuild has finished.`
+  if (cause === 'joining')
+    return `${read.level} reads ${stress('may miss')} earlier writes until the rebuild has finished.`
   const sum = shared > 0 === !cause && `: R + W = ${readCount} + ${writeCount} ${cause ? '≤' : '>'} RF ${rf}`
   const [reads, latest] =
     read.level === write
       ? [`At ${write}, reads`, 'the latest write']
       : [`${read.level} reads`, `the latest ${write} write`]
-  return msg`${reads} ${cause ? '**may miss**' : 'see'} ${latest}${!cause && missesRemote && ' only within one datacenter'}${sum}.`
+  return msg`${reads} ${cause ? stress('may miss') : 'see'} ${latest}${!cause && missesRemote && ' only within one datacenter'}${sum}.`
 }

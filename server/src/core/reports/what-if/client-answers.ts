@@ -4,10 +4,10 @@ import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
-import { toWorkloadConfig } from '../../model/client/client-workloads.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { type Verdict, verdictOrder } from '../../simulation/assessment/assess-request.ts'
 import { canWork, isAssumedToSwitch, type RequestResult } from '../../simulation/verdict/assess-failure.ts'
+import { listApplications } from '../../simulation/verdict/moved-traffic.ts'
 import { summarizeUnmetDependency } from '../../simulation/wording/dependency-messages.ts'
 import { describeTrafficMove, getVerdictStatus, type ReportStatus } from '../../simulation/wording/summary-lines.ts'
 import { formatClientName } from '../cluster-map.ts'
@@ -28,7 +28,9 @@ export interface ClientAnswer {
 export function listClientAnswers(cluster: Cluster, results: readonly RequestResult[]): readonly ClientAnswer[] {
   const entries = results.map(request => {
     const { client, level, result, source } = request
-    const applications = listApplications(cluster, request).map(formatClientName)
+    const applications = unique(
+      listApplications(cluster, request).flatMap(sender => (sender.client ? formatClientName(sender.client) : [])),
+    )
     const text = describeRequestResult({ ...request, outcome: omitShare(request.outcome) })
     return { request, applications, text, key: JSON.stringify([client, level, source, applications, result, text]) }
   })
@@ -48,27 +50,9 @@ export function listClientAnswers(cluster: Cluster, results: readonly RequestRes
   })
 }
 
-function nameClients({ source }: RequestResult, applications: readonly string[]): string {
+function nameClients({ source, isDeclared }: RequestResult, applications: readonly string[]): string {
   if (applications.length > 0) return `Client${applications.length > 1 ? 's' : ''} ${formatList(applications, 3)}`
-  return source === 'default' ? 'Assumed clients' : 'Clients'
-}
-
-/** Applications with the same settings share one workload, which names only the first of them. */
-export function listApplications(cluster: Cluster, request: RequestResult): Cluster['clients'] {
-  const config = request.workload?.config
-  if (!config) return []
-  return cluster.clients.filter(client =>
-    client.profiles.some(profile => {
-      if (profile === config.levelsFrom?.profile || profile === config.failoverFrom?.profile) return true
-      const own = toWorkloadConfig(cluster, { client, profile })
-      return (
-        own?.keyspace === request.keyspace &&
-        (own.read === request.level || own.serial === request.level) &&
-        own.clients.includes(request.client) &&
-        String(own.failover) === String(config.failover)
-      )
-    }),
-  )
+  return !isDeclared || source === 'default' ? 'Assumed clients' : 'Clients'
 }
 
 export const pickWorstResult = (results: readonly RequestResult[]): RequestResult | undefined =>

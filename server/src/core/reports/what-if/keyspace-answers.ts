@@ -35,6 +35,8 @@ import {
   omitShare,
   pickWorstResult,
 } from './client-answers.ts'
+import type { KeyspaceSettings } from './keyspace-settings.ts'
+import { getKeyspaceSettings } from './keyspace-settings.ts'
 
 /** Keyspaces share an answer if they have the same replication and the same clients. */
 export interface KeyspaceAnswer {
@@ -42,6 +44,7 @@ export interface KeyspaceAnswer {
   readonly label: string
   readonly names: readonly string[]
   readonly replication: string
+  readonly settings?: KeyspaceSettings | undefined
   readonly datacentersWithoutReplicas: readonly string[]
   readonly isSystem: boolean
   /** The worst result of the expected requests. Not set if there are none. */
@@ -119,6 +122,7 @@ export function buildKeyspaceAnswers(
       label: name === assumedKeyspaceName ? 'Assumed keyspace' : label,
       names,
       replication: formatReplication(replication),
+      settings: getKeyspaceSettings(page.subject.scenario, name),
       datacentersWithoutReplicas: cluster.datacenters.flatMap(site =>
         replication.kind !== 'simple' && getDatacenterRf(replication, site.name) === 0 ? site.name : [],
       ),

@@ -5,7 +5,6 @@
 
 import { isAnythingDown } from '../../analysis/network/reachability.ts'
 import { unique } from '../../collections/lists.ts'
-import { omitUndefined } from '../../collections/omit-undefined.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import type { PlanLink } from '../../format/plan-link.ts'
 import { formatList } from '../../format/text-format.ts'
@@ -16,6 +15,7 @@ import { summarizeRecovery } from '../../simulation/recovery/recovery-advice.ts'
 import { getClusterAnalysisInput } from '../../simulation/scenario/cluster-projection.ts'
 import { buildScenario } from '../../simulation/scenario/scenario.ts'
 import { type AssessedCluster, countsForVerdict } from '../../simulation/verdict/assess-failure.ts'
+import type { UnstatedFact } from '../../simulation/verdict/missing-facts.ts'
 import { getRestartPlan } from '../../simulation/verdict/restart-plan.ts'
 import type { Scorecard } from '../../simulation/verdict/scorecard.ts'
 import { describeScorecard, formatScorecardLine } from '../../simulation/wording/scorecard-messages.ts'
@@ -35,7 +35,10 @@ import type { MeshFailureReport } from '../mesh/mesh-failure-report.ts'
 import { listOutageAdvice, type OutageAdvice } from '../outage-advice.ts'
 import { describeUnknownFacts } from '../scenario-lines.ts'
 import { buildKeyspaceAnswers, type KeyspaceAnswer } from './keyspace-answers.ts'
+import type { RingAnswer } from './ring-answer.ts'
 import { listServiceAnswers, type ServiceAnswer } from './service-answers.ts'
+import type { TrialAnswer } from './trial-answer.ts'
+import type { TriedRemedy } from './what-if-question.ts'
 
 export interface WhatIfAnswer extends Pick<ClusterFailureReport, 'cluster' | 'timeline' | 'numbers' | 'links'> {
   /** The failure targets that the user took down. */
@@ -65,7 +68,9 @@ export interface WhatIfAnswer extends Pick<ClusterFailureReport, 'cluster' | 'ti
   readonly advice: readonly OutageAdvice[]
   readonly assumptions: readonly string[]
   /** The lines for foretell.yaml that would decide an unknown result, or replace the assumptions of another. */
-  readonly missing?: FactBlock
+  readonly missing?: FactBlock & { readonly facts: readonly UnstatedFact[] }
+  readonly tried?: TrialAnswer
+  readonly ring?: RingAnswer
   /** Set if `lose` is empty. */
   readonly scorecard?: WhatIfScorecard
   /** Set if `lose` is empty, and saved output shows that nodes are down. */
@@ -73,13 +78,19 @@ export interface WhatIfAnswer extends Pick<ClusterFailureReport, 'cluster' | 'ti
   /** During a comparison with a revision, explains `onBase` of the results. */
   readonly compared?: string
   /** Changes with which the failing keyspaces survive this failure. */
-  readonly remedies?: readonly { readonly keyspace: string; readonly title: string; readonly cost: string }[]
+  readonly remedies?: readonly OfferedRemedy[]
   /** Sentences on what must be fixed first, or on why a keyspace has no remedy. */
   readonly remedyLimits?: readonly string[]
   /** What still fails with the remedy that is being tried. */
   readonly trialLeaves?: string
-  /** The plan of the remedy that is being tried, with the answers that it decides. */
+  /** The plan of the remedy or RF that is being tried, with the answers that it decides. */
   readonly trialPlan?: { readonly command: string; readonly link: PlanLink; readonly answers: object }
+}
+
+export interface OfferedRemedy extends Pick<TriedRemedy, 'title' | 'keyspaces'> {
+  readonly id: string
+  readonly keyspace: string
+  readonly cost: string
 }
 
 /** The nodes that must stay up until the down nodes are back. */
@@ -127,6 +138,7 @@ export function buildClusterAnswer(
   const { failing, lines: others } = splitProblems(page)
   const caveat = failing.length > 0 || help ? undefined : others.find(({ status }) => status !== 'NOTE')
   const lines = others.filter(line => line !== caveat)
+  const missing = askForFacts([page.missing])
   const services = listServiceAnswers(page, failing, statements)
   return {
     cluster,
@@ -154,7 +166,7 @@ export function buildClusterAnswer(
     numbers,
     links,
     advice: listOutageAdvice(page),
-    ...omitUndefined({ missing: askForFacts([page.missing]) }),
+    ...(missing && { missing: { ...missing, facts: page.missing.facts.filter(({ assumed }) => !assumed) } }),
     assumptions: [
       // The header of the page says where the nodes come from.
       ...notices.slice(scenario.cluster.hasAssumedNodes ? 1 : 0).map(({ says }) => says),

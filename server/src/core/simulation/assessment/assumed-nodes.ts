@@ -25,6 +25,19 @@ import type { ExplainedOutcome } from './simulate-failure.ts'
 export const dependsOnRealNodes = (cluster: Cluster, kind: FailureKind): boolean =>
   getPreparation(cluster).hasAssumedNodes === true && kind !== 'node' && kind !== 'datacenter' && kind !== 'link'
 
+/** A local request needs one datacenter, so its failure there is certain once those nodes are stated. */
+export const failsOnStatedNodes = (
+  { datacenters }: Cluster,
+  { kind }: Replication,
+  { verdict, level, commitLevel = level, clientDatacenter }: ExplainedOutcome,
+): boolean =>
+  verdict !== 'survives' &&
+  kind === 'networkTopology' &&
+  [level, commitLevel].every(isLocalLevel) &&
+  datacenters.some(
+    ({ name, nodes }) => name === clientDatacenter && nodes.every(({ draft }) => draft.listed?.isOfWholeDatacenter),
+  )
+
 /** Lists the nodes that are down by themselves, and not with their whole datacenter. */
 export const listSingleLostNodes = (
   { nodes }: ClusterTopology,

@@ -22,7 +22,7 @@ import { downgradeForUnplacedNodes } from '../scenario/assumed-datacenter.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import { chooseRepresentativeKeyspaces, type KeyspaceRepresentatives } from '../scenario/representative-keyspaces.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import { limitToReplicationMap } from './assumed-nodes.ts'
+import { failsOnStatedNodes, limitToReplicationMap } from './assumed-nodes.ts'
 import { type ExplainedOutcome, type Simulation, simulateFailureTask, type UnknownFact } from './simulate-failure.ts'
 
 export interface ScenarioSimulation extends Simulation {
@@ -157,7 +157,7 @@ function adjustOutcome(
   const { cluster, hasUnplacedNodes, snapshot } = basis
   if (hasUnplacedNodes && outcome.clientDatacenter === unknownDatacenter) return undefined
   const { topology } = getClusterAnalysisInput(cluster)
-  if (cluster.hasAssumedNodes)
+  if (cluster.hasAssumedNodes && !failsOnStatedNodes(cluster, replication, outcome))
     return limitToReplicationMap(outcome, {
       cluster: getSimulatedCluster(basis),
       replication,

@@ -11,6 +11,7 @@ import { isStated } from '../../model/client/client.ts'
 import { listWorkloadConfigs } from '../../model/client/client-workloads.ts'
 import { listShownKeyspaces } from '../../model/client/described-clients.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import { isConsistencyLevelRejected } from '../../model/keyspace/workload.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -50,6 +51,7 @@ export function listExpectedRequests(cluster: Cluster, selection: RequestSelecti
     cluster.keyspaces.some(keyspace => listKeyspaceRequests(keyspace).some(({ source }) => source === 'workload'))
   // A client that is tried on every keyspace would undo the limit. One that cannot be simulated still names its own.
   const used = new Set<string>([
+    ...(getPreparation(cluster).triedLevels?.keys() ?? []),
     ...listWorkloadConfigs(cluster).flatMap(({ keyspace, levelsFrom }) =>
       levelsFrom?.client.hasAssumedKeyspace ? [] : keyspace,
     ),

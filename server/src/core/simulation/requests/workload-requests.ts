@@ -6,6 +6,7 @@
 import {
   type ConsistencyLevel,
   isLocalLevel,
+  listAllowedLevels,
   type RequestOperation,
 } from '../../analysis/requests/consistency-level.ts'
 import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
@@ -26,6 +27,8 @@ import { listStatementUses, type StatementUse } from '../../model/client/stateme
 import { usesTables } from '../../model/client/table-clients.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { lacksDatacenter } from '../../model/cluster/exact-counts.ts'
+import type { TriedLevels } from '../../model/cluster/prepared-cluster.ts'
+import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
 import {
   createDefaultWorkload,
   getRingReplication,
@@ -138,8 +141,24 @@ export function omitAssumedInJoining<R extends ExpectedRequest>(
 }
 
 /** Lists the reads and writes of a keyspace. Empty if the replication is unknown. */
-export const listKeyspaceRequests = (keyspace: Keyspace): readonly KeyspaceRequest[] => getRequests(keyspace).counted
+export const listKeyspaceRequests = (keyspace: Keyspace): readonly KeyspaceRequest[] =>
+  findTriedLevels(keyspace) ? listTriedRequests(keyspace) : getRequests(keyspace).counted
 
+const findTriedLevels = ({ cluster, name }: Keyspace): TriedLevels | undefined =>
+  getPreparation(cluster).triedLevels?.get(name)
+
+/** Transactions keep their serial level. One in code commits at its client's level for writes. */
+const listTriedRequests = memoize((keyspace: Keyspace): readonly KeyspaceRequest[] =>
+  getRequests(keyspace).counted.map((request): KeyspaceRequest => {
+    const { operation, source, statements } = request
+    const level = findTriedLevels(keyspace)![useKindByOperation[operation] === 'read' ? 'read' : 'write']
+    if (!level) return request
+    const tried = { ...request, failover: listFailoverAt(request, level) }
+    if (operation === 'lwt') return statements ? { ...tried, commitLevel: level } : request
+    if (!listAllowedLevels(operation).includes(level)) return request
+    return { ...tried, level, source: source === 'default' ? 'option' : source }
+  }),
+)
 /** Lists the requests at LOCAL_QUORUM that a promise counts, and an answer leaves out because nobody sends them. */
 export const listOmittedDefaults = (keyspace: Keyspace): readonly KeyspaceRequest[] => getRequests(keyspace).omitted
 

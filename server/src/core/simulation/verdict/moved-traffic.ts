@@ -42,13 +42,13 @@ export function markMovedTraffic<R extends Result>(simulated: SimulatedFailure, 
         [...own, ...logins].every(other => other.client !== client || other.result === 'ok') &&
         own.filter(isLost).every(lost => assessRequest(simulated, { ...lost, client, failover: [] })?.result === 'ok'),
     )
-  const sent = results.flatMap(result => listApplications(cluster, result).map(name => ({ name, result })))
+  const sent = results.flatMap(result => listApplications(cluster, result).map(({ id }) => ({ name: id, result })))
   const targets = new Map(
     [...groupBy(sent, ({ name }) => name)].map(([name, own]) => [name, listTargets(own.map(({ result }) => result))]),
   )
   return results.map(result => {
     if (!isLost(result)) return result
-    const lists = listApplications(cluster, result).map(name => targets.get(name)!)
+    const lists = listApplications(cluster, result).map(({ id }) => targets.get(id)!)
     return lists.every(({ length }) => length > 0) ? { ...result, trafficMovesTo: intersect(lists) } : result
   })
 }
@@ -63,18 +63,23 @@ const intersect = (lists: readonly (readonly string[])[]): readonly string[] =>
   lists.reduce((common, list) => common.filter(name => list.includes(name)))
 
 /** Equal requests of two applications are simulated once, so a request can have several senders. */
-export function listApplications(cluster: Cluster, request: ExpectedRequest): readonly string[] {
+export function listApplications(cluster: Cluster, request: ExpectedRequest): readonly Sender[] {
   const { workload, keyspace, statements = [] } = request
   const config = workload?.config
-  const senders = [...((config && indexSenders(cluster).get(config)) ?? []), ...statements]
-    .filter(({ clients }) => clients.length === 0 || clients.includes(request.client))
-    .map(({ client }) => identifyApplication(cluster, client))
-  const owner = config?.levelsFrom
-    ? identifyApplication(cluster, config.levelsFrom.client)
-    : [keyspace, config?.read, config?.write, config?.serial].join()
-  return unique([owner, ...senders])
+  const senders = [...((config && indexSenders(cluster).get(config)) ?? []), ...statements].filter(
+    ({ clients }) => clients.length === 0 || clients.includes(request.client),
+  )
+  return unique([config?.levelsFrom?.client, ...senders.map(({ client }) => client)]).map(client => ({
+    id: client ? identifyApplication(cluster, client) : [keyspace, config?.read, config?.write, config?.serial].join(),
+    client,
+  }))
 }
 
+/** `client` is missing for a workload or an assumption. */
+interface Sender {
+  readonly id: string
+  readonly client: Client | undefined
+}
 const indexSenders = memoize((cluster: Cluster) =>
   groupBy(
     cluster.clients.flatMap(client =>
@@ -101,4 +106,4 @@ function identifyApplication({ datacenters }: Cluster, client: Client): string {
 
 /** Checks whether a request comes from the application of a client, in any of its datacenters. */
 export const isSentBy = (cluster: Cluster, request: ExpectedRequest, client: Client): boolean =>
-  listApplications(cluster, request).includes(identifyApplication(cluster, client))
+  listApplications(cluster, request).some(({ id }) => id === identifyApplication(cluster, client))

@@ -65,7 +65,7 @@ function findRoute(cluster: Cluster, results: readonly RequestResult[]): Route |
     : results
   const bySite = groupBy(real, ({ client }) => client)
   const applications = [...bySite.values()].map(own =>
-    unique(own.flatMap(result => listApplications(cluster, result)))
+    unique(own.flatMap(result => listApplications(cluster, result).map(({ id }) => id)))
       .toSorted()
       .join(),
   )

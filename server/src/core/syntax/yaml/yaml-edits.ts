@@ -2,9 +2,12 @@
  * Sets or removes one value in a YAML text, and preserves everything around it: comments, order, quoting, line breaks,
  * and block or flow style.
  */
-import { parseYamlDocument } from '../syntax/yaml/yaml-document.ts'
-import { maskYamlTemplate } from '../syntax/yaml/yaml-template.ts'
-import { findYamlEntry, type YamlEntry, type YamlMapping } from '../syntax/yaml/yaml-tree.ts'
+
+import { getSpanText } from '../../source/span.ts'
+import { parseYamlDocument } from './yaml-document.ts'
+import { maskYamlTemplate } from './yaml-template.ts'
+import type { YamlNode } from './yaml-tree.ts'
+import { findYamlEntry, type YamlEntry, type YamlMapping } from './yaml-tree.ts'
 
 /**
  * Returns the text with the value at the key path `keys` set to `value`, which is one line of YAML. Missing keys are
@@ -64,6 +67,48 @@ export function removeYamlKey(text: string, keys: readonly string[]): string {
   return removed ? removeEntry(text, removed.mapping, removed.entry) : text
 }
 
+/** Adds the keys and list items of `addition` that the text lacks. No existing value changes. */
+export function mergeYaml(text: string, addition: string): string {
+  const merge = (result: string, keys: readonly string[], node: YamlNode | undefined): string => {
+    if (!node) return result
+    if (node.kind === 'sequence' && !node.flow)
+      return node.items.reduce((sum, item) => appendItem(sum, keys, getSpanText(item!.span)), result)
+    const existing = findValue(result, keys)
+    if (node.kind === 'mapping' && (existing ? existing.kind === 'mapping' : !node.flow))
+      return node.entries.reduce((sum, { key, value }) => merge(sum, [...keys, key.text], value), result)
+    return existing ? result : setYamlValue(result, keys, getSpanText(node.span))
+  }
+  return merge(text, [], parseRootMapping(addition))
+}
+
+const findValue = (text: string, keys: readonly string[]): YamlNode | undefined =>
+  keys.reduce<YamlNode | undefined>(
+    (node, key) => (node?.kind === 'mapping' ? findYamlEntry(node, key)?.value : undefined),
+    parseRootMapping(text),
+  )
+
+function appendItem(text: string, keys: readonly string[], item: string): string {
+  const list = findValue(text, keys)
+  const insertLine = (into: string, after: number, indent: number): string => {
+    const end = after + into.slice(after).search(/\r?\n|$/)
+    return `${into.slice(0, end)}${detectLineBreak(into)}${' '.repeat(indent)}- ${item}${into.slice(end)}`
+  }
+  const getColumn = (into: string, offset: number): number => offset - into.lastIndexOf('\n', offset) - 1
+  if (!list) {
+    const withKey = setYamlValue(text, keys, '')
+    const parent = findValue(withKey, keys.slice(0, -1))
+    const key = parent?.kind === 'mapping' && !parent.flow && findYamlEntry(parent, keys.at(-1)!)?.key.span
+    return key ? insertLine(withKey, key.end, getColumn(withKey, key.start) + 2) : setYamlValue(text, keys, `[${item}]`)
+  }
+  if (list.kind !== 'sequence' || getSpanText(list.span).includes(item)) return text
+  const last = list.items.at(-1)
+  if (!last) return list.flow ? setYamlValue(text, keys, `[${item}]`) : text
+  const end = trimEndOffset(text, last.span.end)
+  return list.flow
+    ? `${text.slice(0, end)}, ${item}${text.slice(end)}`
+    : insertLine(text, end, getColumn(text, text.lastIndexOf('-', last.span.start)))
+}
+
 function parseRootMapping(text: string): YamlMapping | undefined {
   const file = { path: '', text }
   const { root } = parseYamlDocument(file, maskYamlTemplate(file))
@@ -71,12 +116,17 @@ function parseRootMapping(text: string): YamlMapping | undefined {
 }
 
 const detectLineBreak = (text: string) => (text.includes('\r\n') ? '\r\n' : '\n')
+const formatKey = (key: string): string => (/^[\w./-]+$/.test(key) ? key : JSON.stringify(key))
+
 const formatFlowEntry = (keys: readonly string[], value: string) =>
-  `${keys.join(': { ')}: ${value}${' }'.repeat(keys.length - 1)}`
+  `${keys.map(formatKey).join(': { ')}: ${value}${' }'.repeat(keys.length - 1)}`
 
 function formatBlockEntry(keys: readonly string[], value: string, indent: string, lineBreak: string): string {
   return keys
-    .map((key, depth) => `${indent}${'  '.repeat(depth)}${key}:${depth === keys.length - 1 ? ` ${value}` : ''}`)
+    .map(
+      (key, depth) =>
+        `${indent}${'  '.repeat(depth)}${formatKey(key)}:${depth === keys.length - 1 && value !== '' ? ` ${value}` : ''}`,
+    )
     .join(lineBreak)
 }
 

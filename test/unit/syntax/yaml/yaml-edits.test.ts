@@ -1,8 +1,8 @@
 /** Tests setting and removing values in YAML text without changing the surrounding text. */
 
 import { expect, test } from 'vitest'
-import { formatYamlScalar } from '../../../server/src/core/format/escape.ts'
-import { removeYamlKey, setYamlValue } from '../../../server/src/core/plans/yaml-edits.ts'
+import { formatYamlScalar } from '../../../../server/src/core/format/escape.ts'
+import { removeYamlKey, setYamlValue } from '../../../../server/src/core/syntax/yaml/yaml-edits.ts'
 
 const yaml = `# kept
 cluster_name: shop   # the name

@@ -1,0 +1,67 @@
+/** Writes what the user says about a cluster to foretell.yaml, as one edit that can be undone. */
+
+import * as vscode from 'vscode'
+import type { BaseLanguageClient } from 'vscode-languageclient'
+import type { StatedText, StateRequest } from '../../server/src/core/reports/what-if/state-facts.ts'
+import type { TriedSite } from '../../server/src/core/reports/what-if/tried-values.ts'
+import { requestStatedFacts } from './server-requests.ts'
+
+/** Values are saved, unless the file has other unsaved edits. Lines with placeholders never are. */
+export async function editFacts(
+  client: BaseLanguageClient,
+  request: StateRequest,
+  viewColumn = vscode.ViewColumn.Active,
+): Promise<StatedText['rest']> {
+  const { edit: response, problem = '' } = await requestStatedFacts(client, request)
+  if (!response) return void vscode.window.showWarningMessage(problem)
+  const { text, before, selection, rest } = response
+  const uri = vscode.Uri.parse(response.uri)
+  const existing = before === null ? undefined : await vscode.workspace.openTextDocument(uri)
+  const wasDirty = existing?.isDirty
+  const edit = new vscode.WorkspaceEdit()
+  if (!existing) edit.createFile(uri, { overwrite: false })
+  edit.replace(uri, new vscode.Range(0, 0, existing?.lineCount ?? 0, 0), text)
+  const isCurrent = !existing || existing.getText() === before
+  if (text !== before && !(isCurrent && (await vscode.workspace.applyEdit(edit))))
+    return void vscode.window.showErrorMessage(
+      'foretell.yaml was not edited: it has just changed, or cannot be written.',
+    )
+  const document = await vscode.workspace.openTextDocument(uri)
+  if (rest && !wasDirty) await document.save()
+  const range = selection && new vscode.Range(document.positionAt(selection.start), document.positionAt(selection.end))
+  await vscode.window.showTextDocument(document, {
+    preview: false,
+    viewColumn,
+    preserveFocus: !range,
+    ...(range && { selection: range }),
+  })
+  return rest
+}
+
+/** Asks for the names that the trial has only assumed. Returns undefined if the user cancels. */
+export async function askForNames(request: StateRequest, needsKeyspace: boolean): Promise<StateRequest | undefined> {
+  const ask = (prompt: string, pattern: RegExp, rule: string): Thenable<string | undefined> =>
+    vscode.window.showInputBox({
+      title: 'This Is My Cluster',
+      prompt,
+      ignoreFocusOut: true,
+      validateInput: text => (pattern.test(text) ? undefined : rule),
+    })
+  const sites: TriedSite[] = []
+  for (const site of request.values?.sites ?? []) {
+    const name = site.isNameAssumed
+      ? await ask(
+          'Enter the name of the datacenter, as nodetool status shows it.',
+          /^\S+$/,
+          'Enter a name without spaces.',
+        )
+      : site.name
+    if (name === undefined) return undefined
+    sites.push({ ...site, name })
+  }
+  const keyspace = needsKeyspace
+    ? await ask('Enter the name of the keyspace.', /^\w+$/, 'Use letters, digits and underscores.')
+    : undefined
+  if (needsKeyspace && keyspace === undefined) return undefined
+  return { ...request, keyspace, values: { sites, keyspaces: request.values?.keyspaces ?? [] } }
+}

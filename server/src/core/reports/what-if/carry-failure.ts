@@ -1,0 +1,52 @@
+/** Keeps the selected failure when the map changes. The panel's hosts share this file, so it imports only types. */
+import type { ClusterMap, ClusterMapDatacenter, ClusterMapNode } from '../cluster-map.ts'
+
+/** Keeps the targets that still exist, because files may have changed since they were selected. */
+export function keepExistingTargets(
+  lose: readonly string[],
+  { sites, links, snapshot }: ClusterMap,
+): readonly string[] {
+  const targetIds = new Set<string>()
+  for (const site of sites) {
+    targetIds.add(`dc:${site.name}`).add(`link:${site.name}`)
+    for (const other of sites) targetIds.add(`link:${site.name}/${other.name}`)
+    for (const host of site.gateways) targetIds.add(`gateway:${host}`)
+    for (const rack of site.racks) {
+      targetIds.add(`rack:${site.name}/${rack.name}`)
+      for (const { name, zone } of rack.nodes) targetIds.add(`node:${name}`).add(`gateway:${name}`).add(`zone:${zone}`)
+    }
+  }
+  for (const name of snapshot?.down ?? []) targetIds.delete(`node:${name}`)
+  const areAllTunnelsListed = links.every(({ count, tunnels }) => count === tunnels.length)
+  for (const { tunnels } of links) for (const name of tunnels) targetIds.add(`tunnel:${name}`)
+  return lose.filter(id => targetIds.has(id) || (id.startsWith('tunnel:') && !areAllTunnelsListed))
+}
+
+const listNodes = ({ racks }: ClusterMapDatacenter): readonly ClusterMapNode[] => racks.flatMap(({ nodes }) => nodes)
+const isStandIn = ({ isAssumed, isCounted }: ClusterMapNode): boolean => (isAssumed ?? isCounted) === true
+
+/**
+ * Assumed and counted nodes and racks get other names with another size or RF. So as many of them stay down in each
+ * datacenter. A real host is never replaced by another.
+ */
+export function carryFailure(lose: readonly string[], from: ClusterMap | undefined, to: ClusterMap): readonly string[] {
+  const moved = new Map<string, string | undefined>()
+  const move = (before: readonly string[], after: readonly string[]): void => {
+    const free = after.filter(id => !(lose.includes(id) && before.includes(id)))
+    for (const id of before) if (lose.includes(id) && !after.includes(id)) moved.set(id, free.shift())
+  }
+  for (const site of from?.sites.filter(({ size }) => size && size.source !== 'files') ?? []) {
+    const isOnly = from!.sites.length === 1 && to.sites.length === 1
+    const next = to.sites.find(({ name }) => isOnly || name === site.name)
+    const listIds = (some: ClusterMapDatacenter): readonly (readonly string[])[] => [
+      [`dc:${some.name}`],
+      some.racks.flatMap(({ name }) => (name === '' ? [] : `rack:${some.name}/${name}`)),
+      listNodes(some).flatMap(node => (isStandIn(node) ? `node:${node.name}` : [])),
+    ]
+    for (const [kind, ids] of listIds(site).entries()) move(ids, next ? listIds(next)[kind]! : [])
+  }
+  return keepExistingTargets(
+    lose.flatMap(id => (moved.has(id) ? (moved.get(id) ?? []) : id)),
+    to,
+  )
+}

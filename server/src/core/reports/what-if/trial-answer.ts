@@ -1,0 +1,94 @@
+/** What the panel says about tried values: what differs from the files, what can be saved, and the plan for an RF. */
+
+import { groupBy } from '../../collections/group-by.ts'
+import { msg } from '../../format/message-template.ts'
+import type { PlanLink } from '../../format/plan-link.ts'
+import { pluralize } from '../../format/text-format.ts'
+import { isForDevelopment } from '../../model/cluster/assumed-production.ts'
+import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
+import { isInMemory, listUserKeyspaceNames } from '../../model/cluster/cluster.ts'
+import { completeCluster } from '../../model/cluster/complete-cluster.ts'
+import { countMapReplicas } from '../../model/keyspace/map-replicas.ts'
+import { getRingReplication } from '../../model/keyspace/workload.ts'
+import { getRunningCluster } from '../../model/observed/running-cluster.ts'
+import { linkReplicationPlan } from '../../remedies/replication-plan.ts'
+import { formatReplication } from '../../simulation/scenario/replication-option.ts'
+import { assumedKeyspaceName } from '../../simulation/scenario/scenario.ts'
+import type { TriedKeyspace } from './tried-values.ts'
+import type { WhatIfQuestion } from './what-if-question.ts'
+
+export interface TrialAnswer {
+  readonly changes: readonly string[]
+  /** What *This is my cluster* would write. Empty if nothing can be saved. */
+  readonly saves: readonly ('nodes' | 'replication')[]
+  /** No file names the keyspace whose replication would be saved. */
+  readonly needsKeyspaceName: boolean
+  /** The keyspace whose level was tried last. */
+  readonly workload?: string | undefined
+}
+
+/** Lists the tried replications that no script shows. `simulated` is the cluster of the trial's scenario. */
+export function listStatableKeyspaces(
+  original: Cluster,
+  simulated: Cluster,
+  { replication, values }: WhatIfQuestion,
+): readonly TriedKeyspace[] {
+  const find = (name: string): Keyspace | undefined => original.keyspaces.find(other => other.name === name)
+  const isShown = (keyspace: Keyspace | undefined): boolean =>
+    !!keyspace && !keyspace.stated && !!countMapReplicas(keyspace) && !isForDevelopment(original)
+  const names = replication === undefined ? [] : listUserKeyspaceNames(simulated)
+  return [
+    ...names.filter(name => !isShown(find(name))).map(name => ({ name, replication })),
+    ...(values?.keyspaces ?? []).filter(tried => tried.replication !== undefined && find(tried.name)?.stated),
+  ]
+}
+
+export function describeTrial(
+  original: Cluster,
+  simulated: Cluster,
+  question: WhatIfQuestion,
+): TrialAnswer | undefined {
+  const { replication, values: { sites, keyspaces } = { sites: [], keyspaces: [] } } = question
+  const describeRf = (name: string | undefined): string | undefined => {
+    const keyspace = simulated.keyspaces.find(other => other.name === name)
+    const ring = keyspace && getRingReplication(keyspace)
+    return ring && formatReplication(ring)
+  }
+  const describe = ({ name, replication: own, read, write }: TriedKeyspace): string =>
+    [own && describeRf(name), ...(read === write ? [read] : [read && `${read} reads`, write && `${write} writes`])]
+      .filter(Boolean)
+      .join(', ')
+  const changes = [
+    ...sites.map(
+      ({ name, nodes, racks }) =>
+        `${name} with ${pluralize(nodes, 'node')}${racks ? ` in ${pluralize(racks, 'rack')}` : ''}`,
+    ),
+    ...(replication === undefined ? [] : [describeRf(listUserKeyspaceNames(simulated)[0]) ?? replication]),
+    ...[...groupBy(keyspaces, describe)].map(([text, group]) =>
+      group[0]!.name === assumedKeyspaceName ? text : msg`${group.map(({ name }) => name)} at ${text}`,
+    ),
+  ]
+  if (changes.length === 0) return undefined
+  if (isInMemory(original)) return { changes, saves: [], needsKeyspaceName: false }
+  const statable = listStatableKeyspaces(original, simulated, question)
+  return {
+    changes,
+    saves: [
+      ...(sites.length > 0 ? (['nodes'] as const) : []),
+      ...(statable.length > 0 ? (['replication'] as const) : []),
+    ],
+    needsKeyspaceName: statable.some(({ name }) => name === assumedKeyspaceName),
+    workload: keyspaces.findLast(({ read, write }) => read ?? write)?.name,
+  }
+}
+
+/** Finds the plan for the replication that was tried last. The plan checks its own conditions. */
+export function findTrialPlan(original: Cluster, simulated: Cluster, { values }: WhatIfQuestion): PlanLink | undefined {
+  const tried = values?.keyspaces.filter(({ replication }) => replication !== undefined) ?? []
+  const names = tried.filter(({ replication }) => replication === tried.at(-1)!.replication).map(({ name }) => name)
+  const [before, after] = [completeCluster(getRunningCluster(original)), simulated].map(({ keyspaces }) =>
+    keyspaces.find(({ name }) => name === names.at(-1)),
+  )
+  const link = before && after && linkReplicationPlan(names.join(), before, after)
+  return link && (original.isOnlyCluster ? link : { ...link, cluster: original.name })
+}

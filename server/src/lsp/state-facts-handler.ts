@@ -1,0 +1,34 @@
+/** Handler for `foretell/stateFacts`, which returns the foretell.yaml of a cluster with tried values or missing lines. */
+import { stateFacts } from '../core/reports/what-if/state-facts.ts'
+import { resolveOrigin } from '../core/source/rendered-file.ts'
+import { getAnalysis } from './analysis.ts'
+import type { StateFactsResponse } from './custom-requests.ts'
+import { findJsonStringProperty, parseWhatIfParams } from './from-lsp.ts'
+import type { LanguageServerSession } from './session-state.ts'
+import { pathToUri } from './uri-paths.ts'
+
+export function handleStateFacts(session: LanguageServerSession, params: unknown): StateFactsResponse {
+  const { snapshot, files } = getAnalysis(session)
+  const question = parseWhatIfParams(params)
+  const cluster = snapshot.clusters.find(({ name }) => name === question.cluster)
+  const span = cluster?.nodes[0]?.span ?? cluster?.keyspaces[0]?.nameSpan
+  const root = span && session.roots.find(({ prefix }) => resolveOrigin(span).file.path.startsWith(prefix))
+  if (!cluster || !root)
+    return { problem: 'foretell.yaml belongs in the folder with the files of this cluster. Open that folder first.' }
+  const { file } = cluster.config
+  const path = file?.path ?? `${root.prefix}foretell.yaml`
+  const current = files.parsed.get(path)
+  if (current?.file.text !== file?.text || current?.problems.length)
+    return { problem: `Correct the syntax of ${path} first.` }
+  const subject =
+    (['values', 'levels', 'memory'] as const).find(name => name === findJsonStringProperty(params, 'subject')) ??
+    'missing'
+  const result = stateFacts(snapshot, cluster, path, {
+    ...question,
+    subject,
+    keyspace: findJsonStringProperty(params, 'keyspace'),
+  })
+  return result.ok
+    ? { edit: { ...result.value, uri: pathToUri(session.roots, path)!, before: file?.text ?? null } }
+    : { problem: result.error }
+}
