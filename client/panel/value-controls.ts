@@ -18,7 +18,7 @@ interface NumberField {
   readonly set: ((value: number) => void) | false
 }
 
-/** Enter also confirms an assumed value. A redraw can hide a change from the browser, so leaving the field counts too. */
+/** Enter also confirms an assumed value. A redraw can hide a change from the browser, so a blur counts too. */
 function renderNumber({ name, label, value, min, max, isAssumed, set }: NumberField): HTMLElement {
   const attributes = { class: `field${isAssumed ? ' guessed' : ''}`, 'data-id': `field ${name}` }
   if (!set)

@@ -130,20 +130,25 @@ function renderAnswer(now: WhatIfState, map: ClusterMap): void {
   else if (scorecardHeight) verdict.style.setProperty('--height', `${scorecardHeight}px`)
   updateChildren(verdict, [...renderPhaseNotice(now), ...(answer ? renderVerdictSection(answer, map, events) : [])])
   updateChildren(services, renderServiceSection(now, serviceEvents))
-  updateChildren(trialRow, [renderTrial(now, events)])
+  showSection(trialRow, [renderTrial(now, events)])
   updateChildren(
     keyspaceBar,
     selected ? [...renderKeyspaceTabs(answer, selected, events), renderViewActions(selected.keyspace, map)] : [],
   )
   updateChildren(levels, selected ? renderKeyspaceControls(selected.keyspace, map, events) : [])
-  const hadRings = rings.hasChildNodes()
-  updateChildren(rings, phase === 'asking' && !answer?.ring ? [] : renderRingView(now, events))
-  if (!hadRings && rings.hasChildNodes()) rings.scrollIntoView({ block: 'nearest' })
+  showSection(rings, phase === 'asking' && !answer?.ring ? [] : renderRingView(now, events))
   const showsRange = lose.length > 0 || selected?.isRowChosen
   shown.show({ lose, answer, selected, range: showsRange ? selected?.cell.range : undefined })
   updateChildren(results, answer ? renderResultSection(now, answer, selected, events) : [])
   const names = phase === 'ready' && host.kind !== 'saved' && selected?.keyspace.names
   if (names && question.ring && !names.includes(question.ring.keyspace)) ask({ ring: { keyspace: names[0]! } })
+}
+
+/** In a narrow panel, a section may appear far from the button that opened it. */
+function showSection(section: HTMLElement, drafts: readonly (Node | undefined)[]): void {
+  const wasEmpty = !section.hasChildNodes()
+  updateChildren(section, drafts)
+  if (wasEmpty && section.hasChildNodes()) section.scrollIntoView({ block: 'nearest' })
 }
 
 function renderViewActions(keyspace: KeyspaceAnswer, map: ClusterMap): HTMLElement | undefined {

@@ -3,10 +3,10 @@
 import * as vscode from 'vscode'
 import type { BaseLanguageClient, Location, Position } from 'vscode-languageclient'
 import type { StateRequest } from '../../server/src/core/reports/what-if/state-facts.ts'
-import type { PlanToOpen } from '../../server/src/lsp/custom-requests.ts'
+import type { PlanToOpen, WorkspaceParams } from '../../server/src/lsp/custom-requests.ts'
 import { openTreeItemFiles } from './cluster-tree.ts'
 import type { ComparisonController } from './comparison.ts'
-import { editFacts } from './edit-facts.ts'
+import { openFactLines } from './edit-facts.ts'
 import { openExample } from './example-picker.ts'
 import { pickFailure } from './failure-picker.ts'
 import { runNewClusterCommand, type ShownSketch } from './new-cluster.ts'
@@ -14,7 +14,7 @@ import type { PastedOutput } from './nodetool-output.ts'
 import type { PlanPanels } from './plan-panel.ts'
 import { runPlanChangeCommand, toWizardPreset } from './plan-picker.ts'
 import { createProjectConfig } from './project-config.ts'
-import { explainRule, showKeyspace } from './report-commands.ts'
+import { explainRule, showKeyspace, showWholeHover } from './report-commands.ts'
 import type { MarkdownReportViewer } from './report-documents.ts'
 import type { LanguageServerController } from './server-lifecycle.ts'
 import type { ClusterTreeNode, SimulateParams } from './server-requests.ts'
@@ -74,19 +74,20 @@ export function registerCommands(
     command('foretell.migrateToRelease', async () => migrateToVersion(client, reports)),
     command('foretell.planChange', async () => plan()),
     command('foretell.planChangeFor', async (item?: ClusterTreeNode) => plan(item)),
-    command('foretell.openPlan', async ({ link, answers, cluster }: PlanToOpen) =>
-      runPlanChangeCommand(client, plans, { ...answers, procedure: link.procedure, ...(cluster && { cluster }) }),
+    command('foretell.openPlan', async ({ link, answers, cluster, document }: PlanToOpen & WorkspaceParams) =>
+      runPlanChangeCommand(client, plans, {
+        ...answers,
+        procedure: link.procedure,
+        ...(cluster && { cluster }),
+        ...(document && { document }),
+      }),
     ),
     command('foretell.replaceNode', async (item?: ClusterTreeNode) => plan(item, 'replace-node')),
     command('foretell.decommissionNode', async (item?: ClusterTreeNode) => plan(item, 'decommission')),
     command('foretell.openFiles', openTreeItemFiles),
     command('foretell.createConfig', async () => createProjectConfig(server)),
-    // A link in a hover runs this, so it must not pass on values to save.
-    command(
-      'foretell.stateFacts',
-      async ({ cluster, subject, keyspace }: StateRequest) =>
-        void (await editFacts(client, { cluster, subject, keyspace })),
-    ),
+    command('foretell.stateFacts', async (request: StateRequest) => openFactLines(client, request)),
+    command('foretell.showDetails', async (params: object) => showWholeHover(client, reports, params)),
     command('foretell.newCluster', async (shown?: ShownSketch) => runNewClusterCommand(client, whatIf, storage, shown)),
     command('foretell.openSample', async () => openExample(extensionUri, ['samples', 'lessons'])),
     command('foretell.getStarted', openWalkthrough),
@@ -125,20 +126,21 @@ function toSimulateParams(argument: Partial<SimulateParams> | ClusterTreeNode | 
 }
 
 async function askForFailure(client: BaseLanguageClient, whatIf: WhatIfPanel): Promise<void> {
-  const selection = await pickFailure(client)
-  if (selection) whatIf.show(selection)
+  const document = vscode.window.activeTextEditor?.document.uri.toString()
+  const selection = await pickFailure(client, document)
+  if (selection) whatIf.show({ ...selection, document })
 }
 
 /** Opens the map. A lens, a hover or a keyspace that names no failure gets the one that is worst for it. */
 function simulateFailure(whatIf: WhatIfPanel, argument: Partial<SimulateParams> | ClusterTreeNode | undefined): void {
-  const { cluster, keyspace, lose = [] } = toSimulateParams(argument)
+  const { cluster, keyspace, lose = [], document } = toSimulateParams(argument)
   // Code lenses and hovers name their cluster.
   const isFromEditor = cluster !== undefined && !('kind' in argument!)
   // The node or rack in a keyspace's lens stands for any, so an edit may move the map to a worse one.
   const isExample = isFromEditor && keyspace !== undefined && !lose.some(target => target.startsWith('dc:'))
   const weakest =
     isExample || (lose.length === 0 && (isFromEditor || keyspace !== undefined)) ? { keyspace } : undefined
-  whatIf.show({ cluster, keyspace, lose, weakest }, isFromEditor)
+  whatIf.show({ cluster, keyspace, lose, weakest, document }, isFromEditor)
 }
 
 /** Without a list of locations, opens the position itself. */

@@ -38,6 +38,11 @@ export async function editFacts(
   return rest
 }
 
+/** A link in a hover runs this, so it must never save values. */
+export async function openFactLines(client: BaseLanguageClient, request: StateRequest): Promise<void> {
+  if (request.subject !== 'values') await editFacts(client, request)
+}
+
 /** Asks for the names that the trial has only assumed. Returns undefined if the user cancels. */
 export async function askForNames(request: StateRequest, needsKeyspace: boolean): Promise<StateRequest | undefined> {
   const ask = (prompt: string, pattern: RegExp, rule: string): Thenable<string | undefined> =>

@@ -35,6 +35,8 @@ const documentSelector = [
 /** A file that the user switches to one of our languages matches two selectors, and would send each edit twice. */
 const sentChanges = new WeakSet<vscode.TextDocumentChangeEvent>()
 
+let activeClient: BaseLanguageClient | undefined
+
 export const languageClientOptions: LanguageClientOptions = {
   documentSelector,
   initializationOptions: { clientCommands: true, clientFiles: true, registerDocuments: true, rulePageScheme },
@@ -44,19 +46,37 @@ export const languageClientOptions: LanguageClientOptions = {
       sentChanges.add(event)
       await next(event)
     },
+    // If a refresh overtakes a resolve request of VS Code, the new lens keeps the old title and a disposed command.
+    async provideCodeLenses(document, token, next) {
+      const lenses: vscode.CodeLens[] = []
+      for (const lens of (await next(document, token)) ?? []) {
+        const provider = activeClient?.getFeature('textDocument/codeLens').getProvider(document)?.provider
+        const resolved =
+          lens.isResolved || token.isCancellationRequested ? lens : await provider?.resolveCodeLens?.(lens, token)
+        if (resolved?.command?.title) lenses.push(resolved)
+      }
+      return lenses
+    },
     provideHover: async (document, position, token, next) => padHoverTables(await next(document, position, token)),
   },
   diagnosticCollectionName: 'foretell',
   // Hovers link to these commands, which open a page or unsaved lines. No other command can run from a link.
   markdown: {
     isTrusted: {
-      enabledCommands: ['foretell.simulate', 'foretell.showKeyspace', 'foretell.openPlan', 'foretell.stateFacts'],
+      enabledCommands: [
+        'foretell.simulate',
+        'foretell.showKeyspace',
+        'foretell.openPlan',
+        'foretell.stateFacts',
+        'foretell.showDetails',
+      ],
     },
     supportHtml: false,
   },
 }
 
 export function activateExtension(context: vscode.ExtensionContext, client: BaseLanguageClient): void {
+  activeClient = client
   const reports = createReportDocuments(context.extensionUri)
   // The client keeps one handler per notification type and a second would replace the first, so an emitter fans it out.
   const statusEmitter = new vscode.EventEmitter<WorkspaceStatus>()

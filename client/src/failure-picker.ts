@@ -1,4 +1,5 @@
 /** The question of *Simulate Failure…* with several clusters: type what fails, and read one row for each. */
+
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
 import { groupBy } from '../../server/src/core/collections/group-by.ts'
@@ -6,6 +7,7 @@ import { formatList, pluralize } from '../../server/src/core/format/text-format.
 import { formatClusterName } from '../../server/src/core/model/cluster/cluster-name.ts'
 import type { ClusterSummary } from '../../server/src/core/reports/cluster-summaries.ts'
 import type { ProductionLayout } from '../../server/src/core/reports/production-layouts.ts'
+import type { WorkspaceParams } from '../../server/src/lsp/custom-requests.ts'
 import {
   type FailureTargetItem,
   requestClusterMaps,
@@ -62,7 +64,7 @@ function listFirstRows(targets: readonly FailureTargetItem[]): readonly Row[] {
 
 async function answer(
   client: BaseLanguageClient,
-  text: string,
+  { text, document }: { readonly text: string } & WorkspaceParams,
   targets: readonly FailureTargetItem[],
   token: vscode.CancellationToken,
 ): Promise<readonly Row[]> {
@@ -70,7 +72,11 @@ async function answer(
   const lose = targets.some(({ id, name }) => id === text || name === text)
     ? [text]
     : text.split(/[\s,]/).filter(Boolean)
-  const { summaries = [], problem = 'No result.' } = await requestSimulation(client, { lose, summarize: true }, token)
+  const { summaries = [], problem = 'No result.' } = await requestSimulation(
+    client,
+    { lose, summarize: true, document },
+    token,
+  )
   if (summaries.length > 0) return summaries.map(toResultRow)
   const part = text.toLowerCase().replace(/^site:/, 'dc:')
   const similar = suggestTargets(targets.filter(({ id }) => id.toLowerCase().includes(part)))
@@ -95,9 +101,12 @@ async function pickLayout(
 }
 
 /** Returns what to open on the map, or undefined if the user cancels. With one real cluster, it asks nothing. */
-export async function pickFailure(client: BaseLanguageClient): Promise<WhatIfSelection | undefined> {
-  const targets = await requestFailureTargets(client)
-  const { layouts } = await requestClusterMaps(client)
+export async function pickFailure(
+  client: BaseLanguageClient,
+  document: string | undefined,
+): Promise<WhatIfSelection | undefined> {
+  const targets = await requestFailureTargets(client, { document })
+  const { layouts } = await requestClusterMaps(client, { document })
   if (layouts) return pickLayout(layouts, targets.length > 0)
   if (targets.every(({ cluster }) => cluster === targets[0]!.cluster)) return { lose: [] }
   const picker = Object.assign(vscode.window.createQuickPick<Row>(), {
@@ -117,7 +126,7 @@ export async function pickFailure(client: BaseLanguageClient): Promise<WhatIfSel
     await new Promise(resolve => setTimeout(resolve, typingPauseMillis))
     if (text === '' || token.isCancellationRequested) return
     const failed = [{ label: '$(error) The simulation failed. See the Foretell log for details.', alwaysShow: true }]
-    const items = await answer(client, text, targets, token).catch(() => failed)
+    const items = await answer(client, { text, document }, targets, token).catch(() => failed)
     if (!token.isCancellationRequested) Object.assign(picker, { busy: false, items })
   }
   return new Promise(resolve => {

@@ -27,7 +27,7 @@ export interface WizardHost {
   migrateFiles(): Promise<void>
 }
 
-/** Answers by question id. The ids `cluster` and `procedure` are the wizard's own. */
+/** Answers by question id. The ids `cluster`, `document` and `procedure` are the wizard's own. */
 export type WizardAnswers = Readonly<Record<string, string>>
 
 export interface WizardResult {
@@ -58,7 +58,7 @@ const migration = {
 
 /** Runs the wizard, and skips the questions that `preset` answers. Resolves to undefined if the user cancels. */
 export async function runPlanWizard(host: WizardHost, preset: WizardAnswers): Promise<WizardResult | undefined> {
-  const { clusters } = await host.request({})
+  const { clusters } = await host.request(preset.document ? { document: preset.document } : {})
   if (clusters.length === 0)
     return void (await host.showProblem('No Cassandra cluster was found. Open the folder with its configuration.', []))
   for (let state: WizardState | undefined = { history: [] }; state; ) {
@@ -79,8 +79,13 @@ export async function runPlanWizard(host: WizardHost, preset: WizardAnswers): Pr
 
 function toPlanParams(preset: WizardAnswers, { history }: WizardState): PlanParams {
   const given = Object.fromEntries(history.map(({ question, value }) => [question.id, value]))
-  const { cluster, procedure: name, ...answers } = { ...preset, ...given }
-  return { answers, ...(cluster === undefined ? {} : { cluster }), ...(name === undefined ? {} : { name }) }
+  const { cluster, document, procedure: name, ...answers } = { ...preset, ...given }
+  return {
+    answers,
+    ...(document && { document }),
+    ...(cluster === undefined ? {} : { cluster }),
+    ...(name === undefined ? {} : { name }),
+  }
 }
 
 const goBack = ({ history }: WizardState): WizardState => ({ history: history.slice(0, -1), undone: history.at(-1) })

@@ -31,11 +31,11 @@ export async function showKeyspace(
     params = picked
   }
   if (!params?.keyspace) return
-  const { keyspace, cluster } = params
+  const { keyspace, cluster, document } = params
   await showReportOrWarning(
     reports,
     `Failure tolerance of ${keyspace}`,
-    await requestSimulation(client, { lose: [], keyspace, ...(cluster ? { cluster } : {}) }),
+    await requestSimulation(client, { lose: [], keyspace, document, ...(cluster ? { cluster } : {}) }),
   )
 }
 
@@ -58,10 +58,17 @@ export async function explainRule(
   if (ruleIds.length !== 1) {
     const { rules } = await requestRulePage(client, '')
     const picked = await vscode.window.showQuickPick(
-      rules.flatMap(({ id, title }) =>
-        ruleIds.length === 0 || ruleIds.includes(id) ? { label: id, description: title } : [],
+      rules.flatMap(({ id, title, description }) =>
+        ruleIds.length === 0 || ruleIds.includes(id)
+          ? { label: id, description: title, detail: description.replaceAll('`', '') }
+          : [],
       ),
-      { title: 'Select a rule to explain', placeHolder: 'Search by rule ID or title', matchOnDescription: true },
+      {
+        title: 'Select a rule to explain',
+        placeHolder: 'Search by rule ID, title or description',
+        matchOnDescription: true,
+        matchOnDetail: true,
+      },
     )
     ruleId = picked?.label
   }
@@ -69,4 +76,17 @@ export async function explainRule(
   const { markdown } = await requestRulePage(client, ruleId)
   if (markdown === '') void vscode.window.showWarningMessage(`Unknown rule "${ruleId}".`)
   else await reports.show(ruleId, markdown)
+}
+
+/** Shows all that the hover of a finding has left out. */
+export async function showWholeHover(
+  client: BaseLanguageClient,
+  reports: MarkdownReportViewer,
+  params: object,
+): Promise<void> {
+  const hover = await client.sendRequest<{ contents: { value: string } } | null>('textDocument/hover', {
+    ...params,
+    isWhole: true,
+  })
+  await reports.show('Details', hover?.contents.value ?? 'This finding is gone.')
 }

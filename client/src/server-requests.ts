@@ -54,8 +54,11 @@ export function requestSimulation(
   return client.sendRequest(simulateMethod, params, token)
 }
 
-export function requestFailureTargets(client: BaseLanguageClient): Promise<readonly requests.FailureTargetItem[]> {
-  return client.sendRequest(failureTargetsMethod)
+export function requestFailureTargets(
+  client: BaseLanguageClient,
+  params: requests.WorkspaceParams,
+): Promise<readonly requests.FailureTargetItem[]> {
+  return client.sendRequest(failureTargetsMethod, params)
 }
 
 export function requestWhatIf(

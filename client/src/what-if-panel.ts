@@ -4,7 +4,7 @@ import * as vscode from 'vscode'
 import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
 import { carryFailure, keepExistingTargets } from '../../server/src/core/reports/what-if/carry-failure.ts'
 import type { StateRequest } from '../../server/src/core/reports/what-if/state-facts.ts'
-import type { SmallestFailureParams } from '../../server/src/lsp/custom-requests.ts'
+import type { SmallestFailureParams, WorkspaceParams } from '../../server/src/lsp/custom-requests.ts'
 import type { MessageFromWhatIfPage, MessageToWhatIfPage, WhatIfState } from '../panel/messages.ts'
 import { askForNames, editFacts } from './edit-facts.ts'
 import type { MarkdownReportViewer } from './report-documents.ts'
@@ -16,7 +16,7 @@ export const defaultSketch = 'east:3,west:3'
 
 const viewType = 'foretell.whatIf'
 
-export interface WhatIfSelection {
+export interface WhatIfSelection extends WorkspaceParams {
   readonly cluster?: string | undefined
   readonly lose: readonly string[]
   readonly keyspace?: string | undefined
@@ -192,6 +192,7 @@ async function handlePageMessage(
     case 'plan':
       return vscode.commands.executeCommand('foretell.openPlan', {
         ...state.answer?.trialPlan,
+        document: state.selection.document,
         cluster: state.selection.cluster,
       })
     case 'replace': {
@@ -200,6 +201,7 @@ async function handlePageMessage(
       const plan = {
         link: { procedure: 'replace-node' },
         answers: { node: message.node },
+        document: state.selection.document,
         cluster: state.selection.cluster,
       }
       return vscode.commands.executeCommand('foretell.openPlan', plan)
@@ -213,10 +215,10 @@ async function showSmallestFailure(
   request: SmallestFailureParams,
 ): Promise<void> {
   // The search is for the cluster without a remedy.
-  const { sketch, trial } = state.selection
+  const { sketch, trial, document } = state.selection
   state.selection = { ...state.selection, trial: undefined, weakest: undefined }
   if (trial) await refreshPanel(server, state, true)
-  state.smallestFailure = await requestSmallestFailure(server.client, { ...request, sketch })
+  state.smallestFailure = await requestSmallestFailure(server.client, { ...request, sketch, document })
   const [nodes] = state.smallestFailure.sets
   if (nodes) state.selection = { ...state.selection, lose: nodes.map(name => `node:${name}`) }
   return refreshPanel(server, state, false)
@@ -340,6 +342,6 @@ function select(
   )
   if (changesMap) state.smallestFailure = undefined
   if (selection.cluster !== state.selection.cluster) state.shownMap = undefined
-  state.selection = { ...selection, sketch: state.selection.sketch }
+  state.selection = { ...selection, sketch: state.selection.sketch, document: state.selection.document }
   return refreshPanel(server, state, changesMap)
 }

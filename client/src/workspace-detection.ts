@@ -42,7 +42,8 @@ export function watchForRelevantFiles(onDetected: () => void): vscode.Disposable
   const checkDocument = (document: vscode.TextDocument) => {
     const path = toPath(document.uri)
     const isCandidate = /^(?:file|untitled|vscode-.*)$/.test(document.uri.scheme) && shouldReadFile(path)
-    if (isCandidate && isEvidenceWhenOpened({ path, text: document.getText() })) notify()
+    const isOwnBuffer = document.isUntitled && ['cql', 'wireguard'].includes(document.languageId)
+    if (isOwnBuffer || (isCandidate && isEvidenceWhenOpened({ path, text: document.getText() }))) notify()
   }
   const checkFile = async (uri: vscode.Uri) => {
     if (!isDone && !isExcluded(uri) && (await isRelevantFile(uri))) notify()

@@ -117,7 +117,7 @@ const edits = {
   rackdc: { path: 'dc1/db1/cassandra-rackdc.properties', right: 'rack=r1', wrong: 'rack="r1"' },
   wireguard: { path: 'gateways/dc1/wg0.conf', right: 'MTU =', wrong: 'MTO =' },
   keyspace: { path: 'schema.cql', right: 'CREATE KEYSPACE service1 WITH', wrong: 'CREATE KEYSPACE service1 WHIT' },
-  declared: { path: 'foretell.yaml', right: 'cassandra:', wrong: 'casandra:' },
+  declared: { path: 'foretell.yaml', right: 'cassandra:', wrong: 'cassnadra:' },
 }
 
 /** Makes a mistake and mends it, in turn; how long each change took to be answered. */

@@ -85,8 +85,8 @@ export async function startEditor(tools, { cache, vsix }) {
       // An editor with text that is not saved would ask.
       await page.goto('about:blank')
       const kind = path.endsWith('.code-workspace') ? 'workspace' : 'folder'
-      await page.goto(`http://127.0.0.1:${port}/?${kind}=${encodeURIComponent(path)}`)
-      const explorer = page.locator('.explorer-folders-view')
+      await page.goto(`http://127.0.0.1:${port}/?${path ? `${kind}=${encodeURIComponent(path)}` : 'ew=true'}`)
+      const explorer = page.locator(path ? '.explorer-folders-view' : '.statusbar-item >> nth=0')
       try {
         await explorer.waitFor()
       } catch {

@@ -87,6 +87,7 @@ const {
 } = await loadSources('test/e2e/scenarios/schema-alone.ts')
 const { gettingStarted } = await loadSources('test/e2e/scenarios/getting-started.ts')
 const code = await loadSources('test/e2e/scenarios/service-code.ts')
+const oneFile = await loadSources('test/e2e/scenarios/one-file.ts')
 const controls = await loadSources('test/e2e/scenarios/panel-controls.ts')
 const atBothWidths = (run, nodes) => async stage => {
   const themes = { modules: tools.modules, nodes, in: ['dark', 'light', 'contrast'] }
@@ -159,6 +160,9 @@ const scenarios = {
   'panel-controls': { write: controls.writeSchema, settings: { 'git.enabled': true }, run: controls.stateAndTry },
   'panel-ring': { write: controls.writeTokens, run: atBothWidths(controls.selectRange, 5) },
   'panel-sixty': { write: controls.writeSchema, run: atBothWidths(controls.growToSixty, 60) },
+  'no-folder': { write: oneFile.writeLooseFiles, run: oneFile.withoutFolder },
+  'help-dark': { write: copyOf('samples/two-datacenters'), run: oneFile.helpInView },
+  'help-light': { write: copyOf('samples/two-datacenters'), settings: inLight, run: oneFile.helpInView },
   'code-alone': { write: code.writeCodeAlone, run: code.codeAlone },
   'code-two-clients': { write: code.writeTwoClients, settings: inLight, run: code.twoClients },
   queries: { write: writeQueryWorkspace, run: queries },

@@ -9,11 +9,11 @@
 import { parseArgs } from 'node:util'
 import { writeHeapSnapshot } from 'node:v8'
 import { CancellationTokenSource } from 'vscode-languageserver/node'
-import { foldConsequences } from '../../server/src/core/findings/consequences.ts'
-import { expandOccurrences } from '../../server/src/core/findings/finding.ts'
+import { groupBy } from '../../server/src/core/collections/group-by.ts'
 import { offsetToPosition } from '../../server/src/core/source/line-index.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import type { WorkspaceStatus } from '../../server/src/lsp/custom-requests.ts'
+import { listProblems, mergeSharedRows } from '../../server/src/lsp/diagnostics.ts'
 import { getUnderlinedSpan } from '../../server/src/lsp/to-lsp.ts'
 import { createSeededRandom, type SeededRandom } from '../model-check/seeded-random.ts'
 import { type LspSession, startLspSession } from '../unit/lsp/lsp-session.ts'
@@ -133,8 +133,8 @@ function compareDiagnostics({ session, openDocuments }: StressContext): readonly
     code: unknown,
     message: string,
   ) => `${path}:${position.line}:${position.character} ${code} ${message}`
-  const fresh = foldConsequences(workspace.snapshot().findings)
-    .flatMap(expandOccurrences)
+  const fresh = [...groupBy(listProblems(workspace.snapshot().findings), ({ span }) => span.file.path).values()]
+    .flatMap(mergeSharedRows)
     .map(({ span, rule, headline }) => {
       const { line: row, column } = offsetToPosition(span.file, getUnderlinedSpan(span).start)
       return formatDiagnostic(span.file.path, { line: row, character: column }, rule, headline)

@@ -43,8 +43,14 @@ export function applyChanges(session: LanguageServerSession): void {
   session.areOptionsStale = false
   syncWorkspace(session.main, options)
   if (options) session.base?.workspace.apply({ options })
-  syncWorkspace(
-    session.standalone,
-    options && { ...options, isolated: true, isOutsideGit: path => askHost(`file:///${path}`) },
-  )
+  for (const file of session.loose.values()) {
+    const own = {
+      today,
+      ...toWorkspaceVersionOptions({ ...session, roots: [] }),
+      isOutsideGit: () => askHost(file.uri),
+    }
+    const key = JSON.stringify(own)
+    syncWorkspace(file, key === file.optionsKey ? undefined : own)
+    file.optionsKey = key
+  }
 }

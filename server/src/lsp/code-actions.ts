@@ -17,7 +17,7 @@ import { addToTitle } from '../core/workspace/fix-harms/state-harms.ts'
 import { hasFileText } from '../core/workspace/snapshot.ts'
 import { listFindingsInRange } from './diagnostics.ts'
 import type { LspRequestContext } from './session-state.ts'
-import { toCodeAction, toLspRange, toWorkspaceEdit } from './to-lsp.ts'
+import { toCodeAction, toLspCommand, toLspRange, toWorkspaceEdit } from './to-lsp.ts'
 import { pathToUri, type WorkspaceRoot } from './uri-paths.ts'
 
 export interface CodeActionSupport {
@@ -65,7 +65,7 @@ export function getCodeActions(
       const { title, rule } = fix
       if ('edits' in fix) addAction(toCodeAction(fix, getDiagnostics(rule), toUri))
       else {
-        const command = { title, command: 'foretell.openPlan', arguments: [fix.plan] }
+        const command = toLspCommand(title, request.bindCommand({ name: 'foretell.openPlan', arguments: [fix.plan] }))
         actions.push({ title, kind: CodeActionKind.QuickFix, diagnostics: getDiagnostics(rule), command })
       }
     }

@@ -13,7 +13,7 @@ import { buildChangeReportTask } from '../core/change-review/change-report.ts'
 import { type FoldedChanges, foldChanges } from '../core/change-review/fold-changes.ts'
 import { err, ok, type Result } from '../core/control-flow/result.ts'
 import type { Task } from '../core/control-flow/task.ts'
-import { getCodeLenses, maxLensesPerLine } from '../core/editor/code-lens.ts'
+import { listCodeLenses, maxLensesPerLine } from '../core/editor/code-lens.ts'
 import { foldConsequences } from '../core/findings/consequences.ts'
 import { joinSentences } from '../core/format/message-template.ts'
 import { withLineEndsOf } from '../core/source/line-ends.ts'
@@ -129,7 +129,9 @@ const getChangeReport = memoizeByKey((before: Snapshot, today: string) =>
 )
 
 const listLensLines = memoizeByKey((snapshot: Snapshot, path: string) =>
-  getCodeLenses(snapshot, path).map(({ span }) => offsetToPosition(span.file, span.start).line),
+  listCodeLenses(snapshot, path)
+    .filter(({ isAppendix }) => !isAppendix)
+    .map(({ span }) => offsetToPosition(span.file, span.start).line),
 )
 
 function listChangeDiagnostics(session: LanguageServerSession, { leading }: FoldedChanges): CompareResponse['files'] {

@@ -19,17 +19,20 @@ const maxItemsWithSharedRange = 120
 const maxItemsWithOwnRange = 85
 
 export function toCompletionList(
-  candidates: readonly editor.CompletionItem[],
-  { file, offset }: LspDocumentContext,
+  all: readonly editor.CompletionItem[],
+  { file, offset, parsed }: LspDocumentContext,
   capabilities: ClientCapabilities | undefined,
 ): CompletionList {
   const support = capabilities?.textDocument?.completion
   const canShareRange = support?.completionList?.itemDefaults?.includes('editRange') === true
   const maxItems = canShareRange ? maxItemsWithSharedRange : maxItemsWithOwnRange
-  const isIncomplete = candidates.length > maxItems
+  const isOwnLanguage = parsed.kind === 'cql' || parsed.kind === 'wireguard'
+  const candidates = isOwnLanguage ? all : omitAfterCompleteValue(all, offset)
+  const isLong = candidates.length > maxItems
+  const isIncomplete = isLong || (!isOwnLanguage && all.some(({ kind }) => kind !== 'key' && kind !== 'snippet'))
   const matching = candidates.filter(
     ({ label, replace }) =>
-      !isIncomplete || matchesSubsequence(label, getSpanText({ file, start: replace.start, end: offset })),
+      !isLong || matchesSubsequence(label, getSpanText({ file, start: replace.start, end: offset })),
   )
   const items = matching
     .map(item => ({ item, rank: item.rank ?? Number.MAX_VALUE }))
@@ -45,6 +48,18 @@ export function toCompletionList(
   const isShared = items.every(({ textEdit }) => textEdit && 'range' in textEdit && isSameJson(textEdit.range, range))
   if (!range || !isShared) return { isIncomplete, items }
   return { isIncomplete, itemDefaults: { editRange: range }, items: items.map(omitRange) }
+}
+
+/**
+ * Enter accepts an item instead of starting a line. So after a complete value such as `r1`, neither that nor `r10` is
+ * offered, and the client must ask again after each character. Foretell's own languages have a setting for this.
+ */
+function omitAfterCompleteValue(
+  items: readonly editor.CompletionItem[],
+  offset: number,
+): readonly editor.CompletionItem[] {
+  const typed = items.find(({ replace, insertText }) => replace.end === offset && insertText === getSpanText(replace))
+  return typed ? items.filter(item => item !== typed && !matchesSubsequence(item.label, typed.insertText)) : items
 }
 
 function omitRange({ textEdit, ...item }: CompletionItem): CompletionItem {

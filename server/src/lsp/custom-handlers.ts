@@ -53,6 +53,7 @@ import {
   parseWhatIfParams,
 } from './from-lsp.ts'
 import { handleInitialConfig } from './initial-config-handler.ts'
+import { viewWorkspace } from './loose-files.ts'
 import { failedMigrateResponse, handleMigrate } from './migrate-handler.ts'
 import { getSketchSnapshot, handleNewCluster } from './new-cluster-handler.ts'
 import { type NewClusterResponse, newClusterRequest } from './new-cluster-requests.ts'
@@ -74,15 +75,15 @@ const failedSimulateResponse: SimulateResponse = {
 const failedNewClusterResponse = { problem: 'The cluster was not created. See the Foretell log for details.' }
 
 export function registerCustomHandlers(connection: Connection, runner: LspRequestRunner): void {
-  const { withSession } = runner
-  connection.onRequest(failureTargetsRequest, (): FailureTargetItem[] =>
-    withSession('failure targets', [], session => listFailureTargetItems(getCurrentSnapshot(session))),
+  const { withSession, withWorkspace } = runner
+  connection.onRequest(failureTargetsRequest, (params: unknown): FailureTargetItem[] =>
+    withWorkspace('failure targets', params, [], session => listFailureTargetItems(getCurrentSnapshot(session))),
   )
   registerWhatIfHandlers(connection, runner)
   connection.onRequest(
     clusterTreeRequest,
     (): ClusterTreeResponse =>
-      withSession<ClusterTreeResponse>('cluster tree', { clusters: [] }, session => {
+      withWorkspace<ClusterTreeResponse>('cluster tree', undefined, { clusters: [] }, session => {
         const [analysis, { toUri }] = [getAnalysis(session), session.main]
         const { leading = [], folded } = session.changes ?? {}
         const changes = [leading, ...(folded?.values() ?? [])].flat()
@@ -92,7 +93,7 @@ export function registerCustomHandlers(connection: Connection, runner: LspReques
   connection.onRequest(
     restartPlanRequest,
     (): RestartPlanResponse =>
-      withSession('restart plan', { markdown: '' }, session => ({
+      withWorkspace('restart plan', undefined, { markdown: '' }, session => ({
         markdown: renderRestartPlans(getAnalysis(session)),
       })),
   )
@@ -129,7 +130,7 @@ function addStatementUris(
 }
 
 function registerWhatIfHandlers(connection: Connection, runner: LspRequestRunner): void {
-  const { withSession } = runner
+  const { withWorkspace } = runner
   const simulate = (
     params: unknown,
     token: CancellationToken,
@@ -138,7 +139,8 @@ function registerWhatIfHandlers(connection: Connection, runner: LspRequestRunner
     runner.withProgress<SimulateResponse | WhatIfResponse>('simulate', failedSimulateResponse, {
       params,
       token,
-      *handler(session) {
+      *handler(whole) {
+        const session = viewWorkspace(whole, params)
         const snapshot = getRequestedSnapshot(session, params)
         if (!snapshot.ok) return { problem: snapshot.error, markdown: '' }
         if (findJsonStringProperty(params, 'sketch') !== undefined) return yield* run(snapshot.value, undefined)
@@ -160,7 +162,7 @@ function registerWhatIfHandlers(connection: Connection, runner: LspRequestRunner
   connection.onRequest(
     clusterMapsRequest,
     (params: unknown): ClusterMapsResponse =>
-      withSession<ClusterMapsResponse>('cluster maps', { clusters: [] }, session => {
+      withWorkspace<ClusterMapsResponse>('cluster maps', params, { clusters: [] }, session => {
         const snapshot = getRequestedSnapshot(session, params)
         return snapshot.ok ? handleClusterMaps(snapshot.value, params) : { clusters: [], problem: snapshot.error }
       }),
@@ -168,8 +170,9 @@ function registerWhatIfHandlers(connection: Connection, runner: LspRequestRunner
   connection.onRequest(
     smallestFailureRequest,
     (params: unknown): SmallestFailureResponse =>
-      withSession<SmallestFailureResponse>(
+      withWorkspace<SmallestFailureResponse>(
         'smallest failing set',
+        params,
         { sets: [], says: failedSimulateResponse.problem! },
         session => {
           const snapshot = getRequestedSnapshot(session, params)
@@ -189,12 +192,12 @@ function getRequestedSnapshot(session: LanguageServerSession, params: unknown): 
   return addPastedOutput(getLastGoodAnalysis(session).snapshot, output)
 }
 
-function registerPlanHandler(connection: Connection, { withSession }: LspRequestRunner): void {
+function registerPlanHandler(connection: Connection, { withWorkspace }: LspRequestRunner): void {
   const recentPlans: RecentPlans = new LruCache(8)
   connection.onRequest(
     planRequest,
     (params: unknown): PlanResponse =>
-      withSession('plan', failedPlanResponse, session =>
+      withWorkspace('plan', params, failedPlanResponse, session =>
         handlePlanRequest(
           getAnalysis(session),
           parsePlanParams(params),
@@ -222,7 +225,7 @@ function registerInitialConfigHandler(connection: Connection, { withSession }: L
     withSession<StateFactsResponse>(
       'stating facts',
       { problem: 'The edit failed. See the Foretell log for details.' },
-      session => handleStateFacts(session, params),
+      session => handleStateFacts(viewWorkspace(session, params), params),
     ),
   )
   connection.onRequest(initialConfigRequest, (params: unknown) =>
@@ -232,8 +235,8 @@ function registerInitialConfigHandler(connection: Connection, { withSession }: L
   )
 }
 
-function runMigrateRequest({ withSession }: LspRequestRunner, version: string): MigrateResponse {
-  return withSession('migration', failedMigrateResponse, session =>
+function runMigrateRequest({ withWorkspace }: LspRequestRunner, version: string): MigrateResponse {
+  return withWorkspace('migration', undefined, failedMigrateResponse, session =>
     handleMigrate(getFilesSnapshot(session), version, session.host.today(), session.main.toUri),
   )
 }

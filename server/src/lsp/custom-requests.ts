@@ -58,7 +58,12 @@ export interface FailureTargetItem {
   readonly cluster: string
 }
 
-export interface PastedOutputParams {
+export interface WorkspaceParams {
+  /** If this is the URI of an open file outside the folders, the request is about that file alone. */
+  readonly document?: string | undefined
+}
+
+export interface PastedOutputParams extends WorkspaceParams {
   /**
    * Output of nodetool or cqlsh that is in no file. The request then sees only the clusters that it describes. The
    * server does not keep it, unlike the text of `foretell/paste`.
@@ -124,7 +129,7 @@ export interface ClusterMapsResponse {
 }
 
 /** Identifies one kind of client request, which is one result in the what-if panel. */
-export interface SmallestFailureParams extends Pick<WhatIfParams, 'replication' | 'output' | 'values'> {
+export interface SmallestFailureParams extends Pick<WhatIfParams, 'replication' | 'output' | 'values' | 'document'> {
   readonly cluster: string
   readonly keyspace: string
   readonly operation: string
@@ -165,7 +170,7 @@ export interface MigrateResponse {
 
 export type { PlanPage, PlanQuestion, PlanToOpen }
 
-export interface PlanParams {
+export interface PlanParams extends WorkspaceParams {
   /** The procedure's name. Without it, the response only lists the procedures. */
   readonly name?: string
   /** The options in command line syntax: `--dc madrid --new db7=10.20.3.11,r1`. */
@@ -260,6 +265,7 @@ export interface ExplainRuleParams {
 export interface RuleTitle {
   readonly id: string
   readonly title: string
+  readonly description: string
 }
 export interface ExplainRuleResponse {
   /** The rule's documentation. Empty if there is no such rule. */

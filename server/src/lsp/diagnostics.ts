@@ -1,11 +1,13 @@
 /** Converts findings to LSP diagnostics, grouped by file. */
 
 import type { Diagnostic } from 'vscode-languageserver'
+import { memoize } from '../core/cache/memoize.ts'
 import { getProblemKey } from '../core/change-review/fold-changes.ts'
-import { addToGroup } from '../core/collections/group-by.ts'
+import { addToGroup, groupBy } from '../core/collections/group-by.ts'
 import type { RuleUrlResolver } from '../core/editor/document-links.ts'
 import { addConsequences, foldConsequences } from '../core/findings/consequences.ts'
 import { expandOccurrences, type Finding, type FindingAtOccurrence } from '../core/findings/finding.ts'
+import { offsetToPosition } from '../core/source/line-index.ts'
 import type { Span } from '../core/source/span.ts'
 import { compareByLocation } from '../core/workspace/finding-order.ts'
 import type { LanguageServerSession } from './session-state.ts'
@@ -55,6 +57,34 @@ export function toDiagnostics(
   toUri: UriResolver,
   getDocsUrl: RuleUrlResolver,
 ): readonly Diagnostic[] {
-  const sorted = [...findings].sort((a, b) => compareByLocation(a, b))
-  return sorted.map(finding => toDiagnostic(finding, toUri, getDocsUrl))
+  return mergeSharedRows(findings).map(finding => toDiagnostic(finding, toUri, getDocsUrl))
+}
+
+const isInSeveralFiles = memoize((occurrences: Finding['occurrences']): boolean =>
+  occurrences.some(({ span }) => span.file.path !== occurrences[0].span.file.path),
+)
+
+/**
+ * Sorts the findings of one file. A mistake that several files share gets one row in each, and so do two such mistakes
+ * of one rule on one line, like two wrong seeds.
+ */
+export function mergeSharedRows(findings: readonly FindingAtOccurrence[]): readonly FindingAtOccurrence[] {
+  const sorted = findings.toSorted((a, b) => compareByLocation(a, b))
+  const getLine = ({ span }: FindingAtOccurrence): number => offsetToPosition(span.file, span.start).line
+  const byId = groupBy(sorted, ({ id }) => id)
+  const rows = groupBy(sorted, finding =>
+    isInSeveralFiles(finding.occurrences)
+      ? `${finding.rule} ${finding.severity} ${getLine(byId.get(finding.id)![0]!)}`
+      : finding,
+  )
+  return [...rows.values()].map(group => {
+    const first = group[0]!
+    if (group.length === 1) return first
+    const { end } = group.findLast(other => getLine(other) === getLine(first))!.span
+    return {
+      ...first,
+      span: { ...first.span, end },
+      headline: `${first.headline} (and ${group.length - 1} more in this file)`,
+    }
+  })
 }

@@ -3,8 +3,7 @@
  * linked editing, semantic tokens and formatting.
  */
 
-import type { CodeLens, Connection, InlayHint, SelectionRange } from 'vscode-languageserver'
-import { getCodeLenses } from '../core/editor/code-lens.ts'
+import type { Connection, InlayHint, SelectionRange } from 'vscode-languageserver'
 import { getDocumentLinks } from '../core/editor/document-links.ts'
 import { getDocumentSymbols } from '../core/editor/document-symbols.ts'
 import { getFoldingRanges } from '../core/editor/folding.ts'
@@ -15,11 +14,11 @@ import { getSelectionRanges } from '../core/editor/selection-ranges.ts'
 import { getSemanticTokens } from '../core/editor/semantic-tokens.ts'
 import type { Span } from '../core/source/span.ts'
 import { toSupportedDocumentSymbols } from './client-fallbacks.ts'
+import { registerLensHandlers } from './lens-handlers.ts'
 import type { DocumentParams, LspDocumentContext, LspRequestRunner } from './request-runner.ts'
 import { createLspResolveCache } from './resolve-cache.ts'
 import { createSemanticTokensCache } from './semantic-tokens-cache.ts'
 import {
-  toCodeLens,
   toDocumentLink,
   toDocumentSymbol,
   toFoldingRange,
@@ -30,29 +29,17 @@ import {
 } from './to-lsp.ts'
 
 export function registerDocumentHandlers(connection: Connection, runner: LspRequestRunner): void {
+  registerLensHandlers(connection, runner)
   registerAnnotationHandlers(connection, runner)
   registerStructureHandlers(connection, runner)
   registerSemanticTokenHandlers(connection, runner)
   registerFormattingHandlers(connection, runner)
 }
 
-/** Registers code lenses and inlay hints. Their contents are computed or sent only when they become visible. */
+/** Registers inlay hints. Their tooltips are sent only when they become visible. */
 function registerAnnotationHandlers(connection: Connection, runner: LspRequestRunner): void {
-  const { withAnalysis, getCapabilities, getSettings, withFallback, hasClientCommands } = runner
-  const lenses = createLspResolveCache<CodeLens>()
+  const { withAnalysis, getCapabilities, getSettings, withFallback } = runner
   const hints = createLspResolveCache<InlayHint>()
-  connection.onCodeLens(params => {
-    const canResolve = getCapabilities()?.textDocument?.codeLens?.resolveSupport?.properties.includes('command')
-    return withAnalysis('code lens', params, [], ({ snapshot, path, toUri, getBase, keepLenses }) => {
-      const found = getSettings()?.codeLenses ? getCodeLenses(snapshot, path, getBase()) : []
-      const items = found.map(lens => toCodeLens(lens, toUri, hasClientCommands()))
-      // Only the title of a keyspace is slow enough to defer, and never in VS Code. If a refresh overtakes a resolve
-      // request there, the new lens gets the old title and a disposed command, and keeps them until the next refresh.
-      const isLazy = canResolve && !hasClientCommands() && found.some(({ isSlow }) => isSlow)
-      return isLazy ? lenses.defer(keepLenses(items), ['command']) : [...keepLenses(items.map(item => ({ ...item })))]
-    })
-  })
-  connection.onCodeLensResolve(lens => withFallback('code lens', lens, () => lenses.resolve(lens)))
   connection.languages.inlayHint.on(params => {
     const items = withAnalysis(
       'inlay hints',

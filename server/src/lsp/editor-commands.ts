@@ -73,7 +73,7 @@ export async function runLspPageCommand(
   const render = Object.hasOwn(pageRenderers, command) ? pageRenderers[command] : undefined
   if (!render) return undefined
   const fallback: PageResult = { markdown: '', problem: 'The command failed. See the Foretell log for details.' }
-  const result = runner.withSession(command, fallback, session => render(session, args?.[0]))
+  const result = runner.withWorkspace(command, args?.[0], fallback, session => render(session, args?.[0]))
   if (result.problem !== undefined) showMessage(connection, MessageType.Warning, result.problem)
   else await showPage(connection, runner, command.replace('foretell.', ''), result.markdown)
   return result

@@ -11,6 +11,7 @@ import type {
 } from 'vscode-languageserver'
 import { getCompletions } from '../core/editor/completion.ts'
 import { findDefinition, findReferences } from '../core/editor/definition.ts'
+import type { EditorCommand } from '../core/editor/editor-types.ts'
 import { getDocumentHighlights } from '../core/editor/highlights.ts'
 import { getHover } from '../core/editor/hover.ts'
 import { getSignatureHelp } from '../core/editor/signature-help.ts'
@@ -46,9 +47,18 @@ function registerCursorHandlers(
 ): void {
   const completions = createLspResolveCache<CompletionItem>()
   connection.onHover(params =>
-    withAnalysis('hover', params, null, ({ snapshot, path, offset, known, listShownFindings }) => {
-      const toUri = hasClientCommands() ? toCommandUri : undefined
-      const hover = getHover(snapshot, path, offset, { findings: listShownFindings(offset), known, toUri })
+    withAnalysis('hover', params, null, ({ snapshot, path, offset, known, listShownFindings, bindCommand }) => {
+      const isWhole = 'isWhole' in params
+      const toUri =
+        hasClientCommands() && !isWhole ? (command: EditorCommand) => toCommandUri(bindCommand(command)) : undefined
+      const details = { name: 'foretell.showDetails', arguments: [params] } as const
+      const hover = getHover(snapshot, path, offset, {
+        findings: listShownFindings(offset),
+        known,
+        toUri,
+        details,
+        isWhole,
+      })
       return hover ? toLspHover(hover, getCapabilities()?.textDocument?.hover?.contentFormat) : null
     }),
   )

@@ -2,6 +2,7 @@
  * Handler for `foretell/paste`, which adds output of nodetool to the session as if it were a file, or removes it. It
  * diagnoses an error message, whether that is alone or beside such output.
  */
+
 import { explainText } from '../core/reports/diagnosis/diagnosis-document.ts'
 import { renderMarkdown } from '../core/reports/document.ts'
 import { selectScenarios } from '../core/reports/select-scenarios.ts'
@@ -10,6 +11,7 @@ import { addPastedOutput } from '../core/workspace/pasted-output.ts'
 import { getAnalysis, getLastGoodAnalysis } from './analysis.ts'
 import type { PasteResponse } from './custom-requests.ts'
 import { findJsonStringProperty } from './from-lsp.ts'
+import { viewWorkspace } from './loose-files.ts'
 import { setPaste } from './session.ts'
 import type { LanguageServerSession } from './session-state.ts'
 import { shiftLspPositions, withStaleNotice } from './stale-files.ts'
@@ -28,10 +30,10 @@ export function handlePaste(session: LanguageServerSession, params: unknown): Pa
     return { clusters: [] }
   }
   if (!uri) return { clusters: [], problem: 'The request has no `uri` for the pasted text.' }
-  const { snapshot } = getLastGoodAnalysis(session)
+  const { snapshot } = getLastGoodAnalysis(viewWorkspace(session))
   const result = addPastedOutput(snapshot, text)
   if (result.ok) setPaste(session, { uri, text })
-  const explanation = diagnose(session, text, replication, result.ok)
+  const explanation = diagnose(viewWorkspace(session), text, replication, result.ok)
   return {
     ...(result.ok
       ? { clusters: result.value.clusters.map(({ name }) => name) }

@@ -2,6 +2,7 @@
  * Handlers for renaming entities and files. A rename responds with an edit of every occurrence, previewed if it needs
  * confirmation, or with an error that gives the reason.
  */
+
 import {
   type ChangeAnnotation,
   type ClientCapabilities,
@@ -18,6 +19,7 @@ import type { Task } from '../core/control-flow/task.ts'
 import { type FileMove, getFileMoveEdits } from '../core/editor/rename/moved-files.ts'
 import { computeRename, prepareRename, type RenameResult } from '../core/editor/rename/rename.ts'
 import { getAnalysis, getFilesSnapshot } from './analysis.ts'
+import { viewDocument } from './loose-files.ts'
 import { findLspRequestContext } from './request-context.ts'
 import type { LspRequestRunner } from './request-runner.ts'
 import type { LanguageServerSession } from './session-state.ts'
@@ -66,7 +68,7 @@ function* handleRename(
 ): Task<WorkspaceEdit | null> {
   const context = findLspRequestContext(session, textDocument.uri)
   if (!context) return null
-  const problem = findStaleProblem(getAnalysis(session))
+  const problem = findStaleProblem(getAnalysis(viewDocument(session, textDocument.uri)))
   if (problem) throw createRequestFailedError(problem)
   const { snapshot, file, toUri } = context
   const result = yield* computeRename(snapshot, file.path, offset, newName)

@@ -4,6 +4,7 @@
  * It gives a handler its document or session, and responds with a fallback value if the document is not analyzed or the
  * handler throws. Errors are logged by name and stack frames, never with the text of a file.
  */
+
 import {
   type CancellationToken,
   type ClientCapabilities,
@@ -20,6 +21,7 @@ import { getLineText } from '../core/source/line-index.ts'
 import type { Span } from '../core/source/span.ts'
 import type { EditorSettings } from './client-settings.ts'
 import { fromLspRange } from './from-lsp.ts'
+import { viewWorkspace } from './loose-files.ts'
 import { encodeLspPositions, type LineTextLookup, type PositionEncoding, toUtf16Position } from './position-encoding.ts'
 import { findAnalyzedContext, findLspRequestContext } from './request-context.ts'
 import type { LanguageServerSession, LspRequestContext } from './session-state.ts'
@@ -57,6 +59,8 @@ export interface LspRequestRunner {
   withFallback<A>(label: string, fallback: A, handler: () => A): A
   /** Runs a handler for the whole workspace. */
   withSession<A>(label: string, fallback: A, handler: (session: LanguageServerSession) => A): A
+  /** Runs a handler that only reads a workspace: the folders, or the loose file that `params` names. */
+  withWorkspace<A>(label: string, params: unknown, fallback: A, handler: (session: LanguageServerSession) => A): A
   /** Runs a handler for the whole workspace as a cancellable task. Other requests are handled between its steps. */
   withProgress<A>(label: string, fallback: A, request: LspTaskRequest<A>): Promise<A>
   getCapabilities(): ClientCapabilities | undefined
@@ -115,11 +119,8 @@ export function createLspRequestRunner(connection: Connection, getClient: () => 
         label,
         fallback,
         session => {
-          const context = findAnalyzedContext(
-            session,
-            getDocumentUri(params),
-            params.isViewport ? undefined : getRequestedRange(params),
-          )
+          const range = params.isViewport ? undefined : getRequestedRange(params)
+          const context = findAnalyzedContext(session, getDocumentUri(params), range)
           if (!context) return fallback
           return context.shiftPositions(handler(createDocumentContext(context, params, getClient().encoding)))
         },
@@ -135,6 +136,8 @@ export function createLspRequestRunner(connection: Connection, getClient: () => 
       }
     },
     withSession: (label, fallback, handler) => runSafely(label, fallback, handler),
+    withWorkspace: (label, params, fallback, handler) =>
+      runSafely(label, fallback, session => handler(viewWorkspace(session, params))),
     withProgress: async (label, fallback, request) => {
       const session = requireSession(getClient())
       try {

@@ -2,6 +2,7 @@
  * The language server's lifecycle on a connection, and the notifications that change its session. The request handlers
  * are in language-features.ts and custom-handlers.ts.
  */
+
 import {
   CodeLensRefreshRequest,
   type Connection,
@@ -17,6 +18,7 @@ import {
   TextDocuments,
   type WorkspaceFolder,
 } from 'vscode-languageserver'
+import { getAnalysis } from './analysis.ts'
 import { parseEditorSettings } from './client-settings.ts'
 import { registerCustomHandlers } from './custom-handlers.ts'
 import { type InitializationOptions, statusNotification } from './custom-requests.ts'
@@ -27,6 +29,7 @@ import { createFirstPassProgress } from './first-pass-progress.ts'
 import { parseInitializationOptions } from './from-lsp.ts'
 import type { LanguageServerHost } from './host.ts'
 import { registerLanguageFeatures } from './language-features.ts'
+import { viewWorkspace } from './loose-files.ts'
 import {
   choosePositionEncoding,
   createTextDocumentsConfig,
@@ -230,15 +233,19 @@ function notifyRefreshed(server: Server, analysis: Analysis): void {
     registrar && session
       ? [
           ...registrar.register(snapshot, session.main.toUri),
-          ...registrar.register(session.standalone.workspace.snapshot(), session.standalone.toUri),
+          ...[...session.loose.values()].flatMap(({ workspace, toUri }) =>
+            registrar.register(workspace.snapshot(), toUri),
+          ),
         ]
       : []
   if (registrations.length > 0)
     runInBackground(server, 'registering documents', () =>
       connection.sendRequest(RegistrationRequest.type, { registrations }),
     )
-  const staleFiles = listStaleFileItems(analysis)
-  const status = { ...computeWorkspaceStatus(snapshot), ...(staleFiles.length > 0 && { staleFiles }) }
+  const view = session && viewWorkspace(session)
+  const shown = view?.viewed ? getAnalysis(view) : analysis
+  const staleFiles = listStaleFileItems(shown)
+  const status = { ...computeWorkspaceStatus(shown.snapshot), ...(staleFiles.length > 0 && { staleFiles }) }
   void connection.sendNotification(statusNotification, status)
   refreshLenses(server)
   refreshPulledDiagnostics(server)

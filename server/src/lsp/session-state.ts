@@ -1,8 +1,9 @@
 /** The state that a language server session keeps between messages, and the context that a request gets from it. */
 
-import type { CodeLens, Diagnostic } from 'vscode-languageserver'
+import type { Diagnostic, Range } from 'vscode-languageserver'
 import type { FoldedChanges } from '../core/change-review/fold-changes.ts'
 import type { RuleUrlResolver } from '../core/editor/document-links.ts'
+import type { CodeLens, EditorCommand } from '../core/editor/editor-types.ts'
 import type { KnownPart } from '../core/editor/hover.ts'
 import type { LineMap } from '../core/editor/line-map.ts'
 import type { FindingAtOccurrence } from '../core/findings/finding.ts'
@@ -14,7 +15,7 @@ import type { ClientSettingsByFolder, EditorSettings } from './client-settings.t
 import type { DiagnosticsPublisher } from './diagnostics-publisher.ts'
 import type { LanguageServerHost } from './host.ts'
 import type { LspSessionOutput } from './session-output.ts'
-import type { Analysis, SyncedWorkspace } from './synced-workspace.ts'
+import type { Analysis, LooseFile, SyncedWorkspace } from './synced-workspace.ts'
 import type { UriResolver } from './to-lsp.ts'
 import type { WorkspaceRoot } from './uri-paths.ts'
 
@@ -23,9 +24,11 @@ export interface LspRequestContext {
   /** The revision that the folders are compared with. */
   readonly getBase: () => Snapshot | undefined
   /** Records the lenses of the file, and adds those that unfinished text has removed. */
-  readonly keepLenses: (lenses: readonly CodeLens[]) => readonly CodeLens[]
+  readonly keepLenses: (lenses: readonly ListedLens[]) => readonly ListedLens[]
   /** The workspace folder of the file. Undefined for a file outside them. */
   readonly root: WorkspaceRoot | undefined
+  /** Makes a command refer to the workspace of this file. */
+  readonly bindCommand: (command: EditorCommand) => EditorCommand
   readonly snapshot: Snapshot
   /** Less than `findings` only during the first pass. */
   readonly known: KnownPart
@@ -86,6 +89,8 @@ interface Typing {
   readonly cancelTimer: () => void
   /** Whether the client has to be told when typing ends. */
   holdsBack: boolean
+  /** The lines in which single characters were typed since the last short pause. */
+  lines: { readonly uri: string; readonly first: number; readonly last: number; holdsBack: boolean } | undefined
 }
 
 /** The session state. Only session.ts, read-files.ts, first-pass.ts, typing.ts and analysis.ts modify it. */
@@ -95,8 +100,10 @@ export interface LanguageServerSession extends ClientSettingsByFolder {
   readonly options: LspSessionOptions
   /** The files under the client's folders, which form one workspace. */
   readonly main: SyncedWorkspace
-  /** The files outside the client's folders, each checked in isolation. */
-  readonly standalone: SyncedWorkspace
+  /** The documents outside the folders, by canonical URI, with the last edited one at the end. */
+  readonly loose: Map<string, LooseFile>
+  /** Set in the view of one of them (see loose-files.ts). */
+  readonly viewed?: LooseFile
   readonly publisher: DiagnosticsPublisher
   /** By canonical URI. */
   readonly documents: Map<string, OpenDocument>
@@ -132,8 +139,8 @@ export interface LanguageServerSession extends ClientSettingsByFolder {
   readonly changeDiagnostics: Map<string, readonly Diagnostic[]>
   /** Set from a keystroke until the next pause or save (see typing.ts). */
   typing: Typing | undefined
-  /** The last response to a request for code lenses, by path. */
-  readonly shownLenses: Map<string, { readonly file: SourceFile; readonly lenses: readonly CodeLens[] }>
+  /** The last response to a request for code lenses, by canonical URI. */
+  readonly shownLenses: Map<string, { readonly file: SourceFile; readonly lenses: readonly ListedLens[] }>
   /** The analysis whose diagnostics were published. Undefined once a file has changed. */
   published: Analysis | undefined
   /** The number of nodes in the last full pass. */
@@ -141,4 +148,10 @@ export interface LanguageServerSession extends ClientSettingsByFolder {
   /** These cancel the pending full pass and the pending incremental check. */
   cancelPass: (() => void) | undefined
   cancelIncrementalCheck: (() => void) | undefined
+}
+
+/** A code lens at its place in the document, before its title is computed. */
+export interface ListedLens {
+  readonly range: Range
+  readonly lens: CodeLens
 }

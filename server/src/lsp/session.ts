@@ -1,9 +1,9 @@
 /**
- * The state of the language server between messages: the files, the two workspaces built from them, and the last
+ * The state of the language server between messages: the files, the workspaces built from them, and the last
  * published diagnostics.
  *
  * Everything else is a function of a snapshot. The files under the client's folders form one workspace, and a file
- * outside them is checked in isolation.
+ * outside them is a workspace of its own.
  */
 
 import type { Diagnostic } from 'vscode-languageserver'
@@ -11,7 +11,6 @@ import type { FoldedChanges } from '../core/change-review/fold-changes.ts'
 import { unique } from '../core/collections/lists.ts'
 import type { Task } from '../core/control-flow/task.ts'
 import { pluralize } from '../core/format/text-format.ts'
-import { baseName, pastedFileName } from '../core/source/source-file.ts'
 import { listNamedPaths } from '../core/syntax/named-files.ts'
 import { listReferencedPaths } from '../core/workspace/project-config-file.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
@@ -23,6 +22,7 @@ import { addChanges, groupDiagnosticsByUri, listProblems, toDiagnostics } from '
 import { createDiagnosticsPublisher } from './diagnostics-publisher.ts'
 import { beginFirstPass, endFirstPass, publishEarlyFindings, updateFirstPass } from './first-pass.ts'
 import type { LanguageServerHost } from './host.ts'
+import { syncLooseFile, viewDocument } from './loose-files.ts'
 import {
   type DiskChange,
   forgetChangedFiles,
@@ -38,7 +38,7 @@ import { toShownDiagnostics } from './stale-files.ts'
 import { type Analysis, createSyncedWorkspace } from './synced-workspace.ts'
 import { inTimeSlices } from './time-slices.ts'
 import { holdBack, recordKeystroke } from './typing.ts'
-import { canonicalizeUri, createWorkspaceRoots, pathToUri, toStandalonePath, uriToPath } from './uri-paths.ts'
+import { canonicalizeUri, createWorkspaceRoots, pathToUri, uriToPath } from './uri-paths.ts'
 import { clearDiskFiles, closeDocument, listLinkUris, openDocument } from './workspace-files.ts'
 
 export function createLanguageServerSession(
@@ -46,13 +46,12 @@ export function createLanguageServerSession(
   output: LspSessionOutput,
   options: LspSessionOptions,
 ): LanguageServerSession {
-  const main = createSyncedWorkspace(createWorkspace({}, true))
   const session: LanguageServerSession = {
     host,
     output,
     options,
-    main: { ...main, toUri: path => (baseName(path) === pastedFileName ? session.paste?.uri : main.toUri(path)) },
-    standalone: createSyncedWorkspace(createWorkspace({ isolated: true })),
+    main: createSyncedWorkspace(createWorkspace({}, true), () => session.paste?.uri),
+    loose: new Map(),
     publisher: createDiagnosticsPublisher((uri, diagnostics) => output.publish(uri, diagnostics)),
     documents: new Map(),
     roots: [],
@@ -118,7 +117,13 @@ export function setClientSettings(
 
 /** Records the text of a document that was opened or edited. */
 export function handleDocumentChange(session: LanguageServerSession, { uri, text, languageId }: OpenDocument): void {
-  if (session.documents.has(canonicalizeUri(uri))) recordKeystroke(session, uri, () => endTyping(session))
+  const before = session.documents.get(canonicalizeUri(uri))?.text
+  if (before !== undefined)
+    recordKeystroke(
+      session,
+      { uri, before, text },
+      { onLinePause: () => publishHeld(session), onPause: () => endTyping(session) },
+    )
   else session.publisher.invalidate(uri)
   session.documents.set(canonicalizeUri(uri), { uri, text, languageId })
   syncDocument(session, uri, text, languageId)
@@ -131,16 +136,21 @@ export function handleDocumentChange(session: LanguageServerSession, { uri, text
   })
 }
 
-/** Shows what was held back while the user typed, unless a pass is about to. */
+/** Shows what was held back while the user typed. */
 export function endTyping(session: LanguageServerSession): void {
-  const { typing, published } = session
+  const { typing } = session
   typing?.cancelTimer()
   session.typing = undefined
-  if (typing?.holdsBack && published) publishAll(session, published)
+  if (typing?.holdsBack || typing?.lines?.holdsBack) publishHeld(session)
+}
+
+function publishHeld(session: LanguageServerSession): void {
+  if (session.published) publishAll(session, session.published)
+  else if (!session.firstPass) publishIncrementally(session)
 }
 
 export function handleDocumentClose(session: LanguageServerSession, uri: string): void {
-  session.shownLenses.delete(uriToPath(session.roots, uri) ?? '')
+  session.shownLenses.delete(canonicalizeUri(uri))
   const document = session.documents.get(canonicalizeUri(uri))
   session.documents.delete(canonicalizeUri(uri))
   syncDocument(session, uri, undefined, document?.languageId ?? '')
@@ -278,18 +288,22 @@ export function getAllDiagnostics(session: LanguageServerSession): ReadonlyMap<s
 }
 
 function collectDiagnostics(session: LanguageServerSession, analysis: Analysis) {
-  const { main, standalone, options, publisher } = session
+  const views = [...session.loose.values()].map(({ uri }) => viewDocument(session, uri))
+  return new Map([
+    ...listDiagnostics(session, analysis),
+    ...views.flatMap(view => listDiagnostics(view, getAnalysis(view))),
+  ])
+}
+
+function listDiagnostics(session: LanguageServerSession, analysis: Analysis) {
+  const { main, options, publisher } = session
   const resolvers = { toUri: main.toUri, getDocsUrl: options.getDocsUrl }
   const problems = listProblems(analysis.snapshot.findings).map(finding => addChanges(session, finding))
   const byUri = groupDiagnosticsByUri(problems, main.toUri, options.getDocsUrl)
   const uris = new Set([...byUri.keys(), ...[...analysis.staleFiles.keys()].flatMap(path => main.toUri(path) ?? [])])
   const listShown = (uri: string) =>
     holdBack(session, uri, toShownDiagnostics(analysis, uri, byUri.get(uri) ?? [], resolvers), publisher.getShown(uri))
-  const outside = listProblems(standalone.workspace.snapshot().findings)
-  return new Map([
-    ...[...uris].map(uri => [uri, listShown(uri)] as const),
-    ...groupDiagnosticsByUri(outside, standalone.toUri, options.getDocsUrl),
-  ])
+  return [...uris].map(uri => [uri, listShown(uri)] as const)
 }
 
 function publishAll(session: LanguageServerSession, analysis: Analysis): void {
@@ -351,10 +365,7 @@ async function trackRead(session: LanguageServerSession, work: () => Promise<voi
  */
 function syncDocument(session: LanguageServerSession, uri: string, text: string | undefined, languageId: string): void {
   const path = uriToPath(session.roots, uri)
-  // Ignore old revisions and other virtual views of a file.
-  if (path === undefined && !/^(?:file|untitled):/.test(uri)) return
-  const { files } = path === undefined ? session.standalone : session.main
-  const workspacePath = path ?? toStandalonePath(uri, languageId)
-  if (text === undefined) closeDocument(files, workspacePath)
-  else if (shouldLoad(session, workspacePath)) openDocument(files, workspacePath, uri, text)
+  if (path === undefined) syncLooseFile(session, uri, text, languageId)
+  else if (text === undefined) closeDocument(session.main.files, path)
+  else if (shouldLoad(session, path)) openDocument(session.main.files, path, uri, text)
 }

@@ -1,4 +1,4 @@
-/** Handler for `foretell/stateFacts`, which returns the foretell.yaml of a cluster with tried values or missing lines. */
+/** Handler for `foretell/stateFacts`, which returns a cluster's foretell.yaml with tried values or missing lines. */
 import { stateFacts } from '../core/reports/what-if/state-facts.ts'
 import { resolveOrigin } from '../core/source/rendered-file.ts'
 import { getAnalysis } from './analysis.ts'

@@ -4,7 +4,7 @@ import {
   type ClientCompletionItemOptions,
   type CodeAction,
   CodeActionKind,
-  type CodeLens,
+  type Command,
   type CompletionItem,
   CompletionItemKind,
   CompletionItemTag,
@@ -101,16 +101,20 @@ export function getUnderlinedSpan(span: Span): Span {
 /** The rows that one finding may take in a list of problems, unless it has that many occurrences. */
 const maxRowsPerFinding = 7
 
-/** The hover lists the related locations first. More than this would push its quorum sentence out of sight. */
-const maxRowsAboveQuorum = 2
-
+/** The hover lists the related locations first. More than this would push its help out of sight. */
+const maxRowsAboveHelp = 3
 /** Each occurrence is a row, and so is each related location. The occurrences share the rows that are left. */
 function selectRelatedLocations(finding: FindingAtOccurrence): readonly RelatedLocation[] {
-  const { related, occurrences, occurrenceIndex, entities, consequences = [] } = finding
-  const isOfKeyspace = entities.some(({ kind }) => kind === 'keyspace')
-  const limit = isOfKeyspace && consequences.length > 0 ? maxRowsAboveQuorum : Number.POSITIVE_INFINITY
-  const spareRows = Math.max(1, Math.min(limit, maxRowsPerFinding - occurrences.length))
-  return related.slice(0, Math.max(0, Math.ceil((spareRows - occurrenceIndex) / occurrences.length)))
+  const { related, occurrences, occurrenceIndex, consequences = [] } = finding
+  const spareRows = consequences.length > 0 ? 1 : Math.max(1, maxRowsPerFinding - occurrences.length)
+  const count = Math.max(0, Math.ceil((spareRows - occurrenceIndex) / occurrences.length))
+  const rows = related.slice(0, Math.min(maxRowsAboveHelp, count))
+  const others = consequences.some(({ span }) => span === rows[0]?.span)
+    ? consequences.length - 1
+    : related.length - rows.length
+  return rows.map(row =>
+    row === rows.at(-1) && others > 0 ? { ...row, message: `${row.message} (and ${others} more)` } : row,
+  )
 }
 
 /**
@@ -172,21 +176,11 @@ export function stripTabStops(snippet: string): string {
   )
 }
 
-/** Converts a code lens. Its command is computed lazily. */
-export function toCodeLens(lens: editor.CodeLens, toUri: UriResolver, hasClientCommands: boolean): CodeLens {
-  const range = toLspRange(lens.span)
-  return {
-    range,
-    get command() {
-      const { title, command, locations } = lens
-      if (command) return { title, command: command.name, arguments: [...command.arguments] }
-      if (!locations || !hasClientCommands) return { title, command: '' }
-      const args = [toUri(lens.span.file.path), range.start, toLocations(locations, toUri)]
-      return { title, command: 'foretell.showPlaces', arguments: args }
-    },
-  }
-}
-
+export const toLspCommand = (title: string, command: editor.EditorCommand): Command => ({
+  title,
+  command: command.name,
+  arguments: [...command.arguments],
+})
 export function toInlayHint(hint: editor.InlayHint): InlayHint {
   const isAfter = hint.side === 'after'
   return {

@@ -1,49 +1,102 @@
 /**
  * The time between a keystroke and the next pause or save. The text may be unfinished then, so other files get no new
- * diagnostics, and no line loses its code lenses.
+ * diagnostics, and no line loses its code lenses. The lines that are being typed get theirs after a shorter pause.
  */
 
-import type { CodeLens, Diagnostic } from 'vscode-languageserver'
+import type { Diagnostic } from 'vscode-languageserver'
 import { groupBy } from '../core/collections/group-by.ts'
 import { getLineMap } from '../core/editor/line-map.ts'
-import { getLineText } from '../core/source/line-index.ts'
+import { getLineText, offsetToPosition } from '../core/source/line-index.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
-import type { LanguageServerSession } from './session-state.ts'
+import type { LanguageServerSession, ListedLens } from './session-state.ts'
 import { canonicalizeUri } from './uri-paths.ts'
 
 /** In milliseconds. */
 export const typingPause = 1500
 
-export function recordKeystroke(session: LanguageServerSession, uri: string, onPause: () => void): void {
-  const uris = (session.typing?.uris ?? new Set<string>()).add(canonicalizeUri(uri))
-  session.typing?.cancelTimer()
-  session.typing = { uris, cancelTimer: session.host.schedule(typingPause, onPause), holdsBack: false }
+export const linePause = 500
+
+interface Edit {
+  readonly uri: string
+  readonly before: string
+  readonly text: string
 }
 
-/** Leaves out the diagnostics that are new in a file while the user types in another one. */
+export function recordKeystroke(
+  session: LanguageServerSession,
+  edit: Edit,
+  { onLinePause, onPause }: { readonly onLinePause: () => void; readonly onPause: () => void },
+): void {
+  const { host, typing: previous } = session
+  const uri = canonicalizeUri(edit.uri)
+  const earlier = previous?.lines?.uri === uri ? [previous.lines.first, previous.lines.last] : []
+  // Typing over a closing quote changes nothing.
+  const typed = edit.before === edit.text ? earlier : findTypedLines(edit)
+  const all = [...typed, ...earlier]
+  const lines =
+    typed.length > 0 ? { uri, first: Math.min(...all), last: Math.max(...all), holdsBack: false } : undefined
+  previous?.cancelTimer()
+  const cancelLine =
+    lines &&
+    host.schedule(linePause, () => {
+      session.typing!.lines = undefined
+      if (lines.holdsBack) onLinePause()
+    })
+  const cancelPause = host.schedule(typingPause, onPause)
+  const cancelTimer = (): void => {
+    cancelLine?.()
+    cancelPause()
+  }
+  session.typing = { uris: (previous?.uris ?? new Set<string>()).add(uri), lines, cancelTimer, holdsBack: false }
+}
+
+const closedPairs: readonly string[] = ['()', '[]', '{}', '<>', "''", '""']
+
+/** Returns the first and last line of an edit that one key can make. A fix such as 2 to 3 is none. */
+function findTypedLines({ before, text }: Edit): readonly number[] {
+  const shared = Math.min(before.length, text.length)
+  let [start, kept] = [0, 0]
+  while (start < shared && before[start] === text[start]) start++
+  while (start + kept < shared && before[before.length - 1 - kept] === text[text.length - 1 - kept]) kept++
+  const [removed, added] = [before, text].map(some => some.slice(start, some.length - kept).trim()) as [string, string]
+  const isKey = (some: string): boolean => some.length <= 1 || closedPairs.includes(some)
+  const isTyped = isKey(added) && (added === '' ? isKey(removed) : removed.length !== 1)
+  return isTyped ? [start, text.length - kept].map(offset => offsetToPosition({ path: '', text }, offset).line) : []
+}
+/** Leaves out the diagnostics that are new in the lines that are being typed, or in a file that is not edited. */
 export function holdBack(
   { typing }: LanguageServerSession,
   uri: string,
   diagnostics: readonly Diagnostic[],
   shown: readonly Diagnostic[] = [],
 ): readonly Diagnostic[] {
-  if (!typing || typing.uris.has(canonicalizeUri(uri))) return diagnostics
+  if (!typing) return diagnostics
+  const lines = typing.lines?.uri === canonicalizeUri(uri) ? typing.lines : undefined
+  if (!lines && typing.uris.has(canonicalizeUri(uri))) return diagnostics
   const getKey = ({ code, range }: Diagnostic): string => `${code} ${range.start.line}`
   const known = new Set(shown.map(getKey))
-  const kept = diagnostics.filter(diagnostic => known.has(getKey(diagnostic)))
-  typing.holdsBack ||= kept.length < diagnostics.length
+  // Enter moves a diagnostic to another line.
+  const isUntouched = ({ range, message }: Diagnostic): boolean =>
+    !!lines &&
+    (range.end.line < lines.first ||
+      range.start.line > lines.last ||
+      shown.some(old => old.message === message && Math.abs(old.range.start.line - range.start.line) === 1))
+  const kept = diagnostics.filter(diagnostic => known.has(getKey(diagnostic)) || isUntouched(diagnostic))
+  const holder = lines ?? typing
+  holder.holdsBack ||= kept.length < diagnostics.length
   return kept
 }
 
-const getLine = ({ range }: CodeLens): number => range.start.line
+const getLine = ({ range }: ListedLens): number => range.start.line
 
 /** Returns the lenses to show: while the user types, a line that has lost some gets its earlier ones. */
 export function keepLenses(
   { typing, shownLenses }: LanguageServerSession,
+  uri: string,
   file: SourceFile,
-  lenses: readonly CodeLens[],
-): readonly CodeLens[] {
-  const earlier = typing && shownLenses.get(file.path)
+  lenses: readonly ListedLens[],
+): readonly ListedLens[] {
+  const earlier = typing && shownLenses.get(uri)
   const current = groupBy(lenses, getLine)
   const lines = [...groupBy(earlier?.lenses ?? [], getLine)].flatMap(([oldLine, old]) => {
     const { line } = getLineMap(earlier!.file)(file).shiftPosition({ line: oldLine, column: 0 })
@@ -60,6 +113,6 @@ export function keepLenses(
       })
     : lenses
   if (typing && hasLost) typing.holdsBack = true
-  shownLenses.set(file.path, { file, lenses: shown })
+  shownLenses.set(uri, { file, lenses: shown })
   return shown
 }

@@ -109,16 +109,6 @@ export function pathToUri(roots: readonly WorkspaceRoot[], path: string): string
   return `${trimEndChars(root.uri, '/')}/${encodedPath}`
 }
 
-/** Returns a path for a file outside all roots. An untitled document gets the file extension of its language. */
-export function toStandalonePath(uri: string, languageId?: string): string {
-  const path = canonicalizeUri(uri)
-    .replace(/^[a-z][a-z0-9+.-]*:(?:\/\/[^/]*)?/i, '')
-    .replace(/^\/+/, '')
-  return uri.startsWith('untitled:') ? path + (extensionByLanguage[languageId ?? ''] ?? '') : path
-}
-
-const extensionByLanguage: Readonly<Record<string, string>> = { cql: '.cql', wireguard: '.conf', yaml: '.yaml' }
-
 function getLastSegment(uri: string): string {
   const key = canonicalizeUri(uri)
   return key.slice(key.lastIndexOf('/') + 1)

@@ -174,7 +174,11 @@ export async function clientFiles({ editor, step, picture, whatIf, status }: Sta
   })
   await step('the lens of a HOCON file opens the map with its clients', async () => {
     await openFile('application.conf')
-    await findLens(page, 'datacenter us-east').click()
+    await findLens(page, 'Simulate failure').click()
+    await whatIf.locator('.sentence').waitFor()
+    await whatIf.getByRole('button', { name: 'Reset failures' }).click()
+    await whatIf.locator('.scorecard').waitFor()
+    await whatIf.getByRole('button', { name: /^datacenter us-east/ }).click()
     await whatIf.locator('.clients li', { hasText: 'Client orders' }).waitFor()
     await whatIf.locator('.sentence', { hasText: 'With datacenter us-east' }).waitFor()
     await picture('failover')

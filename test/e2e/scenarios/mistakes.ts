@@ -68,6 +68,7 @@ async function checkLensesAndHover({ editor: { page, runCommand } }: Stage): Pro
   await lenses.filter({ hasText: 'tolerates 1 node → 0' }).waitFor()
   assert.deepEqual(await lenses.filter({ hasText: /QUORUM|Simulate/ }).allInnerTexts(), [
     'LOCAL_QUORUM tolerates 1 node → 0',
+    'Simulate failure…',
   ])
   await runCommand('Show or Focus Hover')
   const hover = page.locator('.monaco-hover', { hasText: 'A quorum is a majority' }).first()

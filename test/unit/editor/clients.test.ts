@@ -1,4 +1,5 @@
 /** Tests the editor features in the HOCON and Spring files of clients. */
+
 import { describe, expect, test } from 'vitest'
 import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
 import { getCodeLenses } from '../../../server/src/core/editor/code-lens.ts'
@@ -7,6 +8,7 @@ import { findDefinition } from '../../../server/src/core/editor/definition.ts'
 import { getHover } from '../../../server/src/core/editor/hover.ts'
 import { computeRename } from '../../../server/src/core/editor/rename/rename.ts'
 import { buildClusterMaps } from '../../../server/src/core/reports/cluster-map.ts'
+import { askWhatIf } from '../../../server/src/core/reports/what-if/ask-what-if.ts'
 import { getSpanText } from '../../../server/src/core/source/span.ts'
 import { driverFile, load, springFile, twoDatacenters } from '../../scenarios/clients/client-fixtures.ts'
 import { buildSnapshot } from '../../support/check.ts'
@@ -96,13 +98,16 @@ test('lenses simulate a failure for the keyspace of the client', () => {
   const lenses = getCodeLenses(snapshot, path)
   expect(lenses.map(({ span, command }) => [getSpanText(span), command!.arguments[0]])).toMatchObject([
     ['dc1', { lose: [], keyspace: 'shop' }],
-    ['dc1', { lose: ['dc:dc1'], keyspace: 'shop' }],
   ])
 })
 
-test('the lens of a client at QUORUM offers to lose the remote datacenter that it needs', () => {
+test('the lens of a client at QUORUM leads to the loss of a datacenter', () => {
   const [snapshot, path] = open(driverFile('basic.request.consistency = QUORUM$0'))
-  expect(getCodeLenses(snapshot, path).at(-1)!.title).toBe('Simulate outage of datacenter dc2…')
+  const [{ cluster, keyspace }] = getCodeLenses(snapshot, path)[0]!.command!.arguments as [
+    { cluster: string; keyspace: string },
+  ]
+  const { answer } = runToCompletion(askWhatIf(snapshot, { cluster, lose: [], weakest: { keyspace } }))
+  expect(answer).toMatchObject({ result: 'fails', lose: [expect.stringMatching(/^dc:/)] })
 })
 
 test('the map has each client in its local datacenter', () => {

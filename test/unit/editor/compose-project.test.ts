@@ -46,6 +46,7 @@ test('shows code lenses on each service, datacenter and keyspace', () => {
     'frankfurt: Simulate outage of datacenter frankfurt…',
     'fra2: Simulate outage of node fra2…',
     'fra3: Simulate outage of node fra3…',
-    'orders: LOCAL_QUORUM tolerates 1 node down, or a lost datacenter if its traffic moves',
+    'orders: LOCAL_QUORUM tolerates 1 node down, or a lost rack',
+    'orders: Simulate failure…',
   ])
 })

@@ -17,7 +17,7 @@ const nameOffset = 'CREATE KEYSPACE s'.length
 
 const show = (snapshot: Snapshot): string =>
   [
-    ...getCodeLenses(snapshot, 'schema.cql').map(({ title }) => title),
+    getCodeLenses(snapshot, 'schema.cql')[0]?.title,
     getHover(snapshot, 'schema.cql', nameOffset, { known: 'model' })!.markdown,
   ]
     .join('\n')
@@ -42,7 +42,7 @@ test('the datacenter with fewer replicas comes first', () => {
     LOCAL_QUORUM needs a majority of the 2 replicas in dc2: ⌊2/2⌋ + 1 = 2. Without node db4, only 1 is left. In dc1, it needs 2 of 3.
     | Level | Needs | Nodes may fail | Node db4 down |
     | --- | --- | --- | --- |
-    | LOCAL_QUORUM (yours) | 2 of 2 | 0 | ●○ fails |
+    | LOCAL_QUORUM (yours) | 2 of 2 in dc2 | 0 | ●○ fails |
     | ONE (yours) | 1 of 5 | 4 | ●●●●○ works |
     ONE reads may miss the latest LOCAL_QUORUM write: R + W = 1 + 2 ≤ RF 5."
   `)
@@ -50,7 +50,7 @@ test('the datacenter with fewer replicas comes first', () => {
 
 test('QUORUM needs both of two datacenters', () => {
   expect(show(open('2x3', "'dc1': 3, 'dc2': 3", 'QUORUM'))).toMatchInlineSnapshot(`
-    "QUORUM tolerates 2 nodes down, but no lost datacenter
+    "QUORUM fails if a datacenter is lost
     QUORUM needs a majority of the 6 replicas: ⌊6/2⌋ + 1 = 4. Without datacenter dc1, only 3 are left.
     | Level | Needs | Nodes may fail | Datacenter dc1 down |
     | --- | --- | --- | --- |
@@ -135,8 +135,8 @@ test('every level that fails keeps its row, and a click loses the remote datacen
 test('only an application in both datacenters can move its traffic', () => {
   const showFor = (clients: string): string =>
     show(openWorkloads(`read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [${clients}]`))
-  expect(showFor('dc1, dc2')).toMatch(/or a lost datacenter if its traffic moves\n.*works if its traffic moves/)
-  expect(showFor('dc1')).toContain('but fails without datacenter dc1 (no failover)')
+  expect(showFor('dc1, dc2')).toMatch(/or a lost rack\n.*works if its traffic moves/)
+  expect(showFor('dc1')).toContain('LOCAL_QUORUM fails without datacenter dc1 (no failover)')
 })
 
 test.each([
@@ -152,21 +152,26 @@ test.each([
   )
 })
 
-test.each([undefined, 'QUORUM'])('a link to the plan follows the calculation, wherever the finding is: %s', level => {
-  const snapshot = open('1x3', "'dc1': 2", level)
-  const findings = snapshot.findings.filter(({ span, goal }) => goal && span.file.path === 'schema.cql')
-  const commands: EditorCommand[] = []
-  const toUri = (command: EditorCommand): string => `command:${commands.push(command)}`
-  const linked = getHover(snapshot, 'schema.cql', nameOffset, { findings, toUri })!.markdown
-  expect(linked.split('\n\n').at(-2)).toMatch(
-    /^\*\*Help:\*\* \[(?:R|Use QUORUM for reads from shop, then r)aise the RF of shop to 3\]\(<command:\d>\)\. This takes 3 nodes/,
-  )
-  expect(commands).toContainEqual({
-    name: 'foretell.openPlan',
-    arguments: [expect.objectContaining({ link: expect.objectContaining({ procedure: 'change-factor' }) })],
-  })
-  expect(getHover(snapshot, 'schema.cql', nameOffset, { findings })!.markdown).toContain('`foretell plan change-factor')
-})
+test.each([undefined, 'QUORUM'])(
+  'a link to the plan stands beside the calculation, wherever the finding is: %s',
+  level => {
+    const snapshot = open('1x3', "'dc1': 2", level)
+    const findings = snapshot.findings.filter(({ span, goal }) => goal && span.file.path === 'schema.cql')
+    const commands: EditorCommand[] = []
+    const toUri = (command: EditorCommand): string => `command:${commands.push(command)}`
+    const linked = getHover(snapshot, 'schema.cql', nameOffset, { findings, toUri })!.markdown
+    expect(linked.split('\n\n').at(findings.length > 0 ? 0 : -2)).toMatch(
+      /^\*\*Help:\*\* \[(?:R|Use QUORUM for reads from shop, then r)aise the RF of shop to 3\]\(<command:\d>\)\. This takes 3 nodes/,
+    )
+    expect(commands).toContainEqual({
+      name: 'foretell.openPlan',
+      arguments: [expect.objectContaining({ link: expect.objectContaining({ procedure: 'change-factor' }) })],
+    })
+    expect(getHover(snapshot, 'schema.cql', nameOffset, { findings })!.markdown).toContain(
+      '`foretell plan change-factor',
+    )
+  },
+)
 
 test('the hover does not repeat the headlines that the editor shows', () => {
   const snapshot = open('2x3', "'dc1': 2, 'helsinki': 3")

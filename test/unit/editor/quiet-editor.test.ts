@@ -44,7 +44,7 @@ test('a rack file has one lens for each of its lines', () => {
 
 test.each([
   ['system_auth', 3, withLogins, 0],
-  ['system_auth', 1, withLogins, 1],
+  ['system_auth', 1, withLogins, 2],
   ['system_auth', 1, '', 0],
   ['system_traces', 2, withLogins, 0],
 ])('%s with RF %i has a lens only if requests can fail: %#', (name, rf, more, count) => {

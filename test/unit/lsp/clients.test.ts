@@ -46,10 +46,10 @@ describe('workspace folders', () => {
     expect((await lsp.open('dc1/db11/cassandra.yaml')).nodes).toBe(6)
     expect(listMethods(lsp)).not.toContain('workspace/workspaceFolders')
   })
-  test('can be absent, and an open file is then checked in isolation', async () => {
+  test('can be absent, and an open file is then checked by itself', async () => {
     const lsp = await connect(createTwoDcFiles(), { folders: [] })
     const status = await lsp.open('dc1/db11/cassandra.yaml', createNodeYaml(1, 1).replace('num_tokens', 'num_tokenz'))
-    expect(status.nodes).toBe(0)
+    expect(status.nodes).toBe(1)
     expect(lsp.published.get('dc1/db11/cassandra.yaml')!.map(({ code }) => code)).toContain('settings/unknown-key')
   })
   test('are requested at startup and again when they change', async () => {

@@ -6,13 +6,7 @@ import { describe, expect, test } from 'vitest'
 import { createDiagnosticsPublisher } from '../../../server/src/lsp/diagnostics-publisher.ts'
 import { parseWhatIfParams } from '../../../server/src/lsp/from-lsp.ts'
 import { stripTabStops } from '../../../server/src/lsp/to-lsp.ts'
-import {
-  canonicalizeUri,
-  createWorkspaceRoots,
-  pathToUri,
-  toStandalonePath,
-  uriToPath,
-} from '../../../server/src/lsp/uri-paths.ts'
+import { canonicalizeUri, createWorkspaceRoots, pathToUri, uriToPath } from '../../../server/src/lsp/uri-paths.ts'
 
 describe('URIs', () => {
   test.each([
@@ -62,11 +56,6 @@ describe('URIs', () => {
       { uri: 'file:///w/in', name: 'in' },
     ])
     expect(uriToPath(roots, 'file:///w/in/x.cql')).toBe('in/x.cql')
-  })
-
-  test('derives the file extension of an untitled document from its language', () => {
-    expect(toStandalonePath('untitled:Untitled-1', 'cql')).toBe('Untitled-1.cql')
-    expect(toStandalonePath('file:///etc/cassandra/cassandra.yaml')).toBe('etc/cassandra/cassandra.yaml')
   })
 })
 

@@ -192,7 +192,7 @@ test('saved output is registered for highlighting, and a Spring file for rename'
 
 test.each([
   { name: 'other editors resolve only the lenses of a file with keyspaces', clientCommands: false },
-  { name: 'the extension gets every lens with its command', clientCommands: true },
+  { name: 'so does the extension', clientCommands: true },
 ])('$name', async ({ clientCommands }) => {
   const schema = "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n"
   const capabilities = { textDocument: { codeLens: { resolveSupport: { properties: ['command'] } } } }
@@ -204,7 +204,7 @@ test.each([
     return lenses.map(({ command }) => command?.command)
   }
   expect(await listCommands('cluster.yaml')).toEqual(['foretell.simulate'])
-  expect(await listCommands('schema.cql')).toEqual(clientCommands ? ['foretell.simulate'] : [undefined])
+  expect(await listCommands('schema.cql')).toEqual([undefined, undefined])
 })
 
 test('the tools of other languages are left alone, whatever their files are called', async () => {

@@ -31,13 +31,8 @@ test('one finding on six nodes is marked in each file, and takes at most seven r
   )
   expect(diagnostics.flatMap(({ relatedInformation = [] }) => relatedInformation)).toEqual([])
   const markdown = await requestHover(lsp, paths[0]!, createYaml(0), 'false')
-  const parts = [
-    '**auto_snapshot**',
-    '**Help:** Set auto_snapshot',
-    'takes no snapshot',
-    '5 more locations',
-    'Default in',
-  ]
+  const parts = ['**Help:** Set auto_snapshot', 'takes no snapshot', '5 more locations']
+  expect(markdown).not.toContain('Default in')
   const offsets = parts.map(part => markdown!.indexOf(part))
   expect(offsets[0]).toBe(0)
   expect(offsets).toEqual([...offsets].sort((a, b) => a - b))

@@ -118,14 +118,14 @@ describe('an edited line has one problem', () => {
     expect(JSON.stringify(problems)).toContain(shown)
     expect(JSON.stringify([problems, hover])).not.toContain(hidden)
     expect(listRows(problems[0]!).length).toBeLessThanOrEqual(2)
-    expect(JSON.stringify(hover)).toMatch(/^[^!]{0,140}A quorum is a majority, ⌊2\/2⌋ \+ 1 = 2, so none can be down/)
+    expect(JSON.stringify(hover)).toMatch(/Help.*A quorum is a majority, ⌊2\/2⌋ \+ 1 = 2, so none can be down/)
   })
 })
 
 test('the lens of a keyspace stays, shows the change, and leaves room for one more', async () => {
   await start()
   await edit('schema.cql', "'dc1': 3", "'dc1': 2")
-  expect(await listLenses('schema.cql')).toEqual(['0 LOCAL_QUORUM tolerates 1 node → 0'])
+  expect(await listLenses('schema.cql')).toEqual(['0 LOCAL_QUORUM tolerates 1 node → 0', '0 Simulate failure…'])
   expect((await compare()).lenses.map(({ room }) => room)).toEqual([1])
   await lsp.request(compareRequest, {})
   expect((await listLenses('schema.cql'))[0]).toBe('0 LOCAL_QUORUM fails with one node down')
@@ -165,7 +165,7 @@ describe('unfinished text', () => {
   ])('keeps the lenses of %s when %s becomes %s', async (path, from, to) => {
     await start()
     await lsp.open(path)
-    const listLines = async () => (await listLenses(path)).map(lens => Number.parseInt(lens, 10))
+    const listLines = async () => [...new Set((await listLenses(path)).map(lens => Number.parseInt(lens, 10)))]
     const lines = await listLines()
     await lsp.edit(path, files[path]!.replace(from, to))
     expect(await listLines()).toEqual(lines)

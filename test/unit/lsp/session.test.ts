@@ -204,7 +204,8 @@ describe('requests', () => {
         )
       ).map(({ command }) => `${command.title} ${JSON.stringify(command.arguments?.[0] ?? null)}`)
     expect(await listLenses('schema.cql')).toEqual([
-      'LOCAL_QUORUM tolerates 1 node down, or a lost datacenter if its traffic moves {"keyspace":"shop","cluster":"prod","lose":["node:db11"]}',
+      'LOCAL_QUORUM tolerates 1 node down, or a lost rack {"keyspace":"shop","cluster":"prod","lose":["node:db11"]}',
+      'Simulate failure… {"keyspace":"shop","cluster":"prod","lose":["node:db11"]}',
     ])
     expect(await listLenses('dc1/db12/cassandra-rackdc.properties')).toContain(
       'Simulate outage of rack r2… {"lose":["rack:dc1/r2"],"cluster":"prod"}',

@@ -76,7 +76,7 @@ function findTrieNode(root: TrieNode, keys: CacheKey): TrieNode {
 }
 
 /** Memoizes the return value of a generator. Once a run has completed, later runs return it without yielding. */
-export function memoizeGenerator<K extends WeakKey, Step, V extends object>(
+export function memoizeGenerator<K extends WeakKey, Step, V extends object | undefined>(
   compute: (key: K) => Generator<Step, V, void>,
 ): (key: K) => Generator<Step, V, void> {
   const results = new WeakMap<K, V>()

@@ -219,7 +219,8 @@ const parameterDescriptions: { readonly [className: string]: Descriptions } = {
     seeds:
       'Lists the addresses of the seed nodes, as one comma-separated string. ' +
       'Use the same list on every node. From each datacenter, list two nodes that are in different racks. ' +
-      'Use addresses that all other nodes can reach.',
+      'Use addresses that all other nodes can reach. ' +
+      'Do not list a new node until it has joined, because a seed joins without streaming any data.',
     resolve_multiple_ip_addresses_per_dns_record:
       'Controls whether Cassandra uses every IP address of a seed host name, not only the first (5.0 and later).',
   },

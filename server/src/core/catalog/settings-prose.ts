@@ -2,79 +2,10 @@
  * Descriptions of cassandra.yaml settings, keyed by their latest name.
  *
  * Each entry says what the setting does, and may add advice on when to change it and what multi-datacenter clusters and
- * tunnels need. Its source is a Cassandra class or documentation page. The wording is original to this project, and the
- * catalog generator never changes it.
+ * tunnels need. The wording is original to this project, and the catalog generator never changes it.
  */
 
-export interface SettingDoc {
-  readonly description: string
-  readonly advice?: string
-  readonly source: string
-}
-
-/** The source of each description, by a pattern of setting names. The first match wins. */
-const sources: readonly (readonly [RegExp, string])[] = [
-  [
-    /^(?:num_tokens|initial_token|allocate_tokens)/,
-    'Apache Cassandra documentation: Production recommendations; class TokenAllocation',
-  ],
-  [/^partitioner/, 'Apache Cassandra: IPartitioner'],
-  [/^dynamic_snitch/, 'Apache Cassandra documentation: Snitches; class DynamicEndpointSnitch'],
-  [
-    /^(?:endpoint_snitch|initial_location|node_proximity|addresses_config|prefer_local)/,
-    'Apache Cassandra documentation: Snitches',
-  ],
-  [/^seed_provider/, 'Apache Cassandra documentation: FAQ, seeds; class SimpleSeedProvider'],
-  [/^(?:hint|max_hint|transfer_hints|auto_hints)/, 'Apache Cassandra documentation: Hints; class HintsService'],
-  [/^cdc_/, 'Apache Cassandra documentation: Change data capture; class CommitLogSegmentManagerCDC'],
-  [
-    /^(?:commitlog|commit_|periodic_commitlog|max_mutation)/,
-    'Apache Cassandra documentation: Storage engine; class CommitLog',
-  ],
-  [/^(?:memtable|flush_)/, 'Apache Cassandra documentation: Storage engine; class AbstractAllocatorMemtable'],
-  [/^(?:phi_|failure_detector)/, 'Apache Cassandra documentation: Dynamo, failure detection; class FailureDetector'],
-  [
-    /^(?:server_enc|client_enc|ssl_context|internode_authenticator|crypto)/,
-    'Apache Cassandra documentation: Security, TLS',
-  ],
-  [
-    /^(?:auth|role|permission|credential|network_auth|cidr|traverse_auth)/,
-    'Apache Cassandra documentation: Security, roles',
-  ],
-  [/^tombstone/, 'Apache Cassandra documentation: Tombstones'],
-  [/^(?:audit)/, 'Apache Cassandra documentation: Audit logging'],
-  [/^(?:full_query)/, 'Apache Cassandra documentation: Full query logging'],
-  [
-    /^(?:denylist|partition_denylist)/,
-    'Apache Cassandra documentation: Denylisting partitions; class PartitionDenylist',
-  ],
-  [
-    /(?:warn|fail)_threshold$|_(?:warned|disallowed|ignored)$|^(?:min|max)imum_replication/,
-    'Apache Cassandra documentation: Guardrails; class GuardrailsOptions',
-  ],
-  [/^(?:stream|entire_sstable|inter_dc_stream)/, 'Apache Cassandra documentation: Streaming; class StreamManager'],
-  [
-    /^(?:compaction|concurrent_compactors|default_compaction|sstable_preemptive)/,
-    'Apache Cassandra documentation: Compaction; class CompactionManager',
-  ],
-  [
-    /^(?:internode|otc_|inter_dc_tcp)/,
-    'Apache Cassandra documentation: cassandra.yaml; class OutboundConnectionSettings',
-  ],
-  [
-    /^(?:native_transport|start_native)/,
-    'Apache Cassandra documentation: cassandra.yaml; class NativeTransportService',
-  ],
-  [/(?:_cache_|^cache_load|^index_summary)/, 'Apache Cassandra documentation: cassandra.yaml; class CacheService'],
-  [
-    /^(?:repair|auto_repair|concurrent_validations|concurrent_merkle)/,
-    'Apache Cassandra documentation: Repair; class ActiveRepairService',
-  ],
-  [/^paxos/, 'Apache Cassandra: Paxos, Config.PaxosVariant; NEWS.txt of 4.1'],
-]
-const defaultSource = 'Apache Cassandra documentation: cassandra.yaml; class DatabaseDescriptor'
-
-/** The first text of an entry is the description. The others are joined into the advice. */
+/** `{zero}` is 0 in the form that the setting takes, because Cassandra refuses it without a unit from 4.1 on. */
 export const settingDocs: { readonly [name: string]: readonly [description: string, ...advice: string[]] } = {
   cluster_name: [
     'Sets the name of the cluster. A node ignores gossip from nodes that have a different cluster name.',
@@ -169,7 +100,7 @@ export const settingDocs: { readonly [name: string]: readonly [description: stri
   ],
   native_transport_port: [
     'Sets the port for CQL clients.',
-    'In 4.0 and later, this port carries both encrypted and unencrypted connections.',
+    'With TLS, it also accepts unencrypted connections only if client_encryption_options has `optional: true`.',
   ],
   native_transport_port_ssl: [
     'Sets a separate port for CQL clients that use TLS.',
@@ -192,7 +123,7 @@ export const settingDocs: { readonly [name: string]: readonly [description: stri
     'Controls whether clients may use versions of the CQL protocol that are older than the current one.',
   ],
   native_transport_idle_timeout: [
-    'Sets how long a client connection may be idle before the node closes it. Use 0 to keep idle connections open.',
+    'Sets how long a client connection may be idle before the node closes it. Use {zero} to keep idle connections open.',
   ],
   native_transport_flush_in_batches_legacy: [
     'Controls whether the node sends responses to clients in batches, as older versions of Cassandra did.',
@@ -271,7 +202,7 @@ export const settingDocs: { readonly [name: string]: readonly [description: stri
   ],
   max_hints_file_size: ['Sets the maximum size of one hints file.'],
   max_hints_size_per_host: [
-    'Sets the maximum total size of the hints stored for one node. If it is 0 or empty, there is no limit.',
+    'Sets the maximum total size of the hints stored for one node. If it is {zero} or empty, there is no limit.',
   ],
   auto_hints_cleanup_enabled: [
     'Controls whether the node automatically deletes expired hints files for nodes that have left the cluster.',
@@ -376,19 +307,19 @@ export const settingDocs: { readonly [name: string]: readonly [description: stri
   ],
   concurrent_validations: [
     'Sets the number of Merkle trees that this node builds for repairs at the same time.',
-    'With 0, the number is the same as concurrent_compactors.',
+    'With {zero}, the number is the same as concurrent_compactors.',
   ],
   compaction_throughput: [
-    'Limits the total throughput of all compactions on this node. Use 0 for no limit.',
+    'Limits the total throughput of all compactions on this node. Use {zero} for no limit.',
     'If the limit is too low, SSTables pile up and each read has to check more of them.',
   ],
   stream_throughput_outbound: [
-    'Limits the total rate at which this node streams data to other nodes. Use 0 for no limit.',
+    'Limits the total rate at which this node streams data to other nodes. Use {zero} for no limit.',
     'The old name, stream_throughput_outbound_megabits_per_sec, uses Mbit/s. The new name uses MiB/s.',
     'For comparison, 200 Mbit/s is about 24 MiB/s.',
   ],
   inter_dc_stream_throughput_outbound: [
-    'Limits the rate at which this node streams data to other datacenters. Use 0 for no limit.',
+    'Limits the rate at which this node streams data to other datacenters. Use {zero} for no limit.',
     'In 4.1 and later, streaming of entire SSTables has a separate limit.',
     'Keep the total streaming rate below the bandwidth of the tunnel, to leave room for requests.',
   ],
@@ -442,7 +373,7 @@ export const settingDocs: { readonly [name: string]: readonly [description: stri
     'By default, this setting is on from 4.0 onward.',
   ],
   slow_query_log_timeout: [
-    'Sets how long a query may take before it is logged as slow. Use 0 to disable the slow query log.',
+    'Sets how long a query may take before it is logged as slow. Use {zero} to disable the slow query log.',
   ],
   phi_convict_threshold: [
     'Sets how certain the failure detector must be before it marks another node as down.',
@@ -467,7 +398,7 @@ export const settingDocs: { readonly [name: string]: readonly [description: stri
   ],
   internode_streaming_tcp_user_timeout: [
     'Closes a streaming connection if the other node does not acknowledge data within this time.',
-    'With 0, the operating system decides when to close it.',
+    'With {zero}, the operating system decides when to close it.',
   ],
   internode_application_send_queue_capacity: [
     'Sets the size of the send queue on each connection to another node.',
@@ -483,12 +414,12 @@ export const settingDocs: { readonly [name: string]: readonly [description: stri
   ],
   internode_max_message_size: ['Sets the maximum size of a message between nodes.'],
   internode_socket_send_buffer_size: [
-    'Sets the TCP send buffer size for connections between nodes. Use 0 to let the operating system choose.',
+    'Sets the TCP send buffer size for connections between nodes. Use {zero} to let the operating system choose.',
     'Set a size only if the operating system does not tune the buffer automatically.',
     'To calculate the size, multiply the round-trip time by the bandwidth.',
   ],
   internode_socket_receive_buffer_size: [
-    'Sets the TCP receive buffer size for connections between nodes. Use 0 to let the operating system choose.',
+    'Sets the TCP receive buffer size for connections between nodes. Use {zero} to let the operating system choose.',
   ],
   server_encryption_options: [
     'Configures TLS for connections between nodes.',
@@ -518,7 +449,9 @@ export const settingDocs: { readonly [name: string]: readonly [description: stri
     'Controls whether the node takes a snapshot before each compaction.',
     'These snapshots are not deleted automatically, so they will fill the disk.',
   ],
-  snapshot_links_per_second: ['Limits the number of hard links that snapshots create per second. Use 0 for no limit.'],
+  snapshot_links_per_second: [
+    'Limits the number of hard links that snapshots create per second. Use {zero} for no limit.',
+  ],
   incremental_backups: [
     'Controls whether every flushed SSTable is hard-linked into a backups directory.',
     'Cassandra does not delete these files, so you must remove them yourself.',
@@ -555,12 +488,12 @@ export const settingDocs: { readonly [name: string]: readonly [description: stri
   ],
   memtable: ['Defines named memtable configurations. A table can select one of them by its name.'],
   key_cache_size: [
-    'Sets the amount of memory for the key cache. Use 0 to disable the cache.',
+    'Sets the amount of memory for the key cache. Use {zero} to disable the cache.',
     'The default is 5 % of the heap, but at most 100 MiB.',
   ],
   key_cache_save_period: ['Sets how often the key cache is saved to disk.'],
   row_cache_size: [
-    'Sets the amount of memory for the row cache. Use 0 to disable the cache.',
+    'Sets the amount of memory for the row cache. Use {zero} to disable the cache.',
     'Use the row cache only for small tables that are read very often.',
   ],
   row_cache_save_period: ['Sets how often the row cache is saved to disk.'],
@@ -682,12 +615,8 @@ export const settingDocs: { readonly [name: string]: readonly [description: stri
   maximum_replication_factor_fail_threshold: [
     'This guardrail rejects keyspaces with a replication factor above this number. Use -1 for no limit.',
   ],
-  tables_warn_threshold: [
-    'This guardrail warns when users create more than this number of tables. Use -1 for no limit.',
-  ],
-  keyspaces_warn_threshold: [
-    'This guardrail warns when users create more than this number of keyspaces. Use -1 for no limit.',
-  ],
+  tables_warn_threshold: ['This guardrail warns when users create more than this number of tables.'],
+  keyspaces_warn_threshold: ['This guardrail warns when users create more than this number of keyspaces.'],
   read_consistency_levels_disallowed: [
     'This guardrail rejects reads at these consistency levels.',
     'For example, list QUORUM and ALL so that clients cannot read across datacenters by mistake.',
@@ -1089,11 +1018,7 @@ function describeGuardrail(name: string): string | undefined {
 }
 
 /** Returns the documentation of a setting, given its latest name. */
-export function findSettingDoc(latestName: string): SettingDoc | undefined {
-  const [description, ...advice] = (Object.hasOwn(settingDocs, latestName) ? settingDocs[latestName] : undefined) ?? [
-    describeGuardrail(latestName),
-  ]
-  if (description === undefined) return undefined
-  const source = sources.find(([pattern]) => pattern.test(latestName))?.[1] ?? defaultSource
-  return { description, ...(advice.length === 0 ? {} : { advice: advice.join(' ') }), source }
+export function findSettingDoc(latestName: string, unit = ''): string | undefined {
+  if (!Object.hasOwn(settingDocs, latestName)) return describeGuardrail(latestName)
+  return settingDocs[latestName]!.join(' ').replaceAll('{zero}', `0${unit}`)
 }

@@ -25,10 +25,14 @@ import { getWireGuardCodeLenses } from './wireguard/annotations.ts'
 export const maxLensesPerLine = 2
 
 /** Returns the code lenses of a file, in source order. With `base`, a keyspace shows how its tolerance has changed. */
-export function getCodeLenses(snapshot: Snapshot, path: string, base?: Snapshot): readonly CodeLens[] {
+export const getCodeLenses = (snapshot: Snapshot, path: string, base?: Snapshot): readonly CodeLens[] =>
+  listCodeLenses(snapshot, path, base).filter(({ title }) => title !== '')
+
+/** Simulates nothing, so some of these lenses may turn out to have no title. */
+export function listCodeLenses(snapshot: Snapshot, path: string, base?: Snapshot): readonly CodeLens[] {
   const getLine = ({ span }: CodeLens) => offsetToPosition(span.file, span.start).line
   return [...groupBy(listLenses(snapshot, path, base), getLine).values()]
-    .flatMap(lenses => lenses.slice(0, maxLensesPerLine))
+    .flatMap(lenses => lenses.filter(({ isAppendix }, index) => isAppendix || index < maxLensesPerLine))
     .sort((a, b) => a.span.start - b.span.start)
 }
 

@@ -5,6 +5,7 @@
  * Every feature is a function `(snapshot or parsed file, path, offset) → result` that is defined for every input. When
  * there is no result, it returns `undefined` or `[]`.
  */
+import type { Task } from '../control-flow/task.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
 import type { Span } from '../source/span.ts'
 import type { TextEdit } from '../source/text-edit.ts'
@@ -18,7 +19,7 @@ export interface Hover {
 /** A hover before the findings at its position are added. They go between `markdown` and `background`. */
 export interface LayeredHover extends Hover {
   readonly background?: string
-  /** One line that stands for the background beside a finding. */
+  /** The user's own numbers, which stay beside a finding. */
   readonly summary?: string
   /** The last line, in editors that can run a command from a hover. */
   readonly links?: readonly { readonly title: string; readonly command: EditorCommand }[]
@@ -63,6 +64,7 @@ export interface EditorCommand {
     | 'foretell.showKeyspace'
     | 'foretell.openPlan'
     | 'foretell.stateFacts'
+    | 'foretell.showDetails'
   readonly arguments: readonly unknown[]
 }
 
@@ -71,8 +73,10 @@ export interface CodeLens {
   readonly title: string
   /** If missing, the lens only displays its title. */
   readonly command?: EditorCommand
-  /** The title and the command are computed when they are read. */
-  readonly isSlow?: true
+  /** Set if the title needs a simulation, which this runs in steps. An empty title then means that there is no lens. */
+  readonly prepare?: () => Task<void>
+  /** It only follows another lens, and takes none of the room of its line. */
+  readonly isAppendix?: true
   /** The locations that the title counts. Editors that support it list them. */
   readonly locations?: readonly Span[]
 }

@@ -6,7 +6,7 @@
 import { groupBy } from '../collections/group-by.ts'
 import type { Finding } from '../findings/finding.ts'
 import { renderMarkdownText } from '../format/escape.ts'
-import { msg } from '../format/message-template.ts'
+import { joinSentences, msg } from '../format/message-template.ts'
 import type { Remedy } from '../remedies/describe-remedy.ts'
 import { addRemedies } from '../remedies/finding-remedies.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
@@ -15,10 +15,10 @@ import { getRemedyActions, type PlanAction } from './remedy-actions.ts'
 
 export type LinkRenderer = (title: string, command: EditorCommand) => string
 
-const maxListedFindings = 5
-/** About three lines, for the details of all findings in a hover that has more to show. */
-const maxDetailLength = 300
+const maxListedFindings = 3
 
+/** About two lines. */
+const maxDetailLength = 200
 /**
  * Renders one paragraph per finding. Several are told apart by their rules, which the editor also shows.
  * The hover of a keyspace also gets the help for its requests, whose finding may be in the file of their client.
@@ -33,23 +33,46 @@ export function renderFindingHovers(
   const isMissedGoal = ({ goal, severity }: Finding): boolean =>
     goal !== undefined && goal.keyspace === keyspace && (severity === 'error' || severity === 'warning')
   const elsewhere = keyspace && !findings.some(isMissedGoal) ? snapshot.findings.find(isMissedGoal) : undefined
-  const distinct = [...groupBy(findings.slice(0, maxListedFindings), finding => addRemedies(finding).help).values()]
+  // The way back from an edit is already in a help that has a condition on what the node has stored.
+  const helping = findings.filter(
+    (finding, index) => index === 0 || !findings[0]!.briefHelp || !finding.rule.startsWith('change/'),
+  )
+  const distinct = [...groupBy(helping.slice(0, maxListedFindings), finding => addRemedies(finding).help).values()]
   // Only VS Code has links, and only it cuts a hover off.
-  const isCrowded = renderLink !== undefined && (hover !== undefined || findings.length > 1)
+  const isCrowded =
+    renderLink !== undefined && (findings.length > 1 || findings.some(({ related }) => related.length > 1))
   const own = distinct.map(([finding]) => {
-    const { rule, goal, detail, obstacle = '' } = addRemedies(finding!)
+    const { rule, goal, detail, consequences, obstacle = '' } = addRemedies(finding!)
     const isExplained = hover?.explainsQuorum && (goal !== undefined || rule === 'client/default-serial-level')
-    const isLong = isCrowded && detail.length * findings.length > maxDetailLength
+    const isLong = isCrowded || consequences !== undefined || (renderLink && hover && detail.length > maxDetailLength)
     const count = finding!.occurrences.length - 1
     const others = count > 0 && !isExplained && msg`The same problem is in ${count} more [location|locations].`
     const label = distinct.length > 1 || elsewhere ? `**Help** (${rule}):` : '**Help:**'
     return [
-      ...renderAdvice(snapshot, finding!, { label, isBrief: isExplained === true }, renderLink),
+      ...renderAdvice(
+        snapshot,
+        finding!,
+        { help: finding!.briefHelp, label, isBrief: isExplained === true },
+        renderLink,
+      ),
       [renderMarkdownText(isExplained || isLong ? obstacle : detail), others].filter(Boolean).join(' '),
     ]
   })
   const added = elsewhere && renderAdvice(snapshot, elsewhere, { label: '**Help:**', isBrief: true }, renderLink)
   return [...(added ? [added] : []), ...own].map(lines => lines.filter(Boolean).join('  \n'))
+}
+
+/** Renders a finding for a page, with all of its help and its consequences. */
+export function renderWholeFinding(snapshot: Snapshot, finding: Finding): string {
+  const { headline, detail, rule, consequences = [], obstacle } = addRemedies(finding)
+  return [
+    `## ${renderMarkdownText(headline)}`,
+    ...renderAdvice(snapshot, finding, { label: `**Help** (${rule}):`, isBrief: false }, undefined),
+    renderMarkdownText(joinSentences((finding.unstated ?? { detail }).detail, obstacle)),
+    consequences.map(other => `- Consequence: ${renderMarkdownText(other.headline)}`).join('\n'),
+  ]
+    .filter(Boolean)
+    .join('\n\n')
 }
 
 /**
@@ -59,10 +82,14 @@ export function renderFindingHovers(
 function renderAdvice(
   snapshot: Snapshot,
   finding: Finding,
-  { label, isBrief }: { readonly label: string; readonly isBrief: boolean },
+  {
+    label,
+    isBrief,
+    help = addRemedies(finding).help,
+  }: { readonly help?: string | undefined; readonly label: string; readonly isBrief: boolean },
   renderLink: LinkRenderer | undefined,
 ): readonly string[] {
-  const { help, plan, recommended, alternatives = [] } = addRemedies(finding)
+  const { plan, recommended, alternatives = [] } = addRemedies(finding)
   const actions = getRemedyActions(snapshot, [finding]).filter((action): action is PlanAction => 'plan' in action)
   const linkTo = (title: string, link: Finding['plan']): string | undefined => {
     const action = link && actions.find(({ plan }) => plan.link === link)

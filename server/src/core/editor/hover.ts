@@ -3,9 +3,11 @@
  * hover in every file format.
  */
 
+import { sumBy } from '../collections/lists.ts'
 import type { Finding } from '../findings/finding.ts'
 import { escapeMarkdownText, formatBold } from '../format/escape.ts'
-import { joinSentences } from '../format/message-template.ts'
+import { joinSentences, msg } from '../format/message-template.ts'
+import { pluralize } from '../format/text-format.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import { completeKeyspace, isOpen } from '../model/cluster/complete-cluster.ts'
@@ -15,6 +17,7 @@ import { answerForKeyspace } from '../reports/keyspace/level-in-use.ts'
 import { redactMessage } from '../source/redact-secrets.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import type { Span } from '../source/span.ts'
+import type { FileKind } from '../syntax/file-kind.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { getCassandraYamlHover, getSettingDescriptionHover } from './cassandra-yaml/hover.ts'
@@ -25,7 +28,7 @@ import { getCqlHover } from './cql/hover.ts'
 import { getNodeDeclarationHover } from './deployments/node-declarations.ts'
 import { getDeploymentVariableHover, getImageVariableHover } from './deployments/variable-hover.ts'
 import type { EditorCommand, Hover, LayeredHover } from './editor-types.ts'
-import { type LinkRenderer, renderFindingHovers } from './finding-hover.ts'
+import { type LinkRenderer, renderFindingHovers, renderWholeFinding } from './finding-hover.ts'
 import { getProjectConfigHover, getProjectConfigKeyHover } from './foretell-yaml/hover.ts'
 import { getHeapHover } from './jvm/heap-hover.ts'
 import { getJavaOptionHover } from './jvm/java-options.ts'
@@ -50,32 +53,55 @@ export interface HoverOptions {
   readonly findings?: readonly Finding[]
   /** Without it, the editor cannot run commands, and the hover has no links. */
   readonly toUri?: ((command: EditorCommand) => string) | undefined
+  /** The command that shows this hover with `isWhole`. */
+  readonly details?: EditorCommand
+  /** Leaves nothing out beside a finding. */
+  readonly isWhole?: boolean
 }
-
 /**
- * Returns the hover at an offset: the most important facts, then the findings, then the background. The text is
+ * Returns the hover at an offset: a finding's help with the user's numbers, or else all that is known. The text is
  * redacted, because it may quote a secret that was put in the wrong field.
  */
 export function getHover(
   snapshot: Snapshot,
   path: string,
   offset: number,
-  { findings = [], known = 'findings', toUri }: HoverOptions = {},
+  { findings = [], known = 'findings', toUri, details, isWhole }: HoverOptions = {},
 ): Hover | undefined {
   const hover = (known === 'file' ? findEarlyHover : findHover)(snapshot, path, offset)
   const span = hover?.span ?? findings[0]?.span
   if (!span) return undefined
   const renderLink: LinkRenderer | undefined =
     toUri && ((title, command) => `[${escapeMarkdownText(title)}](<${toUri(command)}>)`)
-  // There is no room for a finding and a table, and a link leads to the table.
-  const isBrief = renderLink && hover?.explainsQuorum && findings.length > 0
-  const advice = renderFindingHovers(snapshot, findings, known === 'findings' ? hover : undefined, renderLink)
+  const advice = isWhole
+    ? findings.map(finding => renderWholeFinding(snapshot, finding))
+    : renderFindingHovers(snapshot, findings, known === 'findings' ? hover : undefined, renderLink)
+  const { markdown, background, links = [] } = hover ?? {}
+  const brief = hover ? shortenHover(hover, snapshot.parsed.get(path)?.kind, renderLink !== undefined) : []
+  const count = sumBy(findings, ({ consequences = [] }) => consequences.length)
+  const more =
+    details && findings.length > 0
+      ? [{ title: msg`Details${count > 0 && ` and ${pluralize(count, 'consequence')}`}…`, command: details }]
+      : []
   const paragraphs = [
-    [hover?.markdown, isBrief && hover.summary].filter(Boolean).join('  \n'),
-    ...(findings.length > 0 ? [...advice, !isBrief && hover?.background] : [hover?.background, ...advice]),
-    renderLink && hover?.links?.map(({ title, command }) => renderLink(title, command)).join(' · '),
+    ...(findings.length === 0
+      ? [markdown, background, ...advice]
+      : [...advice, ...(isWhole || known === 'file' ? [markdown, background] : brief)]),
+    renderLink && [...links, ...more].map(({ title, command }) => renderLink(title, command)).join(' · '),
   ]
   return { span, markdown: redactMessage(paragraphs.filter(Boolean).join('\n\n')) }
+}
+
+/** Keeps what is about the user's own data beside a finding. Where no link leads to the table of a quorum, it stays. */
+function shortenHover(
+  { markdown, summary, background, explainsQuorum }: LayeredHover,
+  kind: FileKind | undefined,
+  hasLinks: boolean,
+): readonly (string | undefined)[] {
+  if (explainsQuorum && !hasLinks) return [markdown, background]
+  return [
+    [(explainsQuorum || kind === 'cql' || kind === 'saved-output') && markdown, summary].filter(Boolean).join('  \n'),
+  ]
 }
 
 /** Returns only documentation, because any value or verdict may depend on a file that has not been read. */
@@ -106,7 +132,9 @@ function findDocumentation(parsed: ParsedFile, offset: number): Hover | undefine
 function findHover(snapshot: Snapshot, path: string, offset: number): LayeredHover | undefined {
   const hover = findHoverByFormat(snapshot, path, offset)
   const heap = getHeapHover(snapshot, path, offset)
-  return heap ? { ...heap, ...(hover && { span: hover.span, background: hover.markdown }) } : hover
+  return heap
+    ? { ...heap, summary: heap.markdown, ...(hover && { span: hover.span, background: hover.markdown }) }
+    : hover
 }
 
 function findHoverByFormat(snapshot: Snapshot, path: string, offset: number): LayeredHover | undefined {

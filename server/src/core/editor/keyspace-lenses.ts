@@ -10,8 +10,7 @@ import { completeKeyspace, listSimulatedClusters } from '../model/cluster/comple
 import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
 import { summarizeKeyspace } from '../reports/keyspace/keyspace-lens.ts'
-import type { KeyspaceTolerance } from '../reports/keyspace/level-in-use.ts'
-import { answerForKeyspace, listRequestsInUse } from '../reports/keyspace/level-in-use.ts'
+import { answerForKeyspace, getAnswerTask, listRequestsInUse } from '../reports/keyspace/level-in-use.ts'
 import { isWeak } from '../reports/keyspace/weakest-failure.ts'
 import { isDeploymentDefault, resolveOrigin } from '../source/rendered-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
@@ -37,23 +36,34 @@ export function createKeyspaceLenses(
     })
     .map(completeKeyspace)
     .filter(({ cluster }) => cluster)
-    .filter(keyspace => !keyspace.isSystem || (listRequestsInUse(keyspace).length > 0 && hasWeakPoint(keyspace)))
+    .filter(keyspace => !keyspace.isSystem || listRequestsInUse(keyspace).length > 0)
   return [...groupBy(shown, ({ nameSpan }) => resolveOrigin(nameSpan).start).values()].flatMap(copies => {
     const listWeakFirst = lazy(() => copies.toSorted((a, b) => Number(hasWeakPoint(b)) - Number(hasWeakPoint(a))))
-    // Answers are slow in a large cluster, and so is their order. Some editors resolve a lens only once it is visible.
-    return copies.map(
-      ({ nameSpan }, index): CodeLens => ({
-        span: resolveOrigin(nameSpan),
-        isSlow: true,
-        get title() {
-          return formatTitle(snapshot, listWeakFirst()[index]!, base)
-        },
-        get command() {
-          const keyspace = listWeakFirst()[index]!
-          return createSimulation(keyspace, answerForKeyspace(snapshot, keyspace))
-        },
-      }),
-    )
+    const createLens = (index: number, getTitle: (keyspace: Keyspace) => string): CodeLens => ({
+      span: resolveOrigin(copies[0]!.nameSpan),
+      *prepare() {
+        for (const keyspace of copies) {
+          yield* getAnswerTask(snapshot)(keyspace)
+          const before = base && findBeforeEdit(base, keyspace)
+          if (before) yield* getAnswerTask(base)(before)
+        }
+      },
+      get title() {
+        const keyspace = listWeakFirst()[index]!
+        return keyspace.isSystem && !hasWeakPoint(keyspace) ? '' : getTitle(keyspace)
+      },
+      get command() {
+        const keyspace = listWeakFirst()[index]!
+        return createSimulation(keyspace, answerForKeyspace(snapshot, keyspace))
+      },
+    })
+    return [
+      ...copies.map((_, index) => createLens(index, keyspace => formatTitle(snapshot, keyspace, base))),
+      Object.assign(
+        createLens(0, () => 'Simulate failure…'),
+        { isAppendix: true } as const,
+      ),
+    ]
   })
 }
 
@@ -61,15 +71,16 @@ function formatTitle(snapshot: Snapshot, keyspace: Keyspace, base: Snapshot | un
   const { cluster, nameSpan } = keyspace
   const prefix = snapshot.reportingClusters.has(nameSpan.file) ? `${formatClusterName(cluster!.name)}: ` : ''
   const answer = answerForKeyspace(snapshot, keyspace)
-  return prefix + (answer ? summarizeKeyspace(answer, base && answerBeforeEdit(base, keyspace)) : 'Simulate failure…')
+  const before = base && findBeforeEdit(base, keyspace)
+  return answer ? prefix + summarizeKeyspace(answer, before && answerForKeyspace(base, before)) : ''
 }
 
-function answerBeforeEdit(base: Snapshot, after: Keyspace): KeyspaceTolerance | undefined {
+function findBeforeEdit(base: Snapshot, after: Keyspace): Keyspace | undefined {
   const before = listSimulatedClusters(base)
     .filter(cluster => (hasKnownNodes(cluster) ? cluster.name === after.cluster!.name : !hasKnownNodes(after.cluster!)))
     .flatMap(({ keyspaces }) => keyspaces)
     .find(({ name, nameSpan }) => name === after.name && nameSpan.file.path === after.nameSpan.file.path)
   const [old, current] = [before && getRingReplication(before), getRingReplication(after)]
   const isEdited = before && old && current && getReplicationKey(old) !== getReplicationKey(current)
-  return isEdited ? answerForKeyspace(base, before) : undefined
+  return isEdited ? before : undefined
 }

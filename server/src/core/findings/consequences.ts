@@ -65,7 +65,7 @@ export function addConsequences<F extends Finding>(
     severity,
     headline: occurrence.headline + (addition || ''),
     detail: joinSentences(occurrence.detail, summary),
-    related: [...effects, ...occurrence.related],
+    related: addition && !isShared ? [] : [...effects, ...occurrence.related],
   })
   const [first, ...others] = cause.occurrences
   return {

@@ -82,6 +82,8 @@ export interface FindingOccurrence extends RawFinding {
   readonly requireFixes: (required: RequiredFixes) => readonly Fix[]
   /** The occurrence before its help and its fixes got their conditions. */
   readonly unstated?: FindingOccurrence
+  /** The help with its condition, but without the steps for when that does not hold. */
+  readonly briefHelp?: string | undefined
 }
 
 export interface Finding extends FindingOccurrence {

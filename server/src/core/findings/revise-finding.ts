@@ -25,8 +25,9 @@ export const mapFixes = (
 export const withHelp = (
   occurrence: FindingOccurrence,
   help: string,
-): Pick<FindingOccurrence, 'help' | 'helpParts' | 'helpVersusFix' | 'message' | 'plan'> => ({
+): Pick<FindingOccurrence, 'help' | 'briefHelp' | 'helpParts' | 'helpVersusFix' | 'message' | 'plan'> => ({
   help,
+  briefHelp: undefined,
   helpParts: undefined,
   helpVersusFix: undefined,
   message: renderText(composeMessage({ ...occurrence, help })),

@@ -18,9 +18,11 @@ export function getDefaultSeverity({ effects }: AnyRule): Severity {
   return severityByEffect[effects[0]]
 }
 
-/** Lists the id and title of every rule for a quick pick, sorted by id. */
-export function listRuleTitles(): readonly { readonly id: string; readonly title: string }[] {
-  return allRules.map(({ id, title }) => ({ id, title })).sort((a, b) => (a.id < b.id ? -1 : 1))
+/** Lists the id, title and description of every rule for a quick pick, sorted by id. */
+export function listRuleTitles(): readonly Pick<AnyRule, 'id' | 'title' | 'description'>[] {
+  return allRules
+    .map(({ id, title, description }) => ({ id, title, description }))
+    .sort((a, b) => (a.id < b.id ? -1 : 1))
 }
 
 export const effectLabels: { readonly [E in FindingEffect]: string } = {

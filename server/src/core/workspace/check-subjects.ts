@@ -12,6 +12,7 @@ import { groupBy } from '../collections/group-by.ts'
 import type { Task } from '../control-flow/task.ts'
 import { createFinding } from '../findings/create-finding.ts'
 import type { RawFinding } from '../findings/finding.ts'
+import { locateMissingSetting } from '../findings/missing-setting.ts'
 import type { Cluster, Datacenter, Keyspace } from '../model/cluster/cluster.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import { type Entity, fileEntity } from '../model/entity.ts'
@@ -275,7 +276,7 @@ function collectFindings(
     for (const violation of run()) {
       findings ??= []
       if (findings.length < inputLimits.findingsPerRule.max)
-        findings.push(createFinding(rule, translateFixes(violation), entities))
+        findings.push(createFinding(rule, translateFixes(locateMissingSetting(violation)), entities))
       else {
         omitted ??= violation
         if (++omittedCount === maxCountedFindings) break

@@ -44,14 +44,14 @@ function hovered(text: string): string | undefined {
 const preamble = 'cluster_name: prod\npartitioner: org.apache.cassandra.dht.Murmur3Partitioner\n'
 
 describe('hover on a setting', () => {
-  test('shows the type, value, default, versions, other names and source', () => {
+  test('shows the type, value, default, versions and other names', () => {
     const markdown = hovered(`#- cassandra: 4.1\n#- cassandra.yaml\n${preamble}max_hint_w$0indow: 6h\n`)!
     expect(markdown).toContain('**max_hint_window** · duration (ms, s, m, h, d)')
     expect(markdown).toContain('Current value: **6 h**')
     expect(markdown).toContain('Default in 4.1: `3h`')
     expect(markdown).toContain('Available in 4.1 and later')
     expect(markdown).toContain('Called `max_hint_window_in_ms` in 3.11 and 4.0')
-    expect(markdown).toContain('Source: ')
+    expect(markdown).not.toContain('Source: ')
   })
   test('shows the class of a class-valued setting, and both forms of a save period', () => {
     expect(

@@ -10,6 +10,7 @@ import {
   findFreeFormSettingDescription,
   findNestedSettingDescription,
 } from '../../catalog/nested-settings-prose.ts'
+import { findQuantityType } from '../../catalog/quantity.ts'
 import {
   findSettingNameInSeries,
   getLatestSettingName,
@@ -21,7 +22,10 @@ import {
 } from '../../catalog/settings-catalog.ts'
 import { findSettingDoc } from '../../catalog/settings-prose.ts'
 import { allVersionSeries, type VersionSeries } from '../../catalog/versions/version-series.ts'
+import { code } from '../../format/message-template.ts'
 import { unspecifiedVersion } from '../../model/node/draft-version.ts'
+import { findCommentedSetting } from '../../source/commented-setting.ts'
+import { getLineText, offsetToPosition } from '../../source/line-index.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import { detectOtherProduct } from '../../validation/cassandra-yaml/other-products.ts'
 import { settingRanges } from '../../validation/cassandra-yaml/startup/ranges.ts'
@@ -30,6 +34,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Hover, LayeredHover } from '../editor-types.ts'
 import { describeComputedDefault } from './computed-defaults.ts'
 import { resolveFileCassandraVersion } from './file-version.ts'
+import type { SettingAtCursor } from './key-path.ts'
 import {
   findSettingAtOffset,
   type ResolvedSettingPath,
@@ -37,7 +42,7 @@ import {
   type SettingKeyPathSegment,
   translateSettingKeyPath,
 } from './key-path.ts'
-import { describeSettingOnNodes } from './node-values.ts'
+import { describeSeeds, describeSettingOnNodes } from './node-values.ts'
 import { describeSettingDefault, describeSettingType, isSecretSetting } from './setting-messages.ts'
 
 /** Returns the hover at an offset, or undefined outside keys and values and for keys that no Cassandra version has. */
@@ -46,20 +51,33 @@ export function getCassandraYamlHover(
   yaml: ParsedCassandraYaml,
   offset: number,
 ): LayeredHover | undefined {
-  const match = findSettingAtOffset(yaml, offset)
-  if (!match || match.entry.key.placeholder) return undefined
+  const written = findSettingAtOffset(yaml, offset)
+  const match = written ?? findCommentedAtOffset(yaml, offset)
+  if (!match || written?.entry.key.placeholder) return undefined
   const version = resolveFileCassandraVersion(snapshot, yaml)
   // Other products have keys of their own, so do not tell their users that Cassandra rejects a key.
   const docs = getSettingDocs(match.keys, version, version.stated || detectOtherProduct(yaml) === undefined)
   if (docs === undefined) return undefined
   const nodeValues = describeSettingOnNodes(snapshot, yaml, match.keys)
+  const summary = match.keys.at(-1)!.key === 'seeds' ? describeSeeds(snapshot, yaml) : undefined
   return {
     span: match.span,
-    markdown: [docs.heading, ...docs.description].join('\n\n'),
-    background: [...nodeValues, ...docs.facts, ...docs.source].join('\n\n'),
+    markdown: [summary ?? docs.heading, ...docs.description].join('\n\n'),
+    ...(summary && { summary }),
+    background: [...nodeValues, ...docs.facts].join('\n\n'),
   }
 }
 
+function findCommentedAtOffset(
+  { file }: ParsedCassandraYaml,
+  offset: number,
+): Pick<SettingAtCursor, 'keys' | 'span'> | undefined {
+  const key = /^# ?(\w+):/.exec(getLineText(file, offsetToPosition(file, offset).line))?.[1]
+  const span = key === undefined ? undefined : findCommentedSetting(file, key)?.line
+  return span && span.start <= offset && offset <= span.end
+    ? { keys: [{ key: key!, siblingClassName: undefined }], span }
+    : undefined
+}
 /** Returns the part of the hover that needs neither the version nor the nodes. */
 export function getSettingDescriptionHover(yaml: ParsedCassandraYaml, offset: number): Hover | undefined {
   const match = findSettingAtOffset(yaml, offset)
@@ -73,7 +91,7 @@ export function renderSettingDocs(
   version: CassandraVersion,
 ): string | undefined {
   const docs = getSettingDocs(keys, version, true)
-  return docs && [...docs.description, ...docs.facts, ...docs.source].join('\n\n')
+  return docs && [...docs.description, ...docs.facts].join('\n\n')
 }
 
 /**
@@ -88,7 +106,6 @@ interface SettingDocs {
   readonly heading: string
   readonly description: readonly string[]
   readonly facts: readonly string[]
-  readonly source: readonly string[]
 }
 
 /** A setting, resolved in the version series that its documentation describes. */
@@ -135,7 +152,6 @@ function buildSettingDocs(
   const { definition } = resolved
   const isTopLevel = keys.length === 1 && resolved.names.length === 1
   const setting = { keys, key: keys.at(-1)!.key, series, supportedSeries, isSupported, isTopLevel, resolved }
-  const prose = getDescription(resolved, keys)
   const facts = definition ? listSettingFacts(setting, definition) : []
   if (!isSupported)
     facts.unshift(
@@ -145,9 +161,8 @@ function buildSettingDocs(
     )
   return {
     heading: `**${keys.map(segment => segment.key).join('.')}**${definition ? ` · ${describeSettingType(series, definition)}` : ''}`,
-    description: prose.description,
+    description: [findDescription(resolved, keys) ?? []].flat(),
     facts: facts.length > 0 ? [facts.map(fact => `${fact}.`).join('  \n')] : [],
-    source: prose.source === undefined ? [] : [`_Source: ${prose.source}_`],
   }
 }
 
@@ -197,43 +212,22 @@ function describeNameHistory(
   return isTopLevel ? describeOtherNames(key) : []
 }
 
-function getDescription(
-  resolved: ResolvedSettingPath,
+function findDescription(
+  { owner, names, definition }: ResolvedSettingPath,
   keys: readonly SettingKeyPathSegment[],
-): { readonly description: readonly string[]; readonly source?: string } {
-  const { owner, names } = resolved
+): string | undefined {
   const key = names.at(-1)!
   if (owner.kind === 'parameters') {
     const text = owner.ownerClass === undefined ? undefined : findClassParameterDescription(owner.ownerClass, key)
-    const reader = owner.ownerClass === undefined ? 'the class' : `\`${owner.ownerClass}\``
-    return {
-      description: [text ?? `A parameter that is passed to ${reader}.`],
-      source: `Cassandra: ${owner.ownerClass ?? 'ParameterizedClass'}`,
-    }
+    return (
+      text ?? `A parameter that is passed to ${owner.ownerClass === undefined ? 'the class' : code(owner.ownerClass)}.`
+    )
   }
-  if (owner.kind === 'map') {
-    const text = findFreeFormSettingDescription(names)
-    return {
-      description: [
-        text ??
-          `An entry of \`${keys
-            .slice(0, -1)
-            .map(segment => segment.key)
-            .join('.')}\`.`,
-      ],
-    }
-  }
-  if (owner.className === rootConfigClass) {
-    const prose = findSettingDoc(getLatestSettingName(key))
-    if (prose)
-      return {
-        description: [prose.advice ? `${prose.description} ${prose.advice}` : prose.description],
-        ...(prose.source ? { source: prose.source } : {}),
-      }
-    return { description: [] }
-  }
-  const text = findNestedSettingDescription(owner.className, key)
-  return { description: text === undefined ? [] : [text], source: `Cassandra: ${owner.className}` }
+  const parents = keys.slice(0, -1).map(segment => segment.key)
+  if (owner.kind === 'map') return findFreeFormSettingDescription(names) ?? `An entry of ${code(parents.join('.'))}.`
+  if (owner.className !== rootConfigClass) return findNestedSettingDescription(owner.className, key)
+  const quantity = findQuantityType(definition?.type ?? '')
+  return findSettingDoc(getLatestSettingName(key), quantity?.minUnit)
 }
 
 function toNewestPath(names: readonly string[]): string {

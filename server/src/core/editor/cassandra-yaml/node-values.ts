@@ -11,10 +11,15 @@ import {
   rootConfigClass,
 } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import { unique } from '../../collections/lists.ts'
 import { escapeMarkdownText, formatBold } from '../../format/escape.ts'
+import { msg } from '../../format/message-template.ts'
 import { formatList, pluralize } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { formatClusterName } from '../../model/cluster/cluster-name.ts'
+import { getResolvedSeedMap } from '../../model/cluster/seed-map.ts'
+import { getNodeDatacenter } from '../../model/members/match-statement.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getSetting } from '../../model/node/setting.ts'
 import type { Fact } from '../../source/fact.ts'
@@ -172,4 +177,27 @@ function formatValueOnNode(node: Node, { name, format }: SettingQuery): string |
   const fact = getSetting(node, name)
   if (fact.kind === 'absent') return 'not set'
   return fact.kind === 'known' ? format(fact.value) : undefined
+}
+
+/** Counts the seeds of a file by datacenter. */
+export function describeSeeds(snapshot: Snapshot, yaml: ParsedCassandraYaml): string | undefined {
+  const { cluster, nodes = [] } = findNodesUsingFile(snapshot, yaml.file.path) ?? {}
+  const seeds =
+    cluster &&
+    getResolvedSeedMap(cluster)
+      .allLists.get(nodes[0]!)
+      ?.filter(({ target }) => target !== 'empty')
+  if (!seeds?.length) return undefined
+  const known = seeds.flatMap(({ target }) => (typeof target === 'string' ? [] : target))
+  const others = seeds.length - known.length
+  const bySite = groupBy(known, getNodeDatacenter)
+  const parts = [
+    ...[...bySite].map(([site, own]) => msg`${unique(own.map(({ name }) => name))}${site && ` in ${site}`}`),
+    ...(others > 0
+      ? [msg`${others} that [matches|match] no node in your files`]
+      : cluster!.datacenters.flatMap(({ name }) =>
+          bySite.has(name) || bySite.has(undefined) ? [] : `none in ${name}`,
+        )),
+  ]
+  return `**${pluralize(seeds.length, 'seed')}:** ${escapeMarkdownText(parts.join('; '))}.`
 }

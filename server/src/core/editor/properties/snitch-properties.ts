@@ -2,10 +2,13 @@
  * Completion and hover for the snitch's configuration files, cassandra-rackdc.properties and
  * cassandra-topology.properties.
  */
+
 import { rackdcKeys } from '../../catalog/rackdc-keys-prose.ts'
 import { pluralize } from '../../format/text-format.ts'
+import { listMapDatacenters } from '../../model/keyspace/map-replicas.ts'
 import { knownValue } from '../../source/fact.ts'
 import { getLineText, offsetToPosition } from '../../source/line-index.ts'
+import { containsPlaceholder } from '../../source/placeholder.ts'
 import { createSpan } from '../../source/span.ts'
 import { findPropertyEntry, type ParsedSnitchProperties } from '../../syntax/properties/properties.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -63,15 +66,24 @@ function suggestUnusedKeys(parsed: ParsedSnitchProperties): readonly Suggestion[
     }))
 }
 
-function suggestValues(key: string, { clusters }: Snapshot, parsed: ParsedSnitchProperties): readonly Suggestion[] {
+function suggestValues(
+  key: string,
+  { clusters, keyspaces }: Snapshot,
+  parsed: ParsedSnitchProperties,
+): readonly Suggestion[] {
   const datacenters = clusters.flatMap(cluster => cluster.datacenters)
   if (key === 'dc')
-    return dedupeByLabel(
-      datacenters.map(({ name, nodes }) => ({
+    return dedupeByLabel([
+      ...keyspaces.flatMap(keyspace =>
+        listMapDatacenters(keyspace)
+          .filter(name => !containsPlaceholder(name))
+          .map(name => suggestName(name, `in keyspace ${keyspace.name}`)),
+      ),
+      ...datacenters.map(({ name, nodes }) => ({
         ...suggestName(name, pluralize(nodes.length, 'node')),
         rank: -nodes.length,
       })),
-    )
+    ])
   if (key === 'prefer_local') return ['false', 'true'].map(label => ({ label, kind: 'value', insertText: label }))
   if (key !== 'rack') return []
   const selected = datacenters.filter(({ name }) => name === findPropertyEntry(parsed, 'dc')?.value.trim())

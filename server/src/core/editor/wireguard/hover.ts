@@ -24,10 +24,10 @@ import { describeNodeLocation } from '../../reports/failure-target-list.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { ParsedWireGuard, WireGuardSetting } from '../../syntax/wireguard/syntax-tree.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import type { Hover } from '../editor-types.ts'
+import type { Hover, LayeredHover } from '../editor-types.ts'
 import { findWireGuardCursorContext } from './cursor-context.ts'
 
-export function getWireGuardHover(snapshot: Snapshot, path: string, offset: number): Hover | undefined {
+export function getWireGuardHover(snapshot: Snapshot, path: string, offset: number): LayeredHover | undefined {
   const context = findWireGuardCursorContext(snapshot, path, offset)
   if (!context) return undefined
   const { parsed, mesh, iface, peer, setting } = context
@@ -46,7 +46,8 @@ export function getWireGuardHover(snapshot: Snapshot, path: string, offset: numb
   const details = mesh && iface && describeEffectiveValue(setting.key, mesh, iface)
   return {
     span: onKey ? setting.keySpan : setting.lineSpan,
-    markdown: details ? `${description}\n\n${details}` : description,
+    markdown: details ? `${details}\n\n${description}` : description,
+    ...(details && { summary: details }),
   }
 }
 
@@ -63,7 +64,7 @@ function describeKey(setting: WireGuardSetting): string {
 
 /** Describes the effective value of an [Interface] key on this host, for the keys where it is known. */
 function describeEffectiveValue(key: string, mesh: Mesh, iface: MeshInterface): string | undefined {
-  if (key === 'MTU') return describeMtu(mesh, iface)
+  if (key === 'MTU') return joinSentences(describeMtu(mesh, iface), describeNarrowestPath(mesh, iface.peers))
   return key === 'PrivateKey' ? describePublicKey(mesh, iface) : undefined
 }
 
@@ -92,17 +93,23 @@ function renderPeerHover(mesh: Mesh, peer: MeshPeer): string {
 
 /** Describes the MTU of both interfaces, and the MTU that the underlay allows. */
 function describeTunnelMtu(mesh: Mesh, peer: MeshPeer, remote: MeshInterface): string {
-  const overhead = getTunnelOverhead(getTunnelOuterIpVersion(peer))
-  const configured = findConfiguredUnderlayMtu(mesh, peer)
-  const underlay = configured ?? defaultUnderlayMtu
   const [localMtu, remoteMtu] = [getEffectiveMtu(mesh, peer.iface), getEffectiveMtu(mesh, remote)]
   const mtuText =
     localMtu === remoteMtu ? `${localMtu} on both sides` : `${localMtu} on this host and ${remoteMtu} on the peer`
-  const pathMtu = configured === undefined ? `assumed path MTU ${underlay}` : `path MTU ${underlay} from foretell.yaml`
-  return joinSentences(
-    `The MTU is ${mtuText}.`,
-    `The path allows up to ${underlay - overhead} (${pathMtu}, minus ${overhead} bytes of overhead).`,
-  )
+  return joinSentences(`The MTU is ${mtuText}.`, describeNarrowestPath(mesh, [peer]))
+}
+
+function describeNarrowestPath(mesh: Mesh, peers: readonly MeshPeer[]): string | undefined {
+  const paths = peers.map(peer => {
+    const overhead = getTunnelOverhead(getTunnelOuterIpVersion(peer))
+    const configured = findConfiguredUnderlayMtu(mesh, peer)
+    const underlay = configured ?? defaultUnderlayMtu
+    const pathMtu =
+      configured === undefined ? `assumed path MTU ${underlay}` : `path MTU ${underlay} from foretell.yaml`
+    return { allowed: underlay - overhead, reason: `${pathMtu}, minus ${overhead} bytes of overhead` }
+  })
+  const [narrowest] = paths.sort((a, b) => a.allowed - b.allowed)
+  return narrowest && `The path allows up to ${narrowest.allowed} (${narrowest.reason}).`
 }
 
 function describeTunnelStatus(mesh: Mesh, peer: MeshPeer, reversePeer: MeshPeer | undefined): string {

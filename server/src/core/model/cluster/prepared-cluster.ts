@@ -14,7 +14,7 @@ export interface Preparation {
   readonly authReadLevel?: ConsistencyLevel
   /** The levels that the panel tries in place of those of the clients, by keyspace. */
   readonly triedLevels?: ReadonlyMap<string, TriedLevels>
-  /** Set on a remedy's copy if only its replication or roles differ from this cluster, so that its clients are the same. */
+  /** Set on a remedy's copy if only its replication or roles differ from this cluster, which has the same clients. */
   readonly sameClientsAs?: Cluster | undefined
 }
 

@@ -71,12 +71,14 @@ export const getSuppressionComments = memoize((file: SourceFile): readonly Suppr
  * Checks whether a comment in a file applies to a span. A comment above a multiline string or a continued line covers
  * all of it, because no comment can stand inside.
  */
-export function isSpanCovered(parsed: ParsedFile, { wholeFile, targetLine }: SuppressionComment, span: Span): boolean {
+export function isSpanCovered(parsed: ParsedFile, comment: SuppressionComment, span: Span): boolean {
+  const { wholeFile, targetLine } = comment
   // A finding in source code points into a redacted copy of the file, which has the same lines.
   if (span.file.path !== parsed.file.path) return false
   if (wholeFile) return true
   const { line } = offsetToPosition(span.file, span.start)
-  if (targetLine === undefined || targetLine >= line) return targetLine === line
+  // The finding of a missing setting may be on a commented line, before the next line of code.
+  if (targetLine === undefined || targetLine >= line) return targetLine === line || span.start > comment.span.end
   return listEnclosingLines(parsed, line).some(first => findNextCodeLine(parsed.file, first - 1) === targetLine)
 }
 

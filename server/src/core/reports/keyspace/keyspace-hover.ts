@@ -66,7 +66,9 @@ export function renderKeyspaceHover(answer: KeyspaceTolerance, maxRows = 3): Quo
       '*Nodes are assumed from the replication map.*',
   )
   const all = listExpectedRequests(subject.scenario.cluster, subject.selection).requests
-  const overlap = !keyspace.isSystem && describeOverlap(keyspace, [...all, ...subject.expected.requests])
+  const overlap =
+    !keyspace.isSystem &&
+    describeOverlap(keyspace, [...all, ...subject.expected.requests], { levels: levels.map(used => used.level) })
   const used = outcomes.filter(({ isUsed }) => isUsed).map(outcome => `${outcome.level} ${drawOutcome(outcome)}`)
   return {
     markdown: [lead, notes].filter(Boolean).join('  \n'),

@@ -1,12 +1,10 @@
-/** The title of a keyspace's code lens, such as `QUORUM tolerates 2 nodes down, but no lost datacenter`. */
+/** The title of a keyspace's code lens, such as `QUORUM fails if a datacenter is lost`. */
 
-import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { msg } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
 import { hasUnknownRoles } from '../../simulation/requests/dependencies.ts'
 import { listTruncations } from '../../simulation/requests/workload-requests.ts'
-import { canWork } from '../../simulation/verdict/assess-failure.ts'
 import { losesOnlyOwnSite } from '../../simulation/verdict/lost-sites.ts'
 import type { ScorecardRow } from '../../simulation/verdict/scorecard.ts'
 import { markAssumedNodes } from '../../simulation/wording/assumed-node-messages.ts'
@@ -15,13 +13,14 @@ import { describeFailureUnit } from '../../simulation/wording/unit-names.ts'
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import type { KeyspaceTolerance, LevelInUse } from './level-in-use.ts'
 import { formatCause } from './level-tables.ts'
-import { assessUnit, findOtherCause } from './weakest-failure.ts'
+import { assessUnit, findOtherCause, isWeak } from './weakest-failure.ts'
 
 /** With `before`, the answer in the base revision, an edit of the replication shows as `tolerates 1 node → 0`. */
 export function summarizeKeyspace(answer: KeyspaceTolerance, before?: KeyspaceTolerance): string {
   const { keyspace, subject } = answer
-  const truncation = listTruncations(keyspace).length > 0 && '; TRUNCATE needs every node'
-  return msg`${summarizeTolerance(answer, before)}${markAssumedNodes(subject.scenario.cluster)}${truncation}`
+  const truncation =
+    listTruncations(keyspace).length > 0 && !answer.row && !isWeak(answer) && 'TRUNCATE needs every node; '
+  return msg`${truncation}${summarizeTolerance(answer, before)}${markAssumedNodes(subject.scenario.cluster)}`
 }
 
 function summarizeTolerance(answer: KeyspaceTolerance, before: KeyspaceTolerance | undefined): string {
@@ -41,8 +40,8 @@ function summarizeTolerance(answer: KeyspaceTolerance, before: KeyspaceTolerance
     return edit && tightest.nodes === 0
       ? edit
       : `${level} ${row.result === 'fails' ? 'fails' : 'can fail'} with one ${noun} down${nameCause(answer)}`
-  const start = edit ?? describeNodes(answer, tightest, noun)
-  return start + (row ? describeException(answer, row, tightest.level) : describeLargerFailures(answer))
+  if (row) return describeException(answer, row)
+  return edit ?? describeNodes(answer, tightest, noun) + describeLargerFailures(answer)
 }
 
 function describeNodes(
@@ -64,25 +63,26 @@ function nameCause({ assessment, keyspace }: KeyspaceTolerance): string {
   return keyspace.isSystem ? '' : formatCause({ cause: findOtherCause(worst) })
 }
 
-/** `named` is the level that the title starts with. */
-function describeException(answer: KeyspaceTolerance, row: ScorecardRow, named: ConsistencyLevel): string {
+function describeException(answer: KeyspaceTolerance, row: ScorecardRow): string {
   const { subject, unit, assessment } = answer
   const { level } = answer.levels[0]!
   const isAny =
-    level === named &&
     row.kind === 'datacenter' &&
     row.distinctUnits.every(other => getVerdictStatus(assessUnit(subject, other)) === 'FAIL')
-  if (isAny) return `, but no lost datacenter${nameCause(answer)}`
+  if (isAny) return `${level} fails if a datacenter is lost${nameCause(answer)}`
   const lost = unit && assessment.result === 'fails' ? describeFailureUnit(unit) : `one ${row.kind}`
   const verb = row.result === 'fails' ? 'fails' : 'can fail'
-  return msg`, but ${level !== named && `${level} `}${verb} without ${lost}${nameCause(answer)}`
+  return `${level} ${verb} without ${lost}${nameCause(answer)}`
 }
 
 /** Names the largest tolerated failure, where none is a weak point. */
 function describeLargerFailures({ scorecard: { rows }, keyspace }: KeyspaceTolerance): string {
-  const largest = rows.findLast(row => ['rack', 'zone', 'datacenter'].includes(row.kind) && canWork(row))
-  if (!largest || rows[0]!.result !== 'ok' || hasUnknownRoles(keyspace.cluster)) return ''
-  return msg`, or a lost ${largest.kind}${(largest.needsSwitch || largest.trafficMovesTo) && ' if its traffic moves'}`
+  const largest = rows.findLast(
+    row => ['rack', 'zone', 'datacenter'].includes(row.kind) && row.result === 'ok' && !row.needsSwitch,
+  )
+  if (!largest || listTruncations(keyspace).length > 0 || rows[0]!.result !== 'ok' || hasUnknownRoles(keyspace.cluster))
+    return ''
+  return `, or a lost ${largest.kind}`
 }
 
 /** Returns undefined if as many nodes may be down as in the base, or if one of the numbers is not certain. */

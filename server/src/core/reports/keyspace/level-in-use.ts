@@ -1,8 +1,10 @@
 /** The consistency levels in use on a keyspace, how many nodes each can do without, and the one to speak of first. */
 
 import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
-import { memoizeWithKey } from '../../cache/memoize.ts'
+import { memoize, memoizeGenerator } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
+import type { Task } from '../../control-flow/task.ts'
+import { runToCompletion } from '../../control-flow/task.ts'
 import { getSimulatedName } from '../../model/client/name-keyspace.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { isSingleNodeWithoutGoal } from '../../model/cluster/single-node.ts'
@@ -63,17 +65,22 @@ export function listRequestsInUse(keyspace: Keyspace): readonly ExpectedRequest[
 export type RequestChooser = (subject: AssessedCluster) => readonly ExpectedRequest[]
 
 /** Returns undefined if nothing can be simulated. TRUNCATE is left out, because it would always be the weakest. */
-export const answerForKeyspace = memoizeWithKey(computeAnswer, (snapshot, keyspace, choose?) => [
-  snapshot,
-  keyspace,
-  choose,
-])
+export const answerForKeyspace = (
+  snapshot: Snapshot,
+  keyspace: Keyspace,
+  choose?: RequestChooser,
+): KeyspaceTolerance | undefined =>
+  runToCompletion(choose ? computeAnswer(snapshot, keyspace, choose) : getAnswerTask(snapshot)(keyspace))
 
-function computeAnswer(
+export const getAnswerTask = memoize((snapshot: Snapshot) =>
+  memoizeGenerator((keyspace: Keyspace) => computeAnswer(snapshot, keyspace)),
+)
+
+function* computeAnswer(
   snapshot: Snapshot,
   { name: written, cluster }: Keyspace,
   choose?: RequestChooser,
-): KeyspaceTolerance | undefined {
+): Task<KeyspaceTolerance | undefined> {
   if (!cluster || isSingleNodeWithoutGoal(cluster)) return undefined
   // Unknown roles would leave every result open, so the lens and the hover state them as a condition.
   const scenario = buildScenario(cluster, { noAuth: hasUnknownRoles(cluster) })
@@ -87,7 +94,9 @@ function computeAnswer(
     ({ operation }) => operation !== 'truncate',
   )
   if (requests.length === 0) return undefined
-  const weakness = findWeakness(replaceRequests(all, requests))
+  yield 'simulating'
+  const weakness = yield* findWeakness(replaceRequests(all, requests))
+  yield 'counting the nodes that may fail'
   const broken = selectWorstResults(weakness.assessment).find(request => request.keyspace === name)?.level
   const levels = [...groupBy(requests, ({ level }) => level).values()]
     .map(group => measureLevel(all.scenario, survival.value, group))

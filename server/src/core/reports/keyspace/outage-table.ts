@@ -5,6 +5,7 @@ import type { ConsistencyLevel } from '../../analysis/requests/consistency-level
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import type { RequirementCount } from '../../analysis/requests/range-evaluation.ts'
 import { unique } from '../../collections/lists.ts'
+import { runToCompletion } from '../../control-flow/task.ts'
 import { escapeMarkdownText } from '../../format/escape.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
@@ -72,7 +73,7 @@ export function listLevelOutcomes(
   // QUORUM may work without the node that breaks LOCAL_QUORUM, and still fail without a datacenter.
   const mayFail = ({ assessment, requests }: LevelOutcome): boolean =>
     !selectWorstResults(assessment).every(canWork) ||
-    failsElsewhere(findWeakness(replaceRequests(subject, requests)).assessment)
+    failsElsewhere(runToCompletion(findWeakness(replaceRequests(subject, requests))).assessment)
   const kept = used.filter((outcome, index) => index === 0 || mayFail(outcome))
   const shown = unique([...kept, ...used]).slice(0, Math.max(size, kept.length))
   // No other level helps clients that have no node to ask.
@@ -152,12 +153,19 @@ export function renderOutageTable(
   const rows = outcomes.map(outcome => {
     const { level, isUsed, requests, required, nodes, spare, limit, isLowerBound } = outcome
     const origin = requests.every(({ source }) => source === 'default') ? 'assumed' : 'yours'
-    const [tightest] = groupRequirements(required)
-    const needs = tightest && `${tightest.needed} of ${tightest.rf}`
+    const [tightest, other] = groupRequirements(required)
+    const place =
+      other &&
+      level !== 'EACH_QUORUM' &&
+      tightest!.datacenters.length > 0 &&
+      escapeMarkdownText(msg` in ${tightest!.datacenters}`)
+    const needs = tightest && msg`${tightest.needed} of ${tightest.rf}${place}`
     return [
       isUsed ? `**${level}** (${origin})` : level,
       msg`${needs ?? '–'}${level === 'EACH_QUORUM' && required.length > 1 && ' in each'}`,
-      isProven ? msg`${isLowerBound && 'at least '}${nodes}${formatCause({ cause: limit })}` : `${Math.max(0, spare)}`,
+      isProven
+        ? msg`${isLowerBound && 'at least '}${nodes}${formatCause({ cause: nodes > Math.max(0, spare) ? 'failover' : limit })}`
+        : `${Math.max(0, spare)}`,
       drawOutcome(outcome),
     ]
   })

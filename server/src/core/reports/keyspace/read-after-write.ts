@@ -2,6 +2,7 @@
 
 import { type ConsistencyLevel, isStronglyConsistent } from '../../analysis/requests/consistency-level.ts'
 import { getDatacenterRf } from '../../analysis/ring/cluster-topology.ts'
+import { memoize } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import { escapeMarkdownText, formatBold } from '../../format/escape.ts'
 import { msg } from '../../format/message-template.ts'
@@ -68,11 +69,15 @@ export function renderReadAfterWrite({ replication, datacenters, joining }: Keys
 /**
  * Says whether the expected reads see the latest write, for a pair of levels with the worst answer. If the files
  * show only reads or only writes, the others are taken to have the same level.
+ * With `levels`, only a pair that has one of them counts.
  */
 export function describeOverlap(
   keyspace: Keyspace,
   requests: readonly ExpectedRequest[],
-  stress: (text: string) => string = formatBold,
+  {
+    stress = formatBold,
+    levels,
+  }: { readonly stress?: (text: string) => string; readonly levels?: readonly ConsistencyLevel[] } = {},
 ): string | undefined {
   const replication = getRingReplication(keyspace)
   if (!replication) return undefined
@@ -81,12 +86,15 @@ export function describeOverlap(
     const some = sent.filter(({ operation }) => (useKindByOperation[operation] === 'read') === isRead)
     return some.length > 0 ? some : sent.filter(({ level }) => level !== 'ANY')
   }
-  const writes = unique(select(false).map(({ level, commitLevel }) => commitLevel ?? level))
+  const writes = select(false)
+  const listWrites = (read: ExpectedRequest): readonly ConsistencyLevel[] =>
+    unique(writes.filter(write => mayShareTable(read, write)).map(({ level, commitLevel }) => commitLevel ?? level))
   const sites = keyspace.cluster!.datacenters.filter(
     ({ name }) => replication.kind === 'simple' || getDatacenterRf(replication, name) > 0,
   )
-  const pairs = select(true).flatMap(({ level, commitLevel, client }) =>
-    writes.map(write => {
+  const pairs = select(true).flatMap(request =>
+    listWrites(request).map(write => {
+      const { level, commitLevel, client } = request
       const read = { level: commitLevel ?? level, datacenter: client }
       const findCause = (datacenter: string) => findStaleCause(keyspace, read, { level: write, datacenter })
       const counts = countOverlap(replication, read, write)
@@ -103,6 +111,7 @@ export function describeOverlap(
   )
   const [least] = pairs
     .filter(({ readCount, writeCount, rf }) => Math.max(readCount, writeCount) <= rf)
+    .filter(({ read, write }) => !levels || levels.includes(read.level) || levels.includes(write))
     .sort(
       (a, b) =>
         Number(!a.cause) - Number(!b.cause) ||
@@ -121,3 +130,10 @@ export function describeOverlap(
       : [`${read.level} reads`, `the latest ${write} write`]
   return msg`${reads} ${cause ? stress('may miss') : 'see'} ${latest}${!cause && missesRemote && ' only within one datacenter'}${sum}.`
 }
+
+const listTables = memoize(({ statements }: ExpectedRequest) =>
+  unique(statements?.map(use => use.statement?.table) ?? [undefined]),
+)
+
+const mayShareTable = (a: ExpectedRequest, b: ExpectedRequest): boolean =>
+  listTables(a).some(table => listTables(b).some(other => !table || !other || table === other))

@@ -3,7 +3,7 @@
 import type { FailureUnit } from '../../analysis/network/reachability.ts'
 import { noFailure, resolveFailureUnits } from '../../analysis/network/reachability.ts'
 import { memoizeWithKey } from '../../cache/memoize.ts'
-import { runToCompletion } from '../../control-flow/task.ts'
+import type { Task } from '../../control-flow/task.ts'
 import { needsAssumedRole } from '../../simulation/assessment/assess-request.ts'
 import { dependsOnRealNodes } from '../../simulation/assessment/assumed-nodes.ts'
 import { addDownNodes } from '../../simulation/assessment/down-node-impact.ts'
@@ -30,8 +30,8 @@ export interface Weakness {
   readonly assessment: Assessment
 }
 
-export function findWeakness(subject: AssessedCluster): Weakness {
-  const scorecard = runToCompletion(computeScorecard(subject))
+export function* findWeakness(subject: AssessedCluster): Task<Weakness> {
+  const scorecard = yield* computeScorecard(subject)
   const { current, rows } = scorecard
   const mayFail = ({ kind, assessment }: ScorecardRow): boolean =>
     !dependsOnRealNodes(subject.scenario.cluster, kind) &&

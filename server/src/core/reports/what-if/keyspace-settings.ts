@@ -58,6 +58,6 @@ export const getKeyspaceSettings = memoizeByKey((scenario: Scenario, name: strin
       const isAssumed = own.every(({ source }) => source === 'default')
       return own.length > 0 ? { kind, used: unique(own.map(({ level }) => level)), isAssumed, choices } : []
     }),
-    overlap: describeOverlap(keyspace, requests, text => text),
+    overlap: describeOverlap(keyspace, requests, { stress: text => text }),
   }
 })

@@ -11,7 +11,7 @@ import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting, getSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { appendLines } from '../shared/line-edits.ts'
+import { addSetting } from '../shared/line-edits.ts'
 
 export default defineRule({
   id: 'change/bootstraps-in-new-datacenter',
@@ -105,5 +105,5 @@ function mayReplicateToAnyDatacenter(cluster: Cluster): boolean {
 function disableAutoBootstrap(node: Node) {
   const fact = getSetting(node, 'auto_bootstrap')
   if (fact.kind === 'known' && fact.span) return [{ span: fact.span, newText: 'false' }]
-  return node.yaml?.root ? [appendLines(node.yaml.root.span, 'auto_bootstrap: false')] : []
+  return node.yaml?.root ? [addSetting(node.yaml.root.span, 'auto_bootstrap: false')] : []
 }

@@ -7,7 +7,7 @@ import { text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getStringSetting } from '../../model/node/setting.ts'
 import { defineRule } from '../rule.ts'
-import { appendLines } from '../shared/line-edits.ts'
+import { addSetting } from '../shared/line-edits.ts'
 import { createSettingRevertFixes, describeNodeCapitalized } from './change-advice.ts'
 
 const settingName = 'storage_compatibility_mode'
@@ -72,7 +72,7 @@ storage_compatibility_mode: NONE
                 {
                   title: `Set ${settingName} to ${oldMode.value}`,
                   safe: false,
-                  edits: [appendLines(after.yaml.root.span, `${settingName}: ${oldMode.value}`)],
+                  edits: [addSetting(after.yaml.root.span, `${settingName}: ${oldMode.value}`)],
                 },
               ]
             : createSettingRevertFixes(before, after, settingName),

@@ -11,7 +11,7 @@ import type { Node } from '../../model/node/node.ts'
 import { isDeploymentDefault } from '../../source/rendered-file.ts'
 import { getSpanText, type Span } from '../../source/span.ts'
 import { defineRule, type Fix, type Violation, type ViolationText } from '../rule.ts'
-import { appendLines } from '../shared/line-edits.ts'
+import { addSetting } from '../shared/line-edits.ts'
 import { createRevertFixes, describeNodeCapitalized } from './change-advice.ts'
 
 export default defineRule({
@@ -161,5 +161,5 @@ function createFixes(node: Node, { fact, saved, configured, span, previousSpan }
   if (span) return createRevertFixes(fact, span, previousSpan)
   if (fact !== 'num_tokens' || !node.yaml?.root) return []
   const line = `num_tokens: ${saved}`
-  return [{ title: `Set num_tokens to ${saved}`, safe: false, edits: [appendLines(node.yaml.root.span, line)] }]
+  return [{ title: `Set num_tokens to ${saved}`, safe: false, edits: [addSetting(node.yaml.root.span, line)] }]
 }

@@ -15,7 +15,7 @@ import { getNumberSetting } from '../../model/node/setting.ts'
 import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
 import { type Fact, knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { appendLines } from '../shared/line-edits.ts'
+import { addSetting } from '../shared/line-edits.ts'
 import { supersededByMisspelledKey, supersededByOutOfRange } from '../shared/supersessions.ts'
 
 /** A node is marked down after phi × ln 10 × its mean heartbeat interval, which is one second in a healthy cluster. */
@@ -108,7 +108,7 @@ phi_convict_threshold: 12
               const valueSpan = findFactSpan(getPhi(shared.nodes[0]!))
               return valueSpan
                 ? { span: valueSpan, newText: '12' }
-                : appendLines(shared.span, 'phi_convict_threshold: 12')
+                : addSetting(shared.span, 'phi_convict_threshold: 12')
             }),
           },
         ],

@@ -5,7 +5,7 @@ import { text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getStringSetting } from '../../model/node/setting.ts'
 import { defineRule } from '../rule.ts'
-import { appendLines } from '../shared/line-edits.ts'
+import { addSetting } from '../shared/line-edits.ts'
 import { findMostCommonSettingLines } from '../shared/neighbor-values.ts'
 import { nameNode } from '../shared/node-messages.ts'
 import { supersededByMisspelledKey } from '../shared/supersessions.ts'
@@ -93,7 +93,7 @@ disk_failure_policy: stop
             neighborLines && !neighborLines.toLowerCase().includes('ignore')
               ? neighborLines
               : 'disk_failure_policy: stop'
-          return [{ title: `Add ${line}`, safe: false, edits: [appendLines(node.yaml!.root!.span, line)] }]
+          return [{ title: `Add ${line}`, safe: false, edits: [addSetting(node.yaml!.root!.span, line)] }]
         },
       }
   },

@@ -10,7 +10,7 @@ import { readObservedValues } from '../../model/node/stored-values.ts'
 import { generalDecommissionAdvice } from '../../simulation/recovery/leaving-nodes.ts'
 import { getSpanText } from '../../source/span.ts'
 import { defineRule, type FindingEffect, type Fix, type ViolationText } from '../rule.ts'
-import { appendLines, replaceSpan } from '../shared/line-edits.ts'
+import { addSetting, replaceSpan } from '../shared/line-edits.ts'
 
 export default defineRule({
   id: 'live/drift-identity',
@@ -183,7 +183,7 @@ function describeConflict(
 function createFixes({ yaml }: Node, { fact, saved, configured, span }: SavedStateConflict): readonly Fix[] {
   const title = `Set ${fact} to ${saved}`
   if (!span && fact === 'num_tokens' && yaml?.root)
-    return [{ title, safe: false, edits: [appendLines(yaml.root.span, `num_tokens: ${saved}`)] }]
+    return [{ title, safe: false, edits: [addSetting(yaml.root.span, `num_tokens: ${saved}`)] }]
   // The span may include quotes, a package name, or both the datacenter and the rack.
   const [before, after, ...rest] = span ? getSpanText(span).split(configured) : []
   if (!span || after === undefined || rest.length > 0 || !/^[\w .-]{1,200}$/.test(saved)) return []

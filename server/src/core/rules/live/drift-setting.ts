@@ -13,7 +13,7 @@ import type { SettingsOutput } from '../../syntax/saved-output/saved-output.ts'
 import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import type { SettingValue } from '../../validation/cassandra-yaml/settings/effective-setting.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
-import { appendLines, replaceSpan } from '../shared/line-edits.ts'
+import { addSetting, replaceSpan } from '../shared/line-edits.ts'
 import { checkNestedSettings, checkSeeds } from './nested-setting-drift.ts'
 import { describeSettingDrift } from './setting-drift-messages.ts'
 
@@ -209,6 +209,6 @@ function createFixes({ yaml }: Node, key: string, text: string): readonly Fix[] 
   const entry = findYamlEntry(yaml.root, key)
   // A block sequence starts on the next line, and would need another layout.
   if (entry && entry.value?.kind !== 'scalar') return []
-  const edit = entry?.value ? replaceSpan(entry.value.span, text) : appendLines(yaml.root.span, `${key}: ${text}`)
+  const edit = entry?.value ? replaceSpan(entry.value.span, text) : addSetting(yaml.root.span, `${key}: ${text}`)
   return [{ title: `Set ${key} to ${text}`, safe: false, edits: [edit] }]
 }

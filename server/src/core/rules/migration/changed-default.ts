@@ -12,7 +12,7 @@ import { knownValue } from '../../source/fact.ts'
 import { type Span, toAnchorSpan } from '../../source/span.ts'
 import { getDefaultSetting, type SettingValue } from '../../validation/cassandra-yaml/settings/effective-setting.ts'
 import { defineRule, type Violation } from '../rule.ts'
-import { appendLines } from '../shared/line-edits.ts'
+import { addSetting } from '../shared/line-edits.ts'
 
 /** Settings whose changed default an operator would notice, with the effect of the new default. */
 const notableSettings: { readonly [setting: string]: string } = {
@@ -129,7 +129,7 @@ function createViolation(
             {
               title: `Set ${name} to its old default, ${formatValue(setting, oldValue)}`,
               safe: false,
-              edits: [appendLines(span, `${name}: ${yamlValue}`)],
+              edits: [addSetting(span, `${name}: ${yamlValue}`)],
             },
           ],
   }

@@ -10,7 +10,7 @@ import { getNumberSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { StartupError } from '../../validation/cassandra-yaml/startup/startup-error.ts'
 import type { Fix, FixContext } from '../rule.ts'
-import { appendLines, deleteYamlEntry, replaceSpan } from '../shared/line-edits.ts'
+import { addSetting, deleteYamlEntry, replaceSpan } from '../shared/line-edits.ts'
 import { findYamlEntryByPath } from './entry-lookup.ts'
 
 interface Conflict {
@@ -95,7 +95,7 @@ function buildSetFix(node: Node, name: string, value: string): readonly Fix[] {
   const root = node.yaml?.root
   const entry = findYamlEntryByPath(root, name)?.entry
   const title = `Set ${name} to ${value}`
-  if (!entry) return root ? [{ title, safe: false, edits: [appendLines(root.span, `${name}: ${value}`)] }] : []
+  if (!entry) return root ? [{ title, safe: false, edits: [addSetting(root.span, `${name}: ${value}`)] }] : []
   return entry.value?.kind === 'scalar' ? [{ title, safe: false, edits: [replaceSpan(entry.value.span, value)] }] : []
 }
 

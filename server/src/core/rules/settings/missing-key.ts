@@ -16,7 +16,7 @@ import { getSpanText } from '../../source/span.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import type { StartupError } from '../../validation/cassandra-yaml/startup/startup-error.ts'
 import { defineRule, type Fix, type FixContext, type Violation } from '../rule.ts'
-import { appendLines, offerReplacement } from '../shared/line-edits.ts'
+import { addSetting, offerReplacement } from '../shared/line-edits.ts'
 import { findMostCommonSettingLines } from '../shared/neighbor-values.ts'
 import { supersededByMalformedAddress } from '../shared/supersessions.ts'
 import { getMisspelledSettings } from './key-suggestions.ts'
@@ -174,7 +174,7 @@ function buildInsertFix(node: Node, names: readonly string[], { getClusterNodes 
   return {
     title: names.length === 1 ? `Add ${lines[0]!.split('\n')[0]}` : `Add ${formatList(names, 5)}`,
     safe: false,
-    edits: [root ? appendLines(root.span, ...lines) : { span: end, newText }],
+    edits: [root ? addSetting(root.span, lines.join('\n')) : { span: end, newText }],
   }
 }
 

@@ -1,6 +1,7 @@
 /** Text edits that insert or delete whole lines, for use in fixes, and line numbers for use in messages. */
 
 import { memoize } from '../../cache/memoize.ts'
+import { findCommentedSetting } from '../../source/commented-setting.ts'
 import { offsetToPosition } from '../../source/line-index.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
@@ -107,6 +108,11 @@ export function appendLines({ file }: Span, ...lines: readonly string[]): TextEd
   return { span: createSpan(file, end, end), newText: `${lineBreak}${lines.join('\n')}\n` }
 }
 
+/** Adds a top-level setting to a cassandra.yaml: in place of its commented line, or else at the end. */
+export function addSetting(span: Span, line: string): TextEdit {
+  const commented = findCommentedSetting(span.file, line.split(':', 1)[0]!)
+  return commented ? replaceSpan(commented.line, line) : appendLines(span, line)
+}
 /** The fix is not safe, because the replacement is a guess, and puts into effect what did nothing before. */
 export const offerReplacement = (span: Span, newText: string | undefined): readonly Fix[] =>
   newText === undefined ? [] : [{ title: `Replace with ${newText}`, safe: false, edits: [{ span, newText }] }]

@@ -23,7 +23,12 @@ export function stateHarms(finding: Finding, isPossible: (harm: FixHarm) => bool
     return {
       unstated,
       ...mapFixes(unstated, fixes => fixes.flatMap(reviseFix)),
-      ...(reviseHelp(unstated, unstated.listAdviceHarms?.().filter(isPossible) ?? []) ?? { help, message, plan }),
+      ...(reviseHelp(unstated, unstated.listAdviceHarms?.().filter(isPossible) ?? []) ?? {
+        help,
+        message,
+        plan,
+        briefHelp: undefined,
+      }),
     }
   })
 }
@@ -66,5 +71,8 @@ function reviseHelp(finding: FindingOccurrence, harms: readonly FixHarm[]): Part
         ]),
     ...(otherwise ? [renderText(otherwise, undefined, finding.span.file.isSketch)] : []),
   ]
-  return { ...withHelp(finding, sanitizeMessage(sentences.join('. '))), plan: findPlanLink(otherwise ?? '') }
+  const plan = findPlanLink(otherwise ?? '')
+  const hasRecipe = otherwise && !plan && certain.length === 0 && !wordings[first]!.standsAlone
+  const briefHelp = hasRecipe ? sanitizeMessage(sentences.slice(0, -1).join('. ')) : undefined
+  return { ...withHelp(finding, sanitizeMessage(sentences.join('. '))), plan, briefHelp }
 }

@@ -1,0 +1,94 @@
+/** A window without a folder, typing key by key, and the hovers of four common mistakes. */
+import assert from 'node:assert/strict'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { findWholeHover } from './remedies.ts'
+import type { Stage } from './stage-types.ts'
+
+const schema = "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'oslo': 2};"
+const privateKey = Buffer.alloc(32, 72).toString('base64')
+
+/** Returns an empty path, which opens no folder. */
+export function writeLooseFiles(folder: string): string {
+  writeFileSync(join(folder, 'schema.cql'), schema.replace('shop', 'carts'))
+  writeFileSync(join(folder, 'wg0.conf'), `[Interface]\nPrivateKey = ${privateKey}\nAddress = 10.8.0.1/24\n`)
+  return ''
+}
+
+export async function withoutFolder({ editor, step, picture, status, whatIf, folder }: Stage): Promise<void> {
+  const { page, runCommand, openFile } = editor
+  await step('an untitled CQL buffer starts the server, and its lens opens the map', async () => {
+    await runCommand('File: New Untitled Text File')
+    await runCommand('Change Language Mode')
+    await editor.typeInPalette('CQL')
+    await editor.quickInput.locator('.monaco-list-row', { hasText: '(cql)' }).first().click()
+    await page.keyboard.insertText(schema)
+    await status('Foretell')
+    await page.locator('.squiggly-warning').first().waitFor()
+    await page.locator('.codelens-decoration a', { hasText: 'Simulate failure…' }).click()
+    await whatIf.locator('.sentence.fail', { hasText: 'keyspace shop' }).waitFor()
+    await picture('untitled')
+  })
+  await step('a single schema has a map of its own', async () => {
+    await openFile(join(folder, 'schema.cql'))
+    await page.locator('.codelens-decoration a', { hasText: 'fails with one node down' }).waitFor()
+    await runCommand('Foretell: Simulate Failure…')
+    await whatIf.locator('.tab', { hasText: 'carts' }).waitFor()
+  })
+  await step('Enter starts a new line after a complete value', async () => {
+    await openFile(join(folder, 'wg0.conf'))
+    await editor.goTo('4:1')
+    await page.keyboard.type('ListenPort = 51820\nMTU = 1420\n', { delay: 120 })
+    await page.locator('.view-line', { hasText: /^MTU\s=\s1420$/ }).waitFor()
+    await page.locator('.view-line', { hasText: /^ListenPort\s=\s51820$/ }).waitFor()
+    await picture('typed')
+  })
+  await step('a word of a description finds its rules', async () => {
+    await runCommand('Foretell: Explain Rule…')
+    await editor.quickInput.getByText('Select a rule to explain').waitFor()
+    await editor.typeInPalette('quorum')
+    await editor.quickInput
+      .locator('.monaco-list-row', { hasText: /quorum/i })
+      .first()
+      .waitFor()
+    await picture('rules')
+  })
+}
+
+/** For a copy of samples/two-datacenters. */
+const mistakes = [
+  ['amsterdam/db3/cassandra-rackdc.properties', 'dc=amsterdam', 'dc=amstredam', 'Did you mean amsterdam?'],
+  ['amsterdam/db3/cassandra.yaml', 'GossipingPropertyFileSnitch', 'SimpleSnitch', 'Set endpoint_snitch'],
+  ['schema.cql', /(?<=shop .*)'amsterdam': 3/, "'amsterdam': 2", 'Raise the RF'],
+  ['amsterdam/db3/wg0.conf', /MTU = \d+/, 'MTU = 1500', 'Help:'],
+] as const
+
+export async function helpInView({ editor, step, picture, status, folder, whatIf }: Stage): Promise<void> {
+  const { page, runCommand } = editor
+  await status('6 nodes')
+  await page.getByText('Comparing with HEAD').waitFor()
+  for (const [path, right, wrong, help] of mistakes)
+    await step(`the hover of ${wrong} fits`, async () => {
+      const original = readFileSync(join(folder, path), 'utf8')
+      const text = original.replace(right, wrong)
+      assert.notEqual(text, original)
+      writeFileSync(join(folder, path), text)
+      await editor.openFile(path)
+      const lines = text.slice(0, text.indexOf(wrong) + wrong.length).split('\n')
+      await editor.goTo(`${lines.length}:${lines.at(-1)!.length}`)
+      await page.locator('.squiggly-warning, .squiggly-error').first().waitFor()
+      // The comparison adds its lines to the hover.
+      await page.waitForTimeout(4000)
+      await runCommand('Show or Focus Hover')
+      await page.locator('.monaco-hover', { hasText: help }).first().waitFor()
+      await picture(path.split('.').at(-1)!)
+      const hover = await findWholeHover(page, help)
+      if (path.endsWith('.properties')) {
+        await hover.getByText(/^Details/).click()
+        await whatIf.getByText('nodetool decommission').first().waitFor()
+        await picture('details')
+      }
+      await runCommand('View: Close All Editors')
+      writeFileSync(join(folder, path), original)
+    })
+}
