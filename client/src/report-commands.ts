@@ -60,7 +60,7 @@ export async function explainRule(
     const picked = await vscode.window.showQuickPick(
       rules.flatMap(({ id, title, description }) =>
         ruleIds.length === 0 || ruleIds.includes(id)
-          ? { label: id, description: title, detail: description.replaceAll('`', '') }
+          ? { label: id, description: title, detail: description.replaceAll('`', '').replaceAll('\n', ' ') }
           : [],
       ),
       {

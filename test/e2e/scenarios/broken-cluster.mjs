@@ -83,7 +83,7 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
   await step('a rule is explained on a page with its own title', async () => {
     await runCommand('Foretell: Explain Rule…')
     await typeInPalette('mtu/above')
-    await quickInput.locator('.monaco-list-row', { hasText: 'mtu/above-underlay' }).click()
+    await quickInput.locator('.monaco-list-row', { hasText: 'mtu/above-underlay' }).first().click()
     await page.getByRole('tab', { name: /^mtu\/above-underlay/ }).waitFor()
     await whatIf.getByRole('heading', { name: 'How to fix' }).waitFor()
     await picture('rule')

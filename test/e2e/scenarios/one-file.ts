@@ -12,6 +12,7 @@ const privateKey = Buffer.alloc(32, 72).toString('base64')
 export function writeLooseFiles(folder: string): string {
   writeFileSync(join(folder, 'schema.cql'), schema.replace('shop', 'carts'))
   writeFileSync(join(folder, 'wg0.conf'), `[Interface]\nPrivateKey = ${privateKey}\nAddress = 10.8.0.1/24\n`)
+  writeFileSync(join(folder, 'cassandra-rackdc.properties'), 'dc=oslo\nrack=r1\n')
   return ''
 }
 
@@ -42,6 +43,12 @@ export async function withoutFolder({ editor, step, picture, status, whatIf, fol
     await page.locator('.view-line', { hasText: /^MTU\s=\s1420$/ }).waitFor()
     await page.locator('.view-line', { hasText: /^ListenPort\s=\s51820$/ }).waitFor()
     await picture('typed')
+    await openFile(join(folder, 'cassandra-rackdc.properties'))
+    await editor.goTo('3:1')
+    await page.keyboard.type('prefer_local=true', { delay: 120 })
+    await page.locator('.suggest-widget.visible').waitFor({ state: 'detached' })
+    await page.keyboard.type('\n# done')
+    await page.locator('.view-line', { hasText: /^prefer_local=true$/ }).waitFor()
   })
   await step('a word of a description finds its rules', async () => {
     await runCommand('Foretell: Explain Rule…')

@@ -144,3 +144,16 @@ ${names.map(name => `session.execute("SELECT id FROM ${name}.items WHERE id = 1"
   expect(remedy.title).toMatch(/^Use LOCAL_QUORUM/)
   expect(ask(snapshot, { lose, trial: { ...remedy, lose } }).result).toBe('ok')
 })
+
+test('hosts of unknown datacenter do not all go to the first one that is counted', () => {
+  const hosts = fiveTokenNodes
+    .filter(({ path }) => path.endsWith('.yaml'))
+    .map(({ path, text }) => ({ path, text: text.replace('GossipingPropertyFile', 'Ec2') }))
+  const { nodes, findings } = load([
+    ...hosts,
+    { ...schema, text: create('shop', "'oslo': 3, 'riga': 2") },
+    config('datacenters: { oslo: { nodes: 6 } }'),
+  ])
+  expect(nodes.filter(({ location }) => location.datacenter.kind === 'known')).toEqual([])
+  expect(findings.filter(({ severity }) => severity === 'error')).toEqual([])
+})

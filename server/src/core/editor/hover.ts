@@ -86,7 +86,7 @@ export function getHover(
   const paragraphs = [
     ...(findings.length === 0
       ? [markdown, background, ...advice]
-      : [...advice, ...(isWhole || known === 'file' ? [markdown, background] : brief)]),
+      : [advice.join(isWhole ? '\n\n' : '  \n'), ...(isWhole || known === 'file' ? [markdown, background] : brief)]),
     renderLink && [...links, ...more].map(({ title, command }) => renderLink(title, command)).join(' · '),
   ]
   return { span, markdown: redactMessage(paragraphs.filter(Boolean).join('\n\n')) }

@@ -19,7 +19,8 @@ export function linkReplicationPlan(keyspace: string, before: Keyspace, after: K
   const getGain = (name: string): number => getDatacenterRf(to, name) - getDatacenterRf(from, name)
   const changed = unique([...sites, ...to.rfByDatacenter.keys()]).filter(name => getGain(name) !== 0)
   const dc = changed.find(name => !sites.includes(name))
-  if (dc !== undefined) return { procedure: 'add-datacenter', options: { dc, keyspace } }
+  if (dc !== undefined)
+    return getDatacenterRf(from, dc) > 0 ? undefined : { procedure: 'add-datacenter', options: { dc, keyspace } }
   const factors = changed
     .toSorted((a, b) => getGain(b) - getGain(a))
     .map(name => [name, getDatacenterRf(to, name)] as const)

@@ -52,7 +52,8 @@ export function listMembers(
   const listed = statements.map((statement, i) => {
     const [cluster, group = []] = [first.clusters[i], shown[i]]
     const stated =
-      statement && applyStatements(splitUnpairedMembers(group).nodes, listSettingsNodes(group), statement.config)
+      statement &&
+      applyStatements(splitUnpairedMembers(group).nodes, listSettingsNodes(group), statement.config, part.files)
     // Saved output has the members, so a statement is only compared with it.
     const isSaved = group[0]?.draft.observedCluster !== undefined
     const drafts = stated && !isSaved && addListed(group, stated, part, cluster ? undefined : statement.name)

@@ -6,11 +6,13 @@ import { detectEnvironment } from '../../source/environments.ts'
 import { baseName } from '../../source/source-file.ts'
 import { located } from '../../source/span.ts'
 import { findNearMiss } from '../../strings/closest-name.ts'
+import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { nameClusters } from '../cluster/assemble-cluster.ts'
 import { areIsolated, mayHaveExternalNodes } from '../cluster/further-nodes.ts'
 import { getDeclaringPath } from '../cluster/node-layout.ts'
 import { indexNodesByAddress, listNodeHostNames } from '../cluster/seed-targets.ts'
 import { isSetupForDevelopers } from '../cluster/single-node.ts'
+import { listSchemaDatacenters } from '../keyspace/gather-keyspaces.ts'
 import type { Node } from '../node/node.ts'
 import type { ListedMember } from '../node/node-draft.ts'
 import { indexByUniqueKey } from '../observed/identity-keys.ts'
@@ -122,6 +124,7 @@ export function applyStatements(
   all: readonly Node[],
   settings: readonly Node[],
   config: ProjectConfig,
+  files: readonly ParsedFile[],
 ): StatedGroup | undefined {
   const statements = listStatedDatacenters(config)
   const nodes = all.filter(node => !settings.includes(node))
@@ -136,7 +139,12 @@ export function applyStatements(
   const named = new Set([...listed, ...entries.map(({ name }) => name)].map(find))
   const unplaced = nodes.filter(node => getNodeDatacenter(node) === undefined && !named.has(node))
   // Counts do not say which datacenter a host is in, so that question remains.
-  const isOpen = unplaced.length > 0 && statements.length > 1
+  const isOpen =
+    unplaced.length > 0 &&
+    hasSeveralSites(
+      statements.map(({ name }) => name.value),
+      files,
+    )
   const hosts = { nodes, find, isFixed: isFixed && !isOpen, unplaced: isOpen ? [] : unplaced }
   const results = statements.map(({ name, members }) => {
     const own = entries.filter(({ datacenter }) => datacenter!.value === name.value)
@@ -158,6 +166,12 @@ export function applyStatements(
   }
   return { outcome: { sizes, conflicts, filesShowAll }, placed, others }
 }
+
+const hasSeveralSites = ([datacenter, second]: readonly string[], files: readonly ParsedFile[]): boolean =>
+  second !== undefined ||
+  files
+    .map(parsed => (parsed.kind === 'cql' ? unique(listSchemaDatacenters(parsed)) : []))
+    .some(names => names.length > 1 && names.some(name => name === datacenter))
 
 const listEntries = ({ nodes }: ProjectConfig): readonly ListedMember[] =>
   [...nodes].flatMap(([name, { datacenter, rack, address, span }]) =>

@@ -138,7 +138,7 @@ function tryKeyspaces(base: TriedCluster, tried: readonly TriedKeyspace[]): Resu
     const replication = requested && toCqlReplication(requested, keyspace.replication.span, sites)
     return replication ? { ...keyspace, replication, rivals: undefined } : keyspace
   })
-  const triedLevels = new Map(tried.map(entry => [entry.name, entry]))
+  const triedLevels = new Map(tried.filter(({ read, write }) => read ?? write).map(entry => [entry.name, entry]))
   return ok(replaceCluster(base.snapshot, copyCluster(cluster, { keyspaces, triedLevels })))
 }
 
