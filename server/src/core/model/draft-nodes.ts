@@ -15,8 +15,6 @@ import { findUnusedNodeFiles, type UnusedFile } from './node/unused-files.ts'
 import type { MachineConfig, NodeConfig, ProjectConfig } from './project-config/project-config.ts'
 import type { ProjectPart } from './project-parts.ts'
 
-export const serializeVersion = memoize((version: CassandraVersion) => JSON.stringify(version))
-
 export function getOrCreateNode(draft: NodeDraft, version: CassandraVersion, caches: ModelCaches): Node {
   return caches.nodes.getOrCompute(getNodeCacheKey(draft, version), listNodeInputs(draft), () =>
     // Drafts are renamed in place.
@@ -29,7 +27,7 @@ function getNodeCacheKey(draft: NodeDraft, version: CassandraVersion): string {
     part => part?.file.path,
   )
   const { memoryBytes, cores } = draft.config
-  return `${draft.name} ${draft.formerName} ${draft.config.cluster} ${paths.join(' ')} ${memoryBytes} ${cores} ${serializeVersion(version)}`
+  return `${draft.name} ${draft.formerName} ${draft.config.cluster} ${paths.join(' ')} ${memoryBytes} ${cores} ${JSON.stringify(version)}`
 }
 
 /** Memoized, because a new config object would cause the node to be checked again after every edit. */

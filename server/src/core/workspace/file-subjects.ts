@@ -12,7 +12,6 @@ import type { Model } from '../model/build-model.ts'
 import { mayUseTables } from '../model/client/checked-statements.ts'
 import type { Client } from '../model/client/client.ts'
 import { type Cluster, type Keyspace, listClustersWithNodes } from '../model/cluster/cluster.ts'
-import { serializeVersion } from '../model/draft-nodes.ts'
 import type { FileSubject, UnreadableFile } from '../model/file-subject.ts'
 import { getSequence } from '../model/keyspace/migration-name.ts'
 import { hasVariantForSeries } from '../model/keyspace/schema-variants.ts'
@@ -69,7 +68,7 @@ export function createFileSubjects(
     const inputs = [
       ...Object.values(context),
       parsed,
-      serializeVersion(version),
+      JSON.stringify(version),
       wireguardTools,
       belongsToNode,
       underlayMtu,
