@@ -4,7 +4,6 @@
  */
 
 import { fileURLToPath } from 'node:url'
-import { getCodeLenses } from '../../server/src/core/editor/code-lens.ts'
 import { getCompletions } from '../../server/src/core/editor/completion.ts'
 import { findDefinition, findReferences } from '../../server/src/core/editor/definition.ts'
 import { getDocumentSymbols } from '../../server/src/core/editor/document-symbols.ts'
@@ -24,6 +23,7 @@ import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace, type Workspace } from '../../server/src/core/workspace/workspace.ts'
 import type { SeededRandom } from '../model-check/seeded-random.ts'
+import { getCodeLenses } from '../support/code-lenses.ts'
 import { type FuzzInput, plantedKeys } from './inputs.ts'
 
 const today = '2026-06-01'

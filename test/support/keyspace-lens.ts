@@ -1,7 +1,8 @@
 /** The code lens of a keyspace, for tests that compare it with other answers. */
-import { getCodeLenses } from '../../server/src/core/editor/code-lens.ts'
+
 import type { CodeLens } from '../../server/src/core/editor/editor-types.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
+import { getCodeLenses } from './code-lenses.ts'
 
 /** Finds the lens above a keyspace, by default the first. */
 export function findKeyspaceLens(snapshot: Snapshot, name: string = snapshot.keyspaces[0]!.name): CodeLens | undefined {

@@ -1,7 +1,6 @@
 /** Tests clients that are set up in source code. */
 
 import { describe, expect, test } from 'vitest'
-import { getCodeLenses } from '../../../server/src/core/editor/code-lens.ts'
 import { getHover } from '../../../server/src/core/editor/hover.ts'
 import { buildFailureReport } from '../../../server/src/core/reports/failure-report.ts'
 import { getLineText } from '../../../server/src/core/source/line-index.ts'
@@ -9,6 +8,7 @@ import { isIrrelevantFile } from '../../../server/src/core/syntax/file-kind.ts'
 import { isEvidenceOfClusterOrMesh } from '../../../server/src/core/syntax/workspace-evidence.ts'
 import { redactQuotedLine } from '../../../server/src/core/workspace/quoted-lines.ts'
 import { checkFix } from '../../support/check.ts'
+import { getCodeLenses } from '../../support/code-lenses.ts'
 import { unwrap } from '../../support/unwrap.ts'
 import {
   driverFile,

@@ -3,7 +3,6 @@
  * locations, fixes, hovers, lists, reports or the model.
  */
 import { describe, expect, test } from 'vitest'
-import { getCodeLenses } from '../../../server/src/core/editor/code-lens.ts'
 import { getCompletions } from '../../../server/src/core/editor/completion.ts'
 import { getDocumentSymbols } from '../../../server/src/core/editor/document-symbols.ts'
 import { getHover } from '../../../server/src/core/editor/hover.ts'
@@ -11,6 +10,7 @@ import { getInlayHints } from '../../../server/src/core/editor/inlay-hints.ts'
 import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
 import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
+import { getCodeLenses } from '../../support/code-lenses.ts'
 import { describeFixturesAndCorpus } from '../../support/corpus-suites.ts'
 import { runCommand } from '../../unit/cli/run-command.ts'
 

@@ -1,7 +1,6 @@
 /** A workspace with a schema and no nodes: what is simulated and reported, and what stays open. */
 
 import { describe, expect, test } from 'vitest'
-import { getCodeLenses } from '../../../server/src/core/editor/code-lens.ts'
 import { getHover } from '../../../server/src/core/editor/hover.ts'
 import { hasKnownNodes } from '../../../server/src/core/model/cluster/cluster.ts'
 import { listSimulatedClusters } from '../../../server/src/core/model/cluster/complete-cluster.ts'
@@ -10,6 +9,7 @@ import type { FailureReport } from '../../../server/src/core/reports/failure-rep
 import type { ResilienceReport } from '../../../server/src/core/reports/resilience-report.ts'
 import { analyse } from '../../../server/src/library/analyse.ts'
 import { createSnapshot } from '../../model-check/query-foretell.ts'
+import { getCodeLenses } from '../../support/code-lenses.ts'
 import { runCommand } from './run-command.ts'
 
 type Files = Readonly<Record<string, string>>

@@ -2,7 +2,6 @@
 
 import { describe, expect, test } from 'vitest'
 import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
-import { getCodeLenses } from '../../../server/src/core/editor/code-lens.ts'
 import { getCompletions } from '../../../server/src/core/editor/completion.ts'
 import { findDefinition } from '../../../server/src/core/editor/definition.ts'
 import { getHover } from '../../../server/src/core/editor/hover.ts'
@@ -12,6 +11,7 @@ import { askWhatIf } from '../../../server/src/core/reports/what-if/ask-what-if.
 import { getSpanText } from '../../../server/src/core/source/span.ts'
 import { driverFile, load, springFile, twoDatacenters } from '../../scenarios/clients/client-fixtures.ts'
 import { buildSnapshot } from '../../support/check.ts'
+import { getCodeLenses } from '../../support/code-lenses.ts'
 import { parseFixture } from '../../support/fixture.ts'
 
 function open(client: string) {

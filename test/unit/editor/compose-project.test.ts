@@ -2,12 +2,12 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { getCodeLenses } from '../../../server/src/core/editor/code-lens.ts'
 import { findDefinition } from '../../../server/src/core/editor/definition.ts'
 import { getHover } from '../../../server/src/core/editor/hover.ts'
 import { prepareRename } from '../../../server/src/core/editor/rename/rename.ts'
 import { getSpanText } from '../../../server/src/core/source/span.ts'
 import { buildSnapshot } from '../../support/check.ts'
+import { getCodeLenses } from '../../support/code-lenses.ts'
 import { parseFixture } from '../../support/fixture.ts'
 
 const path = 'compose.yaml'

@@ -1,10 +1,10 @@
 /** The hover and the lens of a keyspace speak of one level, and the hover leads to the remedy. */
 import { expect, test } from 'vitest'
-import { getCodeLenses } from '../../../server/src/core/editor/code-lens.ts'
 import type { EditorCommand } from '../../../server/src/core/editor/editor-types.ts'
 import { getHover } from '../../../server/src/core/editor/hover.ts'
 import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
 import { buildSnapshot } from '../../support/check.ts'
+import { getCodeLenses } from '../../support/code-lenses.ts'
 import { parseFixture } from '../../support/fixture.ts'
 
 function open(shape: string, replication: string, level?: string) {

@@ -3,11 +3,11 @@
  * and completion.
  */
 import { describe, expect, test } from 'vitest'
-import { getCodeLenses } from '../../../server/src/core/editor/code-lens.ts'
 import { getCompletions } from '../../../server/src/core/editor/completion.ts'
 import { getHover } from '../../../server/src/core/editor/hover.ts'
 import { getSpanText } from '../../../server/src/core/source/span.ts'
 import { buildSnapshot } from '../../support/check.ts'
+import { getCodeLenses } from '../../support/code-lenses.ts'
 import { parseFixture } from '../../support/fixture.ts'
 
 function openFixture(text: string) {

@@ -1,13 +1,13 @@
 /** Tests the editor features in saved output of nodetool. */
 import { expect, test } from 'vitest'
 import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
-import { getCodeLenses } from '../../../server/src/core/editor/code-lens.ts'
 import { getHover } from '../../../server/src/core/editor/hover.ts'
 import { computeRename } from '../../../server/src/core/editor/rename/rename.ts'
 import { getSemanticTokens } from '../../../server/src/core/editor/semantic-tokens.ts'
 import { getSpanText } from '../../../server/src/core/source/span.ts'
 import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
 import { load, springFile } from '../../scenarios/clients/client-fixtures.ts'
+import { getCodeLenses } from '../../support/code-lenses.ts'
 import { createRunningNodes, formatDescribeCluster, formatRing, formatStatus } from '../../support/saved-outputs.ts'
 
 const nodes = createRunningNodes(['UN', 'DN', 'UN']).map((node, i) => ({ ...node, address: `10.20.1.1${i + 1}` }))

@@ -1,8 +1,8 @@
 /** Tests that the editor leaves out outage results for one node, unless foretell.yaml states a goal. */
 import { describe, expect, test } from 'vitest'
-import { getCodeLenses } from '../../../server/src/core/editor/code-lens.ts'
 import { getHover } from '../../../server/src/core/editor/hover.ts'
 import { buildSnapshot } from '../../support/check.ts'
+import { getCodeLenses } from '../../support/code-lenses.ts'
 import { parseFixture } from '../../support/fixture.ts'
 
 function openProject({ rf = 1, config = '' } = {}) {

@@ -1,7 +1,6 @@
 /** Clusters of which the files show a part: what every surface says about them, and what stays open. */
 import { describe, expect, test } from 'vitest'
 import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
-import { getCodeLenses } from '../../../server/src/core/editor/code-lens.ts'
 import { getCompletions } from '../../../server/src/core/editor/completion.ts'
 import { getHover } from '../../../server/src/core/editor/hover.ts'
 import { buildClusterMaps } from '../../../server/src/core/reports/cluster-map.ts'
@@ -14,6 +13,7 @@ import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
 import { analyse } from '../../../server/src/library/analyse.ts'
 import { buildClusterTree } from '../../../server/src/lsp/cluster-tree-handler.ts'
 import { createSnapshot } from '../../model-check/query-foretell.ts'
+import { getCodeLenses } from '../../support/code-lenses.ts'
 import { runCommand } from '../cli/run-command.ts'
 
 type Files = Readonly<Record<string, string>>

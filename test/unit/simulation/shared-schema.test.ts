@@ -1,8 +1,8 @@
 /** Tests a schema that a one-node development cluster shares with the real cluster, and a schema that fits neither. */
 import { expect, test } from 'vitest'
-import { getCodeLenses } from '../../../server/src/core/editor/code-lens.ts'
 import { getHover } from '../../../server/src/core/editor/hover.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
+import { getCodeLenses } from '../../support/code-lenses.ts'
 import { createCluster, createKeyspace, runText } from './simulation-fixtures.ts'
 
 const files = {

@@ -24,11 +24,10 @@ import { getWireGuardCodeLenses } from './wireguard/annotations.ts'
 
 export const maxLensesPerLine = 2
 
-/** Returns the code lenses of a file, in source order. With `base`, a keyspace shows how its tolerance has changed. */
-export const getCodeLenses = (snapshot: Snapshot, path: string, base?: Snapshot): readonly CodeLens[] =>
-  listCodeLenses(snapshot, path, base).filter(({ title }) => title !== '')
-
-/** Simulates nothing, so some of these lenses may turn out to have no title. */
+/**
+ * Lists the code lenses of a file, in source order. With `base`, a keyspace shows how its tolerance has changed.
+ * This simulates nothing, so some lenses may turn out to have no title.
+ */
 export function listCodeLenses(snapshot: Snapshot, path: string, base?: Snapshot): readonly CodeLens[] {
   const getLine = ({ span }: CodeLens) => offsetToPosition(span.file, span.start).line
   return [...groupBy(listLenses(snapshot, path, base), getLine).values()]

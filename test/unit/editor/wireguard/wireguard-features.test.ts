@@ -3,7 +3,6 @@
  * them shows a secret.
  */
 import { describe, expect, test } from 'vitest'
-import { getCodeLenses } from '../../../../server/src/core/editor/code-lens.ts'
 import { getCompletions } from '../../../../server/src/core/editor/completion.ts'
 import { findDefinition, findReferences } from '../../../../server/src/core/editor/definition.ts'
 import { getDocumentSymbols } from '../../../../server/src/core/editor/document-symbols.ts'
@@ -13,6 +12,7 @@ import { getSemanticTokens } from '../../../../server/src/core/editor/semantic-t
 import { offsetToPosition } from '../../../../server/src/core/source/line-index.ts'
 import { getSpanText, type Span } from '../../../../server/src/core/source/span.ts'
 import { buildSnapshot } from '../../../support/check.ts'
+import { getCodeLenses } from '../../../support/code-lenses.ts'
 import { exampleKeys, exampleMesh } from '../../../support/example-mesh.ts'
 import { parseFixture } from '../../../support/fixture.ts'
 

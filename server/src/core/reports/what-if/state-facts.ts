@@ -53,7 +53,7 @@ export function stateFacts(
 }
 
 const findPlaceholder = (text: string): readonly [number, number] | undefined =>
-  /^[^#<\n]*(<[\w|]+>)/dm.exec(text)?.indices?.[1]
+  /(?:^|\n)[^#<\n]*(<[\w|]+>)/d.exec(text)?.indices?.[1]
 
 function listAskedFacts(
   snapshot: Snapshot,

@@ -1,0 +1,6 @@
+/** Resolves code lenses for tests. */
+import { listCodeLenses } from '../../server/src/core/editor/code-lens.ts'
+
+/** The lenses that an editor shows once it has resolved them all. */
+export const getCodeLenses = (...args: Parameters<typeof listCodeLenses>) =>
+  listCodeLenses(...args).filter(({ title }) => title !== '')
