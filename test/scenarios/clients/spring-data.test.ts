@@ -20,8 +20,11 @@ describe('a field without a column', () => {
     ),
   ])('is reported in %s', text => expect(check(text)).toBe('phone 0/0'))
 
+  test('differs by an underscore, without a naming strategy', () =>
+    expect(check(user('String na_Me;'))).toBe('na_Me 0/0'))
   test.each([
-    user('static int phone; transient int fax; @Transient int pager; @ReadOnlyProperty int telex; String na_Me;'),
+    user('static int phone; transient int fax; @Transient int pager; @ReadOnlyProperty int telex; String naMe;'),
+    user('String na_Me;') + source('Config.java', 'context.setNamingStrategy(NamingStrategy.SNAKE_CASE);'),
     user('@Embedded.Nullable Phone phone; @PrimaryKey Parts parts; class Builder { int phone; }'),
     user('@Column(Names.NAME) String phone;'),
     user('String phone;\n@Column("name") String getPhone() { return phone; }'),

@@ -10,7 +10,10 @@ import { type CodeStatement, findDriverUse } from '../../syntax/source-code/driv
 import type { QueryTable } from '../../validation/cql/query/query-table.ts'
 
 export type CallMismatch = { readonly span: Span } & (
-  | { readonly kind: 'unprepared-marker' | 'foreign-marker' | 'format-field' | 'missing-name'; readonly marker: string }
+  | {
+      readonly kind: 'unprepared-marker' | 'foreign-marker' | 'format-field' | 'quoted-field' | 'missing-name'
+      readonly marker: string
+    }
   | {
       readonly kind: 'bound-count' | 'quoted-marker' | 'scan-count' | 'scan-all' | 'parameter-number'
       readonly found: number
@@ -78,6 +81,21 @@ function compareFormatted(sent: SentQuery, call: Send): CallMismatch | undefined
   return missing ? { kind: 'missing-name', ...locate(sent, missing) } : compareCount(sent, call, fields.length)
 }
 
+/** The driver quotes a string itself, so `'%s'` becomes `''Ann''`. `%r` adds a second pair of quotes too. */
+function findQuotedField(sent: SentQuery, { count, names, unquoted }: Send): CallMismatch | undefined {
+  const { text } = sent.value
+  if (count === 0 || /%%[s(]/.test(sent.bare)) return undefined
+  const strings = [...tokenizeCql(text, 0, text.length)].filter(({ start }) => text[start] === "'")
+  const fields = [...text.matchAll(formatFieldPattern)].filter(([field]) => field !== '%%')
+  const quoted = fields.find(({ 0: field, 1: name, index }, position) => {
+    if (!/[sr]$/.test(field) || unquoted?.[names?.indexOf(name!) ?? position]) return false
+    const string = strings.find(({ start, end }) => start < index && index < end)
+    // If the call may have no values, `LIKE '%son'` has no field.
+    return string ? unquoted !== undefined || text.slice(string.start, string.end) === `'${field}'` : field === '%r'
+  })
+  return quoted && { kind: 'quoted-field', ...locate(sent, quoted) }
+}
+
 const hasTuples = ({ columns }: QueryTable): boolean => [...columns.values()].some(({ type }) => type.kind === 'tuple')
 
 function compareBound(sent: SentQuery, call: Send): CallMismatch | undefined {
@@ -125,7 +143,9 @@ function compareScan({ query, tables, bare }: SentQuery, span: Span, found: numb
 function compareCall(sent: SentQuery, call: DriverCall): CallMismatch | undefined {
   switch (call.kind) {
     case 'send':
-      return call.markers === 'format' ? compareFormatted(sent, call) : compareBound(sent, call)
+      return call.markers === 'format'
+        ? (compareFormatted(sent, call) ?? findQuotedField(sent, call))
+        : compareBound(sent, call)
     case 'scan':
       return compareScan(sent, call.span, call.count)
     case 'parameters': {

@@ -7,6 +7,7 @@ import type { QueryTable } from '../../validation/cql/query/query-table.ts'
 import type { FileSubject } from '../file-subject.ts'
 import { indexTableCatalog, type TableCatalog } from '../keyspace/table-catalog.ts'
 import { resolveNamedTable } from '../keyspace/table-lookup.ts'
+import type { EntityMapping } from './entity-mapping.ts'
 
 export interface MissingColumn {
   readonly entity: MappedEntity
@@ -19,11 +20,15 @@ export interface MissingColumn {
 export const toComparableName = (name: string): string => name.toLowerCase().replaceAll('_', '')
 
 /** Case is ignored, because mappers differ in which names they quote. Naming strategies also add underscores. */
-export function findColumn({ columns }: QueryTable, { column, isStated }: EntityField): ColumnDefinition | undefined {
+export function findColumn(
+  { columns }: QueryTable,
+  { column, isStated }: EntityField,
+  { hasNamingStrategy }: EntityMapping,
+): ColumnDefinition | undefined {
   if (!column) return undefined
   const find = (normalize: (name: string) => string) =>
     [...columns.values()].find(({ name }) => normalize(name) === normalize(column.value))
-  return find(name => name.toLowerCase()) ?? (isStated ? undefined : find(toComparableName))
+  return find(name => name.toLowerCase()) ?? (isStated || !hasNamingStrategy ? undefined : find(toComparableName))
 }
 
 /** Lists the definitions of an entity's table, or none if that is not fully known. */
@@ -53,7 +58,8 @@ export function listMissingColumns({ parsed: { file }, tables }: FileSubject): r
     return entity.fields
       .filter(
         field =>
-          (field.isStated || !(hasOwnNaming || createsTables)) && !variants.some(table => findColumn(table, field)),
+          (field.isStated || !(hasOwnNaming || createsTables)) &&
+          !variants.some(table => findColumn(table, field, tables.mapping)),
       )
       .flatMap(({ column, isStated }) =>
         column && variants[0] && !loose.includes(toComparableName(column.value))

@@ -57,7 +57,7 @@ export function translateMethod(
     const [property] = properties
       .filter(({ name }) => written.startsWith(toComparableName(name)))
       .sort((a, b) => b.name.length - a.name.length)
-    const column = property && findColumn(table, property)
+    const column = property && findColumn(table, property, catalog.mapping)
     if (!column || (!property.isStated && catalog.mapping.hasOwnNaming)) return undefined
     const keyword = written.slice(toComparableName(property.name).length).replace(/^is/, '')
     // For text, Spring Data writes LIKE instead.

@@ -8,6 +8,8 @@ export interface EntityMapping {
   readonly entityFiles: readonly SourceFile[]
   /** The application has its own naming strategy, so a name in Java says nothing about the one in Cassandra. */
   readonly hasOwnNaming: boolean
+  /** It names some strategy, which may add underscores. The default only lowercases a name. */
+  readonly hasNamingStrategy: boolean
   /** It creates tables and indexes from its entities, so the scripts may not describe them. */
   readonly createsTables: boolean
 }
@@ -26,6 +28,7 @@ const readSigns = memoize(({ text }: SourceFile) => {
   return {
     hasEntities: text.includes('springframework.data.cassandra') && /@(?:Table|PrimaryKeyClass)\b/.test(text),
     hasOwnNaming: ownNamingPattern.test(active),
+    hasNamingStrategy: active.toLowerCase().includes('namingstrategy'),
     createsTables: schemaActionPattern.test(active),
   }
 })
@@ -36,6 +39,7 @@ export function readEntityMapping(files: readonly SourceFile[]): EntityMapping {
   return {
     entityFiles,
     hasOwnNaming: signs.some(sign => sign.hasOwnNaming),
+    hasNamingStrategy: signs.some(sign => sign.hasNamingStrategy),
     createsTables: signs.some(sign => sign.createsTables),
   }
 }

@@ -67,7 +67,15 @@ export const listCatalogInputs = ({
 }: TableCatalog): readonly unknown[] => [
   ...files,
   ...mapping.entityFiles,
-  JSON.stringify([[...keyspaces], [...selected], foreignPrograms, mapping.hasOwnNaming, mapping.createsTables, signs]),
+  JSON.stringify([
+    [...keyspaces],
+    [...selected],
+    foreignPrograms,
+    mapping.hasOwnNaming,
+    mapping.hasNamingStrategy,
+    mapping.createsTables,
+    signs,
+  ]),
 ]
 
 /** Returns the catalog with an edited version of a file, which is the same one if no table or name has changed. */

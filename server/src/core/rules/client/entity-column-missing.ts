@@ -1,7 +1,7 @@
 /** Reports a column of an entity that its table lacks. */
 
 import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
-import { listMissingColumns, type MissingColumn } from '../../model/client/checked-entities.ts'
+import { listMissingColumns, type MissingColumn, toComparableName } from '../../model/client/checked-entities.ts'
 import { statementEntity } from '../../model/entity.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName } from '../../source/source-file.ts'
@@ -19,7 +19,7 @@ export default defineRule({
   description: joinParagraphs(
     'Reports a column name in an annotation of Spring Data Cassandra, or of the mapper of a Java driver, that the table does not have.',
     joinSentences(
-      'In Spring Data, a stored field without such a name needs a column too, ignoring case and underscores.',
+      'In Spring Data, a stored field without such a name needs a column too, ignoring case. Underscores count, unless a file sets a naming strategy.',
       'That is not checked if the application has its own naming strategy, or creates its tables from the entities.',
     ),
   ),
@@ -63,6 +63,14 @@ function describeMissingColumn({ entity, column: { value, span }, isStated, tabl
   const mapping = `Entity ${entity.className} maps column ${value}`
   const detail = 'Cassandra will reject each statement of the mapper that names this column.'
   const removal = table.findRemoval(value.toLowerCase())
+  const similar = [...table.columns.keys()].find(name => toComparableName(name) === toComparableName(value))
+  if (!removal && !isStated && similar)
+    return {
+      span,
+      headline: `Entity ${entity.className} maps column ${value.toLowerCase()}, but table ${table.name} has ${similar}`,
+      detail: `Without a naming strategy, Spring Data only lowercases the name of a field. ${detail}`,
+      help: `Name the column in the field's annotation, as in ${code(`@Column("${similar}")`)}`,
+    }
   if (!removal) {
     const intended = findClosestName(value, table.columns.keys())
     return {

@@ -21,6 +21,12 @@ export function describeCallMismatch(mismatch: CallMismatch): ViolationText {
         `the Python driver cannot fill in "${mismatch.marker}"`,
         'Write `%s` for a value of any type, and `%%` for a percent sign',
       )
+    case 'quoted-field':
+      return {
+        headline: `This query will fail for a string value: "${mismatch.marker}" gets quotes twice`,
+        detail: 'The Python driver puts each string in quotes itself.',
+        help: `Write \`${mismatch.marker.slice(0, -1)}s\` without quotes, and pass the whole text as its value`,
+      }
     case 'missing-name':
       return fails(`the call has no value for "${mismatch.marker}"`, 'Pass a value under that name')
     case 'bound-count':

@@ -22,10 +22,12 @@ export type DriverCall = { readonly span: Span } & (
   | { readonly kind: 'scan' | 'parameters'; readonly count: number }
 )
 
-/** Both are undefined if the call does not write its values out. */
+/** All are undefined if the call does not write its values out. */
 interface BoundValues {
   readonly count?: number | undefined
   readonly names?: readonly string[] | undefined
+  /** For each value, whether it is written as a number or a UUID, which the Python driver does not quote. */
+  readonly unquoted?: readonly boolean[]
 }
 
 interface Search {
@@ -52,6 +54,8 @@ function listPlainItems(code: Search['code'], open: number): readonly TokenRange
   return code.closing.has(open) && items.every(isPlain) ? items : undefined
 }
 
+const unquotedValuePattern = /^(?:-?\d|(?:uuid\.)?(?:int|float|len|uuid\d|UUID)\(.{0,200}\)$)/
+
 /** Reads a list, a tuple or a dictionary, also under a name that is used nowhere else. */
 function readCollection({ code, driver }: Search, written: TokenRange | undefined): BoundValues {
   if (!written) return { count: 0 }
@@ -61,11 +65,16 @@ function readCollection({ code, driver }: Search, written: TokenRange | undefine
   if (!items) return {}
   // `(x)` is no tuple, and `x` may be a list.
   if (getText(code, first) === '(' && items[0]?.end === end - 1) return {}
-  if (getText(code, first) !== '{') return { count: items.length }
+  const isDictionary = getText(code, first) === '{'
+  const unquoted = items.map(item => {
+    const value = resolveValue(code, { ...item, first: item.first + (isDictionary ? 2 : 0) })
+    return unquotedValuePattern.test(joinTokens(code, value))
+  })
+  if (!isDictionary) return { count: items.length, unquoted }
   const names = items.map(
     ({ first: key }) => readString(code, key) ?? (driver.family === 'node' ? getText(code, key) : ''),
   )
-  return names.every(name => /^\w+$/.test(name)) ? { names } : {}
+  return names.every(name => /^\w+$/.test(name)) ? { names, unquoted } : {}
 }
 
 const scalarTypePattern = /^(?:String|UUID|[iI]nt|Integer|[lL]ong|[dD]ouble|[bB]oolean|Instant|LocalDate|Date)$/
