@@ -6,9 +6,12 @@
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { getDatacenterRf } from '../../analysis/ring/cluster-topology.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import { unique } from '../../collections/lists.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts } from '../../format/text.ts'
 import { usesEveryDatacenter } from '../../model/client/client-routing.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { workloadEntity } from '../../model/entity.ts'
 import { getRingReplication, getWorkloads, type Workload } from '../../model/keyspace/workload.ts'
 import { listEmptyReadClients } from '../../simulation/assessment/empty-reads.ts'
@@ -18,6 +21,7 @@ import {
   countOverlap,
   listReadWritePairs,
   listStaleReads,
+  listStaleStatements,
   type StaleRead,
 } from '../../simulation/verdict/stale-reads.ts'
 import { defineRule, type Violation, type ViolationText } from '../rule.ts'
@@ -35,6 +39,7 @@ export default defineRule({
     'Reports consistency levels that allow stale reads, such as writing and reading at ONE with RF 3.',
     joinSentences(
       'The consistency levels come from your client configuration and from `workloads` in foretell.yaml.',
+      'A level that is set on a statement is compared with those of the other statements on its table.',
       'The finding is an error if the entry under `workloads` has `strong`.',
     ),
     joinSentences(
@@ -112,11 +117,13 @@ workloads:
   *check(keyspace) {
     const replication = getRingReplication(keyspace)
     if (!keyspace.cluster || !replication) return
+    const reported: StaleRead[] = []
     for (const workload of getWorkloads(keyspace)) {
       const staleReads = listStaleReads(workload)
       const [stale] = staleReads
       const strong = workload.config?.strong
       if (!stale || !(strong || isWorthAnInfo(stale))) continue
+      reported.push(stale)
       const { read, write } = stale
       const problem = describeStaleRead(replication, stale)
       const location = locateConsistencyLevel(workload, read.use, 'read')
@@ -135,9 +142,35 @@ workloads:
         relatedEntities: [workloadEntity(keyspace)],
       }
     }
+    yield* checkStatements(keyspace, replication, reported)
   },
 })
 
+/** Reports each pair of levels once, with all its tables. */
+function* checkStatements(
+  keyspace: Keyspace,
+  replication: RingReplication,
+  reported: readonly StaleRead[],
+): Generator<Violation> {
+  const getLevels = ({ read, write }: StaleRead): string => `${read.level} ${write.level}`
+  for (const [levels, alike] of groupBy(listStaleStatements(keyspace), getLevels)) {
+    if (reported.map(getLevels).includes(levels)) continue
+    const { read, write } = alike[0]!
+    const tables = unique(alike.map(({ table }) => table))
+    const isLocal = replication.kind !== 'simple' && [read, write].some(({ level }) => isLocalLevel(level))
+    yield {
+      span: read.use.span!,
+      effect: 'informs',
+      ...describeSameDatacenterStaleRead(replication, alike[0]!),
+      headline: msg`Reads of [table|tables] ${tables} at ${read.level} may miss the latest write at ${write.level}`,
+      help: `If reads must see the latest write, read and write at ${isLocal ? 'LOCAL_QUORUM' : 'QUORUM'}`,
+      related: [{ span: write.use.span!, message: `writes at ${write.level}` }],
+      restsOn: read.client,
+      entities: [keyspace],
+      relatedEntities: [workloadEntity(keyspace)],
+    }
+  }
+}
 /** Without `strong`, the clients of a local level must be known, and consistency/read-may-be-empty comes first. */
 function isWorthAnInfo({ read, write, cause }: StaleRead): boolean {
   if (isPlacedByAssumption(read) || isPlacedByAssumption(write)) return false

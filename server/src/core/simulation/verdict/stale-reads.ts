@@ -11,22 +11,29 @@ import {
   isStronglyConsistent,
 } from '../../analysis/requests/consistency-level.ts'
 import { getDatacenterRf, getTotalRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
+import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { type Client, isStated } from '../../model/client/client.ts'
+import { listLocalDatacenters } from '../../model/client/client-routing.ts'
+import type { ClientStatement } from '../../model/client/client-statements.ts'
+import { listClientStatements } from '../../model/client/client-statements.ts'
 import { toWorkloadConfig } from '../../model/client/client-workloads.ts'
 import { listLevelWorkloads } from '../../model/client/described-clients.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { lacksDatacenter } from '../../model/cluster/exact-counts.ts'
+import { toRequestOperation } from '../../model/keyspace/query-operation.ts'
 import {
+  createDefaultWorkload,
   getRingReplication,
   getWorkloads,
+  isConsistencyLevelRejected,
   type Workload,
   type WorkloadOperation,
   type WorkloadUse,
 } from '../../model/keyspace/workload.ts'
 import { isGuessed } from '../../source/basis.ts'
 import { knownValue } from '../../source/fact.ts'
-import { listKeyspaceRequests, resolveClientDatacenters } from '../requests/workload-requests.ts'
+import { listKeyspaceRequests, resolveClientDatacenters, useKindByOperation } from '../requests/workload-requests.ts'
 import { findJoiningNodes } from '../scenario/joining-nodes.ts'
 
 /** The reads or the writes of a workload from one datacenter. */
@@ -54,7 +61,57 @@ export function listStaleReads(workload: Workload): readonly StaleRead[] {
   return stale.sort((a, b) => order.indexOf(a.cause) - order.indexOf(b.cause))
 }
 
-/** The level of a statement is for a read or for a write, and the code does not show which. */
+interface StatementAccess extends Access {
+  readonly client: Client
+  /** The statement sets the level, and not its session. */
+  readonly isOwn: boolean
+}
+
+export interface StaleStatement extends StaleRead {
+  readonly table: string
+  readonly read: StatementAccess
+}
+
+/** Lists the reads that may miss a write to their table in one datacenter, where a statement sets one of the levels. */
+export function listStaleStatements(keyspace: Keyspace): readonly StaleStatement[] {
+  const cluster = keyspace.cluster!
+  const statements = cluster.clients
+    .flatMap(client => (client.isSetupJob ? [] : listClientStatements(cluster, client)))
+    .filter(statement => statement.keyspace === keyspace.name && statement.code.form !== 'truncate')
+  return [...groupBy(statements, ({ table }) => table)].flatMap(([table, ofTable]) => {
+    if (table === undefined) return []
+    const writes = listStatementAccesses(keyspace, ofTable, 'write')
+    return listStatementAccesses(keyspace, ofTable, 'read').flatMap(read => {
+      const write = writes.find(
+        other => (read.isOwn || other.isOwn) && findStaleCause(keyspace, read, other) === 'same-datacenter',
+      )
+      return write ? { table, read, write, cause: 'same-datacenter' as const } : []
+    })
+  })
+}
+
+/** Lists one access for each stated level and datacenter. A client of unknown place may be beside any replica. */
+function listStatementAccesses(
+  keyspace: Keyspace,
+  statements: readonly ClientStatement[],
+  kind: WorkloadOperation,
+): readonly StatementAccess[] {
+  const sources = statements.flatMap(({ client, profiles, queryClass }) =>
+    useKindByOperation[toRequestOperation(queryClass)] === kind ? profiles.map(profile => ({ client, profile })) : [],
+  )
+  const accesses = sources.flatMap(({ client, profile }) => {
+    const { consistency, origin } = profile
+    if (!isStated(consistency) || isConsistencyLevelRejected(kind, consistency.value)) return []
+    const uses = [{ level: consistency.value, kinds: [kind], span: consistency.span }]
+    const clients = listLocalDatacenters(keyspace.cluster!, client, profile)
+    const workload = { ...createDefaultWorkload(keyspace), uses, clients }
+    return listAccesses(workload, kind).map(access => ({ ...access, client, isOwn: origin !== undefined }))
+  })
+  const alike = groupBy(accesses, ({ level, datacenter, isOwn }) => `${level} ${isOwn} ${datacenter}`)
+  return [...alike.values()].map(([first]) => first!)
+}
+
+/** The level of a statement holds only for its table, so `listStaleStatements` compares it. */
 function isCertain({ workload: { levelsAssumed, config } }: Access): boolean {
   const source = config?.levelsFrom
   return !levelsAssumed && source?.profile.requests !== 'statements' && !isGuessed(source?.client)
