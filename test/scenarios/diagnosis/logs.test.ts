@@ -1,5 +1,6 @@
 /** Tests `explain` on logs with several runs, and on the statements that errors quote. */
 import { describe, expect, test } from 'vitest'
+import { parseFixture } from '../../support/fixture.ts'
 import { runCommand } from '../../unit/cli/run-command.ts'
 import { explain, listCauses } from './explain.ts'
 
@@ -153,4 +154,9 @@ describe('the cause of a failed start', () => {
   test('the start script names an unsupported Java', async () => {
     expect(await explain('Unsupported Java 21.0.8. Supported are 11,17', {})).toContain('JAVA_HOME')
   })
+})
+
+test('files without a finding do not show that a seed is running', async () => {
+  const files = Object.fromEntries(parseFixture('#- cluster: 1x3').files.map(({ path, text }) => [path, text]))
+  expect(listCauses(await explain('Unable to gossip with any peers', files))[0]).toContain('The seed list')
 })

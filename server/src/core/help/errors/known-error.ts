@@ -41,7 +41,7 @@ export type MembershipTag =
   | 'auth-replication-changed'
   | 'mixed-versions'
   | 'schemas-differ'
-  /** With the files of all nodes, the rules of the cause would report it. */
+  /** With the files of all nodes, the rules of the cause would report every form of it. */
   | 'visible-in-files'
 
 /** The causes that a workspace can prove or disprove. */

@@ -141,16 +141,13 @@ export const startupErrors: readonly KnownError[] = [
     connection: 'no-answer',
     meaning: 'The node stopped at startup, because no seed answered.',
     causes: [
-      tagged(
-        'visible-in-files',
-        cause(
-          'The seed list does not have the broadcast address of a running node.',
-          'List a node that is up, by the address that `nodetool status` shows for it. The first node must list itself.',
-          'seeds/seed-is-no-node',
-          'seeds/not-the-broadcast-address',
-          'identity/loopback-in-cluster',
-          'seeds/port-mismatch',
-        ),
+      cause(
+        'The seed list does not have the broadcast address of a running node.',
+        'List a node that is up, by the address that `nodetool status` shows for it. The first node must list itself.',
+        'seeds/seed-is-no-node',
+        'seeds/not-the-broadcast-address',
+        'identity/loopback-in-cluster',
+        'seeds/port-mismatch',
       ),
       storagePortBlocked,
       tagged(

@@ -170,10 +170,7 @@ export const topologyErrors: readonly KnownError[] = [
     messages: ['Replacing a node without bootstrapping risks invalidating consistency'],
     meaning: 'The node will not replace another, because it would not stream any data.',
     causes: [
-      tagged(
-        'visible-in-files',
-        cause('It is in its own seed list.', 'Remove it from the list until it has joined.', 'seeds/every-node-a-seed'),
-      ),
+      cause('It is in its own seed list.', 'Remove it from the list until it has joined.', 'seeds/every-node-a-seed'),
       tagged(
         'visible-in-files',
         cause('`auto_bootstrap` is false.', 'Remove that setting.', 'seeds/auto-bootstrap-off'),
