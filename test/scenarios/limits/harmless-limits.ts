@@ -131,6 +131,7 @@ export const harmlessLimits: Readonly<Record<string, readonly string[]>> = {
     'workspace/provisioned-files maxDepth',
   ],
   'It tells one kind of text from another, such as generated code, prose or a log.': [
+    'model/node/excerpts maxExcerptSettings',
     'syntax/cql/parser 2000',
     'deployments/embedded-cql/keyspace-statement maxHeaderTokens',
     'model/joins/template-use 5',

@@ -81,7 +81,7 @@ test("among several clusters, a short grace period is compared with the Reaper t
 
 test('a disabled view is only a warning if nothing says which cluster gets it', () => {
   const node = (name: string, address: number) =>
-    `#- ${name}/db${address}/cassandra.yaml\ncluster_name: ${name}\nlisten_address: 10.0.0.${address}\n`
+    `#- ${name}/db${address}/cassandra.yaml\ncluster_name: ${name}\nlisten_address: 10.0.0.${address}\npartitioner: Murmur3Partitioner\nendpoint_snitch: GossipingPropertyFileSnitch\ncommitlog_sync: batch\n`
   const nodes = `#- cassandra: 5.0\n${node('core', 1)}${node('core', 2)}${node('search', 3)}${node('search', 4)}`
   expect(listScriptProblems(nodes + history)).toEqual([expect.stringMatching('warning: .*views are disabled')])
   expect(listScriptProblems(nodes + inFolder('core/migrations'))).toEqual([

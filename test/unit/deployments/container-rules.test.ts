@@ -76,7 +76,7 @@ describeRule('jvm/heap-beyond-memory', [
   ['JVM_OPTS', compose({ db1: { environment: { JVM_OPTS: '-Xms4G -Xmx4G' }, mem_limit: '2g' } }), 'heap of 4 GiB'],
   ['JVM_EXTRA_OPTS', compose({ db1: { environment: { JVM_EXTRA_OPTS: '-Xms1G -Xmx1G' }, mem_limit: '2g' } })],
   ['calculated heap', compose({ db1: { mem_limit: '2g' } }), 'on a host with 8 GiB'],
-  ['calculated heap of a development node', compose({ db1: { mem_limit: '6g' } })],
+  ['calculated heap of a development node', compose({ db1: { mem_limit: '6g' } }), 'on a host with 24 GiB'],
   ['calculated heap of a cluster', manifest({ container: limit('6Gi') }), 'on a host with 24 GiB'],
   ['limit above the largest calculated heap', manifest({ container: limit('16Gi') })],
   ['heap in an unread file', compose({ db1: { mem_limit: '2g', env_file: 'missing.env' } })],

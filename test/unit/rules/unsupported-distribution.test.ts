@@ -24,7 +24,7 @@ test('checks the same settings if a supported version is specified', () => {
 #- cassandra.yaml
 cluster_name: prod
 hinted_handoff_enabled: false
-#                       ^^^^^ warning[hints/switched-off]
+#                       ^^^^^ info[hints/switched-off]
 disk_failure_policy: stop
 endpoint_snitch: SimpleSnitch
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner

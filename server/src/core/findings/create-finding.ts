@@ -6,6 +6,7 @@ import { unique } from '../collections/lists.ts'
 import { omitUndefined } from '../collections/omit-undefined.ts'
 import { findPlanLink, renderText, text, type Wording } from '../format/text.ts'
 import { pluralize } from '../format/text-format.ts'
+import { isSeedlessExcerpt } from '../model/cluster/merge-by-name.ts'
 import type { Entity } from '../model/entity.ts'
 import { composeMessage } from '../rules/compose-message.ts'
 import { type FixHarm, isCertainHarm } from '../rules/fix-harm.ts'
@@ -127,7 +128,9 @@ export function createFindingsWithIds(groups: readonly FindingGroup[], resolver:
       formerIds: () =>
         resolver
           .withFormerNames()
-          .flatMap(former => listFormerIds({ occurrences, sharedEntity }, former))
+          .flatMap(former =>
+            listFormerGroups({ occurrences, sharedEntity }, former).flatMap(group => listFormerIds(group, former)),
+          )
           .map(addOrdinal),
       occurrenceIds: () =>
         occurrences.map(({ rule, entities }) => `${rule} ${joinNames(resolver.listNames(entities))}`.trimEnd()),
@@ -139,6 +142,14 @@ export function createFindingsWithIds(groups: readonly FindingGroup[], resolver:
 function formatId({ occurrences, sharedEntity }: FindingGroup, resolver: EntityResolver): string {
   const sharedName = sharedEntity && resolver.getName(sharedEntity)
   return `${occurrences[0].rule} ${sharedName ?? joinNames(listCommonNames(occurrences, resolver))}`.trimEnd()
+}
+
+/** In older baselines, hosts with seedless excerpts are separate clusters, each with its own finding. */
+function listFormerGroups(group: FindingGroup, { listOwners }: EntityResolver): readonly FindingGroup[] {
+  const separate = group.occurrences.filter(({ entities }) =>
+    entities.some(entity => entity.kind === 'setting' && listOwners(entity.owner).some(isSeedlessExcerpt)),
+  )
+  return [group, ...separate.map(finding => ({ occurrences: [finding] as const, sharedEntity: undefined }))]
 }
 
 function listFormerIds(group: FindingGroup, resolver: EntityResolver): readonly string[] {

@@ -9,13 +9,15 @@ import { unique } from '../collections/lists.ts'
 import type { Model } from '../model/build-model.ts'
 import { nameClusters } from '../model/cluster/assemble-cluster.ts'
 import { type Cluster, hasKnownNodes, hasShownNodes, listClustersWithNodes } from '../model/cluster/cluster.ts'
-import { toStoredClusterName } from '../model/cluster/cluster-name.ts'
+import { defaultClusterName, toStoredClusterName } from '../model/cluster/cluster-name.ts'
+import { isSeedlessExcerpt } from '../model/cluster/merge-by-name.ts'
 import type { ClaimedLocationEntity, Entity, FileEntity, HostEntity } from '../model/entity.ts'
 import type { MeshHost } from '../model/mesh/mesh.ts'
 import { indexNodesByFile, type Node } from '../model/node/node.ts'
 import type { FixContext } from '../rules/rule.ts'
 import { knownValue } from '../source/fact.ts'
 import { redactMessage } from '../source/redact-secrets.ts'
+import { dirName } from '../source/source-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 
 /** Resolves the entities of one model to their names, clusters and nodes. */
@@ -122,6 +124,9 @@ function listFormerResolvers(
     const [lone] = indexNodesByFile(unmounted)(path)
     if (lone) return [names[clusters.length + unmounted.indexOf(lone)]!, lone.name]
     const [user] = [...indexNodesByFile(model.nodes)(path), ...indexNodesByFile(model.templates)(path)]
+    // Each such host was a cluster of its own.
+    if (user && !user.yamlIsShared && isSeedlessExcerpt(user))
+      return [`${defaultClusterName} (${dirName(path)})`, user.name]
     if (!user || !(user.yamlIsShared || user.role === 'base')) return undefined
     const home = clusterByNode.get(user)
     return [home ? cluster(home) : (knownValue(user.clusterName) ?? ''), node(user)]

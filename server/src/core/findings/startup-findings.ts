@@ -12,6 +12,8 @@ export interface StartupFinding {
   readonly nodes: readonly Node[]
   /** A baseline hides the finding from `check`. Unlike a suppression, it does not say that the finding is wrong. */
   readonly isBaselined: boolean
+  /** It is only unknown whether the nodes start. */
+  readonly isExcerpt: boolean
 }
 
 /** These rules report statements and commands that a running node refuses. */
@@ -19,6 +21,10 @@ const requestRules = ['cql/', 'consistency/', 'repair/', 'replication/', 'syntax
 
 const isStartupError = ({ severity, effect, rule, preventsStart }: RawFinding): boolean =>
   severity === 'error' && (preventsStart || (effect === 'refuses' && !requestRules.some(id => rule.startsWith(id))))
+
+/** An excerpt does not show whether its node starts, and suppressing its warning does not show that either. */
+export const isAboutExcerpt = ({ rule, preventsStart }: RawFinding): boolean =>
+  rule === 'settings/missing-key' && preventsStart === true
 
 interface FindingStages {
   /** Still in each node's rendered files, so that two services of one Compose file can be told apart. */
@@ -31,7 +37,7 @@ export function listStartupFindings(
   { unmapped, unsuppressed, reported }: FindingStages,
   allNodes: readonly Node[],
 ): readonly StartupFinding[] {
-  const errors = unsuppressed.filter(isStartupError)
+  const errors = [...unsuppressed.filter(isStartupError), ...unmapped.filter(isAboutExcerpt)]
   if (errors.length === 0) return []
   const getPlace = ({ rule, span }: RawFinding): string => `${rule} ${getSpanKey(toSourceSpan(span))}`
   const origins = groupBy(unmapped.filter(isStartupError), getPlace)
@@ -40,6 +46,7 @@ export function listStartupFindings(
     finding: alike[0]!,
     nodes: unique((origins.get(place) ?? alike).flatMap(origin => listAffectedNodes(origin, allNodes))),
     isBaselined: !reportedPlaces.has(place),
+    isExcerpt: isAboutExcerpt(alike[0]!),
   }))
 }
 

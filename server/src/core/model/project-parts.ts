@@ -19,6 +19,7 @@ import { getCqlSchemaPath } from './keyspace/schema-precedence.ts'
 import { assignWireGuardByAddress } from './mesh/wireguard-addresses.ts'
 import type { ModelCaches } from './model-caches.ts'
 import { createDeployedNodeDrafts, listRenderedFiles } from './node/deployed-nodes.ts'
+import { toWholeFile } from './node/excerpts.ts'
 import { gatherNodes } from './node/gather-nodes.ts'
 import type { Node } from './node/node.ts'
 import type { CompanionFile, NodeDraft } from './node/node-draft.ts'
@@ -80,7 +81,9 @@ export function splitIntoParts(
         [...usedPaths].filter(path => kind !== 'image' || !copied.includes(path)),
       ),
     )
-    const parsed = new Map(partFiles.map(file => [file.file, file]))
+    const parsed = new Map(
+      partFiles.map(file => [file.file, file.kind === 'cassandra-yaml' ? toWholeFile(file) : file]),
+    )
     const deployed = createDeployedNodeDrafts(deployments, { config, getPurpose }, parsed, caches.nodes)
     const standaloneFiles = partFiles
       .filter(parsed => !usedPaths.has(parsed.file.path) && (parsed.kind !== 'saved-output' || isUsed(parsed)))

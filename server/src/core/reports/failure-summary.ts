@@ -84,10 +84,12 @@ export function listSummaryLines(
       ...createLine('UNKNOWN', formatDoubt(text)),
       doubt: text.doubt,
     })),
-    ...describeRestartErrors(restartErrors.filter(({ isBaselined }) => !isBaselined)).map(text => ({
-      ...createLine('WARN', text),
-      isInGate: true,
-    })),
+    ...describeRestartErrors(restartErrors.filter(({ isBaselined, isExcerpt }) => !isBaselined && !isExcerpt)).map(
+      text => ({
+        ...createLine('WARN', text),
+        isInGate: true,
+      }),
+    ),
     ...(oversized ? [createLine('WARN', oversized)] : []),
     ...(idleTunnels.length > 0 && isNetworkKnown
       ? [createLine('OK', msg`No traffic between nodes uses [tunnel|tunnels] ${idleTunnels}.`)]

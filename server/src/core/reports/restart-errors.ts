@@ -43,7 +43,15 @@ export function* checkLostNodes(
 }
 
 /** Returns one text for all the errors, or none if there are no errors. */
-export function describeRestartErrors(errors: readonly StartupFinding[]): readonly string[] {
+export function describeRestartErrors(all: readonly StartupFinding[]): readonly string[] {
+  const errors = all.filter(({ isExcerpt }) => !isExcerpt)
+  if (all[0] && errors.length === 0)
+    return [
+      joinSentences(
+        msg`It is unknown whether [node|nodes] ${unique(all.flatMap(({ nodes }) => nodes))} will start again,`,
+        `because ${all[0].finding.span.file.path} is only an excerpt. Add the whole file.`,
+      ),
+    ]
   return errors
     .slice(0, 1)
     .map(({ finding: { span, headline } }) =>

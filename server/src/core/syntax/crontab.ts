@@ -1,10 +1,12 @@
 /** Recognizes crontabs by their path, and splits them into entries. */
+
 import { type MappedText, mapVerbatimText, mapWholeFile, sliceMappedText } from '../source/mapped-text.ts'
 import { containsControlStructure, stripTemplateSuffix } from '../source/placeholder.ts'
 import { baseName, dirName, type SourceFile } from '../source/source-file.ts'
 import { createSpan } from '../source/span.ts'
 import { tokenizeShell } from './shell/shell-lexer.ts'
 import { indexOrEnd } from './shell/shell-words.ts'
+import { templateTagEnds } from './template-tags.ts'
 
 const periodicFolderPattern = /^cron\.(hourly|daily|weekly|monthly)$/
 
@@ -45,8 +47,6 @@ export function parseCrontab(file: SourceFile): readonly CronEntry[] {
     return { schedule: isConditional ? '' : fields.join(' '), command, mayWait }
   })
 }
-
-const templateTagEnds: Readonly<Record<string, string>> = { '{{': '}}', '{%': '%}', '<%': '%>' }
 
 /** Skips escaped characters and the tags of templates. */
 function findPercentSign(text: string): number | undefined {

@@ -41,6 +41,8 @@ export interface ParsedCassandraYaml {
    * another file, or belongs to another tool that accepts some of Cassandra's settings.
    */
   readonly isFragment: boolean
+  /** The file shows only some lines of a node's cassandra.yaml. See `model/node/excerpts.ts`. */
+  readonly isExcerpt?: boolean
   readonly problems: readonly (YamlProblem | MergeConflict)[]
 }
 

@@ -12,10 +12,12 @@ import type { Keyspace, KeyspaceStatementExecution } from '../model/cluster/clus
 import { getScriptGroup } from '../model/joins/stated-histories.ts'
 import { normalizeReplication } from '../model/keyspace/competing-definitions.ts'
 import { getSeries } from '../model/keyspace/script-series.ts'
+import { listOmittedSettings } from '../model/node/excerpts.ts'
 import { type Basis, certain } from '../source/basis.ts'
 import { withLineEndsOf } from '../source/line-ends.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import { baseName, type SourceFile } from '../source/source-file.ts'
+import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { Snapshot } from './snapshot.ts'
 
 function listUnreadableFiles({ deployments, parsed }: Snapshot): readonly SourceFile[] {
@@ -69,7 +71,10 @@ export function copySavedOutput(source: Snapshot, target: Snapshot): Snapshot {
   return changed.length === 0 ? target : target.withTexts(new Map(changed.map(path => [path, getText(source, path)])))
 }
 
-/** Returns `target` with no script less certain to be Cassandra's than in `source`, so an edit cannot excuse itself. */
+/**
+ * Returns `target` with no script less certain to be Cassandra's than in `source`, and no cassandra.yaml cut down to an
+ * excerpt, so an edit cannot excuse itself.
+ */
 export function copyScriptBases(source: Snapshot, target: Snapshot): Snapshot {
   const rank = ({ kind }: Basis) => ['certain', 'likely'].indexOf(kind) + 1 || 3
   const listGroups = ({ parsed, scriptReaders }: Snapshot) =>
@@ -87,9 +92,23 @@ export function copyScriptBases(source: Snapshot, target: Snapshot): Snapshot {
     return rank(before) < rank(now) ? [[group, before] as const] : []
   })
   const newScripts = new Set(target.keyspaces.flatMap(keyspace => listNewAlterScripts(keyspace, source, target)))
-  return weakened.length + newScripts.size === 0
+  const wholePaths = new Set(listShortenedYamls(source, target))
+  return weakened.length + newScripts.size + wholePaths.size === 0
     ? target
-    : target.withBaseScripts({ baseScripts: new Map(weakened), newScripts })
+    : target.withBaseScripts({ baseScripts: new Map(weakened), newScripts, wholePaths })
+}
+
+/** Lists the excerpts that lack a required setting which they had in the base, also under another path. */
+function listShortenedYamls(base: Snapshot, { parsed }: Snapshot): readonly string[] {
+  const removed = [...base.parsed.values()].filter(({ file }) => !parsed.has(file.path))
+  return [...parsed.values()].flatMap(yaml => {
+    if (yaml.kind !== 'cassandra-yaml' || !yaml.isExcerpt) return []
+    const hadMore = (old: ParsedFile): boolean =>
+      old.kind === 'cassandra-yaml' && listOmittedSettings(yaml).some(name => !listOmittedSettings(old).includes(name))
+    const earlier = base.parsed.get(yaml.file.path)
+    const namesakes = earlier ? [earlier] : removed.filter(({ kind }) => kind === yaml.kind)
+    return namesakes.length > 0 && namesakes.every(hadMore) ? yaml.file.path : []
+  })
 }
 
 /** Nothing orders `add_ohio.cql` and `expand.cql`, except that one is new. A script that is only renamed is not. */

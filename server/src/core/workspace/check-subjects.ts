@@ -12,6 +12,7 @@ import { groupBy } from '../collections/group-by.ts'
 import type { Task } from '../control-flow/task.ts'
 import { createFinding } from '../findings/create-finding.ts'
 import type { RawFinding } from '../findings/finding.ts'
+import { isAboutExcerpt } from '../findings/startup-findings.ts'
 import type { Cluster, Datacenter, Keyspace } from '../model/cluster/cluster.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import { type Entity, fileEntity } from '../model/entity.ts'
@@ -76,9 +77,12 @@ export const runNodeTemplateRules = memoize((template: Node) => {
 /** Advice is about nodes, so it stays off the files that have none. */
 export const runStandInRules = memoize((standIn: StandIn): readonly RawFinding[] =>
   [...runNodeRules(standIn.node), ...runNodeTemplateRules(standIn.node)]
-    .filter(isRejection)
-    .map(finding => ({ ...finding, restsOn: standIn })),
+    .filter(finding => isRejection(finding) || isAboutExcerpt(finding) || heapRules.has(finding.rule))
+    .map(finding => (isRejection(finding) ? { ...finding, restsOn: standIn } : finding)),
 )
+
+/** These sizes are wrong on any node. */
+const heapRules: ReadonlySet<string> = new Set(['jvm/compressed-oops-lost', 'jvm/young-generation-fills-heap'])
 
 /** The suspecting rules give a probable rejection the effect `breaks-later`. */
 const isRejection = ({ effect, rule }: RawFinding): boolean =>

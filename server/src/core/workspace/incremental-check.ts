@@ -15,6 +15,7 @@ import { includeSupersedingRules } from '../findings/supersession.ts'
 import type { Model } from '../model/build-model.ts'
 import { type Entity, fileEntity, settingEntity } from '../model/entity.ts'
 import { replaceNodeFile } from '../model/node/create-node.ts'
+import { looksPartial } from '../model/node/excerpts.ts'
 import { indexNodesByFile, type Node } from '../model/node/node.ts'
 import { listOriginFiles } from '../source/rendered-file.ts'
 import type { SourceFile } from '../source/source-file.ts'
@@ -188,6 +189,7 @@ function canCheckIncrementally(before: ParsedFile, after: ParsedFile): boolean {
     listWholeFileProblems(after).length === 0 &&
     before.encryption === after.encryption &&
     isTemplate(before) === isTemplate(after) &&
+    ![before, after].some(file => file.kind === 'cassandra-yaml' && looksPartial(file)) &&
     !(before.kind === 'cql' && before.isOwnStep) &&
     !(before.kind === 'cassandra-yaml' && (before.keysSetByImage || before.provisioning))
   )

@@ -120,7 +120,7 @@ export interface Snapshot {
   /** Returns the snapshot in which each deployment that the files declare is replaced by its revision. */
   withDeployments(revise: (deployment: Deployment) => Deployment): Snapshot
   /** Returns the snapshot that takes into account what the scripts were in the base of a `diff`. */
-  withBaseScripts(scripts: Pick<WorkspaceOptions, 'baseScripts' | 'newScripts'>): Snapshot
+  withBaseScripts(scripts: Pick<WorkspaceOptions, 'baseScripts' | 'newScripts' | 'wholePaths'>): Snapshot
   /** Returns the snapshot in which each file is replaced by its revision, or this one if none differs. */
   withFiles(revise: (file: SourceFile) => SourceFile): Snapshot
   /** Returns the snapshot in which the files are moved to other paths. */

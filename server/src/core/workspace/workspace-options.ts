@@ -34,6 +34,8 @@ export interface WorkspaceOptions {
   readonly baseScripts?: BaseScripts
   /** In a `diff`, the paths of the scripts that run after those of the base. */
   readonly newScripts?: ReadonlySet<string>
+  /** In a `diff`, the cassandra.yaml files that have lost required settings, and so are no excerpts. */
+  readonly wholePaths?: ReadonlySet<string>
   /** Do not search for the causes of findings, because nobody is shown them. */
   readonly skipsCauses?: boolean
   /** The files are hypothetical, and nobody is offered their fixes, so the conditions of those are not worded. */

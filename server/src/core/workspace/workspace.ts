@@ -17,6 +17,7 @@ import { countQueries } from '../model/client/checked-statements.ts'
 import { buildIsolatedModel } from '../model/isolated-model.ts'
 import { createFileJoins } from '../model/joins/file-joins.ts'
 import { createModelCaches, forkModelCaches, type ModelCaches } from '../model/model-caches.ts'
+import { markExcerpts } from '../model/node/excerpts.ts'
 import { listOmittedFiles } from '../model/omitted-files.ts'
 import { createEmptyProjectConfig, getProjectConfig } from '../model/project-config/foretell-yaml.ts'
 import type { ProjectConfig } from '../model/project-config/project-config.ts'
@@ -226,7 +227,10 @@ function readFiles(files: readonly SourceFile[], options: WorkspaceOptions, cach
   const included = dropExcludedFiles(recognized, configs, options)
   const duplicates = findLinkedDuplicates(options.isolated ? [] : included.map(({ file }) => file))
   const duplicateFiles = included.filter(({ file }) => duplicates.has(file.path))
-  const candidates = applyFileContext(subtract(included, duplicateFiles), options)
+  const inContext = applyFileContext(subtract(included, duplicateFiles), options)
+  const candidates = options.isolated
+    ? inContext.flatMap(file => markExcerpts([file]))
+    : markExcerpts(inContext, options.wholePaths)
   const withConfig = (others: readonly ParsedFile[]) => (config ? [...others, config] : others)
   const getVersion = createVersionOverride(options)
   const model: Model = options.isolated

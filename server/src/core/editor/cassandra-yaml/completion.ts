@@ -15,7 +15,7 @@ import {
 import { findSettingDoc } from '../../catalog/settings-prose.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { omitUndefined } from '../../collections/omit-undefined.ts'
-import { requiredSettings } from '../../model/node/stand-in-nodes.ts'
+import { requiredSettings } from '../../model/node/excerpts.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'

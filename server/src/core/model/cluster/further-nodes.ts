@@ -29,7 +29,7 @@ const indexNodes = memoize(
 export function mayHaveExternalNodes(nodes: readonly Node[], ignoredSeeds?: ReadonlySet<string>): boolean {
   if (nodes[0]?.draft.observedCluster?.hasAllMembers) return false
   if (isListedInTopology(nodes) || areAllStated(nodes)) return false
-  if (nodes.length === 1 && listensToPeers(nodes[0]!)) return true
+  if (nodes.length === 1 && (nodes[0]!.yaml?.isExcerpt || listensToPeers(nodes[0]!))) return true
   const mayHideSeeds = ({ seeds, yaml, draft }: Node): boolean =>
     seeds.kind === 'unknown' && (!!yaml || !(draft.ownPath ?? draft.listed))
   if (nodes.some(node => node.deployment?.isScaled || mayHideSeeds(node) || standsForSeveral(node, nodes))) return true

@@ -9,18 +9,23 @@ import { locationSourceBySnitch } from '../node/location.ts'
 import type { Node } from '../node/node.ts'
 
 /** Returns the `dc` and `rack` lines of a node, if its snitch is known not to read them. */
-export function findIgnoredLocation(node: Node): Record<'dc' | 'rack', PropertiesFileEntry> | undefined {
+export function findIgnoredLocation(
+  node: Node,
+): { readonly dc: PropertiesFileEntry; readonly rack: PropertiesFileEntry | undefined } | undefined {
   const snitch = knownValue(node.snitch)
   const source = snitch === undefined ? undefined : locationSourceBySnitch[snitch]
   if (!node.rackdc || !source || source === 'rackdc') return undefined
   const dc = findPropertyEntry(node.rackdc, 'dc')
   const rack = findPropertyEntry(node.rackdc, 'rack')
-  return dc && rack && !dc.placeholder && !rack.placeholder ? { dc, rack } : undefined
+  return dc && (rack || source === 'cloud') && !dc.placeholder && !rack?.placeholder ? { dc, rack } : undefined
 }
 
-/** Checks whether an ignored datacenter name occurs anywhere but in the lines that set it. */
+/** Checks whether a datacenter name that the node does not get occurs anywhere but in the lines that set it. */
 export function isIgnoredDatacenterNamed(nodes: readonly Node[], files: readonly ParsedFile[]): boolean {
-  const entries = nodes.flatMap(node => findIgnoredLocation(node)?.dc ?? [])
+  const entries = nodes.flatMap(node => {
+    const entry = findIgnoredLocation(node)?.dc
+    return entry && entry.value.trim() !== knownValue(node.location.datacenter) ? entry : []
+  })
   return [...groupBy(entries, ({ value }) => value.trim())].some(([name, own]) => {
     const origins = groupBy(
       own.map(({ valueSpan }) => resolveOrigin(valueSpan)),

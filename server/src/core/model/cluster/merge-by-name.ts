@@ -20,6 +20,7 @@ export function mergeNodesByClusterName(
 ): void {
   mergeBySharedSeed(grouping, unresolvedSeeds)
   mergeSiblings(grouping)
+  mergeSeedlessExcerpts(grouping)
   mergeDefaultSeedSiblings(grouping)
   mergeDatacenters(grouping)
   mergeCopiedBroadcasts(grouping)
@@ -32,7 +33,7 @@ function bucketNodes(
 ): Iterable<Node[]> {
   const buckets = new Map<string, Node[]>()
   for (const node of nodes) {
-    const name = knownValue(node.clusterName)
+    const name = knownValue(node.clusterName) ?? (node.yaml?.isExcerpt ? defaultClusterName : undefined)
     if (name === undefined || node.config.cluster) continue
     for (const key of new Set(getKeys(node))) addToGroup(buckets, `${name}\n${getPosition(node).variant}\n${key}`, node)
   }
@@ -104,6 +105,15 @@ function mergeDefaultSeedSiblings(grouping: NodeClusteringState): void {
     if (!configured) continue
     for (const node of bucket) if (hasOnlyLoopbackSeeds(node)) grouping.groups.merge(configured, node, ['endpoints'])
   }
+}
+
+export const isSeedlessExcerpt = (node: Node): boolean =>
+  node.yaml?.isExcerpt === true && node.seeds.kind === 'unknown' && hasReachableAddress(node)
+
+/** Merges sibling hosts whose excerpts omit the seeds that would connect them. */
+function mergeSeedlessExcerpts(grouping: NodeClusteringState): void {
+  const buckets = bucketNodes(grouping, node => (isSeedlessExcerpt(node) ? grouping.getPosition(node).siblingKeys : []))
+  mergeBuckets(grouping, buckets, ['endpoints'])
 }
 
 /** Merges groups that have the same custom cluster name and different datacenters. */

@@ -9,6 +9,7 @@ import { getSpanText, type Span } from '../../source/span.ts'
 import type { Node, SeedEntry } from '../node/node.ts'
 import { getRawNodeSetting } from '../node/setting.ts'
 import type { Cluster } from './cluster.ts'
+import { hasAllNodes } from './cluster.ts'
 import { mayHaveExternalNodes } from './further-nodes.ts'
 
 /** Checks whether the cluster has one node and nothing suggests that the workspace shows only a part of it. */
@@ -20,11 +21,16 @@ export function isSingleNodeCluster(cluster: Cluster): boolean {
   const { mayHaveOtherNodes, isScaled, otherDatacenters } = node.deployment ?? {}
   if (mayHaveOtherNodes || isScaled || otherDatacenters?.length) return false
   if (!cluster.mayHaveExternalNodes) return true
+  if (node.yaml?.isExcerpt) return false
   if (node.seeds.kind === 'known') return node.seeds.value.every(({ value }) => isOwnHostName(node, value))
   if (node.seeds.kind !== 'unknown' || node.seeds.span === undefined) return false
   // An unknown image hides the seeds, but if the deployment passes none, they cannot name other nodes.
   return isDeploymentDefault(node.seeds.span) || isOwnAddress(node, node.seeds.span)
 }
+
+/** Unlike `isSingleNodeCluster`, this includes a node with a tunnel that leads to no other node. */
+export const hasExactlyOneNode = (cluster: Cluster): boolean =>
+  isSingleNodeCluster(cluster) || (cluster.nodes.length === 1 && hasAllNodes(cluster))
 
 /**
  * Checks whether the cluster has one node, and foretell.yaml asks nothing of it. Its owner knows that nothing works

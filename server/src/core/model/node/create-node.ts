@@ -10,12 +10,13 @@ import { absent, type Fact, known, knownValue, unknown } from '../../source/fact
 import { listOriginFiles } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Span, toAnchorSpan } from '../../source/span.ts'
-import type { ParsedFile } from '../../syntax/parsed-file.ts'
+import type { ParsedCassandraYaml, ParsedFile } from '../../syntax/parsed-file.ts'
 import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import { listInterfaceSources } from '../mesh/mesh-interfaces.ts'
 import { listWireGuardAddresses } from '../mesh/wireguard-addresses.ts'
 import { toNodeName } from '../names.ts'
 import { addObservedFacts } from '../observed/observed-nodes.ts'
+import { listOmittedSettings, toWholeFile } from './excerpts.ts'
 import { readNodeAddresses, readSeeds } from './identity-settings.ts'
 import type { SnitchLocationInputs } from './location.ts'
 import { resolveNodeLocation } from './location.ts'
@@ -40,7 +41,7 @@ export function createNode(draft: NodeDraft, version: CassandraVersion): Node {
   const { yaml, config, fragment, listed } = draft
   const settings: NodeSettings = { yaml, version }
   const getAddress = (key: string): Fact<string> =>
-    getRawNodeSetting(findYamlEntry(fragment?.root, key) ? { yaml: fragment, version } : settings, key)
+    getRawNodeSetting({ yaml: findAddressSource(draft, key), version }, key)
   const addresses = addListedAddress(readNodeAddresses(getAddress, draft.wireguard), listed)
   const snitch = getRawSettingClassName(settings, 'endpoint_snitch')
   const provider = getRawSettingClassName(settings, 'initial_location_provider')
@@ -86,14 +87,28 @@ export function createNode(draft: NodeDraft, version: CassandraVersion): Node {
   })
 }
 
-/** A host that has only a rack file is taken to read it. */
+/** Like a fragment, an excerpt that gives the address on which a node listens identifies the node by it. */
+function findAddressSource({ yaml, fragment }: NodeDraft, key: string): ParsedCassandraYaml | undefined {
+  if (findYamlEntry(fragment?.root, key)) return fragment
+  if (!yaml?.isExcerpt || key === 'broadcast_rpc_address') return yaml
+  const prefix = key.startsWith('rpc') ? 'rpc' : 'listen'
+  const listens = [`${prefix}_address`, `${prefix}_interface`].some(name =>
+    findYamlEntry((fragment ?? yaml).root, name),
+  )
+  return listens ? toWholeFile(yaml) : yaml
+}
+
+/** A host that has only a rack file, or an excerpt without a snitch beside it, is taken to read it. */
 const locate = (
   { ownPath, yaml, rackdc, topology, config, listed }: NodeDraft,
   settings: Pick<SnitchLocationInputs, 'snitch' | 'locationProvider' | 'broadcast'>,
 ): NodeLocation =>
   resolveNodeLocation({
     ...settings,
-    ...(ownPath && !yaml && { snitch: absent, locationProvider: absent }),
+    ...((yaml ? rackdc && yaml.isExcerpt && listOmittedSettings(yaml).includes('endpoint_snitch') : ownPath) && {
+      snitch: absent,
+      locationProvider: absent,
+    }),
     rackdc,
     topology,
     config,

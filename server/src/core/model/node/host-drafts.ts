@@ -79,7 +79,12 @@ const findOwnAddress = (yaml: ParsedCassandraYaml): string | undefined =>
     .find(address => address && !['localhost', '127.0.0.1', '0.0.0.0'].includes(address))
 
 const toFragment = memoize(
-  (yaml: ParsedCassandraYaml): ParsedCassandraYaml => ({ ...yaml, isFragment: true, keysMayBeElsewhere: true }),
+  (yaml: ParsedCassandraYaml): ParsedCassandraYaml => ({
+    ...yaml,
+    isFragment: true,
+    isExcerpt: false,
+    keysMayBeElsewhere: true,
+  }),
 )
 
 /** A host's file without a cluster name and seeds is a fragment, if a shared file has both. */

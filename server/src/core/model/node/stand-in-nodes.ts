@@ -15,11 +15,11 @@ import { dirName } from '../../source/source-file.ts'
 import { officialImageSettings } from '../../syntax/image-script.ts'
 import { markSettingsUnknown } from '../../syntax/image-settings.ts'
 import type { ParsedCassandraYaml, ParsedFile } from '../../syntax/parsed-file.ts'
-import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import type { Model } from '../build-model.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
 import { createNode } from './create-node.ts'
 import { resolveDraftVersion, type VersionOverride } from './draft-version.ts'
+import { looksPartial, toWholeFile } from './excerpts.ts'
 import type { Node } from './node.ts'
 import { indexNodesByFile } from './node.ts'
 import { addCompanionFile, createDraft, isCompanionFile } from './node-draft.ts'
@@ -140,12 +140,10 @@ function createStandIn(
   return { node: createNode(draft, version), ...onBasis(basis) }
 }
 
-/** Cassandra does not start without these. */
-export const requiredSettings = ['partitioner', 'commitlog_sync', 'endpoint_snitch', 'seed_provider']
-
-/** A file that nothing installs and that lacks several required settings is probably a part of another one. */
-function prepareYaml(yaml: ParsedCassandraYaml, { isInstalled, hasEntryPoint }: FileUse): ParsedCassandraYaml {
-  const isPart = !isInstalled && requiredSettings.filter(name => !findYamlEntry(yaml.root, name)).length > 1
+/** A partial file that nothing installs is probably a part of another one. */
+function prepareYaml(parsed: ParsedCassandraYaml, { isInstalled, hasEntryPoint }: FileUse): ParsedCassandraYaml {
+  const yaml = isInstalled ? toWholeFile(parsed) : parsed
+  const isPart = !isInstalled && looksPartial(yaml)
   const marked = hasEntryPoint ? markSettingsUnknown(yaml, officialImageSettings) : yaml
   return isPart ? { ...marked, keysMayBeElsewhere: true } : marked
 }

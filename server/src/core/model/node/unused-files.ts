@@ -63,7 +63,12 @@ function isCandidate({ deployed, yaml, yamlIsShared, config }: Node): boolean {
 
 /** Checks whether other nodes could show that a node is an unused file, if none of them is deployed. */
 export function mayBeUnusedFile(node: Node): boolean {
-  return isEmpty(node) || hasPlaceholderAddress(node) || splitNameIntoWords(getDeclaringPath(node)).some(isMarker)
+  return (
+    isEmpty(node) ||
+    node.yaml?.isExcerpt ||
+    hasPlaceholderAddress(node) ||
+    splitNameIntoWords(getDeclaringPath(node)).some(isMarker)
+  )
 }
 
 const detectorFactories = [
@@ -74,6 +79,7 @@ const detectorFactories = [
   detectLeftovers,
   detectRetiredCopies,
   detectLoneFile,
+  detectLooseExcerpts,
 ]
 
 const detectNothing: Detector = () => undefined
@@ -148,7 +154,8 @@ function detectUnmountedCopies(nodes: readonly Node[]): Detector {
     const namesake = containers.find(other => name !== undefined && knownValue(other.clusterName) === name)
     const isCopy = namesake && (dirName(getDeclaringPath(namesake)) === dirName(path) || !hasReachableAddress(node))
     const isDefault = findCustomClusterName(node) === undefined && isLoopbackOnlyNode(node)
-    const isIncomplete = node.seeds.kind === 'absent' && node.yaml?.root !== undefined && !hasReachableAddress(node)
+    const lacksSeeds = node.yaml?.isExcerpt ? listSeeds(node).length === 0 : node.seeds.kind === 'absent'
+    const isIncomplete = lacksSeeds && node.yaml?.root !== undefined && !hasReachableAddress(node)
     if (!isCopy && !isDefault && !isIncomplete) return undefined
     const container = namesake ?? containers[0]!
     const unit = container.deployment?.kind === 'compose' ? 'service' : 'pod'
@@ -159,7 +166,8 @@ function detectUnmountedCopies(nodes: readonly Node[]): Detector {
 /** Detects the only cassandra.yaml beside containers, unless something shows that it runs on other machines. */
 function detectLoneFile(nodes: readonly Node[], files: readonly ParsedFile[]): Detector {
   const [lone, second] = nodes.filter(node => !runsInContainer(node))
-  if (!lone || second || lone.wireguard.length > 0 || lone.seeds.kind === 'unknown') return detectNothing
+  if (!lone || second || lone.wireguard.length > 0) return detectNothing
+  if (lone.seeds.kind === 'unknown' && !lone.yaml?.isExcerpt) return detectNothing
   const containers = nodes.filter(runsInContainer)
   const own = listEndpoints(lone)
   const local = new Set([
@@ -182,6 +190,15 @@ function detectLoneFile(nodes: readonly Node[], files: readonly ParsedFile[]): D
     .some(seed => own.includes(seed) && !containers.some(node => listNodeHostNames(node).has(seed)))
   if (isMapped || isSeed || listSeeds(lone).some(seed => !local.has(seed))) return detectNothing
   return node => ({ name: baseName(getNodeCassandraYamlPath(node)), why: 'no container mounts it', formerNode: node })
+}
+
+/** Detects an excerpt that shows no host, beside nodes that have their whole settings. */
+function detectLooseExcerpts(nodes: readonly Node[]): Detector {
+  if (nodes.every(({ yaml }) => yaml?.isExcerpt)) return detectNothing
+  return node =>
+    node.yaml?.isExcerpt && !node.rackdc && [...node.wireguard, ...listEndpoints(node), ...listSeeds(node)].length === 0
+      ? { name: baseName(getNodeCassandraYamlPath(node)), why: 'is an excerpt that names no host', formerNode: node }
+      : undefined
 }
 
 /** Docker's first networks. It leaves out 172.31.0.0/16, which is also the default network on AWS. */

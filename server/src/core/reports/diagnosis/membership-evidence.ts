@@ -178,7 +178,9 @@ export const membershipJudges: { readonly [T in MembershipTag]: (context: Member
   // The findings of its rules outweigh this.
   'visible-in-files': context => {
     const clusters = selectErrorClusters(context)
-    const areKnown = clusters.every(cluster => isClusterComplete(cluster) && cluster.nodes.every(({ yaml }) => yaml))
+    const areKnown = clusters.every(
+      cluster => isClusterComplete(cluster) && cluster.nodes.every(({ yaml }) => yaml && !yaml.isExcerpt),
+    )
     return areKnown && listDeclaredNodes(context).length > 1 && context.snapshot.coverage.complete ? 'doubted' : 'open'
   },
 }

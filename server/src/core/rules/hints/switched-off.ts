@@ -7,6 +7,7 @@
 import { memoize } from '../../cache/memoize.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
+import { hasExactlyOneNode } from '../../model/cluster/single-node.ts'
 import { datacenterEntity, nodeSettingEntity } from '../../model/entity.ts'
 import { getHintDisabledDatacenters } from '../../model/node/hint-settings.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -26,6 +27,7 @@ export default defineRule({
   description: joinSentences(
     'Reports nodes with `hinted_handoff_enabled: false`,',
     'and datacenters that are listed in hinted_handoff_disabled_datacenters.',
+    'In a cluster of exactly one node, it is an info.',
   ),
   rationale: joinSentences(
     'Without hints, a node misses writes every time it restarts, and only a repair restores them.',
@@ -64,6 +66,7 @@ hinted_handoff_disabled_datacenters: [dc1]
     if (first)
       yield {
         span: first.span,
+        effect: hasExactlyOneNode(cluster) ? 'informs' : 'breaks-later',
         headline: text`[Node|Nodes] ${disabledOn} [stores|store] no hints`,
         detail: 'If a replica is down and misses writes, only a repair will restore them.',
         help: 'Set hinted_handoff_enabled to true',

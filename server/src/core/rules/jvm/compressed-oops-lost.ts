@@ -1,5 +1,5 @@
 /**
- * Reports a heap that is just too large for compressed object pointers.
+ * Reports a heap that is too large for compressed object pointers.
  *
  * A heap slightly above 32 GiB holds fewer objects than one slightly below.
  */
@@ -18,9 +18,9 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'heap slightly above the limit for compressed object pointers',
+  title: 'heap above the limit for compressed object pointers',
   description: joinSentences(
-    'Reports a heap between about 32 GiB and 48 GiB.',
+    'Reports a heap of about 32 GiB or more.',
     'Such a heap is too large for compressed object pointers (compressed oops).',
     'Nodes that use ZGC are not reported.',
   ),
@@ -30,7 +30,7 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Set the heap size to at most 31 GiB.',
-    'If you need more, use well over 48 GiB and a garbage collector that is designed for large heaps.',
+    'If you need more, add nodes. Only ZGC, which never compresses pointers, loses nothing at this limit.',
   ),
   sources: [
     'OpenJDK 17: UseCompressedOops (measured: true at -Xmx32736m with G1, false at -Xmx32g)',
@@ -55,14 +55,13 @@ export default defineRule({
     const { maxBytes, collectors } = getHeap(node)
     if (maxBytes.kind !== 'known' || collectors.length === 0) return
     const heap = maxBytes.value
-    if (heap >= 48 * 2 ** 30 || collectors.some(({ name }) => heap < (minUncompressedHeapBytes[name] ?? Infinity)))
-      return
+    if (collectors.some(({ name }) => heap < (minUncompressedHeapBytes[name] ?? Infinity))) return
     const span = maxBytes.span ?? node.span
     const xmsFlags = getJvmFacts(node).flags.filter(flag => flag.text.startsWith('-Xms'))
     yield {
       span,
       headline: `A heap of ${formatBytes(heap)} is too large for compressed object pointers`,
-      detail: 'Each pointer doubles in size, so a heap of 31 GiB can hold as much data or more.',
+      detail: `Each pointer doubles in size, so ${heap < 48 * 2 ** 30 ? 'a heap of 31 GiB can hold as much data or more' : 'much of the added memory is lost, and garbage collections take longer'}.`,
       help: 'Set the heap size to `31G`',
       entities: [node],
       restsOn: collectors[0],

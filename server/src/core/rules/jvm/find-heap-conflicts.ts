@@ -21,7 +21,7 @@ export interface HeapConflict extends JvmRefusal, Pick<Violation, 'related' | 'f
   readonly flag?: JvmFlag | undefined
   /** The variable that identifies the finding, where `span` is only its value. */
   readonly variable?: string
-  /** The node fails on most hosts, but starts on a small one. */
+  /** The node may still start: on a small host, or with files that the workspace lacks. */
   readonly isSuspected?: boolean
 }
 
@@ -56,12 +56,12 @@ const locate = ({ span, flag }: SizeSetting) => ({ span, flag })
 function checkFlagPairs(launch: JvmLaunch, node: Node): HeapConflict | undefined {
   const { initial, max, young } = launch.found
   const set = max ?? initial ?? young
-  // Without cassandra.yaml the option files are checked in isolation, and other files may supply the missing options.
-  if (!node.yaml || !launch.demandsPairs.flags || (initial && max) || !set?.flag?.unconditional) return undefined
+  if (!launch.demandsPairs.flags || (initial && max) || !set?.flag?.unconditional) return undefined
   if (launch.unreadSpan || (set.flag.fromScript && launch.hasUnreadInput)) return undefined
   const subject = set.flag.fromScript ? 'JVM_OPTS sets' : 'the JVM option files set'
   return {
     ...locate(set),
+    isSuspected: !node.yaml,
     reason: `${subject} ${set.name} without ${max ? '-Xms' : '-Xmx'}`,
     help: set === young ? 'Set -Xms and -Xmx too, or remove -Xmn' : 'Set both to the same size',
   }
@@ -70,7 +70,7 @@ function checkFlagPairs(launch: JvmLaunch, node: Node): HeapConflict | undefined
 function checkYoungSizeWithG1({ found, series, demandsPairs }: JvmLaunch, node: Node): HeapConflict | undefined {
   const flag = found.young?.flag
   const g1 = found.collectors?.find(({ name }) => name === 'G1')
-  if (!node.yaml || !flag?.unconditional || !g1 || !demandsPairs.flags || !isSince(series, '4.0')) return undefined
+  if (!flag?.unconditional || !g1 || !demandsPairs.flags || !isSince(series, '4.0')) return undefined
   // Without a heap size, the same line has a finding already.
   if (!found.max && !found.initial) return undefined
   const edits = [{ span: { ...flag.span, end: flag.span.start }, newText: '#' }]
@@ -78,6 +78,7 @@ function checkYoungSizeWithG1({ found, series, demandsPairs }: JvmLaunch, node: 
     span: flag.span,
     flag,
     restsOn: g1,
+    isSuspected: !node.yaml,
     reason: 'a fixed young generation size is not allowed with G1',
     help: 'Remove -Xmn',
     fixes: () => (flag.fromScript ? [] : [{ title: 'Comment out -Xmn', safe: false, edits }]),
@@ -86,7 +87,6 @@ function checkYoungSizeWithG1({ found, series, demandsPairs }: JvmLaunch, node: 
 
 function checkInitialSize(launch: JvmLaunch, node: Node): HeapConflict | undefined {
   const { initial, max } = launch.sizes
-  if (!node.yaml) return undefined
   if (!initial || !max) return checkAgainstCalculatedSize(launch, node)
   if ((parseJvmSize(initial.value ?? '') ?? 0) <= (parseJvmSize(max.value ?? '') ?? Infinity)) return undefined
   const isOneFile = initial.flag?.file === max.flag?.file
@@ -94,6 +94,7 @@ function checkInitialSize(launch: JvmLaunch, node: Node): HeapConflict | undefin
   return {
     ...locate(isOneFile || !max.flag ? initial : max),
     restsOn: node.deployed,
+    isSuspected: !node.yaml,
     reason: `the initial heap size ${initial.value} exceeds the maximum ${max.value}`,
     ...(!(initial.flag && max.flag) && { detail: 'cassandra-env.sh takes the other size from MAX_HEAP_SIZE.' }),
     help: 'Set -Xms and -Xmx to the same size',
@@ -101,7 +102,7 @@ function checkInitialSize(launch: JvmLaunch, node: Node): HeapConflict | undefin
 }
 
 /** A lone `-Xmx1G` in JVM_EXTRA_OPTS replaces only one of the two sizes that the script has calculated. */
-function checkAgainstCalculatedSize(launch: JvmLaunch, { config }: Node): HeapConflict | undefined {
+function checkAgainstCalculatedSize(launch: JvmLaunch, { config, yaml }: Node): HeapConflict | undefined {
   const { sizes, found, calculatedHeap } = launch
   const set = sizes.max ?? sizes.initial
   const bytes = parseJvmSize(set?.value ?? '')
@@ -111,7 +112,7 @@ function checkAgainstCalculatedSize(launch: JvmLaunch, { config }: Node): HeapCo
   const size = `${config.memoryBytes ? '' : 'up to '}${formatBytes(calculated)}`
   return {
     ...locate(set),
-    isSuspected: config.memoryBytes === undefined,
+    isSuspected: !yaml || config.memoryBytes === undefined,
     reason: `${set.name} is ${sizes.max ? 'below the calculated -Xms' : 'above the calculated -Xmx'}`,
     detail: `cassandra-env.sh does not see this flag, and sets both sizes to ${size}, from the memory of the host.`,
     help: 'Set -Xms and -Xmx to the same size',
@@ -174,11 +175,12 @@ function checkSeveralCollectors({ collectors = [], series, java }: JvmLaunch, no
   const shipped = getShippedCollector(series, java)
   const added = collectors.findLast(({ name }) => name !== shipped.name)
   const other = collectors.find(collector => collector !== added)
-  if (!added?.flag || !other || !(other.flag || node.yaml)) return undefined
+  if (!added?.flag || !other) return undefined
   return {
     span: added.flag.span,
     flag: added.flag,
     restsOn: other,
+    isSuspected: !other.flag && !node.yaml,
     reason: `two garbage collectors are selected, ${other.name} and ${added.name}`,
     help: other.flag
       ? 'Remove one of them'

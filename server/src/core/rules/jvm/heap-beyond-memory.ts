@@ -26,6 +26,7 @@ export default defineRule({
     joinSentences(
       "Reports a heap that takes more than half of the node's memory.",
       'Foretell takes the memory size from the container limit, or from `memory` in foretell.yaml.',
+      'A heap of at most 75 % of a container limit is an info, if at least 512 MiB remain.',
     ),
     joinSentences(
       'Also reports containers with no heap size set, if the heap that Cassandra calculates may reach the memory limit,',
@@ -95,7 +96,7 @@ nodes:
     if (heap * 2 <= memory * (isLimited ? decimalUnitTolerance : 1)) return
     yield {
       span: maxBytes.span ?? node.span,
-      effect: 'breaks-later',
+      effect: isLimited && leavesHeadroom(heap, memory) ? 'costs' : 'breaks-later',
       ...(isLimited ? describeContainerHeap(node, heap, memory) : describeHostHeap(node, heap, memory)),
       related: memorySpan ? [{ span: memorySpan, message: isLimited ? 'memory limit' : 'memory of the node' }] : [],
       entities: [node],
@@ -108,6 +109,9 @@ nodes:
 })
 
 const mebibyte = 2 ** 20
+
+/** Many containers run like this, at the cost of their page cache. */
+const leavesHeadroom = (heap: number, limit: number): boolean => heap <= limit * 0.75 && limit - heap >= 512 * mebibyte
 
 /** Kubernetes reads `4G` as a decimal size and Java reads `2G` as a binary one, but the author meant half. */
 const decimalUnitTolerance = 2 ** 30 / 10 ** 9
@@ -201,9 +205,6 @@ function* checkSharedHost(nodes: readonly Node[]): Generator<Violation> {
   }
 }
 
-/** Even a laptop has enough memory for the calculated heap to exceed a limit of this size. */
-const smallLimitBytes = 2 * 2 ** 30
-
 /** cassandra-env.sh reads the memory of the host with `free`, which does not know the limit of the container. */
 function* checkCalculatedHeap(node: Node, limit: Located<number>): Generator<Violation> {
   const { share, maxBytes } = getDefaultHeap(node)
@@ -213,7 +214,6 @@ function* checkCalculatedHeap(node: Node, limit: Located<number>): Generator<Vio
   yield {
     span: limit.span,
     effect: 'breaks-later',
-    appliesTo: limit.value <= smallLimitBytes ? 'all' : 'production',
     headline: `Without a heap size, the container will be killed on a host with ${formatBytes(limit.value / share)} or more`,
     detail: joinTexts(
       text`Cassandra sizes the heap of node ${node} from the host memory and ignores the ${formatBytes(limit.value)} container limit.`,

@@ -3,6 +3,7 @@
 import { sumBy } from '../../collections/lists.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { hasExactlyOneNode } from '../../model/cluster/single-node.ts'
 import { countNodesByDatacenter, isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -14,12 +15,13 @@ import { locateWeakFactors } from '../shared/weak-factors.ts'
 export default defineRule({
   id: 'replication/single-copy',
   scope: 'keyspace',
-  effects: ['breaks-later'],
+  effects: ['breaks-later', 'informs'],
   certainty: 'advice',
   versions: 'all',
   appliesTo: 'multi-node',
   title: 'keyspace with a single replica',
-  description: 'Reports a user keyspace that has only one replica (RF 1) in the whole cluster.',
+  description:
+    'Reports a user keyspace that has only one replica (RF 1) in the whole cluster. With exactly one node, it is an info at most.',
   rationale:
     'With RF 1, a disk failure loses data permanently. Part of the data is also unavailable whenever a node is down.',
   remedy: joinParagraphs(
@@ -35,6 +37,19 @@ CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 1};
 --                                              ^ 💡 warning[replication/single-copy]: RF 1
 `,
+  moreInvalid: [
+    `
+#- cluster: 1x1
+#- dc1/db1/wg0.conf
+[Interface]
+Address = 10.99.0.1/24
+PrivateKey = <redacted>
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 1};
+--                                              ^ info[replication/single-copy]: RF 1
+`,
+  ],
   valid: `
 #- cluster: 1x3
 #- schema.cql
@@ -59,6 +74,7 @@ CREATE KEYSPACE shop WITH replication =
     yield {
       span: replication.span,
       ...locateWeakFactors(keyspace, datacenters),
+      effect: keyspace.cluster && hasExactlyOneNode(keyspace.cluster) ? 'informs' : 'breaks-later',
       formerSpan: replication.span,
       headline: `Keyspace ${name} has RF 1, so a disk failure will lose data`,
       detail: joinSentences('Part of the data will be unavailable whenever a node is down.', advice.detail),

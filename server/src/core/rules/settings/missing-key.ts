@@ -5,10 +5,10 @@ import { listSettingAliases } from '../../catalog/settings-catalog.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { fileEntity, nodeSettingEntity } from '../../model/entity.ts'
+import { listOmittedSettings, requiredSettings, toWholeFile } from '../../model/node/excerpts.ts'
 import { findMisspelledProviderKey } from '../../model/node/identity-settings.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNodeStartupErrors, type WithVersionNote } from '../../model/node/settings-validation.ts'
-import { requiredSettings } from '../../model/node/stand-in-nodes.ts'
 import { knownValue } from '../../source/fact.ts'
 import { isWholeFile } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
@@ -49,6 +49,7 @@ export default defineRule({
   description: joinSentences(
     'Reports a cassandra.yaml without a setting that Cassandra needs to start, such as partitioner.',
     'Also reports an empty cassandra.yaml, a seed list with no usable seed, and a misspelled key inside seed_provider.',
+    'A short file that lacks several of them gets a warning as an excerpt, unless a deployment installs it or its siblings are complete.',
   ),
   rationale: joinSentences(
     'Cassandra will not start without a partitioner, commitlog_sync, a snitch and at least one seed.',
@@ -100,11 +101,7 @@ seed_provider:
     if (node.yaml?.template && !isWholeFile(node.yaml.file)) return
     if (node.yaml && isEmptyConfig(node.yaml)) yield reportEmptyFile(node, node.yaml.file)
     const missing = getNodeStartupErrors(node).filter(({ kind }) => kind === 'missing')
-    const misspelled = getMisspelledSettings(node)
-    const fixable = missing.filter(
-      ({ check, settings }) => Object.hasOwn(defaultLines, check) && !misspelled.has(settings[0]!),
-    )
-    if (fixable.length > 0) yield reportMissingSettings(node, fixable)
+    yield* node.yaml?.isExcerpt ? checkExcerpt(node, node.yaml) : checkRequiredSettings(node)
     const typo = findMisspelledProviderKey(node.yaml)
     const atTypo = typo && {
       span: typo.span,
@@ -139,6 +136,32 @@ seed_provider:
 })
 
 /** Reports all missing top-level settings of a file in one finding. */
+function checkRequiredSettings(node: Node): readonly Violation[] {
+  const misspelled = getMisspelledSettings(node)
+  const missing = getNodeStartupErrors(node).filter(
+    ({ kind, check, settings }) =>
+      kind === 'missing' && Object.hasOwn(defaultLines, check) && !misspelled.has(settings[0]!),
+  )
+  return missing.length > 0 ? [reportMissingSettings(node, missing)] : []
+}
+
+/** It has the place and the entities of the error for a whole file, so one baseline entry hides either. */
+function checkExcerpt(node: Node, yaml: ParsedCassandraYaml): readonly Violation[] {
+  return checkRequiredSettings({ ...node, yaml: toWholeFile(yaml) }).map(violation => ({
+    ...violation,
+    effect: 'breaks-later',
+    preventsStart: true,
+    headline: 'This file looks like an excerpt, so only the settings in it are checked',
+    detail: `As a whole file, it would lack ${formatList(listOmittedSettings(yaml), 5)}, which Cassandra needs to start.`,
+    help: "To check the rest, replace it with the node's whole cassandra.yaml",
+    cause: 'excerpt',
+    entities: violation.entities!.map(entity =>
+      entity.kind === 'setting' ? nodeSettingEntity(node, entity.name) : entity,
+    ),
+    fixes: context => [buildInsertFix(node, listOmittedSettings(yaml), context)],
+  }))
+}
+
 function reportMissingSettings(node: Node, missing: readonly WithVersionNote<StartupError>[]): Violation {
   const names = missing.map(({ check, settings }) => (check === 'locator' ? 'endpoint_snitch' : settings[0]!))
   const { span, versionNote } = missing[0]!

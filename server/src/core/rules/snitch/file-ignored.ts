@@ -8,7 +8,8 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import { findIgnoredLocation } from '../../model/cluster/ignored-locations.ts'
 import { isLabCluster } from '../../model/cluster/single-node.ts'
 import { fileEntity, nodeSettingEntity } from '../../model/entity.ts'
-import { indexTopologyFile, parseTopologyLocation } from '../../model/node/location.ts'
+import { listMapDatacenters } from '../../model/keyspace/map-replicas.ts'
+import { indexTopologyFile, locationSourceBySnitch, parseTopologyLocation } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -36,6 +37,7 @@ export default defineRule({
     joinSentences(
       'This is only an info if nothing relies on them:',
       'the datacenter name occurs nowhere else in the files that Foretell reads, and the nodes share one rack or one machine.',
+      'A name that the node gets anyway does not count. With a cloud snitch, only a name in a replication map or a client does.',
     ),
     joinSentences(
       'In versions before 6.0, the rule also reports a line in cassandra-topology.properties',
@@ -62,6 +64,7 @@ export default defineRule({
       ),
       'Set endpoint_snitch to GossipingPropertyFileSnitch.',
     ),
+    'A cloud snitch such as Ec2Snitch can stay. It names the datacenter after the region, and appends the `dc_suffix` of that file. Set a suffix only on new nodes.',
   ),
   errorMessages: [
     "Cannot start node if snitch's data center (…) differs from previous data center (…).",
@@ -122,12 +125,15 @@ function* checkIgnoredRackdc(cluster: Cluster): Generator<Violation> {
     const [first, ...rest] = ignored
     const nodes = ignored.map(({ node }) => node)
     const snitchSpan = findFactSpan(first!.node.snitch)
+    const isCloud = locationSourceBySnitch[snitch] === 'cloud'
+    const isMissed = isCloud
+      ? isUsedByMapOrClient(cluster, nodes)
+      : cluster.namesIgnoredDatacenter || losesRacks(cluster)
+    const describe = isFromContainerVariable(first!.entry.valueSpan) ? describeIgnoredVariables : describeIgnoredFile
     yield {
       span: first!.entry.valueSpan,
-      effect: cluster.namesIgnoredDatacenter || losesRacks(cluster) ? 'breaks-later' : 'informs',
-      ...(isFromContainerVariable(first!.entry.valueSpan)
-        ? describeIgnoredVariables(nodes, snitch)
-        : describeIgnoredFile(nodes, snitch)),
+      effect: isMissed ? 'breaks-later' : 'informs',
+      ...(isCloud ? describeCloudLocation : describe)(nodes, snitch),
       related: [
         ...(snitchSpan ? [{ span: snitchSpan, message: 'the snitch is set here' }] : []),
         ...rest
@@ -146,8 +152,29 @@ function* checkIgnoredRackdc(cluster: Cluster): Generator<Violation> {
 
 /** Replicas will not be spread over racks that the snitch ignores. On one machine, that makes no difference. */
 function losesRacks(cluster: Cluster): boolean {
-  const racks = new Set(cluster.nodes.flatMap(node => findIgnoredLocation(node)?.rack.value.trim() ?? []))
+  const racks = new Set(cluster.nodes.flatMap(node => findIgnoredLocation(node)?.rack?.value.trim() ?? []))
   return racks.size > 1 && !isLabCluster(cluster)
+}
+
+/** In a cloud, the ignored name is often that of a region, which many files mention for other reasons. */
+function isUsedByMapOrClient({ keyspaces, clients, config }: Cluster, nodes: readonly Node[]): boolean {
+  const used = new Set<string | undefined>([
+    ...keyspaces.flatMap(listMapDatacenters),
+    ...clients.flatMap(({ profiles }) =>
+      profiles.map(({ loadBalancing }) => knownValue(loadBalancing.localDatacenter)),
+    ),
+    ...config.workloads.flatMap(workload => workload.clients),
+  ])
+  return nodes.some(node => used.has(findIgnoredLocation(node)!.dc.value.trim()))
+}
+
+function describeCloudLocation(nodes: readonly Node[], snitch: string): ViolationText {
+  const help = 'Use the datacenter name that `nodetool status` shows'
+  return {
+    headline: text`${snitch} ignores the datacenter and rack that are set for [node|nodes] ${nodes}`,
+    detail: 'It takes them from the region and the zone. A node that has data will not start in another datacenter.',
+    help: snitch.startsWith('Cloudstack') ? help : `${help}. On new nodes only, you can extend it with \`dc_suffix\``,
+  }
 }
 
 function describeIgnoredFile(nodes: readonly Node[], snitch: string): ViolationText {
@@ -188,8 +215,8 @@ function findIgnoredEntry(node: Node): PropertiesFileEntry | undefined {
   const ignored = findIgnoredLocation(node)
   if (!ignored) return undefined
   const { dc, rack } = ignored
-  const [datacenter, rackName] = [dc.value.trim(), rack.value.trim()]
-  const fromVariable = [dc, rack].find(entry => isFromContainerVariable(entry.valueSpan))
+  const [datacenter, rackName] = [dc.value.trim(), rack?.value.trim()]
+  const fromVariable = [dc, rack].find(entry => entry && isFromContainerVariable(entry.valueSpan))
   // A variable is set on purpose, even if its value resembles the default.
   const namesDatacenter = fromVariable === dc
   if (hasDefaultLocation(node) && !namesDatacenter) return undefined

@@ -8,9 +8,11 @@ import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/mes
 import { text } from '../../format/text.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { datacenterEntity, nodeSettingEntity } from '../../model/entity.ts'
+import { listMapDatacenters } from '../../model/keyspace/map-replicas.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
+import { isDeploymentDefault } from '../../source/rendered-file.ts'
 import type { Located } from '../../source/span.ts'
 import { findNearMiss } from '../../strings/closest-name.ts'
 import { findPropertyEntry } from '../../syntax/properties/properties.ts'
@@ -43,7 +45,8 @@ export default defineRule({
     ),
   ),
   remedy: joinParagraphs(
-    'Switch to GossipingPropertyFileSnitch, which reads dc and rack from cassandra-rackdc.properties.',
+    'If you need only one datacenter, write `datacenter1` in the replication map.',
+    'Otherwise switch to GossipingPropertyFileSnitch, which reads dc and rack from cassandra-rackdc.properties.',
     joinSentences(
       'If a node already has data, set exactly `dc=datacenter1` and `rack=rack1` before you switch.',
       'With other names, the node will not start.',
@@ -77,6 +80,9 @@ endpoint_snitch: SimpleSnitch
     const datacenterList = text`[datacenter|datacenters] ${names}`
     const dcSpan = findPropertyEntry(first.rackdc, 'dc')?.valueSpan
     const isFromVariable = dcSpan !== undefined && isFromContainerVariable(dcSpan)
+    const snitchHelp = isFromVariable
+      ? adviseGossipingSnitch(first)
+      : 'On new nodes only, use GossipingPropertyFileSnitch with a cassandra-rackdc.properties'
     yield {
       span: isFromVariable ? dcSpan : (findFactSpan(first.snitch) ?? first.span),
       headline:
@@ -87,9 +93,9 @@ endpoint_snitch: SimpleSnitch
         nodes.length < cluster.nodes.length
           ? 'SimpleSnitch always puts a node in datacenter1 and rack1. A node that already has data and uses SimpleSnitch must stay there.'
           : 'SimpleSnitch puts every node in datacenter1 and rack1. Nodes that already have data must stay there.',
-      help: isFromVariable
-        ? adviseGossipingSnitch(first)
-        : 'On new nodes only, use GossipingPropertyFileSnitch with a cassandra-rackdc.properties',
+      help: isOnlyMapWrong(cluster, names)
+        ? `Write 'datacenter1' in place of '${names[0]}' in the replication map`
+        : snitchHelp,
       related: [
         ...[...datacenters.values()]
           .slice(0, 10)
@@ -110,6 +116,21 @@ endpoint_snitch: SimpleSnitch
     }
   },
 })
+
+/** Checks that the maps name one datacenter, and that nothing shows a node which is meant to be in it. */
+function isOnlyMapWrong(cluster: Cluster, [name, second]: readonly string[]): boolean {
+  const isStock = ({ location, rackdc }: Node): boolean => {
+    const entry = findPropertyEntry(rackdc, 'dc')
+    const isNamed = entry && !isDeploymentDefault(entry.valueSpan) && entry.value.trim() !== 'datacenter1'
+    return location.source === 'simple-snitch' && !isNamed
+  }
+  return (
+    second === undefined &&
+    !cluster.config.datacenters.has(name!) &&
+    cluster.nodes.every(isStock) &&
+    cluster.keyspaces.every(keyspace => listMapDatacenters(keyspace).length <= 1)
+  )
+}
 
 /** Collects the datacenters other than datacenter1 that rackdc files, foretell.yaml or keyspaces refer to. */
 function collectReferencedDatacenters(cluster: Cluster, nodes: readonly Node[]): ReadonlyMap<string, Located<string>> {

@@ -12,6 +12,7 @@ import type { Cluster, Datacenter, Keyspace } from '../../model/cluster/cluster.
 import { listClusterAssumptions } from '../../model/joins/describe-basis.ts'
 import { getNodeKeyspaceSettings } from '../../model/keyspace/keyspace-settings.ts'
 import { superuserReadLevel } from '../../model/keyspace/logins.ts'
+import type { Node } from '../../model/node/node.ts'
 import {
   assessRequest,
   findWorstVerdict,
@@ -291,9 +292,12 @@ export function isAssumedToSwitch({ isLocationAssumed, workload, client, outcome
   return isLocationAssumed && workload?.failover.length === 0 && outcome.clientDatacenter !== client
 }
 
+/** An excerpt without an authenticator says as little about logins as no file at all. */
 function hasUnknownAuthenticator({ cluster: { nodes }, assumesNoLogins }: Scenario): boolean {
+  const mayNameOne = ({ yaml }: Node): boolean =>
+    !!yaml?.root && (!yaml.isExcerpt || yaml.root.entries.some(({ key }) => key.text === 'authenticator'))
   return (
     !assumesNoLogins &&
-    nodes.some(node => node.yaml?.root && getNodeKeyspaceSettings(node).authEnabled.kind === 'unknown')
+    nodes.some(node => mayNameOne(node) && getNodeKeyspaceSettings(node).authEnabled.kind === 'unknown')
   )
 }

@@ -9,6 +9,7 @@ import { classifyCqlWord } from '../../catalog/cql-keywords.ts'
 import { latestSeries } from '../../catalog/versions/version-series.ts'
 import { inputLimits } from '../../source/limits.ts'
 import { findMarkerEnd } from '../merge-conflict.ts'
+import { templateTagEnds } from '../template-tags.ts'
 
 export type CqlTokenKind =
   /** A letter followed by letters, digits and `_`. */
@@ -189,10 +190,7 @@ const namedPlaceholderPatterns: readonly RegExp[] = [
 ]
 /** The opening and closing delimiters of placeholders, and whether each kind can span lines. */
 const placeholderDelimiters: readonly (readonly [open: string, close: string, severalLines: boolean])[] = [
-  ['{{', '}}', true],
-  ['{%', '%}', true],
-  ['{#', '#}', true],
-  ['<%', '%>', true],
+  ...Object.entries(templateTagEnds).map(([open, close]) => [open, close, true] as const),
   ['${', '}', false],
   ['$(', ')', false],
 ]

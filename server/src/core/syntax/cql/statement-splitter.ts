@@ -4,7 +4,9 @@
  * It runs in linear time and has a fast path for statements that do not affect keyspaces, because a dump consists
  * mostly of INSERTs.
  */
+
 import { findMarkerEnd } from '../merge-conflict.ts'
+import { templateTagEnds } from '../template-tags.ts'
 import { findCqlCommentEnd, findCqlQuotedEnd, findLineEnd } from './lexer.ts'
 
 /**
@@ -305,13 +307,7 @@ function findDataStatementEnd(text: string, start: number): number {
   return dataKeywords.has(word) ? findStatementEnd(text, start + word.length).end : -1
 }
 
-const tagClosings: ReadonlyMap<string, string> = new Map([
-  ['{{', '}}'],
-  ['{%', '%}'],
-  ['{#', '#}'],
-  ['<%', '%>'],
-  ['${', '}'],
-])
+const tagClosings: ReadonlyMap<string, string> = new Map([...Object.entries(templateTagEnds), ['${', '}']])
 
 /**
  * Makes a leading template tag a statement of its own. Otherwise `{{ header }}` or a long `{# … #}` would hide the

@@ -3,8 +3,7 @@
  * that are added to JVM_OPTS, and whether each of them is conditional.
  */
 
-import { countLeading } from '../../collections/lists.ts'
-import { containsControlStructure, containsPlaceholder, hasTemplateSuffix } from '../../source/placeholder.ts'
+import { containsPlaceholder, hasTemplateSuffix } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import { substringBefore } from '../../strings/trim.ts'
@@ -12,7 +11,7 @@ import { blankLeftoverMarkers } from '../leftover-markers.ts'
 import { findMergeConflict } from '../merge-conflict.ts'
 import { type ShellOperator, tokenizeShell } from '../shell/shell-lexer.ts'
 import { findExpansionEnd, type ShellWord } from '../shell/shell-words.ts'
-import { advanceTemplateDepth } from '../yaml/template-depth.ts'
+import { maskTemplateTags, templateTagEnds } from '../template-tags.ts'
 import type { ParsedEnvironmentScript, ScriptAssignment, ScriptFlag } from './jvm-options.ts'
 
 /** Whether a part of the script runs, in three-valued logic. */
@@ -65,7 +64,7 @@ export function parseEnvironmentScript(file: SourceFile): ParsedEnvironmentScrip
     flags: script.flags,
     expansions: script.expansions,
     calls: script.calls,
-    template: hasTemplateSuffix(file.path) || (!conflict && hasTemplateControl(file.text)),
+    template: hasTemplateSuffix(file.path) || (!conflict && maskTemplateTags(file).hasStatements),
     problems: conflict ? [conflict] : [],
   }
 }
@@ -79,20 +78,18 @@ function createScriptState(file: SourceFile): ScriptState {
     calls: [],
     variables: new Map(),
     blocks: [],
-    isTemplated: createTemplateLookup(file.text),
+    isTemplated: maskTemplateTags(file).isConditional,
     condition: undefined,
     command: [],
     chained: false,
   }
 }
 
-/** Returns whether a script has template control structures outside comments. */
-function hasTemplateControl(text: string): boolean {
-  return containsControlStructure(text.replace(/^[ \t]*#(?!\}).*$/gm, ''))
-}
-
 function interpret(script: ScriptState): void {
-  for (const token of tokenizeShell(blankLeftoverMarkers(script.file, 'shell'), 'template')) {
+  for (const token of tokenizeShell(
+    blankLeftoverMarkers(script.file, 'shell', maskTemplateTags(script.file).text),
+    'template',
+  )) {
     if (token.kind === 'operator') handleOperator(script, token)
     else if (token.kind === 'word') handleWord(script, token)
   }
@@ -318,7 +315,7 @@ function skipWordPart(text: string, offset: number): number {
   if (character === '"' || character === "'") return text.indexOf(character, offset + 1) + 1 || offset
   const expansionEnd = findExpansionEnd(text, offset)
   if (expansionEnd !== undefined) return expansionEnd
-  const closing = { '{{': '}}', '<%': '%>' }[text.slice(offset, offset + 2)]
+  const closing = templateTagEnds[text.slice(offset, offset + 2)]
   const inside =
     closing === undefined ? '' : substringBefore(text.slice(offset + 2, offset + 2 + maxPlaceholderLength), '\n')
   const close = closing === undefined ? -1 : inside.indexOf(closing)
@@ -327,7 +324,7 @@ function skipWordPart(text: string, offset: number): number {
 
 /** Records the flags that an assignment adds. */
 function recordFlags({ file, variables, flags, expansions }: ScriptState, assignment: ScriptAssignment): void {
-  const source = file.text.slice(assignment.valueSpan.start, assignment.valueSpan.end)
+  const source = maskTemplateTags(file).text.slice(assignment.valueSpan.start, assignment.valueSpan.end)
   for (const word of splitArguments(source)) {
     const { raw } = word
     const start = assignment.valueSpan.start + word.start
@@ -345,31 +342,5 @@ function recordFlags({ file, variables, flags, expansions }: ScriptState, assign
       passedToJvm: true,
       unconditional: assignment.unconditional,
     })
-  }
-}
-
-function createTemplateLookup(text: string): (offset: number) => boolean {
-  if (!/\{%|<%|\{\{/.test(text)) return () => false
-  const starts: number[] = []
-  const ends: number[] = []
-  let depth = 0
-  let start = 0
-  while (start < text.length) {
-    const next = text.indexOf('\n', start)
-    const end = next < 0 ? text.length : next + 1
-    const nextDepth = advanceTemplateDepth(text.slice(start, end), depth)
-    if (depth > 0 || nextDepth > 0) {
-      if (ends.at(-1) === start) ends[ends.length - 1] = end
-      else {
-        starts.push(start)
-        ends.push(end)
-      }
-    }
-    depth = nextDepth
-    start = end
-  }
-  return offset => {
-    const end = ends[countLeading(starts, start => start <= offset) - 1]
-    return end !== undefined && offset < end
   }
 }

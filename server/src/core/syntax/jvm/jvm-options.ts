@@ -2,16 +2,12 @@
  * Parser for jvm*.options files, which finds the lines that become JVM flags. The flags are interpreted in
  * model/node/jvm-facts.ts.
  */
-import {
-  containsControlStructure,
-  containsPlaceholder,
-  hasTemplateSuffix,
-  stripTemplateSuffix,
-} from '../../source/placeholder.ts'
+
+import { containsPlaceholder, hasTemplateSuffix, stripTemplateSuffix } from '../../source/placeholder.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import { findMarkerEnd, findMergeConflict, type MergeConflict } from '../merge-conflict.ts'
-import { advanceTemplateDepth } from '../yaml/template-depth.ts'
+import { maskTemplateTags } from '../template-tags.ts'
 import { isCassandraJvmOptions } from './detection.ts'
 
 export interface JvmOptionLine {
@@ -86,31 +82,19 @@ export function parseJvmOptions(file: SourceFile): ParsedJvmOptions {
   const version = /^jvm(\d+)/.exec(name)?.[1]
   const conflict = findMergeConflict(file)
   const lines: JvmOptionLine[] = []
-  let depth = 0
-  let hasControlStructure = false
-  for (const [start, end] of conflict ? [] : splitLineRanges(file.text)) {
-    const raw = file.text.slice(start, end)
+  const masked = maskTemplateTags(file)
+  for (const [start, end] of conflict ? [] : splitLineRanges(masked.text)) {
+    const raw = masked.text.slice(start, end)
     const text = raw.trim()
     if (text === '' || text.startsWith('#') || findMarkerEnd(file.text, start) !== undefined) continue
-    const nextDepth = advanceTemplateDepth(text, depth)
-    const isConditional = depth > 0 || nextDepth > 0
-    depth = nextDepth
-    if (
-      text.startsWith('{%') ||
-      text.startsWith('<%') ||
-      /^%\s*(?:if|for|end)/.test(text) ||
-      containsControlStructure(text)
-    ) {
-      hasControlStructure = true
-      continue
-    }
+    if (masked.listTags(start, end).some(({ kind }) => kind === 'statement')) continue
     const indent = raw.length - raw.trimStart().length
     lines.push({
       text,
       span: { file, start: start + indent, end: start + indent + text.length },
       placeholder: containsPlaceholder(text),
       passedToJvm: raw.startsWith('-'),
-      unconditional: !isConditional,
+      unconditional: !masked.isConditional(start),
     })
   }
   return {
@@ -120,7 +104,7 @@ export function parseJvmOptions(file: SourceFile): ParsedJvmOptions {
     audience: /clients/.test(name) ? 'clients' : 'server',
     lines,
     belongsToCassandra: isCassandraJvmOptions(file),
-    template: hasTemplateSuffix(file.path) || hasControlStructure,
+    template: hasTemplateSuffix(file.path) || (!conflict && masked.hasStatements),
     problems: conflict ? [conflict] : [],
   }
 }

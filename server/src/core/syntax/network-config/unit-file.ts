@@ -2,9 +2,11 @@
  * Parser for the INI dialect of systemd. Names are case-sensitive, a comment must have a line of its own, and a
  * backslash at the end of a line continues the value.
  */
+
 import { memoize } from '../../cache/memoize.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
+import { maskTemplateTags } from '../template-tags.ts'
 import { extractPeerName } from '../wireguard/peer-name.ts'
 
 export interface UnitEntry {
@@ -53,7 +55,8 @@ export const parseUnitFile: (file: SourceFile) => UnitFile = memoize(file => {
     if (parts.length > 0) addLine(sections.at(-1), parts)
     parts = []
   }
-  for (const { 0: line, index } of file.text.matchAll(/[^\s][^\n]*|\n(?=[ \t\r]{0,99}\n)/g)) {
+  const masked = maskTemplateTags(file)
+  for (const { 0: line, index } of masked.text.matchAll(/[^\s][^\n]*|\n(?=[ \t\r]{0,99}\n)/g)) {
     const text = line.trimEnd()
     const span = createSpan(file, index, index + text.length)
     const section = sections.at(-1)
@@ -63,7 +66,7 @@ export const parseUnitFile: (file: SourceFile) => UnitFile = memoize(file => {
       const label = extractPeerName(text.slice(1, 200))
       if (section?.entries.length === 0) section.label ??= label
       else pendingLabel = label ?? pendingLabel
-    } else if (/^(?:\{[{%#]|<%|\$\{)/.test(text)) hasTemplateLines ||= !/^\{#|ansible_managed/.test(text)
+    } else if (masked.findTag(index) || text.startsWith('${')) hasTemplateLines ||= !text.includes('ansible_managed')
     else if (parts.length === 0 && text.startsWith('[')) {
       if (!text.endsWith(']')) invalidHeader ??= span
       const name = text.slice(1, Math.max(1, text.indexOf(']')))

@@ -4,12 +4,13 @@
  */
 
 import { countLeading } from '../../collections/lists.ts'
-import { containsControlStructure, containsPlaceholder, hasTemplateSuffix } from '../../source/placeholder.ts'
+import { containsPlaceholder, hasTemplateSuffix } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import { isInUnresolvedBranch } from '../../source/unresolved-branches.ts'
 import { blankLeftoverMarkers } from '../leftover-markers.ts'
 import { findMergeConflict, type MergeConflict } from '../merge-conflict.ts'
+import { maskTemplateTags } from '../template-tags.ts'
 
 export interface PropertiesFileEntry {
   /** The key after unescaping. */
@@ -60,13 +61,14 @@ export function parseSnitchProperties(file: SourceFile, kind: 'rackdc' | 'topolo
   const conflict = findMergeConflict(file)
   const entries: PropertiesFileEntry[] = []
   const problems: (PropertiesEscapeProblem | MergeConflict)[] = conflict ? [conflict] : []
-  const uncommented: string[] = []
+  const masked = maskTemplateTags(file)
   let keysMayBeElsewhere = conflict !== undefined
   const isUndecided = isInUnresolvedBranch(file)
-  for (const line of conflict ? [] : readLogicalLines(blankLeftoverMarkers(file, 'lines'))) {
+  for (const line of conflict ? [] : readLogicalLines(blankLeftoverMarkers(file, 'lines', masked.text))) {
+    if (masked.findTag(line.start)?.kind === 'statement') continue
     const raw = file.text.slice(line.start, line.end)
-    const placeholder = containsPlaceholder(raw) || containsControlStructure(raw) || isUndecided(line.start)
-    uncommented.push(raw)
+    const placeholder =
+      containsPlaceholder(raw) || masked.listTags(line.start, line.end).length > 0 || isUndecided(line.start)
     const split = splitKeyAndValue(line.text)
     const key = decodeEscapes(line.text.slice(0, split.keyEnd))
     const value = decodeEscapes(line.text.slice(split.valueStart))
@@ -79,7 +81,9 @@ export function parseSnitchProperties(file: SourceFile, kind: 'rackdc' | 'topolo
     }
     if (
       placeholder &&
-      (containsPlaceholder(line.text.slice(0, split.keyEnd)) || /^(?:\{[{%#]|<%|%|\$)/.test(line.text))
+      (containsPlaceholder(line.text.slice(0, split.keyEnd)) ||
+        masked.findTag(line.start) ||
+        '%$'.includes(line.text[0]!))
     )
       keysMayBeElsewhere = true
     entries.push({
@@ -91,7 +95,7 @@ export function parseSnitchProperties(file: SourceFile, kind: 'rackdc' | 'topolo
       placeholder,
     })
   }
-  const hasControlStructure = containsControlStructure(uncommented.join('\n'))
+  const hasControlStructure = !conflict && masked.hasStatements
   return {
     kind,
     file,

@@ -5,10 +5,12 @@
  * keys case-insensitively, and stops at the first line that it does not recognize. This parser recovers from errors and
  * reports all such lines.
  */
-import { containsControlStructure, hasTemplateSuffix } from '../../source/placeholder.ts'
+
+import { hasTemplateSuffix } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, getSpanText, type Located, located, type Span } from '../../source/span.ts'
 import { findMarkerEnd, findMergeConflict } from '../merge-conflict.ts'
+import { maskTemplateTags, templateTagEnds } from '../template-tags.ts'
 import {
   findIntendedAllowedIps,
   isPlaceholderValue,
@@ -80,10 +82,10 @@ export function parseWireGuard(file: SourceFile): ParsedWireGuard {
     pendingName: undefined,
   }
   const conflict = findMergeConflict(file)
-  const isTemplate = hasTemplateSuffix(file.path) || hasTemplateControl(file.text)
+  const isTemplate = hasTemplateSuffix(file.path) || hasTemplateControl(file)
   if (conflict) parser.errors.push({ kind: 'merge-conflict', span: conflict.span, tool: 'wg', word: '' })
   else parseLines(parser, isTemplate)
-  const isIncomplete = conflict !== undefined || hasTemplateControl(file.text)
+  const isIncomplete = conflict !== undefined || hasTemplateControl(file)
   const peers = parser.peers.map(finishPeer)
   const iface = finishWireGuardInterface(parser.interface)
   if (!isIncomplete)
@@ -109,18 +111,14 @@ export function parseWireGuard(file: SourceFile): ParsedWireGuard {
   }
 }
 
-/** Returns whether a text has template control structures, lines that start with `%% `, or whole-line expressions. */
-function hasTemplateControl(text: string): boolean {
-  return (
-    containsControlStructure(text) ||
-    /^%%[ \t]+[a-z]/m.test(text) ||
-    (text.includes('{{') && text.split('\n').some(isExpressionLine))
-  )
+/** Returns whether a file has template statements, or lines that start with an expression. */
+function hasTemplateControl(file: SourceFile): boolean {
+  const { text, hasStatements, listTags } = maskTemplateTags(file)
+  return hasStatements || (listTags(0, text.length).length > 0 && text.split('\n').some(isExpressionLine))
 }
 
 const isExpressionLine = (line: string): boolean =>
-  line.trimStart().startsWith('{{') && !line.includes('ansible_managed')
-
+  line.trimStart().slice(0, 2) in templateTagEnds && !line.includes('ansible_managed')
 /**
  * Returns whether a peer has no PublicKey line. wg checks this at the end, so an invalid PublicKey would have stopped
  * it earlier.
@@ -130,25 +128,20 @@ function lacksPublicKey(peer: WireGuardPeer): boolean {
 }
 
 function parseLines(parser: ParserState, isTemplate: boolean): void {
-  const { text } = parser.file
-  let pendingDelimiter: string | undefined
+  const { text } = maskTemplateTags(parser.file)
   for (let lineStart = 0; lineStart < text.length; ) {
     const line = scanLine(text, lineStart)
     const { start, lineEnd } = line
-    if (pendingDelimiter !== undefined) {
-      if (text.slice(start, lineEnd).includes(pendingDelimiter)) pendingDelimiter = undefined
-    } else if (findMarkerEnd(text, lineStart) !== undefined) {
+    if (findMarkerEnd(text, lineStart) !== undefined) {
       parser.errors.push({
         kind: 'merge-conflict',
         span: createSpan(parser.file, start, line.end),
         tool: 'wg',
         word: '',
       })
-    } else if (isTemplate && isTemplateLine(text.slice(start, lineEnd))) {
-      pendingDelimiter = findMissingDelimiter(text.slice(start, lineEnd))
-    } else if (isTemplate && hasOpenExpression(text.slice(start, line.end))) pendingDelimiter = '}}'
-    else if (line.end > start) handleLine(parser, line)
-    else if (line.comment < lineEnd) handleComment(parser, line)
+    } else if (line.end > start) {
+      if (!isTemplate || !isTemplateLine(text.slice(start, lineEnd))) handleLine(parser, line)
+    } else if (line.comment < lineEnd) handleComment(parser, line)
     if (lineEnd - lineStart > longLineThreshold) recordLongLine(parser, line)
     lineStart = lineEnd + 1
   }
@@ -168,20 +161,7 @@ function scanLine(text: string, lineStart: number): WireGuardLineOffsets {
 
 /** Returns whether a template engine removes or replaces the whole line. */
 function isTemplateLine(line: string): boolean {
-  return /^(?:\{[%#{]|<%|%%?(?:\s|[a-z]))/.test(line) && !/^\{\{.*\}\}\s*=/.test(line)
-}
-
-const hasOpenExpression = (line: string): boolean => line.lastIndexOf('{{') > line.lastIndexOf('}}')
-
-function findMissingDelimiter(line: string): string | undefined {
-  for (const [open, close] of [
-    ['{{', '}}'],
-    ['{%', '%}'],
-    ['{#', '#}'],
-    ['<%', '%>'],
-  ] as const)
-    if (line.startsWith(open) && !line.includes(close)) return close
-  return undefined
+  return (line.slice(0, 2) in templateTagEnds || /^%%?(?:\s|[a-z])/.test(line)) && !/^\{\{.*\}\}\s*=/.test(line)
 }
 
 /** Returns the first 200 characters of a line's comment. */

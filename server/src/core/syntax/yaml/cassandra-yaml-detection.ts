@@ -5,7 +5,7 @@
 
 import { listSeriesWithSetting, listTopLevelSettings } from '../../catalog/settings-catalog.ts'
 import { allVersionSeries } from '../../catalog/versions/version-series.ts'
-import { baseName, type SourceFile } from '../../source/source-file.ts'
+import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import { computeEditDistance } from '../../strings/closest-name.ts'
 
 const splitWords = (text: string): readonly string[] => text.trim().split(/\s+/)
@@ -46,9 +46,31 @@ export function looksLikeCassandraYaml(file: SourceFile): boolean {
   const text = dedent(file.text)
   if (countMarkers(text) > 1) return findOtherOwner(file) === undefined
   if (!/^cassandra\.ya?ml$/.test(baseName(file.path))) return isAddressFragment(file)
+  if (hasOwnSetting(file, text)) return true
   // Remove diff markers that were left in front of a setting.
   const cleaned = `\n${text}`.replaceAll('\n- ', '\n').slice(1)
   return isCassandraByElimination(cleaned, countMarkers(cleaned))
+}
+
+/** Other programs and clients have these settings too. */
+const sharedNames = splitWords(`
+  cluster_name partitioner listen_address listen_interface broadcast_address rpc_address storage_port
+  request_timeout request_timeout_in_ms authenticator authorizer native_transport_port
+`)
+
+/** Matches a key of a manifest, of Helm values, of a monitoring agent or of Ansible variables. */
+const foreignKeyPattern = /^(?:apiVersion|kind|services|image|hosts?|instances|contact_points|keyspace|cassandra\w*):/m
+
+/** Checks for a cassandra.yaml with a setting that only Cassandra has, and no sign of another program. */
+function hasOwnSetting(file: SourceFile, text: string): boolean {
+  if (!file.path.endsWith('.yaml') || findOtherOwner(file) || foreignKeyPattern.test(text)) return false
+  if (['vars', 'defaults'].includes(baseName(dirName(file.path)))) return false
+  return [...text.matchAll(keyOrClassPattern)].some(
+    ([, key = '']) =>
+      (isDistinctiveKey(key) || key.split('_').length > 2) &&
+      !sharedNames.includes(key) &&
+      listSeriesWithSetting(key).length > 0,
+  )
 }
 
 /** Under another name, a file needs a seed provider, or an address and nothing but settings. */

@@ -8,8 +8,8 @@ import { hasUnresolvedBranches } from '../../source/unresolved-branches.ts'
 import { blankLeftoverMarkers } from '../leftover-markers.ts'
 import { blankConflicts, findMergeConflict } from '../merge-conflict.ts'
 import type { ParsedCassandraYaml } from '../parsed-file.ts'
+import { maskTemplateTags } from '../template-tags.ts'
 import { parseYamlWithBlockCache, type YamlBlockCache } from './block-cache.ts'
-import { advanceTemplateDepth } from './template-depth.ts'
 import { markUppercasePlaceholders } from './uppercase-placeholders.ts'
 import { parseYamlDocument } from './yaml-document.ts'
 import type { YamlProblem } from './yaml-problem.ts'
@@ -25,7 +25,8 @@ const nodeDefiningSettings = ['cluster_name', 'seed_provider', 'data_file_direct
 /** The settings that have no default in any version. */
 const requiredSettings = ['commitlog_sync', 'partitioner']
 
-const hasStandardName = ({ path }: SourceFile) => /^cassandra\.ya?ml$/i.test(baseName(stripTemplateSuffix(path)))
+export const hasStandardName = ({ path }: SourceFile): boolean =>
+  /^cassandra\.ya?ml$/i.test(baseName(stripTemplateSuffix(path)))
 
 /**
  * Parses a cassandra.yaml like SnakeYAML, treating template placeholders as unknown values. Never fails. Blocks that
@@ -76,7 +77,7 @@ function parseUncached(file: SourceFile): ParsedCassandraYaml {
   const rootProblems = checkRootIsMapping(file, root, problems)
   const isFragment = isFragmentFile(file, mapping)
   // Even when rendered, the template would lack required settings, so the rest of the configuration must be elsewhere.
-  const isExcerpt = template && !isWholeFile(file) && requiredSettings.some(key => !findYamlEntry(mapping, key))
+  const isPartial = template && !isWholeFile(file) && requiredSettings.some(key => !findYamlEntry(mapping, key))
   return {
     kind: 'cassandra-yaml',
     file,
@@ -84,7 +85,7 @@ function parseUncached(file: SourceFile): ParsedCassandraYaml {
     template,
     keysMayBeElsewhere:
       isFragment ||
-      isExcerpt ||
+      isPartial ||
       mapping !== marked ||
       masked.keysMayBeElsewhere ||
       reportedProblems.length < problems.length ||
@@ -127,8 +128,9 @@ function isOnTemplateLine(problem: YamlProblem, overlapsPlaceholder: (start: num
   const lineEnd = end < 0 ? text.length : end
   return (
     overlapsPlaceholder(previousStart, lineEnd) ||
-    advanceTemplateDepth(text.slice(previousStart, lineEnd), 0) > 0 ||
-    /\{%|<%|\{\{|^[ \t]*%/m.test(text.slice(previousStart, lineEnd))
+    maskTemplateTags(problem.span.file)
+      .listTags(previousStart, lineEnd)
+      .some(({ kind }) => kind !== 'comment')
   )
 }
 

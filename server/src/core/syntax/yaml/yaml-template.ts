@@ -7,6 +7,7 @@ import { countLeading } from '../../collections/lists.ts'
 import { hasTemplateSuffix } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { isInUnresolvedBranch } from '../../source/unresolved-branches.ts'
+import { maskTemplateTags, templateTagEnds } from '../template-tags.ts'
 
 export interface MaskedYaml {
   /** The masked text, which has the same length as the file's text. */
@@ -20,25 +21,18 @@ export interface MaskedYaml {
 
 const templateHintPattern = /ENC\[|\{\{|\{%|\{#|<%|\$[A-Za-z_{(]|@@|__[A-Za-z]|<[A-Za-z]|^[ \t]*%/m
 /** Matches characters that can start a placeholder. This pattern is fast, so it is searched first. */
-const candidatePattern = /[{<$@%]|__|ENC\[/g
+const candidatePattern = /[{<$@]|__|ENC\[/g
 /** Matches the start of a placeholder. A delimited placeholder ends at its entry in `closingDelimiters`. */
 const openingPattern =
-  /\{\{|\{%|\{#|<%|ENC\[|\$\{|\$\(|\$[A-Za-z_]\w*|@@\w+@@|(?<![A-Za-z0-9])__[A-Za-z]\w{0,200}?__(?![A-Za-z0-9])|(?<=[:-][ \t]{1,100}["']?)<[A-Za-z][\w .-]{0,200}>(?=["']?[ \t]*(?:#.*)?$)|^[ \t]{0,200}%[ \t]*(?:if|elif|else|for|while|end\w*|include)\b.*$/my
+  /\{[{%]|<%|ENC\[|\$\{|\$\(|\$[A-Za-z_]\w*|@@\w+@@|(?<![A-Za-z0-9])__[A-Za-z]\w{0,200}?__(?![A-Za-z0-9])|(?<=[:-][ \t]{1,100}["']?)<[A-Za-z][\w .-]{0,200}>(?=["']?[ \t]*(?:#.*)?$)/my
 const closingDelimiters: { readonly [opening: string]: string } = {
-  '{{': '}}',
-  '{%': '%}',
-  '{#': '#}',
-  '<%': '%>',
   '${': '}',
   '$(': ')',
   'ENC[': ']',
 }
-const controlPattern =
-  /^(?:\{%|\{#|<%(?!=)|\{\{-?\s*(?:if|range|with|else|end|template|include|define|block)\b|[ \t]*%)/
 /** Returns whether a template tag can generate keys. */
 function canGenerateKeys(tag: string): boolean {
-  const [line = ''] = tag.split('\n', 1)
-  if (tag.startsWith('<%')) return /\.each|\bdo\b/.test(line) || /^<%-?\s*(?:for\b|include)/.test(tag)
+  if (tag.startsWith('<%')) return /\.each|\bdo\b/.test(tag) || /^<%-?\s*(?:for\b|include)/.test(tag)
   if (tag.startsWith('{%')) return /^\{%[-+]?\s*(?:for|include|import|extends|block|macro|set)\b/.test(tag)
   return /^\{\{-?\s*(?:range|template|include)\b/.test(tag) || /^[ \t]*%\s*for\b/.test(tag)
 }
@@ -48,6 +42,8 @@ const maxStandaloneColumn = 4000
 
 /** The state of masking one text. */
 interface MaskState {
+  readonly file: SourceFile
+  /** The text of the file after `maskTemplateTags`. */
   readonly text: string
   /** The masked text up to `from`. Empty until something needs masking. */
   readonly parts: string[]
@@ -68,11 +64,12 @@ interface MaskState {
  * Masks a template: replaces inline placeholders with letters, and control structures on their own lines with spaces.
  */
 export function maskYamlTemplate(file: SourceFile): MaskedYaml {
-  const { text } = file
   const hasSuffix = hasTemplateSuffix(file.path)
-  if (!templateHintPattern.test(text))
-    return { text, overlapsPlaceholder: () => false, isTemplate: hasSuffix, keysMayBeElsewhere: false }
+  if (!templateHintPattern.test(file.text))
+    return { text: file.text, overlapsPlaceholder: () => false, isTemplate: hasSuffix, keysMayBeElsewhere: false }
+  const { text } = maskTemplateTags(file)
   const state: MaskState = {
+    file,
     text,
     parts: [],
     from: 0,
@@ -107,16 +104,18 @@ function isKey(text: string, end: number): boolean {
 
 /** Masks the placeholder at a match, and returns the offset where the search continues. */
 function maskPlaceholder(state: MaskState, { index: start, 0: delimiter }: RegExpExecArray): number {
-  const { text } = state
-  const end = findPlaceholderEnd(text, start, delimiter, state.nextClosing)
+  const { file, text } = state
+  const isTag = delimiter in templateTagEnds
+  const tag = isTag ? maskTemplateTags(file).findTag(start) : undefined
+  const end = isTag ? tag?.end : findPlaceholderEnd(text, start, delimiter, state.nextClosing)
   if (end === undefined) return start + delimiter.length
   if (start > state.line.end)
     state.line = { start: text.lastIndexOf('\n', start - 1) + 1, end: findLineEnd(text, start) }
   if (isInComment(state.comments, state.line.start, start)) return Math.max(start + 1, state.line.end)
-  const placeholder = text.slice(start, end)
-  const isControl = controlPattern.test(placeholder)
+  const placeholder = file.text.slice(start, end)
+  const isControl = tag !== undefined && tag.kind !== 'expression'
   const standalone = isStandalone(state, start, end)
-  if (isControl && !placeholder.startsWith('{#')) state.isTemplate = true
+  if (tag?.kind === 'statement') state.isTemplate = true
   if ((standalone && !isControl) || canGenerateKeys(placeholder)) state.keysMayBeElsewhere = true
   const isBareName = /^[$_]/.test(placeholder) && !placeholder.includes('{')
   if (standalone || !isBareName) {
@@ -160,20 +159,12 @@ function overlapsAny(starts: readonly number[], ends: readonly number[], start: 
 function findOpening(text: string, from: number): RegExpExecArray | null {
   candidatePattern.lastIndex = from
   for (let candidate = candidatePattern.exec(text); candidate; candidate = candidatePattern.exec(text)) {
-    const start = candidate[0] === '%' ? findIndentStart(text, candidate.index) : candidate.index
-    openingPattern.lastIndex = start
-    const match = start >= from ? openingPattern.exec(text) : null
+    openingPattern.lastIndex = candidate.index
+    const match = openingPattern.exec(text)
     if (match) return match
     candidatePattern.lastIndex = candidate.index + 1
   }
   return null
-}
-
-/** Returns the start of the line if only indentation precedes the offset, or else -1. */
-function findIndentStart(text: string, offset: number): number {
-  let start = offset
-  while (start > 0 && offset - start < 200 && (text[start - 1] === ' ' || text[start - 1] === '\t')) start--
-  return start === 0 || text[start - 1] === '\n' || text[start - 1] === '\r' ? start : -1
 }
 
 /**

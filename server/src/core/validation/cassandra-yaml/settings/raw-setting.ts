@@ -81,6 +81,7 @@ function readRawText(
   const lastEntry = entry ?? misnamed
   if (!lastEntry && yaml.keysSetByImage?.has(getLatestSettingName(name)))
     return unknown(`${name} is set by a script in the container image`)
+  if (!lastEntry && yaml.isExcerpt) return unknown(`the excerpt does not show ${name}`)
   if (!lastEntry) return yaml.keysMayBeElsewhere || !yaml.root ? unknown(`${name} may be set by the template`) : absent
   if (isAmbiguous) return unknown(`${name} is set in several branches of the template`, lastEntry.key.span)
   const value = selectScalar(lastEntry.value)

@@ -260,7 +260,8 @@ function findUnknownReason(
   if (field === undefined || !lastEntry) return undefined
   if (!topField)
     return unknown(`${name} has a value that Cassandra rejects`, lastEntry.value?.span ?? lastEntry.key.span)
-  if (index.yaml.keysMayBeElsewhere) return unknown(`${name} may be set by the template`)
+  if (index.yaml.keysMayBeElsewhere)
+    return unknown(`${name} may be set ${index.yaml.isExcerpt ? 'elsewhere' : 'by the template'}`)
   const isBlockRejected = findSettingLoadErrors(index.yaml, index.series).some(({ path }) =>
     entries.some(({ key }) => path.startsWith(`${key.text}.`)),
   )
