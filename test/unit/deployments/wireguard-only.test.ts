@@ -43,7 +43,12 @@ describe('a hub and its spokes without private keys', () => {
   test('get a finding if the hub does not allow the address of a spoke', () => {
     const paths = ['server/wg0.conf', 'clients/laptop/wg0.conf', 'clients/nas/wg0.conf']
     const findings = getFindings('mesh', vpn(paths).replace('10.8.0.3/32', '10.8.0.4/32'))
-    expect(findings.map(({ message }) => message)).toEqual([expect.stringContaining('None of its peers has 10.8.0.3')])
+    expect(findings.map(({ message }) => message)).toEqual([expect.stringContaining('does not list 10.8.0.3')])
+    const withAnotherPeer = vpn(paths).replace(
+      '10.8.0.3/32',
+      `10.8.0.4/32\n[Peer]\nPublicKey = ${'B'.repeat(42)}A=\nAllowedIPs = 10.8.0.9/32`,
+    )
+    expect(getFindings('mesh', withAnotherPeer)[0]!.message).toContain('None of its peers has 10.8.0.3')
     expect(getFindings('mesh', vpn(paths))).toEqual([])
   })
 })

@@ -22,8 +22,8 @@ describe('mesh/wrong-endpoint-port', () => {
     [[40000, 40000, 51820], false],
     [[40000, 51820], true],
     [[40000, 51820, 51820], true],
-  ])('ports %j are reported: %s', (ports, isReported) => {
-    expect(count(rule, createMesh(ports)) > 0).toBe(isReported)
+  ])('ports %j get a warning: %s', (ports, isWarning) => {
+    expect(getFindings(rule, createMesh(ports))[0]!.severity).toBe(isWarning ? 'warning' : 'info')
   })
 
   test('reports a ListenPort that was changed or removed on one side', () => {

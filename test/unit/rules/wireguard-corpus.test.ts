@@ -21,6 +21,8 @@ function getWireGuardFindings(files: readonly SourceFile[]) {
 }
 const formatFinding = (finding: ReturnType<typeof getWireGuardFindings>[number]) =>
   `${finding.span.file.path} ${finding.rule}`
+const isWarningOrMisread = ({ severity, rule }: ReturnType<typeof getWireGuardFindings>[number]): boolean =>
+  severity === 'warning' || (severity === 'info' && rule === 'wireguard/misread-value')
 
 describe('unrelated files in one folder (fixtures)', () => {
   const findings = getWireGuardFindings(fixtures.read('wireguard'))
@@ -32,8 +34,8 @@ describe('unrelated files in one folder (fixtures)', () => {
     ])
   })
 
-  test('reports warnings for misread values and for files that are rewritten on shutdown', () => {
-    expect(findings.filter(({ severity }) => severity === 'warning').map(formatFinding)).toEqual([
+  test('reports misread values and files that are rewritten on shutdown', () => {
+    expect(findings.filter(isWarningOrMisread).map(formatFinding)).toEqual([
       'host-bits.conf wireguard/misread-value',
       'network-as-address.conf wireguard/misread-value',
       'save-config.conf wireguard/rewritten-at-down',
@@ -56,8 +58,8 @@ describeCorpus('unrelated files in one folder', corpus => {
     ])
   })
 
-  test('reports warnings for misread values and for files that are rewritten on shutdown', () => {
-    expect(findings.filter(({ severity }) => severity === 'warning').map(formatFinding)).toEqual([
+  test('reports misread values and files that are rewritten on shutdown', () => {
+    expect(findings.filter(isWarningOrMisread).map(formatFinding)).toEqual([
       'DanWin__mail-hosting__etc_clearnet_proxy__wireguard__wg0.conf wireguard/rewritten-at-down',
       'JoelHutton__setup__wg0.conf wireguard/misread-value',
       'Steccas__wireguard-bridge__wg0.conf wireguard/misread-value',
@@ -79,7 +81,6 @@ describeCorpus('unrelated files in one folder', corpus => {
  */
 const expected: Readonly<Record<string, readonly string[]>> = {
   'wireguard-shared-prefix': ['wireguard/rewritten-at-down', 'wireguard/stolen-prefix'],
-  'wireguard-templates': ['wireguard/misread-value'],
   'erebe__personal-server': ['wireguard/misread-value'],
   hyangrunning__wg: ['wireguard/rewritten-at-down', 'wireguard/stolen-prefix'],
 }

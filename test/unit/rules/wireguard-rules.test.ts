@@ -111,9 +111,7 @@ describe('pairs of peers', () => {
 
   test('allows a loopback endpoint if a comment names a local forwarder', () => {
     const forwarded = { 1: { peers: { 2: { Endpoint: '127.0.0.1:4000' } } } }
-    expect(listFindings('mesh/unusable-endpoint', exampleMesh(2, forwarded))).toEqual([
-      'warning mesh/unusable-endpoint',
-    ])
+    expect(listFindings('mesh/unusable-endpoint', exampleMesh(2, forwarded))).toEqual(['info mesh/unusable-endpoint'])
     expect(
       listFindings(
         'mesh/unusable-endpoint',
@@ -122,8 +120,10 @@ describe('pairs of peers', () => {
     ).toEqual([])
   })
 
-  test('does not report a forwarded port', () => {
-    expect(listFindings('mesh', exampleMesh(2, { 1: { peers: { 2: { Endpoint: '203.0.113.9:40000' } } } }))).toEqual([])
+  test('only informs of a port that may be forwarded', () => {
+    expect(listFindings('mesh', exampleMesh(2, { 1: { peers: { 2: { Endpoint: '203.0.113.9:40000' } } } }))).toEqual([
+      'info mesh/wrong-endpoint-port',
+    ])
   })
 
   test('checks the MTU against the declared underlay MTU', () => {

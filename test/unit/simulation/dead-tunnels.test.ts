@@ -70,13 +70,11 @@ describe('two hosts', () => {
     ['a port may be forwarded', [[second, ':51820', ':443'], noEndpoint(first)], 'OK'],
     ['have no subnet', [noSubnet], 'OK'],
     ['one allows a wrong host', [noSubnet, [first, '.12/32', '.21/32']], 'FAIL', 'mesh/address-not-allowed'],
-    ['one allows a server behind the other', [noSubnet, [first, '10.20.1.12/32', '192.168.7.9/32']], 'not OK'],
+    ['one allows a server behind the other', [noSubnet, [first, '10.20.1.12/32', '192.168.7.9/32']], 'WARN'],
   ])('%s', async (_, edits, verdict, error) => {
     const files = edit(pair, ...edits)
     expect(listFindings(files, 'error')[0]).toBe(error)
-    expect((await run('simulate', files)).output).toMatch(
-      verdict === 'not OK' ? /^(?:FAIL|UNKNOWN)/m : new RegExp(`^${verdict}`, 'm'),
-    )
+    expect((await run('simulate', files)).output).toMatch(new RegExp(`^${verdict}`, 'm'))
     expect(await passesGate(addNodes(files))).toBe(verdict === 'OK')
   })
 

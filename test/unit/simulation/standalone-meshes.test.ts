@@ -80,7 +80,10 @@ test('the mesh of a cluster is not listed again, and each target goes to its own
 
 test('in a full mesh, a failed host affects no other, and a failed tunnel only its ends', () => {
   expect(simulate('#- mesh: 3', 'db1').says).toEqual([
-    { status: 'OK', says: 'Both remaining hosts can still reach each other.' },
+    {
+      status: 'OK',
+      says: 'Both remaining hosts can still reach each other. This covers the tunnel addresses in 10.20.1.0/24, not networks behind the hosts.',
+    },
   ])
   expect(listGaps('#- mesh: 3', 'tunnel:db3/db1')).toEqual(['db1-db3 failure'])
   expect(load('#- mesh: 3').resilience().meshes[0]).toMatchObject({

@@ -1,12 +1,13 @@
 /** Collects the deployments of every kind that a set of files declares. */
 
-import type { GenerationalCache } from '../cache/generational-cache.ts'
+import { GenerationalCache } from '../cache/generational-cache.ts'
 import { LimitExceededError } from '../source/limits.ts'
 import { isInFolder, type SourceFile } from '../source/source-file.ts'
 import { createSpan } from '../source/span.ts'
 import { readAnsibleDeployments } from './ansible/ansible-deployments.ts'
 import { markVagrantMachines } from './ansible/vagrant-machines.ts'
 import { readComposeDeployments } from './compose/compose-deployments.ts'
+import { listMountedPaths } from './compose/mounted-files.ts'
 import type { Deployment, DeploymentSources } from './deployment.ts'
 import { findEmbeddedSchemas } from './embedded-cql/embedded-schemas.ts'
 import { readShellSchemaDeployments } from './embedded-cql/schemas-in-scripts.ts'
@@ -46,4 +47,14 @@ export function createDeploymentSources(files: readonly SourceFile[], cache: Gen
   const byPath = new Map(files.map(file => [file.path, file]))
   const paths = [...byPath.keys()].sort()
   return { byPath, cache, listPaths: folder => paths.filter(path => isInFolder(path, folder)) }
+}
+
+/** Lists the paths of the files that some container gets unchanged. */
+export function collectMountedPaths(files: readonly SourceFile[]): ReadonlySet<string> {
+  try {
+    return listMountedPaths(createDeploymentSources(files, new GenerationalCache()))
+  } catch {
+    // `collectDeployments` reads the same projects, and reports the error.
+    return new Set()
+  }
 }

@@ -18,6 +18,8 @@ export interface FileSubject {
   readonly belongsToNode: boolean | undefined
   /** Set for a file with WireGuard settings that is certainly in no Git repository. */
   readonly isOutsideGit?: boolean | undefined
+  /** The settings whose secrets are withheld in this file, although the other hosts have real ones. */
+  readonly filledElsewhere?: readonly string[] | undefined
   /** The MTU of the underlay network, from foretell.yaml. */
   readonly underlayMtu?: number | undefined
   /** For a foretell.yaml, the files that it references and that could not be read, each with the reason. */

@@ -232,6 +232,7 @@ import meshSharedEndpoint from './mesh/shared-endpoint.ts'
 import meshSharedPrivateKey from './mesh/shared-private-key.ts'
 import meshSlowKeepalive from './mesh/slow-keepalive.ts'
 import meshSubnetNotRouted from './mesh/subnet-not-routed.ts'
+import meshTwoInterfacesOnePort from './mesh/two-interfaces-one-port.ts'
 import meshTwoInterfacesOnePrefix from './mesh/two-interfaces-one-prefix.ts'
 import meshUnsummarisedPrefixes from './mesh/unsummarised-prefixes.ts'
 import meshUnusableEndpoint from './mesh/unusable-endpoint.ts'
@@ -624,6 +625,7 @@ export const allRules: readonly AnyRule[] = [
   meshSharedPrivateKey,
   meshSlowKeepalive,
   meshSubnetNotRouted,
+  meshTwoInterfacesOnePort,
   meshTwoInterfacesOnePrefix,
   meshUnsummarisedPrefixes,
   meshUnusableEndpoint,

@@ -84,6 +84,8 @@ export type ParsedFile = (
   | ParsedSavedOutput
   | UnrecognizedFile
 ) & {
+  /** Set for a file with a withheld secret that a container gets unchanged, so that the word is the real value. */
+  readonly isMounted?: true
   /** Set if the text is encrypted. The file's kind then comes from its name, and all of its content is unknown. */
   readonly encryption?: FileEncryption
 }

@@ -32,6 +32,7 @@ import { createSpan, getSpanKey, type Span } from '../source/span.ts'
 import { withManagedInterfaces } from '../syntax/network-config/network-config.ts'
 import { detectOtherProduct } from '../validation/cassandra-yaml/other-products.ts'
 import { createRuleErrorFinding, getSubjectSpan } from './internal-error-findings.ts'
+import { dropLeftoverFixes } from './leftover-fixes.ts'
 import { translateFixes } from './translate-fixes.ts'
 
 /** A rule's check function for one kind of subject. */
@@ -130,7 +131,7 @@ function dropFindingsOfOtherProducts(findings: readonly RawFinding[], nodes: rea
   const isKept = (rule: string) => hasVersion || rule === 'settings/unknown-key' || !settingsRulePattern.test(rule)
   return findings.filter(({ rule }) => !rule.startsWith('jvm/') && isKept(rule))
 }
-export const runMeshRules = memoize((mesh: Mesh) => checkSubject('mesh', mesh, undefined))
+export const runMeshRules = memoize((mesh: Mesh) => dropLeftoverFixes(checkSubject('mesh', mesh, undefined), mesh))
 /** Not memoized, because any file that was not analyzed can leave an assertion undecided. */
 export const runProjectConfigRules = (project: ProjectSubject, workspace: WorkspaceContext): readonly RawFinding[] =>
   listProjectScopes(project).flatMap(scope => checkSubject('foretell', { ...scope, workspace }, undefined))
@@ -188,7 +189,7 @@ export const runClusterRules = memoizeGenerator(function* (cluster: Cluster): Ta
     findings.push(...runKeyspaceRules(keyspace))
     yield `checking keyspace ${keyspace.name}`
   }
-  return dropFindingsOfOtherProducts(findings, cluster.nodes)
+  return dropFindingsOfOtherProducts(dropLeftoverFixes(findings, cluster.mesh), cluster.nodes)
 })
 
 /** Runs only the cluster rules of some groups, for a cluster that differs from a checked one in what they look at. */

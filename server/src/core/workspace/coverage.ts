@@ -17,6 +17,7 @@ import {
   listUnplacedStatements,
   listViewsInCode,
 } from '../model/keyspace/script-gaps.ts'
+import { listUncomparedFiles } from '../model/mesh/leftover-peers.ts'
 import { listUnmatchedWireGuardOutputs } from '../model/mesh/observed-interfaces.ts'
 import { listHeapGaps } from '../model/node/heap.ts'
 import type { SnitchLocationSource } from '../model/node/location.ts'
@@ -76,6 +77,7 @@ export function computeCoverage(
     ...deployable.flatMap(parsed => listUnreadForms(parsed, files)),
     ...deployable.flatMap(getLimitGaps),
     ...listUnmatchedWireGuardOutputs(model.meshes, files),
+    ...model.meshes.flatMap(listUncomparedFiles),
     ...listNetworkConfigGaps(model, deployable),
     ...model.unassignedOutputs,
     ...model.keyspaces.flatMap(listCompetingScripts),

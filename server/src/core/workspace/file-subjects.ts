@@ -24,6 +24,7 @@ import { findSetupProblems } from '../model/setup/find-setup-problems.ts'
 import { listOriginFiles, resolveOrigin } from '../source/rendered-file.ts'
 import type { Span } from '../source/span.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
+import { indexSecretsFilledElsewhere } from './withheld-secrets.ts'
 import type { WorkspaceOptions } from './workspace-options.ts'
 
 /**
@@ -47,6 +48,7 @@ export function createFileSubjects(
   const clientsByPath = groupClientsByProblemPath(model)
   const problemsByPath = groupByPath(isolated ? [] : findSetupProblems(model, files))
   const findTables = createCatalogFinder(files, model, isolated, cache)
+  const filledByPath = indexSecretsFilledElsewhere(model)
   for (const parsed of files) {
     const { path } = parsed.file
     const config = model.configs.getConfig(path)
@@ -68,6 +70,7 @@ export function createFileSubjects(
     const context = { isOutsideGit, isInKeyspace, tables, clients, setupProblems, undefinedVariables }
     const inputs = [
       ...Object.values(context),
+      filledByPath.get(path)?.join(),
       parsed,
       serializeVersion(version),
       wireguardTools,
@@ -84,6 +87,7 @@ export function createFileSubjects(
       underlayMtu,
       unreadableFiles,
       unreadableDeployment,
+      filledElsewhere: filledByPath.get(path),
       ...context,
     })
     subjects.set(parsed, cache.getOrCompute(path, inputs, create))

@@ -187,6 +187,7 @@ function canCheckIncrementally(before: ParsedFile, after: ParsedFile): boolean {
     // The full pass restores the last good findings of a broken file, so they must not vanish until then.
     listWholeFileProblems(after).length === 0 &&
     before.encryption === after.encryption &&
+    !before.isMounted &&
     isTemplate(before) === isTemplate(after) &&
     !(before.kind === 'cql' && before.isOwnStep) &&
     !(before.kind === 'cassandra-yaml' && (before.keysSetByImage || before.provisioning))

@@ -49,6 +49,7 @@ import { isExcludedByConfig, listReferencedPaths } from './project-config-file.t
 import { applyProvisioningScripts } from './provisioned-files.ts'
 import { ignoreQuotedOutput } from './quoted-output.ts'
 import type { Snapshot } from './snapshot.ts'
+import { markMountedFiles } from './withheld-secrets.ts'
 import type { WorkspaceOptions } from './workspace-options.ts'
 
 export interface WorkspaceChange {
@@ -314,7 +315,7 @@ function takeSnapshot(
 /** Revises files whose meaning depends on the files around them. */
 function applyFileContext(files: readonly ParsedFile[], options: WorkspaceOptions): readonly ParsedFile[] {
   if (options.isolated) return assembleNetworkConfigs(files, true)
-  const ordered = readNumberedScripts(files, options.newScripts)
+  const ordered = markMountedFiles(readNumberedScripts(files, options.newScripts))
   return applyImageScripts(applyProvisioningScripts(ignoreForeignJvmOptions(assembleNetworkConfigs(ordered))))
 }
 

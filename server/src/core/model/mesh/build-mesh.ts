@@ -16,6 +16,7 @@ import { findInternodeAddress } from './forwarding-tables.ts'
 import { identifyExternalPeer } from './host-graph.ts'
 import type { NamingContext } from './host-labels.ts'
 import { createNamingContext, findNamedDatacenter, findNamedRole, listNearestNodes } from './host-labels.ts'
+import { findUncompared } from './leftover-peers.ts'
 import type { Mesh, MeshInterface, MeshPeer, MeshTunnel } from './mesh.ts'
 import {
   createInterfaceDrafts,
@@ -28,6 +29,7 @@ import { enablesForwarding, findPeerForAddress } from './mesh-routes.ts'
 import { findMisdirectedPeers } from './misdirected-peers.ts'
 import { matchWireGuardOutputs } from './observed-interfaces.ts'
 import { areInSameCluster } from './plausible-peers.ts'
+import { findPortConflicts } from './port-conflicts.ts'
 import { type PeersByInterface, resolvePeers } from './resolve-peers.ts'
 import { findStandbys } from './standby-gateways.ts'
 
@@ -47,14 +49,18 @@ export function buildMeshes(
 
   const naming = createNamingContext(interfaces.length > 0 ? nodes : [])
   const standbys = findStandbys(interfaces, naming)
-  const peersByInterface = resolvePeers(interfaces, interfacesByKey, standbys)
+  const peersByInterface = resolvePeers(interfaces, interfacesByKey, standbys, nodes)
   const groups = findConnectedComponents(interfaces, peersByInterface, { nodes, naming, standbys })
   recordEndpointHosts(interfaces, peersByInterface)
 
   const observed = matchWireGuardOutputs(interfaces, outputs)
   const lanAddresses = groups.length > 0 ? nodes.flatMap(node => findLanAddress(node) ?? []) : []
+  const uncompared = findUncompared(interfaces.filter(iface => !standbys.has(iface)))
+  const portConflicts = findPortConflicts(interfaces)
   return groups.map(group => {
     const members = new Set<MeshInterface>(group)
+    const selectOwn = <V>(all: ReadonlyMap<MeshInterface, V>): ReadonlyMap<MeshInterface, V> =>
+      new Map([...all].filter(([iface]) => members.has(iface)))
     const withKeys = group.filter(({ publicKey }) => publicKey !== undefined)
     const arePeers = (a: MeshInterfaceDraft, b: MeshInterfaceDraft) =>
       [...peersByInterface.get(a)!, ...peersByInterface.get(b)!].some(
@@ -68,9 +74,11 @@ export function buildMeshes(
       interfacesByKey: groupBy(withKeys, ({ publicKey }) => publicKey!),
       tunnelNetworks: listTunnelNetworks(group),
       nodes,
-      standbys: new Map([...standbys].filter(([iface]) => members.has(iface))),
+      uncompared: selectOwn(uncompared),
+      portConflicts: selectOwn(portConflicts),
+      standbys: selectOwn(standbys),
       lanAddresses,
-      observed: new Map([...observed].filter(([iface]) => members.has(iface))),
+      observed: selectOwn(observed),
       config,
     }
   })

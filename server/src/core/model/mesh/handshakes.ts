@@ -12,10 +12,11 @@ import {
 import { knownValue } from '../../source/fact.ts'
 import { haveSamePresharedKey } from '../../syntax/wireguard/keys.ts'
 import { findOtherListenPort, isLikelyWrongPort } from './endpoint-ports.ts'
+import { listForgottenKeys } from './forgotten-keys.ts'
 import { listDoubtfulInterfaces } from './interface-doubts.ts'
 import type { Mesh, MeshInterface, MeshPeer } from './mesh.ts'
 import { isShareableSubnet } from './mesh-interfaces.ts'
-import { isSameAddress } from './mesh-queries.ts'
+import { isLeftoverPair, isSameAddress } from './mesh-queries.ts'
 import { findPeerForAddress, isRoutedElsewhere, routesAllowedIps } from './mesh-routes.ts'
 import { findPeerWithPublicEndpoint } from './private-endpoints.ts'
 
@@ -87,11 +88,19 @@ export const assessTunnel = (mesh: Mesh, peer: MeshPeer): TunnelState => getTunn
 
 const getTunnelStates = memoize((mesh: Mesh) =>
   memoize((peer: MeshPeer): TunnelState => {
-    const state = haveMatchingKeys(peer) ? assessEndpoints(mesh, peer) : 'fails'
+    const state =
+      haveMatchingKeys(peer) && ![peer, peer.reverse].some(end => end && isSkipped(mesh, end))
+        ? assessEndpoints(mesh, peer)
+        : 'fails'
+    if (isLeftoverPair(peer)) return state === 'works' ? 'uncertain' : state
     const doubtful = listDoubtfulInterfaces(mesh)
     return state === 'works' && [peer.iface, peer.remote].some(end => end && doubtful.has(end)) ? 'uncertain' : state
   }),
 )
+
+/** Checks for a section in which systemd-networkd finds a word instead of a key. */
+const isSkipped = (mesh: Mesh, { iface, section }: MeshPeer): boolean =>
+  !!iface.file.managed && listForgottenKeys(mesh, iface).some(setting => section.settings.includes(setting))
 
 export const allZeroKey = `${'A'.repeat(43)}=`
 

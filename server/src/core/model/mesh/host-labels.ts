@@ -14,18 +14,18 @@ const clientWords =
   'office hq headquarters branch home laptop desktop workstation phone staff admin client clients'.split(' ')
 
 /** Splits `gwEast-2` into `gw`, `east` and `2`. */
-const splitWords = (name: string): readonly string[] =>
+export const splitHostName = (name: string): readonly string[] =>
   (name.replace(/([a-z])([A-Z])/g, '$1 $2').match(/[a-z]+|\d+/gi) ?? []).map(word => word.toLowerCase())
 
-const toPhrase = (name: string): string => ` ${splitWords(name).join(' ')} `
+const toPhrase = (name: string): string => ` ${splitHostName(name).join(' ')} `
 
 /** Lists the words of a host's name, without its numbers and without the name of a datacenter. */
 export function listNameWords(iface: MeshInterface, datacenter = ''): readonly string[] {
   const name = toPhrase(getInterfaceHostAlias(iface)).replace(toPhrase(datacenter), ' ')
-  return splitWords(name).filter(word => Number.isNaN(Number(word)))
+  return splitHostName(name).filter(word => Number.isNaN(Number(word)))
 }
 
-export const namesVpnClient = (name: string): boolean => splitWords(name).some(word => clientWords.includes(word))
+export const namesVpnClient = (name: string): boolean => splitHostName(name).some(word => clientWords.includes(word))
 
 /** Finds the role that a name states. A host with nothing but the name of its datacenter stands for that site. */
 export function findNamedRole(iface: MeshInterface, datacenter?: string): 'gateway' | 'hub' | 'client' | undefined {

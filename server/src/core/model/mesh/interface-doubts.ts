@@ -9,10 +9,11 @@ import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
 import type { Mesh, MeshInterface } from './mesh.ts'
 import { listRouteConflicts } from './route-conflicts.ts'
 
-/** None is certain to fail: a deployment may add the key, and of two equal keys or routes, either may win. */
+/** None is certain to fail: a deployment may add the key, and of two equal keys, ports or routes, either may win. */
 export const listDoubtfulInterfaces = memoize(
-  ({ interfaces, interfacesByKey, hosts }: Mesh): ReadonlySet<MeshInterface> =>
+  ({ interfaces, interfacesByKey, hosts, portConflicts }: Mesh): ReadonlySet<MeshInterface> =>
     new Set([
+      ...portConflicts.keys(),
       ...interfaces.filter(({ file }) => !file.managed && lacksPrivateKey(file)),
       ...interfaces.filter(
         ({ file, peers }) =>

@@ -73,13 +73,22 @@ function listsOnlyWrongHosts(peer: MeshPeer, { family }: IpAddress): boolean {
 }
 
 /** A site-to-site tunnel may carry only the networks or servers behind its hosts, and not their tunnel addresses. */
-export function leadsToOtherNetworks(peer: MeshPeer): boolean {
-  return peer.prefixes.some(
-    ({ prefix }) =>
-      !peer.iface.addresses.some(({ network }) => prefixContains(network, prefix)) &&
-      (!isHostPrefix(prefix) || mayBeBehind(peer, prefix)),
-  )
+function leadsToOtherNetworks(peer: MeshPeer): boolean {
+  return peer.prefixes.some(({ prefix }) => isOtherNetwork(peer, prefix))
 }
+
+/** Checks that a section allows only what is behind its peer: no tunnel address, whether right or mistyped. */
+export const allowsOnlyLans = (peer: MeshPeer): boolean =>
+  peer.prefixes.length > 0 &&
+  !peer.section.allowedIpsUnknown &&
+  peer.prefixes.every(
+    ({ prefix }) =>
+      isOtherNetwork(peer, prefix) && !peer.remote?.addresses.some(({ address }) => prefixContains(prefix, address)),
+  )
+
+const isOtherNetwork = (peer: MeshPeer, prefix: IpPrefix): boolean =>
+  !peer.iface.addresses.some(({ network }) => prefixContains(network, prefix)) &&
+  (!isHostPrefix(prefix) || mayBeBehind(peer, prefix))
 
 /** For a peer at 10.70.0.6, 192.168.1.9 may be a server in its LAN. 10.70.0.5 is not, unless it relays that. */
 function mayBeBehind({ iface, remote }: MeshPeer, address: IpAddress): boolean {
@@ -254,7 +263,9 @@ export function findLikelyPublicKey(mesh: Mesh, iface: MeshInterface): string | 
 function findKeyUsedByPeers(mesh: Mesh, iface: MeshInterface): string | undefined {
   const keys = new Set(
     mesh.interfaces.flatMap(other =>
-      other.peers.filter(peer => peer.remote === iface).flatMap(peer => knownValue(peer.section.publicKey) ?? []),
+      other.peers
+        .filter(peer => peer.remote === iface && !peer.isLeftover)
+        .flatMap(peer => knownValue(peer.section.publicKey) ?? []),
     ),
   )
   return keys.size === 1 ? [...keys][0] : undefined
@@ -272,3 +283,6 @@ export const getMeshAddressKeys: (mesh: Mesh) => ReadonlySet<string | number> = 
 export function arePeersMatchedByKey(...peers: readonly (MeshPeer | undefined)[]): boolean {
   return peers.every(peer => peer === undefined || peer.matchedBy === 'key')
 }
+
+/** Checks whether the two ends of a tunnel were paired only because no others were left. */
+export const isLeftoverPair = ({ isLeftover, reverse }: MeshPeer): boolean => isLeftover || !!reverse?.isLeftover

@@ -65,6 +65,8 @@ export interface MeshPeer {
    * unavailable.
    */
   readonly matchedBy: 'key' | 'likely' | undefined
+  /** The likely match rests only on there being no other section or file left (`leftover-peers.ts`). */
+  readonly isLeftover: boolean
   /** The section in the remote file that refers back to the local interface, if there is one. */
   readonly reverse: MeshPeer | undefined
   /**
@@ -101,6 +103,10 @@ export interface Mesh {
   readonly tunnelNetworks: readonly IpPrefix[]
   /** The nodes of all clusters that the mesh may carry. */
   readonly nodes: readonly Node[]
+  /** For an interface that may be the other end of an unmatched section, the interface that has the section. */
+  readonly uncompared: ReadonlyMap<MeshInterface, MeshInterface>
+  /** For an interface whose ListenPort is not unique on its host, the other one. That may be in another mesh. */
+  readonly portConflicts: ReadonlyMap<MeshInterface, MeshInterface>
   /** The active gateway of each standby. Peers refer to the active one. */
   readonly standbys: ReadonlyMap<MeshInterface, MeshInterface>
   /** The internode addresses of the nodes without WireGuard files, which may be behind a gateway. */

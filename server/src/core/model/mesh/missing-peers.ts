@@ -17,6 +17,7 @@ import {
   getNodeInterfaces,
   hasUnknownAllowedIps,
   isInTunnelNetwork,
+  isLeftoverPair,
   isSameAddress,
 } from './mesh-queries.ts'
 import type { RouteFault } from './route-faults.ts'
@@ -122,5 +123,7 @@ function hasAddress(iface: MeshInterface, address: IpAddress): boolean {
  * reported on the section instead.
  */
 function hasIncompletePeer(iface: MeshInterface, node: Node): boolean {
-  return iface.peers.some(peer => peer.remote?.node === node && findUncoveredAddresses(peer).length > 0)
+  return iface.peers.some(
+    peer => peer.remote?.node === node && !isLeftoverPair(peer) && findUncoveredAddresses(peer).length > 0,
+  )
 }

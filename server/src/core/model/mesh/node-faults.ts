@@ -6,13 +6,14 @@
 import { type IpAddress, parseIpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
-import type { WireGuardError, WireGuardHook } from '../../syntax/wireguard/syntax-tree.ts'
-import { isUnfilledWireGuardValue } from '../../validation/wireguard/unfilled-values.ts'
+import type { WireGuardHook } from '../../syntax/wireguard/syntax-tree.ts'
+import { isCleanedCopy, isUnfilledWireGuardValue } from '../../validation/wireguard/unfilled-values.ts'
 import { findWgQuickUpErrors } from '../../validation/wireguard/wg-quick-up.ts'
 import { validateWgSetconf } from '../../validation/wireguard/wg-setconf.ts'
 import type { Node } from '../node/node.ts'
 import { getBooleanSetting } from '../node/setting.ts'
 import { findInternodePort } from '../node/storage-port.ts'
+import { listForgottenKeys } from './forgotten-keys.ts'
 import { evaluateFirewall } from './iptables-in-hooks.ts'
 import type { Mesh, MeshInterface } from './mesh.ts'
 import { getNodeInterfaces, isInTunnelNetwork, isSameAddress } from './mesh-queries.ts'
@@ -21,9 +22,17 @@ import { getNodeInterfaces, isInTunnelNetwork, isSameAddress } from './mesh-quer
  * Checks whether every possible version of wireguard-tools rejects the file, or its network manager does, in which
  * case the interface does not exist.
  */
-export function isInterfaceRejected(mesh: Mesh, { file, node }: MeshInterface): boolean {
+export function isInterfaceRejected(mesh: Mesh, iface: MeshInterface): boolean {
+  const { file, node } = iface
   // Nobody deploys a merge conflict. What the file will say is unknown.
   if (file.problems.some(({ kind }) => kind === 'merge-conflict')) return false
+  // systemd-networkd skips a peer with an invalid key, and keeps the interface.
+  if (
+    listForgottenKeys(mesh, iface).some(
+      ({ section }) => section === 'interface' || file.managed?.tool !== 'systemd-networkd',
+    )
+  )
+    return true
   if (file.managed)
     return file.managed.issues.some(({ ignores }) => ignores === 'interface' || ignores === 'configuration')
   const toolsVersion = node?.config.wireguardTools ?? mesh.config.wireguardTools
@@ -37,20 +46,24 @@ export function isInterfaceRejected(mesh: Mesh, { file, node }: MeshInterface): 
 }
 
 /** Checks whether the only errors of a file are secret keys that were left out to keep them out of the repository. */
-export function hasOnlyBlankedKeys({ file }: MeshInterface): boolean {
-  const isBlankedKey = (error: WireGuardError) =>
-    isUnfilledWireGuardValue(error) && ['PrivateKey', 'PresharedKey'].includes(error.word)
+export function hasOnlyBlankedKeys(mesh: Mesh, iface: MeshInterface): boolean {
+  const { file } = iface
+  const names = [...file.errors.map(({ word }) => word), ...listForgottenKeys(mesh, iface).map(({ key }) => key)]
   return (
     !file.file.encoding &&
-    file.errors.length > 0 &&
-    file.errors.every(isBlankedKey) &&
+    !file.managed &&
+    !file.isMounted &&
+    isCleanedCopy(file) &&
+    names.length > 0 &&
+    names.every(name => name === 'PrivateKey' || name === 'PresharedKey') &&
+    file.errors.every(isUnfilledWireGuardValue) &&
     findWgQuickUpErrors(file).length === 0
   )
 }
 
 /** The file of a gateway is often committed without its key, so that leaves open whether the interface is up. */
 export const isInterfaceDown = (mesh: Mesh, iface: MeshInterface): boolean =>
-  isInterfaceRejected(mesh, iface) && (iface.node !== undefined || !hasOnlyBlankedKeys(iface))
+  isInterfaceRejected(mesh, iface) && (iface.node !== undefined || !hasOnlyBlankedKeys(mesh, iface))
 
 export interface BlockedPort {
   readonly port: number

@@ -7,7 +7,7 @@ import { knownValue } from '../../source/fact.ts'
 import { countCommonFolders } from '../cluster/node-layout.ts'
 import type { Node } from '../node/node.ts'
 import { getHostFolder } from '../node/node-draft.ts'
-import type { MeshInterface } from './mesh.ts'
+import type { MeshInterface, MeshPeer } from './mesh.ts'
 import { getInventoryHost, isShareableSubnet, type MeshInterfaceDraft } from './mesh-interfaces.ts'
 
 import { findPeerForAddress } from './mesh-routes.ts'
@@ -41,15 +41,14 @@ export function createPeerTest(interfaces: readonly MeshInterfaceDraft[]): PeerT
     if (hostA && hostB) return hostA.inventory === hostB.inventory && hostA.name !== hostB.name
     const sharesFolder = countFolders(a, b) > 0
     const fit =
-      isInNetworkOf(a, b) ||
-      isInNetworkOf(b, a) ||
+      shareSubnet(a, b) ||
       (allowsAddressOf(a, b) && (allowsAddressOf(b, a) || haveCommonPeer(a, b))) ||
       (sharesFolder && a.interfaceName === b.interfaceName)
     return fit && (listTwins(a).length + listTwins(b).length === 0 || winTie(a, b))
   }
 }
 
-const haveCommonPeer = (a: MeshInterface, b: MeshInterface): boolean =>
+export const haveCommonPeer = (a: MeshInterface, b: MeshInterface): boolean =>
   [...getPeerKeys(a)].some(key => getPeerKeys(b).has(key))
 
 const isTopLevelHost = ({ file }: MeshInterface): boolean => !getHostFolder(file.file.path).includes('/')
@@ -64,6 +63,12 @@ export const isInNetworkOf = (iface: MeshInterface, other: MeshInterface): boole
     ({ network }) =>
       isShareableSubnet(network) && iface.addresses.some(({ address }) => prefixContains(network, address)),
   )
+
+export const shareSubnet = (a: MeshInterface, b: MeshInterface): boolean => isInNetworkOf(a, b) || isInNetworkOf(b, a)
+
+/** Checks for the section of a VPN client, which calls its server and sends it all traffic. */
+export const isFullTunnel = ({ section, prefixes }: MeshPeer): boolean =>
+  section.endpoint.kind !== 'absent' && prefixes.some(({ prefix }) => prefix.length <= 1)
 
 const allowsAddressOf = (iface: MeshInterface, other: MeshInterface): boolean =>
   other.addresses.some(({ address }) => findPeerForAddress(iface, address) !== undefined)

@@ -20,6 +20,8 @@ import { knownValue } from '../../source/fact.ts'
 import { parseKeyPlaceholder } from '../../source/placeholder.ts'
 import type { WireGuardPeer, WireGuardPrefix } from '../../syntax/wireguard/syntax-tree.ts'
 import { countCommonFolders } from '../cluster/node-layout.ts'
+import type { Node } from '../node/node.ts'
+import { pairLeftovers } from './leftover-peers.ts'
 import type { MeshInterface, MeshPeer } from './mesh.ts'
 import { getInterfaceHostAlias, getInventoryHost, type MeshInterfaceDraft } from './mesh-interfaces.ts'
 import { findPeerForAddress } from './mesh-routes.ts'
@@ -36,6 +38,7 @@ export interface MeshPeerDraft extends MeshPeer {
   readonly iface: MeshInterfaceDraft
   remote: MeshInterfaceDraft | undefined
   matchedBy: MeshPeer['matchedBy']
+  isLeftover: boolean
   reverse: MeshPeerDraft | undefined
 }
 
@@ -46,6 +49,7 @@ export function resolvePeers(
   interfaces: readonly MeshInterfaceDraft[],
   interfacesByKey: ReadonlyMap<string, readonly MeshInterfaceDraft[]>,
   standbys: ReadonlyMap<MeshInterfaceDraft, MeshInterfaceDraft>,
+  nodes: readonly Node[],
 ): PeersByInterface {
   const peersByInterface = new Map(interfaces.map(iface => [iface, createPeerDrafts(iface)]))
   const findKeyOwner = createKeyOwnerLookup(interfaces)
@@ -58,11 +62,15 @@ export function resolvePeers(
     }
     iface.peers = peers
   }
-  resolveByHeuristics(
-    interfaces.filter(iface => !standbys.has(iface)),
-    interfacesByKey,
-    peersByInterface,
-  )
+  const active = interfaces.filter(iface => !standbys.has(iface))
+  resolveByHeuristics(active, interfacesByKey, peersByInterface)
+  const leftovers = pairLeftovers(active, nodes)
+  for (const peers of peersByInterface.values())
+    for (const peer of peers.filter(other => leftovers.has(other))) {
+      peer.remote = leftovers.get(peer)
+      peer.matchedBy = 'likely'
+      peer.isLeftover = true
+    }
   linkReversePeers(interfaces, peersByInterface)
   for (const [standby, active] of standbys)
     for (const peer of peersByInterface.get(standby)!)
@@ -82,6 +90,7 @@ function createPeerDrafts(iface: MeshInterfaceDraft): MeshPeerDraft[] {
     section,
     remote: undefined,
     matchedBy: undefined,
+    isLeftover: false,
     reverse: undefined,
     prefixes: masked[index]!.map(({ prefix, written: entry }) => ({
       prefix,

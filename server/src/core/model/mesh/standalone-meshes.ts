@@ -31,6 +31,8 @@ export interface StandaloneMesh {
   /** The sections that have the wrong key for their host. */
   readonly misdirectedPeers: ReadonlySet<MeshPeer>
   readonly rejectedInterfaces: ReadonlySet<MeshInterface>
+  /** The interfaces whose keys are taken to be filled in on their hosts. */
+  readonly blankedInterfaces: ReadonlySet<MeshInterface>
   readonly assessTunnel: (peer: MeshPeer) => TunnelState
 }
 
@@ -176,7 +178,7 @@ export function buildStandaloneMesh(name: string, group: readonly Mesh[]): Stand
     }
   const meshByInterface = new Map(group.flatMap(mesh => mesh.interfaces.map(iface => [iface, mesh])))
   const rejected = group.flatMap(mesh =>
-    mesh.interfaces.filter(iface => isInterfaceRejected(mesh, iface) && !hasOnlyBlankedKeys(iface)),
+    mesh.interfaces.filter(iface => isInterfaceRejected(mesh, iface) && !hasOnlyBlankedKeys(mesh, iface)),
   )
   return {
     name,
@@ -185,6 +187,7 @@ export function buildStandaloneMesh(name: string, group: readonly Mesh[]): Stand
     neighbors,
     misdirectedPeers: new Set(intended.keys()),
     rejectedInterfaces: new Set(rejected),
+    blankedInterfaces: new Set(group.flatMap(mesh => mesh.interfaces.filter(iface => hasOnlyBlankedKeys(mesh, iface)))),
     assessTunnel: peer => assessTunnel(meshByInterface.get(peer.iface)!, peer),
   }
 }

@@ -1,6 +1,7 @@
 /** Locates passwords in configuration files. Their values are never returned. */
 
 import type { Span } from '../../source/span.ts'
+import { isWithheldSecret } from '../../source/withheld-secret.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import {
   createYamlEntrySearch,
@@ -18,6 +19,8 @@ export interface LiteralPasswordSetting {
   readonly span: Span
   /** The password is the one in the default configuration file. */
   readonly isDefault: boolean
+  /** The value is a word such as `REDACTED`. */
+  readonly isWithheld: boolean
   /** Whether the encryption that uses the password is enabled. Undefined if that is unknown. */
   readonly inUse: boolean | undefined
 }
@@ -46,7 +49,15 @@ function findInFlag(text: string, span: Span): LiteralPasswordSetting[] {
     start: Math.min(span.end, span.start + text.length - match[2]!.length),
     end: span.end,
   }
-  return [{ key: match[1]!, span: valueSpan, isDefault: match[2] === 'cassandra', inUse: undefined }]
+  return [
+    {
+      key: match[1]!,
+      span: valueSpan,
+      isDefault: match[2] === 'cassandra',
+      isWithheld: isWithheldSecret(match[2]!, 'password'),
+      inUse: undefined,
+    },
+  ]
 }
 
 const noPasswords: readonly LiteralPasswordSetting[] = []
@@ -69,7 +80,15 @@ function findInEntry(
 ): readonly LiteralPasswordSetting[] {
   if (value?.kind !== 'scalar') return value ? findInNode(value, [...path, key.text], inUse) : noPasswords
   if (!/password$/i.test(key.text) || !isLiteral(value)) return noPasswords
-  return [{ key: [...path, key.text].join('.'), span: value.span, isDefault: value.text === 'cassandra', inUse }]
+  return [
+    {
+      key: [...path, key.text].join('.'),
+      span: value.span,
+      isDefault: value.text === 'cassandra',
+      isWithheld: isWithheldSecret(value.text, 'password'),
+      inUse,
+    },
+  ]
 }
 
 const findPasswordEntries = createYamlEntrySearch(entry => findInEntry(entry, [], undefined).length > 0)

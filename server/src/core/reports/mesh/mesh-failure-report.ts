@@ -15,6 +15,7 @@ import type { Coverage } from '../../source/not-analyzed.ts'
 import { buildReportListBlock, buildStatusLinesBlock, type ReportBlock } from '../document.ts'
 import {
   describeContactProblem,
+  describeCoveredAddresses,
   describeExistingGaps,
   describePairs,
   formatHosts,
@@ -83,6 +84,8 @@ function toReportedPair({ a, b, contact }: HostPair, isSeparated: boolean): read
   const between = [a.name, b.name] as const
   if (isSeparated) return [{ between, cause: 'failure', because: 'a host or tunnel on their route is down' }]
   if (contact.kind === 'broken') return [{ between, cause: 'broken', because: describeContactProblem(contact.problem) }]
+  if (contact.kind === 'lans-only')
+    return [{ between, cause: 'not-configured', because: 'their tunnel is only for the networks behind them' }]
   if (contact.kind !== 'not-configured') return []
   return [{ between, cause: 'not-configured', because: 'their AllowedIPs do not include each other' }]
 }
@@ -118,7 +121,12 @@ function describeContacts(
   if (count === 0) return []
   const hasFailure = failure.hosts.size + failure.tunnels.size > 0
   if (count < pairCount)
-    return [{ status: 'OK', says: msg`${count} other [pair of hosts has|pairs of hosts have] contact.` }]
+    return [
+      {
+        status: 'OK',
+        says: msg`${count} other [pair of hosts has|pairs of hosts have] contact. ${describeCoveredAddresses(mesh)}`,
+      },
+    ]
   const withFiles = hosts.filter(host => !isPeerOnly(host))
   const quantifier = hosts.length === 2 ? 'Both' : `All ${hosts.length}`
   const subject = `${quantifier}${failure.hosts.size > 0 ? ' remaining' : ''} hosts`
@@ -127,7 +135,7 @@ function describeContacts(
     hosts.length - withFiles.length > 1
       ? `${capitalize(formatHosts(withFiles))} ${verb} every other host that is up.`
       : `${subject} ${verb} each other.`
-  return [{ status: 'OK', says }]
+  return [{ status: 'OK', says: `${says} ${describeCoveredAddresses(mesh)}` }]
 }
 
 const maxLinesPerStatus = 6

@@ -9,7 +9,13 @@ import { summaryLineStatuses } from '../../simulation/wording/summary-lines.ts'
 import type { Coverage } from '../../source/not-analyzed.ts'
 import { buildReportListBlock, type ReportBlock } from '../document.ts'
 import { buildMeshStatusLines } from './mesh-failure-report.ts'
-import { describeExistingGaps, formatHosts, listMeshAssumptions, type MeshSummaryLine } from './mesh-summary.ts'
+import {
+  describeCoveredAddresses,
+  describeExistingGaps,
+  formatHosts,
+  listMeshAssumptions,
+  type MeshSummaryLine,
+} from './mesh-summary.ts'
 
 export interface MeshResilience {
   readonly mesh: string
@@ -34,11 +40,12 @@ export function buildMeshResilience(mesh: StandaloneMesh, coverage: Coverage): M
   const lines: MeshSummaryLine[] = [...describeExistingGaps(pairs, coverage), ...hostLines]
   if (hostLines.length === 0 && pairs.some(({ contact }) => contact.kind === 'connected')) {
     const hasUnknownPairs =
-      mesh.hosts.filter(isPeerOnly).length > 1 || pairs.some(({ contact }) => contact.kind === 'unknown')
+      mesh.hosts.filter(isPeerOnly).length > 1 ||
+      pairs.some(({ contact }) => contact.kind === 'unknown' || contact.kind === 'lans-only')
     lines.push(
       hasUnknownPairs
         ? { status: 'UNKNOWN', says: 'No single point of failure was found, but some routes are not in these files.' }
-        : { status: 'OK', says: 'No single host failure separates other hosts.' },
+        : { status: 'OK', says: `No single host failure separates other hosts. ${describeCoveredAddresses(mesh)}` },
     )
   }
   return {

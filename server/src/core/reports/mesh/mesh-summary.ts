@@ -1,10 +1,14 @@
 /** The summary lines and assumptions of the reports about a standalone mesh. */
 
+import { memoize } from '../../cache/memoize.ts'
 import { addToGroup, groupBy } from '../../collections/group-by.ts'
+import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
-import { formatIpAddress } from '../../ip/ip-network.ts'
-import { hasOnlyBlankedKeys } from '../../model/mesh/node-faults.ts'
+import type { IpPrefix } from '../../ip/ip-network.ts'
+import { formatIpAddress, formatIpPrefix, getIpPrefixMapKey, prefixContains } from '../../ip/ip-network.ts'
+import { isShareableSubnet } from '../../model/mesh/mesh-interfaces.ts'
+import { toHostPrefix } from '../../model/mesh/mesh-queries.ts'
 import { isPeerOnly, type StandaloneHost, type StandaloneMesh } from '../../model/mesh/standalone-meshes.ts'
 import { type ContactProblem, type HostPair, listHubs } from '../../simulation/mesh/mesh-contacts.ts'
 import { mayHaveOtherTunnels } from '../../simulation/mesh/mesh-failure.ts'
@@ -112,18 +116,48 @@ export function describeExistingGaps(pairs: readonly HostPair[], coverage: Cover
   return [
     ...toLines('NOTE', warning ? [warning] : []),
     ...toLines('FAIL', failures),
-    ...toLines('WARN', notConfigured),
+    ...toLines('WARN', [...notConfigured, ...pairs.flatMap(describeLanTunnel)]),
     ...toLines('UNKNOWN', unknown),
   ]
 }
+
+const formatNetworks = (networks: readonly IpPrefix[]): string =>
+  formatList(unique(networks.map(formatIpPrefix)), maxNames)
+
+function describeLanTunnel({ a, b, contact }: HostPair): readonly string[] {
+  if (contact.kind !== 'lans-only') return []
+  return [
+    joinSentences(
+      `The tunnel between ${a.name} and ${b.name} comes up, but only for ${formatNetworks(contact.networks)}.`,
+      'Their tunnel addresses have no contact.',
+    ),
+  ]
+}
+
+/** Says what an OK is about, because the networks behind the hosts are not simulated. */
+export const describeCoveredAddresses = memoize(({ hosts, hostByPeer }: StandaloneMesh): string => {
+  const assigned = hosts.flatMap(({ interfaces }) => interfaces.flatMap(({ addresses }) => addresses))
+  const subnets = assigned.map(({ network }) => network).filter(isShareableSubnet)
+  const addresses = hosts.flatMap(host => host.addresses)
+  const covered = addresses.map(
+    address => subnets.find(subnet => prefixContains(subnet, address)) ?? toHostPrefix(address),
+  )
+  const allowed = [...hostByPeer.keys()].flatMap(({ prefixes }) => prefixes.map(({ prefix }) => prefix))
+  const others = [...groupBy(allowed, getIpPrefixMapKey).values()].flatMap(([prefix]) =>
+    addresses.some(address => prefixContains(prefix!, address)) ? [] : prefix!,
+  )
+  const excluded = others.length > 0 ? formatNetworks(others) : 'networks behind the hosts'
+  return `This covers the tunnel addresses${covered.length > 0 ? ` in ${formatNetworks(covered)}` : ''}, not ${excluded}.`
+})
 
 /** Lists the assumptions about the hosts that are up. */
 export function listMeshAssumptions(mesh: StandaloneMesh, downHosts?: ReadonlySet<StandaloneHost>): readonly string[] {
   const hosts = mesh.hosts.filter(host => !downHosts?.has(host))
   const hubs = hosts.filter(host => listHubs(mesh).has(host))
   const peerOnly = hosts.filter(isPeerOnly)
-  const blanked = hosts.filter(({ interfaces }) => interfaces.some(hasOnlyBlankedKeys))
+  const blanked = hosts.filter(({ interfaces }) => interfaces.some(iface => mesh.blankedInterfaces.has(iface)))
   const hasLikelyPeers = [...mesh.hostByPeer.keys()].some(({ matchedBy }) => matchedBy === 'likely')
+  const leftovers = [...mesh.hostByPeer.keys()].filter(({ isLeftover }) => isLeftover)
   return [
     hubs.length > 0 && msg`IP forwarding is enabled on ${hubs}.`,
     peerOnly.length > 0 &&
@@ -136,6 +170,7 @@ export function listMeshAssumptions(mesh: StandaloneMesh, downHosts?: ReadonlySe
     blanked.length > 0 && msg`The keys that are not filled in for ${blanked} are valid on the [host|hosts].`,
     hasLikelyPeers &&
       'Some private keys are not in these files, so peers were matched by address, endpoint or comment.',
+    ...leftovers.map(({ iface, remote }) => msg`The only unmatched peer of ${iface.host} is ${remote!.host}.`),
     'Endpoints are reachable, and no firewall blocks the traffic.',
   ].filter(text => text !== false)
 }

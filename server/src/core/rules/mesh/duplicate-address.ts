@@ -18,6 +18,7 @@ import { knownValue } from '../../source/fact.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
 import { nameInterface } from '../shared/interface-messages.ts'
 import { replaceSpan } from '../shared/line-edits.ts'
+import { downgradeIfPeerUncertain } from './uncertain-peers.ts'
 
 export default defineRule({
   id: 'mesh/duplicate-address',
@@ -121,7 +122,7 @@ Endpoint = 192.0.2.2:51820
         if (mesh.standbys.has(iface)) continue
         if (!first) owners.set(key, { iface, assigned })
         else if (first.iface.host !== iface.host && !haveSameKey(first.iface, iface))
-          yield createViolation(mesh, first, { iface, assigned })
+          yield downgradeIfLeftover(createViolation(mesh, first, { iface, assigned }), [iface, first.iface])
       }
   },
 })
@@ -132,6 +133,16 @@ interface AddressOwner {
 }
 
 const haveSameKey = (a: MeshInterface, b: MeshInterface) => b.publicKey !== undefined && a.publicKey === b.publicKey
+
+/** A host that only a leftover pair ties to the mesh may belong to another network. */
+function downgradeIfLeftover(violation: Violation, owners: readonly MeshInterface[]): Violation {
+  const peer = owners
+    .flatMap(({ node, peers }) => (node ? [] : peers))
+    .find(({ isLeftover, reverse }) => isLeftover && reverse?.isLeftover)
+  if (!peer) return violation
+  const helpNote = 'If the two files are for separate networks, no change is needed'
+  return { ...downgradeIfPeerUncertain(violation, peer), helpNote }
+}
 
 function reportStandby(standby: MeshInterface, active: MeshInterface): Violation {
   return {

@@ -28,6 +28,7 @@ export default defineRule({
     joinSentences(
       "If host A has no Endpoint for host B, it learns B's address only when B sends a packet.",
       'After A restarts, it cannot use the tunnel until B sends one.',
+      'The same happens if B is behind NAT, and its router forgets the idle connection.',
     ),
     'With PersistentKeepalive on B, the wait is short.',
   ),
@@ -117,10 +118,10 @@ PersistentKeepalive = 25
         span: initiator.endpoint!.span,
         effect: initiator.iface.node || passive.iface.node ? 'breaks-later' : 'informs',
         headline: joinTexts(
-          text`After host ${passiveName} restarts,`,
-          text`it cannot reach ${initiatorName} until ${initiatorName} sends a packet`,
+          text`Host ${initiatorName} sends no keepalive,`,
+          text`so ${passiveName} cannot reach it after a restart or a NAT timeout`,
         ),
-        detail: text`Host ${passiveName} has no ${terms.key('Endpoint')} for host ${initiatorName}.`,
+        detail: text`Host ${passiveName} has no ${terms.key('Endpoint')} for host ${initiatorName}, and must wait for a packet from it.`,
         help: joinTexts(
           text`On ${initiatorName}, set ${code(terms.assign('PersistentKeepalive', 25))}`,
           text`in the ${terms.peerSection} for ${passiveName}`,

@@ -6,7 +6,7 @@
 
 import { joinTexts, text } from '../../format/text.ts'
 import type { MeshPeer } from '../../model/mesh/mesh.ts'
-import { arePeersMatchedByKey } from '../../model/mesh/mesh-queries.ts'
+import { arePeersMatchedByKey, formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import type { Violation } from '../rule.ts'
 
 /**
@@ -14,6 +14,7 @@ import type { Violation } from '../rule.ts'
  */
 export function downgradeIfPeerUncertain(violation: Violation, ...peers: readonly (MeshPeer | undefined)[]): Violation {
   if (arePeersMatchedByKey(...peers)) return violation
+  const leftover = peers.find(peer => peer?.isLeftover)
   return {
     ...violation,
     effect: 'breaks-later',
@@ -22,7 +23,13 @@ export function downgradeIfPeerUncertain(violation: Violation, ...peers: readonl
     detail: joinTexts(
       violation.detail,
       "This finding may be wrong. Foretell cannot read at least one host's private key,",
-      'so peers were matched by address, endpoint or comment.',
+      leftover
+        ? 'so it paired the only peer and the only file that were left.'
+        : 'so peers were matched by address, endpoint or comment.',
     ),
+    ...(leftover && { helpNote: describeOtherReading(leftover) }),
   }
 }
+
+const describeOtherReading = ({ iface, remote }: MeshPeer): string =>
+  `If that peer is another host, add ${formatInterfaceName(remote!)} as a new peer of ${formatInterfaceName(iface)} instead`

@@ -6,8 +6,10 @@ import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/mes
 import { joinTexts, text } from '../../format/text.ts'
 import { classifyIpAddress, formatIpAddress, formatIpPrefix } from '../../ip/ip-network.ts'
 import { hostEntity, interfaceTunnelEntity, peerEntity } from '../../model/entity.ts'
+import { findListenPort } from '../../model/mesh/endpoint-ports.ts'
 import { findEndpointProblem, lacksForwarder } from '../../model/mesh/handshakes.ts'
 import type { MeshPeer } from '../../model/mesh/mesh.ts'
+import type { FindingEffect } from '../rule.ts'
 import { defineRule } from '../rule.ts'
 import { nameInterface } from '../shared/interface-messages.ts'
 import { supersededByUnmatchedPeer } from '../shared/supersessions.ts'
@@ -15,7 +17,7 @@ import { supersededByUnmatchedPeer } from '../shared/supersessions.ts'
 export default defineRule({
   id: 'mesh/unusable-endpoint',
   scope: 'mesh',
-  effects: ['never-works', 'breaks-later'],
+  effects: ['never-works', 'breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
   title: 'unreachable WireGuard endpoint',
@@ -27,7 +29,11 @@ export default defineRule({
       'An address of the host itself.',
       'An address inside the tunnel.',
     ),
-    'A loopback address may have a forwarder, such as udp2raw or socat, so it is a warning. It is not reported if the WireGuard file mentions one.',
+    joinSentences(
+      'A loopback address may have a forwarder, such as udp2raw or socat, so it gets an info.',
+      'It gets a warning if the interface itself listens on that port.',
+      'It is not reported if the WireGuard file mentions a forwarder.',
+    ),
   ),
   rationale: joinSentences(
     'Packets to this Endpoint never reach the peer, but wg accepts the address without an error.',
@@ -72,6 +78,22 @@ Endpoint = 127.0.0.1:51820
 #          ^^^^^^^^^ warning[mesh/unusable-endpoint]: this host
 PersistentKeepalive = 25
 `,
+    `
+#- mesh: 2
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 127.0.0.1:3333
+#          ^^^^^^^^^ info[mesh/unusable-endpoint]: this host
+PersistentKeepalive = 25
+`,
   ],
   valid: '#- mesh: 2',
   *check(mesh) {
@@ -81,7 +103,7 @@ PersistentKeepalive = 25
         if (problem === undefined) continue
         const isLoopback = classifyIpAddress(peer.endpoint!.address!) === 'loopback'
         yield {
-          effect: isLoopback ? 'breaks-later' : 'never-works',
+          effect: isLoopback ? getLoopbackEffect(peer) : 'never-works',
           span: peer.endpoint!.hostSpan,
           headline: text`Endpoint ${formatIpAddress(peer.endpoint!.address!)} ${problem}`,
           help: joinTexts(
@@ -94,6 +116,10 @@ PersistentKeepalive = 25
       }
   },
 })
+
+/** No forwarder can listen on the port of the interface itself. */
+const getLoopbackEffect = ({ iface, endpoint }: MeshPeer): FindingEffect =>
+  findListenPort(iface) === endpoint!.port ? 'breaks-later' : 'informs'
 
 function describeEndpointProblem(peer: MeshPeer): string | undefined {
   const problem = findEndpointProblem(peer)

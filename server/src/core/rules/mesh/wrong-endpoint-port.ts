@@ -2,9 +2,10 @@
 
 import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
+import { classifyIpAddress } from '../../ip/ip-network.ts'
 import { interfaceTunnelEntity } from '../../model/entity.ts'
 import { findOtherListenPort, isLikelyWrongPort } from '../../model/mesh/endpoint-ports.ts'
-import { assessEndpoints } from '../../model/mesh/handshakes.ts'
+import { assessEndpoints, findEndpointProblem } from '../../model/mesh/handshakes.ts'
 import type { MeshPeer } from '../../model/mesh/mesh.ts'
 import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
@@ -17,7 +18,7 @@ import { getWireGuardTerms } from '../wireguard-terms.ts'
 export default defineRule({
   id: 'mesh/wrong-endpoint-port',
   scope: 'mesh',
-  effects: ['breaks-later', 'never-works'],
+  effects: ['breaks-later', 'never-works', 'informs'],
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard endpoint port that the peer does not listen on',
@@ -29,7 +30,7 @@ export default defineRule({
     joinSentences(
       'Also reports an Endpoint for a peer that has no fixed ListenPort.',
       'Either is an error if the peer cannot start the handshake from its side.',
-      'The rule skips cases that look like port forwarding.',
+      'A port that a router may forward gets an info, unless the Endpoint is a loopback address.',
     ),
   ),
   rationale: joinParagraphs(
@@ -125,6 +126,22 @@ AllowedIPs = 10.20.1.14/32
 Endpoint = 192.0.2.4:51820
 PersistentKeepalive = 25
 `,
+    `
+#- mesh: 2
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:4500
+#                    ^^^^ info[mesh/wrong-endpoint-port]: listens on port 51820
+PersistentKeepalive = 25
+`,
   ],
   valid: '#- mesh: 4',
   *check(mesh) {
@@ -134,9 +151,23 @@ PersistentKeepalive = 25
         if (port === undefined) continue
         const isDown = peer.reverse !== undefined && assessEndpoints(mesh, peer) === 'fails'
         if (isLikelyWrongPort(mesh, peer, port) || (isDown && port === 0)) yield createViolation(peer, port, isDown)
+        else if (port !== 0 && mayBeForwarded(peer))
+          yield {
+            ...createViolation(peer, port, false),
+            effect: 'informs',
+            detail: 'That works only if a router or a container host forwards the port.',
+            fixes: () => [],
+          }
       }
   },
 })
+
+/** A local forwarder has a port of its own, and an endpoint that leads nowhere has other rules. */
+function mayBeForwarded(peer: MeshPeer): boolean {
+  const { address, host, port, portText } = peer.endpoint!
+  const isLocal = address ? classifyIpAddress(address) === 'loopback' : host.toLowerCase() === 'localhost'
+  return !isLocal && !findEndpointProblem(peer) && port > 0 && port === Number(portText)
+}
 
 function createViolation(
   { iface, endpoint, remote, reverse, matchedBy }: MeshPeer,

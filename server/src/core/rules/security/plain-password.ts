@@ -3,7 +3,9 @@
 import { unique } from '../../collections/lists.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
+import type { LiteralPasswordSetting } from '../../model/node/password-settings.ts'
 import { findLiteralPasswords } from '../../model/node/password-settings.ts'
+import type { ViolationText } from '../rule.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -16,6 +18,7 @@ export default defineRule({
   description: joinParagraphs(
     'Reports a password that is written in a configuration file, such as keystore_password in cassandra.yaml.',
     'The default password `cassandra` is reported only if the keystore or truststore is used for encryption.',
+    'A word such as `REDACTED` is reported only if a container mounts the file, or the other nodes have real passwords.',
   ),
   rationale: joinSentences(
     'Anyone who has both a keystore and its password can impersonate the node.',
@@ -46,22 +49,16 @@ server_encryption_options:
   keystore: conf/.keystore
   keystore_password: cassandra
 `,
-  *check({ parsed }) {
-    const passwords = findLiteralPasswords(parsed).filter(password => !password.isDefault || password.inUse === true)
+  *check({ parsed, filledElsewhere = [] }) {
+    const passwords = findLiteralPasswords(parsed)
+      .filter(password => !password.isDefault || password.inUse === true)
+      .filter(({ isWithheld, key }) => !isWithheld || parsed.isMounted || filledElsewhere.includes(key))
     const [first, ...rest] = passwords
     if (!first) return
     const keys = unique(passwords.map(({ key }) => key))
     yield {
       span: first.span,
-      ...(passwords.every(({ isDefault }) => isDefault)
-        ? {
-            headline: msg`Encryption is enabled, but ${keys} still [has|have] the publicly known default password`,
-            help: 'Set your own password, both in the keystore or truststore and in the configuration',
-          }
-        : {
-            headline: msg`This file contains ${keys} in plain text`,
-            help: 'Insert passwords at deployment time, and change any password that has been exposed',
-          }),
+      ...describePasswords(passwords, keys),
       related: rest
         .slice(0, 20)
         .map(password => ({ span: password.span, message: `${password.key} is also in plain text` })),
@@ -69,3 +66,20 @@ server_encryption_options:
     }
   },
 })
+
+function describePasswords(passwords: readonly LiteralPasswordSetting[], keys: readonly string[]): ViolationText {
+  if (passwords.every(({ isDefault }) => isDefault))
+    return {
+      headline: msg`Encryption is enabled, but ${keys} still [has|have] the publicly known default password`,
+      help: 'Set your own password, both in the keystore or truststore and in the configuration',
+    }
+  if (passwords.every(({ isWithheld }) => isWithheld))
+    return {
+      headline: msg`${keys} [has|have] a stand-in that nothing seems to replace`,
+      help: 'Insert the real password at deployment time',
+    }
+  return {
+    headline: msg`This file contains ${keys} in plain text`,
+    help: 'Insert passwords at deployment time, and change any password that has been exposed',
+  }
+}

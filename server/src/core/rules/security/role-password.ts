@@ -42,7 +42,7 @@ CREATE ROLE shop_app WITH LOGIN = true AND PASSWORD = '\${SHOP_PASSWORD}';
     for (const statement of parsed.statements) {
       if ((statement.kind !== 'create-role' && statement.kind !== 'alter-role') || !statement.name) continue
       const password = findRolePassword(statement)
-      if (!password) continue
+      if (!password || (password.isWithheld && !parsed.isMounted)) continue
       // A deployment tool may have substituted the password from a variable.
       const origin = resolveOrigin(password.span)
       const isLiteral = origin.file === resolveOrigin(statement.span).file && !containsPlaceholder(getSpanText(origin))

@@ -19,13 +19,14 @@ import { getWireGuardTerms } from '../wireguard-terms.ts'
 export default defineRule({
   id: 'wireguard/misread-value',
   scope: 'file',
-  effects: ['breaks-later', 'tidies'],
+  effects: ['breaks-later', 'informs', 'tidies'],
   certainty: 'proven',
   versions: 'all',
   title: 'address, range or port that WireGuard reads in an unexpected way',
   description: joinSentences(
     'Reports an address, address range or port that WireGuard accepts, but reads differently than you would expect.',
     'For example, wg reads `10.30.2.7/24` in AllowedIPs as the whole network 10.30.2.0/24.',
+    'That is only an info in a file with one peer, and so is a network address in Address.',
   ),
   rationale: joinParagraphs(
     joinSentences(
@@ -59,8 +60,27 @@ AllowedIPs = 10.30.2.7/24
 #            ^^^^^^^^^^^^ 💡 warning[wireguard/misread-value]: 10.30.2.0/24
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.13/32
 `,
   moreInvalid: [
+    `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.30.2.7/24
+#            ^^^^^^^^^^^^ 💡 info[wireguard/misread-value]: 10.30.2.0/24
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
     `
 #- wg0.conf
 [Interface]
@@ -127,6 +147,8 @@ interface MisreadValue {
   readonly isCosmetic?: boolean
   /** The value has no other sensible reading. */
   readonly isUnambiguous?: boolean
+  /** Linux accepts the value, and some use it on purpose. */
+  readonly isUsable?: boolean
   readonly cause?: string
 }
 
@@ -144,7 +166,8 @@ function describeMisread({ value, interpretation, equivalent, intended, isCosmet
 }
 
 function createViolation(parsed: ParsedWireGuard, key: WireGuardSettingName, misread: MisreadValue): Violation {
-  const { span, equivalent, intended, isCosmetic, isUnambiguous, cause } = misread
+  const { span, equivalent, intended, isCosmetic, isUnambiguous, isUsable, cause } = misread
+  const effect = isUsable ? 'informs' : 'breaks-later'
   const createFix = (text: string, safe: boolean): Fix => ({
     title: `Replace with ${text}`,
     safe,
@@ -152,7 +175,7 @@ function createViolation(parsed: ParsedWireGuard, key: WireGuardSettingName, mis
   })
   return {
     span,
-    effect: isCosmetic || isUnambiguous ? 'tidies' : 'breaks-later',
+    effect: isCosmetic || isUnambiguous ? 'tidies' : effect,
     cause,
     ...describeMisread(misread),
     entities: [settingEntity(parsed, key)],
@@ -179,9 +202,11 @@ function reportHostBits(parsed: ParsedWireGuard, prefix: WireGuardPrefix): Viola
     edits: [replaceSpan(prefix.span, text)],
   })
   const networkFix = createFix(network, !isInTunnel)
+  // A sole peer takes no traffic from another. A length such as /3 for /32 still takes it from the internet.
+  const isHarmless = parsed.peers.length === 1 && !parsed.linesMayBeElsewhere && prefix.length >= 8
   return {
     span: prefix.span,
-    effect: 'breaks-later',
+    effect: isHarmless ? 'informs' : 'breaks-later',
     headline: `${getWireGuardTerms(parsed).program} interprets ${prefix.text} as the whole network ${network}`,
     detail: `It ${parsed.managed ? 'assigns' : 'routes'} that network to this peer.`,
     help: `Use ${code(hostPrefix)} for the single address, or ${code(network)} for the network`,
@@ -249,6 +274,7 @@ function findMisreadAddress(
       span,
       value,
       interpretation: `${formatIpAddress(address)}, which is the network address and not a host address`,
+      isUsable: true,
     }
   const isBroadcast = hostBits === (1n << BigInt(32 - length)) - 1n
   return isBroadcast

@@ -1,8 +1,10 @@
 /** Reports two [Peer] sections with the same public key, which wg treats as one peer. */
 
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
+import { formatIpAddress, getAddressWidth } from '../../ip/ip-network.ts'
 import { peerEntity } from '../../model/entity.ts'
 import { formatPublicKey } from '../../model/mesh/wireguard-keys.ts'
+import { knownValue } from '../../source/fact.ts'
 import { getSpanText } from '../../source/span.ts'
 import type { WireGuardPeer } from '../../syntax/wireguard/syntax-tree.ts'
 import { defineRule } from '../rule.ts'
@@ -25,7 +27,7 @@ export default defineRule({
     ),
     'With systemd-networkd and netplan, the first section wins.',
   ),
-  remedy: 'Merge the two [Peer] sections.',
+  remedy: 'If the sections are for two hosts, give each the public key of its own host. Otherwise, merge them.',
   sources: ['Measured with wireguard-tools 1.0.20210914: the same PublicKey in two [Peer] sections'],
   invalid: `
 #- wg0.conf
@@ -73,6 +75,7 @@ PersistentKeepalive = 25
       peersByKey.set(key, peer)
       if (!earlier) continue
       const order = parsed.managed ? 'later' : 'earlier'
+      const isCopy = areForDifferentHosts(earlier, peer)
       yield {
         span: peer.header,
         headline: joinSentences(
@@ -83,14 +86,29 @@ PersistentKeepalive = 25
           `Both are for ${formatPublicKey(key)},`,
           `so this one replaces the ${terms.key('AllowedIPs')} and ${terms.key('Endpoint')} of the other.`,
         ),
-        help: `Merge the two ${terms.peerSections}`,
+        help: isCopy
+          ? 'Correct the public key of one of them, because their addresses suggest two hosts'
+          : `Merge the two ${terms.peerSections}, or correct the key if they are for two hosts`,
         related: [{ span: earlier.header, message: `the ${order} ${terms.peerSection} with this key` }],
         entities: [peerEntity(parsed, peer)],
-        fixes: () => buildMergeFix(earlier, peer, terms),
+        fixes: () => (isCopy ? [] : buildMergeFix(earlier, peer, terms)),
       }
     }
   },
 })
+
+/** Compares the endpoints or, without two of them, the single addresses. A merge would leave one host without a peer. */
+function areForDifferentHosts(a: WireGuardPeer, b: WireGuardPeer): boolean {
+  const [first, second] = [a, b].map(({ allowedIps }) =>
+    allowedIps.filter(({ length, family }) => length === getAddressWidth(family)),
+  )
+  const addresses = new Set(first!.map(formatIpAddress))
+  if (second!.some(address => addresses.has(formatIpAddress(address)))) return false
+  const [from, to] = [knownValue(a.endpoint), knownValue(b.endpoint)]
+  return from && to
+    ? from.host !== to.host || from.port !== to.port
+    : second!.some(({ family }) => family === first![0]?.family)
+}
 
 /** Builds a fix that keeps the later section and adds the earlier section's prefixes to it. */
 function buildMergeFix(earlier: WireGuardPeer, later: WireGuardPeer, terms: WireGuardTerms) {

@@ -1,11 +1,16 @@
 /** Reports a file whose keys or addresses have not been filled in yet. */
 
 import { unique } from '../../collections/lists.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { fileEntity } from '../../model/entity.ts'
 import { findDraftPlaceholders } from '../../model/mesh/peer-draft.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
-import { findUnfilledWireGuardValues, type UnfilledWireGuardValue } from '../../validation/wireguard/unfilled-values.ts'
+import {
+  findUnfilledWireGuardValues,
+  isCleanedCopy,
+  type UnfilledWireGuardValue,
+} from '../../validation/wireguard/unfilled-values.ts'
+import type { FindingEffect } from '../rule.ts'
 import { defineRule, type Fix } from '../rule.ts'
 import { replaceSpan } from '../shared/line-edits.ts'
 import { hookReloadWarning } from '../shared/tunnel-reload.ts'
@@ -14,21 +19,29 @@ import { getWireGuardTerms } from '../wireguard-terms.ts'
 export default defineRule({
   id: 'wireguard/unfilled-values',
   scope: 'file',
-  effects: ['refuses', 'informs'],
+  effects: ['refuses', 'breaks-later', 'informs'],
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard file with values that are not filled in',
-  description: joinSentences(
-    'Reports a WireGuard file in which a cryptographic key, such as PrivateKey, has no value.',
-    'Also reports placeholder text where a key, address or port should be.',
-    'Template files are not reported, because their values are filled in later.',
-    'A file without a real private key is an example or a cleaned copy, so it gets only an info unless a node uses it.',
-    'The placeholders that a quick fix or completion has left also get an info.',
+  description: joinParagraphs(
+    joinSentences(
+      'Reports a WireGuard file in which a cryptographic key, such as PrivateKey, has no value.',
+      'Also reports placeholder text where a key, address or port should be.',
+      'Template files are not reported, because their values are filled in later.',
+      'A file without a real private key is an example or a cleaned copy, so it gets only an info unless a node uses it.',
+      'The placeholders that a quick fix or completion has left also get an info.',
+    ),
+    'A word in place of a key, such as `REDACTED`, counts as a secret that was left out on purpose, unless:',
+    bulletList(
+      'It stands for a public key in a file with a real private key.',
+      'The other hosts have real keys there.',
+      'A container mounts the file unchanged, which gets at least a warning.',
+    ),
   ),
   rationale:
     'The whole interface fails. wg rejects an empty key, and placeholder text instead of a key, address or port.',
   remedy: joinSentences(
-    'Fill in the values.',
+    'Fill in the values. Delete an empty PresharedKey line if the peer has none either.',
     'To keep the private key out of the WireGuard file, load it from a separate key file.',
     'Use the hook `PostUp = wg set %i private-key KEY_FILE`.',
     hookReloadWarning,
@@ -61,8 +74,20 @@ PersistentKeepalive = 25
     `
 #- wg0.conf
 [Interface]
-PrivateKey = CLIENT_KEY
-#            ^^^^^^^^^^ 💡 info[wireguard/unfilled-values]
+PrivateKey = TODO
+#            ^^^^ 💡 info[wireguard/unfilled-values]
+Address = 10.20.1.11/24
+`,
+    `
+#- compose.yaml
+services:
+  vpn:
+    image: linuxserver/wireguard
+    volumes: ['./wg0.conf:/config/wg_confs/wg0.conf']
+#- wg0.conf
+[Interface]
+PrivateKey = REDACTED
+#            ^^^^^^^^ 💡 warning[wireguard/unfilled-values]
 Address = 10.20.1.11/24
 `,
   ],
@@ -80,10 +105,10 @@ AllowedIPs = 10.20.1.12/32
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
-  *check({ parsed, belongsToNode }) {
+  *check({ parsed, belongsToNode, filledElsewhere }) {
     // A template is meant to be filled in.
     if (parsed.kind !== 'wireguard' || parsed.template) return
-    const rejected = findUnfilledWireGuardValues(parsed)
+    const rejected = findUnfilledWireGuardValues(parsed, filledElsewhere)
     const values =
       rejected.length > 0
         ? rejected
@@ -92,22 +117,20 @@ PersistentKeepalive = 25
     if (!first) return
     const terms = getWireGuardTerms(parsed)
     const keys = unique(values.map(({ key }) => terms.key(key)))
-    const isExample = parsed.interface.privateKey.kind === 'unknown' || values.some(({ key }) => key === 'PrivateKey')
+    const outcome = `${terms.program} will reject ${parsed.managed?.tool === 'systemd-networkd' ? 'the stand-in' : 'this file'}`
     yield {
       span: first.span,
-      effect: rejected.length === 0 || (belongsToNode === false && isExample) ? 'informs' : 'refuses',
+      effect: rejected.length === 0 ? 'informs' : chooseEffect(parsed, belongsToNode),
       headline:
         values.length === keys.length
-          ? msg`${keys} [is|are] not filled in, so ${terms.program} will reject this file`
-          : msg`${values.length} values (${keys}) are not filled in, so ${terms.program} will reject this file`,
-      help: lacksOnlyPrivateKey(values)
-        ? 'Fill in the key, or set it with a PostUp hook if you left it out on purpose'
-        : `Fill in the ${values.length === 1 ? 'value' : 'values'}`,
+          ? msg`${keys} [is|are] not filled in, so ${outcome}`
+          : msg`${values.length} values (${keys}) are not filled in, so ${outcome}`,
+      help: chooseHelp(parsed, values),
       related: rest
         .slice(0, 20)
         .map(({ span, key }) => ({ span, message: msg`${terms.key(key)} is also not filled in` })),
       entities: [fileEntity(parsed.file)],
-      fixes: () => (lacksOnlyPrivateKey(values) ? [buildKeyHookFix(parsed, first)] : []),
+      fixes: () => (lacksOnlyPrivateKey(values) && !parsed.managed ? [buildKeyHookFix(parsed, first)] : []),
     }
   },
 })
@@ -117,6 +140,22 @@ PersistentKeepalive = 25
  */
 function lacksOnlyPrivateKey(values: readonly UnfilledWireGuardValue[]): boolean {
   return values.length === 1 && values[0]!.key === 'PrivateKey'
+}
+
+/** A setup script that Foretell does not read may fill in a mounted copy. */
+function chooseEffect(parsed: ParsedWireGuard, belongsToNode: boolean | undefined): FindingEffect {
+  if (belongsToNode !== false || !isCleanedCopy(parsed)) return 'refuses'
+  return parsed.isMounted ? 'breaks-later' : 'informs'
+}
+
+function chooseHelp({ managed }: ParsedWireGuard, values: readonly UnfilledWireGuardValue[]): string {
+  if (lacksOnlyPrivateKey(values) && !managed)
+    return 'Fill in the key, or set it with a PostUp hook if you left it out on purpose'
+  const optional = values.filter(({ key, empty }) => key === 'PresharedKey' && empty)
+  if (optional.length === values.length)
+    return 'Delete the line if the peer has no preshared key, or else fill in the same key'
+  const help = `Fill in the ${values.length === 1 ? 'value' : 'values'}`
+  return optional.length > 0 ? `${help}, but delete the PresharedKey line if the peer has none` : help
 }
 
 function buildKeyHookFix(parsed: ParsedWireGuard, { span }: UnfilledWireGuardValue): Fix {

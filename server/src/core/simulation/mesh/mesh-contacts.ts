@@ -6,9 +6,10 @@
  */
 
 import { memoize } from '../../cache/memoize.ts'
+import type { IpPrefix } from '../../ip/ip-network.ts'
 import { type IpAddress, prefixContains } from '../../ip/ip-network.ts'
 import type { MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
-import { hasUnknownAllowedIps, isSameAddress, leadsToOtherNetworks } from '../../model/mesh/mesh-queries.ts'
+import { allowsOnlyLans, hasUnknownAllowedIps, isSameAddress } from '../../model/mesh/mesh-queries.ts'
 import {
   findLongestRouteLength,
   findPeerForAddress,
@@ -34,6 +35,8 @@ export type Contact =
   | { readonly kind: 'broken'; readonly problem: ContactProblem }
   /** Neither host lists the address of the other, as is common for the clients of a VPN. */
   | { readonly kind: 'not-configured' }
+  /** The tunnel comes up, but one end or both allow only these networks behind the other. */
+  | { readonly kind: 'lans-only'; readonly networks: readonly IpPrefix[] }
   | { readonly kind: 'unknown' }
 
 export interface HostPair {
@@ -70,14 +73,30 @@ function findContact(mesh: StandaloneMesh, a: StandaloneHost, b: StandaloneHost)
   const directPeer = findPeer(mesh, a, b) ?? findPeer(mesh, b, a)
   const problems = traces.filter((trace): trace is ContactProblem => trace !== 'unknown')
   const isUnlisted = ({ kind, host }: ContactProblem) => kind === 'not-allowed' && (host === a || host === b)
-  if (directPeer && (traces.length === 0 || (problems.every(isUnlisted) && leadsToOtherNetworks(directPeer)))) {
+  const lanPeers = [findPeer(mesh, a, b), findPeer(mesh, b, a)].filter(peer => !!peer).filter(allowsOnlyLans)
+  const isIntended = ({ kind, host }: ContactProblem): boolean =>
+    (kind === 'not-allowed' || kind === 'source-not-allowed') &&
+    lanPeers.some(({ iface }) => host.interfaces.includes(iface))
+  if (directPeer && (traces.length === 0 || (lanPeers.length > 0 && problems.every(isIntended)))) {
     const problem = findTunnelProblem(mesh, findPeer(mesh, a, b) ? a : b, directPeer)
     if (problem) return { kind: 'broken', problem }
-    return isPeerOnly(b) && traces.length === 0 ? { kind: 'connected', roundTrips: [[a, b, a]] } : { kind: 'unknown' }
+    return isPeerOnly(b) && traces.length === 0
+      ? { kind: 'connected', roundTrips: [[a, b, a]] }
+      : findLanContact(mesh, directPeer, lanPeers, problems)
   }
   if (problems.length < traces.length || traces.length === 0) return { kind: 'unknown' }
   if (!directPeer && problems.every(isUnlisted)) return { kind: 'not-configured' }
   return { kind: 'broken', problem: problems.find(problem => !isUnlisted(problem)) ?? problems[0]! }
+}
+
+function findLanContact(
+  mesh: StandaloneMesh,
+  peer: MeshPeer,
+  lanPeers: readonly MeshPeer[],
+  problems: readonly ContactProblem[],
+): Contact {
+  if (problems.length === 0 || !peer.reverse || mesh.assessTunnel(peer) !== 'works') return { kind: 'unknown' }
+  return { kind: 'lans-only', networks: lanPeers.flatMap(({ prefixes }) => prefixes.map(({ prefix }) => prefix)) }
 }
 
 function findPeer(mesh: StandaloneMesh, host: StandaloneHost, remote: StandaloneHost): MeshPeer | undefined {

@@ -51,7 +51,8 @@ export function resolveMeshFailure(mesh: StandaloneMesh, targets: readonly strin
 const listTunnels = (path: HostPath): readonly string[] => path.slice(1).map((to, i) => formatMeshTunnel(path[i]!, to))
 
 /** Checks whether two hosts that had contact have none during a failure. */
-export function losesContact({ contact }: HostPair, { hosts, tunnels }: MeshFailure): boolean {
+export function losesContact({ a, b, contact }: HostPair, { hosts, tunnels }: MeshFailure): boolean {
+  if (contact.kind === 'lans-only') return hosts.has(a) || hosts.has(b) || tunnels.has(formatMeshTunnel(a, b))
   return (
     contact.kind === 'connected' &&
     contact.roundTrips.every(

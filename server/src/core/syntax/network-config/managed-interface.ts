@@ -2,6 +2,7 @@
  * Builds an interface of systemd-networkd or netplan in the form of a parsed wg-quick file, so that the model and the
  * rules treat them alike. netplan generates files for systemd-networkd, so both accept nearly the same values.
  */
+
 import { getAddressWidth, hasHostBits, type IpPrefix, toIpPrefix } from '../../ip/ip-network.ts'
 import { absent, type Fact, known, unknown } from '../../source/fact.ts'
 import { type NotAnalyzed, notAnalyzedAt } from '../../source/not-analyzed.ts'
@@ -9,7 +10,7 @@ import { hasTemplateSuffix } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Located, type Span } from '../../source/span.ts'
 import { LazyWireGuardEndpoint } from '../wireguard/lazy-endpoint.ts'
-import { isPlaceholderValue } from '../wireguard/line-parser.ts'
+import { isPlaceholderValue, isWithheldKey } from '../wireguard/line-parser.ts'
 import {
   createInterfaceBuilder,
   finishPeer,
@@ -97,7 +98,8 @@ export function addSetting(
     lineSpan: createSpan(keySpan.file, Math.min(keySpan.start, valueSpan.start), valueSpan.end),
     value: key === 'PrivateKey' || key === 'PresharedKey' ? '' : value,
     empty: value === '',
-    placeholder: isPlaceholderValue(value),
+    placeholder: isPlaceholderValue(value) || isWithheldKey(key, value),
+    withheld: isWithheldKey(key, value),
   }
   // A drop-in overrides a value on purpose, so only a repetition within one file is kept for the rules to see.
   const overridden = builder.settings.findIndex(other => other.key === key && other.keySpan.file !== keySpan.file)
@@ -119,13 +121,19 @@ export function readValue<T>(
 
 export const onHost = ({ valueSpan }: Assignment) => unknown('the value is stored on the host', valueSpan)
 
+const readWithheldKey = (key: WireGuardSettingName, { value, valueSpan }: Assignment): Fact<never> | undefined =>
+  isWithheldKey(key, value) ? unknown('the value is a placeholder', valueSpan) : undefined
+
 export const readPublicKey = (assignment: Assignment): Fact<string> | undefined =>
-  readValue(assignment, text => (isWireGuardKey(text) ? text : undefined))
+  readWithheldKey('PublicKey', assignment) ?? readValue(assignment, text => (isWireGuardKey(text) ? text : undefined))
 
 export function readSecret(assignment: Assignment): Fact<WireGuardSecretLocation> | undefined {
   if (assignment.value === '') return absent
-  return readValue(assignment, text =>
-    isWireGuardKey(text) ? { span: assignment.valueSpan, isZero: /^A{43}=$/.test(text) } : undefined,
+  return (
+    readWithheldKey('PrivateKey', assignment) ??
+    readValue(assignment, text =>
+      isWireGuardKey(text) ? { span: assignment.valueSpan, isZero: /^A{43}=$/.test(text) } : undefined,
+    )
   )
 }
 

@@ -1,6 +1,8 @@
 /** Finds the secrets in a file of saved output, including those in output that is too damaged to be read. */
+
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
+import { isWithheldSecret } from '../../source/withheld-secret.ts'
 import { splitWords, type Text } from './line-reader.ts'
 import type { SavedSecret } from './saved-output.ts'
 import { unquote } from './values.ts'
@@ -18,8 +20,8 @@ const secretPatterns: readonly (readonly [kind: SavedSecret['kind'], pattern: Re
   ['password', /[a-z_.][Pp]assword=("[^"\n]{1,200}"|'[^'\n]{1,200}'|[^\s"',;}\]]{1,200})/g],
 ]
 
-/** Nulls, variables, options and what people write in place of a secret. */
-const nonSecretPattern = /^(?:null$|true$|false$|[$<%{(-]|[*x•.#]{3,200}$|\[?(?:redacted|hidden|masked|removed))/i
+/** Nulls, variables and options. */
+const nonSecretPattern = /^(?:null$|true$|false$|[$<%{(-])/i
 
 export function findSecrets(file: SourceFile): readonly SavedSecret[] {
   const secrets = new Map<number, SavedSecret>()
@@ -29,7 +31,8 @@ export function findSecrets(file: SourceFile): readonly SavedSecret[] {
     for (const { 0: match, 1: value = '', index } of file.text.matchAll(pattern)) {
       if (program && !findCommandBefore(file.text, index).includes(program)) continue
       const secret = unquote({ text: value.trimEnd(), start: index + match.length - value.length })
-      if (secret.text !== '' && !nonSecretPattern.test(secret.text)) add(kind, secret)
+      if (secret.text !== '' && !nonSecretPattern.test(secret.text) && !isWithheldSecret(secret.text, 'password'))
+        add(kind, secret)
     }
   // In a dump, an interface starts with its private and public key, and a peer with its public and preshared key.
   for (const { index } of file.text.matchAll(/=[\t ]{1,12}[A-Za-z0-9+/]{43}=/g)) {

@@ -7,6 +7,7 @@ import { containsPlaceholder } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import { isInUnresolvedBranch } from '../../source/unresolved-branches.ts'
+import { isWithheldSecret } from '../../source/withheld-secret.ts'
 import { computeEditDistance } from '../../strings/closest-name.ts'
 import type {
   WgQuickKey,
@@ -16,6 +17,7 @@ import type {
   WireGuardSetting,
   WireGuardSettingName,
 } from './syntax-tree.ts'
+import { isWireGuardKey } from './value-parsers.ts'
 
 const interfaceKeys: readonly WgSettingName[] = ['PrivateKey', 'ListenPort', 'FwMark']
 const peerKeys: readonly WgSettingName[] = [
@@ -110,6 +112,15 @@ export function isPlaceholderValue(value: string): boolean {
   if (!value.includes('..') && /^[0-9a-fA-F.:,/ \t]*$/.test(value)) return false
   return placeholderHintPattern.test(value) && (containsPlaceholder(value) || placeholderPattern.test(value))
 }
+
+export const keySettingNames: readonly WireGuardSettingName[] = ['PrivateKey', 'PublicKey', 'PresharedKey']
+
+/** Checks for a word in place of a key that does not have the syntax of a placeholder. */
+export const isWithheldKey = (key: WireGuardSettingName, value: string): boolean =>
+  keySettingNames.includes(key) &&
+  !isWireGuardKey(value) &&
+  isWithheldSecret(value, 'key') &&
+  !isPlaceholderValue(value)
 
 /** The offsets of the parts of one line. */
 export interface WireGuardLineOffsets {
@@ -233,6 +244,7 @@ class LazySetting implements WireGuardSetting {
   readonly value: string
   readonly empty: boolean
   readonly placeholder: boolean
+  readonly withheld: boolean
   readonly #line: SplitLine
   readonly #valueStart: number
 
@@ -246,7 +258,9 @@ class LazySetting implements WireGuardSetting {
     this.section = section
     this.value = normalizeValue(key, raw)
     this.empty = valueStart === end && equals >= 0
-    this.placeholder = isPlaceholderValue(raw) || isInUnresolvedBranch(file)(valueStart)
+    const isUnknown = isPlaceholderValue(raw) || isInUnresolvedBranch(file)(valueStart)
+    this.withheld = !isUnknown && isWithheldKey(key, raw)
+    this.placeholder = isUnknown || this.withheld
     this.#line = line
     this.#valueStart = valueStart
   }

@@ -257,7 +257,10 @@ function handleRejectedLine(parser: ParserState, line: RejectedWireGuardLine, te
   }
   // No value makes `AllowedIP = {{ network }}` right.
   const hasFixedName = /^(?:\[|[A-Z][\w -]{1,40}=)/i.test(text)
-  if (/^\.{2,}$/.test(text) || (line.setting ? line.setting.placeholder : isPlaceholderValue(text) && !hasFixedName))
+  if (
+    /^\.{2,}$/.test(text) ||
+    (line.setting ? line.setting.placeholder && !line.setting.withheld : isPlaceholderValue(text) && !hasFixedName)
+  )
     return
   parser.errors.push({ kind: line.reason, span: line.span, tool: 'wg', word: line.word })
 }

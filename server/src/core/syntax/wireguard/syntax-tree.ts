@@ -46,6 +46,8 @@ export interface WireGuardSetting {
   readonly empty: boolean
   /** The value contains a placeholder. */
   readonly placeholder: boolean
+  /** The placeholder is only a word in place of a key, such as `REDACTED`. */
+  readonly withheld: boolean
 }
 
 /** A network prefix in the file: the address as written, including host bits, and the prefix length. */
@@ -255,6 +257,8 @@ export interface ParsedWireGuard {
    * not listed in `errors`.
    */
   readonly amneziaKeys: readonly Located<string>[]
+  /** See `ParsedFile`. */
+  readonly isMounted?: true
   /** Set unless wg-quick runs the file. */
   readonly managed?: ManagedInterface
   readonly interface: WireGuardInterface

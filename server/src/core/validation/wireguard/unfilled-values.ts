@@ -3,8 +3,14 @@
  * `hostname:port`, or an empty value.
  */
 
+import { memoize } from '../../cache/memoize.ts'
 import { getSpanText, type Span } from '../../source/span.ts'
-import type { ParsedWireGuard, WireGuardError, WireGuardSettingName } from '../../syntax/wireguard/syntax-tree.ts'
+import type {
+  ParsedWireGuard,
+  WireGuardError,
+  WireGuardSetting,
+  WireGuardSettingName,
+} from '../../syntax/wireguard/syntax-tree.ts'
 
 export interface UnfilledWireGuardValue {
   readonly key: string
@@ -29,15 +35,46 @@ const genericNamePattern = /^(?:your|my|the)[\w.-]*$|^(?:ip|port|host|hostname|a
  * Finds the unfilled values, in file order. Only rejected values are considered, because a value that wg accepts is
  * never unfilled.
  */
-export function findUnfilledWireGuardValues(parsed: ParsedWireGuard): readonly UnfilledWireGuardValue[] {
+export function findUnfilledWireGuardValues(
+  parsed: ParsedWireGuard,
+  filledElsewhere: readonly string[] = [],
+): readonly UnfilledWireGuardValue[] {
   const rejected = parsed.errors
     .filter(isUnfilledWireGuardValue)
     .map(({ word, span, kind }) => ({ key: word, span, empty: kind === 'empty-value' }))
   const addresses = parsed.interface.invalidAddresses
     .filter(({ text }) => isUnfilledAddress(text))
     .map(({ span }) => ({ key: 'Address', span, empty: false }))
-  return [...rejected, ...addresses].sort((a, b) => a.span.start - b.span.start)
+  const words = findForgottenKeys(parsed, filledElsewhere).map(({ key, valueSpan }) => ({
+    key,
+    span: valueSpan,
+    empty: false,
+  }))
+  return [...rejected, ...addresses, ...words].sort((a, b) => a.span.start - b.span.start)
 }
+
+export const listWithheldKeys = memoize(({ settings }: ParsedWireGuard): readonly WireGuardSetting[] =>
+  settings.filter(({ withheld }) => withheld),
+)
+
+/**
+ * Finds the words in place of keys that no deployment seems to replace. Nobody hides a public key and shows a private
+ * one. `filledElsewhere` names the settings for which the other hosts have real keys.
+ */
+export const findForgottenKeys = (
+  parsed: ParsedWireGuard,
+  filledElsewhere: readonly string[],
+): readonly WireGuardSetting[] =>
+  listWithheldKeys(parsed).filter(
+    ({ key }) =>
+      parsed.isMounted ||
+      filledElsewhere.includes(key) ||
+      (key === 'PublicKey' && parsed.interface.privateKey.kind === 'known'),
+  )
+
+/** Checks for an example or a cleaned copy, whose PrivateKey line has no real key. */
+export const isCleanedCopy = ({ interface: { privateKey, settings } }: ParsedWireGuard): boolean =>
+  privateKey.kind !== 'known' && settings.some(({ key }) => key === 'PrivateKey')
 
 /** Checks whether wg rejects a line only because its value has not been filled in. */
 export function isUnfilledWireGuardValue({ kind, word, span }: WireGuardError): boolean {

@@ -194,6 +194,7 @@ export const wireGuardErrors: readonly KnownError[] = [
       cause(
         'Another interface or program has the same `ListenPort`.',
         'Find it with `wg show all listen-port` or `ss -lunp`.',
+        'mesh/two-interfaces-one-port',
       ),
     ],
   },
