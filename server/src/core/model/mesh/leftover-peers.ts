@@ -76,7 +76,7 @@ export const listUncomparedFiles = ({ uncompared, nodes }: Mesh): readonly NotAn
       iface.span,
       joinSentences(
         `It was not compared with ${resolveOrigin(other.span).file.path}, because no key or address matches it to a peer there.`,
-        `If it is one, put the comment \`# ${getInterfaceHostAlias(iface)}\` above that peer.`,
+        `If it is one, check the addresses, or put the comment \`# ${getInterfaceHostAlias(iface)}\` above that peer.`,
       ),
       nodes.length === 0 ? ['network'] : [],
     ),

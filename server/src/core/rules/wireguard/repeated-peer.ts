@@ -97,7 +97,7 @@ PersistentKeepalive = 25
   },
 })
 
-/** Compares the endpoints or, without two of them, the single addresses. A merge would leave one host without a peer. */
+/** Compares the endpoints, or else the single addresses. A merge would leave one host without a peer. */
 function areForDifferentHosts(a: WireGuardPeer, b: WireGuardPeer): boolean {
   const [first, second] = [a, b].map(({ allowedIps }) =>
     allowedIps.filter(({ length, family }) => length === getAddressWidth(family)),

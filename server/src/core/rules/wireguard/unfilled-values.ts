@@ -74,7 +74,7 @@ PersistentKeepalive = 25
     `
 #- wg0.conf
 [Interface]
-PrivateKey = TODO
+PrivateKey = NONE
 #            ^^^^ 💡 info[wireguard/unfilled-values]
 Address = 10.20.1.11/24
 `,
