@@ -77,7 +77,10 @@ export function matchSchemaToClusters(
   const isNotes = getEmbedding(schema.file) === 'notes'
   if (onlyNearest && !isNotes) return { clusters: [onlyNearest], isGuess: false }
   const fittingNearby = filterClustersByDatacenters(schema, nearest)
-  const possible = fittingNearby.length > 0 ? fittingNearby : filterClustersByDatacenters(schema, clusters)
+  const possible = dropUnplacedExcerpts(
+    schema,
+    fittingNearby.length > 0 ? fittingNearby : filterClustersByDatacenters(schema, clusters),
+  )
   // A cluster whose datacenters are unknown is possible for any script, which says less than a datacenter's name.
   const isSettled = isNotes || possible.some(cluster => hasOwnDatacenter(schema, cluster))
   const fitting = isSettled ? possible : findIntendedClusters(schema, clusters, schemas, possible)
@@ -90,6 +93,16 @@ export function matchSchemaToClusters(
     clusters: unlabeled.length > 0 ? unlabeled : fitting,
     isGuess: !isIdentified && !namesCustomDatacenter(schema),
   }
+}
+
+/** An excerpt that shows no datacenter fits any script, and is no rival of a cluster that has the script's own. */
+function dropUnplacedExcerpts(
+  schema: ParsedCql,
+  clusters: readonly SchemaMatchCluster[],
+): readonly SchemaMatchCluster[] {
+  return clusters.some(cluster => cluster.environment !== 'development' && hasOwnDatacenter(schema, cluster))
+    ? clusters.filter(({ datacenters, nodes }) => datacenters.size > 0 || !nodes[0]?.yaml?.isExcerpt)
+    : clusters
 }
 
 /**

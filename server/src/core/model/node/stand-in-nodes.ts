@@ -142,7 +142,7 @@ function createStandIn(
 
 /** A partial file that nothing installs is probably a part of another one. */
 function prepareYaml(parsed: ParsedCassandraYaml, { isInstalled, hasEntryPoint }: FileUse): ParsedCassandraYaml {
-  const yaml = isInstalled ? toWholeFile(parsed) : parsed
+  const yaml = isInstalled || hasEntryPoint ? toWholeFile(parsed) : parsed
   const isPart = !isInstalled && looksPartial(yaml)
   const marked = hasEntryPoint ? markSettingsUnknown(yaml, officialImageSettings) : yaml
   return isPart ? { ...marked, keysMayBeElsewhere: true } : marked
