@@ -140,6 +140,12 @@ test('a missing setting has its finding, its hover and its fix on its commented 
   ])
 })
 
+test('no finding invites uncommenting num_tokens', async () => {
+  const text = `${cluster[yaml]!.replace(/^(num_tokens|initial_token).*\n/gm, '')}# num_tokens: 16\n`
+  const { find } = await start({ ...cluster, [yaml]: text })
+  expect(find(yaml, 'tokens/random-tokens')[0]!.range.start.line).toBe(0)
+})
+
 test.each(['cluster_name', '# phi_'])('a suppression above %s covers it', async line => {
   const { published } = await start({
     ...cluster,

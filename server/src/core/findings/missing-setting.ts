@@ -10,6 +10,8 @@ export function locateMissingSetting(violation: Violation): Violation {
   const setting =
     entities.find(entity => entity.kind === 'setting') ?? relatedEntities.find(entity => entity.kind === 'setting')
   if (setting?.owner.kind !== 'cassandra-yaml') return violation
+  // A mark on this line invites removing its `#`, after which a node with data does not start.
+  if (setting.name === 'num_tokens') return violation
   const { file, root } = setting.owner
   const names = listSettingAliases(setting.name)
   if (root?.entries.some(({ key }) => names.includes(key.text))) return violation
