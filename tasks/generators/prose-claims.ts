@@ -40,7 +40,7 @@ const numberPattern = /(?<![\w./`-])[−-]?\d+(?:[.,]\d+|\.x)?(?![\w/]|\.\d)/g
 
 export function listProseClaims(): readonly ProseClaim[] {
   return proseFiles.flatMap(page => {
-    const text = readFileSync(join(root, 'server/src/core', page), 'utf8')
+    const text = readFileSync(join(root, 'server/src/core', page), 'utf8').replaceAll('{zero}', '0')
     const claims: ProseClaim[] = []
     let name = ''
     for (const line of text.split('\n')) {

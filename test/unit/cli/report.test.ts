@@ -114,7 +114,7 @@ test('the page holds the same answers as the panel in the editor', async () => {
   const snapshot = buildSnapshot({ ...fixture, files: [...files].map(([path, text]) => ({ path, text })) })
   const question = { cluster: now.cluster, lose: ['node:db1'] }
   const { remedies: _, ...expected } = runToCompletion(askWhatIf(snapshot, question)).answer!
-  const services = expected.services.map(({ advice: __, ...service }) => service)
+  const services = expected.services.map(({ advice: __, remedyIds: _ids, limits: _limits, ...service }) => service)
   expect(answers.find(({ lose }) => lose[0] === 'node:db1')).toEqual({ ...expected, services })
   expect(now.answer!.scorecard!.rows[0]).toMatchObject({ result: 'fails', target: 'node:db1' })
 })

@@ -331,6 +331,7 @@ describe('findings', () => {
     expect(listFindings(files).filter(finding => !finding.startsWith('info'))).toEqual([])
     expect(getCodeLenses(load(files), 'a.cql').map(({ title }) => title)).toEqual([
       'LOCAL_QUORUM tolerates 1 node down (assumed nodes)',
+      'Simulate failure…',
     ])
   })
 

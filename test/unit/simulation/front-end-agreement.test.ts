@@ -73,7 +73,12 @@ function queryFrontEnds(text: string, config: string, level: string, unit: Unit)
     hover: hoverRow.judge(unit)?.verdict === 'survives',
     promise: getFindings('assertions/failed', fixture).length === 0,
     ...(level === 'LOCAL_QUORUM'
-      ? { lens: unit === 'node' ? lens!.includes(' tolerates ') : !lens!.includes(`fails without ${unit}`) }
+      ? {
+          lens:
+            unit === 'node'
+              ? / tolerates | fails without (rack|gateway|datacenter) /.test(lens!)
+              : !lens!.includes(`fails without ${unit}`),
+        }
       : {}),
   }
 }

@@ -145,7 +145,7 @@ test('the code lens summarizes the worst result of all datacenters in one line',
       ],
       factors: [3, 3],
     }),
-  ).toBe('LOCAL_QUORUM tolerates 1 node down, or a lost datacenter if its traffic moves')
+  ).toBe('LOCAL_QUORUM tolerates 1 node down, or a lost rack')
   expect(
     getLens({
       datacenters: [
@@ -154,7 +154,7 @@ test('the code lens summarizes the worst result of all datacenters in one line',
       ],
       factors: [3, 3],
     }),
-  ).toBe('LOCAL_QUORUM tolerates 1 node down, but fails without rack dc1/r0')
+  ).toBe('LOCAL_QUORUM fails without rack dc1/r0')
   expect(getLens({ datacenters: [[1, 1, 1]], factors: [2] })).toBe('LOCAL_QUORUM fails with one node down')
   expect(getLens({ datacenters: [[1], [1, 1]], factors: [3, 2] })).toBe(
     'LOCAL_QUORUM fails in dc0 even with all nodes up',

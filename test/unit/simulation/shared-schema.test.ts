@@ -21,6 +21,7 @@ test('the hover and the code lenses describe the real cluster', () => {
   const snapshot = workspace.snapshot()
   expect(getCodeLenses(snapshot, 'db/schema.cql').map(({ title }) => title)).toEqual([
     'prod: LOCAL_QUORUM tolerates 1 node down, or a lost rack',
+    'Simulate failure…',
   ])
   expect(getHover(snapshot, 'db/schema.cql', 'CREATE KEYSPACE s'.length)?.markdown).toContain('for cluster **prod**')
 })
@@ -39,6 +40,7 @@ test('the lens of the weaker cluster comes first, and opens that cluster', () =>
   expect(getCodeLenses(workspace.snapshot(), schema.path)).toMatchObject([
     { title: expect.stringMatching(/^omega: .*fails/), command: { arguments: [{ cluster: 'omega' }] } },
     { title: expect.stringMatching(/^alpha: .*tolerates/), command: { arguments: [{ cluster: 'alpha' }] } },
+    { title: 'Simulate failure…', command: { arguments: [{ cluster: 'omega' }] } },
   ])
 })
 

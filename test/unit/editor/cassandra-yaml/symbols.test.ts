@@ -12,6 +12,9 @@ import { parseFixture } from '../../../support/fixture.ts'
 
 const preamble = 'cluster_name: prod\npartitioner: org.apache.cassandra.dht.Murmur3Partitioner\n'
 
+/** Without these lines, a short file is an excerpt, and what it omits is unknown. */
+const rest = 'commitlog_sync: batch\nendpoint_snitch: SimpleSnitch\n'
+
 /** Lists the inlay hints in the cassandra.yaml of db1, each as `line:column text`. */
 function listHints(text: string): readonly string[] {
   const snapshot = buildSnapshot(parseFixture(text))
@@ -24,7 +27,7 @@ function listHints(text: string): readonly string[] {
 
 describe('inlay hints', () => {
   test('show the computed value of an empty or omitted setting when heap and directories are known', () => {
-    const yaml = `${preamble}memtable_heap_space:\nconcurrent_compactors:\n# file_cache_size: 512MiB\n# max_mutation_size: 1MiB\n`
+    const yaml = `${preamble}memtable_heap_space:\nconcurrent_compactors:\n# file_cache_size: 512MiB\n# max_mutation_size: 1MiB\n${rest}`
     expect(listHints(`#- cassandra: 5.0\n#- db1/jvm-server.options\n-Xmx8G\n#- db1/cassandra.yaml\n${yaml}`)).toEqual([
       '3:21 = 2 GiB',
       '4:23 = 2',
@@ -40,7 +43,7 @@ describe('inlay hints', () => {
     ).toEqual(['3:21 default: a quarter of the heap'])
   })
   test('use the core count from foretell.yaml', () => {
-    const yaml = `${preamble}concurrent_compactors:\ndata_file_directories: [/a, /b, /c, /d]\n`
+    const yaml = `${preamble}concurrent_compactors:\ndata_file_directories: [/a, /b, /c, /d]\n${rest}`
     expect(
       listHints(`#- foretell.yaml\ncassandra: "5.0"\nnodes:\n  db1:\n    cores: 3\n#- db1/cassandra.yaml\n${yaml}`),
     ).toEqual(['3:23 = 3'])
