@@ -22,6 +22,8 @@ describe('reports nothing for any no-op edit', () => {
       true,
     ),
   )
+  test('JVM files with a mistake and without a node', () =>
+    expectNoChanges(['east', 'west'].map(site => ({ path: `${site}/jvm-server.options`, text: '-Xmx4G\n' }))))
   describeFixturesAndCorpus('repositories', collection => {
     test.each(share(collection.readRepositories()))('$name', ({ files }) => expectNoChanges(files))
   })

@@ -15,6 +15,7 @@ import { mergeClusterFindings } from '../findings/schema-findings.ts'
 import { toStoredClusterName } from '../model/cluster/cluster-name.ts'
 import type { MeshHost } from '../model/mesh/mesh.ts'
 import { getNodeFilePaths, type Node } from '../model/node/node.ts'
+import { dirName } from '../source/source-file.ts'
 import { runChangeRules, runRevisionRules, runTemplateEditRules } from './check-subjects.ts'
 import { finalizeChangeFindings } from './finalize-findings.ts'
 import { createHarmContext, isPossibleAfter } from './fix-harms/assess-fixes.ts'
@@ -86,9 +87,12 @@ function mapToCurrentNames(comparison: ModelComparison, before: Snapshot, after:
   const hostNames = new Map(
     after.meshes.flatMap(mesh => mesh.interfaces.map(({ file, host }) => [file.file.path, host.name] as const)),
   )
+  // Files without a node are named after their folder.
+  const followFolder = ({ role, name, files: [file] }: Node): string =>
+    role === 'fragment' && file && name === dirName(file.path) ? dirName(path(file.path)) : name
   return {
     cluster: cluster => toStoredClusterName(clusterNames.get(cluster) ?? cluster.name),
-    node: node => nodeNames.get(node) ?? node.name,
+    node: node => nodeNames.get(node) ?? followFolder(node),
     host: memoize((host: MeshHost) => hostNames.get(path(host.interfaces[0]?.file.file.path ?? '')) ?? host.name),
     path,
   }
