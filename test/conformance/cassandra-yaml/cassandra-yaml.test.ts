@@ -32,6 +32,8 @@ function isRejectedByFindings(text: string, series: VersionSeries): boolean {
   const workspace = createWorkspace({
     today: '2026-06-01',
     isolated: true,
+    // Cassandra loaded each file as its whole configuration.
+    wholePaths: new Set(['cassandra.yaml']),
     versionOverride: { stated: true, series, candidates: [series] },
   })
   workspace.apply({ set: [{ path: 'cassandra.yaml', text }] })

@@ -34,7 +34,7 @@ export interface WorkspaceOptions {
   readonly baseScripts?: BaseScripts
   /** In a `diff`, the paths of the scripts that run after those of the base. */
   readonly newScripts?: ReadonlySet<string>
-  /** In a `diff`, the cassandra.yaml files that have lost required settings, and so are no excerpts. */
+  /** The cassandra.yaml files that are no excerpts, such as those that lose required settings in a `diff`. */
   readonly wholePaths?: ReadonlySet<string>
   /** Do not search for the causes of findings, because nobody is shown them. */
   readonly skipsCauses?: boolean

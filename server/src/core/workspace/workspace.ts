@@ -230,7 +230,7 @@ function readFiles(files: readonly SourceFile[], options: WorkspaceOptions, cach
   const duplicateFiles = included.filter(({ file }) => duplicates.has(file.path))
   const inContext = applyFileContext(subtract(included, duplicateFiles), options)
   const candidates = options.isolated
-    ? inContext.flatMap(file => markExcerpts([file]))
+    ? inContext.flatMap(file => markExcerpts([file], options.wholePaths))
     : markExcerpts(inContext, options.wholePaths)
   const withConfig = (others: readonly ParsedFile[]) => (config ? [...others, config] : others)
   const getVersion = createVersionOverride(options)

@@ -7,6 +7,7 @@ import { knownValue } from '../../source/fact.ts'
 import { baseName, dirName, getCommonFolder } from '../../source/source-file.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
+import { detectOtherProduct } from '../../validation/cassandra-yaml/other-products.ts'
 import { findCustomClusterName } from '../cluster/cluster-name.ts'
 import {
   createPositionLookup,
@@ -196,7 +197,10 @@ function detectLoneFile(nodes: readonly Node[], files: readonly ParsedFile[]): D
 function detectLooseExcerpts(nodes: readonly Node[]): Detector {
   if (nodes.every(({ yaml }) => yaml?.isExcerpt)) return detectNothing
   return node =>
-    node.yaml?.isExcerpt && !node.rackdc && [...node.wireguard, ...listEndpoints(node), ...listSeeds(node)].length === 0
+    node.yaml?.isExcerpt &&
+    !detectOtherProduct(node.yaml) &&
+    !node.rackdc &&
+    [...node.wireguard, ...listEndpoints(node), ...listSeeds(node)].length === 0
       ? { name: baseName(getNodeCassandraYamlPath(node)), why: 'is an excerpt that names no host', formerNode: node }
       : undefined
 }
