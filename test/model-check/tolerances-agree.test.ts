@@ -13,7 +13,7 @@ import { buildResilienceReport } from '../../server/src/core/reports/resilience-
 import { computeSingleFailureTolerance } from '../../server/src/core/simulation/tolerance/keyspace-survival.ts'
 import { getRestartPlan } from '../../server/src/core/simulation/verdict/restart-plan.ts'
 import { runClusterRules, runKeyspaceRules } from '../../server/src/core/workspace/check-subjects.ts'
-import { findKeyspaceLens } from '../support/keyspace-lens.ts'
+import { findKeyspaceLens, toleratesNode } from '../support/keyspace-lens.ts'
 import { shareOfRuns, sparse } from '../support/test-size.ts'
 import { unwrap } from '../support/unwrap.ts'
 import { runCommand } from '../unit/cli/run-command.ts'
@@ -94,7 +94,7 @@ test.each(seeds)('rules, the editor, plans and diff agree with the scorecard for
   const interruptions = getRestartPlan(snapshot.clusters[0]!).interruptedWorkloads
   if (node === 'unknown') return
   const tolerates = node === 'ok'
-  expect((findKeyspaceLens(snapshot, 'shop')?.title ?? '').includes(' tolerates ')).toBe(tolerates)
+  expect(toleratesNode(findKeyspaceLens(snapshot, 'shop')?.title)).toBe(tolerates)
   expect(steps[0].after.rows.every((row: { tolerates: { nodes: number } }) => row.tolerates.nodes > 0)).toBe(tolerates)
   if (!tolerates) expect(interruptions).not.toEqual([])
   else if (roles === 'none') expect(interruptions.filter(({ needsFailover }) => !needsFailover)).toEqual([])
@@ -137,7 +137,7 @@ test.each(seeds)('no assertion holds in a partly known cluster, and the surfaces
       expect(hover.judge(failure)?.verdict === 'survives', failure).toBe(result === 'ok')
   }
   expect(assert('any 1 node')).toBe(node === 'ok' ? 'unknown' : node)
-  if (node !== 'unknown') expect(lens.includes(' tolerates '), lens).toBe(node === 'ok')
+  if (node !== 'unknown') expect(toleratesNode(lens), lens).toBe(node === 'ok')
 })
 
 test.each(seeds)('the surfaces agree with brute force while nodes are down, join or leave, for seed %i', seed => {

@@ -26,7 +26,7 @@ function compareSurfaces(files: readonly SpecFile[]): void {
   const hover = getHover(snapshot, span.file.path, span.start + 1, { known: 'model' })!.markdown.replaceAll('\\', '')
   const { current, rows } = unwrap(buildResilienceReport(snapshot, { keyspace: 'shop' })).pages[0]!.scorecard
   const weakest = rows.find(row => row.result === 'fails' && !row.trafficMovesTo)
-  const named = /(?:fails with one (?:more )?|fails without (?:one )?|no lost )(\w+)/.exec(title)?.[1]
+  const named = /(?:fails with one (?:more )?|fails without (?:one )?|fails if a )(\w+)/.exec(title)?.[1]
   expect(/fails .*(?:now|all nodes up)/.test(title), title).toBe(current.result === 'fails')
   if (current.result === 'fails') return
   expect(named, title).toBe(weakest?.kind)

@@ -9,3 +9,7 @@ export function findKeyspaceLens(snapshot: Snapshot, name: string = snapshot.key
   const { file, start } = snapshot.keyspaces.find(keyspace => keyspace.name === name)!.nameSpan
   return getCodeLenses(snapshot, file.path).find(({ span }) => span.start === start)
 }
+
+/** A lens names only the smallest fatal failure, so one that names a rack or more says that a node may be down. */
+export const toleratesNode = (title = ''): boolean =>
+  / tolerates | fails if a datacenter is lost| (?:fails|can fail) without (?!(?:one )?node)/.test(title)

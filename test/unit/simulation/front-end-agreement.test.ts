@@ -14,7 +14,7 @@ import { handleSimulate } from '../../../server/src/lsp/simulate-handler.ts'
 import { buildSnapshot, getFindings } from '../../support/check.ts'
 import { exampleMesh, exampleKeys as keys } from '../../support/example-mesh.ts'
 import { parseFixture } from '../../support/fixture.ts'
-import { findKeyspaceLens } from '../../support/keyspace-lens.ts'
+import { findKeyspaceLens, toleratesNode } from '../../support/keyspace-lens.ts'
 import { unwrap } from '../../support/unwrap.ts'
 
 const createSchema = (factors: string) =>
@@ -74,10 +74,7 @@ function queryFrontEnds(text: string, config: string, level: string, unit: Unit)
     promise: getFindings('assertions/failed', fixture).length === 0,
     ...(level === 'LOCAL_QUORUM'
       ? {
-          lens:
-            unit === 'node'
-              ? / tolerates | fails without (rack|gateway|datacenter) /.test(lens!)
-              : !lens!.includes(`fails without ${unit}`),
+          lens: unit === 'node' ? toleratesNode(lens) : !lens!.includes(`fails without ${unit}`),
         }
       : {}),
   }
