@@ -168,6 +168,7 @@ const scenarios = {
   queries: { write: writeQueryWorkspace, run: queries },
   dependencies: { ...(await loadSources('test/e2e/scenarios/dependencies.ts')) },
   'lost-site': { ...(await loadSources('test/e2e/scenarios/lost-site.ts')) },
+  'committed-files': { ...(await loadSources('test/e2e/scenarios/committed-files.ts')) },
   'new-cluster': { ...(await loadSources('test/e2e/scenarios/new-cluster.ts')) },
   'first-look-dark': firstLookIn('dark'),
   'first-look-light': { ...firstLookIn('light'), settings: inLight },
