@@ -22,8 +22,8 @@ export function renderHeader(
     clusters.length > 1
       ? createElement('select', { 'aria-label': 'Cluster', 'data-id': 'cluster', onchange }, ...options)
       : formatClusterName(cluster)
-  const { snapshot, assumedNodes } = clusters.find(map => map.cluster === cluster)!
-  const isPasted = snapshot?.isPasted && host.kind === 'editor'
+  const { snapshot: savedState, assumedNodes } = clusters.find(map => map.cluster === cluster)!
+  const isPasted = savedState?.isPasted && host.kind === 'editor'
   return [
     createElement('h1', {}, 'What if… ', title),
     createElement('span', { class: 'quiet' }, savedOn && `saved on ${savedOn}`),
@@ -35,13 +35,13 @@ export function renderHeader(
     ),
     createElement(
       'p',
-      { class: 'snapshot quiet', hidden: !snapshot },
-      `${snapshot?.source ?? ''} `,
+      { class: 'node-source quiet', hidden: !savedState },
+      `${savedState?.source ?? ''} `,
       isPasted ? renderButton('Save pasted text…', () => host.send({ kind: 'keep' })) : undefined,
       ' ',
       isPasted ? renderButton('Discard pasted text', () => host.send({ kind: 'discard' })) : undefined,
     ),
-    ...(assumedNodes ? [createElement('p', { class: 'snapshot quiet' }, ...renderInlineCode(assumedNodes))] : []),
+    ...(assumedNodes ? [createElement('p', { class: 'node-source quiet' }, ...renderInlineCode(assumedNodes))] : []),
     ...(sketch !== undefined && host.kind === 'editor' ? [renderSketchNotice(host)] : []),
   ]
 }
@@ -49,7 +49,7 @@ export function renderHeader(
 function renderSketchNotice(host: WhatIfHost): HTMLElement {
   return createElement(
     'p',
-    { class: 'snapshot quiet' },
+    { class: 'node-source quiet' },
     'This cluster is a sketch, and has no files yet. ',
     renderButton('Write the files…', () => host.send({ kind: 'write-sketch' })),
     ' ',

@@ -58,11 +58,12 @@ function renderWaysToDecide(
 ): readonly HTMLElement[] {
   if (!missing) return []
   const asked = missing.facts.flatMap(fact => (fact.fact === 'nodes' ? fact.datacenters : []))
-  const open = map.sites.filter(
+  const unsizedSites = map.sites.filter(
     ({ name, size }) => size?.source === 'assumed' || (size?.source === 'counted' && asked.includes(name)),
   )
   const site =
-    open.find(({ racks }) => racks.some(({ nodes }) => nodes.some(({ name }) => down.includes(name)))) ?? open[0]
+    unsizedSites.find(({ racks }) => racks.some(({ nodes }) => nodes.some(({ name }) => down.includes(name)))) ??
+    unsizedSites[0]
   const pointTo = (text: string, id: string): HTMLElement =>
     renderButton(text, () =>
       [...document.querySelectorAll('input')].find(({ dataset }) => dataset.id?.startsWith(id))?.focus(),

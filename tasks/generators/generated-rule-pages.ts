@@ -88,7 +88,7 @@ function printExampleOutput(rule: AnyRule): string {
     nodes: 0,
     clusters: 0,
     coverage: { complete: true, notAnalyzed: [] },
-    snapshots: [],
+    savedOutputs: [],
     columns: 80,
     colors: false,
     quiet: true,

@@ -6,7 +6,7 @@
  *     node test/lab/run.mjs 5.0.9 4.1.10
  *
  * That part is `--failures`. On the first version, the same failures also test predictions from nodetool output
- * (`--snapshot`, snapshot-lab.ts) and for the Java driver (`--driver`, driver-lab.ts). These options select parts.
+ * (`--snapshot`, saved-output-lab.ts) and for the Java driver (`--driver`, driver-lab.ts). These options select parts.
  *
  * Requires Java 11 or 17, Maven, the loopback addresses 127.0.0.11 to 127.0.0.16, and about 4 GB. It stops the nodes
  * that it started, even after an error.
@@ -37,7 +37,7 @@ import { startDriverLab } from './driver-lab.ts'
 import { computeToken, keyspaces, nodes, startFailureCluster, topology } from './failure-cluster.ts'
 import type { Connection, Reply, WireLevel } from './native-protocol.ts'
 import type { Comparison } from './predictions.ts'
-import { checkSnapshotPrediction, predictFromSnapshot } from './snapshot-lab.ts'
+import { checkSnapshotPrediction, predictFromSnapshot } from './saved-output-lab.ts'
 
 const ring = buildTokenRing(topology)
 /** The node to kill in each step. Killed nodes stay down. */

@@ -115,7 +115,7 @@ function printInFormat(
         version: host.version,
         isComplete: missing.length === 0,
         coverage: report.coverage,
-        snapshots: report.snapshots,
+        savedOutputs: report.savedOutputs,
         formatPath,
       })
     case 'concise':

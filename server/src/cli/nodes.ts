@@ -41,8 +41,8 @@ export async function runNodesCommand(argv: readonly string[], host: CliHost): P
   if (format === 'json') host.write(`${stringifyCiSafeJson(report)}\n`)
   else {
     const wireguardFileCount = [...snapshot.parsed.values()].filter(({ kind }) => kind === 'wireguard').length
-    const hasSketch = !listSimulatedClusters(snapshot).every(hasKnownNodes)
-    const document = buildNodesDocument(report, { verbose: values.verbose, wireguardFileCount, hasSketch })
+    const hasSchemaWithoutNodes = !listSimulatedClusters(snapshot).every(hasKnownNodes)
+    const document = buildNodesDocument(report, { verbose: values.verbose, wireguardFileCount, hasSchemaWithoutNodes })
     host.write(
       format === 'markdown'
         ? renderMarkdown(document)

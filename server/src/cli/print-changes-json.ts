@@ -42,7 +42,7 @@ export function changeReportToJson(report: ChangeReport, { base, missing, format
     })),
     unknown: [...report.unknown, ...missing.map(({ path, reason }) => ({ fact: path, why: reason }))],
     coverage: mapCoveragePaths(report.coverage, formatPath),
-    ...(report.snapshots.length > 0 && { snapshot: { files: report.snapshots.map(formatPath) } }),
+    ...(report.savedOutputs.length > 0 && { snapshot: { files: report.savedOutputs.map(formatPath) } }),
   }
 }
 

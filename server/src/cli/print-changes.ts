@@ -12,7 +12,7 @@ import { foldConsequences } from '../core/findings/consequences.ts'
 import { escapeControlCharacters } from '../core/format/escape.ts'
 import { code } from '../core/format/message-template.ts'
 import { pluralize } from '../core/format/text-format.ts'
-import { formatSnapshotNotes, formatUntouchedNotes, listAllEditsCommand } from '../core/reports/coverage-text.ts'
+import { formatSavedOutputNotes, formatUntouchedNotes, listAllEditsCommand } from '../core/reports/coverage-text.ts'
 import { describeToleranceChange, summarizeToleranceChanges } from '../core/reports/tolerance-changes.ts'
 import { offsetToPosition } from '../core/source/line-index.ts'
 import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
@@ -45,7 +45,7 @@ export function printChanges(
     ...printFooter(report, layout),
     ...(hidesDetails ? ['', paint.faint('For details and conditions, use --verbose.')] : []),
     ...(verbose ? [] : formatUntouchedNotes(report.coverage, report.touched)).flatMap(note => ['', note]),
-    ...formatSnapshotNotes(report.snapshots, path => escapeControlCharacters(formatPath(path))).flatMap(note => [
+    ...formatSavedOutputNotes(report.savedOutputs, path => escapeControlCharacters(formatPath(path))).flatMap(note => [
       '',
       ...wordWrap(note, layout.width),
     ]),

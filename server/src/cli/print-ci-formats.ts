@@ -2,7 +2,7 @@
 import type { Finding } from '../core/findings/finding.ts'
 import { stringifyCiSafeJson } from '../core/format/escape.ts'
 import { pluralize } from '../core/format/text-format.ts'
-import { formatSnapshotNotes } from '../core/reports/coverage-text.ts'
+import { formatSavedOutputNotes } from '../core/reports/coverage-text.ts'
 import type { Severity } from '../core/rules/rule.ts'
 import { toOneBasedRange } from '../core/source/one-based-range.ts'
 import { type CheckRequest, meetsSeverityThreshold } from './check-request.ts'
@@ -60,7 +60,7 @@ export function printGitlab(findings: readonly Finding[], formatPath: PathFormat
 export function printJunit(
   findings: readonly Finding[],
   failOn: CheckRequest['failOn'],
-  snapshots: readonly string[],
+  savedOutputs: readonly string[],
   formatPath: PathFormatter,
 ): string {
   const isFailure = ({ severity }: Finding) => meetsSeverityThreshold(severity, failOn)
@@ -74,7 +74,7 @@ export function printJunit(
     return `    ${openingTag}${body}</testcase>\n`
   })
   const testCases = tests.length > 0 ? tests : ['    <testcase name="foretell" classname="foretell"/>\n']
-  const notes = formatSnapshotNotes(snapshots, formatPath).map(
+  const notes = formatSavedOutputNotes(savedOutputs, formatPath).map(
     note => `    <system-out>${escapeXml(note)}</system-out>\n`,
   )
   const countAttributes = `tests="${testCases.length}" failures="${findings.filter(isFailure).length}"`

@@ -6,11 +6,11 @@ import { revealFindings } from '../core/findings/quiet-findings.ts'
 import { escapeCiCommands, escapeControlCharacters } from '../core/format/escape.ts'
 import { listClustersWithNodes } from '../core/model/cluster/cluster.ts'
 import { addRemedies } from '../core/remedies/finding-remedies.ts'
-import { formatSnapshotNotes } from '../core/reports/coverage-text.ts'
+import { formatSavedOutputNotes } from '../core/reports/coverage-text.ts'
 import { addUnexplainedErrors } from '../core/reports/diagnosis/saved-errors.ts'
 import { type Coverage, mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { omitClientNotices } from '../core/workspace/coverage.ts'
-import { listCheckedPaths, listSnapshotPaths } from '../core/workspace/snapshot.ts'
+import { listCheckedPaths, listSavedOutputPaths } from '../core/workspace/snapshot.ts'
 import { meetsSeverityThreshold } from './check-request.ts'
 import type { CheckRun } from './check-run.ts'
 import { warnAboutCoverage } from './coverage.ts'
@@ -26,7 +26,7 @@ export function printFindings(findings: readonly Finding[], run: CheckRun): stri
   const omitsCoverage = ['concise', 'gitlab', 'junit'].includes(format) || (format === 'pretty' && quiet)
   if (omitsCoverage) warnAboutCoverage(mapCoveragePaths(selectCoverage(run), run.formatPath), run.host)
   if (format === 'concise' || format === 'gitlab')
-    for (const note of formatSnapshotNotes(buildSummary(run).snapshots, run.formatPath))
+    for (const note of formatSavedOutputNotes(buildSummary(run).savedOutputs, run.formatPath))
       run.host.writeStderr(`foretell: ${escapeControlCharacters(note)}\n`)
   if (format === 'json' || format === 'sarif' || format === 'gitlab') return printInFormat(findings, run)
   // Machine-readable formats keep paths unchanged. The other formats keep each path on one line.
@@ -50,7 +50,7 @@ function printInFormat(findings: readonly Finding[], run: CheckRun): string {
         version: host.version,
         isComplete: !workspace.incomplete && snapshot.failedRules.length === 0,
         coverage: snapshot.coverage,
-        snapshots: summary.snapshots,
+        savedOutputs: summary.savedOutputs,
         formatPath,
       })
     case 'github':
@@ -58,7 +58,7 @@ function printInFormat(findings: readonly Finding[], run: CheckRun): string {
     case 'gitlab':
       return printGitlab(findings.map(addRemedies), formatPath)
     case 'junit':
-      return printJunit(findings.map(addRemedies), request.failOn, summary.snapshots, formatPath)
+      return printJunit(findings.map(addRemedies), request.failOn, summary.savedOutputs, formatPath)
     case 'concise':
       return printConciseFindings(findings, formatPath)
     case 'markdown':
@@ -96,7 +96,7 @@ function buildSummary(run: CheckRun): CheckSummary {
     nodes: request.isolated ? 0 : sumBy(clusters, cluster => cluster.nodes.length),
     clusters: request.isolated ? 0 : clusters.length,
     coverage: selectCoverage(run),
-    snapshots: listSnapshotPaths(clusters),
+    savedOutputs: listSavedOutputPaths(clusters),
     queries: snapshot.countQueries(workspace.isRequested),
   }
 }

@@ -23,7 +23,7 @@ export interface CheckSummary {
   readonly clusters: number
   readonly coverage: Coverage
   /** The files of saved output that the analysis used. */
-  readonly snapshots: readonly string[]
+  readonly savedOutputs: readonly string[]
   /** The queries in the source files of the requested paths. */
   readonly queries?: QueryCount
 }
@@ -44,7 +44,7 @@ export type CheckReport = ReturnType<typeof buildCheckReport>
 /** Builds the object that `foretell check --format json` prints. */
 export function buildCheckReport(
   findings: readonly Finding[],
-  { files, nodes, clusters, coverage, snapshots, queries }: Omit<CheckSummary, 'requestedFiles'>,
+  { files, nodes, clusters, coverage, savedOutputs, queries }: Omit<CheckSummary, 'requestedFiles'>,
   version: string,
   formatPath: PathFormatter,
 ) {
@@ -64,7 +64,7 @@ export function buildCheckReport(
     findings: findingsToJson(findings, formatPath),
     coverage: mapCoveragePaths(coverage, formatPath),
     ...(queries?.found ? { queries: { found: queries.found, checked: queries.checked } } : {}),
-    ...(snapshots.length > 0 && { snapshot: { files: snapshots.map(formatPath) } }),
+    ...(savedOutputs.length > 0 && { snapshot: { files: savedOutputs.map(formatPath) } }),
   }
 }
 

@@ -13,7 +13,7 @@ import { parseProse } from '../core/help/page-blocks.ts'
 import { findRuleById } from '../core/help/rule-page.ts'
 import type { Remedy } from '../core/remedies/describe-remedy.ts'
 import { addRemedies } from '../core/remedies/finding-remedies.ts'
-import { formatAllClear, formatSnapshotNotes } from '../core/reports/coverage-text.ts'
+import { formatAllClear, formatSavedOutputNotes } from '../core/reports/coverage-text.ts'
 import { describeQueryCount, groupUncheckedQueries } from '../core/reports/query-count.ts'
 import type { Severity } from '../core/rules/rule.ts'
 import { offsetToPosition } from '../core/source/line-index.ts'
@@ -200,7 +200,7 @@ function printSummary(report: PrettyReport, { paint, width }: TerminalLayout): s
       (coverage.complete ? paint.green : paint.yellow)(formatAllClear({ kind: 'no-findings', scope }, coverage)),
     )
   lines.push(...summarizeQueries(report))
-  for (const note of formatSnapshotNotes(report.snapshots, report.formatPath))
+  for (const note of formatSavedOutputNotes(report.savedOutputs, report.formatPath))
     lines.push(...wordWrap(replaceControlCharacters(note), report.columns))
   const fixable = report.findings.filter(
     finding => finding.hasSafeFix?.() ?? finding.fixes().some(fix => fix.safe),

@@ -12,7 +12,7 @@ import { pluralize } from '../core/format/text-format.ts'
 import { formatRuleReference } from '../core/help/documentation-url.ts'
 import {
   formatAllClear,
-  formatSnapshotNotes,
+  formatSavedOutputNotes,
   notAnalyzedHeading,
   renderCoverageMarkdown,
 } from '../core/reports/coverage-text.ts'
@@ -33,14 +33,14 @@ const workflowCommands: { readonly [S in Severity]: string } = {
 /** Prints one GitHub Actions workflow command per finding, and notices for unanalyzed parts and for saved output. */
 export function printGithub(
   findings: readonly Finding[],
-  { coverage, snapshots }: Pick<CheckSummary, 'coverage' | 'snapshots'>,
+  { coverage, savedOutputs }: Pick<CheckSummary, 'coverage' | 'savedOutputs'>,
   formatPath: (path: string) => string,
 ): string {
   const notices = coverage.notAnalyzed.map(({ file, line = 1, reason }) => {
     const properties = `file=${escapeWorkflowProperty(formatPath(file))},line=${line},title=${notAnalyzedHeading}`
     return `::notice ${properties}::${escapeWorkflowData(replaceControlCharacters(reason))}\n`
   })
-  const notes = formatSnapshotNotes(snapshots, formatPath).map(
+  const notes = formatSavedOutputNotes(savedOutputs, formatPath).map(
     note => `::notice title=Saved output::${escapeWorkflowData(replaceControlCharacters(note))}\n`,
   )
   return findings
@@ -67,7 +67,7 @@ export function printMarkdownFindings(
 ): string {
   const { coverage, requestedFiles } = summary
   const scope = describeCheckScope(summary)
-  const notes = formatSnapshotNotes(summary.snapshots, formatPath).map(note => `\n${renderMarkdownText(note)}\n`)
+  const notes = formatSavedOutputNotes(summary.savedOutputs, formatPath).map(note => `\n${renderMarkdownText(note)}\n`)
   if (summary.queries?.unchecked.length) notes.unshift(`\n${describeQueryCount(summary.queries)}\n`)
   const coverageSection = notes.join('') + renderCoverageMarkdown(mapCoveragePaths(coverage, formatPath))
   if (findings.length === 0) {

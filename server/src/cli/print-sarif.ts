@@ -8,7 +8,7 @@ import type { SuppressedFinding } from '../core/findings/suppressions.ts'
 import { encodePathAsUri, stringifyCiSafeJson } from '../core/format/escape.ts'
 import { formatExplainCommand, getOnlineUrl, getRuleDocsUrl } from '../core/help/documentation-url.ts'
 import { findRuleById, getDefaultSeverity, renderRulePage } from '../core/help/rule-page.ts'
-import { formatSnapshotNotes, notAnalyzedHeading } from '../core/reports/coverage-text.ts'
+import { formatSavedOutputNotes, notAnalyzedHeading } from '../core/reports/coverage-text.ts'
 import type { AnyRule, Fix, Severity } from '../core/rules/rule.ts'
 import type { Coverage } from '../core/source/not-analyzed.ts'
 import { toOneBasedRange } from '../core/source/one-based-range.ts'
@@ -36,7 +36,7 @@ export interface SarifReport {
   readonly isComplete: boolean
   readonly coverage: Coverage
   /** The files of saved output that the analysis used. */
-  readonly snapshots: readonly string[]
+  readonly savedOutputs: readonly string[]
   formatPath(path: string): string
 }
 
@@ -107,7 +107,7 @@ function keepMostSevere(findings: readonly Finding[]): readonly Finding[] {
   return severityThresholds.flatMap(level => findings.filter(({ severity }) => severity === level)).slice(0, maxResults)
 }
 
-function toSarifNotifications({ findings, coverage, snapshots, formatPath }: SarifReport): Notification[] {
+function toSarifNotifications({ findings, coverage, savedOutputs, formatPath }: SarifReport): Notification[] {
   const omittedText = `Only the ${maxResults} most severe of ${findings.length} findings are listed.`
   const omitted: Notification[] =
     findings.length > maxResults ? [{ level: 'warning', message: toSarifMessage(omittedText) }] : []
@@ -123,7 +123,7 @@ function toSarifNotifications({ findings, coverage, snapshots, formatPath }: Sar
       },
     ],
   }))
-  const notes = formatSnapshotNotes(snapshots, formatPath).map(
+  const notes = formatSavedOutputNotes(savedOutputs, formatPath).map(
     (text): Notification => ({ level: 'note', message: toSarifMessage(text) }),
   )
   return [...omitted, ...notAnalyzed, ...notes]

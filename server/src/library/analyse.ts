@@ -14,13 +14,17 @@ import type { Result } from '../core/control-flow/result.ts'
 import { sketchCluster, sketchScenario } from '../core/new-cluster/sketch.ts'
 import { explainText } from '../core/reports/diagnosis/diagnosis-document.ts'
 import { renderMarkdown } from '../core/reports/document.ts'
-import { buildFailureReport, type FailureReport, type FailureRequest } from '../core/reports/failure-report.ts'
+import {
+  buildFailureReport,
+  type FailureRequest as CoreFailureRequest,
+  type FailureReport,
+} from '../core/reports/failure-report.ts'
 import { selectMeshes } from '../core/reports/mesh/select-meshes.ts'
 import { buildNodesReport, type NodesReport, prepareNodesReportForOutput } from '../core/reports/nodes-report.ts'
 import {
   buildResilienceReport,
+  type ResilienceRequest as CoreResilienceRequest,
   type ResilienceReport,
-  type ResilienceRequest,
 } from '../core/reports/resilience-report.ts'
 import { selectScenarios } from '../core/reports/select-scenarios.ts'
 import { removeByteOrderMark } from '../core/source/file-encoding.ts'
@@ -48,7 +52,12 @@ export interface Options {
   readonly today?: string
 }
 
-export type { CheckReport, FailureReport, FailureRequest, NodesReport, ResilienceReport, ResilienceRequest }
+export type { CheckReport, FailureReport, NodesReport, ResilienceReport }
+
+/** The public name of the option `strict` is `promise`. */
+type PublicRequest<R extends CoreResilienceRequest> = Omit<R, 'strict'> & { readonly promise?: R['strict'] }
+export type FailureRequest = PublicRequest<CoreFailureRequest>
+export type ResilienceRequest = PublicRequest<CoreResilienceRequest>
 
 export interface SketchOption {
   /**
@@ -96,7 +105,8 @@ export function analyse(files: Iterable<File>, options: Options = {}): Analysis 
     return workspace.snapshot()
   }
   const snapshot = createSnapshot([...files].map(removeByteOrderMark))
-  const selectInput = <R extends ResilienceRequest & SketchOption>(request: R): readonly [Snapshot, R] => {
+  const selectInput = <R extends ResilienceRequest & SketchOption>(given: R): readonly [Snapshot, R] => {
+    const request = { ...given, strict: given.promise }
     const { sketch } = request
     if (sketch === undefined) return [snapshot, request]
     const sketched = unwrap(sketchCluster({ ...request, sketch, cassandra: options.cassandra }))

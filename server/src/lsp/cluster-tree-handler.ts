@@ -24,13 +24,13 @@ import { listHostFiles } from '../core/reports/mesh/mesh-hosts-report.ts'
 import { describeMeshHost } from '../core/reports/mesh/mesh-map.ts'
 import { selectMeshes } from '../core/reports/mesh/select-meshes.ts'
 import { buildClusterScorecard, type ClusterScorecard } from '../core/reports/scorecard-report.ts'
-import { getSnapshotState } from '../core/simulation/scenario/snapshot-state.ts'
+import { getSavedState } from '../core/simulation/scenario/saved-state.ts'
 import { knownValue } from '../core/source/fact.ts'
 import type { NotAnalyzed } from '../core/source/not-analyzed.ts'
 import { resolveOrigin } from '../core/source/rendered-file.ts'
 import { baseName, pastedFileName, type SourceFile } from '../core/source/source-file.ts'
 import type { Span } from '../core/source/span.ts'
-import { listSnapshotPaths, type Snapshot } from '../core/workspace/snapshot.ts'
+import { listSavedOutputPaths, type Snapshot } from '../core/workspace/snapshot.ts'
 import type { ClusterTreeNode, ClusterTreeResponse, LspFileLocation } from './custom-requests.ts'
 import { toLspLocation, type UriResolver } from './to-lsp.ts'
 
@@ -144,7 +144,7 @@ function buildClusterItem(
   const { sites } = buildClusterMap(running)
   const mapNodes = sites.flatMap(({ racks }) => racks.flatMap(rack => rack.nodes))
   const gatewayNodes = new Set(mapNodes.flatMap(({ name, isGateway }) => (isGateway ? name : [])))
-  const context = { ...common, cluster, gatewayNodes, down: new Set(getSnapshotState(running, false)?.down) }
+  const context = { ...common, cluster, gatewayNodes, down: new Set(getSavedState(running, false)?.down) }
   const buildGatewayItems = (site: string) =>
     (sites.find(({ name }) => name === site)?.gateways ?? []).map(name => buildGatewayItem(name, declared, context))
   const listMissing = <T extends { readonly name: string }>(all: readonly T[], present: readonly T[]) => {
@@ -154,7 +154,7 @@ function buildClusterItem(
   const judge = createKeyspaceJudge(declared, snapshot)
   const buildKeyspaceItems = (items: readonly Keyspace[], getVerdict: (name: string) => KeyspaceVerdict) =>
     items.filter(({ isSystem }) => !isSystem).map(item => buildKeyspaceItem(item, getVerdict(item.name), context))
-  const isPasted = listSnapshotPaths([declared]).some(path => baseName(path) === pastedFileName)
+  const isPasted = listSavedOutputPaths([declared]).some(path => baseName(path) === pastedFileName)
   return {
     kind: 'cluster',
     name: formatClusterName(cluster),

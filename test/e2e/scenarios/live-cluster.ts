@@ -32,7 +32,7 @@ export async function nodetoolOutput({ editor, folder, step, picture, whatIf, st
     await picture('saved')
     await page.keyboard.press('Escape')
     await findLens(page, 'Show what fails').click()
-    await whatIf.locator('.snapshot', { hasText: 'cluster.txt' }).waitFor()
+    await whatIf.locator('.node-source', { hasText: 'cluster.txt' }).waitFor()
     await runCommand('View: Close All Editors')
   })
   await step('the selection is analyzed and can be discarded, and no file is written', async () => {

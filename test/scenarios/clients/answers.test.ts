@@ -1,4 +1,4 @@
-/** What an answer assumes about clients, logins and keyspace names, and that a promise does not. */
+/** What an answer assumes about clients, logins and keyspace names, and that a strict result does not. */
 import { describe, expect, test } from 'vitest'
 import { buildFailureReport, type FailureRequest } from '../../../server/src/core/reports/failure-report.ts'
 import { buildClusterScorecard } from '../../../server/src/core/reports/scorecard-report.ts'
@@ -7,7 +7,7 @@ import { unwrap } from '../../support/unwrap.ts'
 import {
   containers,
   createKeyspace,
-  judgePromise,
+  judgeStrictly,
   load,
   python,
   simulateWrites,
@@ -17,8 +17,8 @@ import {
 const simulate = (text: string, request: Partial<FailureRequest> = {}) =>
   unwrap(buildFailureReport(load(text), { lose: ['db1'], ...request })).report.clusters[0]!
 
-/** Returns the answer and the promise for one lost node. */
-const judge = (text: string) => `${simulate(text).result} ${judgePromise(text, 'db1')}`
+/** Returns the answer and the strict result for one lost node. */
+const judge = (text: string) => `${simulate(text).result} ${judgeStrictly(text, 'db1')}`
 
 const read = 'session.execute("SELECT items FROM carts WHERE id = 1")'
 const client = (rest = read, hosts = "['db1']", keyspace = "'shop'") =>
@@ -26,7 +26,7 @@ const client = (rest = read, hosts = "['db1']", keyspace = "'shop'") =>
 const at = (level: string) => `session.default_consistency_level = ${level}`
 
 describe('LOCAL_QUORUM beside a client at LOCAL_ONE', () => {
-  test('is a warning in an answer, and fails a promise', () => {
+  test('is a warning in an answer, and fails a strict result', () => {
     const text = containers(2) + client()
     expect(judge(text)).toBe('ok fails')
     const { says, assumes } = simulate(text)
@@ -134,7 +134,7 @@ describe('a level from a variable', () => {
     ['is unknown under a condition', client(at('wanted if wanted else to_level(os.getenv("CL", "one"))')), 'unknown'],
   ])('%s', (_, files, answer) => {
     expect(simulate(containers(3) + files).result).toBe(answer)
-    expect(judgePromise(containers(3) + files, 'db1')).not.toBe('ok')
+    expect(judgeStrictly(containers(3) + files, 'db1')).not.toBe('ok')
   })
 
   test.each([

@@ -73,7 +73,7 @@ export const springData = 'org.springframework.data.cassandra.repository.Consist
 export const hosts = '"10.20.1.11", "10.20.1.12"'
 
 /** Returns the verdict that the gate acts on. */
-export const judgePromise = (text: string, ...lose: readonly string[]): string =>
+export const judgeStrictly = (text: string, ...lose: readonly string[]): string =>
   unwrap(buildFailureReport(load(text), { lose, failOnOutage: true })).report.clusters[0]!.result
 
 /** Three containers, and keyspace `shop` with an RF unless that is 0. */

@@ -55,7 +55,7 @@ describe('results', () => {
   test('the outage check says that a client has only a default level', () => {
     const request = { lose: ['db1'], allUp: true, failOnOutage: true }
     const { gate } = unwrap(buildFailureReport(load(twoDatacenters + driverFile()), request)).report
-    expect(gate!.notes).toContainEqual(expect.stringContaining('leave its requests open'))
+    expect(gate!.notes).toContainEqual(expect.stringContaining('do not show its requests'))
   })
 
   test('a client without a keyspace is assumed to use the only one', () => {

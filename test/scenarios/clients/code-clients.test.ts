@@ -159,11 +159,9 @@ describe('simulation', () => {
     ['a level that the session states replaces', 's.default_consistency_level = ConsistencyLevel.ONE', 'ok'],
     ["the driver's default does not replace", '', 'fails'],
     ['the level of one statement does not replace', 'SimpleStatement(q, consistency_level=CL.ONE)', 'fails'],
-  ])('in a promise, %s the assumed LOCAL_QUORUM', (_name, line, expected) => {
+  ])('in a strict result, %s the assumed LOCAL_QUORUM', (_name, line, expected) => {
     const text = python(`s = Cluster([${hosts}]).connect('shop')\n${line}`)
-    const { report } = unwrap(
-      buildFailureReport(load(twoDatacenters + text), { lose: ['db1', 'db2'], promise: 'gate' }),
-    )
+    const { report } = unwrap(buildFailureReport(load(twoDatacenters + text), { lose: ['db1', 'db2'], strict: 'gate' }))
     expect(report.clusters[0]!.result).toBe(expected)
   })
 

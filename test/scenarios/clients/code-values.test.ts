@@ -9,7 +9,7 @@ import {
   go,
   hosts,
   java,
-  judgePromise,
+  judgeStrictly,
   listClientFindings,
   listGaps,
   load,
@@ -71,15 +71,15 @@ describe('an assumed cluster', () => {
     node(`new Client({ contactPoints: ${points}, localDataCenter: ${datacenter}, keyspace: 'shop' })`)
 
   test.each(['hosts', "[process.env.HOST || 'localhost']"])(
-    'settles the verdict for %s, and a promise keeps the default requests',
+    'settles the verdict for %s, and a strict result keeps the default requests',
     points => {
       expect(judge(twoDatacenters + client(points), 'db1')).toBe('ok')
-      expect(judgePromise(twoDatacenters + client(points), 'db1', 'db2')).toBe('fails')
+      expect(judgeStrictly(twoDatacenters + client(points), 'db1', 'db2')).toBe('fails')
     },
   )
 
-  test.each(["['elsewhere']", "['elsewhere', other]"])('is not assumed by a promise for %s', points => {
-    expect(judgePromise(twoDatacenters + client(points), 'db1')).toBe('unknown')
+  test.each(["['elsewhere']", "['elsewhere', other]"])('is not assumed by a strict result for %s', points => {
+    expect(judgeStrictly(twoDatacenters + client(points), 'db1')).toBe('unknown')
   })
 
   test('gives a warning at most, which names the assumption', () => {

@@ -123,7 +123,7 @@ describe('the level of a statement', () => {
     expect(loseSite(driver4('LOCAL_ONE', max) + code('', body)).result).toBe('fails')
   })
 
-  test('does not replace the level of the session in a promise', () => {
+  test('does not replace the level of the session in a strict result', () => {
     const client = driver4('LOCAL_ONE', max) + code('', send('TWO'))
     expect(loseSite(client).result).toBe('ok')
     expect(simulate(client, { lose: ['dc:dc1'], failOnOutage: true, allUp: true }).result).toBe('fails')

@@ -93,13 +93,13 @@ describe('--fail-on-outage', () => {
     }).map(
       ([subject, newer]) =>
         [
-          `two snapshots with different ${subject}`,
+          `two saved outputs with different ${subject}`,
           { ...save(healthy), 'newer.txt': newer['cluster.txt'] },
           '10.1.0.1',
           'not fully analyzed',
         ] as const,
     ),
-    ['two equal snapshots', { ...save(healthy), 'b.txt': save(healthy)['cluster.txt'] }, '10.1.0.1', undefined],
+    ['two equal outputs', { ...save(healthy), 'b.txt': save(healthy)['cluster.txt'] }, '10.1.0.1', undefined],
     ['a leaving node', save(withState(1, 'UL')), '10.1.0.1', 'joining, leaving or moving'],
     [
       'a missing datacenter',

@@ -89,7 +89,7 @@ test.each([
     coverage: createCoverage([...snapshot.coverage.notAnalyzed, other]),
     unassignedKeyspaces: [],
   }
-  const gaps = [{}, { promise: 'gate' } as const].map(options =>
+  const gaps = [{}, { strict: 'gate' } as const].map(options =>
     listClusterGaps(buildScenario(clusters[0]!, options).cluster, workspace).map(({ file }) => file),
   )
   expect(gaps.map(files => [...new Set(files)])).toEqual(
@@ -117,7 +117,7 @@ test.each([
 
 test('a replication to try settles a missing keyspace for an answer, but not for the gate', () => {
   const snapshot = load(oneSite + client('session-keyspace = carts'))
-  const gaps = [{}, { promise: 'gate' } as const].map(options => {
+  const gaps = [{}, { strict: 'gate' } as const].map(options => {
     const { cluster } = buildScenario(snapshot.clusters[0]!, { ...options, replication: '3', keyspaces: ['carts'] })
     return listClusterGaps(cluster, snapshot).map(({ file }) => file)
   })

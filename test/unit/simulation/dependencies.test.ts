@@ -64,7 +64,7 @@ describe('roles', () => {
     expect((await simulate(create(1, settings, version), '--lose east1')).headline).toContain(onset)
   })
 
-  test('an unknown replication leaves a promise undecided, unless it fails anyway', async () => {
+  test('an unknown replication leaves a strict result undecided, unless it fails anyway', async () => {
     expect(await assert(create(), 'shop survives any 1 node')).toMatchObject({
       rule: 'assertions/undecidable',
       help: expect.stringContaining('ALTER KEYSPACE system_auth'),
@@ -73,7 +73,7 @@ describe('roles', () => {
     expect(await runProse(create(), 'plan rolling-restart')).toMatch(/may interrupt clients.{0,100}system_auth/)
   })
 
-  test('an unknown authenticator leaves a promise undecided', async () => {
+  test('an unknown authenticator leaves a strict result undecided', async () => {
     const files = { ...createCluster({ east: 'abc' }, 'authenticator: "{{ authenticator }}"'), 'schema.cql': shop }
     expect(await assert(files, 'shop survives any 1 node')).toMatchObject({ rule: 'assertions/undecidable' })
   })

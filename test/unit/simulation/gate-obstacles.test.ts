@@ -18,7 +18,7 @@ import {
   workload,
 } from './verdict-fixtures.ts'
 
-const defaults: Options = { allUp: true, promise: 'gate' }
+const defaults: Options = { allUp: true, strict: 'gate' }
 
 function simulate(fixture: string, down: readonly number[], options = defaults): GatedFailure {
   const [subject, failure] = [prepare(fixture, options), lose(...down)]

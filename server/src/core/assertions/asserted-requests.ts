@@ -1,6 +1,6 @@
 /**
- * Lists the requests that an assertion covers. Whatever the assertion leaves open is taken from the workloads of the
- * keyspace.
+ * Lists the requests that an assertion covers. Whatever the assertion leaves undecided is taken from the workloads of
+ * the keyspace.
  */
 
 import { err, ok, type Result } from '../control-flow/result.ts'

@@ -62,7 +62,7 @@ export function evaluateAssertion(
   const key = JSON.stringify([assertion, options], (name, value) => (name === 'span' ? undefined : value))
   const result =
     cache.get(key) ??
-    limitToAssumedNodes(cluster, assertion, evaluateUncached(prepareCluster(cluster, 'promise'), assertion, options))
+    limitToAssumedNodes(cluster, assertion, evaluateUncached(prepareCluster(cluster, 'strict'), assertion, options))
   cache.set(key, result)
   return result
 }
@@ -88,7 +88,7 @@ function settle(cluster: Cluster, assertion: ValidAssertion, workspace: Workspac
   if (result.kind === 'holds' && assertion.kind === 'stored only in')
     return findResidencyDoubt(cluster, assertion, workspace) ?? result
   if (result.kind !== 'holds' || (assertion.kind !== 'survives' && assertion.kind !== 'stays local')) return result
-  const scenario = buildScenario(cluster, { allUp: true, promise: 'other' })
+  const scenario = buildScenario(cluster, { allUp: true, strict: 'other' })
   const selection = {
     ...toRequestSelection(assertion),
     ...(assertion.keyspace && { keyspaces: [assertion.keyspace.value] }),
@@ -113,9 +113,10 @@ function settle(cluster: Cluster, assertion: ValidAssertion, workspace: Workspac
     true,
   )
   // The assertion has its own proof for further nodes, and may name other clients than the files do.
-  const open = doubts.filter(({ reason }) => reason !== 'missing-nodes' && reason !== 'unresolved-name')
-  const [doubt] = describeDoubts(open)
-  if (doubt) return createUndecidedResult(doubt.cause, open[0]!.reason === 'not-analyzed' ? makeReadable : undefined)
+  const undecided = doubts.filter(({ reason }) => reason !== 'missing-nodes' && reason !== 'unresolved-name')
+  const [doubt] = describeDoubts(undecided)
+  if (doubt)
+    return createUndecidedResult(doubt.cause, undecided[0]!.reason === 'not-analyzed' ? makeReadable : undefined)
   return needsOrdinaryRole(cluster, subject, assertion) ? assumedRoleResult : result
 }
 

@@ -8,7 +8,7 @@ import { escapeMarkdownText, formatCodeSpan, renderMarkdownText } from '../forma
 import { formatList, pluralize } from '../format/text-format.ts'
 import { formatRuleReference } from '../help/documentation-url.ts'
 import {
-  formatSnapshotNotes,
+  formatSavedOutputNotes,
   formatUntouchedNotes,
   listAllEditsCommand,
   renderCoverageMarkdown,
@@ -36,7 +36,7 @@ export function renderChangeMarkdown(report: ChangeReport, formatPath: (path: st
   const sections = [
     ...[
       ...formatUntouchedNotes(report.coverage, report.touched),
-      ...formatSnapshotNotes(report.snapshots, formatPath),
+      ...formatSavedOutputNotes(report.savedOutputs, formatPath),
     ].map(note => `${escapeCell(note)}\n`),
     ...report.procedures.map(renderProcedure),
     renderToleranceChanges(report),

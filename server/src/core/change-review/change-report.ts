@@ -15,7 +15,7 @@ import { getClusterAnalysisInput, type MissingFact } from '../simulation/scenari
 import type { Coverage } from '../source/not-analyzed.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import { copyLineEnds, copyScriptBases } from '../workspace/align-revisions.ts'
-import { listSnapshotPaths, type Snapshot } from '../workspace/snapshot.ts'
+import { listSavedOutputPaths, type Snapshot } from '../workspace/snapshot.ts'
 import { computeEditCoverage, selectTouchedGaps } from './coverage/edit-coverage.ts'
 import { reviewRevisions } from './review-revisions.ts'
 
@@ -32,7 +32,7 @@ export interface ChangeReport {
   /** The part of `coverage` that the edit causes or touches. It alone decides the summary. */
   readonly touched: Coverage
   /** The files of saved output that both revisions were analyzed with. */
-  readonly snapshots: readonly string[]
+  readonly savedOutputs: readonly string[]
 }
 
 /** Compares two snapshots. `today` is a `YYYY-MM-DD` date, which decides whether a suppression has expired. */
@@ -66,6 +66,6 @@ export function* buildChangeReportTask(
     unknown: clusters.flatMap(({ after: cluster }) => getClusterAnalysisInput(cluster).unknown),
     coverage,
     touched: selectTouchedGaps(coverage, before, after),
-    snapshots: listSnapshotPaths(after.clusters),
+    savedOutputs: listSavedOutputPaths(after.clusters),
   }
 }

@@ -27,10 +27,10 @@ import { type BeforeAfter, matchByKeys } from './match-by-keys.ts'
  * - `tight`: the lower bound leaves too little room for compaction.
  * - `refused`: cass-operator does not start the scale-down, although the data may fit.
  * - `may-overfill`: the upper bound does not fit.
- * - `open`: a number is missing, or the room for compaction depends on the tables.
+ * - `undecided`: a number is missing, or the room for compaction depends on the tables.
  * - `fits`: the upper bound leaves room for any compaction.
  */
-const verdicts = ['overfull', 'tight', 'refused', 'may-overfill', 'open', 'fits'] as const
+const verdicts = ['overfull', 'tight', 'refused', 'may-overfill', 'undecided', 'fits'] as const
 export type DiskVerdict = (typeof verdicts)[number]
 
 /** A size-tiered compaction needs as much free space as the SSTables that it merges, which can be all of them. */
@@ -115,7 +115,7 @@ function forecastNodes(
       if (shares.every(share => getGain(share) <= 1e-9)) return []
       // A node without replicas is empty.
       const load = (old && loads.get(old.name)) ?? (shares.some(getOldShare) ? undefined : 0)
-      if (load === undefined || !sources || !isComplete) return [{ node, datacenter, verdict: 'open' }]
+      if (load === undefined || !sources || !isComplete) return [{ node, datacenter, verdict: 'undecided' }]
       const gains = sources.map(sizes => sizes.map(({ share, bytes }) => bytes * getGain(share)))
       const addGains = (pick: typeof Math.min) => Math.round(load + sumBy(gains, values => pick(...values)))
       const disk = findDiskBytes(node, datacenter, old ? load : unboundedLoad)
@@ -137,12 +137,12 @@ const listPresentUse = ({ datacenters }: Cluster, loads: NodeLoads) =>
   )
 
 function judgeDiskUse({ load, low, high, disk }: DiskUse, leavingLoad: number): DiskVerdict {
-  if (disk === undefined) return 'open'
+  if (disk === undefined) return 'undecided'
   if (low > disk) return 'overfull'
   if (low > disk * tightShare) return 'tight'
   if (load + leavingLoad > disk) return 'refused'
   if (high > disk) return 'may-overfill'
-  return high > disk * safeShare ? 'open' : 'fits'
+  return high > disk * safeShare ? 'undecided' : 'fits'
 }
 
 /** cass-operator needs room on every pod for all data of the one that leaves (EnsurePodsCanAbsorbDecommData). */
@@ -243,7 +243,7 @@ const consequences: Partial<Record<DiskVerdict, string>> = {
   overfull: 'The disk will be full before the node has all its data.',
   tight: `Above ${tightShare * 100} %, compaction may run out of space.`,
   refused: 'The operator will not scale down unless each pod has free space for all data of the pod that leaves.',
-  open: 'Size-tiered compaction may need as much free space as the largest table.',
+  undecided: 'Size-tiered compaction may need as much free space as the largest table.',
 }
 
 /** Returns a size of volume that leaves room for compaction, rounded up to two significant digits of GiB. */

@@ -52,7 +52,7 @@ export type SettingInsertionTarget =
   /** A field of the operator resource. */
   | { readonly kind: 'field'; readonly name: string }
 
-/** Its basis is open if the image is unknown. Each variable is then taken to do what its name suggests. */
+/** Its basis is undecided if the image is unknown. Each variable is then taken to do what its name suggests. */
 export interface DeployedNode extends Joined {
   /** The name of the service (with `-N` for replicas), pod or inventory host. */
   readonly name: string

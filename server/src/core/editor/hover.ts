@@ -10,7 +10,7 @@ import { joinSentences, msg } from '../format/message-template.ts'
 import { pluralize } from '../format/text-format.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
-import { completeKeyspace, isOpen } from '../model/cluster/complete-cluster.ts'
+import { completeKeyspace, needsAssumedNodes } from '../model/cluster/complete-cluster.ts'
 import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
 import { renderKeyspaceHover, renderUnsimulatedHover } from '../reports/keyspace/keyspace-hover.ts'
 import { answerForKeyspace } from '../reports/keyspace/level-in-use.ts'
@@ -212,7 +212,7 @@ function getOccurrenceHover(snapshot: Snapshot, occurrence: NameOccurrence): Lay
   const markdown = renderEntityHover(occurrence)
   const { entity } = occurrence
   const cluster = entity.kind === 'datacenter' || entity.kind === 'missing' ? entity.cluster : undefined
-  const links = cluster && isOpen(cluster) ? [linkToFacts(cluster, 'missing')] : []
+  const links = cluster && needsAssumedNodes(cluster) ? [linkToFacts(cluster, 'missing')] : []
   return markdown === undefined ? undefined : { span, markdown, links }
 }
 

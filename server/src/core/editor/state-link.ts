@@ -1,6 +1,6 @@
 /** The link from a hover that rests on an assumption to the lines of foretell.yaml that replace it. */
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
-import { isOpen } from '../model/cluster/complete-cluster.ts'
+import { needsAssumedNodes } from '../model/cluster/complete-cluster.ts'
 import { takesStatements } from '../model/cluster/single-node.ts'
 import type { StateRequest } from '../reports/what-if/state-facts.ts'
 import { listKeyspaceRequests } from '../simulation/requests/workload-requests.ts'
@@ -24,7 +24,7 @@ export const linkToFacts = (
 export function linkToAssumption(keyspace: Keyspace): NonNullable<LayeredHover['links']> {
   const { cluster, name } = keyspace
   if (!cluster || !takesStatements(cluster)) return []
-  if (isOpen(cluster)) return [linkToFacts(cluster, 'missing')]
+  if (needsAssumedNodes(cluster)) return [linkToFacts(cluster, 'missing')]
   return listKeyspaceRequests(keyspace).some(({ source }) => source === 'default')
     ? [linkToFacts(cluster, 'levels', name)]
     : []

@@ -41,8 +41,8 @@ export function weighViolation(
 }
 
 /**
- * Drops the findings that rest on an open or foreign join, and attaches the assumptions to those that rest on a likely
- * one. `isSettled` names assumptions that the caller knows to be true.
+ * Drops the findings that rest on an undecided or foreign join, and attaches the assumptions to those that rest on a
+ * likely one. `isSettled` names assumptions that the caller knows to be true.
  */
 export function attachAssumptions(
   findings: readonly RawFinding[],

@@ -60,7 +60,9 @@ export interface Model {
   readonly unassignedKeyspaces: readonly UnassignedKeyspace[]
   /** Saved output that could not be matched to a cluster or to its nodes. */
   readonly unassignedOutputs: readonly NotAnalyzed[]
-  /** The scripts that are not certain to be Cassandra's. Those of another or an open reader are in no other field. */
+  /**
+   * The scripts that are not certain to be Cassandra's. Those of another or an undecided reader are in no other field.
+   */
   readonly scriptReaders: ReadonlyMap<SourceFile, Basis>
   /** The scripts whose cluster is not certain. */
   readonly scriptClusters: ReadonlyMap<SourceFile, Basis>

@@ -43,8 +43,8 @@ export function createCluster(
   const publicKeys = new Map(keys.map(({ host, publicKey }) => [host, publicKey]))
   const workspace = createWorkspace({ today })
   workspace.apply({ set: generateConfiguration(design, publicKeys) })
-  const unmet = buildAssertionReport(workspace.snapshot()).flatMap(({ verdict, promise }) =>
-    verdict === 'kept' ? [] : promise,
+  const unmet = buildAssertionReport(workspace.snapshot()).flatMap(({ verdict, promise: assertion }) =>
+    verdict === 'kept' ? [] : assertion,
   )
   const configuration = generateConfiguration(design, publicKeys, unmet)
   if (unmet.length > 0) workspace.apply({ set: configuration })

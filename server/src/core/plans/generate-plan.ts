@@ -20,7 +20,7 @@ import type { PlanError } from './plan-error.ts'
 import type { NewHost, PlanClusterState, PlanRequest, PlanStep, Procedure } from './procedure.ts'
 import { describeResidencyBreach } from './replication-edits.ts'
 import { listRestartPreconditions } from './rolling-restart.ts'
-import { generateSnapshotPlan } from './snapshot/snapshot-plan.ts'
+import { generateSavedOutputPlan } from './saved-output/saved-output-plan.ts'
 import { checkDiskSpace } from './step-disk-space.ts'
 import { checkNodesCanStart, listJoinBlockers } from './step-startup.ts'
 import { describeClientTolerance, evaluateStepGuarantee, getClientResilienceRows } from './step-tolerance.ts'
@@ -45,7 +45,7 @@ export function generatePlan(
   const loads = collectNodeLoads(initial.cluster)
   const generate = (...input: [PlanRequest, PlanClusterState]) => generateFromFiles(procedure, ...input, loads)
   return initial.cluster.observed
-    ? generateSnapshotPlan(procedure.name, request, initial, generate)
+    ? generateSavedOutputPlan(procedure.name, request, initial, generate)
     : generate(request, initial)
 }
 

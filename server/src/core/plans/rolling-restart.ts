@@ -122,7 +122,7 @@ function predictRestart(
   { cluster, snapshot }: PlanClusterState,
   interrupted: readonly InterruptedWorkload[],
 ): PlanPrecondition {
-  const subject = prepareAssessment(buildScenario(cluster, { promise: 'other' }), {}, snapshot)
+  const subject = prepareAssessment(buildScenario(cluster, { strict: 'other' }), {}, snapshot)
   const { doubts } = assessFailure(subject, firstNodeDown, true)
   // The plan itself says which input was not analyzed.
   const [doubt] = describeDoubts(doubts.filter(({ reason }) => reason !== 'not-analyzed' && reason !== 'no-request'))

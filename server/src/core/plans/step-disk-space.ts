@@ -50,7 +50,7 @@ function toPrecondition(forecast: DiskForecast, bootstraps: boolean): readonly P
     case 'refused':
     case 'may-overfill':
       return [{ description, topic: 'low-disk-space' }]
-    case 'open':
+    case 'undecided':
       return [{ description }]
     case 'fits':
       return [{ description, isMet: true }]

@@ -21,7 +21,7 @@ export function buildOutagePrecondition(
   targets: readonly string[],
 ): PlanPrecondition {
   const requirement = `Client requests must succeed while ${subject} is down.`
-  const result = buildFailureReport(snapshot, { lose: targets, cluster: cluster.name, promise: 'other' })
+  const result = buildFailureReport(snapshot, { lose: targets, cluster: cluster.name, strict: 'other' })
   const topic = 'prediction'
   if (!result.ok) return { description: `${requirement} Foretell cannot simulate this outage.`, topic }
   const { subject: assessed, assessment } = result.value.pages[0]!
@@ -30,7 +30,7 @@ export function buildOutagePrecondition(
   // A result that rests on an assumed replication neither passes nor fails a plan.
   const isAssumed = assessed.scenario.assumedKeyspaces.size > 0
   if (verdict === 'fails' && !isAssumed) return { description, isMet: false, topic }
-  if (verdict !== 'ok' || isAssumed || (assessment.mayBlockLogins && assessed.scenario.snapshot))
+  if (verdict !== 'ok' || isAssumed || (assessment.mayBlockLogins && assessed.scenario.savedState))
     return { description, topic }
   const prediction = `Foretell predicts that client requests will succeed while ${subject} is down.`
   return { description: prediction, isMet: true, topic }
@@ -41,7 +41,7 @@ export function listRecoveryActions(
   { snapshot, cluster }: PlanClusterState,
   targets: readonly string[],
 ): readonly PlanStepAction[] {
-  const result = buildFailureReport(snapshot, { lose: targets, cluster: cluster.name, promise: 'other' })
+  const result = buildFailureReport(snapshot, { lose: targets, cluster: cluster.name, strict: 'other' })
   return (result.ok ? result.value.pages : [])
     .flatMap(({ advice }) => advice)
     .map(instruction => ({ kind: 'do', instruction }))

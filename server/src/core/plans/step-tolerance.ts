@@ -61,7 +61,7 @@ function restrictRequest(request: ExpectedRequest, restrictions: ReadRestriction
 }
 
 function computeClientRows(given: Cluster, restrictions: ReadRestrictions): readonly ClientResilienceRow[] {
-  const cluster = prepareCluster(given, 'promise')
+  const cluster = prepareCluster(given, 'strict')
   const basis = { cluster }
   const healthy = { basis, failure: noFailure, onlyCertain: true, dependencies: 'stated' } as const
   const mayBeEmpty = getClusterAnalysisInput(cluster).simulated.joiningDatacenters !== undefined

@@ -11,7 +11,7 @@ import { capitalize, formatBytes, formatList } from '../format/text-format.ts'
 import {
   type Cluster,
   isClusterComplete,
-  isInMemory,
+  isSketch,
   type Keyspace,
   restsOnStatedNodes,
 } from '../model/cluster/cluster.ts'
@@ -88,7 +88,7 @@ export function describeRemedy(
   const isWhole = !next && Object.keys(startsWithLevels(goal, change) ? afterLevels : settings).length === 0
   const needs = describeNeeds(goal, change)
   const start =
-    plan && !isInMemory(keyspace.cluster!) ? `${isWhole ? ' with' : ', starting with'} ${describePlan(plan)}` : ''
+    plan && !isSketch(keyspace.cluster!) ? `${isWhole ? ' with' : ', starting with'} ${describePlan(plan)}` : ''
   return {
     title,
     help:

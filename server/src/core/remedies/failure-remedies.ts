@@ -71,7 +71,7 @@ function listFailingKeyspaces(
   { results }: Assessment,
   kindOrTargets: FailureKind | readonly string[],
 ): readonly { readonly keyspace: Keyspace; readonly createGoal: (keyspace: Keyspace) => Goal }[] {
-  if (scenario.substitute || scenario.snapshot?.down.length || scenario.cluster.nodesWithoutDatacenter.length > 0)
+  if (scenario.substitute || scenario.savedState?.down.length || scenario.cluster.nodesWithoutDatacenter.length > 0)
     return []
   if (results.some(({ client }) => refusesClients(scenario, client))) return []
   const projection = getClusterAnalysisInput(scenario.cluster)

@@ -15,7 +15,7 @@ import { omitUndefined } from '../collections/omit-undefined.ts'
 import { joinSentences } from '../format/message-template.ts'
 import { canFailOver, listLocalDatacenters } from '../model/client/client-routing.ts'
 import { type Cluster, hasAllNodes, hasKnownNodes, unnamedDatacenter } from '../model/cluster/cluster.ts'
-import { isOpen, listSimulatedClusters } from '../model/cluster/complete-cluster.ts'
+import { listSimulatedClusters, needsAssumedNodes } from '../model/cluster/complete-cluster.ts'
 import { countAllRacks } from '../model/cluster/exact-counts.ts'
 import { isIdleContainer } from '../model/cluster/single-node.ts'
 import { listStandaloneMeshes } from '../model/mesh/standalone-meshes.ts'
@@ -24,8 +24,8 @@ import { isOnlyListed } from '../model/node/node-draft.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import { adviseOnSavedState } from '../simulation/recovery/down-node-advice.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
+import { describeSavedSource, getSavedState } from '../simulation/scenario/saved-state.ts'
 import { buildScenario } from '../simulation/scenario/scenario.ts'
-import { describeSnapshotSource, getSnapshotState } from '../simulation/scenario/snapshot-state.ts'
 import { getRestartPlan } from '../simulation/verdict/restart-plan.ts'
 import { countAssumedNodes } from '../simulation/wording/assumed-node-messages.ts'
 import { knownValue } from '../source/fact.ts'
@@ -46,10 +46,10 @@ export interface ClusterMap {
   /** Set if the files lack some or all nodes. It says how many, and how to supply them. */
   readonly assumedNodes?: string
   /** Set if saved output describes the cluster. */
-  readonly snapshot?: ClusterMapSnapshot
+  readonly snapshot?: ClusterMapSavedState
 }
 
-export interface ClusterMapSnapshot {
+export interface ClusterMapSavedState {
   /** A sentence that names the saved output and warns that it may be stale. */
   readonly source: string
   /** The nodes that are down before any simulated failure. */
@@ -176,7 +176,7 @@ export function buildClusterMap(cluster: Cluster): ClusterMap {
       .filter(({ name, isSystem }) => !isSystem && keyspaces.some(keyspace => keyspace.name === name))
       .map(({ name }) => name),
     ...omitUndefined({ assumedNodes: countAssumedNodes(cluster) }),
-    ...toSnapshotField(cluster),
+    ...toSavedStateField(cluster),
   }
 }
 
@@ -190,7 +190,7 @@ function measureSite(cluster: Cluster, name: string): SiteSize | undefined {
   const members = config.datacenters.get(name)?.members
   const isCount = stated?.sizes.has(name) && members?.places.every(({ host }) => host === undefined)
   const isCounted = isCount && (!stated!.filesShowAll || nodes.some(isCountedOnly))
-  const unstated = !members && isOpen(cluster) && !hasAllNodes(cluster) ? 'assumed' : 'files'
+  const unstated = !members && needsAssumedNodes(cluster) && !hasAllNodes(cluster) ? 'assumed' : 'files'
   const ofClients = clients.flatMap(({ profiles }) => knownValue(profiles[0].loadBalancing.localDatacenter) ?? [])
   return {
     nodes: nodes.length,
@@ -201,8 +201,8 @@ function measureSite(cluster: Cluster, name: string): SiteSize | undefined {
   }
 }
 
-function toSnapshotField(cluster: Cluster): Pick<ClusterMap, 'snapshot'> {
-  const state = getSnapshotState(cluster, false)
+function toSavedStateField(cluster: Cluster): Pick<ClusterMap, 'snapshot'> {
+  const state = getSavedState(cluster, false)
   if (!state) return {}
   const isPasted = state.files.some(path => baseName(path) === pastedFileName)
   const down = state.down.map(({ name }) => name)
@@ -212,7 +212,7 @@ function toSnapshotField(cluster: Cluster): Pick<ClusterMap, 'snapshot'> {
     startAdvice: joinSentences(`${next.start}.`, next.copies === 'only-here' && `${next.fallback}.`),
     isReplaceable: next.copies !== 'only-here',
   }
-  return { snapshot: { source: describeSnapshotSource(state), down, unsafeToRestart, isPasted, ...advice } }
+  return { snapshot: { source: describeSavedSource(state), down, unsafeToRestart, isPasted, ...advice } }
 }
 
 function toClientsField(cluster: Cluster, datacenter: string): Pick<ClusterMapDatacenter, 'clients'> {

@@ -58,7 +58,10 @@ export function formatCoverageWarning(
 }
 
 /** Says that saved output affects a result, because a file that someone committed does so for everyone. */
-export function formatSnapshotNotes(paths: readonly string[], formatPath: (path: string) => string): readonly string[] {
+export function formatSavedOutputNotes(
+  paths: readonly string[],
+  formatPath: (path: string) => string,
+): readonly string[] {
   if (paths.length === 0) return []
   return [`This result also uses the saved output in ${formatList(paths.map(formatPath))}, which may be out of date.`]
 }

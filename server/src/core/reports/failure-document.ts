@@ -13,7 +13,7 @@ import { needsAssumedRole } from '../simulation/assessment/assess-request.ts'
 import { adviseOnSavedState, hasOnlySingleReplicas } from '../simulation/recovery/down-node-advice.ts'
 import { summarizeRecovery } from '../simulation/recovery/recovery-advice.ts'
 import { canLeaveLiveDatacenter } from '../simulation/requests/workload-requests.ts'
-import { listSnapshotNotices } from '../simulation/scenario/snapshot-state.ts'
+import { listSavedStateNotices } from '../simulation/scenario/saved-state.ts'
 import { canWork, countsForVerdict, type RequestResult } from '../simulation/verdict/assess-failure.ts'
 import { losesOnlyOwnSite, rankBySite } from '../simulation/verdict/lost-sites.ts'
 import { isSplitDoubt } from '../simulation/verdict/network-doubts.ts'
@@ -132,7 +132,7 @@ function buildClusterBlocks(
   )
   const footnote = joinSentences(
     shown.length > 0 && '* used by your clients, or assumed.',
-    !verbose && scenario.snapshot && listSnapshotNotices(scenario.snapshot).join(' '),
+    !verbose && scenario.savedState && listSavedStateNotices(scenario.savedState).join(' '),
     scenario.assumedKeyspaces.size > 0 && 'For real results, add the schema, or try `--replication`.',
     !verbose && describeMoreDetails(Boolean(repair)),
   )

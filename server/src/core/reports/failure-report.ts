@@ -36,7 +36,7 @@ import {
   splitFailureTargets,
 } from '../simulation/scenario/failure-targets.ts'
 import { expandToAllKeyspaces, type KeyspaceRepresentatives } from '../simulation/scenario/representative-keyspaces.ts'
-import { listOutageAssumptions } from '../simulation/scenario/snapshot-state.ts'
+import { listOutageAssumptions } from '../simulation/scenario/saved-state.ts'
 import {
   type AssessedCluster,
   addKindDoubts,
@@ -61,7 +61,7 @@ import { buildMeshFailureReport, type MeshFailureReport } from './mesh/mesh-fail
 import { describeUnknownMeshTarget, selectMeshes } from './mesh/select-meshes.ts'
 import { describeNonMemberTarget, refuseSimulation, refuseTarget } from './refused-targets.ts'
 import { checkLostNodes } from './restart-errors.ts'
-import { type ReportedSnapshot, reportNodeSource } from './scenario-lines.ts'
+import { type ReportedSavedState, reportNodeSource } from './scenario-lines.ts'
 import { type ScenarioRequest, selectScenarios, toScenarioOptions, toTableFilter } from './select-scenarios.ts'
 import { omitSimulatedClients } from './simulated-coverage.ts'
 import { listWorkloads, type WorkloadReport } from './workload-report.ts'
@@ -90,10 +90,10 @@ export interface ClusterFailureReport extends AnswerAssumptions, MovedTraffic {
   /** What foretell.yaml could state to change or decide the answer. */
   readonly missingFacts: readonly UnstatedFact[]
   /** Set if the results rest on saved output. */
-  readonly snapshot?: ReportedSnapshot
+  readonly snapshot?: ReportedSavedState
   /** The keyspaces that the request left out, if there are any. */
   readonly ignoredKeyspaces?: readonly string[]
-  /** Everything that is down in the simulation, including the nodes that the snapshot shows as down. */
+  /** Everything that is down in the simulation, including the nodes that saved output shows as down. */
   readonly lost: {
     readonly nodes: readonly string[]
     readonly tunnels: readonly string[]
@@ -169,7 +169,7 @@ export function* buildFailureReportTask(
   snapshot: Snapshot,
   request: FailureRequest,
 ): Task<Result<FailureReportResult>> {
-  const question: ScenarioRequest = request.failOnOutage ? { ...request, promise: 'gate' } : request
+  const question: ScenarioRequest = request.failOnOutage ? { ...request, strict: 'gate' } : request
   const selection = selectScenarios(snapshot, question)
   if (!selection.ok) return selection
   const selectedMeshes = selectMeshes(snapshot, request)
@@ -199,7 +199,7 @@ export function* buildFailureReportTask(
   }
   const candidates = selected.map((subject): ClusterRequest => {
     const { scenario } = subject
-    const down = (scenario.snapshot?.down ?? []).map(({ name }) => `node:${name}`)
+    const down = (scenario.savedState?.down ?? []).map(({ name }) => `node:${name}`)
     const projection = getClusterAnalysisInput(scenario.cluster)
     const { named: namedFailure, unknownTargets } = parseFailure([...targets, ...down], projection)
     const clusterTargets = targets.filter(target => !unknownTargets.includes(target))
@@ -257,7 +257,7 @@ function* simulateCluster(
   const isPartitioned = hasPartition(projection.simulated, failure)
   const lines = listSummaryLines({ ...request, assessment, failure }, isPartitioned, namedFailure.idleTunnels)
   const assuming = [...scenario.notices, ...projection.assuming, ...subject.listAssumptions()]
-  const outageAssumptions = scenario.snapshot && isAnythingDown(failure) ? listOutageAssumptions(cluster) : []
+  const outageAssumptions = scenario.savedState && isAnythingDown(failure) ? listOutageAssumptions(cluster) : []
   const addAssumptions = memoize((own: readonly string[]) => [...own, ...assuming])
   // The outcomes of every keyspace are expanded lazily, because only programs read them.
   const getAllOutcomes = lazy(() => {
@@ -293,7 +293,7 @@ function* simulateCluster(
     assuming: unique([
       ...unique(outcomes.map(outcome => outcome.assuming)).flatMap(addAssumptions),
       ...[...workloads, ...cost.estimates].flatMap(item => item.assuming),
-      ...(scenario.snapshot ? assuming : []),
+      ...(scenario.savedState ? assuming : []),
       ...outageAssumptions,
     ]),
     workloads,

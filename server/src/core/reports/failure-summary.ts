@@ -78,7 +78,7 @@ export function listSummaryLines(
   return [
     ...scenario.notices.map((notice, index) => ({
       ...createLine('NOTE', notice),
-      ...(index === 0 && scenario.snapshot && { isSnapshotSource: true as const }),
+      ...(index === 0 && scenario.savedState && { isSnapshotSource: true as const }),
     })),
     ...describeDoubts(assessment.doubts).map(text => ({
       ...createLine('UNKNOWN', formatDoubt(text)),
@@ -98,7 +98,7 @@ export function listSummaryLines(
     ...(replaced ? [{ ...createLine('WARN', replaced), isInGate: true }] : []),
     ...(defaults ? [createLine('WARN', defaults)] : []),
     ...(migrations ? [createLine('WARN', migrations)] : []),
-    ...(assessment.mayBlockLogins && scenario.snapshot
+    ...(assessment.mayBlockLogins && scenario.savedState
       ? [createLine('WARN', describePossibleLogins(scenario.possibleLogins!))]
       : []),
   ].sort((a, b) => summaryLineStatuses.indexOf(a.status) - summaryLineStatuses.indexOf(b.status))
@@ -117,10 +117,10 @@ export function selectShownLines(lines: readonly SimulationSummaryLine[]): reado
 /** Returns a phrase such as `With rack east/a down for 6 h and db4 already down`. */
 export function describeSituation(
   targets: readonly string[],
-  { snapshot, cluster }: Scenario,
+  { savedState, cluster }: Scenario,
   forSeconds: number | undefined,
 ): string {
-  const down = (snapshot?.down ?? []).filter(({ name }) => !targets.includes(`node:${name}`))
+  const down = (savedState?.down ?? []).filter(({ name }) => !targets.includes(`node:${name}`))
   if (targets.length === 0) return down.length > 0 ? msg`With [node|nodes] ${down} down now` : 'With all nodes up'
   const isolated = targets.filter(target => cluster.datacenters.some(({ name }) => target === `link:${name}`))
   const parts = Object.entries(failureTargetNouns).flatMap(([kind, noun]) => {

@@ -20,7 +20,7 @@ export function generateInitialForetellYaml(snapshot: Snapshot): string {
   const exists = snapshot.configs.all.length === 1 && snapshot.configs.all[0]!.file !== undefined
   if (exists && missing.length === 0) return '## foretell.yaml lacks no fact that the answers depend on.\n'
   const sections: readonly Section[] = [
-    [`What your files leave open. Fill in each <…>, and remove the "# ".`, missing],
+    [`What your files do not say. Fill in each <…>, and remove the "# ".`, missing],
     ...(exists ? [] : listExamples(snapshot)),
   ]
   const paragraphs = sections.flatMap(([explanation, yaml]) =>
@@ -65,6 +65,6 @@ function listExamples(snapshot: Snapshot): readonly Section[] {
 }
 
 function listVersionLines(clusters: readonly Cluster[]): readonly string[] {
-  const open = clusters.find(({ version }) => !version.stated)
-  return open || clusters.length === 0 ? [`cassandra: "${open?.version.series ?? '5.0'}"`] : []
+  const unversioned = clusters.find(({ version }) => !version.stated)
+  return unversioned || clusters.length === 0 ? [`cassandra: "${unversioned?.version.series ?? '5.0'}"`] : []
 }

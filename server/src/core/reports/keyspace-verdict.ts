@@ -27,7 +27,7 @@ export interface KeyspaceVerdict {
 export function createKeyspaceJudge(cluster: Cluster, snapshot: Snapshot): (keyspace: string) => KeyspaceVerdict {
   const scenario = buildScenario(cluster)
   const { coversKeyspace } = listExpectedRequests(scenario.cluster)
-  const isDegraded = (scenario.snapshot?.down.length ?? 0) > 0
+  const isDegraded = (scenario.savedState?.down.length ?? 0) > 0
   return written => {
     const keyspace = getSimulatedName(scenario.cluster, written)
     if (!coversKeyspace(keyspace))

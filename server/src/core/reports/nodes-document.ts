@@ -7,7 +7,7 @@ import { groupBy } from '../collections/group-by.ts'
 import { capitalize, formatList, pluralize } from '../format/text-format.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import type { OmittedFile } from '../model/omitted-files.ts'
-import { describeSnapshotSource, describeUnpairedNodes } from '../simulation/scenario/snapshot-state.ts'
+import { describeSavedSource, describeUnpairedNodes } from '../simulation/scenario/saved-state.ts'
 import { dirName } from '../source/source-file.ts'
 import { listNotAnalyzed, notAnalyzedHeading } from './coverage-text.ts'
 import { buildReportListBlock, emptyWorkspaceHelp, type ReportBlock } from './document.ts'
@@ -25,17 +25,17 @@ export interface NodesDocumentOptions {
   /** Lists every file of a node, and every file that was left out. */
   readonly verbose: boolean
   readonly wireguardFileCount: number
-  readonly hasSketch: boolean
+  readonly hasSchemaWithoutNodes: boolean
 }
 
 const maxLeftOutFiles = 20
 
-const sketchNote =
+const schemaWithoutNodesNote =
   'For a keyspace without a cluster, `foretell resilience` and `foretell simulate` assume one node for each replica.'
 
 export function buildNodesDocument(
   report: NodesReport,
-  { verbose, wireguardFileCount, hasSketch }: NodesDocumentOptions,
+  { verbose, wireguardFileCount, hasSchemaWithoutNodes }: NodesDocumentOptions,
 ): readonly ReportBlock[] {
   const onlyWireGuard = wireguardFileCount > 0 ? `, only ${pluralize(wireguardFileCount, 'WireGuard file')}` : ''
   const buildLeftOutBlock = (heading: string, files: readonly (OmittedFile & { readonly name?: string })[]) => {
@@ -52,8 +52,8 @@ export function buildNodesDocument(
       omitted > 0 ? [...items, `${omitted} more. Use \`--verbose\` to see all.`] : items,
     )
   }
-  const nextStep = hasSketch
-    ? sketchNote
+  const nextStep = hasSchemaWithoutNodes
+    ? schemaWithoutNodesNote
     : report.clusters.length + report.meshes.length + wireguardFileCount === 0 && emptyWorkspaceHelp
   return [
     ...(report.clusters.length + report.meshes.length === 0
@@ -114,7 +114,7 @@ function buildClusterBlocks(cluster: ReportedCluster, verbose: boolean): readonl
       rows,
       notes: [
         ...explainUnknownLocations(nodes),
-        ...(cluster.snapshot ? [describeSnapshotSource(cluster.snapshot)] : []),
+        ...(cluster.snapshot ? [describeSavedSource(cluster.snapshot)] : []),
         ...(unpaired.length > 0 ? [describeUnpairedNodes(unpaired)] : []),
       ],
     },

@@ -7,7 +7,7 @@ import { sumBy } from '../collections/lists.ts'
 import type { Client } from '../model/client/client.ts'
 import { type Cluster, type Keyspace, listClustersWithNodes } from '../model/cluster/cluster.ts'
 import { getDatacenterSize, listDistinctDatacenters } from '../model/cluster/cluster-extent.ts'
-import { isOpen } from '../model/cluster/complete-cluster.ts'
+import { needsAssumedNodes } from '../model/cluster/complete-cluster.ts'
 import { getResolvedSeedMap, getSeedNodes } from '../model/cluster/seed-map.ts'
 import { standsForSeveral } from '../model/members/shared-settings.ts'
 import type { StandaloneMesh } from '../model/mesh/standalone-meshes.ts'
@@ -18,7 +18,7 @@ import type { ObservedNode } from '../model/observed/observed.ts'
 import { findPrintedSetting } from '../model/observed/observed-settings.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import type { OmittedFiles } from '../model/omitted-files.ts'
-import { getSnapshotState } from '../simulation/scenario/snapshot-state.ts'
+import { getSavedState } from '../simulation/scenario/saved-state.ts'
 import { isGuessed } from '../source/basis.ts'
 import { type Fact, known, knownValue } from '../source/fact.ts'
 import { offsetToPosition } from '../source/line-index.ts'
@@ -159,7 +159,7 @@ function toReportedCluster(cluster: Cluster, settings: readonly string[]): Repor
     keyspace => running.keyspaces.find(other => other.name === keyspace.name) ?? keyspace,
   )
   const unpaired = listUnpairedDeclarations(cluster).map(node => node.name)
-  const state = getSnapshotState(cluster, false)
+  const state = getSavedState(cluster, false)
   return {
     cluster: name,
     ...(state && { snapshot: { files: state.files, ...(unpaired.length > 0 && { unpaired }) } }),
@@ -314,7 +314,7 @@ function toReportedRf(factor: Fact<CqlReplicationFactor>): ReportedFact<number |
 export function findLeastSize(
   clusters: readonly Cluster[],
 ): { readonly nodes: number; readonly datacenters: number } | undefined {
-  if (!clusters.some(isOpen)) return undefined
+  if (!clusters.some(needsAssumedNodes)) return undefined
   const sizes = clusters.flatMap(cluster =>
     listDistinctDatacenters(cluster).map(name => getDatacenterSize(cluster, name).nodes),
   )

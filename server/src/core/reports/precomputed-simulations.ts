@@ -8,7 +8,7 @@ import { listSimulatedClusters } from '../model/cluster/complete-cluster.ts'
 import { listStandaloneMeshes } from '../model/mesh/standalone-meshes.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import { resolveMeshFailure } from '../simulation/mesh/mesh-failure.ts'
-import { getSnapshotState } from '../simulation/scenario/snapshot-state.ts'
+import { getSavedState } from '../simulation/scenario/saved-state.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import {
   buildFailureOverview,
@@ -46,7 +46,7 @@ export function* precomputeSimulations(
   const answers: WhatIfAnswer[] = []
   const overviews: FailureOverview[] = []
   for (const cluster of listSimulatedClusters(snapshot)) {
-    const alreadyDown = getSnapshotState(getRunningCluster(cluster), false)?.down.map(({ name }) => `node:${name}`)
+    const alreadyDown = getSavedState(getRunningCluster(cluster), false)?.down.map(({ name }) => `node:${name}`)
     const targets = listClusterFailureTargets(cluster).filter(({ id }) => !alreadyDown?.includes(id))
     const scorecard = scorecards.get(cluster.name)
     const simulate = (lose: readonly string[], target?: FailureTarget) => {

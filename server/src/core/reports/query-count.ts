@@ -10,7 +10,7 @@ const reasons: { readonly [R in UncheckedReason]: string } = {
   'computed-table': 'The program fills in the name of the table, so only the syntax was checked',
   'uncertain-table': 'Something that Foretell cannot read may change the table, so only the syntax was checked',
   incomplete: 'The program completes or rewrites the query',
-  'open-recipient': 'The query may go to another database',
+  'undecided-recipient': 'The query may go to another database',
   'other-product': 'The query has a clause of ScyllaDB, DataStax Enterprise or YugabyteDB',
   'untranslated-method': 'The method of a repository has a keyword, property or table that is not known',
   'old-migration': 'The query is in a migration, and a later one drops its table',

@@ -16,18 +16,14 @@ import { err, ok, type Result } from '../control-flow/result.ts'
 import { formatTruncatedList } from '../format/text-format.ts'
 import { formatUnknownName } from '../help/unknown-name.ts'
 import { type Cluster, isClusterComplete, listClustersWithNodes } from '../model/cluster/cluster.ts'
-import { isSnapshotNode } from '../model/observed/cluster-membership.ts'
+import { isOnlyObserved } from '../model/observed/cluster-membership.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import {
   type ClusterAnalysisInput,
   getClusterAnalysisInput,
   type MissingFact,
 } from '../simulation/scenario/cluster-projection.ts'
-import {
-  describeSnapshotSource,
-  getSnapshotState,
-  listPartitionerAssumptions,
-} from '../simulation/scenario/snapshot-state.ts'
+import { describeSavedSource, getSavedState, listPartitionerAssumptions } from '../simulation/scenario/saved-state.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
 export interface ReplicaRange {
@@ -84,14 +80,14 @@ export function buildReplicaReport(snapshot: Snapshot, request: ReplicaReportReq
     return [...clusterKeyspaces]
       .filter(name => request.keyspace === undefined || name === request.keyspace)
       .flatMap(name => findKeyspaceReplicas(cluster, getClusterAnalysisInput(cluster), name, key?.value) ?? [])
-      .map(placement => ({ ...placement, ...describeSnapshot(cluster) }))
+      .map(placement => ({ ...placement, ...describeSavedState(cluster) }))
   })
   return ok({ version: 1, clusters })
 }
 
-function describeSnapshot(cluster: Cluster): Pick<KeyspaceReplicas, 'assuming'> {
-  const state = getSnapshotState(cluster, true)
-  return state ? { assuming: [describeSnapshotSource(state), ...listPartitionerAssumptions(cluster)] } : {}
+function describeSavedState(cluster: Cluster): Pick<KeyspaceReplicas, 'assuming'> {
+  const state = getSavedState(cluster, true)
+  return state ? { assuming: [describeSavedSource(state), ...listPartitionerAssumptions(cluster)] } : {}
 }
 
 type KeyTokens = { readonly [P in 'murmur3' | 'random']: bigint }
@@ -156,7 +152,7 @@ function findKeyspaceReplicas(
   if (replication.kind === 'local') return undefined
   if (replication.kind === 'unrecognised')
     return createUnknownResult(`placement of ${keyspace}`, `Foretell does not support the strategy ${replication.name}`)
-  if (cluster.observed && cluster.mayHaveExternalNodes && cluster.nodes.some(isSnapshotNode))
+  if (cluster.observed && cluster.mayHaveExternalNodes && cluster.nodes.some(isOnlyObserved))
     return createUnknownResult('other nodes', 'the saved nodetool output may not list every node')
   const canResolveKey = token !== undefined && partitioner !== 'other' && isClusterComplete(cluster)
   const fixedReplicas = canResolveKey && !ring ? findReplicasOfAllRanges(projection, replication) : undefined

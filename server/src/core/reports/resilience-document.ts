@@ -125,18 +125,18 @@ const buildWarningBlocks = (text: string | undefined): readonly ReportBlock[] =>
 function listRestartConditions(subject: ResilienceTextReportData): readonly string[] {
   const { scenario, scorecard } = subject
   const assessment = scorecard.rows[0]?.assessment
-  if (!scenario.snapshot || !assessment) return []
+  if (!scenario.savedState || !assessment) return []
   const failure = { ...noFailure, hosts: new Set([0]) }
   return listGateObstacles({ subject, assessment, failure }, {}).map(obstacle => describeObstacle(obstacle, scenario))
 }
 
 export function buildResilienceTables(page: ResilienceTextReportData, verbose: boolean): readonly ReportBlock[] {
-  const { cluster, logins, snapshot } = page.scenario
-  if (snapshot?.isPartial) return []
+  const { cluster, logins, savedState } = page.scenario
+  if (savedState?.isPartial) return []
   // The tables count the known nodes, and would show failures that a larger cluster does not have.
   if (!verbose && page.scorecard.current.results.some(({ isDoubted, source }) => isDoubted && source !== 'login'))
     return []
-  const hasDownNodes = Boolean(snapshot?.down.length)
+  const hasDownNodes = Boolean(savedState?.down.length)
   const getMeanTolerance = (rows: readonly ResilienceRow[]) =>
     sumBy(rows, ({ tolerates }) => tolerates.nodes) / rows.length
   const keyspaces = selectTableRows(page.rows, {

@@ -40,7 +40,7 @@ import type { FactRequest } from './fact-request.ts'
 import { requestAllFacts, requestFacts } from './fact-request.ts'
 import { buildMeshResilience, type MeshResilience } from './mesh/mesh-resilience-report.ts'
 import { selectMeshes } from './mesh/select-meshes.ts'
-import { type ReportedSnapshot, reportNodeSource } from './scenario-lines.ts'
+import { type ReportedSavedState, reportNodeSource } from './scenario-lines.ts'
 import {
   type ScenarioRequest,
   type SelectedScenario,
@@ -72,7 +72,7 @@ export interface ClusterResilience extends AnswerAssumptions {
   /** What foretell.yaml could state to change or decide the answer. */
   readonly missingFacts: readonly UnstatedFact[]
   /** Set if the results rest on saved output. The tolerated failures are in addition to its down nodes. */
-  readonly snapshot?: ReportedSnapshot
+  readonly snapshot?: ReportedSavedState
   /** The keyspaces that the request left out, if there are any. */
   readonly ignoredKeyspaces?: readonly string[]
   readonly rows: readonly ResilienceRowWithLatency[]
@@ -162,7 +162,7 @@ export function* buildResilienceReportTask(
         },
         workloads: workloads.map(reportSizes),
         restartBatches: restartPlan.batches,
-        ...(scenario.snapshot && { unsafeToRestart: restartPlan.blockedNodes }),
+        ...(scenario.savedState && { unsafeToRestart: restartPlan.blockedNodes }),
         assuming,
       }
     },
@@ -229,7 +229,7 @@ function* analyzeCluster(
   }
 }
 
-/** Computes the failures that are tolerated in addition to the down nodes. A partial snapshot has no results. */
+/** Computes the failures that are tolerated in addition to the down nodes. Partial saved output has no results. */
 export function* computeScenarioTable(
   { scenario, expected, doubts }: AssessedCluster,
   keyspaces: readonly SimulatedKeyspace[],
@@ -241,8 +241,11 @@ export function* computeScenarioTable(
     if (row.smallestFatal.nodes.size !== 0) return row
     const replication = keyspaces.find(({ name }) => name === row.keyspace)!.replication as RingReplication
     if (!doubts.some(doubt => canOverturn(doubt, { replication }, { basis: scenario, failure: noFailure }))) return row
-    const open = { ...row.smallestFatal.nodes, basis: 'bounds' } as const
-    return { ...row, smallestFatal: { nodes: open, racks: open, datacenters: open, tunnels: open, gateways: open } }
+    const bounded = { ...row.smallestFatal.nodes, basis: 'bounds' } as const
+    return {
+      ...row,
+      smallestFatal: { nodes: bounded, racks: bounded, datacenters: bounded, tunnels: bounded, gateways: bounded },
+    }
   })
   return { ...table, rows }
 }

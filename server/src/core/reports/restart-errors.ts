@@ -5,7 +5,7 @@ import type { Task } from '../control-flow/task.ts'
 import type { StartupFinding } from '../findings/startup-findings.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
 import { type Cluster, hasKnownNodes } from '../model/cluster/cluster.ts'
-import { isSnapshotNode } from '../model/observed/cluster-membership.ts'
+import { isOnlyObserved } from '../model/observed/cluster-membership.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { parseFailure } from '../simulation/scenario/failure-targets.ts'
 import type { AssessedCluster } from '../simulation/verdict/assess-failure.ts'
@@ -23,7 +23,7 @@ export function listRestartErrors(
   const stopped = new Set(
     cluster.nodes
       .filter(({ name }) => named.has(name))
-      .flatMap(node => (isSnapshotNode(node) ? (cluster.unpairedNodes ?? []) : (node.declared ?? node))),
+      .flatMap(node => (isOnlyObserved(node) ? (cluster.unpairedNodes ?? []) : (node.declared ?? node))),
   )
   return snapshot.startupFindings
     .map(error => ({ ...error, nodes: error.nodes.filter(node => stopped.has(node)) }))

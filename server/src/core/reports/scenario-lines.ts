@@ -26,7 +26,7 @@ export function describeCluster({ name, version }: Cluster): string {
 }
 
 /** The `snapshot` field of the JSON reports. */
-export interface ReportedSnapshot {
+export interface ReportedSavedState {
   readonly files: readonly string[]
   /** The nodes that count as down before any simulated failure. */
   readonly down: readonly string[]
@@ -35,13 +35,13 @@ export interface ReportedSnapshot {
 }
 
 /** Returns the fields of the JSON reports that say where the nodes come from, unless files declare them. */
-export function reportNodeSource({ snapshot, cluster }: Scenario): {
-  readonly snapshot?: ReportedSnapshot
+export function reportNodeSource({ savedState, cluster }: Scenario): {
+  readonly snapshot?: ReportedSavedState
   readonly assumedNodes?: true
 } {
   if (cluster.hasAssumedNodes) return { assumedNodes: true }
-  if (!snapshot) return {}
-  const { files, down, assumedUp } = snapshot
+  if (!savedState) return {}
+  const { files, down, assumedUp } = savedState
   return { snapshot: { files, down: down.map(({ name }) => name), assumedUp: assumedUp.map(({ name }) => name) } }
 }
 

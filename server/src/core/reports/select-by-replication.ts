@@ -6,7 +6,7 @@ import { err, ok } from '../control-flow/result.ts'
 import { formatUnknownName } from '../help/unknown-name.ts'
 import { assumeProduction, isForDevelopment } from '../model/cluster/assumed-production.ts'
 import { type Cluster, hasKnownNodes } from '../model/cluster/cluster.ts'
-import { canSimulate, completeCluster, isOpen } from '../model/cluster/complete-cluster.ts'
+import { canSimulate, completeCluster, needsAssumedNodes } from '../model/cluster/complete-cluster.ts'
 import { canAssume } from '../model/keyspace/map-replicas.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import { parseReplicationOption } from '../model/project-config/replication-text.ts'
@@ -17,7 +17,8 @@ import type { Snapshot } from '../workspace/snapshot.ts'
 
 /**
  * Selects the running clusters that have, or may have, every datacenter that the replication names. If none has, it
- * describes an open cluster, or else the production of an application whose files have only a node for development.
+ * describes a partly known cluster, or else the production of an application whose files have only a node for
+ * development.
  */
 export function selectByReplication(
   declared: readonly Cluster[],
@@ -53,8 +54,8 @@ export function selectByReplication(
       ),
   )
   if (typo !== undefined) return err(formatUnknownName('datacenter', typo, unique(known)))
-  const open = keepBest(real, cluster => listMissing(cluster).length < names.length).filter(isOpen)
-  if (real.length > 0 && open.length === 0) {
+  const partlyKnown = keepBest(real, cluster => listMissing(cluster).length < names.length).filter(needsAssumedNodes)
+  if (real.length > 0 && partlyKnown.length === 0) {
     const largest = real.reduce((a, b) => (b.datacenters.length > a.datacenters.length ? b : a))
     return err(
       formatUnknownName(
@@ -70,7 +71,7 @@ export function selectByReplication(
     )
   if (real.length === 0) return ok(keepBest(clusters, ({ keyspaces }) => keyspaces.length > 0).map(toProduction))
   return ok(
-    open.map(cluster =>
+    partlyKnown.map(cluster =>
       hasKnownNodes(cluster) || listMissing(cluster).length < names.length ? cluster : toProduction(cluster),
     ),
   )

@@ -9,7 +9,7 @@ import { unique } from '../collections/lists.ts'
 import { type Err, err, ok, type Result } from '../control-flow/result.ts'
 import { formatUnknownName } from '../help/unknown-name.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
-import { isOpen } from '../model/cluster/complete-cluster.ts'
+import { needsAssumedNodes } from '../model/cluster/complete-cluster.ts'
 import { selectNamedClusters } from '../model/cluster/schema-clusters.ts'
 import { isIdleContainer } from '../model/cluster/single-node.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
@@ -24,7 +24,7 @@ import { selectByReplication } from './select-by-replication.ts'
 
 type OneOrMore = string | readonly string[] | undefined
 
-export interface ScenarioRequest extends Pick<ScenarioOptions, 'promise'> {
+export interface ScenarioRequest extends Pick<ScenarioOptions, 'strict'> {
   readonly cluster?: string | undefined
   readonly keyspace?: OneOrMore
   /** Keyspaces to leave out, such as one that a load test left behind. */
@@ -47,9 +47,9 @@ export interface SelectedScenario extends AssessedCluster {
 
 const toList = (value: OneOrMore): readonly string[] => unique([value ?? []].flat())
 
-export function toScenarioOptions({ replication, keyspace, allUp, noAuth, promise }: ScenarioRequest): ScenarioOptions {
+export function toScenarioOptions({ replication, keyspace, allUp, noAuth, strict }: ScenarioRequest): ScenarioOptions {
   const keyspaces = toList(keyspace)
-  return { replication, allUp, noAuth, promise, keyspaces: keyspaces.length > 0 ? keyspaces : undefined }
+  return { replication, allUp, noAuth, strict, keyspaces: keyspaces.length > 0 ? keyspaces : undefined }
 }
 
 export function selectScenarios(snapshot: Snapshot, request: ScenarioRequest): Result<readonly SelectedScenario[]> {
@@ -63,7 +63,7 @@ export function selectScenarios(snapshot: Snapshot, request: ScenarioRequest): R
   if (!matching.ok) return matching
   // An empty container would answer for the keyspace of a workload too, with an assumed replication.
   const hasKeyspace = matching.value
-    .filter(isOpen)
+    .filter(needsAssumedNodes)
     .some(({ keyspaces }) => keyspaces.some(({ name }) => toList(request.keyspace).includes(name)))
   const clusters = matching.value.filter(cluster => !(hasKeyspace && isIdleContainer(cluster)))
   const keyspaceError = checkKeyspace(clusters, request)
@@ -101,7 +101,7 @@ function checkKeyspace(clusters: readonly Cluster[], request: ScenarioRequest): 
   if (toList(keyspace).length + ignored.length === 0) return undefined
   if (ignored.includes(authKeyspaceName)) return err('Keyspace system_auth cannot be left out, because logins read it.')
   const keyspaces = toList(keyspace).filter(name => name !== authKeyspaceName)
-  const scenarios = clusters.map(cluster => buildScenario(cluster, { promise: request.promise, keyspaces }))
+  const scenarios = clusters.map(cluster => buildScenario(cluster, { strict: request.strict, keyspaces }))
   const names = new Set(scenarios.flatMap(listKeyspaceNames))
   // Without a schema there is nothing to misspell, and the name is only a label for the replication.
   const isLabel = replication !== undefined && scenarios.every(({ assumedKeyspaces }) => assumedKeyspaces.size > 0)

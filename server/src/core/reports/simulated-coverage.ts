@@ -33,9 +33,9 @@ export function omitSimulatedClients(
     const simulated = snapshot.clients.filter(({ id }) => scenario.cluster.clients.some(client => client.id === id))
     return [...listUnconnectedGaps(simulated, clusters), ...listOwnClientGaps(completeCluster(original))]
   })
-  const open = selected.flatMap(({ scenario }) => listClusterGaps(scenario.cluster, snapshot))
+  const clusterGaps = selected.flatMap(({ scenario }) => listClusterGaps(scenario.cluster, snapshot))
   const settled = createCoverage(before.filter(isAboutClients)).notAnalyzed
-  return createCoverage([...subtract(coverage.notAnalyzed, settled), ...open.filter(isAboutClients)])
+  return createCoverage([...subtract(coverage.notAnalyzed, settled), ...clusterGaps.filter(isAboutClients)])
 }
 
 /** Lists what is left to say below a report. The text of each doubt that is `shown` quotes its first entry. */

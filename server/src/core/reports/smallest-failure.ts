@@ -34,7 +34,7 @@ function findFailingSets(snapshot: Snapshot, request: ScenarioRequest): Smallest
   const [row] = projection
     ? runToCompletion(computeScenarioTable(selected, projection.keyspaces, selected.selection)).rows
     : []
-  const hasDownNodes = Boolean(scenario?.snapshot?.down.length)
+  const hasDownNodes = Boolean(scenario?.savedState?.down.length)
   const subject = `${request.level} on keyspace ${request.keyspace}`
   if (!projection || !row) return { sets: [], says: `There is no result for ${subject}.` }
   const { size, atLeast, count, sets, basis } = row.smallestFatal.nodes

@@ -38,8 +38,8 @@ export type Assumption =
   /** A host that no WireGuard route confirms as the gateway of a datacenter. */
   | { readonly kind: 'site-gateway'; readonly gateway: string; readonly datacenter: string | undefined }
 
-/** What the files leave open. */
-export type OpenQuestion =
+/** What the files leave undecided. */
+export type UndecidedQuestion =
   /** What an unknown image does with its variables. */
   | 'entry-point'
   /** Whether anyone ran a statement that was found among prose. */
@@ -59,12 +59,12 @@ export type ForeignEvidence = 'syntax' | 'command' | 'neighbors'
 export type Basis =
   | { readonly kind: 'certain' }
   | { readonly kind: 'likely'; readonly assumption: Assumption }
-  | { readonly kind: 'open'; readonly question: OpenQuestion }
+  | { readonly kind: 'undecided'; readonly question: UndecidedQuestion }
   | { readonly kind: 'foreign'; readonly program: string; readonly evidence: ForeignEvidence }
 
 export const certain: Basis = { kind: 'certain' }
 export const likely = (assumption: Assumption): Basis => ({ kind: 'likely', assumption })
-export const open = (question: OpenQuestion): Basis => ({ kind: 'open', question })
+export const undecided = (question: UndecidedQuestion): Basis => ({ kind: 'undecided', question })
 export const foreign = (program: string, evidence: ForeignEvidence): Basis => ({ kind: 'foreign', program, evidence })
 
 /** Checks whether input with this basis is analyzed as Cassandra's. */

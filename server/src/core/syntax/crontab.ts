@@ -61,7 +61,7 @@ function findPercentSign(text: string): number | undefined {
 
 /**
  * Cuts a command as cron does, which passes the text after the first unescaped `%` to its standard input. `executed` is
- * empty if the cut leaves a quote or a parenthesis open, because the shell then runs nothing.
+ * empty if the cut leaves a quote or a parenthesis undecided, because the shell then runs nothing.
  */
 export function cutAtPercentSign(command: MappedText): { percentSign: MappedText; executed: MappedText } | undefined {
   const end = findPercentSign(command.text)

@@ -6,7 +6,7 @@ import { unique } from '../collections/lists.ts'
 import { formatList } from '../format/text-format.ts'
 import type { NotAnalyzed } from '../source/not-analyzed.ts'
 import { baseName, dirName } from '../source/source-file.ts'
-import { listSnapshotPaths, type Snapshot } from './snapshot.ts'
+import { listSavedOutputPaths, type Snapshot } from './snapshot.ts'
 
 /** The commands of nodetool that collectors run, and whose output has only metrics. */
 const metricsPattern = /(?:tp|cf|table|compaction|net|gc)stats|(?:proxy|table|cf)histograms|compactionhistory/
@@ -17,7 +17,7 @@ export function listUnreadBundleParts(
   seenPaths: readonly string[],
   isExcluded: (path: string) => boolean,
 ): readonly NotAnalyzed[] {
-  const outputFolders = new Set(listSnapshotPaths(snapshot.clusters).map(dirName))
+  const outputFolders = new Set(listSavedOutputPaths(snapshot.clusters).map(dirName))
   const metrics = seenPaths.filter(path => outputFolders.has(dirName(path)) && metricsPattern.test(baseName(path)))
   if (metrics.length === 0) return []
   const hostFolders = new Set(

@@ -4,13 +4,13 @@
  */
 
 import { type Cluster, listClustersWithNodes } from '../model/cluster/cluster.ts'
-import { isSnapshotNode, listObservedNodes } from '../model/observed/cluster-membership.ts'
+import { isOnlyObserved, listObservedNodes } from '../model/observed/cluster-membership.ts'
 import { isKeyspaceListWhole } from '../model/observed/keyspace-evidence.ts'
 import { createCoverage, isAboutClients, type NotAnalyzed } from '../source/not-analyzed.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import type { SavedOutput } from '../syntax/saved-output/saved-output.ts'
 import { listReferencedPaths } from './project-config-file.ts'
-import { listSnapshotPaths, type Snapshot } from './snapshot.ts'
+import { listSavedOutputPaths, type Snapshot } from './snapshot.ts'
 
 export const listsMembers = (output: SavedOutput): boolean =>
   'nodes' in output && output.nodes.some(({ isLocal }) => !isLocal)
@@ -24,7 +24,7 @@ export function listCapturedClusters({ clusters }: Snapshot, paths: ReadonlySet<
   return clusters.filter(cluster => listMemberListPaths(cluster).some(path => paths.has(path)))
 }
 
-export const hasNodeFiles = ({ nodes }: Cluster): boolean => !nodes.every(isSnapshotNode)
+export const hasNodeFiles = ({ nodes }: Cluster): boolean => !nodes.every(isOnlyObserved)
 
 /**
  * Lists the other files of saved output that may be about the same clusters. Output of clusters with other addresses
@@ -37,8 +37,8 @@ export function listSupersededOutputs(snapshot: Snapshot, paths: ReadonlySet<str
   const related = snapshot.clusters.filter(
     cluster => captured.includes(cluster) || listAliases(cluster).some(alias => aliases.has(alias)),
   )
-  const kept = new Set(listSnapshotPaths(snapshot.clusters))
-  for (const path of listSnapshotPaths(related)) kept.delete(path)
+  const kept = new Set(listSavedOutputPaths(snapshot.clusters))
+  for (const path of listSavedOutputPaths(related)) kept.delete(path)
   for (const path of [...paths, ...snapshot.configs.all.flatMap(listReferencedPaths)]) kept.add(path)
   return [...snapshot.parsed].flatMap(([path, parsed]) => {
     if (parsed.kind !== 'saved-output' || kept.has(path)) return []
@@ -71,7 +71,7 @@ export function focusOnCaptures(snapshot: Snapshot, paths: ReadonlySet<string>):
 
 function listClusterPaths(cluster: Cluster): readonly string[] {
   return [
-    ...listSnapshotPaths([cluster]),
+    ...listSavedOutputPaths([cluster]),
     ...cluster.nodes.flatMap(({ span, files }) => [resolveOrigin(span).file.path, ...files.map(({ path }) => path)]),
     ...cluster.clients.map(({ span }) => resolveOrigin(span).file.path),
   ]

@@ -3,7 +3,7 @@
 import { memoizeByKey } from '../cache/memoize.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
-import { isSnapshotNode } from '../model/observed/cluster-membership.ts'
+import { isOnlyObserved } from '../model/observed/cluster-membership.ts'
 import { knownValue } from '../source/fact.ts'
 import { dirName, joinPath, pastedFileName } from '../source/source-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
@@ -99,7 +99,7 @@ function pasteBesideFiles(workspace: Snapshot, text: string): Paste {
 }
 
 const listDeclaredNodes = ({ clusters }: Paste) =>
-  clusters.flatMap(({ nodes }) => nodes.filter(node => !isSnapshotNode(node)))
+  clusters.flatMap(({ nodes }) => nodes.filter(node => !isOnlyObserved(node)))
 
 /** A node counts as down if any output says so, so an older list of the members must not be merged with a new one. */
 function replaceOlderOutput(paste: Paste): Paste {

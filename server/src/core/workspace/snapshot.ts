@@ -51,13 +51,13 @@ export function summarizeCheckScope(snapshot: Snapshot) {
     nodes: sumBy(clusters, cluster => cluster.nodes.length),
     clusters: listClustersWithNodes(snapshot).length,
     coverage,
-    snapshots: listSnapshotPaths(clusters),
+    savedOutputs: listSavedOutputPaths(clusters),
     queries: snapshot.countQueries(() => true),
   }
 }
 
 /** Lists the files of saved output that are part of these clusters. */
-export function listSnapshotPaths(clusters: readonly Cluster[]): readonly string[] {
+export function listSavedOutputPaths(clusters: readonly Cluster[]): readonly string[] {
   return unique(clusters.flatMap(({ observed }) => observed?.outputs.map(({ span }) => span.file.path) ?? []))
 }
 

@@ -6,8 +6,8 @@ import {
   completeCluster,
   completeKeyspace,
   growCluster,
-  isOpen,
   listSimulatedClusters,
+  needsAssumedNodes,
 } from '../../../../server/src/core/model/cluster/complete-cluster.ts'
 import { copyCluster } from '../../../../server/src/core/model/cluster/copy-cluster.ts'
 import { getPreparation } from '../../../../server/src/core/model/cluster/prepared-cluster.ts'
@@ -44,7 +44,7 @@ test.each([
   ['a node that fits only one datacenter', hosts([1], 'oslo', unknown) + schema({ oslo: 2 }), false],
   ['a node that a second datacenter needs', hosts([1], 'oslo', unknown) + schema({ oslo: 1, rome: 1 }), true],
   ['a node that no datacenter needs', hosts([1], 'oslo', 'rome', unknown) + schema({ oslo: 1, rome: 1 }, 2), false],
-])('whether a cluster is open: %s', (_, fixture, expected) => expect(isOpen(load(fixture))).toBe(expected))
+])('whether a cluster is open: %s', (_, fixture, expected) => expect(needsAssumedNodes(load(fixture))).toBe(expected))
 
 test.each([
   [
@@ -185,7 +185,7 @@ test('a mistaken seed does not close a cluster that has a template or assumed no
     { ...cluster, templates: load(oslo).nodes },
     copyCluster(cluster, { hasAssumedNodes: true }),
   ]
-  expect(variants.map(isOpen)).toEqual([false, true, true])
+  expect(variants.map(needsAssumedNodes)).toEqual([false, true, true])
 })
 
 test('an assumed node takes no settings from a template without a cassandra.yaml', () => {

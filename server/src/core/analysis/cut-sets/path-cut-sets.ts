@@ -147,7 +147,7 @@ interface PatternResult {
   size: number
   sets: (readonly number[])[]
   /** The smallest size at which cut sets may have been missed. */
-  openFrom: number
+  unfinishedFrom: number
 }
 
 /** Bounds on the size of a cut set that are known before the search. */
@@ -168,10 +168,10 @@ function searchPatterns(
       pattern,
       size: Number.POSITIVE_INFINITY,
       sets: [],
-      openFrom: Number.POSITIVE_INFINITY,
+      unfinishedFrom: Number.POSITIVE_INFINITY,
     }
     for (const threshold of listPathThresholds({ ...query, replicas: pattern.replicas, budget })) {
-      if (budget.remaining <= 0) return { ...best, openFrom: atLeast }
+      if (budget.remaining <= 0) return { ...best, unfinishedFrom: atLeast }
       addResult(query, best, threshold, searchCutSets(threshold, limit, budget))
       limit = Math.min(limit, best.size)
     }
@@ -185,9 +185,10 @@ function addResult(
   { coordinators, isBound }: CoordinatorThreshold,
   result: CutSetSearchResult,
 ): void {
-  if (result.kind === 'unfinished') best.openFrom = Math.min(best.openFrom, result.atLeast)
+  if (result.kind === 'unfinished') best.unfinishedFrom = Math.min(best.unfinishedFrom, result.atLeast)
   if (result.kind !== 'found') return
-  if (isBound || coordinators.length > maxListedCoordinators) best.openFrom = Math.min(best.openFrom, result.size)
+  if (isBound || coordinators.length > maxListedCoordinators)
+    best.unfinishedFrom = Math.min(best.unfinishedFrom, result.size)
   if (isBound) return
   if (result.size < best.size) best.sets = []
   best.size = result.size
@@ -213,7 +214,7 @@ function combineResults(
 ): MinimalCutSets {
   const sizes = results.map(result => result.size)
   const size = findMin(sizes)
-  const minUnfinished = findMin(results.map(({ openFrom }) => openFrom))
+  const minUnfinished = findMin(results.map(({ unfinishedFrom }) => unfinishedFrom))
   if (size > minUnfinished) return createBoundedResult(minUnfinished, upperBound)
   if (size === Number.POSITIVE_INFINITY) return { size: null, count: 0, sets: [], basis: 'exact' }
   // Without tokens, each pattern occurs in some token assignment, but a pattern is only certain to occur if it is the

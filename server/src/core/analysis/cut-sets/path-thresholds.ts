@@ -148,14 +148,14 @@ function createUpTest(
     if (peers.some(peer => !getFailureUnitsOnRoute(query, from, peer))) return false
     // Each failed tunnel affects two nodes of a class at most.
     const relays = listRelays(query, 2 * failed.size + 1)
-    const open = new Set([...peers, ...relays])
+    const unvisited = new Set([...peers, ...relays])
     const connected = [from]
     for (const node of connected) {
-      query.budget.remaining -= open.size
-      for (const next of open)
-        if (getFailureUnitsOnRoute(query, node, next)?.every(unit => !failed.has(unit)) && open.delete(next))
+      query.budget.remaining -= unvisited.size
+      for (const next of unvisited)
+        if (getFailureUnitsOnRoute(query, node, next)?.every(unit => !failed.has(unit)) && unvisited.delete(next))
           connected.push(next)
-      if (peers.every(peer => !open.has(peer))) return true
+      if (peers.every(peer => !unvisited.has(peer))) return true
     }
     return false
   }

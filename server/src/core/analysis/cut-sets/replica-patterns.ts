@@ -115,8 +115,8 @@ const maxPossiblePatterns = 300
 
 /**
  * Lists every pattern that some token assignment produces. Returns undefined if there are too many, or if transient
- * replication leaves open which replicas are full. Cached for the lifetime of the classes, because every request needs
- * the same patterns.
+ * replication leaves undecided which replicas are full. Cached for the lifetime of the classes, because every request
+ * needs the same patterns.
  */
 export const listPossibleReplicaPatterns = memoizeWithKey(enumeratePatterns, (_shape, replication, classByNode) => [
   classByNode,

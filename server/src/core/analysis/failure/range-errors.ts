@@ -48,9 +48,11 @@ function findCoordinatorError(context: RangeContext, coordinator: GossipView): E
   const counts = choicesByDatacenter.map(choices => choices[0]!)
   const view = { ...reached, receiving: createCounter(topology, counts) }
   // Only in these datacenters does the forwarder matter.
-  const open = [...counts.keys()].filter(index => choicesByDatacenter[index]!.some(count => count !== counts[index]))
+  const undecided = [...counts.keys()].filter(index =>
+    choicesByDatacenter[index]!.some(count => count !== counts[index]),
+  )
   const findShare = (depth: number): number => {
-    const datacenter = open[depth]
+    const datacenter = undecided[depth]
     if (datacenter === undefined) return Number(evaluateRequirements(requirements, view).kind !== 'ok')
     const choices = choicesByDatacenter[datacenter]!
     const weigh = (count: number): number => {

@@ -163,7 +163,7 @@ function computeShare(query: ErrorQuery, gossip: GossipViews, { view, errors }: 
   return Math.min(1, total / rings.length)
 }
 
-/** Answers from the coordinators' views alone, and leaves open whether a write finds a forwarder that works. */
+/** Answers from the coordinators' views alone, and leaves undecided whether a write finds a forwarder that works. */
 function estimateErrors(
   { cluster, failure, request }: ErrorQuery,
   views: readonly GossipView[],

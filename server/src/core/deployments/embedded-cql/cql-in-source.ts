@@ -100,8 +100,8 @@ function nameKeyspace(statement: MappedText, code: Code, expression: SourceCodeS
   const written = isInserted ? getSpanText(span).replace(/[${} ]/g, '') : findFirstArgument(span, expression)
   const constant = written === undefined ? undefined : resolveConstant(code, written, findTokenAt(code, span.start))
   const value = (constant && constant.end === constant.first + 1 && readString(code, constant.first)) || ''
-  const open = isPositional ? createCqlPlaceholder((!isInserted && written) || 'keyspace', span) : field
-  const name = /^[a-z]\w{0,47}$/i.test(value) ? createComputedMappedText(value, span) : open
+  const unresolved = isPositional ? createCqlPlaceholder((!isInserted && written) || 'keyspace', span) : field
+  const name = /^[a-z]\w{0,47}$/i.test(value) ? createComputedMappedText(value, span) : unresolved
   return concatMappedText([sliceMappedText(statement, 0, start), name, sliceMappedText(statement, end)])
 }
 

@@ -4,7 +4,7 @@
  */
 
 import { defaultRackdcText } from '../../catalog/default-config-files.ts'
-import { onBasis, open } from '../../source/basis.ts'
+import { onBasis, undecided } from '../../source/basis.ts'
 import {
   concatMappedText,
   createBuiltInDefaultText,
@@ -115,7 +115,7 @@ function renderNodeFiles(startup: Startup): CassandraContainer {
   return {
     kind: 'node',
     ...(image.version ? { version: image.version } : {}),
-    ...(hasUnknownEntryPoint(startup) && onBasis(open('entry-point'))),
+    ...(hasUnknownEntryPoint(startup) && onBasis(undecided('entry-point'))),
     settingsLocation: getSettingsLocation(startup),
     cassandraYaml: {
       ...toRenderedFile(yamlText, `${path}/cassandra.yaml`, declaration),

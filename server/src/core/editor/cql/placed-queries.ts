@@ -32,7 +32,7 @@ export function listPlacedQueries(snapshot: Snapshot, parsed: ParsedFile): reado
   if (!detectProgrammingLanguage(file.path)) return []
   const position = { keyspace: findFileKeyspace(file), codePath: file.path }
   return listCheckedStatements(snapshot, parsed).flatMap(({ statement, uncheckedBecause }) => {
-    const cql = uncheckedBecause !== 'open-recipient' && getStatementText(statement)
+    const cql = uncheckedBecause !== 'undecided-recipient' && getStatementText(statement)
     return cql ? placeInString(cql, position) : []
   })
 }

@@ -138,7 +138,9 @@ function renderAssessment(subject: AssessedCluster): readonly string[] {
   )
   const lines = [
     ...(now ? [`**${getVerdictStatus(now)}** ${renderMarkdownText(formatScorecardLine(now))}.`] : []),
-    ...(now?.result === 'fails' ? [] : summarizeRows(scorecard.rows, Boolean(subject.scenario.snapshot?.down.length))),
+    ...(now?.result === 'fails'
+      ? []
+      : summarizeRows(scorecard.rows, Boolean(subject.scenario.savedState?.down.length))),
   ]
   const caveats = joinSentences(
     warning,

@@ -154,7 +154,7 @@ function scanInlineContext(text: string): InlineContext {
 }
 
 /**
- * Checks whether the character at an index ends a key or a value. If so, updates `open` to the state after that
+ * Checks whether the character at an index ends a key or a value. If so, updates `undecided` to the state after that
  * character.
  */
 function consumeDelimiter(open: OpenBlock[], text: string, wordStart: number, index: number): boolean {

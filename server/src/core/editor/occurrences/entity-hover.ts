@@ -8,7 +8,7 @@ import { pluralize } from '../../format/text-format.ts'
 import { type Cluster, type Datacenter, isClusterComplete, type Rack } from '../../model/cluster/cluster.ts'
 import { formatDatacenterSize, getDatacenterSize } from '../../model/cluster/cluster-extent.ts'
 import { formatClusterName } from '../../model/cluster/cluster-name.ts'
-import { isOpen } from '../../model/cluster/complete-cluster.ts'
+import { needsAssumedNodes } from '../../model/cluster/complete-cluster.ts'
 import { getResolvedSeedMap, getSeedNodes } from '../../model/cluster/seed-map.ts'
 import type { AddressEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -63,7 +63,7 @@ function renderRackHover({ name, datacenter, nodes }: Rack): string {
 
 function formatDatacenterHeading(cluster: Cluster, name: string): string {
   const size = getDatacenterSize(cluster, name)
-  return `Datacenter ${formatBold(name)} in cluster ${formatBold(formatClusterName(cluster.name))}: ${formatDatacenterSize(size)}${isOpen(cluster) ? ' (assumed)' : ''}`
+  return `Datacenter ${formatBold(name)} in cluster ${formatBold(formatClusterName(cluster.name))}: ${formatDatacenterSize(size)}${needsAssumedNodes(cluster) ? ' (assumed)' : ''}`
 }
 
 export function renderDatacenterHover({ name, cluster, nodes, racks }: Datacenter): string {

@@ -7,7 +7,7 @@ import { normalizeIpAddress } from '../../ip/ip-network.ts'
 import type { Client } from '../../model/client/client.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
-import { isSnapshotNode } from '../../model/observed/cluster-membership.ts'
+import { isOnlyObserved } from '../../model/observed/cluster-membership.ts'
 import type { RenameTarget } from '../../refactorings/rename-target.ts'
 import { type Fact, knownValue } from '../../source/fact.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -37,7 +37,7 @@ export function findUnexpectedRenameChange(before: Snapshot, after: Snapshot, ta
 
 function fingerprintWorkspace({ clusters, keyspaces }: Snapshot, mapName: NameMapper): readonly EntityFingerprint[] {
   const nodeFingerprints = clusters.flatMap(cluster =>
-    cluster.nodes.filter(node => !isSnapshotNode(node)).map(node => fingerprintNode(cluster, node, mapName)),
+    cluster.nodes.filter(node => !isOnlyObserved(node)).map(node => fingerprintNode(cluster, node, mapName)),
   )
   const clientFingerprints = clusters.flatMap(cluster =>
     cluster.clients.map(client => fingerprintClient(cluster, client, mapName)),

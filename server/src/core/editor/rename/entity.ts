@@ -10,7 +10,7 @@ import { err, ok, type Result } from '../../control-flow/result.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import type { Datacenter, Rack } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
-import { isSnapshotNode } from '../../model/observed/cluster-membership.ts'
+import { isOnlyObserved } from '../../model/observed/cluster-membership.ts'
 import { formatFileAndLine, type RenameTarget } from '../../refactorings/rename-target.ts'
 import { knownValue } from '../../source/fact.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
@@ -78,7 +78,7 @@ function explainFixedName(entity: NamedEntity, name: string): string | undefined
   if (getEntityKind(entity) === 'keyspace' && findSystemKeyspace(name, latestSeries))
     return `Keyspace ${code(name)} is a system keyspace and cannot be renamed.`
   const nodes = listNodes(entity)
-  if (entity.kind === 'keyspace' ? entity.isObserved : nodes.length > 0 && nodes.every(isSnapshotNode))
+  if (entity.kind === 'keyspace' ? entity.isObserved : nodes.length > 0 && nodes.every(isOnlyObserved))
     return `Cannot rename ${entity.kind} ${name}, because only saved output defines it.`
   const managedNode = nodes.find(({ deployment }) => deployment && kubernetesOperators.has(deployment.kind))
   if (managedNode)

@@ -3,7 +3,7 @@
 import { formatTruncatedList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { getRunningCluster } from '../../model/observed/running-cluster.ts'
-import { getSnapshotState } from '../../simulation/scenario/snapshot-state.ts'
+import { getSavedState } from '../../simulation/scenario/saved-state.ts'
 import { createSpan } from '../../source/span.ts'
 import type { ClusterOutput, ParsedSavedOutput } from '../../syntax/saved-output/saved-output.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -62,7 +62,7 @@ function createLenses(cluster: Cluster, { file }: ParsedSavedOutput): readonly C
     title,
     command: { name: 'foretell.simulate', arguments: [{ lose, cluster: cluster.name }] },
   })
-  const down = getSnapshotState(getRunningCluster(cluster), false)!.down.map(({ name }) => name)
+  const down = getSavedState(getRunningCluster(cluster), false)!.down.map(({ name }) => name)
   const downIds = down.map(name => `node:${name}`)
   return [
     ...(down.length > 0 ? [createLens(`Show what fails with ${formatTruncatedList(down, 3)} down`, downIds)] : []),

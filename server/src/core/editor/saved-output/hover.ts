@@ -6,10 +6,10 @@ import { normalizeIpAddress } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import type { Node } from '../../model/node/node.ts'
-import { isSnapshotNode } from '../../model/observed/cluster-membership.ts'
+import { isOnlyObserved } from '../../model/observed/cluster-membership.ts'
 import type { ObservedNode } from '../../model/observed/observed.ts'
 import { getRunningCluster } from '../../model/observed/running-cluster.ts'
-import { describeSnapshotSource, getSnapshotState } from '../../simulation/scenario/snapshot-state.ts'
+import { describeSavedSource, getSavedState } from '../../simulation/scenario/saved-state.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
@@ -49,20 +49,20 @@ function findWordAtOffset(file: SourceFile, offset: number): { readonly span: Sp
 }
 
 function renderNode(cluster: Cluster, node: Node, observed: ObservedNode): string {
-  const snapshot = getSnapshotState(cluster, false)!
+  const savedState = getSavedState(cluster, false)!
   const { tokenCount, version } = observed
   const facts = [
     tokenCount && pluralize(tokenCount.value, 'token'),
     version && `Cassandra ${version.value}`,
-    isSnapshotNode(node) ? 'No files in this workspace' : `Declared in ${resolveOrigin(node.span).file.path}`,
+    isOnlyObserved(node) ? 'No files in this workspace' : `Declared in ${resolveOrigin(node.span).file.path}`,
   ].filter(fact => fact !== undefined)
-  const othersDown = snapshot.down.filter(other => other !== node).map(({ name }) => name)
+  const othersDown = savedState.down.filter(other => other !== node).map(({ name }) => name)
   return [
     `${formatNodeHeading(node)} in cluster ${formatBold(formatClusterName(cluster.name))}`,
-    describeState(observed, snapshot.down.includes(node)),
+    describeState(observed, savedState.down.includes(node)),
     facts.map(escapeMarkdownText).join(' · '),
     othersDown.length > 0 && `Other nodes that are down: ${escapeMarkdownText(formatTruncatedList(othersDown, 6))}`,
-    `*${escapeMarkdownText(describeSnapshotSource(snapshot))}*`,
+    `*${escapeMarkdownText(describeSavedSource(savedState))}*`,
   ]
     .filter(Boolean)
     .join('\n\n')

@@ -1,4 +1,4 @@
-/** Ties a client whose hosts the files leave open to the cluster that a reader would choose. */
+/** Ties a client whose hosts the files leave undecided to the cluster that a reader would choose. */
 
 import { memoize, memoizeByKey } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
@@ -18,8 +18,8 @@ import type { ObservedCluster } from '../observed/observed.ts'
 import { type Client, describeClient, getApplicationKey } from './client.ts'
 import { isDevelopmentClient, mayBeDeployed, omitOtherEnvironments } from './client-gaps.ts'
 import { isExampleFile, isLocalHost, mayUseNodes } from './contact-nodes.ts'
-import { forgetLocalDatacenter } from './open-datacenter.ts'
 import { isProbe } from './table-clients.ts'
+import { forgetLocalDatacenter } from './undecided-datacenter.ts'
 
 interface CandidateCluster {
   readonly nodes: readonly Node[]
@@ -67,7 +67,7 @@ export function markClientsOnNodes(
   })
 }
 
-/** A datacenter that no cluster has, such as `datacenter1`, is left open, so that each is tried. */
+/** A datacenter that no cluster has, such as `datacenter1`, is left undecided, so that each is tried. */
 const markOnNode = memoizeByKey(
   (client: Client, foreignDatacenter: string | undefined): Client => ({
     ...forgetLocalDatacenter(client, () => foreignDatacenter !== undefined),
@@ -79,7 +79,7 @@ const markOnNode = memoizeByKey(
  * A default of `localhost` is for a developer's machine. Any other host names another cluster. A packaged application
  * that creates its keyspace would supply replication, and an assumption may only add requests.
  */
-function hasOpenHosts({ contactPoints, hasUnknownContactPoints, dialsItself, schemas = [] }: Client): boolean {
+function hasUndecidedHosts({ contactPoints, hasUnknownContactPoints, dialsItself, schemas = [] }: Client): boolean {
   if (dialsItself || schemas.length > 0 || !contactPoints.every(({ host }) => isLocalHost(host))) return false
   return hasUnknownContactPoints || contactPoints.some(({ unlessVariable }) => unlessVariable !== undefined)
 }
@@ -120,7 +120,7 @@ function findAssumedCluster(
   const [only, second] =
     clusters.length > 1 ? clusters.filter(cluster => listKeyspaces(cluster).includes(keyspace)) : clusters
   if (!only || second || !mayUseNodes(client, only.nodes, getPurpose)) return undefined
-  return client.mayRunOnNode || hasOpenHosts(client) || mayNameMissingHosts(client, only) ? only : undefined
+  return client.mayRunOnNode || hasUndecidedHosts(client) || mayNameMissingHosts(client, only) ? only : undefined
 }
 
 /** Lists the clients that are assumed for each of the clusters. */

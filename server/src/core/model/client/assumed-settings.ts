@@ -8,7 +8,7 @@ import type { Cluster } from '../cluster/cluster.ts'
 import { listStatedAssumptions } from '../joins/describe-basis.ts'
 import type { Workload } from '../keyspace/workload.ts'
 import { type ClientSetting, describeClient, describeOverride, isVariable } from './client.ts'
-import { hasOpenDatacenter } from './client-routing.ts'
+import { hasUndecidedDatacenter } from './client-routing.ts'
 import { leavesDefaultUnused, leavesSerialUnused } from './client-statements.ts'
 import { type ClientProfile, toWorkloadConfig } from './client-workloads.ts'
 import { hasLevels } from './described-clients.ts'
@@ -47,7 +47,7 @@ export function describeAssumedPlaces(cluster: Cluster): readonly string[] {
     return [
       ...listStatedAssumptions(getBasis(client)),
       !isDeclared &&
-        hasOpenDatacenter(cluster, client, client.profiles[0]) &&
+        hasUndecidedDatacenter(cluster, client, client.profiles[0]) &&
         `${name} is tried in each datacenter, because the files do not show its own.`,
       client.hasAssumedKeyspace &&
         `${name} is ${client.triedIn === 'keyspace' ? 'tried on each keyspace' : `assumed to use keyspace ${knownValue(client.keyspace)}`}, because the files do not show its own.`,
@@ -75,7 +75,7 @@ function listForProfile(cluster: Cluster, source: ClientProfile): readonly Assum
   const { localDatacenter, maxNodesPerRemoteDc, allowsLocalLevels } = profile.loadBalancing
   const declared = cluster.config.workloads.filter(config => config.keyspace === keyspace)
   // What foretell.yaml states is no assumption.
-  const isOpen = (isStated: (config: (typeof declared)[number]) => boolean) =>
+  const isUnstated = (isStated: (config: (typeof declared)[number]) => boolean) =>
     declared.length === 0 || !declared.every(isStated)
   const describe = (noun: AssumedClientSetting['noun'], setting: ClientSetting<unknown>, isUsed: boolean) => {
     if (!isUsed || setting.kind !== 'known' || setting.unlessVariable === undefined) return []
@@ -87,16 +87,16 @@ function listForProfile(cluster: Cluster, source: ClientProfile): readonly Assum
       : undefined
     return [{ noun, keyspace, clients, level, text, variable, ...onBasis(likely({ kind: 'default-requests' })) }]
   }
-  const failsOver = failover.length > 0 && isOpen(({ spans }) => spans.has('failover'))
+  const failsOver = failover.length > 0 && isUnstated(({ spans }) => spans.has('failover'))
   return [
     ...describe('keyspace', client.keyspace, declared.length === 0),
     ...describe(
       'local datacenter',
       localDatacenter,
-      cluster.datacenters.length > 1 && isOpen(config => config.clients.length > 0),
+      cluster.datacenters.length > 1 && isUnstated(config => config.clients.length > 0),
     ),
-    ...describe('consistency level', profile.consistency, isOpen(hasLevels)),
-    ...describe('serial consistency level', profile.serialConsistency, serial !== undefined && isOpen(hasLevels)),
+    ...describe('consistency level', profile.consistency, isUnstated(hasLevels)),
+    ...describe('serial consistency level', profile.serialConsistency, serial !== undefined && isUnstated(hasLevels)),
     ...describe('max-nodes-per-remote-dc', maxNodesPerRemoteDc, failsOver),
     ...describe('allow-for-local-consistency-levels', allowsLocalLevels, failsOver),
   ]

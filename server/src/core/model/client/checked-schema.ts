@@ -45,7 +45,7 @@ export function checkSchemaStatements({ parsed: { file }, version, tables }: Fil
   return (findCodeStatements(file).schemaStatements ?? []).flatMap(code => {
     const recipient = findSchemaRecipient(code, tables.signs)
     const script = parseSchemaStatement(code)
-    if (recipient === 'sql' || recipient === 'open' || getLanguageSigns(script.file).otherDatabase) return []
+    if (recipient === 'sql' || recipient === 'undecided' || getLanguageSigns(script.file).otherDatabase) return []
     return script.statements
       .filter(({ span }) =>
         /^(?:create|alter)\s{1,99}(?:table|columnfamily|type|index|custom|materialized)\s/i.test(getSpanText(span)),

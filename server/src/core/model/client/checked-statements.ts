@@ -35,7 +35,7 @@ import { classifySyntaxError, hasAttachedField, hasMainClause, isProse } from '.
 import { getStatementText } from './statement-text.ts'
 
 export type UncheckedReason =
-  | 'open-recipient'
+  | 'undecided-recipient'
   | 'computed-table'
   | 'missing-table'
   | 'uncertain-table'
@@ -171,7 +171,8 @@ function checkStatement(statement: CodeStatement, subject: Subject, keyspace?: s
   const position = { keyspace, codePath: parsed.file.path }
   const resolved = names.map(name => resolveTable(tables!, name, position))
   const isDefined = resolved.some(({ definitions, variants }) => definitions.length + variants.length > 0)
-  if (!isDefined && (recipient === 'unopposed' || (recipient === 'open' && !statement.isBesideDriver))) return undefined
+  if (!isDefined && (recipient === 'unopposed' || (recipient === 'undecided' && !statement.isBesideDriver)))
+    return undefined
   if (
     !isDefined &&
     !isWhole &&
@@ -179,7 +180,7 @@ function checkStatement(statement: CodeStatement, subject: Subject, keyspace?: s
     /[a-z]/.test(text.slice(result.query.verb.start, result.query.verb.end))
   )
     return undefined
-  if (recipient === 'open') return { statement, text, uncheckedBecause: 'open-recipient' }
+  if (recipient === 'undecided') return { statement, text, uncheckedBecause: 'undecided-recipient' }
   // A migration that is written in code runs before the later ones.
   if (/migrat|upgrade/i.test(parsed.file.path) && resolved.some(({ variants }) => variants[0]?.droppedAt))
     return { statement, text, uncheckedBecause: 'old-migration' }

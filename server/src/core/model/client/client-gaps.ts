@@ -12,7 +12,7 @@ import { getPreparation } from '../cluster/prepared-cluster.ts'
 import { isDevelopmentCluster } from '../cluster/single-node.ts'
 import type { PurposeLookup } from '../joins/file-purpose.ts'
 import { type Client, describeClient, getApplicationKey, hasIgnoredContactPoints } from './client.ts'
-import { hasOpenDatacenter, listLocalDatacenters } from './client-routing.ts'
+import { hasUndecidedDatacenter, listLocalDatacenters } from './client-routing.ts'
 import { isTransaction, listClientStatements } from './client-statements.ts'
 import { inferKeyspace, showsKeyspace } from './client-workloads.ts'
 import { isExampleFile, isLocalHost } from './contact-nodes.ts'
@@ -174,7 +174,10 @@ function listSimulationGaps(cluster: Cluster, client: Client): readonly SkippedI
   const unknownDatacenter = `no ${getPreparation(cluster).hasAssumedNodes ? 'replica' : 'node'} is known to be in its local datacenter`
   const gaps = client.profiles.flatMap(profile => {
     const { policy, localDatacenter } = profile.loadBalancing
-    if (listLocalDatacenters(cluster, client, profile).length === 0 && !hasOpenDatacenter(cluster, client, profile))
+    if (
+      listLocalDatacenters(cluster, client, profile).length === 0 &&
+      !hasUndecidedDatacenter(cluster, client, profile)
+    )
       return localDatacenter.kind === 'known'
         ? notSimulated(unknownDatacenter, localDatacenter.span)
         : notSimulated('the files do not show its local datacenter')

@@ -19,13 +19,13 @@ export const usesEveryDatacenter = ({ policy, localDatacenter }: LoadBalancing):
   policy === 'basic' && localDatacenter.kind === 'absent'
 
 /** Checks whether the driver keeps to one datacenter, and the files do not show which. */
-export function hasOpenDatacenter(cluster: Cluster, client: Client, profile: ExecutionProfile): boolean {
+export function hasUndecidedDatacenter(cluster: Cluster, client: Client, profile: ExecutionProfile): boolean {
   const {
     policy,
     localDatacenter: { kind },
   } = profile.loadBalancing
-  const isOpen = kind === 'unknown' || (kind === 'absent' && policy !== 'default')
-  return isOpen && cluster.datacenters.length > 1 && listLocalDatacenters(cluster, client, profile).length === 0
+  const isUndecided = kind === 'unknown' || (kind === 'absent' && policy !== 'default')
+  return isUndecided && cluster.datacenters.length > 1 && listLocalDatacenters(cluster, client, profile).length === 0
 }
 
 /** Lists the datacenters whose nodes the driver treats as local. Empty if there are none, or if they are unknown. */

@@ -158,12 +158,12 @@ export const listClientStatements = (cluster: Cluster, client: Client): readonly
 
 /**
  * Checks whether the code shows that no request is sent at the driver's default of LOCAL_ONE. Any other default level
- * was chosen for some requests, so it counts even if they are not found. A promise counts both, because code that was
- * not read may use the session.
+ * was chosen for some requests, so it counts even if they are not found. A strict result counts both, because code
+ * that was not read may use the session.
  */
 export function leavesDefaultUnused(cluster: Cluster, client: Client): boolean {
   const { setsEveryLevel, format, profiles, statements = [] } = client
-  if (getPreparation(cluster).purpose === 'promise' || !setsEveryLevel || (format !== 'hocon' && format !== 'code'))
+  if (getPreparation(cluster).purpose === 'strict' || !setsEveryLevel || (format !== 'hocon' && format !== 'code'))
     return false
   const found = listClientStatements(cluster, client)
   const hasOwnLevel = (statement: ClientStatement): boolean =>

@@ -12,7 +12,7 @@ import type { WorkloadConfig } from '../project-config/project-config.ts'
 import { type Client, type ExecutionProfile, isStated } from './client.ts'
 import {
   canFailOverAt,
-  hasOpenDatacenter,
+  hasUndecidedDatacenter,
   hasUnknownFailover,
   listFailoverDatacenters,
   listLocalDatacenters,
@@ -36,8 +36,8 @@ export interface ClientProfile {
 }
 
 /**
- * Lists the workloads of a cluster. Clients supply what a workload in foretell.yaml leaves open, and add the requests
- * that no such workload describes.
+ * Lists the workloads of a cluster. Clients supply what a workload in foretell.yaml leaves undecided, and add the
+ * requests that no such workload describes.
  */
 export const listWorkloadConfigs = (cluster: Cluster): readonly EffectiveWorkloadConfig[] =>
   getWorkloadConfigs(getClientSource(cluster)).all
@@ -119,8 +119,8 @@ function selectUndescribed(
 
 /** The datacenters in foretell.yaml replace one that is unknown or only a default, as in `${DC:east}`. */
 function relocate(fromClient: EffectiveWorkloadConfig, { clients }: WorkloadConfig): EffectiveWorkloadConfig {
-  const isOpen = fromClient.clients.length === 0 || hasAssumedDatacenter(fromClient.levelsFrom!)
-  return isOpen && clients.length > 0 ? { ...fromClient, clients } : fromClient
+  const isUndecided = fromClient.clients.length === 0 || hasAssumedDatacenter(fromClient.levelsFrom!)
+  return isUndecided && clients.length > 0 ? { ...fromClient, clients } : fromClient
 }
 
 /** Checks whether a variable may replace the local datacenter of a client. */
@@ -138,8 +138,9 @@ export function inferKeyspace(cluster: Cluster, client: Client): string | undefi
   const { keyspaces } = cluster
   if (showsKeyspace(cluster, client)) return undefined
   const [only, second] = keyspaces.filter(({ isSystem }) => !isSystem)
-  const isOpen = client.keyspace.kind === 'absent' || (client.keyspace.kind === 'unknown' && client.format === 'code')
-  return isOpen && only && !second && !isDescribedOn(cluster, client, only.name) ? only.name : undefined
+  const isUndecided =
+    client.keyspace.kind === 'absent' || (client.keyspace.kind === 'unknown' && client.format === 'code')
+  return isUndecided && only && !second && !isDescribedOn(cluster, client, only.name) ? only.name : undefined
 }
 
 /** Lists the keyspace of the session, and those of the statements. A level on known statements is only for theirs. */
@@ -155,7 +156,7 @@ const listProfileWorkloads = (cluster: Cluster, source: ClientProfile): readonly
     ? []
     : listProfileKeyspaces(cluster, source).flatMap(keyspace => toWorkloadConfig(cluster, source, keyspace) ?? [])
 
-/** Its `clients` are empty if the datacenter is open. */
+/** Its `clients` are empty if the datacenter is undecided. */
 export function toWorkloadConfig(
   cluster: Cluster,
   source: ClientProfile,
@@ -164,7 +165,7 @@ export function toWorkloadConfig(
   const { client, profile } = source
   const { consistency, loadBalancing, origin, requests } = profile
   const clients = listLocalDatacenters(cluster, client, profile)
-  const isPlaced = clients.length > 0 || hasOpenDatacenter(cluster, client, profile)
+  const isPlaced = clients.length > 0 || hasUndecidedDatacenter(cluster, client, profile)
   if (keyspace === undefined || consistency.kind !== 'known' || !isPlaced || client.isSetupJob) return undefined
   const level = consistency.value
   // Unless the code shows it, a statement is taken to be of any kind that accepts its level.

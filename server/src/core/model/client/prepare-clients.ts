@@ -1,8 +1,8 @@
 /**
- * Fills in what the files leave open about the clients of a cluster, for an answer or for a promise.
+ * Fills in what the files do not say about the clients of a cluster, for an answer or for a strict result.
  *
- * People read an answer, so it tries each client wherever it may be. Programs act on a promise, so it gains none of
- * these assumptions. docs/requests.md has the table of the differences.
+ * People read an answer, so it tries each client wherever it may be. Programs act on the gate and on assertions, so
+ * those are strict, and gain none of these assumptions. docs/requests.md has the table of the differences.
  */
 
 import { memoize } from '../../cache/memoize.ts'
@@ -24,8 +24,8 @@ import { showsKeyspace } from './client-workloads.ts'
 import { isLocalHost } from './contact-nodes.ts'
 import { isDescribedOn, listShownKeyspaces } from './described-clients.ts'
 import { nameKeyspace } from './name-keyspace.ts'
-import { forgetLocalDatacenter, hasReplaceableDatacenter } from './open-datacenter.ts'
 import { toLevel } from './stated-client.ts'
+import { forgetLocalDatacenter, hasReplaceableDatacenter } from './undecided-datacenter.ts'
 
 /** `selected` are the keyspaces that the user asks about. Returns the same cluster if the purpose changes nothing. */
 export function prepareClients(
@@ -34,12 +34,12 @@ export function prepareClients(
   selected?: readonly string[],
 ): Cluster {
   if (getPreparation(cluster).purpose === purpose) return cluster
-  return purpose === 'promise' ? prepareForPromise(cluster) : prepareForAnswer(nameKeyspace(cluster, selected))
+  return purpose === 'strict' ? prepareStrictly(cluster) : prepareForAnswer(nameKeyspace(cluster, selected))
 }
 
-const prepareForPromise = memoize((cluster: Cluster) =>
+const prepareStrictly = memoize((cluster: Cluster) =>
   getPreparation(cluster).purpose || cluster.clients.some(client => leavesDefaultUnused(cluster, client))
-    ? copyCluster(cluster, { purpose: 'promise', sameClientsAs: undefined })
+    ? copyCluster(cluster, { purpose: 'strict', sameClientsAs: undefined })
     : cluster,
 )
 

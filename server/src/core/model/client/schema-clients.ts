@@ -11,7 +11,7 @@ import { listStatementKeyspaces } from '../client/client-statements.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { completeCluster } from '../cluster/complete-cluster.ts'
 import { isDevelopmentCluster } from '../cluster/single-node.ts'
-import { hasReplaceableDatacenter } from './open-datacenter.ts'
+import { hasReplaceableDatacenter } from './undecided-datacenter.ts'
 
 const listNames = (cluster: Cluster): readonly string[] => completeCluster(cluster).datacenters.map(({ name }) => name)
 

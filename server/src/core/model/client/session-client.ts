@@ -72,7 +72,7 @@ function readSetting(use: SessionUse, environment: CodeEnvironment, setting: Dri
   return isUniform ? first : unknown('the file has several values for it', values[0]!.span)
 }
 
-/** Returns undefined for an unknown host. A default stays open, because it is usually for development. */
+/** Returns undefined for an unknown host. A default stays undecided, because it is usually for development. */
 function readHost(
   use: SessionUse,
   environment: CodeEnvironment,

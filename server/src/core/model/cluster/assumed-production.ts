@@ -3,7 +3,7 @@
 import type { Client, ExecutionProfile } from '../client/client.ts'
 import { listClientsWithoutCluster } from '../client/client-gaps.ts'
 import { usesEveryDatacenter } from '../client/client-routing.ts'
-import { forgetLocalDatacenter } from '../client/open-datacenter.ts'
+import { forgetLocalDatacenter } from '../client/undecided-datacenter.ts'
 import { countMapReplicas, isDevelopmentKeyspace, type MapReplicas } from '../keyspace/map-replicas.ts'
 import { type Cluster, hasKnownNodes } from './cluster.ts'
 import { growCluster } from './complete-cluster.ts'

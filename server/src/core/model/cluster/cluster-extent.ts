@@ -2,17 +2,18 @@
 
 import { pluralize } from '../../format/text-format.ts'
 import type { Cluster } from './cluster.ts'
-import { completeCluster, isOpen } from './complete-cluster.ts'
+import { completeCluster, needsAssumedNodes } from './complete-cluster.ts'
 import { countAllNodes } from './exact-counts.ts'
 import { spansHosts } from './loopback-nodes.ts'
 import { listUnmatchedDatacenters } from './map-datacenters.ts'
 
 export const hasSeveralNodes = (cluster: Cluster): boolean =>
-  cluster.nodes.length > 1 || (isOpen(cluster) && (spansHosts(cluster) || completeCluster(cluster).nodes.length > 1))
+  cluster.nodes.length > 1 ||
+  (needsAssumedNodes(cluster) && (spansHosts(cluster) || completeCluster(cluster).nodes.length > 1))
 
 /**
- * Lists the datacenters of the nodes, and in an open cluster those of the maps too. A node in `dc1` beside a map of
- * `london` counts once, because they may be meant as one.
+ * Lists the datacenters of the nodes, and in a partly known cluster those of the maps too. A node in `dc1` beside a map
+ * of `london` counts once, because they may be meant as one.
  */
 export function listDistinctDatacenters(cluster: Cluster): readonly string[] {
   const listNames = ({ datacenters }: Cluster): readonly string[] => datacenters.map(({ name }) => name)

@@ -77,7 +77,7 @@ export interface Cluster {
   readonly unpairedNodes?: readonly Node[] | undefined
 }
 
-/** Checks that the files show every node, even if they leave its datacenter open. */
+/** Checks that the files show every node, even if they leave its datacenter undecided. */
 export const hasAllNodes = ({ mayHaveExternalNodes, templates, nodes }: Cluster): boolean =>
   !mayHaveExternalNodes && (templates.length === 0 || nodes.every(isStatedNode))
 
@@ -135,7 +135,7 @@ export interface KeyspaceStatementExecution {
 export interface PossibleReplication {
   readonly statement: CqlKeyspaceStatement
   readonly replication: CqlReplication
-  /** It is open whether the statement runs at all, and not only when. */
+  /** It is undecided whether the statement runs at all, and not only when. */
   readonly isOptional: boolean
 }
 
@@ -182,11 +182,11 @@ export interface Keyspace extends KeyspaceContents {
 }
 
 /** Checks whether the nodes of a cluster are on no disk, so that no plan can be made for them. */
-export const isSketch = (cluster: Cluster): boolean =>
-  !hasKnownNodes(cluster) || restsOnStatedNodes(cluster) || isInMemory(cluster)
+export const lacksFilesOnDisk = (cluster: Cluster): boolean =>
+  !hasKnownNodes(cluster) || restsOnStatedNodes(cluster) || isSketch(cluster)
 
 /** Checks for the files of `--sketch`, which no further command can read. */
-export const isInMemory = ({ nodes }: Cluster): boolean => nodes[0]?.span.file.isSketch === true
+export const isSketch = ({ nodes }: Cluster): boolean => nodes[0]?.span.file.isSketch === true
 
 export const hasKnownNodes = ({ nodes }: Cluster): boolean => nodes.some(({ isAssumed }) => !isAssumed)
 

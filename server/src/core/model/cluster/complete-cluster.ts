@@ -1,5 +1,5 @@
 /**
- * Completes an open cluster for a simulation, with assumed nodes up to the highest RF of each datacenter.
+ * Completes a partly known cluster for a simulation, with assumed nodes up to the highest RF of each datacenter.
  *
  * Assumed nodes are no facts, so the model never has them. `simulation/assessment/assumed-nodes.ts` limits the outcomes
  * on a completed cluster to those that hold for every larger one.
@@ -11,7 +11,7 @@ import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
 import { sumBy, unique } from '../../collections/lists.ts'
 import { isGuessed } from '../../source/basis.ts'
 import { known, knownValue, unknown } from '../../source/fact.ts'
-import { fitClientToMaps } from '../client/open-datacenter.ts'
+import { fitClientToMaps } from '../client/undecided-datacenter.ts'
 import { listPossibleKeyspaces } from '../keyspace/competing-definitions.ts'
 import { getNodeKeyspaceSettings } from '../keyspace/keyspace-settings.ts'
 import {
@@ -45,7 +45,7 @@ import { listMistakenSeeds } from './unknown-seeds.ts'
 /**
  * Checks whether the files show only a part of the nodes, or none. Saved output has its own rules for missing nodes.
  */
-export function isOpen(cluster: Cluster): boolean {
+export function needsAssumedNodes(cluster: Cluster): boolean {
   if (cluster.observed || isClusterComplete(cluster) || isSingleNodeCluster(cluster)) return false
   if (!hasAllNodes(cluster)) return !lacksOnlyMistakenSeeds(cluster)
   // Some nodes lack only their datacenter. That matters if there is a choice, and the others do not suffice.
@@ -84,7 +84,7 @@ const listCountedKeyspaces = ({ keyspaces }: Cluster): readonly Keyspace[] =>
 
 /** Returns the same cluster if it is closed, or if no map says how many nodes it needs. */
 export const completeCluster: (cluster: Cluster) => Cluster = memoize(cluster => {
-  if (getPreparation(cluster).hasAssumedNodes || !isOpen(cluster)) return cluster
+  if (getPreparation(cluster).hasAssumedNodes || !needsAssumedNodes(cluster)) return cluster
   const keyspaces = listCountedKeyspaces(cluster)
   if (keyspaces.every(({ isSystem }) => isSystem)) return cluster
   const names = listDatacenterNames(cluster)
@@ -118,9 +118,11 @@ export function completeKeyspace(keyspace: Keyspace): Keyspace {
   return completed === cluster ? keyspace : completed.keyspaces.find(({ name }) => name === keyspace.name)!
 }
 
-/** Gives an open cluster enough nodes for a replication that is being tried. The present nodes keep their names. */
+/**
+ * Gives a partly known cluster enough nodes for a replication that is being tried. The present nodes keep their names.
+ */
 export function growCluster(cluster: Cluster, sizes: MapReplicas): Cluster {
-  return !isOpen(cluster) || (getPreparation(cluster).hasAssumedNodes && hasNodesFor(cluster, sizes))
+  return !needsAssumedNodes(cluster) || (getPreparation(cluster).hasAssumedNodes && hasNodesFor(cluster, sizes))
     ? cluster
     : assumeNodes(cluster, sizes)
 }

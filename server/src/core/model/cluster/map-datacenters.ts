@@ -1,4 +1,7 @@
-/** Compares the datacenters in the replication maps of an open cluster with each other, and with those of its nodes. */
+/**
+ * Compares the datacenters in the replication maps of a partly known cluster with each other, and with those of its
+ * nodes.
+ */
 
 import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'

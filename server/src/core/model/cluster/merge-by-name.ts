@@ -120,11 +120,13 @@ function mergeSeedlessExcerpts(grouping: NodeClusteringState): void {
 function mergeDatacenters(grouping: NodeClusteringState): void {
   const { nodes, groups, getPosition } = grouping
   // An operator's resources list all datacenters of their cluster, unless one of them has additional seeds.
-  const openClusters = new Set(nodes.filter(node => node.deployment?.mayHaveOtherNodes).map(findCustomClusterName))
+  const partlyKnownClusters = new Set(
+    nodes.filter(node => node.deployment?.mayHaveOtherNodes).map(findCustomClusterName),
+  )
   const getKeys = (node: Node) => {
     const name = findCustomClusterName(node)
     if (name === undefined || node.location.datacenter.kind !== 'known' || isLoopbackOnlyNode(node)) return []
-    return isOperatorManaged(node) && !openClusters.has(name) ? [] : getPosition(node).cousinKeys
+    return isOperatorManaged(node) && !partlyKnownClusters.has(name) ? [] : getPosition(node).cousinKeys
   }
   const namedBuckets = bucketNodes(grouping, node => (isNamedAfterDatacenter(node) ? getKeys(node) : []))
   mergeBuckets(grouping, namedBuckets, ['endpoints', 'datacenters'])

@@ -1,4 +1,7 @@
-/** The hosts that may be nodes of an open cluster, although they have no Cassandra files: its seeds and its peers. */
+/**
+ * The hosts that may be nodes of a partly known cluster, although they have no Cassandra files: its seeds and its
+ * peers.
+ */
 
 import { unique } from '../../collections/lists.ts'
 import { formatIpAddress, getAddressWidth } from '../../ip/ip-network.ts'

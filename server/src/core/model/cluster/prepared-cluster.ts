@@ -9,7 +9,7 @@ export interface Preparation {
   /** Every replica has a node, known or assumed, and the real nodes may be more. */
   readonly hasAssumedNodes?: true
   /** Absent if the clients are as the files state them. */
-  readonly purpose?: 'answer' | 'promise'
+  readonly purpose?: 'answer' | 'strict'
   /** Replaces `auth_read_consistency_level` on every node, in the copy that a remedy is tried on. */
   readonly authReadLevel?: ConsistencyLevel
   /** The levels that the panel tries in place of those of the clients, by keyspace. */

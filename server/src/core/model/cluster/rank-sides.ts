@@ -7,7 +7,7 @@ import { memoize } from '../../cache/memoize.ts'
 import { keepBest } from '../../collections/lists.ts'
 import { compareNaturally } from '../../strings/compare-strings.ts'
 import type { Node } from '../node/node.ts'
-import { isSnapshotNode, listSavedRings } from '../observed/cluster-membership.ts'
+import { isOnlyObserved, listSavedRings } from '../observed/cluster-membership.ts'
 import type { Cluster } from './cluster.ts'
 import { getResolvedSeedMap, isOwnSeed } from './seed-map.ts'
 
@@ -71,7 +71,7 @@ export function chooseRunningNode(cluster: Cluster, nodes: readonly Node[]): Nod
   const best = keepBest(
     nodes,
     ({ observed }) => observed?.state === 'up',
-    node => !isSnapshotNode(node),
+    node => !isOnlyObserved(node),
     node => isOwnSeed(cluster, node),
   )
   return sortByAddress(best)[0]
@@ -85,8 +85,8 @@ const sortByAddress = (nodes: readonly Node[]): readonly Node[] =>
 /** A side also counts the members of its saved ring that have no files. */
 function createCounter(cluster: Cluster, sides: readonly Side[]): (side: Side) => number {
   const ring = getMainRing(cluster)
-  const hasUnlisted = !sides.some(({ members }) => members.some(isSnapshotNode))
-  const unlisted = hasUnlisted ? [...ring].filter(isSnapshotNode).length : 0
+  const hasUnlisted = !sides.some(({ members }) => members.some(isOnlyObserved))
+  const unlisted = hasUnlisted ? [...ring].filter(isOnlyObserved).length : 0
   return ({ members }) => members.length + (members.some(node => ring.has(node)) ? unlisted : 0)
 }
 

@@ -1,4 +1,4 @@
-/** Builds the clusters of which the files have only a schema. They are open, and have no nodes. */
+/** Builds the clusters of which the files have only a schema. They have no known nodes. */
 
 import type { GenerationalCache } from '../../cache/generational-cache.ts'
 import { lazy } from '../../cache/memoize.ts'
@@ -122,11 +122,11 @@ export function dropSimulatedScripts(
   clusters: readonly Cluster[],
 ): ReadonlyMap<SourceFile, Basis> {
   const keyspaces = clusters.flatMap(cluster => cluster.keyspaces)
-  const [simulated, open] = [
+  const [simulated, undecided] = [
     keyspaces.filter(countMapReplicas),
     keyspaces.filter(keyspace => !countMapReplicas(keyspace)),
   ].map(some => new Set(listStatements(some).map(({ span }) => span.file)))
-  return new Map([...bases].filter(([file]) => !simulated!.has(file) || open!.has(file)))
+  return new Map([...bases].filter(([file]) => !simulated!.has(file) || undecided!.has(file)))
 }
 
 function listOutlines(source: SchemaSource): readonly Outline[] {

@@ -88,7 +88,7 @@ export function listScriptGaps(file: string, basis: Basis): readonly NotAnalyzed
         otherDatabase: basis.program,
       },
     ]
-  if (basis.kind !== 'open') return []
+  if (basis.kind !== 'undecided') return []
   if (basis.question === 'cluster') {
     const reason =
       'No cluster has its datacenters, so its replication was not checked. If it is for one of them, list it under `clusters.NAME.schemas` in foretell.yaml.'

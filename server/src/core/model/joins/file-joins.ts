@@ -2,7 +2,7 @@
 
 import { lazy, memoize } from '../../cache/memoize.ts'
 import { hasHosts, listDeploymentPaths } from '../../deployments/deployment-paths.ts'
-import { type Basis, certain, getBasis, isUsable, likely, open } from '../../source/basis.ts'
+import { type Basis, certain, getBasis, isUsable, likely, undecided } from '../../source/basis.ts'
 import { getEmbedding, listOriginFiles, resolveOrigin } from '../../source/rendered-file.ts'
 import { isInFolder, type SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
@@ -79,7 +79,7 @@ export function createFileJoins(model: Model, files: readonly ParsedFile[], opti
   })
 
   const getFileBasis = (file: SourceFile): Basis => {
-    if (getEmbedding(file) === 'notes') return open('notes')
+    if (getEmbedding(file) === 'notes') return undecided('notes')
     const reader = getReaderBases().get(file.path) ?? certain
     if (!isUsable(reader)) return reader
     if (isFixture(file.path)) return likely({ kind: 'fixture' })

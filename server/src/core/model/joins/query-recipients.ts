@@ -1,4 +1,4 @@
-/** Settles which database gets a statement in code, where its own file leaves that open, from the other files. */
+/** Settles which database gets a statement in code, where its own file leaves that undecided, from the other files. */
 
 import { memoize } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
@@ -67,9 +67,9 @@ function includesModule(paths: readonly string[], importer: string, module: stri
 
 /**
  * `cassandra`: its call, text or module shows it. `probable`: its file points to Cassandra. `unopposed`: nothing points
- * anywhere, so its table decides. `open`: there are signs of SQL.
+ * anywhere, so its table decides. `undecided`: there are signs of SQL.
  */
-export type Recipient = 'cassandra' | 'probable' | 'unopposed' | 'open' | 'sql'
+export type Recipient = 'cassandra' | 'probable' | 'unopposed' | 'undecided' | 'sql'
 
 export function findStatementRecipient(
   { recipient: { kind, modules = [], isWeak }, span, isBesideDriver }: CodeStatement,
@@ -80,6 +80,6 @@ export function findStatementRecipient(
   if (kind === 'sql') return kind
   if ((kind === 'cassandra' && !isWeak) || imports(driverModules)) return 'cassandra'
   if (kind === 'either' || imports(sqlModules) || tables.some(name => sqlTables.includes(name.toLowerCase())))
-    return 'open'
+    return 'undecided'
   return isWeak && (isBesideDriver || driverModules.length > 0) ? 'probable' : 'unopposed'
 }

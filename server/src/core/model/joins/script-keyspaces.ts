@@ -3,7 +3,7 @@
 import { lazy, memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
-import { certain, open } from '../../source/basis.ts'
+import { certain, undecided } from '../../source/basis.ts'
 import { knownValue } from '../../source/fact.ts'
 import { getEmbedding, isRendered, resolveOrigin } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
@@ -53,7 +53,7 @@ interface Context extends KeyspaceSurroundings {
   readonly getSettingsByFolder: () => ReadonlyMap<string, readonly SourceFile[]>
 }
 
-/** The first that names any keyspace decides. If it names several, the keyspace is open. */
+/** The first that names any keyspace decides. If it names several, the keyspace is undecided. */
 const evidence: readonly ((sequence: Sequence, context: Context) => readonly string[])[] = [
   listCommandKeyspaces,
   listOwnKeyspaces,
@@ -115,7 +115,7 @@ export function joinScriptsToKeyspaces(surroundings: KeyspaceSurroundings): Sele
       const [only, second] = named[i]!.length > 0 || isClaimed ? named[i]! : keyspaces
       return [
         key,
-        only === undefined || second !== undefined ? { basis: open('keyspace') } : { basis: certain, name: only },
+        only === undefined || second !== undefined ? { basis: undecided('keyspace') } : { basis: certain, name: only },
       ]
     }),
   )

@@ -2,7 +2,7 @@
 
 import { lazy, memoize } from '../../cache/memoize.ts'
 import { addToGroup, groupBy } from '../../collections/group-by.ts'
-import { type Basis, certain, type ForeignEvidence, foreign, likely, open } from '../../source/basis.ts'
+import { type Basis, certain, type ForeignEvidence, foreign, likely, undecided } from '../../source/basis.ts'
 import { knownValue } from '../../source/fact.ts'
 import { isRendered, resolveOrigin } from '../../source/rendered-file.ts'
 import { dirName, type SourceFile } from '../../source/source-file.ts'
@@ -152,7 +152,7 @@ function findSqlBasis(script: ParsedCql, context: Context): Basis | undefined {
   const isOnlyCql = ({ file }: ParsedCql) => getLanguageSigns(file).isOnlyCql
   if (isNumberedSql(script.file.path) && !isOnlyCql(script) && context.listGroup(script).some(isSql))
     return foreign('an SQL database', isSql(script) ? 'syntax' : 'neighbors')
-  return isSql(script) && !listSiblings(script, context).some(isOnlyCql) ? open('dialect') : undefined
+  return isSql(script) && !listSiblings(script, context).some(isOnlyCql) ? undecided('dialect') : undefined
 }
 
 /** Returns the basis that a stated version or the base of a `diff` gives. No statement in the script overrules it. */

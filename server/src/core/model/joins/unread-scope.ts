@@ -48,8 +48,8 @@ function couldReach(platform: Platform | undefined, { nodes, mayHaveExternalNode
     mayHaveExternalNodes ||
     nodes.some(({ deployment }) => {
       if (!deployment) return true
-      const isOpen = deployment.mayHaveOtherNodes || (deployment.otherDatacenters ?? []).length > 0
-      return isOpen || (platformsByKind[deployment.kind] ?? platform) === platform
+      const mayHaveOthers = deployment.mayHaveOtherNodes || (deployment.otherDatacenters ?? []).length > 0
+      return mayHaveOthers || (platformsByKind[deployment.kind] ?? platform) === platform
     })
   )
 }

@@ -53,13 +53,13 @@ export const findLoginWorkload: (cluster: Cluster) => LoginWorkload | undefined 
  * schema alone has none, because any failure of its logins would be invented.
  */
 export function findPossibleLoginWorkload(cluster: Cluster): LoginWorkload | undefined {
-  const isOpen = (findShownAuthentication(cluster) ?? findStatedAuthentication(cluster)) === undefined
-  return isOpen && !cluster.nodes.every(({ isAssumed, yaml }) => isAssumed && !yaml)
+  const isUndecided = (findShownAuthentication(cluster) ?? findStatedAuthentication(cluster)) === undefined
+  return isUndecided && !cluster.nodes.every(({ isAssumed, yaml }) => isAssumed && !yaml)
     ? createLoginWorkload(cluster, cluster.nodes)
     : undefined
 }
 
-/** Returns whether the files or saved output show logins, or undefined if they leave it open. */
+/** Returns whether the files or saved output show logins, or undefined if they leave it undecided. */
 export function findShownAuthentication(cluster: Cluster): boolean | undefined {
   const nodes = listConfiguredNodes(cluster)
   const isEnabled = (node: Node): boolean | undefined => knownValue(getNodeKeyspaceSettings(node).authEnabled)

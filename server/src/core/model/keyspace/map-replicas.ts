@@ -13,8 +13,8 @@ import { findReplicationStatement } from './keyspace-validation.ts'
 export type MapReplicas = ReadonlyMap<string, number>
 
 /**
- * Returns the replicas of each datacenter. Returns undefined if the map leaves that open, or asks for more nodes than
- * can be assumed.
+ * Returns the replicas of each datacenter. Returns undefined if the map leaves that undecided, or asks for more nodes
+ * than can be assumed.
  */
 export const countMapReplicas = memoize((keyspace: Keyspace): MapReplicas | undefined => {
   const entries = listMapFactors(keyspace).filter(([, count]) => count !== 0)
@@ -40,7 +40,7 @@ export function listMapFactors(keyspace: Keyspace): readonly (readonly [string, 
   ]
 }
 
-/** Lists the datacenters in which the map asks for replicas by name, even if it leaves their number open. */
+/** Lists the datacenters in which the map asks for replicas by name, even if it leaves their number undecided. */
 export const listMapDatacenters = memoize((keyspace: Keyspace): readonly string[] =>
   listMapFactors(keyspace).flatMap(([name, count]) => (name === unnamedDatacenter || count === 0 ? [] : name)),
 )

@@ -81,7 +81,7 @@ export function findSchemaRecipient(statement: CodeStatement, signs: DatabaseSig
   if (sqlSigns > 0 && !isOnlyCql) return 'sql'
   if (recipient === 'cassandra' || recipient === 'probable') return recipient
   const isOnlyDatabase = recipient === 'unopposed' && signs.driverModules.length > 0 && !hasSqlDatabase(signs)
-  return isOnlyCql || isOnlyDatabase ? 'probable' : 'open'
+  return isOnlyCql || isOnlyDatabase ? 'probable' : 'undecided'
 }
 
 /** Checks that the program fills in nothing but the keyspace and options. */

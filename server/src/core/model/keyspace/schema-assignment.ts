@@ -2,7 +2,7 @@
 
 import { unique } from '../../collections/lists.ts'
 import { formatList } from '../../format/text-format.ts'
-import { type Basis, likely, open } from '../../source/basis.ts'
+import { type Basis, likely, undecided } from '../../source/basis.ts'
 import { redactWireGuardKeysInName } from '../../source/redact-secrets.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
@@ -11,7 +11,7 @@ import { getProximity } from '../cluster/assemble-cluster.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { mayHaveExternalNodes } from '../cluster/further-nodes.ts'
 import type { Project } from '../joins/file-purpose.ts'
-import { isSnapshotNode } from '../observed/cluster-membership.ts'
+import { isOnlyObserved } from '../observed/cluster-membership.ts'
 import { isSchemaOfAnyCluster } from '../project-config/cluster-config.ts'
 import { listExecutedSchemas, listSchemaDatacenters } from './gather-keyspaces.ts'
 import type { ClusterOutline } from './schema-fit.ts'
@@ -81,7 +81,7 @@ export function assignSchemas(
   const [creators, followers] = [eligible.filter(leadsOthers), eligible.filter(schema => !leadsOthers(schema))]
   for (const schema of creators) {
     const fit = [...matcher.match(schema)]
-    const fitting = fit.filter(([cluster]) => clusters.length === 1 || !isUnknownToSnapshot(schema, cluster))
+    const fitting = fit.filter(([cluster]) => clusters.length === 1 || !isUnknownToSavedOutput(schema, cluster))
     matches.set(schema, new Map(fitting))
     if (fitting.length === 0 && fit.length > 0)
       reasons.set(schema, 'the running cluster that it fits has none of its keyspaces')
@@ -103,7 +103,7 @@ export function assignSchemas(
       ...listGuessedSchemas(matches).map(file => [file, likely({ kind: 'script-cluster' })] as const),
       ...homeless
         .filter(schema => clusters.length > 0 && definesKeyspace(schema))
-        .map(({ file }) => [file, open('cluster')] as const),
+        .map(({ file }) => [file, undecided('cluster')] as const),
     ]),
     schemasByCluster: new Map(
       clusters.map(cluster => [cluster.index, listCandidates(cluster, matches).map(candidate => candidate.schema)]),
@@ -163,9 +163,9 @@ export const definesKeyspace = (schema: ParsedCql): boolean =>
   listCreatedKeyspaces(schema).length > 0 || listAlteredKeyspaces(schema).length > 0
 
 /** Checks whether only saved output describes the cluster, and shows none of the keyspaces that the schema creates. */
-function isUnknownToSnapshot(schema: ParsedCql, { nodes }: SchemaMatchCluster): boolean {
+function isUnknownToSavedOutput(schema: ParsedCql, { nodes }: SchemaMatchCluster): boolean {
   const observed = nodes[0]?.draft.observedCluster
-  if (!observed?.hasAllKeyspaces || !nodes.every(isSnapshotNode)) return false
+  if (!observed?.hasAllKeyspaces || !nodes.every(isOnlyObserved)) return false
   const names = new Set(listCreatedKeyspaces(schema).map(({ text }) => text))
   return names.size > 0 && !observed.keyspaces.some(({ name }) => names.has(name.value))
 }

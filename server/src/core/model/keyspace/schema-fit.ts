@@ -14,7 +14,7 @@ import { findCqlProperty, readReplication } from '../../validation/cql/replicati
 import type { Client } from '../client/client.ts'
 import { getNodeCassandraYamlPath } from '../cluster/gather-clusters.ts'
 import type { Node } from '../node/node.ts'
-import { isSnapshotNode } from '../observed/cluster-membership.ts'
+import { isOnlyObserved } from '../observed/cluster-membership.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
 import { listSchemaDatacenters } from './gather-keyspaces.ts'
 import { detectClusterEnvironment } from './possible-replication.ts'
@@ -172,7 +172,7 @@ export function findNearest(schema: ParsedCql, clusters: readonly SchemaMatchClu
 
 /** A debug.log that someone committed beside a script says less about it than nodes that fit its datacenters. */
 const isOnlyLogged = ({ nodes }: SchemaMatchCluster): boolean =>
-  nodes.every(node => isSnapshotNode(node) && !node.observed!.isMember)
+  nodes.every(node => isOnlyObserved(node) && !node.observed!.isMember)
 
 /**
  * Keeps the clusters that match the schema's datacenters. A cluster that has none of them, but may have other nodes, is

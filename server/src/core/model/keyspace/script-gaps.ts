@@ -77,12 +77,12 @@ export function listUnplacedStatements(clusters: readonly Cluster[]): readonly N
   const unplaced = clusters.flatMap(({ unplacedContents = [] }) => unplacedContents)
   if (unplaced.length === 0) return []
   const placed = new Set(clusters.flatMap(({ keyspaces }) => keyspaces).flatMap(({ operations }) => operations))
-  const isOpen = (operation: ScriptedOperation) =>
+  const isUndecided = (operation: ScriptedOperation) =>
     !placed.has(operation) && (operation.isPlaced || getOperationKeyspace(operation) === undefined)
   return unplaced.flatMap(contents => {
     const { tables } = getKeyspaceSchema(contents)
     const graces = new Map(contents.tables.map(({ name, gcGraceSeconds }) => [name.value, gcGraceSeconds]))
-    return contents.operations.filter(isOpen).flatMap(operation => {
+    return contents.operations.filter(isUndecided).flatMap(operation => {
       const { name, span, keyspace, isPlaced } = operation
       const advice =
         keyspace === undefined

@@ -21,7 +21,7 @@ export interface ScriptedOperation extends SchemaOperation {
 
 /**
  * The keyspace that is selected when the scripts of a sequence run, and the tool that runs them, by `getSequence`. An
- * open keyspace has no name.
+ * undecided keyspace has no name.
  */
 export type SelectedKeyspaces = ReadonlyMap<
   string,

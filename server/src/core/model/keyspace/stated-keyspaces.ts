@@ -92,7 +92,8 @@ function applyStatement(keyspace: Keyspace, { config, cluster, singleReplica }: 
   }
   const agrees = agreesWithStatement(keyspace, stated.value)
   const replication = toCqlReplication(stated.value, stated.span, sites)
-  const isShown = countMapReplicas(keyspace) !== undefined && !dependsOnVersion(keyspace) && !hasOpenNames(keyspace)
+  const isShown =
+    countMapReplicas(keyspace) !== undefined && !dependsOnVersion(keyspace) && !hasUndecidedNames(keyspace)
   if (agrees ? isShown : !isForDevelopers) return keyspace
   const source = agrees || singleReplica === 'for-container' ? 'alone' : 'over-script'
   const version = narrowVersion({ keyspaces: [{ ...keyspace, replication }], version: keyspace.version })
@@ -112,7 +113,7 @@ const dependsOnVersion = ({ replication, version, cluster }: Keyspace): boolean 
   replication.otherDatacenters.kind === 'known' &&
   !(version.stated && cluster)
 
-const hasOpenNames = ({ replication }: Keyspace): boolean =>
+const hasUndecidedNames = ({ replication }: Keyspace): boolean =>
   replication.kind === 'network-topology' &&
   replication.factors.some(({ datacenter }) => containsPlaceholder(datacenter.value))
 

@@ -11,7 +11,7 @@ import { splitUnpairedMembers } from '../observed/cluster-membership.ts'
 import { joinOutputs } from '../observed/join-outputs.ts'
 import type { JoinedCluster } from '../observed/joined-cluster.ts'
 import type { ObservedNode } from '../observed/observed.ts'
-import { createSnapshotDrafts } from '../observed/observed-nodes.ts'
+import { createObservedDrafts } from '../observed/observed-nodes.ts'
 import type { NodeConfig } from '../project-config/project-config.ts'
 import { getNodeDatacenter } from './match-statement.ts'
 import type { MemberFiles } from './shared-settings.ts'
@@ -128,7 +128,7 @@ function addSavedMembers(cluster: JoinedCluster, part: MemberFiles): readonly No
     withoutFiles.some(({ datacenter }) => own.kind !== 'known' || own.value === datacenter?.value)
   const settings = listSettingsNodes(declared).filter(node => !matches.has(node) && hasMembers(node))
   const hosts = declared.filter(node => !settings.includes(node))
-  const saved = createSnapshotDrafts(cluster, part.config)
+  const saved = createObservedDrafts(cluster, part.config)
   const drafts =
     settings.length === 0
       ? saved

@@ -21,7 +21,7 @@ const lacksAddress = ({ addresses, broadcastHostName, deployed, config, yaml }: 
 
 /**
  * Checks for the files of a whole datacenter or rack. Until a source lists the members, the rules check such files as
- * those of one node, and the cluster is open. A lone cassandra.yaml is an ordinary node.
+ * those of one node, and the cluster is partly known. A lone cassandra.yaml is an ordinary node.
  */
 export const standsForSeveral = (node: Node, nodes: readonly Node[]): boolean =>
   nodes.length > 1 && node.draft.hasNoHostName === true && lacksAddress(node)

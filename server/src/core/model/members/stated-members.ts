@@ -139,13 +139,13 @@ export function applyStatements(
   const named = new Set([...listed, ...entries.map(({ name }) => name)].map(find))
   const unplaced = nodes.filter(node => getNodeDatacenter(node) === undefined && !named.has(node))
   // Counts do not say which datacenter a host is in, so that question remains.
-  const isOpen =
+  const mayHaveOthers =
     unplaced.length > 0 &&
     hasSeveralSites(
       statements.map(({ name }) => name.value),
       files,
     )
-  const hosts = { nodes, find, isFixed: isFixed && !isOpen, unplaced: isOpen ? [] : unplaced }
+  const hosts = { nodes, find, isFixed: isFixed && !mayHaveOthers, unplaced: mayHaveOthers ? [] : unplaced }
   const results = statements.map(({ name, members }) => {
     const own = entries.filter(({ datacenter }) => datacenter!.value === name.value)
     return matchStatement(name, nameCountedPlaces(members, own), hosts, config)
@@ -156,7 +156,7 @@ export function applyStatements(
     statements.filter((_, i) => results[i]!.ok).map(({ name, members }) => [name.value, members.places.length]),
   )
   const placed = new Map(matches.flatMap(match => [...match.placed]))
-  const others = isOpen ? [] : matches.flatMap(match => match.others)
+  const others = mayHaveOthers ? [] : matches.flatMap(match => match.others)
   for (const entry of entries.filter(({ name }) => !others.some(other => other.name === name))) {
     const host = find(entry.name)
     if (host) placed.set(host, placed.get(host) ?? { ...entry, name: host.name })

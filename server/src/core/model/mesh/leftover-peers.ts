@@ -69,7 +69,7 @@ export function findUncompared(interfaces: readonly MeshInterfaceDraft[]): Reado
   return uncompared
 }
 
-/** The verdicts of a cluster state what they assume about unmatched peers, so no entry leaves one of them open. */
+/** The verdicts of a cluster state what they assume about unmatched peers, so no entry leaves one of them undecided. */
 export const listUncomparedFiles = ({ uncompared, nodes }: Mesh): readonly NotAnalyzed[] =>
   [...uncompared].map(([iface, other]) =>
     notAnalyzedAt(

@@ -61,7 +61,7 @@ export function hasOnlyBlankedKeys(mesh: Mesh, iface: MeshInterface): boolean {
   )
 }
 
-/** The file of a gateway is often committed without its key, so that leaves open whether the interface is up. */
+/** The file of a gateway is often committed without its key, so that leaves undecided whether the interface is up. */
 export const isInterfaceDown = (mesh: Mesh, iface: MeshInterface): boolean =>
   isInterfaceRejected(mesh, iface) && (iface.node !== undefined || !hasOnlyBlankedKeys(mesh, iface))
 

@@ -21,7 +21,7 @@ import {
   toIpPrefix,
 } from '../../ip/ip-network.ts'
 import type { Basis, Joined } from '../../source/basis.ts'
-import { certain, likely, onBasis, open } from '../../source/basis.ts'
+import { certain, likely, onBasis, undecided } from '../../source/basis.ts'
 import { knownValue } from '../../source/fact.ts'
 import { computeEditDistance } from '../../strings/closest-name.ts'
 import type { Node } from '../node/node.ts'
@@ -94,7 +94,7 @@ interface Choice extends Pick<SitePlacement, 'gateways'> {
 }
 
 function weigh({ gateways: [gateway, other], isInferred }: Choice, { datacenter }: Lan): Basis {
-  if (!gateway || other) return open('gateway')
+  if (!gateway || other) return undecided('gateway')
   return isInferred ? likely({ kind: 'site-gateway', gateway: gateway.name, datacenter }) : certain
 }
 

@@ -84,7 +84,9 @@ export function listStrayFiles(model: Model, files: readonly ParsedFile[]): read
   )
 }
 
-/** If it is open what a container does with its cassandra.yaml and rackdc file, nothing is reported for its copies. */
+/**
+ * If it is undecided what a container does with its cassandra.yaml and rackdc file, nothing is reported for its copies.
+ */
 function listReadPaths({ deployed, yaml, rackdc, topology, environmentScript, jvmOptions }: Node): readonly string[] {
   const files = [...(isUsable(getBasis(deployed)) ? [yaml, rackdc] : []), topology, environmentScript, ...jvmOptions]
   return files.flatMap(parsed => (parsed ? listOriginFiles(parsed.file).map(({ path }) => path) : []))

@@ -11,13 +11,13 @@ import { isOnlyListed } from '../node/node-draft.ts'
 import type { ObservedNode } from './observed.ts'
 
 /** Checks whether only saved output knows the node. */
-export function isSnapshotNode({ observed, files, deployed }: Node): boolean {
+export function isOnlyObserved({ observed, files, deployed }: Node): boolean {
   return observed !== undefined && files.length === 0 && !deployed
 }
 
 /** Lists the members of the running cluster that no file declares. */
-export function listSnapshotNodes({ nodes }: Cluster): readonly Node[] {
-  return nodes.filter(isSnapshotNode)
+export function listOnlyObservedNodes({ nodes }: Cluster): readonly Node[] {
+  return nodes.filter(isOnlyObserved)
 }
 
 /** Lists the nodes that files declare and that are certainly not members of the running cluster. */
@@ -26,7 +26,7 @@ export function listNonMembers(cluster: Cluster): readonly Node[] {
   if (!observed?.hasAllMembers) return []
   // A node can only be one of the members without files if its address, or theirs, is unknown.
   const hasAddress = ({ knownAddresses }: Node) => knownAddresses.length > 0
-  const withoutFiles = listObservedNodes(cluster).filter(isSnapshotNode)
+  const withoutFiles = listObservedNodes(cluster).filter(isOnlyObserved)
   const members = withoutFiles.map(node => node.observed!)
   const isComparable = (node: Node) =>
     withoutFiles.length === 0 || (hasAddress(node) ? withoutFiles.every(hasAddress) : hasNotStarted(node, members))
@@ -60,8 +60,8 @@ export function listSavedRings(cluster: Cluster): readonly (readonly Node[])[] {
 }
 
 /** Checks whether some nodes are known only from output that does not list all members. */
-export function isPartialSnapshot(cluster: Cluster): boolean {
-  return cluster.observed?.hasMemberList === false && listObservedNodes(cluster).some(isSnapshotNode)
+export function isPartlyObserved(cluster: Cluster): boolean {
+  return cluster.observed?.hasMemberList === false && listObservedNodes(cluster).some(isOnlyObserved)
 }
 
 /** Lists the nodes that saved output describes, including the members that cannot be paired with their files. */
@@ -105,10 +105,10 @@ export function findUnpairedDatacenters(
 
 /** Separates the members that repeat some declared node, so that no node counts twice. */
 export function splitUnpairedMembers(all: readonly Node[]): Pick<Cluster, 'nodes' | 'unpairedNodes'> {
-  const members = all.filter(isSnapshotNode).map(({ observed }) => observed!)
+  const members = all.filter(isOnlyObserved).map(({ observed }) => observed!)
   const datacenters = members.length === 0 ? undefined : findUnpairedDatacenters(all, members)
   if (!datacenters?.size) return { nodes: all }
-  const isUnpaired = (node: Node) => isSnapshotNode(node) && datacenters.has(getDatacenter(node))
+  const isUnpaired = (node: Node) => isOnlyObserved(node) && datacenters.has(getDatacenter(node))
   return { nodes: all.filter(node => !isUnpaired(node)), unpairedNodes: all.filter(isUnpaired) }
 }
 
@@ -146,5 +146,5 @@ export function compareMemberCounts(cluster: Cluster): readonly MemberCount[] {
 /** Returns the list that names a node, unless it has Cassandra files of its own. */
 export function findListSource(node: Node): ListedMember['source'] | undefined {
   if (isOnlyListed(node.draft)) return node.draft.listed!.source
-  return isSnapshotNode(node) ? 'snapshot' : undefined
+  return isOnlyObserved(node) ? 'snapshot' : undefined
 }

@@ -14,7 +14,7 @@ import type { ProjectConfig } from '../project-config/project-config.ts'
 import type { JoinedCluster } from './joined-cluster.ts'
 
 /** Creates drafts for the nodes that no file declares. Each is named after its address. */
-export function createSnapshotDrafts(
+export function createObservedDrafts(
   { declared, observed: observedCluster, withoutFiles }: JoinedCluster,
   config: ProjectConfig,
 ): readonly NodeDraft[] {
@@ -60,7 +60,7 @@ export function addObservedFacts(node: Node): Node {
   if (!observed || !observedCluster) return node
   const addresses = observed.aliases.filter(alias => normalizeIpAddress(alias) !== undefined)
   const common = { ...node, observed, knownAddresses: unique([...node.knownAddresses, ...addresses]) }
-  if (node.files.length === 0 && !node.deployed) return describeSnapshotNode(common)
+  if (node.files.length === 0 && !node.deployed) return describeObservedNode(common)
   const { location, tokens, tokenCount, config } = node
   const observedLocation = observeReliableLocation(node)
   const hasSameCount = tokenCount.kind !== 'known' || tokenCount.value === observed.tokenCount?.value
@@ -76,7 +76,7 @@ export function addObservedFacts(node: Node): Node {
   }
 }
 
-function describeSnapshotNode(node: Node): Node {
+function describeObservedNode(node: Node): Node {
   const [observed, cluster] = [node.draft.observed!, node.draft.observedCluster!]
   const missing = unknown('the saved output does not show it')
   const orMissing = <T>(fact: Fact<T>) => (fact.kind === 'known' ? fact : missing)

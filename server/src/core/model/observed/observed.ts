@@ -54,7 +54,7 @@ export interface ObservedNode {
   readonly views: readonly NodeView[]
   /** The settings at the node's last start. */
   readonly logSettings: SettingsOutput | undefined
-  /** The settings at the time of the snapshot, from the table and from `nodetool get…` commands. */
+  /** The settings when the output was saved, from the table and from `nodetool get…` commands. */
   readonly tableSettings: SettingsOutput | undefined
 }
 

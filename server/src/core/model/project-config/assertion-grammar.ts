@@ -88,7 +88,7 @@ const expectedRequest = 'a consistency level, an operation, "from" followed by a
 const expectedDuration = 'a duration such as 6h or 7d'
 
 export const assertionGrammar: { readonly [P in AssertionGrammarState]: AssertionStateDefinition } = {
-  promise: {
+  survival: {
     expected: 'a keyspace followed by "survives", or "every datacenter reaches every other"',
     transitions: [
       createKeywordTransition(['every', 'each'], 'keyspace'),

@@ -68,7 +68,7 @@ export const createAssertionDraft = (): AssertionDraft => ({
 })
 
 export type AssertionGrammarState =
-  | 'promise'
+  | 'survival'
   | 'keyspace'
   | 'name of a keyspace'
   | 'use'

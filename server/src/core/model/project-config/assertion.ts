@@ -109,7 +109,7 @@ export function parseAssertion(assertion: Located<string>): Assertion {
   const tokens = tokenize(assertion)
   const draft = createAssertionDraft()
   let state = chooseStartState(tokens)
-  if (state === 'promise' && tokens[0] && lacksKeyspace(tokens[0])) return createMissingKeyspaceError(tokens[0])
+  if (state === 'survival' && tokens[0] && lacksKeyspace(tokens[0])) return createMissingKeyspaceError(tokens[0])
   const visited: AssertionGrammarState[] = []
   for (const token of tokens) {
     const transition = applyAssertionTransition(state, draft, token)
@@ -152,7 +152,7 @@ function chooseStartState(tokens: readonly AssertionToken[]): AssertionGrammarSt
   if (isReachabilityAssertion(tokens)) return 'first end'
   const [first, second] = tokens
   if (first && second && isOneOf(first, ['hints']) && isOneOf(second, ['of'])) return 'hints'
-  return tokens.some(token => isOneOf(token, ['rebuilds'])) ? 'rebuilt' : 'promise'
+  return tokens.some(token => isOneOf(token, ['rebuilds'])) ? 'rebuilt' : 'survival'
 }
 
 /** The parser state of an assertion that is still being typed. */
@@ -166,7 +166,7 @@ export interface PartialAssertion {
  */
 export function parsePartialAssertion(text: string): readonly PartialAssertion[] {
   const file = { path: '', text: '' }
-  return (['promise', 'first end', 'hints', 'rebuilt'] as const).flatMap(startState => {
+  return (['survival', 'first end', 'hints', 'rebuilt'] as const).flatMap(startState => {
     const draft = createAssertionDraft()
     let state: AssertionGrammarState = startState
     for (const token of tokenize(located(text, createSpan(file, 0, 0)))) {

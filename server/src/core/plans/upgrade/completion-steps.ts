@@ -19,7 +19,7 @@ import { draftSettingEdit } from '../file-drafts.ts'
 import { getCmsInitializeCommand, nodetoolCommands } from '../operator-commands.ts'
 import type { PlanClusterState, PlanPrecondition, PlanStep, PlanStepAction } from '../procedure.ts'
 import { createRollingStep, type RollingChange } from '../rolling-restart.ts'
-import { getSnapshotName } from './preparation-step.ts'
+import { getBackupTag } from './preparation-step.ts'
 import { draftClusterVersion } from './upgrade-edits.ts'
 
 export function createCompletionSteps(
@@ -35,7 +35,7 @@ export function createCompletionSteps(
     ...(initializesCms ? [createCmsStep(cluster, target)] : []),
     ...(closesLegacyPort ? [createLegacyPortStep(target)] : []),
     ...(hasModes ? createModeSteps(!initializesCms) : []),
-    createCleanupStep(upgrade.changesSstableFormat, getSnapshotName(target)),
+    createCleanupStep(upgrade.changesSstableFormat, getBackupTag(target)),
   ]
 }
 
@@ -50,7 +50,7 @@ export function createRemainingSteps(state: PlanClusterState, target: CassandraV
     ...(hasModes && getCmsInitializeCommand(target.series) ? [createCmsStep(cluster, target)] : []),
     ...(closesLegacyPort ? [createLegacyPortStep(target)] : []),
     ...(hasModes ? createModeSteps(true) : []),
-    createCleanupStep(true, getSnapshotName(target)),
+    createCleanupStep(true, getBackupTag(target)),
   ]
 }
 

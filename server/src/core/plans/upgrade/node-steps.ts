@@ -13,7 +13,7 @@ import {
 } from '../../rules/shared/upgrade-requirements.ts'
 import type { PlanClusterState, PlanPrecondition, PlanStep, PlanStepAction } from '../procedure.ts'
 import { groupNodesByDatacenter, listRestartBatches } from '../rolling-restart.ts'
-import { getSnapshotName } from './preparation-step.ts'
+import { getBackupTag } from './preparation-step.ts'
 import { draftNodeUpgrade, listTransitionSettings } from './upgrade-edits.ts'
 
 interface NodeGroup extends Pick<PlanStep, 'title' | 'outOfOrder'> {
@@ -143,7 +143,7 @@ function listRollbackActions(
   node: Node,
   { from, target, canRollBackInPlace }: UpgradeRequirements,
 ): readonly PlanStepAction[] {
-  const snapshot = getSnapshotName(target)
+  const tag = getBackupTag(target)
   const folder = node.deployed?.container?.storageFolder ?? '/var/lib/cassandra'
   const instruction = joinSentences(
     `Drain and stop each upgraded node, and reinstall Cassandra ${formatCassandraVersion(from)} with the old files.`,
@@ -157,7 +157,7 @@ function listRollbackActions(
   )
   const command = [
     `cd ${quoteShellWord(folder)} && mkdir upgraded && mv data commitlog hints saved_caches upgraded && cd upgraded`,
-    `for s in data/*/*/snapshots/${snapshot}; do t="../\${s%/snapshots/*}"; mkdir -p "$t" && cp -al "$s/." "$t"; done`,
+    `for s in data/*/*/snapshots/${tag}; do t="../\${s%/snapshots/*}"; mkdir -p "$t" && cp -al "$s/." "$t"; done`,
   ].join(' && ')
   const repair = joinSentences(
     'Start the restored node. It lacks the writes made after the snapshot,',

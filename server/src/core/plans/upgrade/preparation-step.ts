@@ -26,7 +26,7 @@ import { findTargetImage } from '../deployed/version-edits.ts'
 import { nodetoolCommands } from '../operator-commands.ts'
 import type { PlanPrecondition, PlanStep, PlanStepAction } from '../procedure.ts'
 
-export const getSnapshotName = (target: CassandraVersion): string =>
+export const getBackupTag = (target: CassandraVersion): string =>
   `before-${formatCassandraVersion(target).replaceAll('.', '-')}`
 
 export const createPreparationStep = (
@@ -82,7 +82,7 @@ function listImagePreconditions(
 }
 
 function listPreparationActions({ from, target }: UpgradeRequirements): readonly PlanStepAction[] {
-  const snapshot = getSnapshotName(target)
+  const tag = getBackupTag(target)
   // Only 3.x still reads the SSTables of 2.x (BigFormat.earliest_supported_version).
   const rewriteOldSstables: PlanStepAction = {
     kind: 'run',
@@ -106,9 +106,9 @@ function listPreparationActions({ from, target }: UpgradeRequirements): readonly
     {
       kind: 'run',
       on: `each node`,
-      command: `nodetool snapshot -t ${snapshot}`,
-      verify: `${code('nodetool listsnapshots')} must list ${code(snapshot)} on every node.`,
-      undo: `Run ${code(`nodetool clearsnapshot -t ${snapshot}`)} on each node.`,
+      command: `nodetool snapshot -t ${tag}`,
+      verify: `${code('nodetool listsnapshots')} must list ${code(tag)} on every node.`,
+      undo: `Run ${code(`nodetool clearsnapshot -t ${tag}`)} on each node.`,
     },
   ]
 }

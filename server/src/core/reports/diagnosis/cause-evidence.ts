@@ -25,7 +25,7 @@ export interface CauseContext extends MembershipContext {
 }
 
 export const judgeCause = (tag: CauseTag | undefined, context: CauseContext): Evidence =>
-  tag ? judges[tag](context) : 'open'
+  tag ? judges[tag](context) : 'undecided'
 
 type Judge = (context: CauseContext) => Evidence
 
@@ -33,10 +33,10 @@ type Judge = (context: CauseContext) => Evidence
 const ofShortage =
   (explains: (shortage: Shortage) => boolean): Judge =>
   ({ request }) => {
-    if (!request?.shortages.length) return 'open'
+    if (!request?.shortages.length) return 'undecided'
     const explained = request.shortages.filter(explains)
-    if (explained.length > 0) return request.isShown && explained.some(isCertain) ? 'proven' : 'open'
-    return request.isShown || request.shortages.some(({ isAssumed }) => !isAssumed) ? 'disproved' : 'open'
+    if (explained.length > 0) return request.isShown && explained.some(isCertain) ? 'proven' : 'undecided'
+    return request.isShown || request.shortages.some(({ isAssumed }) => !isAssumed) ? 'disproved' : 'undecided'
   }
 
 /** Nodes that saved output shows as down are down with any replication. */
@@ -97,7 +97,7 @@ const judgeAuthReplication = ofShortage(
 // A replication that fails for some of the data leaves the rest to the nodes that are down.
 const judgeMissingReplicas = ofShortage(
   shortage =>
-    needsFailure(shortage) || (shortage.extent !== 'all' && !!shortage.subject.scenario.snapshot?.down.length),
+    needsFailure(shortage) || (shortage.extent !== 'all' && !!shortage.subject.scenario.savedState?.down.length),
 )
 
 /** A level that needs 2 replicas stands for RF 3 at most, so datacenters of 3 nodes are large enough. */
@@ -120,7 +120,7 @@ const judges: { readonly [T in CauseTag]: Judge } = {
     if (shortages?.length) return 'disproved'
     // Nothing else makes a write need more replicas than its keyspace has.
     const evidence = membershipJudges['topology-changing'](context)
-    return shortages && evidence === 'open' ? 'supported' : evidence
+    return shortages && evidence === 'undecided' ? 'supported' : evidence
   },
   'remote-coordinators': judgeRemoteCoordinators,
   // A datacenter needs no replicas for clients that get there by mistake.
@@ -128,7 +128,7 @@ const judges: { readonly [T in CauseTag]: Judge } = {
     ofShortage(shortage => lacksDatacenter(shortage) && !isOnlyRoaming(shortage, context))(context),
   'factor-exceeds-nodes': context => {
     const evidence = ofShortage(exceedsNodes)(context)
-    return evidence === 'open' && hasNodesForAnyFactor(context) ? 'doubted' : evidence
+    return evidence === 'undecided' && hasNodesForAnyFactor(context) ? 'doubted' : evidence
   },
   'simple-strategy': ofShortage(
     ({ subject, request: { replication, level } }) =>
@@ -148,7 +148,7 @@ const judges: { readonly [T in CauseTag]: Judge } = {
     const { shortages = [], isShown } = context.request ?? {}
     // Unless the workspace shows the failure, a cluster that may have logins may have failed to read a role.
     const mayHaveLogins = shortages.some(({ subject: { scenario } }) => scenario.logins ?? scenario.possibleLogins)
-    return !isShown && mayHaveLogins ? 'open' : judgeAuthReplication(context)
+    return !isShown && mayHaveLogins ? 'undecided' : judgeAuthReplication(context)
   },
   'default-superuser': ofShortage(shortage => isRoleRead(shortage) && failsForSuperuser(shortage)),
   'view-replica-down': ({ snapshot, facts }) => {
@@ -158,8 +158,8 @@ const judges: { readonly [T in CauseTag]: Judge } = {
         getRunningCluster(cluster).nodes.some(({ observed }) => observed?.state === 'down'),
       )
         ? 'proven'
-        : 'open'
-    return keyspaces.length > 0 && keyspaces.every(({ tables }) => tables.length > 0) ? 'disproved' : 'open'
+        : 'undecided'
+    return keyspaces.length > 0 && keyspaces.every(({ tables }) => tables.length > 0) ? 'disproved' : 'undecided'
   },
   'wrong-local-datacenter': ({ snapshot: { clusters, clients }, facts }) => {
     const exists = (name: string): boolean =>
@@ -167,7 +167,7 @@ const judges: { readonly [T in CauseTag]: Judge } = {
     const names = clients.flatMap(({ profiles }) => profiles.map(({ loadBalancing }) => loadBalancing.localDatacenter))
     const areAllRight = names.length > 0 && names.every(name => isStated(name) && exists(name.value))
     // A message that names datacenters is evidence of its own.
-    return areAllRight && !facts.datacenter && facts.actualDatacenters.length === 0 ? 'disproved' : 'open'
+    return areAllRight && !facts.datacenter && facts.actualDatacenters.length === 0 ? 'disproved' : 'undecided'
   },
   // A schema file may not have been applied, so only saved output shows that something exists.
   'missing-keyspace': ({ snapshot, facts }) =>
@@ -175,9 +175,9 @@ const judges: { readonly [T in CauseTag]: Judge } = {
       getRunningCluster(cluster).keyspaces.some(({ name, isObserved }) => isObserved && name === facts.keyspace),
     )
       ? 'disproved'
-      : 'open',
+      : 'undecided',
   // The findings of their rules support these causes. The absence of one does not rule them out.
-  'missing-table': () => 'open',
-  'tls-mismatch': () => 'open',
-  'wrong-port': () => 'open',
+  'missing-table': () => 'undecided',
+  'tls-mismatch': () => 'undecided',
+  'wrong-port': () => 'undecided',
 }

@@ -34,7 +34,13 @@ export interface Diagnosis {
 }
 
 /** A finding of one of its rules adds `findingWeight` to a cause. */
-const weights: { readonly [E in Evidence]: number } = { proven: 8, supported: 1, open: 0, doubted: -1, disproved: 0 }
+const weights: { readonly [E in Evidence]: number } = {
+  proven: 8,
+  supported: 1,
+  undecided: 0,
+  doubted: -1,
+  disproved: 0,
+}
 const findingWeight = 4
 
 /** `replication` replaces that of the schema, as in a simulation. */

@@ -15,7 +15,7 @@ import { baseName, pastedFileName } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import { findPastedState } from '../../workspace/pasted-output.ts'
 import { redactQuotedLine } from '../../workspace/quoted-lines.ts'
-import { listConfigurationPaths, listSnapshotPaths, type Snapshot } from '../../workspace/snapshot.ts'
+import { listConfigurationPaths, listSavedOutputPaths, type Snapshot } from '../../workspace/snapshot.ts'
 import { buildReportListBlock, type ReportBlock } from '../document.ts'
 import { type Diagnosis, diagnoseError } from './diagnose-error.ts'
 import { isNamedNode, selectErrorClusters } from './membership-evidence.ts'
@@ -135,7 +135,7 @@ function listParagraphs(
       `${error.run.subject === 'warning' ? 'After that start, it logged' : 'Before that start, it logged'} ${quote(error.quote)}`,
     !(error.kind === 'unavailable' && request?.isShown) && redactMessage(meaning),
     !error.run && error.quote && `The error is ${quote(error.quote)}`,
-    contradictsState && describeContradiction(formatList(listSnapshotPaths(snapshot.clusters).map(formatPath))),
+    contradictsState && describeContradiction(formatList(listSavedOutputPaths(snapshot.clusters).map(formatPath))),
     ...shortages,
     replication && request && `This uses the replication that you entered (${replication}).`,
     request?.shortages.length === 0 &&

@@ -8,10 +8,10 @@ import { type Cluster, isClusterComplete, listClustersWithNodes } from '../../mo
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import { getRingReplication, listReplicaDatacenters } from '../../model/keyspace/workload.ts'
 import type { Node } from '../../model/node/node.ts'
-import { isSnapshotNode, listObservedNodes } from '../../model/observed/cluster-membership.ts'
+import { isOnlyObserved, listObservedNodes } from '../../model/observed/cluster-membership.ts'
 import { getRunningCluster } from '../../model/observed/running-cluster.ts'
 import { findUnansweredView } from '../../model/observed/state-doubts.ts'
-import { getSnapshotState } from '../../simulation/scenario/snapshot-state.ts'
+import { getSavedState } from '../../simulation/scenario/saved-state.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
@@ -19,7 +19,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
  * `supported` and `doubted` only change the order. Saved output may be older than the error, and files may not be
  * deployed, so what speaks against a cause often does not rule it out.
  */
-export type Evidence = 'proven' | 'supported' | 'open' | 'doubted' | 'disproved'
+export type Evidence = 'proven' | 'supported' | 'undecided' | 'doubted' | 'disproved'
 
 export interface MembershipContext {
   readonly snapshot: Snapshot
@@ -42,11 +42,11 @@ const selectCaptured = (context: MembershipContext): readonly Cluster[] =>
   selectErrorClusters(context).flatMap(cluster => (cluster.observed?.hasMemberList ? getRunningCluster(cluster) : []))
 
 const listDown = (cluster: Cluster): readonly Node[] =>
-  getSnapshotState(cluster, false)!.down.filter(({ observed }) => !findUnansweredView(observed))
+  getSavedState(cluster, false)!.down.filter(({ observed }) => !findUnansweredView(observed))
 
 /** `holds` is undefined if the input does not tell. */
 function weigh(holds: boolean | undefined, against: Evidence = 'doubted'): Evidence {
-  if (holds === undefined) return 'open'
+  if (holds === undefined) return 'undecided'
   return holds ? 'supported' : against
 }
 
@@ -60,13 +60,13 @@ export function judgeDownNodes(context: MembershipContext): Evidence {
   const down = clusters.flatMap(listDown)
   if (named.some(node => down.includes(node))) return 'proven'
   // The address may be that of the coordinator.
-  if (down.length > 0) return named.length > 0 ? 'open' : 'supported'
+  if (down.length > 0) return named.length > 0 ? 'undecided' : 'supported'
   const areAllUp = clusters.every(({ nodes }) => nodes.every(({ observed }) => observed?.state === 'up'))
-  return clusters.length > 0 && areAllUp ? 'doubted' : 'open'
+  return clusters.length > 0 && areAllUp ? 'doubted' : 'undecided'
 }
 
 const listDeclaredNodes = (context: MembershipContext): readonly Node[] =>
-  selectErrorClusters(context).flatMap(({ nodes }) => nodes.filter(node => !isSnapshotNode(node)))
+  selectErrorClusters(context).flatMap(({ nodes }) => nodes.filter(node => !isOnlyObserved(node)))
 
 const isInDatacenter = ({ location }: Node, { datacenter }: ErrorFacts): boolean =>
   knownValue(location.datacenter) === datacenter
@@ -91,7 +91,7 @@ function listSnitches(context: MembershipContext): readonly (string | undefined)
 function judgeSnitch(context: MembershipContext, isCause: (snitch: string) => boolean): Evidence {
   const snitches = listSnitches(context)
   if (snitches.some(snitch => snitch !== undefined && isCause(snitch))) return 'supported'
-  return snitches.length > 0 && !snitches.includes(undefined) ? 'disproved' : 'open'
+  return snitches.length > 0 && !snitches.includes(undefined) ? 'disproved' : 'undecided'
 }
 
 const isMemberAddress = (context: MembershipContext): boolean | undefined =>
@@ -132,10 +132,10 @@ export const membershipJudges: { readonly [T in MembershipTag]: (context: Member
   'public-broadcast': context => judgeSnitch(context, snitch => snitch === 'Ec2MultiRegionSnitch'),
   'address-is-member': context => weigh(isMemberAddress(context)),
   'address-is-no-member': context => weigh(negate(isMemberAddress(context)), 'disproved'),
-  'address-not-on-host': context => (isTunnelAddress(context) ? 'doubted' : 'open'),
-  'tunnel-not-up': context => (isTunnelAddress(context) ? 'supported' : 'open'),
+  'address-not-on-host': context => (isTunnelAddress(context) ? 'doubted' : 'undecided'),
+  'tunnel-not-up': context => (isTunnelAddress(context) ? 'supported' : 'undecided'),
   'topology-changing': context =>
-    weigh(holdsForAny(selectCaptured(context), cluster => getSnapshotState(cluster, false)!.changing.length > 0)),
+    weigh(holdsForAny(selectCaptured(context), cluster => getSavedState(cluster, false)!.changing.length > 0)),
   'no-source-replicas': context => {
     const clusters = selectErrorClusters(context).map(getRunningCluster)
     if (holdsForAny(clusters, cluster => cluster.datacenters.length > 1 || !isClusterComplete(cluster)) === false)
@@ -157,7 +157,7 @@ export const membershipJudges: { readonly [T in MembershipTag]: (context: Member
   'auth-replication-changed': ({ snapshot }) =>
     snapshot.keyspaces.some(({ name, statements }) => name === authKeyspaceName && statements.length > 0)
       ? 'supported'
-      : 'open',
+      : 'undecided',
   'mixed-versions': context =>
     weigh(
       holdsForAny(
@@ -181,6 +181,8 @@ export const membershipJudges: { readonly [T in MembershipTag]: (context: Member
     const areKnown = clusters.every(
       cluster => isClusterComplete(cluster) && cluster.nodes.every(({ yaml }) => yaml && !yaml.isExcerpt),
     )
-    return areKnown && listDeclaredNodes(context).length > 1 && context.snapshot.coverage.complete ? 'doubted' : 'open'
+    return areKnown && listDeclaredNodes(context).length > 1 && context.snapshot.coverage.complete
+      ? 'doubted'
+      : 'undecided'
   },
 }

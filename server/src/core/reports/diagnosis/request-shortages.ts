@@ -121,7 +121,7 @@ function findShortage(candidate: RequestCandidate, { kind, facts }: ErrorReading
   if (allUp?.extent === 'all' && (isTimeout || allUp.count.alive < (available ?? 0))) return undefined
   if (allUp && !isTimeout) return allUp
   // Without a replica to spare, one slow replica is enough for a timeout.
-  const saved = scenario.snapshot?.down.length ? tryState(candidate, 'saved', Number(isTimeout)) : undefined
+  const saved = scenario.savedState?.down.length ? tryState(candidate, 'saved', Number(isTimeout)) : undefined
   const limit = isTimeout ? candidate.counts[0]!.alive - 1 : available
   if (saved && saved.count.alive <= (limit ?? saved.count.alive)) return saved
   return findPossibleFailures(candidate, available, isTimeout)
@@ -134,7 +134,7 @@ function tryState(candidate: RequestCandidate, state: 'all-up' | 'saved', spare:
   const failure = state === 'saved' ? addDownNodes(scenario, noFailure) : noFailure
   const result = assess(candidate, { failure, dependencies: 'none' })
   const count = result && findShortCount(candidate, result, spare)
-  if (!count || scenario.snapshot?.isPartial) return undefined
+  if (!count || scenario.savedState?.isPartial) return undefined
   if (result.result === 'unknown' && !isClusterComplete(scenario.cluster)) return undefined
   return { state, count, failure, extent: extentByVerdict[result.outcome.verdict], lostReplicas: 0, units: [] }
 }

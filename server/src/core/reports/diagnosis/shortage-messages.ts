@@ -128,7 +128,7 @@ function describeState(
 }
 
 function nameSavedOutput({ scenario }: Shortage['subject'], { formatPath }: ShortageContext): string {
-  return formatList(scenario.snapshot!.files.map(formatPath))
+  return formatList(scenario.savedState!.files.map(formatPath))
 }
 
 export const describeContradiction = (source: string): string =>
@@ -146,7 +146,7 @@ function describePossibleFailures(group: readonly Shortage[], context: ShortageC
   if (context.isTimeout) return singles ? `Besides slow replicas, a failure of ${singles} leaves too few of them.` : ''
   return joinSentences(
     msg`It fails like this with ${lostReplicas} [node|nodes] down or cut off${singles && `, or with a failure of ${singles}`}.`,
-    subject.scenario.snapshot && describeContradiction(nameSavedOutput(subject, context)),
+    subject.scenario.savedState && describeContradiction(nameSavedOutput(subject, context)),
   )
 }
 

@@ -108,7 +108,7 @@ function describeEffect(answer: KeyspaceTolerance, unit: FailureUnit, worst: Req
 
 function listNotes({ keyspace, survival, scorecard, subject }: KeyspaceTolerance): readonly (string | false)[] {
   const [doubt] = describeDoubts((scorecard.rows[0]?.assessment ?? scorecard.current).doubts)
-  const down = subject.scenario.snapshot?.down ?? []
+  const down = subject.scenario.savedState?.down ?? []
   const assumed = listAssumedClientSettings(subject.scenario.cluster).find(
     setting => setting.keyspace === keyspace.name && setting.noun === 'consistency level',
   )

@@ -26,7 +26,7 @@ export function summarizeKeyspace(answer: KeyspaceTolerance, before?: KeyspaceTo
 function summarizeTolerance(answer: KeyspaceTolerance, before: KeyspaceTolerance | undefined): string {
   const { scorecard, levels, row, assessment, subject } = answer
   const { level } = levels[0]!
-  const down = subject.scenario.snapshot?.down ?? []
+  const down = subject.scenario.savedState?.down ?? []
   const [worst] = selectWorstResults(assessment)
   if (scorecard.current.result === 'fails') {
     if (worst?.outcome.freshness === 'empty') return `${level} reads can be empty in ${worst.client} until the rebuild`

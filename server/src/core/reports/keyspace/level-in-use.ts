@@ -82,7 +82,7 @@ function* computeAnswer(
   choose?: RequestChooser,
 ): Task<KeyspaceTolerance | undefined> {
   if (!cluster || isSingleNodeWithoutGoal(cluster)) return undefined
-  // Unknown roles would leave every result open, so the lens and the hover state them as a condition.
+  // Unknown roles would leave every result undecided, so the lens and the hover state them as a condition.
   const scenario = buildScenario(cluster, { noAuth: hasUnknownRoles(cluster) })
   const name = getSimulatedName(scenario.cluster, written)
   const all = prepareAssessment(scenario, { keyspaces: [name] }, snapshot)

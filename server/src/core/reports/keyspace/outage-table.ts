@@ -39,10 +39,10 @@ export function chooseShownUnit(answer: KeyspaceTolerance): FailureUnit | undefi
   if (unit || isWeak(answer)) return unit
   const { required, requests } = levels[0]!
   const home = groupRequirements(required)[0]?.datacenters[0] ?? requests[0]!.client
-  const { cluster, snapshot } = subject.scenario
+  const { cluster, savedState } = subject.scenario
   const node = cluster.datacenters
     .find(({ name }) => name === home)
-    ?.nodes.find(({ name }) => !snapshot?.down.some(down => down.name === name))
+    ?.nodes.find(({ name }) => !savedState?.down.some(down => down.name === name))
   return node ? { kind: 'node', name: node.name } : scorecard.rows[0]?.unit
 }
 
@@ -146,9 +146,9 @@ export function renderOutageTable(
   unit: FailureUnit | undefined,
   outcomes: readonly LevelOutcome[],
 ): string {
-  // Spare replicas promise nothing about nodes while a fact is missing.
+  // Spare replicas prove nothing about nodes while a fact is missing.
   const isProven = answer.scorecard.rows[0]?.result !== 'unknown'
-  const isDegraded = Boolean(answer.subject.scenario.snapshot?.down.length)
+  const isDegraded = Boolean(answer.subject.scenario.savedState?.down.length)
   const count = isProven ? `${isDegraded ? 'More nodes' : 'Nodes'} may fail` : 'Spare replicas'
   const rows = outcomes.map(outcome => {
     const { level, isUsed, requests, required, nodes, spare, limit, isLowerBound } = outcome

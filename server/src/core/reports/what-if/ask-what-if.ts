@@ -10,7 +10,7 @@ import { escapeMarkdownText, renderMarkdownText } from '../../format/escape.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import type { PlanLink } from '../../format/plan-link.ts'
 import { formatPlanCommand, toPlanAnswers } from '../../format/plan-link.ts'
-import { isInMemory } from '../../model/cluster/cluster.ts'
+import { isSketch } from '../../model/cluster/cluster.ts'
 import type { Remedy } from '../../remedies/describe-remedy.ts'
 import { verdictOrder } from '../../simulation/assessment/assess-request.ts'
 import { countsForVerdict } from '../../simulation/verdict/assess-failure.ts'
@@ -85,7 +85,7 @@ export function* askWhatIf(snapshot: Snapshot, asked: WhatIfQuestion, base?: Nam
   }
   if (!isChanged) return { answer: addAdvice(snapshot, page, answer, question.weakest?.keyspace), markdown }
   const link = remedy ? remedy.plan : findTrialPlan(original, simulated, question)
-  return markAsTrial({ answer, markdown }, page, remedy, isInMemory(original) ? undefined : link)
+  return markAsTrial({ answer, markdown }, page, remedy, isSketch(original) ? undefined : link)
 }
 
 function markAsTrial(

@@ -6,7 +6,7 @@ import { consistencyLevelOrder } from '../../analysis/requests/level-order.ts'
 import { unknownDatacenter } from '../../analysis/ring/cluster-topology.ts'
 import { memoizeByKey } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
-import { isInMemory, unnamedDatacenter } from '../../model/cluster/cluster.ts'
+import { isSketch, unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { listKeyspaceRequests, useKindByOperation } from '../../simulation/requests/workload-requests.ts'
 import type { Scenario } from '../../simulation/scenario/scenario.ts'
@@ -41,7 +41,7 @@ export const getKeyspaceSettings = memoizeByKey((scenario: Scenario, name: strin
   const entries =
     replication.kind === 'simple' ? [['SimpleStrategy', replication.rf] as const] : [...replication.rfByDatacenter]
   const isUnnamed = entries.length === 1 && [unnamedDatacenter, unknownDatacenter].includes(entries[0]![0])
-  const triedIn = !keyspace.isSystem && (substitute || isInMemory(cluster)) ? 'replication' : 'values'
+  const triedIn = !keyspace.isSystem && (substitute || isSketch(cluster)) ? 'replication' : 'values'
   return {
     factors: entries.map(([site, { total }]) => [isUnnamed ? '' : site, total]),
     isPerDatacenter: replication.kind !== 'simple' && !isUnnamed,

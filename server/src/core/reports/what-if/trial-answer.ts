@@ -6,7 +6,7 @@ import type { PlanLink } from '../../format/plan-link.ts'
 import { pluralize } from '../../format/text-format.ts'
 import { isForDevelopment } from '../../model/cluster/assumed-production.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
-import { isInMemory, listUserKeyspaceNames } from '../../model/cluster/cluster.ts'
+import { isSketch, listUserKeyspaceNames } from '../../model/cluster/cluster.ts'
 import { completeCluster } from '../../model/cluster/complete-cluster.ts'
 import { countMapReplicas } from '../../model/keyspace/map-replicas.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
@@ -69,7 +69,7 @@ export function describeTrial(
     ),
   ]
   if (changes.length === 0) return undefined
-  if (isInMemory(original)) return { changes, saves: [], needsKeyspaceName: false }
+  if (isSketch(original)) return { changes, saves: [], needsKeyspaceName: false }
   const statable = listStatableKeyspaces(original, simulated, question)
   return {
     changes,

@@ -206,7 +206,7 @@ function pointToRows(services: readonly ServiceAnswer[], lines: WhatIfAnswer['li
 }
 
 export function buildRestartField(cluster: Cluster, replication?: string): Pick<WhatIfAnswer, 'restart'> {
-  if (!cluster.observed || !buildScenario(cluster).snapshot?.down.length) return {}
+  if (!cluster.observed || !buildScenario(cluster).savedState?.down.length) return {}
   const { blockedNodes, criticalNodes: critical, unprovenReason } = getRestartPlan(cluster, { replication })
   return { restart: { critical, unproven: blockedNodes.filter(name => !critical.includes(name)), unprovenReason } }
 }

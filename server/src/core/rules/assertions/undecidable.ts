@@ -115,7 +115,7 @@ function reportUndecided({ value, span }: Located<string>, entity: Entity, reaso
 const noKeyspaceResult = createUndecidedResult('no file defines the keyspace', 'Correct its name, or add its schema')
 
 /**
- * Reports each assertion once that a schema alone leaves open, or that names something which only real nodes could
+ * Reports each assertion once that a schema alone leaves undecided, or that names something which only real nodes could
  * show.
  */
 function* checkWithoutNodes(

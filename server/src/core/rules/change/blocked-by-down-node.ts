@@ -56,8 +56,8 @@ ALTER KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1
     const { after: cluster, schemaChanges } = edit
     const changes = cluster.observed ? schemaChanges.filter(needsEveryNode) : []
     if (changes.length === 0) return
-    const scenario = buildScenario(cluster, { promise: 'other' })
-    const down = scenario.snapshot?.down.filter(({ observed }) => observed!.mode !== 'joining') ?? []
+    const scenario = buildScenario(cluster, { strict: 'other' })
+    const down = scenario.savedState?.down.filter(({ observed }) => observed!.mode !== 'joining') ?? []
     if (down.length === 0) return
     const start = adviseOnSavedState(scenario, { omitsNames: true })?.start
     const help = start ? `${start}. Run the statement after that` : 'Run the statement once every node is up'

@@ -88,7 +88,7 @@ function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
       ...(objectKind === 'view'
         ? { detail: 'Queries that read the view will fail.', help: 'Make sure that no client uses the view' }
         : {
-            detail: describeSnapshot(edit, change),
+            detail: describeBackup(edit, change),
             help: 'Make sure that no client needs the data, and take a backup first',
           }),
     }
@@ -115,7 +115,7 @@ function describeLoss(change: SchemaChange, columns: readonly string[]): string 
   }
 }
 
-function describeSnapshot({ after: cluster }: ClusterEdit, { action }: SchemaChange): string {
+function describeBackup({ after: cluster }: ClusterEdit, { action }: SchemaChange): string {
   if (action === 'rows-deleted') return 'Cassandra takes no snapshot.'
   if (action === 'column-dropped')
     return 'Cassandra takes no snapshot, and adding the column again does not restore the values.'

@@ -1,4 +1,4 @@
-/** Reports an edit that removes the only route to a site. The old revision proves what the new one leaves open. */
+/** Reports an edit that removes the only route to a site. The old revision proves what the new one leaves undecided. */
 
 import { routeCodes } from '../../analysis/network/reachability.ts'
 import { getRouteBetweenNodes } from '../../analysis/network/route-table.ts'

@@ -83,8 +83,8 @@ spring:
           detail: 'The client will not connect.',
           help: `Set ${client.format === 'spring' ? '`username` and `password`' : '`advanced.auth-provider`'}${unlessSetInCode}`,
         }
-      const isOpen = listWith('AllowAllAuthenticator').length === used.length
-      if (hasCredentials.kind === 'known' && isOpen && !isDevelopmentCluster(cluster))
+      const allowsAll = listWith('AllowAllAuthenticator').length === used.length
+      if (hasCredentials.kind === 'known' && allowsAll && !isDevelopmentCluster(cluster))
         yield {
           span,
           effect: 'informs',

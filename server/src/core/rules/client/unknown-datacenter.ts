@@ -6,7 +6,7 @@ import { text } from '../../format/text.ts'
 import { type Client, getDriver, isStated } from '../../model/client/client.ts'
 import { canFailOver, listContactDatacenters } from '../../model/client/client-routing.ts'
 import { type Cluster, hasShownNodes, isClusterComplete } from '../../model/cluster/cluster.ts'
-import { isOpen } from '../../model/cluster/complete-cluster.ts'
+import { needsAssumedNodes } from '../../model/cluster/complete-cluster.ts'
 import { listUnmatchedDatacenters } from '../../model/cluster/map-datacenters.ts'
 import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
 import { datacenterEntity } from '../../model/entity.ts'
@@ -147,7 +147,7 @@ function* checkLocalDatacenter(subject: ProfileSubject): Generator<ClientViolati
   const { value, span } = localDatacenter
   if (names.includes(value)) return
   if (
-    isOpen(cluster) &&
+    needsAssumedNodes(cluster) &&
     cluster.keyspaces.some(keyspace => listMapDatacenters(keyspace).includes(value)) &&
     !listUnmatchedDatacenters(cluster).some(({ name }) => name === value)
   )

@@ -44,7 +44,7 @@ function areReplicasKnown(cluster: Cluster, { level, replication, client }: Expe
 
 export const hasAssumedLevel = ({ workload }: ExpectedRequest): boolean => workload?.levelsAssumed ?? false
 
-/** Rings are sampled only for the requests that counting leaves open. */
+/** Rings are sampled only for the requests that counting leaves undecided. */
 export function listFailingRequests<R extends ExpectedRequest>(
   cluster: Cluster,
   down: readonly Node[],

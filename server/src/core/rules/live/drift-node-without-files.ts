@@ -1,7 +1,7 @@
 /** Reports members of the running cluster that no file declares. */
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
-import { isSnapshotNode, listSnapshotNodes } from '../../model/observed/cluster-membership.ts'
+import { isOnlyObserved, listOnlyObservedNodes } from '../../model/observed/cluster-membership.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -54,11 +54,11 @@ UN  10.20.1.11  12 GiB  16      100.0%            ...      r1
 UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
 `,
   *check(cluster) {
-    const declared = cluster.nodes.filter(node => !isSnapshotNode(node))
+    const declared = cluster.nodes.filter(node => !isOnlyObserved(node))
     // A template, or a node whose address is unknown, may stand for any member.
     const isEveryNodeIdentified = declared.every(node => node.observed || node.knownAddresses.length > 0)
     if (declared.length === 0 || cluster.templates.length > 0 || !isEveryNodeIdentified) return
-    const nodes = listSnapshotNodes(cluster).filter(node => node.observed?.isMember)
+    const nodes = listOnlyObservedNodes(cluster).filter(node => node.observed?.isMember)
     const [first] = nodes
     if (!first) return
     yield {

@@ -16,8 +16,8 @@ import { adviseOnSavedState, generalDownNodeAdvice } from '../../simulation/reco
 import { listExpectedRequests, listLoginRequests } from '../../simulation/requests/expected-requests.ts'
 import type { ExpectedRequest } from '../../simulation/requests/workload-requests.ts'
 import { formatReplication } from '../../simulation/scenario/replication-option.ts'
+import { describeDeadNode } from '../../simulation/scenario/saved-state.ts'
 import { assumedKeyspaceName, buildScenario, type Scenario } from '../../simulation/scenario/scenario.ts'
-import { describeDeadNode } from '../../simulation/scenario/snapshot-state.ts'
 import { countsForVerdict } from '../../simulation/verdict/assess-failure.ts'
 import { requestOperationNouns } from '../../simulation/wording/operation-nouns.ts'
 import { defineRule } from '../rule.ts'
@@ -101,8 +101,8 @@ UN  10.1.0.13  1.22 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-00000
 `,
   *check(cluster) {
     if (!cluster.observed) return
-    const scenario = buildScenario(cluster, { promise: 'other' })
-    const { down } = scenario.snapshot!
+    const scenario = buildScenario(cluster, { strict: 'other' })
+    const { down } = scenario.savedState!
     const [first] = down
     if (!first) return
     const isKnown = isFullyKnown(scenario)
@@ -159,12 +159,12 @@ function describeDownNodes(down: readonly Node[], failing: readonly DownNodeImpa
   return text`[Node|Nodes] ${down} [is|are] ${down.every(isUnanswered) ? 'unreachable' : 'down'} according to saved nodetool output${failing.length > 0 && `, and ${noun} fail`}`
 }
 
-const isFullyKnown = ({ snapshot, assumedKeyspaces, cluster }: Scenario): boolean =>
-  !snapshot!.isPartial && assumedKeyspaces.size === 0 && cluster.nodesWithoutDatacenter.length === 0
+const isFullyKnown = ({ savedState, assumedKeyspaces, cluster }: Scenario): boolean =>
+  !savedState!.isPartial && assumedKeyspaces.size === 0 && cluster.nodesWithoutDatacenter.length === 0
 
 /** The `Owns` column can prove a failure, although it does not show every keyspace. */
-const findCertainDerivation = ({ derived, snapshot }: Scenario): Scenario['derived'] =>
-  snapshot!.isPartial || derived?.mayBeSystem || derived?.isLowerBound ? undefined : derived
+const findCertainDerivation = ({ derived, savedState }: Scenario): Scenario['derived'] =>
+  savedState!.isPartial || derived?.mayBeSystem || derived?.isLowerBound ? undefined : derived
 
 const isUnanswered = ({ observed }: Node): boolean => findUnansweredView(observed) !== undefined
 

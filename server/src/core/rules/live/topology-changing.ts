@@ -3,7 +3,7 @@
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
-import { describeDeadNode } from '../../simulation/scenario/snapshot-state.ts'
+import { describeDeadNode } from '../../simulation/scenario/saved-state.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({

@@ -100,8 +100,8 @@ export function* reportQuerySyntaxErrors(subject: FileSubject): Iterable<Violati
       ...toQuerySyntaxViolation(file.text.slice(start, end), syntaxError, span),
       entities: [statementEntity(subject.parsed, `${query.kind} ${query.table?.name.text ?? ''}`.trim())],
     }
-    const isOpen = !findIntendedKeyword(file.text.slice(start, end), syntaxError) && attempts++ < maxSlipSearches
-    const slip = isOpen ? findCqlSlip(statement, span, subject.version.series) : undefined
+    const maySearch = !findIntendedKeyword(file.text.slice(start, end), syntaxError) && attempts++ < maxSlipSearches
+    const slip = maySearch ? findCqlSlip(statement, span, subject.version.series) : undefined
     yield addSlip(violation, slip, 'Cassandra will reject this query')
   }
 }

@@ -99,7 +99,7 @@ function describeRepair(cluster: Cluster, fault: RouteFault): Wording {
   }
 }
 
-/** Says what the files leave open. */
+/** Says what the files leave undecided. */
 function describeCondition({ kind }: RouteFault): string {
   if (kind === 'table')
     return 'The traffic will take the default route, unless another program adds one for the tunnel.'

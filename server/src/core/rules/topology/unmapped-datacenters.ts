@@ -6,7 +6,7 @@
 import { groupBy } from '../../collections/group-by.ts'
 import { text } from '../../format/text.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { isOpen } from '../../model/cluster/complete-cluster.ts'
+import { needsAssumedNodes } from '../../model/cluster/complete-cluster.ts'
 import { listUnmatchedDatacenters } from '../../model/cluster/map-datacenters.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -17,7 +17,7 @@ import type { Violation } from '../rule.ts'
 const shippedName = 'dc1'
 
 export function* checkUnmappedDatacenters(cluster: Cluster): Generator<Violation> {
-  if (!isOpen(cluster)) return
+  if (!needsAssumedNodes(cluster)) return
   const unmatched = listUnmatchedDatacenters(cluster).filter(({ kind }) => kind !== 'map-typo')
   for (const [own, entries] of groupBy(unmatched, ({ other }) => other)) {
     const { kind, name } = entries[0]!

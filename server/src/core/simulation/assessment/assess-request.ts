@@ -51,17 +51,17 @@ export function assessRequest(simulated: SimulatedFailure, request: ClientReques
   if (!assessment || !basis.cluster.hasAssumedNodes) return assessment
   const { topology } = getClusterAnalysisInput(basis.cluster)
   const { client, failover } = request
-  const isOpen = (name: string): boolean => mayHaveCoordinators(topology, failure, name)
+  const mayCoordinate = (name: string): boolean => mayHaveCoordinators(topology, failure, name)
   // A driver leaves a live datacenter only once it has tried the nodes there.
   const hasLeft = assessment.outcome.clientDatacenter !== client && !failure.datacenters?.includes(client)
   const dependsOnNodes =
-    isOpen(client) ||
+    mayCoordinate(client) ||
     (hasLeft && request.loadBalancing !== undefined) ||
-    (assessment.result === 'fails' && failover.some(isOpen))
+    (assessment.result === 'fails' && failover.some(mayCoordinate))
   if (!dependsOnNodes || (assessment.result === 'ok' && worksFromAnywhere(simulated, request))) return assessment
   // Only the real nodes show whether the clients still have a coordinator, or fail over.
   const local = combine(findOutcome(simulated, request, client)!, undefined)
-  const failsAnyway = local.result === 'fails' && assessment.result === 'fails' && !failover.some(isOpen)
+  const failsAnyway = local.result === 'fails' && assessment.result === 'fails' && !failover.some(mayCoordinate)
   return { ...local, result: failsAnyway ? 'fails' : 'unknown' }
 }
 

@@ -122,11 +122,11 @@ function limitFailure(outcome: ExplainedOutcome, request: LimitedRequest): Expla
   const { withoutNodes, withOneNode } = reduceFailure(topology, failure)
   const whole = findOutcomeIn(withoutNodes)
   if (whole?.verdict === 'fails' || whole?.verdict === 'partial') return whole
-  const leaveOpen = (because: string): ExplainedOutcome => toUnknownOutcome(outcome, because)
+  const leaveUndecided = (because: string): ExplainedOutcome => toUnknownOutcome(outcome, because)
   if (single.length > 1)
     return (
       withOneNode.map(findOutcomeIn).find(other => other?.verdict === 'partial' || other?.verdict === 'fails') ??
-      leaveOpen(sharedData)
+      leaveUndecided(sharedData)
     )
   const { level, clientDatacenter, operation, required } = outcome
   const needsLocalReplica =
@@ -139,10 +139,10 @@ function limitFailure(outcome: ExplainedOutcome, request: LimitedRequest): Expla
     ) === true &&
       (replication.kind !== 'networkTopology' || getDatacenterRf(replication, clientDatacenter) > 0))
   if (mayHaveCoordinators(topology, failure, clientDatacenter) && !needsLocalReplica)
-    return leaveOpen(`only the real nodes show whether ${clientDatacenter} has another coordinator`)
-  if (outcome.verdict === 'unknown') return leaveOpen(outcome.because)
+    return leaveUndecided(`only the real nodes show whether ${clientDatacenter} has another coordinator`)
+  if (outcome.verdict === 'unknown') return leaveUndecided(outcome.because)
   if (operation === 'batch' && required.every(({ batchlog, alive, needed }) => batchlog || alive >= needed))
-    return leaveOpen(`only the real nodes show whether ${clientDatacenter} has enough others for the batchlog`)
+    return leaveUndecided(`only the real nodes show whether ${clientDatacenter} has enough others for the batchlog`)
   if (operation === 'truncate' || (network && listGateways(network).includes(single[0]!))) return outcome
   const because = `${level} cannot spare a replica, so the data on a lost node is unavailable`
   // A scan needs every range.

@@ -1,4 +1,4 @@
-/** The nodes that must stay up because of those that a snapshot shows as down. */
+/** The nodes that must stay up because of those that saved output shows as down. */
 
 import { dependsOnPaths, servesRequest } from '../../analysis/cut-sets/degraded-cut-sets.ts'
 import type { RestartWorkload } from '../../analysis/cut-sets/restart-batches.ts'
@@ -38,14 +38,14 @@ export function toRestartWorkload({
 }
 
 /** Returns the indexes of the nodes that are down before any simulated failure. */
-export const findDownNodeIndexes = memoize(({ cluster, snapshot }: OutcomeBasis): ReadonlySet<number> => {
-  const down = new Set(snapshot?.down)
+export const findDownNodeIndexes = memoize(({ cluster, savedState }: OutcomeBasis): ReadonlySet<number> => {
+  const down = new Set(savedState?.down)
   if (down.size === 0) return noFailure.hosts
   return new Set(getClusterAnalysisInput(cluster).nodes.flatMap((node, index) => (down.has(node) ? index : [])))
 })
 
 export function addDownNodes(basis: OutcomeBasis, failure: Failure): Failure {
-  return basis.snapshot?.down.length ? addSavedState(basis, failure) : failure
+  return basis.savedState?.down.length ? addSavedState(basis, failure) : failure
 }
 
 /** Outcomes are cached by the identity of their failure. */

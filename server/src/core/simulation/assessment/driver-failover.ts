@@ -66,7 +66,9 @@ export function dependsOnChosenNodes(request: DriverRequest, cluster: ClusterInF
   return best !== undefined && (worst === undefined || rank(worst) < rank(best))
 }
 
-/** What the files leave open about a driver: the remote nodes that it has chosen, or what it does after an error. */
+/**
+ * What the files leave undecided about a driver: the remote nodes that it has chosen, or what it does after an error.
+ */
 export type DriverDoubt = 'remote-nodes' | 'retries'
 
 export function describeDriverDoubt(

@@ -31,7 +31,7 @@ export interface ScenarioSimulation extends Simulation {
 }
 
 /** What an outcome depends on. Rules and assertions pass only the cluster, so no assumption affects them. */
-export interface OutcomeBasis extends Partial<Pick<Scenario, 'hasUnplacedNodes' | 'snapshot' | 'logins'>> {
+export interface OutcomeBasis extends Partial<Pick<Scenario, 'hasUnplacedNodes' | 'savedState' | 'logins'>> {
   readonly cluster: PreparedCluster
   /** Replaces the cluster's own ring or network. It must have the same nodes. */
   readonly simulated?: SimulatedCluster
@@ -78,7 +78,7 @@ const getOutcomeCache = memoizeWithKey(
   (basis, failure, onlyCertain, replication) => [
     getSimulatedCluster(basis),
     basis.hasUnplacedNodes ?? false,
-    basis.snapshot?.isPartial,
+    basis.savedState?.isPartial,
     basis.cluster.hasAssumedNodes,
     onlyCertain,
     getReplicationKey(replication),
@@ -147,14 +147,16 @@ export function* addHealthyVerdicts(
   )
 }
 
-/** Applies what the scenario leaves open. Returns undefined for the placeholder datacenter, which has no clients. */
+/**
+ * Applies what the scenario leaves undecided. Returns undefined for the placeholder datacenter, which has no clients.
+ */
 function adjustOutcome(
   simulated: SimulatedFailure,
   replication: Replication,
   outcome: ExplainedOutcome,
 ): ExplainedOutcome | undefined {
   const { basis, failure } = simulated
-  const { cluster, hasUnplacedNodes, snapshot } = basis
+  const { cluster, hasUnplacedNodes, savedState } = basis
   if (hasUnplacedNodes && outcome.clientDatacenter === unknownDatacenter) return undefined
   const { topology } = getClusterAnalysisInput(cluster)
   if (cluster.hasAssumedNodes && !failsOnStatedNodes(cluster, replication, outcome))
@@ -169,8 +171,8 @@ function adjustOutcome(
       },
     })
   const placed = hasUnplacedNodes ? downgradeForUnplacedNodes(outcome, replication, topology, failure) : outcome
-  if (!snapshot) return placed
-  return snapshot.isPartial ? downgradeForMissingNodes(placed) : ignoreNarrowRanges(placed)
+  if (!savedState) return placed
+  return savedState.isPartial ? downgradeForMissingNodes(placed) : ignoreNarrowRanges(placed)
 }
 
 function ignoreNarrowRanges(outcome: ExplainedOutcome): ExplainedOutcome {

@@ -73,7 +73,7 @@ export function distinguishesNodes(basis: OutcomeBasis, request: ClientRequest, 
   const countsLocally = ({ replication, level }: Pick<ClientRequest, 'replication' | 'level'>): boolean =>
     replication.kind === 'simple' && (isLocalLevel(level) || level === 'EACH_QUORUM')
   return (
-    Boolean(basis.snapshot?.down.length) ||
+    Boolean(basis.savedState?.down.length) ||
     countsLocally(request) ||
     listDependencies(basis, request, scope).some(dependency => dependency.kind === 'views' || countsLocally(dependency))
   )

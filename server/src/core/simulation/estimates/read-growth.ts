@@ -12,7 +12,7 @@ import {
   isSerialLevel,
 } from '../../analysis/requests/consistency-level.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { isOpen } from '../../model/cluster/complete-cluster.ts'
+import { needsAssumedNodes } from '../../model/cluster/complete-cluster.ts'
 import { listReplicaDatacenters, type Workload } from '../../model/keyspace/workload.ts'
 import { assessRequest } from '../assessment/assess-request.ts'
 import { resolveClientDatacenters } from '../requests/workload-requests.ts'
@@ -72,7 +72,7 @@ function staysInOneDatacenter({ cluster, replication }: WorkloadInCluster, level
  */
 export function computeReadGrowth(cluster: Cluster, failure: Failure): readonly ReadLoadGrowth[] {
   // The growth depends on the number of nodes.
-  if (isOpen(cluster)) return []
+  if (needsAssumedNodes(cluster)) return []
   return listConfiguredWorkloads(cluster).flatMap(context => {
     const use = findReadUse(context.workload)
     return use ? computeWorkloadGrowth({ ...context, level: use.level }, failure) : []

@@ -92,7 +92,7 @@ export function adviseOnDownNodes(
 
 /** Advises on the members that saved output shows as stopped. Returns undefined if there are none. */
 export function adviseOnSavedState(scenario: Scenario, options?: AdviceOptions): DownNodeAdvice | undefined {
-  const nodes = (scenario.snapshot?.down ?? []).filter(
+  const nodes = (scenario.savedState?.down ?? []).filter(
     ({ observed }) => observed!.state === 'down' && observed!.mode !== 'joining' && !findUnansweredView(observed),
   )
   return nodes.length > 0
@@ -114,8 +114,8 @@ export function describeData(keyspaces: readonly string[]): string {
   return names.length > 0 ? msg`part of [keyspace|keyspaces] ${names}` : 'some data'
 }
 
-const knowsEveryReplica = ({ assumedKeyspaces, skippedKeyspaces, snapshot, cluster }: Scenario): boolean =>
-  assumedKeyspaces.size + skippedKeyspaces.size === 0 && !snapshot?.isPartial && !findKeyspaceListProblem(cluster)
+const knowsEveryReplica = ({ assumedKeyspaces, skippedKeyspaces, savedState, cluster }: Scenario): boolean =>
+  assumedKeyspaces.size + skippedKeyspaces.size === 0 && !savedState?.isPartial && !findKeyspaceListProblem(cluster)
 
 const listDownNodes = (cluster: Cluster, { hosts }: Failure): readonly Node[] =>
   getClusterAnalysisInput(cluster).nodes.filter((_, index) => hosts.has(index))

@@ -28,7 +28,7 @@ export function listHeartbeatEvents(
   const { datacenters, nodesByDatacenter } = getClusterAnalysisInput(cluster).topology
   const down = datacenters.filter((_, index) => nodesByDatacenter[index]!.every(node => failure.hosts.has(node)))
   if (down.length === 0 || down.length === datacenters.length) return []
-  // A workload can give a client another level or datacenter than its files do. An open datacenter can be any.
+  // A workload can give a client another level or datacenter than its files do. An undecided datacenter can be any.
   const switching = listWorkloadConfigs(cluster)
     .filter(
       ({ clients, failover }) =>

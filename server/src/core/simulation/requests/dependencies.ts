@@ -31,7 +31,7 @@ export type Dependency = RoleRead | ViewUpdates
 
 /**
  * Which dependencies count. `stated` leaves out a role whose replication is unknown, for advice and comparisons, which
- * promise nothing about it. A rule selects the one cause that it reports.
+ * guarantee nothing about it. A rule selects the one cause that it reports.
  */
 export type DependencyScope = 'all' | 'stated' | 'views' | 'none'
 
@@ -78,7 +78,7 @@ function findViewUpdates(
 export const hasUnknownRoles = (cluster: Cluster | undefined): boolean =>
   cluster !== undefined && findLogins(cluster)?.isAssumed === true
 
-/** Saved output can settle a replication that the files leave open. */
+/** Saved output can settle a replication that the files leave undecided. */
 const findLogins = memoize((cluster: Cluster): Omit<LoginScenario, 'assuming'> | undefined => {
   const logins = findLoginWorkload(cluster)
   const replication = logins?.keyspace && getRingReplication(logins.keyspace)

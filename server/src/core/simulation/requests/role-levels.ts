@@ -23,7 +23,7 @@ export function listRoleLevels(request: ClientRequest, ordinary: ConsistencyLeve
   return unique(hasNoOtherRole ? [superuserReadLevel] : [ordinary, superuserReadLevel])
 }
 
-/** Checks whether the files leave open who sends a request. Such a user is taken for an ordinary role. */
+/** Checks whether the files leave undecided who sends a request. Such a user is taken for an ordinary role. */
 export function hasUnknownUser(request: ClientRequest): boolean {
   const senders = listSenders(request)
   return !senders.some(mayBeSuperuser) && (senders.length === 0 || !senders.every(hasKnownUser))

@@ -159,7 +159,9 @@ const listTriedRequests = memoize((keyspace: Keyspace): readonly KeyspaceRequest
     return { ...tried, level, source: source === 'default' ? 'option' : source }
   }),
 )
-/** Lists the requests at LOCAL_QUORUM that a promise counts, and an answer leaves out because nobody sends them. */
+/**
+ * Lists the requests at LOCAL_QUORUM that a strict result counts, and an answer leaves out because nobody sends them.
+ */
 export const listOmittedDefaults = (keyspace: Keyspace): readonly KeyspaceRequest[] => getRequests(keyspace).omitted
 
 const getRequests = memoize((keyspace: Keyspace): Record<'counted' | 'omitted', readonly KeyspaceRequest[]> => {

@@ -10,10 +10,10 @@ import { countRequestedNodes } from './replication-option.ts'
 /**
  * - `answer`: people read the result, so missing nodes are assumed, and each client is tried wherever it may be.
  * - `gate`: it shows assumed nodes, in order to refuse them, and assumes nothing about clients.
- * - `promise`: an assertion, a restart batch or a plan. Nodes are assumed only if there are none.
+ * - `strict`: an assertion, a restart batch or a plan. Nodes are assumed only if there are none.
  * - `as-given`: nothing is added. Rules and remedies judge the cluster that they are handed.
  */
-type Purpose = 'answer' | 'gate' | 'promise' | 'as-given'
+type Purpose = 'answer' | 'gate' | 'strict' | 'as-given'
 
 /** `keyspaces` are those that the user asks about, and `requested` is a replication to try. */
 export function prepareCluster(
@@ -23,11 +23,11 @@ export function prepareCluster(
   requested?: RequestedReplication,
 ): PreparedCluster {
   if (purpose === 'as-given') return given as PreparedCluster
-  const completed = purpose === 'promise' && given.nodes.length > 0 ? undefined : completeCluster(given)
+  const completed = purpose === 'strict' && given.nodes.length > 0 ? undefined : completeCluster(given)
   const grown = completed && requested && growCluster(completed, countRequestedNodes(completed, requested))
   return prepareClients(
     grown ?? completed ?? given,
-    purpose === 'answer' ? purpose : 'promise',
+    purpose === 'answer' ? purpose : 'strict',
     keyspaces,
   ) as PreparedCluster
 }

@@ -37,6 +37,7 @@ import {
 } from './login-scenario.ts'
 import { prepareCluster } from './prepare-cluster.ts'
 import { formatReplication } from './replication-option.ts'
+import { getSavedState, listSavedStateAssumptions, listSavedStateNotices, type SavedState } from './saved-state.ts'
 import {
   buildKeyspace,
   describeReading,
@@ -44,7 +45,6 @@ import {
   listReadings,
   needsUnplacedNodes,
 } from './scenario-keyspaces.ts'
-import { getSnapshotState, listSnapshotAssumptions, listSnapshotNotices, type SnapshotState } from './snapshot-state.ts'
 
 /** Not a valid CQL name, so it cannot collide with a real keyspace. */
 export const assumedKeyspaceName = '(assumed)'
@@ -67,14 +67,14 @@ export interface ScenarioOptions {
    * that an answer makes about clients, logins and nodes. The `gate` still shows the assumed nodes, and does not pass
    * because of them.
    */
-  readonly promise?: 'gate' | 'other' | undefined
+  readonly strict?: 'gate' | 'other' | undefined
 }
 
 export interface Scenario {
   /** The original object if nothing is assumed or replaced. */
   readonly cluster: PreparedCluster
   /** A program acts on the result: the gate, an assertion or a plan. */
-  readonly isPromise: boolean
+  readonly isStrict: boolean
   /** Sentences to show above the results. They also appear in `assuming`. */
   readonly notices: readonly string[]
   /** Keyspaces whose replication is a guess, because no file states one. */
@@ -99,13 +99,13 @@ export interface Scenario {
   /** Nothing suggests the `possibleLogins`, so an answer assumes that there are none. */
   readonly assumesNoLogins: boolean
   /** Undefined without saved output. */
-  readonly snapshot: SnapshotState | undefined
+  readonly savedState: SavedState | undefined
   /** What is assumed because saved output, a deployment or a client does not show it, in addition to `notices`. */
   readonly assuming: readonly string[]
 }
 
 export function buildScenario(cluster: Cluster, options: ScenarioOptions = {}): Scenario {
-  const { replication, keyspaces, allUp = false, noAuth = false, promise } = options
+  const { replication, keyspaces, allUp = false, noAuth = false, strict } = options
   const isKeyspaceRelevant =
     replication !== undefined || keyspaces?.includes(authKeyspaceName) || findUnnamedKeyspace(cluster)
   return getCachedScenario(
@@ -115,7 +115,7 @@ export function buildScenario(cluster: Cluster, options: ScenarioOptions = {}): 
       keyspaces: isKeyspaceRelevant ? keyspaces : undefined,
       allUp,
       noAuth,
-      promise,
+      strict,
     }),
   )
 }
@@ -126,7 +126,7 @@ const getCachedScenario = memoizeByKey((given: Cluster, key: string): Scenario =
   const requested = parsed?.ok ? parsed.value : undefined
   const original = prepareCluster(
     given,
-    options.promise === 'other' ? 'promise' : (options.promise ?? 'answer'),
+    options.strict === 'other' ? 'strict' : (options.strict ?? 'answer'),
     options.keyspaces,
     requested,
   )
@@ -143,28 +143,28 @@ const getCachedScenario = memoizeByKey((given: Cluster, key: string): Scenario =
   const { keyspaces } = cluster
   const [changed] = replications.values()
   const isUnchanged = !placement && replications.size + rivalKeyspaces.length === 0
-  const snapshot = getSnapshotState(original, options.allUp === true)
+  const savedState = getSavedState(original, options.allUp === true)
   const buildLogins = (workload: LoginWorkload | undefined) =>
     workload && !skippedKeyspaces.has(authKeyspaceName)
       ? buildLoginScenario(original, workload, keyspaces, !isAssumed && replications.has(authKeyspaceName))
       : undefined
   const possibleLogins = options.noAuth ? undefined : buildLogins(findPossibleLoginWorkload(original))
-  const assumesNoLogins = !!possibleLogins && !options.promise && !snapshot && !suggestsLogins(original)
+  const assumesNoLogins = !!possibleLogins && !options.strict && !savedState && !suggestsLogins(original)
   // This classifies every query of the clients. The search for remedies builds many scenarios, and shows none.
   const getAssumptions = lazy(() =>
-    listAssumptions(original, possibleLogins !== undefined && (assumesNoLogins || snapshot !== undefined)),
+    listAssumptions(original, possibleLogins !== undefined && (assumesNoLogins || savedState !== undefined)),
   )
   return {
     cluster: isUnchanged ? original : cluster,
-    isPromise: options.promise !== undefined,
-    snapshot,
+    isStrict: options.strict !== undefined,
+    savedState,
     assumesNoLogins,
     get assuming() {
       return getAssumptions()
     },
     notices: [
       ...[countAssumedNodes(original) ?? []].flat(),
-      ...(snapshot ? listSnapshotNotices(snapshot) : []),
+      ...(savedState ? listSavedStateNotices(savedState) : []),
       ...describeReplications(original, chosen),
       ...keyspaces.filter(({ name }) => rivalKeyspaces.some(rival => rival.name === name)).map(describeReading),
       ...(placement ? [placement.assumption] : []),
@@ -207,7 +207,7 @@ function listAssumptions(cluster: Cluster, assumesNoLogins: boolean): readonly s
     ? 'the saved nodetool output does not show whether it is enabled'
     : 'nothing in the files suggests logins'
   return unique([
-    ...(observed ? listSnapshotAssumptions(cluster) : []),
+    ...(observed ? listSavedStateAssumptions(cluster) : []),
     ...(assumesNoLogins ? [`Authentication is assumed to be disabled, because ${cause}.`] : []),
     ...nodes.flatMap(({ deployment }) => deployment?.assumptions ?? []),
     ...listAssumedLocations(cluster),

@@ -39,7 +39,7 @@ const computeOnce = memoizeWithKey(compute, ({ basis, request, ...options }, fai
   )
   const clients = [client, failover, failsOverWhenUnavailable, workload?.failover.length]
   const key = [getReplicationKey(replication), operation, level, commitLevel, clients, dependencies, failure, options]
-  return [basis.cluster, basis.simulated, basis.snapshot, basis.logins, request.loadBalancing, JSON.stringify(key)]
+  return [basis.cluster, basis.simulated, basis.savedState, basis.logins, request.loadBalancing, JSON.stringify(key)]
 })
 
 function compute(query: ToleranceQuery, failure: FailureKind | MixedFailure): Tolerance {

@@ -82,7 +82,7 @@ export function* computeToleranceTable(
 ): Task<ToleranceTable> {
   const selected = keyspaces.filter(({ name }) => filter.keyspaces?.includes(name) ?? true)
   const alike = chooseRepresentativeKeyspaces(selected)
-  if (basis.snapshot?.isPartial) return { rows: [], representatives: alike }
+  if (basis.savedState?.isPartial) return { rows: [], representatives: alike }
   const distinct = selected.filter(({ name }) => alike.get(name) === name)
   const computeRows = (cluster: SimulatedCluster) =>
     computeResilienceRowsTask(cluster, distinct, filter, findDownNodeIndexes(basis))

@@ -40,7 +40,7 @@ export function trackToleratedFailures({
   const others = listDependencies(basis, request, dependencies)
   // SimpleStrategy pairs the replicas of a view across datacenters.
   const hasRemotePartners = replication.kind === 'simple' && others.some(({ kind }) => kind === 'views')
-  if (hasRemotePartners || basis.hasUnplacedNodes || basis.snapshot?.down.length || !isConnected(cluster))
+  if (hasRemotePartners || basis.hasUnplacedNodes || basis.savedState?.down.length || !isConnected(cluster))
     return undefined
   if (listRequestChanges(basis, request).length > 0) return undefined
   const succeeds = (assessment: RequestAssessment | undefined): boolean =>

@@ -194,10 +194,10 @@ function assessEachReplication(
       results.length === requests.length && judgeResults(results) === judgeResults(own) && !results.some(addsDemand)
     )
   }
-  const open = new Set<string>(scenario.rivalKeyspaces.flatMap(rival => (agrees(rival) ? [] : rival.name)))
+  const undecided = new Set<string>(scenario.rivalKeyspaces.flatMap(rival => (agrees(rival) ? [] : rival.name)))
   return {
-    requests: shown.map(result => (open.has(result.keyspace) ? castDoubt(result) : result)),
-    settled: new Set(scenario.rivalKeyspaces.flatMap(({ name }) => (open.has(name) ? [] : name))),
+    requests: shown.map(result => (undecided.has(result.keyspace) ? castDoubt(result) : result)),
+    settled: new Set(scenario.rivalKeyspaces.flatMap(({ name }) => (undecided.has(name) ? [] : name))),
   }
 }
 
@@ -263,9 +263,9 @@ export function assessRequests(
     const outcome = doubtPlacement(doubts, result.outcome)
     if (outcome !== result.outcome) return { ...result, result: 'unknown', outcome }
     const deciding = result.unmet?.dependency.kind === 'role' ? result.unmet.dependency : request
-    const isOpen = result.result === 'fails' && doubts.some(doubt => canOverturn(doubt, deciding, simulated))
+    const isUndecided = result.result === 'fails' && doubts.some(doubt => canOverturn(doubt, deciding, simulated))
     const mayNotExist = scenario.derived?.mayBeSystem && request.source === 'default' && !result.hasNoCoordinator
-    return isOpen || mayNotExist ? castDoubt(result) : result
+    return isUndecided || mayNotExist ? castDoubt(result) : result
   })
 }
 

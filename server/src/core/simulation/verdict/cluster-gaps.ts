@@ -6,7 +6,7 @@ import { unique } from '../../collections/lists.ts'
 import type { Client } from '../../model/client/client.ts'
 import { listOwnClientGaps, listUnconnectedGaps } from '../../model/client/client-gaps.ts'
 import { type Cluster, hasKnownNodes, listClustersWithNodes } from '../../model/cluster/cluster.ts'
-import { completeCluster, isOpen } from '../../model/cluster/complete-cluster.ts'
+import { completeCluster, needsAssumedNodes } from '../../model/cluster/complete-cluster.ts'
 import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
 import type { FileJoins } from '../../model/joins/file-joins.ts'
 import { couldChange, type UnreadContext } from '../../model/joins/unread-scope.ts'
@@ -38,7 +38,7 @@ export function listClusterGaps(cluster: Cluster, workspace: WorkspaceContext): 
     ? listGapsAroundNodes(cluster, workspace)
     : listGapsAroundSchema(cluster, workspace)
   const around = getPreparation(cluster).purpose === 'answer' ? reviseClientGaps(listed, cluster, workspace) : listed
-  if (!isOpen(cluster)) return around
+  if (!needsAssumedNodes(cluster)) return around
   // Coverage leaves out what no check depends on, and judges clients by the datacenters of the maps.
   const all = createCoverage([...around, ...listOwnClientGaps(cluster), ...listUnplacedStatements([cluster])])
   if (!getPreparation(cluster).hasAssumedNodes) return listGapsAffecting(all, outageAspects)
@@ -54,7 +54,7 @@ export function listClusterGaps(cluster: Cluster, workspace: WorkspaceContext): 
   return listGapsAffecting(all, aspects).filter(({ file, line }) => line !== undefined || !templates.has(file))
 }
 
-/** Replaces what coverage says about the clients of an answer with what is still open after they were tried. */
+/** Replaces what coverage says about the clients of an answer with what is still undecided after they were tried. */
 function reviseClientGaps(
   entries: readonly NotAnalyzed[],
   cluster: Cluster,

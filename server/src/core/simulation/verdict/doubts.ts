@@ -79,13 +79,13 @@ export function listDoubts(
   { selection, expected }: { readonly selection: RequestSelection; readonly expected: ExpectedRequests },
   workspace: WorkspaceContext,
 ): readonly Doubt[] {
-  const { cluster, snapshot } = scenario
+  const { cluster, savedState } = scenario
   const gaps = listClusterGaps(cluster, workspace)
     .filter(({ kind }) => kind !== 'client' || !selection.levels)
     .filter(({ keyspaces }) => keyspaces?.some(expected.coversKeyspace) ?? true)
-  const names = snapshot ? listMissingDatacenters(cluster) : []
+  const names = savedState ? listMissingDatacenters(cluster) : []
   const { entries, setups } = settleGaps(gaps, scenario, expected, selection)
-  const silent = (snapshot?.down ?? []).filter(({ observed }) => findUnansweredView(observed))
+  const silent = (savedState?.down ?? []).filter(({ observed }) => findUnansweredView(observed))
   const doubts: readonly (Doubt | false)[] = [
     ...listSplitDoubts(cluster, expected.requests),
     ...listKeyspaceDoubts(scenario, expected, workspace),
@@ -94,7 +94,7 @@ export function listDoubts(
     silent.length > 0 && { reason: 'unanswered', nodes: silent.map(({ name }) => name) },
     // The outcomes on a completed cluster already hold for any number of nodes.
     !cluster.hasAssumedNodes && !hasAllNodes(cluster) && createMissingNodesDoubt(cluster),
-    scenario.isPromise && findUnconfirmed(cluster, expected.coversKeyspace),
+    scenario.isStrict && findUnconfirmed(cluster, expected.coversKeyspace),
     setups.length > 0 && { reason: 'not-analyzed', entries: setups, isAssumption: true },
     names.length > 0 && { reason: 'missing-datacenters', names },
     scenario.derived?.total === 0 && { reason: 'no-replicas' },
@@ -214,7 +214,7 @@ export function canOverturn(
   request: Pick<ExpectedRequest, 'replication' | 'workload'>,
   { basis, failure }: SimulatedFailure,
 ): boolean {
-  const { cluster, snapshot } = basis
+  const { cluster, savedState } = basis
   const dependsOnNodes = (): boolean => !holdsWithMoreNodes(cluster, request.replication, failure)
   const isObserved = request.workload?.keyspace.isObserved === true
   switch (doubt.reason) {
@@ -229,7 +229,7 @@ export function canOverturn(
       return doubt.entries.some(
         entry =>
           (!isObserved && canChangeReplication(entry, request.workload?.keyspace.name)) ||
-          (!snapshot && canAddReplicas(entry, cluster, request.replication) && dependsOnNodes()),
+          (!savedState && canAddReplicas(entry, cluster, request.replication) && dependsOnNodes()),
       )
     default:
       return false

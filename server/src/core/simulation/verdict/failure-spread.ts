@@ -28,7 +28,7 @@ export function findFailureSpread(
 ): FailureSpread {
   const { simulated, topology } = getClusterAnalysisInput(scenario.cluster)
   const { kind, unit, assessment, isTruncated } = row
-  const down = new Set(scenario.snapshot?.down.map(({ name }) => name as string))
+  const down = new Set(scenario.savedState?.down.map(({ name }) => name as string))
   const triesEachNode = kind === 'node' && down.size > 0
   // The effect of a tunnel is worded with the nodes that it cuts off.
   if (kind === 'tunnel' || isTruncated || (triesEachNode && topology.nodes.length > maxNodesTried))

@@ -5,7 +5,7 @@ import { listLevelWorkloads } from '../../model/client/described-clients.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import {
   isClusterComplete,
-  isInMemory,
+  isSketch,
   isStatedNode,
   listUserKeyspaceNames,
   unnamedDatacenter,
@@ -60,7 +60,7 @@ export function listMissingFacts(
   meshes: readonly StandaloneMesh[],
   subject?: AssessedCluster,
 ): readonly UnstatedFact[] {
-  if (isInMemory(cluster)) return []
+  if (isSketch(cluster)) return []
   const isProduction = takesStatements(cluster)
   const mapped = cluster.keyspaces.filter(keyspace => !isDevelopmentKeyspace(keyspace)).flatMap(listMapDatacenters)
   const sites = unique([
@@ -71,13 +71,13 @@ export function listMissingFacts(
     doubt.reason === 'not-analyzed' && !doubt.isAssumption ? doubt.entries : [],
   )
   const context = { cluster, subject, sites, gaps, isProduction }
-  const { possibleLogins, assumesNoLogins, snapshot } = subject?.scenario ?? {}
+  const { possibleLogins, assumesNoLogins, savedState } = subject?.scenario ?? {}
   return [
     ...askForNodes(context, meshes),
     ...askForReplication(context),
     ...askForLevels(context),
     ...(possibleLogins
-      ? [{ fact: 'authentication', ...markAssumed(assumesNoLogins === true || !!snapshot) } as const]
+      ? [{ fact: 'authentication', ...markAssumed(assumesNoLogins === true || !!savedState) } as const]
       : []),
     ...(cluster.nodes.some(lacksMemory) ? [{ fact: 'memory', assumed: true } as const] : []),
   ]
@@ -133,12 +133,12 @@ const isRealName = (cluster: Cluster, name: string): boolean =>
 function askForReplication({ cluster, subject, sites, gaps, isProduction }: Context): readonly UnstatedFact[] {
   const { scenario, expected } = subject ?? {}
   const { keyspaces } = scenario?.cluster ?? cluster
-  const isOpen = (keyspace: Keyspace): boolean =>
+  const isUndecided = (keyspace: Keyspace): boolean =>
     !isProduction ||
     !getRingReplication(keyspace) ||
     (!keyspace.isObserved && gaps.some(entry => canChangeReplication(entry, keyspace.name)))
   const names = [
-    ...keyspaces.flatMap(keyspace => (!keyspace.isSystem && isOpen(keyspace) ? keyspace.name : [])),
+    ...keyspaces.flatMap(keyspace => (!keyspace.isSystem && isUndecided(keyspace) ? keyspace.name : [])),
     ...(scenario?.rivalKeyspaces ?? []).map(({ name }) => name),
     ...(scenario?.assumedKeyspaces ?? [assumedKeyspaceName]),
     ...(expected?.unresolved ?? []).flatMap(({ kind, name }) =>
@@ -146,7 +146,7 @@ function askForReplication({ cluster, subject, sites, gaps, isProduction }: Cont
     ),
   ].filter(name => isRealName(cluster, name) && (expected?.coversKeyspace(name) ?? true))
   const logins =
-    scenario?.logins ?? (scenario?.assumesNoLogins || scenario?.snapshot ? undefined : scenario?.possibleLogins)
+    scenario?.logins ?? (scenario?.assumesNoLogins || scenario?.savedState ? undefined : scenario?.possibleLogins)
   const asked = [...names, ...(logins?.isAssumed ? [authKeyspaceName] : [])].filter(
     name => !findStatedKeyspace(cluster.config, name),
   )
@@ -176,8 +176,13 @@ function askForLevels({ cluster, subject, sites, gaps }: Context): readonly Unst
     ...(hasTransactions ? (['serial'] as const) : []),
     ...(sites.length > 1 ? (['clients'] as const) : []),
   ] as const
-  const open = (names.length > 0 ? names : [assumedKeyspaceName]).filter(
+  const unstated = (names.length > 0 ? names : [assumedKeyspaceName]).filter(
     name => listLevelWorkloads(cluster, name).length === 0 && !subject?.selection.ignoredKeyspaces?.includes(name),
   )
-  return unique(open.map(toAskedName)).map(keyspace => ({ fact: 'levels', keyspace, keys, ...markAssumed(!isUnread) }))
+  return unique(unstated.map(toAskedName)).map(keyspace => ({
+    fact: 'levels',
+    keyspace,
+    keys,
+    ...markAssumed(!isUnread),
+  }))
 }

@@ -97,8 +97,8 @@ function listClientObstacles({ subject, assessment }: GateInput): readonly GateO
 }
 
 function listNodeObstacles({ subject, failure }: GateInput, { allUp }: ScenarioOptions): readonly GateObstacle[] {
-  const { cluster, snapshot } = subject.scenario
-  const { assumedUp = allUp ? [] : cluster.nodes, changing = [], possibleReplacements = [] } = snapshot ?? {}
+  const { cluster, savedState } = subject.scenario
+  const { assumedUp = allUp ? [] : cluster.nodes, changing = [], possibleReplacements = [] } = savedState ?? {}
   const isUnlocated = ({ location }: Node): boolean =>
     location.datacenter.kind !== 'known' || location.rack.kind !== 'known'
   const obstacles = [

@@ -22,7 +22,7 @@ import type { KeyspaceViews } from '../../model/keyspace/views.ts'
 import { findKeyspaceViews } from '../../model/keyspace/views.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
 import type { Node } from '../../model/node/node.ts'
-import { isPartialSnapshot } from '../../model/observed/cluster-membership.ts'
+import { isPartlyObserved } from '../../model/observed/cluster-membership.ts'
 import { getRunningCluster } from '../../model/observed/running-cluster.ts'
 import { compareAscending } from '../../strings/compare-strings.ts'
 import { assessRequest } from '../assessment/assess-request.ts'
@@ -76,14 +76,14 @@ export function getRestartPlan(
   ignoredKeyspaces: readonly string[] = [],
 ): ClusterRestartPlan {
   if (!hasKnownNodes(original) || hasCountedNodes(original)) return noRestartPlan
-  const running = prepareCluster(getRunningCluster(original), 'promise')
+  const running = prepareCluster(getRunningCluster(original), 'strict')
   const entered = enterMissingReplication(running, options)
   const isContradicted = entered !== undefined && contradictsOwnership(running, entered.substitute!)
   const cluster = entered && !isContradicted ? entered.cluster : running
-  const scenario = buildScenario(cluster, { allUp: options.allUp, promise: 'other' })
+  const scenario = buildScenario(cluster, { allUp: options.allUp, strict: 'other' })
   const { protectedRequests: _, interruptedRequests: __, ...healthy } = getHealthyRestartPlan(cluster, ignoredKeyspaces)
   const plan = { ...healthy, isReplicationEntered: cluster !== running }
-  const down = scenario.snapshot?.down ?? []
+  const down = scenario.savedState?.down ?? []
   if (down.length === 0) return { ...plan, blockedNodes: [], criticalNodes: [] }
   const { protectedRequests, interruptedRequests } = getHealthyRestartPlan(scenario.cluster, ignoredKeyspaces)
   const findCritical = (requests: readonly ExpectedRequest[]): ReadonlySet<Node> =>
@@ -121,18 +121,18 @@ const noRestartPlan: ClusterRestartPlan = {
 const unreachableReplicasReason = 'some coordinators cannot reach every replica'
 
 /**
- * Returns the scenario in which the entered replication fills in what the input leaves open. Real nodes are restarted,
- * so it replaces no replication that is stated.
+ * Returns the scenario in which the entered replication fills in what the input leaves undecided. Real nodes are
+ * restarted, so it replaces no replication that is stated.
  */
 function enterMissingReplication(cluster: Cluster, { replication, keyspaces }: ScenarioOptions): Scenario | undefined {
   if (replication === undefined) return undefined
   const stated = listUserKeyspaces(cluster)
   const unknown = stated.filter(keyspace => !getRingReplication(keyspace)).map(({ name }): string => name)
-  const open = stated.length === 0 ? keyspaces : unknown.filter(name => keyspaces?.includes(name) ?? true)
+  const unstated = stated.length === 0 ? keyspaces : unknown.filter(name => keyspaces?.includes(name) ?? true)
   const scenario = buildScenario(cluster, {
     replication,
-    promise: 'other',
-    keyspaces: open?.filter(name => name !== authKeyspaceName),
+    strict: 'other',
+    keyspaces: unstated?.filter(name => name !== authKeyspaceName),
   })
   return scenario.substitute && scenario
 }
@@ -258,7 +258,7 @@ const listUserKeyspaces = ({ keyspaces }: Cluster): Cluster['keyspaces'] =>
   keyspaces.filter(({ isSystem, replication }) => !isSystem && replication.kind !== 'local')
 
 function describeMissingInput(cluster: Cluster): string | undefined {
-  if (isPartialSnapshot(cluster)) return 'the saved nodetool output does not list every node'
+  if (isPartlyObserved(cluster)) return 'the saved nodetool output does not list every node'
   if (hasUnconfirmedMembers(cluster)) return 'the files do not prove who is in the cluster'
   if (findUnconfirmed(cluster)) return 'foretell.yaml differs from the other files'
   if (cluster.keyspaces.some(({ stated }) => stated)) return 'no script or saved output shows the stated replication'

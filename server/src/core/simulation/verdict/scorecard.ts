@@ -107,12 +107,12 @@ export const findWeakestRow = ({ current, rows }: Scorecard): ScorecardRow | und
   current.result === 'fails' ? undefined : rows.find(row => row.result === 'fails' && !row.trafficMovesTo)
 
 /** Checks that some requests work now, and that the others fail with all nodes up too, as to a leftover keyspace. */
-export const failsOnlyAsAlways = ({ snapshot }: Scenario, { result, results }: Assessment): boolean =>
+export const failsOnlyAsAlways = ({ savedState }: Scenario, { result, results }: Assessment): boolean =>
   result === 'fails' &&
   results.some(request => request.result === 'ok' && request.source !== 'login') &&
-  !(snapshot?.down.length && results.some(isNewFailure))
+  !(savedState?.down.length && results.some(isNewFailure))
 
-/** The tokens or the missing nodes may leave open only which unit it is that a request cannot do without. */
+/** The tokens or the missing nodes may leave undecided only which unit it is that a request cannot do without. */
 function mustSomeFail({ scenario }: AssessedCluster, { results, doubts }: Assessment, kind: FailureKind): boolean {
   if (
     scenario.derived ||
@@ -158,7 +158,7 @@ function* assessUntilFailure(
   isDecisive: (assessment: Assessment) => boolean,
 ): Task<readonly AssessedUnit[]> {
   const assessed: AssessedUnit[] = []
-  // In an open cluster, an outcome that the first pass left to the tokens has the basis `bounds`.
+  // In a partly known cluster, an outcome that the first pass left to the tokens has the basis `bounds`.
   const isFinal = ({ outcome }: RequestResult): boolean =>
     outcome.ring.basis !== 'unknown' && !(subject.scenario.cluster.hasAssumedNodes && outcome.verdict === 'unknown')
   for (const onlyCertain of passes)

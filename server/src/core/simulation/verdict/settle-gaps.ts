@@ -1,4 +1,6 @@
-/** A statement in foretell.yaml settles what unread input leaves open about its own subject, and about no other. */
+/**
+ * A statement in foretell.yaml settles what unread input leaves undecided about its own subject, and about no other.
+ */
 
 import { listLevelWorkloads } from '../../model/client/described-clients.ts'
 import { isStatedNode, listUserKeyspaceNames } from '../../model/cluster/cluster.ts'
@@ -17,16 +19,16 @@ interface SettledGaps {
 
 export function settleGaps(
   gaps: readonly NotAnalyzed[],
-  { cluster, isPromise }: Scenario,
+  { cluster, isStrict }: Scenario,
   expected: ExpectedRequests,
   { levels }: RequestSelection,
 ): SettledGaps {
-  if (isPromise || gaps.length === 0) return { entries: gaps, setups: [] }
+  if (isStrict || gaps.length === 0) return { entries: gaps, setups: [] }
   const covered = listUserKeyspaceNames(cluster).filter(expected.coversKeyspace)
   const templates = new Set(cluster.templates.flatMap(({ files }) => files.map(({ path }) => path)))
   const startsNodes = ({ kind, file, line }: NotAnalyzed): boolean =>
     kind === 'setup' || kind === 'start' || (!!cluster.stated && line === undefined && templates.has(file))
-  const listOpenAspects = (entry: NotAnalyzed): readonly Aspect[] =>
+  const listUndecidedAspects = (entry: NotAnalyzed): readonly Aspect[] =>
     entry.affects.filter(aspect => {
       const names = covered.filter(name => entry.keyspaces?.includes(name) ?? true)
       if (entry.kind === 'start' && !entry.maySet?.includes(aspect)) return false
@@ -41,7 +43,7 @@ export function settleGaps(
         names.some(name => listLevelWorkloads(cluster, name).length === 0)
       )
     })
-  const entries = gaps.filter(entry => listOpenAspects(entry).length > 0)
+  const entries = gaps.filter(entry => listUndecidedAspects(entry).length > 0)
   const setups = cluster.nodes.every(isStatedNode)
     ? []
     : gaps.filter(entry => startsNodes(entry) && !entries.includes(entry))

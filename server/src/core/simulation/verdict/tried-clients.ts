@@ -1,4 +1,4 @@
-/** A client whose cluster or keyspace is open is tried in each. Its failure is certain only if all tries agree. */
+/** A client whose cluster or keyspace is undecided is tried in each. Its failure is certain only if all tries agree. */
 
 import { groupBy } from '../../collections/group-by.ts'
 import type { Client } from '../../model/client/client.ts'

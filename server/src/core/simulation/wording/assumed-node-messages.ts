@@ -32,8 +32,8 @@ export const listAssumedLocations = ({ datacenters }: Cluster): readonly string[
 
 /** Returns a phrase such as `at least 3 nodes in each datacenter`. An OK does not hold for fewer. */
 export function describeNeededNodes({ datacenters }: Cluster): string | false {
-  const open = datacenters.filter(({ nodes }) => nodes.length > 1 && nodes.some(({ isAssumed }) => isAssumed))
-  const [first, ...others] = open
+  const partlyKnown = datacenters.filter(({ nodes }) => nodes.length > 1 && nodes.some(({ isAssumed }) => isAssumed))
+  const [first, ...others] = partlyKnown
   if (!first) return false
   const least = `at least ${first.nodes.length} nodes`
   if (datacenters.length === 1) return least

@@ -79,7 +79,7 @@ const describeAssumedNodes = (seeds: readonly string[]): string =>
     : 'The nodes are assumed, so their state is unknown'
 
 export function describeObstacle(obstacle: GateObstacle, scenario: Scenario): string {
-  const { cluster, snapshot } = scenario
+  const { cluster, savedState } = scenario
   switch (obstacle.kind) {
     case 'assumed-nodes':
       return `${describeAssumedNodes(listSeedsWithoutFiles(cluster))}. Add the output of \`nodetool status\`.`
@@ -103,7 +103,7 @@ export function describeObstacle(obstacle: GateObstacle, scenario: Scenario): st
     case 'unknown-state':
       return joinSentences(
         msg`The state of [node|nodes] ${obstacle.nodes} is unknown.`,
-        !snapshot && 'Add the output of `nodetool status`, or use `--all-up`.',
+        !savedState && 'Add the output of `nodetool status`, or use `--all-up`.',
       )
     case 'unlocated':
       return msg`The datacenter or rack of [node|nodes] ${obstacle.nodes} is unknown. Add the output of \`nodetool status\`.`
@@ -128,9 +128,9 @@ function describeAssumedReplication({ observed }: Cluster): string {
 /** Lists what a pass takes from the command line, and what it does not cover. */
 export function listPassNotes({ subject, assessment, failure }: GateInput, { allUp }: ScenarioOptions): Sentences {
   const { scenario, expected, selection } = subject
-  const ignored = scenario.snapshot?.ignored ?? []
+  const ignored = scenario.savedState?.ignored ?? []
   const leftOut = unique(expected.leftOut.map(({ keyspace }) => keyspace))
-  const openClients = expected.requests.flatMap(({ source, workload }) =>
+  const undecidedClients = expected.requests.flatMap(({ source, workload }) =>
     source === 'client' && workload!.levelsAssumed ? describeClient(workload!.config!.levelsFrom!.client) : [],
   )
   const isLimited = selection.keyspaces !== undefined || leftOut.length > 0
@@ -150,9 +150,9 @@ export function listPassNotes({ subject, assessment, failure }: GateInput, { all
     !isLimited &&
       !isKeyspaceListWhole(scenario.cluster) &&
       'The cluster may have keyspaces that the input does not list.',
-    ...openClients.map(
+    ...undecidedClients.map(
       client =>
-        `The files of ${client} leave its requests open. If it uses a level above LOCAL_QUORUM, declare that under \`workloads\` in foretell.yaml.`,
+        `The files of ${client} do not show its requests. If it uses a level above LOCAL_QUORUM, declare that under \`workloads\` in foretell.yaml.`,
     ),
   ]
 }

@@ -66,14 +66,14 @@ export interface ScorecardText {
   readonly caveat: string | undefined
   /** Why the smallest failure that breaks a request does so, such as `RF 2 of keyspace sessions`. */
   readonly weakestPoint: string | undefined
-  /** Full sentences about what the lines leave open or leave out. */
+  /** Full sentences about what the lines leave undecided or leave out. */
   readonly notes: readonly string[]
 }
 
 export function describeScorecard(subject: AssessedCluster, { current, rows }: Scorecard): ScorecardText {
-  const { cluster, snapshot } = subject.scenario
+  const { cluster, savedState } = subject.scenario
   const { leftOut } = subject.expected
-  const down = snapshot?.down ?? []
+  const down = savedState?.down ?? []
   const problems = [describeSplit(current.doubts), describeWorstProblem(subject, current)].filter(Boolean)
   if (current.trafficMovesTo) problems.push(`the application ${describeTrafficMove(current.trafficMovesTo)}`)
   const condition = down.length > 0 ? msg`Now, with ${down} down` : 'Now, with all nodes up'
@@ -141,7 +141,7 @@ function describeRows(
   rows: readonly ScorecardRow[],
   current: Assessment,
 ): readonly ScorecardLine[] {
-  const isMore = (subject.scenario.snapshot?.down.length ?? 0) > 0
+  const isMore = (subject.scenario.savedState?.down.length ?? 0) > 0
   const groups = groupBy(
     rows.map(row => ({ ...row, ...describeRowParts(subject, row, current) })),
     ({ kind, result, effectKey, isUnchanged }) =>
@@ -206,7 +206,7 @@ function describeKnownPart(subject: AssessedCluster, { distinctUnits, assessment
   const { scenario, expected } = subject
   const { topology, network } = getClusterAnalysisInput(scenario.cluster)
   // Beside a node that is down, the nodes of a rack differ, and the row may have tried only one of them.
-  const units = scenario.snapshot?.down.length ? [] : distinctUnits
+  const units = scenario.savedState?.down.length ? [] : distinctUnits
   const failures = units.map(unit => resolveFailureUnits(topology, network, [unit]).failure)
   return describeWorkingLevels(findWorkingLevels(subject, assessment, failures), nameKeyspaces(expected.requests))
 }

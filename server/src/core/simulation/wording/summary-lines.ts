@@ -194,7 +194,7 @@ function describeRequests(group: RequestGroup, context: SimulationSummaryContext
     return joinSentences(
       `${subject}: ${describeEffect(result, requests)}${failover}${describeReason(result, context)}`,
       result.trafficMovesTo && `The application ${describeTrafficMove(result.trafficMovesTo)}.`,
-      !context.scenario.snapshot?.isPartial && describeHealthyResult(result),
+      !context.scenario.savedState?.isPartial && describeHealthyResult(result),
       leftOut,
     )
   if (outcome.failsWith)
@@ -317,8 +317,8 @@ export function describeCounts(
 export function describeHealthyResult(result: SummarizedResult): string | false {
   const { healthyVerdict, outcome, hasNoCoordinator, login } = result
   // The line about logins says it for a role.
-  const isOpen = (result.isDoubted && !login) || result.unmet !== undefined
-  if (healthyVerdict === 'survives' || hasNoCoordinator || isOpen || outcome.freshness === 'empty') return false
+  const isUndecided = (result.isDoubted && !login) || result.unmet !== undefined
+  if (healthyVerdict === 'survives' || hasNoCoordinator || isUndecided || outcome.freshness === 'empty') return false
   if (healthyVerdict === outcome.verdict && healthyVerdict === 'fails') return 'They fail even with all nodes up.'
   if (healthyVerdict === 'partial')
     return `The problem is not limited to outages: some ${login ? 'logins' : 'requests'} fail even with all nodes up.`

@@ -70,15 +70,15 @@ function findRoute(cluster: Cluster, results: readonly RequestResult[]): Route |
       .join(),
   )
   if (unique(applications).length === 1) return { clients: [...bySite.keys()], failover: [...bySite.keys()] }
-  // `clients` would also move an application whose datacenter is open, and so hide it in the others.
-  const isOpen = ({ workload, isLocationAssumed }: RequestResult): boolean =>
+  // `clients` would also move an application whose datacenter is undecided, and so hide it in the others.
+  const isUndecided = ({ workload, isLocationAssumed }: RequestResult): boolean =>
     workload?.config?.levelsFrom !== undefined &&
     (isLocationAssumed || hasAssumedDatacenter(workload.config.levelsFrom))
   const moving = real.filter(mustMove)
   const failover = [...bySite.keys()].filter(name =>
     moving.every(({ trafficMovesTo, outcome }) => (trafficMovesTo ?? [outcome.clientDatacenter]).includes(name)),
   )
-  return failover.length === 0 || real.some(isOpen)
+  return failover.length === 0 || real.some(isUndecided)
     ? undefined
     : { clients: unique(moving.map(({ client }) => client)), failover }
 }

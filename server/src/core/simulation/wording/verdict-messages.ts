@@ -16,8 +16,8 @@ import { describeDriverDoubt } from '../assessment/driver-failover.ts'
 import { refusesClients } from '../assessment/simulated-failure.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import { formatReplication } from '../scenario/replication-option.ts'
+import { nameSavedFile } from '../scenario/saved-state.ts'
 import { assumedKeyspaceName } from '../scenario/scenario.ts'
-import { nameSavedFile } from '../scenario/snapshot-state.ts'
 import {
   type AssessedCluster,
   type Assessment,
@@ -74,7 +74,7 @@ export function describeVerdict(
   return `${situation}, ${problem ?? 'the result is unknown'}${assuming}${because}.`
 }
 
-/** Checks that nothing is open about the requests that do not fail. */
+/** Checks that nothing is undecided about the requests that do not fail. */
 export const isOtherwiseCertain = ({ doubts, results }: Assessment): boolean =>
   doubts.length === 0 && !results.some(request => request.result === 'unknown' && countsForVerdict(request))
 
@@ -314,7 +314,7 @@ export function listVerdictAssumptions(
   { scenario, expected, errorFiles, doubts }: AssessedCluster,
   ...assessments: readonly Assessment[]
 ): readonly string[] {
-  const { cluster, substitute, derived, snapshot, logins } = scenario
+  const { cluster, substitute, derived, savedState, logins } = scenario
   const isOk = assessments.some(canWork)
   const requests = assessments.flatMap(assessment => {
     if (canWork(assessment)) return assessment.results
@@ -328,7 +328,7 @@ export function listVerdictAssumptions(
   const hasStatedLevel = requests.some(({ source }) => source !== 'default' && source !== 'login')
   const { network, isNetworkKnown, unknown } = getClusterAnalysisInput(cluster)
   const replication = derived?.total === 0 ? 'no replicas' : substitute !== undefined && formatReplication(substitute)
-  const assumedUp = snapshot?.assumedUp ?? []
+  const assumedUp = savedState?.assumedUp ?? []
   return [
     levels.length > 0 && msg`${levels}${hasStatedLevel && ' for other clients'}`,
     replication && `${replication}${derived ? ' (derived from `Owns`)' : ''}`,

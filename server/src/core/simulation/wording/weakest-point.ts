@@ -20,7 +20,7 @@ export function describeWeakestPoint(scenario: Scenario, unit: FailureUnit, asse
   const results = selectWorstResults(assessment)
   const request = results[0]!
   const { source, unmet, hasNoCoordinator, client, failover, outcome } = request
-  const down = scenario.snapshot?.down ?? []
+  const down = scenario.savedState?.down ?? []
   if (down.length > 0 && survivesAlone(scenario, unit, request))
     return msg`[node|nodes] ${down}, which [is|are] down now`
   if (unit.kind === 'gateway' || unit.kind === 'tunnel') return `${describeFailureUnit(unit)}, which has no backup`

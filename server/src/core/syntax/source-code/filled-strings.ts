@@ -84,8 +84,8 @@ export const listFilledStrings = memoize(
       const constants: FilledString['constants'][number][] = []
       let size = 0
       const expand = (part: StringLiteralPart, use: SourceCodeRange = part): readonly StringLiteralPart[] => {
-        const isOpen = part.kind === 'expression' && size < maxParts && !isTagged(code, string)
-        const constant = isOpen ? findConstant(use, depth) : undefined
+        const canExpand = part.kind === 'expression' && size < maxParts && !isTagged(code, string)
+        const constant = canExpand ? findConstant(use, depth) : undefined
         const value = constant && constant.parts.length < maxParts ? readStringValue(source, constant) : ''
         // An empty string is a default, which a subclass or a setting replaces.
         if (!constant || value === '') return [part]

@@ -101,7 +101,7 @@ function addHarms(finding: RawFinding, context: HarmContext): RawFinding {
   return { ...finding, fixes: getFixes, listAdviceHarms }
 }
 
-/** Checks whether a harm that one revision leaves open is still possible, given the revision that is deployed. */
+/** Checks whether a harm that one revision leaves undecided is still possible, given the revision that is deployed. */
 export function isPossibleAfter(
   base: Pick<Snapshot, 'findFile' | 'clusters'>,
   harm: FixHarm,

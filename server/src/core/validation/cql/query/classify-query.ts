@@ -46,8 +46,8 @@ const hasOneValue = (relation: CqlRelation) =>
 function findReach(query: CqlQuery, table: QueryTable | undefined): QueryReach | undefined {
   if (query.kind === 'insert') return 'partition'
   if (!table) return findReachFromText(query)
-  const { openPartitionColumns, usesIndex } = planRead(query, table)
-  if (openPartitionColumns.length === 0)
+  const { unboundPartitionColumns, usesIndex } = planRead(query, table)
+  if (unboundPartitionColumns.length === 0)
     return table.partitionKey.every(column => listRestrictions(query, column).some(hasOneValue))
       ? 'partition'
       : 'partitions'

@@ -5,7 +5,7 @@ import { isKeyColumn, type QueryTable } from './query-table.ts'
 
 export interface ReadPlan {
   /** The partition key columns that `=` or IN does not restrict. If there are any, all token ranges are read. */
-  readonly openPartitionColumns: readonly string[]
+  readonly unboundPartitionColumns: readonly string[]
   /** The first restriction of a clustering column that follows a column without `=` or IN. */
   readonly gap: { readonly relation: CqlRelation; readonly after: string } | undefined
   /** The restrictions that the primary key cannot serve. */
@@ -66,16 +66,17 @@ export function listServingIndexes(relation: CqlRelation, table: QueryTable): re
 export function planRead(query: CqlQuery, table: QueryTable): ReadPlan {
   const { partitionKey, clusteringKey } = table
   const relations = query.where.filter(({ form }) => form !== 'token')
-  const isOpen = (column: string) => !listRestrictions(query, column).some(isEqualityOrIn)
-  const openPartitionColumns = partitionKey.filter(isOpen)
-  const firstOpen = clusteringKey.findIndex(isOpen)
+  const isUnbound = (column: string) => !listRestrictions(query, column).some(isEqualityOrIn)
+  const unboundPartitionColumns = partitionKey.filter(isUnbound)
+  const firstUnbound = clusteringKey.findIndex(isUnbound)
   const afterGap =
-    firstOpen < 0 ? undefined : relations.find(({ column }) => clusteringKey.indexOf(column.text) > firstOpen)
+    firstUnbound < 0 ? undefined : relations.find(({ column }) => clusteringKey.indexOf(column.text) > firstUnbound)
   const filters = relations.filter(relation => {
     const { text } = relation.column
-    if (!isKeyColumn(table, text) || openPartitionColumns.length > 0) return true
+    if (!isKeyColumn(table, text) || unboundPartitionColumns.length > 0) return true
     return (
-      (firstOpen >= 0 && clusteringKey.indexOf(text) > firstOpen) || !(isEqualityOrIn(relation) || isSlice(relation))
+      (firstUnbound >= 0 && clusteringKey.indexOf(text) > firstUnbound) ||
+      !(isEqualityOrIn(relation) || isSlice(relation))
     )
   })
   const isIndexed =
@@ -84,8 +85,8 @@ export function planRead(query: CqlQuery, table: QueryTable): ReadPlan {
     (filters.length > 0 && relations.some(relation => listServingIndexes(relation, table).length > 0))
   const mayBeIndexed = filters.length > 0 && mayUseCustomIndex(query, table)
   return {
-    openPartitionColumns,
-    gap: afterGap && { relation: afterGap, after: clusteringKey[firstOpen]! },
+    unboundPartitionColumns,
+    gap: afterGap && { relation: afterGap, after: clusteringKey[firstUnbound]! },
     filters,
     usesIndex: isIndexed || (mayBeIndexed ? undefined : false),
   }

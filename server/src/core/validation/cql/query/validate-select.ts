@@ -81,7 +81,7 @@ function validateSelectorPath(check: QueryCheck, term: CqlTerm & { kind: 'column
   }
 }
 
-function validateSelectedColumns(check: QueryCheck, { openPartitionColumns }: ReadPlan): void {
+function validateSelectedColumns(check: QueryCheck, { unboundPartitionColumns }: ReadPlan): void {
   const { query, table, report } = check
   const selected =
     query.selectors.length === 0
@@ -90,7 +90,7 @@ function validateSelectedColumns(check: QueryCheck, { openPartitionColumns }: Re
   const isStatic = (name: string) => table.columns.get(name)!.isStatic
   const isPerPartition = (name: string) => isStatic(name) || table.partitionKey.includes(name)
   if (query.modifier) {
-    const lacksKey = openPartitionColumns.length > 0 && !table.partitionKey.every(name => selected.includes(name))
+    const lacksKey = unboundPartitionColumns.length > 0 && !table.partitionKey.every(name => selected.includes(name))
     if (lacksKey || !selected.every(isPerPartition)) report('distinct-columns', query.modifier)
     const restriction = query.where.find(({ column }) => !isPerPartition(column.text))
     if (restriction) report('distinct-restriction', restriction, { name: restriction.column.text })
@@ -131,7 +131,7 @@ function validateGrouping(check: QueryCheck): void {
   if (misplaced || table.partitionKey.slice(0, -1).includes(last.text)) check.report('group-columns', misplaced ?? last)
 }
 
-function validateOrdering(check: QueryCheck, { openPartitionColumns, usesIndex }: ReadPlan): void {
+function validateOrdering(check: QueryCheck, { unboundPartitionColumns, usesIndex }: ReadPlan): void {
   const { query, table, report } = check
   const clause = query.clauses['ORDER BY']!
   // If a column is repeated, its last direction counts.
@@ -140,7 +140,7 @@ function validateOrdering(check: QueryCheck, { openPartitionColumns, usesIndex }
   const misplaced = findMisplacedColumn(check, columns, table.clusteringKey)
   if (misplaced) report('order-columns', misplaced, { name: misplaced.text })
   if (usesIndex) report('order-with-index', clause)
-  if (openPartitionColumns.length > 0) report('order-without-partition', clause, { others: openPartitionColumns })
+  if (unboundPartitionColumns.length > 0) report('order-without-partition', clause, { others: unboundPartitionColumns })
   const skipped = columns.findIndex(({ text }, i) => text !== table.clusteringKey[i])
   if (!misplaced && skipped >= 0)
     report('order-skips-equality', columns[skipped]!, { name: table.clusteringKey[skipped]! })
@@ -166,7 +166,7 @@ function validateVectorSearch(check: QueryCheck, { column, vector }: CqlOrdering
 }
 
 function validateFiltering({ query, table, series, report }: QueryCheck, plan: ReadPlan): void {
-  const { filters, gap, openPartitionColumns, usesIndex } = plan
+  const { filters, gap, unboundPartitionColumns, usesIndex } = plan
   const list = filters.find(
     filter => filter.operator === 'IN' && !isEquality(filter) && !isKeyColumn(table, filter.column.text),
   )
@@ -183,8 +183,8 @@ function validateFiltering({ query, table, series, report }: QueryCheck, plan: R
   const name = unserved.column.text
   const isOnlyFilter = filters.every(({ column }) => column.text === name)
   if (usesIndex && isOnlyFilter && allowsFilterBesideIndex(series)) return
-  if (isKeyColumn(table, name) && openPartitionColumns.length > 0)
-    report('filtered-partition', unserved, { others: openPartitionColumns })
+  if (isKeyColumn(table, name) && unboundPartitionColumns.length > 0)
+    report('filtered-partition', unserved, { others: unboundPartitionColumns })
   else if (gap && !usesIndex)
     report('filtered-gap', gap.relation, { name: gap.relation.column.text, others: [gap.after] })
   else report('filtered-column', unserved, { name, keyword: unserved.operator })

@@ -150,14 +150,14 @@ function validateWrittenRows(check: QueryCheck): void {
   const needsRow =
     !isStaticOnly &&
     (query.kind === 'update' || query.clauses.IF !== undefined || (changed.length > 0 && !mayMatchNothing(query)))
-  const { openPartitionColumns, gap } = planRead(query, table)
+  const { unboundPartitionColumns, gap } = planRead(query, table)
   for (const relation of query.where.filter(({ form }) => form !== 'token')) {
     const name = relation.column.text
     const allowsRange = !needsRow && table.clusteringKey.includes(name) && isSlice(relation)
     if (!isKeyColumn(table, name)) report('non-key-restriction', relation, { name })
     else if (!(isEqualityOrIn(relation) || allowsRange)) report('key-range', relation, { name })
   }
-  reportMissingKey(check, openPartitionColumns)
+  reportMissingKey(check, unboundPartitionColumns)
   const clustering = findClusteringRestriction(check)
   if (isStaticOnly && changed.length > 0 && clustering)
     report('static-with-clustering', clustering, { name: clustering.column.text })

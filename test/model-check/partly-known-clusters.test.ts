@@ -3,7 +3,7 @@
  * contradict the whole cluster, and must decide whatever the schema alone decides.
  */
 import { expect, test } from 'vitest'
-import { isOpen } from '../../server/src/core/model/cluster/complete-cluster.ts'
+import { needsAssumedNodes } from '../../server/src/core/model/cluster/complete-cluster.ts'
 import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
 import { buildResilienceReport } from '../../server/src/core/reports/resilience-report.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
@@ -76,7 +76,8 @@ function draw(seed: number): { whole: Snapshot; part: Snapshot; alone: Snapshot;
     createSnapshot([...schema, ...hosts.flatMap(host => writeHost(host, seedList).slice(0, filesPerHost))])
   const kept = sites.flat()
   const size = random.between(1, kept.length - 1)
-  while (kept.length > size || !isOpen(load(kept).clusters[0]!)) kept.splice(random.between(0, kept.length - 1), 1)
+  while (kept.length > size || !needsAssumedNodes(load(kept).clusters[0]!))
+    kept.splice(random.between(0, kept.length - 1), 1)
   return { whole: load(sites.flat()), part: load(kept, random.oneOf([1, 2, 2, 2])), alone: load([]), kept }
 }
 

@@ -1,4 +1,4 @@
-/** Leaves the local datacenter of a client open where the replication maps cannot confirm or refute it. */
+/** Leaves the local datacenter of a client undecided where the replication maps cannot confirm or refute it. */
 
 import { unknown } from '../../source/fact.ts'
 import { findNearMiss } from '../../strings/closest-name.ts'

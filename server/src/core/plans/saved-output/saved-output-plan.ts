@@ -6,14 +6,10 @@ import { err, ok, type Result } from '../../control-flow/result.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { isSnapshotNode } from '../../model/observed/cluster-membership.ts'
+import { isOnlyObserved } from '../../model/observed/cluster-membership.ts'
 import { findNodeByAlias } from '../../model/observed/node-aliases.ts'
 import { getRunningCluster } from '../../model/observed/running-cluster.ts'
-import {
-  describeSnapshotSource,
-  getSnapshotState,
-  type SnapshotState,
-} from '../../simulation/scenario/snapshot-state.ts'
+import { describeSavedSource, getSavedState, type SavedState } from '../../simulation/scenario/saved-state.ts'
 import { knownValue } from '../../source/fact.ts'
 import { baseName, dirName, isInFolder } from '../../source/source-file.ts'
 import { type EditDescription, toLines } from '../edit-description.ts'
@@ -26,17 +22,17 @@ import { createStandInFiles, getStandInFolder } from './stand-in-files.ts'
 
 type PlanGenerator = (request: PlanRequest, state: PlanClusterState) => Result<Plan, PlanError>
 
-export function generateSnapshotPlan(
+export function generateSavedOutputPlan(
   procedure: string,
   request: PlanRequest,
   { snapshot, cluster }: PlanClusterState,
   generate: PlanGenerator,
 ): Result<Plan, PlanError> {
   const running = getRunningCluster(cluster)
-  const state = getSnapshotState(running, false)!
+  const state = getSavedState(running, false)!
   if (state.isPartial)
     return err('The saved output does not list every node. Save the whole output of `nodetool status`.')
-  const snitch = running.nodes.filter(isSnapshotNode).map(node => knownValue(node.snitch) ?? 'unknown')[0]
+  const snitch = running.nodes.filter(isOnlyObserved).map(node => knownValue(node.snitch) ?? 'unknown')[0]
   if (procedure === 'change-snitch' && snitch !== undefined && snitch !== 'SimpleSnitch')
     return err('A change of snitch depends on the files of every node. Add them to the workspace.')
   const isName = cluster.nodes.some(({ name }) => name === request.node)
@@ -78,17 +74,17 @@ export function generateSnapshotPlan(
   return ok({
     ...plan,
     cluster: cluster.name,
-    notes: [...listSnapshotNotes(cluster, state), ...plan.notes],
+    notes: [...listSavedStateNotes(cluster, state), ...plan.notes],
     start: { ...plan.start, snapshot: { ...plan.start.snapshot, coverage: snapshot.coverage } },
     steps,
   })
 }
 
-function listSnapshotNotes({ nodes, version }: Cluster, state: SnapshotState): readonly string[] {
-  const withoutFiles = nodes.filter(isSnapshotNode)
-  if (withoutFiles.length === 0) return [describeSnapshotSource(state)]
+function listSavedStateNotes({ nodes, version }: Cluster, state: SavedState): readonly string[] {
+  const withoutFiles = nodes.filter(isOnlyObserved)
+  if (withoutFiles.length === 0) return [describeSavedSource(state)]
   return [
-    describeSnapshotSource(state),
+    describeSavedSource(state),
     joinSentences(
       withoutFiles.length === nodes.length
         ? 'The workspace has no configuration files for these nodes.'
@@ -103,7 +99,7 @@ function listSnapshotNotes({ nodes, version }: Cluster, state: SnapshotState): r
 }
 
 /** Every procedure starts from a stable ring, apart from the down nodes that it deals with. */
-function checkRingState({ down, changing }: SnapshotState, handled: readonly string[]): readonly PlanPrecondition[] {
+function checkRingState({ down, changing }: SavedState, handled: readonly string[]): readonly PlanPrecondition[] {
   const others = down.filter(node => !handled.includes(node.name) && !changing.includes(node))
   return [
     others.length > 0 &&
@@ -131,7 +127,7 @@ function describeStandInEdits(step: PlannedStep, cluster: Cluster): PlannedStep 
   const isStandIn = (path: string) => isInFolder(path, folder)
   // A workspace that has only saved output does not need a foretell.yaml to follow the plan.
   const isUnneeded = (path: string) =>
-    path === 'foretell.yaml' && !cluster.config.file && cluster.nodes.every(isSnapshotNode)
+    path === 'foretell.yaml' && !cluster.config.file && cluster.nodes.every(isOnlyObserved)
   const edits = step.files.flatMap(file => (isStandIn(file.path) ? (describeChange(file) ?? []) : []))
   const nodeCount = step.after.cluster.nodes.length
   const manualEdits = [...groupBy(edits, ({ name, changes }) => [name, ...changes].join('\n')).values()].map(

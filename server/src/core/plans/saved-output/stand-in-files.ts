@@ -10,7 +10,7 @@ import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { unknownClusterName } from '../../model/cluster/cluster-name.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
 import type { Node } from '../../model/node/node.ts'
-import { isSnapshotNode } from '../../model/observed/cluster-membership.ts'
+import { isOnlyObserved } from '../../model/observed/cluster-membership.ts'
 import { findPrintedSetting } from '../../model/observed/observed-settings.ts'
 import { getRunningCluster } from '../../model/observed/running-cluster.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -28,7 +28,7 @@ export function createStandInFiles(cluster: Cluster, changedNode: string | undef
   const seeds = declaredSeeds?.map(({ value }) => value.text) ?? assumeSeeds(running, changedNode)
   const files = new Map<string, string>()
   const unpaired = new Set<Node | undefined>(cluster.unpairedNodes)
-  for (const node of running.nodes.filter(member => isSnapshotNode(member) && !unpaired.has(member.declared))) {
+  for (const node of running.nodes.filter(member => isOnlyObserved(member) && !unpaired.has(member.declared))) {
     files.set(`${folder}/${node.name}/cassandra.yaml`, formatCassandraYaml(node, running, seeds))
     const [datacenter, rack] = [knownValue(node.location.datacenter), knownValue(node.location.rack)]
     if (datacenter !== undefined && rack !== undefined)

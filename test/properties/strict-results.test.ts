@@ -1,4 +1,4 @@
-/** Laws of answers and promises, on random clusters whose clients leave various things open. */
+/** Laws of answers and strict results, on random clusters whose clients leave various things open. */
 import { expect, test } from 'vitest'
 import { buildAssertionReport } from '../../server/src/core/reports/assertion-report.ts'
 import { buildFailureReport, type FailureRequest } from '../../server/src/core/reports/failure-report.ts'

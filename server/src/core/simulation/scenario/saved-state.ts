@@ -7,13 +7,13 @@ import { formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getSetting } from '../../model/node/setting.ts'
-import { isPartialSnapshot } from '../../model/observed/cluster-membership.ts'
+import { isPartlyObserved } from '../../model/observed/cluster-membership.ts'
 import type { StateDoubt } from '../../model/observed/observed.ts'
 import { hasGossipOff, isUnreachableJoiner } from '../../model/observed/state-doubts.ts'
 import { knownValue } from '../../source/fact.ts'
 import { baseName, pastedFileName } from '../../source/source-file.ts'
 
-export interface SnapshotState {
+export interface SavedState {
   /** The paths of the saved outputs. */
   readonly files: readonly string[]
   /** The nodes that count as down before any simulated failure. */
@@ -47,7 +47,7 @@ function mayBeReplacement({ observed }: Node): boolean {
 }
 
 /** Returns undefined for a cluster without saved output. */
-export function getSnapshotState(cluster: Cluster, allUp: boolean): SnapshotState | undefined {
+export function getSavedState(cluster: Cluster, allUp: boolean): SavedState | undefined {
   const { observed, nodes } = cluster
   if (!observed) return undefined
   const down = nodes.filter(isOutOfService)
@@ -58,7 +58,7 @@ export function getSnapshotState(cluster: Cluster, allUp: boolean): SnapshotStat
     assumedUp: allUp ? [] : nodes.filter(node => node.observed?.state !== 'up' && !isOutOfService(node)),
     changing: nodes.filter(node => (node.observed?.mode ?? 'normal') !== 'normal'),
     possibleReplacements: allUp ? [] : nodes.filter(mayBeReplacement),
-    isPartial: isPartialSnapshot(cluster),
+    isPartial: isPartlyObserved(cluster),
   }
 }
 
@@ -67,7 +67,7 @@ export function nameSavedFile(path: string): string {
   return baseName(path).startsWith('<stdin>') ? 'standard input' : path
 }
 
-export function describeSnapshotSource({ files }: Pick<SnapshotState, 'files'>): string {
+export function describeSavedSource({ files }: Pick<SavedState, 'files'>): string {
   return `These results are based on the saved output in ${formatList(files.map(nameSavedFile))}, which may be out of date.`
 }
 
@@ -110,11 +110,11 @@ function describeUnknownStates(nodes: readonly Node[]): readonly string[] {
 }
 
 /** Returns the sentences to show above the results. */
-export function listSnapshotNotices(state: SnapshotState): readonly string[] {
+export function listSavedStateNotices(state: SavedState): readonly string[] {
   const { down, ignored, assumedUp, possibleReplacements, isPartial } = state
   return [
     joinSentences(
-      describeSnapshotSource(state),
+      describeSavedSource(state),
       ignored.length > 0 && msg`[Node|Nodes] ${ignored} [is|are] down there, but [is|are] treated as up.`,
     ),
     isPartial &&
@@ -132,7 +132,7 @@ export function listSnapshotNotices(state: SnapshotState): readonly string[] {
 }
 
 /** Lists what every result assumes because the output does not show it. */
-export function listSnapshotAssumptions(cluster: Cluster): readonly string[] {
+export function listSavedStateAssumptions(cluster: Cluster): readonly string[] {
   const { version } = cluster
   return [
     !version.stated &&
