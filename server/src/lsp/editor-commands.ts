@@ -31,6 +31,14 @@ interface PageResult {
 
 type PageRenderer = (session: LanguageServerSession, argument: unknown) => PageResult
 
+/**
+ * The commands of `workspace/executeCommand`, with an example of their `arguments`:
+ * - `simulate`: `[{ "lose": ["rack:dc1/r1"] }]`
+ * - `showKeyspace`: `[{ "keyspace": "shop" }]`
+ * - `planRollingRestart`: none
+ * - `openPlan`: `[{ "link": { "procedure": "change-factor", "options": { "keyspace": "shop", "to": "3" } } }]`
+ * - `explainRule`: `["seeds/too-few"]`
+ */
 const pageRenderers: Readonly<Record<string, PageRenderer>> = {
   'foretell.simulate': renderSimulationPage,
   'foretell.showKeyspace': renderSimulationPage,
