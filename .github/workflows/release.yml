@@ -1,4 +1,10 @@
 # A tag v1.2.3 releases that version everywhere. docs/recipes.md, *Release Foretell*, has the steps before that.
+#
+# The GitHub environment `release` needs these secrets:
+# - NPM_TOKEN, for the first release only. Afterward, make this workflow the package's trusted publisher and delete it.
+# - AZURE_CLIENT_ID and AZURE_TENANT_ID, of a Microsoft Entra ID identity that is a member of the Marketplace publisher
+#   and has a federated credential for that environment.
+# - OVSX_PAT, for Open VSX.
 name: release
 on:
   push: { tags: ["v*.*.*"] }
