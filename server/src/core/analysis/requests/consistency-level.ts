@@ -77,6 +77,7 @@ export interface LiveReplicaCondition {
  * Returns the clauses that an ordinary read or write at the level must meet. They follow from the configured RFs, even
  * if there are fewer nodes. EACH_QUORUM has one clause per datacenter in the replication map, and equals QUORUM with
  * SimpleStrategy. For serial levels, only the electorate is returned.
+ * With SimpleStrategy, LOCAL_QUORUM needs a majority of the total RF.
  */
 export function getLiveReplicaConditions(
   level: ConsistencyLevel,

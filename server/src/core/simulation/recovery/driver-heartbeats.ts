@@ -1,6 +1,9 @@
 /**
  * The time at which a driver leaves a datacenter that has gone silent. It ignores gossip about a node while it has a
  * connection to it, and so waits until its own heartbeat fails.
+ *
+ * For the Java driver 4.19, that takes the heartbeat interval plus its timeout, or 35 s by default. Other drivers get
+ * no time. If the nodes close their connections, as killed processes do, the failover is immediate.
  */
 
 import type { Failure } from '../../analysis/network/reachability.ts'

@@ -1,6 +1,10 @@
 /**
  * The requests that clients send to one keyspace: each use of each workload from each client datacenter, and the
  * default wherever no workload or client replaces it.
+ *
+ * If all clients of a keyspace were read with their code, an answer counts only those. Otherwise, clients replace the
+ * default only in their own datacenter, and only if each states its level, keyspace and datacenter. An answer keeps the
+ * default beside saved output, an unread client, a notebook, or settings that were found without their code.
  */
 
 import {
