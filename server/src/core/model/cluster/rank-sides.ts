@@ -1,6 +1,9 @@
 /**
  * Decides which nodes are right where the nodes of a cluster disagree, on a value or on the ring that they form. The
  * others may be told to delete their data, so only evidence counts, and the order of paths does not.
+ *
+ * Among valid values, the evidence is, strongest first: the value in saved output, a majority of three to one,
+ * membership of the saved ring, being the only seed of the others, a smaller majority, and an edited value.
  */
 
 import { memoize } from '../../cache/memoize.ts'
