@@ -1,6 +1,7 @@
 /**
  * Groups nodes into clusters, from the strongest evidence to the weakest: foretell.yaml, a shared file, a shared
- * deployment, seed lists, and finally the cluster name. docs/nodes.md describes the rules.
+ * deployment, seed lists, and finally the cluster name.
+ * A name does not join nodes whose paths show different environments or versions, or that are in alternative stacks.
  */
 
 import { addToGroup } from '../../collections/group-by.ts'

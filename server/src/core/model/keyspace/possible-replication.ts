@@ -1,6 +1,8 @@
 /**
  * Decides which replication maps of a keyspace may be in effect. Only numbers put scripts in order, so either of
- * `add_ohio.cql` and `expand_to_lyon.cql` may have run last. docs/schemas.md has the rules.
+ * `add_ohio.cql` and `expand_to_lyon.cql` may have run last.
+ * An ALTER in a rollback has not run, and one that is new in a `diff` runs last. One may have run if it is in source
+ * code, has a placeholder for its keyspace, or is in a script that its tool skips or that is named like a cleanup.
  */
 
 import { groupBy } from '../../collections/group-by.ts'

@@ -1,4 +1,8 @@
-/** Weighs the evidence for the clusters of a script. docs/schemas.md gives the order. */
+/**
+ * Weighs the evidence for the clusters of a script. The first of these decides: foretell.yaml, a command that runs it,
+ * a cluster's name in its path, the clients of its service, saved output or a client with its keyspace, and the nearest
+ * cluster in the folder tree. A path that names an environment admits only the clusters of that environment.
+ */
 
 import { lazy, memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
