@@ -130,3 +130,19 @@ test('a datacenter with hosts cannot be denied', () => {
   const { findings } = open(state('datacenters: { turku: { nodes: 0 } }', hosts)).check
   expect(findings.map(({ rule }) => rule)).toContain('assertions/contradicts-files')
 })
+
+test('a contradiction names the shell script that holds the statement', async () => {
+  const script = { 'setup.sh': `#!/bin/sh\ncqlsh <<EOF\n${design.schema}\nEOF\n` }
+  const { check } = open(state('keyspaces: { mail: { replication: "turku:5" } }', script))
+  expect(check.findings.map(({ headline }) => headline)).toContain('Keyspace mail has another replication in setup.sh')
+})
+
+test('the library takes the strict mode under its public name', () => {
+  const { simulate } = open(
+    state(`${six}\n${rf3}\nauthentication: false`, { 'main.tf': 'resource "aws_instance" "cassandra" {}\n' }),
+  )
+  const results = [{}, { promise: 'other' } as const].map(
+    option => simulate({ lose: ['turku-1'], ...option }).clusters[0]!.result,
+  )
+  expect(results).toEqual(['ok', 'unknown'])
+})

@@ -10,6 +10,7 @@ import { listStatedConflicts } from '../../model/members/stated-conflicts.ts'
 import type { StatedConflict } from '../../model/members/stated-outcome.ts'
 import type { Node } from '../../model/node/node.ts'
 import type { Fact } from '../../source/fact.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
 import type { Located } from '../../source/span.ts'
 import { defineRule, type Violation } from '../rule.ts'
 
@@ -105,7 +106,7 @@ function describeConflict(conflict: StatedConflict, cluster: Cluster): Omit<Viol
     case 'replication':
       return {
         ...about('keyspace', conflict.keyspace),
-        headline: text`Keyspace ${conflict.keyspace} has another replication in ${conflict.source.file}`,
+        headline: text`Keyspace ${conflict.keyspace} has another replication in ${resolveOrigin(conflict.source).file}`,
         related: [{ span: conflict.source, message: 'the replication that counts' }],
       }
     case 'keyspace':
