@@ -15,6 +15,8 @@ const nobody = 65534
 const commands = [...readFileSync(join(root, 'README.md'), 'utf8').matchAll(/^```sh\n([\s\S]*?)\n```/gm)]
   .flatMap(([, block]) => block!.split('\n'))
   .map(line => line.replace(/ +#.*/, ''))
+  // The examples link to the installation, which follows them.
+  .sort((a, b) => Number(b.startsWith('npm ')) - Number(a.startsWith('npm ')))
 
 test(`the commands of the README work on Node.js ${version}`, { timeout: 2_400_000 }, () => {
   const home = mkdtempSync(join(tmpdir(), 'foretell-user-'))
