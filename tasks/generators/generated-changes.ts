@@ -19,7 +19,8 @@ foretell diff --base main...           # compare it with the commit at which you
 \`\`\`
 
 Foretell assumes that the cluster runs the base revision. It compares effective values, so comments, key order and
-units are not changes. The [\`change\` rules](rules/change.md) describe each risky edit.
+units are not changes. The [\`change\` rules](rules/change.md) describe each risky edit. An edit that moves data
+may be only a warning, so add \`--fail-on warning\` if it should fail a build.
 
 VS Code [compares with HEAD](editors.md#comparison-with-head) as you type, and a [CI job](ci.md#github) can post the
 result on a pull request. This is the comment for a renamed rack:
@@ -37,14 +38,18 @@ edits, such as a label that nothing uses, are left out.
 Foretell runs new [migrations](migrations.md) on top of the schema of the base revision. Rollback scripts are listed,
 but not reviewed. Replication changes go through the same [data-safety check](#data-safety) as plans.
 
-A plain \`CREATE\` in a file without a number is read as the intended schema, so its edits are listed with the \`ALTER\`
-statement that they need. A statement that deletes data [needs a confirming comment](rules/change.md#changedata-dropped).`
+A plain \`CREATE\` in a file without a number is read as the intended schema, so its edits are reviewed as if you
+had run the matching \`ALTER\`. A statement that deletes data [needs a confirming comment](rules/change.md#changedata-dropped).`
 
 const planSection = `## Plan a change
 
 \`foretell plan\` prints the steps of a procedure for your cluster. It applies each step to a copy of the files in memory,
-and then checks and simulates the result. It changes no file and runs no command. \`foretell plan --help\` lists the
-procedures and their options.
+and then checks and simulates the result. It changes no file and runs no command. To raise an RF in samples/lost-quorum:
+
+    foretell plan change-factor --keyspace carts --dc east,west --to 3
+
+Other procedures add, replace or remove nodes and datacenters, upgrade Cassandra, enable TLS or logins, and change seeds,
+addresses or tunnels. \`foretell plan --help\` has an example of each.
 
 A plan gets a ✓ only if every file was analyzed, and no step risks data, runs short of disk space, reduces availability,
 brings an error or has an unmet precondition. Steps are simulated with all nodes up, so a node that is down is an unmet
