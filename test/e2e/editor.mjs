@@ -155,6 +155,8 @@ function driver(page) {
     },
     /** Moves the cursor to a position such as `7:21`. */
     async goTo(position) {
+      // A tab shows before its text, and without text there is no line to go to.
+      await page.locator('.editor-group-container.active .view-line').first().waitFor({ state: 'attached' })
       await page.keyboard.press('Escape')
       await pick(`:${position}`, 'line')
     },
