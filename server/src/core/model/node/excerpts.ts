@@ -23,9 +23,9 @@ export const listOmittedSettings = ({ root }: ParsedCassandraYaml): readonly str
       !findYamlEntry(root, name) && !(name === 'endpoint_snitch' && findYamlEntry(root, 'initial_location_provider')),
   )
 
-/** Checks for a short file that lacks several required settings. */
+/** Checks for a short file that lacks several required settings. `entries` is read last, as it is costly. */
 export const looksPartial = (yaml: ParsedCassandraYaml): boolean =>
-  (yaml.root?.entries.length ?? 0) <= maxExcerptSettings && listOmittedSettings(yaml).length > 1
+  listOmittedSettings(yaml).length > 1 && (yaml.root?.entries.length ?? 0) <= maxExcerptSettings
 
 const mayBeExcerpt = (yaml: ParsedCassandraYaml): boolean =>
   looksPartial(yaml) &&

@@ -88,6 +88,8 @@ export function mayChangeIdentity({ span, newText }: TextEdit): boolean {
   if (hasIdentityWord(newText)) return true
   // A key that is appended on a new line starts a setting of its own.
   if (span.start === end && /^\n\w/.test(start === end ? `\n${newText}` : newText)) return false
+  // So does a key that replaces a comment, such as `# phi_convict_threshold: 8`.
+  if (span.start === start && span.end < end && getSpanText(span).startsWith('#') && /^\w+:/.test(newText)) return false
   return mayHoldIdentity(span.file, line) || (span.end > end && hasIdentityWord(getSpanText(span)))
 }
 
