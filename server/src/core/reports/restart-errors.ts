@@ -5,6 +5,7 @@ import type { Task } from '../control-flow/task.ts'
 import type { StartupFinding } from '../findings/startup-findings.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
 import { type Cluster, hasKnownNodes } from '../model/cluster/cluster.ts'
+import type { Node } from '../model/node/node.ts'
 import { isOnlyObserved } from '../model/observed/cluster-membership.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { parseFailure } from '../simulation/scenario/failure-targets.ts'
@@ -12,19 +13,24 @@ import type { AssessedCluster } from '../simulation/verdict/assess-failure.ts'
 import { toOneBasedRange } from '../source/one-based-range.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
+/** Lists the nodes whose files the named ones may start with. */
+function listStoppedNodes(cluster: Cluster, names: readonly string[]): ReadonlySet<Node> {
+  const named = new Set(names)
+  // A member of a saved ring that is paired with no files, such as a pod's address, may be any of the unpaired nodes.
+  return new Set(
+    cluster.nodes
+      .filter(({ name }) => named.has(name))
+      .flatMap(node => (isOnlyObserved(node) ? (cluster.unpairedNodes ?? []) : (node.declared ?? node))),
+  )
+}
+
 /** Lists the startup errors of some nodes of a cluster, each with only those nodes. */
 export function listRestartErrors(
   snapshot: Snapshot,
   cluster: Cluster,
   names: readonly string[],
 ): readonly StartupFinding[] {
-  const named = new Set(names)
-  // A member of a saved ring that is paired with no files, such as a pod's address, may be any of the unpaired nodes.
-  const stopped = new Set(
-    cluster.nodes
-      .filter(({ name }) => named.has(name))
-      .flatMap(node => (isOnlyObserved(node) ? (cluster.unpairedNodes ?? []) : (node.declared ?? node))),
-  )
+  const stopped = listStoppedNodes(cluster, names)
   return snapshot.startupFindings
     .map(error => ({ ...error, nodes: error.nodes.filter(node => stopped.has(node)) }))
     .filter(({ nodes }) => nodes.length > 0)
@@ -37,7 +43,7 @@ export function* checkLostNodes(
 ): Task<readonly StartupFinding[]> {
   const { cluster } = subject.scenario
   const { nodes } = parseFailure(targets, getClusterAnalysisInput(cluster)).named
-  if (nodes.length === 0 || !hasKnownNodes(cluster)) return []
+  if (listStoppedNodes(cluster, nodes).size === 0 || !hasKnownNodes(cluster)) return []
   yield* snapshot.check()
   return listRestartErrors(snapshot, cluster, nodes)
 }
