@@ -30,6 +30,9 @@ import type { CqlReplication, CqlReplicationFactor } from '../validation/cql/rep
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { type ReportedMesh, toReportedMesh } from './mesh/mesh-hosts-report.ts'
 
+/** The values of `form` in the JSON, for a node without a deployment. */
+const publicForms = { files: 'files', topology: 'topology', foretell: 'foretell', 'saved-output': 'snapshot' }
+
 export interface ReportedUnknownFact {
   readonly unknown: string
 }
@@ -197,7 +200,7 @@ function toReportedNode(node: Node, cluster: Cluster, settings: readonly string[
     rack: toReportedFact(location.rack),
     ...(node.zone.kind !== 'absent' && { zone: toReportedFact(node.zone) }),
     ...getStateField(node),
-    form: node.deployment?.kind ?? findListSource(node) ?? 'files',
+    form: node.deployment?.kind ?? publicForms[findListSource(node) ?? 'files'],
     ...(standsForSeveral(node, cluster.nodes) && { shared: true }),
     ...(observed && {
       observed: {

@@ -112,7 +112,7 @@ function addListed(
 }
 const toListed = memoizeByKey(
   ({ address, datacenter, rack, span, hasDefaultLocation }: ObservedNode, name: string): ListedMember => ({
-    source: 'snapshot',
+    source: 'saved-output',
     name,
     address: address && normalizeIpAddress(address),
     datacenter: hasDefaultLocation ? undefined : datacenter,

@@ -167,7 +167,7 @@ function readNumber(settings: NodeSettings, name: string): Fact<number> {
 function getNodeSpan(draft: NodeDraft, files: readonly SourceFile[]): Span {
   if (draft.deployed) return draft.deployed.span
   // A missing setting is reported in the shared file, and not in the list of its members.
-  if (isOnlyListed(draft) && (!draft.yaml || draft.listed!.source === 'snapshot')) return draft.listed!.span
+  if (isOnlyListed(draft) && (!draft.yaml || draft.listed!.source === 'saved-output')) return draft.listed!.span
   const own = draft.ownPath && (draft.fragment?.root ?? draft.rackdc)?.entries[0]
   if (own) return toAnchorSpan(own.span)
   const root = draft.yaml?.root

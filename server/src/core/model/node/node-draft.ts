@@ -50,7 +50,7 @@ export interface NodeDraft {
 
 /** A node as saved output, a topology file or foretell.yaml lists it. */
 export interface ListedMember {
-  readonly source: 'snapshot' | 'topology' | 'foretell'
+  readonly source: 'saved-output' | 'topology' | 'foretell'
   readonly name: string
   /** foretell.yaml only counts the node or its rack, so nothing may be done to a real host by that name or rack. */
   readonly isCounted?: boolean

@@ -40,7 +40,7 @@ export interface NodeLocation {
   readonly datacenter: Fact<DatacenterName>
   readonly rack: Fact<RackName>
   /** The source of the location, for use in messages. */
-  readonly source: 'rackdc' | 'topology' | 'simple-snitch' | 'rack-inferring' | 'foretell' | 'snapshot' | 'unknown'
+  readonly source: 'rackdc' | 'topology' | 'simple-snitch' | 'rack-inferring' | 'foretell' | 'saved-output' | 'unknown'
 }
 
 export interface NodeAddresses {

@@ -146,5 +146,5 @@ export function compareMemberCounts(cluster: Cluster): readonly MemberCount[] {
 /** Returns the list that names a node, unless it has Cassandra files of its own. */
 export function findListSource(node: Node): ListedMember['source'] | undefined {
   if (isOnlyListed(node.draft)) return node.draft.listed!.source
-  return isOnlyObserved(node) ? 'snapshot' : undefined
+  return isOnlyObserved(node) ? 'saved-output' : undefined
 }

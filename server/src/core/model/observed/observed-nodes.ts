@@ -43,7 +43,7 @@ function observeLocation({ draft: { observed }, location }: Pick<Node, 'draft' |
   return {
     datacenter: datacenter ? known(toDatacenterName(datacenter.value), datacenter.span) : location.datacenter,
     rack: rack ? known(toRackName(rack.value), rack.span) : location.rack,
-    source: datacenter ? 'snapshot' : location.source,
+    source: datacenter ? 'saved-output' : location.source,
   }
 }
 
