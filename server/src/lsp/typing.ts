@@ -8,6 +8,7 @@ import { groupBy } from '../core/collections/group-by.ts'
 import { getLineMap } from '../core/editor/line-map.ts'
 import { getLineText, offsetToPosition } from '../core/source/line-index.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
+import { measureCommonEnds } from '../core/strings/common-ends.ts'
 import type { LanguageServerSession, ListedLens } from './session-state.ts'
 import { canonicalizeUri } from './uri-paths.ts'
 
@@ -54,10 +55,8 @@ const closedPairs: readonly string[] = ['()', '[]', '{}', '<>', "''", '""']
 
 /** Returns the first and last line of an edit that one key can make. A fix such as 2 to 3 is none. */
 function findTypedLines({ before, text }: Edit): readonly number[] {
-  const shared = Math.min(before.length, text.length)
-  let [start, kept] = [0, 0]
-  while (start < shared && before[start] === text[start]) start++
-  while (start + kept < shared && before[before.length - 1 - kept] === text[text.length - 1 - kept]) kept++
+  const { prefix: start, suffix } = measureCommonEnds(before, text)
+  const kept = Math.min(suffix, before.length - start, text.length - start)
   const [removed, added] = [before, text].map(some => some.slice(start, some.length - kept).trim()) as [string, string]
   const isKey = (some: string): boolean => some.length <= 1 || closedPairs.includes(some)
   const isTyped = isKey(added) && (added === '' ? isKey(removed) : removed.length !== 1)

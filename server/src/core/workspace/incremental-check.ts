@@ -21,6 +21,7 @@ import { listOriginFiles } from '../source/rendered-file.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import type { Span } from '../source/span.ts'
 import { getSpanText } from '../source/span.ts'
+import { measureCommonEnds } from '../strings/common-ends.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { CheckedModel } from './check-model.ts'
 import { runFileRules, runNodeRules, runNodeTemplateRules } from './check-subjects.ts'
@@ -260,14 +261,7 @@ function createSpanMapper(edited: readonly ParsedFileEdit[]): (span: Span) => Sp
 function createFileSpanMapper({ text: oldText }: SourceFile, file: SourceFile): (span: Span) => Span {
   const { text } = file
   const minLength = Math.min(oldText.length, text.length)
-  let start = 0
-  while (start < minLength && oldText.charCodeAt(start) === text.charCodeAt(start)) start++
-  let suffixLength = 0
-  while (
-    suffixLength < minLength &&
-    oldText.charCodeAt(oldText.length - 1 - suffixLength) === text.charCodeAt(text.length - 1 - suffixLength)
-  )
-    suffixLength++
+  let { prefix: start, suffix: suffixLength } = measureCommonEnds(oldText, text)
   // An inserted or deleted line may start with the same characters as the next line, so align the change to whole
   // lines.
   const lineStart = oldText.lastIndexOf('\n', start - 1) + 1
