@@ -146,3 +146,8 @@ test('the library takes the strict mode under its public name', () => {
   )
   expect(results).toEqual(['ok', 'unknown'])
 })
+
+test('stated nodes without racks name the key that would give them one', async () => {
+  expect(await run('nodes', state('datacenters: { turku: { nodes: 3 } }'))).toContain('does not state `racks`')
+  expect(await run('nodes', state(six))).not.toContain('does not state')
+})

@@ -105,6 +105,7 @@ const locate = (
 ): NodeLocation =>
   resolveNodeLocation({
     ...settings,
+    ...(!yaml && listed?.source === 'foretell' && { snitch: unknown('foretell.yaml does not state `racks`') }),
     ...((yaml ? rackdc && yaml.isExcerpt && listOmittedSettings(yaml).includes('endpoint_snitch') : ownPath) && {
       snitch: absent,
       locationProvider: absent,
