@@ -46,12 +46,12 @@ describe('the search', () => {
   test('a higher RF comes first with its plan, and no level falls to one replica', async () => {
     const { help, remedies } = await find(rfTwo, oneNode)
     expect(help).toBe(
-      'Raise the RF of shop to 3 with `foretell plan change-factor --keyspace shop --dc east --to 3`. This takes 3 nodes in east, and quorum reads until the plan ends',
+      'Raise the RF of shop to 3 with `foretell plan change-factor --keyspace shop --dc east --to 3`. This needs 3 nodes in east, and quorum reads until the plan ends',
     )
     expect(remedies).toEqual([
       {
         title: 'Raise the RF of shop to 3',
-        cost: 'This takes 3 nodes in east, and quorum reads until the plan ends. The keyspace has 50 % more data per node in east, and needs a full repair.',
+        cost: 'This needs 3 nodes in east, and quorum reads until the plan ends. The keyspace has 50 % more data per node in east, and needs a full repair.',
         change: { replication: { east: 3 } },
         plan: ['change-factor', '--keyspace', 'shop', '--dc', 'east', '--to', '3'],
       },
@@ -212,7 +212,7 @@ describe('the choice of an operator', () => {
     const [workload, other] = ['east', 'west'].map(name => use('LOCAL_QUORUM', name))
     const spec = { ...twoSites, replication: { east: 2, west: 2 }, workload, moreWorkloads: [other!] }
     const help =
-      'to 3 in east and west with `foretell plan change-factor --keyspace shop --dc east,west --to 3`. This takes 3 nodes in each of east and west, and quorum reads until the plan ends'
+      'to 3 in east and west with `foretell plan change-factor --keyspace shop --dc east,west --to 3`. This needs 3 nodes in each of east and west, and quorum reads until the plan ends'
     const { findings } = JSON.parse(await run(`check --format json --select ${oneNode}`, spec))
     expect(findings.map((finding: { help: string }) => finding.help.endsWith(help))).toEqual([true, true])
     expect(await run('resilience', spec)).toContain(help)
@@ -245,7 +245,7 @@ describe('the choice of an operator', () => {
   test('one plan raises the RF of the keyspace and of system_auth', async () => {
     const { help } = await find({ ...rfTwo, authReplication: { east: 2 } }, oneNode)
     expect(help).toBe(
-      'Raise the RF of shop and system_auth to 3 with `foretell plan change-factor --keyspace shop,system_auth --dc east --to 3`. This takes 3 nodes in east, and quorum reads until the plan ends',
+      'Raise the RF of shop and system_auth to 3 with `foretell plan change-factor --keyspace shop,system_auth --dc east --to 3`. This needs 3 nodes in east, and quorum reads until the plan ends',
     )
   })
 

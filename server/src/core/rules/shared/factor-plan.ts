@@ -36,5 +36,5 @@ export function describeRaiseNeeds(keyspace: string, factors: Factors, mayEmptyQ
     return msg`${rf} [node|nodes]${names.length > 0 && msg` in ${names.length > 1 && 'each of '}${names}`}`
   })
   const reads = keyspace !== authKeyspaceName && !mayEmptyQuorum && ', and quorum reads until the plan ends'
-  return msg`This takes ${formatList(nodes, 5)}${reads}`
+  return msg`This needs ${formatList(nodes, 5)}${reads}`
 }
