@@ -178,9 +178,11 @@ export async function clientFiles({ editor, step, picture, whatIf, status }: Sta
     await whatIf.locator('.sentence').waitFor()
     await whatIf.getByRole('button', { name: 'Reset failures' }).click()
     await whatIf.locator('.scorecard').waitFor()
-    await whatIf.getByRole('button', { name: /^datacenter us-east/ }).click()
     await whatIf.locator('.clients li', { hasText: 'Client orders' }).waitFor()
+    await whatIf.getByRole('button', { name: /^datacenter us-east/ }).click()
     await whatIf.locator('.sentence', { hasText: 'With datacenter us-east' }).waitFor()
+    // The map turns to the keyspace that now fails.
+    await whatIf.locator('.clients li.fail', { hasText: 'Client sessions' }).waitFor()
     await picture('failover')
     await whatIf.getByRole('button', { name: /^datacenter us-west/ }).click()
     await whatIf.locator('.clients li.fail').first().waitFor()
