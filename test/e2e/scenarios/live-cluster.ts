@@ -185,6 +185,7 @@ export async function clientFiles({ editor, step, picture, whatIf, status }: Sta
     await whatIf.locator('.clients li.fail', { hasText: 'Client sessions' }).waitFor()
     await picture('failover')
     await whatIf.getByRole('button', { name: /^datacenter us-west/ }).click()
+    await whatIf.locator('.sentence.fail', { hasText: 'us-east and us-west down' }).waitFor()
     await whatIf.locator('.clients li.fail').first().waitFor()
     await picture('failing')
     await runCommand('View: Close All Editors')
