@@ -46,7 +46,7 @@ export interface ProvisionalPart extends ProjectPart {
   readonly nodes: readonly Node[]
   /** The nodes, grouped by cluster. */
   readonly groups: readonly (readonly Node[])[]
-  readonly stated: readonly (StatedOutcome | undefined)[]
+  readonly statedByGroup: ReadonlyMap<readonly Node[], StatedOutcome | undefined>
   readonly unassignedOutputs: readonly NotAnalyzed[]
   /** The keyspaces that saved output lists without any cluster. */
   readonly records: readonly KeyspaceRecord[]
@@ -73,17 +73,15 @@ export function buildProvisionalPart(
   const nodes = initialNodes.map(node =>
     nonNodeRoles.has(node) ? toNode({ ...node.draft, role: nonNodeRoles.get(node)! }) : node,
   )
-  const { groups, stated, bases, standaloneKeyspaces, notAnalyzed } = listMembers(
+  const { groups, statedByGroup, bases, standaloneKeyspaces, notAnalyzed } = listMembers(
     nodes.filter(node => node.counted),
-    part,
-    toNode,
-    caches.observations,
+    { ...part, toNode, cache: caches.observations },
   )
   return {
     ...part,
     nodes: [...nodes, ...bases],
     groups,
-    stated,
+    statedByGroup,
     unassignedOutputs: notAnalyzed,
     records: standaloneKeyspaces,
   }
@@ -143,7 +141,7 @@ export function buildPartModel(
     name: names[i]!,
     nodes: group,
     clients: clientsByGroup.get(groups[i]!) ?? [],
-    stated: part.stated[i],
+    stated: part.statedByGroup.get(groups[i]!),
     config: getClusterConfig(config, names[i]!),
   }))
   const assignment = assignSchemas(dropWithheldSchemas(files, deployments, nodes), outlines, part, users)

@@ -13,64 +13,100 @@ import type { JoinedCluster } from '../observed/joined-cluster.ts'
 import type { ObservedNode } from '../observed/observed.ts'
 import { createObservedDrafts } from '../observed/observed-nodes.ts'
 import type { NodeConfig } from '../project-config/project-config.ts'
+import type { StatedFacts } from './distribute-facts.ts'
+import { distributeStatedFacts } from './distribute-facts.ts'
 import { getNodeDatacenter } from './match-statement.ts'
 import type { MemberFiles } from './shared-settings.ts'
 import { createListedDrafts, listSettingsNodes, listSupersededSettings } from './shared-settings.ts'
 import type { StatedGroup } from './stated-members.ts'
-import { applyStatements, distributeStatements, statesMembers } from './stated-members.ts'
+import { matchStatedMembers } from './stated-members.ts'
 import type { StatedOutcome } from './stated-outcome.ts'
 import { listTopologyMembers } from './topology-members.ts'
 
 interface Members extends Omit<ReturnType<typeof joinOutputs>, 'clusters'> {
   readonly groups: readonly (readonly Node[])[]
-  /** By the index of the group. */
-  readonly stated: readonly (StatedOutcome | undefined)[]
+  readonly statedByGroup: ReadonlyMap<readonly Node[], StatedOutcome | undefined>
   /** Shared files that no member needs. */
   readonly bases: readonly Node[]
 }
 
-export function listMembers(
-  nodes: readonly Node[],
-  part: MemberFiles,
-  toNode: (draft: NodeDraft) => Node,
-  cache: GenerationalCache,
-): Members {
+/** One cluster on its way through the stages. */
+interface ClusterDraft {
+  /** Its files and saved output. Undefined if only foretell.yaml describes it. */
+  readonly joined?: JoinedCluster | undefined
+  /** The members so far. */
+  readonly nodes: readonly Node[]
+  readonly stated?: StatedOutcome
+}
+
+interface MemberContext extends MemberFiles {
+  readonly toNode: (draft: NodeDraft) => Node
+  readonly cache: GenerationalCache
+}
+
+/** `nodes` are those that files or deployments show. Each later source adds only what the earlier ones leave open. */
+export function listMembers(nodes: readonly Node[], context: MemberContext): Members {
+  const { files, config, cache, toNode } = context
+  const joinSavedOutput = (groups: readonly (readonly Node[])[]) => joinOutputs(files, groups, config, cache)
+
+  // A shared file is no further node beside hosts that have their own.
   const grouped = groupNodesIntoClusters(nodes)
   const superseded = new Set(grouped.flatMap(listSupersededSettings))
-  const join = (groups: readonly (readonly Node[])[]) => joinOutputs(part.files, groups, part.config, cache)
-  const first = join(grouped.map(group => group.filter(node => !superseded.has(node))))
-  const withSaved = (cluster: JoinedCluster): readonly Node[] =>
-    cluster.observed ? addSavedMembers(cluster, part).map(toNode) : cluster.declared
-  const shown = first.clusters.map(cluster => {
-    const { declared, observed } = cluster
-    if (observed?.hasMemberList || declared.length === 0) return withSaved(cluster)
-    const others = listTopologyMembers(declared)
-    return others.length === 0 ? declared : addListed(declared, { others }, part).map(toNode)
-  })
-  const outcomes = new Map<unknown, StatedOutcome>()
-  const statements = statesMembers(part.config) ? distributeStatements(shown, part.config) : shown.map(() => undefined)
-  const listed = statements.map((statement, i) => {
-    const [cluster, group = []] = [first.clusters[i], shown[i]]
-    const stated =
-      statement &&
-      applyStatements(splitUnpairedMembers(group).nodes, listSettingsNodes(group), statement.config, part.files)
-    // Saved output has the members, so a statement is only compared with it.
-    const isSaved = group[0]?.draft.observedCluster !== undefined
-    const drafts = stated && !isSaved && addListed(group, stated, part, cluster ? undefined : statement.name)
-    const members = drafts ? drafts.map(toNode) : group
-    if (stated) outcomes.set(identify(members[0]), stated.outcome)
-    return isSaved ? cluster!.declared : members
-  })
-  const isSame = listed.every((group, i) => group === first.clusters[i]?.declared)
-  const { clusters, ...rest } = isSame ? first : join(listed.filter(({ length }) => length > 0))
-  const groups = clusters.map(withSaved)
-  const stated = groups.map(group =>
-    outcomes.size === 0 ? undefined : group.map(node => outcomes.get(identify(node))).find(Boolean),
-  )
   const bases = [...superseded]
     .filter(({ yamlIsShared }) => !yamlIsShared)
     .map(({ draft }) => toNode({ ...draft, role: 'base' }))
-  return { ...rest, groups, stated, bases }
+
+  const firstJoin = joinSavedOutput(grouped.map(group => group.filter(node => !superseded.has(node))))
+  const shown = firstJoin.clusters.map(joined => addShownMembers(joined, context))
+  const drafts = distributeStatedFacts(shown, config).map(({ cluster = { nodes: [] }, facts }) =>
+    facts ? addStatedMembers(cluster, facts, context) : cluster,
+  )
+
+  // Output that lists no members, such as `nodetool info`, may belong to one of those that were just added.
+  const declared = drafts.map(listDeclaredNodes)
+  const isUnchanged = drafts.every(draft => listDeclaredNodes(draft) === draft.joined?.declared)
+  const { clusters, ...unjoined } = isUnchanged
+    ? firstJoin
+    : joinSavedOutput(declared.filter(({ length }) => length > 0))
+  const groups = clusters.map(cluster => addSavedMembers(cluster, context))
+
+  return { ...unjoined, groups, statedByGroup: findOutcomes(groups, drafts), bases }
+}
+
+/** Adds the members that saved output lists, or else those of a topology file. */
+function addShownMembers(joined: JoinedCluster, context: MemberContext): ClusterDraft {
+  const { declared, observed } = joined
+  if (observed?.hasMemberList || declared.length === 0) return { joined, nodes: addSavedMembers(joined, context) }
+
+  const others = listTopologyMembers(declared)
+  return {
+    joined,
+    nodes: others.length === 0 ? declared : addListed(declared, { others }, context).map(context.toNode),
+  }
+}
+
+/** Adds the members that foretell.yaml states. If saved output has the members, the two are only compared. */
+function addStatedMembers(cluster: ClusterDraft, facts: StatedFacts, context: MemberContext): ClusterDraft {
+  const { nodes, joined } = cluster
+  const match = matchStatedMembers(splitUnpairedMembers(nodes).nodes, listSettingsNodes(nodes), facts, context.files)
+  if (!match) return cluster
+  if (hasSavedMembers(cluster)) return { ...cluster, stated: match.outcome }
+
+  const drafts = addListed(nodes, match, context, joined ? undefined : facts.clusterName)
+  return { joined, nodes: drafts.map(context.toNode), stated: match.outcome }
+}
+
+const hasSavedMembers = ({ nodes }: ClusterDraft): boolean => nodes[0]?.draft.observedCluster !== undefined
+
+/** Lists the members as they are without saved output. */
+const listDeclaredNodes = (cluster: ClusterDraft): readonly Node[] =>
+  hasSavedMembers(cluster) ? cluster.joined!.declared : cluster.nodes
+
+function findOutcomes(groups: Members['groups'], drafts: readonly ClusterDraft[]): Members['statedByGroup'] {
+  const byFirstNode = new Map(drafts.flatMap(({ nodes, stated }) => (stated ? [[identify(nodes[0]), stated]] : [])))
+  if (byFirstNode.size === 0) return new Map()
+
+  return new Map(groups.map(group => [group, group.map(node => byFirstNode.get(identify(node))).find(Boolean)]))
 }
 
 /** A node is created again when saved output joins it. */
@@ -110,6 +146,7 @@ function addListed(
     ),
   ]
 }
+
 const toListed = memoizeByKey(
   ({ address, datacenter, rack, span, hasDefaultLocation }: ObservedNode, name: string): ListedMember => ({
     source: 'saved-output',
@@ -121,13 +158,16 @@ const toListed = memoizeByKey(
   }),
 )
 
-function addSavedMembers(cluster: JoinedCluster, part: MemberFiles): readonly NodeDraft[] {
+function addSavedMembers(cluster: JoinedCluster, part: MemberContext): readonly Node[] {
   const { declared, observed: observedCluster, matches, withoutFiles } = cluster
+  if (!observedCluster) return declared
+
   // The files of a datacenter that is not in the ring stay a node, so that the difference is reported.
   const hasMembers = ({ location: { datacenter: own } }: Node): boolean =>
     withoutFiles.some(({ datacenter }) => own.kind !== 'known' || own.value === datacenter?.value)
   const settings = listSettingsNodes(declared).filter(node => !matches.has(node) && hasMembers(node))
   const hosts = declared.filter(node => !settings.includes(node))
+
   const saved = createObservedDrafts(cluster, part.config)
   const drafts =
     settings.length === 0
@@ -137,8 +177,9 @@ function addSavedMembers(cluster: JoinedCluster, part: MemberFiles): readonly No
           settings,
           part,
         )
+
   return [
     ...hosts.map(node => ({ ...node.draft, observed: matches.get(node), observedCluster })),
     ...drafts.map((draft, i) => ({ ...draft, observed: withoutFiles[i], observedCluster })),
-  ]
+  ].map(part.toNode)
 }

@@ -11,12 +11,12 @@ import { located } from '../../source/span.ts'
 import type { Node } from '../node/node.ts'
 import type { ListedMember } from '../node/node-draft.ts'
 import type { ProjectConfig, StatedMembers, StatedPlace } from '../project-config/project-config.ts'
+import type { HostLookup } from './host-lookup.ts'
 import type { StatedConflict } from './stated-outcome.ts'
 
 export interface ShownHosts {
   readonly nodes: readonly Node[]
-  /** Finds a host by its address, and then by its name. */
-  readonly find: (host: string) => Node | undefined
+  readonly find: HostLookup
   /** A deployment or saved output shows all members. */
   readonly isFixed: boolean
   /** The hosts of unknown datacenter that no statement names. */
@@ -35,7 +35,7 @@ export function matchStatement(
   datacenter: Located<string>,
   members: StatedMembers,
   hosts: ShownHosts,
-  config: ProjectConfig,
+  config: Pick<ProjectConfig, 'nodes'>,
 ): Result<Match, StatedConflict> {
   const filled = fillPlaces(datacenter.value, members, hosts)
   if (!filled.ok) return filled
