@@ -4,8 +4,9 @@ import type { CreateFile, DeleteFile, TextDocumentEdit, WorkspaceEdit } from 'vs
 import { LruCache } from '../core/cache/lru-cache.ts'
 import { keepBest } from '../core/collections/lists.ts'
 import { escapeControlCharacters, renderMarkdownText } from '../core/format/escape.ts'
-import { type Cluster, hasKnownNodes, restsOnStatedNodes } from '../core/model/cluster/cluster.ts'
+import { type Cluster, hasKnownNodes } from '../core/model/cluster/cluster.ts'
 import { canSimulate } from '../core/model/cluster/complete-cluster.ts'
+import { getKnowledge } from '../core/model/cluster/knowledge.ts'
 import { allProcedures, describeProcedure } from '../core/plans/all-procedures.ts'
 import { selectPlanClusters } from '../core/plans/assumed-nodes.ts'
 import { generatePlan } from '../core/plans/generate-plan.ts'
@@ -128,7 +129,7 @@ function toProcedureItem(procedure: Procedure, cluster: Cluster | undefined): Pr
       option.key !== 'new' && option.listChoices && !option.isMultiple ? option.key : [],
     ),
     isApplicable:
-      cluster && (!hasKnownNodes(cluster) || restsOnStatedNodes(cluster))
+      cluster && getKnowledge(cluster).hosts !== 'files'
         ? acceptsAssumedNodes === true
         : !needsMesh || cluster?.mesh !== undefined,
   }

@@ -8,7 +8,8 @@ import { isMeshKind } from '../analysis/network/failure-kinds.ts'
 import { findSystemKeyspace } from '../catalog/cql-replication.ts'
 import { unique } from '../collections/lists.ts'
 import { formatList } from '../format/text-format.ts'
-import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import { hasAllRacks, isClusterComplete } from '../model/cluster/knowledge.ts'
 import type { ValidAssertion } from '../model/project-config/assertion.ts'
 import { listZones } from '../simulation/assessment/single-failures.ts'
 import type { Dependency } from '../simulation/requests/dependencies.ts'
@@ -87,7 +88,7 @@ export function checkEntityExists(
   // Every cluster has its system keyspaces, whether or not a schema file alters them.
   if (unit === 'keyspace')
     return cluster.keyspaces.length === 0 || findSystemKeyspace(name, cluster.version.series) ? 'unknown' : 'no'
-  if (unit === 'rack' && cluster.datacenters.some(({ racksUnknown }) => racksUnknown)) return 'unknown'
+  if (unit === 'rack' && !hasAllRacks(cluster)) return 'unknown'
   if (unit === 'zone' && getClusterAnalysisInput(cluster).topology.nodes.some(({ zone }) => !zone)) return 'unknown'
   if (isMeshKind(unit) && !cluster.mesh) return 'unknown'
   return isClusterComplete(cluster) ? 'no' : 'unknown'

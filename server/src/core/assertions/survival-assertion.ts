@@ -12,6 +12,7 @@ import type { FailureUnit } from '../analysis/network/reachability.ts'
 import { sumBy } from '../collections/lists.ts'
 import { code, joinSentences, msg } from '../format/message-template.ts'
 import { formatList, pluralize } from '../format/text-format.ts'
+import { hasAllUnits } from '../model/cluster/knowledge.ts'
 import type { PreparedCluster } from '../model/cluster/prepared-cluster.ts'
 import type { AssertedFailure } from '../model/project-config/assertion.ts'
 import type { RequestAssessment } from '../simulation/assessment/assess-request.ts'
@@ -22,7 +23,6 @@ import type { ClusterAnalysisInput } from '../simulation/scenario/cluster-projec
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { computeTolerance } from '../simulation/tolerance/compute-tolerance.ts'
 import type { FailureSize, ToleranceOptions } from '../simulation/tolerance/tolerance.ts'
-import { areUnitsKnown } from '../simulation/tolerance/tolerance.ts'
 import {
   adviseOnDependency,
   describeRoleOnset,
@@ -66,7 +66,7 @@ export function evaluateSurvivalAssertion(
   if (withoutZone.length > 0) return createUndecidedResult(msg`no file states the zone of [node|nodes] ${withoutZone}`)
   if (mayFail.gap === 'no-client-datacenter')
     return createUndecidedResult(`the files include no node of datacenter ${request.client}`)
-  if (mayFail.gap === 'topology' || any.some(({ unit }) => !areUnitsKnown(cluster, unit)))
+  if (mayFail.gap === 'topology' || any.some(({ unit }) => !hasAllUnits(cluster, unit)))
     return createUndecidedResult(describeMissingTopology(cluster, projection, kinds.includes('rack') ? 'rack' : 'node'))
   return mayFail.size <= upTo ? explainDoubt(projection, request, mayFail) : passedAssertionResult
 }

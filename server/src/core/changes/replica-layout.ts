@@ -4,7 +4,8 @@ import type { ConsistencyLevel } from '../analysis/requests/consistency-level.ts
 import type { RingReplication } from '../analysis/ring/cluster-topology.ts'
 import { memoize } from '../cache/memoize.ts'
 import { isSince } from '../catalog/cassandra-version.ts'
-import { type Cluster, isClusterComplete, type Keyspace } from '../model/cluster/cluster.ts'
+import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
+import { hasAllRacks, isClusterComplete } from '../model/cluster/knowledge.ts'
 import { authKeyspaceName, findLoginWorkload } from '../model/keyspace/logins.ts'
 import { getRingReplication, getWorkloads, listReplicaDatacenters } from '../model/keyspace/workload.ts'
 import { selectKeyspaceRequests } from '../simulation/requests/select-requests.ts'
@@ -56,7 +57,9 @@ export const getReplicaLayout: (cluster: Cluster) => ReplicaLayout = memoize(clu
     isComplete: isClusterComplete(cluster),
     isPlacementSameInBothStrategies:
       datacenters.length === 1 &&
-      datacenters.every(({ racks, racksUnknown, nodes }) => !racksUnknown && [1, nodes.length].includes(racks.length)),
+      datacenters.every(
+        ({ cluster, name, racks, nodes }) => hasAllRacks(cluster, name) && [1, nodes.length].includes(racks.length),
+      ),
     joiningDatacenters,
     keyspaces,
   }

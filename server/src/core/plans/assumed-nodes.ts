@@ -4,15 +4,10 @@ import { getReplicaLayout } from '../changes/replica-layout.ts'
 import { keepBest } from '../collections/lists.ts'
 import { code, msg } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
-import {
-  type Cluster,
-  hasKnownNodes,
-  isClusterComplete,
-  listClustersWithNodes,
-  unnamedDatacenter,
-} from '../model/cluster/cluster.ts'
+import { type Cluster, hasKnownNodes, listClustersWithNodes, unnamedDatacenter } from '../model/cluster/cluster.ts'
 import { canSimulate, completeCluster, growCluster } from '../model/cluster/complete-cluster.ts'
 import { countAllNodes } from '../model/cluster/exact-counts.ts'
+import { isClusterComplete } from '../model/cluster/knowledge.ts'
 import type { MapReplicas } from '../model/keyspace/map-replicas.ts'
 import { splitList } from '../strings/split-list.ts'
 import { listKeyspacesQuery } from './data-preconditions.ts'

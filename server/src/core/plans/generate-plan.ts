@@ -7,8 +7,8 @@
 import { collectNodeLoads, type NodeLoads } from '../changes/disk-facts.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import type { Finding } from '../findings/finding.ts'
-import { restsOnStatedNodes } from '../model/cluster/cluster.ts'
 import { hasNodesFor } from '../model/cluster/complete-cluster.ts'
+import { getKnowledge } from '../model/cluster/knowledge.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { applyStepEdit } from './apply-step-edit.ts'
 import { addAssumedNodes, assumePlanNodes } from './assumed-nodes.ts'
@@ -33,7 +33,7 @@ export function generatePlan(
   request: PlanRequest,
   initial: PlanClusterState,
 ): Result<Plan, PlanError> {
-  if (!procedure.acceptsAssumedNodes && restsOnStatedNodes(initial.cluster))
+  if (!procedure.acceptsAssumedNodes && ['named', 'counted'].includes(getKnowledge(initial.cluster).hosts))
     return err(
       'This plan acts on real hosts, and only foretell.yaml shows some of them. Add the output of `nodetool status`.',
     )

@@ -2,7 +2,8 @@
 
 import { getReplicaLayout } from '../changes/replica-layout.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
-import { type Cluster, isClusterComplete } from '../model/cluster/cluster.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import { isClusterComplete } from '../model/cluster/knowledge.ts'
 import { checkNodeCount, checkPresentFactors } from './assumed-nodes.ts'
 import { stableRingPrecondition } from './cluster-checks.ts'
 import { buildRepairAction } from './data-commands.ts'

@@ -8,13 +8,8 @@ import { unique } from '../collections/lists.ts'
 import { code, joinSentences, msg } from '../format/message-template.ts'
 import { formatPlanCommand, type PlanLink } from '../format/plan-link.ts'
 import { capitalize, formatBytes, formatList } from '../format/text-format.ts'
-import {
-  type Cluster,
-  isClusterComplete,
-  isSketch,
-  type Keyspace,
-  restsOnStatedNodes,
-} from '../model/cluster/cluster.ts'
+import { type Cluster, isSketch, type Keyspace } from '../model/cluster/cluster.ts'
+import { getKnowledge, isClusterComplete } from '../model/cluster/knowledge.ts'
 import { describeRaiseNeeds, linkFactorPlan } from '../rules/shared/factor-plan.ts'
 import { compareLevels, usesLocalLevel } from './client-candidates.ts'
 import type { Goal } from './goals.ts'
@@ -77,7 +72,7 @@ export function describeRemedy(
   const awaited = [
     disks && '`disk` in foretell.yaml has the new size',
     effects.needsLevelsFirst && 'your files have the new levels',
-    restsOnStatedNodes(keyspace.cluster!) &&
+    ['named', 'counted'].includes(getKnowledge(keyspace.cluster!).hosts) &&
       listPlans(goal, change).some(({ procedure }) => procedure.startsWith('add-')) &&
       'you add the output of `nodetool status`',
   ].filter(Boolean)

@@ -4,8 +4,9 @@
  */
 
 import { listWorkloadConfigs } from '../model/client/client-workloads.ts'
-import { type Datacenter, isClusterComplete } from '../model/cluster/cluster.ts'
+import type { Datacenter } from '../model/cluster/cluster.ts'
 import { countAllRacks } from '../model/cluster/exact-counts.ts'
+import { isClusterComplete } from '../model/cluster/knowledge.ts'
 import { getPreparation } from '../model/cluster/prepared-cluster.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
 import { listKeyspacesKeptOut } from '../rules/shared/replication-maps.ts'

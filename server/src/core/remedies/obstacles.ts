@@ -3,7 +3,7 @@
 import { type ConsistencyLevel, isLocalLevel } from '../analysis/requests/consistency-level.ts'
 import { unique } from '../collections/lists.ts'
 import { msg } from '../format/message-template.ts'
-import { isClusterComplete } from '../model/cluster/cluster.ts'
+import { isClusterComplete } from '../model/cluster/knowledge.ts'
 import type { Goal } from './goals.ts'
 import { canChangeReplicas, commonRfs } from './layout-candidates.ts'
 import { canReachWith } from './search-remedies.ts'

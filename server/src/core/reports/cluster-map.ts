@@ -14,9 +14,10 @@ import {
 import { omitUndefined } from '../collections/omit-undefined.ts'
 import { joinSentences } from '../format/message-template.ts'
 import { canFailOver, listLocalDatacenters } from '../model/client/client-routing.ts'
-import { type Cluster, hasAllNodes, hasKnownNodes, unnamedDatacenter } from '../model/cluster/cluster.ts'
+import { type Cluster, hasKnownNodes, unnamedDatacenter } from '../model/cluster/cluster.ts'
 import { listSimulatedClusters, needsAssumedNodes } from '../model/cluster/complete-cluster.ts'
 import { countAllRacks } from '../model/cluster/exact-counts.ts'
+import { getKnowledge } from '../model/cluster/knowledge.ts'
 import { isIdleContainer } from '../model/cluster/single-node.ts'
 import { listStandaloneMeshes } from '../model/mesh/standalone-meshes.ts'
 import type { Node } from '../model/node/node.ts'
@@ -190,7 +191,8 @@ function measureSite(cluster: Cluster, name: string): SiteSize | undefined {
   const members = config.datacenters.get(name)?.members
   const isCount = stated?.sizes.has(name) && members?.places.every(({ host }) => host === undefined)
   const isCounted = isCount && (!stated!.filesShowAll || nodes.some(isCountedOnly))
-  const unstated = !members && needsAssumedNodes(cluster) && !hasAllNodes(cluster) ? 'assumed' : 'files'
+  const unstated =
+    !members && needsAssumedNodes(cluster) && getKnowledge(cluster).extent === 'open' ? 'assumed' : 'files'
   const ofClients = clients.flatMap(({ profiles }) => knownValue(profiles[0].loadBalancing.localDatacenter) ?? [])
   return {
     nodes: nodes.length,

@@ -15,7 +15,8 @@ import { computeRandomPartitionerToken } from '../analysis/ring/random-partition
 import { err, ok, type Result } from '../control-flow/result.ts'
 import { formatTruncatedList } from '../format/text-format.ts'
 import { formatUnknownName } from '../help/unknown-name.ts'
-import { type Cluster, isClusterComplete, listClustersWithNodes } from '../model/cluster/cluster.ts'
+import { type Cluster, listClustersWithNodes } from '../model/cluster/cluster.ts'
+import { getKnowledge, isClusterComplete } from '../model/cluster/knowledge.ts'
 import { isOnlyObserved } from '../model/observed/cluster-membership.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import {
@@ -152,7 +153,7 @@ function findKeyspaceReplicas(
   if (replication.kind === 'local') return undefined
   if (replication.kind === 'unrecognised')
     return createUnknownResult(`placement of ${keyspace}`, `Foretell does not support the strategy ${replication.name}`)
-  if (cluster.observed && cluster.mayHaveExternalNodes && cluster.nodes.some(isOnlyObserved))
+  if (cluster.observed && getKnowledge(cluster).extent === 'open' && cluster.nodes.some(isOnlyObserved))
     return createUnknownResult('other nodes', 'the saved nodetool output may not list every node')
   const canResolveKey = token !== undefined && partitioner !== 'other' && isClusterComplete(cluster)
   const fixedReplicas = canResolveKey && !ring ? findReplicasOfAllRanges(projection, replication) : undefined

@@ -10,6 +10,7 @@ import { formatEstimate } from '../format/estimate.ts'
 import { msg } from '../format/message-template.ts'
 import { formatAlternatives, pluralize } from '../format/text-format.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
+import { hasAllRacks } from '../model/cluster/knowledge.ts'
 import type { ReportBlock, ReportTableCell } from './document.ts'
 import type { ResilienceRowWithLatency } from './resilience-report.ts'
 import { mergeOperationRows } from './table-selection.ts'
@@ -38,7 +39,7 @@ export function buildToleranceTables(
 ): readonly ReportBlock[] {
   const columns = chooseColumns(rows, cluster, verbose, mayIgnoreRacks)
   // A rack that is unknown, or that spans the whole datacenter, does not help to locate the failure.
-  const hasRacks = cluster.datacenters.every(({ racks, racksUnknown }) => !racksUnknown && racks.length > 1)
+  const hasRacks = hasAllRacks(cluster) && cluster.datacenters.every(({ racks }) => racks.length > 1)
   const units = unitsBySize.filter(unit => unit !== 'racks' || hasRacks)
   const buildLines = (clientRows: readonly ResilienceRowWithLatency[]) =>
     mergeOperationRows(clientRows, isExpected, (row, isUsed) => [
@@ -80,10 +81,11 @@ function muteUnlessUsed(cell: ReportTableCell, isUsed: boolean): ReportTableCell
 
 function chooseColumns(
   rows: readonly ResilienceRowWithLatency[],
-  { datacenters }: Cluster,
+  cluster: Cluster,
   verbose: boolean,
   mayIgnoreRacks = false,
 ): readonly Column[] {
+  const { datacenters } = cluster
   const createColumn = (name: string, unit: FailureUnitKind): Column => ({
     name,
     format: row => {
@@ -98,7 +100,7 @@ function chooseColumns(
   const units = listRelevantFailureUnits(rows)
   const columns = [
     createColumn('Nodes', 'nodes'),
-    !mayIgnoreRacks && datacenters.every(({ racksUnknown }) => !racksUnknown) && createColumn('Racks', 'racks'),
+    !mayIgnoreRacks && hasAllRacks(cluster) && createColumn('Racks', 'racks'),
     knownDatacenters.length === 2 && { name: 'Remote DC down', format: formatRemoteDatacenter },
     knownDatacenters.length > 2 && createColumn('Remote DCs', 'datacenters'),
     verbose && units.includes('tunnels') && createColumn('Tunnels', 'tunnels'),

@@ -5,10 +5,11 @@
 
 import { escapeMarkdownText, formatBold } from '../../format/escape.ts'
 import { pluralize } from '../../format/text-format.ts'
-import { type Cluster, type Datacenter, isClusterComplete, type Rack } from '../../model/cluster/cluster.ts'
+import type { Cluster, Datacenter, Rack } from '../../model/cluster/cluster.ts'
 import { formatDatacenterSize, getDatacenterSize } from '../../model/cluster/cluster-extent.ts'
 import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import { needsAssumedNodes } from '../../model/cluster/complete-cluster.ts'
+import { isClusterComplete } from '../../model/cluster/knowledge.ts'
 import { getResolvedSeedMap, getSeedNodes } from '../../model/cluster/seed-map.ts'
 import type { AddressEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'

@@ -25,7 +25,6 @@ export function buildDatacenters(
       cluster,
       nodes,
       racks,
-      racksUnknown: nodes.some(node => node.location.rack.kind !== 'known'),
       config: cluster.config.datacenters.get(name),
       span: (firstFact.kind === 'known' && firstFact.span) || nodes[0]!.span,
     }

@@ -16,7 +16,6 @@ import type { StatedOutcome } from '../members/stated-outcome.ts'
 import type { FormerGateways, Mesh } from '../mesh/mesh.ts'
 import type { DatacenterName, KeyspaceName, RackName } from '../names.ts'
 import type { Node } from '../node/node.ts'
-import { isOnlyListed } from '../node/node-draft.ts'
 import type { ObservedCluster } from '../observed/observed.ts'
 import type { DatacenterProjectConfig, ProjectConfig } from '../project-config/project-config.ts'
 import type { RepairJob } from '../repair/repair-job.ts'
@@ -33,10 +32,7 @@ export interface Cluster {
   readonly nodesWithoutDatacenter: readonly Node[]
   /** Templates and shared files in the cluster's folder. Each represents an unknown number of nodes. */
   readonly templates: readonly Node[]
-  /**
-   * Some seed, peer or topology entry matches no node in the workspace. The cluster may have more nodes, so a claim
-   * such as "no node has X" cannot be proven.
-   */
+  /** Some seed, peer or topology entry matches no node. This is evidence for `getKnowledge`, which others ask. */
   readonly mayHaveExternalNodes: boolean
   /** The names that the nodes of other clusters have. Assumed nodes avoid them. */
   readonly takenNodeNames?: readonly string[]
@@ -77,20 +73,18 @@ export interface Cluster {
   readonly unpairedNodes?: readonly Node[] | undefined
 }
 
-/** Checks that the files show every node, even if they leave its datacenter undecided. */
-export const hasAllNodes = ({ mayHaveExternalNodes, templates, nodes }: Cluster): boolean =>
-  !mayHaveExternalNodes && (templates.length === 0 || nodes.every(isStatedNode))
-
 export const isStatedNode = ({ draft }: Node): boolean => draft.listed?.source === 'foretell'
+
+/** An entry under `nodes` describes one host, and does not say that there are no others. */
+export const areAllStated = (nodes: readonly Node[]): boolean =>
+  nodes.every(({ draft }) => draft.listed?.isOfWholeDatacenter)
+
+export const isListedInTopology = (nodes: readonly Node[]): boolean =>
+  nodes.some(({ draft }) => draft.listed?.source === 'topology')
 
 /** Checks that something other than foretell.yaml shows nodes, so that contact points can be compared with them. */
 export const hasShownNodes = ({ nodes }: Pick<Cluster, 'nodes'>): boolean =>
   nodes.some(node => !node.isAssumed && (!isStatedNode(node) || !!(node.yaml ?? node.rackdc ?? node.deployed)))
-
-/** Checks whether every node of the cluster is known, so that node and rack counts are exact. */
-export function isClusterComplete(cluster: Cluster): boolean {
-  return hasAllNodes(cluster) && cluster.nodesWithoutDatacenter.length === 0
-}
 
 export interface Rack {
   readonly kind: 'rack'
@@ -105,8 +99,6 @@ export interface Datacenter {
   readonly cluster: Cluster
   readonly nodes: readonly Node[]
   readonly racks: readonly Rack[]
-  /** The rack of some node is unknown, so the number of racks is unknown too. */
-  readonly racksUnknown: boolean
   readonly config: DatacenterProjectConfig | undefined
   /** The first occurrence of the name, in path order. */
   readonly span: Span
@@ -181,10 +173,6 @@ export interface Keyspace extends KeyspaceContents {
   readonly version: CassandraVersion
 }
 
-/** Checks whether the nodes of a cluster are on no disk, so that no plan can be made for them. */
-export const lacksFilesOnDisk = (cluster: Cluster): boolean =>
-  !hasKnownNodes(cluster) || restsOnStatedNodes(cluster) || isSketch(cluster)
-
 /** Checks for the files of `--sketch`, which no further command can read. */
 export const isSketch = ({ nodes }: Cluster): boolean => nodes[0]?.span.file.isSketch === true
 
@@ -205,9 +193,3 @@ export const unnamedDatacenter = '(unnamed)'
 
 export const listUserKeyspaceNames = ({ keyspaces }: Cluster): readonly string[] =>
   keyspaces.flatMap(({ name, isSystem }) => (isSystem ? [] : name))
-
-export const hasCountedNodes = ({ nodes }: Cluster): boolean => nodes.some(({ draft }) => draft.listed?.isCounted)
-
-/** Such a node has no settings to edit, and only foretell.yaml says that it exists. */
-export const restsOnStatedNodes = (cluster: Cluster): boolean =>
-  hasCountedNodes(cluster) || cluster.nodes.some(node => isStatedNode(node) && isOnlyListed(node.draft))

@@ -26,17 +26,10 @@ import { toDatacenterName } from '../names.ts'
 import { createNode } from '../node/create-node.ts'
 import type { Node } from '../node/node.ts'
 import { createDraft } from '../node/node-draft.ts'
-import {
-  type Cluster,
-  detachFromEmptyCluster,
-  hasAllNodes,
-  hasKnownNodes,
-  isClusterComplete,
-  type Keyspace,
-  unnamedDatacenter,
-} from './cluster.ts'
+import { type Cluster, detachFromEmptyCluster, hasKnownNodes, type Keyspace, unnamedDatacenter } from './cluster.ts'
 import { copyCluster } from './copy-cluster.ts'
 import { mayHaveExternalNodes } from './further-nodes.ts'
+import { getKnowledge, isClusterComplete } from './knowledge.ts'
 import { listUnmatchedDatacenters } from './map-datacenters.ts'
 import { getPreparation } from './prepared-cluster.ts'
 import { isSingleNodeCluster } from './single-node.ts'
@@ -47,7 +40,7 @@ import { listMistakenSeeds } from './unknown-seeds.ts'
  */
 export function needsAssumedNodes(cluster: Cluster): boolean {
   if (cluster.observed || isClusterComplete(cluster) || isSingleNodeCluster(cluster)) return false
-  if (!hasAllNodes(cluster)) return !lacksOnlyMistakenSeeds(cluster)
+  if (getKnowledge(cluster).extent === 'open') return !lacksOnlyMistakenSeeds(cluster)
   // Some nodes lack only their datacenter. That matters if there is a choice, and the others do not suffice.
   const counts = listCountedKeyspaces(cluster).flatMap(keyspace => [...countMapReplicas(keyspace)!])
   return (

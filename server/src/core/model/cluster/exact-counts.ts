@@ -1,6 +1,7 @@
 /** Counts that are known only if the files show every node. Code that asks here needs no test of its own for that. */
 
-import { type Cluster, type Datacenter, isClusterComplete } from './cluster.ts'
+import type { Cluster, Datacenter } from './cluster.ts'
+import { hasAllRacks, isClusterComplete } from './knowledge.ts'
 
 /** Counts the nodes of a datacenter, or of the whole cluster. Returns undefined if there may be more. */
 export function countAllNodes(cluster: Cluster | undefined, datacenter?: string | null): number | undefined {
@@ -14,5 +15,5 @@ export const lacksDatacenter = (cluster: Cluster | undefined, name: string): boo
   countAllNodes(cluster, name) === 0
 
 /** Returns undefined if the rack of some node is unknown, or if there may be more nodes. */
-export const countAllRacks = ({ cluster, name, nodes, racks, racksUnknown }: Datacenter): number | undefined =>
-  racksUnknown || countAllNodes(cluster, name) !== nodes.length ? undefined : racks.length
+export const countAllRacks = ({ cluster, name, nodes, racks }: Datacenter): number | undefined =>
+  hasAllRacks(cluster, name) && countAllNodes(cluster, name) === nodes.length ? racks.length : undefined

@@ -9,8 +9,8 @@ import { getSpanText, type Span } from '../../source/span.ts'
 import type { Node, SeedEntry } from '../node/node.ts'
 import { getRawNodeSetting } from '../node/setting.ts'
 import type { Cluster } from './cluster.ts'
-import { hasAllNodes } from './cluster.ts'
 import { mayHaveExternalNodes } from './further-nodes.ts'
+import { getKnowledge } from './knowledge.ts'
 
 /** Checks whether the cluster has one node and nothing suggests that the workspace shows only a part of it. */
 export function isSingleNodeCluster(cluster: Cluster): boolean {
@@ -20,7 +20,7 @@ export function isSingleNodeCluster(cluster: Cluster): boolean {
   if (isOnlyCluster && (config.nodes.size > 1 || config.datacenters.size > 1)) return false
   const { mayHaveOtherNodes, isScaled, otherDatacenters } = node.deployment ?? {}
   if (mayHaveOtherNodes || isScaled || otherDatacenters?.length) return false
-  if (!cluster.mayHaveExternalNodes) return true
+  if (getKnowledge(cluster).extent !== 'open') return true
   if (node.yaml?.isExcerpt) return false
   if (node.seeds.kind === 'known') return node.seeds.value.every(({ value }) => isOwnHostName(node, value))
   if (node.seeds.kind !== 'unknown' || node.seeds.span === undefined) return false
@@ -30,7 +30,7 @@ export function isSingleNodeCluster(cluster: Cluster): boolean {
 
 /** Unlike `isSingleNodeCluster`, this includes a node with a tunnel that leads to no other node. */
 export const hasExactlyOneNode = (cluster: Cluster): boolean =>
-  isSingleNodeCluster(cluster) || (cluster.nodes.length === 1 && hasAllNodes(cluster))
+  isSingleNodeCluster(cluster) || (cluster.nodes.length === 1 && getKnowledge(cluster).extent !== 'open')
 
 /**
  * Checks whether the cluster has one node, and foretell.yaml asks nothing of it. Its owner knows that nothing works
@@ -62,11 +62,12 @@ export const isIdleContainer = (cluster: Cluster): boolean =>
  * Checks whether the whole cluster runs in local virtual machines, or on one Compose host from a file whose name does
  * not say that it is for production.
  */
-export const isLabCluster = memoize(({ nodes, templates, observed, mayHaveExternalNodes }: Cluster): boolean => {
+export const isLabCluster = memoize((cluster: Cluster): boolean => {
+  const { nodes, observed } = cluster
   if (observed || nodes.length === 0) return false
   if (nodes.every(({ deployed }) => deployed?.isLocalVm)) return true
   const machine = nodes[0]!.deployed?.machine
-  if (machine === undefined || mayHaveExternalNodes || templates.length > 0) return false
+  if (machine === undefined || getKnowledge(cluster).extent === 'open') return false
   if (detectEnvironment(machine) === 'production') return false
   return nodes.every(({ deployed, wireguard }) => deployed?.machine === machine && wireguard.length === 0)
 })

@@ -8,6 +8,7 @@ import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { detectUnreadForm, type Platform } from '../../syntax/unread-forms.ts'
 import { type Cluster, listClustersWithNodes } from '../cluster/cluster.ts'
 import { countCommonFolders, getNodeCassandraYamlPath } from '../cluster/gather-clusters.ts'
+import { getKnowledge } from '../cluster/knowledge.ts'
 import { getNameStem, selectNamed } from './cluster-names.ts'
 
 export interface UnreadContext {
@@ -42,10 +43,11 @@ export function couldChange(entry: NotAnalyzed, cluster: Cluster, context: Unrea
 }
 
 /** A deployment declares all of its nodes, unless it names seeds or datacenters outside of it. */
-function couldReach(platform: Platform | undefined, { nodes, mayHaveExternalNodes }: Cluster): boolean {
+function couldReach(platform: Platform | undefined, cluster: Cluster): boolean {
+  const { nodes } = cluster
   return (
     platform === undefined ||
-    mayHaveExternalNodes ||
+    getKnowledge(cluster).extent === 'open' ||
     nodes.some(({ deployment }) => {
       if (!deployment) return true
       const mayHaveOthers = deployment.mayHaveOtherNodes || (deployment.otherDatacenters ?? []).length > 0

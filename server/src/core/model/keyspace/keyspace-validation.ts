@@ -10,7 +10,8 @@ import type { CqlKeyspaceStatement } from '../../syntax/cql/syntax-tree.ts'
 import type { KeyspaceError } from '../../validation/cql/keyspace-result.ts'
 import { type CqlServerState, createUnknownCqlServerState } from '../../validation/cql/server-state.ts'
 import { validateKeyspaceStatement } from '../../validation/cql/validate-keyspace.ts'
-import { type Cluster, isClusterComplete, type Keyspace, type KeyspaceStatementExecution } from '../cluster/cluster.ts'
+import type { Cluster, Keyspace, KeyspaceStatementExecution } from '../cluster/cluster.ts'
+import { isClusterComplete } from '../cluster/knowledge.ts'
 import { getKeyspaceRelatedSettings } from './keyspace-settings.ts'
 
 /**

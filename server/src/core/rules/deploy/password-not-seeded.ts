@@ -1,5 +1,7 @@
 /** Reports a Bitnami cluster that asks for a user or password, although no container is told to create it. */
+
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { getKnowledge } from '../../model/cluster/knowledge.ts'
 import { getSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
@@ -53,8 +55,12 @@ services:
       CASSANDRA_PASSWORD_SEEDER: "yes"
 `,
   *check(cluster) {
-    const { nodes, mayHaveExternalNodes } = cluster
-    if (mayHaveExternalNodes || nodes.some(node => node.deployed?.startup?.login?.isPasswordSeeder !== false)) return
+    const { nodes } = cluster
+    if (
+      getKnowledge(cluster).extent === 'open' ||
+      nodes.some(node => node.deployed?.startup?.login?.isPasswordSeeder !== false)
+    )
+      return
     const node = nodes.find(candidate => candidate.deployed!.startup!.login!.variables.length > 0)
     const authenticator = node && knownValue(getSetting(node, 'authenticator'))
     if (!node || !JSON.stringify(authenticator ?? '').includes('PasswordAuthenticator')) return

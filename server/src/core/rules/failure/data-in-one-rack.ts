@@ -5,10 +5,10 @@ import { getTotalRf, type RingReplication } from '../../analysis/ring/cluster-to
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
+import { hasAllUnits } from '../../model/cluster/knowledge.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { getClusterAnalysisInput } from '../../simulation/scenario/cluster-projection.ts'
-import { areUnitsKnown } from '../../simulation/tolerance/tolerance.ts'
 import { defineRule, type FindingEffect, type Violation, type ViolationText } from '../rule.ts'
 import { adviseOnFurtherDatacenter, formatStrategyPlan } from '../shared/replica-advice.ts'
 import { supersededByFailedAssertion, supersededByLocationName } from '../shared/supersessions.ts'
@@ -97,7 +97,7 @@ CREATE KEYSPACE shop WITH replication =
     const { cluster } = keyspace
     const replication = getRingReplication(keyspace)
     if (!cluster || !replication || keyspace.isSystem || getTotalRf(replication) < 2) return
-    if (!areUnitsKnown(cluster, 'rack')) return
+    if (!hasAllUnits(cluster, 'rack')) return
     if (listRacks(cluster).length < 2) return
     if (replication.kind === 'networkTopology') {
       const replicaDatacenters = cluster.datacenters.filter(

@@ -2,7 +2,7 @@
 
 import { joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
-import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { isClusterComplete } from '../../model/cluster/knowledge.ts'
 import { datacenterEntity, nodeSettingEntity } from '../../model/entity.ts'
 import { getHintDisabledDatacenters } from '../../model/node/hint-settings.ts'
 import { findIntendedName } from '../../strings/closest-name.ts'

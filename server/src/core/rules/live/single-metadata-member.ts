@@ -1,6 +1,7 @@
 /** Reports a cluster metadata service that has one member. */
+
 import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
-import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { isClusterComplete } from '../../model/cluster/knowledge.ts'
 import { defineRule } from '../rule.ts'
 import { listCmsReplicationFactors } from '../shared/upgrade-requirements.ts'
 

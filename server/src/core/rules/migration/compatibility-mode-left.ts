@@ -3,7 +3,7 @@
 import { memoize } from '../../cache/memoize.ts'
 import { isSeriesBetween, listSeriesBetween } from '../../catalog/cassandra-version.ts'
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
-import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { isClusterComplete } from '../../model/cluster/knowledge.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getStringSetting } from '../../model/node/setting.ts'
 import { isRendered } from '../../source/rendered-file.ts'

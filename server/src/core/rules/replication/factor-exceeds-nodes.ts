@@ -7,7 +7,8 @@
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
-import { hasAllNodes, type Keyspace } from '../../model/cluster/cluster.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { getKnowledge } from '../../model/cluster/knowledge.ts'
 import { keyspaceDatacenterEntities } from '../../model/entity.ts'
 import { countNodesByDatacenter, isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
@@ -113,7 +114,7 @@ interface NodeShortage {
 
 /** Finds a shortage for SimpleStrategy, which counts the nodes of all datacenters. */
 function findClusterShortage({ replication, cluster }: Keyspace): readonly NodeShortage[] {
-  if (replication.kind !== 'simple' || !cluster || !hasAllNodes(cluster)) return []
+  if (replication.kind !== 'simple' || !cluster || getKnowledge(cluster).extent === 'open') return []
   const nodeCount = cluster.nodes.length
   const rf = knownValue(replication.rf)?.total ?? 0
   if (rf <= nodeCount || nodeCount === 0) return []

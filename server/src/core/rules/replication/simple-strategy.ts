@@ -4,6 +4,7 @@ import { joinParagraphs, joinSentences, numberedList } from '../../format/messag
 import { text } from '../../format/text.ts'
 import { type Cluster, type Datacenter, hasKnownNodes } from '../../model/cluster/cluster.ts'
 import { listDistinctDatacenters } from '../../model/cluster/cluster-extent.ts'
+import { getKnowledge } from '../../model/cluster/knowledge.ts'
 import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
 import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { adviseOnSimpleResidency, findBreachIn } from '../../model/keyspace/residency.ts'
@@ -97,7 +98,12 @@ CREATE KEYSPACE shop WITH replication =
       help: breach ? adviseOnSimpleResidency(breach) : adviseOnSwitch(cluster, name),
       entities: [keyspace],
       fixes: () => {
-        if (rf === undefined || breach || cluster.mayHaveExternalNodes || names.length > cluster.datacenters.length)
+        if (
+          rf === undefined ||
+          breach ||
+          getKnowledge(cluster).extent === 'open' ||
+          names.length > cluster.datacenters.length
+        )
           return []
         const chooseRf = ({ nodes }: Datacenter) => Math.max(1, Math.min(rf, nodes.length))
         // Rack-aware placement needs a rack for each replica. With fewer racks, the user has to choose the replication

@@ -8,6 +8,7 @@ import { replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
 import { bulletList, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { isStated } from '../../model/client/client.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
+import { getKnowledge } from '../../model/cluster/knowledge.ts'
 import { keyspaceEntity } from '../../model/entity.ts'
 import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import {
@@ -325,7 +326,7 @@ function fixReplication(
   logins: LoginWorkload,
   createEdit: (map: string) => TextEdit,
 ): readonly Fix[] {
-  if (cluster.mayHaveExternalNodes || cluster.datacenters.length === 0) return []
+  if (getKnowledge(cluster).extent === 'open' || cluster.datacenters.length === 0) return []
   const rfEntries = cluster.datacenters.map(({ name, nodes }) => [name, Math.min(recommendedRf, nodes.length)] as const)
   const rfByDatacenter = new Map(rfEntries.map(([name, total]) => [name as string, { total, transient: 0 }]))
   const replication: RingReplication = { kind: 'networkTopology', rfByDatacenter }

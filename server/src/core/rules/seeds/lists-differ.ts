@@ -4,8 +4,9 @@ import { unique } from '../../collections/lists.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
-import { type Cluster, isClusterComplete } from '../../model/cluster/cluster.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
 import { chooseCommonSeeds, isSeedForItselfOnly } from '../../model/cluster/common-seeds.ts'
+import { isClusterComplete } from '../../model/cluster/knowledge.ts'
 import {
   getResolvedSeedMap,
   getSeedNodes,

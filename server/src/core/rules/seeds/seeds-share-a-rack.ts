@@ -2,6 +2,7 @@
 
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
+import { hasAllRacks } from '../../model/cluster/knowledge.ts'
 import {
   collectSeedNodes,
   formatSeedAddress,
@@ -54,8 +55,8 @@ rack=r1
 `,
   valid: '#- cluster: 1x3',
   *check(datacenter) {
-    const { cluster, name, nodes, racks, racksUnknown } = datacenter
-    if (racksUnknown || racks.length < 2) return
+    const { cluster, name, nodes, racks } = datacenter
+    if (!hasAllRacks(cluster, name) || racks.length < 2) return
     const seeds = [...(collectSeedNodes(cluster, nodes) ?? [])].filter(seed => nodes.includes(seed))
     if (seeds.length < 2) return
     const [rack, ...otherRacks] = new Set(seeds.map(seed => knownValue(seed.location.rack)))

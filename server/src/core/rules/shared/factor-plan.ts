@@ -4,7 +4,8 @@ import { groupBy } from '../../collections/group-by.ts'
 import { msg } from '../../format/message-template.ts'
 import type { PlanLink } from '../../format/plan-link.ts'
 import { formatList } from '../../format/text-format.ts'
-import { type Cluster, isClusterComplete, unnamedDatacenter } from '../../model/cluster/cluster.ts'
+import { type Cluster, unnamedDatacenter } from '../../model/cluster/cluster.ts'
+import { isClusterComplete } from '../../model/cluster/knowledge.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 
 type Factors = readonly (readonly [datacenter: string, rf: number])[]

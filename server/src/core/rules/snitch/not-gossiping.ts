@@ -5,8 +5,8 @@
  */
 
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
-import { isClusterComplete } from '../../model/cluster/cluster.ts'
 import { hasSeveralDatacenters } from '../../model/cluster/cluster-extent.ts'
+import { isClusterComplete } from '../../model/cluster/knowledge.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 import { changeSnitchHelp } from './container-variables.ts'

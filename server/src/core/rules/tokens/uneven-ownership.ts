@@ -3,7 +3,7 @@
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { formatDecimal } from '../../format/text-format.ts'
-import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { isClusterComplete } from '../../model/cluster/knowledge.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'

@@ -5,7 +5,8 @@
 
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
-import { type Datacenter, isClusterComplete } from '../../model/cluster/cluster.ts'
+import type { Datacenter } from '../../model/cluster/cluster.ts'
+import { hasAllRacks, isClusterComplete } from '../../model/cluster/knowledge.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByLocationName } from '../shared/supersessions.ts'
@@ -49,7 +50,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
     if (!isClusterComplete(cluster)) return
     const operational = cluster.datacenters.filter(
       datacenter =>
-        !datacenter.racksUnknown &&
+        hasAllRacks(datacenter.cluster, datacenter.name) &&
         datacenter.config?.state === undefined &&
         (datacenter.config?.role ?? 'operational') === 'operational',
     )

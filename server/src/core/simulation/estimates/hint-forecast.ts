@@ -23,6 +23,7 @@ import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import { sumBy } from '../../collections/lists.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { getKnowledge } from '../../model/cluster/knowledge.ts'
 import { getHintDisabledDatacenters } from '../../model/node/hint-settings.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting, getNumberSetting } from '../../model/node/setting.ts'
@@ -59,7 +60,7 @@ export function forecastHints(
   const { writes, missing, assuming } = computeWriteRates(cluster, failure)
   if (missing.length > 0) return err(missing)
   if (writes.length === 0) return ok(undefined)
-  if (cluster.mayHaveExternalNodes) return err(['the number of nodes (some may be defined elsewhere)'])
+  if (getKnowledge(cluster).extent === 'open') return err(['the number of nodes (some may be defined elsewhere)'])
   const shares = writes.map(({ replication }) => getReplicaShares(simulated)(replication))
   let worst: HintForecast | undefined
   for (const datacenter of simulated.topology.datacenters) {

@@ -11,6 +11,7 @@ import {
 } from '../../analysis/estimates/streaming-time.ts'
 import { getTunnelOverhead } from '../../analysis/network/tunnel-mtu.ts'
 import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
+import { hasAllRacks } from '../../model/cluster/knowledge.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
@@ -87,8 +88,9 @@ export function forecastReplacement(
  * Returns the maximum number of nodes that stream to a replacement. If the number of racks equals the replication
  * factor, the nodes of a rack share no data, so the maximum is the number of nodes outside the smallest rack.
  */
-function countReplacementSenders({ nodes, racks, racksUnknown }: Datacenter, rf: number): number {
-  const excluded = racks.length === rf && !racksUnknown ? Math.min(...racks.map(rack => rack.nodes.length)) : 1
+function countReplacementSenders({ cluster, name, nodes, racks }: Datacenter, rf: number): number {
+  const excluded =
+    racks.length === rf && hasAllRacks(cluster, name) ? Math.min(...racks.map(rack => rack.nodes.length)) : 1
   return nodes.length - excluded
 }
 

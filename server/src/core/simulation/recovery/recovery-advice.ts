@@ -9,7 +9,8 @@ import { formatDuration } from '../../format/duration.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { lacksFilesOnDisk } from '../../model/cluster/cluster.ts'
+import { isSketch } from '../../model/cluster/cluster.ts'
+import { getKnowledge } from '../../model/cluster/knowledge.ts'
 import { getResolvedSeedMap, getSeedNodes } from '../../model/cluster/seed-map.ts'
 import { getRingReplication, listReplicaDatacenters } from '../../model/keyspace/workload.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -342,7 +343,8 @@ function describeReplacement(cluster: Cluster, nodes: readonly Node[]): string {
       msg`First remove ${seeds} from the seed lists, because a replacement node that is a seed will not start.`,
     `Replace ${subject} with an empty node started with ${flag}, then run a repair.`,
     !(isSingle && addresses[0]) && `ADDRESS is ${address}.`,
-    !lacksFilesOnDisk(cluster) &&
+    getKnowledge(cluster).hosts === 'files' &&
+      !isSketch(cluster) &&
       !nodes[0]!.isAssumed &&
       `For the steps, run \`foretell plan replace-node --node ${toArgument(nodes[0]!.name)}\`.`,
     'To continue with fewer nodes, use the `remove-node` plan instead.',

@@ -44,7 +44,6 @@ export function assumeDatacenters(
     span: nodes[0]!.span,
     ...existing,
     nodes: [...(existing?.nodes ?? []), ...nodes],
-    racksUnknown: true,
   }
   const hasUnplacedNodes = datacenters.length > 0 && !existing
   const location = name === unknownDatacenter ? 'one datacenter' : `datacenter ${name}`

@@ -24,6 +24,7 @@ import { err, ok, type Result } from '../../control-flow/result.ts'
 import { msg } from '../../format/message-template.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { copyCluster } from '../../model/cluster/copy-cluster.ts'
+import { getKnowledge } from '../../model/cluster/knowledge.ts'
 import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { buildMeshNetwork, type MeshNetwork } from '../../model/mesh/mesh-network.ts'
@@ -188,7 +189,11 @@ function listMissingFacts(cluster: Cluster, nodes: readonly Node[]): readonly Mi
     ...cluster.nodes
       .filter(({ location }) => isUnknown(location.datacenter))
       .map(node => createMissingFact('datacenter', node.location.datacenter, node)),
-    ...(cluster.mayHaveExternalNodes && !getPreparation(cluster).hasAssumedNodes ? [otherNodes] : []),
+    ...(getKnowledge(cluster).extent === 'open' &&
+    cluster.templates.length === 0 &&
+    !getPreparation(cluster).hasAssumedNodes
+      ? [otherNodes]
+      : []),
     ...nodes
       .filter(({ location }) => isUnknown(location.rack) && !isUnknown(location.datacenter))
       .map(node => createMissingFact('rack', node.location.rack, node)),

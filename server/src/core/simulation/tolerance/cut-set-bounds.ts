@@ -18,6 +18,7 @@ import { getDatacenterRf, getReplicationKey } from '../../analysis/ring/cluster-
 import { memoizeWithKey } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import { hasUnknownFailover } from '../../model/client/client-routing.ts'
+import { hasAllUnits } from '../../model/cluster/knowledge.ts'
 import { knownValue } from '../../source/fact.ts'
 import { addDownNodes, findDownNodeIndexes } from '../assessment/down-node-impact.ts'
 import { getSimulatedCluster, listRequestChanges } from '../assessment/simulated-failure.ts'
@@ -28,11 +29,11 @@ import { canLeaveLiveDatacenter } from '../requests/workload-requests.ts'
 import { toFailureUnit } from '../wording/unit-names.ts'
 import { tryUnits } from './failure-search.ts'
 import type { Tolerance, ToleranceQuery } from './tolerance.ts'
-import { areUnitsKnown, doubtFrom, failAt, findWeakest, noSuchFailure } from './tolerance.ts'
+import { doubtFrom, failAt, findWeakest, noSuchFailure } from './tolerance.ts'
 
 export function boundByCutSets(query: ToleranceQuery, kind: FailureKind): Tolerance {
   const { basis, request, knownNodesOnly } = query
-  if (!knownNodesOnly && !areUnitsKnown(basis.cluster, kind)) return doubtFrom({ size: 0 })
+  if (!knownNodesOnly && !hasAllUnits(basis.cluster, kind)) return doubtFrom({ size: 0 })
   const own = listSiteUnits(query, [request.client], kind)
   const parts = boundParts(query, request.client, kind).map(part => confirmFailure(query, kind, part, own))
   const local = findWeakest(parts)

@@ -6,7 +6,7 @@ import { listGateways, noFailure, resolveFailureUnits } from '../../analysis/net
 import { lazy } from '../../cache/memoize.ts'
 import { enumerateChoices } from '../../collections/combinations.ts'
 import { sumBy } from '../../collections/lists.ts'
-import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { hasAllRacks, hasAllUnits, isClusterComplete } from '../../model/cluster/knowledge.ts'
 import type { RequestAssessment } from '../assessment/assess-request.ts'
 import { assessRequest, needsAssumedRole } from '../assessment/assess-request.ts'
 import { dependsOnRealNodes } from '../assessment/assumed-nodes.ts'
@@ -17,7 +17,7 @@ import { distinguishesNodes, isOnlyUnit, listSingleFailures, listUnits } from '.
 import type { ClientRequest } from '../requests/workload-requests.ts'
 import { holdsWithMoreNodes } from '../verdict/doubts.ts'
 import type { FailureSize, MixedFailure, Tolerance, ToleranceQuery } from './tolerance.ts'
-import { areUnitsKnown, doubtFrom, findWeakest, noSuchFailure } from './tolerance.ts'
+import { doubtFrom, findWeakest, noSuchFailure } from './tolerance.ts'
 import { trackToleratedFailures } from './tolerated-failures.ts'
 
 export function searchFailures(query: ToleranceQuery, kind: FailureKind, bounds: Tolerance): Tolerance {
@@ -31,7 +31,7 @@ export function searchFailures(query: ToleranceQuery, kind: FailureKind, bounds:
     if (first === 0) yield tryFailure(query, [], noFailure)
     if (first <= 1 && last >= 1) yield* trySingleFailures(query, kind)
     if (last < 2) return
-    if (!knownNodesOnly && !areUnitsKnown(basis.cluster, kind) && kind !== 'datacenter' && kind !== 'link')
+    if (!knownNodesOnly && !hasAllUnits(basis.cluster, kind) && kind !== 'datacenter' && kind !== 'link')
       return yield { size: 2, gap: 'topology' }
     yield* tryCombinations(query, [{ count: last, items: getUnits() }], [], Math.max(2, first))
   }
@@ -68,7 +68,7 @@ export function* trySingleFailures(query: ToleranceQuery, kind: FailureKind): Ge
   const { failures, isTruncated } = listSingleFailures(cluster, kind, distinguishesNodes(basis, request, dependencies))
   if (failures.length === 0) return
   const counts = createUnitFilter(query)
-  const tolerated = knownNodesOnly || areUnitsKnown(basis.cluster, kind) ? trackToleratedFailures(query) : undefined
+  const tolerated = knownNodesOnly || hasAllUnits(basis.cluster, kind) ? trackToleratedFailures(query) : undefined
   // Without their own datacenter, clients may fail at any level, so another one is the better example.
   const isOwn = ({ unit }: UnitFailure): boolean => unit.kind === 'datacenter' && unit.name === request.client
   for (const { unit, failure } of [...failures.filter(other => !isOwn(other)), ...failures.filter(isOwn)]) {
@@ -111,9 +111,7 @@ function tryFailure(query: ToleranceQuery, units: readonly FailureUnit[], own: F
   const failure = addDownNodes(basis, own)
   const isCertainFor = ({ replication }: Pick<ClientRequest, 'replication'>): boolean =>
     knownNodesOnly || isClusterComplete(cluster) || holdsWithMoreNodes(cluster, replication, failure)
-  const hasUnknownRack = (unit: FailureUnit): boolean =>
-    unit.kind === 'rack' &&
-    cluster.datacenters.some(({ name, racksUnknown }) => racksUnknown && name === unit.datacenter)
+  const hasUnknownRack = (unit: FailureUnit): boolean => unit.kind === 'rack' && !hasAllRacks(cluster, unit.datacenter)
   if (!isCertainFor(request) || (!knownNodesOnly && units.some(hasUnknownRack))) return { size, gap: 'topology' }
   const assess = (onlyCertain: boolean): RequestAssessment | undefined =>
     assessRequest({ basis, failure, onlyCertain, dependencies }, request)

@@ -18,7 +18,7 @@ import { sumBy, unique } from '../../collections/lists.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { msg } from '../../format/message-template.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
-import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { getKnowledge, hasAllRacks, isClusterComplete } from '../../model/cluster/knowledge.ts'
 import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
 import type { WorkloadUse } from '../../model/keyspace/workload.ts'
 import { createDefaultWorkload, listConfiguredLevels } from '../../model/keyspace/workload.ts'
@@ -137,7 +137,7 @@ function explainMissingNodes(cluster: Cluster | undefined): readonly string[] {
   if (!cluster || cluster.datacenters.length === 0) return ['no nodes of its cluster were found']
   if (getPreparation(cluster).hasAssumedNodes) return []
   return [
-    ...(cluster.mayHaveExternalNodes ? ['the cluster may have nodes that are not in these files'] : []),
+    ...(getKnowledge(cluster).extent === 'open' ? ['the cluster may have nodes that are not in these files'] : []),
     ...(cluster.templates.length > 0 ? ['the number of nodes created from templates is unknown'] : []),
     ...(cluster.nodesWithoutDatacenter.length > 0
       ? [msg`the datacenter of ${cluster.nodesWithoutDatacenter} is unknown`]
@@ -166,7 +166,7 @@ function summarizeDatacenters(
     const datacenter = known.find(candidate => candidate.name === name)
     const nodes = datacenter?.nodes.length ?? (isComplete ? 0 : undefined)
     const rf = replication.kind === 'simple' ? 0 : getDatacenterRf(replication, name)
-    const racks = datacenter && !datacenter.racksUnknown ? datacenter.racks.length : undefined
+    const racks = datacenter && hasAllRacks(datacenter.cluster, datacenter.name) ? datacenter.racks.length : undefined
     return { name, rf, nodes, racks, placed: isComplete ? Math.min(rf, nodes ?? rf) : rf }
   })
 }

@@ -10,7 +10,7 @@ import { countReplicasPerRange, findShortageWhenHealthy } from '../../analysis/f
 import type { FailureKind } from '../../analysis/network/failure-kinds.ts'
 import { getRequestRequirements } from '../../analysis/requests/request-requirements.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { isClusterComplete } from '../../model/cluster/cluster.ts'
+import { hasAllRacks, isClusterComplete } from '../../model/cluster/knowledge.ts'
 import type { ClientRequest } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 
@@ -33,7 +33,7 @@ function buildQuery(cluster: Cluster, request: CountedRequest, client: string | 
     requirements: resolved.kind === 'checks' ? resolved.requirements : [],
     isComplete,
     datacentersWithUnknownRacks: new Set(
-      cluster.datacenters.flatMap(({ name, racksUnknown }) => (racksUnknown ? name : [])),
+      cluster.datacenters.flatMap(({ name }) => (hasAllRacks(cluster, name) ? [] : name)),
     ),
     clientDatacenter: client,
   }

@@ -4,8 +4,6 @@ import type { MinimalCutSets } from '../../analysis/cut-sets/failure-units.ts'
 import type { SinglePointOfFailure } from '../../analysis/failure/single-points-of-failure.ts'
 import type { FailureKind } from '../../analysis/network/failure-kinds.ts'
 import type { FailureUnit } from '../../analysis/network/reachability.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
-import { isClusterComplete } from '../../model/cluster/cluster.ts'
 import { compareAscending } from '../../strings/compare-strings.ts'
 import type { RequestAssessment, Verdict } from '../assessment/assess-request.ts'
 import type { OutcomeBasis } from '../assessment/simulated-failure.ts'
@@ -93,11 +91,4 @@ export function toCutSets({ mayFail, fails }: Tolerance): MinimalCutSets {
   if (size < fails.size) return { size: null, atLeast: size, count: null, sets: [], basis: 'bounds' }
   if (size === noSuchFailure.size) return { size: null, count: 0, sets: [], basis: 'exact' }
   return { size, count: null, sets: units ? [units.map(formatUnitName).sort(compareAscending)] : [], basis: 'exact' }
-}
-
-/** Checks whether the known units of a kind are all that there are. */
-export function areUnitsKnown(cluster: Cluster, kind: FailureKind): boolean {
-  return (
-    isClusterComplete(cluster) && (kind !== 'rack' || !cluster.datacenters.some(({ racksUnknown }) => racksUnknown))
-  )
 }

@@ -7,9 +7,9 @@ import { noFailure } from '../../analysis/network/reachability.ts'
 import type { ClusterTopology, RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
-import { type Cluster, hasAllNodes, hasKnownNodes, unnamedDatacenter } from '../../model/cluster/cluster.ts'
+import { type Cluster, hasKnownNodes, unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import { hasNodesFor } from '../../model/cluster/complete-cluster.ts'
-import { hasUnconfirmedMembers } from '../../model/cluster/further-nodes.ts'
+import { getKnowledge } from '../../model/cluster/knowledge.ts'
 import { listUnmatchedDatacenters, type UnmatchedDatacenter } from '../../model/cluster/map-datacenters.ts'
 import type { PreparedCluster } from '../../model/cluster/prepared-cluster.ts'
 import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
@@ -93,7 +93,7 @@ export function listDoubts(
     findStalledJoin(scenario, expected),
     silent.length > 0 && { reason: 'unanswered', nodes: silent.map(({ name }) => name) },
     // The outcomes on a completed cluster already hold for any number of nodes.
-    !cluster.hasAssumedNodes && !hasAllNodes(cluster) && createMissingNodesDoubt(cluster),
+    !cluster.hasAssumedNodes && getKnowledge(cluster).extent === 'open' && createMissingNodesDoubt(cluster),
     scenario.isStrict && findUnconfirmed(cluster, expected.coversKeyspace),
     setups.length > 0 && { reason: 'not-analyzed', entries: setups, isAssumption: true },
     names.length > 0 && { reason: 'missing-datacenters', names },
@@ -115,7 +115,7 @@ export function findUnconfirmed(cluster: Cluster, covers: (keyspace: string) => 
     cluster.keyspaces.some(({ name, stated }) => stated === 'over-script' && covers(name))
   )
     return { reason: 'contradicted' }
-  return hasUnconfirmedMembers(cluster) && { reason: 'unconfirmed-members' }
+  return getKnowledge(cluster).isUnconfirmed && { reason: 'unconfirmed-members' }
 }
 
 function listKeyspaceDoubts(

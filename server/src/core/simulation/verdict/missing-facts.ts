@@ -3,14 +3,9 @@
 import { unique } from '../../collections/lists.ts'
 import { listLevelWorkloads } from '../../model/client/described-clients.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
-import {
-  isClusterComplete,
-  isSketch,
-  isStatedNode,
-  listUserKeyspaceNames,
-  unnamedDatacenter,
-} from '../../model/cluster/cluster.ts'
+import { isSketch, isStatedNode, listUserKeyspaceNames, unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import { countAllRacks } from '../../model/cluster/exact-counts.ts'
+import { isClusterComplete } from '../../model/cluster/knowledge.ts'
 import { listPossibleMembers } from '../../model/cluster/possible-members.ts'
 import { takesStatements } from '../../model/cluster/single-node.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'

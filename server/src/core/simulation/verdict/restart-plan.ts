@@ -14,8 +14,8 @@ import { resolveFailureUnits } from '../../analysis/network/reachability.ts'
 import { getDatacenterRf, getTotalRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { memoizeWithKey } from '../../cache/memoize.ts'
 import { msg } from '../../format/message-template.ts'
-import { type Cluster, hasCountedNodes, hasKnownNodes } from '../../model/cluster/cluster.ts'
-import { hasUnconfirmedMembers } from '../../model/cluster/further-nodes.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import { getKnowledge } from '../../model/cluster/knowledge.ts'
 import type { PreparedCluster } from '../../model/cluster/prepared-cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import type { KeyspaceViews } from '../../model/keyspace/views.ts'
@@ -75,7 +75,7 @@ export function getRestartPlan(
   options: ScenarioOptions = {},
   ignoredKeyspaces: readonly string[] = [],
 ): ClusterRestartPlan {
-  if (!hasKnownNodes(original) || hasCountedNodes(original)) return noRestartPlan
+  if (['none', 'counted'].includes(getKnowledge(original).hosts)) return noRestartPlan
   const running = prepareCluster(getRunningCluster(original), 'strict')
   const entered = enterMissingReplication(running, options)
   const isContradicted = entered !== undefined && contradictsOwnership(running, entered.substitute!)
@@ -259,7 +259,7 @@ const listUserKeyspaces = ({ keyspaces }: Cluster): Cluster['keyspaces'] =>
 
 function describeMissingInput(cluster: Cluster): string | undefined {
   if (isPartlyObserved(cluster)) return 'the saved nodetool output does not list every node'
-  if (hasUnconfirmedMembers(cluster)) return 'the files do not prove who is in the cluster'
+  if (getKnowledge(cluster).isUnconfirmed) return 'the files do not prove who is in the cluster'
   if (findUnconfirmed(cluster)) return 'foretell.yaml differs from the other files'
   if (cluster.keyspaces.some(({ stated }) => stated)) return 'no script or saved output shows the stated replication'
   const { nodesWithoutDatacenter } = cluster

@@ -1,0 +1,114 @@
+/**
+ * What is known about a cluster's nodes. Each part has its own scope, so that one known fact never stands for another:
+ * a stated size says nothing about racks or tunnels, and nothing about another datacenter.
+ */
+
+import type { FailureKind } from '../../analysis/network/failure-kinds.ts'
+import { memoizeWithKey } from '../../cache/memoize.ts'
+import type { Node } from '../node/node.ts'
+import { isOnlyListed } from '../node/node-draft.ts'
+import { areAllStated, type Cluster, hasKnownNodes, isListedInTopology, isStatedNode } from './cluster.ts'
+import { listUnmatchedSeeds } from './unmatched-seeds.ts'
+
+interface SiteKnowledge {
+  /** Who says that these are all its nodes: the files or foretell.yaml. If it is `open`, there may be more. */
+  readonly members: 'shown' | 'stated' | 'open'
+  /** Which of its listed nodes have a known rack. */
+  readonly racks: 'all' | 'some' | 'none'
+}
+
+interface Knowledge {
+  /** By datacenter. */
+  readonly sites: ReadonlyMap<string, SiteKnowledge>
+  /**
+   * An `open` cluster may have further nodes or datacenters, even if each of its `sites` is exact. With
+   * `unplaced-nodes`, all are listed, but the datacenter of some is unknown.
+   */
+  readonly extent: 'closed' | 'unplaced-nodes' | 'open'
+  /** The list of members is enough for an answer, but may be stale, so no program may act on it. */
+  readonly isUnconfirmed: boolean
+  /** The weakest evidence for a node. Only `files` can be edited, and a `counted` node is no real host. */
+  readonly hosts: 'files' | 'named' | 'counted' | 'none'
+}
+
+/** It is derived and never stored, because trials and remedies change the nodes of a copy. */
+export const getKnowledge = memoizeWithKey(
+  (cluster: Cluster): Knowledge => {
+    const extent = judgeExtent(cluster)
+    const sites = cluster.datacenters.map(
+      ({ name, nodes }) => [name, { members: judgeMembers(nodes, extent), racks: judgeRacks(nodes) }] as const,
+    )
+    return { sites: new Map(sites), extent, isUnconfirmed: isUnconfirmed(cluster), hosts: judgeHosts(cluster) }
+  },
+  ({ datacenters, nodes, nodesWithoutDatacenter, mayHaveExternalNodes, templates, observed, stated }) => [
+    datacenters,
+    nodes,
+    nodesWithoutDatacenter,
+    mayHaveExternalNodes,
+    templates,
+    observed,
+    stated,
+  ],
+)
+
+function judgeExtent({ mayHaveExternalNodes, templates, nodes, nodesWithoutDatacenter }: Cluster): Knowledge['extent'] {
+  // A template stands for any number of hosts, until foretell.yaml says which.
+  if (mayHaveExternalNodes || (templates.length > 0 && !nodes.every(isStatedNode))) return 'open'
+  return nodesWithoutDatacenter.length > 0 ? 'unplaced-nodes' : 'closed'
+}
+
+function judgeMembers(nodes: readonly Node[], extent: Knowledge['extent']): SiteKnowledge['members'] {
+  if (areAllStated(nodes)) return 'stated'
+  // Further seeds of an operator's resource can add datacenters, but its `size` settles this one.
+  return extent === 'closed' || nodes.every(({ deployed }) => deployed?.operator) ? 'shown' : 'open'
+}
+
+function judgeRacks(nodes: readonly Node[]): SiteKnowledge['racks'] {
+  const { length } = nodes.filter(hasKnownRack)
+  if (length === nodes.length) return 'all'
+  return length === 0 ? 'none' : 'some'
+}
+
+/** A simulation may have put the node into a datacenter, and racks of the same name exist in others too. */
+const hasKnownRack = ({ location }: Node): boolean =>
+  location.rack.kind === 'known' && location.datacenter.kind === 'known'
+
+/**
+ * A topology file, or a count beyond the hosts' files, may have a node that is gone. And a seed may be none of the
+ * hosts whose addresses are unknown.
+ */
+function isUnconfirmed({ nodes, observed, stated, mayHaveExternalNodes }: Cluster): boolean {
+  if (mayHaveExternalNodes || observed?.hasAllMembers) return false
+  if (stated?.filesShowAll && nodes.some(({ draft }) => isOnlyListed(draft))) return true
+  if (areAllStated(nodes)) return false
+  return (
+    isListedInTopology(nodes) ||
+    nodes.some(({ yaml, draft }) => draft.ownPath && !yaml) ||
+    listUnmatchedSeeds(nodes).length > 0
+  )
+}
+
+function judgeHosts(cluster: Cluster): Knowledge['hosts'] {
+  const { nodes } = cluster
+  if (!hasKnownNodes(cluster)) return 'none'
+  if (nodes.some(({ draft }) => draft.listed?.isCounted)) return 'counted'
+  return nodes.some(node => isStatedNode(node) && isOnlyListed(node.draft)) ? 'named' : 'files'
+}
+
+/** Checks whether every node and its datacenter are known, so that counts of nodes are exact. */
+export const isClusterComplete = (cluster: Cluster): boolean => getKnowledge(cluster).extent === 'closed'
+
+export const hasAllMembers = (cluster: Cluster, site: string): boolean =>
+  (getKnowledge(cluster).sites.get(site)?.members ?? 'open') !== 'open'
+
+/** Checks that each listed node of a datacenter has a known rack. Without `site`, that holds for all datacenters. */
+export function hasAllRacks(cluster: Cluster, site?: string): boolean {
+  const { sites } = getKnowledge(cluster)
+  return site === undefined
+    ? [...sites.values()].every(({ racks }) => racks === 'all')
+    : sites.get(site)?.racks === 'all'
+}
+
+/** Checks whether the known units of a kind are all that there are, as a question about "any rack" needs. */
+export const hasAllUnits = (cluster: Cluster, kind: FailureKind): boolean =>
+  isClusterComplete(cluster) && (kind !== 'rack' || hasAllRacks(cluster))
