@@ -1,17 +1,19 @@
 /** `foretell explain`: prints the documentation of a rule, or diagnoses an error message or a log. */
 
 import { parseLevelName, renderConsistencyLevelHover } from '../core/editor/cql/hover.ts'
-import { readError, recognizeError } from '../core/help/errors/recognize-error.ts'
+import { createLogReader, type Log, readLog } from '../core/help/errors/log-reader.ts'
+import { readLogError, recognizeError } from '../core/help/errors/recognize-error.ts'
 import { buildRulePage, findRuleById, listRuleTitles, renderRulePage } from '../core/help/rule-page.ts'
-import { explainText } from '../core/reports/diagnosis/diagnosis-document.ts'
+import { explainLog } from '../core/reports/diagnosis/diagnosis-document.ts'
 import { buildReportListBlock, type ReportBlock, renderMarkdown } from '../core/reports/document.ts'
 import { selectScenarios } from '../core/reports/select-scenarios.ts'
+import { inputLimits } from '../core/source/limits.ts'
 import { baseName, pastedFileName } from '../core/source/source-file.ts'
 import { findClosestName } from '../core/strings/closest-name.ts'
 import { findPastedState } from '../core/workspace/pasted-output.ts'
 import { createWorkspace } from '../core/workspace/workspace.ts'
 import { parseCliArguments } from './arguments.ts'
-import { type CliHost, stdinPath } from './host.ts'
+import { type CliHost, type LogPart, stdinPath } from './host.ts'
 import { type LoadedWorkspace, loadWorkspace } from './load-workspace.ts'
 import { renderTerminalDocument } from './print-document.ts'
 import { printRulePage } from './print-rule-page.ts'
@@ -51,23 +53,59 @@ async function explainArgument(
   replication: string | undefined,
   host: CliHost,
 ): Promise<readonly ReportBlock[]> {
-  const log = await readLog(query, host)
-  const text = log ?? query
-  const error = readError(text)
+  const input = await readLogInput(query, host)
+  if (input) return explainLogInput(input, query, replication, host)
+
   // A word such as "keepalive" is a search, even if an error message also contains it.
-  const matches = log === undefined ? findRulesByName(query) : []
+  const log = readLog(query)
+  const error = readLogError(log)
+  const matches = findRulesByName(query)
   if (matches.length > 0 && error.source !== 'none')
     return buildReportListBlock(
       'Rules with a matching id or title',
       matches.map(({ id, title }) => `${id}: ${title}`),
     )
+
   const isSearch = matches.length > 0 || (error.source === 'none' && !error.entry.includes(' '))
-  const document = isSearch
-    ? undefined
-    : diagnoseInWorkspace(text, host, { replication, source: log === undefined ? 'the text' : nameSource(query) })
+  const document = isSearch ? undefined : diagnoseInWorkspace(log, host, { replication, source: 'the text' })
   if (document) return document
-  if (log === undefined) throw createUnknownRuleError(query)
-  throw new UsageError(`No error or warning of Cassandra, a driver or WireGuard was found in ${nameSource(query)}.`)
+  throw createUnknownRuleError(query)
+}
+
+interface LogInput {
+  readonly log: Log
+  readonly part: LogPart
+}
+
+function explainLogInput(
+  { log, part }: LogInput,
+  path: string,
+  replication: string | undefined,
+  host: CliHost,
+): readonly ReportBlock[] {
+  const source = nameSource(path)
+  const notes = part === 'all' ? [] : [describePart(part, source)]
+  const document = diagnoseInWorkspace(log, log.isWhole ? host : skipLogs(host, path), { replication, source })
+  if (!document)
+    throw new UsageError(`No error or warning of Cassandra, a driver or WireGuard was found in ${source}.`, ...notes)
+  return [...notes.map((text): ReportBlock => ({ kind: 'paragraph', text })), ...document]
+}
+
+/** A long log and those beside it would fill the memory, if they were also read as files of the workspace. */
+function skipLogs(host: CliHost, logPath: string): CliHost {
+  return {
+    ...host,
+    readPaths(root, paths, exclude) {
+      const given = host.toRootRelativePath(root, logPath)
+      return host.readPaths(root, paths, path => path === given || /\.log(?:\.\d{1,3})?$/.test(path) || exclude(path))
+    },
+  }
+}
+
+function describePart(part: LogPart, source: string): string {
+  const { max } = inputLimits.logSize
+  const [read, other, command] = part === 'end' ? ['last', 'start', 'head'] : ['first', 'end', 'tail']
+  return `Only the ${read} ${max} MiB of ${source} were read. For its ${other}, pipe it through \`${command} -c ${max}M\` into \`foretell explain -\`.`
 }
 
 const nameSource = (path: string): string => (path === stdinPath ? 'standard input' : path)
@@ -87,24 +125,27 @@ function createArchiveError(source: string, text: string, path = 'FILE'): UsageE
   )
 }
 
-/** Returns the text of standard input or of a file, or undefined if the argument names neither. */
-async function readLog(query: string, host: CliHost): Promise<string | undefined> {
+/** Reads standard input or a file. Returns undefined if the argument names neither. */
+async function readLogInput(query: string, host: CliHost): Promise<LogInput | undefined> {
+  const reader = createLogReader()
+  const part = await host.readLog(query, { maxBytes: inputLimits.logSize.max * 2 ** 20, onText: reader.add })
+
   const isStdin = query === stdinPath
   const looksLikeLog = /^\S{1,1000}\.(?:log|txt|out)(?:\.\d{1,3})?(?:\.gz|\.zip)?$/.test(query)
-  const file = isStdin ? { ok: true as const, value: await host.readStdin() } : host.readFile('', query)
-  if (!file.ok && !looksLikeLog) return undefined
-  const reason = file.ok ? file.value.readError : file.error.reason
-  if (!file.ok || reason !== undefined) throw new UsageError(`Cannot read ${nameSource(query)}: ${reason}`)
-  const archiveError = createArchiveError(isStdin ? 'Standard input' : query, file.value.text, query)
+  if (!part.ok && !isStdin && !looksLikeLog) return undefined
+  if (!part.ok) throw new UsageError(`Cannot read ${nameSource(query)}: ${part.error.reason}`)
+
+  const log = reader.finish()
+  const archiveError = createArchiveError(isStdin ? 'Standard input' : query, log.start, query)
   if (archiveError) throw archiveError
-  return file.value.text
+  return { log, part: part.value }
 }
 
 /** Returns the error for a command that got a log instead of configuration, or undefined for any other text. */
 export function createLogInputError(source: string, text: string, host: CliHost): UsageError | undefined {
   const archiveError = createArchiveError(source, text, source)
   if (archiveError) return archiveError
-  const document = recognizeError(text) && diagnoseInWorkspace(text, host, { source })
+  const document = recognizeError(text) && diagnoseInWorkspace(readLog(text), host, { source })
   if (!document) return undefined
   const answer = renderTerminalDocument(document, createTerminalLayout({ ...host.terminal, colors: false }))
   return new UsageError(
@@ -116,18 +157,19 @@ export function createLogInputError(source: string, text: string, host: CliHost)
 
 /** `source` names the text in the answer, if it has saved output. */
 function diagnoseInWorkspace(
-  text: string,
+  log: Log,
   host: CliHost,
   { replication, source }: { readonly replication?: string | undefined; readonly source: string },
 ): readonly ReportBlock[] | undefined {
   const workspace = loadWorkingDirectory(host)
   const snapshot = workspace?.snapshot ?? createWorkspace({ today: host.today() }).snapshot()
   const selected =
-    replication !== undefined && selectScenarios(findPastedState(snapshot, text)?.snapshot ?? snapshot, { replication })
+    replication !== undefined &&
+    selectScenarios(findPastedState(snapshot, log.start)?.snapshot ?? snapshot, { replication })
   if (selected && !selected.ok) throw new UsageError(selected.error)
   const formatPath = (path: string) =>
     baseName(path) === pastedFileName ? source : host.formatPath(workspace?.root ?? '', path)
-  return explainText(text, snapshot, { replication, formatPath })
+  return explainLog(log, snapshot, { replication, formatPath })
 }
 
 /** Problems with the files are left to `check`. */

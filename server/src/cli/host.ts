@@ -34,6 +34,15 @@ export interface ReadPathsResult {
 
 export const stdinPath = '-'
 
+export interface LogRequest {
+  readonly maxBytes: number
+  /** Gets the text in pieces. */
+  readonly onText: (piece: string) => void
+}
+
+/** The part of a log that was read. It is `all` unless the log has more than `maxBytes`. */
+export type LogPart = 'all' | 'start' | 'end'
+
 /** The text that the path `-` stands for. */
 export interface PipedInput {
   /** Its path is relative to the working directory. */
@@ -56,6 +65,8 @@ export interface CliHost {
   /** Returns the date in the user's time zone, as `YYYY-MM-DD`. */
   today(): string
   readStdin(): Promise<Omit<SourceFile, 'path'>>
+  /** Reads a file of the working directory, or standard input for `-`, without holding it in memory. */
+  readLog(path: string, request: LogRequest): Promise<Result<LogPart, FileAccessError>>
   /** Set if `-` is among the paths of the command. */
   readonly pipedInput?: PipedInput
   /**

@@ -58,6 +58,7 @@ const host = createNodeJsCliHost(process.cwd(), {
   showProgress: progress.show,
   terminal: { colors: shouldUseColors(), columns: getTerminalWidth(), isAscii: lacksUnicode() },
   readStdin,
+  openStdin: () => process.stdin,
   startLanguageServer: async () => {
     loadServer('server.cjs')
     await new Promise(resolve => process.stdin.once('close', resolve))

@@ -2,13 +2,15 @@
 
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import type { CliHost } from '../cli/host.ts'
+import { type CliHost, stdinPath } from '../cli/host.ts'
 import { toolVersion } from '../cli/tool-version.ts'
 import { UsageError } from '../cli/usage.ts'
 import { err, ok } from '../core/control-flow/result.ts'
 import { createClusterWriter } from './cluster-writer.ts'
 import { readFilesAtPaths, readSourceFile, relativePath } from './disk-files.ts'
+import { describeFileError } from './file-errors.ts'
 import { findCommit } from './git-base.ts'
+import { readLogFile, readLogStream } from './log-input.ts'
 import { resolveRealPath } from './real-paths.ts'
 import { getFileId, replaceDiskFile, validateEditable } from './replace-file.ts'
 import { createGitComparisonHosts } from './revision-host.ts'
@@ -30,7 +32,10 @@ import {
 export type ProcessIo = Pick<
   CliHost,
   'write' | 'writeStderr' | 'showProgress' | 'terminal' | 'readStdin' | 'startLanguageServer' | 'startMcpServer'
->
+> & {
+  /** Without it, a log on standard input is empty. */
+  readonly openStdin?: () => AsyncIterable<Uint8Array>
+}
 
 export function createNodeJsCliHost(folder: string, io: ProcessIo): CliHost {
   const workingFolder = resolveRealPath(folder)
@@ -46,6 +51,11 @@ export function createNodeJsCliHost(folder: string, io: ProcessIo): CliHost {
     },
     readPaths: (root, paths, exclude) => readFilesAtPaths(workingFolder, resolve(workingFolder, root), paths, exclude),
     readFile: (root, path) => readSourceFile(resolve(workingFolder, root, path), path),
+    readLog: (path, request) =>
+      (path === stdinPath
+        ? readLogStream(io.openStdin?.() ?? [], request)
+        : readLogFile(resolve(workingFolder, path), request)
+      ).then(ok, (error: unknown) => err({ path, reason: describeFileError(error) })),
     writeFile: (root, path, text, expectedText) => {
       const reason = replaceDiskFile(resolve(workingFolder, root, path), text, expectedText)
       return reason === undefined ? undefined : { path, reason }

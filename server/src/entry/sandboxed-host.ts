@@ -50,6 +50,10 @@ function createSandboxedHost(root: string, streams: Pick<CliHost, 'write' | 'wri
       const error = validatePath(base, path)
       return error ? err(error) : host.readFile(base, path)
     },
+    readLog: async (path, request) => {
+      const error = validatePath('', path)
+      return error ? err(error) : host.readLog(path, request)
+    },
     writeFile: (_, path) => ({ path, reason: 'the MCP server is read-only' }),
     clusterWriter: undefined,
     resolveWorkspaceRoot: path => {

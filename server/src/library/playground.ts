@@ -70,7 +70,9 @@ function explainPaste(files: readonly File[], current: Snapshot): string | undef
       ? files[0]!.text
       : ''
   const isKnown = current.nodes.length > 0 || recognizeError(text) !== undefined
-  const document = !isKnown ? undefined : explainText(text, createWorkspace({ today: today() }).snapshot())
+  const document = !isKnown
+    ? undefined
+    : explainText(text, createWorkspace({ today: today() }).snapshot(), { errorsOnly: true })
   return document && renderMarkdown(document.filter(({ kind }) => kind !== 'footnote'))
 }
 

@@ -61,6 +61,7 @@ function diagnose(
   const document = explainText(text, snapshot, {
     replication: entered && selectScenarios(snapshot, { replication: entered }).ok ? entered : undefined,
     toLink,
+    errorsOnly: hasOutput,
   })
   return document && withStaleNotice(analysis, { markdown: renderMarkdown(document) }).markdown
 }

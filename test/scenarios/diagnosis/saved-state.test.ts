@@ -115,7 +115,7 @@ ${createCapture('UN DN UN')}
   To view status related info of a node use "nodetool status" instead.
 `
     expect((await run('simulate', text)).text).toMatch(/^OK /)
-    expect((await run('explain cluster.txt', text)).status).toBe(2)
+    expect((await run('explain cluster.txt', text)).text).toContain('has no error message')
   })
 
   test('does not blame an RF that the nodes suffice for', async () => {

@@ -82,6 +82,15 @@ export const limitCases: Readonly<Record<keyof typeof inputLimits, LimitCase>> =
       return listReasonsOnDisk(folder)
     },
   },
+  logSize: {
+    max: 1,
+    says: 'Only the last 1 MiB of system.log were read',
+    async listGaps(size) {
+      const folder = createTempFolder({ 'system.log': `${'-'.repeat(1023)}\n`.repeat(size * 1024) })
+      const { output } = await folder.foretell('explain', 'system.log')
+      return output.split('\n').filter(line => line.includes('MiB'))
+    },
+  },
   linkedEntries: {
     max: 20,
     listGaps: size =>

@@ -42,6 +42,12 @@ export async function runCommand(
     terminal: { colors: false, columns: options.columns ?? 80, isAscii: options.isAscii ?? false },
     today: () => options.today ?? '2026-06-01',
     readStdin: async () => ({ text: options.standardInput ?? '' }),
+    readLog: async (path, { onText }) => {
+      const text = path === '-' ? (options.standardInput ?? '') : files.get(path)
+      if (text === undefined) return err({ path, reason: 'no such file or folder' })
+      onText(text)
+      return ok('all')
+    },
     readPaths: (_, paths, exclude) => {
       const matchedFiles = new Map<string, string>()
       const explicitFiles = new Set<string>()

@@ -16,6 +16,7 @@ export interface InputLimit {
 
 export const inputLimits = {
   fileSize: { max: 128, counted: 'MiB in one file' },
+  logSize: { max: 256, counted: 'MiB of a log that `explain` reads' },
   linkedEntries: { max: 200_000, counted: 'files and folders behind symbolic links' },
   scriptLength: { max: 1_000_000, counted: 'characters in one shell script or Dockerfile' },
   shellDepth: { max: 100, counted: 'levels of shell commands around `cqlsh`' },

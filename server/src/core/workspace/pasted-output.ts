@@ -56,6 +56,19 @@ export function findPastedState(
   return { snapshot: result.value, parsed: result.value.parsed.get(placePastedOutput(workspace, text).path)! }
 }
 
+/**
+ * Returns the path at which a snapshot has this output of a command, or undefined for any other text, such as a log.
+ * A file of the workspace keeps its own path, whose folder may tell whose output it is.
+ */
+export function findPastedOutput(workspace: Snapshot, text: string): Pick<Paste, 'snapshot' | 'path'> | undefined {
+  const parsed = recognizeSavedOutput({ path: pastedFileName, text })
+  if (!parsed || (parsed.outputs.length > 0 && parsed.outputs.every(({ kind }) => kind === 'log-settings')))
+    return undefined
+
+  const saved = [...workspace.parsed.values()].find(({ kind, file }) => kind === 'saved-output' && file.text === text)
+  return saved ? { snapshot: workspace, path: saved.file.path } : placePastedOutput(workspace, text)
+}
+
 /** A text without nodes, such as a version, would show the files' cluster as if it had been observed. */
 function hasMemberList({ clusters, path }: Paste): boolean {
   return clusters.some(cluster => listMemberListPaths(cluster).includes(path))

@@ -13,7 +13,14 @@ export interface LogEntry {
   readonly origin: string
   /** Such as `2026-01-05 10:00:01`. */
   readonly time: string | undefined
+  /** The number of entries that it stands for. It is above 1 only in the digest of a long log. */
+  readonly count: number
 }
+
+/** Only the start of a longer line is read. */
+export const maxLineLength = 20_000
+/** Text without levels would be one endless entry, so another starts after this many characters. */
+export const maxEntryLength = 200_000
 
 interface OpenEntry extends Pick<LogEntry, 'severity' | 'origin' | 'time'> {
   readonly messages: string[][]
@@ -62,34 +69,56 @@ const failurePattern =
 export const exceptionNamePattern = /\b[A-Z]\w{1,80}(?:Exception|Error)\b/g
 
 export function splitLogEntries(lines: readonly string[]): readonly LogEntry[] {
-  const entries: OpenEntry[] = []
+  const entries: LogEntry[] = []
+  const splitter = createEntrySplitter(entry => entries.push(entry))
+  for (const line of lines) splitter.add(line)
+  splitter.finish()
+  return entries
+}
+
+/** Takes a log line by line, and reports each entry once it is complete. */
+export function createEntrySplitter(onEntry: (entry: LogEntry) => void): { add(line: string): void; finish(): void } {
+  let entry: OpenEntry | undefined
+  let length = 0
   let previous = ''
   let file = ''
-  for (const prefixed of lines) {
+
+  function finish(): void {
+    if (entry) onEntry(closeEntry(entry))
+    entry = undefined
+    length = 0
+  }
+
+  function add(prefixed: string): void {
     const indented = prefixed.replace(linePrefixPattern, '')
     const line = indented.trim()
     if (fileHeaderPattern.test(line)) file = line
-    if (line === '' || line === file) continue
-    const origin = file + prefixed.slice(0, prefixed.length - indented.length).replace(changingPrefixPattern, '')
+    if (line === '' || line === file) return
+
     const isPythonCode = pythonFramePattern.test(previous) && indented.startsWith('    ')
-    const entry = entries.at(-1)
-    if (entry && (isPythonCode || continueEntry(entry, line, previous))) entry.lines.push(line)
+    if (entry && length < maxEntryLength && (isPythonCode || continueEntry(entry, line, previous)))
+      entry.lines.push(line)
     else {
+      finish()
+      const origin = file + prefixed.slice(0, prefixed.length - indented.length).replace(changingPrefixPattern, '')
       const open = isStackFrame(line) ? [] : [line]
       const time = timePattern.exec(prefixed.slice(0, 2 * maxHeaderLength))?.[0].replace('T', ' ')
-      entries.push({ severity: readSeverity(line), origin, time, messages: [open], lines: [line], open })
+      entry = { severity: readSeverity(line), origin, time, messages: [open], lines: [line], open }
     }
+
+    length += prefixed.length
     previous = line
   }
-  return entries.map(({ severity, origin, time, messages, lines }) => ({
-    severity,
-    origin,
-    time,
-    messages: messages
-      .flatMap(parts => parts.join(' ').split(causePattern))
-      .flatMap(message => message.replace(/\s+/g, ' ').trim() || []),
-    text: lines.join('\n'),
-  }))
+
+  return { add, finish }
+}
+
+function closeEntry({ severity, origin, time, messages: parts, lines }: OpenEntry): LogEntry {
+  const messages: string[] = []
+  for (const part of parts)
+    for (const message of part.join(' ').split(causePattern))
+      if (message.trim() !== '') messages.push(message.replace(/\s{2,}|[^\S ]/g, ' ').trim())
+  return { severity, origin, time, messages, text: lines.join('\n'), count: 1 }
 }
 
 const isStackFrame = (line: string): boolean =>

@@ -47,12 +47,16 @@ const isStoppingTransports = ({ text }: LogEntry): boolean =>
 const isLaunch = ({ text }: LogEntry): boolean => /Configuration location: |Node configuration:\[/.test(text)
 const isVersion = ({ text }: LogEntry): boolean => text.includes('Cassandra version: ')
 
-const isReady = ({ text, severity }: LogEntry): boolean =>
+export const isReady = ({ text, severity }: LogEntry): boolean =>
   severity !== 'error' && /Startup complete|Starting listening for CQL clients/.test(text)
 
 /** A node whose bootstrap has failed still logs "Startup complete". */
 const isHalfStarted = ({ text }: LogEntry): boolean =>
   /Not starting client transports|Some data streaming failed/.test(text)
+
+/** Checks for an entry that starts or ends a run, or a phase of one, without being an error itself. */
+export const isRunBoundary = (entry: LogEntry): boolean =>
+  [isLaunch, isVersion, isReady, isHalfStarted, isStoppingTransports].some(isKind => isKind(entry))
 
 /** Other threads fail too while a node exits. */
 const maxExitSeconds = 60

@@ -1,15 +1,16 @@
 /** Reads an error message, a log or a stack trace: which entry matters, what it means, and what can cause it. */
 
 import { groupBy } from '../../collections/group-by.ts'
-import { unique } from '../../collections/lists.ts'
+import { sumBy, unique } from '../../collections/lists.ts'
 import { redactLine } from '../../source/redact-secrets.ts'
 import { findRulesByError } from '../error-search.ts'
 import { type ErrorFacts, readErrorFacts } from './error-facts.ts'
 import type { ErrorKind, KnownCause, KnownError } from './known-error.ts'
-import { type LogEntry, namesException, splitLogEntries, unwrapLines } from './log-entries.ts'
+import { type LogEntry, maxLineLength, splitLogEntries, unwrapLines } from './log-entries.ts'
+import { type Log, readLog } from './log-reader.ts'
 import type { EntryPhase, LogRuns } from './log-runs.ts'
 import { divideIntoRuns, isInShutdownHook, isStartupFailure } from './log-runs.ts'
-import { matchLogEntry, type RowMatch } from './match-error.ts'
+import { type EntryMatch, isFailure, isNotice, matchEntry, ownProgramPattern, rejectionPattern } from './match-entry.ts'
 import { containsAnyPhrase, splitWords } from './phrases.ts'
 import { hideStatementValues } from './quoted-statement.ts'
 
@@ -55,26 +56,12 @@ export interface LogWarning {
   readonly count: number
 }
 
-interface MatchedEntry extends LogEntry {
-  readonly match: RowMatch | undefined
-  readonly isForeign: boolean
+interface MatchedEntry extends LogEntry, EntryMatch {
   readonly phase: EntryPhase
 }
 
-/** Only the end of a longer log, and the start of a longer line, is read. */
-const maxTextLength = 200_000
-const maxLineLength = 20_000
 const maxQuoteLength = 300
 const maxWarnings = 3
-
-const ownProgramPattern =
-  /cassandra|scylla|datastax|cql|nodetool|keyspace|sstable|commit ?log|gossip|consistency|contact point|no(?:host|node)available|node was available|local dc|tried for query|wireguard|\b(?:dse|wg\d{0,3}|9042|7199)\b|\.java:\d{1,5} - /i
-const otherProgramPattern =
-  /kafka|zookeeper|postgres|mysql|mariadb|redis|mongo|elasticsearch|opensearch|rabbitmq|hadoop|hbase|neo4j|jdbc|sqlite|nginx|servlet|catalina|gradle|maven|jenkins|minecraft|openvpn|grpc|spark|trino|presto|clickhouse|\b(?:gax|hive|npm|pip|dpkg|ssh|smtp|ldap)\b|\b(?:http|sql)|\bERROR \d{4} \(/i
-
-/** How cqlsh and the drivers introduce a rejection. With `-f`, cqlsh puts the script and its line first. */
-const rejectionPattern =
-  /(?:^|:\d{1,9}:)(?:(?:InvalidRequest|ConfigurationException|SyntaxException|AlreadyExists|Unauthorized|FunctionFailure): |Incomplete statement|Invalid syntax at )|Error from server: code=2[0-4]00|InvalidQueryException/m
 
 /** Returns the reading of a text that is an error of Cassandra, a driver or WireGuard. */
 export function recognizeError(text: string): ErrorReading | undefined {
@@ -83,19 +70,16 @@ export function recognizeError(text: string): ErrorReading | undefined {
 }
 
 /** Explains the last fatal entry of a text by its innermost cause. */
-export function readError(text: string): ErrorReading {
-  // Terminals add colors, and logs in JSON escape their line breaks.
-  const lines = text
-    .slice(-maxTextLength)
-    .replaceAll('\u001b', '\0')
-    .replace(/\0\[[\d;]{0,20}m/g, '')
-    .trim()
-    .split(/\r?\n|\\n(?:\\t)?/)
-    .map(line => line.slice(0, maxLineLength))
-  const asWritten = readLines(lines)
-  const unwrapped = unwrapLines(lines)
+export const readError = (text: string): ErrorReading => readLogError(readLog(text))
+
+export function readLogError({ content }: Log): ErrorReading {
+  if ('entries' in content) return readEntries(content.entries)
+
+  const asWritten = readEntries(splitLogEntries(content.lines))
+  const unwrapped = unwrapLines(content.lines)
   if (!unwrapped || asWritten.run) return asWritten
-  const joined = readLines(unwrapped.lines)
+
+  const joined = readEntries(splitLogEntries(unwrapped.lines))
   const gain = countKnown(joined) - countKnown(asWritten)
   return gain > 0 || (gain === 0 && unwrapped.isLikely) ? joined : asWritten
 }
@@ -109,30 +93,29 @@ const noEntry: MatchedEntry = {
   text: '',
   origin: '',
   time: undefined,
+  count: 1,
   match: undefined,
   isForeign: true,
   phase: 'current',
 }
 
-function readLines(lines: readonly string[]): ErrorReading {
-  const split = splitLogEntries(lines)
+function readEntries(split: readonly LogEntry[]): ErrorReading {
   const runs = divideIntoRuns(split)
-  const entries = split.map((entry): MatchedEntry => {
-    const isForeign = otherProgramPattern.test(entry.text) && !ownProgramPattern.test(entry.text)
-    const match = isForeign ? undefined : matchLogEntry(entry.messages)
-    return { ...entry, isForeign, match, phase: runs.getPhase(entry) }
-  })
+  const entries = split.map((entry): MatchedEntry => ({ ...entry, ...matchEntry(entry), phase: runs.getPhase(entry) }))
+  const isOwnLog = split.some(({ origin, text }) => ownProgramPattern.test(origin) || ownProgramPattern.test(text))
+
   const current = entries.filter(({ phase }) => phase !== 'earlier-run')
   const isHealthy = runs.start && !current.some(entry => isFailure(entry) && entry.phase !== 'aftermath')
-  if (isHealthy && entries.some(entry => isProblem(entry) || entry.match)) return readHealthyRun(entries, runs, lines)
-  return readEntry(chooseEntry(current) ?? noEntry, current, lines)
+  if (isHealthy && entries.some(entry => isProblem(entry) || entry.match))
+    return readHealthyRun(entries, runs, isOwnLog)
+  return readEntry(chooseEntry(current) ?? noEntry, current, isOwnLog)
 }
 
 /** A start settles the failure of an earlier start. It does not settle a crash, which can happen again. */
 function readHealthyRun(
   entries: readonly MatchedEntry[],
   { start, shutdown }: LogRuns,
-  lines: readonly string[],
+  isOwnLog: boolean,
 ): ErrorReading {
   const known = entries.filter(entry => entry.match && !isNotice(entry))
   const warning = known.findLast(entry => entry.phase === 'current' && !isPeerBack(entry, entries))
@@ -142,7 +125,7 @@ function readHealthyRun(
   const chosen = warning ?? crash ?? noEntry
   // Every start logs warnings that mean nothing.
   const others = entries.filter(entry => entry.phase === 'current' || (entry.phase === 'startup' && entry.match))
-  const reading = readEntry(chosen, others, lines)
+  const reading = readEntry(chosen, others, isOwnLog)
   const run: HealthyRun = {
     startTime: start!.time,
     shutdown: shutdown && { time: shutdown.time },
@@ -160,7 +143,7 @@ function isPeerBack(entry: MatchedEntry, entries: readonly MatchedEntry[]): bool
   return peer !== undefined && entries.findLast(({ text }) => text.includes(peer))!.text.includes(`${peer}UP`)
 }
 
-function readEntry(chosen: MatchedEntry, entries: readonly MatchedEntry[], lines: readonly string[]): ErrorReading {
+function readEntry(chosen: MatchedEntry, entries: readonly MatchedEntry[], isOwnLog: boolean): ErrorReading {
   const { match, messages } = chosen
   const entry = messages.join(' ')
   const facts = readErrorFacts(entry, chosen.text)
@@ -192,9 +175,7 @@ function readEntry(chosen: MatchedEntry, entries: readonly MatchedEntry[], lines
   if (chosen.isForeign) return { ...common, source: 'none', kind: 'unknown', meaning: '' }
   const relatedRules = findRelatedRules(entry)
   if (relatedRules.length > 0) return { ...common, source: 'rules', meaning: unknown, relatedRules }
-  return common.kind === 'startup' ||
-    common.kind === 'query' ||
-    (isProblem(chosen) && lines.some(line => ownProgramPattern.test(line)))
+  return common.kind === 'startup' || common.kind === 'query' || (isProblem(chosen) && isOwnLog)
     ? { ...common, source: 'log', meaning: unknown }
     : { ...common, source: 'none', meaning: '' }
 }
@@ -221,19 +202,6 @@ const shutdownHookMeaning =
   'The node was already shutting down when it logged this error. Look for the reason earlier in its log.'
 
 const isProblem = (entry: MatchedEntry): boolean => isFailure(entry) || entry.severity === 'warning'
-
-const isNotice = ({ match }: MatchedEntry): boolean => match?.row.precedence === 'notice'
-
-function isFailure(entry: MatchedEntry): boolean {
-  if (isNotice(entry)) return false
-  if (entry.severity !== undefined) return entry.severity === 'error'
-  return (
-    entry.match !== undefined ||
-    namesException(entry.text) ||
-    /\berror: /i.test(entry.text) ||
-    rejectionPattern.test(entry.text)
-  )
-}
 
 function chooseEntry(entries: readonly MatchedEntry[]): MatchedEntry | undefined {
   const preferences: readonly ((entry: MatchedEntry) => boolean)[] = [
@@ -293,6 +261,6 @@ function listWarnings(entries: readonly MatchedEntry[], chosen: MatchedEntry): r
   return [...groups.values()].slice(0, maxWarnings).map(group => {
     const entry = group[0]!
     const meaning = entry.match && formatMeaning(entry.match.row, readErrorFacts(entry.messages.join(' '), entry.text))
-    return { quote: quoteEntry(entry), meaning, count: group.length }
+    return { quote: quoteEntry(entry), meaning, count: sumBy(group, ({ count }) => count) }
   })
 }

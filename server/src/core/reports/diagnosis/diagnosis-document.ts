@@ -6,8 +6,9 @@ import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { ErrorFacts } from '../../help/errors/error-facts.ts'
 import { describeCauseStep, type ErrorKind } from '../../help/errors/known-error.ts'
-import type { ErrorReading, HealthyRun, LogWarning } from '../../help/errors/recognize-error.ts'
-import { readError } from '../../help/errors/recognize-error.ts'
+import { type Log, readLog } from '../../help/errors/log-reader.ts'
+import type { HealthyRun, LogWarning } from '../../help/errors/recognize-error.ts'
+import { readLogError } from '../../help/errors/recognize-error.ts'
 import { adviseOnDownNodes, adviseOnNodes } from '../../simulation/recovery/down-node-advice.ts'
 import { getLineText, offsetToPosition } from '../../source/line-index.ts'
 import { redactMessage } from '../../source/redact-secrets.ts'
@@ -19,6 +20,7 @@ import { listConfigurationPaths, listSavedOutputPaths, type Snapshot } from '../
 import { buildReportListBlock, type ReportBlock } from '../document.ts'
 import { type Diagnosis, diagnoseError } from './diagnose-error.ts'
 import { isNamedNode, selectErrorClusters } from './membership-evidence.ts'
+import { listOutputFindings, type OutputFindings } from './output-findings.ts'
 import { readErrorBesideOutput } from './saved-errors.ts'
 import { describeContradiction, describeShortages } from './shortage-messages.ts'
 import { adviseOnStoredMistake } from './stored-mistake.ts'
@@ -29,17 +31,26 @@ export interface DiagnosisOptions {
   readonly formatPath?: (path: string) => string
   /** Returns the target of a link to a line. */
   readonly toLink?: (span: Span) => string | undefined
+  /** Set by a front end that shows the findings of saved output itself. */
+  readonly errorsOnly?: boolean
 }
 
 const maxItems = 3
+const maxOutputFindings = 10
 const maxQuotedLength = 120
 
 /**
  * Explains a text. Saved output in it replaces that of the workspace, and the rest is read as an error. Returns
- * undefined if neither the tables, the rules nor the workspace know anything about the error.
+ * undefined if it has no such output, and neither the tables, the rules nor the workspace know anything about it.
  */
-export function explainText(
+export const explainText = (
   text: string,
+  workspace: Snapshot,
+  options?: DiagnosisOptions,
+): readonly ReportBlock[] | undefined => explainLog(readLog(text), workspace, options)
+
+export function explainLog(
+  log: Log,
   workspace: Snapshot,
   given: DiagnosisOptions = {},
 ): readonly ReportBlock[] | undefined {
@@ -47,19 +58,49 @@ export function explainText(
     formatPath: (path: string) => (baseName(path) === pastedFileName ? 'Pasted output' : path),
     ...given,
   }
-  const paste = findPastedState(workspace, text)
-  if (!paste) return buildDiagnosisDocument(readError(text), workspace, options)
-  const error = readErrorBesideOutput(paste.parsed)
-  return error && buildDiagnosisDocument(error, paste.snapshot, options)
+
+  const paste = findPastedState(workspace, log.start)
+  const snapshot = paste?.snapshot ?? workspace
+  const error = paste && log.isWhole ? readErrorBesideOutput(paste.parsed) : readLogError(log)
+  const diagnosis = error && diagnoseError(error, snapshot, options.replication)
+
+  // An error that the output explains needs nothing else.
+  const isExplained = diagnosis && error.source !== 'none' && (diagnosis.request || diagnosis.findings.causing[0])
+  const output = isExplained || options.errorsOnly ? undefined : listOutputFindings(workspace, log.start)
+  if (!output) return diagnosis && buildDiagnosisDocument(diagnosis, snapshot, options)
+  if (!diagnosis || error.source === 'none') return buildOutputDocument(output, options)
+
+  const document = buildDiagnosisDocument(diagnosis, snapshot, options)!
+  const { ofKind, named } = diagnosis.findings
+  const shown = new Set([...ofKind, ...named].map(({ headline }) => headline))
+  const others = output.findings.filter(({ headline }) => !shown.has(headline))
+  const isFootnote = ({ kind }: ReportBlock): boolean => kind === 'footnote'
+  return [
+    ...document.filter(block => !isFootnote(block)),
+    ...buildOutputFindingsBlock(others, options),
+    ...document.filter(isFootnote),
+  ]
+}
+
+const buildOutputFindingsBlock = (findings: readonly FindingOccurrence[], options: DiagnosisOptions) =>
+  buildPlacesBlock('Findings in the output', findings.map(toFindingPlace), options, maxOutputFindings)
+
+function buildOutputDocument({ findings, gaps }: OutputFindings, options: DiagnosisOptions): readonly ReportBlock[] {
+  const summary = `The text is the output of a command, and has no error message${findings.length > 0 ? '' : ' or finding'}.`
+  return [
+    { kind: 'paragraph', text: summary },
+    ...buildOutputFindingsBlock(findings, options),
+    ...buildReportListBlock('Not analyzed', gaps.slice(0, maxItems)),
+    { kind: 'footnote', text: 'For a full check, save the output beside your files and run `foretell check`.' },
+  ]
 }
 
 function buildDiagnosisDocument(
-  error: ErrorReading,
+  diagnosis: Diagnosis,
   snapshot: Snapshot,
   options: DiagnosisOptions,
 ): readonly ReportBlock[] | undefined {
-  const diagnosis = diagnoseError(error, snapshot, options.replication)
-  const { findings, request, statementFindings } = diagnosis
+  const { error, findings, request, statementFindings } = diagnosis
   // A single word is a search, and a line alone does not make a text an error.
   if (
     error.source === 'none' &&
@@ -204,13 +245,14 @@ function buildPlacesBlock(
   heading: string,
   places: readonly Place[],
   { formatPath = path => path, toLink }: DiagnosisOptions,
+  max = maxItems,
 ): readonly ReportBlock[] {
-  const items = places.slice(0, maxItems).map(({ span, text }) => ({
+  const items = places.slice(0, max).map(({ span, text }) => ({
     location: `${formatPath(span.file.path)}:${getLine(span) + 1}`,
     link: toLink?.(span),
     text,
   }))
-  const total = places.length > maxItems ? ` (${maxItems} of ${places.length})` : ''
+  const total = places.length > max ? ` (${max} of ${places.length})` : ''
   return items.length > 0 ? [{ kind: 'places', heading: heading + total, items }] : []
 }
 

@@ -13,6 +13,7 @@ import type { AssessedCluster } from '../../simulation/verdict/assess-failure.ts
 import type { SavedErrorDoubt } from '../../simulation/verdict/doubts.ts'
 import { describeDoubts, formatDoubt } from '../../simulation/wording/doubt-messages.ts'
 import { allAspects, type Coverage, createCoverage } from '../../source/not-analyzed.ts'
+import { getSpanText, type Span } from '../../source/span.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { listMemberListPaths } from '../../workspace/named-captures.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -23,12 +24,19 @@ import { diagnoseRequest } from './request-shortages.ts'
 const closingLinePattern =
   /^[ \t]{0,8}(?:Warning: "nodetool ring"|To view status related info|Note: Non-system keyspaces).*/gm
 
+/** A table that lacks its closing line takes in the lines of a log that follow it. */
+function trimLogLines(span: Span): Span {
+  const lines = getSpanText(span).split('\n')
+  const last = lines.findLastIndex(text => text.trim() !== '' && !/^(?:WARN|INFO|DEBUG) /.test(text))
+  return { ...span, end: span.start + lines.slice(0, last + 1).join('\n').length }
+}
+
 /** Reads one error from each text around the outputs of a file. The warnings of nodetool and its JVM are none. */
 const listErrorsBesideOutput = memoize((parsed: ParsedFile): readonly ErrorReading[] => {
   const { text } = parsed.file
   const outputs = parsed.kind === 'saved-output' ? parsed.outputs : []
   // The settings of a start are one line of a log.
-  const spans = outputs.flatMap(({ kind, span }) => (kind === 'log-settings' ? [] : span))
+  const spans = outputs.flatMap(({ kind, span }) => (kind === 'log-settings' ? [] : trimLogLines(span)))
   return [...spans, undefined]
     .map((span, index) => text.slice(spans[index - 1]?.end ?? 0, span?.start).replace(closingLinePattern, ''))
     .filter(part => part.trim() !== '')

@@ -114,6 +114,27 @@ export const topologyErrors: readonly KnownError[] = [
     ],
   },
   {
+    kind: 'node',
+    messages: ['Token * changing ownership from'],
+    meaning: 'Two nodes claim the same token, and only one of them keeps it.',
+    causes: [
+      cause(
+        'New nodes started together, and chose the same tokens.',
+        'Check that `nodetool status` lists every node with all its tokens. Start each new node after the last is UN.',
+        'deploy/concurrent-bootstrap',
+      ),
+      cause(
+        'A node was replaced, or has a new address.',
+        'That is harmless if the message names its old and its new address.',
+      ),
+      cause(
+        '`initial_token` was copied from another node.',
+        'Compare that setting on the two nodes.',
+        'tokens/repeated-token',
+      ),
+    ],
+  },
+  {
     kind: 'startup',
     messages: ['Cannot replace address with a node that is already bootstrapped'],
     meaning: 'The node is told to replace another, but has already joined a cluster.',
