@@ -1,5 +1,6 @@
 /** Document symbols (the outline) entry point: dispatches to the provider for each kind of file. */
 
+import { isQuotable } from '../model/project-config/config-secrets.ts'
 import { isSecretValue, redactMessage, redactSetting } from '../source/redact-secrets.ts'
 import type { Span } from '../source/span.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
@@ -33,7 +34,7 @@ function collectSymbols(parsed: ParsedFile, snapshot: Snapshot): readonly Docume
     case 'wireguard':
       return getWireGuardSymbols(parsed, snapshot)
     case 'foretell-yaml':
-      return parsed.root ? listMappingSymbols(parsed.root, 0) : []
+      return parsed.root ? dropLogins(listMappingSymbols(parsed.root, 0)) : []
     case 'rackdc':
     case 'topology':
       return parsed.entries.map(({ key, value, keySpan, span }) => ({
@@ -55,6 +56,10 @@ function collectSymbols(parsed: ParsedFile, snapshot: Snapshot): readonly Docume
       return []
   }
 }
+
+/** In `{ password: a,b }`, YAML takes a part of the secret for a key. */
+const dropLogins = (symbols: readonly DocumentSymbol[]): readonly DocumentSymbol[] =>
+  symbols.flatMap(symbol => (isQuotable(symbol.nameSpan) ? { ...symbol, children: dropLogins(symbol.children) } : []))
 
 /** Deeper levels of a configuration file are not useful in an outline. */
 const maxDepth = 4

@@ -27,6 +27,8 @@ const secretNameSources = [
 const secretNameSource = secretNameSources.join('|')
 const secretNamePattern = new RegExp(secretNameSource, 'i')
 
+export const isSecretName = (name: string): boolean => secretNamePattern.test(name)
+
 const quotedValuePattern = /'(?:[^']|'')*'?|"[^"]*"?|\$\$.*/y
 const valuePattern = /'[^']*'?|"[^"]*"?|[^\s"']+/y
 
@@ -44,6 +46,16 @@ interface SecretPattern {
 
 const secretNamePrefix = new RegExp(secretNameSource, 'gi')
 const storePasswordPrefix = /(?:store|key)_?password/gi
+
+/**
+ * `me:x@host`, as in a seed. The password may contain `,` and `@`, but `db1:7000,` is a port, and
+ * `cassandra:5.0@sha256` is an image.
+ */
+const loginPattern: SecretPattern = {
+  prefix: /\w:(?!\/\/|\d{1,5}[,;])/g,
+  secret: /[^\s"@]{1,200}(?:@[^\s"@,]{0,100}){0,5}(?=@(?!sha\d)[\w[${])/y,
+  inMessages: true,
+}
 
 const secretPatterns: readonly SecretPattern[] = [
   // `keystore_password: x`, to the end of the line, because a secret may contain spaces, quotes and any other
@@ -68,6 +80,7 @@ const secretPatterns: readonly SecretPattern[] = [
   // `https://me:x@host`, `https://x@host`
   { prefix: /:\/\//g, separator: /[^\s/:@"']{0,200}:/y, secret: /[^\s"'@]{1,200}(?=@)/y, inMessages: true },
   { prefix: /:\/\//g, secret: /[^\s/:@"']{8,200}(?=@)/y, inMessages: true },
+  loginPattern,
   // `nodetool -pw x`, `keytool -storepass x`, `wg set wg0 private-key x`
   {
     prefix: /(?:^|[\s"'])--?(?=[a-z])/gi,
@@ -159,6 +172,10 @@ export function redactMessage(text: string): string {
   const redacted = secretPatterns.filter(({ inMessages }) => inMessages).reduce(redactMatches, text)
   return redacted.replace(keyLikePattern, key => (isMostlyWords(key) ? key : maskSecret(key)))
 }
+
+/** Redacts the passwords in a list of hosts before it is split at its commas. The result has the same length. */
+export const redactLogins = (hosts: string): string =>
+  hosts.includes('@') ? redactMatches(hosts, loginPattern) : hosts
 
 /** A WireGuard key: 32 bytes in base64, as `wg` prints them. */
 export const wireguardKeyPattern = /^[A-Za-z0-9+/]{42}[AEIMQUYcgkosw048]=$/

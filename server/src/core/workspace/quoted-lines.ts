@@ -7,6 +7,7 @@
  */
 
 import { memoize } from '../cache/memoize.ts'
+import { redactConfigLine } from '../model/project-config/config-secrets.ts'
 import { getLineStarts, getLineText } from '../source/line-index.ts'
 import { maskSecret, redactLine, redactLineInContext, redactSetting } from '../source/redact-secrets.ts'
 import type { SourceFile } from '../source/source-file.ts'
@@ -44,6 +45,8 @@ const classifyFile = memoize(
   },
 )
 
+const isProjectConfig = ({ path }: SourceFile): boolean => detectFileKindByName(path) === 'foretell-yaml'
+
 /** Booleans, small numbers with a unit, addresses, references to variables, and the names of Cassandra's classes. */
 const harmlessValuePattern =
   /^["']?(?:true|false|yes|no|\d{1,5}[a-z]{0,3}|\d{1,3}(?:\.\d{1,3}){1,3}|\$\{?\w{1,80}\}?|[a-z]{1,40}(?:Snitch|Strategy)|[|>]-?)?["']?$/i
@@ -57,6 +60,7 @@ function isHarmless(key: string, value: string): boolean {
  * value of a variable is shown.
  */
 export function redactQuotedLine(file: SourceFile, line: number, subject?: LineRange): string {
+  if (isProjectConfig(file)) return redactConfigLine(file, line)
   const redacted = redactLineInContext(index => getLineText(file, index), line)
   if (classifyFile(file) === 'output') return maskSavedSecrets(file, line, redacted)
   if (classifyFile(file) === 'code') return maskOtherLiterals(file, line, subject)
@@ -152,6 +156,7 @@ const schemaOptionPattern =
 /** Checks whether a line that no finding is about may hold a secret that `redactLineInContext` would not recognize. */
 export function mayHoldUnrecognizedSecret(file: SourceFile, line: number): boolean {
   const text = getLineText(file, line).trim()
+  if (isProjectConfig(file)) return redactConfigLine(file, line).trim() !== redactLine(text)
   switch (classifyFile(file)) {
     case 'fixed-keys':
       return redactSetting(text) !== redactLine(text)

@@ -8,6 +8,7 @@ import { isMalformedHost } from '../../ip/host-text.ts'
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
 import { absent, type Fact, known, knownValue, unknown } from '../../source/fact.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
+import { redactLogins } from '../../source/redact-secrets.ts'
 import type { Span } from '../../source/span.ts'
 import { createSpan, type Located, located } from '../../source/span.ts'
 import { isTypoOf } from '../../strings/closest-name.ts'
@@ -80,7 +81,7 @@ function splitSeeds(scalar: YamlScalar): Located<SeedEntry>[] {
   const quoted = scalar.style !== 'plain'
   const verbatim = isVerbatim(scalar, quoted ? 1 : 0)
   const start = scalar.span.start + (quoted ? 1 : 0)
-  return parseSeedList(scalar.text).map(({ entry, from }) =>
+  return parseSeedList(redactLogins(scalar.text)).map(({ entry, from }) =>
     located(
       entry,
       verbatim ? createSpan(scalar.span.file, start + from, start + from + entry.text.length) : scalar.span,

@@ -10,6 +10,7 @@ import type { ParsedForetellYaml } from '../../syntax/parsed-file.ts'
 import type { YamlNode, YamlScalar } from '../../syntax/yaml/yaml-tree.ts'
 import { type InvalidAssertion, parseAssertion } from './assertion.ts'
 import { buildProjectConfig } from './build-project-config.ts'
+import { isQuotable } from './config-secrets.ts'
 import { isStrayKey, rejoinSplitNumbers } from './flow-entries.ts'
 import { type ForetellYaml, foretellYamlSchema } from './foretell-yaml-schema.ts'
 import type { ProjectConfig, ProjectConfigProblem } from './project-config.ts'
@@ -99,7 +100,8 @@ function toPlainValue(
   if (node.kind === 'scalar') return toPlainScalar(node, path)
   const result: { [key: string]: PlainValue } = Object.create(null)
   for (const entry of rejoinSplitNumbers(node)) {
-    const key = entry.key.text
+    // In `{ password:hunter2 }` and `{ password: a,b }`, YAML takes the secret for a key.
+    const key = isStrayKey(entry) && !isQuotable(entry.key.span) ? '••••' : entry.key.text
     const keyPath = [...path, key]
     if (isStrayKey(entry))
       problems.push({
@@ -258,7 +260,8 @@ function suggestValue(valueSpan: Span | undefined, issue: SchemaIssue) {
 
 function describeActualValue(span: Span): string {
   const text = getSpanText(span)
-  return text !== '' && text.length <= 40 && !text.includes('\n') ? ` ${/^["']/.test(text) ? text : `"${text}"`}` : ''
+  if (text === '' || text.length > 40 || !isQuotable(span)) return ''
+  return ` ${/^["']/.test(text) ? text : `"${text}"`}`
 }
 
 function findAncestorSpan(path: YamlPath, spans: SpanIndex): Span | undefined {

@@ -2,11 +2,13 @@
  * Startup validation of addresses and seeds. A host name is checked only for its form, because its resolution depends
  * on the machine.
  */
+
 import { isSeriesBefore, isSince } from '../../../catalog/cassandra-version.ts'
 import type { VersionSeries } from '../../../catalog/versions/version-series.ts'
 import { isMalformedHost } from '../../../ip/host-text.ts'
 import { normalizeIpAddress } from '../../../ip/ip-network.ts'
 import { knownValue } from '../../../source/fact.ts'
+import { redactLogins } from '../../../source/redact-secrets.ts'
 import { isLoadedYamlBean, isLoadedYamlMap, type LoadedSettingValue, unknownLoadedValue } from '../load/loaded-value.ts'
 import {
   getStartupSettingSpan,
@@ -118,7 +120,7 @@ function validateSeeds(config: StartupConfig, parameters: LoadedSettingValue): S
     const expected = { kind: 'form', format: 'seed-list' } as const
     return createStartupError(config, name, { kind: 'bad-value', check: 'seeds-type', span, expected })
   }
-  const results = seeds
+  const results = redactLogins(seeds)
     .split(',')
     .map(entry => ({ entry: entry.trim(), status: classifySeed(config.series, entry.trim()) }))
   const badPort = results.find(({ status }) => status === 'bad-port')
@@ -133,7 +135,7 @@ function validateSeeds(config: StartupConfig, parameters: LoadedSettingValue): S
     })
   }
   if (results.some(({ status }) => status === 'yes')) return undefined
-  return createStartupError(config, name, { kind: 'missing', check: 'no-seed', span, actual: seeds })
+  return createStartupError(config, name, { kind: 'missing', check: 'no-seed', span, actual: redactLogins(seeds) })
 }
 
 /** Determines whether an entry of the seed list can be a seed. In 3.11 an empty entry means the local host. */
