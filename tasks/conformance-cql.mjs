@@ -22,6 +22,7 @@ const folder = join(root, 'test/conformance/cql')
 const classes = join(root, '.cache/conformance-cql')
 const suites = [
   { program: 'AskParser', file: 'syntax.json' },
+  { program: 'AskParser', file: 'other-syntax.json' },
   { program: 'AskTableOptions', file: 'table-options.json' },
 ]
 

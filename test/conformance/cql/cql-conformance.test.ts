@@ -7,8 +7,10 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { allVersionSeries, type VersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
+import { tokenizeCql } from '../../../server/src/core/syntax/cql/lexer.ts'
 import { parseCql } from '../../../server/src/core/syntax/cql/parser.ts'
 import type { CqlKeyspaceStatement } from '../../../server/src/core/syntax/cql/syntax-tree.ts'
+import { traceCqlStatement } from '../../../server/src/core/validation/cql/grammar/trace-statement.ts'
 import type { CqlReplication } from '../../../server/src/core/validation/cql/replication.ts'
 import {
   getEffectiveReplicationFactors,
@@ -39,6 +41,17 @@ test.each(allVersionSeries.map((series, i) => [series, i] as const))(
       return acceptsSyntax(statement, series) !== (verdicts[i] === 'a')
     })
     expect(mismatches.map(([verdicts, statement]) => `${verdicts[i]} ${JSON.stringify(statement)}`)).toEqual([])
+  },
+)
+
+test.each(allVersionSeries.map((series, i) => [series, i] as const))(
+  'completion and formatting read types, indexes, views, roles and grants as the parser of Cassandra %s does',
+  (series, i) => {
+    const mismatches = (readRecording('other-syntax.json') as ParserResult[]).filter(
+      ([verdicts, text]) =>
+        traceCqlStatement(text, tokenizeCql(text, 0, text.length), series).isValid !== (verdicts[i] === 'a'),
+    )
+    expect(mismatches).toEqual([])
   },
 )
 

@@ -28,6 +28,14 @@ const addedIn = {
   'between-and-not': '6.0',
   /** `SELECT … WITH included_indexes = …`. */
   'select-options': '6.0',
+  /** `ACCESS TO DATACENTERS` in a role. */
+  'role-datacenters': '4.0',
+  'hashed-password': '4.1',
+  /** `GRANT SELECT, MODIFY`, and `ON ALL TABLES IN KEYSPACE`. */
+  'wider-grants': '4.1',
+  /** `ACCESS FROM CIDRS` in a role. */
+  'role-cidrs': '5.0',
+  'generated-password': '6.0',
 } as const satisfies Record<string, VersionSeries>
 
 /** Removed constructs. The given series and later ones reject them. */

@@ -10,6 +10,7 @@ import {
   expectCqlSymbol,
   failCqlSyntax,
   failCqlSyntaxWithoutResult,
+  markCqlSlot,
   parseNestedCql,
 } from './parser-primitives.ts'
 
@@ -34,6 +35,7 @@ function parseType(cursor: CqlGrammarCursor): TypeCategory | undefined {
 }
 
 function parseTypeBody(cursor: CqlGrammarCursor): TypeCategory | undefined {
+  markCqlSlot(cursor, 'type')
   const token = peekCqlToken(cursor)
   if (token?.kind === 'string') {
     if (!isMarshalType(token.text))

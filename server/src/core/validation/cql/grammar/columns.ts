@@ -1,32 +1,29 @@
 /** Grammar of column definitions, column masks and column constraints. */
 import { cqlComparisonConstraints, hasCqlConstruct, unaryCqlConstraints } from '../../../catalog/cql-grammar-changes.ts'
-import {
-  consumeCqlSymbol,
-  consumeCqlWord,
-  consumeCqlWordPair,
-  isCqlSymbol,
-  isCqlWord,
-  peekCqlToken,
-} from '../../../syntax/cql/cursor.ts'
+import { consumeCqlSymbol, isCqlSymbol, isCqlWord, peekCqlToken } from '../../../syntax/cql/cursor.ts'
 import type { CqlToken } from '../../../syntax/cql/lexer.ts'
 import { parseColumnType } from './column-types.ts'
 import {
   type CqlGrammarCursor,
+  consumeCqlPhrase,
   consumeCqlToken,
+  expectCqlColumnAs,
   expectCqlColumnName,
   expectCqlName,
+  expectCqlPhrase,
   expectCqlSymbol,
-  expectCqlWord,
   failCqlSyntax,
+  markCqlSlot,
   parseCqlAndList,
   parseCqlCommaList,
+  parseCqlListItem,
+  startsCqlPhrase,
 } from './parser-primitives.ts'
 import { isCqlConstantToken, parseCqlFunctionCall, parseTermValue } from './terms.ts'
 
-/** The columns, clustering orders and primary key that a CREATE TABLE statement has declared so far. */
+/** The columns and the primary key that a CREATE TABLE statement has declared so far. */
 export interface TableDeclarations {
   readonly columns: Set<string>
-  readonly orderedColumns: Set<string>
   hasPrimaryKey: boolean
 }
 
@@ -35,11 +32,12 @@ export interface TableDeclarations {
  * allowed.
  */
 export function parseColumnDefinitions(cursor: CqlGrammarCursor, declarations: TableDeclarations): boolean {
-  if (!parseColumnDefinition(cursor, declarations)) return false
+  const parseItem = () => parseCqlListItem(cursor, ',', () => parseColumnDefinition(cursor, declarations))
+  if (!parseItem()) return false
   while (consumeCqlSymbol(cursor, ',')) {
     const next = peekCqlToken(cursor)
     if (isCqlSymbol(next, ',') || isCqlSymbol(next, ')')) continue
-    if (!parseColumnDefinition(cursor, declarations)) return false
+    if (!parseItem()) return false
   }
   return (
     consumeCqlSymbol(cursor, ')') ||
@@ -66,12 +64,13 @@ function explainUnexpectedToken(cursor: CqlGrammarCursor): string | undefined {
 
 function parseColumnDefinition(cursor: CqlGrammarCursor, declarations: TableDeclarations): boolean {
   const first = peekCqlToken(cursor)
-  if (consumeCqlWord(cursor, 'primary'))
-    return expectCqlWord(cursor, 'key') && parsePrimaryKey(cursor) && declarePrimaryKey(cursor, declarations, first)
+  if (startsCqlPhrase(cursor, 'primary', 'key'))
+    return parsePrimaryKey(cursor) && declarePrimaryKey(cursor, declarations, first)
+  markCqlSlot(cursor, 'new-name')
   if (!parseTypedColumn(cursor, hasCqlConstruct('not-null-column', cursor.series))) return false
   const keyToken = peekCqlToken(cursor)
-  if (consumeCqlWord(cursor, 'primary')) {
-    if (!expectCqlWord(cursor, 'key') || !declarePrimaryKey(cursor, declarations, keyToken)) return false
+  if (startsCqlPhrase(cursor, 'primary', 'key')) {
+    if (!expectCqlPhrase(cursor, 'primary', 'key') || !declarePrimaryKey(cursor, declarations, keyToken)) return false
   }
   if (hasCqlConstruct('refuses-repeated-columns', cursor.series)) {
     if (declarations.columns.has(first!.text))
@@ -85,15 +84,15 @@ function parseColumnDefinition(cursor: CqlGrammarCursor, declarations: TableDecl
 export function parseTypedColumn(cursor: CqlGrammarCursor, allowsNotNull = false): boolean {
   const column = peekCqlToken(cursor)
   if (!expectCqlColumnName(cursor) || !parseColumnType(cursor)) return false
-  consumeCqlWord(cursor, 'static')
-  if (allowsNotNull) consumeCqlWordPair(cursor, 'not', 'null')
+  consumeCqlPhrase(cursor, 'static')
+  if (allowsNotNull) consumeCqlPhrase(cursor, 'not', 'null')
   if (
     hasCqlConstruct('masked-column', cursor.series) &&
-    isCqlWord(peekCqlToken(cursor), 'masked') &&
+    startsCqlPhrase(cursor, 'masked', 'with') &&
     !parseColumnMask(cursor)
   )
     return false
-  if (!hasCqlConstruct('check-constraint', cursor.series) || !isCqlWord(peekCqlToken(cursor), 'check')) return true
+  if (!hasCqlConstruct('check-constraint', cursor.series) || !consumeCqlPhrase(cursor, 'check')) return true
   return parseColumnConstraints(cursor, column!.text)
 }
 
@@ -108,41 +107,35 @@ function declarePrimaryKey(
   return true
 }
 
-/** Parses `(a, b)` or `((a, b), c)`. */
-function parsePrimaryKey(cursor: CqlGrammarCursor): boolean {
-  if (!expectCqlSymbol(cursor, '(')) return false
+const expectKeyColumn = expectCqlColumnAs('key-column')
+
+/** Parses `PRIMARY KEY (a, b)` or `PRIMARY KEY ((a, b), c)`. */
+export function parsePrimaryKey(cursor: CqlGrammarCursor): boolean {
+  if (!expectCqlPhrase(cursor, 'primary', 'key') || !expectCqlSymbol(cursor, '(')) return false
   const hasPartitionKey = consumeCqlSymbol(cursor, '(')
-    ? parseCqlCommaList(cursor, ')', expectCqlColumnName)
-    : expectCqlColumnName(cursor)
+    ? parseCqlCommaList(cursor, ')', expectKeyColumn)
+    : expectKeyColumn(cursor)
   if (!hasPartitionKey) return false
-  return consumeCqlSymbol(cursor, ',')
-    ? parseCqlCommaList(cursor, ')', expectCqlColumnName)
-    : expectCqlSymbol(cursor, ')')
+  return consumeCqlSymbol(cursor, ',') ? parseCqlCommaList(cursor, ')', expectKeyColumn) : expectCqlSymbol(cursor, ')')
 }
 
 /** Parses `MASKED WITH DEFAULT` or `MASKED WITH function(…)`. */
 export function parseColumnMask(cursor: CqlGrammarCursor): boolean {
-  cursor.index++
-  if (!expectCqlWord(cursor, 'with')) return false
-  if (
-    isCqlWord(peekCqlToken(cursor), 'default') &&
-    !isCqlSymbol(peekCqlToken(cursor, 1), '(') &&
-    !isCqlSymbol(peekCqlToken(cursor, 1), '.')
-  )
-    return consumeCqlToken(cursor)
+  if (!expectCqlPhrase(cursor, 'masked', 'with')) return false
+  const isCall = isCqlSymbol(peekCqlToken(cursor, 1), '(') || isCqlSymbol(peekCqlToken(cursor, 1), '.')
+  if (!isCall && consumeCqlPhrase(cursor, 'default')) return true
   return parseCqlFunctionCall(cursor, 'a masking function, or `DEFAULT`') !== undefined
 }
 
 const comparisonOperators: ReadonlySet<string> = new Set(['=', '<', '<=', '>', '>=', '!='])
 
-/** Parses `CHECK constraint AND …` for the named column. */
+/** Parses the `constraint AND …` after CHECK, for the named column. */
 export function parseColumnConstraints(cursor: CqlGrammarCursor, column: string): boolean {
-  cursor.index++
   return parseCqlAndList(cursor, () => parseColumnConstraint(cursor, column))
 }
 
 function parseColumnConstraint(cursor: CqlGrammarCursor, column: string): boolean {
-  if (consumeCqlWordPair(cursor, 'not', 'null')) return true
+  if (consumeCqlPhrase(cursor, 'not', 'null')) return true
   const subject = peekCqlToken(cursor)
   if (!expectCqlName(cursor, 'a constraint')) return false
   const name = subject!.kind === 'word' ? subject!.text : ''

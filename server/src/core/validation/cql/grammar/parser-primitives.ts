@@ -11,6 +11,7 @@ import {
   consumeCqlSymbol,
   consumeCqlWord,
   isCqlSymbol,
+  isCqlWord,
   peekCqlToken,
 } from '../../../syntax/cql/cursor.ts'
 import type { CqlToken } from '../../../syntax/cql/lexer.ts'
@@ -34,6 +35,44 @@ export interface CqlSyntaxError extends CqlExpectation {
   readonly end: number
 }
 
+/** What a name or a value stands for at its place in a schema statement. */
+export type CqlSlot =
+  | 'new-name'
+  | 'added-column'
+  | 'keyspace'
+  | 'table'
+  | 'view'
+  | 'user-type'
+  | 'index'
+  | 'role'
+  | 'type'
+  | 'column'
+  | 'key-column'
+  | 'ordered-column'
+  | 'dropped-column'
+  | 'renamed-column'
+  | 'indexed-column'
+  | 'field'
+  | 'option'
+  | 'option-value'
+  | 'boolean'
+  | 'index-class'
+  | 'datacenter'
+  | 'cidr-group'
+  | 'function'
+  | 'language'
+  | 'trigger'
+
+/** What the grammar notes for completion and formatting while it reads a schema statement. */
+export interface CqlTrace {
+  /** The indexes of the tokens that were read as keywords. A column named `key` is none. */
+  readonly keywords: Set<number>
+  /** By the index of their first token. The index after the last token tells what may come next. */
+  readonly slots: Map<number, CqlSlot>
+  /** The phrases that may follow the last token, in lowercase. */
+  readonly nextPhrases: Set<string>
+}
+
 /** A position in the tokens of a statement that is being validated for one version series. */
 export interface CqlGrammarCursor extends CqlCursor {
   readonly text: string
@@ -46,6 +85,7 @@ export interface CqlGrammarCursor extends CqlCursor {
   depth: number
   /** Set while a selector is parsed, which is a term that can name columns. */
   onColumn?: ((name: CqlToken) => void) | undefined
+  readonly trace?: CqlTrace
 }
 
 /** Deeper nesting is rejected, because it causes a stack overflow in Cassandra. */
@@ -102,6 +142,49 @@ export function expectCqlWord(cursor: CqlGrammarCursor, word: string): boolean {
   return consumeCqlWord(cursor, word) || failCqlSyntax(cursor, `\`${word.toUpperCase()}\``)
 }
 
+export function expectCqlString(cursor: CqlGrammarCursor): boolean {
+  return peekCqlToken(cursor)?.kind === 'string' ? consumeCqlToken(cursor) : failCqlSyntax(cursor, 'a string')
+}
+
+/** Notes what the next token stands for. Always returns true. */
+export function markCqlSlot(cursor: CqlGrammarCursor, slot: CqlSlot): true {
+  cursor.trace?.slots.set(cursor.index, slot)
+  return true
+}
+
+/** Counts the words of a phrase that come next. If the statement ends first, the others are what may follow it. */
+function matchPhrase(cursor: CqlGrammarCursor, words: readonly string[]): number {
+  let count = 0
+  while (count < words.length && isCqlWord(peekCqlToken(cursor, count), words[count]!)) count++
+
+  const isCutOff = count < words.length && cursor.index + count === cursor.tokens.length
+  if (isCutOff) cursor.trace?.nextPhrases.add(words.slice(count).join(' '))
+  return count
+}
+
+/** Checks whether the first word of a phrase comes next. */
+export const startsCqlPhrase = (cursor: CqlGrammarCursor, ...words: readonly string[]): boolean =>
+  matchPhrase(cursor, words) > 0
+
+/** Consumes a phrase of keywords if all of it comes next, and returns whether it did. */
+export function consumeCqlPhrase(cursor: CqlGrammarCursor, ...words: readonly string[]): boolean {
+  if (matchPhrase(cursor, words) < words.length) return false
+
+  for (let i = 0; i < words.length; i++) cursor.trace?.keywords.add(cursor.index + i)
+  cursor.index += words.length
+  return true
+}
+
+/** Consumes a phrase, or records an error at its first missing word. */
+export function expectCqlPhrase(cursor: CqlGrammarCursor, ...words: readonly string[]): boolean {
+  return consumeCqlPhrase(cursor, ...words) || words.every(word => expectCqlWord(cursor, word))
+}
+
+/** Parses a phrase that may be left out, but must be whole once it has begun. */
+export function parseOptionalCqlPhrase(cursor: CqlGrammarCursor, ...words: readonly string[]): boolean {
+  return !startsCqlPhrase(cursor, ...words) || expectCqlPhrase(cursor, ...words)
+}
+
 /** Checks whether a token can be the name of a keyspace, table or column in this version. */
 export function isCqlName(cursor: CqlGrammarCursor, token: CqlToken | undefined): boolean {
   return token?.kind === 'quoted-name' || (token?.kind === 'word' && canBeCqlIdentifier(token.text, cursor.series))
@@ -126,9 +209,16 @@ export function expectCqlColumnName(cursor: CqlGrammarCursor): boolean {
   return expectCqlName(cursor, 'a column')
 }
 
-/** Consumes `table` or `keyspace.table`. */
-export function expectCqlTableName(cursor: CqlGrammarCursor): boolean {
+/** Returns a parser for the name of a column that stands for `slot`. */
+export const expectCqlColumnAs =
+  (slot: CqlSlot) =>
+  (cursor: CqlGrammarCursor): boolean =>
+    markCqlSlot(cursor, slot) && expectCqlColumnName(cursor)
+
+/** Consumes `name` or `keyspace.name`, which is the form of tables, views, types, indexes and functions. */
+export function expectCqlQualifiedName(cursor: CqlGrammarCursor, slot: CqlSlot): boolean {
   const expected = 'a table name'
+  markCqlSlot(cursor, slot)
   if (!expectCqlName(cursor, expected)) return false
   return !consumeCqlSymbol(cursor, '.') || expectCqlName(cursor, expected)
 }
@@ -149,6 +239,34 @@ export function parseCqlCommaList(
 export function parseCqlAndList(cursor: CqlGrammarCursor, parseItem: (cursor: CqlGrammarCursor) => boolean): boolean {
   do {
     if (!parseItem(cursor)) return false
-  } while (consumeCqlWord(cursor, 'and'))
+  } while (consumeCqlPhrase(cursor, 'and'))
   return true
+}
+
+/**
+ * Parses a column or an option. With a trace, a mistake in it is recorded and skipped, so that completion still works
+ * in the items after it.
+ */
+export function parseCqlListItem(cursor: CqlGrammarCursor, separator: ',' | 'and', parse: () => boolean): boolean {
+  const end = cursor.trace && findItemEnd(cursor, separator)
+  const isValid = parse()
+  if (end === undefined || (isValid && cursor.index >= end)) return isValid
+
+  failCqlSyntax(cursor, 'the end of the item')
+  cursor.index = end
+  return true
+}
+
+/** Finds the next separator outside brackets, or the parenthesis that closes the list. */
+function findItemEnd({ tokens, index }: CqlCursor, separator: string): number | undefined {
+  let depth = 0
+  for (let i = index; i < tokens.length; i++) {
+    const { kind, text } = tokens[i]!
+    if (kind !== 'symbol' && kind !== 'word') continue
+
+    if (depth === 0 && (text === separator || text === ')')) return i
+    if ('({<'.includes(text)) depth++
+    else if (')}>'.includes(text) && depth > 0) depth--
+  }
+  return undefined
 }

@@ -8,17 +8,20 @@ import {
   expectCqlSymbol,
   failCqlSyntax,
   isCqlName,
+  markCqlSlot,
   parseCqlAndList,
+  parseCqlListItem,
 } from './parser-primitives.ts'
 import { isCqlConstantToken, isUnreservedKeyword, parseCqlTerm } from './terms.ts'
 
 export function parseCqlPropertyList(cursor: CqlGrammarCursor): boolean {
   const seen = new Set<string>()
-  return parseCqlAndList(cursor, () => parseCqlProperty(cursor, seen))
+  return parseCqlAndList(cursor, () => parseCqlListItem(cursor, 'and', () => parseCqlProperty(cursor, seen)))
 }
 
 /** Parses `name = constant`, `name = keyword` or `name = {map}`. Each name may appear only once. */
 export function parseCqlProperty(cursor: CqlGrammarCursor, seen: Set<string>): boolean {
+  markCqlSlot(cursor, 'option')
   const name = peekCqlToken(cursor)
   if (!name || !isCqlName(cursor, name))
     return failCqlSyntax(cursor, name?.kind === 'string' ? 'a property name without quotes' : 'a property name')
@@ -30,11 +33,18 @@ export function parseCqlProperty(cursor: CqlGrammarCursor, seen: Set<string>): b
 }
 
 function parsePropertyValue(cursor: CqlGrammarCursor): boolean {
+  markCqlSlot(cursor, 'option-value')
   const token = peekCqlToken(cursor)
   if (isCqlSymbol(token, '{')) return parsePropertyMap(cursor)
   if (isCqlConstantToken(token) || (token?.kind === 'word' && isUnreservedKeyword(cursor, token.text)))
     return consumeCqlToken(cursor)
   return failCqlSyntax(cursor, 'a quoted string, a number, a boolean or a map')
+}
+
+/** Parses the `= {…}` after the OPTIONS of an index or a role. */
+export function parseCqlOptionsMap(cursor: CqlGrammarCursor): boolean {
+  if (!expectCqlSymbol(cursor, '=')) return false
+  return isCqlSymbol(peekCqlToken(cursor), '{') ? parsePropertyMap(cursor) : failCqlSyntax(cursor, 'a map')
 }
 
 /** The state of a property map that is being parsed. */

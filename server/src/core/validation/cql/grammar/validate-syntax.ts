@@ -12,42 +12,15 @@ import type { VersionSeries } from '../../../catalog/versions/version-series.ts'
 import { containsControlStructure, containsPlaceholder } from '../../../source/placeholder.ts'
 import { getSpanText } from '../../../source/span.ts'
 import { findClosestName, isTypoOf } from '../../../strings/closest-name.ts'
-import {
-  consumeCqlSymbol,
-  consumeCqlWord,
-  consumeCqlWordPair,
-  isCqlSymbol,
-  isCqlWord,
-  peekCqlToken,
-} from '../../../syntax/cql/cursor.ts'
+import { consumeCqlSymbol, consumeCqlWord, isCqlWord, peekCqlToken } from '../../../syntax/cql/cursor.ts'
 import { findHiddenStatement } from '../../../syntax/cql/hidden-statements.ts'
 import { type CqlToken, tokenizeCql } from '../../../syntax/cql/lexer.ts'
 import { fillPlaceholders, joinPlaceholders, mayBeTemplateSyntax } from '../../../syntax/cql/placeholders.ts'
 import { isStatementKeyword } from '../../../syntax/cql/statement-splitter.ts'
 import type { CqlStatement } from '../../../syntax/cql/syntax-tree.ts'
 import type { CqlTokenTree } from '../../../syntax/cql/token-tree.ts'
-import { parseColumnType } from './column-types.ts'
-import {
-  parseColumnConstraints,
-  parseColumnDefinitions,
-  parseColumnMask,
-  parseTypedColumn,
-  type TableDeclarations,
-} from './columns.ts'
-import {
-  type CqlExpectation,
-  type CqlGrammarCursor,
-  consumeCqlToken,
-  expectCqlColumnName,
-  expectCqlName,
-  expectCqlSymbol,
-  expectCqlTableName,
-  expectCqlWord,
-  failCqlSyntax,
-  parseCqlAndList,
-  parseCqlCommaList,
-} from './parser-primitives.ts'
-import { parseCqlProperty, parseCqlPropertyList } from './properties.ts'
+import { expectKeyspace, parseKeyspaceStatement, parseTableStatement } from './keyspaces-and-tables.ts'
+import { type CqlExpectation, type CqlGrammarCursor, consumeCqlToken, failCqlSyntax } from './parser-primitives.ts'
 
 export type CqlSyntaxResult =
   | { readonly accepted: true }
@@ -227,141 +200,4 @@ function parseStatement(cursor: CqlGrammarCursor): boolean | undefined {
     default:
       return undefined
   }
-}
-
-function parseKeyspaceStatement(cursor: CqlGrammarCursor, verb: string): boolean {
-  if (verb === 'drop') return parseIfExists(cursor, true) && expectKeyspace(cursor)
-  const isConditionValid =
-    verb === 'create' ? parseIfNotExists(cursor) : parseIfExists(cursor, supportsAlterIfExists(cursor))
-  return isConditionValid && expectKeyspace(cursor) && expectCqlWord(cursor, 'with') && parseCqlPropertyList(cursor)
-}
-
-function parseTableStatement(cursor: CqlGrammarCursor, verb: string): boolean {
-  if (verb === 'create') return parseCreateTable(cursor)
-  return verb === 'alter' ? parseAlterTable(cursor) : parseIfExists(cursor, true) && expectCqlTableName(cursor)
-}
-
-function expectKeyspace(cursor: CqlGrammarCursor): boolean {
-  return expectCqlName(cursor, 'a keyspace name')
-}
-
-function parseIfNotExists(cursor: CqlGrammarCursor): boolean {
-  return !consumeCqlWord(cursor, 'if') || (expectCqlWord(cursor, 'not') && expectCqlWord(cursor, 'exists'))
-}
-
-function parseIfExists(cursor: CqlGrammarCursor, isSupported: boolean): boolean {
-  if (!isCqlWord(peekCqlToken(cursor), 'if')) return true
-  if (!isSupported) return failCqlSyntax(cursor, { expected: 'a name', note: '`IF EXISTS` was added in Cassandra 4.1' })
-  cursor.index++
-  return expectCqlWord(cursor, 'exists')
-}
-
-/** Checks whether this version allows IF EXISTS and IF NOT EXISTS in ALTER and its clauses. */
-function supportsAlterIfExists(cursor: CqlGrammarCursor): boolean {
-  return hasCqlConstruct('alter-if-exists', cursor.series)
-}
-
-function parseCreateTable(cursor: CqlGrammarCursor): boolean {
-  if (!parseIfNotExists(cursor) || !expectCqlTableName(cursor)) return false
-  if (hasCqlConstruct('create-table-like', cursor.series) && consumeCqlWord(cursor, 'like')) {
-    if (!expectCqlTableName(cursor)) return false
-    return !consumeCqlWord(cursor, 'with') || parseLikeProperties(cursor)
-  }
-  const declarations: TableDeclarations = { columns: new Set(), orderedColumns: new Set(), hasPrimaryKey: false }
-  if (!expectCqlSymbol(cursor, '(') || !parseColumnDefinitions(cursor, declarations)) return false
-  return !consumeCqlWord(cursor, 'with') || parseTableProperties(cursor, declarations)
-}
-
-function parseLikeProperties(cursor: CqlGrammarCursor): boolean {
-  const seen = new Set<string>()
-  return parseCqlAndList(cursor, () => {
-    const isCopyOption =
-      isCqlWord(peekCqlToken(cursor), 'indexes', 'comments') && !isCqlSymbol(peekCqlToken(cursor, 1), '=')
-    if (isCopyOption) return consumeCqlToken(cursor)
-    return consumeCqlWordPair(cursor, 'security', 'labels') || parseCqlProperty(cursor, seen)
-  })
-}
-
-function parseTableProperties(cursor: CqlGrammarCursor, declarations: TableDeclarations): boolean {
-  const seen = new Set<string>()
-  return parseCqlAndList(cursor, () => {
-    if (consumeCqlWordPair(cursor, 'compact', 'storage')) return true
-    if (!consumeCqlWordPair(cursor, 'clustering', 'order')) return parseCqlProperty(cursor, seen)
-    return expectCqlWord(cursor, 'by') && expectCqlSymbol(cursor, '(') && parseClusteringOrder(cursor, declarations)
-  })
-}
-
-/** Parses the columns of CLUSTERING ORDER BY, starting after the opening parenthesis. */
-function parseClusteringOrder(cursor: CqlGrammarCursor, declarations: TableDeclarations): boolean {
-  return parseCqlCommaList(cursor, ')', () => {
-    const column = peekCqlToken(cursor)
-    if (!expectCqlColumnName(cursor)) return false
-    if (!consumeCqlWord(cursor, 'asc', 'desc')) return failCqlSyntax(cursor, '`ASC` or `DESC`')
-    if (column && hasCqlConstruct('refuses-repeated-columns', cursor.series)) {
-      if (declarations.orderedColumns.has(column.text)) return failCqlSyntax(cursor, `\`${column.text}\` once`, column)
-      declarations.orderedColumns.add(column.text)
-    }
-    return true
-  })
-}
-
-function parseAlterTable(cursor: CqlGrammarCursor): boolean {
-  if (!parseIfExists(cursor, supportsAlterIfExists(cursor)) || !expectCqlTableName(cursor)) return false
-  if (consumeCqlWord(cursor, 'with')) return parseCqlPropertyList(cursor)
-  if (consumeCqlWord(cursor, 'alter')) return parseAlterColumn(cursor)
-  if (consumeCqlWord(cursor, 'add')) return parseAddColumns(cursor)
-  if (consumeCqlWord(cursor, 'drop')) return parseDropColumns(cursor)
-  if (consumeCqlWord(cursor, 'rename')) return parseRenameColumns(cursor)
-  return failCqlSyntax(cursor, '`WITH`, `ADD`, `DROP`, `RENAME` or `ALTER`')
-}
-
-function expectAlteredColumn(cursor: CqlGrammarCursor): boolean {
-  if (peekCqlToken(cursor)?.kind === 'empty-quoted-name' && hasCqlConstruct('altering-the-empty-column', cursor.series))
-    return consumeCqlToken(cursor)
-  return expectCqlColumnName(cursor)
-}
-
-function parseAlterColumn(cursor: CqlGrammarCursor): boolean {
-  const hasMasks = hasCqlConstruct('masked-column', cursor.series)
-  const hasChecks = hasCqlConstruct('check-constraint', cursor.series)
-  const conditional = hasMasks && consumeCqlWord(cursor, 'if')
-  if (conditional && !expectCqlWord(cursor, 'exists')) return false
-  const column = peekCqlToken(cursor)
-  if (!expectAlteredColumn(cursor)) return false
-  if (!conditional && consumeCqlWord(cursor, 'type')) return parseColumnType(cursor)
-  if (hasMasks && isCqlWord(peekCqlToken(cursor), 'masked')) return parseColumnMask(cursor)
-  if (hasMasks && consumeCqlWord(cursor, 'drop'))
-    return (hasChecks && consumeCqlWord(cursor, 'check')) || expectCqlWord(cursor, 'masked')
-  if (hasChecks && isCqlWord(peekCqlToken(cursor), 'check')) return parseColumnConstraints(cursor, column!.text)
-  return failCqlSyntax(cursor, hasMasks ? '`TYPE`, `MASKED` or `DROP MASKED`' : '`TYPE`')
-}
-
-/** Parses a single item or a parenthesized list such as `(x, y)`. */
-function parseItemOrList(cursor: CqlGrammarCursor, parseItem: (cursor: CqlGrammarCursor) => boolean): boolean {
-  return consumeCqlSymbol(cursor, '(') ? parseCqlCommaList(cursor, ')', parseItem) : parseItem(cursor)
-}
-
-function parseAddColumns(cursor: CqlGrammarCursor): boolean {
-  return (!supportsAlterIfExists(cursor) || parseIfNotExists(cursor)) && parseItemOrList(cursor, parseTypedColumn)
-}
-
-function parseDropColumns(cursor: CqlGrammarCursor): boolean {
-  if (consumeCqlWordPair(cursor, 'compact', 'storage')) return true
-  if (!parseIfExists(cursor, supportsAlterIfExists(cursor)) || !parseItemOrList(cursor, expectCqlColumnName))
-    return false
-  if (!consumeCqlWord(cursor, 'using')) return true
-  if (!expectCqlWord(cursor, 'timestamp')) return false
-  const timestamp = peekCqlToken(cursor)
-  if (timestamp?.kind !== 'integer') return failCqlSyntax(cursor, 'an integer')
-  const value = BigInt(timestamp.text)
-  if (value > 9223372036854775807n || value < -9223372036854775808n) return failCqlSyntax(cursor, 'a 64-bit integer')
-  return consumeCqlToken(cursor)
-}
-
-function parseRenameColumns(cursor: CqlGrammarCursor): boolean {
-  if (!parseIfExists(cursor, supportsAlterIfExists(cursor))) return false
-  return parseCqlAndList(
-    cursor,
-    () => expectCqlColumnName(cursor) && expectCqlWord(cursor, 'to') && expectCqlColumnName(cursor),
-  )
 }
