@@ -166,6 +166,7 @@ const scenarios = {
   'code-alone': { write: code.writeCodeAlone, run: code.codeAlone },
   'code-two-clients': { write: code.writeTwoClients, settings: inLight, run: code.twoClients },
   queries: { write: writeQueryWorkspace, run: queries },
+  'schema-typing': { ...(await loadSources('test/e2e/scenarios/schema-typing.ts')) },
   dependencies: { ...(await loadSources('test/e2e/scenarios/dependencies.ts')) },
   'lost-site': { ...(await loadSources('test/e2e/scenarios/lost-site.ts')) },
   'committed-files': { ...(await loadSources('test/e2e/scenarios/committed-files.ts')) },

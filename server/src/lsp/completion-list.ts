@@ -29,7 +29,10 @@ export function toCompletionList(
   const isOwnLanguage = parsed.kind === 'cql' || parsed.kind === 'wireguard'
   const candidates = isOwnLanguage ? all : omitAfterCompleteValue(all, offset)
   const isLong = candidates.length > maxItems
-  const isIncomplete = isLong || (!isOwnLanguage && all.some(({ kind }) => kind !== 'key' && kind !== 'snippet'))
+  // In CQL, the list depends on the typed word: it may be a new name, or complete in another case.
+  const dependsOnWord = parsed.kind === 'cql' && all.length > 0
+  const isIncomplete =
+    isLong || dependsOnWord || (!isOwnLanguage && all.some(({ kind }) => kind !== 'key' && kind !== 'snippet'))
   const matching = candidates.filter(
     ({ label, replace }) =>
       !isLong || matchesSubsequence(label, getSpanText({ file, start: replace.start, end: offset })),

@@ -3,7 +3,7 @@
  * linked editing, semantic tokens and formatting.
  */
 
-import type { Connection, InlayHint, SelectionRange } from 'vscode-languageserver'
+import type { Connection, FormattingOptions, InlayHint, SelectionRange } from 'vscode-languageserver'
 import { getDocumentLinks } from '../core/editor/document-links.ts'
 import { getDocumentSymbols } from '../core/editor/document-symbols.ts'
 import { getFoldingRanges } from '../core/editor/folding.ts'
@@ -127,19 +127,25 @@ function registerSemanticTokenHandlers(connection: Connection, { withDocument, g
   }))
 }
 
+const getIndent = ({ insertSpaces, tabSize }: FormattingOptions): string => (insertSpaces ? ' '.repeat(tabSize) : '\t')
+
 function registerFormattingHandlers(connection: Connection, { withDocument }: LspRequestRunner): void {
   connection.onDocumentFormatting(params =>
-    withDocument('formatting', params, [], ({ snapshot, path }) => getFormattingEdits(snapshot, path).map(toTextEdit)),
+    withDocument('formatting', params, [], ({ snapshot, path }) =>
+      getFormattingEdits(snapshot, path, { indent: getIndent(params.options) }).map(toTextEdit),
+    ),
   )
   connection.onDocumentRangeFormatting(params =>
     withDocument('formatting', params, [], ({ snapshot, path, range }) =>
-      getFormattingEdits(snapshot, path, range).map(toTextEdit),
+      getFormattingEdits(snapshot, path, { indent: getIndent(params.options), range }).map(toTextEdit),
     ),
   )
-  connection.onDocumentRangesFormatting(({ textDocument, ranges }) => {
+  connection.onDocumentRangesFormatting(({ textDocument, ranges, options }) => {
     const edits = ranges.flatMap(range =>
       withDocument('formatting', { textDocument, range }, [], context =>
-        getFormattingEdits(context.snapshot, context.path, context.range).map(toTextEdit),
+        getFormattingEdits(context.snapshot, context.path, { indent: getIndent(options), range: context.range }).map(
+          toTextEdit,
+        ),
       ),
     )
     // A statement that overlaps two of the ranges is edited only once.
@@ -147,7 +153,7 @@ function registerFormattingHandlers(connection: Connection, { withDocument }: Ls
   })
   connection.onDocumentOnTypeFormatting(params =>
     withDocument('formatting', params, [], ({ snapshot, path, offset }) =>
-      getOnTypeFormattingEdits(snapshot, path, offset).map(toTextEdit),
+      getOnTypeFormattingEdits(snapshot, path, offset, getIndent(params.options)).map(toTextEdit),
     ),
   )
 }

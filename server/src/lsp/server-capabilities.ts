@@ -6,7 +6,7 @@ import {
   type ServerCapabilities,
   TextDocumentSyncKind,
 } from 'vscode-languageserver'
-import { cqlTriggerCharacters } from '../core/editor/completion.ts'
+import { cqlTriggerCharacter } from '../core/editor/completion.ts'
 import { formatTriggerCharacter } from '../core/editor/formatting.ts'
 import { semanticTokenKinds } from '../core/editor/semantic-tokens.ts'
 import { applyEditCommand, supportsCodeActionLiterals } from './client-fallbacks.ts'
@@ -36,7 +36,7 @@ export function buildServerCapabilities({
     textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Incremental, save: true },
     hoverProvider: true,
     completionProvider: {
-      triggerCharacters: [':', ' ', '=', "'", ',', '/', ...cqlTriggerCharacters],
+      triggerCharacters: [':', ' ', '=', "'", ',', '/', cqlTriggerCharacter],
       resolveProvider: true,
     },
     codeLensProvider: { resolveProvider: true },

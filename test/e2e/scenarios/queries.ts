@@ -29,14 +29,14 @@ export async function queries({ editor, step, picture, status, whatIf }: Stage):
     await page.keyboard.type(' = ?;')
     await waitForLine('SELECT prize FROM shop.prices WHERE sku = ? AND region = ?;')
   })
-  await step('a period and a parenthesis open the list by themselves', async () => {
+  await step('a period opens the list by itself, and a letter offers the columns of an index', async () => {
     const row = (hasText: string) => page.locator('.suggest-widget.visible .monaco-list-row.focused', { hasText })
     await page.keyboard.type(' CREATE INDEX ON shop')
     await page.keyboard.press('Escape')
     await page.keyboard.type('.')
     await row('prices').waitFor()
     await page.keyboard.press('Enter')
-    await page.keyboard.type('(')
+    await page.keyboard.type('(s')
     await row('sku').waitFor()
     await picture('index')
     await page.keyboard.press('Escape')

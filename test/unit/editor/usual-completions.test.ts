@@ -83,18 +83,18 @@ test.each([
 
 describe.each(['', '#- 002_change.cql\n'])('ALTER TABLE, in the schema or in a migration (%#)', file => {
   test.each([
-    ['shop.users $0', ['ADD', 'DROP', 'WITH', 'RENAME']],
-    ['IF EXISTS shop.users D$0', ['ADD', 'DROP', 'WITH', 'RENAME']],
+    ['shop.users $0', ['ADD', 'DROP', 'WITH', 'RENAME', 'ALTER']],
+    ['IF EXISTS shop.users D$0', ['ADD', 'DROP', 'WITH', 'RENAME', 'ALTER']],
     ['shop.users ADD $0', ['name type', 'IF NOT EXISTS']],
-    ['shop.users DROP $0', ['email', 'age']],
+    ['shop.users DROP $0', ['IF EXISTS', 'email', 'age']],
     ['shop.users DROP email$0;', ['email', 'age']],
     ['shop.users DROP IF EXISTS e$0', ['email', 'age']],
     ['shop.users DROP (email, $0', ['age']],
     ['shop.users DROP email $0', []],
-    ['shop.users RENAME $0', ['id']],
+    ['shop.users RENAME $0', ['IF EXISTS', 'id']],
     ['shop.users RENAME id $0', ['TO']],
-    ['shop.users ADD phone text $0', []],
-    ['shop.missing DROP $0', []],
+    ['shop.users ADD phone text $0', ['STATIC', 'MASKED WITH']],
+    ['shop.missing DROP $0', ['IF EXISTS']],
   ])('%s', (rest, expected) => {
     expect(listLabels(`${schema}${file}ALTER TABLE ${rest}`)).toEqual(expected)
   })

@@ -21,8 +21,11 @@ import { getSuppressionCompletions } from './suppression-comments.ts'
 import { getWireGuardCompletions } from './wireguard/completion.ts'
 import { getNetdevCompletions } from './wireguard/netdev-keys.ts'
 
-/** These open the list only in CQL. Elsewhere they would interrupt the typing of an address or a version. */
-export const cqlTriggerCharacters = ['.', '(']
+/** This opens the list only in CQL. Elsewhere it would interrupt the typing of an address or a version. */
+export const cqlTriggerCharacter = '.'
+
+/** A line of CQL often ends with one of these. Enter must then start a new line, so they open no list. */
+const lineEndCharacters = [',', '(']
 
 /** `trigger` is the typed character that asked for the list, if any. */
 export function getCompletions(
@@ -33,21 +36,32 @@ export function getCompletions(
 ): readonly CompletionItem[] {
   const parsed = snapshot.parsed.get(path)
   const inString = parsed && completeInString(snapshot, parsed, offset)
-  if (inString) return inString.filter(isOffered)
-  if (cqlTriggerCharacters.includes(trigger) && !findCqlFile(snapshot, path)) return []
-  const items = listCompletions(snapshot, path, offset)
+  if (inString) return lineEndCharacters.includes(trigger) ? [] : inString.filter(isOffered)
+  if (trigger === cqlTriggerCharacter && !findCqlFile(snapshot, path)) return []
+
+  const items = listCompletions(snapshot, { path, offset, trigger })
   const typed = items.find(({ kind, label, replace }) => kind === 'name' && label === getSpanText(replace))
   if (!typed) return items
+
   // `dc=wesy` declares that name, and so does `ALTER TABLE wesy`. It is an answer only if it exists without this text.
   const { file, start, end } = typed.replace
   const erased = snapshot.withTexts(new Map([[path, file.text.slice(0, start) + file.text.slice(end)]]))
-  const exists = listCompletions(erased, path, start).some(({ label }) => label === typed.label)
+  const exists = listCompletions(erased, { path, offset: start, trigger: '' }).some(
+    ({ label }) => label === typed.label,
+  )
   return exists ? items : items.filter(({ label }) => label !== typed.label)
 }
 
-function listCompletions(snapshot: Snapshot, path: string, offset: number): readonly CompletionItem[] {
+interface CompletionRequest {
+  readonly path: string
+  readonly offset: number
+  readonly trigger: string
+}
+
+function listCompletions(snapshot: Snapshot, request: CompletionRequest): readonly CompletionItem[] {
+  const { path, offset } = request
   const parsed = snapshot.parsed.get(path)
-  const complete = (source: Snapshot) => collectCompletions(source, path, offset)
+  const complete = (source: Snapshot) => collectCompletions(source, request)
   const finishedItems =
     parsed?.kind === 'unrecognised' ? completeHalfTypedLine(snapshot, parsed.file, offset, complete) : undefined
   return (finishedItems?.length ? finishedItems : complete(snapshot)).filter(isOffered)
@@ -57,12 +71,15 @@ function listCompletions(snapshot: Snapshot, path: string, offset: number): read
 const isOffered = ({ label }: CompletionItem): boolean =>
   label !== '' && !containsRedactedKey(redactWireGuardKeysInName(label))
 
-function collectCompletions(snapshot: Snapshot, path: string, offset: number): readonly CompletionItem[] {
+function collectCompletions(
+  snapshot: Snapshot,
+  { path, offset, trigger }: CompletionRequest,
+): readonly CompletionItem[] {
   const parsed = snapshot.parsed.get(path)
-  const directItems = parsed ? completeInFile(snapshot, parsed, offset) : []
+  const directItems = parsed ? completeInFile(snapshot, parsed, offset, trigger) : []
   if (directItems.length > 0) return directItems
   const renderedItems = queryRenderedFiles(snapshot, path, offset, (file, renderedOffset) =>
-    completeInRenderedFile(snapshot, file, renderedOffset),
+    completeInRenderedFile(snapshot, file, renderedOffset, trigger),
   )
   return (
     renderedItems ??
@@ -71,15 +88,25 @@ function collectCompletions(snapshot: Snapshot, path: string, offset: number): r
 }
 
 /** Completes in a rendered file, and keeps only the items that replace text that appears verbatim in the workspace. */
-function completeInRenderedFile(snapshot: Snapshot, file: ParsedFile, offset: number): CompletionItem[] | undefined {
-  const items = completeInFile(snapshot, file, offset).flatMap(item => {
+function completeInRenderedFile(
+  snapshot: Snapshot,
+  file: ParsedFile,
+  offset: number,
+  trigger: string,
+): CompletionItem[] | undefined {
+  const items = completeInFile(snapshot, file, offset, trigger).flatMap(item => {
     const edit = mapEditToSource({ span: item.replace, newText: '' })
     return edit ? [{ ...item, replace: edit.span }] : []
   })
   return items.length > 0 ? items : undefined
 }
 
-function completeInFile(snapshot: Snapshot, parsed: ParsedFile, offset: number): readonly CompletionItem[] {
+function completeInFile(
+  snapshot: Snapshot,
+  parsed: ParsedFile,
+  offset: number,
+  trigger: string,
+): readonly CompletionItem[] {
   const { path } = parsed.file
   const suppression = getSuppressionCompletions(snapshot, parsed, offset)
   if (suppression) return suppression
@@ -101,6 +128,6 @@ function completeInFile(snapshot: Snapshot, parsed: ParsedFile, offset: number):
     case 'cassandra-env':
       return getJavaOptionCompletions(snapshot, parsed, offset)
     default:
-      return getCqlCompletions(snapshot, path, offset)
+      return lineEndCharacters.includes(trigger) ? [] : getCqlCompletions(snapshot, path, offset, trigger !== '')
   }
 }

@@ -4,7 +4,6 @@ import { expect, test } from 'vitest'
 import { runToCompletion } from '../../../../server/src/core/control-flow/task.ts'
 import { getCompletions } from '../../../../server/src/core/editor/completion.ts'
 import { findKeyspaceAtOffset } from '../../../../server/src/core/editor/cql/cursor-context.ts'
-import { formatKeyspaceStatements } from '../../../../server/src/core/editor/cql/formatting.ts'
 import { getCqlSemanticTokens } from '../../../../server/src/core/editor/cql/semantic-tokens.ts'
 import { getCqlSignatureHelp } from '../../../../server/src/core/editor/cql/signature-help.ts'
 import { getCqlFoldingRanges, getCqlSymbols } from '../../../../server/src/core/editor/cql/symbols.ts'
@@ -12,7 +11,6 @@ import { findDefinition } from '../../../../server/src/core/editor/definition.ts
 import { getInlayHints } from '../../../../server/src/core/editor/inlay-hints.ts'
 import { computeRename } from '../../../../server/src/core/editor/rename/rename.ts'
 import { getSpanText } from '../../../../server/src/core/source/span.ts'
-import { applyEdits } from '../../../../server/src/core/source/text-edit.ts'
 import { parseCql } from '../../../../server/src/core/syntax/cql/parser.ts'
 import { buildSnapshot } from '../../../support/check.ts'
 import { parseFixture } from '../../../support/fixture.ts'
@@ -171,20 +169,6 @@ test('multi-line statements and comments can be folded', () => {
     'region create   key',
     'region CREATE TABLE',
   ])
-})
-
-test('formatting normalizes keyspace statements and is idempotent', () => {
-  const formatted = applyEdits(script.file, formatKeyspaceStatements(script, '5.0'))
-  expect(formatted).toContain(
-    "CREATE KEYSPACE Shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3} AND durable_writes = true;\n",
-  )
-  expect(formatKeyspaceStatements(parseCql({ path: 'a.cql', text: formatted }), '5.0')).toEqual([])
-})
-
-test('formatting skips statements that contain comments or are invalid', () => {
-  const text =
-    "create keyspace a with /* why */ replication={'class':'SimpleStrategy','replication_factor':1};\ncreate keyspace b with replication={'class':'SimpleStrategy',};\n"
-  expect(formatKeyspaceStatements(parseCql({ path: 'a.cql', text }), '5.0')).toEqual([])
 })
 
 test('semantic tokens distinguish keyspaces, datacenters, properties, tables and types', () => {

@@ -1,71 +1,79 @@
 /**
- * Formatter for CQL keyspace statements: one space between words, uppercase keywords and single spaces in maps.
- * Comments and statements that cannot be parsed are left unchanged.
+ * Formatter for CQL: it chooses the statements that can be laid out safely. Those are the ones about keyspaces, tables,
+ * types, indexes and views that the grammar accepts as a whole.
  */
 
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
-import { getSpanText } from '../../source/span.ts'
+import { getSuppressionComments } from '../../model/project-config/suppression-comment.ts'
+import { getLineStarts } from '../../source/line-index.ts'
+import { containsPlaceholder } from '../../source/placeholder.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
-import type { CqlKeyspaceStatement, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
-import { validateCqlSyntax } from '../../validation/cql/grammar/validate-syntax.ts'
+import { createCqlLexer, scanCqlToOffset } from '../../syntax/cql/lexer.ts'
+import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
+import { findMarkerEnd } from '../../syntax/merge-conflict.ts'
+import { type CqlObjectKind, traceCqlStatement } from '../../validation/cql/grammar/trace-statement.ts'
+import { type LayoutStyle, layOutStatement } from './statement-layout.ts'
 
-const keywords: ReadonlySet<string> = new Set([
-  'create',
-  'alter',
-  'keyspace',
-  'schema',
-  'if',
-  'not',
-  'exists',
-  'with',
-  'and',
-])
+const formattedKinds: ReadonlySet<CqlObjectKind | undefined> = new Set(['keyspace', 'table', 'type', 'index', 'view'])
 
-/** Returns the edits for the statements that are valid in the version series and contain no comment. */
-export function formatKeyspaceStatements(parsed: ParsedCql, series: VersionSeries): readonly TextEdit[] {
-  return parsed.statements.flatMap(statement => {
-    if (statement.kind !== 'create-keyspace' && statement.kind !== 'alter-keyspace') return []
-    if (statement.placeholder || validateCqlSyntax(statement, series).accepted !== true) return []
-    const newText = formatStatement(statement)
-    return newText === undefined || newText === getSpanText(statement.span) ? [] : { span: statement.span, newText }
+/** Returns one edit for each statement that changes. With a range, only the statements that it overlaps count. */
+export function formatSchemaStatements(
+  { file, statements, template, problems }: ParsedCql,
+  series: VersionSeries,
+  indent: string,
+  range?: Span,
+): readonly TextEdit[] {
+  if (template || problems.length > 0) return []
+
+  const style = { indent, lineBreak: file.text[file.text.indexOf('\n') - 1] === '\r' ? '\r\n' : '\n' }
+  const isSelected = ({ start, end }: Span) =>
+    !range ||
+    (range.start === range.end ? start <= range.start && range.end <= end : start < range.end && range.start < end)
+  return statements.flatMap(
+    ({ span }) => (isSelected(span) && !hasSuppressedLine(span) && formatStatement(span, series, style)) || [],
+  )
+}
+
+/** A suppression comment covers one line, so a finding that moved to another would come back. */
+function hasSuppressedLine({ file, start, end }: Span): boolean {
+  return getSuppressionComments(file).some(({ targetLine }) => {
+    if (targetLine === undefined) return false
+    const lineStarts = getLineStarts(file)
+    return lineStarts[targetLine]! < end && start < (lineStarts[targetLine + 1] ?? file.text.length)
   })
 }
 
-/** If a statement is longer than this, each property goes on its own line. */
-const maxLineWidth = 120
+function formatStatement({ file, start, end }: Span, series: VersionSeries, style: LayoutStyle): TextEdit | undefined {
+  const lexer = createCqlLexer(file.text, start, end)
+  scanCqlToOffset(lexer, end)
+  const { tokens } = lexer
+  const trace = traceCqlStatement(file.text, tokens, series)
+  if (!trace.isValid || !formattedKinds.has(trace.objectKind)) return undefined
 
-function formatStatement({ span, properties, name, tree }: CqlKeyspaceStatement): string | undefined {
-  const { file, start } = span
-  if (!name || tree.comments.some(comment => comment.start >= start)) return undefined
-  const tokens = tree.tokens.slice(tree.firstIndex)
-  const propertyStarts = new Set(properties.map(property => property.span.start))
-  const parts: string[] = []
-  let depth = 0
-  for (const [i, token] of tokens.entries()) {
-    const raw = file.text.slice(token.start, token.end)
-    const isKeyword =
-      token.kind === 'word' &&
-      depth === 0 &&
-      keywords.has(token.text) &&
-      token.start !== name.span.start &&
-      !propertyStarts.has(token.start)
-    const text = isKeyword ? raw.toUpperCase() : raw
-    const previous = tokens[i - 1]
-    const omitSpace = previous === undefined || ['{'].includes(previous.text) || ['}', ',', ':', ';'].includes(raw)
-    if (raw === '{') depth++
-    if (raw === '}') depth--
-    parts.push(omitSpace ? text : ` ${text}`)
-  }
-  const oneLine = parts.join('')
-  if (oneLine.length <= maxLineWidth) return oneLine
-  const breaks = new Set(
-    tokens.flatMap((token, i) =>
-      token.kind === 'word' &&
-      (token.text === 'with' || token.text === 'and') &&
-      parts[i]!.trim() === token.text.toUpperCase()
-        ? i
-        : [],
-    ),
-  )
-  return parts.map((part, i) => (breaks.has(i) ? `\n  ${part.trimStart()}` : part)).join('')
+  // The lexer skips conflict markers, and the grammar does not see the placeholders in strings.
+  const last = tokens.at(-1)!
+  if (tokens.some(({ text }) => containsPlaceholder(text)) || hasConflictMarker(file, start, last.end)) return undefined
+
+  const comments = lexer.comments.filter(comment => comment.start < last.end)
+  const lead = formatLead(file, start, style)
+  const span = createSpan(file, lead.start, last.end)
+  const newText = lead.text + layOutStatement({ text: file.text, tokens, comments, trace }, style)
+  return newText === getSpanText(span) ? undefined : { span, newText }
+}
+
+function hasConflictMarker({ text }: SourceFile, start: number, end: number): boolean {
+  for (let offset = start; offset < end; offset++)
+    if (text[offset - 1] === '\n' && findMarkerEnd(text, offset) !== undefined) return true
+  return false
+}
+
+/** Replaces the blanks before a statement, so that it starts a line. After a comment on its line, it stays there. */
+function formatLead({ text }: SourceFile, start: number, { lineBreak }: LayoutStyle): { start: number; text: string } {
+  let blank = start
+  while (text[blank - 1] === ' ' || text[blank - 1] === '\t') blank--
+
+  if (blank === 0 || text[blank - 1] === '\n') return { start: blank, text: '' }
+  return text[blank - 1] === ';' ? { start: blank, text: lineBreak } : { start, text: '' }
 }

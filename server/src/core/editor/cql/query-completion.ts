@@ -20,10 +20,10 @@ import { isEqualityOrIn, listRestrictions } from '../../validation/cql/query/rea
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CompletionItem } from '../editor-types.ts'
 import { suggestSelectorFunctions, suggestValueFunctions } from './function-completion.ts'
+import { suggestTables } from './name-completion.ts'
 import { findPlacedQuery } from './placed-queries.ts'
 import { listQueryTables, parseQueryRange } from './query-context.ts'
 import { describeColumnRole } from './query-hover.ts'
-import { suggestTables } from './statement-completion.ts'
 import { listOpenParentheses, type Suggestion, suggestKeywords } from './suggestion.ts'
 
 /** `word` is the word at the cursor. Returns undefined if it is not in a query. */

@@ -30,7 +30,7 @@ export function listIndexedColumns(
   return { table: located(index.table.text, index.table.span), columns }
 }
 
-const isStorageAttached = ({ implementation }: IndexDefinition): boolean =>
+export const isStorageAttached = ({ implementation }: Pick<IndexDefinition, 'implementation'>): boolean =>
   implementation === 'sai' || implementation === 'storageattachedindex'
 
 /** A column of a collection without a selector stands for its values. */
@@ -45,7 +45,7 @@ const serializeIndex = (index: IndexDefinition): string =>
 export const isSameIndex = (a: IndexDefinition, b: IndexDefinition): boolean => serializeIndex(a) === serializeIndex(b)
 
 const analyzerOptions = ['case_sensitive', 'normalize', 'ascii']
-const saiOptions = [
+export const saiOptions = [
   ...analyzerOptions,
   'similarity_function',
   'maximum_node_connections',
