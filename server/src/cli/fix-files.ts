@@ -126,6 +126,8 @@ function findObstacles(
 ): readonly PathAndReason[] {
   const snapshot = workspace.snapshot()
   const omitted = new Set(snapshot.omitted.skipped.map(({ file }) => file))
+  // An input that no cluster uses is still checked by itself.
+  for (const { file } of snapshot.inputs) omitted.delete(file)
   const checkedFiles = [...snapshot.parsed.values()].map(({ file }) => file).filter(({ path }) => !omitted.has(path))
   const filesByTarget = groupBy(checkedFiles, getLinkTarget)
   const findObstacle = ({ before, after }: FixedFileChange): string | undefined => {

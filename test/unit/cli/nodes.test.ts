@@ -23,7 +23,16 @@ test('JSON output has the values of settings, or the reason why a value is unkno
   const { output, status } = await runNodes('--format', 'json', '--settings', settings)
   expect(status).toBe(0)
   const report = JSON.parse(output)
-  expect(Object.keys(report)).toEqual(['version', 'clusters', 'meshes', 'templates', 'notNodes', 'skipped', 'coverage'])
+  expect(Object.keys(report)).toEqual([
+    'version',
+    'clusters',
+    'meshes',
+    'templates',
+    'notNodes',
+    'skipped',
+    'inputs',
+    'coverage',
+  ])
   expect(report.templates).toEqual([{ file: 'templates/cassandra.yaml.j2', why: expect.any(String) }])
   const [cluster] = report.clusters
   expect(cluster).toMatchObject({ datacenters: ['dc1', 'dc2'], release: { stated: expect.any(Boolean) } })

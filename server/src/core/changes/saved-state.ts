@@ -14,6 +14,7 @@ import {
 import { getJvmFacts } from '../model/node/jvm-facts.ts'
 import type { Node } from '../model/node/node.ts'
 import { getBooleanSetting, getNumberSetting } from '../model/node/setting.ts'
+import { storedValueReaders } from '../model/node/stored-values.ts'
 import { type Fact, known, knownValue } from '../source/fact.ts'
 import type { Span } from '../source/span.ts'
 import type { BeforeAfter } from './match-by-keys.ts'
@@ -42,7 +43,7 @@ export const findSavedStateConflicts: (pair: BeforeAfter<Node>) => readonly Save
           ...checkSavedFact('partitioner', after, before.partitioner, after.partitioner),
           ...checkSavedFact('num_tokens', after, getSavedTokenCount(before, after), getNumTokens(after)),
           ...checkSavedFact('datacenter', after, before.location.datacenter, after.location.datacenter),
-          ...checkSavedFact('rack', after, before.location.rack, after.location.rack),
+          ...checkSavedFact('rack', after, storedValueReaders.rack(before), storedValueReaders.rack(after)),
         ],
 )
 

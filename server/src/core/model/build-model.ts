@@ -34,6 +34,7 @@ import {
   type UnassignedKeyspace,
 } from './keyspace/schema-assignment.ts'
 import type { SelectedKeyspaces } from './keyspace/scripted-operations.ts'
+import type { BaseMembers } from './members/base-members.ts'
 import type { Mesh } from './mesh/mesh.ts'
 import type { ModelCaches } from './model-caches.ts'
 import { unspecifiedVersion, type VersionOverride } from './node/draft-version.ts'
@@ -99,6 +100,7 @@ export type { VersionOverride }
 interface ModelOverrides {
   readonly getVersion: VersionOverride
   readonly baseScripts?: BaseScripts | undefined
+  readonly baseMembers?: BaseMembers | undefined
   readonly reviseDeployment?: ((deployment: Deployment) => Deployment) | undefined
 }
 
@@ -106,13 +108,13 @@ interface ModelOverrides {
 export function buildModel(
   files: readonly ParsedFile[],
   configs: ProjectConfigIndex,
-  { getVersion: getOverride, baseScripts, reviseDeployment }: ModelOverrides,
+  { getVersion: getOverride, baseScripts, baseMembers, reviseDeployment }: ModelOverrides,
   caches: ModelCaches,
 ): Model {
   const allParts = splitIntoParts(files, configs, caches, reviseDeployment)
   const { parts, unusedFiles } = nameDrafts(allParts, getOverride, caches)
   const provisional = parts.map(part =>
-    joinScripts(buildProvisionalPart(part, getOverride, caches), { getOverride, baseScripts }),
+    joinScripts(buildProvisionalPart(part, getOverride, caches, baseMembers), { getOverride, baseScripts }),
   )
   const names = nameClusters(provisional.flatMap(({ groups }) => groups))
   const deployments = parts.flatMap(part => part.deployments)

@@ -24,6 +24,7 @@ import { listCreatedKeyspaces } from './keyspace/schema-precedence.ts'
 import type { SelectedKeyspaces } from './keyspace/scripted-operations.ts'
 import { serializeSelection } from './keyspace/scripted-operations.ts'
 import { dropWithheldSchemas } from './keyspace/withheld-schemas.ts'
+import type { BaseMembers } from './members/base-members.ts'
 import { listMembers } from './members/list-members.ts'
 import type { StatedOutcome } from './members/stated-outcome.ts'
 import { borrowSchemas, findStatedProduction, listProductionClients } from './members/stated-production.ts'
@@ -65,6 +66,7 @@ export function buildProvisionalPart(
   part: ProjectPart,
   getOverride: VersionOverride,
   caches: ModelCaches,
+  baseMembers: BaseMembers | undefined,
 ): ProvisionalPart {
   const toNode = (draft: NodeDraft) =>
     getOrCreateNode(draft, resolveDraftVersion(draft, part.config, getOverride), caches)
@@ -75,7 +77,7 @@ export function buildProvisionalPart(
   )
   const { groups, statedByGroup, bases, standaloneKeyspaces, notAnalyzed } = listMembers(
     nodes.filter(node => node.counted),
-    { ...part, toNode, cache: caches.observations },
+    { ...part, toNode, baseMembers, cache: caches.observations },
   )
   return {
     ...part,

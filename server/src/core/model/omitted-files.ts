@@ -1,199 +1,50 @@
-/**
- * Lists the files of a workspace that are not part of any cluster, with the reasons: templates, files that are not
- * nodes, and files that are not read.
- */
+/** Lists the files and entries of foretell.yaml that are not part of any cluster, with the reasons. */
 
 import { unique } from '../collections/lists.ts'
-import type { Deployment } from '../deployments/deployment.ts'
-import { hasHosts, listDeploymentPaths } from '../deployments/deployment-paths.ts'
-import { getBasis } from '../source/basis.ts'
-import { hasTemplateSuffix, stripTemplateSuffix } from '../source/placeholder.ts'
-import { listOriginFiles, resolveOrigin } from '../source/rendered-file.ts'
-import { baseName } from '../source/source-file.ts'
-import { detectFileEncryption } from '../syntax/encrypted-file.ts'
-import { detectFileKindByName } from '../syntax/file-kind.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
-import { findLookalikeYamlProduct } from '../syntax/yaml/cassandra-yaml-detection.ts'
 import type { Model } from './build-model.ts'
-import { describeClient } from './client/client.ts'
-import { listClientsWithoutCluster } from './client/client-gaps.ts'
 import { listClustersWithNodes } from './cluster/cluster.ts'
-import { listClusterAssumptions, listForeignFile } from './joins/describe-basis.ts'
+import type { InputState } from './input-state.ts'
+import { listClusterAssumptions } from './joins/describe-basis.ts'
 import type { FileJoins } from './joins/file-joins.ts'
-import { listOmittedSchemas } from './keyspace/omitted-schemas.ts'
-import type { Node } from './node/node.ts'
-import { describeNonNodeRole } from './node/node-role.ts'
-import { listCopiedNodeFiles } from './node/non-node-files.ts'
-import { listStrayFiles } from './node/stand-in-nodes.ts'
-
-/** A workspace path, with a short reason (`why`) for omitting the file. */
-export interface OmittedFile {
-  readonly file: string
-  readonly why: string
-}
-export interface OmittedNode extends OmittedFile {
-  /** The name that the node would have. */
-  readonly name: string
-}
+import { type SetAsideFiles, sortByPath } from './set-aside-files.ts'
 
 /** The omitted files as `foretell nodes --format json` prints them. Each list is in path order. */
-export interface OmittedFiles {
-  /** Each template represents an unknown number of nodes, hosts or keyspaces. */
-  readonly templates: readonly OmittedFile[]
-  /** Configuration that is checked but is not a node or host of its own. */
-  readonly notNodes: readonly OmittedNode[]
-  /** Files that are not checked: they are excluded, or belong to another program that uses the same file name. */
-  readonly skipped: readonly OmittedFile[]
+export interface OmittedFiles extends SetAsideFiles {
   /** What is assumed about files that are encrypted or outside the workspace. Absent if nothing is. */
   readonly assumptions?: readonly string[]
 }
 
-/**
- * Lists the files that a model omits. `excluded` holds the files that foretell.yaml excludes, and `duplicates` the
- * paths that repeat another one through a symbolic link, with the reasons.
- */
+interface OmittedInput {
+  readonly setAside: SetAsideFiles
+  readonly inputs: readonly InputState[]
+  /** The files that foretell.yaml excludes. */
+  readonly excluded: readonly ParsedFile[]
+  /** The paths that repeat another one through a symbolic link, with the reasons. */
+  readonly duplicates: ReadonlyMap<string, string>
+}
+
 export function listOmittedFiles(
   model: Model,
-  files: readonly ParsedFile[],
-  {
-    excluded,
-    duplicates,
-  }: { readonly excluded: readonly ParsedFile[]; readonly duplicates: ReadonlyMap<string, string> },
+  { setAside, inputs, excluded, duplicates }: OmittedInput,
   joins: FileJoins,
 ): OmittedFiles {
-  const { templates: uncounted, deployments, unusedFiles } = model
-  const notNodes = uncounted.flatMap(({ name, role, yaml }) =>
-    role === 'node' || role === 'template' || !yaml
-      ? []
-      : { name, file: yaml.file.path, why: describeNonNodeRole(role) },
-  )
-  const helpers = deployments.flatMap(listHelpers)
-  // A file that nodes are rendered from is already listed among the files of those nodes.
-  const usedPaths = deployments.flatMap(deployment => (hasHosts(deployment) ? listDeploymentPaths(deployment) : []))
-  const listedPaths = new Set([...notNodes.map(({ file }) => file), ...usedPaths])
-  const templates = files.flatMap(file =>
-    'template' in file && file.template && !file.encryption && !file.file.readError && !listedPaths.has(file.file.path)
-      ? { file: file.file.path, why: explainTemplate(file.file.path) }
+  const listed = new Set([...setAside.templates, ...setAside.notNodes, ...setAside.skipped].map(({ file }) => file))
+  const unused = inputs.flatMap(input =>
+    input.state === 'unused' && !listed.has(input.file)
+      ? { file: input.file, ...(input.key && { name: input.key }), why: input.why }
       : [],
   )
-  const imagePaths = new Set(deployments.flatMap(({ kind, usedPaths }) => (kind === 'image' ? [...usedPaths] : [])))
-  for (const path of listCopiedNodeFiles(files)) imagePaths.delete(path)
-  const imageFiles = files.flatMap(yaml =>
-    yaml.kind === 'cassandra-yaml' &&
-    !yaml.template &&
-    imagePaths.has(yaml.file.path) &&
-    !listedPaths.has(yaml.file.path)
-      ? { file: yaml.file.path, why: 'it goes into a container image, which can start any number of nodes' }
-      : [],
-  )
-  const skipped = [
-    ...listForeignFiles(model),
-    ...listStrayFiles(model, files).map(({ file }) => ({ file: file.path, why: 'it reaches no node' })),
-    ...listOmittedSchemas(model, files),
-    ...listClientsWithoutCluster(model).map(client => ({
-      file: resolveOrigin(client.span).file.path,
-      why: `the contact points of ${describeClient(client)} lead to no cluster here`,
-    })),
+  const skipped = sortByPath([
+    ...setAside.skipped,
+    ...unused,
     ...[...duplicates].map(([file, why]) => ({ file, why })),
     ...excluded.map(({ file }) => ({ file: file.path, why: 'foretell.yaml excludes it' })),
-    ...files.flatMap(({ kind, file }) => {
-      const reason =
-        kind === 'unrecognised' &&
-        file.readError === undefined &&
-        !listedPaths.has(file.path) &&
-        !model.scriptReaders.has(file)
-          ? explainUnrecognized(file.path, file.text)
-          : undefined
-      return reason === undefined ? [] : { file: file.path, why: reason }
-    }),
-  ]
+  ])
+
   const assumptions = unique([
-    ...deployments.flatMap(deployment => deployment.assumptions ?? []),
+    ...model.deployments.flatMap(deployment => deployment.assumptions ?? []),
     ...listClustersWithNodes(model).flatMap(cluster => listClusterAssumptions(cluster, joins)),
   ])
-  return {
-    templates: sortByPath([...templates, ...imageFiles, ...uncounted.flatMap(describeProvisioned)]),
-    notNodes: sortByPath([
-      ...notNodes,
-      ...unusedFiles.map(({ formerNode: _, ...file }) => file),
-      ...helpers,
-      ...listSnippets(files),
-    ]),
-    skipped: sortByPath(skipped),
-    ...(assumptions.length > 0 && { assumptions }),
-  }
-}
-
-const listSnippets = (files: readonly ParsedFile[]): readonly OmittedNode[] =>
-  files.flatMap(file =>
-    file.kind === 'wireguard' && file.isPeersOnly
-      ? {
-          name: baseName(file.file.path).split(/\.conf/i, 1)[0]!,
-          file: file.file.path,
-          why: 'has no [Interface] section, so it is treated as part of another host’s file',
-        }
-      : [],
-  )
-
-function listForeignFiles({ scriptReaders, foreignClients }: Model): readonly OmittedFile[] {
-  const bases = new Map([
-    ...[...scriptReaders].map(([file, basis]) => [listOriginFiles(file)[0]!.path, basis] as const),
-    ...foreignClients.map(client => [resolveOrigin(client.span).file.path, getBasis(client)] as const),
-  ])
-  return [...bases].flatMap(([file, basis]) => listForeignFile(file, basis))
-}
-
-/** Lists the helpers that a deployment declares alongside its nodes. */
-function listHelpers({ nonNodes }: Deployment): readonly OmittedNode[] {
-  return nonNodes.map(({ name, span, reason }) => ({ name, file: resolveOrigin(span).file.path, why: reason }))
-}
-
-function describeProvisioned({ role, yaml }: Node): readonly OmittedFile[] {
-  if (role !== 'template' || !yaml?.provisioning || yaml.template) return []
-  const { script, action } = yaml.provisioning
-  const effect = action === 'fills' ? 'fills it in for each node' : 'copies it to several nodes'
-  return [{ file: yaml.file.path, why: `the script ${baseName(script)} ${effect}` }]
-}
-
-function explainTemplate(path: string): string {
-  return hasTemplateSuffix(path)
-    ? `its name ends in ${path.slice(stripTemplateSuffix(path).length)}`
-    : 'the settings that identify a node are placeholders'
-}
-
-const lookalikeReasons = {
-  ansible: 'contains Ansible variables, which no node reads directly',
-  'jmx-exporter': 'configures the Prometheus JMX exporter',
-  unknown: 'is named like a cassandra.yaml, but contains no Cassandra settings',
-}
-
-/** Matches playbooks and task lists, workflows, manifests, Compose files and Helm values. */
-const otherProgramPattern = /^(?:- |(?:jobs|stages|apiVersion|services|image|replicaCount):)/m
-const ansiblePathPattern = /(?:^|\/)(?:group_vars|host_vars|vars|defaults|tasks)\//
-
-/**
- * Explains why a file was not recognized. Returns undefined for names that any program may use, such as `.conf` and
- * compose files.
- */
-function explainUnrecognized(path: string, text: string): string | undefined {
-  if (detectFileEncryption(text)) return undefined
-  switch (detectFileKindByName(path)) {
-    case 'cassandra-yaml': {
-      const product = findLookalikeYamlProduct({ path, text })
-      // The files of many programs are named after what they manage, as in `cassandra-service.yaml`.
-      const isExpected =
-        baseName(path) === 'cassandra.yaml' && !otherProgramPattern.test(text) && !ansiblePathPattern.test(path)
-      return product || isExpected ? lookalikeReasons[product ?? 'unknown'] : undefined
-    }
-    case 'jvm-options':
-      return 'contains the JVM options of another program'
-    case 'cql':
-      return 'contains no Cassandra CQL'
-    default:
-      return undefined
-  }
-}
-
-function sortByPath<T extends OmittedFile>(files: readonly T[]): readonly T[] {
-  return [...files].sort((a, b) => (a.file < b.file ? -1 : Number(a.file > b.file)))
+  return { ...setAside, skipped, ...(assumptions.length > 0 && { assumptions }) }
 }

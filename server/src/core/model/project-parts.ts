@@ -1,6 +1,6 @@
 /** Splits a workspace into the parts that each foretell.yaml governs, and reads their deployments. */
 
-import { memoize } from '../cache/memoize.ts'
+import { lazy, memoize } from '../cache/memoize.ts'
 import { addToGroup } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import { listBuiltServices } from '../deployments/applications/list-containers.ts'
@@ -16,6 +16,7 @@ import { listDeclaredDatabases } from './joins/databases.ts'
 import { createPurposeLookup, isApplicationFile, type Project } from './joins/file-purpose.ts'
 import { joinScriptsToReaders, type StatedReaders } from './joins/script-readers.ts'
 import { getCqlSchemaPath } from './keyspace/schema-precedence.ts'
+import { listNamedDatacenters } from './members/place-names.ts'
 import { assignWireGuardByAddress } from './mesh/wireguard-addresses.ts'
 import type { ModelCaches } from './model-caches.ts'
 import { createDeployedNodeDrafts, listRenderedFiles } from './node/deployed-nodes.ts'
@@ -47,6 +48,21 @@ export interface ProjectPart extends Project {
 
 const mayBuildService = memoize(({ text }: SourceFile) => text.includes('build:'))
 
+/** Creates a test for the files that only count as a deployment renders them. */
+function createDeployedTest(deployments: readonly Deployment[], files: readonly ParsedFile[]) {
+  const copied = listCopiedNodeFiles(files)
+  const collectPaths = (users: readonly Deployment[]): ReadonlySet<string> =>
+    new Set(
+      users.flatMap(({ kind, usedPaths }) => [...usedPaths].filter(path => kind !== 'image' || !copied.includes(path))),
+    )
+
+  // An Ansible role claims all files in its folder, but renders only those that configure a host.
+  const ofAll = collectPaths(deployments)
+  const outsideRoles = collectPaths(deployments.filter(({ kind }) => kind !== 'ansible'))
+  return ({ kind, file }: ParsedFile): boolean =>
+    (kind === 'cql' || kind === 'saved-output' ? outsideRoles : ofAll).has(file.path)
+}
+
 export function splitIntoParts(
   files: readonly ParsedFile[],
   configs: ProjectConfigIndex,
@@ -75,20 +91,17 @@ export function splitIntoParts(
       declared.filter(isInUse),
       usedFiles.map(({ file }) => file),
     ).map(reviseDeployment)
-    const copied = listCopiedNodeFiles(partFiles)
-    const usedPaths = new Set(
-      deployments.flatMap(({ kind, usedPaths }) =>
-        [...usedPaths].filter(path => kind !== 'image' || !copied.includes(path)),
-      ),
-    )
+
+    const isDeployed = createDeployedTest(deployments, partFiles)
     const parsed = new Map(
       partFiles.map(file => [file.file, file.kind === 'cassandra-yaml' ? toWholeFile(file) : file]),
     )
     const deployed = createDeployedNodeDrafts(deployments, { config, getPurpose }, parsed, caches.nodes)
     const standaloneFiles = partFiles
-      .filter(parsed => !usedPaths.has(parsed.file.path) && (parsed.kind !== 'saved-output' || isUsed(parsed)))
+      .filter(parsed => !isDeployed(parsed) && (parsed.kind !== 'saved-output' || isUsed(parsed)))
       .flatMap(withManagedInterfaces)
-    const { drafts, unowned } = gatherNodes(standaloneFiles, { config, getPurpose }, deployed)
+    const listDatacenters = lazy(() => listNamedDatacenters(standaloneFiles.filter(isUsed), config))
+    const { drafts, unowned } = gatherNodes(standaloneFiles, { config, getPurpose, listDatacenters }, deployed)
     assignWireGuardByAddress(drafts, unowned)
     const tunnels = new Set<ParsedFile>(drafts.flatMap(({ wireguard }) => wireguard))
     const renderedFiles = listRenderedFiles(deployments, deployed)

@@ -8,6 +8,7 @@ import type { Cluster } from '../model/cluster/cluster.ts'
 import { hasKnownNodes } from '../model/cluster/cluster.ts'
 import { canSimulate } from '../model/cluster/complete-cluster.ts'
 import { takesStatements } from '../model/cluster/single-node.ts'
+import { isOtherEnvironment } from '../model/members/distribute-facts.ts'
 import { listStandaloneMeshes } from '../model/mesh/standalone-meshes.ts'
 import { findClusterKey } from '../model/project-config/cluster-config.ts'
 import { buildScenario } from '../simulation/scenario/scenario.ts'
@@ -44,7 +45,11 @@ export function findScope(
   cluster: Cluster,
   path = cluster.config.file?.path ?? '',
 ): FactRequest['scope'] {
-  if (listRealClusters(snapshot, cluster).length < 2 && !cluster.config.own) return undefined
+  // The top level is never about the nodes of another environment, such as staging.
+  const isElsewhere =
+    hasKnownNodes(cluster) && takesStatements(cluster) && isOtherEnvironment(cluster.name, cluster.nodes, path)
+  if (listRealClusters(snapshot, cluster).length < 2 && !cluster.config.own && !isElsewhere) return undefined
+
   const folder = dirName(path)
   const schemas = hasKnownNodes(cluster)
     ? []

@@ -6,7 +6,7 @@
 import { groupBy } from '../collections/group-by.ts'
 import { capitalize, formatList, pluralize } from '../format/text-format.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
-import type { OmittedFile } from '../model/omitted-files.ts'
+import type { OmittedFile } from '../model/set-aside-files.ts'
 import { describeSavedSource, describeUnpairedNodes } from '../simulation/scenario/saved-state.ts'
 import { dirName } from '../source/source-file.ts'
 import { listNotAnalyzed, notAnalyzedHeading } from './coverage-text.ts'
@@ -17,6 +17,7 @@ import type {
   ReportedClient,
   ReportedCluster,
   ReportedFact,
+  ReportedInput,
   ReportedNode,
   ReportedUnknownFact,
 } from './nodes-report.ts'
@@ -63,6 +64,8 @@ export function buildNodesDocument(
     ...(report.clusters.length === 0 && report.meshes.length > 0
       ? [{ kind: 'footnote', text: 'No Cassandra nodes were found.' } as const]
       : []),
+    ...(verbose ? buildReportListBlock('Also used', listFurtherInputs(report)) : []),
+    ...buildReportListBlock('Contradicted by another source', listInputs(report, 'contradicts').map(formatInput)),
     ...buildLeftOutBlock('Templates for an unknown number of nodes', report.templates),
     ...buildLeftOutBlock('Not counted as nodes', report.notNodes),
     ...buildLeftOutBlock('Not used', report.skipped),
@@ -70,6 +73,20 @@ export function buildNodesDocument(
     ...buildReportListBlock(notAnalyzedHeading, listNotAnalyzed(report.coverage)),
     ...(nextStep ? [{ kind: 'footnote', text: nextStep } as const] : []),
   ]
+}
+
+const formatInput = ({ file, key }: ReportedInput): string => (key ? `${file} (${key})` : file)
+
+const listInputs = ({ inputs }: NodesReport, state: ReportedInput['state']): readonly ReportedInput[] =>
+  inputs.filter(input => input.state === state)
+
+/** Lists the used inputs that are no node's files, with one item for each cluster. */
+function listFurtherInputs(report: NodesReport): readonly string[] {
+  const shown = new Set(report.clusters.flatMap(({ nodes }) => nodes.flatMap(({ files }) => files)))
+  const further = listInputs(report, 'used').filter(({ file }) => !shown.has(file))
+  return [...groupBy(further, ({ clusters = [] }) => formatList(clusters.map(formatClusterName)) || 'WireGuard')].map(
+    ([user, inputs]) => `${user}: ${inputs.map(formatInput).join(', ')}`,
+  )
 }
 
 function buildClusterBlocks(cluster: ReportedCluster, verbose: boolean): readonly ReportBlock[] {

@@ -9,6 +9,7 @@ import { type Cluster, type Keyspace, listClustersWithNodes } from '../model/clu
 import { getDatacenterSize, listDistinctDatacenters } from '../model/cluster/cluster-extent.ts'
 import { needsAssumedNodes } from '../model/cluster/complete-cluster.ts'
 import { getResolvedSeedMap, getSeedNodes } from '../model/cluster/seed-map.ts'
+import type { InputState } from '../model/input-state.ts'
 import { standsForSeveral } from '../model/members/shared-settings.ts'
 import type { StandaloneMesh } from '../model/mesh/standalone-meshes.ts'
 import type { Node } from '../model/node/node.ts'
@@ -114,11 +115,23 @@ export interface ReportedCluster {
   readonly clients: readonly ReportedClient[]
 }
 
+/** A recognized file, or with `key` an entry of foretell.yaml. */
+export interface ReportedInput {
+  readonly file: string
+  readonly key?: string
+  readonly state: InputState['state']
+  /** The clusters that use it, or whose other sources it contradicts. Empty for a mesh without a cluster. */
+  readonly clusters?: readonly string[]
+  /** Set if it is unused. */
+  readonly why?: string
+}
+
 export interface NodesReport extends OmittedFiles {
   readonly version: 1
   readonly clusters: readonly ReportedCluster[]
   /** The WireGuard meshes that no cluster uses. */
   readonly meshes: readonly ReportedMesh[]
+  readonly inputs: readonly ReportedInput[]
   readonly coverage: Coverage
 }
 
@@ -127,7 +140,7 @@ export interface NodesReport extends OmittedFiles {
  * nested keys.
  */
 export function buildNodesReport(
-  snapshot: Pick<Snapshot, 'omitted' | 'coverage'>,
+  snapshot: Pick<Snapshot, 'omitted' | 'inputs' | 'coverage'>,
   clusters: readonly Cluster[],
   settings: readonly string[],
   meshes: readonly StandaloneMesh[] = [],
@@ -137,8 +150,15 @@ export function buildNodesReport(
     clusters: listClustersWithNodes({ clusters }).map(cluster => toReportedCluster(cluster, settings)),
     meshes: meshes.map(toReportedMesh),
     ...snapshot.omitted,
+    inputs: snapshot.inputs.map(toReportedInput),
     coverage: snapshot.coverage,
   }
+}
+
+function toReportedInput(input: InputState): ReportedInput {
+  const { file, key, state } = input
+  const outcome = input.state === 'unused' ? { why: input.why } : { clusters: input.clusters.map(({ name }) => name) }
+  return { file, ...(key && { key }), state, ...outcome }
 }
 
 /**

@@ -12,6 +12,7 @@ import type { Keyspace, KeyspaceStatementExecution } from '../model/cluster/clus
 import { getScriptGroup } from '../model/joins/stated-histories.ts'
 import { normalizeReplication } from '../model/keyspace/competing-definitions.ts'
 import { getSeries } from '../model/keyspace/script-series.ts'
+import { findBaseMembers } from '../model/members/base-members.ts'
 import { listOmittedSettings } from '../model/node/excerpts.ts'
 import { type Basis, certain } from '../source/basis.ts'
 import { withLineEndsOf } from '../source/line-ends.ts'
@@ -72,8 +73,8 @@ export function copySavedOutput(source: Snapshot, target: Snapshot): Snapshot {
 }
 
 /**
- * Returns `target` with no script less certain to be Cassandra's than in `source`, and no cassandra.yaml cut down to an
- * excerpt, so an edit cannot excuse itself.
+ * Returns `target` with no script less certain to be Cassandra's than in `source`, no cassandra.yaml cut down to an
+ * excerpt, and no host or rack file replaced by a stated fact, so an edit cannot excuse itself.
  */
 export function copyScriptBases(source: Snapshot, target: Snapshot): Snapshot {
   const rank = ({ kind }: Basis) => ['certain', 'likely'].indexOf(kind) + 1 || 3
@@ -93,9 +94,10 @@ export function copyScriptBases(source: Snapshot, target: Snapshot): Snapshot {
   })
   const newScripts = new Set(target.keyspaces.flatMap(keyspace => listNewAlterScripts(keyspace, source, target)))
   const wholePaths = new Set(listShortenedYamls(source, target))
-  return weakened.length + newScripts.size + wholePaths.size === 0
+  const baseMembers = findBaseMembers(source.clusters, target.clusters)
+  return weakened.length + newScripts.size + wholePaths.size === 0 && !baseMembers
     ? target
-    : target.withBaseScripts({ baseScripts: new Map(weakened), newScripts, wholePaths })
+    : target.withBaseScripts({ baseScripts: new Map(weakened), baseMembers, newScripts, wholePaths })
 }
 
 /** Lists the excerpts that lack a required setting which they had in the base, also under another path. */

@@ -8,6 +8,7 @@ import type { Model } from '../model/build-model.ts'
 import { listClientGaps } from '../model/client/client-gaps.ts'
 import { listClustersWithNodes } from '../model/cluster/cluster.ts'
 import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
+import type { InputState } from '../model/input-state.ts'
 import { listScriptGaps } from '../model/joins/describe-basis.ts'
 import type { FileJoins } from '../model/joins/file-joins.ts'
 import { listCompetingScripts } from '../model/keyspace/competing-definitions.ts'
@@ -20,13 +21,9 @@ import {
 import { listUncomparedFiles } from '../model/mesh/leftover-peers.ts'
 import { listUnmatchedWireGuardOutputs } from '../model/mesh/observed-interfaces.ts'
 import { listHeapGaps } from '../model/node/heap.ts'
-import type { SnitchLocationSource } from '../model/node/location.ts'
-import { locationSourceBySnitch } from '../model/node/location.ts'
-import type { Node } from '../model/node/node.ts'
-import { listStrayFiles } from '../model/node/stand-in-nodes.ts'
+import { listUnidentifiedHosts } from '../model/node/missed-files.ts'
 import { listOmittedConfigParts } from '../model/project-config/omitted-config-parts.ts'
 import { listUnreadRepairJobs } from '../model/repair/repair-schedule.ts'
-import { knownValue } from '../source/fact.ts'
 import { describeLimit, LimitExceededError } from '../source/limits.ts'
 import {
   type Aspect,
@@ -58,7 +55,7 @@ export function computeCoverage(
   model: Model,
   files: readonly ParsedFile[],
   options: WorkspaceOptions,
-  { isFixture }: FileJoins,
+  { joins: { isFixture }, inputs }: { readonly joins: FileJoins; readonly inputs: readonly InputState[] },
 ): Coverage {
   const baselines = new Set(
     model.configs.all.flatMap(config =>
@@ -86,7 +83,7 @@ export function computeCoverage(
     ...model.clusters.flatMap(listUnreadRepairJobs),
     ...(model.nodes.length > 0 ? deployable.flatMap(({ file }) => listViewsInCode(file, model.getPurpose)) : []),
     ...(options.unreadCaptures ?? []),
-    ...(options.isolated ? [] : [...listUnrenderedTemplates(model, deployable), ...listMissedFiles(model, deployable)]),
+    ...(options.isolated ? [] : [...listUnrenderedTemplates(model, deployable), ...listUnplacedFiles(model, inputs)]),
   ]
   const gaps = [
     ...entries.filter(({ file }) => !isFixture(file)),
@@ -137,26 +134,11 @@ function listUnreadScripts(
   )
 }
 
-const lacksPlace = ({ location, snitch }: Node, source: SnitchLocationSource): boolean =>
-  location.datacenter.kind !== 'known' && locationSourceBySnitch[knownValue(snitch) ?? ''] === source
-
-const lacksFile: Partial<Record<ParsedFile['kind'], (node: Node) => boolean>> = {
-  'cassandra-yaml': ({ yaml, draft }) => !yaml && !!draft.ownPath,
-  rackdc: node => !node.rackdc && lacksPlace(node, 'rackdc'),
-  topology: node => !node.topology && lacksPlace(node, 'topology'),
-  'jvm-options': ({ yaml, jvmOptions }) => !!yaml && jvmOptions.length === 0,
-}
-
-/** Lists the files that reach no node, although some node lacks one of that kind. */
-function listMissedFiles(model: Model, files: readonly ParsedFile[]): readonly NotAnalyzed[] {
-  const reason = 'It is unknown which nodes use it. Put it in or above their folders, or name it after its host.'
-  return listStrayFiles(model, files)
-    .filter(parsed => parsed.kind !== 'jvm-options' || parsed.belongsToCassandra)
-    .filter(({ kind }) => model.nodes.some(node => !node.deployed && lacksFile[kind]?.(node)))
-    .map(({ kind, file }) =>
-      withAspects({ file: file.path, reason }, kind === 'rackdc' ? ['locations'] : aspectsByFileKind[kind]!),
-    )
-}
+/** Lists where it is unknown which member a file belongs to. */
+const listUnplacedFiles = ({ nodes }: Model, inputs: readonly InputState[]): readonly NotAnalyzed[] => [
+  ...inputs.flatMap(input => (input.state === 'unused' ? (input.gap ?? []) : [])),
+  ...listUnidentifiedHosts(nodes),
+]
 
 function describeUnreadFile(file: string, cause: string): NotAnalyzed {
   return { file, reason: `It could not be read: ${cause}.`, affects: allAspects }

@@ -12,6 +12,7 @@ import type { SuppressedFinding } from '../findings/suppressions.ts'
 import type { Model } from '../model/build-model.ts'
 import type { QueryCount } from '../model/client/checked-statements.ts'
 import { type Cluster, type Keyspace, listClustersWithNodes } from '../model/cluster/cluster.ts'
+import type { InputState } from '../model/input-state.ts'
 import type { FileJoins } from '../model/joins/file-joins.ts'
 import type { Mesh, MeshInterface } from '../model/mesh/mesh.ts'
 import type { Node } from '../model/node/node.ts'
@@ -75,6 +76,8 @@ export interface Snapshot {
   readonly templates: readonly Node[]
   /** The files that belong to no cluster, with the reasons, for users who wonder why a file is missing. */
   readonly omitted: OmittedFiles
+  /** The state of each recognized file and of each entry of foretell.yaml. */
+  readonly inputs: readonly InputState[]
   /** What may affect a cluster or a mesh, but was not analyzed. */
   readonly coverage: Coverage
   /** How sure it is that Cassandra or WireGuard gets each file. */
@@ -119,8 +122,10 @@ export interface Snapshot {
   withTexts(texts: ReadonlyMap<string, string | undefined>, isShown?: boolean): Snapshot
   /** Returns the snapshot in which each deployment that the files declare is replaced by its revision. */
   withDeployments(revise: (deployment: Deployment) => Deployment): Snapshot
-  /** Returns the snapshot that takes into account what the scripts were in the base of a `diff`. */
-  withBaseScripts(scripts: Pick<WorkspaceOptions, 'baseScripts' | 'newScripts' | 'wholePaths'>): Snapshot
+  /** Returns the snapshot that takes into account what the scripts and members were in the base of a `diff`. */
+  withBaseScripts(
+    scripts: Pick<WorkspaceOptions, 'baseScripts' | 'baseMembers' | 'newScripts' | 'wholePaths'>,
+  ): Snapshot
   /** Returns the snapshot in which each file is replaced by its revision, or this one if none differs. */
   withFiles(revise: (file: SourceFile) => SourceFile): Snapshot
   /** Returns the snapshot in which the files are moved to other paths. */

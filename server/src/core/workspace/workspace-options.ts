@@ -3,6 +3,7 @@
 import type { CassandraVersion } from '../catalog/cassandra-version.ts'
 import type { Deployment } from '../deployments/deployment.ts'
 import type { BaseScripts } from '../model/joins/stated-histories.ts'
+import type { BaseMembers } from '../model/members/base-members.ts'
 import type { NotAnalyzed } from '../source/not-analyzed.ts'
 import type { SourceFile } from '../source/source-file.ts'
 
@@ -32,6 +33,7 @@ export interface WorkspaceOptions {
   /** For a file that belongs to another foretell.yaml than the one above it, the path of that foretell.yaml. */
   readonly configPaths?: ReadonlyMap<string, string>
   readonly baseScripts?: BaseScripts
+  readonly baseMembers?: BaseMembers | undefined
   /** In a `diff`, the paths of the scripts that run after those of the base. */
   readonly newScripts?: ReadonlySet<string>
   /** The cassandra.yaml files that are no excerpts, such as those that lose required settings in a `diff`. */

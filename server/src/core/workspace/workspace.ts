@@ -18,7 +18,6 @@ import { buildIsolatedModel } from '../model/isolated-model.ts'
 import { createFileJoins } from '../model/joins/file-joins.ts'
 import { createModelCaches, forkModelCaches, type ModelCaches } from '../model/model-caches.ts'
 import { markExcerpts } from '../model/node/excerpts.ts'
-import { listOmittedFiles } from '../model/omitted-files.ts'
 import { createEmptyProjectConfig, getProjectConfig } from '../model/project-config/foretell-yaml.ts'
 import type { ProjectConfig } from '../model/project-config/project-config.ts'
 import {
@@ -36,9 +35,9 @@ import type { ParsedFile, ParsedForetellYaml } from '../syntax/parsed-file.ts'
 import { isTableUser, listSearchedTables } from '../syntax/table-users.ts'
 import { createYamlBlockCache, type YamlBlockCache } from '../syntax/yaml/block-cache.ts'
 import { parseForetellYaml } from '../syntax/yaml/foretell-yaml.ts'
+import { accountForInput } from './account-for-input.ts'
 import { type CheckedModel, checkModel } from './check-model.ts'
 import { createContainerDataTest } from './container-data.ts'
-import { computeCoverage } from './coverage.ts'
 import { ignoreForeignJvmOptions, toUnrecognized } from './foreign-jvm-options.ts'
 import { createForks, type TakeFork } from './hypothetical-files.ts'
 import { applyImageScripts } from './image-files.ts'
@@ -250,11 +249,8 @@ function takeSnapshot(
   caches: WorkspaceCaches,
   onChecked?: (pass: FullCheckResult) => void,
 ): Snapshot {
-  const { model, workspaceFiles, checkedFiles, excluded, duplicates, duplicateFiles } = readFiles(
-    files,
-    options,
-    caches,
-  )
+  const read = readFiles(files, options, caches)
+  const { model, workspaceFiles, checkedFiles, duplicateFiles } = read
   const joins = createFileJoins(model, checkedFiles, options)
   let checked: CheckedModel | undefined
   const getFindingsByPath = lazy(() => groupFindingsByPath(getChecked().findings))
@@ -275,19 +271,21 @@ function takeSnapshot(
   }
   // Findings are computed lazily: rules take most of the time, and many callers never read them.
   const getChecked = () => checked ?? runToCompletion(check())
-  const getOmitted = lazy(() => listOmittedFiles(model, workspaceFiles, { excluded, duplicates }, joins))
-  const getCoverage = lazy(() => computeCoverage(model, checkedFiles, options, joins))
+  const account = accountForInput(read, options, joins)
   const getAllFilesByPath = lazy(() => indexByPath([...workspaceFiles, ...model.renderedFiles]))
   const fork: TakeFork = (revised, forkOptions) => takeForkedSnapshot(files, revised, forkOptions, caches)
   const snapshot: Snapshot = {
     parsed: filesByPath,
     ...model,
     joins,
+    get inputs() {
+      return account.getInputs()
+    },
     get omitted() {
-      return getOmitted()
+      return account.getOmitted()
     },
     get coverage() {
-      return getCoverage()
+      return account.getCoverage()
     },
     findFile: path => getAllFilesByPath().get(path),
     get findings() {

@@ -1,20 +1,21 @@
 /** Decides which cluster each of the nodes and datacenters in foretell.yaml is about. */
 
 import { keepBest, sumBy, unique } from '../../collections/lists.ts'
-import { detectEnvironment } from '../../source/environments.ts'
+import { normalizeIpAddress } from '../../ip/ip-network.ts'
+import { detectEnvironment, isStageWord, listOtherEnvironments } from '../../source/environments.ts'
 import { baseName } from '../../source/source-file.ts'
 import { findNearMiss } from '../../strings/closest-name.ts'
 import { nameClusters } from '../cluster/assemble-cluster.ts'
 import { getDeclaringPath } from '../cluster/node-layout.ts'
 import { isSetupForDevelopers } from '../cluster/single-node.ts'
 import type { Node } from '../node/node.ts'
-import { findClusterKey } from '../project-config/cluster-config.ts'
+import { findClusterKey, getClusterConfig } from '../project-config/cluster-config.ts'
 import type { NodeConfig, ProjectConfig } from '../project-config/project-config.ts'
 import { createHostLookup } from './host-lookup.ts'
 import { getNodeDatacenter } from './match-statement.ts'
 
 /** What foretell.yaml states about the members of one cluster. Each of the datacenters has `members`. */
-export interface StatedFacts extends Pick<ProjectConfig, 'datacenters' | 'nodes'> {
+export interface StatedFacts extends Pick<ProjectConfig, 'datacenters' | 'nodes' | 'keyspaces'> {
   readonly clusterName: string
 }
 
@@ -66,7 +67,8 @@ export function distributeStatedFacts<C extends Shown>(
 
   const takers = chooseTopLevelTakers(candidates, topLevel, config)
   const withoutFiles = listClustersWithoutFiles(candidates, entries, config)
-  const isTopLevelLeft = takers.length + withoutFiles.length === 0 && topLevel.datacenters.length > 0
+  const heirs = takers.length > 0 ? [] : withoutFiles.filter(name => inheritsTopLevel(name, config))
+  const isTopLevelLeft = takers.length + heirs.length === 0 && topLevel.datacenters.length > 0
 
   const select = (clusterName: string, key: string | undefined, hasTopLevel: boolean): StatedFacts =>
     selectFacts(config, entries, { clusterName, key, hasTopLevel })
@@ -77,7 +79,7 @@ export function distributeStatedFacts<C extends Shown>(
     })),
     ...withoutFiles
       .filter(name => !candidates.some(candidate => candidate.isReal && candidate.name === name))
-      .map(name => ({ facts: select(name, name, takers.length === 0) })),
+      .map(name => ({ facts: select(name, name, heirs.includes(name)) })),
     ...(isTopLevelLeft ? [{ facts: select(statedClusterName, undefined, true) }] : []),
   ]
 }
@@ -114,7 +116,7 @@ function summarizeTopLevel(config: ProjectConfig, entries: Entries): TopLevel {
 /** Of several clusters, the top level is about those that have its hosts or datacenters, and about production first. */
 function chooseTopLevelTakers(
   candidates: readonly Candidate[],
-  { datacenters, hosts }: TopLevel,
+  { datacenters, hosts, nodeCount }: TopLevel,
   config: ProjectConfig,
 ): readonly Candidate[] {
   const find = createHostLookup(
@@ -126,12 +128,44 @@ function chooseTopLevelTakers(
   const hasDatacenter = ({ cluster }: Candidate): boolean =>
     cluster.nodes.some(node => datacenters.includes(getNodeDatacenter(node) ?? ''))
 
+  // Environments often have the same host names, but not the same addresses.
+  const addressed = new Set(
+    hosts.filter(host => normalizeIpAddress(config.nodes.get(host)?.address?.value ?? host)).map(find),
+  )
+  const mayTake = ({ cluster: { nodes }, name }: Candidate): boolean =>
+    !isOtherEnvironment(name, nodes, config.file?.path) ||
+    nodes.some(node => addressed.has(node)) ||
+    (nodeCount === 1 && isSetupForDevelopers(nodes))
+
   const real = candidates.filter(({ isReal }) => isReal)
   return keepBest(
-    real.filter(candidate => real.length === 1 || hasHost(candidate) || hasDatacenter(candidate)),
+    real.filter(mayTake).filter(candidate => real.length === 1 || hasHost(candidate) || hasDatacenter(candidate)),
     hasHost,
     ({ cluster }) => detectEnvironment(getDeclaringPath(cluster.nodes[0]!)) === 'production',
   )
+}
+
+/** Checks whether a cluster without files is the one that the top level describes. */
+function inheritsTopLevel(name: string, config: ProjectConfig): boolean {
+  if (name === statedClusterName) return true
+  if (isOtherEnvironment(name, [], config.file?.path)) return false
+
+  // One that counts a datacenter again is a second cluster, unless its name says that it is the main one.
+  const own = config.clusters.get(name)
+  const restates = listStatedDatacenters(config).some(([site]) => own?.datacenters.get(site)?.members)
+  return !restates || detectEnvironment(name) === 'production'
+}
+
+/** `local` and `ci` are ordinary folders, and "Test Cluster" is the default name. */
+const listStages = (text: string, ignored: readonly string[]): readonly string[] =>
+  listOtherEnvironments(text).filter(word => isStageWord(word) && !ignored.includes(word))
+
+/** Checks whether its name or paths put a cluster into another environment than the top level of foretell.yaml. */
+export function isOtherEnvironment(name: string, nodes: readonly Node[], configPath: string | undefined): boolean {
+  // A foretell.yaml in `staging/` is about staging.
+  const own = listOtherEnvironments(configPath)
+  const isElsewhere = (node: Node): boolean => listStages(getDeclaringPath(node), [...own, 'local', 'ci']).length > 0
+  return listStages(name, [...own, 'test', 'local', 'ci']).length > 0 || (nodes.length > 0 && nodes.every(isElsewhere))
 }
 
 /** Lists the names under which members are stated, and which no cluster of the files has. */
@@ -170,5 +204,10 @@ function selectFacts(config: ProjectConfig, entries: Entries, { clusterName, key
     ([name, { cluster, datacenter }]) =>
       !datacenter || (entries.has(name) && (cluster ? cluster === clusterName : hasTopLevel)),
   )
-  return { clusterName, datacenters: new Map(datacenters), nodes: new Map(nodes) }
+  return {
+    clusterName,
+    datacenters: new Map(datacenters),
+    nodes: new Map(nodes),
+    keyspaces: getClusterConfig(config, clusterName).keyspaces,
+  }
 }

@@ -7,6 +7,7 @@ import { getSpanKey } from '../../source/span.ts'
 import { groupNodesIntoClusters } from '../cluster/gather-clusters.ts'
 import type { Node } from '../node/node.ts'
 import type { ListedMember, NodeDraft } from '../node/node-draft.ts'
+import { isShippedRackFile } from '../node/rack-files.ts'
 import { splitUnpairedMembers } from '../observed/cluster-membership.ts'
 import { joinOutputs } from '../observed/join-outputs.ts'
 import type { JoinedCluster } from '../observed/joined-cluster.ts'
@@ -16,8 +17,15 @@ import type { NodeConfig } from '../project-config/project-config.ts'
 import type { StatedFacts } from './distribute-facts.ts'
 import { distributeStatedFacts } from './distribute-facts.ts'
 import { getNodeDatacenter } from './match-statement.ts'
+import { listMappedDatacenters } from './place-names.ts'
 import type { MemberFiles } from './shared-settings.ts'
-import { createListedDrafts, listSettingsNodes, listSupersededSettings } from './shared-settings.ts'
+import {
+  createListedDrafts,
+  listMemberDatacenters,
+  listServedDatacenters,
+  listSettingsNodes,
+  listSupersededSettings,
+} from './shared-settings.ts'
 import type { StatedGroup } from './stated-members.ts'
 import { matchStatedMembers } from './stated-members.ts'
 import type { StatedOutcome } from './stated-outcome.ts'
@@ -70,7 +78,17 @@ export function listMembers(nodes: readonly Node[], context: MemberContext): Mem
     : joinSavedOutput(declared.filter(({ length }) => length > 0))
   const groups = clusters.map(cluster => addSavedMembers(cluster, context))
 
-  return { ...unjoined, groups, statedByGroup: findOutcomes(groups, drafts), bases }
+  const spares = listSpareSettings(firstJoin.clusters, groups).map(({ draft }) => toNode({ ...draft, role: 'spare' }))
+  return { ...unjoined, groups, statedByGroup: findOutcomes(groups, drafts), bases: [...bases, ...spares] }
+}
+
+/** Lists the shared files that made way for members, and then reached none. They are still checked by themselves. */
+function listSpareSettings(clusters: readonly JoinedCluster[], groups: Members['groups']): readonly Node[] {
+  const settings = clusters.flatMap(({ declared }) => listSettingsNodes(declared))
+  if (settings.length === 0) return []
+
+  const used = new Set(groups.flat().map(({ yaml }) => yaml))
+  return settings.filter(({ yaml }) => !used.has(yaml))
 }
 
 /** Adds the members that saved output lists, or else those of a topology file. */
@@ -88,7 +106,7 @@ function addShownMembers(joined: JoinedCluster, context: MemberContext): Cluster
 /** Adds the members that foretell.yaml states. If saved output has the members, the two are only compared. */
 function addStatedMembers(cluster: ClusterDraft, facts: StatedFacts, context: MemberContext): ClusterDraft {
   const { nodes, joined } = cluster
-  const match = matchStatedMembers(splitUnpairedMembers(nodes).nodes, listSettingsNodes(nodes), facts, context.files)
+  const match = matchStatedMembers(splitUnpairedMembers(nodes).nodes, listSettingsNodes(nodes), facts, context)
   if (!match) return cluster
   if (hasSavedMembers(cluster)) return { ...cluster, stated: match.outcome }
 
@@ -115,36 +133,55 @@ const identify = (node: Node | undefined): string | undefined =>
 
 const inCluster = memoizeByKey((config: NodeConfig, cluster: string): NodeConfig => ({ ...config, cluster }))
 
-/** `name` is for a cluster that has no files. The files of a datacenter stay a node until it has members. */
+/** `name` is for a cluster that has no files. */
 function addListed(
   nodes: readonly Node[],
   { placed, others }: Pick<StatedGroup, 'others'> & Partial<StatedGroup>,
   part: MemberFiles,
   name?: string,
 ): readonly NodeDraft[] {
-  const hasMembers = (node: Node): boolean =>
-    others.some(
-      ({ datacenter }) => nodes.length === 1 || datacenter!.value === (getNodeDatacenter(node) ?? datacenter!.value),
-    )
-  const settings = listSettingsNodes(nodes).filter(hasMembers)
+  const candidates = listSettingsNodes(nodes).filter(node => !placed?.has(node))
+  const settings = candidates.filter(node => hasMembers(node, others, nodes.length === 1, part))
   const hosts = nodes.filter(node => !settings.includes(node))
+
+  // Without such files, the others get a cassandra.yaml that is not one host's alone.
+  const lenders = hosts.filter(node =>
+    candidates.includes(node) ? nodes.length === 1 : node.yamlIsShared && !node.draft.fragment,
+  )
   const shared =
     settings.length > 0
       ? settings
-      : hosts
-          .filter(({ yamlIsShared, draft }) => yamlIsShared && !draft.fragment)
-          .map(node => ({ ...node, wireguard: [], draft: { ...node.draft, rackdc: undefined } }))
-  return [
-    ...hosts.map(node => {
-      const listed = node.draft.listed ?? placed?.get(node)
-      return listed
-        ? { ...node.draft, listed, name: listed.name, formerName: node.draft.formerName ?? node.name }
-        : node.draft
-    }),
-    ...createListedDrafts(others, shared, part).map(draft =>
-      name === undefined ? draft : { ...draft, config: inCluster(draft.config, name) },
-    ),
-  ]
+      : lenders.map(node => ({ ...node, wireguard: [], draft: { ...node.draft, rackdc: undefined } }))
+
+  const hostDrafts = hosts.map(node => {
+    const listed = node.draft.listed ?? placed?.get(node)
+    return listed
+      ? { ...node.draft, listed, name: listed.name, formerName: node.draft.formerName ?? node.name }
+      : node.draft
+  })
+  const otherDrafts = createListedDrafts(others, shared, part).map(draft =>
+    name === undefined ? draft : { ...draft, config: inCluster(draft.config, name) },
+  )
+  return [...hostDrafts, ...otherDrafts]
+}
+
+/** Checks whether shared files are those of some members. The files of a datacenter without any stay a node. */
+function hasMembers(
+  node: Node,
+  members: readonly Pick<ListedMember, 'datacenter'>[],
+  isAlone: boolean,
+  { files, config }: MemberFiles,
+): boolean {
+  const own = getNodeDatacenter(node)
+  const datacenters = listMemberDatacenters(members)
+  if (members.length === 0) return false
+  if (own === undefined || listServedDatacenters(node, datacenters).length > 0) return true
+
+  // The only files are those of all members, unless a map has their datacenter beside a listed one.
+  const isFurther = (names: readonly string[]): boolean =>
+    names.includes(own) && names.some(name => datacenters.includes(name))
+  const isShipped = node.rackdc !== undefined && isShippedRackFile(node.rackdc)
+  return isAlone && (isShipped || !listMappedDatacenters(files, config).some(isFurther))
 }
 
 const toListed = memoizeByKey(
@@ -163,9 +200,9 @@ function addSavedMembers(cluster: JoinedCluster, part: MemberContext): readonly 
   if (!observedCluster) return declared
 
   // The files of a datacenter that is not in the ring stay a node, so that the difference is reported.
-  const hasMembers = ({ location: { datacenter: own } }: Node): boolean =>
-    withoutFiles.some(({ datacenter }) => own.kind !== 'known' || own.value === datacenter?.value)
-  const settings = listSettingsNodes(declared).filter(node => !matches.has(node) && hasMembers(node))
+  const settings = listSettingsNodes(declared).filter(
+    node => !matches.has(node) && hasMembers(node, withoutFiles, false, part),
+  )
   const hosts = declared.filter(node => !settings.includes(node))
 
   const saved = createObservedDrafts(cluster, part.config)

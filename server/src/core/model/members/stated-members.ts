@@ -1,19 +1,25 @@
-/** Matches the members that foretell.yaml states with one cluster. They replace assumptions, and never a file's facts. */
+/** Matches the members that foretell.yaml states with one cluster. They never replace a fact of a file. */
 
-import { unique } from '../../collections/lists.ts'
+import { err } from '../../control-flow/result.ts'
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
-import { located } from '../../source/span.ts'
-import type { ParsedFile } from '../../syntax/parsed-file.ts'
+import { knownValue } from '../../source/fact.ts'
+import { type Located, located } from '../../source/span.ts'
+import { findPropertyEntry, type ParsedSnitchProperties } from '../../syntax/properties/properties.ts'
 import { areIsolated, mayHaveExternalNodes } from '../cluster/further-nodes.ts'
-import { listSchemaDatacenters } from '../keyspace/gather-keyspaces.ts'
-import type { Node } from '../node/node.ts'
+import type { Node, NodeLocation } from '../node/node.ts'
 import type { ListedMember } from '../node/node-draft.ts'
+import { getLabel, namesPlace, readPlace } from '../node/path-labels.ts'
+import { isForAllNodes, namesOwnPlace } from '../node/rack-files.ts'
+import { isBackupPath } from '../node/unused-files.ts'
 import type { StatedMembers } from '../project-config/project-config.ts'
+import { type BaseMembers, getMemberKey } from './base-members.ts'
 import type { StatedFacts } from './distribute-facts.ts'
 import { createHostLookup } from './host-lookup.ts'
 import type { ShownHosts } from './match-statement.ts'
-import { getNodeDatacenter, matchStatement } from './match-statement.ts'
-import type { StatedOutcome } from './stated-outcome.ts'
+import { getNodeDatacenter, matchStatement, mayBe } from './match-statement.ts'
+import { listMappedDatacenters } from './place-names.ts'
+import type { MemberFiles } from './shared-settings.ts'
+import type { StatedConflict, StatedOutcome } from './stated-outcome.ts'
 
 export interface StatedGroup {
   readonly outcome: StatedOutcome
@@ -24,36 +30,51 @@ export interface StatedGroup {
 }
 
 /** What the files show of a cluster, before the stated members are added. */
-interface Survey extends ShownHosts {
+interface Survey extends Omit<ShownHosts, 'sharedRacks'> {
   readonly filesShowAll: boolean
-  /** Some host may be in any of several datacenters. Counts do not say in which, so that question remains. */
-  readonly hasUndecidedHosts: boolean
+  /** The hosts' files or a map have a datacenter whose members are not stated. */
+  readonly hasUnstatedDatacenter: boolean
+  readonly sharedRackFiles: readonly ParsedSnitchProperties[]
+  /** Set if every node has SimpleSnitch. */
+  readonly simpleLocation: NodeLocation | undefined
 }
 
-/** Returns undefined if nothing is stated. `settings` are those of the nodes that are no hosts. */
+/** A datacenter of foretell.yaml. */
+interface Site {
+  readonly name: Located<string>
+  readonly members: StatedMembers
+}
+
+/** Returns undefined if nothing is stated. `shared` are those of the nodes that may be no hosts. */
 export function matchStatedMembers(
   all: readonly Node[],
-  settings: readonly Node[],
+  shared: readonly Node[],
   facts: StatedFacts,
-  files: readonly ParsedFile[],
+  part: MemberFiles,
 ): StatedGroup | undefined {
-  const nodes = all.filter(node => !settings.includes(node))
   const places = [...facts.datacenters.values()].flatMap(({ members }) => members!.places)
   const listed = new Set(places.flatMap(({ host }) => host ?? []))
   const entries = listEntries(facts).filter(({ name, address }) => !listed.has(name) && !listed.has(address ?? ''))
 
+  // The files in `db1/` are those of one host if a list has db1, even without an address.
+  const nodes = all.filter(node => !shared.includes(node) || (listed.has(node.name) && !node.draft.hasNoHostName))
+
   // `nodes: 0` alone adds nobody, but can still contradict a host.
   if (entries.length + places.length === 0 && (facts.datacenters.size === 0 || nodes.length === 0)) return undefined
 
-  const survey = surveyHosts({ all, nodes }, [...listed, ...entries.map(({ name }) => name)], facts, files)
-  return addEntries(matchDatacenters(survey, entries, facts), entries, survey, facts)
+  const sites = [...facts.datacenters].map(([name, { members, span }]) => {
+    const own = entries.filter(({ datacenter }) => datacenter!.value === name)
+    return { name: located(name, span), members: nameCountedPlaces(members!, own) }
+  })
+  const survey = surveyHosts({ all, nodes }, [...listed, ...entries.map(({ name }) => name)], facts, part)
+  return addEntries(matchDatacenters(sites, survey, facts, part.baseMembers), entries, survey, facts)
 }
 
 function surveyHosts(
   { all, nodes }: { readonly all: readonly Node[]; readonly nodes: readonly Node[] },
   statedHosts: readonly string[],
   facts: StatedFacts,
-  files: readonly ParsedFile[],
+  { files, unowned }: MemberFiles,
 ): Survey {
   // Host folders may be only some of the hosts. A deployment or saved output counts them.
   const hasCount = nodes.some(({ deployed, observed }) => deployed ?? observed?.isMember)
@@ -63,30 +84,108 @@ function surveyHosts(
   const find = createHostLookup(nodes, facts)
   const named = new Set(statedHosts.map(find))
   const unplaced = nodes.filter(node => getNodeDatacenter(node) === undefined && !named.has(node))
-  const hasUndecidedHosts = unplaced.length > 0 && hasSeveralSites([...facts.datacenters.keys()], files)
 
-  return { nodes, find, isFixed, unplaced, filesShowAll, hasUndecidedHosts }
+  // A map without any stated datacenter may be that of another cluster.
+  const isStated = (name: string): boolean => facts.datacenters.has(name)
+  const mapped = listMappedDatacenters(files, facts).filter(names => names.some(isStated))
+  const hasUnstatedDatacenter = ![...mapped.flat(), ...nodes.flatMap(node => getNodeDatacenter(node) ?? [])].every(
+    isStated,
+  )
+
+  const hosts = new Set(nodes)
+  const sharedRackFiles = [
+    ...all.flatMap(node => (hosts.has(node) ? [] : (node.rackdc ?? []))),
+    ...unowned.flatMap(file =>
+      file.kind === 'rackdc' && (isForAllNodes(file, []) || namesOwnPlace(file)) ? file : [],
+    ),
+  ]
+  const simpleLocation = all.every(({ location }) => location.source === 'simple-snitch') ? all[0]?.location : undefined
+
+  return { nodes, find, isFixed, unplaced, filesShowAll, hasUnstatedDatacenter, sharedRackFiles, simpleLocation }
 }
 
 /** Matches each datacenter by itself. One that the files contradict adds nothing. */
-function matchDatacenters(survey: Survey, entries: readonly ListedMember[], facts: StatedFacts): StatedGroup {
-  const hosts = survey.hasUndecidedHosts ? { ...survey, isFixed: false, unplaced: [] } : survey
-  const results = [...facts.datacenters].map(([name, { members, span }]) => {
-    const own = entries.filter(({ datacenter }) => datacenter!.value === name)
-    const match = matchStatement(located(name, span), nameCountedPlaces(members!, own), hosts, facts)
-    return { name, size: members!.places.length, match }
-  })
+function matchDatacenters(
+  sites: readonly Site[],
+  survey: Survey,
+  facts: StatedFacts,
+  base: BaseMembers | undefined,
+): StatedGroup {
+  const sizes = new Map<string, number>()
+  const conflicts: StatedConflict[] = []
+  const placed = new Map<Node, ListedMember>()
+  const others: ListedMember[] = []
 
-  const matches = results.flatMap(({ match }) => (match.ok ? match.value : []))
-  return {
-    outcome: {
-      sizes: new Map(results.flatMap(({ name, size, match }) => (match.ok ? [[name, size]] : []))),
-      conflicts: results.flatMap(({ match }) => (match.ok ? [] : match.error)),
-      filesShowAll: survey.filesShowAll,
-    },
-    placed: new Map(matches.flatMap(({ placed }) => [...placed])),
-    others: survey.hasUndecidedHosts ? [] : matches.flatMap(({ others }) => others),
+  const possibleSites = listPossibleSites(sites, survey)
+  for (const site of sites) {
+    const { name, members } = site
+    const visitors = survey.unplaced.filter(node => possibleSites.get(node)!.includes(site))
+    const isUndecided = visitors.some(node => survey.hasUnstatedDatacenter || possibleSites.get(node)!.length > 1)
+    const hosts = {
+      ...survey,
+      ...(isUndecided ? { isFixed: false, unplaced: [] } : { unplaced: visitors }),
+      sharedRacks: listRacks(survey.sharedRackFiles, name.value, [...facts.datacenters.keys()]),
+    }
+
+    const snitchConflict = survey.simpleLocation && checkSimpleSnitch(site, survey.simpleLocation)
+    const match = snitchConflict ? err(snitchConflict) : matchStatement(name, members, hosts, facts)
+    if (!match.ok) {
+      conflicts.push(match.error)
+      continue
+    }
+
+    const remaining = match.value.others.filter(member => !base?.vacated.has(getMemberKey(member)))
+    sizes.set(name.value, match.value.placed.size + remaining.length)
+    for (const [node, member] of match.value.placed) placed.set(node, member)
+    // A free place may be that of a host which could also be elsewhere. A further member would count it twice.
+    if (!isUndecided) others.push(...remaining)
   }
+
+  return { outcome: { sizes, conflicts, filesShowAll: survey.filesShowAll }, placed, others }
+}
+
+/** A host of unknown datacenter may be in any that has room for it. */
+function listPossibleSites(sites: readonly Site[], survey: Survey): ReadonlyMap<Node, readonly Site[]> {
+  const { unplaced, nodes, find, hasUnstatedDatacenter } = survey
+  if (unplaced.length === 0) return new Map()
+  // With only one datacenter, a host that does not fit is a contradiction.
+  if (sites.length === 1 && !hasUnstatedDatacenter) return new Map(unplaced.map(node => [node, sites]))
+
+  const vacancies = sites.flatMap(site => {
+    const { places } = site.members
+    const named = new Set(places.flatMap(({ host }) => find(host ?? '') ?? []))
+    const unnamed = nodes.filter(node => !named.has(node) && getNodeDatacenter(node) === site.name.value)
+    const free = places.filter(({ host }) => !find(host ?? ''))
+    return free.length > unnamed.length ? { site, free } : []
+  })
+  const listSitesWithRoom = (node: Node): readonly Site[] =>
+    vacancies.flatMap(({ site, free }) =>
+      free.some(({ host }) => host === undefined || mayBe(node, host)) ? site : [],
+    )
+  return new Map(unplaced.map(node => [node, listSitesWithRoom(node)]))
+}
+
+/** A backup names no rack, and neither does `west/` with a copied `dc=east`. */
+function listRacks(
+  files: readonly ParsedSnitchProperties[],
+  datacenter: string,
+  all: readonly string[],
+): readonly string[] {
+  const isMisplaced = (file: ParsedSnitchProperties): boolean =>
+    !namesOwnPlace(file) && all.some(name => namesPlace(getLabel(file.file.path), name))
+  return files
+    .filter(file => readPlace(file, 'dc') === datacenter && !isMisplaced(file) && !isBackupPath(file.file.path))
+    .flatMap(file => (findPropertyEntry(file, 'rack')?.placeholder ? [] : readPlace(file, 'rack') || []))
+}
+
+/** A node with SimpleSnitch takes every other node to be in its own datacenter and rack. */
+function checkSimpleSnitch({ name, members }: Site, { datacenter, rack }: NodeLocation): StatedConflict | undefined {
+  const { places, rackCount, span } = members
+  const isElsewhere = places.some(
+    place => name.value !== knownValue(datacenter) || (place.rack && place.rack.value !== knownValue(rack)),
+  )
+  if (isElsewhere) return { kind: 'snitch', datacenter: name.value, span }
+  return rackCount && rackCount.value > 1 ? { kind: 'snitch', datacenter: name.value, span: rackCount.span } : undefined
 }
 
 /** Each remaining entry under `nodes` describes a host, adds a member, or is left over because all are known. */
@@ -111,12 +210,6 @@ function addEntries(
 
   return { outcome: { ...group.outcome, conflicts }, placed, others }
 }
-
-const hasSeveralSites = ([datacenter, second]: readonly string[], files: readonly ParsedFile[]): boolean =>
-  second !== undefined ||
-  files
-    .map(parsed => (parsed.kind === 'cql' ? unique(listSchemaDatacenters(parsed)) : []))
-    .some(names => names.length > 1 && names.some(name => name === datacenter))
 
 const listEntries = ({ nodes }: StatedFacts): readonly ListedMember[] =>
   [...nodes].flatMap(([name, { datacenter, rack, address, span }]) =>

@@ -3,7 +3,6 @@
 import { addToGroup, groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { baseName, dirName, isInFolder, listAncestorFolders } from '../../source/source-file.ts'
-import type { ParsedSnitchProperties } from '../../syntax/properties/properties.ts'
 import type { CompanionFile, NodeDraft } from './node-draft.ts'
 import { addCompanionFile, getHostFolder, getNodeDraftPath } from './node-draft.ts'
 import {
@@ -17,6 +16,7 @@ import {
   namesPlace,
   readPlace,
 } from './path-labels.ts'
+import { agreesWithPlace, findPlaceDifference } from './rack-files.ts'
 
 /**
  * Gives each node its own files, and then the shared ones of the kinds that it lacks. Returns the files that reach no
@@ -95,17 +95,24 @@ export function shareFiles(
   for (const slot of [...bySlot.keys()].sort((a, b) => Number(b === 'rackdc') - Number(a === 'rackdc')))
     for (const draft of drafts) {
       if (listCompanions(draft).some(own => getSlot(own) === slot)) continue
+
       const datacenter = draft.listed?.datacenter?.value ?? readPlace(draft.rackdc, 'dc')
+      const choose = (files: readonly CompanionFile[]) =>
+        chooseSharedFile(files, ({ file }) => file.path, { path: getNodeDraftPath(draft), datacenter })
       const candidates = bySlot.get(slot)!.filter(companion => isSharedWith(draft, companion, datacenter))
-      const chosen = chooseSharedFile(candidates, ({ file }) => file.path, {
-        path: getNodeDraftPath(draft),
-        datacenter,
-      })
-      if (!chosen) continue
-      addCompanionFile(draft, chosen)
-      used.add(chosen)
+      const chosen = choose(candidates.filter(file => file.kind !== 'rackdc' || agreesWithPlace(file, draft)))
+
+      if (chosen) {
+        addCompanionFile(draft, chosen)
+        used.add(chosen)
+      } else noteRival(draft, choose(candidates))
     }
   return used
+}
+
+/** Records a rack file that is meant for a node, if it contradicts the node's stated or saved place. */
+export function noteRival(draft: NodeDraft, file: CompanionFile | undefined): void {
+  if (file?.kind === 'rackdc' && findPlaceDifference(file, draft)) draft.rivalRackdc ??= file
 }
 
 export const listCompanions = ({
@@ -120,7 +127,6 @@ export const listCompanions = ({
 /** A file under any other name may be that of a host or tool of which nothing else is known. */
 function isSharedWith(draft: NodeDraft, companion: CompanionFile, datacenter: string | undefined): boolean {
   const { path } = companion.file
-  if (companion.kind === 'rackdc' && !agreesWithPlace(companion, draft)) return false
   const isUnlabeled = findFileLabel(path) === undefined
   if (isUnlabeled && draft.yaml && dirName(path) === dirName(draft.yaml.file.path)) return true
   if (mayBeForeign(companion) || companion.template) return false
@@ -128,12 +134,4 @@ function isSharedWith(draft: NodeDraft, companion: CompanionFile, datacenter: st
   if (isUnlabeled && paths.some(own => isInFolder(own, getScopeFolder(path)))) return true
   const label = getLabel(path)
   return namesPlace(label, datacenter) || (namesEnvironment(label) && listPathNames(paths[0]!).includes(label))
-}
-
-/** A shared rack file never overrides a stated or saved place. */
-export function agreesWithPlace(rackdc: ParsedSnitchProperties, { listed, config }: NodeDraft): boolean {
-  const { datacenter, rack } = listed ?? config
-  return (
-    (!datacenter || datacenter.value === readPlace(rackdc, 'dc')) && (!rack || rack.value === readPlace(rackdc, 'rack'))
-  )
 }

@@ -98,23 +98,24 @@ function findAddressSource({ yaml, fragment }: NodeDraft, key: string): ParsedCa
   return listens ? toWholeFile(yaml) : yaml
 }
 
-/** A host that has only a rack file, or an excerpt without a snitch beside it, is taken to read it. */
-const locate = (
+function locate(
   { ownPath, yaml, rackdc, topology, config, listed }: NodeDraft,
   settings: Pick<SnitchLocationInputs, 'snitch' | 'locationProvider' | 'broadcast'>,
-): NodeLocation =>
-  resolveNodeLocation({
+): NodeLocation {
+  // A host that has only a rack file, or an excerpt without a snitch beside it, is taken to read it.
+  const readsRackFile = yaml
+    ? rackdc && yaml.isExcerpt && listOmittedSettings(yaml).includes('endpoint_snitch')
+    : ownPath
+  return resolveNodeLocation({
     ...settings,
-    ...(!yaml && listed?.source === 'foretell' && { snitch: unknown('foretell.yaml does not state `racks`') }),
-    ...((yaml ? rackdc && yaml.isExcerpt && listOmittedSettings(yaml).includes('endpoint_snitch') : ownPath) && {
-      snitch: absent,
-      locationProvider: absent,
-    }),
+    ...(readsRackFile && { snitch: absent, locationProvider: absent }),
     rackdc,
     topology,
     config,
     listed,
+    isOnlyStated: !yaml && !ownPath && listed?.source === 'foretell',
   })
+}
 
 function resolveZone({ deployed, config }: NodeDraft): Fact<string> {
   const zone = deployed?.zone ?? absent

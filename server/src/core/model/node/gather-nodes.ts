@@ -9,11 +9,10 @@ import { resolveOrigin } from '../../source/rendered-file.ts'
 import { dirName, getCommonFolder, isInFolder, joinPath } from '../../source/source-file.ts'
 import { compareAscending } from '../../strings/compare-strings.ts'
 import type { ParsedCassandraYaml, ParsedFile } from '../../syntax/parsed-file.ts'
-import type { Project } from '../joins/file-purpose.ts'
 import { matchConfigGlobPattern, matchesAnyPathPattern, parsePathPattern } from '../project-config/path-pattern.ts'
 import type { NodeConfig, ProjectConfig } from '../project-config/project-config.ts'
 import { assignCompanionFiles } from './companion-owners.ts'
-import { listHostDrafts, markPlaces } from './host-drafts.ts'
+import { type HostContext, listHostDrafts, markPlaces } from './host-drafts.ts'
 import {
   addCompanionFile,
   type CompanionFile,
@@ -27,7 +26,7 @@ import {
 import { resolveRingTokenFilePath } from './node-tokens.ts'
 
 /** The state of assigning the files of a workspace to nodes. */
-interface GatherContext extends Project {
+interface GatherContext extends HostContext {
   readonly files: readonly ParsedFile[]
   readonly companions: readonly CompanionFile[]
   /** The files that foretell.yaml has assigned to a node. */
@@ -40,18 +39,21 @@ interface GatherContext extends Project {
  */
 export function gatherNodes(
   files: readonly ParsedFile[],
-  { config, getPurpose }: Project,
+  project: HostContext,
   deployed: readonly NodeDraft[],
 ): { readonly drafts: NodeDraft[]; readonly unowned: readonly CompanionFile[] } {
   const companions = files.filter(isCompanionFile)
-  const context: GatherContext = { files, companions, config, getPurpose, claimed: new Set() }
+  const context: GatherContext = { ...project, files, companions, claimed: new Set() }
   const configured = [...createConfiguredDrafts(context), ...createLayoutDrafts(context)]
   const unclaimed = files.filter(file => !context.claimed.has(file))
   const hosts = listHostDrafts(unclaimed, context, [...configured, ...deployed])
   for (const { rackdc } of hosts) if (rackdc) context.claimed.add(rackdc)
   const drafts = [...configured, ...hosts]
   const unowned = assignByLocation(drafts, context)
-  markPlaces(hosts.filter(({ role, ownPath }) => role === 'node' && !ownPath))
+  markPlaces(
+    hosts.filter(({ role, ownPath }) => role === 'node' && !ownPath),
+    context.listDatacenters,
+  )
   drafts.push(...deployed)
   completeDrafts(drafts, context)
   drafts.sort((a, b) => compareAscending(getNodeDraftPath(a), getNodeDraftPath(b)))

@@ -33,10 +33,15 @@ import {
 } from './path-labels.ts'
 import { nameAfterContent } from './unnamed-drafts.ts'
 
+export interface HostContext extends Project {
+  /** Lists the datacenters that maps, saved output and foretell.yaml name. */
+  readonly listDatacenters: () => readonly string[]
+}
+
 /** `others` are the nodes of deployments, and those whose files foretell.yaml lists. */
 export function listHostDrafts(
   files: readonly ParsedFile[],
-  project: Project,
+  project: HostContext,
   others: readonly NodeDraft[],
 ): readonly NodeDraft[] {
   const ofYamls = createYamlDrafts(markFragments(files.filter(file => file.kind === 'cassandra-yaml')), project)
@@ -45,7 +50,7 @@ export function listHostDrafts(
     ...ofYamls.flatMap(({ yaml }) => (yaml!.isFragment && findOwnAddress(yaml!) ? yaml! : [])),
     ...files.filter((file): file is ParsedSnitchProperties => file.kind === 'rackdc'),
   ].filter(({ file, template }) => !template && project.getPurpose(file.path) !== 'fixture')
-  const hosts = listHostsWithoutYaml(hostFiles, [...whole, ...others])
+  const hosts = listHostsWithoutYaml(hostFiles, [...whole, ...others], project.listDatacenters)
   if (hosts.length < 2) return ofYamls
   const bases = whole.filter(({ yaml, role }) => !yaml!.template && role !== 'alternative')
   const rackFolders = new Set(
@@ -143,7 +148,11 @@ function classifyYaml(yaml: ParsedCassandraYaml, isAlone: boolean): NodeConfigRo
 type HostFile = ParsedCassandraYaml | ParsedSnitchProperties
 
 /** Leaves out the files that lie beside or above other hosts, or that are named after one. */
-function listHostsWithoutYaml(files: readonly HostFile[], known: readonly NodeDraft[]): readonly NodeDraft[] {
+function listHostsWithoutYaml(
+  files: readonly HostFile[],
+  known: readonly NodeDraft[],
+  listDatacenters: () => readonly string[],
+): readonly NodeDraft[] {
   const folders = new Set(
     known.flatMap(({ yaml, deployed }) => (yaml && !deployed ? listAncestorFolders(yaml.file.path) : [])),
   )
@@ -164,11 +173,12 @@ function listHostsWithoutYaml(files: readonly HostFile[], known: readonly NodeDr
       ...listHostsWithoutYaml(
         loose.filter(({ kind }) => kind === 'rackdc'),
         owners,
+        listDatacenters,
       ),
     ]
   }
   const hosts = loose.flatMap(rackdc => (rackdc.kind === 'rackdc' ? createHost(rackdc, { rackdc }) : []))
-  markPlaces(hosts)
+  markPlaces(hosts, listDatacenters)
   return hosts
 }
 
@@ -178,17 +188,27 @@ function createHost({ file: { path } }: HostFile, fields: Partial<NodeDraft>): N
   return createDraft({ name, hostFolder, ownPath: path, ...fields })
 }
 
-/** Siblings decide together, so that a typo in `dc=` does not turn a datacenter into a host. */
-export function markPlaces(drafts: readonly NodeDraft[]): void {
-  const isPlace = ({ name, rackdc }: NodeDraft): boolean =>
-    numberedLocationPattern.test(name) || namesPlace(name, readPlace(rackdc, 'dc'), readPlace(rackdc, 'rack'))
+/**
+ * Marks the drafts without an address that are named after a datacenter or rack. `listDatacenters` gives the names that
+ * other sources have.
+ */
+export function markPlaces(drafts: readonly NodeDraft[], listDatacenters: () => readonly string[]): void {
+  const namesDatacenter = ({ name }: NodeDraft): boolean => listDatacenters().some(other => namesPlace(name, other))
+  const isPlace = (draft: NodeDraft): boolean =>
+    numberedLocationPattern.test(draft.name) ||
+    namesPlace(draft.name, readPlace(draft.rackdc, 'dc'), readPlace(draft.rackdc, 'rack')) ||
+    namesDatacenter(draft)
   const getParent = ({ name, hostFolder }: NodeDraft): string =>
     baseName(hostFolder) === name ? dirName(hostFolder) : hostFolder
+
   const unaddressed = drafts.filter(
     ({ yaml, fragment, config }) => !fragment && !config.span && !(yaml && findOwnAddress(yaml)),
   )
-  for (const siblings of groupBy(unaddressed, getParent).values())
-    if (2 * siblings.filter(isPlace).length >= siblings.length) for (const draft of siblings) draft.hasNoHostName = true
+  for (const siblings of groupBy(unaddressed, getParent).values()) {
+    // Siblings decide together, so that a typo in `dc=` does not turn a datacenter into a host.
+    const areAllPlaces = 2 * siblings.filter(isPlace).length >= siblings.length
+    for (const draft of siblings) if (areAllPlaces || namesDatacenter(draft)) draft.hasNoHostName = true
+  }
 }
 
 const findBase = (host: NodeDraft, bases: readonly NodeDraft[]): NodeDraft | undefined =>

@@ -55,6 +55,8 @@ export interface SnitchLocationInputs {
   readonly broadcast: Fact<string>
   readonly config: NodeConfig
   readonly listed?: ListedMember | undefined
+  /** Only foretell.yaml shows the node, so there is no snitch to ask. */
+  readonly isOnlyStated?: boolean
 }
 
 const simpleDatacenter = toDatacenterName('datacenter1')
@@ -65,7 +67,10 @@ const simpleRack = toRackName('rack1')
  * unknown.
  */
 export function resolveNodeLocation(inputs: SnitchLocationInputs): NodeLocation {
-  const location = locateBySnitch(inputs)
+  const location = inputs.isOnlyStated
+    ? createUnknownLocation('foretell.yaml does not state `racks`')
+    : locateBySnitch(inputs)
+
   const { listed } = inputs
   const { datacenter = listed?.datacenter, rack = listed?.rack } = inputs.config
   if (location.datacenter.kind === 'known' && location.rack.kind === 'known') return location

@@ -32,6 +32,8 @@ export interface NodeDraft {
   /** Its entry in a list of members. */
   readonly listed?: ListedMember | undefined
   rackdc: ParsedSnitchProperties | undefined
+  /** A rack file that is meant for the node, and differs from its stated or saved place. */
+  rivalRackdc?: ParsedSnitchProperties
   topology: ParsedSnitchProperties | undefined
   readonly jvmOptions: ParsedJvmOptions[]
   environmentScript: ParsedEnvironmentScript | undefined
@@ -54,7 +56,11 @@ export interface ListedMember {
   readonly name: string
   /** foretell.yaml only counts the node or its rack, so nothing may be done to a real host by that name or rack. */
   readonly isCounted?: boolean
-  /** The statement has all nodes of the datacenter. */
+  /** foretell.yaml only counts the racks, so the name of this one may be made up. */
+  readonly hasCountedRack?: boolean
+  /** The node's files do not show which of several listed names is theirs, so it has the first. */
+  readonly isNameGuessed?: boolean
+  /** foretell.yaml has all nodes of the datacenter. */
   readonly isOfWholeDatacenter?: true
   readonly address: string | undefined
   readonly datacenter: Located<string> | undefined
@@ -107,8 +113,13 @@ export function findHostInFileName(path: string): string | undefined {
 
 /** Adds a companion file to a node. Of two files of the same kind, the one nearer to the node's cassandra.yaml wins. */
 export function addCompanionFile(draft: NodeDraft, file: CompanionFile): void {
-  const isNearerThan = (current: { file: { path: string } } | undefined) =>
-    !current || file.file.path.length < current.file.path.length
+  const isBeside = ({ file: { path } }: CompanionFile) =>
+    !!draft.yaml && dirName(path) === dirName(draft.yaml.file.path)
+  const isNearerThan = (current: CompanionFile | undefined): boolean => {
+    if (!current) return true
+    return isBeside(file) === isBeside(current) ? file.file.path.length < current.file.path.length : isBeside(file)
+  }
+
   switch (file.kind) {
     case 'rackdc':
       if (isNearerThan(draft.rackdc)) draft.rackdc = file
@@ -134,6 +145,7 @@ export function listNodeInputs(draft: NodeDraft): readonly unknown[] {
     draft.config,
     draft.yaml,
     draft.rackdc,
+    draft.rivalRackdc,
     draft.topology,
     draft.environmentScript,
     draft.deployed,
@@ -146,6 +158,7 @@ export function listNodeInputs(draft: NodeDraft): readonly unknown[] {
     draft.listed?.span,
     draft.listed?.rack?.value,
     draft.listed?.isCounted,
+    draft.listed?.isNameGuessed,
     draft.tokenFile,
     draft.observed,
     draft.observedCluster,

@@ -72,8 +72,10 @@ export function listStrayFiles(model: Model, files: readonly ParsedFile[]): read
   const { nodes, templates, deployments, unusedFiles, getPurpose } = model
   if (nodes.length === 0) return []
   const jvmFiles = templates.flatMap(({ yaml, jvmOptions }) => (yaml ? [] : jvmOptions))
+  const spares = templates.filter(({ role }) => role === 'spare').flatMap(listReadPaths)
   return [
     ...listUnreadFiles(model, files),
+    ...files.filter(({ file }) => spares.includes(file.path) && indexNodesByFile(nodes)(file.path).length === 0),
     ...jvmFiles.filter(({ file }) => indexNodesByFile(nodes)(file.path).length === 0),
   ].filter(
     parsed =>

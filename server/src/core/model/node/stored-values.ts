@@ -21,6 +21,10 @@ const fromSetting =
 const readOpaqueSnitch = ({ snitch, location }: Node): StoredValue =>
   location.datacenter.kind === 'known' ? absent : snitch
 
+/** No node has stored a name that Foretell made up for a counted rack. */
+const readRack = ({ location: { rack }, draft: { listed } }: Node): StoredValue =>
+  listed?.hasCountedRack && rack.kind === 'known' && rack.span === listed.rack?.span ? absent : rack
+
 function readDatacenterSuffix({ rackdc }: Node): StoredValue {
   const entry = rackdc && findPropertyEntry(rackdc, 'dc_suffix')
   return entry ? known(entry.value, entry.valueSpan) : absent
@@ -38,7 +42,7 @@ export const storedValueReaders = {
   num_tokens: ({ tokenCount }: Node): StoredValue => tokenCount,
   initial_token: fromSetting('initial_token'),
   datacenter: ({ location }: Node): StoredValue => location.datacenter,
-  rack: ({ location }: Node): StoredValue => location.rack,
+  rack: readRack,
   endpoint_snitch: readOpaqueSnitch,
   dc_suffix: readDatacenterSuffix,
   storage_compatibility_mode: readFinalCompatibilityMode,

@@ -64,12 +64,7 @@ function isCandidate({ deployed, yaml, yamlIsShared, config }: Node): boolean {
 
 /** Checks whether other nodes could show that a node is an unused file, if none of them is deployed. */
 export function mayBeUnusedFile(node: Node): boolean {
-  return (
-    isEmpty(node) ||
-    node.yaml?.isExcerpt ||
-    hasPlaceholderAddress(node) ||
-    splitNameIntoWords(getDeclaringPath(node)).some(isMarker)
-  )
+  return isEmpty(node) || node.yaml?.isExcerpt || hasPlaceholderAddress(node) || isBackupPath(getDeclaringPath(node))
 }
 
 const detectorFactories = [
@@ -289,6 +284,8 @@ const retiredWords: ReadonlySet<string> = new Set(['decommissioned', 'retired', 
 /** These are also names of real hosts and datacenters, so they count only for a duplicate of a live node. */
 const backupWords: ReadonlySet<string> = new Set(['old', 'bak', 'backup', 'backups', 'orig', 'archive', 'copy'])
 const isMarker = (word: string): boolean => retiredWords.has(word) || backupWords.has(word)
+
+export const isBackupPath = (path: string): boolean => splitNameIntoWords(path).some(isMarker)
 
 /** Detects a file in a folder such as `db2.bak/` or `decommissioned/`, next to the live files of the same cluster. */
 function detectRetiredCopies(nodes: readonly Node[]): Detector {

@@ -1,4 +1,4 @@
-/** Reports a statement in foretell.yaml that the other files contradict. */
+/** Reports a stated fact in foretell.yaml that the other files contradict. */
 
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
@@ -7,7 +7,7 @@ import { normalizeIpAddress } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { missingEntity, settingEntity } from '../../model/entity.ts'
 import { listStatedConflicts } from '../../model/members/stated-conflicts.ts'
-import type { StatedConflict } from '../../model/members/stated-outcome.ts'
+import type { RackFileConflict, StatedConflict } from '../../model/members/stated-outcome.ts'
 import type { Node } from '../../model/node/node.ts'
 import type { Fact } from '../../source/fact.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
@@ -22,7 +22,8 @@ export default defineRule({
   versions: 'all',
   title: 'value in foretell.yaml that differs from the other files',
   description:
-    'Reports nodes, racks, addresses, replication or authentication in foretell.yaml that the other files contradict.',
+    'Reports nodes, racks, addresses, replication or authentication in foretell.yaml that the other files contradict, ' +
+    'and a shared rack file that differs from foretell.yaml or saved output.',
   rationale: joinSentences(
     'Foretell ignores the value in foretell.yaml, because hosts, deployments, scripts and saved output take precedence.',
     'The line in foretell.yaml is probably out of date, or describes another node.',
@@ -45,9 +46,13 @@ nodes:
   *checkProject({ config, workspace }) {
     for (const cluster of workspace.clusters.filter(other => other.config.file === config.file))
       for (const conflict of listStatedConflicts(cluster))
-        yield { span: conflict.span, ...describeConflict(conflict, cluster) }
+        if (conflict.kind !== 'rack-file') yield { span: conflict.span, ...describeConflict(conflict, cluster) }
   },
   *check(cluster) {
+    // This one needs no foretell.yaml, because the list may be saved output.
+    for (const conflict of listStatedConflicts(cluster))
+      if (conflict.kind === 'rack-file') yield describeRackFile(conflict, cluster)
+
     for (const node of cluster.nodes) {
       const { config, location } = node
       if (config.datacenter) yield* checkProperty(node, 'datacenter', config.datacenter, location.datacenter)
@@ -71,7 +76,24 @@ nodes:
   },
 })
 
-function describeConflict(conflict: StatedConflict, cluster: Cluster): Omit<Violation, 'span'> {
+function describeRackFile(conflict: Extract<StatedConflict, RackFileConflict>, cluster: Cluster): Violation {
+  const { unit, inFile, inList, datacenter, isSaved, span } = conflict
+  const list = isSaved ? 'saved output' : 'foretell.yaml'
+  const listed = inList === undefined ? `counts other racks in ${datacenter}` : `has nodes in ${inList}`
+  return {
+    span: inFile.span,
+    headline: `This shared file says ${unit} ${inFile.value}, but ${list} ${listed}`,
+    detail: `A node will not start with another ${unit} than it has stored. Simulations follow ${list}.`,
+    help: 'Correct what is wrong. If the file is for one host, move it into a folder with that host’s name',
+    related: [{ span, message: `the ${unit} in ${list}` }],
+    entities: [missingEntity(cluster, unit, inFile.value)],
+  }
+}
+
+function describeConflict(
+  conflict: Exclude<StatedConflict, RackFileConflict>,
+  cluster: Cluster,
+): Omit<Violation, 'span'> {
   const help = 'Correct what is wrong. Until then, the other files count'
   const about = (kind: 'node' | 'datacenter' | 'keyspace', name: string) => ({
     entities: [missingEntity(cluster, kind, name)],
@@ -96,6 +118,11 @@ function describeConflict(conflict: StatedConflict, cluster: Cluster): Omit<Viol
         ...about('node', conflict.node),
         headline: `Node ${conflict.node} matches no entry of datacenter ${conflict.datacenter}`,
         help: 'List it in its rack, by the name or address that `foretell nodes` shows',
+      }
+    case 'snitch':
+      return {
+        ...about('datacenter', conflict.datacenter),
+        headline: 'The nodes use SimpleSnitch, which puts them all in rack1 of datacenter1',
       }
     case 'leftover':
       return {
