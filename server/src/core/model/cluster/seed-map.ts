@@ -12,6 +12,7 @@ import type { Located } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import { isTypoOf } from '../../strings/closest-name.ts'
 import type { Node, SeedEntry } from '../node/node.ts'
+import { isOnlyListed } from '../node/node-draft.ts'
 import { hasNotJoined } from '../observed/cluster-membership.ts'
 import type { Cluster, Datacenter } from './cluster.ts'
 import { createEndpointLookup, createHostNameResolver, indexNodesByAddress } from './seed-targets.ts'
@@ -146,6 +147,8 @@ export function collectSeedNodes(cluster: Cluster, nodes: readonly Node[]): Read
   const seedMap = getResolvedSeedMap(cluster)
   const seeds = new Set<Node>()
   for (const node of nodes) {
+    // A member without files is taken to have a list like the others.
+    if (!node.yaml && isOnlyListed(node.draft)) continue
     const seedList = seedMap.editableLists.get(node)
     if (!seedList) return undefined
     for (const { target } of seedList) {

@@ -3,7 +3,10 @@
 import { isSeriesBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
-import type { Datacenter } from '../../model/cluster/cluster.ts'
+import { pluralize } from '../../format/text-format.ts'
+import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
+import { listDistinctDatacenters } from '../../model/cluster/cluster-extent.ts'
+import { listSampleSeeds } from '../../model/cluster/sample-seeds.ts'
 import {
   collectSeedNodes,
   formatSeedAddress,
@@ -13,12 +16,13 @@ import {
 import { findTopologyEntry, parseTopologyLocation } from '../../model/node/location.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
+import type { Violation } from '../rule.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByLocationName, supersededByLoopback } from '../shared/supersessions.ts'
 
 export default defineRule({
   id: 'seeds/datacenter-without-seed',
-  scope: 'datacenter',
+  scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'advice',
   versions: 'all',
@@ -26,6 +30,7 @@ export default defineRule({
   title: 'datacenter without a local seed',
   description: joinParagraphs(
     'Reports a datacenter whose nodes list only seeds in other datacenters.',
+    'If only some hosts have files, it also reports a list with fewer seeds than there are datacenters.',
     joinSentences(
       'The rule applies only before Cassandra 6.0.',
       'It skips datacenters that have `state: new` or `state: joining` in foretell.yaml.',
@@ -71,58 +76,94 @@ seed_provider:
 #              ^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[seeds/datacenter-without-seed]: dc2
 `,
   valid: '#- cluster: 2x3',
-  *check(datacenter) {
-    const { cluster, name, nodes } = datacenter
-    if (cluster.datacenters.length < 2 || datacenter.config?.state !== undefined) return
-    if (isVersionCertainlySince(cluster.version, '6.0') || hasDisputedLocation(datacenter)) return
-    const seeds = collectSeedNodes(cluster, nodes)
-    if (!seeds || seeds.size === 0) return
-    const seedDatacenters = new Set<string>()
-    for (const seed of seeds) {
-      const seedDatacenter = knownValue(seed.location.datacenter)
-      if (seedDatacenter === undefined || seedDatacenter === name) return
-      seedDatacenters.add(seedDatacenter)
-    }
-    const first = nodes[0]!
-    const allSeeds = collectSeedNodes(cluster, cluster.nodes) ?? seeds
-    // At least one node must remain a non-seed.
-    const maxNewSeeds = Math.min(2, cluster.nodes.length - allSeeds.size - 1)
-    const newSeeds = listSeedCandidates(datacenter, seeds).slice(0, Math.max(1, maxNewSeeds))
-    yield {
-      span: findFactSpan(first.seeds) ?? first.span,
-      headline: text`Datacenter ${name} has no local seed`,
-      detail: joinTexts(
-        text`Its nodes list only seeds in [datacenter|datacenters] ${[...seedDatacenters]}.`,
-        text`If ${name} is cut off from those seeds, no new node can join it.`,
-        isSeriesBefore(cluster.version.series, '6.0') &&
-          'If all its nodes restart together during that time, they will not start.',
-      ),
-      help:
-        newSeeds.length > 0
-          ? text`Add [node|nodes] ${newSeeds} to every seed list`
-          : text`Add two running nodes of ${name} to every seed list`,
-      related: nodes
-        .slice(1, 20)
-        .flatMap(node =>
-          node.yaml === first.yaml
-            ? []
-            : [{ span: findFactSpan(node.seeds) ?? node.span, message: msg`seed list of node ${node}` }],
-        ),
-      entities: [datacenter],
-      relatedEntities: [cluster, ...nodes],
-      fixes: () => {
-        const added = newSeeds.map(node => formatSeedAddress(node)!)
-        const edits = rewriteSeedLists(cluster.nodes, current => [
-          ...current,
-          ...added.filter(seed => !current.includes(seed)),
-        ])
-        return added.length > 0 && edits.length > 0
-          ? [{ title: msg`Add ${added} to every seed list`, safe: false, edits }]
-          : []
-      },
-    }
+  *check(cluster) {
+    if (isVersionCertainlySince(cluster.version, '6.0')) return
+    const ofShownLists = cluster.datacenters.flatMap(datacenter => [...checkDatacenter(datacenter)])
+    yield* ofShownLists.length > 0 ? ofShownLists : checkSample(cluster)
   },
 })
+
+/** One seed cannot serve two datacenters, whichever host it is. */
+function* checkSample(cluster: Cluster): Generator<Violation> {
+  const seeds = listSampleSeeds(cluster)
+  const sites = listDistinctDatacenters(cluster).filter(
+    name => cluster.config.datacenters.get(name)?.state === undefined,
+  )
+  if (!seeds || seeds.length >= sites.length) return
+
+  const places: readonly (string | undefined)[] = seeds.map(({ target }) =>
+    typeof target === 'string' ? undefined : knownValue(target.location.datacenter),
+  )
+  const others = sites.filter(name => !places.includes(name))
+  yield {
+    span: seeds[0]!.entry.span,
+    headline: places.includes(undefined)
+      ? `${pluralize(sites.length, 'datacenter')} share ${pluralize(seeds.length, 'seed')}, so not each has a local seed`
+      : text`[Datacenter|Datacenters] ${others} [has|have] no local seed`,
+    detail: joinSentences(
+      'That holds if the hosts without files have the same seed list.',
+      'While a datacenter is cut off from every seed, no new node can join it.',
+    ),
+    help: 'Put two running nodes of each datacenter in every seed list',
+    entities: [cluster],
+    relatedEntities: cluster.nodes.filter(({ yaml }) => yaml),
+  }
+}
+
+function* checkDatacenter(datacenter: Datacenter): Generator<Violation> {
+  const { cluster, name, nodes } = datacenter
+  if (cluster.datacenters.length < 2 || datacenter.config?.state !== undefined) return
+  if (hasDisputedLocation(datacenter)) return
+
+  const seeds = collectSeedNodes(cluster, nodes)
+  if (!seeds || seeds.size === 0) return
+  const seedDatacenters = new Set<string>()
+  for (const seed of seeds) {
+    const seedDatacenter = knownValue(seed.location.datacenter)
+    if (seedDatacenter === undefined || seedDatacenter === name) return
+    seedDatacenters.add(seedDatacenter)
+  }
+
+  const first = nodes.find(({ seeds }) => seeds.kind === 'known')!
+  const allSeeds = collectSeedNodes(cluster, cluster.nodes) ?? seeds
+  // At least one node must remain a non-seed.
+  const maxNewSeeds = Math.min(2, cluster.nodes.length - allSeeds.size - 1)
+  const newSeeds = listSeedCandidates(datacenter, seeds).slice(0, Math.max(1, maxNewSeeds))
+
+  yield {
+    span: findFactSpan(first.seeds) ?? first.span,
+    headline: text`Datacenter ${name} has no local seed`,
+    detail: joinTexts(
+      text`Its nodes list only seeds in [datacenter|datacenters] ${[...seedDatacenters]}.`,
+      text`If ${name} is cut off from those seeds, no new node can join it.`,
+      isSeriesBefore(cluster.version.series, '6.0') &&
+        'If all its nodes restart together during that time, they will not start.',
+    ),
+    help:
+      newSeeds.length > 0
+        ? text`Add [node|nodes] ${newSeeds} to every seed list`
+        : text`Add two running nodes of ${name} to every seed list`,
+    related: nodes
+      .slice(1, 20)
+      .flatMap(node =>
+        node.yaml === first.yaml
+          ? []
+          : [{ span: findFactSpan(node.seeds) ?? node.span, message: msg`seed list of node ${node}` }],
+      ),
+    entities: [datacenter],
+    relatedEntities: [cluster, ...nodes],
+    fixes: () => {
+      const added = newSeeds.map(node => formatSeedAddress(node)!)
+      const edits = rewriteSeedLists(cluster.nodes, current => [
+        ...current,
+        ...added.filter(seed => !current.includes(seed)),
+      ])
+      return added.length > 0 && edits.length > 0
+        ? [{ title: msg`Add ${added} to every seed list`, safe: false, edits }]
+        : []
+    },
+  }
+}
 
 /**
  * Checks whether the topology file of another node puts the datacenter's only node in a different datacenter. Another

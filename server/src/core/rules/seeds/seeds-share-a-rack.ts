@@ -61,7 +61,7 @@ rack=r1
     if (seeds.length < 2) return
     const [rack, ...otherRacks] = new Set(seeds.map(seed => knownValue(seed.location.rack)))
     if (otherRacks.length > 0 || rack === undefined) return
-    const first = nodes[0]!
+    const first = nodes.find(({ seeds }) => seeds.kind === 'known')!
     yield {
       span: first.seeds.kind === 'known' && first.seeds.span ? first.seeds.span : first.span,
       headline: text`All seeds of datacenter ${name} are in rack ${rack}`,

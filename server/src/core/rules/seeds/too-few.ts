@@ -3,7 +3,9 @@
 import { sumBy } from '../../collections/lists.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
+import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
 import { getDatacenterSize, listDistinctDatacenters } from '../../model/cluster/cluster-extent.ts'
+import { listSampleSeeds } from '../../model/cluster/sample-seeds.ts'
 import {
   collectSeedNodes,
   formatSeedAddress,
@@ -11,12 +13,13 @@ import {
   rewriteSeedLists,
 } from '../../model/cluster/seed-map.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
+import type { Violation } from '../rule.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByLocationName, supersededByLoopback } from '../shared/supersessions.ts'
 
 export default defineRule({
   id: 'seeds/too-few',
-  scope: 'datacenter',
+  scope: 'cluster',
   effects: ['breaks-later', 'costs'],
   certainty: 'advice',
   versions: 'all',
@@ -74,43 +77,65 @@ rack=r2
 `,
   ],
   valid: '#- cluster: 1x3',
-  *check(datacenter) {
-    const { cluster, name, nodes } = datacenter
-    const seeds = collectSeedNodes(cluster, nodes)
-    if (!seeds) return
-    const localSeeds = [...seeds].filter(seed => nodes.includes(seed))
-    const seed = localSeeds[0]
-    if (!seed || localSeeds.length > 1) return
-    const count = (site: string): number => getDatacenterSize(cluster, site).nodes
-    const isOnlyClusterSeed =
-      Math.max(cluster.nodes.length, sumBy(listDistinctDatacenters(cluster), count)) >= 3 &&
-      collectSeedNodes(cluster, cluster.nodes)?.size === 1
-    if (!isOnlyClusterSeed && count(name) < 3) return
-    const first = nodes[0]!
-    const [newSeed] = listSeedCandidates(datacenter, seeds)
-    const addition = newSeed ? text`node ${newSeed}` : text`a second running node of ${name}`
-    yield {
-      span: findFactSpan(first.seeds) ?? first.span,
-      // Kubernetes brings a lost pod back under the same name, and restarts the pods that could not join meanwhile.
-      effect: isOnlyClusterSeed && !seed.deployed?.pod ? 'breaks-later' : 'costs',
-      headline: isOnlyClusterSeed
-        ? text`Node ${seed} is the only seed, so no node can join while it is down`
-        : text`Node ${seed} is the only seed of datacenter ${name}`,
-      detail: isOnlyClusterSeed
-        ? undefined
-        : text`If ${seed} is down, new nodes in ${name} will depend on seeds in other datacenters.`,
-      help:
-        isOnlyClusterSeed && first.deployed?.helm
-          ? 'Set `cluster.seedCount` to 2'
-          : text`Add ${addition} to every seed list`,
-      entities: [datacenter],
-      relatedEntities: [first],
-      fixes: () => {
-        const added = newSeed && formatSeedAddress(newSeed)
-        if (added === undefined) return []
-        const edits = rewriteSeedLists(cluster.nodes, list => (list.includes(added) ? list : [...list, added]))
-        return [{ title: msg`Add ${added} to every seed list`, safe: false, edits }]
-      },
-    }
+  *check(cluster) {
+    const ofKnownSeeds = cluster.datacenters.flatMap(datacenter => [...checkDatacenter(datacenter)])
+    yield* ofKnownSeeds.length > 0 ? ofKnownSeeds : checkSample(cluster)
   },
 })
+
+const hasThreeNodes = (cluster: Cluster): boolean =>
+  cluster.nodes.length >= 3 ||
+  sumBy(listDistinctDatacenters(cluster), name => getDatacenterSize(cluster, name).nodes) >= 3
+
+/** The only seed may be a host without files, or without a known datacenter. */
+function* checkSample(cluster: Cluster): Generator<Violation> {
+  const [seed, second] = listSampleSeeds(cluster) ?? []
+  if (!seed || second || !hasThreeNodes(cluster)) return
+  yield {
+    span: seed.entry.span,
+    effect: 'breaks-later',
+    headline: text`Host ${seed.entry.value.host} is the only seed, so no node can join while it is down`,
+    help: 'Add a second running node to every seed list',
+    entities: [cluster],
+    relatedEntities: cluster.nodes.filter(({ yaml }) => yaml),
+  }
+}
+
+function* checkDatacenter(datacenter: Datacenter): Generator<Violation> {
+  const { cluster, name, nodes } = datacenter
+  const seeds = collectSeedNodes(cluster, nodes)
+  if (!seeds) return
+  const localSeeds = [...seeds].filter(seed => nodes.includes(seed))
+  const seed = localSeeds[0]
+  if (!seed || localSeeds.length > 1) return
+
+  const isOnlyClusterSeed = hasThreeNodes(cluster) && collectSeedNodes(cluster, cluster.nodes)?.size === 1
+  if (!isOnlyClusterSeed && getDatacenterSize(cluster, name).nodes < 3) return
+
+  const first = nodes.find(({ seeds }) => seeds.kind === 'known')!
+  const [newSeed] = listSeedCandidates(datacenter, seeds)
+  const addition = newSeed ? text`node ${newSeed}` : text`a second running node of ${name}`
+  yield {
+    span: findFactSpan(first.seeds) ?? first.span,
+    // Kubernetes brings a lost pod back under the same name, and restarts the pods that could not join meanwhile.
+    effect: isOnlyClusterSeed && !seed.deployed?.pod ? 'breaks-later' : 'costs',
+    headline: isOnlyClusterSeed
+      ? text`Node ${seed} is the only seed, so no node can join while it is down`
+      : text`Node ${seed} is the only seed of datacenter ${name}`,
+    detail: isOnlyClusterSeed
+      ? undefined
+      : text`If ${seed} is down, new nodes in ${name} will depend on seeds in other datacenters.`,
+    help:
+      isOnlyClusterSeed && first.deployed?.helm
+        ? 'Set `cluster.seedCount` to 2'
+        : text`Add ${addition} to every seed list`,
+    entities: [datacenter],
+    relatedEntities: [first],
+    fixes: () => {
+      const added = newSeed && formatSeedAddress(newSeed)
+      if (added === undefined) return []
+      const edits = rewriteSeedLists(cluster.nodes, list => (list.includes(added) ? list : [...list, added]))
+      return [{ title: msg`Add ${added} to every seed list`, safe: false, edits }]
+    },
+  }
+}

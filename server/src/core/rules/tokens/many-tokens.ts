@@ -4,6 +4,7 @@ import { listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import type { Datacenter } from '../../model/cluster/cluster.ts'
 import { getDatacenterSize, hasSeveralNodes } from '../../model/cluster/cluster-extent.ts'
+import { completeCluster } from '../../model/cluster/complete-cluster.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -54,7 +55,7 @@ cassandra: "4.1"
     const [first, ...rest] = listSpansByFile(affectedNodes, node => findFactSpan(node.tokenCount))
     if (!first) return
     const tokens = knownValue(first.nodes[0]!.tokenCount)!
-    const maxNeighbors = Math.max(...cluster.datacenters.map(datacenter => countMaxNeighbors(datacenter, tokens)))
+    const maxNeighbors = Math.max(...completeCluster(cluster).datacenters.map(site => countMaxNeighbors(site, tokens)))
     if (maxNeighbors < 2) return
     yield {
       span: first.span,
