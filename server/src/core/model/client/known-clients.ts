@@ -3,7 +3,7 @@
 import { memoize } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import { isGuessed } from '../../source/basis.ts'
-import { type Cluster, hasShownNodes, type Keyspace } from '../cluster/cluster.ts'
+import { type Cluster, hasShownNodes, type Keyspace, listUserKeyspaceNames } from '../cluster/cluster.ts'
 import { getClientSource, getPreparation } from '../cluster/prepared-cluster.ts'
 import type { Client } from './client.ts'
 import { isDevelopmentClient, listOwnClientGaps } from './client-gaps.ts'
@@ -45,5 +45,8 @@ function mayHideLevel({ statements = [], profiles }: Client): boolean {
 /** Beside real hosts, a client on localhost may be for a developer's machine, and so may its settings anywhere. */
 function isCertainlyDeployed(cluster: Cluster, client: Client): boolean {
   const mayBeLocal = isGuessed(client) && isDevelopmentClient(client) && (!client.codeFile || hasShownNodes(cluster))
-  return !client.triedIn && !mayBeLocal
+  // With a second deployment, the client is tried in both. It is still all that is known to use either.
+  const isInEach = client.triedIn === 'cluster' && !cluster.isOnlyCluster
+  const hasOneKeyspace = !client.hasAssumedKeyspace || listUserKeyspaceNames(cluster).length === 1
+  return (!client.triedIn || (isInEach && hasOneKeyspace)) && !mayBeLocal
 }

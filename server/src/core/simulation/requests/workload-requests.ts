@@ -191,7 +191,7 @@ const getRequests = memoize((keyspace: Keyspace): Record<'counted' | 'omitted', 
   const defaults = createDefaultWorkload(keyspace)
   const clients = defaults.clients.filter(client => !isCovered(client))
   const assumed = listWorkloadRequests({ ...defaults, clients })
-  return certain.length > 0 && hasOnlyKnownClients(keyspace) && !requests.some(mayBeElsewhere)
+  return requests.length > 0 && hasOnlyKnownClients(keyspace) && !requests.some(mayBeElsewhere)
     ? { counted: requests, omitted: assumed }
     : { counted: [...requests, ...assumed], omitted: [] }
 })
