@@ -27,11 +27,16 @@ export interface FactRequest {
   readonly scope: { readonly name: string; readonly schemas: readonly string[] } | undefined
 }
 
-export function requestFacts(snapshot: Snapshot, cluster: Cluster, subject?: AssessedCluster): FactRequest {
+export function requestFacts(
+  snapshot: Snapshot,
+  cluster: Cluster,
+  subject?: AssessedCluster,
+  isOneFailure = false,
+): FactRequest {
   if (!takesStatements(cluster) && listRealClusters(snapshot, cluster).length > 0)
     return { facts: [], scope: undefined }
   return {
-    facts: listMissingFacts(cluster, listStandaloneMeshes(snapshot), subject),
+    facts: listMissingFacts(cluster, listStandaloneMeshes(snapshot), subject, isOneFailure),
     scope: findScope(snapshot, cluster),
   }
 }

@@ -203,7 +203,10 @@ export function* buildFailureReportTask(
     const projection = getClusterAnalysisInput(scenario.cluster)
     const { named: namedFailure, unknownTargets } = parseFailure([...targets, ...down], projection)
     const clusterTargets = targets.filter(target => !unknownTargets.includes(target))
-    const asked = { forSeconds: request.forSeconds, missing: requestFacts(snapshot, subject.original, subject) }
+    const asked = {
+      forSeconds: request.forSeconds,
+      missing: requestFacts(snapshot, subject.original, subject, !request.failOnOutage),
+    }
     const failure = addDownNodes(scenario, parseFailure(targets, projection).named.failure)
     return { subject, namedFailure: { ...namedFailure, failure }, targets: clusterTargets, ...asked }
   })
@@ -251,7 +254,7 @@ function* simulateCluster(
   const simulation = yield* simulateScenario(scenario, failure, toTableFilter(subject))
   const { representatives } = simulation
   const kinds = failureKinds.filter(kind => request.targets.some(target => getTargetKind(target) === kind))
-  const assessment = assessFailure(addPlaceDoubt(addKindDoubts(subject, kinds), request.targets), failure)
+  const assessment = assessFailure(addPlaceDoubt(addKindDoubts(subject, kinds, failure), request.targets), failure)
   const placed = simulation.outcomes.map(outcome => doubtPlacement(assessment.doubts, outcome))
   const outcomes = yield* addHealthyVerdicts(scenario, placed)
   const isPartitioned = hasPartition(projection.simulated, failure)

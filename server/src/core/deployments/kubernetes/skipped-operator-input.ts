@@ -2,6 +2,7 @@
 
 import { parseCassandraVersion } from '../../catalog/cassandra-version.ts'
 import type { Aspect } from '../../source/not-analyzed.ts'
+import { nodeAspects } from '../../source/not-analyzed.ts'
 import { getSpanText, type Located, type Span } from '../../source/span.ts'
 import type { YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import { listJvmOptionAspects, listSettingAspects } from '../setting-aspects.ts'
@@ -31,6 +32,7 @@ export function listUnknownDefaults(spec: YamlNode | undefined): readonly Skippe
     skipped.push({
       span: version.span,
       reason: 'Foretell does not know this Cassandra version or its default settings.',
+      affects: nodeAspects,
     })
   const standardImages = {
     serverImage: /cass-management-api|cassandra-mgmtapi/,
@@ -39,7 +41,11 @@ export function listUnknownDefaults(spec: YamlNode | undefined): readonly Skippe
   for (const [key, pattern] of Object.entries(standardImages)) {
     const image = readManifestString(spec, key)
     if (image && !pattern.test(image.value))
-      skipped.push({ span: image.span, reason: `\`${key}\` is a custom image, so its default settings are unknown.` })
+      skipped.push({
+        span: image.span,
+        reason: `\`${key}\` is a custom image, so its default settings are unknown.`,
+        affects: nodeAspects,
+      })
   }
   return skipped
 }

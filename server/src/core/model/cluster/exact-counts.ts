@@ -1,11 +1,13 @@
 /** Counts that are known only if the files show every node. Code that asks here needs no test of its own for that. */
 
 import type { Cluster, Datacenter } from './cluster.ts'
-import { hasAllRacks, isClusterComplete } from './knowledge.ts'
+import { hasAllMembers, hasAllRacks, isClusterComplete } from './knowledge.ts'
 
 /** Counts the nodes of a datacenter, or of the whole cluster. Returns undefined if there may be more. */
 export function countAllNodes(cluster: Cluster | undefined, datacenter?: string | null): number | undefined {
-  if (!cluster || !isClusterComplete(cluster)) return cluster?.stated?.sizes.get(datacenter ?? '')
+  if (!cluster) return undefined
+  if (!isClusterComplete(cluster) && !hasAllMembers(cluster, datacenter ?? ''))
+    return cluster.stated?.sizes.get(datacenter ?? '')
   const scope = typeof datacenter === 'string' ? cluster.datacenters.find(({ name }) => name === datacenter) : cluster
   return scope?.nodes.length ?? 0
 }

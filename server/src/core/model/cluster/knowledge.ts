@@ -4,14 +4,17 @@
  */
 
 import type { FailureKind } from '../../analysis/network/failure-kinds.ts'
-import { memoizeWithKey } from '../../cache/memoize.ts'
+import { lazy, memoizeWithKey } from '../../cache/memoize.ts'
 import type { Node } from '../node/node.ts'
 import { isOnlyListed } from '../node/node-draft.ts'
+import type { Datacenter } from './cluster.ts'
 import { areAllStated, type Cluster, hasKnownNodes, isListedInTopology, isStatedNode } from './cluster.ts'
+import type { RouteKnowledge } from './member-routes.ts'
+import { judgeRoutes } from './member-routes.ts'
 import { listUnmatchedSeeds } from './unmatched-seeds.ts'
 
 interface SiteKnowledge {
-  /** Who says that these are all its nodes: the files or foretell.yaml. If it is `open`, there may be more. */
+  /** `stated` by foretell.yaml or an operator's resource, or `shown` by the files. If `open`, it may have more. */
   readonly members: 'shown' | 'stated' | 'open'
   /** Which of its listed nodes have a known rack. */
   readonly racks: 'all' | 'some' | 'none'
@@ -29,6 +32,7 @@ interface Knowledge {
   readonly isUnconfirmed: boolean
   /** The weakest evidence for a node. Only `files` can be edited, and a `counted` node is no real host. */
   readonly hosts: 'files' | 'named' | 'counted' | 'none'
+  readonly routes: RouteKnowledge
 }
 
 /** It is derived and never stored, because trials and remedies change the nodes of a copy. */
@@ -36,11 +40,21 @@ export const getKnowledge = memoizeWithKey(
   (cluster: Cluster): Knowledge => {
     const extent = judgeExtent(cluster)
     const sites = cluster.datacenters.map(
-      ({ name, nodes }) => [name, { members: judgeMembers(nodes, extent), racks: judgeRacks(nodes) }] as const,
+      site => [site.name, { members: judgeMembers(cluster, site, extent), racks: judgeRacks(site.nodes) }] as const,
     )
-    return { sites: new Map(sites), extent, isUnconfirmed: isUnconfirmed(cluster), hosts: judgeHosts(cluster) }
+    // Most callers only count nodes, and need not pay for the peers of every host.
+    const getRoutes = lazy(() => judgeRoutes(cluster))
+    return {
+      sites: new Map(sites),
+      extent,
+      isUnconfirmed: isUnconfirmed(cluster),
+      hosts: judgeHosts(cluster),
+      get routes() {
+        return getRoutes()
+      },
+    }
   },
-  ({ datacenters, nodes, nodesWithoutDatacenter, mayHaveExternalNodes, templates, observed, stated }) => [
+  ({ datacenters, nodes, nodesWithoutDatacenter, mayHaveExternalNodes, templates, observed, stated, mesh }) => [
     datacenters,
     nodes,
     nodesWithoutDatacenter,
@@ -48,6 +62,7 @@ export const getKnowledge = memoizeWithKey(
     templates,
     observed,
     stated,
+    mesh,
   ],
 )
 
@@ -57,10 +72,15 @@ function judgeExtent({ mayHaveExternalNodes, templates, nodes, nodesWithoutDatac
   return nodesWithoutDatacenter.length > 0 ? 'unplaced-nodes' : 'closed'
 }
 
-function judgeMembers(nodes: readonly Node[], extent: Knowledge['extent']): SiteKnowledge['members'] {
-  if (areAllStated(nodes)) return 'stated'
+function judgeMembers(
+  { stated }: Cluster,
+  { name, nodes }: Datacenter,
+  extent: Knowledge['extent'],
+): SiteKnowledge['members'] {
   // Further seeds of an operator's resource can add datacenters, but its `size` settles this one.
-  return extent === 'closed' || nodes.every(({ deployed }) => deployed?.operator) ? 'shown' : 'open'
+  if (areAllStated(nodes) || nodes.every(({ deployed }) => deployed?.operator)) return 'stated'
+  if (extent !== 'closed') return 'open'
+  return stated?.sizes.get(name) === nodes.length ? 'stated' : 'shown'
 }
 
 function judgeRacks(nodes: readonly Node[]): SiteKnowledge['racks'] {

@@ -13,6 +13,7 @@ import {
 } from '../mesh/mesh-queries.ts'
 import { isTunnelAddress } from '../mesh/wireguard-addresses.ts'
 import type { Node } from '../node/node.ts'
+import { isOnlyListed } from '../node/node-draft.ts'
 import { findListSource } from '../observed/cluster-membership.ts'
 import type { Cluster } from './cluster.ts'
 
@@ -29,7 +30,8 @@ export const listUncoveredSeeds = memoize(({ mesh, nodes }: Cluster): readonly U
   if (!mesh) return []
   // The routes between known nodes are traced hop by hop, which gives more detail.
   const saved = nodes.filter(node => node.observed?.isMember && node.wireguard.length === 0 && findListSource(node))
-  const hosts = nodes.filter(node => !saved.includes(node))
+  // An address in a list is no file of that host, so it shows no route to it.
+  const hosts = nodes.filter(node => !saved.includes(node) && (node.wireguard.length > 0 || !isOnlyListed(node.draft)))
   const ofNodes = new Set(hosts.map(node => knownValue(node.addresses.effectiveBroadcast)))
   return nodes.flatMap(node => {
     const interfaces = getNodeInterfaces(mesh, node)

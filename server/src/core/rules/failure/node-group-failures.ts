@@ -1,13 +1,13 @@
 /** The requests that fail when several nodes go down together, for the rules about zones, workers and drains. */
 
-import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { memoize } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { isClusterComplete } from '../../model/cluster/knowledge.ts'
+import { hasAllMembers, isClusterComplete } from '../../model/cluster/knowledge.ts'
 import type { Node } from '../../model/node/node.ts'
 import { assessRequest } from '../../simulation/assessment/assess-request.ts'
+import { needsOneSite } from '../../simulation/assessment/deciding-sites.ts'
 import { listExpectedRequests } from '../../simulation/requests/expected-requests.ts'
 import type { ExpectedRequest } from '../../simulation/requests/workload-requests.ts'
 import { createNodeFailure } from '../../simulation/scenario/cluster-projection.ts'
@@ -36,12 +36,8 @@ export const listTolerantRequests: (cluster: Cluster) => readonly TolerantReques
   return tolerant.sort((a, b) => Number(hasAssumedLevel(a)) - Number(hasAssumedLevel(b)))
 })
 
-/** An operator's datacenter has no other nodes, even if its cluster has. */
-function areReplicasKnown(cluster: Cluster, { level, replication, client }: ExpectedRequest): boolean {
-  if (isClusterComplete(cluster)) return true
-  const nodes = cluster.datacenters.find(({ name }) => name === client)?.nodes ?? []
-  return isLocalLevel(level) && replication.kind !== 'simple' && nodes.every(({ deployed }) => deployed?.operator)
-}
+const areReplicasKnown = (cluster: Cluster, request: ExpectedRequest): boolean =>
+  isClusterComplete(cluster) || (needsOneSite(request, request.replication) && hasAllMembers(cluster, request.client))
 
 export const hasAssumedLevel = ({ workload }: ExpectedRequest): boolean => workload?.levelsAssumed ?? false
 

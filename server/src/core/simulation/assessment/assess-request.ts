@@ -11,11 +11,12 @@ import { getSerialReadLevel, isLocalLevel, isSerialLevel } from '../../analysis/
 import { getReplicationKey } from '../../analysis/ring/cluster-topology.ts'
 import { memoizeWithKey } from '../../cache/memoize.ts'
 import { hasRemoteNodes } from '../../model/client/client-routing.ts'
+import { getKnowledge } from '../../model/cluster/knowledge.ts'
 import type { Dependency } from '../requests/dependencies.ts'
 import { listDependencies } from '../requests/dependencies.ts'
 import { type ClientRequest, canLeaveLiveDatacenter } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
-import { listSingleLostNodes, mayHaveCoordinators } from './assumed-nodes.ts'
+import { isAssumedSite, listSingleLostNodes, mayHaveCoordinators } from './assumed-nodes.ts'
 import { type DriverDoubt, dependsOnChosenNodes, findCoordinatingDatacenter } from './driver-failover.ts'
 import type { ExplainedOutcome } from './simulate-failure.ts'
 import { findOutcome, getSimulatedCluster, type SimulatedFailure } from './simulated-failure.ts'
@@ -49,14 +50,13 @@ export function assessRequest(simulated: SimulatedFailure, request: ClientReques
   const assessment = followed && doubtRetries(simulated, request, followed)
   const { basis, failure } = simulated
   if (!assessment || !basis.cluster.hasAssumedNodes) return assessment
-  const { topology } = getClusterAnalysisInput(basis.cluster)
   const { client, failover } = request
-  const mayCoordinate = (name: string): boolean => mayHaveCoordinators(topology, failure, name)
+  const mayCoordinate = (name: string): boolean => mayHaveCoordinators(basis.cluster, failure, name)
   // A driver leaves a live datacenter only once it has tried the nodes there.
   const hasLeft = assessment.outcome.clientDatacenter !== client && !failure.datacenters?.includes(client)
   const dependsOnNodes =
     mayCoordinate(client) ||
-    (hasLeft && request.loadBalancing !== undefined) ||
+    (hasLeft && request.loadBalancing !== undefined && isAssumedSite(basis.cluster, client)) ||
     (assessment.result === 'fails' && failover.some(mayCoordinate))
   if (!dependsOnNodes || (assessment.result === 'ok' && worksFromAnywhere(simulated, request))) return assessment
   // Only the real nodes show whether the clients still have a coordinator, or fail over.
@@ -187,7 +187,7 @@ function findUnmetDependency(
   { clientDatacenter: datacenter, verdict: ofReplicas }: ExplainedOutcome,
 ): UnmetDependency | undefined {
   const { basis, failure, dependencies } = simulated
-  const judge = basis.cluster.hasAssumedNodes ? judgeAssumedViews : judgeViews
+  const judge = canPairViews(simulated) ? judgeViews : judgeAssumedViews
   const unmet = listDependencies(basis, request, dependencies).flatMap((dependency): UnmetDependency | [] => {
     if (dependency.kind === 'views') {
       const write = dependency.isReadRepair ? toReadRepair(request) : request
@@ -215,6 +215,15 @@ const toReadRepair = (read: ClientRequest): ClientRequest => ({
   operation: 'write',
   level: isSerialLevel(read.level) ? getSerialReadLevel(read.level) : read.level,
 })
+
+/** Checks that the nodes and racks are not in doubt wherever the failure takes some of the nodes. */
+function canPairViews({ basis: { cluster }, failure }: SimulatedFailure): boolean {
+  const { topology } = getClusterAnalysisInput(cluster)
+  const { sites } = getKnowledge(cluster)
+  const split = listSingleLostNodes(topology, failure).map(node => topology.nodes[node]!.datacenter)
+  if (cluster.hasAssumedNodes && split.length === 0) return false
+  return split.every(site => !isAssumedSite(cluster, site) && sites.get(site)?.racks !== 'some')
+}
 
 /** The real nodes decide which replicas are partners. They are in one datacenter, and fail together with it. */
 const judgeAssumedViews = ({ topology }: SimulatedCluster, failure: Failure): AvailabilityVerdict =>

@@ -16,7 +16,9 @@ import { memoizeWithKey } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { sumBy } from '../../collections/lists.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { hasAllMembers } from '../../model/cluster/knowledge.ts'
 import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
+import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import type { ExplainedOutcome } from './simulate-failure.ts'
 
 /**
@@ -25,18 +27,9 @@ import type { ExplainedOutcome } from './simulate-failure.ts'
 export const dependsOnRealNodes = (cluster: Cluster, kind: FailureKind): boolean =>
   getPreparation(cluster).hasAssumedNodes === true && kind !== 'node' && kind !== 'datacenter' && kind !== 'link'
 
-/** A local request needs one datacenter, so its failure there is certain once those nodes are stated. */
-export const failsOnStatedNodes = (
-  { datacenters }: Cluster,
-  { kind }: Replication,
-  { verdict, level, commitLevel = level, clientDatacenter }: ExplainedOutcome,
-): boolean =>
-  verdict !== 'survives' &&
-  kind === 'networkTopology' &&
-  [level, commitLevel].every(isLocalLevel) &&
-  datacenters.some(
-    ({ name, nodes }) => name === clientDatacenter && nodes.every(({ draft }) => draft.listed?.isOfWholeDatacenter),
-  )
+/** Checks for a datacenter of a completed cluster whose real nodes may be more than the simulated ones. */
+export const isAssumedSite = (cluster: Cluster, name: string): boolean =>
+  getPreparation(cluster).hasAssumedNodes === true && !hasAllMembers(cluster, name)
 
 /** Lists the nodes that are down by themselves, and not with their whole datacenter. */
 export const listSingleLostNodes = (
@@ -45,7 +38,10 @@ export const listSingleLostNodes = (
 ): readonly number[] => [...hosts].filter(host => host < nodes.length && !datacenters.includes(nodes[host]!.datacenter))
 
 /** Checks whether all assumed nodes of a datacenter are down, which says nothing about the other real ones. */
-export const mayHaveCoordinators = (topology: ClusterTopology, failure: Failure, datacenter: string): boolean =>
+export const mayHaveCoordinators = (cluster: Cluster, failure: Failure, datacenter: string): boolean =>
+  isAssumedSite(cluster, datacenter) && lostEveryNode(getClusterAnalysisInput(cluster).topology, failure, datacenter)
+
+const lostEveryNode = (topology: ClusterTopology, failure: Failure, datacenter: string): boolean =>
   !failure.datacenters?.includes(datacenter) && lacksCoordinators(topology, failure, datacenter)
 
 /** Returns the failure without its single nodes, and that with only one of them, for each datacenter. */
@@ -63,7 +59,7 @@ const reduceFailure = memoizeWithKey(
 const anyShare = { fraction: null, basis: 'bounds', lower: 0, upper: 1 } as const
 
 /** `findOutcomeIn` returns the limited outcome of the same request in a smaller failure. */
-interface LimitedRequest {
+export interface LimitedRequest {
   readonly cluster: SimulatedCluster
   readonly replication: Replication
   readonly failure: Failure
@@ -91,27 +87,40 @@ const scatteredReplicas = 'only the real nodes show in which datacenters SimpleS
 const sharedData = 'only the real nodes show whether the lost ones share any data'
 
 /** A request may owe its success to the racks, tokens or routes of the few nodes that are known. */
-function doubtSuccess({ required }: ExplainedOutcome, request: LimitedRequest): string | undefined {
-  const { cluster, replication, failure, findOutcomeIn } = request
+function doubtSuccess(outcome: ExplainedOutcome, request: LimitedRequest): string | undefined {
+  const { cluster, failure } = request
   const { topology, network } = cluster
   const single = listSingleLostNodes(topology, failure)
   const mayCutOthers = (host: number): boolean =>
     single.includes(host) || (failure.hosts.has(host) && topology.datacenters.length > 2)
   if (network && listGateways(network).some(mayCutOthers))
     return 'only the real nodes show which of them need the lost gateway'
-  if (single.length < 2) return undefined
-  const lost = [...groupBy(single, node => topology.nodes[node]!.datacenter)].map(([name, { length }]) => ({
-    name,
-    replicas: replication.kind === 'networkTopology' ? Math.min(length, getDatacenterRf(replication, name)) : length,
-  }))
+  return single.length < 2 || hasEnoughReplicas(outcome, request, (_, lost) => lost.length) ? undefined : sharedData
+}
+
+/**
+ * Checks whether a request has enough replicas if the nodes that are lost in each datacenter take `countTaken` of them.
+ * It needs no ring, so it can bound an outcome whose racks or nodes are unknown.
+ */
+export function hasEnoughReplicas(
+  { required }: ExplainedOutcome,
+  { cluster: { topology }, replication, failure, findOutcomeIn }: LimitedRequest,
+  countTaken: (datacenter: string, lost: readonly number[]) => number,
+): boolean {
+  const bySite = groupBy(listSingleLostNodes(topology, failure), node => topology.nodes[node]!.datacenter)
+  const taken = [...bySite].map(([name, lost]) => {
+    const count = countTaken(name, lost)
+    const isLimited = replication.kind === 'networkTopology'
+    return { name, replicas: isLimited ? Math.min(count, getDatacenterRf(replication, name)) : count }
+  })
+
   const before = findOutcomeIn(reduceFailure(topology, failure).withoutNodes)?.required ?? required
-  const hasSpare = before.every(
+  return before.every(
     ({ datacenter, alive, needed, batchlog }) =>
       batchlog ||
       needed === 0 ||
-      alive - sumBy(lost, ({ name, replicas }) => ((datacenter ?? name) === name ? replicas : 0)) >= needed,
+      alive - sumBy(taken, ({ name, replicas }) => ((datacenter ?? name) === name ? replicas : 0)) >= needed,
   )
-  return hasSpare ? undefined : sharedData
 }
 
 function limitFailure(outcome: ExplainedOutcome, request: LimitedRequest): ExplainedOutcome {
@@ -138,7 +147,7 @@ function limitFailure(outcome: ExplainedOutcome, request: LimitedRequest): Expla
       ({ datacenter, needed, alive, batchlog }) => !batchlog && datacenter === null && needed > 0 && alive === needed,
     ) === true &&
       (replication.kind !== 'networkTopology' || getDatacenterRf(replication, clientDatacenter) > 0))
-  if (mayHaveCoordinators(topology, failure, clientDatacenter) && !needsLocalReplica)
+  if (lostEveryNode(topology, failure, clientDatacenter) && !needsLocalReplica)
     return leaveUndecided(`only the real nodes show whether ${clientDatacenter} has another coordinator`)
   if (outcome.verdict === 'unknown') return leaveUndecided(outcome.because)
   if (operation === 'batch' && required.every(({ batchlog, alive, needed }) => batchlog || alive >= needed))

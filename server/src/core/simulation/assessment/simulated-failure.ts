@@ -12,9 +12,10 @@ import type { SimulatedCluster, SimulatedKeyspace } from '../../analysis/failure
 import { type Failure, noFailure } from '../../analysis/network/reachability.ts'
 import type { TopologyChange } from '../../analysis/replicas/pending-ranges.ts'
 import { getReplicationKey, type Replication, unknownDatacenter } from '../../analysis/ring/cluster-topology.ts'
-import { memoizeWithKey } from '../../cache/memoize.ts'
+import { memoize, memoizeWithKey } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import { runToCompletion, type Task } from '../../control-flow/task.ts'
+import { getKnowledge } from '../../model/cluster/knowledge.ts'
 import type { PreparedCluster } from '../../model/cluster/prepared-cluster.ts'
 import type { DependencyScope } from '../requests/dependencies.ts'
 import type { ClientRequest } from '../requests/workload-requests.ts'
@@ -22,7 +23,7 @@ import { downgradeForUnplacedNodes } from '../scenario/assumed-datacenter.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import { chooseRepresentativeKeyspaces, type KeyspaceRepresentatives } from '../scenario/representative-keyspaces.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import { failsOnStatedNodes, limitToReplicationMap } from './assumed-nodes.ts'
+import { limitToKnowledge } from './deciding-sites.ts'
 import { type ExplainedOutcome, type Simulation, simulateFailureTask, type UnknownFact } from './simulate-failure.ts'
 
 export interface ScenarioSimulation extends Simulation {
@@ -72,6 +73,9 @@ export function findOutcome(
   return cache.get(key)
 }
 
+/** Two clusters with the same topology may differ in what is known about it. */
+const identifySites = memoize((sites: ReadonlyMap<string, unknown>): string => JSON.stringify([...sites]))
+
 const getOutcomeCache = memoizeWithKey(
   (_basis: OutcomeBasis, _failure: Failure, _onlyCertain: boolean, _replication: Replication) =>
     new Map<string, ExplainedOutcome>(),
@@ -80,6 +84,7 @@ const getOutcomeCache = memoizeWithKey(
     basis.hasUnplacedNodes ?? false,
     basis.savedState?.isPartial,
     basis.cluster.hasAssumedNodes,
+    identifySites(getKnowledge(basis.cluster).sites),
     onlyCertain,
     getReplicationKey(replication),
     failure,
@@ -159,18 +164,19 @@ function adjustOutcome(
   const { cluster, hasUnplacedNodes, savedState } = basis
   if (hasUnplacedNodes && outcome.clientDatacenter === unknownDatacenter) return undefined
   const { topology } = getClusterAnalysisInput(cluster)
-  if (cluster.hasAssumedNodes && !failsOnStatedNodes(cluster, replication, outcome))
-    return limitToReplicationMap(outcome, {
-      cluster: getSimulatedCluster(basis),
-      replication,
-      failure,
-      findOutcomeIn: smaller => {
-        const request = { ...outcome, replication } as Request
-        const found = findOutcome({ ...simulated, failure: smaller }, request, outcome.clientDatacenter)
-        return found && { ...found, keyspace: outcome.keyspace }
-      },
-    })
-  const placed = hasUnplacedNodes ? downgradeForUnplacedNodes(outcome, replication, topology, failure) : outcome
+
+  const limited = limitToKnowledge(cluster, outcome, {
+    cluster: getSimulatedCluster(basis),
+    replication,
+    failure,
+    findOutcomeIn: smaller => {
+      const request = { ...outcome, replication } as Request
+      const found = findOutcome({ ...simulated, failure: smaller }, request, outcome.clientDatacenter)
+      return found && { ...found, keyspace: outcome.keyspace }
+    },
+  })
+
+  const placed = hasUnplacedNodes ? downgradeForUnplacedNodes(limited, replication, topology, failure) : limited
   if (!savedState) return placed
   return savedState.isPartial ? downgradeForMissingNodes(placed) : ignoreNarrowRanges(placed)
 }

@@ -9,7 +9,7 @@ import { sumBy } from '../../collections/lists.ts'
 import { hasAllRacks, hasAllUnits, isClusterComplete } from '../../model/cluster/knowledge.ts'
 import type { RequestAssessment } from '../assessment/assess-request.ts'
 import { assessRequest, needsAssumedRole } from '../assessment/assess-request.ts'
-import { dependsOnRealNodes } from '../assessment/assumed-nodes.ts'
+import { dependsOnRealNodes, isAssumedSite } from '../assessment/assumed-nodes.ts'
 import { addDownNodes } from '../assessment/down-node-impact.ts'
 import { getSimulatedCluster } from '../assessment/simulated-failure.ts'
 import type { UnitFailure } from '../assessment/single-failures.ts'
@@ -78,6 +78,9 @@ export function* trySingleFailures(query: ToleranceQuery, kind: FailureKind): Ge
     yield trial
   }
   if (isTruncated) yield { size: 1, gap: 'too-many' }
+  // A datacenter whose racks are unknown has none to try.
+  if (kind === 'rack' && (dependsOnRealNodes(basis.cluster, kind) || (!knownNodesOnly && !hasAllRacks(basis.cluster))))
+    yield { size: 1, gap: 'topology' }
 }
 
 function* tryCombinations(
@@ -111,16 +114,22 @@ function tryFailure(query: ToleranceQuery, units: readonly FailureUnit[], own: F
   const failure = addDownNodes(basis, own)
   const isCertainFor = ({ replication }: Pick<ClientRequest, 'replication'>): boolean =>
     knownNodesOnly || isClusterComplete(cluster) || holdsWithMoreNodes(cluster, replication, failure)
-  const hasUnknownRack = (unit: FailureUnit): boolean => unit.kind === 'rack' && !hasAllRacks(cluster, unit.datacenter)
-  if (!isCertainFor(request) || (!knownNodesOnly && units.some(hasUnknownRack))) return { size, gap: 'topology' }
+  if (!isCertainFor(request)) return { size, gap: 'topology' }
+
   const assess = (onlyCertain: boolean): RequestAssessment | undefined =>
     assessRequest({ basis, failure, onlyCertain, dependencies }, request)
   const certain = assess(true)
   if (!certain) return { size, gap: 'no-client-datacenter' }
   const assessment =
     samplesRings && certain.result === 'unknown' && !needsAssumedRole(certain) ? assess(false)! : certain
+
+  // A rack may have more nodes than are known. That can undo a success, but not a failure.
+  const mayHaveMoreNodes = (unit: FailureUnit): boolean =>
+    unit.kind === 'rack'
+      ? isAssumedSite(cluster, unit.datacenter) || (!knownNodesOnly && !hasAllRacks(cluster, unit.datacenter))
+      : dependsOnRealNodes(cluster, unit.kind)
   const dependency = assessment.unmet?.dependency
-  const isUnproven = assessment.result === 'ok' && units.some(({ kind }) => dependsOnRealNodes(cluster, kind))
+  const isUnproven = assessment.result === 'ok' && units.some(mayHaveMoreNodes)
   return isUnproven || (dependency?.kind === 'role' && !isCertainFor(dependency))
     ? { size, gap: 'topology' }
     : { size, units, assessment }

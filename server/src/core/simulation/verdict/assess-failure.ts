@@ -20,7 +20,7 @@ import {
   type RequestAssessment,
   type Verdict,
 } from '../assessment/assess-request.ts'
-import { dependsOnRealNodes, mayHaveCoordinators, toUnknownOutcome } from '../assessment/assumed-nodes.ts'
+import { mayHaveCoordinators, toUnknownOutcome } from '../assessment/assumed-nodes.ts'
 import type { ExplainedOutcome } from '../assessment/simulate-failure.ts'
 import type { SimulatedFailure } from '../assessment/simulated-failure.ts'
 import { findOutcome } from '../assessment/simulated-failure.ts'
@@ -33,13 +33,14 @@ import type { LoginScenario } from '../scenario/login-scenario.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import {
   canOverturn,
-  createMissingNodesDoubt,
   type Doubt,
   holdsWithMoreNodes,
   listDoubts,
   listNodesWithoutZone,
   type WorkspaceContext,
 } from './doubts.ts'
+import { findGatewayDoubt, findUnitDoubt } from './failure-doubts.ts'
+import { mayChangeMembers } from './gap-scope.ts'
 import { combineMovedTraffic, type MovedTraffic, markMovedTraffic } from './moved-traffic.ts'
 import { findAssumedNetworkDoubt } from './network-doubts.ts'
 import { dependsOnRackAwareness } from './rack-awareness.ts'
@@ -73,12 +74,19 @@ export function prepareAssessment(
   }
 }
 
-/** Adds the doubts about failures of some kinds. They apply even if no unit of such a kind is known. */
-export function addKindDoubts(subject: AssessedCluster, kinds: readonly FailureKind[]): AssessedCluster {
-  const { cluster } = subject.scenario
+/**
+ * Adds the doubts about failures of some kinds. They apply even if no unit of such a kind is known. Without a
+ * `failure`, the question is about any unit, and so about every datacenter.
+ */
+export function addKindDoubts(
+  subject: AssessedCluster,
+  kinds: readonly FailureKind[],
+  failure?: Failure,
+): AssessedCluster {
   const doubt =
-    findAssumedNetworkDoubt(cluster, kinds) ??
-    (kinds.some(kind => dependsOnRealNodes(cluster, kind)) && createMissingNodesDoubt(cluster))
+    findAssumedNetworkDoubt(subject.scenario.cluster, kinds) ??
+    findUnitDoubt(subject, kinds, failure) ??
+    (failure ? undefined : findGatewayDoubt(subject, kinds))
   return doubt ? { ...subject, doubts: [...subject.doubts, doubt] } : subject
 }
 
@@ -123,8 +131,7 @@ export function assessFailure(subject: AssessedCluster, failure: Failure, onlyCe
   const { topology } = getClusterAnalysisInput(scenario.cluster)
   // If the lost node was really the last one in east, its clients fail over, and nobody logs in there.
   const mayHaveLeft = ({ client }: RequestResult): boolean =>
-    scenario.cluster.hasAssumedNodes === true &&
-    mayHaveCoordinators(topology, failure, client) &&
+    mayHaveCoordinators(scenario.cluster, failure, client) &&
     requests.some(request => request.client === client && request.failover.length > 0)
   const assessLogins = (logins: LoginScenario): readonly RequestResult[] => {
     const moved = requests.filter(({ client, outcome }) => outcome.clientDatacenter !== client)
@@ -140,6 +147,7 @@ export function assessFailure(subject: AssessedCluster, failure: Failure, onlyCe
   const mayBlockLogins = possible !== undefined && (possible.isAssumed || judgeResults(assessLogins(possible)) !== 'ok')
   const withoutZone = listNodesWithoutZone(topology, failure)
   const failsForPendingReplicas = requests.some(({ result, outcome }) => result === 'fails' && outcome.changingNodes)
+  const gatewayDoubt = findGatewayDoubt(subject, failure)
   const doubts: readonly Doubt[] = [
     ...subject.doubts
       .filter(doubt => !isAssumedAway(doubt, requests, simulated))
@@ -150,6 +158,7 @@ export function assessFailure(subject: AssessedCluster, failure: Failure, onlyCe
           : doubt.reason !== 'stalled-join' || !failsForPendingReplicas,
       ),
     ...clientDoubts,
+    ...(gatewayDoubt ? [gatewayDoubt] : []),
     // Saved output never shows the authenticator, so a scenario states it as an assumption instead.
     ...(mayBlockLogins && hasUnknownAuthenticator(scenario) ? [{ reason: 'unknown-authentication' } as const] : []),
     ...(withoutZone.length > 0 ? [{ reason: 'unknown-zones', nodes: withoutZone } as const] : []),
@@ -163,13 +172,17 @@ export function assessFailure(subject: AssessedCluster, failure: Failure, onlyCe
   return { ...verdict, results: marked, doubts, mayBlockLogins, assumesOrdinaryRole }
 }
 
+/** An unread setup may start further nodes, unless all are listed. */
 const isAssumedAway = (
   doubt: Doubt,
   requests: readonly RequestResult[],
   { basis, failure }: SimulatedFailure,
 ): boolean =>
   'isAssumption' in doubt &&
-  requests.every(({ replication }) => holdsWithMoreNodes(basis.cluster, replication, failure))
+  requests.every(
+    ({ replication }) =>
+      !doubt.entries.some(mayChangeMembers) || holdsWithMoreNodes(basis.cluster, replication, failure),
+  )
 
 /** Checks for an OK, or for a failure that ends once the traffic moves. Both rest on the same assumptions. */
 export const canWork = ({ result, trafficMovesTo }: Pick<Assessment, 'result' | 'trafficMovesTo'>): boolean =>

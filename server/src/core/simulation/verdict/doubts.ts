@@ -9,7 +9,7 @@ import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { type Cluster, hasKnownNodes, unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import { hasNodesFor } from '../../model/cluster/complete-cluster.ts'
-import { getKnowledge } from '../../model/cluster/knowledge.ts'
+import { getKnowledge, hasAllMembers } from '../../model/cluster/knowledge.ts'
 import { listUnmatchedDatacenters, type UnmatchedDatacenter } from '../../model/cluster/map-datacenters.ts'
 import type { PreparedCluster } from '../../model/cluster/prepared-cluster.ts'
 import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
@@ -34,6 +34,8 @@ import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { listClusterGaps, type WorkspaceContext } from './cluster-gaps.ts'
 import { canAddReplicas, canChangeReplication } from './gap-scope.ts'
+import type { AskedRequests } from './needed-sites.ts'
+import { listNeededSites } from './needed-sites.ts'
 import { listSplitDoubts, type NetworkDoubt } from './network-doubts.ts'
 import { settleGaps } from './settle-gaps.ts'
 
@@ -69,7 +71,10 @@ export type Doubt =
   | { readonly reason: 'unmatched-datacenters'; readonly entries: readonly UnmatchedDatacenter[] }
   | { readonly reason: 'unknown-place'; readonly nodes: readonly string[] }
   | { readonly reason: 'stalled-join' | 'unanswered'; readonly nodes: readonly string[] }
-  | { readonly reason: 'unknown-zones'; readonly nodes: readonly string[] }
+  | {
+      readonly reason: 'unknown-zones' | 'unknown-racks' | 'possible-gateway' | 'missing-peers'
+      readonly nodes: readonly string[]
+    }
   | { readonly reason: 'unconfirmed-members' | 'contradicted' | 'no-request' | 'no-replicas' | 'unknown-strategy' }
 
 export type { WorkspaceContext }
@@ -92,8 +97,7 @@ export function listDoubts(
     ...listDatacenterDoubts(cluster, expected),
     findStalledJoin(scenario, expected),
     silent.length > 0 && { reason: 'unanswered', nodes: silent.map(({ name }) => name) },
-    // The outcomes on a completed cluster already hold for any number of nodes.
-    !cluster.hasAssumedNodes && getKnowledge(cluster).extent === 'open' && createMissingNodesDoubt(cluster),
+    mayLackNodes({ scenario, selection, expected }) && createMissingNodesDoubt(cluster),
     scenario.isStrict && findUnconfirmed(cluster, expected.coversKeyspace),
     setups.length > 0 && { reason: 'not-analyzed', entries: setups, isAssumption: true },
     names.length > 0 && { reason: 'missing-datacenters', names },
@@ -102,6 +106,14 @@ export function listDoubts(
   ]
   const found = doubts.filter(doubt => doubt !== false)
   return found.length === 0 && expected.requests.length === 0 ? [{ reason: 'no-request' }] : found
+}
+
+function mayLackNodes(asked: AskedRequests): boolean {
+  const { cluster, isStrict } = asked.scenario
+  // The outcomes on a completed cluster already hold for any number of nodes.
+  if (cluster.hasAssumedNodes || getKnowledge(cluster).extent !== 'open') return false
+  const needed = isStrict ? 'all' : listNeededSites(asked)
+  return needed === 'all' || !needed.every(site => hasAllMembers(cluster, site))
 }
 
 /** Finds what is enough for an answer, but not for a program to act on. */
@@ -115,7 +127,10 @@ export function findUnconfirmed(cluster: Cluster, covers: (keyspace: string) => 
     cluster.keyspaces.some(({ name, stated }) => stated === 'over-script' && covers(name))
   )
     return { reason: 'contradicted' }
-  return getKnowledge(cluster).isUnconfirmed && { reason: 'unconfirmed-members' }
+
+  const { isUnconfirmed, routes } = getKnowledge(cluster)
+  if (isUnconfirmed) return { reason: 'unconfirmed-members' }
+  return routes.state === 'open' && { reason: 'missing-peers', nodes: routes.hostsLackingPeers.map(({ name }) => name) }
 }
 
 function listKeyspaceDoubts(

@@ -19,5 +19,8 @@ export function canAddReplicas(entry: NotAnalyzed, cluster: Cluster, replication
     cluster.datacenters.length === 1
   )
     return false
-  return entry.affects.includes('membership') || entry.affects.includes('locations')
+  return mayChangeMembers(entry)
 }
+
+export const mayChangeMembers = ({ affects }: NotAnalyzed): boolean =>
+  affects.includes('membership') || affects.includes('locations')

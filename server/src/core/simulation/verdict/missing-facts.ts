@@ -5,7 +5,7 @@ import { listLevelWorkloads } from '../../model/client/described-clients.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { isSketch, isStatedNode, listUserKeyspaceNames, unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import { countAllRacks } from '../../model/cluster/exact-counts.ts'
-import { isClusterComplete } from '../../model/cluster/knowledge.ts'
+import { getKnowledge, isClusterComplete } from '../../model/cluster/knowledge.ts'
 import { listPossibleMembers } from '../../model/cluster/possible-members.ts'
 import { takesStatements } from '../../model/cluster/single-node.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
@@ -20,7 +20,9 @@ import { isAboutClients } from '../../source/not-analyzed.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import { assumedKeyspaceName } from '../scenario/scenario.ts'
 import type { AssessedCluster } from './assess-failure.ts'
-import { canChangeReplication } from './gap-scope.ts'
+import { canChangeReplication, mayChangeMembers } from './gap-scope.ts'
+import { listNeededSites } from './needed-sites.ts'
+import { maySetLevels } from './settle-gaps.ts'
 
 export type UnstatedFact = {
   /** The answer has a default for it, so it makes nothing unknown. */
@@ -49,11 +51,15 @@ export type UnstatedFact = {
   | { readonly fact: 'authentication' | 'memory' }
 )
 
-/** `subject` is missing if too little is known to simulate the cluster. */
+/**
+ * `subject` is missing if too little is known to simulate the cluster. With `isOneFailure`, the answer is about a named
+ * failure, which only the datacenters that its requests use can change.
+ */
 export function listMissingFacts(
   cluster: Cluster,
   meshes: readonly StandaloneMesh[],
   subject?: AssessedCluster,
+  isOneFailure = false,
 ): readonly UnstatedFact[] {
   if (isSketch(cluster)) return []
   const isProduction = takesStatements(cluster)
@@ -67,12 +73,20 @@ export function listMissingFacts(
   )
   const context = { cluster, subject, sites, gaps, isProduction }
   const { possibleLogins, assumesNoLogins, savedState } = subject?.scenario ?? {}
+  const mayEnableLogins =
+    cluster.config.authentication === undefined &&
+    gaps.some(({ affects }) => affects.includes('authentication') && affects.includes('membership'))
   return [
-    ...askForNodes(context, meshes),
+    ...askForNodes(context, meshes, subject && isOneFailure ? listNeededSites(subject) : 'all'),
     ...askForReplication(context),
     ...askForLevels(context),
-    ...(possibleLogins
-      ? [{ fact: 'authentication', ...markAssumed(assumesNoLogins === true || !!savedState) } as const]
+    ...(possibleLogins || mayEnableLogins
+      ? [
+          {
+            fact: 'authentication',
+            ...markAssumed(!mayEnableLogins && (assumesNoLogins === true || !!savedState)),
+          } as const,
+        ]
       : []),
     ...(cluster.nodes.some(lacksMemory) ? [{ fact: 'memory', assumed: true } as const] : []),
   ]
@@ -95,16 +109,28 @@ const lacksMemory = ({ config, deployed, jvmOptions, environmentScript }: Node):
 function askForNodes(
   { cluster, subject, sites, isProduction }: Context,
   meshes: readonly StandaloneMesh[],
+  needed: readonly string[] | 'all',
 ): readonly UnstatedFact[] {
   if (!isProduction) return [{ fact: 'nodes', datacenters: [], hosts: [], assumed: true }]
   if (cluster.observed?.hasMemberList) return []
   const { nodes } = cluster
-  const hasUnreadSetup = subject?.doubts.some(doubt => 'isAssumption' in doubt)
-  const datacenters = sites.filter(name => {
+
+  // Unread input may start further nodes, unless foretell.yaml or an operator's resource lists those of the datacenter.
+  const hasUnreadSetup = subject?.doubts.some(
+    doubt => doubt.reason === 'not-analyzed' && doubt.entries.some(mayChangeMembers),
+  )
+  const isUnknown = (name: string): boolean => {
     const datacenter = cluster.datacenters.find(other => other.name === name)
-    return !datacenter || countAllRacks(datacenter) === undefined || hasUnreadSetup
-  })
-  if (datacenters.length === 0 && isClusterComplete(cluster)) return []
+    if (!datacenter || countAllRacks(datacenter) === undefined) return true
+    return hasUnreadSetup === true && getKnowledge(cluster).sites.get(name)?.members !== 'stated'
+  }
+  const datacenters = sites.filter(name => (needed === 'all' || needed.includes(name)) && isUnknown(name))
+  if (
+    datacenters.length === 0 &&
+    (isClusterComplete(cluster) || (needed !== 'all' && needed.every(name => sites.includes(name))))
+  )
+    return []
+
   const isEmpty = (name: string): boolean => !cluster.datacenters.some(other => other.name === name)
   const settings = listSettingsNodes(nodes)
   const own = nodes.filter(node => !node.isAssumed && !settings.includes(node) && !isStatedNode(node))
@@ -159,7 +185,7 @@ function askForReplication({ cluster, subject, sites, gaps, isProduction }: Cont
 
 /** Workloads narrow the gate to their keyspaces, so one missing level is asked for all of them. */
 function askForLevels({ cluster, subject, sites, gaps }: Context): readonly UnstatedFact[] {
-  const isUnread = !subject || gaps.some(entry => isAboutClients(entry) || entry.maySet?.includes('clients'))
+  const isUnread = !subject || gaps.some(entry => isAboutClients(entry) || maySetLevels(entry))
   if (!isUnread && !subject.expected.requests.some(({ source }) => source === 'default')) return []
   const names = listUserKeyspaceNames(subject?.scenario.cluster ?? cluster).filter(name => isRealName(cluster, name))
   const hasTransactions = [...cluster.clients, ...(cluster.unplacedClients ?? [])].some(({ statements }) =>

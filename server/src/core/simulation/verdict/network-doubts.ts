@@ -9,6 +9,7 @@ import { memoize, memoizeWithKey } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { getKnowledge } from '../../model/cluster/knowledge.ts'
 import { listensOnlyOnLoopback, spansHosts } from '../../model/cluster/loopback-nodes.ts'
 import type { PreparedCluster } from '../../model/cluster/prepared-cluster.ts'
 import { rankValues } from '../../model/cluster/rank-values.ts'
@@ -62,9 +63,12 @@ function listLoopbackDoubts(cluster: Cluster): readonly NetworkDoubt[] {
   return nodes.length > 0 ? [{ reason: 'loopback-nodes', nodes: nodes.map(({ name }) => name) }] : []
 }
 
-/** Assumed nodes are taken to be reachable, but a seed that no peer allows is one that is not. */
+/** Assumed and stated nodes are taken to be reachable, but a seed that no peer allows is one that is not. */
 function listSeedDoubts(cluster: PreparedCluster): readonly NetworkDoubt[] {
-  const nodes = cluster.hasAssumedNodes ? unique(listUncoveredSeeds(cluster).map(({ node }) => node.name)) : []
+  // Saved output shows whether the nodes see each other.
+  const assumesRoutes =
+    cluster.hasAssumedNodes || (!cluster.observed && getKnowledge(cluster).routes.state !== 'traced')
+  const nodes = assumesRoutes ? unique(listUncoveredSeeds(cluster).map(({ node }) => node.name)) : []
   return nodes.length > 0 ? [{ reason: 'uncovered-seeds', nodes }] : []
 }
 

@@ -37,6 +37,7 @@ import { buildScenario, type Scenario, type ScenarioOptions } from '../scenario/
 import { computeTolerance } from '../tolerance/compute-tolerance.ts'
 import { judgeTolerance } from '../tolerance/tolerance.ts'
 import { explainDependency } from '../wording/dependency-messages.ts'
+import { describeDoubts } from '../wording/doubt-messages.ts'
 import { describeTopologyChanges, nameTopologyChanges } from '../wording/topology-changes.ts'
 import { findUnconfirmed } from './doubts.ts'
 
@@ -259,13 +260,29 @@ const listUserKeyspaces = ({ keyspaces }: Cluster): Cluster['keyspaces'] =>
 
 function describeMissingInput(cluster: Cluster): string | undefined {
   if (isPartlyObserved(cluster)) return 'the saved nodetool output does not list every node'
-  if (getKnowledge(cluster).isUnconfirmed) return 'the files do not prove who is in the cluster'
-  if (findUnconfirmed(cluster)) return 'foretell.yaml differs from the other files'
+  const unconfirmed = findUnconfirmed(cluster)
+  if (unconfirmed) return describeDoubts([unconfirmed])[0]!.cause
+
   if (cluster.keyspaces.some(({ stated }) => stated)) return 'no script or saved output shows the stated replication'
-  const { nodesWithoutDatacenter } = cluster
   const userKeyspaces = listUserKeyspaces(cluster)
   if (userKeyspaces.length === 0) return 'the real replication of your keyspaces is unknown'
   const unknown = userKeyspaces.filter(keyspace => !getRingReplication(keyspace))
   if (unknown.length > 0) return msg`the replication of [keyspace|keyspaces] ${unknown} is unknown`
-  return nodesWithoutDatacenter.length > 0 ? msg`the datacenter of ${nodesWithoutDatacenter} is unknown` : undefined
+
+  return describeUnknownLayout(cluster)
+}
+
+function describeUnknownLayout(cluster: Cluster): string | undefined {
+  const { nodesWithoutDatacenter } = cluster
+  if (nodesWithoutDatacenter.length > 0) return msg`the datacenter of ${nodesWithoutDatacenter} is unknown`
+  const { sites, extent, routes } = getKnowledge(cluster)
+  if (extent === 'open') return 'the cluster may have more nodes than the files show'
+  if (routes.possibleGateways.length > 0) return 'a node may forward the WireGuard traffic of others'
+
+  // Without tokens, one rack for all nodes is the worst case. One further rack beside known ones is not.
+  const hasTokens = getClusterAnalysisInput(cluster).simulated.ring !== undefined
+  const unracked = [...sites].flatMap(([name, { racks }]) =>
+    racks === 'some' || (racks === 'none' && hasTokens) ? name : [],
+  )
+  return unracked.length > 0 ? msg`the racks of some nodes in ${unracked} are unknown` : undefined
 }

@@ -23,9 +23,10 @@ import {
   listFailingDefaults,
   type RequestResult,
 } from './assess-failure.ts'
+import type { Doubt } from './doubts.ts'
 import { listSitesLeftByDrivers } from './lost-sites.ts'
 import { combineMovedTraffic, type MovedTraffic } from './moved-traffic.ts'
-import { isSplitDoubt } from './network-doubts.ts'
+import { findAssumedNetworkDoubt, isSplitDoubt } from './network-doubts.ts'
 
 export interface ScorecardRow extends MovedTraffic {
   readonly kind: FailureKind
@@ -69,7 +70,11 @@ export function* computeScorecard(subject: AssessedCluster): Task<Scorecard> {
     const { failures, isTruncated } = listSingleFailures(simulated, kind, dependsOnTokens)
     const common = { kind, distinctUnits: failures.map(({ unit }) => unit), isTruncated }
     const doubted = addKindDoubts(subject, [kind])
-    if (failures.length === 0 && doubted !== subject && !dependsOnRealNodes(scenario.cluster, kind)) {
+    if (
+      failures.length === 0 &&
+      findAssumedNetworkDoubt(scenario.cluster, [kind]) &&
+      !dependsOnRealNodes(scenario.cluster, kind)
+    ) {
       const assessment = assessFailure(doubted, addDownNodes(scenario, noFailure))
       rows.push({ ...common, result: assessment.result, unit: undefined, assessment, needsSwitch: false })
     }
@@ -112,15 +117,22 @@ export const failsOnlyAsAlways = ({ savedState }: Scenario, { result, results }:
   results.some(request => request.result === 'ok' && request.source !== 'login') &&
   !(savedState?.down.length && results.some(isNewFailure))
 
+/** Counting the replicas proves a failure despite these doubts. */
+const leavesCountsValid: ReadonlySet<Doubt['reason']> = new Set([
+  'assumed-network',
+  'possible-gateway',
+  'stalled-join',
+  'missing-nodes',
+  'unknown-racks',
+])
+
 /** The tokens or the missing nodes may leave undecided only which unit it is that a request cannot do without. */
 function mustSomeFail({ scenario }: AssessedCluster, { results, doubts }: Assessment, kind: FailureKind): boolean {
   if (
     scenario.derived ||
     // An assumed RF is limited by the known nodes, so it says nothing about a larger cluster.
     (scenario.assumedKeyspaces.size > 0 && doubts.some(({ reason }) => reason === 'missing-nodes')) ||
-    !doubts.every(
-      doubt => isSplitDoubt(doubt) || ['assumed-network', 'stalled-join', 'missing-nodes'].includes(doubt.reason),
-    )
+    !doubts.every(doubt => isSplitDoubt(doubt) || leavesCountsValid.has(doubt.reason))
   )
     return false
   return results.some(

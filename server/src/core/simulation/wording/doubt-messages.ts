@@ -170,6 +170,17 @@ const describeNodeDoubt = {
   'unknown-place': (nodes: readonly string[]): DoubtText => ({
     cause: msg`no file states the datacenter of [node|nodes] ${nodes}`,
   }),
+  'unknown-racks': (nodes: readonly string[]): DoubtText => ({
+    cause: msg`no file states the rack of [node|nodes] ${nodes}`,
+  }),
+  'possible-gateway': (nodes: readonly string[]): DoubtText => ({
+    cause: msg`[node|nodes] ${nodes} may forward the WireGuard traffic of other nodes`,
+    help: 'Add the WireGuard files of all nodes.',
+  }),
+  'missing-peers': (nodes: readonly string[]): DoubtText => ({
+    cause: msg`[node|nodes] ${nodes} [has|have] no WireGuard peer for some of the other nodes`,
+    help: 'Add the missing peers, or the WireGuard files of all nodes and gateways.',
+  }),
   'unknown-zones': (nodes: readonly string[]): DoubtText => ({
     cause: msg`no file states the zone of [node|nodes] ${nodes}`,
     help: 'Set `nodes.NAME.zone` in foretell.yaml.',
