@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { defineConfig } from 'vitest/config'
 import { compiledFolderPattern, compileSources } from './tasks/compiled-sources.ts'
 import { packageDefines, root } from './tasks/load-sources.mjs'
+import { createSlowFileReporter } from './tasks/slow-file-reporter.ts'
 import { neutralEnvironment } from './test/support/neutral-environment.ts'
 
 const slowTests = readFileSync(`${root}/test/slow-tests.txt`, 'utf8')
@@ -18,6 +19,7 @@ export default defineConfig(({ mode }) => ({
     include: mode === 'slow' ? slowTests : ['test/**/*.test.ts'],
     exclude: ['test/e2e/**', '**/node_modules/**', ...(mode === 'quick' ? slowTests : [])],
     env: { ...neutralEnvironment, ...(mode === 'all' && { TEST_SIZE: 'full' }) },
+    ...(mode === 'quick' && { reporters: ['default', createSlowFileReporter(root)] }),
     testTimeout: 180_000,
     hookTimeout: 180_000,
     setupFiles: ['test/support/properties.ts'],

@@ -1,5 +1,6 @@
 /** Tests the list of the files that `npm test` leaves out. */
 import { expect, test } from 'vitest'
+import { describeSlowFiles } from '../../tasks/slow-file-reporter.ts'
 import { listSourceFiles, readSource } from '../support/source-files.ts'
 
 const slowNames = readSource('test/slow-tests.txt').match(/^[^#\s]\S*/gm)!
@@ -14,4 +15,17 @@ test('leaves every module some of its tests', () => {
   const quickFolders = new Set(testNames.filter(name => !slowNames.includes(name)).map(getFolder))
   const slowFolders = new Set(slowNames.map(getFolder).filter(folder => !quickFolders.has(folder)))
   expect([...slowFolders]).toEqual(['codebase/package', 'fuzz', 'scenarios/cases', 'scenarios'])
+})
+
+test('names the files that take a large share of a whole run, apart from the essential ones', () => {
+  const ordinary = Array.from({ length: 200 }, (_, index) => [`unit/cli/fast-${index}`, 100] as const)
+  const slow = [['unit/cli/report', 2500] as const, ['properties/rules', 9000] as const]
+
+  expect(
+    describeSlowFiles(new Map([...ordinary, ...slow]))
+      ?.split('\n')
+      .slice(1),
+  ).toEqual(['  unit/cli/report (2.5 s)'])
+  expect(describeSlowFiles(new Map(ordinary))).toBeUndefined()
+  expect(describeSlowFiles(new Map(slow))).toBeUndefined()
 })

@@ -2,6 +2,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { designCluster, layouts, sharedLayouts, summarize } from '../support/cluster-layouts.ts'
+import { shareOfRuns } from '../support/test-size.ts'
 
 const designs = fc.record({
   sizes: fc.array(fc.integer({ min: 2, max: 4 }), { minLength: 2, maxLength: 3 }),
@@ -20,5 +21,5 @@ test.each(Object.entries({ ...layouts, ...sharedLayouts }).slice(1))('%s', (name
     expect(found.members.flat()).toHaveLength(design.hosts.length)
     if (options.sizes.includes(2)) expect(found.verdicts.node).not.toBe('ok')
   })
-  fc.assert(property, { seed: 7, numRuns: 8, examples: tooSmall })
+  fc.assert(property, { seed: 7, numRuns: tooSmall.length + shareOfRuns(6), examples: tooSmall })
 })

@@ -13,6 +13,7 @@ import {
   writeSettings,
 } from '../support/cluster-layouts.ts'
 import { printOnFixture } from '../support/run-fixture.ts'
+import { shareOfRuns } from '../support/test-size.ts'
 
 const designs = fc
   .record({
@@ -76,7 +77,7 @@ test.each(Object.entries({ ...parts, whole, 'rack files': withSchema(sharedLayou
         ),
       ).toEqual([])
     })
-    fc.assert(property, { seed: 11, numRuns: 10 })
+    fc.assert(property, { seed: 11, numRuns: shareOfRuns(10) })
   },
 )
 
@@ -99,6 +100,6 @@ test.each(Object.entries(parts))(
       expect(summarize(files).members).toEqual(summarize(whole(design)).members)
       expect(await printOnFixture(`simulate --lose ${lose}`, toFixture(files))).not.toContain('To decide this')
     })
-    await fc.assert(property, { seed: 11, numRuns: 5 })
+    await fc.assert(property, { seed: 11, numRuns: shareOfRuns(5) })
   },
 )

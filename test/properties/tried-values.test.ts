@@ -5,10 +5,11 @@ import { buildReplicaReport } from '../../server/src/core/reports/replica-report
 import { buildWhatIfMaps } from '../../server/src/core/reports/what-if/ask-what-if.ts'
 import { createSeededRandom, type SeededRandom } from '../model-check/seeded-random.ts'
 import { ask, load } from '../support/ask-panel.ts'
+import { shareOfRuns } from '../support/test-size.ts'
 import { writeTokenCluster } from '../support/token-cluster.ts'
 import { unwrap } from '../support/unwrap.ts'
 
-const seeds = Array.from({ length: 60 }, (_, seed) => seed)
+const seeds = Array.from({ length: shareOfRuns(60) }, (_, seed) => seed)
 const levels = ['ONE', 'LOCAL_ONE', 'TWO', 'LOCAL_QUORUM', 'QUORUM', 'EACH_QUORUM', 'ALL'] as const
 type Sites = ReturnType<typeof drawSites>
 const formatMap = (sites: Sites, isSimple: boolean) =>
