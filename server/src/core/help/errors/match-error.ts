@@ -1,5 +1,6 @@
 /** Finds the row of the tables that explains one entry of a log. */
 
+import { groupBy } from '../../collections/group-by.ts'
 import { type KnownError, precedences } from './known-error.ts'
 import { exceptionNamePattern } from './log-entries.ts'
 import { containsAnyPhrase, findPhraseEnd, parsePhrase, splitWords } from './phrases.ts'
@@ -21,6 +22,9 @@ const rowPhrases = knownErrors.flatMap(row =>
   }),
 )
 
+/** A phrase can match only if its longest word is present, so the others are never tried. */
+const phrasesByWord = groupBy(rowPhrases, ({ literals }) => literals.toSorted((a, b) => b.length - a.length)[0])
+
 /** The exceptions that say nothing beyond the message of the wrapper. */
 const carriers = new Set(
   splitWords(`AllNodesFailedException NoHostAvailableException NoHostAvailableError TransportException DriverError
@@ -35,8 +39,10 @@ export function matchLogEntry(messages: readonly string[]): RowMatch | undefined
   const words = messageWords.flat()
   const depths = messageWords.flatMap((message, depth) => message.map(() => depth))
   const present = new Set(words)
-  const matches = rowPhrases
+  const matches = [...present]
+    .flatMap(word => phrasesByWord.get(word) ?? [])
     .filter(({ literals }) => literals.every(word => present.has(word)))
+    .sort((a, b) => rowPhrases.indexOf(a) - rowPhrases.indexOf(b))
     .filter(({ row: { within } }) => !within || containsAnyPhrase(words, within))
     .flatMap(candidate => {
       const end = findPhraseEnd(words, candidate.phrase)
