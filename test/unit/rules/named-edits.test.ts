@@ -18,7 +18,7 @@ test.each([
   checkFix('client/fragile-contact-points', fixture(before), fixture(after))
 })
 
-test('halves the heap of a host, but not to a size that loses compressed pointers', () => {
+test('halves the heap of a host, but not to a size that another rule reports', () => {
   const fixture = (size: string) => `#- cluster: 1x1
 #- dc1/db1/jvm-server.options
 -Xms${size}
@@ -27,7 +27,7 @@ test('halves the heap of a host, but not to a size that loses compressed pointer
 nodes:
   db1: { memory: 64GiB }
 `
-  checkFix('jvm/heap-beyond-memory', fixture('48G'), fixture('31G'))
+  checkFix('jvm/heap-beyond-memory', fixture('48G'), fixture('16G'))
 })
 
 test('writes the heap of K8ssandra as a Kubernetes quantity', () => {

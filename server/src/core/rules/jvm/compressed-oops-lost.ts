@@ -7,9 +7,8 @@
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatBytes } from '../../format/text-format.ts'
 import { getHeap } from '../../model/node/heap.ts'
-import { getJvmFacts } from '../../model/node/jvm-facts.ts'
-import { getSpanText } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
+import { createHeapFixes } from './heap-fixes.ts'
 import { minUncompressedHeapBytes } from './heap-thresholds.ts'
 
 export default defineRule({
@@ -29,7 +28,7 @@ export default defineRule({
     'Below about 32 GiB, Java compresses each object pointer to 4 bytes. In a larger heap, each pointer needs 8 bytes.',
   ),
   remedy: joinSentences(
-    'Set the heap size to at most 31 GiB.',
+    'Use a heap of 8 to 16 GiB, or at most 31 GiB if measurements show that you need more.',
     'If you need more, add nodes. Only ZGC, which never compresses pointers, loses nothing at this limit.',
   ),
   sources: [
@@ -47,8 +46,8 @@ export default defineRule({
   valid: `
 #- cluster: 1x1
 #- dc1/db1/jvm-server.options
--Xms31G
--Xmx31G
+-Xms16G
+-Xmx16G
 -XX:+UseG1GC
 `,
   *check(node) {
@@ -57,24 +56,14 @@ export default defineRule({
     const heap = maxBytes.value
     if (collectors.some(({ name }) => heap < (minUncompressedHeapBytes[name] ?? Infinity))) return
     const span = maxBytes.span ?? node.span
-    const xmsFlags = getJvmFacts(node).flags.filter(flag => flag.text.startsWith('-Xms'))
     yield {
       span,
       headline: `A heap of ${formatBytes(heap)} is too large for compressed object pointers`,
       detail: `Each pointer doubles in size, so ${heap < 48 * 2 ** 30 ? 'a heap of 31 GiB can hold as much data or more' : 'much of the added memory is lost, and garbage collections take longer'}.`,
-      help: 'Set the heap size to `31G`',
+      help: 'Use a heap of 8 to 16 GiB, and the same size on all nodes of the datacenter',
       entities: [node],
       restsOn: collectors[0],
-      fixes: () => {
-        const sourceText = getSpanText(span)
-        const title = 'Set the heap size to 31G'
-        if (/^\d/.test(sourceText)) return [{ title, safe: false, edits: [{ span, newText: '31G' }] }]
-        if (!/^-Xmx/.test(sourceText)) return []
-        const xmsEdits = xmsFlags
-          .filter(flag => !flag.placeholder)
-          .map(flag => ({ span: flag.span, newText: '-Xms31G' }))
-        return [{ title, safe: false, edits: [{ span, newText: '-Xmx31G' }, ...xmsEdits] }]
-      },
+      fixes: context => createHeapFixes(node, context),
     }
   },
 })

@@ -3,17 +3,15 @@
 import type { CalculatedHeap } from '../../catalog/heap-sizing.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { sumBy } from '../../collections/lists.ts'
-import { parseKubernetesQuantity } from '../../deployments/kubernetes/quantities.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { formatBytes } from '../../format/text-format.ts'
 import { findAvailableMemory, getHeap } from '../../model/node/heap.ts'
-import { getJvmFacts, parseJvmSize } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
-import { resolveOrigin } from '../../source/rendered-file.ts'
-import { createSpan, getSpanText, type Located } from '../../source/span.ts'
-import { defineRule, type Fix, type Violation, type ViolationText } from '../rule.ts'
+import type { Located } from '../../source/span.ts'
+import { defineRule, type Violation, type ViolationText } from '../rule.ts'
 import { nameNode } from '../shared/node-messages.ts'
+import { createHeapFixes, findAdvisedHeapBytes } from './heap-fixes.ts'
 
 export default defineRule({
   id: 'jvm/heap-beyond-memory',
@@ -100,7 +98,7 @@ nodes:
       ...(isLimited ? describeContainerHeap(node, heap, memory) : describeHostHeap(node, heap, memory)),
       related: memorySpan ? [{ span: memorySpan, message: isLimited ? 'memory limit' : 'memory of the node' }] : [],
       entities: [node],
-      fixes: () => createHeapFixes(node, memory),
+      fixes: context => createHeapFixes(node, context, memory),
     }
   },
   *checkCluster(cluster) {
@@ -116,43 +114,11 @@ const leavesHeadroom = (heap: number, limit: number): boolean => heap <= limit *
 /** Kubernetes reads `4G` as a decimal size and Java reads `2G` as a binary one, but the author meant half. */
 const decimalUnitTolerance = 2 ** 30 / 10 ** 9
 
-/** With less, Cassandra may run out of heap, so only a higher limit helps. */
-const minHeapBytes = 512 * mebibyte
-const maxCompressedHeapBytes = 31 * 1024 * mebibyte
-
-/** Lowers the initial and maximum heap size together, and keeps the young generation within a quarter of them. */
-function createHeapFixes(node: Node, limit: number): readonly Fix[] {
-  const heap = Math.min(maxCompressedHeapBytes, Math.floor(limit / 2 / mebibyte) * mebibyte)
-  if (heap < minHeapBytes) return []
-  const formatSize = (bytes: number) =>
-    bytes % 2 ** 30 === 0 ? `${bytes / 2 ** 30}G` : `${Math.floor(bytes / mebibyte)}M`
-  const sizes = [
-    ...getJvmFacts(node)
-      .flags.filter(({ text }) => /^-Xm[sxn]/.test(text))
-      .map(({ text, span }) => ({ name: text.slice(0, 4), value: text.slice(4), span })),
-    ...(node.environmentScript?.assignments ?? []).filter(({ name }) => /^(?:MAX_HEAP_SIZE|HEAP_NEWSIZE)$/.test(name)),
-  ]
-  const edits = sizes.flatMap(({ name, value, span }) => {
-    const maxBytes = name === '-Xmn' || name === 'HEAP_NEWSIZE' ? heap / 4 : heap
-    if ((parseJvmSize(value) ?? 0) <= maxBytes) return []
-    const start = span.start + getSpanText(span).lastIndexOf(value)
-    const valueSpan = createSpan(span.file, start, start + value.length)
-    // K8ssandra takes a Kubernetes quantity, and passes it to Java as a number of bytes.
-    const origin = resolveOrigin(valueSpan)
-    const quantity = getSpanText(origin).replaceAll(/["']/g, '')
-    return quantity !== value && String(parseKubernetesQuantity(quantity)) === value
-      ? [{ span: origin, newText: `${formatSize(maxBytes)}i` }]
-      : [{ span: valueSpan, newText: formatSize(maxBytes) }]
-  })
-  const isComplete = edits.length > 0 && sizes.every(({ value, span }) => getSpanText(span).includes(value))
-  return isComplete ? [{ title: `Set the heap size to ${formatSize(heap)}`, safe: false, edits }] : []
-}
-
 function describeHostHeap(node: Node, heap: number, memory: number): ViolationText {
   return {
     headline: `The heap takes ${formatBytes(heap)} of the node's ${formatBytes(memory)} of memory`,
     detail: text`On ${nameNode(node)}, that leaves ${formatRemainder(heap, memory)} for off-heap data and the page cache.`,
-    help: `Set the heap size to at most ${formatBytes(memory / 2)}`,
+    help: `Set the heap size to at most ${formatBytes(findAdvisedHeapBytes(node, memory))}`,
   }
 }
 

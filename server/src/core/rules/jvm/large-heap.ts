@@ -6,6 +6,7 @@ import { formatBytes } from '../../format/text-format.ts'
 import { getHeap } from '../../model/node/heap.ts'
 import { defineRule } from '../rule.ts'
 import { nameNode } from '../shared/node-messages.ts'
+import { hasConcurrentCollector } from './heap-fixes.ts'
 import { largeHeapBytes } from './heap-thresholds.ts'
 
 export default defineRule({
@@ -48,9 +49,9 @@ export default defineRule({
 -XX:+UseG1GC
 `,
   *check(node) {
-    const { maxBytes, collectors } = getHeap(node)
+    const { maxBytes } = getHeap(node)
     if (maxBytes.kind !== 'known' || maxBytes.value <= largeHeapBytes) return
-    if (collectors.some(({ name }) => name === 'ZGC' || name === 'Shenandoah')) return
+    if (hasConcurrentCollector(node)) return
     yield {
       span: maxBytes.span ?? node.span,
       headline: `With a heap of ${formatBytes(maxBytes.value)}, a full GC may get a node marked down`,
