@@ -42,7 +42,8 @@ const statementPattern = /^(?:\{?%|<%(?!=)|\{\{-?\s*(?:if|range|with|else|end|te
 const restOfLinePattern = /[ \t]{0,200}$/my
 const blockStartPattern =
   /\{%[-+]?\s*(?:if|for|macro|block|call|filter)\b|<%[-=]?\s*(?:if|unless|for|while|case)\b|<%-?[^%\n]{0,200}\b(?:do|\{)\s*(?:\|[^|\n]{0,80}\|\s*)?-?%>|\{\{-?\s*(?:if|range|with|define|block)\b|^%\s*(?:if|for)\b/g
-const blockEndPattern = /\{%[-+]?\s*end\w*|<%-?\s*(?:end|\})\s*-?%>|\{\{-?\s*end\b|^%\s*end\w*/g
+const blockEndPattern =
+  /\{%[-+]?\s*end(?:if|for|macro|block|call|filter)\b|<%-?\s*(?:end|\})\s*-?%>|\{\{-?\s*end\b|^%\s*end\w*/g
 
 export const maskTemplateTags = memoize((file: SourceFile): MaskedTemplate => {
   const tags = scanTags(file)

@@ -57,6 +57,7 @@ const computedDefaults: { readonly [newestName: string]: ComputedDefault } = {
         ? undefined
         : String(Math.min(8, Math.max(2, Math.min(cores ?? dataDirectories, dataDirectories)))),
   },
+  paxos_state_purging: { description: '`legacy`' },
   concurrent_validations: { description: 'the value of concurrent_compactors' },
   memtable_flush_writers: {
     description: '2 with a single data directory, otherwise 1 per directory',

@@ -6,6 +6,7 @@ import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { formatBytes, formatDecimal } from '../../format/text-format.ts'
 import { redactLine } from '../../source/redact-secrets.ts'
+import { findAcceptedConstants } from '../../validation/cassandra-yaml/accepted-constants.ts'
 import {
   findLegacyConverterUnit,
   findLegacyUnit,
@@ -31,7 +32,7 @@ export function describeSettingType(series: VersionSeries, definition: ResolvedS
   const quantity = findQuantityType(type)
   if (quantity)
     return `${{ duration: 'duration', storage: 'size', rate: 'rate' }[quantity.kind]} (${listAcceptedQuantityUnits(quantity).join(', ')})`
-  const constants = findEnumConstants(series, type)
+  const constants = findAcceptedConstants(series, definition)
   if (constants) return `one of ${constants.join(', ')}`
   switch (type) {
     case 'boolean':

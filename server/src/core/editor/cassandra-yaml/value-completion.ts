@@ -6,12 +6,7 @@
 import { listSuggestedClasses } from '../../catalog/bundled-classes.ts'
 import { listCompactionStrategies } from '../../catalog/cql-table-options.ts'
 import { findQuantityType, listAcceptedQuantityUnits, type QuantityType } from '../../catalog/quantity.ts'
-import {
-  findClassSchema,
-  findEnumConstants,
-  getSettingsCatalog,
-  type ResolvedSettingSchema,
-} from '../../catalog/settings-catalog.ts'
+import { findClassSchema, getSettingsCatalog, type ResolvedSettingSchema } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { omitUndefined } from '../../collections/omit-undefined.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
@@ -19,6 +14,7 @@ import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import type { Node } from '../../model/node/node.ts'
 import { describeNodeLocation } from '../../reports/failure-target-list.ts'
 import { knownValue } from '../../source/fact.ts'
+import { findAcceptedConstants } from '../../validation/cassandra-yaml/accepted-constants.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CompletionItem, CompletionKind } from '../editor-types.ts'
 import type { SettingCompletionContext } from './completion-context.ts'
@@ -86,7 +82,7 @@ function suggestValues(context: ValueContext): readonly Suggestion[] {
   const quantity = findQuantityType(type)
   if (quantity) return suggestQuantities(quantity, defaultValue, context.prefix)
   if (type === 'boolean' || type === 'Boolean') return suggestKeywords(['true', 'false'], defaultValue)
-  const keywords = findEnumConstants(series, type)
+  const keywords = findAcceptedConstants(series, { name: definition.name, type })
   if (keywords) return suggestKeywords(keywords, isList ? undefined : defaultValue)
   return isList ? [] : suggestScalars(context, definition)
 }

@@ -5,6 +5,7 @@
 
 import { lazy, memoize, memoizeByKey } from '../../cache/memoize.ts'
 import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
+import { acceptsSetting } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { allVersionSeries } from '../../catalog/versions/version-series.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -19,6 +20,7 @@ import {
 } from '../../validation/cassandra-yaml/startup/startup-config.ts'
 import type { StartupError } from '../../validation/cassandra-yaml/startup/startup-error.ts'
 import { findStartupErrors } from '../../validation/cassandra-yaml/startup/validate-startup.ts'
+import { dropVersionErrorsInBranches } from '../../validation/cassandra-yaml/template-branches.ts'
 import { formatInferredVersionNote } from '../../validation/cassandra-yaml/version-messages.ts'
 import { getHeap } from './heap.ts'
 import { getJvmFacts } from './jvm-facts.ts'
@@ -39,7 +41,13 @@ export const validateSettingsForSeries = memoizeByKey(
     const { flags, environment } = getStartupInputs(node)
     const { yaml } = node
     // A load error is looked up in every version, which needs none of their startup checks.
-    const getStartupErrors = lazy(() => findStartupErrors(createStartupConfig(yaml, series, environment, flags)))
+    const findErrors = (own: VersionSeries) => findStartupErrors(createStartupConfig(yaml, own, environment, flags))
+    const isRejectedBy = (other: VersionSeries, { span, settings }: StartupError): boolean =>
+      !acceptsSetting(other, settings[0]?.split('.', 1)[0] ?? '') ||
+      findErrors(other).some(error => error.span.start === span.start)
+    const getStartupErrors = lazy(() =>
+      yaml.template ? dropVersionErrorsInBranches(findErrors(series), isRejectedBy) : findErrors(series),
+    )
     return {
       loadErrors: findSettingLoadErrors(yaml, series, flags),
       get startupErrors() {

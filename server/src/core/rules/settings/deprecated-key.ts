@@ -7,6 +7,7 @@ import { nodeSettingEntity } from '../../model/entity.ts'
 import { validateNodeSettings } from '../../model/node/settings-validation.ts'
 import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import { createYamlEntrySearch } from '../../syntax/yaml/yaml-tree.ts'
+import { isInTemplateBranch } from '../../validation/cassandra-yaml/template-branches.ts'
 import { defineRule } from '../rule.ts'
 import { deleteYamlEntry } from '../shared/line-edits.ts'
 
@@ -45,7 +46,8 @@ seed_provider:
     const { yaml, version } = node
     if (!yaml?.root || !validateNodeSettings(node)) return
     for (const entry of findDeprecatedEntries(yaml.root, version.series)) {
-      if (!version.candidates.every(series => isDeprecated(entry, series))) continue
+      if (isInTemplateBranch(entry.key.span) || !version.candidates.every(series => isDeprecated(entry, series)))
+        continue
       yield {
         span: entry.key.span,
         headline: `The setting ${entry.key.text} is deprecated`,

@@ -15,6 +15,7 @@ import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import { createYamlEntrySearch } from '../../syntax/yaml/yaml-tree.ts'
 import { findLegacyUnit } from '../../validation/cassandra-yaml/load/legacy-converters.ts'
 import type { SettingLoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
+import { isInTemplateBranch } from '../../validation/cassandra-yaml/template-branches.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
 import { deleteYamlEntry, replaceSpan } from '../shared/line-edits.ts'
 import { findYamlEntryByPath } from './entry-lookup.ts'
@@ -94,6 +95,7 @@ function* checkLaterPatchKeys(node: Node): Iterable<Violation> {
   const { series, patch, stated } = node.version
   if (!stated || patch === undefined) return
   for (const entry of findPatchDependentEntries(node.yaml?.root, series)) {
+    if (isInTemplateBranch(entry.key.span)) continue
     const key = entry.key.text
     const firstPatch = findFirstPatchWithSetting(series, key)
     if (firstPatch === undefined || patch >= firstPatch || entry.key.placeholder || !acceptsSetting(series, key))

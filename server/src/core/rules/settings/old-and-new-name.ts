@@ -8,6 +8,7 @@ import { joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNodeSettingLoadErrors, validateNodeSettings } from '../../model/node/settings-validation.ts'
+import { isInTemplateBranch } from '../../validation/cassandra-yaml/template-branches.ts'
 import { defineRule, type Fix } from '../rule.ts'
 import { deleteYamlEntry, replaceSpan } from '../shared/line-edits.ts'
 import { findLegacyNameEntries, findYamlEntryByPath } from './entry-lookup.ts'
@@ -87,7 +88,7 @@ seed_provider:
       const newEntry = resolved?.renamed
         ? node.yaml?.root?.entries.find(sibling => sibling.key.text === resolved.name)
         : undefined
-      if (!resolved || !newEntry) continue
+      if (!resolved || !newEntry || [entry, newEntry].some(({ key }) => isInTemplateBranch(key.span))) continue
       yield {
         span: entry.key.span,
         effect: 'breaks-later',

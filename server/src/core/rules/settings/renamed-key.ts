@@ -5,6 +5,7 @@ import { findConfigClassProperty, rootConfigClass } from '../../catalog/settings
 import { joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { validateNodeSettings } from '../../model/node/settings-validation.ts'
+import { isInTemplateBranch } from '../../validation/cassandra-yaml/template-branches.ts'
 import { defineRule } from '../rule.ts'
 import { buildLegacyRenameEdits } from '../shared/setting-values.ts'
 import { findLegacyNameEntries } from './entry-lookup.ts'
@@ -50,7 +51,7 @@ seed_provider:
     const { yaml, version } = node
     if (!yaml?.root || !validateNodeSettings(node)) return
     for (const entry of findLegacyNameEntries(yaml.root, version.series)) {
-      if (entry.key.placeholder) continue
+      if (entry.key.placeholder || isInTemplateBranch(entry.key.span)) continue
       const legacyName = entry.key.text
       const resolved = findConfigClassProperty(version.series, rootConfigClass, legacyName)
       if (!resolved?.renamed || resolved.renamed.by === legacyName) continue

@@ -17,6 +17,7 @@ import {
   isSettingSetInFile,
   type StartupConfig,
 } from '../../validation/cassandra-yaml/startup/startup-config.ts'
+import { isInTemplateBranch } from '../../validation/cassandra-yaml/template-branches.ts'
 import { defineRule, type FindingEffect, type Violation, type ViolationText } from '../rule.ts'
 
 export default defineRule({
@@ -129,6 +130,10 @@ function createNotice(
   }
 }
 
+/** A branch of a template may leave a setting out for the versions that reject it. */
+const isAlwaysSet = (config: StartupConfig, name: string): boolean =>
+  isSettingSetInFile(config, name) && !isInTemplateBranch(getStartupSettingSpan(config, name))
+
 function* checkRaisedTimeouts(context: NoticeContext): Iterable<Violation> {
   const { config } = context
   if (!isSince(config.series, '4.0')) return
@@ -172,7 +177,11 @@ function* checkUserFunctions(context: NoticeContext): Iterable<Violation> {
       help: 'Remove allow_extra_insecure_udfs unless your functions need it',
     })
   const scriptedKey = 'scripted_user_defined_functions_enabled'
-  if (isSeriesBetween(config.series, '4.0', '5.0') && knownValue(getStartupSettingFlag(config, scriptedKey)) === true)
+  if (
+    isSeriesBetween(config.series, '4.0', '5.0') &&
+    isAlwaysSet(config, scriptedKey) &&
+    knownValue(getStartupSettingFlag(config, scriptedKey)) === true
+  )
     yield createNotice(context, scriptedKey, 'breaks-later', {
       headline: 'Cassandra 5.0 will not start with JavaScript user-defined functions enabled',
       detail: 'They are deprecated.',
@@ -213,7 +222,7 @@ function* checkCompaction(context: NoticeContext): Iterable<Violation> {
 /** Reports settings that a replacement or another setting makes unnecessary. */
 function* checkRedundantSettings(context: NoticeContext): Iterable<Violation> {
   const { config } = context
-  if (isSeriesBetween(config.series, '5.0', '6.0') && isSettingSetInFile(config, 'native_transport_port_ssl'))
+  if (isSeriesBetween(config.series, '5.0', '6.0') && isAlwaysSet(config, 'native_transport_port_ssl'))
     yield createNotice(context, 'native_transport_port_ssl', 'informs', {
       headline: 'Cassandra 6.0 will reject native_transport_port_ssl',
       detail:

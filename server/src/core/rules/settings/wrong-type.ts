@@ -1,12 +1,12 @@
 /** Reports a value that does not have the type of its setting. */
 
-import { findEnumConstants } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { bulletList, joinParagraphs } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNodeSettingLoadErrors, getNodeStartupErrors } from '../../model/node/settings-validation.ts'
 import { getSpanText } from '../../source/span.ts'
 import { computeEditDistance, findClosestName } from '../../strings/closest-name.ts'
+import { findAcceptedConstants } from '../../validation/cassandra-yaml/accepted-constants.ts'
 import type { SettingLoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
 import type { StartupError } from '../../validation/cassandra-yaml/startup/startup-error.ts'
 import { describeExpectedSetting } from '../../validation/cassandra-yaml/startup/startup-messages.ts'
@@ -148,7 +148,9 @@ function buildFixes(error: SettingLoadError, series: VersionSeries): readonly Fi
       : createSlipFixes(findSpaceSlip(span))
   if (type === 'String[]' || type === 'List' || type === 'Set')
     return [{ title: 'Convert the value to a list', safe: false, edits: [replaceSpan(span, `[${getSpanText(span)}]`)] }]
-  const constants = findEnumConstants(series, type) ?? (type.toLowerCase() === 'boolean' ? ['true', 'false'] : [])
+  const constants =
+    findAcceptedConstants(series, { name: error.path, type }) ??
+    (type.toLowerCase() === 'boolean' ? ['true', 'false'] : [])
   const caseMatch = constants.find(constant => constant.toLowerCase() === text.toLowerCase())
   if (caseMatch) return [{ title: `Replace with ${caseMatch}`, safe: true, edits: [replaceSpan(span, caseMatch)] }]
   return offerReplacement(span, findSimilarValue(text, constants) ?? /^(\d{1,19})[,;]$/.exec(text)?.[1])

@@ -24,6 +24,7 @@ import { stripTemplateSuffix } from '../../source/placeholder.ts'
 import { baseName } from '../../source/source-file.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import { getYamlEntryTable, type YamlKeyIndex } from '../../syntax/yaml/yaml-tree.ts'
+import { isInTemplateBranch } from './template-branches.ts'
 
 const versionMarkerPattern = /^[ \t]*#[ \t]*foretell:[ \t]*cassandra[ \t]+([\w.-]+)[ \t]*\r?$/m
 
@@ -42,18 +43,20 @@ interface UnknownKeyCount {
 }
 
 /** Counts, for each version series, the top-level keys that it rejects and that another series accepts. */
-export const countUnknownKeysBySeries = (yaml: ParsedCassandraYaml): readonly UnknownKeyCount[] =>
-  countUnknownKeys(getYamlEntryTable(yaml.root).keys)
+function countUnknownKeysBySeries({ root, template }: ParsedCassandraYaml): readonly UnknownKeyCount[] {
+  if (!template) return countIndexedKeys(getYamlEntryTable(root).keys)
+  return countUnknownKeys((root?.entries ?? []).flatMap(({ key }) => (isInTemplateBranch(key.span) ? [] : key.text)))
+}
 
-const countUnknownKeys = memoize(({ lastIndexByKey }: YamlKeyIndex) => {
-  const knownKeys = [...lastIndexByKey.keys()].filter(key =>
-    allVersionSeries.some(series => acceptsSetting(series, key)),
-  )
+const countIndexedKeys = memoize(({ lastIndexByKey }: YamlKeyIndex) => countUnknownKeys([...lastIndexByKey.keys()]))
+
+function countUnknownKeys(keys: readonly string[]): readonly UnknownKeyCount[] {
+  const knownKeys = keys.filter(key => allVersionSeries.some(series => acceptsSetting(series, key)))
   return allVersionSeries.map(series => ({
     series,
     unknownKeys: knownKeys.filter(key => !acceptsSetting(series, key)).length,
   }))
-})
+}
 
 /**
  * Returns the version series that the name of a JVM options file implies: 3.x for `jvm.options`, 4.x for `jvm8-…`, 4.0

@@ -22,6 +22,7 @@ import {
   type YamlKeyIndex,
   type YamlMapping,
 } from '../../../syntax/yaml/yaml-tree.ts'
+import { dropVersionErrorsInBranches, isInTemplateBranch } from '../template-branches.ts'
 import { dedupeYamlEntries, loadBeanProperty } from './construct-value.ts'
 import { getSnakeYamlVersion, type SettingLoadContext } from './load-context.ts'
 import {
@@ -47,14 +48,24 @@ export const defaultSettingsLoaderFlags: SettingsLoaderFlags = { allowNewAndOldK
 
 /** Returns all errors that a version series raises while it loads the file. Cached per parsed tree. */
 export function findSettingLoadErrors(
-  { root }: ParsedCassandraYaml,
+  { root, template }: ParsedCassandraYaml,
   series: VersionSeries,
   flags: SettingsLoaderFlags = defaultSettingsLoaderFlags,
 ): readonly SettingLoadError[] {
   if (!root) return []
   const errors = findEntryErrors(root, series)
   const nameConflicts = !flags.allowNewAndOldKeys && isSince(series, '4.1') ? findNameConflicts(root, series) : []
-  return nameConflicts.length === 0 ? errors : [...errors, ...nameConflicts]
+  if (!template) return nameConflicts.length === 0 ? errors : [...errors, ...nameConflicts]
+
+  // A wrong value is still wrong if other versions lack its key. A key is unknown only if all versions lack it.
+  const isRejectedBy = (other: VersionSeries, { path, kind }: SettingLoadError): boolean =>
+    findEntryErrors(root, other).some(error =>
+      kind === 'unknown-key' ? error.kind === kind && path.startsWith(error.path) : path.startsWith(error.path),
+    )
+  return [
+    ...dropVersionErrorsInBranches(errors, isRejectedBy),
+    ...nameConflicts.filter(({ span, newKey }) => ![span, newKey?.span ?? span].some(isInTemplateBranch)),
+  ]
 }
 
 const findRejectedEntries = createYamlEntrySearch(

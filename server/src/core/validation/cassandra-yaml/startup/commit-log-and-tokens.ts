@@ -2,8 +2,10 @@
  * Startup validation of required settings, the commit log, directories and tokens. These checks of DatabaseDescriptor
  * involve several settings each.
  */
+
 import { isSeriesBefore, isSince } from '../../../catalog/cassandra-version.ts'
 import { type Fact, knownValue } from '../../../source/fact.ts'
+import { acceptedAccessModes } from '../accepted-constants.ts'
 import { getSettingClassName } from './classes.ts'
 import {
   findStartupField,
@@ -111,13 +113,7 @@ function isMutationTooLarge(config: StartupConfig): boolean {
 
 function* validateAccessModes(config: StartupConfig): Iterable<StartupError> {
   if (knownValue(getStartupSettingText(config, 'disk_access_mode')) === 'direct')
-    yield createAccessModeError(config, 'disk_access_mode', 'direct', [
-      'auto',
-      'mmap',
-      'mmap_index_only',
-      'standard',
-      'legacy',
-    ])
+    yield createAccessModeError(config, 'disk_access_mode', 'direct')
   const compression = getStartupSettingValue(config, 'commitlog_compression')
   const encrypted = getStartupSettingFlag(config, 'transparent_data_encryption_options.enabled')
   if (compression.kind === 'unknown' || encrypted.kind === 'unknown') return
@@ -140,10 +136,10 @@ const invalidPlainModes = ['standard', 'mmap_index_only']
 function* validateAccessModesSince60(config: StartupConfig): Iterable<StartupError> {
   const readMode = knownValue(getStartupSettingText(config, 'compaction_read_disk_access_mode'))
   if (readMode !== undefined && readMode !== 'auto' && readMode !== 'direct')
-    yield createAccessModeError(config, 'compaction_read_disk_access_mode', readMode, ['auto', 'direct'])
+    yield createAccessModeError(config, 'compaction_read_disk_access_mode', readMode)
   const writeMode = knownValue(getStartupSettingText(config, 'background_write_disk_access_mode'))
   if (writeMode !== undefined && writeMode !== 'standard' && writeMode !== 'direct')
-    yield createAccessModeError(config, 'background_write_disk_access_mode', writeMode, ['standard', 'direct'])
+    yield createAccessModeError(config, 'background_write_disk_access_mode', writeMode)
   if (writeMode === 'direct' && knownValue(getStartupSettingAmount(config, 'direct_write_buffer_size')) === 0)
     yield createSettingConflictError(config, 'direct-write-buffer', [
       'direct_write_buffer_size',
@@ -151,12 +147,8 @@ function* validateAccessModesSince60(config: StartupConfig): Iterable<StartupErr
     ])
 }
 
-function createAccessModeError(
-  config: StartupConfig,
-  name: string,
-  actual: string,
-  words: readonly string[],
-): StartupError {
+function createAccessModeError(config: StartupConfig, name: string, actual: string): StartupError {
+  const words = acceptedAccessModes[name]!
   return createStartupError(config, name, {
     kind: 'bad-value',
     check: name,
