@@ -7,7 +7,14 @@ import { parseFixture } from '../../support/fixture.ts'
 
 const withIds = (...ids: readonly string[]) =>
   ids.map(
-    id => ({ id, occurrenceIds: (): readonly string[] => [id], formerIds: (): readonly string[] => [] }) as Finding,
+    id =>
+      ({
+        id,
+        occurrences: [{}],
+        occurrenceIds: (): readonly string[] => [id],
+        formerIds: (): readonly string[] => [],
+        matchFormerEntry: (): readonly number[] => [],
+      }) as unknown as Finding,
   )
 const baselineFile = (text: string) => ({ path: 'known.json', text })
 const twoFindings = withIds('seeds/too-few datacenter:prod/dc1', 'seeds/too-few datacenter:prod/dc1 2')

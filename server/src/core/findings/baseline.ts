@@ -15,6 +15,7 @@ import { keepParts, listParts } from './client-lines.ts'
 import { dropIdleCauses } from './consequences.ts'
 import type { Finding } from './finding.ts'
 import { applyLegacyEntries, type LegacyBaselineEntry, parseLegacyEntries } from './legacy-baseline.ts'
+import { matchRenamedEntries } from './renamed-entries.ts'
 import { listRuleIds } from './rule-by-id.ts'
 
 const baselineVersion = 2
@@ -99,13 +100,21 @@ export function applyBaseline(
   })
   // An entry that still has a finding of its own was written for that one, and must not hide a second.
   const takenIds = new Set(usedIds)
-  const shown = unlisted.filter(({ formerIds }) => {
+  const unmatched = unlisted.filter(({ formerIds }) => {
     const entries = formerIds()
       .flatMap(findEntries)
       .filter(entry => !takenIds.has(entry))
     for (const entry of entries) usedIds.add(entry)
     return entries.length === 0
   })
+
+  const renamed = matchRenamedEntries(
+    unmatched,
+    ids.filter(id => !usedIds.has(id)),
+  )
+  const shown = unmatched.filter(finding => !renamed.covered.has(finding))
+  for (const id of renamed.used) usedIds.add(id)
+
   const unusedIds = ids.filter(id => !usedIds.has(id))
   const unused = unusedIds.map(id => ({ rule: id.split(' ')[0]!, span: locateEntry(baseline, id) }))
   return { shown: dropIdleCauses(keepParts(merged, shown)), unused }

@@ -14,8 +14,9 @@ import { type AnyRule, type Fix, type FixContext, severityByEffect, type Violati
 import { containsRedactedKey } from '../source/redact-secrets.ts'
 import { getSpanText } from '../source/span.ts'
 import { type EntityResolver, generalizeEntityNames } from './entity-names.ts'
-import type { Finding, FindingOccurrence, RawFinding } from './finding.ts'
+import type { BaselineEntry, Finding, FindingOccurrence, RawFinding } from './finding.ts'
 import type { FindingGroup } from './group-by-cause.ts'
+import { listRuleIds } from './rule-by-id.ts'
 import { sanitizeMessage } from './sanitize-message.ts'
 import { weighViolation } from './weigh-findings.ts'
 
@@ -132,6 +133,7 @@ export function createFindingsWithIds(groups: readonly FindingGroup[], resolver:
             listFormerGroups({ occurrences, sharedEntity }, former).flatMap(group => listFormerIds(group, former)),
           )
           .map(addOrdinal),
+      matchFormerEntry: entry => matchFormerEntry(entry, { occurrences, sharedEntity }, resolver),
       occurrenceIds: () =>
         occurrences.map(({ rule, entities }) => `${rule} ${joinNames(resolver.listNames(entities))}`.trimEnd()),
       names: () => unique(occurrences.flatMap(occurrence => listFindingEntityNames(occurrence, resolver))),
@@ -161,6 +163,30 @@ function listFormerIds(group: FindingGroup, resolver: EntityResolver): readonly 
     ([rule, former]) => `${rule} ${generalizeEntityNames(resolver.listNames(former.map(({ entity }) => entity)))}`,
   )
   return [formatId(group, resolver), ...ofOtherRules]
+}
+
+function matchFormerEntry(
+  { rule, names }: BaselineEntry,
+  { occurrences, sharedEntity }: FindingGroup,
+  { getName, wasNamed }: EntityResolver,
+): readonly number[] {
+  // A cluster has a name only once its nodes are known.
+  const namesCluster = names.some(name => name.startsWith('cluster:'))
+  const isNamed = (entities: readonly Entity[]): boolean => {
+    const named = entities.filter(entity => getName(entity) && (namesCluster || entity.kind !== 'cluster'))
+    return (
+      named.length === names.length &&
+      named.every((entity, index) => getName(entity) === names[index] || wasNamed(names[index]!, entity))
+    )
+  }
+
+  const isOwnRule = listRuleIds(occurrences[0].rule).includes(rule)
+  return occurrences.flatMap(({ entities, formerFindings = [] }, index) => {
+    const isListed = isOwnRule
+      ? isNamed(entities) || (sharedEntity !== undefined && isNamed([sharedEntity]))
+      : formerFindings.some(former => former.rule === rule && isNamed([former.entity]))
+    return isListed ? index : []
+  })
 }
 
 /** One help stands for all occurrences, so it needs a condition even if the first occurrence has none. */

@@ -19,6 +19,7 @@ import { knownValue } from '../source/fact.ts'
 import { redactMessage } from '../source/redact-secrets.ts'
 import { dirName } from '../source/source-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
+import { isFormerName } from './renamed-entities.ts'
 
 /** Resolves the entities of one model to their names, clusters and nodes. */
 export interface EntityResolver extends FixContext {
@@ -34,6 +35,8 @@ export interface EntityResolver extends FixContext {
   readonly listOwners: (owner: Node | ParsedFile) => readonly Node[]
   /** Returns resolvers for the names that older baselines and suppressions have. */
   readonly withFormerNames: () => readonly EntityResolver[]
+  /** Checks whether an earlier release, which found other hosts, may have given an entity this name. */
+  readonly wasNamed: (name: string, entity: Entity) => boolean
   /** The ids of the rules that threw an exception when their fixes were requested. */
   readonly failedFixes: ReadonlySet<string>
 }
@@ -48,7 +51,8 @@ export interface EntityNameProvider {
   readonly owner?: (owner: Node | ParsedFile) => readonly string[] | undefined
 }
 
-type NamedModel = Pick<Model, 'clusters' | 'nodes' | 'templates'> & Partial<Pick<Model, 'meshes' | 'unusedFiles'>>
+type NamedModel = Pick<Model, 'clusters' | 'nodes' | 'templates'> &
+  Partial<Pick<Model, 'meshes' | 'unusedFiles' | 'keyspaces'>>
 
 const getOwnName = ({ name }: { readonly name: string }) => name
 const defaultNameProvider: EntityNameProvider = {
@@ -101,7 +105,9 @@ export function createEntityResolver(
   const listNames = memoize((entities: readonly Entity[]) => entities.flatMap(entity => getName(entity) ?? []))
   const fixContext = { getClusterNodes, findRemoteInterface: createRemoteFinder(model.meshes), ...trackFailedFixes() }
   const withFormerNames = lazy(() => listFormerResolvers(model, provider, clusterByNode))
-  return { getName, listNames, resolveLocation, listOwners, findCluster, withFormerNames, ...fixContext }
+  const renaming = { model, getName, findCluster, listFileNodes }
+  const wasNamed = (name: string, entity: Entity) => isFormerName(renaming, name, entity)
+  return { getName, listNames, resolveLocation, listOwners, findCluster, withFormerNames, wasNamed, ...fixContext }
 }
 
 /** Up to 0.6.0, a shared or unmounted cassandra.yaml was a node, and the files of its hosts belonged to none. */

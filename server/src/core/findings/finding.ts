@@ -86,6 +86,12 @@ export interface FindingOccurrence extends RawFinding {
   readonly briefHelp?: string | undefined
 }
 
+/** The id of a finding without its ordinal. */
+export interface BaselineEntry {
+  readonly rule: string
+  readonly names: readonly string[]
+}
+
 export interface Finding extends FindingOccurrence {
   /**
    * Every occurrence of the problem, starting with the finding's own. Each has its own message and fixes, while the
@@ -101,6 +107,8 @@ export interface Finding extends FindingOccurrence {
   readonly occurrenceIds: () => readonly string[]
   /** The ids that earlier releases gave it, because they named a node differently or had it under another rule. */
   readonly formerIds: () => readonly string[]
+  /** Lists the indexes of the occurrences that an entry stands for, if their cluster or node had another name. */
+  readonly matchFormerEntry: (entry: BaselineEntry) => readonly number[]
   /** The `kind:path` names of all entities and related entities. A path starts with the cluster: `node:prod/db1`. */
   readonly names: () => readonly string[]
   /** Set if it stands for several findings on one line of a client (`client-lines.ts`). */

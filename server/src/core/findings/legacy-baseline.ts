@@ -34,8 +34,11 @@ export function applyLegacyEntries(
   const occurrencesByKey = groupBy(
     findings.flatMap(({ occurrences }) => occurrences),
     ({ rule, span, formerSpan, formerFindings = [] }) => {
-      const { path } = (formerSpan ? resolveOrigin(formerSpan) : span).file
-      const keys = [...listRuleIds(rule), ...formerFindings.map(former => former.rule)].map(id => `${id} ${path}`)
+      const paths = [formerSpan ? resolveOrigin(formerSpan) : span, span].map(({ file }) => file.path)
+      const keys = [
+        ...listRuleIds(rule).flatMap(id => paths.map(path => `${id} ${path}`)),
+        ...formerFindings.map(former => `${former.rule} ${former.span?.file.path ?? paths[0]}`),
+      ]
       return keys.find(key => entriesByKey.has(key)) ?? keys[0]!
     },
   )

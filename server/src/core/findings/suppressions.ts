@@ -24,7 +24,7 @@ import { findClosestName } from '../strings/closest-name.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { applyBaseline, type UnusedBaselineEntry } from './baseline.ts'
 import { createFinding, createFindingsWithIds } from './create-finding.ts'
-import { createEntityResolver, getLastEntityNameSegment } from './entity-names.ts'
+import { createEntityResolver, type EntityResolver, getLastEntityNameSegment } from './entity-names.ts'
 import type { Finding, RawFinding } from './finding.ts'
 import { listRuleGroups, listRuleIds, ruleById } from './rule-by-id.ts'
 
@@ -40,6 +40,7 @@ export interface SuppressionContext {
   readonly listEntityNames: (finding: RawFinding) => readonly string[]
   /** The names that earlier releases gave the same entities. */
   readonly listFormerNames?: (finding: RawFinding) => readonly string[]
+  readonly resolver?: Pick<EntityResolver, 'getName' | 'wasNamed'>
 }
 
 /** A suppressed finding, with the reason that the suppression gives. */
@@ -146,9 +147,7 @@ function applySuppression(
   const { ambiguity } = suppression
   if (ambiguity) violations.push([needless, reportAmbiguousSuppression(span, ambiguity.names, ambiguity.coversAll)])
   if (ambiguity?.coversAll === false) return noFindings
-  const hidden = shown.filter(
-    finding => !suppressionRuleIds.has(finding.rule) && matchesRule(rule, finding.rule) && suppression.covers(finding),
-  )
+  const hidden = shown.filter(finding => !suppressionRuleIds.has(finding.rule) && isCovered(suppression, finding))
   if (until !== undefined && today !== undefined && today > until) {
     violations.push([expired, reportExpiredSuppression(span, until, hidden.length)])
     return noFindings
@@ -162,9 +161,20 @@ function applySuppression(
 
 const noFindings: ReadonlySet<RawFinding> = new Set()
 
+/** Lists the finding as it is, and as the rules reported it that had it in an earlier release. */
+function listForms(finding: RawFinding): readonly RawFinding[] {
+  const formers = (finding.formerFindings ?? []).flatMap(({ rule, entity, span }) =>
+    span ? { ...finding, rule, span: resolveOrigin(span), entities: [entity] } : [],
+  )
+  return [finding, ...formers]
+}
+
+const isCovered = (suppression: Suppression, finding: RawFinding): boolean =>
+  listForms(finding).some(form => matchesRule(suppression.rule, form.rule) && suppression.covers(form))
+
 function collectSuppressions(
   findings: readonly RawFinding[],
-  { files, config, isolated, listEntityNames, listFormerNames = listEntityNames }: SuppressionContext,
+  { files, config, isolated, listEntityNames, listFormerNames = listEntityNames, resolver }: SuppressionContext,
 ): readonly Suppression[] {
   const suppressions: Suppression[] = []
   // Deployments are not read in isolation, so their suppressions would only seem unused.
@@ -172,18 +182,42 @@ function collectSuppressions(
     if (!isolated || parsed.kind !== 'unrecognised')
       for (const comment of getSuppressionComments(parsed.file)) suppressions.push(fromComment(parsed, comment))
   const nameIndex = config.suppress.some(({ entity }) => entity !== undefined)
-    ? indexByLastSegment(findings, listEntityNames)
+    ? indexByLastSegment(findings.flatMap(listForms), listEntityNames)
     : new Map<string, ReadonlySet<string>>()
   const getFormerIndex = lazy(() => indexByLastSegment(findings, listFormerNames))
+  const isInUse = (suppression: Suppression): boolean =>
+    suppression.ambiguity !== undefined || findings.some(finding => isCovered(suppression, finding))
+
   for (const entry of config.suppress) {
     const current = fromConfigEntry(entry, nameIndex, listEntityNames)
-    const isInUse =
-      entry.entity === undefined ||
-      current.ambiguity ||
-      findings.some(finding => matchesRule(entry.rule, finding.rule) && current.covers(finding))
-    suppressions.push(isInUse ? current : fromConfigEntry(entry, getFormerIndex(), listFormerNames))
+    if (entry.entity === undefined || isInUse(current)) {
+      suppressions.push(current)
+      continue
+    }
+
+    const former = fromConfigEntry(entry, getFormerIndex(), listFormerNames)
+    const covers = resolver && !isInUse(former) ? coverRenamed(entry, findings, resolver) : former.covers
+    suppressions.push({ ...former, covers })
   }
   return suppressions
+}
+
+/**
+ * Covers the findings whose entity had the entry's name when other hosts were found. It covers none if the name fits
+ * different entities in different files, because the entry was written for only one of them.
+ */
+function coverRenamed(
+  { rule, entity: name }: SuppressionConfig,
+  findings: readonly RawFinding[],
+  { getName, wasNamed }: NonNullable<SuppressionContext['resolver']>,
+): Suppression['covers'] {
+  const listNamed = ({ entities, relatedEntities }: RawFinding) =>
+    [...entities, ...relatedEntities].filter(entity => wasNamed(name!, entity))
+  const named = findings.flatMap(listForms).filter(form => matchesRule(rule, form.rule) && listNamed(form).length > 0)
+
+  const isOneEntity = new Set(named.map(form => getName(listNamed(form)[0]!))).size === 1
+  const isOneFile = new Set(named.map(({ span }) => span.file.path)).size === 1
+  return finding => (isOneEntity || isOneFile) && listNamed(finding).length > 0
 }
 
 function fromComment(parsed: ParsedFile, comment: SuppressionComment): Suppression {
@@ -257,10 +291,12 @@ const suggestRuleId = (id: string) => findClosestName(id, ruleById.keys())
 /** Returns the severity that foretell.yaml sets for the finding's rule or group, or else the finding's own severity. */
 export function resolveSeverity(config: ProjectConfig, finding: RawFinding): Severity | 'off' {
   if (config.rules.size === 0) return finding.severity
-  const configured = listSelectors(finding.rule)
-    .map(id => config.rules.get(id))
-    .find(Boolean)
-  return (configured?.value as Severity | 'off' | undefined) ?? finding.severity
+  const [own, ...formers] = listForms(finding).map(({ rule }) =>
+    listSelectors(rule)
+      .map(id => config.rules.get(id)?.value as Severity | 'off' | undefined)
+      .find(Boolean),
+  )
+  return own ?? (formers.includes('off') ? 'off' : finding.severity)
 }
 
 /** Returns the finding with its configured severity, or an empty list if foretell.yaml turns its rule off. */

@@ -168,6 +168,8 @@ export interface MissedGoal {
 export interface FormerFinding {
   readonly rule: string
   readonly entity: Entity
+  /** Set if it is certain that the rule reported it, and where. Suppressions of that rule then cover it too. */
+  readonly span?: Span | undefined
 }
 
 /** The one place to blame for several violations of a rule (`findings/shared-roots.ts`). */

@@ -30,6 +30,7 @@ import { listStatedValues } from '../model/project-config/read-statements.ts'
 import { allRules } from '../rules/all-rules.ts'
 import { type Fix, type Severity, severityByEffect } from '../rules/rule.ts'
 import type { Span } from '../source/span.ts'
+import { getSpanKey } from '../source/span.ts'
 import { findMergeConflict } from '../syntax/merge-conflict.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { compareByLocation } from './finding-order.ts'
@@ -96,6 +97,7 @@ export function finalizeFindings(
     isolated,
     listEntityNames: memoize((finding: RawFinding) => listFindingEntityNames(finding, names)),
     listFormerNames: (finding: RawFinding) => listFindingEntityNames(finding, names.withFormerNames()[0]!),
+    resolver: names,
   }
   const applied = scopes.map(scope => applySuppressions(scope.filterFindings(unsuperseded), { ...context, ...scope }))
   const shown = applied
@@ -285,7 +287,9 @@ function dropFixesOfRecords(
 function deduplicateFindings(findings: readonly RawFinding[]): readonly RawFinding[] {
   const seen = new Set<string>()
   return findings.filter(finding => {
-    const key = `${finding.rule} ${finding.span.file.path} ${finding.span.start} ${finding.span.end} ${finding.message}`
+    // Each may have a suppression at its former place.
+    const { rule, span, formerSpan, message } = finding
+    const key = `${rule} ${getSpanKey(span)} ${formerSpan ? getSpanKey(formerSpan) : ''} ${message}`
     if (seen.has(key)) return false
     seen.add(key)
     return true

@@ -26,6 +26,7 @@ function state(harms: readonly FixHarm[], fields: Partial<Finding> = {}): Findin
     id: '',
     occurrenceIds: () => [],
     formerIds: () => [],
+    matchFormerEntry: () => [],
     names: () => [],
   })
 }

@@ -186,11 +186,12 @@ function reportLanTunnel(peer: MeshPeer, omitted: InterfaceAddress): Violation {
 }
 
 /** Before leftovers were paired, the other end was reported as a peer that this host does not list. */
-function describeFormerFinding({ iface, remote, isLeftover }: MeshPeer): Pick<Violation, 'formerFindings'> {
-  return isLeftover
-    ? { formerFindings: [{ rule: 'mesh/one-sided-peer', entity: interfaceTunnelEntity(iface, remote!) }] }
-    : {}
+function describeFormerFinding({ iface, remote, reverse, isLeftover }: MeshPeer): Pick<Violation, 'formerFindings'> {
+  if (!isLeftover) return {}
+  const span = reverse && (reverse.section.publicKeySpan ?? reverse.section.header)
+  return { formerFindings: [{ rule: 'mesh/one-sided-peer', entity: interfaceTunnelEntity(iface, remote!), span }] }
 }
+
 /** Site gateways forward the traffic of their nodes, which does not use the addresses of the tunnel. */
 function connectsSites({ lanAddresses }: Mesh, peer: MeshPeer): boolean {
   return !peer.remote!.node && lanAddresses.some(address => findPeerForAddress(peer.iface, address) === peer)
