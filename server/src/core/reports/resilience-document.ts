@@ -1,7 +1,6 @@
 /** The human-readable report of `resilience`: the scorecard, then the tables and the restart batches. */
 
 import type { ResilienceRow } from '../analysis/cut-sets/resilience-rows.ts'
-import { noFailure } from '../analysis/network/reachability.ts'
 import { sumBy } from '../collections/lists.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
 import { formatList, pluralize } from '../format/text-format.ts'
@@ -11,8 +10,6 @@ import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
 import { listDependencies } from '../simulation/requests/dependencies.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { formatReplication } from '../simulation/scenario/replication-option.ts'
-import { listGateObstacles } from '../simulation/verdict/outage-gate.ts'
-import { describeObstacle } from '../simulation/wording/gate-messages.ts'
 import {
   describeScorecard,
   formatScorecardLine,
@@ -26,6 +23,7 @@ import { joinLastFootnotes, noClusterText, type ReportBlock } from './document.t
 import { askAboutWorkspace } from './fact-request.ts'
 import { productionOffer, unknownReplicationText } from './production-layouts.ts'
 import type { ResilienceReportResult, ResilienceTextReportData } from './resilience-report.ts'
+import { listRestartConditions } from './restart-conditions.ts'
 import { buildRestartBlocks } from './restart-document.ts'
 import {
   buildAssumptionBlocks,
@@ -120,15 +118,6 @@ export const buildScorecardBlock = (lines: readonly ScorecardLine[]): ReportBloc
 
 const buildWarningBlocks = (text: string | undefined): readonly ReportBlock[] =>
   text ? [{ kind: 'statuses', lines: [{ status: 'WARN', text }] }] : []
-
-/** Lists what makes the gate reject a restart in a running cluster, whichever node it is. */
-function listRestartConditions(subject: ResilienceTextReportData): readonly string[] {
-  const { scenario, scorecard } = subject
-  const assessment = scorecard.rows[0]?.assessment
-  if (!scenario.savedState || !assessment) return []
-  const failure = { ...noFailure, hosts: new Set([0]) }
-  return listGateObstacles({ subject, assessment, failure }, {}).map(obstacle => describeObstacle(obstacle, scenario))
-}
 
 export function buildResilienceTables(page: ResilienceTextReportData, verbose: boolean): readonly ReportBlock[] {
   const { cluster, logins, savedState } = page.scenario

@@ -17,7 +17,7 @@ const replicationHint = 'If you know the replication, enter it with `--replicati
 
 export const noFailoverNote = 'A restart does not count on a failover to another datacenter.'
 
-/** `conditions` are further sentences about what can go wrong in any restart. */
+/** `conditions` are further sentences about what can go wrong in the offered restarts. */
 export function buildRestartBlocks(
   cluster: Cluster,
   plan: ClusterRestartPlan,
