@@ -6,7 +6,7 @@ import type { StateRequest } from '../../../server/src/core/reports/what-if/stat
 import { stateFacts } from '../../../server/src/core/reports/what-if/state-facts.ts'
 import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
 import { ask, load } from '../../support/ask-panel.ts'
-import { fiveTokenNodes } from '../../support/token-cluster.ts'
+import { fiveTokenNodes, writeTokenCluster } from '../../support/token-cluster.ts'
 import { unwrap } from '../../support/unwrap.ts'
 
 const create = (name: string, map: string) =>
@@ -98,6 +98,18 @@ test('a range says why a node is skipped', () => {
     'db3 is skipped, because rack r1 already has a copy',
     'db4 is the next node, and the first in rack r2',
     'db5 is the next node, and the first in rack r3',
+  ])
+})
+
+test('a range says why a rack gets no third copy', () => {
+  const nodes = ['r1', 'r1', 'r1', 'r2'].map((rack, index) => ({ dc: 'oslo', rack, tokens: [BigInt(index)] }))
+  const files = writeTokenCluster(nodes, "'class': 'NetworkTopologyStrategy', 'oslo': 3")
+  const { rings } = ask(load(files), { ring: { keyspace: 'shop', position: 0 } }).ring!
+  expect(rings[0]!.steps.map(({ says }) => says)).toEqual([
+    'db1 has the next token, in rack r1',
+    'db2 is the next node, and rack r1 gets another copy, because there are fewer racks than replicas',
+    'db3 is skipped, because the remaining copies must go to other racks',
+    'db4 is the next node, and the first in rack r2',
   ])
 })
 

@@ -33,13 +33,17 @@ export function listPlacementSteps(
       if (!seen.has(node) && node !== replica) skipped.push(node)
       seen.add(node)
     }
-    for (const [rack, nodes] of groupBy(skipped, node => node.rack))
-      steps.push({
-        says: msg`${nodes.map(({ name }) => name)} [is|are] skipped, because rack ${rack} already has a copy`,
-      })
+
+    // With fewer racks than replicas, only the surplus may go to a rack that has a copy.
+    const hasRepeat = new Set(replicas.slice(0, index).map(({ rack }) => rack)).size < index
+    for (const [rack, nodes] of groupBy(skipped, node => node.rack)) {
+      const reason = hasRepeat ? 'the remaining copies must go to other racks' : `rack ${rack} already has a copy`
+      steps.push({ says: msg`${nodes.map(({ name }) => name)} [is|are] skipped, because ${reason}` })
+    }
+
     const { name, rack } = replica
     const ofRack = replicas.slice(0, index).some(other => other.rack === rack)
-      ? `, and rack ${rack} may repeat, because there are fewer racks than replicas`
+      ? `, and rack ${rack} gets another copy, because there are fewer racks than replicas`
       : `, and the first in rack ${rack}`
     const reason =
       index === 0
