@@ -13,7 +13,7 @@ counts as being on only as many replicas as its consistency level requires.
 | A read that was certain to see a write can now miss it | Lowering the RF from 5 to 3 without a repair |
 | A rebuild has no source, or replicas are empty at the end | Rebuilding from a datacenter that lacks the keyspace |
 
-The consistency levels come from \`workloads\` in foretell.yaml, and are otherwise LOCAL_QUORUM. Logins count as reads of
+The consistency levels are those that \`resilience\` shows, and otherwise LOCAL_QUORUM. Logins count as reads of
 \`system_auth\`. Writes made during a plan are assumed to reach every replica. After a node has died, stale reads cannot
 be avoided until the repair, so the check only requires that the plan has one.
 

@@ -4,6 +4,9 @@ import type { ConsistencyLevel } from '../analysis/requests/consistency-level.ts
 import type { RingReplication } from '../analysis/ring/cluster-topology.ts'
 import { memoize } from '../cache/memoize.ts'
 import { isSince } from '../catalog/cassandra-version.ts'
+import { groupBy } from '../collections/group-by.ts'
+import { unique } from '../collections/lists.ts'
+import { prepareClients } from '../model/client/prepare-clients.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { hasAllRacks, isClusterComplete } from '../model/cluster/knowledge.ts'
 import { authKeyspaceName, findLoginWorkload } from '../model/keyspace/logins.ts'
@@ -16,7 +19,7 @@ import { findJoiningNodes } from '../simulation/scenario/joining-nodes.ts'
 export interface ClientAccess {
   readonly level: ConsistencyLevel
   readonly datacenter: string
-  /** `assumed` is LOCAL_QUORUM, the default where foretell.yaml declares no consistency level. */
+  /** `assumed` is a driver's default, or LOCAL_QUORUM where nothing shows a consistency level. */
   readonly origin: 'declared' | 'assumed' | 'login'
 }
 
@@ -47,7 +50,7 @@ export const getReplicaLayout: (cluster: Cluster) => ReplicaLayout = memoize(clu
   for (const keyspace of cluster.keyspaces) {
     const replication = keyspace.isSystem ? undefined : getRingReplication(keyspace)
     if (!replication) continue
-    const list = (kind: 'read' | 'write') => listAccesses(cluster, keyspace, kind)
+    const list = (kind: 'read' | 'write') => listAccesses(keyspace, kind)
     keyspaces.set(keyspace.name, { replication, isAssumed: false, reads: list('read'), writes: list('write') })
   }
   const auth = getAuthLayout(cluster)
@@ -65,15 +68,32 @@ export const getReplicaLayout: (cluster: Cluster) => ReplicaLayout = memoize(clu
   }
 })
 
-function listAccesses(cluster: Cluster, keyspace: Keyspace, operation: 'read' | 'write'): readonly ClientAccess[] {
-  if (getWorkloads(keyspace).length === 0) return []
-  return omitAssumedInJoining(cluster, selectKeyspaceRequests(keyspace, { operations: [operation] })).map(
-    ({ level, client, source, workload }): ClientAccess => ({
-      level,
-      datacenter: client,
-      origin: source === 'default' || workload.levelsAssumed ? 'assumed' : 'declared',
-    }),
-  )
+/**
+ * Returns the keyspace with its clients as `resilience` shows them, each tried wherever it may be. A client that leaves
+ * its datacenter or keyspace open would otherwise go unprotected.
+ */
+export const withTriedClients = (keyspace: Keyspace): Keyspace =>
+  (keyspace.cluster && indexTriedKeyspaces(keyspace.cluster).get(keyspace.name)) ?? keyspace
+
+const indexTriedKeyspaces = memoize(
+  (cluster: Cluster) => new Map(prepareClients(cluster, 'answer').keyspaces.map(keyspace => [keyspace.name, keyspace])),
+)
+
+/** Tried clients only add accesses. The assumed LOCAL_QUORUM, which an answer may leave out, still counts. */
+function listAccesses(keyspace: Keyspace, operation: 'read' | 'write'): readonly ClientAccess[] {
+  const accesses = unique([keyspace, withTriedClients(keyspace)])
+    .filter(variant => getWorkloads(variant).length > 0)
+    .flatMap(variant =>
+      omitAssumedInJoining(variant.cluster!, selectKeyspaceRequests(variant, { operations: [operation] })),
+    )
+    .map(
+      ({ level, client, source, workload }): ClientAccess => ({
+        level,
+        datacenter: client,
+        origin: source === 'default' || workload.levelsAssumed ? 'assumed' : 'declared',
+      }),
+    )
+  return [...groupBy(accesses, access => JSON.stringify(access)).values()].map(([first]) => first!)
 }
 
 /** Roles are written at LOCAL_ONE before 4.1, and since then at `auth_write_consistency_level` (EACH_QUORUM). */

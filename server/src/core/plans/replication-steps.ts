@@ -1,6 +1,7 @@
 /** The steps that procedures build replication changes from: a repair, and a migration with its ALTER statements. */
 
 import { findSystemKeyspace, hasReplicationBehavior, replicatedSystemKeyspaces } from '../catalog/cql-replication.ts'
+import { withTriedClients } from '../changes/replica-layout.ts'
 import { code, joinSentences } from '../format/message-template.ts'
 import type { Cluster, Datacenter } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
@@ -130,20 +131,23 @@ export function chooseUndefinedSystemFactors(
   return new Map(entries)
 }
 
-/** States the assumption about keyspaces whose read consistency level foretell.yaml does not declare. */
+/** States the assumption about keyspaces that may have readers whose consistency level no file shows. */
 export function listAssumedReadPreconditions(cluster: Cluster, names: Iterable<string>): readonly PlanPrecondition[] {
-  const undeclared = [...names].filter(name => {
-    const keyspace = findKeyspace(cluster, name)
-    return (
-      keyspace &&
-      getWorkloads(keyspace).some(
-        ({ config }) => config?.read === undefined || (config.levelsFrom && cluster.mayHaveOtherClients),
-      )
-    )
-  })
+  const keyspaces = [...names].flatMap(name => findKeyspace(cluster, name) ?? []).map(withTriedClients)
+  const undeclared = keyspaces.filter(keyspace =>
+    getWorkloads(keyspace).some(
+      ({ config }) => config?.read === undefined || (config.levelsFrom && cluster.mayHaveOtherClients),
+    ),
+  )
   if (undeclared.length === 0) return []
+
+  const hasKnownReaders = undeclared.flatMap(getWorkloads).some(({ config }) => config?.read && config.levelsFrom)
+  const readers = hasKnownReaders ? 'Any clients that are not analyzed' : 'Clients'
   const description = joinSentences(
-    `Clients read ${formatNodes(undeclared.map(code), 'keyspace')} at LOCAL_QUORUM.`,
+    `${readers} read ${formatNodes(
+      undeclared.map(({ name }) => code(name)),
+      'keyspace',
+    )} at LOCAL_QUORUM.`,
     'Other levels, such as ONE, may read only empty replicas:',
     'declare them under `workloads` in foretell.yaml, and plan again.',
   )

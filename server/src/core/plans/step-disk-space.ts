@@ -3,7 +3,7 @@
 import type { NodeLoads } from '../changes/disk-facts.ts'
 import { type DiskForecast, describeDiskUse, forecastDiskUse, matchNodesByName } from '../changes/disk-forecast.ts'
 import { msg } from '../format/message-template.ts'
-import type { Cluster } from '../model/cluster/cluster.ts'
+import { type Cluster, unnamedDatacenter } from '../model/cluster/cluster.ts'
 import { nodetoolCommands } from './operator-commands.ts'
 import type { PlanPrecondition, PlanStepAction } from './procedure.ts'
 
@@ -27,9 +27,10 @@ export function checkDiskSpace(
     growing.includes(datacenter),
   )
   const unchecked = forecasts.flatMap(({ datacenter, use }) => (use ? [] : datacenter.name))
+  const named = unchecked.filter(name => name !== unnamedDatacenter)
   const description = removesNodes
     ? 'The remaining nodes have enough disk space for the data that they take over.'
-    : msg`The nodes of [datacenter|datacenters] ${unchecked} have enough disk space for the data.`
+    : msg`The nodes${named.length > 0 && msg` of [datacenter|datacenters] ${named}`} have enough disk space for the data.`
   return [
     ...forecasts.flatMap(forecast => toPrecondition(forecast, bootstraps)),
     ...(unchecked.length > 0 ? [{ description, verifyWith: nodetoolCommands.status }] : []),

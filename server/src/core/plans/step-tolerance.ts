@@ -14,7 +14,9 @@ import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import { code } from '../format/message-template.ts'
 import { capitalize, formatList, pluralize } from '../format/text-format.ts'
-import type { Cluster } from '../model/cluster/cluster.ts'
+import { prepareClients } from '../model/client/prepare-clients.ts'
+import { type Cluster, unnamedDatacenter } from '../model/cluster/cluster.ts'
+import type { PreparedCluster } from '../model/cluster/prepared-cluster.ts'
 import { assessRequest } from '../simulation/assessment/assess-request.ts'
 import { toRestartWorkload } from '../simulation/assessment/down-node-impact.ts'
 import { listExpectedRequests } from '../simulation/requests/expected-requests.ts'
@@ -60,12 +62,25 @@ function restrictRequest(request: ExpectedRequest, restrictions: ReadRestriction
   return from?.includes(request.level) ? { ...request, level: to } : request
 }
 
+/** A plan also restricts the reads of clients that are only tried here, so it has to say what that costs them. */
 function computeClientRows(given: Cluster, restrictions: ReadRestrictions): readonly ClientResilienceRow[] {
-  const cluster = prepareCluster(given, 'strict')
+  const strict = prepareCluster(given, 'strict')
+  const tried = prepareCluster(prepareClients(strict, 'answer'), 'as-given')
+  const certain = groupRequestsByRow(listExpectedRequests(strict))
+  const added = [...groupRequestsByRow(listExpectedRequests(tried))].filter(([key]) => !certain.has(key))
+  return [...computeRows(strict, [...certain], restrictions), ...computeRows(tried, added, restrictions)]
+}
+
+function computeRows(
+  cluster: PreparedCluster,
+  groups: readonly (readonly [string, readonly ExpectedRequest[]])[],
+  restrictions: ReadRestrictions,
+): readonly ClientResilienceRow[] {
+  if (groups.length === 0) return []
   const basis = { cluster }
   const healthy = { basis, failure: noFailure, onlyCertain: true, dependencies: 'stated' } as const
   const mayBeEmpty = getClusterAnalysisInput(cluster).simulated.joiningDatacenters !== undefined
-  return [...groupRequestsByRow(listExpectedRequests(cluster))].map(([requestKey, expected]) => {
+  return groups.map(([requestKey, expected]) => {
     const requests = expected.map(request => restrictRequest(request, restrictions))
     const request = requests[0]!
     const assessment = mayBeEmpty ? assessRequest(healthy, request) : undefined
@@ -189,7 +204,8 @@ function describeRegressions(regressions: readonly Regression[]): readonly strin
   return [...groupBy(regressions, ({ row, outcome }) => getClientKey(row) + outcome).values()].map(group => {
     const { row, outcome } = group[0]!
     const operations = capitalize(formatList(distinct(group.map(({ row }) => requestOperationNouns[row.operation])), 4))
-    return `${operations} in keyspace ${code(row.keyspace)} at ${row.level} from ${row.clientDatacenter} ${outcome}.`
+    const from = row.clientDatacenter === unnamedDatacenter ? '' : ` from ${row.clientDatacenter}`
+    return `${operations} in keyspace ${code(row.keyspace)} at ${row.level}${from} ${outcome}.`
   })
 }
 
