@@ -33,6 +33,10 @@ export function listReplicationFactorChanges({
     })
 }
 
+/** Lists the changed factors of the datacenters that have replicas in both revisions. */
+export const listResizedDatacenters = (pair: BeforeAfter<Keyspace>): readonly ReplicationFactorChange[] =>
+  listReplicationFactorChanges(pair)?.filter(({ before, after }) => before > 0 && after > 0) ?? []
+
 /** Like `listReplicationFactorChanges`, but also for SimpleStrategy, whose RF has no datacenter. */
 export function listAnyFactorChanges(
   pair: BeforeAfter<Keyspace>,

@@ -1,6 +1,7 @@
 /** Lists the procedures that an edit may be part of, each with the request that would generate its plan. */
 
 import { isSeriesBefore } from '../catalog/cassandra-version.ts'
+import { listResizedDatacenters } from '../changes/changed-factors.ts'
 import type { ChangedCluster } from '../changes/comparison.ts'
 import { omitUndefined } from '../collections/omit-undefined.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
@@ -115,16 +116,17 @@ const isReplacing = (node: Node) => getJvmFacts(node).properties.has('cassandra.
 /** The limit for candidates of one procedure. Further candidates would be similar. */
 const maxCandidatesPerProcedure = 3
 
+/** One plan changes the RF of a keyspace in all its datacenters. */
 function listReplicationCandidates({ keyspaces }: ChangedCluster): readonly CandidateProcedure[] {
   return keyspaces.pairs
     .filter(({ after }) => !after.isSystem)
-    .flatMap(({ before, after }) => {
-      const [oldFactors, newFactors] = [findRfByDatacenter(before), findRfByDatacenter(after)]
-      return [...(newFactors ?? [])].flatMap(([datacenter, newRf]) => {
-        const oldRf = oldFactors?.get(datacenter) ?? 0
-        return oldRf > 0 && newRf > 0 && oldRf !== newRf
-          ? [createCandidate('change-factor', { keyspace: after.name, datacenter, to: String(newRf) })]
-          : []
+    .flatMap(pair => {
+      const changes = listResizedDatacenters(pair)
+      if (changes.length === 0) return []
+      return createCandidate('change-factor', {
+        keyspace: pair.after.name,
+        datacenter: changes.map(({ datacenter }) => datacenter).join(),
+        to: changes.map(({ after }) => after).join(),
       })
     })
     .slice(0, maxCandidatesPerProcedure)

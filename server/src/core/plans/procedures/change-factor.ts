@@ -88,7 +88,12 @@ export const changeRfProcedure: Procedure = {
       ),
       steps: [
         ...raisedByKeyspace.flatMap(group => listRaisingSteps(group, cluster, raisedByKeyspace.length > 1)),
-        ...lowered.flatMap(change => listLoweringSteps(change, changes.length > 1)),
+        ...[...groupBy(lowered, ({ keyspace }) => keyspace).values()].flatMap(group =>
+          group
+            .flatMap(change => listLoweringSteps(change, changes.length > 1))
+            // The first repair covers every datacenter, so one edit may lower them all.
+            .map((step, index) => ({ ...step, isCombinable: group.length > 1 && index > 0 })),
+        ),
       ],
     })
   },
@@ -233,8 +238,17 @@ function listRaisingSteps(
 ): readonly PlanStep[] {
   const { keyspace } = changes[0]!
   const stages = changes.flatMap(splitIntoStages)
-  const safeguard = findReadSafeguard(getReplicaLayout(cluster), keyspace, stages.map(getNewFactors))
+  const findSafeguard = (some: readonly FactorChange[]) =>
+    findReadSafeguard(getReplicaLayout(cluster), keyspace, some.map(getNewFactors))
+  const safeguard = findSafeguard(stages)
   const rebuilds = changes.filter(({ from }) => from === 0).length
+
+  // One edit may add a replica to each datacenter, if the same safeguard protects the reads.
+  const isCombinable =
+    changes.length > 1 &&
+    stages.length === changes.length &&
+    JSON.stringify(findSafeguard(stages.slice(-1))) === JSON.stringify(safeguard)
+
   return [
     ...listRepairSteps(
       safeguard.needsRepairFirst || rebuilds > 0 ? [keyspace] : [],
@@ -246,7 +260,7 @@ function listRaisingSteps(
     ...withRestrictedReads(
       [safeguard],
       msg`${rebuilds === changes.length ? 'the rebuild' : 'the RF change'}${isOneOfSeveral && ` of ${keyspace}`}`,
-      stages.map(stage => createStageStep(stage, cluster)),
+      stages.map(stage => ({ ...createStageStep(stage, cluster), isCombinable })),
     ),
   ]
 }

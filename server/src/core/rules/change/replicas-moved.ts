@@ -4,7 +4,7 @@
  */
 
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
-import { listAnyFactorChanges } from '../../changes/changed-factors.ts'
+import { listAnyFactorChanges, listResizedDatacenters } from '../../changes/changed-factors.ts'
 import type { ChangedCluster } from '../../changes/comparison.ts'
 import { isChangedCluster } from '../../changes/comparison.ts'
 import { describeDataRisks, describeEmptyRoleReplicas, holdsRoles } from '../../changes/data-risks.ts'
@@ -17,7 +17,7 @@ import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../form
 import { formatPlanArguments } from '../../format/plan-link.ts'
 import { text } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
-import { type Keyspace, unnamedDatacenter } from '../../model/cluster/cluster.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import { authKeyspaceName, findLoginWorkload } from '../../model/keyspace/logins.ts'
 import { getRingReplication } from '../../model/keyspace/workload.ts'
@@ -153,12 +153,13 @@ function describeReplicationChange(pair: BeforeAfter<Keyspace>): ViolationText |
   )
   const datacenters = raised.flatMap(({ datacenter }) => datacenter ?? [])
   const canQuorumBeEmpty = raised.some(({ before: oldRf, after: newRf }) => newRf - oldRf >= computeQuorum(newRf))
+  const resized = listResizedDatacenters(pair)
   const plan =
     newKind === 'simple'
       ? linkSimplePlan(name, raised[0]!.after, pair.after.cluster)
       : linkFactorPlan(
           name,
-          raised.map(({ datacenter, after }) => [datacenter ?? unnamedDatacenter, after]),
+          resized.map(({ datacenter, after }) => [datacenter, after]),
         )
   const [risk] = describeDataRisks(listReplicationRisks(pair))
   const repair = `${repairCommand} on each node${datacenters.length > 0 ? msg` of [datacenter|datacenters] ${datacenters}` : ''}`
@@ -170,9 +171,11 @@ function describeReplicationChange(pair: BeforeAfter<Keyspace>): ViolationText |
         ? 'Until then, even quorum reads may miss data.'
         : (risk ?? 'Until then, reads at ONE may miss data.'),
     ),
-    help: canQuorumBeEmpty
-      ? referToPlan(formatPlanArguments(plan))
-      : `Deploy this only with a node for each replica, and with reads at a quorum. Then run ${repair}`,
+    // The empty replicas of several datacenters add up, so reading at QUORUM may not be enough.
+    help:
+      canQuorumBeEmpty || resized.length > 1
+        ? msg`${referToPlan(formatPlanArguments(plan))}${resized.length > 1 && ', which changes and repairs one datacenter at a time'}`
+        : `Deploy this only with a node for each replica, and with reads at a quorum. Then run ${repair}`,
   }
 }
 
