@@ -39,7 +39,10 @@ Foretell runs new [migrations](migrations.md) on top of the schema of the base r
 but not reviewed. Replication changes go through the same [data-safety check](#data-safety) as plans.
 
 A plain \`CREATE\` in a file without a number is read as the intended schema, so its edits are reviewed as if you
-had run the matching \`ALTER\`. A statement that deletes data [needs a confirming comment](rules/change.md#changedata-dropped).`
+had run the matching \`ALTER\`. A statement that deletes data [needs a confirming comment](rules/change.md#changedata-dropped).
+
+An upgrade is checked against the base's schema, or saved \`DESCRIBE\` output. A table with a removed compaction class
+needs an \`ALTER\` first: editing its \`CREATE\` is not enough.`
 
 const planSection = `## Plan a change
 

@@ -5,18 +5,21 @@
  * `--restarts`, `--plans` and `--data` select parts of the lab. `--small` runs every eighth edit, and runs the plans
  * only on the first version. `--skip=repair` and `--skip=rebuild` leave those commands out of the plans of `--data`, to
  * show that the lab then finds missing rows. `--disk` runs only the last part of `--data`, which predicts a load.
+ * `--upgrade` follows the advice for an upgrade from 4.1 to the first version.
  */
+import { isSince, parseCassandraVersion } from '../../server/src/core/catalog/cassandra-version.ts'
 import { withNodes } from './cassandra-node.ts'
 import { runDataLab } from './data-lab.ts'
 import { runDiskLab } from './disk-lab.ts'
 import { runPlanLab } from './plan-lab.ts'
 import { type ExperimentReporter, runRestartLab } from './restart-lab.ts'
+import { runUpgradeLab } from './upgrade-lab.ts'
 
 const args = process.argv.slice(2)
 const versions = args.filter(arg => !arg.startsWith('--'))
 const isSmall = args.includes('--small')
 const skippedOperation = args.find(arg => arg.startsWith('--skip='))?.slice('--skip='.length)
-const allParts = ['--restarts', '--plans', '--data', '--disk']
+const allParts = ['--restarts', '--plans', '--data', '--disk', '--upgrade']
 const parts = allParts.some(part => args.includes(part)) ? args : allParts
 let [observed, mismatches] = [0, 0]
 
@@ -28,6 +31,8 @@ for (const version of versions) {
     console.log(mismatch === undefined ? `✓ ${line}` : `✗ ${line}: ${mismatch}`)
   }
   if (parts.includes('--restarts')) await withNodes(() => runRestartLab(version, isSmall ? 8 : 1, observe))
+  if (parts.includes('--upgrade') && version === versions[0] && isSince(parseCassandraVersion(version)!.series, '5.0'))
+    await withNodes(() => runUpgradeLab(version, observe))
   if (isSmall && version !== versions[0]) continue
   if (parts.includes('--plans')) await withNodes(() => runPlanLab(version, observe))
   if (parts.includes('--data')) await withNodes(() => runDataLab(version, observe, { isSmall, skippedOperation }))

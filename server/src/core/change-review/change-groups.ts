@@ -260,7 +260,9 @@ export function summarizeChangeReport(report: ChangeReport): string {
   const rejected = added.filter(({ effect }) => effect === 'refuses')
   const losses = added.filter(({ rule, effect }) => rule.startsWith('change/') && effect === 'loses-data')
   const nodes = listAffectedNodes(
-    rejected.flatMap(({ rule, occurrences }) => (rule.startsWith('change/') ? occurrences : [])),
+    rejected.flatMap(({ rule, occurrences }) =>
+      rule.startsWith('change/') || rule === 'migration/refused-after-upgrade' ? occurrences : [],
+    ),
   )
   const [errors, warnings] = (['error', 'warning'] as const).map(
     severity => foldConsequences(added).filter(finding => finding.severity === severity).length,

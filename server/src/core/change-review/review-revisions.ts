@@ -15,6 +15,7 @@ import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import { type RecognizedProcedure, recognizeProcedures } from '../plans/recognize-procedures.ts'
 import { copySavedOutput, copyUnreadableFiles, listFindingsHiddenByAlignment } from '../workspace/align-revisions.ts'
 import { compareRevisions, compareSnapshots, type RevisionComparison } from '../workspace/compare-revisions.ts'
+import { markOldStatements } from '../workspace/old-statements.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { markStoppedScripts } from './stopped-scripts.ts'
 import { addUpgradeSteps } from './upgrade-change.ts'
@@ -73,6 +74,7 @@ function* reviewAlignedRevisions(before: Snapshot, after: Snapshot, today: strin
   const changes = listRevisionChanges(comparison).map(change => addUpgradeSteps(change, comparison))
   return {
     ...compared,
+    added: markOldStatements(compared.added, comparison),
     changes: markStoppedScripts(changes, compared.added),
     procedures: procedures.flat(),
     aligned: { before, after },

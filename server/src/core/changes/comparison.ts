@@ -32,12 +32,14 @@ import { compareSchemas } from './schema/compare-schemas.ts'
 import type { RejectionLookup } from './schema/find-rejection.ts'
 import { matchStatements } from './schema/match-statements.ts'
 import type { SchemaChange } from './schema/schema-change.ts'
+import { reviewClusterUpgrade, reviewScriptUpgrades, type SchemaUpgrade } from './schema/schema-upgrade.ts'
 
 /** The edits of schemas and operator resources. They matter even where no cluster exists in both revisions. */
 export interface ClusterEdit {
   readonly after?: Cluster
   readonly keyspaces: MatchResult<Keyspace>
   readonly schemaChanges: readonly SchemaChange[]
+  readonly upgrades: readonly SchemaUpgrade[]
   readonly operators: MatchResult<ManagedDatacenter>
 }
 
@@ -101,6 +103,7 @@ export function compareModels(
   const statements = { ...matchStatements(scripts, selected), findRejection }
   const operators = matchOperatorDatacenters({ before: before.nodes, after: after.nodes }, after.parsed)
   const clients = matchClients(before.clients, after.clients).pairs
+  const upgradeContext = { before, after, allScripts: scripts.after, selected }
   const matchedBefore = new Set<Cluster>()
   const clusters = after.clusters.flatMap(cluster => {
     const nodes = byCluster.get(cluster) ?? []
@@ -109,6 +112,7 @@ export function compareModels(
     )
     if (!origin) return []
     matchedBefore.add(origin)
+    const schemaChanges = compareSchemas({ before: origin.schemas, after: cluster.schemas }, statements)
     return reuseIfAligned({
       kind: 'changed-cluster',
       before: origin,
@@ -118,12 +122,9 @@ export function compareModels(
       added: added.filter(node => newClusterByNode.get(node) === cluster),
       removed: removed.filter(node => oldClusterByNode.get(node) === origin),
       clients: clients.filter(pair => origin.clients.includes(pair.before)),
-      keyspaces: ignoreObserved(
-        ignoreStated(matchByKeys(origin.keyspaces, cluster.keyspaces, [({ name }) => name])),
-        ({ isObserved }) => isObserved === true,
-        true,
-      ),
-      schemaChanges: compareSchemas({ before: origin.schemas, after: cluster.schemas }, statements),
+      keyspaces: matchKeyspaces(origin, cluster),
+      schemaChanges,
+      upgrades: reviewClusterUpgrade({ before: origin, after: cluster, nodes }, { ...upgradeContext, schemaChanges }),
       operators: filterOperators(
         operators,
         node => oldClusterByNode.get(node) === origin || newClusterByNode.get(node) === cluster,
@@ -137,13 +138,15 @@ export function compareModels(
   // A task is assigned to no cluster, but runs against the schema of one.
   const clusterScripts = scripts.before.filter(script => !isOutside(script))
   const otherScripts = { before: scripts.before.filter(isOutside), after: scripts.after.filter(isOutside) }
+  const otherChanges = compareSchemas(otherScripts, statements, tasks.after.length > 0 ? clusterScripts : [])
   return {
     before,
     after,
     clusters,
     outsideClusters: {
       keyspaces: ignoreStated(matchStandaloneKeyspaces(before.keyspaces, after.keyspaces)),
-      schemaChanges: compareSchemas(otherScripts, statements, tasks.after.length > 0 ? clusterScripts : []),
+      schemaChanges: otherChanges,
+      upgrades: reviewScriptUpgrades(otherScripts, { ...upgradeContext, schemaChanges: otherChanges }),
       operators: filterOperators(operators, isOutside),
     },
     addedClusters: listClustersWithNodes(after).filter(cluster => hasShownNodes(cluster) && !matchedAfter.has(cluster)),
@@ -182,6 +185,13 @@ function matchMachines(before: readonly Node[], after: readonly Node[]): MatchRe
   }
 }
 
+const matchKeyspaces = (before: Cluster, after: Cluster): MatchResult<Keyspace> =>
+  ignoreObserved(
+    ignoreStated(matchByKeys(before.keyspaces, after.keyspaces, [({ name }) => name])),
+    ({ isObserved }) => isObserved === true,
+    true,
+  )
+
 /** Nothing runs a replication that foretell.yaml states. A new script that changes it is an edit. */
 const ignoreStated = ({ pairs, added, removed }: MatchResult<Keyspace>): MatchResult<Keyspace> => ({
   pairs: pairs.filter(({ after }) => !after.stated),
@@ -219,13 +229,13 @@ const internChange = memoizeWithKey(
  * its identity, so that an edit of one cluster does not review the others again.
  */
 function reuseIfAligned(change: ChangedCluster): ChangedCluster {
-  const { before, after, schemaChanges, operators, added, removed } = change
+  const { before, after, schemaChanges, upgrades, operators, added, removed } = change
   const isAligned = <T>(pairs: readonly BeforeAfter<T>[], old: readonly T[], current: readonly T[]) =>
     pairs.length === old.length &&
     pairs.length === current.length &&
     pairs.every((pair, i) => pair.before === old[i] && pair.after === current[i])
   const isReusable =
-    [schemaChanges, added, removed, ...Object.values(operators)].every(({ length }) => length === 0) &&
+    [schemaChanges, upgrades, added, removed, ...Object.values(operators)].every(({ length }) => length === 0) &&
     change.afterWithGateways === after &&
     isAligned(change.nodes, before.nodes, after.nodes) &&
     isAligned(change.clients, before.clients, after.clients)

@@ -5,8 +5,8 @@ import type { VersionSeries } from '../catalog/versions/version-series.ts'
 import { addToGroup } from '../collections/group-by.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
+import type { ProjectConfig } from '../model/project-config/project-config.ts'
 import { createSpan, type Span } from '../source/span.ts'
-import type { ChangedCluster } from './comparison.ts'
 import type { BeforeAfter } from './match-by-keys.ts'
 
 export interface VersionChange {
@@ -17,11 +17,16 @@ export interface VersionChange {
   readonly span: Span
 }
 
+interface ClusterNodes {
+  readonly after: Cluster
+  readonly nodes: readonly BeforeAfter<Node>[]
+}
+
 /**
  * Lists one change for each pair of old and new version series. Nodes whose version is only inferred in either revision
  * are skipped.
  */
-export function listVersionChanges({ after: cluster, nodes }: ChangedCluster): readonly VersionChange[] {
+export function listVersionChanges({ after: cluster, nodes }: ClusterNodes): readonly VersionChange[] {
   const groups = new Map<string, BeforeAfter<Node>[]>()
   for (const pair of nodes) {
     const [oldVersion, newVersion] = [pair.before.version, pair.after.version]
@@ -47,7 +52,10 @@ export function getVersionSpan({ config, name }: Cluster, node: Node): Span {
   const nodeSpan = node.config.release ? node.config.span : undefined
   const clusterConfig = config.clusters.get(name)
   if (nodeSpan ?? clusterConfig?.release) return nodeSpan ?? clusterConfig!.span
-  const { file } = config
+  return findConfiguredVersionSpan(config) ?? node.span
+}
+
+export function findConfiguredVersionSpan({ file }: ProjectConfig): Span | undefined {
   const match = file && /^cassandra[ \t]*:[ \t]*\S+/m.exec(file.text)
-  return file && match ? createSpan(file, match.index, match.index + match[0].length) : node.span
+  return file && match ? createSpan(file, match.index, match.index + match[0].length) : undefined
 }

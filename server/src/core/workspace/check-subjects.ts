@@ -98,9 +98,10 @@ export const runTemplateEditRules = memoize((edit: BeforeAfter<Node>) =>
 )
 export const runChangeRules = memoize((edit: ClusterEdit): readonly RawFinding[] => {
   if (isChangedCluster(edit)) return checkSubject('change', edit, edit.after.version)
-  const { schemaChanges, keyspaces, operators } = edit
+  const { schemaChanges, upgrades, keyspaces, operators } = edit
   const errorSpan =
     schemaChanges[0]?.span ??
+    upgrades[0]?.span ??
     (keyspaces.pairs[0]?.after ?? keyspaces.removed[0])?.nameSpan ??
     (operators.pairs[0]?.after ?? operators.removed[0])?.name.span
   return errorSpan ? runHook(errorSpan, [], rule => rule.needsNoNodes && rule.check(edit as never)) : noFindings

@@ -52,7 +52,7 @@ export const listEffectiveStatements = memoize(
 )
 
 /** The keyspaces are set up first, wherever their scripts are. Migrations change what the other scripts create. */
-function sortByStage(scripts: readonly ParsedCql[]): readonly ParsedCql[] {
+export function sortByStage(scripts: readonly ParsedCql[]): readonly ParsedCql[] {
   const setsUp = ({ statements }: ParsedCql) =>
     statements.some(({ kind }) => kind === 'create-keyspace' || kind === 'drop-keyspace')
   const setups = new Set(scripts.filter(setsUp).map(({ file }) => getSequence(file.path)))

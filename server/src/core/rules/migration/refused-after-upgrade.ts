@@ -1,5 +1,4 @@
 /** Reports settings, schemas and Java options that the target version of a planned upgrade will reject. */
-import { isSeriesBefore } from '../../catalog/cassandra-version.ts'
 import { findConfigClassProperty, getLatestSettingName, rootConfigClass } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
@@ -17,12 +16,13 @@ import { describeExpectedSetting } from '../../validation/cassandra-yaml/startup
 import { defineRule, type Violation } from '../rule.ts'
 import { buildLegacyRenameEdits } from '../shared/setting-values.ts'
 import { describeStartupConflict } from '../shared/startup-conflict-messages.ts'
+import { checkStoredSchemas } from './stored-schema.ts'
 import { checkJavaOptionsForUpgrade, checkSchemaForUpgrade, type UpgradeProblem } from './upgrade-checks.ts'
 
 export default defineRule({
   id: 'migration/refused-after-upgrade',
   scope: 'cluster',
-  effects: ['breaks-later', 'tidies'],
+  effects: ['breaks-later', 'refuses', 'tidies'],
   certainty: 'proven',
   versions: 'all',
   title: 'configuration that needs a change for the planned upgrade',
@@ -31,6 +31,7 @@ export default defineRule({
       'Reports a setting, CQL statement or JVM option that works now, but will be rejected or ignored after an',
       'upgrade.',
       'The target version is `upgradeTo` in foretell.yaml.',
+      'If an edit changes the version, `diff` checks the schema of the base revision.',
     ),
     'Also reports renamed settings, although their old names will still work.',
   ),
@@ -98,14 +99,33 @@ CREATE TABLE shop.visits (page text PRIMARY KEY)
 CREATE FUNCTION shop.gross (net double) CALLED ON NULL INPUT RETURNS double LANGUAGE javascript AS 'net * 1.2';
 --              ^^^^^^^^^^ warning[migration/refused-after-upgrade]: only Java
 `,
+    `
+#- cluster: 1x3
+#- foretell.yaml
+cassandra: "4.1"
+#- schema.cql
+CREATE TABLE shop.visits (page text PRIMARY KEY) WITH compaction = {'class': 'DateTieredCompactionStrategy'};
+#- edit
+#- foretell.yaml
+cassandra: "5.0"
+#^^^^^^^^^^^^^^^ error[migration/refused-after-upgrade]: ALTER TABLE shop.visits
+#- schema.cql
+CREATE TABLE shop.visits (page text PRIMARY KEY) WITH compaction = {'class': 'TimeWindowCompactionStrategy'};
+`,
   ],
   valid: '#- cluster: 1x1',
   check: listUpgradeProblems,
+  checkRevisions: checkStoredSchemas,
 })
 
 export function* listUpgradeProblems(cluster: Cluster): Iterable<UpgradeProblem> {
   const target = cluster.config.upgradeTo?.series
   if (target === undefined) return
+  yield* checkNodes(cluster, target)
+  yield* checkSchemaForUpgrade(target, cluster)
+}
+
+function* checkNodes(cluster: Cluster, target: VersionSeries): Iterable<Violation> {
   for (const node of [...cluster.nodes, ...cluster.templates]) {
     const current = validateNodeSettings(node)
     const upgraded = validateSettingsForSeries(node, target)
@@ -133,8 +153,6 @@ export function* listUpgradeProblems(cluster: Cluster): Iterable<UpgradeProblem>
     yield* checkRenamedSettings(node, target)
     yield* checkJavaOptionsForUpgrade(target, node)
   }
-  for (const keyspace of cluster.keyspaces)
-    if (isSeriesBefore(keyspace.version.series, target)) yield* checkSchemaForUpgrade(target, keyspace)
 }
 
 /**

@@ -1,13 +1,19 @@
 /** Checks for schemas and Java options that the current Cassandra version accepts and the upgrade target rejects. */
 
-import { type CassandraVersion, isSeriesBefore, isSince } from '../../catalog/cassandra-version.ts'
+import { type CassandraVersion, isSeriesBefore } from '../../catalog/cassandra-version.ts'
 import { findJavaSupport } from '../../catalog/java-support.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import {
+  listForwardOperations,
+  listRemovedClasses,
+  listRemovedLanguages,
+} from '../../changes/schema/upgrade-blockers.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
-import type { Keyspace } from '../../model/cluster/cluster.ts'
+import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { fileEntity, settingEntity, tableEntity } from '../../model/entity.ts'
 import { findKeyspaceErrors } from '../../model/keyspace/keyspace-validation.ts'
+import { mayBeIn, type ScriptedOperation } from '../../model/keyspace/scripted-operations.ts'
 import { getJvmFacts, isJvmOptionsFileReadByNode } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { baseName } from '../../source/source-file.ts'
@@ -26,30 +32,63 @@ export interface UpgradeProblem extends Violation {
   readonly allowsUpgrade?: boolean
 }
 
-export function* checkSchemaForUpgrade(target: VersionSeries, keyspace: Keyspace): Iterable<UpgradeProblem> {
-  yield* checkTablesForUpgrade(target, keyspace)
+export function* checkSchemaForUpgrade(target: VersionSeries, cluster: Cluster): Iterable<UpgradeProblem> {
+  const keyspaces = cluster.keyspaces.filter(({ version }) => isSeriesBefore(version.series, target))
+  if (keyspaces.length === 0) return
+  const range = { from: keyspaces[0]!.version.series, to: target }
+  const classes = listRemovedClasses(listForwardOperations(cluster.schemas), range)
+  const functions = listRemovedLanguages(cluster.schemas, range).map(({ definition }) => definition.span)
+
+  for (const keyspace of keyspaces) {
+    const blockers = classes.map(({ operation }) => operation).filter(other => mayBeIn(other, keyspace.name))
+    yield* checkTablesForUpgrade(target, keyspace, blockers)
+    yield* checkKeyspaceForUpgrade(target, keyspace)
+    for (const { span, language } of keyspace.features)
+      if (language !== undefined && functions.some(({ file, start }) => file === span.file && start === span.start))
+        yield {
+          span,
+          headline: `Calls of this ${language} function will fail, because Cassandra 5.0 and later support only Java functions`,
+          help: 'Replace the function before the upgrade',
+          entities: [keyspace],
+        }
+  }
+}
+
+function* checkKeyspaceForUpgrade(target: VersionSeries, keyspace: Keyspace): Iterable<UpgradeProblem> {
   const upgraded: Keyspace = { ...keyspace, version: toExplicitVersion(target) }
   for (const run of keyspace.statements) {
     const existingOffsets = new Set(findKeyspaceErrors(keyspace, run).map(({ span }) => span.start))
     for (const error of findKeyspaceErrors(upgraded, run))
       if (!existingOffsets.has(error.span.start) && !keyspaceErrorsReportedElsewhere.has(error.kind))
-        yield { span: error.span, ...describeKeyspaceError(error, upgraded, run.statement), entities: [keyspace] }
+        yield {
+          span: error.span,
+          ...describeKeyspaceError(error, upgraded, run.statement),
+          allowsUpgrade: run.statement.span !== keyspace.statement,
+          entities: [keyspace],
+        }
   }
-  if (isSeriesBefore(keyspace.version.series, '5.0') && isSince(target, '5.0')) yield* checkFunctionLanguages(keyspace)
 }
 
-function* checkTablesForUpgrade(target: VersionSeries, keyspace: Keyspace): Iterable<UpgradeProblem> {
+/** `blockers` are the statements whose class is still in effect. */
+function* checkTablesForUpgrade(
+  target: VersionSeries,
+  keyspace: Keyspace,
+  blockers: readonly ScriptedOperation[],
+): Iterable<UpgradeProblem> {
   const current = keyspace.version.series
   for (const table of keyspace.tables)
     for (const statement of table.statements) {
       const existingOffsets = new Set(validateTableStatement(statement, current).map(({ span }) => span.start))
       for (const error of validateTableStatement(statement, target)) {
         if (existingOffsets.has(error.span.start)) continue
-        const isCompactionClass = error.option === 'compaction' && error.key === undefined
+        const isBlocker =
+          error.option === 'compaction' &&
+          error.key === undefined &&
+          blockers.some(({ objectKind, name }) => objectKind !== 'keyspace' && name.value === table.name.value)
         const { headline, detail, help } = describeTableError(error, `Cassandra ${target}`, statement, target)
         yield {
           span: error.span,
-          ...(isCompactionClass
+          ...(isBlocker
             ? {
                 headline: text`${headline}, so a node with this table will not start after the upgrade`,
                 detail: joinTexts(detail, text`${help}.`),
@@ -59,7 +98,7 @@ function* checkTablesForUpgrade(target: VersionSeries, keyspace: Keyspace): Iter
                 headline,
                 detail: joinTexts(
                   detail,
-                  'An existing table does not block the upgrade, but the statement must change before you run it on that version.',
+                  'An existing table does not block the upgrade, but the statement will fail on a new cluster.',
                 ),
                 help,
                 allowsUpgrade: true,
@@ -69,17 +108,6 @@ function* checkTablesForUpgrade(target: VersionSeries, keyspace: Keyspace): Iter
         }
       }
     }
-}
-
-function* checkFunctionLanguages(keyspace: Keyspace): Iterable<Violation> {
-  for (const { span, language } of keyspace.features)
-    if (language !== undefined && language !== 'java')
-      yield {
-        span,
-        headline: `Calls of this ${language} function will fail, because Cassandra 5.0 and later support only Java functions`,
-        help: 'Replace the function before the upgrade',
-        entities: [keyspace],
-      }
 }
 
 /**
