@@ -170,6 +170,11 @@ test('only one file lists the names of environments', () => {
   expect(listFilesWith(list)).toEqual(['environments.ts'])
 })
 
+test('only the record of what is known reads the evidence for further nodes', () => {
+  const readers = productFiles.filter(path => /\bmayHaveExternalNodes\b(?![(:]| } from|,.*from)/.test(readSource(path)))
+  expect(readers.map(path => path.split('/').at(-1)).sort()).toEqual(['further-nodes.ts', 'knowledge.ts'])
+})
+
 test('every file starts with a header comment', () => {
   const header = /^(?:#!.*\n)?(?:\/\/ @ts-check\n)?\/\*\*[\s\S]{20,}?\*\//
   expect(allFiles.filter(path => !header.test(readSource(path)))).toEqual([])
