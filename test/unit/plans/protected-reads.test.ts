@@ -1,7 +1,8 @@
 /** A plan that creates empty replicas protects every read level that `resilience` shows for the keyspace. */
 
-import { describe, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { healthyCluster } from '../../support/fixture.ts'
+import { share } from '../../support/test-size.ts'
 import { runCommand } from '../cli/run-command.ts'
 
 type Files = Readonly<Record<string, string>>
@@ -70,22 +71,24 @@ const plans: readonly (readonly [string, Files, string])[] = [
 /** One empty replica cannot answer these alone. */
 const safeLevels = ['LOCAL_QUORUM', 'QUORUM']
 
-describe.each(plans)('for %s', (_, cluster, options) => {
-  test.each(Object.entries(clients))('the reads of %s are safe or protected', async (_, client) => {
-    const run = async (command: string) =>
-      (await runCommand(command.split(' '), Object.entries({ ...cluster, ...client }))).output
-    const shown = [...(await run('resilience')).matchAll(/^ {2}([A-Z_]+)(?: \(reads\))? \*/gm)].map(match => match[1]!)
-    const plan = (await run(`plan ${options} --keyspace shop`)).replace(/\s+/g, ' ')
+const pairs = plans.flatMap(([plan, cluster, options]) =>
+  Object.entries(clients).map(([name, client]) => ({ name, client, plan, cluster, options })),
+)
 
-    const [, protectedLevels = ''] = /change the reads of keyspace `shop` from (.+?) to \w*QUORUM/.exec(plan) ?? []
-    const isCovered = (level: string) => safeLevels.includes(level) || protectedLevels.split(/, | and /).includes(level)
-    expect(shown).not.toEqual([])
-    expect(shown.filter(level => !isCovered(level))).toEqual([])
-    expect(plan).toContain('ALTER KEYSPACE shop')
-    expect(plan).not.toContain('(unnamed)')
-    if (!protectedLevels) return
-    expect(plan).not.toContain('Clients read keyspace')
-    // At RF 2, a quorum cannot spare the node that a read at LOCAL_ONE could.
-    expect(plan).toContain('reduces availability')
-  })
+test.each(share(pairs))('the reads of $name are safe or protected for $plan', async ({ client, cluster, options }) => {
+  const run = async (command: string) =>
+    (await runCommand(command.split(' '), Object.entries({ ...cluster, ...client }))).output
+  const shown = [...(await run('resilience')).matchAll(/^ {2}([A-Z_]+)(?: \(reads\))? \*/gm)].map(match => match[1]!)
+  const plan = (await run(`plan ${options} --keyspace shop`)).replace(/\s+/g, ' ')
+
+  const [, protectedLevels = ''] = /change the reads of keyspace `shop` from (.+?) to \w*QUORUM/.exec(plan) ?? []
+  const isCovered = (level: string) => safeLevels.includes(level) || protectedLevels.split(/, | and /).includes(level)
+  expect(shown).not.toEqual([])
+  expect(shown.filter(level => !isCovered(level))).toEqual([])
+  expect(plan).toContain('ALTER KEYSPACE shop')
+  expect(plan).not.toContain('(unnamed)')
+  if (!protectedLevels) return
+  expect(plan).not.toContain('Clients read keyspace')
+  // At RF 2, a quorum cannot spare the node that a read at LOCAL_ONE could.
+  expect(plan).toContain('reduces availability')
 })
