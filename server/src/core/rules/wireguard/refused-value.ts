@@ -7,7 +7,7 @@ import { baseName, dirName } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
 import type { ParsedWireGuard, WireGuardError, WireGuardErrorKind } from '../../syntax/wireguard/syntax-tree.ts'
 import { findWireGuardSlip } from '../../validation/slips/line-slips.ts'
-import { isUnfilledAddress, isUnfilledWireGuardValue } from '../../validation/wireguard/unfilled-values.ts'
+import { isInUnfilledAddress, isUnfilledWireGuardValue } from '../../validation/wireguard/unfilled-values.ts'
 import { findWgQuickUpErrors, type WgQuickUpError } from '../../validation/wireguard/wg-quick-up.ts'
 import { defineRule, type Fix, type Violation, type ViolationText } from '../rule.ts'
 import { replaceSpan } from '../shared/line-edits.ts'
@@ -163,8 +163,8 @@ function buildFixes({ kind, value = '', span }: WireGuardError): readonly Fix[] 
 /** Checks the values that wg-quick passes to ip(8) when the interface comes up. */
 function* checkIpValues(parsed: ParsedWireGuard): Generator<Violation> {
   for (const error of findWgQuickUpErrors(parsed)) {
-    const { kind, value, span, suggestion } = error
-    if (kind === 'address' && isUnfilledAddress(value)) continue
+    const { kind, span, suggestion } = error
+    if (kind === 'address' && isInUnfilledAddress(parsed, span)) continue
     const table = suggestion ?? 'off'
     yield {
       span,

@@ -95,11 +95,24 @@ export function isUnfilledWireGuardValue({ kind, word, span }: WireGuardError): 
   }
 }
 
+/** In `Address = PEER_IP (10.0.0.2/24)`, the example in parentheses belongs to the stand-in. A comma ends it. */
+export function isInUnfilledAddress(parsed: ParsedWireGuard, span: Span): boolean {
+  const { valueSpan } = parsed.interface.settings.findLast(setting => setting.valueSpan.start <= span.start)!
+  // No address is longer, and a list may have thousands.
+  const before = span.file.text.slice(Math.max(valueSpan.start, span.start - 300), span.start)
+  const after = span.file.text.slice(span.start, Math.min(valueSpan.end, span.end + 300))
+  const entry = before.slice(before.lastIndexOf(',') + 1) + after.split(',', 1)[0]
+  return entry.split(/\s/).some(isUnfilledAddress)
+}
+
 /** Checks whether any part of an address, endpoint or port is a stand-in such as `SERVER_IP` or `x.x.x.x`. */
 export function isUnfilledAddress(value: string): boolean {
   // No address is this long. The limit also bounds the cost of a list of only commas, which is checked once per comma.
   if (value.length > 300) return false
   const text = value.trim()
   if (maskedAddressPattern.test(text)) return true
-  return text.split(/[:/]/).some(part => uppercaseNamePattern.test(part) || genericNamePattern.test(part))
+  return text
+    .split(/[:/(]/)
+    .map(part => part.trim())
+    .some(part => uppercaseNamePattern.test(part) || genericNamePattern.test(part))
 }
