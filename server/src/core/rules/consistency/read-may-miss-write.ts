@@ -181,7 +181,14 @@ function isWorthAnInfo({ read, write, cause }: StaleRead): boolean {
 }
 
 const isPlacedByAssumption = ({ workload, level }: Access): boolean =>
-  workload.clients.length === 0 && isLocalLevel(level)
+  workload.clients.length === 0 && isLocalLevel(level) && !hasOneDatacenter(workload.keyspace)
+
+/** A local level then works in only one place, so nothing is left to assume. */
+function hasOneDatacenter(keyspace: Keyspace): boolean {
+  const replication = getRingReplication(keyspace)!
+  if (replication.kind === 'simple') return keyspace.cluster!.datacenters.length <= 1
+  return [...replication.rfByDatacenter.values()].filter(({ total }) => total > 0).length === 1
+}
 
 function offerStrongLocal({ config }: Workload): Pick<Violation, 'help' | 'fixes'> {
   const edits = [{ span: config!.spans.get('strong')!, newText: 'local' }]
