@@ -5,11 +5,11 @@ import { code, joinParagraphs, joinSentences, numberedList } from '../../format/
 import { joinTexts, text } from '../../format/text.ts'
 import { hostEntity, settingEntity } from '../../model/entity.ts'
 import { findExplicitMtu, findTightestMtuBudget } from '../../model/mesh/mesh-mtu.ts'
-import { oversizedMtuEffect } from '../../simulation/wording/network-messages.ts'
 import { defineRule } from '../rule.ts'
 import { nameInterface } from '../shared/interface-messages.ts'
 import { replaceSpan } from '../shared/line-edits.ts'
 import { getWireGuardTerms } from '../wireguard-terms.ts'
+import { describeOversizedEffect } from './oversized-effect.ts'
 
 export default defineRule({
   id: 'mtu/above-underlay',
@@ -94,7 +94,10 @@ network:
           text`The MTU of host ${nameInterface(iface)} gives packets of ${packetLength} bytes,`,
           text`but the ${isConfigured ? 'network' : 'internet'} carries at most ${underlayMtu}`,
         ),
-        detail: joinSentences(`WireGuard adds ${underlayMtu - maxMtu} bytes to each packet.`, oversizedMtuEffect),
+        detail: joinSentences(
+          `WireGuard adds ${underlayMtu - maxMtu} bytes to each packet.`,
+          describeOversizedEffect(mesh),
+        ),
         help: isConfigured
           ? `Set ${code(terms.assign('MTU', maxMtu))}`
           : `Find the path MTU, and set ${terms.noun('MTU')} to the path MTU minus ${underlayMtu - maxMtu}`,

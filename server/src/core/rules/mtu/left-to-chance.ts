@@ -1,4 +1,4 @@
-/** Reports a WireGuard interface of a node or gateway that sets no MTU, so that wg-quick guesses one. */
+/** Reports a WireGuard interface without an MTU: on a node or gateway, and wherever the default is too large. */
 
 import { bulletList, code, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
@@ -11,12 +11,12 @@ import {
   findTightestMtuBudget,
   hasDefaultMtu,
 } from '../../model/mesh/mesh-mtu.ts'
-import { oversizedMtuEffect } from '../../simulation/wording/network-messages.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { listGatewayInterfaces } from '../shared/gateway-interfaces.ts'
 import { nameInterface } from '../shared/interface-messages.ts'
 import { insertLinesBelow } from '../shared/line-edits.ts'
 import { getWireGuardTerms } from '../wireguard-terms.ts'
+import { describeOversizedEffect } from './oversized-effect.ts'
 
 export default defineRule({
   id: 'mtu/left-to-chance',
@@ -24,9 +24,10 @@ export default defineRule({
   effects: ['informs', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'missing MTU setting in the WireGuard file of a Cassandra node or gateway',
+  title: 'missing MTU setting in a WireGuard file',
   description: joinSentences(
     'Reports a WireGuard interface without an MTU setting, on a Cassandra node or on a gateway between nodes.',
+    'On any other host, it warns if the default is too large for the network MTU in foretell.yaml.',
     'The rule does not apply if a hook, such as PostUp, sets the MTU.',
   ),
   rationale: joinParagraphs(
@@ -95,31 +96,37 @@ network: { underlayMtu: 9000 }
 #- mesh: 2
 `,
   *check(mesh) {
-    for (const iface of mesh.interfaces) if (iface.node && hasDefaultMtu(iface)) yield createViolation(mesh, iface)
+    for (const iface of mesh.interfaces)
+      if (hasDefaultMtu(iface) && (iface.node || isTooLarge(mesh, iface)))
+        yield createViolation(mesh, iface, iface.node ? 'node' : 'host')
   },
   checkCluster: cluster =>
-    listGatewayInterfaces(cluster, hasDefaultMtu).map(iface => createViolation(cluster.mesh!, iface)),
+    listGatewayInterfaces(cluster, iface => hasDefaultMtu(iface) && !isTooLarge(cluster.mesh!, iface)).map(iface =>
+      createViolation(cluster.mesh!, iface, 'gateway'),
+    ),
 })
 
-function createViolation(mesh: Mesh, iface: MeshInterface): Violation {
+const isTooLarge = (mesh: Mesh, { peers }: MeshInterface): boolean => peers.some(peer => findOversizedMtu(mesh, peer))
+
+function createViolation(mesh: Mesh, iface: MeshInterface, role: 'node' | 'gateway' | 'host'): Violation {
   const span = iface.file.interface.headers[0]!
   const underlayMtus = new Set(iface.peers.flatMap(peer => findConfiguredUnderlayMtu(mesh, peer) ?? []))
   const budget = findTightestMtuBudget(mesh, iface)
   const safeMtu = budget?.isConfigured ? budget.maxMtu : undefined
-  const role = iface.node ? 'node' : 'gateway'
   const { managed } = iface.file
   const terms = getWireGuardTerms(iface.file)
   const autoMtu = computeInterfaceAutoMtu(mesh, iface)
-  const isOversized = iface.peers.some(peer => findOversizedMtu(mesh, peer))
+  const isOversized = isTooLarge(mesh, iface)
+  const excess = isOversized && ', which is too large'
   return {
     span,
     effect:
       isOversized || underlayMtus.size > 1 || [...underlayMtus].some(mtu => mtu > 1500) ? 'breaks-later' : 'informs',
     headline: managed
-      ? text`MTU is not set on ${role} ${nameInterface(iface)}, so the interface will use the default of ${autoMtu}`
-      : text`MTU is not set on ${role} ${nameInterface(iface)}, so wg-quick will probably use ${autoMtu}`,
+      ? text`MTU is not set on ${role} ${nameInterface(iface)}, so the interface will use the default of ${autoMtu}${excess}`
+      : text`MTU is not set on ${role} ${nameInterface(iface)}, so wg-quick will probably use ${autoMtu}${excess}`,
     detail: isOversized
-      ? `That is too large for the network MTU in foretell.yaml. ${oversizedMtuEffect}`
+      ? `Its packets do not fit the network MTU in foretell.yaml. ${describeOversizedEffect(mesh)}`
       : 'That may be too large for the network path to the peers.',
     help:
       safeMtu === undefined
